@@ -1,4 +1,4 @@
-"""A problem of cloud objects that a tool applies. The tools are played as far as they treat annotations."""
+"""A problem of cloud objects that a deployment tool applies. Only its handling of annotations is simulated."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from tests.support import kinds
 from tests.support.system import SERVER_KINDS, System, running_system
 from tests.support.types import MERGE_PATCH_HEADERS, Object
 
-MARKS = {
+TOOL_METADATA = {
     Tool.HAND: {},
     Tool.HELM: {"annotations": {"meta.helm.sh/release-name": "shop", "meta.helm.sh/release-namespace": "default"}},
     Tool.COMPONENT: {"annotations": {"component-operator.cs.sap.com/owner-id": "cluster/default/shop"}},
@@ -46,12 +46,14 @@ class CloudCase(NamedTuple):
     environ: Mapping[str, str] = MappingProxyType({})
     read: Callable[[CloudProblem], Awaitable[Message]] | None = None
     """Returns what a command prints. The default is the status."""
-    only_way: bool = False
+    has_no_safe_way: bool = False
     run: Callable[[CloudProblem, str], Awaitable[None]] | None = None
     """Runs a command line that needs more than the Kubernetes API."""
 
 
 class CloudProblem:
+    """Implements `harness.Problem` for a row of the table and a deployment tool."""
+
     def __init__(self, system: System, tool: Tool, case: CloudCase) -> None:
         self.system, self.tool, self._case = system, tool, case
         self.key = ObjectName("", "", "")
@@ -63,12 +65,12 @@ class CloudProblem:
         """Produces the problem. All annotations that a person has set until then count as part of the manifests."""
         apply = self.system.apply
 
-        async def apply_with_marks(*items: Object) -> None:
-            await apply(*(_merge_metadata(item, MARKS[self.tool]) for item in items))
+        async def apply_with_tool_metadata(*items: Object) -> None:
+            await apply(*(_merge_metadata(item, TOOL_METADATA[self.tool]) for item in items))
 
-        self.system.apply = apply_with_marks
+        self.system.apply = apply_with_tool_metadata
         await self.system.ensure_namespace("default")
-        await self._patch(ObjectName("Namespace", "", "default"), MARKS[self.tool])
+        await self._patch(ObjectName("Namespace", "", "default"), TOOL_METADATA[self.tool])
         subject = await self._case.produce(self.system)
         kind, name, namespace, *_ = (
             (subject, kinds.name(subject), "default") if isinstance(subject, str) else (*subject, "default")
@@ -149,9 +151,9 @@ class CloudProblem:
         ).raise_for_status()
 
 
-def _merge_metadata(item: Object, marks: Object) -> Object:
+def _merge_metadata(item: Object, tool_metadata: Object) -> Object:
     meta = item["metadata"]
-    return item | {"metadata": meta | {part: meta.get(part, {}) | values for part, values in marks.items()}}
+    return item | {"metadata": meta | {part: meta.get(part, {}) | values for part, values in tool_metadata.items()}}
 
 
 def _manifest_of(item: Object) -> Object:
@@ -177,7 +179,7 @@ def as_cases(rows: Iterable[CloudCase]) -> list[Case]:
         tools = row.remedy.shown_for if row.remedy.depends_on_applier else (Tool.HAND,)
         if any(case.remedy is row.remedy for case in cases):
             tools = (Tool.FLUX,) if Tool.FLUX in tools else tools[-1:]
-        cases.append(Case(row.remedy, row.title, lambda tool, row=row: _start(row, tool), tools, row.only_way))
+        cases.append(Case(row.remedy, row.title, lambda tool, row=row: _start(row, tool), tools, row.has_no_safe_way))
     return cases
 
 

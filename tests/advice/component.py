@@ -1,6 +1,6 @@
 """A problem of the Component `app`, whose source is usually a chart, and whose own manifest a tool applies.
 
-Helm, Flux and Argo CD are played by a forced server-side apply with their marks. A parent Component is real.
+Helm, Flux and Argo CD are simulated by a forced server-side apply with their metadata. A parent Component is real.
 """
 
 from __future__ import annotations
@@ -26,8 +26,8 @@ from tests.support.component.running import ComponentSystem, running_components
 from tests.support.component.user import User, blueprint, component, secret
 from tests.support.types import Object
 
-FAR = "far.test"
-MARKS = {
+OTHER_CLUSTER = "far.test"
+TOOL_METADATA = {
     Tool.HAND: {"annotations": {"kubectl.kubernetes.io/last-applied-configuration": "{}"}},
     Tool.HELM: {"annotations": {"meta.helm.sh/release-name": "shop", "meta.helm.sh/release-namespace": "default"}},
     Tool.COMPONENT: {},
@@ -43,18 +43,20 @@ DATA_PATHS = (
 
 
 class ComponentProblem:
+    """Implements `harness.Problem` for a row of the table and a deployment tool."""
+
     def __init__(self, cluster: ComponentSystem, tool: Tool, row: Row) -> None:
         self.cluster, self.user, self.tool, self._row = cluster, cluster.user(), tool, row
         self.target: User = self.user
         """The user of the cluster with the objects."""
         self.manifest: Object | None = merge_patch(
-            component("app"), {"metadata": {"namespace": "default"} | MARKS[tool]}
+            component("app"), {"metadata": {"namespace": "default"} | TOOL_METADATA[tool]}
         )
         """What the tool has in its source."""
         self.has_chart = True
         self.saved: Any = None
         """What a case keeps for its later steps, such as a backup."""
-        self._applies, self._switches = 0, False
+        self._applies, self._uses_other_cluster = 0, False
 
     async def set_manifests(self, *manifests: str, files: Object | None = None) -> None:
         """Publishes a version of the source."""
@@ -83,9 +85,11 @@ class ComponentProblem:
 
     async def use_other_cluster(self) -> Object:
         """Returns the part of a spec that puts the objects into a second cluster."""
-        self.cluster.net.hosts[FAR] = KubernetesApi(self.cluster.clock, seeded_random(2)).app
-        self.target = User(LeanClient(transport=self.cluster.net, base_url=f"http://{FAR}"), self.cluster.clock)
-        await self.user.apply(secret("far", value=kubeconfig(f"http://{FAR}")))
+        self.cluster.net.hosts[OTHER_CLUSTER] = KubernetesApi(self.cluster.clock, seeded_random(2)).app
+        self.target = User(
+            LeanClient(transport=self.cluster.net, base_url=f"http://{OTHER_CLUSTER}"), self.cluster.clock
+        )
+        await self.user.apply(secret("far", value=kubeconfig(f"http://{OTHER_CLUSTER}")))
         return {"kubeConfig": {"secretRef": {"name": "far"}}}
 
     async def is_ready(self) -> bool:
@@ -116,7 +120,7 @@ class ComponentProblem:
         if "put the following change into" in advice.action:
             change = json.loads(advice.command[advice.command.index("-p") + 1])
             self.manifest = (json_patch if "--type=json" in advice.command else merge_patch)(self.manifest, change)
-        self._switches = "switch kubectl to the cluster of the Secret default/far" in advice.action
+        self._uses_other_cluster = "switch kubectl to the cluster of the Secret default/far" in advice.action
         if self._row.step:
             await self._row.step(self)
 
@@ -124,7 +128,7 @@ class ComponentProblem:
         if self._row.run:
             await self._row.run(self, line)
         else:
-            await run_line(line, (self.target if self._switches else self.user).client)
+            await run_line(line, (self.target if self._uses_other_cluster else self.user).client)
 
     async def apply_again(self) -> None:
         if self.manifest is None:
@@ -164,6 +168,8 @@ Step = Callable[[ComponentProblem], Awaitable[Any]]
 
 
 class Row(NamedTuple):
+    """A case: `produce` causes the problem for which the remedy is shown, and `solved` tells when it has ended."""
+
     remedy: Remedy
     produce: Step
     step: Step | None = None

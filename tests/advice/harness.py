@@ -54,7 +54,7 @@ class Case(NamedTuple):
     start: Callable[[Tool], AbstractAsyncContextManager[Problem]]
     tools: Sequence[Tool] = (Tool.HAND,)
     """The tools that apply the objects, each in a run of its own."""
-    only_way: bool = False
+    has_no_safe_way: bool = False
     """The remedy destroys data, and there is no safe one."""
 
 
@@ -77,7 +77,7 @@ async def follow(case: Case, tool: Tool) -> None:
         await problem.until(shown)
         advice, message, data = (await shown())[0], await problem.message(), await problem.data()
         assert not await problem.is_solved(), "the case has no problem"
-        assert case.only_way or not message.advice[0].destroys_data, f"no safe way is offered first: {message}"
+        assert case.has_no_safe_way or not message.advice[0].destroys_data, f"no safe way is offered first: {message}"
 
         for step in (*_REMOVE.finditer(advice.action), *_SET.finditer(advice.action)):
             namespace, _, name = step["path"].rpartition("/")

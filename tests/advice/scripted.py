@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import asyncio
 import re
 import shlex
 from collections.abc import Awaitable, Callable, Iterable
@@ -10,8 +9,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from hooks.common.advice import Advice, Message, Remedy
-
-ATTEMPTS = 120
+from tests.support.waiting import until
 
 
 async def _nothing(*_: object) -> set[str]:
@@ -19,7 +17,7 @@ async def _nothing(*_: object) -> set[str]:
 
 
 @dataclass
-class Scripted:
+class ScriptedProblem:
     """The problem is solved when `message` is empty and `check` holds."""
 
     message: Callable[[], Awaitable[Message]]
@@ -33,12 +31,8 @@ class Scripted:
     async def is_solved(self) -> bool:
         return not await self.message() and (self.check is None or bool(await self.check()))
 
-    async def until(self, condition: Callable[[], Awaitable[Any]], attempts: int = ATTEMPTS) -> None:
-        for _ in range(attempts):
-            if await condition():
-                return
-            await asyncio.sleep(0.5)
-        raise AssertionError(f"not reached: {await self.message()}")
+    async def until(self, condition: Callable[[], Awaitable[Any]], within: float = 60) -> None:
+        await until(condition, within, every=0.5, describe=self.message)
 
 
 def read_printed(text: str, remedies: Iterable[Remedy]) -> Message:

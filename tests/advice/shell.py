@@ -78,11 +78,11 @@ async def _run_shell(line: str, client: AsyncClient) -> None:
         server.settimeout(0.005)
         with subprocess.Popen(["bash", "-c", script], env=environ, stdin=subprocess.DEVNULL) as shell:
             while shell.poll() is None:
-                await _answer_next(server, client)
+                await _forward_next_request(server, client)
         assert shell.returncode == 0, f"{line}\n{output.read_text()}"
 
 
-async def _answer_next(server: socket.socket, client: AsyncClient) -> None:
+async def _forward_next_request(server: socket.socket, client: AsyncClient) -> None:
     try:
         connection, address = server.accept()
     except TimeoutError:

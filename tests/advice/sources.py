@@ -24,7 +24,7 @@ from tests.support.pages import TOP
 from tests.support.types import Object
 
 HELM_RELEASE = "/apis/helm.toolkit.fluxcd.io/v2/namespaces/flux/helmreleases/ops"
-MARKS = {
+TOOL_METADATA = {
     Tool.HAND: {},
     Tool.HELM: {"labels": dict(zip(tool_keys.FLUX_RELEASE, ("flux", "ops"), strict=True))},
     Tool.FLUX: {"labels": dict(zip(tool_keys.FLUX_KUSTOMIZATION, ("flux", "ops"), strict=True))},
@@ -79,13 +79,13 @@ class Source:
 
     async def apply_again(self) -> None:
         if self.tool is Tool.HELM:
-            notes = (await self.kube.get(HELM_RELEASE)).json()["metadata"].get("annotations", {})
-            forced, requested = (notes.get(f"reconcile.fluxcd.io/{key}") for key in ("forceAt", "requestedAt"))
+            annotations = (await self.kube.get(HELM_RELEASE)).json()["metadata"].get("annotations", {})
+            forced, requested = (annotations.get(f"reconcile.fluxcd.io/{key}") for key in ("forceAt", "requestedAt"))
             self.is_due |= forced == requested != self._forced_at
             self._forced_at = forced
         if self.is_due or self.tool not in (Tool.HAND, Tool.HELM):
-            marks = {"metadata": MARKS[self.tool]}
-            await put(self.kube, *(merge_values(item, marks) for item in (*self.render(), *self.extra)))
+            tool_metadata = {"metadata": TOOL_METADATA[self.tool]}
+            await put(self.kube, *(merge_values(item, tool_metadata) for item in (*self.render(), *self.extra)))
         self.is_due = False
 
 

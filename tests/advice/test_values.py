@@ -26,7 +26,7 @@ SAFE, UNSAFE = (
         ({}, {"argocd.argoproj.io/tracking-id": "shop:apps/Deployment:team/web"}, Applier(Tool.ARGO_CD, "shop")),
     ],
 )
-def test_the_tool_is_known_from_its_marks(labels, annotations, applier):
+def test_the_tool_is_recognized_by_its_labels_and_annotations(labels, annotations, applier):
     assert Applier.of(labels, annotations) == applier
 
 

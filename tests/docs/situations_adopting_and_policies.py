@@ -168,6 +168,7 @@ async def restored(system: System) -> str:
 OWNER = "VPC default/shop"
 POLICY = "arubacloud.com/adoption-policy=always"
 TAGGED = "tag of an object outside this cluster"
+FOREIGN_BY_NAME = existing_vpcs(FOREIGN_TAGS)
 FOREIGN_BY_ID = existing_vpcs(FOREIGN_TAGS, by_id=True)
 ADOPTION = [
     Situation(
@@ -185,7 +186,7 @@ ADOPTION = [
     Situation(
         "The resource with this name has the tag of an unknown object",
         "AlreadyExists",
-        existing_vpcs(FOREIGN_TAGS),
+        FOREIGN_BY_NAME,
         POLICY,
         TAGGED,
     ),

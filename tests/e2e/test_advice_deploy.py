@@ -18,7 +18,7 @@ import pytest
 from hooks.cli.deploy import remedies, remote
 from hooks.common.advice import Message, Remedy, Tool
 from tests.advice.harness import Case, follow, parameters
-from tests.advice.scripted import Scripted, read_printed
+from tests.advice.scripted import ScriptedProblem, read_printed
 from tests.e2e.programs import binary
 from tests.e2e.test_deploy_published import (
     PASSWORD,
@@ -47,7 +47,7 @@ async def type_into_helm(line: str, user: str = "") -> None:
 
 
 @asynccontextmanager
-async def failed_download(remedy: Remedy, _tool: Tool) -> AsyncIterator[Scripted]:
+async def failed_download(remedy: Remedy, _tool: Tool) -> AsyncIterator[ScriptedProblem]:
     with TemporaryDirectory() as folder, pytest.MonkeyPatch.context() as monkeypatch:
         async with published_charts(shell := use_own_configuration(Path(folder), monkeypatch)):
             is_registry = remedy is remedies.LOG_IN_TO_REGISTRY
@@ -67,7 +67,7 @@ async def failed_download(remedy: Remedy, _tool: Tool) -> AsyncIterator[Scripted
                 again = "web-1.0.0.tgz" if remedy is remedies.PULL_CHART else source
                 printed[0] = await shell.run_ours(f"deploy web {again} -o yaml")
 
-            yield Scripted(message, run)
+            yield ScriptedProblem(message, run)
 
 
 def store_wrong_passwords(shell: ChartClient) -> None:

@@ -22,7 +22,7 @@ from hooks.cli.shared import remedies as shared
 from hooks.cli.shared.setup import remedies
 from hooks.common.advice import Advice, Message, Remedy, Tool
 from tests.advice.harness import Case, follow
-from tests.advice.scripted import Scripted, read_printed
+from tests.advice.scripted import ScriptedProblem, read_printed
 from tests.e2e.install_environment import InstallEnvironment, install_environment
 from tests.support.component.user import blueprint, component, config_map
 
@@ -53,7 +53,7 @@ async def data_to_keep(env: InstallEnvironment) -> set[str]:
 @asynccontextmanager
 async def doctor_problem(
     setup: str, symptom: str, _tool: Tool, shows: str = "", repair: str = "", flags: str = "--operator component"
-) -> AsyncIterator[Scripted]:
+) -> AsyncIterator[ScriptedProblem]:
     """Runs `setup`. The problem is each finding of `doctor` that matches `symptom`.
 
     If the advised command only displays the cause, its output must contain `shows`, and `repair` then ends the problem.
@@ -79,7 +79,7 @@ async def doctor_problem(
     async def until(condition: Callable) -> None:
         await env.until(lambda: cached.clear() or condition())
 
-    problem = Scripted(message, run, data=partial(data_to_keep, env))
+    problem = ScriptedProblem(message, run, data=partial(data_to_keep, env))
     problem.until = until
     yield problem
 
@@ -87,7 +87,7 @@ async def doctor_problem(
 @asynccontextmanager
 async def refusal_problem(
     prepare: str, command: str, remedy: Remedy, check: str, _tool: Tool, manual_step: str = ""
-) -> AsyncIterator[Scripted]:
+) -> AsyncIterator[ScriptedProblem]:
     """Runs `prepare`. The problem is that `command` fails. `manual_step` does what the advice says in words.
 
     After the advised command, `check` must succeed.
@@ -108,11 +108,11 @@ async def refusal_problem(
     async def application() -> set[str]:
         return set((await env.sh(APPLICATION)).split())
 
-    yield Scripted(message, run, data=application)
+    yield ScriptedProblem(message, run, data=application)
 
 
 @asynccontextmanager
-async def auth_provider_problem(_tool: Tool) -> AsyncIterator[Scripted]:
+async def auth_provider_problem(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
     """kubectl's provider `oidc` sends its stored token while that is valid."""
     env, proxies, kubeconfig = ENVIRONMENT.get(), [], ["provider"]
     config = yaml.safe_load((await env.cluster.account_kubeconfig("default", "default")).read_text())
@@ -134,7 +134,7 @@ async def auth_provider_problem(_tool: Tool) -> AsyncIterator[Scripted]:
         kubeconfig[0] = "proxied"
 
     try:
-        yield Scripted(message, run)
+        yield ScriptedProblem(message, run)
     finally:
         for proxy in proxies:
             proxy.terminate()

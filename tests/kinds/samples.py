@@ -19,7 +19,7 @@ def sample(kind: str, full: bool = False, name: str = "sample") -> Object:
     return cloud_object(kind, name, deepcopy(dict(spec)))
 
 
-def with_needs(kind: str, full: bool = False, name: str = "sample") -> list[Object]:
+def sample_with_dependencies(kind: str, full: bool = False, name: str = "sample") -> list[Object]:
     """Returns the sample object preceded by everything that it refers to, in the order to apply them."""
     found: dict[tuple[str, str], Object] = {}
 

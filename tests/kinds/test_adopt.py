@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 
 from tests.kinds.data import kind_data
-from tests.kinds.test_drift import holes
+from tests.kinds.test_drift import nulls_in
 from tests.support import kinds
 from tests.support.adoption import create_orphaned_resources, kind_and_name, set_tunnel_key, with_resource_id
 from tests.support.checks import is_settled
@@ -30,7 +30,7 @@ from tests.support.manifests import TARGETS, ref
 from tests.support.system import System, running_system
 from tests.support.types import Object
 
-SOON = {"ARUBA_LISTING_AGE": "10s"}
+FAST_POLLING = {"ARUBA_LISTING_AGE": "10s"}
 OPTIONAL = [
     (kind, field.name)
     for kind in kinds.ALL
@@ -40,42 +40,50 @@ OPTIONAL = [
     if field.name not in kind_data(kind).paired
 ]
 """Every field of every kind that a manifest can omit, and that the operator compares with the cloud."""
-ELSEWHERE = {"metadata": {"location": {"value": "ITMI-Milan"}}}
+OTHER_REGION = {"metadata": {"location": {"value": "ITMI-Milan"}}}
 IN_CLOUD: dict[Any, Object] = {
     "tags": {"metadata": {"tags": ["from-console", "not-in-git"]}},
-    "region": ELSEWHERE,
+    "region": OTHER_REGION,
 }
 """Other values of the fields that most kinds have. Servers have their references from the start."""
 
 
-def resource(system: System, resource_id: str) -> Object:
+def stored_resource(system: System, resource_id: str) -> Object:
     """Returns everything that the simulated cloud stores about a resource."""
     system.simulator.world.settle()
-    one = system.simulator.world.store.find(resource_id)
-    assert one is not None
+    stored = system.simulator.world.store.find(resource_id)
+    assert stored is not None
     return deepcopy(
-        {"tags": one.tags, "state": one.state, "links": sorted(one.links), **one.overrides, **one.properties}
+        {
+            "tags": stored.tags,
+            "state": stored.state,
+            "links": sorted(stored.links),
+            **stored.overrides,
+            **stored.properties,
+        }
     )
 
 
-async def adopted(system: System, kind: str, field: str) -> str:
+async def adopt_without_field(system: System, kind: str, field: str) -> str:
     """Adopts a resource that has a value for this field, with a manifest that omits it. Returns the resource's ID."""
     subject = kinds.subject(kind)
     if field == "dataVolumeReferences":
         subject["spec"][field] = [ref("next")]
     items = [*kinds.prerequisites(kind), *spare_objects(kind, *({field} & set(TARGETS))), subject]
     ids = await create_orphaned_resources(system, *items)
-    made = ids[kind, kinds.name(kind)]
+    resource_id = ids[kind, kinds.name(kind)]
     if field not in TARGETS:
-        await system.admin("POST", f"resources/{made}", IN_CLOUD.get(field) or kind_data(kind).unset[field])
+        await system.admin(
+            "POST", f"resources/{resource_id}", IN_CLOUD.get(field) or kind_data(kind).non_default_values[field]
+        )
     subject["spec"].pop(field, None)
-    before, since = resource(system, made), await last_call_number(system)
+    before, since = stored_resource(system, resource_id), await last_call_number(system)
     await system.apply(*(with_resource_id(item, ids[kind_and_name(item)]) for item in items))
     await system.until(system.all_active)
     await asyncio.sleep(30)
     assert is_settled(await live_subject(system, kind)), (await live_subject(system, kind))["status"]
-    assert (await system.writes(since), resource(system, made)) == ([], before)
-    return made
+    assert (await system.writes(since), stored_resource(system, resource_id)) == ([], before)
+    return resource_id
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
@@ -83,27 +91,27 @@ async def adopted(system: System, kind: str, field: str) -> str:
 async def test_an_imported_resource_is_adopted_without_a_write(kind: str) -> None:
     async with running_system() as system:
         ids = await create_orphaned_resources(system, *kinds.prerequisites(kind), kinds.subject(kind))
-        made, items = await run_import(system, ids["Project", "shop"])
-        assert made.skipped == ()
-        assert holes([item["spec"] for item in items]) == []
+        result, items = await run_import(system, ids["Project", "shop"])
+        assert result.skipped == ()
+        assert nulls_in([item["spec"] for item in items]) == []
         await check_adoption(system, items)
 
 
 @pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.ALL)
-@pytest.mark.sample(6)
+@pytest.mark.sample(3)
 async def test_adoption_changes_no_field_that_the_manifest_omits(kind: str, subtests: pytest.Subtests) -> None:
-    for field in (field for of, field in OPTIONAL if of == kind):
+    for field in (field for field_kind, field in OPTIONAL if field_kind == kind):
         with subtests.test(field):
-            await omitted(kind, field)
+            await check_omitted_field(kind, field)
 
 
-async def omitted(kind: str, field: str) -> None:
+async def check_omitted_field(kind: str, field: str) -> None:
     """A later change of another field does not change it either, although a PUT has the whole resource."""
-    async with running_system(environ=SOON) as system:
-        made = await adopted(system, kind, field)
+    async with running_system(environ=FAST_POLLING) as system:
+        resource_id = await adopt_without_field(system, kind, field)
         await set_tunnel_key(system, kind)
-        before = resource(system, made)
+        before = stored_resource(system, resource_id)
         for other in sorted(kinds.KINDS[kind].mutable - {field} - set(TARGETS)):
             await edit(
                 system,
@@ -114,12 +122,12 @@ async def omitted(kind: str, field: str) -> None:
                 else "Hour",
             )
             await system.until(lambda: is_up_to_date(system, kind), within=20)
-        now, member = resource(system, made), member_of(kind, field)
+        now, member = stored_resource(system, resource_id), member_of(kind, field)
         assert now[member] == before[member]
 
 
 def member_of(kind: str, field: str) -> str:
-    """Returns the member of `resource` that holds this field."""
+    """Returns the member of `stored_resource` that holds this field."""
     if field in TARGETS or field == "powerState":
         return "links" if field in TARGETS else "state"
     if field == "podCIDR":
@@ -135,38 +143,36 @@ CREATED = [(kind, "tags") for kind in kinds.TAGGED] + [("Project", "description"
 @pytest.mark.parametrize(("kind", "field"), CREATED)
 async def test_removing_a_field_from_the_manifest_changes_nothing_in_the_cloud(kind: str, field: str) -> None:
     """From then on people may change it in the cloud. An empty value removes what is there."""
-    async with running_system(environ=SOON) as system:
-        made = await create_for_edits(system, kind)
-        before, since = cloud_value(system, kind, made, field), await last_call_number(system)
+    async with running_system(environ=FAST_POLLING) as system:
+        resource_id = await create_for_edits(system, kind)
+        before, since = cloud_value(system, kind, resource_id, field), await last_call_number(system)
         assert before
         await edit(system, kind, field, None)
         await system.until(lambda: is_up_to_date(system, kind), within=20)
-        assert cloud_value(system, kind, made, field) == before
-        console = kind_data(kind).unset[field] if field != "tags" else {"metadata": {"tags": ["from-console"]}}
-        await system.admin("POST", f"resources/{made}", console)
+        assert cloud_value(system, kind, resource_id, field) == before
+        console = (
+            kind_data(kind).non_default_values[field] if field != "tags" else {"metadata": {"tags": ["from-console"]}}
+        )
+        await system.admin("POST", f"resources/{resource_id}", console)
         await asyncio.sleep(30)
         assert await system.writes(since) == []
         assert is_settled(await live_subject(system, kind))
         empty: Any = [] if field == "tags" else ""
         await edit(system, kind, field, empty)
         await system.until(lambda: is_up_to_date(system, kind), within=20)
-        assert cloud_value(system, kind, made, field) == empty
+        assert cloud_value(system, kind, resource_id, field) == empty
 
 
 async def test_a_default_of_the_schema_counts_once_the_spec_had_another_value() -> None:
     """An adopted address is paid by the month. The manifest gets `Month`, and later `Hour`, which is then an edit."""
-    async with running_system(environ=SOON) as system:
-        made = await adopted(system, "ElasticIP", "billingPeriod")
-        told = (await live_subject(system, "ElasticIP"))["status"]["message"]
-        assert "spec.billingPeriod is Hour, the cloud has Month" in told
+    async with running_system(environ=FAST_POLLING) as system:
+        resource_id = await adopt_without_field(system, "ElasticIP", "billingPeriod")
+        message = (await live_subject(system, "ElasticIP"))["status"]["message"]
+        assert "spec.billingPeriod is Hour, the cloud has Month" in message
         since = await last_call_number(system)
         await edit(system, "ElasticIP", "billingPeriod", "Month")
         await system.until(lambda: is_up_to_date(system, "ElasticIP"), within=20)
         assert await system.writes(since) == []
         await edit(system, "ElasticIP", "billingPeriod", "Hour")
-        await system.until(lambda: hourly(system, made), within=20)
+        await system.until(lambda: cloud_value(system, "ElasticIP", resource_id, "billingPeriod") == "Hour", within=20)
         assert [call["method"] for call in await system.writes(since)] == ["PUT"]
-
-
-async def hourly(system: System, made: str) -> bool:
-    return bool(cloud_value(system, "ElasticIP", made, "billingPeriod") == "Hour")

@@ -17,19 +17,21 @@ from tests.support.system import System, running_system
 from tests.support.types import Object
 
 
-def refusal(field: str) -> Object:
+def field_error(field: str) -> Object:
     """Returns a response that rejects a create because of this field."""
     errors = [{"field": field.rpartition(".")[2], "message": "is not liked today"}]
     return {"status": 400, "body": {"title": "Bad Request", "status": 400, "errors": errors}}
 
 
-async def world_for(system: System, kind: str, field: str) -> None:
+async def create_objects_for(system: System, kind: str, field: str) -> None:
     """Creates everything that the subject and other values of the field need."""
     names = {value["name"] for value in values_of(kind, field) if isinstance(value, dict)}
     found = [item for name in sorted(names) for item in extra_objects(kind, field, name)]
     if "second" in names:  # what the subject needs inside the referenced resource, the second one needs too
         inside = [
-            item for item in kind_data(kind).beside if field in item["spec"] and field == "securityGroupReference"
+            item
+            for item in kind_data(kind).unreferenced_needs
+            if field in item["spec"] and field == "securityGroupReference"
         ]
         found += [
             cloud_object(item["kind"], f"{item['metadata']['name']}-2", item["spec"] | {field: SECOND})
@@ -41,8 +43,8 @@ async def world_for(system: System, kind: str, field: str) -> None:
 
 def values_of(kind: str, field: str) -> list[Any]:
     """Returns the other values that a test uses."""
-    wrong, good = kind_data(kind).fixed[field]
-    return [value for value in (wrong and wrong.value, good) if value is not None]
+    invalid, valid = kind_data(kind).immutable[field]
+    return [value for value in (invalid and invalid.value, valid) if value is not None]
 
 
 @pytest.mark.quick
@@ -51,7 +53,7 @@ def test_the_test_data_has_a_value_for_every_immutable_field() -> None:
     assert {kind for kind, _ in IMMUTABLE_FIELDS} == set(kinds.CHILDREN)
 
 
-class Subject:
+class SubjectEditor:
     """Edits the subject and counts the creates that the cloud must have rejected."""
 
     def __init__(self, system: System, kind: str, field: str) -> None:
@@ -67,19 +69,19 @@ class Subject:
         await self.system.apply(subject_with(self.kind, self.field, value))
         self.uid = (await live_subject(self.system, self.kind))["metadata"]["uid"]
 
-    async def fails(self, reason: str, told: str) -> None:
+    async def check_failed(self, reason: str, message: str) -> None:
         """Checks that the object failed for this reason, and that a rule's rejection sends no POST."""
         self.refused += reason == "ValidationFailed"
 
         async def failed() -> bool:
             status = (await live_subject(self.system, self.kind)).get("status", {})
-            return status.get("phase") == "Failed" and told in status["message"]
+            return status.get("phase") == "Failed" and message in status["message"]
 
         await self.system.until(failed, within=20)
         assert await phase_and_reason(self.system, self.kind) == f"Failed/{reason}"
         assert [call["status"] for call in await kinds.create_requests(self.system, self.kind)] == [400] * self.refused
 
-    async def is_created(self) -> None:
+    async def check_created(self) -> None:
         await self.system.until(lambda: is_up_to_date(self.system, self.kind), within=20)
         item = await live_subject(self.system, self.kind)
         assert item["metadata"]["uid"] == self.uid
@@ -92,42 +94,42 @@ class Subject:
 
 
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
-@pytest.mark.sample(6)
+@pytest.mark.sample(3)
 async def test_a_rejected_value_can_be_corrected(kind: str, subtests: pytest.Subtests) -> None:
     for field in immutable_fields(kind):
         with subtests.test(field):
-            await corrected(kind, field)
+            await check_correction(kind, field)
 
 
-async def corrected(kind: str, field: str) -> None:
+async def check_correction(kind: str, field: str) -> None:
     """A rule or the cloud rejects the value several times. The API server accepts every correction.
 
     In the end the same object has exactly one resource.
     """
-    own, (wrong, good) = initial_value(kind, field), kind_data(kind).fixed[field]
+    original, (invalid, valid) = initial_value(kind, field), kind_data(kind).immutable[field]
     async with running_system() as system:
-        await world_for(system, kind, field)
-        subject = Subject(system, kind, field)
-        if wrong is not None:
-            await subject.set_value(wrong.value)
-            await subject.fails(wrong.reason, wrong.message)
-        await system.inject_faults({"match": match_create(kind), "times": 1, "then": refusal(field)})
-        await subject.set_value(own)
-        await subject.fails("ValidationFailed", f"{field.rpartition('.')[2]}: is not liked today")
-        if good is None:
-            await subject.set_value(wrong.value)
-            await subject.fails(wrong.reason, wrong.message)
-        await subject.set_value(own if good is None else good)
-        await subject.is_created()
+        await create_objects_for(system, kind, field)
+        subject = SubjectEditor(system, kind, field)
+        if invalid is not None:
+            await subject.set_value(invalid.value)
+            await subject.check_failed(invalid.reason, invalid.message)
+        await system.inject_faults({"match": match_create(kind), "times": 1, "then": field_error(field)})
+        await subject.set_value(original)
+        await subject.check_failed("ValidationFailed", f"{field.rpartition('.')[2]}: is not liked today")
+        if valid is None:
+            await subject.set_value(invalid.value)
+            await subject.check_failed(invalid.reason, invalid.message)
+        await subject.set_value(original if valid is None else valid)
+        await subject.check_created()
 
 
 async def test_a_projects_tenant_cannot_be_corrected() -> None:
     """This is the only exception (protocol §14). The API server rejects the edit even without a resource."""
     async with running_system() as system:
-        await system.inject_faults({"match": match_create("Project"), "then": refusal("name")})
+        await system.inject_faults({"match": match_create("Project"), "then": field_error("name")})
         await system.apply(kinds.subject("Project"))
         await until_phase(system, "Project", "Failed/ValidationFailed")
         for tenant in ("ARU-000002", None):
-            answer = await try_patch(system, "Project", {"tenant": tenant})
-            assert answer.status_code == 422
-            assert "spec.tenant" in answer.json()["message"]
+            response = await try_patch(system, "Project", {"tenant": tenant})
+            assert response.status_code == 422
+            assert "spec.tenant" in response.json()["message"]

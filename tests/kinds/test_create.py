@@ -7,18 +7,18 @@ import asyncio
 import pytest
 
 from tests.kinds.data import kind_data
-from tests.kinds.samples import with_needs
+from tests.kinds.samples import sample_with_dependencies
 from tests.support import kinds
 from tests.support.apply_and_delete import all_settled, apply_all, delete_all, seeded_rng
-from tests.support.checks import assert_no_duplicates, assert_no_rejected_writes, owner_tags
+from tests.support.checks import assert_no_duplicates, assert_no_rejected_writes, condition, owner_tags
 from tests.support.console import last_call_number
 from tests.support.declared_flags import declared_flags
-from tests.support.manifests import TARGETS, name_of, references
+from tests.support.manifests import TARGETS, cloud_object, name_of, ref, references
 from tests.support.system import HOOKS, System, running_system
 from tests.support.types import Object
 
 
-async def bring_up(system: System, items: list[Object]) -> Object:
+async def create_until_active(system: System, items: list[Object]) -> Object:
     """Creates the objects and waits until all are Active. Returns the last one."""
     await system.apply(*items)
     await system.until(lambda: all_settled(system))
@@ -35,15 +35,16 @@ async def row_of(system: System, live: Object) -> Object:
 
 @pytest.mark.parametrize("full", [False, True], ids=["minimal", "full"])
 @pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.sample(16)
 async def test_an_object_is_created_and_deleted(kind: str, full: bool) -> None:
-    items = with_needs(kind, full)
+    items = sample_with_dependencies(kind, full)
     async with running_system() as system:
-        live = await bring_up(system, items)
+        live = await create_until_active(system, items)
         row = await row_of(system, live)
         assert row["name"] == name_of(live)
         assert len(owner_tags(row)) == 1
         assert {*row["tags"], *row.get("droppedTags", ())} - owner_tags(row) == set(live["spec"].get("tags", ()))
-        assert len(await system.resources()) == sum(1 + kind_data(item["kind"]).parts for item in items)
+        assert len(await system.resources()) == sum(1 + kind_data(item["kind"]).extra_resources for item in items)
         await assert_no_rejected_writes(system)
         await delete_all(system, seeded_rng(1))
 
@@ -67,6 +68,18 @@ async def test_an_object_waits_for_its_references(kind: str) -> None:
         await assert_no_rejected_writes(system)
 
 
+async def test_a_failed_data_volume_is_not_the_reason_of_a_wait_for_a_subnet() -> None:
+    async with running_system() as system:
+        await kinds.create_prerequisites(system, "CloudServer")
+        await system.apply(cloud_object("BlockStorage", "data", kinds.subject("BlockStorage", tags=["abc"])["spec"]))
+        await system.until_reason("BlockStorage", "data", "IntentionValidationFailed")
+        spec = {"subnetReferences": [ref("missing")], "dataVolumeReferences": [ref("data")]}
+        await system.apply(kinds.subject("CloudServer", **spec))
+        await asyncio.sleep(10)
+        ready = condition(await kinds.live_subject(system, "CloudServer"), "Ready")
+        assert (ready["reason"], "BlockStorage" in ready["message"]) == ("WaitingForReferences", False)
+
+
 @pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_a_crash_after_the_post_creates_no_second_resource(kind: str) -> None:
@@ -74,9 +87,11 @@ async def test_a_crash_after_the_post_creates_no_second_resource(kind: str) -> N
     items = [*kinds.prerequisites(kind), kinds.subject(kind)]
     async with running_system() as system:
         if items[:-1]:
-            await bring_up(system, items[:-1])
-        place = kinds.collection_pattern(kind)
-        await system.inject_faults({"match": {"method": "POST", "path": place}, "times": 1, "then": {"drop": "after"}})
+            await create_until_active(system, items[:-1])
+        collection = kinds.collection_pattern(kind)
+        await system.inject_faults(
+            {"match": {"method": "POST", "path": collection}, "times": 1, "then": {"drop": "after"}}
+        )
         await system.apply(items[-1])
         await system.until(lambda: kinds.was_create_sent(system, kind), every=0.01)
         system.net.cut(HOOKS)
@@ -85,7 +100,7 @@ async def test_a_crash_after_the_post_creates_no_second_resource(kind: str) -> N
         replica = system.start_hooks()
         await system.until(lambda: all_settled(system), within=120)
         assert len(await kinds.create_requests(system, kind)) == 1
-        assert len(await system.resources()) == sum(1 + kind_data(item["kind"]).parts for item in items)
+        assert len(await system.resources()) == sum(1 + kind_data(item["kind"]).extra_resources for item in items)
         await assert_no_duplicates(system)
         replica.limiter.cancel_all()
 
@@ -99,9 +114,9 @@ async def test_create_and_delete_contain_every_flag_that_the_api_declares(kind: 
         await system.delete(kind, kinds.name(kind))
         await system.until(lambda: kinds.is_subject_gone(system, kind))
         posts = await kinds.create_requests(system, kind)
-        ends = [call for call in await system.writes(since) if call["method"] == "DELETE"]
-        assert (len(posts), len(ends)) == (1, 1)
-        for call in (*posts, *ends):
+        deletes = [call for call in await system.writes(since) if call["method"] == "DELETE"]
+        assert (len(posts), len(deletes)) == (1, 1)
+        for call in (*posts, *deletes):
             members, query = declared_flags(call["method"], call["path"])
             sent = (call["requestBody"] or {}).get("properties", {})
             assert {name: sent.get(name) for name in members - set(kind_data(kind).flags)} == dict.fromkeys(
@@ -110,13 +125,12 @@ async def test_create_and_delete_contain_every_flag_that_the_api_declares(kind: 
             assert {name: call["query"].get(name) for name in query} == dict.fromkeys(query, "false")
 
 
-@pytest.mark.quick
 @pytest.mark.kinds(*kinds.ALL)
 async def test_all_kinds_are_created_and_deleted_together() -> None:
     needed = (item for kind in kinds.ALL for item in (*kinds.prerequisites(kind), kinds.subject(kind)))
     items = list({(item["kind"], name_of(item)): item for item in needed}.values())
     async with running_system() as system:
         await apply_all(system, items, seeded_rng(2))
-        assert len(await system.resources()) == sum(1 + kind_data(item["kind"]).parts for item in items)
+        assert len(await system.resources()) == sum(1 + kind_data(item["kind"]).extra_resources for item in items)
         await delete_all(system, seeded_rng(3))
         await assert_no_rejected_writes(system)

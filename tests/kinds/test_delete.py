@@ -13,7 +13,7 @@ from tests.support.checks import assert_no_duplicates, assert_no_rejected_writes
 from tests.support.manifests import name_of
 from tests.support.system import System, running_system
 
-SOON = {"ARUBA_LISTING_AGE": "30s"}
+FAST_POLLING = {"ARUBA_LISTING_AGE": "30s"}
 """Each object is read again within this time plus a tenth."""
 POLICY = "arubacloud.com/on-external-delete"
 SERVER = "CloudServer default/shop"
@@ -21,14 +21,14 @@ IN_USE = {(kind, "shop"): SERVER for kind in ("VPC", "Subnet", "SecurityGroup", 
 """The objects that a server needs, and the object that their message must name."""
 
 
-async def remove(system: System, kind: str) -> str:
+async def delete_in_cloud(system: System, kind: str) -> str:
     """Deletes the resource of the subject in the cloud. Returns its ID."""
-    gone = (await system.status(kind, kinds.name(kind)))["resourceID"]
-    await system.admin("DELETE", f"resources/{gone}")
-    return str(gone)
+    lost_id = (await system.status(kind, kinds.name(kind)))["resourceID"]
+    await system.admin("DELETE", f"resources/{lost_id}")
+    return str(lost_id)
 
 
-async def up(system: System, kind: str, policy: str = "") -> None:
+async def create_with_policy(system: System, kind: str, policy: str = "") -> None:
     items = [*kinds.prerequisites(kind), kinds.subject(kind)]
     if policy:
         items[-1]["metadata"]["annotations"] = {POLICY: policy}
@@ -36,14 +36,9 @@ async def up(system: System, kind: str, policy: str = "") -> None:
     await system.until(lambda: all_settled(system))
 
 
-async def another(system: System, kind: str, than: str) -> bool:
+async def has_new_resource(system: System, kind: str, old_id: str) -> bool:
     live = await system.get(kind, kinds.name(kind))
-    return live is not None and is_settled(live) and live["status"]["resourceID"] != than
-
-
-async def loss_is_reported(system: System, kind: str) -> bool:
-    live = await system.get(kind, kinds.name(kind))
-    return live is not None and condition(live, "Ready").get("reason") == "ExternallyDeleted"
+    return live is not None and is_settled(live) and live["status"]["resourceID"] != old_id
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
@@ -51,10 +46,10 @@ async def loss_is_reported(system: System, kind: str) -> bool:
 @pytest.mark.sample(6)
 async def test_a_lost_resource_is_recreated(kind: str) -> None:
     """This is the default if no data is lost with the resource. For other kinds the annotation asks for it."""
-    async with running_system(environ=SOON) as system:
-        await up(system, kind, policy="" if kind_data(kind).recreated else "recreate")
-        gone = await remove(system, kind)
-        await system.until(lambda: another(system, kind, gone), within=120)
+    async with running_system(environ=FAST_POLLING) as system:
+        await create_with_policy(system, kind, policy="" if kind_data(kind).recreated else "recreate")
+        lost_id = await delete_in_cloud(system, kind)
+        await system.until(lambda: has_new_resource(system, kind, lost_id), within=120)
         assert len(await system.resources(kind)) == 1
         await assert_no_duplicates(system)
 
@@ -65,20 +60,20 @@ async def test_a_lost_resource_is_recreated(kind: str) -> None:
 @pytest.mark.sample(6)
 async def test_a_lost_resource_is_reported(kind: str) -> None:
     """The message has the lost ID and nothing is created. With the annotation, the operator creates a new resource."""
-    async with running_system(environ=SOON) as system:
-        await up(system, kind, policy="report" if kind_data(kind).recreated else "")
+    async with running_system(environ=FAST_POLLING) as system:
+        await create_with_policy(system, kind, policy="report" if kind_data(kind).recreated else "")
         writes = len(await system.writes())
-        gone = await remove(system, kind)
-        await system.until(lambda: loss_is_reported(system, kind))
+        lost_id = await delete_in_cloud(system, kind)
+        await system.until_reason(kind, kinds.name(kind), "ExternallyDeleted")
         await asyncio.sleep(90)
         live = await system.get(kind, kinds.name(kind))
         assert live is not None
-        assert (live["status"]["phase"], live["status"]["resourceID"]) == ("Failed", gone)
+        assert (live["status"]["phase"], live["status"]["resourceID"]) == ("Failed", lost_id)
         assert condition(live, "Stalled")["status"] == "True"
-        assert gone in live["status"]["message"]
+        assert lost_id in live["status"]["message"]
         assert len(await system.writes()) == writes
         await system.patch(kind, kinds.name(kind), {"metadata": {"annotations": {POLICY: "recreate"}}})
-        await system.until(lambda: another(system, kind, gone), within=120)
+        await system.until(lambda: has_new_resource(system, kind, lost_id), within=120)
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
@@ -86,8 +81,8 @@ async def test_a_lost_resource_is_reported(kind: str) -> None:
 async def test_an_object_whose_resource_is_lost_can_be_deleted(kind: str) -> None:
     """The missing resource does not block the deletion."""
     async with running_system() as system:
-        await up(system, kind, policy="report")
-        await remove(system, kind)
+        await create_with_policy(system, kind, policy="report")
+        await delete_in_cloud(system, kind)
         await system.delete("Project", "shop")
         await until_all_deleted(system)
 
@@ -109,10 +104,10 @@ async def test_deletions_wait_for_the_server_that_needs_the_resources() -> None:
             assert blocker in status["message"], (kind, status["message"])
         assert (len(await system.writes()), len(await system.resources())) == (writes, resources)
         await system.delete("CloudServer", "shop")
-        await system.until(lambda: only_project(system), within=60)
+        await system.until(lambda: is_only_project_left(system), within=60)
         assert [row["kind"] for row in await system.resources()] == ["Project"]
         await assert_no_rejected_writes(system)
 
 
-async def only_project(system: System) -> bool:
+async def is_only_project_left(system: System) -> bool:
     return [(item["kind"], name_of(item)) for item in await system.objects()] == [("Project", "shop")]

@@ -8,39 +8,40 @@ from typing import Any
 import pytest
 
 from tests.kinds.data import kind_data
-from tests.kinds.samples import with_needs
+from tests.kinds.samples import sample_with_dependencies
 from tests.support import kinds
 from tests.support.checks import OWNER_TAG, condition, is_settled
+from tests.support.console import last_call_number
 from tests.support.manual_calls import HookCaller, manual_calls
 from tests.support.system import running_system
 from tests.support.types import Object
 
-SOON = {"ARUBA_LISTING_AGE": "10s"}
+FAST_POLLING = {"ARUBA_LISTING_AGE": "10s"}
 WITH_PUT = [kind for kind in kinds.ALL if kind_data(kind).put is not None]
 SYNCS = 100
 
 
-async def resource(hand: HookCaller) -> str:
-    return str((await hand.parent())["status"]["resourceID"])
+async def resource_id_of(caller: HookCaller) -> str:
+    return str((await caller.parent())["status"]["resourceID"])
 
 
-async def turned_round(hand: HookCaller) -> Object:
+async def reversed_tags(caller: HookCaller) -> Object:
     """Returns the resource's tags in reverse order."""
-    system, made = hand.system, await resource(hand)
-    [row] = [row for row in await system.resources(hand.kind) if row["id"] == made]
+    system, resource_id = caller.system, await resource_id_of(caller)
+    [row] = [row for row in await system.resources(caller.kind) if row["id"] == resource_id]
     return {"tags": list(reversed(row["tags"]))}
 
 
-async def synced(hand: HookCaller, times: int) -> Object:
+async def sync_repeatedly(caller: HookCaller, times: int) -> Object:
     """Reconciles several times, each with a new read of the cloud. Returns the last status."""
     status: Object = {}
     for _ in range(times):
         await asyncio.sleep(1.1)
-        answer = await hand.sync()
-        assert answer.code == 200
-        if answer.status != (await hand.parent()).get("status"):
-            await hand.write_status(answer.status)
-        status = answer.status
+        response = await caller.sync()
+        assert response.code == 200
+        if response.status != (await caller.parent()).get("status"):
+            await caller.write_status(response.status)
+        status = response.status
     return status
 
 
@@ -49,47 +50,47 @@ async def synced(hand: HookCaller, times: int) -> Object:
 @pytest.mark.field_case(15)
 async def test_another_spelling_is_no_drift(kind: str) -> None:
     """After 100 reads the operator has written nothing and the spec is unchanged. A real difference is still found."""
-    async with manual_calls(kind, settled=True, environ={"ARUBA_LISTING_AGE": "1s"}) as hand:
-        system, made, spec = hand.system, await resource(hand), (await hand.parent())["spec"]
+    async with manual_calls(kind, settled=True, environ={"ARUBA_LISTING_AGE": "1s"}) as caller:
+        system, resource_id, spec = caller.system, await resource_id_of(caller), (await caller.parent())["spec"]
         await system.set_quirks(uriCasing=True)
-        spelled = {"properties": {}, "metadata": {}, **kind_data(kind).spelled}
-        spelled["metadata"] = {**spelled["metadata"], **await turned_round(hand)}
-        await system.admin("POST", f"resources/{made}", spelled)
-        since = (await system.calls())[-1]["n"]
-        status = await synced(hand, SYNCS)
+        spelled = {"properties": {}, "metadata": {}, **kind_data(kind).other_spelling}
+        spelled["metadata"] = {**spelled["metadata"], **await reversed_tags(caller)}
+        await system.admin("POST", f"resources/{resource_id}", spelled)
+        since = await last_call_number(system)
+        status = await sync_repeatedly(caller, SYNCS)
         assert len(await system.calls(since)) >= SYNCS / 2
         assert await system.writes(since) == []
         assert is_settled({"status": status})
-        assert (await hand.parent())["spec"] == spec
+        assert (await caller.parent())["spec"] == spec
 
-        change, seen_by = kind_data(kind).drift
-        await system.admin("POST", f"resources/{made}", change)
-        status = await synced(hand, 3)
+        change, reaction = kind_data(kind).drift
+        await system.admin("POST", f"resources/{resource_id}", change)
+        status = await sync_repeatedly(caller, 3)
         writes = [call["method"] for call in await system.writes(since)]
-        if seen_by == "PUT":
+        if reaction == "PUT":
             assert writes == ["PUT"]
         else:
             assert writes == []
             assert condition({"status": status}, "Ready")["status"] == "False"
-            assert seen_by in status["message"]
+            assert reaction in status["message"]
 
 
-NONE = ("description", "folderId", "dataCenter")
+NULLABLE = ("description", "folderId", "dataCenter")
 """Null means that there is no description, that the project is in no folder, or that the volume has no zone."""
 
 
-def unsaid(kind: str) -> list[Object]:
+def changes_hiding_fields(kind: str) -> list[Object]:
     """Returns one change for each member of the kind's requests that hides its value."""
-    asked = {field.at.path.split(".")[0] for field in kinds.KINDS[kind].fields if field.at is not None}
-    members = sorted({*asked, *kind_data(kind).put({})} - {*NONE, *kind_data(kind).never_hidden})
+    requested = {field.at.path.split(".")[0] for field in kinds.KINDS[kind].fields if field.at is not None}
+    members = sorted({*requested, *kind_data(kind).put({})} - {*NULLABLE, *kind_data(kind).never_hidden})
     metadata = ["name", "location"] if kind_data(kind).put_has_region else ["name"]
     return [{"properties": {name: None}} for name in members] + [{"metadata": {name: None}} for name in metadata]
 
 
-def holes(body: Any) -> list[Any]:
+def nulls_in(body: Any) -> list[Any]:
     """Returns every null in a body."""
     if isinstance(body, dict | list):
-        return [hole for value in (body.values() if isinstance(body, dict) else body) for hole in holes(value)]
+        return [null for value in (body.values() if isinstance(body, dict) else body) for null in nulls_in(value)]
     return [body] if body is None else []
 
 
@@ -97,20 +98,20 @@ def holes(body: Any) -> list[Any]:
 @pytest.mark.sample(5)
 @pytest.mark.field_case(16)
 async def test_a_field_that_the_cloud_does_not_show(kind: str, subtests: pytest.Subtests) -> None:
-    for change in unsaid(kind):
+    for change in changes_hiding_fields(kind):
         with subtests.test(str(change)):
-            await hidden(kind, change)
+            await check_hidden_field(kind, change)
 
 
-async def hidden(kind: str, change: Object) -> None:
+async def check_hidden_field(kind: str, change: Object) -> None:
     """A missing field is no drift. A later PUT takes its value from the spec and contains no null.
 
     Tags and descriptions are not tested, since null means that there are none.
     """
-    async with running_system(environ=SOON) as system:
-        made = await kinds.create_subject(system, kind)
-        since = (await system.calls())[-1]["n"]
-        await system.admin("POST", f"resources/{made}", change)
+    async with running_system(environ=FAST_POLLING) as system:
+        resource_id = await kinds.create_subject(system, kind)
+        since = await last_call_number(system)
+        await system.admin("POST", f"resources/{resource_id}", change)
         await asyncio.sleep(35)
         assert await system.writes(since) == []
         assert is_settled(await system.get(kind, kinds.name(kind)) or {})
@@ -119,7 +120,7 @@ async def hidden(kind: str, change: Object) -> None:
         await asyncio.sleep(3)
         [put] = await system.writes(since)
         body = put["requestBody"]
-        assert holes(body) == []
+        assert nulls_in(body) == []
         assert set(body.get("properties", {})) == {*kind_data(kind).put({}), *kind_data(kind).put_repeats}
         assert (body["metadata"]["name"], "location" in body["metadata"]) == (
             kinds.name(kind),
@@ -133,12 +134,12 @@ async def hidden(kind: str, change: Object) -> None:
 @pytest.mark.field_case(16)
 async def test_a_field_that_the_cloud_does_not_show_for_kinds_without_put(kind: str) -> None:
     """The operator sends nothing, and the status keeps all IDs."""
-    async with running_system(environ=SOON) as system:
-        made = await kinds.create_subject(system, kind)
+    async with running_system(environ=FAST_POLLING) as system:
+        resource_id = await kinds.create_subject(system, kind)
         before = await system.status(kind, kinds.name(kind))
-        since = (await system.calls())[-1]["n"]
-        for name in kind_data(kind).shown:
-            await system.admin("POST", f"resources/{made}", {"properties": {name: None}})
+        since = await last_call_number(system)
+        for name in kind_data(kind).read_properties:
+            await system.admin("POST", f"resources/{resource_id}", {"properties": {name: None}})
             await asyncio.sleep(12)
             assert await system.writes(since) == []
             item = await system.get(kind, kinds.name(kind)) or {}
@@ -147,7 +148,7 @@ async def test_a_field_that_the_cloud_does_not_show_for_kinds_without_put(kind: 
             assert {key: item["status"].get(key) for key in ids} == ids
 
 
-CHOSEN: dict[str, Object] = {
+PLATFORM_VALUES: dict[str, Object] = {
     "Project": {"folderId": "5f0000000000000000000001"},
     "Subnet": {"dhcp": {"enabled": True, "range": {"start": "10.20.1.9", "count": 9, "last": "10.20.1.17"}, "dns": []}},
     "BlockStorage": {"type": "Performance", "bootable": False, "image": "LU24-001"},
@@ -160,13 +161,13 @@ CHOSEN: dict[str, Object] = {
 @pytest.mark.field_case(63)
 async def test_values_that_the_platform_chose(kind: str) -> None:
     """The operator neither copies these values into the spec nor changes them in the cloud."""
-    async with running_system(environ=SOON) as system:
-        items = with_needs(kind)
+    async with running_system(environ=FAST_POLLING) as system:
+        items = sample_with_dependencies(kind)
         await system.apply(*items)
         await system.until(system.all_active)
         item = await system.get(kind, "sample") or {}
-        since = (await system.calls())[-1]["n"]
-        chosen = CHOSEN.get(kind, {})
+        since = await last_call_number(system)
+        chosen = PLATFORM_VALUES.get(kind, {})
         await system.admin("POST", f"resources/{item['status']['resourceID']}", {"properties": chosen})
         await asyncio.sleep(25)
         assert await system.writes(since) == []
@@ -179,11 +180,11 @@ async def test_values_that_the_platform_chose(kind: str) -> None:
 @pytest.mark.field_case(65)
 async def test_power_state_is_no_drift() -> None:
     """A server is stopped or started in the console. It stays Ready, and status.cloudState shows the new state."""
-    async with running_system(environ=SOON) as system:
-        made = await kinds.create_subject(system, "CloudServer")
-        since = (await system.calls())[-1]["n"]
+    async with running_system(environ=FAST_POLLING) as system:
+        resource_id = await kinds.create_subject(system, "CloudServer")
+        since = await last_call_number(system)
         for state in ("Stopped", "Running", "PoweredOff", "Shutdown", "stopped"):
-            await system.admin("POST", f"resources/{made}", {"state": state})
+            await system.admin("POST", f"resources/{resource_id}", {"state": state})
             await asyncio.sleep(12)
             item = await system.get("CloudServer", "shop") or {}
             assert is_settled(item)

@@ -13,8 +13,9 @@ from tests.support.system import running_system
 
 
 @pytest.mark.kinds(*kinds.KINDS)
+@pytest.mark.sample(1)
 @pytest.mark.parametrize(("seed", "timings"), [(1, FAST), (2, FAST), (3, REALISTIC)], ids=["1", "2", "realistic"])
-async def test_in_any_order_they_become_ready_and_go_with_their_project(seed, timings):
+async def test_the_samples_become_ready_in_any_order_and_are_deleted_with_their_project(seed, timings):
     items = all_samples()
     assert {item["kind"] for item in items} == kinds.KINDS.keys()
     async with running_system(seed=seed, timings=timings) as system:

@@ -31,7 +31,7 @@ from tests.support.kinds import live_subject
 from tests.support.system import System, running_system
 from tests.support.types import Object
 
-SOON = {"ARUBA_LISTING_AGE": "10s"}
+FAST_POLLING = {"ARUBA_LISTING_AGE": "10s"}
 BERGAMO = {"value": "ITBG-Bergamo"}
 RENAMED = "named-at-console"
 
@@ -52,36 +52,43 @@ def without_owner_tag(body: Object) -> Object:
     return {**body, "metadata": {**body["metadata"], "tags": rest}}
 
 
-async def changed_at_console(system: System, kind: str, made: str) -> None:
+async def changed_at_console(system: System, kind: str, resource_id: str) -> None:
     """Changes the resource long after the operator last read it."""
     if kind_data(kind).put is None:
         return
     await asyncio.sleep(400)
-    change = {"metadata": {"name": RENAMED}, "properties": kind_data(kind).console}
-    await system.admin("POST", f"resources/{made}", change)
+    change = {"metadata": {"name": RENAMED}, "properties": kind_data(kind).console_properties}
+    await system.admin("POST", f"resources/{resource_id}", change)
 
 
-async def right_call(system: System, kind: str, field: str, before: Any, call: Object) -> None:
+async def check_request(system: System, kind: str, field: str, before: Any, call: Object) -> None:
     """Checks that the request changes the field from `before` to the value in the spec, and nothing else."""
     item = await system.get(kind, kinds.name(kind)) or {}
-    made = item["status"]["resourceID"]
+    resource_id = item["status"]["resourceID"]
     if field == "powerState":
-        assert (call["path"].rsplit("/", 2)[1:], call["status"]) == ([made, f"power{item['spec'][field].lower()}"], 202)
+        assert (call["path"].rsplit("/", 2)[1:], call["status"]) == (
+            [resource_id, f"power{item['spec'][field].lower()}"],
+            202,
+        )
         return
     if field not in ACTIONS:
-        assert (call["method"], call["path"].rsplit("/", 1)[1], call["status"] < 300) == ("PUT", made, True)
+        assert (call["method"], call["path"].rsplit("/", 1)[1], call["status"] < 300) == ("PUT", resource_id, True)
         created = (await kinds.create_requests(system, kind))[-1]["requestBody"]["properties"]
         repeated = {name: created[name] for name in kind_data(kind).put_repeats}
         assert without_owner_tag(call["requestBody"]) == put_body(kind, item["spec"], repeated)
         return
     action = ACTIONS[field]
-    assert (call["method"], call["path"].rsplit("/", 2)[1:], call["status"]) == ("POST", [made, action.name], 202)
-    was, now = (
+    assert (call["method"], call["path"].rsplit("/", 2)[1:], call["status"]) == (
+        "POST",
+        [resource_id, action.name],
+        202,
+    )
+    old_uris, new_uris = (
         set(await referenced_uris(system, field, before)),
         set(await referenced_uris(system, field, item["spec"].get(field))),
     )
     body = {name: sorted(member["uri"] for member in members) for name, members in call["requestBody"].items()}
-    assert body == {action.add: sorted(now - was), action.remove: sorted(was - now)}
+    assert body == {action.add: sorted(new_uris - old_uris), action.remove: sorted(old_uris - new_uris)}
 
 
 @pytest.mark.quick
@@ -94,17 +101,17 @@ def test_the_test_data_has_every_mutable_field() -> None:
 @pytest.mark.quick
 @pytest.mark.parametrize("kind", sorted({kind for kind, _ in EDITABLE_FIELDS}))
 async def test_an_edit_sends_one_request_with_the_right_body(kind: str, subtests: pytest.Subtests) -> None:
-    for field in (field for of, field in EDITABLE_FIELDS if of == kind):
+    for field in (field for field_kind, field in EDITABLE_FIELDS if field_kind == kind):
         with subtests.test(field):
-            await edited(kind, field)
+            await check_edit(kind, field)
 
 
-async def edited(kind: str, field: str) -> None:
+async def check_edit(kind: str, field: str) -> None:
     """A PUT keeps the values that somebody set in the console. An action has only the difference."""
     async with running_system() as system:
         await system.set_quirks(dropsTags={})
-        made = await create_for_edits(system, kind, field)
-        await changed_at_console(system, kind, made)
+        resource_id = await create_for_edits(system, kind, field)
+        await changed_at_console(system, kind, resource_id)
         await asyncio.sleep(1)
         before = initial_value(kind, field)
         for value in edit_values(kind, field):
@@ -113,10 +120,10 @@ async def edited(kind: str, field: str) -> None:
                 await edit(system, kind, field, value)
                 await system.until(lambda: is_up_to_date(system, kind), within=20)
             assert phase_sequence(history.of(kind, kinds.name(kind)))[-2:] == ["Updating", "Active"]
-            assert cloud_value(system, kind, made, field) == await as_cloud_value(system, field, value)
+            assert cloud_value(system, kind, resource_id, field) == await as_cloud_value(system, field, value)
             await asyncio.sleep(30)
             [call] = await system.writes(since)
-            await right_call(system, kind, field, before, call)
+            await check_request(system, kind, field, before, call)
             assert await is_up_to_date(system, kind)
             before = value
 
@@ -145,11 +152,11 @@ async def test_another_order_of_a_list_sends_nothing(kind: str, field: str) -> N
 
 async def test_a_volume_accepts_only_hourly_billing() -> None:
     """Another period in the spec is rejected before any call. One in the cloud is corrected (api §8.8)."""
-    async with running_system(environ=SOON) as system:
-        made = await create_for_edits(system, "BlockStorage")
+    async with running_system(environ=FAST_POLLING) as system:
+        resource_id = await create_for_edits(system, "BlockStorage")
         since = await last_call_number(system)
         await edit(system, "BlockStorage", "billingPeriod", "Month")
-        await system.until(lambda: _refused(system), within=10)
+        await system.until(lambda: _is_stalled(system), within=10)
         item = await system.get("BlockStorage", "shop") or {}
         assert condition(item, "Active")["reason"] == "IntentionValidationFailed"
         assert "[HourlyOnly]" in item["status"]["message"]
@@ -158,38 +165,38 @@ async def test_a_volume_accepts_only_hourly_billing() -> None:
         await system.until(lambda: is_up_to_date(system, "BlockStorage"), within=10)
         assert await system.writes(since) == []
         change = {"metadata": {"name": RENAMED}, "properties": {"billingPeriod": "Month"}}
-        await system.admin("POST", f"resources/{made}", change)
-        await system.until(lambda: _hourly(system, made), within=30)
+        await system.admin("POST", f"resources/{resource_id}", change)
+        await system.until(
+            lambda: cloud_value(system, "BlockStorage", resource_id, "billingPeriod") == "Hour", within=30
+        )
         [call] = await system.writes(since)
-        await right_call(system, "BlockStorage", "billingPeriod", "Month", call)
+        await check_request(system, "BlockStorage", "billingPeriod", "Month", call)
 
 
-async def _refused(system: System) -> bool:
+async def _is_stalled(system: System) -> bool:
     return condition(await system.get("BlockStorage", "shop") or {}, "Stalled")["status"] == "True"
-
-
-async def _hourly(system: System, made: str) -> bool:
-    return cloud_value(system, "BlockStorage", made, "billingPeriod") == "Hour"
 
 
 @pytest.mark.parametrize("kind", [kind for kind in kinds.ALL if kind_data(kind).put is None])
 async def test_kinds_without_put_never_send_one(kind: str) -> None:
-    """This holds for every edit and every change in the cloud."""
+    """Neither an edit nor a change in the cloud causes a PUT."""
     fields = sorted(kinds.KINDS[kind].mutable)
-    async with running_system(environ=SOON) as system:
-        made = await create_for_edits(system, kind, *fields)
+    async with running_system(environ=FAST_POLLING) as system:
+        resource_id = await create_for_edits(system, kind, *fields)
         for field in fields:
             await edit(system, kind, field, edit_values(kind, field)[0])
-        await system.admin("POST", f"resources/{made}", {"metadata": {"tags": ["from-console"], "name": RENAMED}})
+        await system.admin(
+            "POST", f"resources/{resource_id}", {"metadata": {"tags": ["from-console"], "name": RENAMED}}
+        )
         await asyncio.sleep(25)
         assert await system.calls(method="PUT") == []
         for field in fields:
             wanted = await as_cloud_value(system, field, edit_values(kind, field)[0])
-            assert cloud_value(system, kind, made, field) == wanted
+            assert cloud_value(system, kind, resource_id, field) == wanted
 
 
 def refused_by_schema(kind: str, name: str, value: Any) -> bool:
-    """Of a reference, the schema guards only whether it is there. The operator checks where it leads."""
+    """For a reference, the schema checks only that it is not added or removed. The operator checks its target."""
     field = kinds.KINDS[kind].by_name[name]
     return field.to is None or (field.inherited is None and None in (value, initial_value(kind, name)))
 
@@ -212,9 +219,9 @@ async def test_the_api_server_rejects_an_edit_of_an_immutable_field(kind: str) -
         for field, value in edits:
             if value is None and initial_value(kind, field) == kinds.KINDS[kind].by_name[field].default:
                 continue  # the schema's default is the subject's value
-            answer = await try_patch(system, kind, nest_value(field, value))
-            assert answer.status_code == 422, (field, value)
-            assert f"spec.{field}" in answer.json()["message"]
+            response = await try_patch(system, kind, nest_value(field, value))
+            assert response.status_code == 422, (field, value)
+            assert f"spec.{field}" in response.json()["message"]
         await asyncio.sleep(60)
         assert await live_subject(system, kind) == before
         assert await system.writes(since) == []

@@ -51,7 +51,7 @@ def test_the_test_data_fits_the_new_kind_and_overwrites_none(root, monkeypatch):
     add_kind(monkeypatch, root / "hooks" / "aruba" / "kinds", "registry")
     kind, data = discover()["Registry"], runpy.run_path(str(folder / "registry.py"))["DATA"]
     assert (data.plural, set(data.edits)) == ("registries", kind.mutable)
-    assert {*data.edits, *data.fixed, "tenant"} == {field.name for field in kind.fields}
+    assert {*data.edits, *data.immutable, "tenant"} == {field.name for field in kind.fields}
     kind.spec.model_validate(data.spec)
 
 

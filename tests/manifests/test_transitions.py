@@ -78,7 +78,7 @@ def test_the_immutable_fields_have_a_rule_with_a_message(crd_of, kind):
     }
     references = {field.name for field in CATALOG[kind].references}
     growing = {"sizeGB": "grow", "kubernetesVersion": "be raised", "highAvailability": "be turned on or raised"}
-    assert set(rules) - set(growing) - references == set(kind_data(kind).fixed) - references - set(
+    assert set(rules) - set(growing) - references == set(kind_data(kind).immutable) - references - set(
         CATALOG[kind].replace.fields
     )
     for name, rule in rules.items():

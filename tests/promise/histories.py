@@ -1,7 +1,4 @@
-"""Two recordings for the promise tests: a complete life, and a run in which objects get stuck and recover.
-
-conftest.py makes each at most once per session. A recording is plain data, so tests can share it.
-"""
+"""Two recorded histories for the promise tests: a complete lifecycle, and objects that get stuck and recover."""
 
 from __future__ import annotations
 
@@ -14,28 +11,25 @@ from tests.support.manifests import cloud_object, project, ref, vpc
 from tests.support.stacks import stack_of
 from tests.support.system import System, running_system
 from tests.support.time import virtual_loop
+from tests.support.types import Object
 
-REST = 700.0
+IDLE_SECONDS = 700.0
 """Seconds without any change while everything is Active. All objects are read at least twice in this time."""
 MINUTE = 60.0
 
 
 def record(history: Callable[[], Awaitable[History]]) -> History:
     with asyncio.Runner(loop_factory=virtual_loop) as runner:
-        return runner.run(_finish(history))
+        return runner.run(history())
 
 
-async def _finish(history: Callable[[], Awaitable[History]]) -> History:
-    return await history()
-
-
-async def whole_life() -> History:
-    """Runs the nine published kinds at the platform's pace and deletes them through their Project."""
+async def whole_lifecycle() -> History:
+    """Creates the nine published kinds with realistic timings, and deletes them through their Project."""
     async with running_system(timings=REALISTIC) as system, recording(system) as history:
         await system.apply(*reversed(stack_of("full")))
         await system.until(system.all_active, within=300, every=1)
         history.marks["active"] = system.clock.now()
-        await asyncio.sleep(REST)
+        await asyncio.sleep(IDLE_SECONDS)
         history.marks["delete"] = system.clock.now()
         await system.delete("Project", "shop")
         await system.until(system.all_gone, every=1)
@@ -50,7 +44,7 @@ async def stuck_and_recovered() -> History:
     """
     async with running_system() as system, recording(system) as history:
         await system.set_quirks(neverSettle="VPC")
-        await system.inject_faults(broken("POST", "elasticIps$"), broken("DELETE", "keyPairs/"))
+        await system.inject_faults(server_error("POST", "elasticIps$"), server_error("DELETE", "keyPairs/"))
         await system.apply(project(), vpc(), vpc("net-b"), address(), key())
         await system.until(lambda: has_phase(system, "KeyPair", "key-a", "Active"))
         await system.delete("KeyPair", "key-a")
@@ -66,7 +60,7 @@ async def stuck_and_recovered() -> History:
     return history
 
 
-def broken(method: str, path: str) -> dict[str, object]:
+def server_error(method: str, path: str) -> dict[str, object]:
     """Returns a fault that answers 500 with a detail to every matching call."""
     body = {"title": "Internal Server Error", "status": 500, "detail": "the storage of this service is down"}
     return {"match": {"method": method, "path": path}, "times": None, "then": {"status": 500, "body": body}}
@@ -83,6 +77,14 @@ def key(name: str = "key-a") -> dict[str, object]:
 
 async def has_phase(system: System, kind: str, name: str, phase: str, namespace: str = "default") -> bool:
     return (await system.status(kind, name, namespace)).get("phase") == phase
+
+
+async def until_phase(
+    system: System, kind: str, name: str, phase: str, namespace: str = "default", within: float | None = None
+) -> Object:
+    """Waits until the object has the phase, and returns the object."""
+    await system.until(lambda: has_phase(system, kind, name, phase, namespace), within)
+    return await system.get(kind, name, namespace) or {}
 
 
 async def set_state(system: System, kind: str, name: str, state: str, **change: object) -> None:

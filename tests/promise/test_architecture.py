@@ -1,4 +1,4 @@
-"""Chapter "Architecture" (EN-01, EN-02)."""
+"""The promises EN-01, EN-02 of aruba-operator.md, about the topic "Architecture"."""
 
 from __future__ import annotations
 
@@ -15,44 +15,40 @@ async def test_resources_are_managed_declaratively() -> None:
         assert await system.calls() == []
         await system.apply(vpc(tags=["front"]), project(description="Web shop"))
         await system.until(system.all_active)
-        made = {row["kind"]: row for row in await system.resources()}
-        assert {kind: row["name"] for kind, row in made.items()} == {"Project": "prj-a", "VPC": "net-a"}
-        assert set(made["VPC"]["tags"]) - owner_tags(made["VPC"]) == {"front"}
+        resources = {row["kind"]: row for row in await system.resources()}
+        assert {kind: row["name"] for kind, row in resources.items()} == {"Project": "prj-a", "VPC": "net-a"}
+        assert set(resources["VPC"]["tags"]) - owner_tags(resources["VPC"]) == {"front"}
         bodies = [call["requestBody"] for call in await system.writes()]
         assert [body["metadata"]["name"] for body in bodies] == ["prj-a", "net-a"]
         assert bodies[0]["properties"]["description"] == "Web shop"
 
 
 @pytest.mark.promise("EN-02")
-async def test_cluster_and_cloud_are_brought_together_and_kept_so() -> None:
+async def test_the_cloud_is_kept_in_line_with_the_cluster() -> None:
     """A VPC is created, restored after somebody deleted it in the console, updated and deleted."""
     async with running_system() as system:
         await system.apply(project(), vpc())
         await system.until(system.all_active)
         (before,) = await system.resources("VPC")
         await system.admin("DELETE", f"resources/{before['id']}")
-        await system.until(lambda: _another(system, before["id"]), within=300 * 1.1 + 10, every=2)
+        await system.until(lambda: _has_new_resource(system, before["id"]), within=300 * 1.1 + 10, every=2)
         (after,) = await system.resources("VPC")
         assert after["name"] == "net-a"
         assert (await system.status("VPC", "net-a"))["resourceID"] == after["id"]
         await system.patch("VPC", "net-a", {"spec": {"tags": ["blue", "green"]}})
-        await system.until(lambda: _tagged(system, {"blue", "green"}))
+        await system.until(lambda: _has_tags(system, {"blue", "green"}))
         await system.until(system.all_active)
         await system.delete("VPC", "net-a")
-        await system.until(lambda: _gone(system), every=1)
+        await system.until_gone("VPC", "net-a")
         assert await system.resources("VPC") == []
         assert (await system.status("Project", "prj-a"))["phase"] == "Active"
 
 
-async def _another(system: System, resource_id: str) -> bool:
+async def _has_new_resource(system: System, resource_id: str) -> bool:
     status = await system.status("VPC", "net-a")
     return status["phase"] == "Active" and status["resourceID"] != resource_id
 
 
-async def _tagged(system: System, tags: set[str]) -> bool:
+async def _has_tags(system: System, tags: set[str]) -> bool:
     (row,) = await system.resources("VPC")
     return tags <= set(row["tags"])
-
-
-async def _gone(system: System) -> bool:
-    return await system.get("VPC", "net-a") is None

@@ -1,4 +1,4 @@
-"""Chapter "Conditions" (EN-18 to EN-26)."""
+"""The promises EN-18 to EN-26 of aruba-operator.md, about the topic "Conditions"."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from itertools import pairwise
 
 import pytest
 
-from tests.promise.histories import has_phase
+from tests.promise.histories import has_phase, until_phase
 from tests.support.checks import condition, phase_conditions
 from tests.support.history import History, ObjectVersion, arrival_time, first_in_phase, phase_steps
 from tests.support.manifests import project, vpc
@@ -28,29 +28,29 @@ KUBERNETES_REASON = re.compile(r"[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?")
 TIME = re.compile(r"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ")
 
 
-def told(*histories: History) -> list[ObjectVersion]:
-    return [frame for history in histories for frame in history.with_status()]
+def versions_with_status(*histories: History) -> list[ObjectVersion]:
+    return [version for history in histories for version in history.with_status()]
 
 
 @pytest.mark.promise("EN-18")
-def test_conditions_are_kubernetes_conditions(life: History, stuck: History) -> None:
-    for frame in told(life, stuck):
-        conditions = frame.status["conditions"]
+def test_conditions_are_kubernetes_conditions(lifecycle: History, stuck: History) -> None:
+    for version in versions_with_status(lifecycle, stuck):
+        conditions = version.status["conditions"]
         assert len({c["type"] for c in conditions}) == len(conditions)
         for item in conditions:
             assert set(item) == {"type", "status", "reason", "message", "lastTransitionTime", "observedGeneration"}
             assert item["status"] in ("True", "False", "Unknown")
             assert KUBERNETES_REASON.fullmatch(item["reason"])
             assert TIME.fullmatch(item["lastTransitionTime"])
-            assert datetime.fromisoformat(item["lastTransitionTime"]) <= frame.at
-            assert item["observedGeneration"] <= frame.meta["generation"]
+            assert datetime.fromisoformat(item["lastTransitionTime"]) <= version.at
+            assert item["observedGeneration"] <= version.meta["generation"]
         assert {"Ready", "Stalled"} <= {c["type"] for c in conditions}
-    for frames in [*life.objects().values(), *stuck.objects().values()]:
-        _moves_only_with_its_status([frame for frame in frames if frame.status.get("conditions")])
+    for versions in [*lifecycle.objects().values(), *stuck.objects().values()]:
+        _check_transition_times([version for version in versions if version.status.get("conditions")])
 
 
-def _moves_only_with_its_status(frames: list[ObjectVersion]) -> None:
-    for before, after in pairwise(frames):
+def _check_transition_times(versions: list[ObjectVersion]) -> None:
+    for before, after in pairwise(versions):
         for item in after.status["conditions"]:
             old = condition(before.object, item["type"])
             if old and old["status"] == item["status"]:
@@ -60,12 +60,12 @@ def _moves_only_with_its_status(frames: list[ObjectVersion]) -> None:
 
 
 @pytest.mark.promise("EN-19")
-def test_the_condition_is_named_after_the_phase_and_its_reason_refines_it(life: History, stuck: History) -> None:
-    for frame in told(life, stuck):
-        standing = [c for c in phase_conditions(frame.object).values() if c["status"] == "True"]
-        assert [c["type"] for c in standing] == [frame.phase]
-        assert {c["reason"] for c in phase_conditions(frame.object).values()} <= REASONS
-    assert phase_steps(life.of("VPC")) == [
+def test_the_condition_is_named_after_the_phase_and_its_reason_refines_it(lifecycle: History, stuck: History) -> None:
+    for version in versions_with_status(lifecycle, stuck):
+        current = [c for c in phase_conditions(version.object).values() if c["status"] == "True"]
+        assert [c["type"] for c in current] == [version.phase]
+        assert {c["reason"] for c in phase_conditions(version.object).values()} <= REASONS
+    assert phase_steps(lifecycle.of("VPC")) == [
         "Pending/Synchronized",
         "Creating/ShallSynchronize",
         "Creating/Synchronizing",
@@ -75,71 +75,77 @@ def test_the_condition_is_named_after_the_phase_and_its_reason_refines_it(life: 
         "Deleting/Synchronizing",
         "Deleted/Synchronized",
     ]
-    done = condition(first_in_phase(life.of("VPC"), "Active").object, "Creating")
+    done = condition(first_in_phase(lifecycle.of("VPC"), "Active").object, "Creating")
     assert (done["status"], done["reason"]) == ("False", "Synchronized")
 
 
-def calls_of(life: History, kind: str, name: str) -> tuple[datetime, datetime]:
+def create_and_delete_times(lifecycle: History, kind: str, name: str) -> tuple[datetime, datetime]:
     """Returns the times at which the POST and the DELETE of the object's resource arrived."""
-    resource_id = first_in_phase(life.of(kind, name), "Active").status["resourceID"]
-    row = next(row for row in life.resources if row["id"] == resource_id)
+    resource_id = first_in_phase(lifecycle.of(kind, name), "Active").status["resourceID"]
+    row = next(row for row in lifecycle.resources if row["id"] == resource_id)
     collection, _, _ = row["uri"].rpartition("/")
-    posts = [c for c in life.sent("POST") if c["path"] == collection and c["requestBody"]["metadata"]["name"] == name]
-    (delete,) = [c for c in life.sent("DELETE") if c["path"].endswith(f"/{resource_id}")]
+    posts = [
+        c for c in lifecycle.sent("POST") if c["path"] == collection and c["requestBody"]["metadata"]["name"] == name
+    ]
+    (delete,) = [c for c in lifecycle.sent("DELETE") if c["path"].endswith(f"/{resource_id}")]
     assert len(posts) == 1
     return arrival_time(posts[0]), arrival_time(delete)
 
 
 @pytest.mark.promise("EN-20")
-def test_shall_synchronize_means_recorded_and_not_yet_sent(life: History) -> None:
+def test_shall_synchronize_means_recorded_and_not_yet_sent(lifecycle: History) -> None:
     recorded = 0
-    for (kind, name), frames in life.objects().items():
-        made, ended = calls_of(life, kind, name)
-        written = [after for before, after in pairwise(frames) if after.status != before.status]
-        for frame in [frame for frame in written if frame.reason == "ShallSynchronize"]:
-            assert frame.at < (made if frame.phase == "Creating" else ended)
-        intent = first_in_phase(frames, "Creating", "ShallSynchronize")
+    for (kind, name), versions in lifecycle.objects().items():
+        created, deleted = create_and_delete_times(lifecycle, kind, name)
+        written = [after for before, after in pairwise(versions) if after.status != before.status]
+        for version in [version for version in written if version.reason == "ShallSynchronize"]:
+            assert version.at < (created if version.phase == "Creating" else deleted)
+        intent = first_in_phase(versions, "Creating", "ShallSynchronize")
         assert intent.meta["annotations"]["arubacloud.com/create-pending"] == f"none {intent.meta['uid']}"
         recorded += 1
     assert recorded == 11
 
 
 @pytest.mark.promise("EN-21")
-def test_synchronizing_means_sent_and_not_yet_confirmed(life: History) -> None:
-    for (kind, name), frames in life.objects().items():
-        made, ended = calls_of(life, kind, name)
-        sent = first_in_phase(frames, "Creating", "Synchronizing")
-        assert made <= sent.at < first_in_phase(frames, "Active").at
-        assert ended <= first_in_phase(frames, "Deleting", "Synchronizing").at < first_in_phase(frames, "Deleted").at
+def test_synchronizing_means_sent_and_not_yet_confirmed(lifecycle: History) -> None:
+    for (kind, name), versions in lifecycle.objects().items():
+        created, deleted = create_and_delete_times(lifecycle, kind, name)
+        sent = first_in_phase(versions, "Creating", "Synchronizing")
+        assert created <= sent.at < first_in_phase(versions, "Active").at
+        assert (
+            deleted <= first_in_phase(versions, "Deleting", "Synchronizing").at < first_in_phase(versions, "Deleted").at
+        )
         assert condition(sent.object, "Ready")["status"] == "False"
-        looks = [c for c in life.sent("GET") if sent.at <= arrival_time(c) <= first_in_phase(frames, "Active").at]
-        assert looks, f"{kind} {name} was believed without a look"
+        reads = [
+            c for c in lifecycle.sent("GET") if sent.at <= arrival_time(c) <= first_in_phase(versions, "Active").at
+        ]
+        assert reads, f"{kind} {name} became Active without a read"
 
 
 @pytest.mark.promise("EN-22")
-def test_synchronized_means_confirmed_and_stable(life: History) -> None:
+def test_synchronized_means_confirmed_and_stable(lifecycle: History) -> None:
     """An Active object is settled in the cloud, and then nothing changes."""
     ready = {"", "Active", "NotUsed", "Used", "InUse", "Reserved", "Running"}
-    for frame in told(life):
-        if frame.phase == "Active":
-            assert frame.reason == "Synchronized"
-            assert condition(frame.object, "Ready")["status"] == "True"
-            assert frame.status.get("cloudState", "") in ready
-            assert frame.status["resourceID"] in {row["id"] for row in life.resources}
-    still = [f for f in life.frames if life.marks["active"] < f.at < life.marks["delete"]]
-    assert still == []
-    quiet = [c for c in life.calls if life.marks["active"] < arrival_time(c) < life.marks["delete"]]
-    assert {c["method"] for c in quiet} == {"GET"}
+    for version in versions_with_status(lifecycle):
+        if version.phase == "Active":
+            assert version.reason == "Synchronized"
+            assert condition(version.object, "Ready")["status"] == "True"
+            assert version.status.get("cloudState", "") in ready
+            assert version.status["resourceID"] in {row["id"] for row in lifecycle.resources}
+    idle_changes = [f for f in lifecycle.versions if lifecycle.marks["active"] < f.at < lifecycle.marks["delete"]]
+    assert idle_changes == []
+    idle_calls = [c for c in lifecycle.calls if lifecycle.marks["active"] < arrival_time(c) < lifecycle.marks["delete"]]
+    assert {c["method"] for c in idle_calls} == {"GET"}
 
 
 @pytest.mark.promise("EN-23")
 def test_failed_means_timed_out_or_refused_by_the_api(stuck: History) -> None:
     timed_out = first_in_phase(stuck.of("VPC", "net-a"), "Failed")
     refused = first_in_phase(stuck.of("ElasticIP"), "Failed")
-    for frame in (timed_out, refused):
-        assert frame.reason == "Failed"
-        assert condition(frame.object, "Ready")["reason"] == "Timeout"
-        assert condition(frame.object, "Ready")["status"] == "False"
+    for version in (timed_out, refused):
+        assert version.reason == "Failed"
+        assert condition(version.object, "Ready")["reason"] == "Timeout"
+        assert condition(version.object, "Ready")["status"] == "False"
     assert "the storage of this service is down (HTTP 500)" in refused.status["message"]
     assert {c["status"] for c in stuck.sent("POST", "elasticIps") if arrival_time(c) < refused.at} == {500}
 
@@ -153,9 +159,7 @@ async def test_validation_failed_means_the_api_refused_the_request() -> None:
         wrong = {"title": "Validation", "status": 400, "errors": [{"field": "Tag", "message": "must not be blue"}]}
         await system.inject_faults({"match": match, "times": 1, "then": {"status": 400, "body": wrong}})
         await system.apply(project(), vpc(tags=["blue"]))
-        await system.until(lambda: has_phase(system, "VPC", "net-a", "Failed"))
-        item = await system.get("VPC", "net-a")
-        assert item is not None
+        item = await until_phase(system, "VPC", "net-a", "Failed")
         failed = condition(item, "Failed")
         assert (failed["status"], failed["reason"]) == ("True", "ValidationFailed")
         assert failed["message"].startswith("Failed ValidationFailed - ERROR [semantic]: ")
@@ -165,12 +169,12 @@ async def test_validation_failed_means_the_api_refused_the_request() -> None:
         assert [c["status"] for c in await system.calls(method="POST", path="vpcs")] == [400]
         await system.inject_faults({"match": match, "times": None, "then": {"status": 400, "body": body}})
         await system.apply(vpc("net-b"))
-        await system.until(lambda: has_phase(system, "VPC", "net-b", "Creating"))
-        await system.until(lambda: _tried(system, 2), within=60)
+        await until_phase(system, "VPC", "net-b", "Creating")
+        await system.until(lambda: _has_create_attempts(system, 2), within=60)
         assert await has_phase(system, "VPC", "net-b", "Creating")
 
 
-async def _tried(system: System, times: int) -> bool:
+async def _has_create_attempts(system: System, times: int) -> bool:
     posts = await system.calls(method="POST", path="vpcs")
     return sum(call["requestBody"]["metadata"]["name"] == "net-b" for call in posts) >= times
 
@@ -179,16 +183,14 @@ async def _tried(system: System, times: int) -> bool:
 async def test_intention_validation_failed_means_a_conflict_before_any_call() -> None:
     async with running_system() as system:
         await system.apply(project(tenant="t-100"), vpc(tenant="t-200"))
-        await system.until(lambda: has_phase(system, "VPC", "net-a", "Failed"))
-        item = await system.get("VPC", "net-a")
-        assert item is not None
+        item = await until_phase(system, "VPC", "net-a", "Failed")
         failed = condition(item, "Failed")
         assert (failed["status"], failed["reason"]) == ("True", "IntentionValidationFailed")
         assert failed["message"] == (
             "Failed IntentionValidationFailed - ERROR: validation failed: "
             "[TenantMustMatchProject] spec.tenant is 't-200', but Project default/prj-a has 't-100'"
         )
-        await system.until(lambda: has_phase(system, "Project", "prj-a", "Active"))
+        await until_phase(system, "Project", "prj-a", "Active")
         await asyncio.sleep(60)
         assert await system.calls(path="vpcs") == []
 
@@ -202,9 +204,7 @@ async def test_post_validation_failed_means_the_cloud_and_the_objects_disagree_a
         own = (await system.status("Project", "prj-a"))["resourceID"]
         found = (await system.status("VPC", "net-a"))["resourceID"]
         await system.admin("POST", f"resources/{found}", {"metadata": {"project": {"id": "a" * 24}}})
-        await system.until(lambda: has_phase(system, "VPC", "net-a", "Failed"))
-        item = await system.get("VPC", "net-a")
-        assert item is not None
+        item = await until_phase(system, "VPC", "net-a", "Failed")
         failed = condition(item, "Failed")
         assert (failed["status"], failed["reason"]) == ("True", "PostValidationFailed")
         assert failed["message"] == (
@@ -213,5 +213,5 @@ async def test_post_validation_failed_means_the_cloud_and_the_objects_disagree_a
         )
         assert item["status"]["resourceID"] == found
         await system.admin("POST", f"resources/{found}", {"metadata": {"project": {"id": own}}})
-        await system.until(lambda: has_phase(system, "VPC", "net-a", "Active"))
+        await until_phase(system, "VPC", "net-a", "Active")
         assert [c["method"] for c in await system.writes() if "vpcs" in c["path"]] == ["POST"]

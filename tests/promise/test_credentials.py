@@ -1,4 +1,7 @@
-"""Chapter "Authentication Modes" (EN-49 to EN-55). tests/process/vault repeats this with a real Vault."""
+"""The promises EN-49 to EN-55 of aruba-operator.md, about the topic "Authentication Modes".
+
+tests/process/vault repeats these tests with a real Vault.
+"""
 
 from __future__ import annotations
 
@@ -6,7 +9,7 @@ import pytest
 
 from hooks.aruba.settings import Settings
 from hooks.fakes.aruba_cloud import token_path
-from tests.promise.histories import has_phase
+from tests.promise.histories import until_phase
 from tests.support.history import History, first_in_phase
 from tests.support.manifests import name_of, project, ref, vpc
 from tests.support.stacks import stack_of
@@ -54,12 +57,12 @@ async def _token_calls(system: System) -> list[Object]:
 
 
 @pytest.mark.promise("EN-51")
-def test_tenant_may_be_given_on_each_resource(life: History) -> None:
+def test_tenant_may_be_given_on_each_resource(lifecycle: History) -> None:
     """Every object keeps its tenant. An annotation records the tenant whose credentials created the resource."""
-    for frames in life.objects().values():
-        frame = first_in_phase(frames, "Active")
-        assert frame.object["spec"]["tenant"] == "ARU-000001"
-        assert frame.meta["annotations"]["arubacloud.com/resource-tenant"] == f"ARU-000001 {frame.meta['uid']}"
+    for versions in lifecycle.objects().values():
+        version = first_in_phase(versions, "Active")
+        assert version.object["spec"]["tenant"] == "ARU-000001"
+        assert version.meta["annotations"]["arubacloud.com/resource-tenant"] == f"ARU-000001 {version.meta['uid']}"
 
 
 @pytest.mark.promise("EN-52")
@@ -80,7 +83,7 @@ async def test_with_vault_each_tenant_has_credentials_of_its_own() -> None:
 
 
 @pytest.mark.promise("EN-53")
-async def test_each_tenant_is_a_look_up_of_its_own() -> None:
+async def test_vault_is_read_once_per_tenant() -> None:
     """The operator reads one secret per tenant, not per object. A tenant without a secret is reported."""
     vault = FakeVault(t_1=("one", "s1"), t_2=("two", "s2"), t_3=("three", "s3"))
     async with running_system(**vault_options(vault)) as system:
@@ -90,10 +93,10 @@ async def test_each_tenant_is_a_look_up_of_its_own() -> None:
         await system.until(system.all_active)
         assert sorted(vault.reads) == ["t-1", "t-2", "t-3"]
         await system.apply(project("prj-lost", tenant="t-4"))
-        await system.until(lambda: _says(system, "prj-lost", "there is no secret kv/t-4"))
+        await system.until(lambda: _has_message(system, "prj-lost", "there is no secret kv/t-4"))
 
 
-async def _says(system: System, name: str, text: str) -> bool:
+async def _has_message(system: System, name: str, text: str) -> bool:
     return text in (await system.status("Project", name)).get("message", "")
 
 
@@ -105,11 +108,11 @@ async def test_tenant_can_be_changed_except_on_a_project() -> None:
     try:
         items = [*stack_of("full")]
         await system.apply(*items)
-        for made in (False, True):
+        for has_resource in (False, True):
             for item in items:
-                if made:
+                if has_resource:
                     await _with_resource(system, item)
-                await _change_tenant(system, item, "ARU-1" if made else "ARU-2")
+                await _change_tenant(system, item, "ARU-1" if has_resource else "ARU-2")
     finally:
         await system.kubernetes.aclose()
 
@@ -117,28 +120,28 @@ async def test_tenant_can_be_changed_except_on_a_project() -> None:
 async def _with_resource(system: System, item: Object) -> None:
     url = f"{API}/namespaces/default/{PLURALS[item['kind']]}/{name_of(item)}/status"
     patch = {"status": {"resourceID": "5da7", "phase": "Active"}}
-    answer = await system.kube.patch(url, json=patch, headers=MERGE_PATCH_HEADERS)
-    assert answer.status_code == 200
+    response = await system.kube.patch(url, json=patch, headers=MERGE_PATCH_HEADERS)
+    assert response.status_code == 200
 
 
 async def _change_tenant(system: System, item: Object, tenant: str) -> None:
     url = f"{API}/namespaces/default/{PLURALS[item['kind']]}/{name_of(item)}"
     patch = {"spec": {"tenant": tenant}}
-    answer = await system.kube.patch(url, json=patch, headers=MERGE_PATCH_HEADERS)
+    response = await system.kube.patch(url, json=patch, headers=MERGE_PATCH_HEADERS)
     if item["kind"] == "Project":
-        assert answer.status_code == 422
-        assert "spec.tenant" in answer.json()["message"]
-        assert "tenant is immutable" in answer.json()["message"]
+        assert response.status_code == 422
+        assert "spec.tenant" in response.json()["message"]
+        assert "tenant is immutable" in response.json()["message"]
     else:
-        assert answer.status_code == 200, answer.text
-        assert answer.json()["spec"]["tenant"] == tenant
+        assert response.status_code == 200, response.text
+        assert response.json()["spec"]["tenant"] == tenant
 
 
 @pytest.mark.promise("EN-55")
 async def test_a_wrong_tenant_is_corrected_in_place() -> None:
     async with running_system() as system:
         await system.apply(project(tenant="t-100"), vpc(tenant="t-999"))
-        await system.until(lambda: has_phase(system, "VPC", "net-a", "Failed"))
+        await until_phase(system, "VPC", "net-a", "Failed")
         before = await system.get("VPC", "net-a")
         await system.patch("VPC", "net-a", {"spec": {"tenant": "t-100"}})
         await system.until(system.all_active, within=10)

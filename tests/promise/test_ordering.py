@@ -1,4 +1,4 @@
-"""Chapter "Creation Ordering" (EN-34 to EN-40)."""
+"""The promises EN-34 to EN-40 of aruba-operator.md, about the topic "Creation Ordering"."""
 
 from __future__ import annotations
 
@@ -7,56 +7,58 @@ from datetime import datetime, timedelta
 
 import pytest
 
-from tests.promise.histories import has_phase
-from tests.promise.test_conditions import calls_of
+from tests.promise.histories import until_phase
+from tests.promise.test_conditions import create_and_delete_times
 from tests.support.history import History, first_in_phase
 from tests.support.manifests import TARGETS, project, references, vpc
 from tests.support.stacks import stack_of
 from tests.support.system import running_system
 from tests.support.types import Object
 
-TOGETHER = timedelta(seconds=0.5)
+PARALLEL_TOLERANCE = timedelta(seconds=0.5)
 
 
-def made(life: History, kind: str, name: str = "shop") -> datetime:
-    return calls_of(life, kind, name)[0]
+def create_time(lifecycle: History, kind: str, name: str = "shop") -> datetime:
+    return create_and_delete_times(lifecycle, kind, name)[0]
 
 
-def active(life: History, kind: str, name: str = "shop") -> datetime:
-    return first_in_phase(life.of(kind, name), "Active").at
+def active_time(lifecycle: History, kind: str, name: str = "shop") -> datetime:
+    return first_in_phase(lifecycle.of(kind, name), "Active").at
 
 
-def needed(item: Object) -> list[tuple[str, str]]:
+def dependencies_of(item: Object) -> list[tuple[str, str]]:
     """Returns everything that must be Active before the object is created. Data volumes are attached later."""
-    return [(TARGETS[field], one["name"]) for field, one in references(item) if field != "dataVolumeReferences"]
+    return [
+        (TARGETS[field], reference["name"]) for field, reference in references(item) if field != "dataVolumeReferences"
+    ]
 
 
 @pytest.mark.promise("EN-34")
-def test_creation_follows_dependency_order(life: History) -> None:
+def test_creation_follows_dependency_order(lifecycle: History) -> None:
     """The objects are applied in reverse order. Their resources are still created in order of dependency."""
-    for (kind, name), frames in life.objects().items():
-        for other in needed(frames[0].object):
-            assert active(life, *other) < made(life, kind, name), f"{kind} {name} before {other}"
-    assert [c["status"] for c in life.sent("POST")] == [201] * 11 + [202]
+    for (kind, name), versions in lifecycle.objects().items():
+        for other in dependencies_of(versions[0].object):
+            assert active_time(lifecycle, *other) < create_time(lifecycle, kind, name), f"{kind} {name} before {other}"
+    assert [c["status"] for c in lifecycle.sent("POST")] == [201] * 11 + [202]
 
 
 @pytest.mark.promise("EN-35")
-def test_pending_until_all_references_are_active(life: History) -> None:
+def test_pending_until_all_references_are_active(lifecycle: History) -> None:
     """An object stays Pending until its last reference is Active, and continues within a second."""
-    for (kind, name), frames in life.objects().items():
-        others = needed(frames[0].object)
+    for (kind, name), versions in lifecycle.objects().items():
+        others = dependencies_of(versions[0].object)
         if not others:
             continue
-        last = max(active(life, *other) for other in others)
-        waiting = [frame.phase for frame in frames if frame.phase and frame.at < last]
+        last = max(active_time(lifecycle, *other) for other in others)
+        waiting = [version.phase for version in versions if version.phase and version.at < last]
         assert set(waiting) == {"Pending"}, f"{kind} {name}"
-        assert last <= first_in_phase(frames, "Creating").at < last + timedelta(seconds=1), f"{kind} {name}"
+        assert last <= first_in_phase(versions, "Creating").at < last + timedelta(seconds=1), f"{kind} {name}"
 
 
 @pytest.mark.promise("EN-36")
-async def test_the_project_comes_first(life: History) -> None:
+async def test_the_project_comes_first(lifecycle: History) -> None:
     """While the Project is not Active, no other resource is requested."""
-    posts = life.sent("POST")
+    posts = lifecycle.sent("POST")
     assert posts[0]["path"] == "/projects"
     async with running_system() as system:
         await system.inject_faults(
@@ -87,7 +89,7 @@ async def test_a_vpc_waits_for_its_project() -> None:
 
 
 @pytest.mark.promise("EN-38")
-def test_five_kinds_wait_for_their_parents_and_start_in_parallel(life: History) -> None:
+def test_five_kinds_wait_for_their_parents_and_start_in_parallel(lifecycle: History) -> None:
     under_project = [
         ("BlockStorage", "shop"),
         ("BlockStorage", "shop-data"),
@@ -96,10 +98,10 @@ def test_five_kinds_wait_for_their_parents_and_start_in_parallel(life: History) 
     ]
     under_vpc = [("Subnet", "shop"), ("SecurityGroup", "shop")]
     for parent, group in [("Project", [*under_project, ("VPC", "shop")]), ("VPC", under_vpc)]:
-        starts = [made(life, *item) for item in group]
-        assert active(life, parent) < min(starts)
-        assert max(starts) < active(life, parent) + TOGETHER, "none waits for another"
-        assert max(starts) < min(active(life, *item) for item in group)
+        starts = [create_time(lifecycle, *item) for item in group]
+        assert active_time(lifecycle, parent) < min(starts)
+        assert max(starts) < active_time(lifecycle, parent) + PARALLEL_TOLERANCE, "none waits for another"
+        assert max(starts) < min(active_time(lifecycle, *item) for item in group)
 
 
 @pytest.mark.promise("EN-39")
@@ -108,7 +110,7 @@ async def test_a_rule_waits_for_its_group() -> None:
         items = stack_of("rules")
         group = next(item for item in items if item["kind"] == "SecurityGroup")
         await system.apply(*[item for item in items if item is not group])
-        await system.until(lambda: has_phase(system, "VPC", "shop", "Active"))
+        await until_phase(system, "VPC", "shop", "Active")
         await asyncio.sleep(60)
         for rule in await system.list("SecurityRule"):
             assert rule["status"]["phase"] == "Pending"
@@ -123,7 +125,7 @@ async def test_a_rule_waits_for_its_group() -> None:
         assert posts == ["projects", "vpcs", "securityGroups", "securityRules", "securityRules"]
 
 
-SEVEN = ["Project", "KeyPair", "BlockStorage", "VPC", "Subnet", "SecurityGroup", "ElasticIP"]
+SERVER_DEPENDENCIES = ["Project", "KeyPair", "BlockStorage", "VPC", "Subnet", "SecurityGroup", "ElasticIP"]
 
 
 @pytest.mark.promise("EN-40")
@@ -132,11 +134,13 @@ async def test_a_server_waits_for_all_it_refers_to() -> None:
     async with running_system() as system:
         items = [*stack_of("server"), *_server_without_address()]
         await system.apply(*[item for item in items if item["kind"] == "CloudServer"])
-        for kind in SEVEN:
+        for kind in SERVER_DEPENDENCIES:
             await asyncio.sleep(10)
             status = await system.status("CloudServer", "shop")
             assert status["phase"] == "Pending"
-            missing = {f"{item} default/shop does not exist" for item in SEVEN[SEVEN.index(kind) :]}
+            missing = {
+                f"{item} default/shop does not exist" for item in SERVER_DEPENDENCIES[SERVER_DEPENDENCIES.index(kind) :]
+            }
             assert set(status["message"].removeprefix("Waiting: ").partition(". ")[0].split("; ")) == missing
             await system.apply(*[item for item in items if item["kind"] == kind])
         await system.until(system.all_active)

@@ -1,4 +1,4 @@
-"""Chapter "Resource Ownership" (EN-03 to EN-09)."""
+"""The promises EN-03 to EN-09 of aruba-operator.md, about the topic "Resource Ownership"."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ import pytest
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crds
 from hooks.aruba.model.annotations import user_label
-from tests.promise.histories import has_phase
+from tests.promise.histories import has_phase, until_phase
 from tests.support.history import History, ObjectVersion, arrival_time
 from tests.support.stacks import stack_of
 from tests.support.system import System, running_system
@@ -36,15 +36,15 @@ USED_BY_SERVER = {
 }
 
 
-def at_rest(life: History) -> list[ObjectVersion]:
-    """Returns the last frame of every object before its Project is deleted."""
-    return [[f for f in frames if f.at <= life.marks["delete"]][-1] for frames in life.objects().values()]
+def last_active_versions(lifecycle: History) -> list[ObjectVersion]:
+    """Returns the last version of every object before its Project is deleted."""
+    return [[f for f in versions if f.at <= lifecycle.marks["delete"]][-1] for versions in lifecycle.objects().values()]
 
 
-def owner(frame: ObjectVersion) -> dict[str, str] | None:
+def owner(version: ObjectVersion) -> dict[str, str] | None:
     """Returns the object's owner. Annotation and label must agree."""
-    named = json.loads(frame.meta.get("annotations", {}).get("arubacloud.com/owner-references", "[]"))
-    labels = {k: v for k, v in frame.meta.get("labels", {}).items() if k.startswith("arubacloud.com/owner-")}
+    named = json.loads(version.meta.get("annotations", {}).get("arubacloud.com/owner-references", "[]"))
+    labels = {k: v for k, v in version.meta.get("labels", {}).items() if k.startswith("arubacloud.com/owner-")}
     assert labels == {f"arubacloud.com/owner-{entry['kind'].lower()}": entry["uid"] for entry in named}
     assert len(named) <= 1
     return named[0] if named else None
@@ -58,91 +58,89 @@ def schemas() -> dict[str, dict[str, dict[str, object]]]:
 
 
 @pytest.mark.promise("EN-03")
-def test_kinds_form_one_hierarchy(life: History) -> None:
-    owners = {frame.kind: named["kind"] for frame in at_rest(life) if (named := owner(frame))}
+def test_kinds_form_one_hierarchy(lifecycle: History) -> None:
+    owners = {version.kind: named["kind"] for version in last_active_versions(lifecycle) if (named := owner(version))}
     assert owners == OWNERS
     for kind in OWNERS:
-        line = [kind]
-        while line[-1] in owners:
-            line.append(owners[line[-1]])
-            assert len(line) <= len(OWNERS), f"a cycle: {line}"
-        assert line[-1] == "Project"
+        ancestors = [kind]
+        while ancestors[-1] in owners:
+            ancestors.append(owners[ancestors[-1]])
+            assert len(ancestors) <= len(OWNERS), f"a cycle: {ancestors}"
+        assert ancestors[-1] == "Project"
 
 
 @pytest.mark.promise("EN-04")
-def test_every_child_names_its_parent_by_a_reference_field(life: History) -> None:
+def test_every_child_names_its_parent_by_a_reference_field(lifecycle: History) -> None:
     for kind, parent in OWNERS.items():
         # A server may leave its Project to its VPC.
         assert PARENT_FIELDS[parent] in schemas()[kind]["properties" if kind == "CloudServer" else "required"]
-    for frame in at_rest(life):
-        named = owner(frame)
+    for version in last_active_versions(lifecycle):
+        named = owner(version)
         if named is not None:
-            reference = frame.object["spec"][PARENT_FIELDS[named["kind"]]]
+            reference = version.object["spec"][PARENT_FIELDS[named["kind"]]]
             assert reference == {"name": named["name"], "namespace": named["namespace"]}
 
 
 @pytest.mark.promise("EN-05")
-def test_cascade_delete_removes_children_before_the_parent(life: History) -> None:
-    deleted = [call["path"] for call in life.sent("DELETE")]
-    ids = {(frame.kind, frame.name): frame.status["resourceID"] for frame in at_rest(life)}
-    place = {key: next(i for i, path in enumerate(deleted) if path.endswith(ids[key])) for key in ids}
-    ended = {row["id"]: row["deletedAt"] for row in life.resources}
+def test_cascade_delete_removes_children_before_the_parent(lifecycle: History) -> None:
+    deleted = [call["path"] for call in lifecycle.sent("DELETE")]
+    ids = {(version.kind, version.name): version.status["resourceID"] for version in last_active_versions(lifecycle)}
+    position = {key: next(i for i, path in enumerate(deleted) if path.endswith(ids[key])) for key in ids}
+    deleted_at = {row["id"]: row["deletedAt"] for row in lifecycle.resources}
     assert len(deleted) == len(ids) == 11
-    for frame in at_rest(life):
-        named = owner(frame)
+    for version in last_active_versions(lifecycle):
+        named = owner(version)
         if named is not None:
-            above = (named["kind"], named["name"])
-            assert place[frame.kind, frame.name] < place[above]
-            assert ended[ids[frame.kind, frame.name]] < life.sent("DELETE")[place[above]]["time"], "gone before it"
+            parent = (named["kind"], named["name"])
+            assert position[version.kind, version.name] < position[parent]
+            assert deleted_at[ids[version.kind, version.name]] < lifecycle.sent("DELETE")[position[parent]]["time"], (
+                "a child is gone before its parent is deleted"
+            )
 
 
 @pytest.mark.promise("EN-06")
-async def test_each_owner_takes_its_children_with_it() -> None:
+async def test_each_owner_is_deleted_with_its_children() -> None:
     async with running_system() as system:
         await system.apply(*stack_of("network-and-volume"))
         await system.until(system.all_active)
         left = ["Project", "VPC", "Subnet", "SecurityGroup", "SecurityRule", "BlockStorage"]
-        for parent, taken in [
+        for parent, deleted_kinds in [
             ("SecurityGroup", {"SecurityGroup", "SecurityRule"}),
             ("VPC", {"VPC", "Subnet"}),
             ("Project", {"Project", "BlockStorage"}),
         ]:
             await system.delete(parent, "shop")
-            left = [kind for kind in left if kind not in taken]
-            await system.until(lambda: _has_gone(system, parent))  # noqa: B023 - awaited before the loop goes on
-            await system.until(lambda: _only(system, set(left)), within=1)  # noqa: B023
+            left = [kind for kind in left if kind not in deleted_kinds]
+            await system.until_gone(parent, "shop")
+            await system.until(lambda: _has_only(system, set(left)), within=1)  # noqa: B023
             assert {row["kind"] for row in await system.resources()} == set(left)
 
 
-async def _has_gone(system: System, kind: str) -> bool:
-    return await system.get(kind, "shop") is None
-
-
-async def _only(system: System, kinds: set[str]) -> bool:
+async def _has_only(system: System, kinds: set[str]) -> bool:
     items = await system.objects()
-    standing = all(item["status"]["phase"] == "Active" for item in items)
-    return standing and {item["kind"] for item in items} == kinds
+    current = all(item["status"]["phase"] == "Active" for item in items)
+    return current and {item["kind"] for item in items} == kinds
 
 
 @pytest.mark.promise("EN-07")
-def test_a_server_is_owned_by_its_project_and_refers_to_others(life: History) -> None:
-    frames = {(frame.kind, frame.name): frame for frame in at_rest(life)}
-    server = frames["CloudServer", "shop"]
+def test_a_server_is_owned_by_its_project_and_refers_to_others(lifecycle: History) -> None:
+    versions = {(version.kind, version.name): version for version in last_active_versions(lifecycle)}
+    server = versions["CloudServer", "shop"]
     named = owner(server)
     assert named is not None
-    assert (named["kind"], named["uid"]) == ("Project", frames["Project", "shop"].meta["uid"])
+    assert (named["kind"], named["uid"]) == ("Project", versions["Project", "shop"].meta["uid"])
     used = {label for label in server.meta["labels"] if label.startswith("arubacloud.com/uses-")}
     others = [(kind, "shop") for kind in ("VPC", "Subnet", "SecurityGroup", "KeyPair", "BlockStorage", "ElasticIP")]
-    assert used == {user_label(frames[key].meta["uid"]) for key in [*others, ("BlockStorage", "shop-data")]}
+    assert used == {user_label(versions[key].meta["uid"]) for key in [*others, ("BlockStorage", "shop-data")]}
 
 
 @pytest.mark.promise("EN-08")
-def test_a_server_uses_network_group_key_volume_and_address(life: History) -> None:
+def test_a_server_uses_network_group_key_volume_and_address(lifecycle: History) -> None:
     properties = schemas()["CloudServer"]["properties"]
     fields = {name for name in properties if name.endswith(("Reference", "References"))}
     assert fields == {"projectReference", *USED_BY_SERVER}
-    ids = {(frame.kind, frame.name): frame.status["resourceID"] for frame in at_rest(life)}
-    (post,) = life.sent("POST", "cloudServers")[:1]
+    ids = {(version.kind, version.name): version.status["resourceID"] for version in last_active_versions(lifecycle)}
+    (post,) = lifecycle.sent("POST", "cloudServers")[:1]
     body = post["requestBody"]["properties"]
     single = {"vpc": "VPC", "keyPair": "KeyPair", "bootVolume": "BlockStorage", "elasticIp": "ElasticIP"}
     assert {name: body[name]["uri"].rsplit("/", 1)[1] for name in single} == {
@@ -150,7 +148,7 @@ def test_a_server_uses_network_group_key_volume_and_address(life: History) -> No
     }
     for name, kind in {"subnets": "Subnet", "securityGroups": "SecurityGroup"}.items():
         assert [item["uri"].rsplit("/", 1)[1] for item in body[name]] == [ids[kind, "shop"]]
-    (attach,) = life.sent("POST", "attachDetachDataVolumes")
+    (attach,) = lifecycle.sent("POST", "attachDetachDataVolumes")
     assert [v["uri"].rsplit("/", 1)[1] for v in attach["requestBody"]["volumesToAttach"]] == [
         ids["BlockStorage", "shop-data"]
     ]
@@ -167,9 +165,9 @@ async def test_deleting_what_a_server_uses_leaves_the_server() -> None:
         for kind in ("VPC", "KeyPair", "BlockStorage", "ElasticIP"):
             await system.delete(kind, "shop")
         for kind in ("VPC", "KeyPair", "BlockStorage", "ElasticIP"):
-            await system.until(lambda: has_phase(system, kind, "shop", "Deleting"))  # noqa: B023
-            told = (await system.status(kind, "shop"))["message"]
-            assert told.startswith("Still used by CloudServer default/shop"), f"{kind}: {told}"
+            await until_phase(system, kind, "shop", "Deleting")
+            message = (await system.status(kind, "shop"))["message"]
+            assert message.startswith("Still used by CloudServer default/shop"), f"{kind}: {message}"
         for kind in ("Subnet", "SecurityGroup"):  # the contents of the network stay until the server is gone
             assert await has_phase(system, kind, "shop", "Active")
         item = await system.get("CloudServer", "shop")

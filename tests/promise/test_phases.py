@@ -1,4 +1,4 @@
-"""Chapter "Resource Lifecycle (Phases)" (EN-10 to EN-17)."""
+"""The promises EN-10 to EN-17 of aruba-operator.md, about the topic "Resource Lifecycle (Phases)"."""
 
 from __future__ import annotations
 
@@ -7,58 +7,59 @@ from datetime import timedelta
 
 import pytest
 
-from tests.promise.histories import has_phase, set_state
+from tests.promise.histories import set_state, until_phase
 from tests.support.backoff import assert_invalid_request_backoff, times_of
 from tests.support.checks import condition
 from tests.support.history import History, first_in_phase, phase_sequence
 from tests.support.manifests import cloud_object, project, ref, vpc
 from tests.support.system import System, running_system
 
-MADE = ["Pending", "Creating", "Provisioning", "Active", "Deleting", "Deleted"]
-WALKS = {
+USUAL_PHASES = ["Pending", "Creating", "Provisioning", "Active", "Deleting", "Deleted"]
+PHASES_BY_KIND = {
     "Project": ["Creating", "Active", "Deleting", "Deleted"],
-    "VPC": MADE,
-    "Subnet": MADE,
-    "SecurityGroup": [phase for phase in MADE if phase != "Provisioning"],
-    "SecurityRule": [phase for phase in MADE if phase != "Provisioning"],
-    "KeyPair": [phase for phase in MADE if phase != "Provisioning"],
-    "ElasticIP": MADE,
-    "BlockStorage": MADE,
+    "VPC": USUAL_PHASES,
+    "Subnet": USUAL_PHASES,
+    "SecurityGroup": [phase for phase in USUAL_PHASES if phase != "Provisioning"],
+    "SecurityRule": [phase for phase in USUAL_PHASES if phase != "Provisioning"],
+    "KeyPair": [phase for phase in USUAL_PHASES if phase != "Provisioning"],
+    "ElasticIP": USUAL_PHASES,
+    "BlockStorage": USUAL_PHASES,
     "CloudServer": ["Pending", "Creating", "Provisioning", "WaitingCondition", "Active", "Deleting", "Deleted"],
 }
-"""The phases at the platform's pace. What is ready at the first lookup never shows Provisioning."""
-PHASES = {phase for walked in WALKS.values() for phase in walked} | {"Updating", "Failed"}
-LIMIT = timedelta(minutes=10)
-LOOK = timedelta(seconds=31)
-WINDOW = timedelta(seconds=60)
+"""The phases with realistic timings. A resource that is ready at the first read never shows Provisioning."""
+PHASES = {phase for phases in PHASES_BY_KIND.values() for phase in phases} | {"Updating", "Failed"}
+PHASE_TIMEOUT = timedelta(minutes=10)
+POLL_INTERVAL = timedelta(seconds=31)
 """The longest time between two reads of an object that waits."""
+CREATE_WINDOW = timedelta(seconds=60)
+"""How long the operator waits before it repeats a POST whose outcome is unknown."""
 
 
 FAILED_NET = "Waiting: VPC default/net-a has failed. See the message of the failed object"
 
 
 @pytest.mark.promise("EN-10")
-def test_every_kind_goes_through_the_phases_in_order(life: History) -> None:
-    assert {kind for kind, _ in life.objects()} == set(WALKS)
-    assert {key: phase_sequence(frames) for key, frames in life.objects().items()} == {
-        (kind, name): WALKS[kind] for kind, name in life.objects()
+def test_every_kind_goes_through_the_phases_in_order(lifecycle: History) -> None:
+    assert {kind for kind, _ in lifecycle.objects()} == set(PHASES_BY_KIND)
+    assert {key: phase_sequence(versions) for key, versions in lifecycle.objects().items()} == {
+        (kind, name): PHASES_BY_KIND[kind] for kind, name in lifecycle.objects()
     }
 
 
 @pytest.mark.promise("EN-11")
-def test_the_phase_is_always_in_status(life: History, stuck: History) -> None:
-    for history in (life, stuck):
-        for frames in history.objects().values():
-            told = [frame.phase for frame in frames if frame.status.get("conditions")]
-            assert set(told) <= PHASES
-            shown = [bool(frame.phase) for frame in frames]
+def test_the_phase_is_always_in_status(lifecycle: History, stuck: History) -> None:
+    for history in (lifecycle, stuck):
+        for versions in history.objects().values():
+            reported = [version.phase for version in versions if version.status.get("conditions")]
+            assert set(reported) <= PHASES
+            shown = [bool(version.phase) for version in versions]
             assert shown == sorted(shown), "once there is a phase, it never goes away"
-            added, seen = frames[0].at, next(frame.at for frame in frames if frame.phase)
+            added, seen = versions[0].at, next(version.at for version in versions if version.phase)
             assert seen - added < timedelta(seconds=1)
 
 
 @pytest.mark.promise("EN-12")
-def test_transitory_phases_have_ten_minutes(stuck: History) -> None:
+def test_transitory_phases_time_out_after_ten_minutes(stuck: History) -> None:
     began = {
         "ElasticIP": first_in_phase(stuck.of("ElasticIP"), "Creating").at,
         "VPC": first_in_phase(stuck.of("VPC", "net-a"), "Creating").at,
@@ -70,65 +71,63 @@ def test_transitory_phases_have_ten_minutes(stuck: History) -> None:
         "KeyPair": first_in_phase(stuck.of("KeyPair"), "Failed").at,
     }
     for kind, at in failed.items():
-        assert LIMIT <= at - began[kind] <= LIMIT + LOOK, f"{kind}: {at - began[kind]}"
+        assert PHASE_TIMEOUT <= at - began[kind] <= PHASE_TIMEOUT + POLL_INTERVAL, f"{kind}: {at - began[kind]}"
 
 
 @pytest.mark.promise("EN-12")
-async def test_an_update_that_never_shows_has_ten_minutes_too() -> None:
+async def test_an_update_that_is_never_applied_times_out_after_ten_minutes() -> None:
     """A cloud that accepts a change but never applies it makes no progress."""
     async with running_system() as system:
         await system.apply(project(), vpc())
         await system.until(system.all_active)
-        taken = {"match": {"method": "PUT", "path": "vpcs/"}, "times": None, "then": {"status": 200, "body": {}}}
-        await system.inject_faults(taken)
+        ignored_put = {"match": {"method": "PUT", "path": "vpcs/"}, "times": None, "then": {"status": 200, "body": {}}}
+        await system.inject_faults(ignored_put)
         await system.patch("VPC", "net-a", {"spec": {"tags": ["blue"]}})
         began = system.clock.now()
-        await system.until(lambda: has_phase(system, "VPC", "net-a", "Updating"))
-        await system.until(lambda: has_phase(system, "VPC", "net-a", "Failed"), within=700)
-        assert LIMIT <= system.clock.now() - began <= LIMIT + LOOK
-        item = await system.get("VPC", "net-a")
-        assert item is not None
+        await until_phase(system, "VPC", "net-a", "Updating")
+        item = await until_phase(system, "VPC", "net-a", "Failed", within=700)
+        assert PHASE_TIMEOUT <= system.clock.now() - began <= PHASE_TIMEOUT + POLL_INTERVAL
         assert condition(item, "Updating")["reason"] == "Failed"
         assert condition(item, "Ready")["reason"] == "Timeout"
         await system.admin("DELETE", "faults")
-        await system.until(lambda: has_phase(system, "VPC", "net-a", "Active"), within=310)
+        await until_phase(system, "VPC", "net-a", "Active", within=310)
 
 
 @pytest.mark.promise("EN-13")
 def test_without_progress_the_object_fails(stuck: History) -> None:
     """The message names the phase that took too long. One step of progress restarts the ten minutes."""
     for kind, phase in {"VPC": "Provisioning", "ElasticIP": "Creating", "KeyPair": "Deleting"}.items():
-        frame = first_in_phase(stuck.of(kind, {"VPC": "net-a"}.get(kind, "")), "Failed", "Failed")
-        told = f"{phase} Failed - phase timeout exceeded (10m0s)"
-        assert condition(frame.object, "Failed")["message"] == told
-        old = condition(frame.object, phase)
-        assert (old["status"], old["reason"], old["message"]) == ("False", "Failed", told)
-        assert f"{phase} took longer than 10m0s without progress" in frame.status["message"]
+        version = first_in_phase(stuck.of(kind, {"VPC": "net-a"}.get(kind, "")), "Failed", "Failed")
+        reported = f"{phase} Failed - phase timeout exceeded (10m0s)"
+        assert condition(version.object, "Failed")["message"] == reported
+        old = condition(version.object, phase)
+        assert (old["status"], old["reason"], old["message"]) == ("False", "Failed", reported)
+        assert f"{phase} took longer than 10m0s without progress" in version.status["message"]
     moved = stuck.of("VPC", "net-b")
     assert "Failed" not in phase_sequence(moved)
-    assert first_in_phase(moved, "Active").at - first_in_phase(moved, "Creating").at > LIMIT + LOOK
+    assert first_in_phase(moved, "Active").at - first_in_phase(moved, "Creating").at > PHASE_TIMEOUT + POLL_INTERVAL
 
 
 @pytest.mark.promise("EN-14")
-def test_provisioning_and_waiting_condition_are_shown(life: History) -> None:
-    server = life.of("CloudServer")
+def test_provisioning_and_waiting_condition_are_shown(lifecycle: History) -> None:
+    server = lifecycle.of("CloudServer")
     provisioning, waiting = first_in_phase(server, "Provisioning"), first_in_phase(server, "WaitingCondition")
     assert provisioning.status["message"] == "The cloud reports InCreation; waiting until it is ready"
     assert waiting.status["message"] == "Waiting until the cloud has applied spec.dataVolumeReferences"
     assert condition(waiting.object, "Ready")["status"] == "False"
-    (attach,) = life.sent("POST", "attachDetachDataVolumes")
+    (attach,) = lifecycle.sent("POST", "attachDetachDataVolumes")
     assert attach["time"] <= waiting.at.isoformat().replace("+00:00", "Z")
 
 
 @pytest.mark.promise("EN-15")
-def test_the_pipeline_advances_without_the_user(life: History) -> None:
+def test_the_pipeline_advances_without_the_user(lifecycle: History) -> None:
     """The spec stays at its first generation until the object is Active."""
-    through = [frames for frames in life.objects().values() if "Provisioning" in phase_sequence(frames)]
-    assert len(through) == 6
-    for frames in through:
-        active = first_in_phase(frames, "Active")
-        before = [frame for frame in frames if frame.at <= active.at]
-        assert {frame.meta["generation"] for frame in before} == {1}
+    provisioned = [versions for versions in lifecycle.objects().values() if "Provisioning" in phase_sequence(versions)]
+    assert len(provisioned) == 6
+    for versions in provisioned:
+        active = first_in_phase(versions, "Active")
+        before = [version for version in versions if version.at <= active.at]
+        assert {version.meta["generation"] for version in before} == {1}
         assert phase_sequence(before)[-2:] in (["Provisioning", "Active"], ["WaitingCondition", "Active"])
 
 
@@ -140,23 +139,24 @@ async def test_failed_is_recoverable(stuck: History) -> None:
         ("ElasticIP", "ip-a", "Active"),
         ("KeyPair", "key-a", "Deleted"),
     ]:
-        frames = stuck.of(kind, name)
-        assert "Failed" in phase_sequence(frames)
-        assert phase_sequence(frames)[-1] == end
+        versions = stuck.of(kind, name)
+        assert "Failed" in phase_sequence(versions)
+        assert phase_sequence(versions)[-1] == end
         # A 500 leaves the outcome of a POST unknown, so the operator waits for one window before the next POST.
-        within = LOOK + WINDOW if kind == "ElasticIP" else LOOK
+        within = POLL_INTERVAL + CREATE_WINDOW if kind == "ElasticIP" else POLL_INTERVAL
         assert (
-            first_in_phase([f for f in frames if f.at > stuck.marks["healed"]], end).at - stuck.marks["healed"] < within
+            first_in_phase([f for f in versions if f.at > stuck.marks["healed"]], end).at - stuck.marks["healed"]
+            < within
         )
     async with running_system() as system:
         await system.set_quirks(neverSettle="VPC")
         await system.apply(project(), vpc())
-        await system.until(lambda: has_phase(system, "VPC", "net-a", "Provisioning"))
+        await until_phase(system, "VPC", "net-a", "Provisioning")
         await set_state(system, "VPC", "net-a", "Failed", failureReason="no capacity")
-        await system.until(lambda: has_phase(system, "VPC", "net-a", "Failed"))
+        await until_phase(system, "VPC", "net-a", "Failed")
         assert "no capacity" in (await system.status("VPC", "net-a"))["message"]
         await set_state(system, "VPC", "net-a", "Active")
-        await system.until(system.all_active, within=LOOK.total_seconds())
+        await system.until(system.all_active, within=POLL_INTERVAL.total_seconds())
 
 
 @pytest.mark.promise("EN-17")
@@ -167,8 +167,8 @@ async def test_a_corrected_cause_is_retried_without_being_asked() -> None:
         match = {"method": "POST", "path": "vpcs$"}
         await system.inject_faults({"match": match, "then": {"status": 400, "body": wrong}})
         await system.apply(project(), vpc(tags=["blue"]), _group())
-        await system.until(lambda: has_phase(system, "VPC", "net-a", "Failed"))
-        await system.until(lambda: _told(system, "SecurityGroup", "sg-a", FAILED_NET))
+        await until_phase(system, "VPC", "net-a", "Failed")
+        await system.until(lambda: _has_message(system, "SecurityGroup", "sg-a", FAILED_NET))
         await asyncio.sleep(120)
         assert_invalid_request_backoff(times_of(await system.calls(method="POST", path="vpcs")), attempts=5)
         await system.admin("DELETE", "faults")
@@ -182,5 +182,5 @@ def _group() -> dict[str, object]:
     return cloud_object("SecurityGroup", "sg-a", spec)
 
 
-async def _told(system: System, kind: str, name: str, text: str) -> bool:
+async def _has_message(system: System, kind: str, name: str, text: str) -> bool:
     return (await system.status(kind, name)).get("message") == text

@@ -1,4 +1,4 @@
-"""Chapter "Cross-Resource References" (EN-27 to EN-33)."""
+"""The promises EN-27 to EN-33 of aruba-operator.md, about the topic "Cross-Resource References"."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ import json
 import pytest
 import yaml
 
-from tests.promise.histories import has_phase
+from tests.promise.histories import until_phase
 from tests.promise.test_ownership import schemas
 from tests.support.checks import condition, phase_conditions
 from tests.support.history import History, first_in_phase
@@ -36,8 +36,10 @@ async def test_a_reference_is_a_name_and_a_namespace() -> None:
             project("my-project"), cloud_object("VPC", "net-a", {"tenant": "t-100", **yaml.safe_load(lines)})
         )
         await system.until(system.all_active)
-        for half in ({}, {"namespace": "default"}):
-            refused = await system.kube.post(f"{API}/namespaces/default/vpcs", json=vpc("net-b", projectReference=half))
+        for incomplete in ({}, {"namespace": "default"}):
+            refused = await system.kube.post(
+                f"{API}/namespaces/default/vpcs", json=vpc("net-b", projectReference=incomplete)
+            )
             assert refused.status_code == 422
             assert "spec.projectReference" in refused.json()["message"]
     seen = set()
@@ -58,29 +60,35 @@ def _references(spec: Object) -> dict[str, Object]:
 async def test_name_and_namespace_identify_the_object() -> None:
     """Two projects have the same name. The namespace decides in which one a VPC is created."""
     async with running_system() as system:
-        homes = ("blue", "green")
-        await system.apply(*[project("prj-b", home) for home in homes])
-        await system.apply(*[vpc(f"net-{home}", "default", projectReference=ref("prj-b", home)) for home in homes])
+        namespaces = ("blue", "green")
+        await system.apply(*[project("prj-b", namespace) for namespace in namespaces])
+        await system.apply(
+            *[vpc(f"net-{namespace}", "default", projectReference=ref("prj-b", namespace)) for namespace in namespaces]
+        )
         await system.until(system.all_active)
-        ids = {home: (await system.status("Project", "prj-b", home))["resourceID"] for home in homes}
+        ids = {
+            namespace: (await system.status("Project", "prj-b", namespace))["resourceID"] for namespace in namespaces
+        }
         assert ids["blue"] != ids["green"]
         assert {row["name"]: row["projectId"] for row in await system.resources("VPC")} == {
-            f"net-{home}": ids[home] for home in homes
+            f"net-{namespace}": ids[namespace] for namespace in namespaces
         }
 
 
 @pytest.mark.promise("EN-29")
-def test_the_referenced_resource_id_goes_into_the_call(life: History) -> None:
+def test_the_referenced_resource_id_goes_into_the_call(lifecycle: History) -> None:
     """All IDs in the path and body of a create request are the status.resourceID of referenced objects."""
-    ids = {key: first_in_phase(frames, "Active").status["resourceID"] for key, frames in life.objects().items()}
-    collections = {row["uri"].rpartition("/")[0]: row["kind"] for row in life.resources}
+    ids = {
+        key: first_in_phase(versions, "Active").status["resourceID"] for key, versions in lifecycle.objects().items()
+    }
+    collections = {row["uri"].rpartition("/")[0]: row["kind"] for row in lifecycle.resources}
     checked = 0
-    for call in life.sent("POST"):
+    for call in lifecycle.sent("POST"):
         if call["path"] not in collections:
             continue
         kind, name = collections[call["path"]], call["requestBody"]["metadata"]["name"]
-        item = life.of(kind, name)[0].object
-        wanted = {(TARGETS[f], one["name"]) for f, one in references(item) if f != "dataVolumeReferences"}
+        item = lifecycle.of(kind, name)[0].object
+        wanted = {(TARGETS[f], reference["name"]) for f, reference in references(item) if f != "dataVolumeReferences"}
         text = f"{call['path']} {json.dumps(call['requestBody'])}"
         used = {key for key, resource_id in ids.items() if resource_id in text}
         assert used == wanted, f"{kind} {name}"
@@ -93,7 +101,12 @@ async def test_references_and_ownership_cross_namespaces() -> None:
     """Each object is in another Namespace than its references. Deleting the Project deletes all."""
     async with running_system() as system:
         items = spread_over_namespaces(stack_of("network-and-volume"), ["blue", "green", "red"])
-        crossing = [one for item in items for _, one in references(item) if one["namespace"] != _home(item)]
+        crossing = [
+            reference
+            for item in items
+            for _, reference in references(item)
+            if reference["namespace"] != _namespace_of(item)
+        ]
         assert len(crossing) >= 8
         await system.apply(*reversed(items))
         await system.until(system.all_active)
@@ -103,17 +116,17 @@ async def test_references_and_ownership_cross_namespaces() -> None:
                 (owner,) = json.loads(item["metadata"]["annotations"]["arubacloud.com/owner-references"])
                 label = f"arubacloud.com/owner-{owner['kind'].lower()}"
                 assert item["metadata"]["labels"][label] == owner["uid"]
-        await system.delete("Project", "shop", _home(items[0]))
+        await system.delete("Project", "shop", _namespace_of(items[0]))
         await system.until(system.all_gone)
         assert await system.resources() == []
 
 
-def _home(item: Object) -> str:
+def _namespace_of(item: Object) -> str:
     return str(item["metadata"]["namespace"])
 
 
-PLACE = {"tenant": "t-100", "projectReference": ref("prj-a")}
-NET_B = {**PLACE, "vpcReference": ref("net-b")}
+IN_PROJECT = {"tenant": "t-100", "projectReference": ref("prj-a")}
+NET_B = {**IN_PROJECT, "vpcReference": ref("net-b")}
 SUBNET = {"type": "Advanced", "cidr": "10.1.0.0/24", "dhcp": {"enabled": True}}
 RULE = {"protocol": "TCP", "port": "80", "direction": "Ingress", "target": {"type": "Ip", "value": "0.0.0.0/0"}}
 SERVER = {
@@ -123,7 +136,7 @@ SERVER = {
     "keyPairReference": ref("key-a"),
     "bootVolumeReference": ref("boot-a"),
 }
-MISFITS = {
+INCONSISTENT_OBJECTS = {
     "ProjectMustMatchVPC": cloud_object(
         "Subnet", "x-1", {**SUBNET, "projectReference": ref("prj-b"), "vpcReference": ref("net-a")}
     ),
@@ -132,7 +145,7 @@ MISFITS = {
     ),
     "VPCMustMatchAllSubnets": cloud_object("CloudServer", "x-3", {**NET_B, **SERVER}),
     "RegionMustMatchVPC": cloud_object(
-        "SecurityGroup", "x-4", {**PLACE, "vpcReference": ref("net-a"), "region": "ITMI-Milano"}
+        "SecurityGroup", "x-4", {**IN_PROJECT, "vpcReference": ref("net-a"), "region": "ITMI-Milano"}
     ),
     "ZoneMustMatchBootVolume": cloud_object(
         "CloudServer", "x-5", {**NET_B, **SERVER, "vpcReference": ref("net-a"), "zone": "ITBG-2"}
@@ -144,17 +157,15 @@ MISFITS = {
 @pytest.mark.promise("EN-31")
 async def test_references_are_checked_against_each_other_before_provisioning() -> None:
     async with running_system() as system:
-        subnet = cloud_object("Subnet", "sn-a", {**PLACE, **SUBNET, "vpcReference": ref("net-a")})
-        group = cloud_object("SecurityGroup", "sg-a", {**PLACE, "vpcReference": ref("net-a")})
-        key = cloud_object("KeyPair", "key-a", {**PLACE, "value": "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJqk"})
-        boot = cloud_object("BlockStorage", "boot-a", {**PLACE, "bootable": True, "image": "LU24-001"})
+        subnet = cloud_object("Subnet", "sn-a", {**IN_PROJECT, **SUBNET, "vpcReference": ref("net-a")})
+        group = cloud_object("SecurityGroup", "sg-a", {**IN_PROJECT, "vpcReference": ref("net-a")})
+        key = cloud_object("KeyPair", "key-a", {**IN_PROJECT, "value": "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJqk"})
+        boot = cloud_object("BlockStorage", "boot-a", {**IN_PROJECT, "bootable": True, "image": "LU24-001"})
         await system.apply(project(), project("prj-b"), vpc(), vpc("net-b"), subnet, group, key, boot)
         await system.until(system.all_active)
-        await system.apply(*MISFITS.values())
-        for rule, item in MISFITS.items():
-            await system.until(lambda: has_phase(system, item["kind"], name_of(item), "Failed"), within=5)  # noqa: B023
-            live = await system.get(item["kind"], name_of(item))
-            assert live is not None
+        await system.apply(*INCONSISTENT_OBJECTS.values())
+        for rule, item in INCONSISTENT_OBJECTS.items():
+            live = await until_phase(system, item["kind"], name_of(item), "Failed", within=5)
             failed = condition(live, "Failed")
             assert failed["reason"] == "IntentionValidationFailed"
             assert f"[{rule}] " in failed["message"], failed["message"]
@@ -164,10 +175,12 @@ async def test_references_are_checked_against_each_other_before_provisioning() -
 @pytest.mark.promise("EN-32")
 async def test_a_subnets_tenant_matches_its_vpcs() -> None:
     async with running_system() as system:
-        other = cloud_object("Subnet", "sn-x", {**PLACE, **SUBNET, "tenant": "t-200", "vpcReference": ref("net-a")})
-        same = cloud_object("Subnet", "sn-a", {**PLACE, **SUBNET, "vpcReference": ref("net-a")})
+        other = cloud_object(
+            "Subnet", "sn-x", {**IN_PROJECT, **SUBNET, "tenant": "t-200", "vpcReference": ref("net-a")}
+        )
+        same = cloud_object("Subnet", "sn-a", {**IN_PROJECT, **SUBNET, "vpcReference": ref("net-a")})
         await system.apply(project(), vpc(), other, same)
-        await system.until(lambda: has_phase(system, "Subnet", "sn-a", "Active"))
+        await until_phase(system, "Subnet", "sn-a", "Active")
         status = await system.status("Subnet", "sn-x")
         assert status["phase"] == "Failed"
         others = "Project default/prj-a and VPC default/net-a"
@@ -190,8 +203,8 @@ async def test_a_mismatch_fails_before_any_api_call() -> None:
         failed = [item for item in await system.objects() if item["kind"] != "Project"]
         assert {item["kind"] for item in failed} == set(CHILDREN)
         for item in failed:
-            standing = {c["type"]: c["reason"] for c in phase_conditions(item).values() if c["status"] == "True"}
-            assert standing == {"Failed": "IntentionValidationFailed"}
+            current = {c["type"]: c["reason"] for c in phase_conditions(item).values() if c["status"] == "True"}
+            assert current == {"Failed": "IntentionValidationFailed"}
             assert "[TenantMustMatchProject]" in item["status"]["message"]
         assert await system.calls(path="/providers/") == []
 

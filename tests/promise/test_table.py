@@ -33,37 +33,37 @@ TABLES = {
     "IT": Table("aruba-operator.it.txt", "aruba-operator.md", "Italian", 32),
     "CO": Table("component-operator.en.txt", "component-operator.md", "English", 230),
 }
-"""By the letters with which the numbers begin."""
+"""The tables by the prefix of their row numbers."""
 NAMED = re.compile(r"`(tests/[\w/]+\.py)::(\w+)`")
 MARKED = re.compile(r'@pytest\.mark\.promise\("([A-Z]{2}-\d+)"\)\n(?:async )?def (test_\w+)')
 LATER = re.compile(r"\blater: (?P<subject>[A-Za-z][^;`#]{5,})$")
 COPIED = 5
-"""So many words in a row are a quote."""
+"""This many equal words in a row count as a quotation."""
 
 
 class Row(NamedTuple):
     number: str
     promise: str
-    cover: str
+    proof: str
     source: str
     """Line, number of words and digest of the published sentence."""
 
 
 @cache
-def rows(letters: str) -> tuple[Row, ...]:
-    table = TABLES[letters]
+def rows(prefix: str) -> tuple[Row, ...]:
+    table = TABLES[prefix]
     lines = [line for line in (HERE / table.page).read_text(encoding="utf-8").splitlines() if line.startswith("|")]
     titles, _, *body = ([cell.strip() for cell in line.split("|")[1:-1]] for line in lines)
     found = []
     for cells in body:
         row = dict(zip(titles, cells, strict=True))
-        (number,) = re.findall(rf"{letters}-\d+", row["No."])
+        (number,) = re.findall(rf"{prefix}-\d+", row["No."])
         found.append(Row(number, row["Promise"], row["Proved by"], row[table.column]))
     return tuple(found)
 
 
-def published(letters: str) -> str:
-    return shared(f"promise/{TABLES[letters].text}").read_text(encoding="utf-8")
+def published(prefix: str) -> str:
+    return shared(f"promise/{TABLES[prefix].text}").read_text(encoding="utf-8")
 
 
 def digest(words: Iterable[str]) -> str:
@@ -87,7 +87,7 @@ def compare(text: str, sources: Iterable[str]) -> tuple[list[str], list[str]]:
     return missing, uncovered + words[end:]
 
 
-def runs(text: str) -> set[tuple[str, ...]]:
+def word_sequences(text: str) -> set[tuple[str, ...]]:
     """Returns all runs of COPIED words, without case and punctuation. A name such as `spec.path` is one word."""
     words = re.findall(r"\w+(?:[./'’-]\w+)*", text.lower())
     return {tuple(words[at : at + COPIED]) for at in range(len(words) - COPIED + 1)}
@@ -116,42 +116,40 @@ def exists(path: str, name: str) -> bool:
 
 def problem(entry: Row) -> str | None:
     """Returns why this row is wrong, or None."""
-    named = NAMED.findall(entry.cover)
+    named = NAMED.findall(entry.proof)
     if missing := [each for each in named if not exists(*each)]:
         return f"names no test there is: {missing}"
-    return None if named or LATER.search(entry.cover) else "has neither a test nor a 'later:' with its subject"
+    return None if named or LATER.search(entry.proof) else "has neither a test nor a 'later:' with its subject"
 
 
-@pytest.mark.parametrize("letters", TABLES)
-def test_the_rows_cover_the_published_text(letters: str) -> None:
-    missing, uncovered = compare(published(letters), (entry.source for entry in rows(letters)))
+@pytest.mark.parametrize("prefix", TABLES)
+def test_the_rows_cover_the_published_text(prefix: str) -> None:
+    missing, uncovered = compare(published(prefix), (entry.source for entry in rows(prefix)))
     assert missing == []
     assert [word for word in uncovered if word.endswith(".")] == [], "a sentence has no row"
-    assert len(uncovered) == TABLES[letters].other_words
+    assert len(uncovered) == TABLES[prefix].other_words
 
 
-@pytest.mark.parametrize("letters", TABLES)
-def test_no_row_quotes_the_published_text(letters: str) -> None:
-    theirs = runs(published(letters))
-    assert {entry.number: found for entry in rows(letters) if (found := runs(entry.promise) & theirs)} == {}
+@pytest.mark.parametrize("prefix", TABLES)
+def test_no_row_quotes_the_published_text(prefix: str) -> None:
+    theirs = word_sequences(published(prefix))
+    assert {entry.number: found for entry in rows(prefix) if (found := word_sequences(entry.promise) & theirs)} == {}
 
 
-@pytest.mark.parametrize("letters", TABLES)
-def test_the_numbers_have_no_gap(letters: str) -> None:
-    numbers = [entry.number for entry in rows(letters)]
-    assert numbers == [f"{letters}-{n:02}" for n in range(1, len(numbers) + 1)]
+@pytest.mark.parametrize("prefix", TABLES)
+def test_the_numbers_have_no_gap(prefix: str) -> None:
+    numbers = [entry.number for entry in rows(prefix)]
+    assert numbers == [f"{prefix}-{n:02}" for n in range(1, len(numbers) + 1)]
 
 
-@pytest.mark.parametrize("letters", TABLES)
-def test_every_number_has_its_test_or_says_what_will_bring_it(letters: str) -> None:
-    found = {entry.number: problem(entry) for entry in rows(letters)}
+@pytest.mark.parametrize("prefix", TABLES)
+def test_every_row_names_an_existing_test_or_what_is_missing(prefix: str) -> None:
+    found = {entry.number: problem(entry) for entry in rows(prefix)}
     assert {number: reason for number, reason in found.items() if reason} == {}
 
 
 def test_every_promise_test_is_named_in_the_row_of_its_marker() -> None:
-    named = {
-        (test, entry.number) for letters in TABLES for entry in rows(letters) for test in NAMED.findall(entry.cover)
-    }
+    named = {(test, entry.number) for prefix in TABLES for entry in rows(prefix) for test in NAMED.findall(entry.proof)}
     for path, name in promise_tests():
         numbers = {test: number for number, test in MARKED.findall((ROOT / path).read_text(encoding="utf-8"))}
         assert name in numbers, f"{path}::{name} needs the marker `promise` as its last decorator"
@@ -159,7 +157,7 @@ def test_every_promise_test_is_named_in_the_row_of_its_marker() -> None:
 
 
 @pytest.mark.parametrize(
-    ("cover", "reason"),
+    ("proof", "reason"),
     [
         ("", "neither"),
         ("later:", "neither"),
@@ -167,8 +165,8 @@ def test_every_promise_test_is_named_in_the_row_of_its_marker() -> None:
         ("later: wings for everybody", None),
     ],
 )
-def test_a_row_that_does_not_hold_is_found(cover: str, reason: str | None) -> None:
-    found = problem(Row("EN-99", "It flies.", cover, ""))
+def test_a_row_that_does_not_hold_is_found(proof: str, reason: str | None) -> None:
+    found = problem(Row("EN-99", "It flies.", proof, ""))
     assert found is None if reason is None else found is not None and reason in found
 
 
@@ -180,5 +178,5 @@ def test_a_new_or_changed_sentence_is_found() -> None:
 
 
 def test_a_quote_is_found() -> None:
-    assert runs("So `it` flies, and then lands.") & runs("It flies and then lands safely.")
-    assert not runs("It flies and then sinks.") & runs("It flies and then lands safely.")
+    assert word_sequences("So `it` flies, and then lands.") & word_sequences("It flies and then lands safely.")
+    assert not word_sequences("It flies and then sinks.") & word_sequences("It flies and then lands safely.")

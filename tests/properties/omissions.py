@@ -131,7 +131,7 @@ class ObjectLifecycle:
             assert cloud_value(self.system, self.kind, resource_id, field) == wanted, f"the edit of {field} is lost"
 
     async def _replace(self) -> None:
-        fixed = kind_data(self.kind).fixed
+        fixed = kind_data(self.kind).immutable
         for field in [name for name in kinds.KINDS[self.kind].replace.fields if name in fixed and fixed[name].good][:1]:
             await self.system.patch(self.kind, self.name, {"spec": nest_value(field, fixed[field].good)})
             await self._wait(self._is_ready)

@@ -25,7 +25,7 @@ HISTORIES_PER_SEED = 4
 
 
 @pytest.mark.sample(SEEDS or 1)
-@pytest.mark.parametrize("number", range(1, (SEEDS or 2) + 1))
+@pytest.mark.parametrize("number", range(SEEDS or 2))
 def test_after_any_events_every_message_becomes_true(number: int) -> None:
     """A failing history is not shortened: it is short already, and each attempt would take long."""
     checks = [HealthCheck.too_slow, HealthCheck.data_too_large, HealthCheck.filter_too_much]

@@ -52,7 +52,7 @@ def refused_fields(kind: str) -> list[str]:
 
 def other_value(kind: str, field: str) -> Any:
     """Returns another value that the schema accepts. References stay within the tenant."""
-    wrong, good = kind_data(kind).fixed[field]
+    wrong, good = kind_data(kind).immutable[field]
     if good is not None:
         return good
     return SECOND if field in TARGETS else wrong.value

@@ -64,48 +64,48 @@ class ObjectVersion(NamedTuple):
 class History:
     """What was recorded. `marks` are times noted by the recording test. `resources` include the deleted ones."""
 
-    frames: list[ObjectVersion] = field(default_factory=list)
+    versions: list[ObjectVersion] = field(default_factory=list)
     calls: list[Object] = field(default_factory=list)
     resources: list[Object] = field(default_factory=list)
     marks: dict[str, datetime] = field(default_factory=dict)
 
     def of(self, kind: str, name: str = "") -> list[ObjectVersion]:
-        return [f for f in self.frames if f.kind == kind and name in ("", f.name)]
+        return [f for f in self.versions if f.kind == kind and name in ("", f.name)]
 
     def objects(self) -> dict[tuple[str, str], list[ObjectVersion]]:
-        """Returns the frames by kind and name, in the order in which the objects appeared."""
+        """Returns the versions by kind and name, in the order in which the objects appeared."""
         found: dict[tuple[str, str], list[ObjectVersion]] = {}
-        for frame in self.frames:
-            found.setdefault((frame.kind, frame.name), []).append(frame)
+        for version in self.versions:
+            found.setdefault((version.kind, version.name), []).append(version)
         return found
 
     def with_status(self) -> Iterator[ObjectVersion]:
-        """Returns the frames that have a status from the operator. A new object has none yet."""
-        return (f for f in self.frames if f.status.get("conditions"))
+        """Returns the versions that have a status from the operator. A new object has none yet."""
+        return (f for f in self.versions if f.status.get("conditions"))
 
     def sent(self, method: str, path: str = "") -> list[Object]:
         """Returns the calls to the cloud with this method, and with this text in their path."""
         return [c for c in self.calls if c["method"] == method and path in c["path"]]
 
 
-def phase_steps(frames: list[ObjectVersion]) -> list[str]:
+def phase_steps(versions: list[ObjectVersion]) -> list[str]:
     """Returns steps such as `Creating/Synchronizing`, without repetitions."""
-    return _without_repetitions([f.step for f in frames if f.phase])
+    return _without_repetitions([f.step for f in versions if f.phase])
 
 
-def phase_sequence(frames: list[ObjectVersion]) -> list[str]:
+def phase_sequence(versions: list[ObjectVersion]) -> list[str]:
     """Returns the phases in order, without repetitions."""
-    return _without_repetitions([f.phase for f in frames if f.phase])
+    return _without_repetitions([f.phase for f in versions if f.phase])
 
 
 def _without_repetitions(words: list[str]) -> list[str]:
     return [word for before, word in zip(["", *words], words, strict=False) if word != before]
 
 
-def first_in_phase(frames: list[ObjectVersion], phase: str, reason: str = "") -> ObjectVersion:
-    """Returns the first frame in a phase. Fails if there is none."""
-    found = next((f for f in frames if f.phase == phase and reason in ("", f.reason)), None)
-    assert found is not None, f"never {phase}/{reason}: {phase_steps(frames)}"
+def first_in_phase(versions: list[ObjectVersion], phase: str, reason: str = "") -> ObjectVersion:
+    """Returns the first version in a phase. Fails if there is none."""
+    found = next((f for f in versions if f.phase == phase and reason in ("", f.reason)), None)
+    assert found is not None, f"never {phase}/{reason}: {phase_steps(versions)}"
     return found
 
 
@@ -143,4 +143,4 @@ async def _follow(system: System, plural: str, history: History) -> None:
     async with system.kube.stream("GET", f"{API}/{plural}", params={"watch": "1"}, timeout=None) as response:
         async for line in response.aiter_lines():
             event = json.loads(line)
-            history.frames.append(ObjectVersion(system.clock.now(), event["type"], event["object"]))
+            history.versions.append(ObjectVersion(system.clock.now(), event["type"], event["object"]))

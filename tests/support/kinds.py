@@ -25,7 +25,7 @@ ALL = sorted(name for name, kind in KINDS.items() if name not in BY_NAME and not
 CORE_KINDS = sorted(name for name, kind in KINDS.items() if not kind.group)
 """The kinds of an installation without groups."""
 CHILDREN = [name for name in ALL if name != "Project"]
-STATEFUL = [name for name in ALL if kind_data(name).rest is not None]
+STATEFUL = [name for name in ALL if kind_data(name).ready_state is not None]
 """Kinds whose resources report a state. The others are ready as soon as they exist."""
 TAGGED = [name for name in ALL if "tags" in kind_data(name).edits]
 """Kinds whose tags can be changed."""
@@ -53,13 +53,13 @@ def prerequisites(kind: str) -> list[Object]:
 
 
 def _referenced(item: Object) -> Iterator[Object]:
-    yield from deepcopy(kind_data(item["kind"]).beside)
+    yield from deepcopy(kind_data(item["kind"]).unreferenced_needs)
     for field in KINDS[item["kind"]].references:
         value = item["spec"].get(field.name)
         for entry in value if isinstance(value, list) else [value]:
             if entry is not None and field.to is not None:
                 target = subject(field.to.kind)
-                if (changes := deepcopy(kind_data(item["kind"]).own.get(field.name))) is not None:
+                if (changes := deepcopy(kind_data(item["kind"]).separate_objects.get(field.name))) is not None:
                     spec = {key: value for key, value in (target["spec"] | changes).items() if value is not None}
                     target = cloud_object(field.to.kind, entry["name"], spec)
                 if field.overwrites:
@@ -112,7 +112,7 @@ async def deleted_paths(system: System, kind: str = "") -> list[str]:
 
 def final_state(kind: str) -> str:
     """Returns the final state of the kind's resources in the simulated cloud."""
-    return kind_data(kind).rest or "Active"
+    return kind_data(kind).ready_state or "Active"
 
 
 async def live_subject(system: System, kind: str, namespace: str = "default") -> Object:

@@ -17,7 +17,7 @@ from hooks.aruba.settings import Settings
 from hooks.cli import download
 from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.usage import usage_of
-from hooks.common.advice import ObjectName
+from hooks.common.advice import ObjectName, Remedy
 from hooks.common.http import AsyncClient
 from hooks.fakes.aruba_cloud.compute import flavors
 from tests.advice.cloud import CloudCase, CloudProblem, as_cases
@@ -34,7 +34,7 @@ from tests.support.importing import run_import
 from tests.support.manifests import cloud_object, ref
 from tests.support.shop import PROTECTED, renamed
 
-SOON = creating.FAST_POLLING["environ"]
+FAST_POLLING = creating.FAST_POLLING["environ"]
 BY_NAMESPACE = {"ARUBA_ADOPTION_SCOPE": "namespace"}
 RESTORES, DATABASES, BACKUPS = ("VolumeRestore",), ("DBaaSGrant",), ("Backup",)
 
@@ -74,7 +74,7 @@ async def has_no_message(problem: CloudProblem) -> bool:
     return await is_ready(problem) and not await problem.message()
 
 
-async def files_have_the_volume(problem: CloudProblem) -> bool:
+async def new_object_has_the_volume(problem: CloudProblem) -> bool:
     volumes = await problem.system.resources("BlockStorage")
     owner = await problem.system.status("BlockStorage", "files")
     return [(row["name"], row["id"]) for row in volumes] == [("shop", owner.get("resourceID"))]
@@ -84,7 +84,7 @@ async def is_resized(problem: CloudProblem) -> bool:
     return await is_ready(problem) and (await problem.live())["status"]["flavorName"] != resizing.OLD
 
 
-async def is_closed_with_its_object(problem: CloudProblem) -> bool:
+async def is_deleted_with_its_object(problem: CloudProblem) -> bool:
     live = await problem.live()
     return await is_ready(problem) and live["metadata"]["annotations"].get("arubacloud.com/delete-policy") == "delete"
 
@@ -102,7 +102,7 @@ async def remove_manifest(problem: CloudProblem) -> None:
 
 
 def annotates(**annotations: str):
-    """`{id}` is that of the only resource of the kind."""
+    """Returns a step that sets annotations. `{id}` stands for the ID of the only resource of the kind."""
 
     async def step(problem: CloudProblem) -> None:
         row, *_ = await problem.system.resources(problem.key.kind)
@@ -123,7 +123,7 @@ async def will_keep_resource(problem: CloudProblem) -> bool:
 async def has_volume_when_applied_again(problem: CloudProblem) -> bool:
     if await problem.system.get("BlockStorage", "files") is None:
         await problem.system.apply(renamed(kinds.subject("BlockStorage"), "files", moved_from="shop"))
-    return await is_gone(problem) and await files_have_the_volume(problem)
+    return await is_gone(problem) and await new_object_has_the_volume(problem)
 
 
 async def volume_is_back(problem: CloudProblem) -> bool:
@@ -186,14 +186,14 @@ async def suspended_by_namespace(system):
 
 async def deleted_elsewhere(system):
     await adopting.annotated_when_active(installation="prod other-cluster {uid}")(system)
-    await databases.until_reason(system, "VPC", "ManagedElsewhere")
+    await system.until_reason("VPC", "shop", "ManagedElsewhere")
     await system.delete("VPC", "shop")
     return "VPC"
 
 
 async def ambiguous_deletion(system):
     await adopting.tags_and_response_lost(system)
-    await databases.until_reason(system, "VPC", "Ambiguous")
+    await system.until_reason("VPC", "shop", "Ambiguous")
     await system.delete("VPC", "shop")
     return "VPC"
 
@@ -228,12 +228,12 @@ async def misspelt_move(system):
     return "BlockStorage"
 
 
-def seen_from_files(produce):
-    """The advice on the new object must not end the wait of the deleted one."""
+def seen_from_new_object(produce):
+    """Looks at the advice of the new object `files`. It must not end the wait of the deleted object."""
 
     async def seen(system):
         await produce(system)
-        await databases.until_reason(system, "BlockStorage", "DeletionBlocked")
+        await system.until_reason("BlockStorage", "shop", "DeletionBlocked")
         return "BlockStorage", "files"
 
     return seen
@@ -248,9 +248,9 @@ async def lost_server_with_deleted_volume(system):
     server = await kinds.create_subject(system, "CloudServer")
     await system.admin("DELETE", f"resources/{server}")
     await system.annotate("CloudServer", "shop", reconcile_at="1")
-    await databases.until_reason(system, "CloudServer", "ExternallyDeleted")
+    await system.until_reason("CloudServer", "shop", "ExternallyDeleted")
     await system.delete("BlockStorage", "shop")
-    await databases.until_reason(system, "BlockStorage", "InUse")
+    await system.until_reason("BlockStorage", "shop", "InUse")
     await asyncio.sleep(10)
     assert "recreate" not in (await system.status("CloudServer", "shop"))["message"]
     return "CloudServer"
@@ -268,7 +268,7 @@ async def move_to_other_namespace(system):
 
 async def successor_is_gone(system):
     await adopting.renamed_from("shop", "shop")(system)
-    await databases.until_reason(system, "BlockStorage", "Available", "files")
+    await system.until_reason("BlockStorage", "files", "Available")
     await system.annotate("BlockStorage", "files", delete_policy="orphan")
     await system.delete("BlockStorage", "files")
     await shop.until_gone(system, "BlockStorage", "files")
@@ -452,10 +452,15 @@ async def adopted_user(system):
     return "DBaaSGrant"
 
 
-VPC, VOLUME = ("VPC",), ("BlockStorage",)
+def deletes(remedy: Remedy, title: str, produce, *lost_kinds: str, **options) -> CloudCase:
+    """Returns a case whose advice deletes the resources of these kinds. The first is that of the object."""
+    return CloudCase(remedy, title, produce, is_deleted(lost_kinds[0]), loses=lost_kinds, **options)
+
+
+VOLUME = ("BlockStorage",)
 NETWORK = ("VPC", "Subnet")
 SERVER = ("DBaaS", "DBaaSDatabase", "DBaaSUser", "DBaaSGrant")
-KEEP, ON_PURPOSE = remedies.KEEP_RESOURCE, remedies.DELETE_ON_PURPOSE
+KEEP, DELETE = remedies.KEEP_RESOURCE, remedies.DELETE_ON_PURPOSE
 ROWS = [
     CloudCase(KEEP, "protected", adopting.deleted(**PROTECTED), is_gone),
     CloudCase(KEEP, "protected child", adopting.child_annotated(**PROTECTED), is_gone),
@@ -469,66 +474,27 @@ ROWS = [
     CloudCase(KEEP, "ambiguous", ambiguous_deletion, is_gone),
     CloudCase(KEEP, "database without object", database_without_object, is_gone, kinds=DATABASES),
     CloudCase(
-        remedies.KEEP_WHEN_DELETED, "tag of another", creating.foreign_owner_tag, will_keep_resource, environ=SOON
+        remedies.KEEP_WHEN_DELETED,
+        "tag of another",
+        creating.foreign_owner_tag,
+        will_keep_resource,
+        environ=FAST_POLLING,
     ),
-    CloudCase(ON_PURPOSE, "protected owner", adopting.owner_is_protected, is_deleted("Subnet"), loses=("Subnet",)),
-    CloudCase(
-        ON_PURPOSE, "waits for its owner", deleting.is_deleted_with_its_owner, is_deleted("Subnet"), loses=("Subnet",)
-    ),
-    CloudCase(
-        ON_PURPOSE,
-        "waits for its source",
-        deleting.is_deleted_with_its_source,
-        is_deleted("Backup"),
-        loses=BACKUPS,
-        kinds=BACKUPS,
-    ),
-    CloudCase(
-        ON_PURPOSE,
-        "database",
-        database_of_protected_server,
-        is_deleted("DBaaSDatabase"),
-        loses=("DBaaSDatabase", "DBaaSGrant"),
-        kinds=DATABASES,
-    ),
-    CloudCase(
-        remedies.DELETE_PROTECTED, "child", adopting.child_annotated(**PROTECTED), is_deleted("VPC"), loses=NETWORK
-    ),
-    CloudCase(remedies.DELETE_PROTECTED, "object", adopting.deleted(**PROTECTED), is_deleted("VPC"), loses=VPC),
-    CloudCase(remedies.DELETE_PROTECTED, "Namespace", protected_by_namespace, is_deleted("BlockStorage"), loses=VOLUME),
-    CloudCase(
-        remedies.DELETE_KEPT,
-        "orphaned child",
-        adopting.child_annotated(delete_policy="orphan"),
-        is_deleted("VPC"),
-        loses=NETWORK,
-    ),
-    CloudCase(remedies.DELETE_KEPT, "adopted child", adopting.child_was_adopted, is_deleted("VPC"), loses=NETWORK),
-    CloudCase(
-        remedies.DELETE_KEPT,
-        "database without object",
-        database_without_object,
-        is_deleted("DBaaS"),
-        loses=SERVER,
-        kinds=DATABASES,
-    ),
-    CloudCase(remedies.DELETE_AMBIGUOUS, "lost tags", ambiguous_deletion, is_deleted("VPC"), loses=VPC),
-    CloudCase(
-        remedies.RESUME_DELETION,
-        "suspended child",
-        adopting.child_annotated(suspend="true"),
-        is_deleted("VPC"),
-        loses=NETWORK,
-    ),
-    CloudCase(
-        remedies.RESUME_DELETION,
-        "observed child",
-        adopting.child_annotated(mode="observe"),
-        is_deleted("VPC"),
-        loses=NETWORK,
-    ),
-    CloudCase(remedies.RESUME_DELETION, "Namespace", suspended_by_namespace, is_deleted("BlockStorage"), loses=VOLUME),
-    CloudCase(remedies.DELETE_FROM_HERE, "deleted", deleted_elsewhere, is_deleted("VPC"), loses=VPC),
+    deletes(DELETE, "protected owner", adopting.owner_is_protected, "Subnet"),
+    deletes(DELETE, "waits for its owner", deleting.is_deleted_with_its_owner, "Subnet"),
+    deletes(DELETE, "waits for its source", deleting.is_deleted_with_its_source, "Backup", kinds=BACKUPS),
+    deletes(DELETE, "database", database_of_protected_server, "DBaaSDatabase", "DBaaSGrant", kinds=DATABASES),
+    deletes(remedies.DELETE_PROTECTED, "child", adopting.child_annotated(**PROTECTED), *NETWORK),
+    deletes(remedies.DELETE_PROTECTED, "object", adopting.deleted(**PROTECTED), "VPC"),
+    deletes(remedies.DELETE_PROTECTED, "Namespace", protected_by_namespace, "BlockStorage"),
+    deletes(remedies.DELETE_KEPT, "orphaned child", adopting.child_annotated(delete_policy="orphan"), *NETWORK),
+    deletes(remedies.DELETE_KEPT, "adopted child", adopting.child_was_adopted, *NETWORK),
+    deletes(remedies.DELETE_KEPT, "database without object", database_without_object, *SERVER, kinds=DATABASES),
+    deletes(remedies.DELETE_AMBIGUOUS, "lost tags", ambiguous_deletion, "VPC"),
+    deletes(remedies.RESUME_DELETION, "suspended child", adopting.child_annotated(suspend="true"), *NETWORK),
+    deletes(remedies.RESUME_DELETION, "observed child", adopting.child_annotated(mode="observe"), *NETWORK),
+    deletes(remedies.RESUME_DELETION, "Namespace", suspended_by_namespace, "BlockStorage"),
+    deletes(remedies.DELETE_FROM_HERE, "deleted", deleted_elsewhere, "VPC"),
     CloudCase(remedies.UNDELETE, "source of a copy", copy_of_deleted_volume, volume_is_back, kinds=BACKUPS),
     CloudCase(remedies.UNDELETE_APPLIED, "source of a copy", copy_of_deleted_volume, volume_is_back, kinds=BACKUPS),
     CloudCase(remedies.DELETE_OBJECT, "moved", adopting.renamed_from("shop", "shop"), is_gone),
@@ -539,12 +505,12 @@ ROWS = [
         remedies.ADOPT, "several", adopting.existing_vpcs([], 2, adoption_policy="always"), has_resources("VPC", 2)
     ),
     CloudCase(remedies.ADOPT, "lost tags", adopting.tags_and_response_lost, has_resources("VPC", 1)),
-    CloudCase(remedies.ADOPT_AS_OWN, "rule", rule_without_tags, is_closed_with_its_object),
-    CloudCase(remedies.ADOPT_ABANDONED, "by name", adopting.STRANGERS_NAME, has_resources("VPC", 1)),
+    CloudCase(remedies.ADOPT_AS_OWN, "rule", rule_without_tags, is_deleted_with_its_object),
+    CloudCase(remedies.ADOPT_ABANDONED, "by name", adopting.FOREIGN_BY_NAME, has_resources("VPC", 1)),
     CloudCase(remedies.ADOPT_ABANDONED, "by ID", adopting.FOREIGN_BY_ID, has_resources("VPC", 1)),
     CloudCase(remedies.ADOPT_UNTAGGED, "refused tag", tags_are_refused, is_ready, create_by_hand),
     CloudCase(remedies.RESTORE_NAMESPACE, "backup", adopting.restored, has_resources("VPC", 1)),
-    CloudCase(remedies.RESTORE_NAMESPACE, "Git", adopting.STRANGERS_NAME, has_resources("VPC", 1)),
+    CloudCase(remedies.RESTORE_NAMESPACE, "Git", adopting.FOREIGN_BY_NAME, has_resources("VPC", 1)),
     CloudCase(
         remedies.NAME_RESOURCE,
         "other name",
@@ -566,17 +532,17 @@ ROWS = [
         remedies.NEW_RESOURCE, "misspelt move", adopting.renamed_from("shpo", "files"), has_resources("BlockStorage", 2)
     ),
     CloudCase(remedies.NEW_RESOURCE, "may not adopt", may_not_adopt, has_resources("VPC", 2), environ=BY_NAMESPACE),
-    CloudCase(remedies.NEW_RESOURCE, "old object waits", seen_from_files(misspelt_move), old_volume_still_waits),
+    CloudCase(remedies.NEW_RESOURCE, "old object waits", seen_from_new_object(misspelt_move), old_volume_still_waits),
     CloudCase(
         remedies.NEW_RESOURCE,
         "namesake waits",
-        seen_from_files(adopting.wanted_by_other_object),
+        seen_from_new_object(adopting.wanted_by_other_object),
         old_volume_still_waits,
     ),
     CloudCase(remedies.UNDELETE, "volume of a lost server", lost_server_with_deleted_volume, can_get_new_server),
     CloudCase(remedies.CORRECT_ID, "other resource", adopting.annotation_names_other_id, has_no_message),
-    CloudCase(remedies.TAKE_OVER, "asked for by name", adopting.wanted_by_other_object, files_have_the_volume),
-    CloudCase(remedies.TAKE_OVER, "misspelt move", misspelt_move, files_have_the_volume),
+    CloudCase(remedies.TAKE_OVER, "asked for by name", adopting.wanted_by_other_object, new_object_has_the_volume),
+    CloudCase(remedies.TAKE_OVER, "misspelt move", misspelt_move, new_object_has_the_volume),
     CloudCase(remedies.TAKE_OVER, "same ID", adopting.id_owned_by_other_object, has_resources("VPC", 1)),
     CloudCase(
         remedies.NAME_OLD_OBJECT, "same range", renamed_subnet, has_resources("Subnet", 1), annotates(moved_from="shop")
@@ -595,9 +561,9 @@ ROWS = [
         "volume",
         active.deleted_in_cloud("BlockStorage"),
         has_resources("BlockStorage", 1),
-        environ=SOON,
+        environ=FAST_POLLING,
     ),
-    CloudCase(remedies.CORRECT_DRIFT, "size", active.drifted("report"), has_no_message, environ=SOON),
+    CloudCase(remedies.CORRECT_DRIFT, "size", active.drifted("report"), has_no_message, environ=FAST_POLLING),
     CloudCase(remedies.ALLOW_REPLACEMENT, "rule", edited_adopted_rule, has_resources("SecurityRule", 1)),
     CloudCase(remedies.ALLOW_REPLACEMENT, "resize", server_with(delete_policy="orphan"), is_resized),
     CloudCase(remedies.UNPROTECT, "address", adopting.protected_address, is_ready),
@@ -613,7 +579,7 @@ ROWS = [
         is_gone,
         remove_manifest,
         kinds=("DBaaSRestore",),
-        environ=SOON,
+        environ=FAST_POLLING,
         run=downloads_lost_database,
     ),
     CloudCase(remedies.RUN_NOW, "failed copy", failed_copy, has_complete_copy, kinds=schedules.KINDS),
@@ -632,7 +598,7 @@ ROWS = [
         copy_of_deleted_schedule,
         has_complete_copy,
         kinds=schedules.KINDS,
-        only_way=True,
+        has_no_safe_way=True,
     ),
     CloudCase(
         remedies.GRANT, "tenant", tenant_is_not_listed, keeps_other_tenant, environ={"ARUBA_TENANT_POLICY": "namespace"}

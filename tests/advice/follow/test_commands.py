@@ -30,11 +30,11 @@ from hooks.common.advice.details import read_message
 from hooks.common.http import Response
 from hooks.component.model import remedies as component_operator
 from tests.advice import cloud
-from tests.advice.component import MARKS, ComponentProblem, Row
+from tests.advice.component import TOOL_METADATA, ComponentProblem, Row
 from tests.advice.follow.test_component import HISTORY, NEW, OLD, VOLUME, has_text
 from tests.advice.follow.test_operating import output_of
 from tests.advice.harness import Case, follow, parameters
-from tests.advice.scripted import Scripted, read_printed
+from tests.advice.scripted import ScriptedProblem, read_printed
 from tests.advice.shell import run_line
 from tests.component import test_import_helm as helm
 from tests.component.test_deploy_git import URL, with_flux
@@ -56,11 +56,6 @@ from tests.unit.cli.test_plan_report import plan
 
 PVC, FINALIZER = "PersistentVolumeClaim", "example.com/backup"
 STATUS = "/apis/apps/v1/namespaces/default/statefulsets/web/status"
-
-
-@pytest.fixture(autouse=True)
-def _journal_of_undelete(tmp_path, monkeypatch):
-    monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
 
 
 def as_advice(items: list[dict]) -> tuple[Advice, ...]:
@@ -106,7 +101,7 @@ class Problem(ComponentProblem):
         assert await deploying.deploy(self.user, deploying.manifests(*manifests)) == 0
 
 
-def shows(text: str, repair):
+def prints_then_repairs(text: str, repair):
     """For a command that only informs: its output must have the text, after which the user repairs the problem."""
 
     async def run(problem: Problem, line: str) -> None:
@@ -265,7 +260,7 @@ async def removal_of_applied(problem: Problem) -> None:
 
 async def removal_of_applied_with_data(problem: Problem) -> None:
     await problem.deploy_by_command(VOLUME)
-    await problem.user.patch("Component", "app", {"metadata": MARKS[Tool.FLUX]})
+    await problem.user.patch("Component", "app", {"metadata": TOOL_METADATA[Tool.FLUX]})
 
 
 async def take_out_of_source(problem: Problem) -> None:
@@ -300,7 +295,9 @@ ROWS = [
         lambda problem: problem.edit({"spec": {"dependencies": None}}),
         base_is_gone,
     ),
-    Row(why.DESCRIBE, unready_workload, run=shows("Replicas:", lambda problem: problem.set_manifests(OLD))),
+    Row(
+        why.DESCRIBE, unready_workload, run=prints_then_repairs("Replicas:", lambda problem: problem.set_manifests(OLD))
+    ),
     Row(why.RESUME_ROLLOUT, paused_deployment, solved=is_not_paused),
     Row(why.REPLACE_POD, outdated_pod, solved=lacks("Pod", "pod-0")),
     Row(why.DROP_FINALIZER, finalizer_of("ConfigMap", "a"), solved=Problem.is_gone),
@@ -313,7 +310,7 @@ ROWS = [
     Row(remove.REMOVE_AT_SOURCE, removal_of_applied_with_data, Problem.delete, Problem.is_gone),
     Row(remove.DELETE_SOURCE, removal_with_one_namespace, solved=lacks("Blueprint", "app")),
 ]
-ONLY_WAYS = (why.RELEASE_VOLUME, component_operator.DELETE_OBJECT, remove.REMOVE_AT_SOURCE)
+WITHOUT_SAFE_WAY = (why.RELEASE_VOLUME, component_operator.DELETE_OBJECT, remove.REMOVE_AT_SOURCE)
 
 
 @asynccontextmanager
@@ -326,13 +323,13 @@ async def start(row: Row, tool: Tool) -> AsyncIterator[Problem]:
 
 def as_case(row: Row) -> Case:
     tools = row.remedy.shown_for if row.remedy.depends_on_applier else (Tool.HAND,)
-    return Case(row.remedy, row.produce.__name__, partial(start, row), tools, row.remedy in ONLY_WAYS)
+    return Case(row.remedy, row.produce.__name__, partial(start, row), tools, row.remedy in WITHOUT_SAFE_WAY)
 
 
 # Cloud objects
 
 
-def asks(line: str):
+def advice_from(line: str):
     return lambda problem: advice_of(Commands(User(problem.system.kube, problem.system.clock)), f"aruba {line}")
 
 
@@ -381,8 +378,8 @@ async def volume_in_use_below_project(system):
     await kinds.create_subject(system, "CloudServer")
     await system.delete("BlockStorage", "shop")
     await asyncio.sleep(30)
-    said = await Commands(User(system.kube, system.clock))("aruba why project/shop")
-    assert "No action is needed" not in said
+    output = await Commands(User(system.kube, system.clock))("aruba why project/shop")
+    assert "No action is needed" not in output
     return "BlockStorage"
 
 
@@ -392,23 +389,27 @@ async def is_released(problem: cloud.CloudProblem) -> bool:
 
 CLOUD_ROWS = [
     cloud.CloudCase(
-        cloud_operator.UNDELETE, "in use", volume_in_use_below_project, is_ready, read=asks("why project/shop")
+        cloud_operator.UNDELETE, "in use", volume_in_use_below_project, is_ready, read=advice_from("why project/shop")
     ),
     cloud.CloudCase(
         cloud_operator.KEEP_RESOURCE,
         "deleted Namespace",
         volume_in_deleted_namespace,
         is_released,
-        read=asks("why blockstorage/shop -n team"),
+        read=advice_from("why blockstorage/shop -n team"),
     ),
-    cloud.CloudCase(shared.RESUME, "VPC", suspended_vpc, is_ready, read=asks("why vpc/shop")),
-    cloud.CloudCase(shared.RECONCILE, "refused create", refused_create, is_ready, read=asks("why vpc/shop")),
+    cloud.CloudCase(shared.RESUME, "VPC", suspended_vpc, is_ready, read=advice_from("why vpc/shop")),
+    cloud.CloudCase(shared.RECONCILE, "refused create", refused_create, is_ready, read=advice_from("why vpc/shop")),
     cloud.CloudCase(
-        cloud_operator.UNDELETE, "owner", project_with_protected_volume, is_ready, read=asks("why blockstorage/shop")
+        cloud_operator.UNDELETE,
+        "owner",
+        project_with_protected_volume,
+        is_ready,
+        read=advice_from("why blockstorage/shop"),
     ),
 ]
 APPLIED_VPC = cloud.CloudCase(
-    shared.RESUME_APPLIED, "VPC", suspended_vpc, is_ready, remove_suspension, read=asks("why vpc/shop")
+    shared.RESUME_APPLIED, "VPC", suspended_vpc, is_ready, remove_suspension, read=advice_from("why vpc/shop")
 )
 
 
@@ -416,7 +417,7 @@ APPLIED_VPC = cloud.CloudCase(
 
 
 @asynccontextmanager
-async def pruned_by_component(_tool: Tool) -> AsyncIterator[Scripted]:
+async def pruned_by_component(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
     async with both() as (user, system):
         kubectl, protected = Commands(user), vpc()
         protected["metadata"]["annotations"] = {"arubacloud.com/deletion-protection": "true"}
@@ -435,7 +436,7 @@ async def pruned_by_component(_tool: Tool) -> AsyncIterator[Scripted]:
         async def resources() -> set[str]:
             return {row["id"] for row in await system.resources()}
 
-        yield Scripted(
+        yield ScriptedProblem(
             partial(advice_of, kubectl, "aruba why vpc/net-a"),
             partial(run_line, client=user.client),
             lambda _: user.apply(blueprint("app", *manifests)),
@@ -445,7 +446,7 @@ async def pruned_by_component(_tool: Tool) -> AsyncIterator[Scripted]:
 
 
 @asynccontextmanager
-async def removal_with_cloud_data(_tool: Tool) -> AsyncIterator[Scripted]:
+async def removal_with_cloud_data(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
     async with both() as (user, system):
         manifests = [yaml.safe_dump(item) for item in (shop.network()[0], shop.volume()[0])]
         assert await deploying.deploy(user, deploying.manifests(*manifests)) == 0
@@ -468,11 +469,11 @@ async def removal_with_cloud_data(_tool: Tool) -> AsyncIterator[Scripted]:
         async def volumes() -> set[str]:
             return {row["id"] for row in await system.resources("BlockStorage")}
 
-        yield Scripted(refusal, keep_and_remove, data=volumes, check=is_removed)
+        yield ScriptedProblem(refusal, keep_and_remove, data=volumes, check=is_removed)
 
 
 @asynccontextmanager
-async def renamed_server(_tool: Tool) -> AsyncIterator[Scripted]:
+async def renamed_server(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
     async with owned.running_both() as platform:
         user, base = platform.user, (*owned.NETWORK, owned.BOOT)
         await platform.deploy(*base, owned.server())
@@ -490,11 +491,11 @@ async def renamed_server(_tool: Tool) -> AsyncIterator[Scripted]:
         async def servers() -> set[str]:
             return {row["id"] for row in await platform.system.resources("CloudServer")}
 
-        yield Scripted(shown, take_other_steps=annotate, data=servers)
+        yield ScriptedProblem(shown, take_other_steps=annotate, data=servers)
 
 
 @asynccontextmanager
-async def orphaned_volume(_tool: Tool) -> AsyncIterator[Scripted]:
+async def orphaned_volume(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
     async with running_system() as system:
         volume_id, kubectl = (
             await kinds.create_subject(system, "BlockStorage"),
@@ -519,11 +520,11 @@ async def orphaned_volume(_tool: Tool) -> AsyncIterator[Scripted]:
             )
 
         undelete = partial(advice_of, kubectl, "aruba undelete blockstorage/shop")
-        yield Scripted(undelete, take_other_steps=apply_manifest, check=has_volume)
+        yield ScriptedProblem(undelete, take_other_steps=apply_manifest, check=has_volume)
 
 
 @asynccontextmanager
-async def renamed_volume(_tool: Tool) -> AsyncIterator[Scripted]:
+async def renamed_volume(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
     async with running_system() as system:
         owner, old = shop.network()[0], shop.volume()[0]
         await shop.apply_and_wait(system, owner, old)
@@ -542,10 +543,10 @@ async def renamed_volume(_tool: Tool) -> AsyncIterator[Scripted]:
         async def resources() -> set[str]:
             return {row["id"] for row in await system.resources()}
 
-        yield Scripted(message, take_other_steps=annotate_and_apply, data=resources)
+        yield ScriptedProblem(message, take_other_steps=annotate_and_apply, data=resources)
 
 
-def deploys(user: User, run, remedy) -> Scripted:
+def problem_printed_by_deploy(user: User, run, remedy) -> ScriptedProblem:
     """The problem is what `deploy` prints. It runs again after the advice."""
     printed: list[str] = []
 
@@ -557,21 +558,21 @@ def deploys(user: User, run, remedy) -> Scripted:
         await run_line(line, user.client)
         printed.clear()
 
-    return Scripted(message, follow_and_repeat)
+    return ScriptedProblem(message, follow_and_repeat)
 
 
 @asynccontextmanager
-async def suspended_repository(_tool: Tool) -> AsyncIterator[Scripted]:
+async def suspended_repository(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
     async with with_flux() as flux:
         run = partial(deploying.deploy_git, flux.user, URL, "--tag", "v1", "--path", "prod")
         assert await run() == 0
         await flux.user.patch("GitRepository", "app", {"spec": {"suspend": True}})
-        yield deploys(flux.user, run, RESUME_SOURCE)
+        yield problem_printed_by_deploy(flux.user, run, RESUME_SOURCE)
         assert await run() == 0
 
 
 @asynccontextmanager
-async def dropped_values(remedy, _tool: Tool) -> AsyncIterator[Scripted]:
+async def dropped_values(remedy, _tool: Tool) -> AsyncIterator[ScriptedProblem]:
     async with running_components() as cluster:
         user = cluster.user()
         run = partial(deploying.deploy, user, chart())
@@ -587,11 +588,11 @@ async def dropped_values(remedy, _tool: Tool) -> AsyncIterator[Scripted]:
         async def is_deployed() -> bool:
             return "Ready: " in printed[0] and bool(await user.get(PVC, "data")) != remedy.destroys_data
 
-        yield Scripted(message, take_other_steps=repeat, check=is_deployed)
+        yield ScriptedProblem(message, take_other_steps=repeat, check=is_deployed)
 
 
 @asynccontextmanager
-async def release_with_subchart(_tool: Tool) -> AsyncIterator[Scripted]:
+async def release_with_subchart(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
     with TemporaryDirectory() as folder, pytest.MonkeyPatch.context() as monkeypatch:
         monkeypatch.setenv("HELM_REPOSITORY_CONFIG", f"{folder}/absent")
         async with running_components() as cluster:
@@ -605,11 +606,11 @@ async def release_with_subchart(_tool: Tool) -> AsyncIterator[Scripted]:
                 results[0] = await helm.run_import(user, *line.replace("CHART", str(archive)).split()[4:])
                 assert results[0].code == 0
 
-            yield Scripted(message, run)
+            yield ScriptedProblem(message, run)
 
 
 @asynccontextmanager
-async def chart_with_tests(_tool: Tool) -> AsyncIterator[Scripted]:
+async def chart_with_tests(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
     async with running_components() as cluster:
         user, test = cluster.user(), hook_job("check", "test")
         files = {"Chart.yaml": b"{apiVersion: v2, name: app, version: 1.0.0}", "templates/test.yaml": test.encode()}
@@ -622,7 +623,7 @@ async def chart_with_tests(_tool: Tool) -> AsyncIterator[Scripted]:
             printed[0] = await output_of(run_line(line, user.client))
             assert "All tests passed (1)" in printed[0]
 
-        yield Scripted(message, run)
+        yield ScriptedProblem(message, run)
 
 
 CASES = [

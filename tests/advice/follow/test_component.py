@@ -19,7 +19,7 @@ from hooks.component.names import KEY_SECRET, NAMESPACE
 from hooks.component.render.remedies import ESCAPE_VARIABLE
 from hooks.fakes.kubernetes import kubeconfig
 from tests.advice.catalog import TOP
-from tests.advice.component import FAR, ComponentProblem, Row, as_cases
+from tests.advice.component import OTHER_CLUSTER, ComponentProblem, Row, as_cases
 from tests.advice.harness import follow, parameters
 from tests.advice.shell import run_line
 from tests.support.artifacts import ArtifactServer, FakeSourceController, pack
@@ -43,11 +43,6 @@ DELETES_CLAIMS = {"persistentVolumeClaimRetentionPolicy": {"whenScaled": "Delete
 SMALL, LARGE = (database(size, **DELETES_CLAIMS) for size in ("1Gi", "2Gi"))
 HISTORY = {"rollback": {"history": 3}}
 OLD, NEW = config_map("a", text="old"), config_map("a", text="new")
-
-
-@pytest.fixture(autouse=True)
-def _journal_of_undelete(tmp_path, monkeypatch):
-    monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
 
 
 def provides(*manifests: str):
@@ -531,7 +526,7 @@ async def other_cluster(problem: Problem) -> None:
 
 async def large_kubeconfig(problem: Problem) -> None:
     spec = await problem.use_other_cluster()
-    config = yaml.safe_load(kubeconfig(f"http://{FAR}"))
+    config = yaml.safe_load(kubeconfig(f"http://{OTHER_CLUSTER}"))
     config["clusters"] += [{"name": f"c{number}", "cluster": {"server": "x" * 9000}} for number in range(20)]
     problem.saved = yaml.safe_dump(config)
     await problem.user.apply(secret("far", value=problem.saved))

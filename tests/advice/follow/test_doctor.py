@@ -1,4 +1,4 @@
-"""Follows the advice of `doctor` for installations from manifests. tests/e2e has those that Helm or `install` makes."""
+"""Follows the advice of `doctor` for installations from manifests. tests/e2e covers Helm and `install`."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ import pytest
 import yaml
 
 from hooks.cli import doctor
-from hooks.cli.doctor import remedies as own
+from hooks.cli.doctor import remedies as doctor_remedies
 from hooks.cli.install.helm import metacontroller_crds
 from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.operators import ARUBA, CHARTS
@@ -22,7 +22,7 @@ from hooks.common.http import AsyncClient
 from hooks.fakes.kubernetes import KubernetesApi
 from hooks.fakes.loopback import Loopback
 from tests.advice.harness import Case, follow, parameters
-from tests.advice.scripted import Scripted
+from tests.advice.scripted import ScriptedProblem
 from tests.advice.shell import run_line
 from tests.advice.sources import OVERLAYS, Chart, Kustomization, Source, definition, kustomize, put
 from tests.support.time import LoopClock
@@ -37,12 +37,12 @@ Damage = str | Callable[[Source], Awaitable[None]]
 @asynccontextmanager
 async def damaged(
     kind: type[Source], operator: str, damage: Damage, symptom: str, tool: Tool, values: tuple[str, ...] = ()
-) -> AsyncIterator[Scripted]:
+) -> AsyncIterator[ScriptedProblem]:
     """Installs an operator and damages it. The problem is each finding that has the words of `symptom`."""
     api = KubernetesApi(LoopClock(), seeded_random(0))
     async with (
         AsyncClient(transport=Loopback({"kube.test": api.app}), base_url="http://kube.test") as kube,
-        AsyncClient(transport=InstalledCluster()) as elsewhere,
+        AsyncClient(transport=InstalledCluster()) as webhook_client,
     ):
         source = kind(kube, tool, operator)
         source.values = values
@@ -51,7 +51,7 @@ async def damaged(
         await (run_line(damage or "true", kube) if isinstance(damage, str) else damage(source))
 
         async def message() -> Message:
-            found = doctor._check_operator(operator, ApiClient(kube, LoopClock()), elsewhere, "")
+            found = doctor._check_operator(operator, ApiClient(kube, LoopClock()), webhook_client, "")
             return Message.join([item.message async for item in found if re.search(symptom, item.what)])
 
         async def run(line: str) -> None:
@@ -71,8 +71,8 @@ async def damaged(
             crds = (await kube.get("/apis/apiextensions.k8s.io/v1/customresourcedefinitions")).json()["items"]
             return {crd["metadata"]["uid"] for crd in crds}
 
-        problem = Scripted(message, run, take_other_steps, source.apply_again, data)
-        problem.until = partial(problem.until, attempts=3)
+        problem = ScriptedProblem(message, run, take_other_steps, source.apply_again, data)
+        problem.until = partial(problem.until, within=1)
         yield problem
     await api.aclose()
 
@@ -98,7 +98,7 @@ def _edit(advice: Advice, item: dict) -> dict | None:
 
 
 def adding(text: str) -> Damage:
-    """Returns the damage of more manifests in the tool's source."""
+    """Returns a function that damages the installation by adding manifests to the tool's source."""
 
     async def add(source: Source) -> None:
         source.extra, source.is_due = list(yaml.safe_load_all(text)), True
@@ -110,11 +110,11 @@ def adding(text: str) -> Damage:
 async def disabled_group(source: Source) -> None:
     await put(source.kube, *kustomize("resources: [crds/keys]"))
     kms = {"apiVersion": "arubacloud.com/v1alpha1", "kind": "KMS", "metadata": {"name": "a"}}
-    made = await source.kube.post(
+    response = await source.kube.post(
         "/apis/arubacloud.com/v1alpha1/namespaces/default/kmses",
         json=kms | {"spec": {"projectReference": {"name": "a"}}},
     )
-    assert made.is_success, made.text
+    assert response.is_success, response.text
 
 
 def row(remedy: Remedy, title: str, *problem: object, tools: tuple[Tool, ...] = HAND, **options: object) -> Case:
@@ -127,12 +127,12 @@ GROUP = (disabled_group, "the group keys (is disabled|has)|includes keys")
 SLOW = "requests per second to the"
 DUPLICATE = adding("""{apiVersion: metacontroller.k8s.io/v1alpha1, kind: CompositeController, metadata: {name: mine},
   spec: {parentResource: {apiVersion: core.cs.sap.com/v1alpha1, resource: components}}}""")
-ENGINE = adding("""{apiVersion: v1, kind: Namespace, metadata: {name: engine}}
+SEPARATE_METACONTROLLER = adding("""{apiVersion: v1, kind: Namespace, metadata: {name: engine}}
 ---
 {apiVersion: apps/v1, kind: StatefulSet, metadata: {name: metacontroller, namespace: engine},
   spec: {selector: {matchLabels: {app: a}},
     template: {metadata: {labels: {app: a}}, spec: {containers: [{name: a, image: 'metacontroller:v4.17.2'}]}}}}""")
-NO_ENGINE_CRD = (
+NO_METACONTROLLER_CRD = (
     "kubectl delete crd compositecontrollers.metacontroller.k8s.io",
     "Metacontroller's CRD|CompositeController .* is missing",
 )
@@ -145,8 +145,9 @@ MAIN = [
     row(remedies.FORCE_HELM_RELEASE, "controller", Chart, "component", *NO_CONTROLLER, tools=(Tool.HELM,)),
     row(remedies.APPLY_CRDS, "missing", Kustomization, "component", "kubectl delete crd blueprints.core.cs.sap.com",
         "^CRD .* is missing"),
-    row(remedies.APPLY_METACONTROLLER_CRDS, "missing", Chart, "component", *NO_ENGINE_CRD),
-    row(own.DELETE_DUPLICATE, "second", Chart, "component", DUPLICATE, "also serves", tools=(Tool.FLUX,)),
+    row(remedies.APPLY_METACONTROLLER_CRDS, "missing", Chart, "component", *NO_METACONTROLLER_CRD),
+    row(doctor_remedies.DELETE_DUPLICATE, "second", Chart, "component", DUPLICATE, "also serves",
+        tools=(Tool.FLUX,)),
 ]  # fmt: skip
 OTHERS = [
     row(remedies.CHANGE_VALUES, "group", Chart, "aruba", *GROUP, tools=(Tool.HAND, Tool.FLUX)),
@@ -159,13 +160,14 @@ OTHERS = [
     row(remedies.EDIT_MANIFESTS, "mode", Kustomization, "component", OBSERVE, "mode is observe", tools=GITOPS),
     row(remedies.EDIT_MANIFESTS, "group", Kustomization, "aruba", *GROUP),
     row(remedies.EDIT_MANIFESTS, "references", Kustomization, "aruba", "", "reference-policy is any"),
-    row(remedies.EDIT_MANIFESTS, "flags", Kustomization, "component", ENGINE, SLOW, tools=(Tool.HAND, Tool.HELM)),
+    row(remedies.EDIT_MANIFESTS, "flags", Kustomization, "component", SEPARATE_METACONTROLLER, SLOW,
+        tools=(Tool.HAND, Tool.HELM)),
     row(remedies.APPLY_AGAIN, "exported", Chart, "component", *NO_CONTROLLER, tools=(Tool.FLUX, Tool.COMPONENT)),
     row(remedies.APPLY_AGAIN, "overlay", Kustomization, "component", *NO_CONTROLLER),
     row(remedies.APPLY_AGAIN, "settings", Chart, "aruba", "kubectl -n ops delete cm aruba-cloud-operator-hooks",
         "^ConfigMap .* is missing|api-gateway is not set"),
     row(remedies.APPLY_AGAIN, "crds", Chart, "aruba", *NO_CRDS, tools=(Tool.FLUX,)),
-    row(own.DELETE_DUPLICATE, "second", Chart, "component", DUPLICATE, "also serves"),
+    row(doctor_remedies.DELETE_DUPLICATE, "second", Chart, "component", DUPLICATE, "also serves"),
 ]  # fmt: skip
 CASES = [*MAIN, *OTHERS]
 

@@ -19,7 +19,7 @@ from hooks.cli.shared.remedies import START_LOCAL
 from hooks.cli.shared.setup.remedies import RESTART_LOCAL
 from hooks.common.advice import Advice, Message, Remedy, Tool
 from tests.advice.harness import Case, follow, parameters
-from tests.advice.scripted import Scripted, read_printed
+from tests.advice.scripted import ScriptedProblem, read_printed
 from tests.advice.shell import OUR_COMMAND
 from tests.process.local.process import KUBECTL
 from tests.process.local.test_local_command import PROJECT
@@ -27,7 +27,7 @@ from tests.process.local.test_local_command import PROJECT
 pytestmark = pytest.mark.real_time
 
 
-class Machine:
+class HomeFolder:
     """A home folder without a kubeconfig."""
 
     def __init__(self, home: str) -> None:
@@ -54,17 +54,17 @@ class Machine:
 
 
 @asynccontextmanager
-async def diagnosed(remedy: Remedy, damage: str, _tool: Tool) -> AsyncIterator[Scripted]:
+async def diagnosed(remedy: Remedy, damage: str, _tool: Tool) -> AsyncIterator[ScriptedProblem]:
     """Without a `damage`, local mode does not run yet."""
     with TemporaryDirectory() as home:
-        machine, printed = Machine(home), []
+        home_folder, printed = HomeFolder(home), []
 
         async def message() -> Message:
-            printed[:] = printed or [await machine.sh("aruba-hooks doctor")]
+            printed[:] = printed or [await home_folder.sh("aruba-hooks doctor")]
             return read_printed(printed[0], [remedy])
 
         async def restart(advice: Advice) -> None:
-            await machine.restart(*filter(None, [advice.command_line]))
+            await home_folder.restart(*filter(None, [advice.command_line]))
             printed.clear()
 
         async def is_healthy() -> bool:
@@ -72,37 +72,37 @@ async def diagnosed(remedy: Remedy, damage: str, _tool: Tool) -> AsyncIterator[S
 
         try:
             if damage:
-                await machine.restart()
-                await machine.sh(damage)
-            yield Scripted(message, take_other_steps=restart, check=is_healthy)
+                await home_folder.restart()
+                await home_folder.sh(damage)
+            yield ScriptedProblem(message, take_other_steps=restart, check=is_healthy)
         finally:
-            await machine.stop()
+            await home_folder.stop()
 
 
 @asynccontextmanager
-async def orphaning(_tool: Tool) -> AsyncIterator[Scripted]:
+async def orphaning(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
     with TemporaryDirectory() as home:
-        machine = Machine(home)
+        home_folder = HomeFolder(home)
 
         async def message() -> Message:
-            printed = await machine.sh("kubectl get project shop && kubectl delete project shop --cascade=orphan")
+            printed = await home_folder.sh("kubectl get project shop && kubectl delete project shop --cascade=orphan")
             return read_printed(printed, [ORPHAN_BY_POLICY])
 
         async def delete(_advice: Advice) -> None:
-            await machine.sh(f"kubectl annotate project shop {DELETE_POLICY}=orphan && kubectl delete project shop")
+            await home_folder.sh(f"kubectl annotate project shop {DELETE_POLICY}=orphan && kubectl delete project shop")
 
         async def data() -> set[str]:
-            state = await machine.sh('curl -s "$SIMULATOR_ADMIN/state"')
+            state = await home_folder.sh('curl -s "$SIMULATOR_ADMIN/state"')
             return {item["id"] for item in json.loads(state)["resources"] if item.get("state") != "Deleted"}
 
         try:
-            await machine.restart()
-            await machine.sh(
+            await home_folder.restart()
+            await home_folder.sh(
                 f"kubectl apply -f - <<< {shlex.quote(PROJECT)}; kubectl wait --for=condition=Ready project/shop"
             )
-            yield Scripted(message, take_other_steps=delete, data=data)
+            yield ScriptedProblem(message, take_other_steps=delete, data=data)
         finally:
-            await machine.stop()
+            await home_folder.stop()
 
 
 CASES = [
@@ -111,7 +111,7 @@ CASES = [
         RESTART_LOCAL,
         "no CRD",
         partial(diagnosed, RESTART_LOCAL, "kubectl delete crd vpcs.arubacloud.com"),
-        only_way=True,
+        has_no_safe_way=True,
     ),
     Case(ORPHAN_BY_POLICY, "project", orphaning),
 ]

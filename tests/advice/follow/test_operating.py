@@ -30,7 +30,7 @@ from hooks.common.advice import Message, Tool
 from hooks.component.manifests import crds
 from hooks.manifests import composite_controllers
 from tests.advice.harness import Case, follow, parameters
-from tests.advice.scripted import Scripted, read_printed
+from tests.advice.scripted import ScriptedProblem, read_printed
 from tests.advice.shell import run_line
 from tests.advice.sources import Source, put
 from tests.behaviour.commands.test_probe import ProbedCloud
@@ -49,7 +49,7 @@ async def output_of(command: Awaitable[object]) -> str:
 
 
 @asynccontextmanager
-async def managed_object(tool: Tool) -> AsyncIterator[Scripted]:
+async def managed_object(tool: Tool) -> AsyncIterator[ScriptedProblem]:
     async with system_without_operator() as system:
         source = Source(system.kube, tool, "aruba")
         source.extra = composite_controllers(operator_names(discover(())))
@@ -68,11 +68,11 @@ async def managed_object(tool: Tool) -> AsyncIterator[Scripted]:
         async def is_released() -> bool:
             return not (await system.get("VPC", "net-a"))["metadata"].get("finalizers")
 
-        yield Scripted(message, lambda line: run_line(line, system.kube), check=is_released)
+        yield ScriptedProblem(message, lambda line: run_line(line, system.kube), check=is_released)
 
 
 @asynccontextmanager
-async def unfinished_probe(_tool: Tool) -> AsyncIterator[Scripted]:
+async def unfinished_probe(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
     with TemporaryDirectory() as folder:
         cloud = ProbedCloud(Path(folder))
         await cloud.set_quirks({"neverSettle": "Subnet"})
@@ -90,11 +90,11 @@ async def unfinished_probe(_tool: Tool) -> AsyncIterator[Scripted]:
         async def is_empty() -> bool:
             return not await cloud.resources()
 
-        yield Scripted(message, run, check=is_empty)
+        yield ScriptedProblem(message, run, check=is_empty)
 
 
 @asynccontextmanager
-async def upgraded_chart(_tool: Tool) -> AsyncIterator[Scripted]:
+async def upgraded_chart(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
     with TemporaryDirectory() as folder:
         # This release runs hooks as waves.
         older = _read_older_crds(str(extract_release("166ccbf", Path(folder), "component-operator/crds")))
@@ -108,11 +108,11 @@ async def upgraded_chart(_tool: Tool) -> AsyncIterator[Scripted]:
             found = check_downgrade(ApiClient(user.client, user.clock), crds(), older)
             return Message.join([finding.message async for finding in found if finding.steps])
 
-        yield Scripted(message, lambda line: run_line(line, user.client))
+        yield ScriptedProblem(message, lambda line: run_line(line, user.client))
 
 
 @asynccontextmanager
-async def stuck_component(_tool: Tool) -> AsyncIterator[Scripted]:
+async def stuck_component(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
     async with running_with_recorder() as (user, _):
         await user.deploy_files({"a.yaml": config_map("a").replace("ConfigMap", "ConfigMop")})
         cluster = ApiClient(user.client, user.clock)
@@ -125,7 +125,7 @@ async def stuck_component(_tool: Tool) -> AsyncIterator[Scripted]:
             assert "ConfigMop" in await output_of(run_line(line, user.client))
             await user.deploy_files({"a.yaml": config_map("a")})
 
-        yield Scripted(message, run)
+        yield ScriptedProblem(message, run)
 
 
 CASES = [

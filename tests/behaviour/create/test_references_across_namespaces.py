@@ -102,7 +102,7 @@ def time_of_last_active(history: History, kind: str) -> datetime:
     """Returns the time at which the last of the subject's references became Active."""
     names = {(item["kind"], name_of(item)) for item in kinds.prerequisites(kind)}
     first: dict[tuple[str, str], datetime] = {}
-    for frame in history.frames:
+    for frame in history.versions:
         key = (frame.kind, frame.name)
         if frame.meta["namespace"] == OTHER_NAMESPACE and key in names and frame.phase == "Active":
             first.setdefault(key, frame.at)

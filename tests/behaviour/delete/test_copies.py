@@ -7,7 +7,7 @@ import asyncio
 import pytest
 import yaml
 
-from tests.kinds.samples import sample, with_needs
+from tests.kinds.samples import sample, sample_with_dependencies
 from tests.support import kinds
 from tests.support.apply_and_delete import all_settled
 from tests.support.checks import condition
@@ -30,7 +30,7 @@ async def up(system: System) -> None:
     copies = list(yaml.safe_load_all(text.replace("web-boot", VOLUME[1])))
     for copy in copies:
         copy["metadata"]["namespace"] = "default"
-    await system.apply(*with_needs("BlockStorage", name=VOLUME[1]), *copies)
+    await system.apply(*sample_with_dependencies("BlockStorage", name=VOLUME[1]), *copies)
     await system.until(lambda: all_settled(system))
 
 
@@ -205,7 +205,7 @@ async def test_a_copy_of_another_volume_is_not_adopted_by_its_name() -> None:
 async def test_a_copy_in_another_namespace_holds_the_deletion_of_its_project() -> None:
     async with running_system() as system:
         vault = cloud_object("Backup", "vault", sample("Backup")["spec"], "safe")
-        await system.apply(*with_needs("BlockStorage", name=VOLUME[1]), vault)
+        await system.apply(*sample_with_dependencies("BlockStorage", name=VOLUME[1]), vault)
         await system.until(lambda: all_settled(system))
         await system.delete(*PROJECT)
         assert "Backup safe/vault is a copy in another Namespace" in await told(system, PROJECT, "DeletionBlocked")

@@ -14,7 +14,7 @@ from typing import Any
 import pytest
 
 from hooks.aruba.manifests import crds
-from tests.kinds.test_update import right_call
+from tests.kinds.test_update import check_request
 from tests.support import kinds
 from tests.support.checks import OWNER_TAG, condition
 from tests.support.console import last_call_number
@@ -202,7 +202,7 @@ async def test_a_server_changes_only_through_actions() -> None:
         calls = await system.writes(since)
         assert [call["path"].rsplit("/", 1)[1] for call in calls] == [action.name for action in ACTIONS.values()]
         for call, field in zip(calls, ACTIONS, strict=True):
-            await right_call(system, kind, field, initial_value(kind, field), call)
+            await check_request(system, kind, field, initial_value(kind, field), call)
             assert cloud_value(system, kind, made, field) == await as_cloud_value(system, field, wanted[field])
         for field in ("tags", "flavorName"):
             answer = await try_patch(system, kind, {field: other_value(kind, field)})

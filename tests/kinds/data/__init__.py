@@ -1,6 +1,6 @@
-"""What the tests know about each kind, one file a kind.
+"""The test data of each kind, in one file per kind.
 
-The values are written by hand from the API's documentation (api §8), so that a wrong declaration fails.
+The values are written from the API's documentation (api §8), not derived, so that a wrong declaration fails.
 """
 
 from __future__ import annotations
@@ -15,7 +15,7 @@ from tests.support.manifests import ref
 from tests.support.types import Object
 
 SHOP = ref("shop")
-"""The subject of the referenced kind."""
+"""A reference to the test object of another kind. All test objects have this name."""
 SECOND, ELSEWHERE = ref("second"), ref("elsewhere")
 """Copies of that subject, which tests create when a value names them. `elsewhere` belongs to another tenant."""
 IN_PROJECT = {"tenant": "ARU-000001", "region": "ITBG-Bergamo", "projectReference": SHOP}
@@ -41,10 +41,10 @@ def rejected_by_cloud(value: Any, message: str) -> InvalidValue:
 
 
 class ImmutableValues(NamedTuple):
-    """Other values of an immutable field. `good` is None if no other valid value fits the references."""
+    """Other values of an immutable field. `valid` is None if no other valid value fits the references."""
 
-    wrong: InvalidValue | None = None
-    good: Any = None
+    invalid: InvalidValue | None = None
+    valid: Any = None
 
 
 UNKNOWN_REGION = ImmutableValues(rejected_by_cloud("ITBG-Other", "Location Value: ITBG-Other not found"))
@@ -55,46 +55,46 @@ OTHER_TENANT = rejected_by_rule(ELSEWHERE, "TenantMustMatchProject")
 class KindData:
     plural: str
     spec: Object
-    """Of the subject: the object of this kind that tests use."""
-    fixed: Mapping[str, ImmutableValues]
+    """The spec of the subject, which is the object of this kind that tests use."""
+    immutable: Mapping[str, ImmutableValues]
     """Every immutable field. Those that the cloud does not show have no values."""
-    edits: Mapping[str, tuple[Any, ...]]
-    """Every mutable field, with at least two new values, each unlike the one before. Empty if it has only one."""
-    spelled: Object
-    """A change in the cloud that only spells the subject's values in another way."""
-    drift: tuple[Object, str]
-    """A real change in the cloud, and the reaction: `PUT`, or the field that the message names."""
     recreated: bool
     """Whether a lost resource is created again by default. Never for one that holds data or an address."""
+    edits: Mapping[str, tuple[Any, ...]] = field(default_factory=dict)
+    """Every mutable field, with at least two new values, each unlike the one before. Empty if it has only one."""
+    other_spelling: Object = field(default_factory=dict)
+    """A change in the cloud that only spells the subject's values in another way."""
+    drift: tuple[Object, str] = ({}, "")
+    """A real change in the cloud, and the reaction: `PUT`, or the field that the message names."""
     put: Callable[[Object], Object] | None = None
-    """Returns the properties that a PUT must have for a spec, after `console`. None if the API has no PUT."""
+    """Returns the properties of the PUT for a spec, including `console_properties`. None if the API has no PUT."""
     put_has_region: bool = False
     put_repeats: tuple[str, ...] = ()
     """Further properties of a PUT, which must be as in the create."""
-    console: Object = field(default_factory=dict)
+    console_properties: Object = field(default_factory=dict)
     """Properties that somebody may set in the console, and that a PUT must keep."""
-    unset: Mapping[str, Object] = field(default_factory=dict)
+    non_default_values: Mapping[str, Object] = field(default_factory=dict)
     """For each optional field but tags, region and references: a change in the cloud away from its default."""
     paired: tuple[str, ...] = ()
     """Optional fields that the schema lets nobody add or remove alone."""
     never_hidden: tuple[str, ...] = ()
     """Properties without which the operator sends no PUT, or one with other members."""
-    parts: int = 0
+    extra_resources: int = 0
     """How many resources the cloud makes with this one."""
-    shown: tuple[str, ...] = ()
+    read_properties: tuple[str, ...] = ()
     """For a kind without PUT: the properties that the operator reads."""
     flags: tuple[str, ...] = ()
     """Flags of the create that the spec sets. The operator must send all others as false."""
-    rest: str | None = "Active"
+    ready_state: str | None = "Active"
     """The final state of an unused resource. None if the API shows no state."""
     in_path: tuple[str, ...] = ("projectReference",)
     """The references that are part of the resource's URL."""
     columns: tuple[tuple[str, str, int], ...] = ()
     """The kind's own columns of `kubectl get`: name, path and priority."""
     name: str = "shop"
-    own: Mapping[str, Object] = field(default_factory=dict)
-    """By reference: it names a copy of the subject, with these changes of the spec. None removes a field."""
-    beside: tuple[Object, ...] = ()
+    separate_objects: Mapping[str, Object] = field(default_factory=dict)
+    """References that name a separate test object, with the changes of its spec. None removes a field."""
+    unreferenced_needs: tuple[Object, ...] = ()
     """Objects that the subject needs although it does not refer to them."""
 
 

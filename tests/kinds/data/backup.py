@@ -20,19 +20,22 @@ DATA = KindData(
         "type": "Full",
         "retentionDays": 7,
     },
-    fixed={
+    immutable={
         "region": ImmutableValues(rejected_by_rule("ITBG-Other", "RegionMustMatchVolume")),
         "projectReference": ImmutableValues(OTHER_TENANT),
         "volumeReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchVolume"), SECOND),
-        "type": ImmutableValues(good="Incremental"),
+        "type": ImmutableValues(valid="Incremental"),
         "retentionDays": ImmutableValues(rejected_by_cloud(9999, "days are expected"), 14),
     },
     edits={"tags": TAGS},
-    spelled={"properties": {"type": "full"}},
+    other_spelling={"properties": {"type": "full"}},
     drift=({"properties": {"type": "Incremental"}}, "spec.type"),
     recreated=False,
     put=lambda _: {"billingPeriod": "Hour"},
     put_has_region=True,
-    unset={"type": {"properties": {"type": "Incremental"}}, "retentionDays": {"properties": {"retentionDays": 90}}},
+    non_default_values={
+        "type": {"properties": {"type": "Incremental"}},
+        "retentionDays": {"properties": {"retentionDays": 90}},
+    },
     columns=(("Type", ".spec.type", 1), ("Volume", ".status.volumeName", 0), ("Expires", ".status.expiryTime", 0)),
 )

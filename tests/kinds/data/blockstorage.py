@@ -22,23 +22,23 @@ DATA = KindData(
         "image": "LU20-001",
         "type": "Standard",
     },
-    fixed={
+    immutable={
         "region": UNKNOWN_REGION,
         "projectReference": ImmutableValues(OTHER_TENANT, SECOND),
         "zone": ImmutableValues(rejected_by_cloud("ITBG-9", "'ITBG-9' is not one of"), "ITBG-2"),
-        "type": ImmutableValues(good="Performance"),
+        "type": ImmutableValues(valid="Performance"),
         "bootable": ImmutableValues(rejected_by_rule(False, "ImageWhenBootable")),
         "image": ImmutableValues(rejected_by_cloud("XX99-001", "image 'XX99-001' not found"), "LU24-001"),
     },
     edits={"billingPeriod": (), "sizeGB": (50, 60), "tags": TAGS},
-    spelled={
+    other_spelling={
         "properties": {"billingPeriod": "hourly", "type": "STANDARD", "dataCenter": "itbg-1", "image": "lu20-001"}
     },
     drift=({"properties": {"type": "Performance"}}, "spec.type"),
     recreated=False,
     put=lambda spec: {"sizeGb": spec.get("sizeGB"), "billingPeriod": spec.get("billingPeriod"), "dataCenter": "ITBG-1"},
     put_has_region=True,
-    unset={
+    non_default_values={
         "zone": {"properties": {"dataCenter": "ITBG-3"}},
         "sizeGB": {"properties": {"sizeGb": 7}},
         "type": {"properties": {"type": "Performance"}},
@@ -47,6 +47,6 @@ DATA = KindData(
         "billingPeriod": {"properties": {"billingPeriod": "Month"}},
     },
     flags=("bootable",),
-    rest="NotUsed",
+    ready_state="NotUsed",
     columns=(("Size", ".status.sizeGB", 0), ("Used By", ".status.usedBy", 1)),
 )

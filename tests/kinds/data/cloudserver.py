@@ -27,7 +27,7 @@ DATA = KindData(
         "keyPairReference": SHOP,
         "bootVolumeReference": SHOP,
     },
-    fixed={
+    immutable={
         "tags": ImmutableValues(rejected_by_rule(["abc"], "TagsFit"), ["other-tag"]),
         "region": ImmutableValues(rejected_by_rule("ITBG-Other", "RegionMustMatchVPC")),
         "projectReference": ImmutableValues(OTHER_TENANT),
@@ -46,11 +46,11 @@ DATA = KindData(
         "dataVolumeReferences": ([NEXT, THIRD], [THIRD]),
         "powerState": ("Off", "On"),
     },
-    spelled={"properties": {"dataCenter": "itbg-1"}, **LOWER_CASE_REGION},
+    other_spelling={"properties": {"dataCenter": "itbg-1"}, **LOWER_CASE_REGION},
     drift=({"properties": {"dataCenter": "ITBG-2"}}, "spec.zone"),
     recreated=False,
-    unset={"zone": {"properties": {"dataCenter": "ITBG-3"}}, "powerState": {"state": "Stopped"}},
-    shown=("dataCenter", "flavor", "vpc", "keyPair", "bootVolume", "networkInterfaces", "linkedResources"),
+    non_default_values={"zone": {"properties": {"dataCenter": "ITBG-3"}}, "powerState": {"state": "Stopped"}},
+    read_properties=("dataCenter", "flavor", "vpc", "keyPair", "bootVolume", "networkInterfaces", "linkedResources"),
     columns=(
         ("Flavor", ".spec.flavorName", 0),
         ("Addresses", ".status.addresses", 1),

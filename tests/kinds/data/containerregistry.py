@@ -33,15 +33,15 @@ DATA = KindData(
         "elasticIPReference": ref("registry"),
         "volumeReference": ref("registry"),
     },
-    own={"elasticIPReference": {}, "volumeReference": {"bootable": None, "image": None}},
-    beside=(
+    separate_objects={"elasticIPReference": {}, "volumeReference": {"bootable": None, "image": None}},
+    unreferenced_needs=(
         cloud_object("SecurityRule", "https-in", RULE | {"direction": "Ingress", "protocol": "TCP", "port": "443"}),
         cloud_object("SecurityRule", "traffic-out", RULE | {"direction": "Egress", "protocol": "ALL"}),
     ),
-    fixed={
+    immutable={
         "region": ImmutableValues(rejected_by_rule("ITBG-Other", "RegionMustMatchVPC")),
         "projectReference": ImmutableValues(OTHER_TENANT),
-        "size": ImmutableValues(good="Medium"),
+        "size": ImmutableValues(valid="Medium"),
         "adminUsername": ImmutableValues(rejected_by_rule("admin", "UsernameIsFree"), "other"),
         "vpcReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "VPCMustMatchSubnet")),
         "subnetReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchSubnet"), SECOND),
@@ -50,13 +50,13 @@ DATA = KindData(
         "volumeReference": ImmutableValues(rejected_by_rule(SECOND, "VolumeMustNotBeBootable"), ref("plain")),
     },
     edits={"tags": TAGS, "billingPeriod": ("Month", "Year")},
-    spelled={"properties": {"size": "small"}, **LOWER_CASE_REGION},
+    other_spelling={"properties": {"size": "small"}, **LOWER_CASE_REGION},
     drift=({"properties": {"billingPlan": {"billingPeriod": "Year"}}}, "PUT"),
     recreated=False,
     put=lambda spec: {"billingPlan": {"billingPeriod": spec.get("billingPeriod", "Hour")}},
     put_has_region=True,
     put_repeats=("publicIp",),
-    unset={
+    non_default_values={
         "size": {"properties": {"size": "Medium"}},
         "billingPeriod": {"properties": {"billingPlan": {"billingPeriod": "Month"}}},
     },

@@ -45,7 +45,7 @@ DATA = KindData(
         "subnetReference": SHOP,
         "securityGroupReference": SHOP,
     },
-    fixed={
+    immutable={
         "region": ImmutableValues(rejected_by_rule("ITBG-Other", "RegionMustMatchVPC")),
         "projectReference": ImmutableValues(OTHER_TENANT),
         "engine": ImmutableValues(
@@ -53,7 +53,7 @@ DATA = KindData(
         ),
         "flavorName": ImmutableValues(rejected_by_cloud("DBO9A9", "does not offer spec.flavorName DBO9A9"), "DBO4A8"),
         "zone": ImmutableValues(rejected_by_cloud("ITBG-9", "'ITBG-9' is not one of"), "ITBG-2"),
-        "billingPeriod": ImmutableValues(good="Month"),
+        "billingPeriod": ImmutableValues(valid="Month"),
         "vpcReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "VPCMustMatchSubnet")),
         "subnetReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchSubnet"), SECOND),
         "securityGroupReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchSecurityGroup"), SECOND),
@@ -66,14 +66,14 @@ DATA = KindData(
         "autoscaling.freeGB": (3, 4),
         "autoscaling.stepGB": (10, 20),
     },
-    spelled={"properties": {"dataCenter": "itbg-1", "storage": {"sizeGb": 45}}, **LOWER_CASE_REGION},
+    other_spelling={"properties": {"dataCenter": "itbg-1", "storage": {"sizeGb": 45}}, **LOWER_CASE_REGION},
     drift=({"properties": {"autoscaling": {"status": "Disabled"}}}, "PUT"),
     recreated=False,
     put=put,
     put_has_region=True,
     never_hidden=("billingPlan", "storage"),
     put_repeats=("networking",),
-    unset={
+    non_default_values={
         "zone": {"properties": {"dataCenter": "ITBG-3"}},
         "sizeGB": {"properties": {"storage": {"sizeGb": 7}}},
         "billingPeriod": {"properties": {"billingPlan": {"billingPeriod": "Month"}}},

@@ -12,7 +12,7 @@ from tests.kinds.data import (
 DATA = KindData(
     plural="dbaasbackups",
     spec={**IN_PROJECT, "tags": ["nightly"], "databaseReference": SHOP, "dbaasReference": SHOP, "zone": "ITBG-1"},
-    fixed={
+    immutable={
         "tags": ImmutableValues(rejected_by_rule(["no"], "TagsFit"), ["weekly"]),
         "region": ImmutableValues(rejected_by_rule("ITBG-Other", "RegionMustMatchDbaas")),
         "projectReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchDatabase")),
@@ -20,12 +20,11 @@ DATA = KindData(
         "databaseReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchDatabase"), SECOND),
         "zone": ImmutableValues(rejected_by_rule("ITBG-2", "ZoneMustMatchDbaas")),
     },
-    edits={},
-    spelled={"properties": {"dataCenter": "itbg-1"}, **LOWER_CASE_REGION},
+    other_spelling={"properties": {"dataCenter": "itbg-1"}, **LOWER_CASE_REGION},
     drift=({"properties": {"dataCenter": "ITBG-2"}}, "spec.zone"),
     recreated=False,
-    shown=("dataCenter", "dbaas", "database", "storage"),
-    unset={"zone": {"properties": {"dataCenter": "ITBG-3"}}},
+    read_properties=("dataCenter", "dbaas", "database", "storage"),
+    non_default_values={"zone": {"properties": {"dataCenter": "ITBG-3"}}},
     columns=(
         ("Database", ".spec.databaseReference.name", 0),
         ("Cloud name", ".status.cloudName", 0),

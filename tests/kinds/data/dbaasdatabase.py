@@ -3,16 +3,13 @@ from tests.kinds.data import SECOND, SHOP, ImmutableValues, KindData
 DATA = KindData(
     plural="dbaasdatabases",
     spec={"tenant": "ARU-000001", "projectReference": SHOP, "dbaasReference": SHOP, "name": "shop"},
-    fixed={
+    immutable={
         "projectReference": ImmutableValues(),
-        "dbaasReference": ImmutableValues(good=SECOND),
-        "name": ImmutableValues(good="other"),
+        "dbaasReference": ImmutableValues(valid=SECOND),
+        "name": ImmutableValues(valid="other"),
     },
-    edits={},
-    spelled={},
-    drift=({}, ""),
     recreated=False,
-    rest=None,
+    ready_state=None,
     in_path=("projectReference", "dbaasReference"),
     columns=(("DBaaS", ".spec.dbaasReference.name", 0), ("Database", ".spec.name", 0)),
 )

@@ -10,18 +10,15 @@ DATA = KindData(
         "userReference": SHOP,
         "role": "liteadmin",
     },
-    fixed={
+    immutable={
         "projectReference": ImmutableValues(),
         "dbaasReference": ImmutableValues(),
-        "databaseReference": ImmutableValues(good=SECOND),
-        "userReference": ImmutableValues(good=SECOND),
-        "role": ImmutableValues(good="readonly"),
+        "databaseReference": ImmutableValues(valid=SECOND),
+        "userReference": ImmutableValues(valid=SECOND),
+        "role": ImmutableValues(valid="readonly"),
     },
-    edits={},
-    spelled={},
-    drift=({}, ""),
     recreated=True,
-    rest=None,
+    ready_state=None,
     in_path=("projectReference", "dbaasReference", "databaseReference"),
     columns=(
         ("Database", ".spec.databaseReference.name", 0),

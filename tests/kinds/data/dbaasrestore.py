@@ -9,16 +9,13 @@ DATA = KindData(
         "databaseReference": SHOP,
         "backupReference": SHOP,
     },
-    fixed={
+    immutable={
         "projectReference": ImmutableValues(),
         "dbaasReference": ImmutableValues(),
-        "databaseReference": ImmutableValues(good=SECOND),
-        "backupReference": ImmutableValues(good=SECOND),
+        "databaseReference": ImmutableValues(valid=SECOND),
+        "backupReference": ImmutableValues(valid=SECOND),
     },
-    edits={},
-    spelled={},
-    drift=({}, ""),
     recreated=False,
-    rest=None,
+    ready_state=None,
     columns=(("Backup", ".spec.backupReference.name", 0), ("Database", ".spec.databaseReference.name", 0)),
 )

@@ -9,16 +9,14 @@ DATA = KindData(
         "username": "shop",
         "passwordFrom": {"secretKeyRef": {"name": "password", "key": "password"}},
     },
-    fixed={
+    immutable={
         "projectReference": ImmutableValues(),
-        "dbaasReference": ImmutableValues(good=SECOND),
-        "username": ImmutableValues(good="other"),
+        "dbaasReference": ImmutableValues(valid=SECOND),
+        "username": ImmutableValues(valid="other"),
     },
     edits={"passwordFrom.secretKeyRef": ()},
-    spelled={},
-    drift=({}, ""),
     recreated=True,
-    rest=None,
+    ready_state=None,
     in_path=("projectReference", "dbaasReference"),
     columns=(("DBaaS", ".spec.dbaasReference.name", 0), ("User", ".spec.username", 0)),
 )

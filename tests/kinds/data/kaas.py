@@ -53,7 +53,7 @@ def put(given: Object) -> Object:
 DATA = KindData(
     plural="kaases",
     spec=SPEC,
-    fixed={
+    immutable={
         "region": ImmutableValues(rejected_by_rule("ITBG-Other", "RegionMustMatchVPC")),
         "projectReference": ImmutableValues(OTHER_TENANT),
         "vpcReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "VPCMustMatchSubnet")),
@@ -61,7 +61,7 @@ DATA = KindData(
         "nodeCIDR": ImmutableValues(
             rejected_by_cloud("192.168.0.0/16", "Set spec.nodeCIDR to a private range"), "172.17.0.0/24"
         ),
-        "podCIDR": ImmutableValues(good="10.201.0.0/16"),
+        "podCIDR": ImmutableValues(valid="10.201.0.0/16"),
     },
     edits={
         "tags": TAGS,
@@ -73,19 +73,19 @@ DATA = KindData(
         "apiServer.allowedCIDRs": (["198.51.100.0/24", "203.0.113.0/24"], []),
         "apiServer.private": (True, False),
     },
-    spelled={"properties": {"kubernetesVersion": {"value": "v1.32.3"}}, **LOWER_CASE_REGION},
+    other_spelling={"properties": {"kubernetesVersion": {"value": "v1.32.3"}}, **LOWER_CASE_REGION},
     drift=({"properties": {"kubernetesVersion": {"value": "1.32.3"}, "apiServerAccessProfile": {"x": 1}}}, "PUT"),
     recreated=False,
     put=put,
     put_has_region=True,
     never_hidden=("nodePools",),
-    unset={
+    non_default_values={
         "podCIDR": {"properties": {"podcidr": {"address": "10.9.0.0/16"}}},
         "highAvailability": {"properties": {"ha": True}},
         "maxStorageGB": {"properties": {"storage": {"maxCumulativeVolumeSize": 7}}},
         "billingPeriod": {"properties": {"billingPlan": {"billingPeriod": "Month"}}},
     },
-    parts=2,
+    extra_resources=2,
     columns=(
         ("Version", ".status.kubernetesVersion", 0),
         ("Nodes", ".status.nodes", 0),

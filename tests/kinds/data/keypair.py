@@ -14,16 +14,15 @@ OTHER_KEY = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIOTHEROTHEROTHEROTHEROTHEROTHER
 DATA = KindData(
     plural="keypairs",
     spec={**IN_PROJECT, "tags": ["admins"], "value": KEY},
-    fixed={
+    immutable={
         "region": UNKNOWN_REGION,
         "projectReference": ImmutableValues(OTHER_TENANT, SECOND),
         "tags": ImmutableValues(rejected_by_rule(["abc"], "TagsFit"), ["other-tag"]),
         "value": ImmutableValues(rejected_by_cloud("not a key", "an OpenSSH public key is expected"), OTHER_KEY),
     },
-    edits={},
-    spelled={"metadata": {"location": {"value": "ITBG-BERGAMO"}}},
+    other_spelling={"metadata": {"location": {"value": "ITBG-BERGAMO"}}},
     drift=({"properties": {"value": "ssh-ed25519 AAAAother"}}, "spec.value"),
     recreated=True,
-    shown=("value",),
-    rest=None,
+    read_properties=("value",),
+    ready_state=None,
 )

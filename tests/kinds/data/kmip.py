@@ -3,15 +3,13 @@ from tests.kinds.data import ELSEWHERE, OTHER_TENANT, SECOND, SHOP, ImmutableVal
 DATA = KindData(
     plural="kmips",
     spec={"tenant": "ARU-000001", "projectReference": SHOP, "kmsReference": SHOP},
-    fixed={
+    immutable={
         "projectReference": ImmutableValues(OTHER_TENANT),
         "kmsReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchKms"), SECOND),
     },
-    edits={},
-    spelled={},
     drift=({"state": "Failed"}, "Failed"),
     recreated=False,
-    rest="CertificateAvailable",
+    ready_state="CertificateAvailable",
     in_path=("projectReference", "kmsReference"),
     columns=(("KMS", ".spec.kmsReference.name", 0),),
 )

@@ -13,15 +13,15 @@ from tests.kinds.data import (
 DATA = KindData(
     plural="kmses",
     spec={**IN_PROJECT, "tags": ["keys"], "billingPeriod": "Hour"},
-    fixed={
+    immutable={
         "region": UNKNOWN_REGION,
         "projectReference": ImmutableValues(OTHER_TENANT, SECOND),
     },
     edits={"tags": TAGS, "billingPeriod": ("Month", "Year")},
-    spelled=LOWER_CASE_REGION,
+    other_spelling=LOWER_CASE_REGION,
     drift=(CONSOLE_TAGS, "PUT"),
     recreated=False,
     put=lambda spec: {"billingPeriod": spec.get("billingPeriod", "Hour")},
     put_has_region=True,
-    unset={"billingPeriod": {"properties": {"billingPeriod": "Month"}}},
+    non_default_values={"billingPeriod": {"properties": {"billingPeriod": "Month"}}},
 )

@@ -3,16 +3,15 @@ from tests.kinds.data import ELSEWHERE, OTHER_TENANT, SECOND, SHOP, ImmutableVal
 DATA = KindData(
     plural="kmskeys",
     spec={"tenant": "ARU-000001", "projectReference": SHOP, "kmsReference": SHOP, "algorithm": "Aes"},
-    fixed={
+    immutable={
         "projectReference": ImmutableValues(OTHER_TENANT),
         "kmsReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchKms"), SECOND),
-        "algorithm": ImmutableValues(good="Rsa"),
+        "algorithm": ImmutableValues(valid="Rsa"),
     },
-    edits={},
-    spelled={"properties": {"algorithm": "AES"}},
+    other_spelling={"properties": {"algorithm": "AES"}},
     drift=({"properties": {"algorithm": "Rsa"}}, "algorithm"),
     recreated=False,
-    shown=("algorithm",),
+    read_properties=("algorithm",),
     in_path=("projectReference", "kmsReference"),
     columns=(("KMS", ".spec.kmsReference.name", 0), ("Algorithm", ".spec.algorithm", 0)),
 )

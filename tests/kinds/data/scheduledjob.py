@@ -23,16 +23,16 @@ DATA = KindData(
         "until": UNTIL,
         "enabled": True,
     },
-    fixed={
+    immutable={
         "region": ImmutableValues(rejected_by_rule("ITBG-Other", "RegionMustMatchServer")),
         "projectReference": ImmutableValues(OTHER_TENANT),
         "serverReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchServer")),
-        "action": ImmutableValues(good="PowerOn"),
+        "action": ImmutableValues(valid="PowerOn"),
         "cron": ImmutableValues(rejected_by_cloud("0 20-10 * * *", "does not accept spec.cron"), "30 21 29 2 *"),
         "until": ImmutableValues(rejected_by_rule("2001-01-01T00:00:00Z", "TimeAhead"), "2098-12-31T00:00:00Z"),
     },
     edits={"tags": TAGS, "enabled": (False, True)},
-    spelled={"properties": {"executeUntil": "2099-12-31T01:00:00.000+01:00"}},
+    other_spelling={"properties": {"executeUntil": "2099-12-31T01:00:00.000+01:00"}},
     drift=({"properties": {"enabled": False}}, "PUT"),
     recreated=True,
     put=lambda spec: {
@@ -45,7 +45,7 @@ DATA = KindData(
     put_repeats=("steps",),
     flags=("enabled",),
     paired=("cron", "until", "at"),
-    unset={"enabled": {"state": "Disabled", "properties": {"enabled": False}}},
+    non_default_values={"enabled": {"state": "Disabled", "properties": {"enabled": False}}},
     columns=(
         ("Server", ".spec.serverReference.name", 0),
         ("Action", ".spec.action", 0),

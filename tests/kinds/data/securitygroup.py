@@ -15,16 +15,16 @@ from tests.kinds.data import (
 DATA = KindData(
     plural="securitygroups",
     spec={**IN_PROJECT, "tags": ["firewall", "front-end"], "vpcReference": SHOP},
-    fixed={
+    immutable={
         "region": ImmutableValues(rejected_by_rule("ITBG-Other", "RegionMustMatchVPC")),
         "projectReference": ImmutableValues(OTHER_TENANT),
         "vpcReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchVPC"), SECOND),
     },
     edits={"tags": TAGS},
-    spelled=LOWER_CASE_REGION,
+    other_spelling=LOWER_CASE_REGION,
     drift=(CONSOLE_TAGS, "PUT"),
     recreated=True,
     put=lambda _: {"default": True},
-    console={"default": True},
+    console_properties={"default": True},
     in_path=("projectReference", "vpcReference"),
 )

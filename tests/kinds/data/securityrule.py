@@ -23,21 +23,21 @@ DATA = KindData(
         "securityGroupReference": SHOP,
         "vpcReference": SHOP,
     },
-    fixed={
+    immutable={
         "region": ImmutableValues(rejected_by_rule("ITBG-Other", "RegionMustMatchSecurityGroup")),
         "projectReference": ImmutableValues(OTHER_TENANT),
         "vpcReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "VPCMustMatchSecurityGroup")),
         "securityGroupReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchSecurityGroup"), SECOND),
         "protocol": ImmutableValues(rejected_by_rule("ICMP", "PortFits"), "UDP"),
         "port": ImmutableValues(rejected_by_rule("90-80", "PortFits"), "8443"),
-        "direction": ImmutableValues(good="Ingress"),
+        "direction": ImmutableValues(valid="Ingress"),
         "target.type": ImmutableValues(rejected_by_rule("SecurityGroup", "TargetMustExist")),
         "target.value": ImmutableValues(rejected_by_rule("no-range", "TargetFits"), "10.1.0.0/16"),
         "target.securityGroupReference": ImmutableValues(),
         "target.elasticIPReference": ImmutableValues(),
     },
     edits={"tags": TAGS},
-    spelled={
+    other_spelling={
         "properties": {
             "protocol": "tcp",
             "direction": "EGRESS",
@@ -50,7 +50,7 @@ DATA = KindData(
     put=lambda _: {"target": {"kind": "IP", "value": "0.0.0.0/0"}},
     put_repeats=("direction", "protocol", "port"),
     never_hidden=("target",),
-    unset={"port": {"properties": {"port": "8000-8100"}}},
+    non_default_values={"port": {"properties": {"port": "8000-8100"}}},
     in_path=("projectReference", "vpcReference", "securityGroupReference"),
     columns=(
         ("Protocol", ".spec.protocol", 1),

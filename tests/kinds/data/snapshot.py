@@ -15,13 +15,13 @@ from tests.kinds.data import (
 DATA = KindData(
     plural="snapshots",
     spec={**IN_PROJECT, "tags": ["nightly", "of-the-shop"], "volumeReference": SHOP},
-    fixed={
+    immutable={
         "region": ImmutableValues(rejected_by_rule("ITBG-Other", "RegionMustMatchVolume")),
         "projectReference": ImmutableValues(OTHER_TENANT),
         "volumeReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchVolume"), SECOND),
     },
     edits={"tags": TAGS},
-    spelled=LOWER_CASE_REGION,
+    other_spelling=LOWER_CASE_REGION,
     drift=(CONSOLE_TAGS, "PUT"),
     recreated=False,
     put=lambda _: {"billingPeriod": "Hour"},

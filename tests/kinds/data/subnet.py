@@ -25,16 +25,16 @@ DATA = KindData(
         "dhcp": {"enabled": True},
         "vpcReference": SHOP,
     },
-    fixed={
+    immutable={
         "region": ImmutableValues(rejected_by_rule("ITBG-Other", "RegionMustMatchVPC")),
         "projectReference": ImmutableValues(OTHER_TENANT),
         "vpcReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchVPC"), SECOND),
-        "type": ImmutableValues(good="Basic"),
+        "type": ImmutableValues(valid="Basic"),
         "cidr": ImmutableValues(rejected_by_rule("8.8.8.0/24", "CidrMustBeValid"), "192.168.7.0/24"),
         **dict.fromkeys(("dhcp.range.start", "dhcp.range.count", "dhcp.routes", "dhcp.dns"), ImmutableValues()),
     },
     edits={"dhcp.enabled": (False, True), "tags": TAGS},
-    spelled={"properties": {"type": "advanced"}},
+    other_spelling={"properties": {"type": "advanced"}},
     drift=({"properties": {"type": "Basic"}}, "spec.type"),
     recreated=True,
     put=lambda spec: {
@@ -43,8 +43,8 @@ DATA = KindData(
         "network": {"address": "192.168.1.0/24", "gateway": "192.168.1.1"},
         "dhcp": {**DHCP, "enabled": spec.get("dhcp", {}).get("enabled")},
     },
-    console={"default": True, "dhcp": {"enabled": True, **DHCP}},
-    unset={
+    console_properties={"default": True, "dhcp": {"enabled": True, **DHCP}},
+    non_default_values={
         "type": {"properties": {"type": "Basic"}},
         "cidr": {"properties": {"network": {"address": "192.168.0.0/23"}}},
     },

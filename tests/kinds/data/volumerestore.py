@@ -14,15 +14,15 @@ from tests.support.manifests import ref
 DATA = KindData(
     plural="volumerestores",
     spec={**IN_PROJECT, "tags": ["undo", "of-the-shop"], "backupReference": SHOP, "volumeReference": ref("scratch")},
-    own={"volumeReference": {"bootable": None, "image": None}},
-    fixed={
+    separate_objects={"volumeReference": {"bootable": None, "image": None}},
+    immutable={
         "region": ImmutableValues(rejected_by_rule("ITBG-Other", "RegionMustMatchBackup")),
         "projectReference": ImmutableValues(OTHER_TENANT),
         "backupReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchBackup"), SECOND),
         "volumeReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchVolume")),
     },
     edits={"tags": TAGS},
-    spelled={"metadata": {"location": {"value": "itbg-bergamo"}}},
+    other_spelling={"metadata": {"location": {"value": "itbg-bergamo"}}},
     drift=({"metadata": {"tags": ["console"]}}, "PUT"),
     recreated=False,
     put=lambda _: {},

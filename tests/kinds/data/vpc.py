@@ -13,12 +13,12 @@ from tests.kinds.data import (
 DATA = KindData(
     plural="vpcs",
     spec={**IN_PROJECT, "tags": ["network", "backbone"]},
-    fixed={"region": UNKNOWN_REGION, "projectReference": ImmutableValues(OTHER_TENANT, SECOND)},
+    immutable={"region": UNKNOWN_REGION, "projectReference": ImmutableValues(OTHER_TENANT, SECOND)},
     edits={"tags": TAGS},
-    spelled=LOWER_CASE_REGION,
+    other_spelling=LOWER_CASE_REGION,
     drift=(CONSOLE_TAGS, "PUT"),
     recreated=True,
     put=lambda _: {"default": True, "preset": False},
     put_has_region=True,
-    console={"default": True},
+    console_properties={"default": True},
 )

@@ -15,19 +15,18 @@ from tests.support.manifests import ref
 DATA = KindData(
     plural="vpcpeerings",
     spec={**IN_PROJECT, "tags": ["backbone"], "vpcReference": SHOP, "remoteVpcReference": ref("remote")},
-    own={"remoteVpcReference": {}},
-    fixed={
+    separate_objects={"remoteVpcReference": {}},
+    immutable={
         "region": ImmutableValues(rejected_by_rule("ITBG-Other", "RegionMustMatchVPC")),
         "projectReference": ImmutableValues(OTHER_TENANT),
         "vpcReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchVPC"), SECOND),
-        "remoteVpcReference": ImmutableValues(good=SECOND),
+        "remoteVpcReference": ImmutableValues(valid=SECOND),
     },
     edits={"tags": TAGS},
-    spelled={},
     drift=(CONSOLE_TAGS, "PUT"),
     recreated=True,
     put=lambda _: {},
-    parts=1,
+    extra_resources=1,
     in_path=("projectReference", "vpcReference"),
     columns=(("VPC", ".spec.vpcReference.name", 0), ("Remote VPC", ".spec.remoteVpcReference.name", 0)),
 )

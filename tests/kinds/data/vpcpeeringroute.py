@@ -22,24 +22,24 @@ DATA = KindData(
         "remoteSubnetReference": ref("remote"),
         "billingPeriod": "Hour",
     },
-    own={"remoteSubnetReference": {"vpcReference": ref("remote"), "cidr": "10.30.1.0/24"}},
-    fixed={
+    separate_objects={"remoteSubnetReference": {"vpcReference": ref("remote"), "cidr": "10.30.1.0/24"}},
+    immutable={
         "region": ImmutableValues(rejected_by_rule("ITBG-Other", "RegionMustMatchPeering")),
         "projectReference": ImmutableValues(OTHER_TENANT),
         "vpcReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "VPCMustMatchPeering")),
-        "peeringReference": ImmutableValues(good=SECOND),
-        "billingPeriod": ImmutableValues(good="Month"),
+        "peeringReference": ImmutableValues(valid=SECOND),
+        "billingPeriod": ImmutableValues(valid="Month"),
         **dict.fromkeys(
             ("localSubnetReference", "remoteSubnetReference", "localCIDR", "remoteCIDR"), ImmutableValues()
         ),
     },
     edits={"tags": TAGS},
-    spelled={"properties": {"billingPlan": {"billingPeriod": "hourly"}}},
+    other_spelling={"properties": {"billingPlan": {"billingPeriod": "hourly"}}},
     drift=({"properties": {"remoteNetworkAddress": "10.9.0.0/24"}}, "spec.remoteCIDR"),
     recreated=True,
     put=lambda _: {},
-    unset={"billingPeriod": {"properties": {"billingPlan": {"billingPeriod": "Month"}}}},
-    parts=1,
+    non_default_values={"billingPeriod": {"properties": {"billingPlan": {"billingPeriod": "Month"}}}},
+    extra_resources=1,
     in_path=("projectReference", "vpcReference", "peeringReference"),
     columns=(
         ("Peering", ".spec.peeringReference.name", 0),

@@ -19,7 +19,7 @@ DATA = KindData(
         "subnetReference": SHOP,
         "remoteCIDR": "192.168.129.0/24",
     },
-    fixed={
+    immutable={
         "region": ImmutableValues(rejected_by_rule("ITBG-Other", "RegionMustMatchTunnel")),
         "projectReference": ImmutableValues(OTHER_TENANT),
         "tunnelReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchTunnel")),
@@ -27,7 +27,7 @@ DATA = KindData(
         **dict.fromkeys(("subnetReference", "localCIDR"), ImmutableValues()),
     },
     edits={"tags": TAGS},
-    spelled={"properties": {"cloudSubnet": "192.168.1.0/24"}, **LOWER_CASE_REGION},
+    other_spelling={"properties": {"cloudSubnet": "192.168.1.0/24"}, **LOWER_CASE_REGION},
     drift=({"properties": {"cloudSubnet": {"network": {"address": "10.9.0.0/24"}}}}, "spec.localCIDR"),
     recreated=True,
     put=lambda _: {},

@@ -42,14 +42,14 @@ def put(given: Object) -> Object:
 DATA = KindData(
     plural="vpntunnels",
     spec=SPEC,
-    own={"elasticIPReference": {}},
-    fixed={
+    separate_objects={"elasticIPReference": {}},
+    immutable={
         "region": ImmutableValues(rejected_by_rule("ITBG-Other", "RegionMustMatchVPC")),
         "projectReference": ImmutableValues(OTHER_TENANT),
         "vpcReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchVPC"), SECOND),
         "elasticIPReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchElasticIP"), SECOND),
         "cidr": ImmutableValues(rejected_by_rule("8.8.8.0/24", "CidrMustBeValid"), "10.98.0.0/24"),
-        "billingPeriod": ImmutableValues(good="Month"),
+        "billingPeriod": ImmutableValues(valid="Month"),
     },
     edits={
         "tags": TAGS,
@@ -58,12 +58,12 @@ DATA = KindData(
         **dict.fromkeys((*(f"ike.{name}" for name in IKE), *(f"esp.{name}" for name in ESP)), ()),
         **dict.fromkeys(("psk.cloudSite", "psk.onPremSite", "psk.secretFrom.secretKeyRef"), ()),
     },
-    spelled=LOWER_CASE_REGION,
+    other_spelling=LOWER_CASE_REGION,
     drift=(CONSOLE_TAGS, "PUT"),
     recreated=True,
     put=put,
     put_has_region=True,
-    unset={"billingPeriod": {"properties": {"billingPlan": {"billingPeriod": "Month"}}}},
-    parts=1,
+    non_default_values={"billingPeriod": {"properties": {"billingPlan": {"billingPeriod": "Month"}}}},
+    extra_resources=1,
     columns=(("Peer", ".spec.peerAddress", 0), ("Public IP", ".status.publicIP", 0)),
 )

@@ -58,8 +58,9 @@ class ResolvedRefs(NamedTuple):
     """Whether the spec has changed since the object was created."""
 
     @property
-    def failed(self) -> bool:
-        return any(reference.phase == Phase.FAILED for reference in self.objects)
+    def awaits_failed_object(self) -> bool:
+        """Whether a create waits for an object that has failed. It does not wait for a failed data volume."""
+        return any(reference.phase == Phase.FAILED and reference.problem in self.waits for reference in self.objects)
 
     @property
     def awaits_new_resource(self) -> bool:
@@ -84,7 +85,7 @@ class ResolvedRefs(NamedTuple):
             advice = f"Create the missing object, or correct {', '.join(missing)}"
         elif deleting:
             advice = f"Refer to another object in {', '.join(deleting)}, or create the object again after its deletion"
-        elif self.failed:
+        elif any(reference.phase == Phase.FAILED for reference in awaited):
             advice = "See the message of the failed object"
         elif any(reference.managed_by for reference in awaited):
             advice = "See that object's message for how to manage it from this installation"

@@ -30,7 +30,7 @@ LOOKUP_NOTICE = "The operator looks for the resource. If there is none, it"
 
 
 def report_waiting_for_references(assessment: Assessment) -> PassReport:
-    reason = "DependencyFailed" if assessment.references.failed else "WaitingForReferences"
+    reason = "DependencyFailed" if assessment.references.awaits_failed_object else "WaitingForReferences"
     since = parse_time(assessment.previous.condition(Phase.PENDING).get("lastTransitionTime"))
     recent = since is not None and assessment.now - since < MESSAGE_HOLD_TIME and not assessment.edited
     reported = assessment.previous.message.objects if recent else ()
