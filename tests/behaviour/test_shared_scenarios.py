@@ -9,8 +9,9 @@ from tests.support.shared_scenarios import SCENARIOS
 from tests.support.system import running_system
 
 
+@pytest.mark.sample(5)
 @pytest.mark.parametrize("name", SCENARIOS)
-async def test_scenario(name: str) -> None:
+async def test_a_scenario_has_its_recorded_result(name: str) -> None:
     async with running_system() as system:
         await check_result(system, name)
 

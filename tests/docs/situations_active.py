@@ -7,7 +7,7 @@ from typing import Any
 
 from hooks.fakes.aruba_cloud import FAST, Timings
 from hooks.fakes.aruba_cloud.transitions import AfterSeconds
-from tests.behaviour.delete.test_still_needed import first_has_it
+from tests.behaviour.delete.test_still_needed import create_first_server
 from tests.docs.situation import Setup, Situation, Subject
 from tests.docs.situations_creating import (
     BILLING_ERROR,
@@ -123,7 +123,7 @@ async def invalid_annotations(system: System) -> str:
 
 
 async def volume_in_use(system: System) -> Subject:
-    second, _ = await first_has_it(system, "dataVolumeReferences")
+    second, _ = await create_first_server(system, "dataVolumeReferences")
     await asyncio.sleep(20)
     await system.apply(second)
     return Subject(second["kind"], second["metadata"]["name"])

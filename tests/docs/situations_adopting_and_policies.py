@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 
 from hooks.aruba.model.annotations import owner_tag
-from tests.behaviour.go_operator.test_takeover import ACTIVE, begin, leave
+from tests.behaviour.go_operator.test_takeover import ACTIVE, apply_go_object, start_webhooks
 from tests.docs.situation import Setup, Situation, Subject
 from tests.docs.situations_creating import create_foreign_vpc
 from tests.support import kinds
@@ -133,8 +133,8 @@ async def differs_at_takeover(system: System) -> str:
     ids = await create_orphaned_resources(system, *kinds.prerequisites("VPC"), kinds.subject("VPC"))
     system.net.cut(HOOKS)
     for item in items:
-        await leave(system, ACTIVE, item, ids)
-    begin(system)
+        await apply_go_object(system, ACTIVE, item, ids)
+    start_webhooks(system)
     return "VPC"
 
 

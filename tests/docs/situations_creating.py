@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 from typing import Any
 
-from tests.behaviour.delete.test_still_needed import first_has_it
+from tests.behaviour.delete.test_still_needed import create_first_server
 from tests.docs.situation import Setup, Situation, Subject
 from tests.support import kinds
 from tests.support.checks import OWNER_TAG
@@ -129,7 +129,7 @@ async def foreign_owner_tag(system: System) -> str:
 
 
 async def address_in_use(system: System) -> Subject:
-    second, _ = await first_has_it(system, "elasticIPReference")
+    second, _ = await create_first_server(system, "elasticIPReference")
     await asyncio.sleep(20)
     await system.apply(second)
     return Subject(second["kind"], second["metadata"]["name"])

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import asyncio
 
-from tests.behaviour.delete.test_refused_by_cloud import by_somebody
-from tests.behaviour.delete.test_snapshots import snapshot
+from tests.behaviour.delete.test_refused_by_cloud import create_foreign_child
+from tests.behaviour.delete.test_snapshots import create_snapshot
 from tests.docs.situation import Setup, Situation
 from tests.docs.situations_creating import (
     BILLING_ERROR,
@@ -50,14 +50,14 @@ async def is_used(system: System) -> str:
 
 async def has_snapshots(system: System) -> str:
     await kinds.create_subject(system, "BlockStorage")
-    await snapshot(system, "before-upgrade")
+    await create_snapshot(system, "before-upgrade")
     await system.delete("BlockStorage", "shop")
     return "BlockStorage"
 
 
 async def is_deleted_with_its_owner(system: System) -> str:
     await kinds.create_subject(system, "Subnet")
-    await by_somebody(system, "VPC", "SecurityGroup", "left-group")
+    await create_foreign_child(system, "VPC", "SecurityGroup", "left-group")
     await system.delete("VPC", "shop")
     await system.delete("Subnet", "shop")
     return "Subnet"
@@ -73,8 +73,8 @@ async def is_deleted_with_its_source(system: System) -> str:
 
 async def has_foreign_contents(system: System) -> str:
     await kinds.create_subject(system, "VPC")
-    await by_somebody(system, "VPC", "Subnet", "left-range")
-    await by_somebody(system, "VPC", "SecurityGroup", "left-group")
+    await create_foreign_child(system, "VPC", "Subnet", "left-range")
+    await create_foreign_child(system, "VPC", "SecurityGroup", "left-group")
     await system.delete("VPC", "shop")
     return "VPC"
 

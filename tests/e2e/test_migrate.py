@@ -14,7 +14,7 @@ from types import MappingProxyType
 
 import pytest
 
-from tests.behaviour.go_operator.test_takeover import theirs
+from tests.behaviour.go_operator.test_takeover import go_operator_finalizer
 from tests.e2e.controlplane.cluster import merge_patch
 from tests.e2e.gooperator.baseline import KINDS, Baseline, crd_uids, create_baseline, objects, read_states
 from tests.e2e.gooperator.install import CHART, chart, kustomization
@@ -178,7 +178,7 @@ async def undo_migration(baseline: Baseline, section: str) -> None:
     for item in await objects(env):
         assert item["status"]["phase"] == "Active"
         assert not item["metadata"].get("finalizers"), item["metadata"]
-        patch = {"metadata": {"finalizers": [theirs(item["kind"])]}}
+        patch = {"metadata": {"finalizers": [go_operator_finalizer(item["kind"])]}}
         url = f"{API}/namespaces/default/{PLURALS[item['kind']]}/{item['metadata']['name']}"
         await merge_patch(env.kube, url, patch)
     assert await env.cloud_writes() == writes

@@ -13,7 +13,7 @@ from collections.abc import Awaitable, Callable
 import pytest
 
 from tests.behaviour.adopt.test_adoption import adopt_prerequisites
-from tests.behaviour.go_operator.test_takeover import ACTIVE, begin, left_by_go
+from tests.behaviour.go_operator.test_takeover import ACTIVE, left_by_go, start_webhooks
 from tests.support import console, kinds
 from tests.support.adoption import (
     adopt_subject,
@@ -655,7 +655,7 @@ async def test_deleting_the_crd_deletes_the_resource_of_an_object_with_delete_po
 async def test_an_object_of_the_go_operator_keeps_its_resource_without_metadata_or_status(kind: str, loss: str) -> None:
     """The finalizer still proves the ownership. The operator finds the resource and deletes it with its object."""
     async with left_by_go(kind, ACTIVE) as (system, resource, since):
-        begin(system)
+        start_webhooks(system)
         await system.until(system.all_active)
         await LOSSES[loss](system, kind)
         await asyncio.sleep(100)

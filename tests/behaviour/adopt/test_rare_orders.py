@@ -8,7 +8,7 @@ import pytest
 
 from tests.behaviour.adopt.test_adoption import adopt_prerequisites
 from tests.behaviour.adopt.test_contested import delete_crd, forget_status
-from tests.behaviour.go_operator.test_takeover import ACTIVE, FOUND, begin, left_by_go
+from tests.behaviour.go_operator.test_takeover import ACTIVE, WITHOUT_ID, left_by_go, start_webhooks
 from tests.support import kinds
 from tests.support.adoption import (
     adopt_subject,
@@ -180,7 +180,7 @@ async def test_a_rejected_object_creates_its_own_resource_later() -> None:
 async def test_a_resource_of_the_go_operator_is_found_without_status_and_name() -> None:
     """An annotation also has the ID, so no second resource is created."""
     async with left_by_go("VPC", ACTIVE) as (system, resource, since):
-        begin(system)
+        start_webhooks(system)
         await asyncio.sleep(30)
         await system.admin("POST", f"resources/{resource}", {"metadata": {"name": "renamed"}})
         await forget_status(system, "VPC")
@@ -191,7 +191,7 @@ async def test_a_resource_of_the_go_operator_is_found_without_status_and_name() 
 async def test_kubectl_replace_does_not_start_drift_correction_after_a_takeover() -> None:
     """The Go operator's finalizer is gone, but the recorded origin still prevents corrections."""
     async with left_by_go("VPC", ACTIVE, tags=["left", "over"]) as (system, _, since):
-        begin(system)
+        start_webhooks(system)
         await system.until(lambda: has_ready_reason(system, "VPC", "Drifted"))
         await asyncio.sleep(30)
         assert await system.replace(kinds.subject("VPC", tags=["left", "over"])) == 200
@@ -201,11 +201,11 @@ async def test_kubectl_replace_does_not_start_drift_correction_after_a_takeover(
 
 async def test_another_object_does_not_adopt_a_resource_that_the_go_operator_was_creating() -> None:
     """The Go operator left its object in Creating without an ID. This object gets the resource, no other."""
-    async with left_by_go("VPC", FOUND["creating, Synchronizing"]) as (system, resource, _):
+    async with left_by_go("VPC", WITHOUT_ID["creating, Synchronizing"]) as (system, resource, _):
         other = in_namespace(kinds.subject("VPC"), "team-b")
         other = with_annotations(other, adoption_policy="if-unowned")
         await annotate_subject(system, "VPC", suspend="true")
-        begin(system)
+        start_webhooks(system)
         await asyncio.sleep(5)
         await system.apply(other)
         await asyncio.sleep(30)

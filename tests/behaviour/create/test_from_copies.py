@@ -7,7 +7,14 @@ import asyncio
 import pytest
 import yaml
 
-from tests.behaviour.delete.test_copies import BACKUP, PAGE, PROJECT, SNAPSHOT, lose, up
+from tests.behaviour.delete.test_copies import (
+    BACKUP,
+    PAGE,
+    PROJECT,
+    SNAPSHOT,
+    create_volume_with_copies,
+    delete_in_console,
+)
 from tests.support.apply_and_delete import all_settled, until_all_deleted
 from tests.support.pages import steps
 from tests.support.system import System, running_system
@@ -39,7 +46,7 @@ async def sources_in_creates(system: System) -> list[str]:
 async def test_the_volume_waits_for_its_copy_and_then_outlives_it(copy) -> None:
     async with running_system() as system:
         await system.apply(restored_volume(copy))
-        await up(system)
+        await create_volume_with_copies(system)
         assert await sources_in_creates(system) == [f"{copy[0].lower()}s/{(await system.status(*copy))['resourceID']}"]
         await system.annotate(*copy, deletion_protection=None)
         await system.delete(*copy)
@@ -53,7 +60,7 @@ async def test_the_volume_waits_for_its_copy_and_then_outlives_it(copy) -> None:
 async def test_a_project_is_deleted_although_its_kinds_refer_to_each_other() -> None:
     async with running_system() as system:
         await system.apply(restored_volume(SNAPSHOT))
-        await up(system)
+        await create_volume_with_copies(system)
         await system.annotate(*BACKUP, deletion_protection=None)
         await system.delete(*PROJECT)
         await until_all_deleted(system, within=300)
@@ -63,9 +70,9 @@ async def test_a_project_is_deleted_although_its_kinds_refer_to_each_other() -> 
 async def test_a_lost_volume_is_never_made_again_without_its_data() -> None:
     async with running_system(environ={"ARUBA_LISTING_AGE": "30s"}) as system:
         await system.apply(restored_volume(BACKUP))
-        await up(system)
+        await create_volume_with_copies(system)
         await system.annotate(*RESTORED, on_external_delete="recreate")
-        await lose(system, RESTORED)
+        await delete_in_console(system, RESTORED)
         await asyncio.sleep(900)
         first, second = await sources_in_creates(system)
         assert first == second
@@ -74,7 +81,7 @@ async def test_a_lost_volume_is_never_made_again_without_its_data() -> None:
 async def test_a_bootable_volume_needs_no_image_beside_its_copy() -> None:
     async with running_system() as system:
         await system.apply(restored_volume(SNAPSHOT, bootable=True))
-        await up(system)
+        await create_volume_with_copies(system)
         await system.delete(*SNAPSHOT)
         await asyncio.sleep(400)
         assert await all_settled(system)
@@ -82,7 +89,7 @@ async def test_a_bootable_volume_needs_no_image_beside_its_copy() -> None:
 
 async def test_the_deletion_of_a_copy_waits_while_a_volume_is_created_from_it() -> None:
     async with running_system() as system:
-        await up(system)
+        await create_volume_with_copies(system)
         await system.set_quirks(neverSettle="BlockStorage")
         await system.apply(restored_volume(SNAPSHOT))
         await system.until(lambda: sources_in_creates(system))
@@ -95,7 +102,7 @@ async def test_the_deletion_of_a_copy_waits_while_a_volume_is_created_from_it() 
 
 async def test_two_sources_are_refused() -> None:
     async with running_system() as system:
-        await up(system)
+        await create_volume_with_copies(system)
         await system.apply(restored_volume(SNAPSHOT, backupReference={"name": BACKUP[1]}))
         await asyncio.sleep(20)
         assert "are both sources" in (await system.status(*RESTORED))["message"]

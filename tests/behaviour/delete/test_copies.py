@@ -1,4 +1,4 @@
-"""What happens to the data of a Snapshot and a Backup, with the manifests of docs/cloud/volume-backups.md."""
+"""Tests when the data of a copy (Snapshot or Backup) is kept, with the manifests of docs/cloud/volume-backups.md."""
 
 from __future__ import annotations
 
@@ -10,7 +10,6 @@ import yaml
 from tests.kinds.samples import sample, sample_with_dependencies
 from tests.support import kinds
 from tests.support.apply_and_delete import all_settled
-from tests.support.checks import condition
 from tests.support.manifests import cloud_object, ref
 from tests.support.pages import steps
 from tests.support.second_cluster import apply_backup, second_cluster
@@ -22,10 +21,11 @@ pytestmark = pytest.mark.kinds("Snapshot", "Backup")
 PAGE = "docs/cloud/volume-backups.md"
 PROJECT, VOLUME = ("Project", "shop-prod"), ("BlockStorage", "shop-web1-data")
 SNAPSHOT, BACKUP = ("Snapshot", "before-upgrade"), ("Backup", "year-end")
-RECREATING = {"ARUBA_LISTING_AGE": "30s", "ARUBA_ON_EXTERNAL_DELETE": "recreate"}
+RECREATE_BY_DEFAULT = {"ARUBA_LISTING_AGE": "30s", "ARUBA_ON_EXTERNAL_DELETE": "recreate"}
 
 
-async def up(system: System) -> None:
+async def create_volume_with_copies(system: System) -> None:
+    """Creates a volume with the Snapshot and the protected Backup of the page."""
     [text] = [step.text for step in steps(PAGE) if step.file == "copies.yaml"]
     copies = list(yaml.safe_load_all(text.replace("web-boot", VOLUME[1])))
     for copy in copies:
@@ -34,21 +34,13 @@ async def up(system: System) -> None:
     await system.until(lambda: all_settled(system))
 
 
-async def annotate(system: System, key: tuple[str, str], name: str, value: str | None) -> None:
-    await system.patch(*key, {"metadata": {"annotations": {f"arubacloud.com/{name}": value}}})
+async def until_reason(system: System, key: tuple[str, str], reason: str) -> str:
+    """Waits until the condition Ready of the object has this reason. Returns the object's message."""
+    return str((await system.until_reason(*key, reason, within=400))["status"]["message"])
 
 
-async def told(system: System, key: tuple[str, str], reason: str) -> str:
-    """Waits until the object has this reason. Returns its message."""
-
-    async def reached() -> bool:
-        return bool(condition(await system.get(*key) or {}, "Ready").get("reason") == reason)
-
-    await system.until(reached, within=400)
-    return str((await system.status(*key))["message"])
-
-
-async def lose(system: System, key: tuple[str, str]) -> str:
+async def delete_in_console(system: System, key: tuple[str, str]) -> str:
+    """Deletes the object's resource without the operator. Returns the ID of that resource."""
     lost = str((await system.status(*key))["resourceID"])
     await system.admin("DELETE", f"resources/{lost}")
     return lost
@@ -56,7 +48,7 @@ async def lose(system: System, key: tuple[str, str]) -> str:
 
 async def test_copies_show_their_volume_and_do_not_occupy_it() -> None:
     async with running_system() as system:
-        await up(system)
+        await create_volume_with_copies(system)
         await asyncio.sleep(5)
         volume, snapshot, backup = [await system.status(*key) for key in (VOLUME, SNAPSHOT, BACKUP)]
         assert snapshot["volumeName"] == backup["volumeName"] == "shop-web1-data"
@@ -72,86 +64,80 @@ async def test_copies_show_their_volume_and_do_not_occupy_it() -> None:
 @pytest.mark.quick
 async def test_a_volume_waits_for_its_copies_and_leaves_an_orphaned_backup_only_with_consent() -> None:
     async with running_system() as system:
-        await up(system)
+        await create_volume_with_copies(system)
         await system.delete(*VOLUME)
-        assert await told(system, VOLUME, "InUse") == (
+        assert await until_reason(system, VOLUME, "InUse") == (
             "Still used by Backup default/year-end, Snapshot default/before-upgrade. "
             "Delete these first, if you no longer need their data"
         )
         await system.delete(*SNAPSHOT)
         await asyncio.sleep(60)
         assert len(await kinds.deleted_paths(system)) == 1
-        await annotate(system, BACKUP, "delete-policy", "orphan")
+        await system.annotate(*BACKUP, delete_policy="orphan")
         await system.delete(*BACKUP)
-        assert "'year-end'" in await told(system, VOLUME, "BackupsExist")
+        assert "'year-end'" in await until_reason(system, VOLUME, "BackupsExist")
         await asyncio.sleep(60)
         assert len(await kinds.deleted_paths(system)) == 1
-        await annotate(system, VOLUME, "allow-delete", VOLUME[1])
+        await system.annotate(*VOLUME, allow_delete=VOLUME[1])
         await asyncio.sleep(10)
         assert {row["kind"] for row in await system.resources()} == {"Project", "Backup"}
 
 
-@pytest.mark.quick
 async def test_a_project_deletes_copies_first_and_nothing_while_one_is_protected() -> None:
     async with running_system() as system:
-        await up(system)
+        await create_volume_with_copies(system)
         await system.delete(*PROJECT)
-        assert "Backup default/year-end is protected" in await told(system, PROJECT, "DeletionBlocked")
+        assert "Backup default/year-end is protected" in await until_reason(system, PROJECT, "DeletionBlocked")
         await asyncio.sleep(60)
         assert await kinds.deleted_paths(system) == []
-        await annotate(system, BACKUP, "deletion-protection", None)
+        await system.annotate(*BACKUP, deletion_protection=None)
         await system.until(system.all_gone)
         order = [path.split("/")[-2] for path in await kinds.deleted_paths(system)]
         assert (sorted(order[:2]), order[2:]) == (["backups", "snapshots"], ["blockStorages", "projects"])
 
 
-@pytest.mark.quick
 async def test_only_its_own_annotation_replaces_a_lost_copy() -> None:
-    async with running_system(environ=RECREATING) as system:
-        await up(system)
+    async with running_system(environ=RECREATE_BY_DEFAULT) as system:
+        await create_volume_with_copies(system)
         for key in (SNAPSHOT, BACKUP):
-            await lose(system, key)
-            assert ("it would contain the current data instead of the original data") in await told(
-                system, key, "ExternallyDeleted"
-            )
+            await delete_in_console(system, key)
+            message = await until_reason(system, key, "ExternallyDeleted")
+            assert "it would contain the current data instead of the original data" in message
             assert await system.resources(key[0]) == []
-            await annotate(system, key, "on-external-delete", "recreate")
+            await system.annotate(*key, on_external_delete="recreate")
             await system.until(lambda: all_settled(system))
 
 
-async def test_copies_stay_when_their_volume_is_replaced() -> None:
-    async with running_system(environ=RECREATING) as system:
-        await up(system)
-        original = await lose(system, VOLUME)
+async def test_copies_are_kept_when_their_volume_is_replaced() -> None:
+    async with running_system(environ=RECREATE_BY_DEFAULT) as system:
+        await create_volume_with_copies(system)
+        original = await delete_in_console(system, VOLUME)
         await asyncio.sleep(180)
         assert (await system.status(*VOLUME))["resourceID"] != original
         assert await all_settled(system), await system.describe()
         assert [(await system.status(*key))["volumeID"] for key in (SNAPSHOT, BACKUP)] == [original, original]
 
 
-async def test_an_adopted_copy_of_another_volume_says_so() -> None:
+async def test_the_message_says_that_an_adopted_copy_belongs_to_another_volume() -> None:
     async with running_system() as system:
-        await up(system)
+        await create_volume_with_copies(system)
         (volume,) = await system.resources("BlockStorage")
-        project = (await system.status(*PROJECT))["resourceID"]
-        new = {"kind": "Backup", "name": "older", "properties": {"sourceVolume": {"uri": volume["uri"]}}}
-        row = await system.admin("POST", "resources", new | {"projectId": project})
+        older = await create_in_console(system, "Backup", "older", sourceVolume={"uri": volume["uri"]})
         spec = sample("Backup")["spec"] | {"volumeReference": ref("other")}
         await system.apply(
-            sample("BlockStorage", name="other"), cloud_object("Backup", "older", spec, resource_id=row["id"])
+            sample("BlockStorage", name="other"), cloud_object("Backup", "older", spec, resource_id=older)
         )
-        await asyncio.sleep(400)
+        await asyncio.sleep(60)
         status = await system.status("Backup", "older")
         assert (status["phase"], status["volumeID"]) == ("Active", volume["id"])
-        assert (
-            "copy of another or an earlier resource than the one that BlockStorage default/other" in status["message"]
-        )
+        message = status["message"]
+        assert "copy of another or an earlier resource than the one that BlockStorage default/other" in message
 
 
-async def test_copies_keep_their_project_without_the_object_of_their_volume() -> None:
+async def test_copies_keep_working_after_the_object_of_their_volume_is_removed() -> None:
     async with running_system() as system:
-        await up(system)
-        await annotate(system, VOLUME, "delete-policy", "orphan")
+        await create_volume_with_copies(system)
+        await system.annotate(*VOLUME, delete_policy="orphan")
         await system.delete(*VOLUME)
         await asyncio.sleep(60)
         assert await system.get(*VOLUME) is None
@@ -161,91 +147,89 @@ async def test_copies_keep_their_project_without_the_object_of_their_volume() ->
         assert {row["kind"] for row in await system.resources()} == {"Project", "BlockStorage", "Backup"}
 
 
-async def in_console(system: System, kind: str, name: str, **properties: object) -> str:
+async def create_in_console(system: System, kind: str, name: str, **properties: object) -> str:
+    """Creates a resource that no object manages. Returns its ID."""
     new = {"kind": kind, "name": name, "properties": properties}
     row = await system.admin("POST", "resources", new | {"projectId": (await system.status(*PROJECT))["resourceID"]})
     return str(row["id"])
 
 
-@pytest.mark.quick
-async def test_a_restore_makes_no_new_copy_under_an_old_name() -> None:
+async def test_a_cluster_restore_creates_no_new_copy_under_an_old_name() -> None:
     async with running_system() as first:
-        await up(first)
+        await create_volume_with_copies(first)
         saved = await first.objects()
         async with second_cluster(first) as second:
             for key in (SNAPSHOT, BACKUP):
-                await lose(first, key)
+                await delete_in_console(first, key)
             await apply_backup(saved, second)
             await second.annotate("Namespace", "default", adoption_policy="always")
             for key in (SNAPSHOT, BACKUP):
-                assert "it would not have the same data" in await told(second, key, "ExternallyDeleted")
+                assert "it would not have the same data" in await until_reason(second, key, "ExternallyDeleted")
                 assert await first.resources(key[0]) == []
-            await annotate(second, BACKUP, "on-external-delete", "recreate")
+            await second.annotate(*BACKUP, on_external_delete="recreate")
             await second.until(lambda: first.resources("Backup"))
 
 
 @pytest.mark.quick
 async def test_a_copy_of_another_volume_is_not_adopted_by_its_name() -> None:
     async with running_system() as system:
-        await up(system)
+        await create_volume_with_copies(system)
         (volume,) = await system.resources("BlockStorage")
-        theirs = await in_console(system, "Backup", "nightly", sourceVolume={"uri": volume["uri"]})
+        foreign_id = await create_in_console(system, "Backup", "nightly", sourceVolume={"uri": volume["uri"]})
         spec = sample("Backup")["spec"] | {"volumeReference": ref("other")}
         nightly = cloud_object("Backup", "nightly", spec, adoption_policy="if-unowned", delete_policy="delete")
         await system.apply(sample("BlockStorage", name="other"), nightly)
-        message = await told(system, ("Backup", "nightly"), "AlreadyExists")
+        message = await until_reason(system, ("Backup", "nightly"), "AlreadyExists")
         assert "is not known to be a copy of this volume" in message
         assert "resource-id" not in message
         await system.delete("Backup", "nightly")
         await asyncio.sleep(60)
-        assert theirs in [row["id"] for row in await system.resources("Backup")]
+        assert foreign_id in [row["id"] for row in await system.resources("Backup")]
 
 
-@pytest.mark.quick
-async def test_a_copy_in_another_namespace_holds_the_deletion_of_its_project() -> None:
+async def test_a_copy_in_another_namespace_blocks_the_deletion_of_its_project() -> None:
     async with running_system() as system:
-        vault = cloud_object("Backup", "vault", sample("Backup")["spec"], "safe")
-        await system.apply(*sample_with_dependencies("BlockStorage", name=VOLUME[1]), vault)
+        backup = cloud_object("Backup", "vault", sample("Backup")["spec"], "safe")
+        await system.apply(*sample_with_dependencies("BlockStorage", name=VOLUME[1]), backup)
         await system.until(lambda: all_settled(system))
         await system.delete(*PROJECT)
-        assert "Backup safe/vault is a copy in another Namespace" in await told(system, PROJECT, "DeletionBlocked")
+        message = await until_reason(system, PROJECT, "DeletionBlocked")
+        assert "Backup safe/vault is a copy in another Namespace" in message
         await asyncio.sleep(60)
         assert await kinds.deleted_paths(system) == []
         await system.delete("Backup", "vault", "safe")
         await system.until(system.all_gone)
 
 
-@pytest.mark.quick
-async def test_a_project_keeps_its_copies_while_their_volume_cannot_go() -> None:
+async def test_a_project_keeps_its_copies_while_their_volume_cannot_be_deleted() -> None:
     async with running_system() as system:
-        await up(system)
-        await annotate(system, BACKUP, "deletion-protection", None)
+        await create_volume_with_copies(system)
+        await system.annotate(*BACKUP, deletion_protection=None)
         (volume,) = await system.resources("BlockStorage")
-        stranger = await in_console(system, "Snapshot", "console", volume={"uri": volume["uri"]})
+        snapshot_id = await create_in_console(system, "Snapshot", "console", volume={"uri": volume["uri"]})
         await system.delete(*PROJECT)
-        assert f"Snapshot 'console' ({stranger}), which no object manages" in await told(
-            system, PROJECT, "DeletionBlocked"
-        )
+        message = await until_reason(system, PROJECT, "DeletionBlocked")
+        assert f"Snapshot 'console' ({snapshot_id}), which no object manages" in message
         await asyncio.sleep(60)
         assert await kinds.deleted_paths(system) == []
-        await system.admin("DELETE", f"resources/{stranger}")
+        await system.admin("DELETE", f"resources/{snapshot_id}")
         await system.until(system.all_gone, within=400)
 
 
-async def test_copies_stay_while_the_list_of_snapshots_is_incomplete() -> None:
+async def test_copies_are_kept_while_the_list_of_snapshots_is_incomplete() -> None:
     async with running_system() as system:
-        await up(system)
-        await annotate(system, BACKUP, "deletion-protection", None)
+        await create_volume_with_copies(system)
+        await system.annotate(*BACKUP, deletion_protection=None)
         short = {"status": 200, "body": {"total": 2, "values": []}}
         await system.inject_faults({"match": {"method": "GET", "path": "snapshots$"}, "then": short})
         await system.delete(*PROJECT)
-        assert "is incomplete" in await told(system, PROJECT, "DeletionBlocked")
+        assert "is incomplete" in await until_reason(system, PROJECT, "DeletionBlocked")
         assert await kinds.deleted_paths(system) == []
         await system.admin("DELETE", "faults")
         await system.until(system.all_gone, within=600)
 
 
-async def test_copies_stay_while_a_server_cannot_be_deleted() -> None:
+async def test_copies_are_kept_while_a_server_cannot_be_deleted() -> None:
     async with running_system(kinds=(*SERVER_KINDS, "Backup")) as system:
         await system.apply(*stack_of("server"), cloud_object("Backup", "boot", {"volumeReference": ref("shop")}))
         await system.until(lambda: all_settled(system))
@@ -257,23 +241,23 @@ async def test_copies_stay_while_a_server_cannot_be_deleted() -> None:
         await system.until(system.all_gone, within=600)
 
 
-async def test_a_project_with_a_kept_backup_offers_to_stay() -> None:
+async def test_a_project_with_a_kept_backup_advises_the_policy_orphan() -> None:
     async with running_system() as system:
-        await up(system)
-        await annotate(system, BACKUP, "delete-policy", "orphan")
-        await annotate(system, BACKUP, "deletion-protection", None)
+        await create_volume_with_copies(system)
+        await system.annotate(*BACKUP, delete_policy="orphan")
+        await system.annotate(*BACKUP, deletion_protection=None)
         for key in (BACKUP, SNAPSHOT, VOLUME, PROJECT):  # as the deletion of their Namespace does
             await system.delete(*key)
-        assert "arubacloud.com/delete-policy=orphan" in await told(system, PROJECT, "DeletionBlocked")
+        assert "arubacloud.com/delete-policy=orphan" in await until_reason(system, PROJECT, "DeletionBlocked")
         await asyncio.sleep(60)
         assert await kinds.deleted_paths(system) == []
 
 
 async def test_a_backup_of_a_volume_in_deletion_says_that_none_is_made() -> None:
     async with running_system() as system:
-        await up(system)
+        await create_volume_with_copies(system)
         await system.delete(*VOLUME)
         await system.apply(cloud_object("Backup", "last", sample("Backup")["spec"]))
-        message = await told(system, ("Backup", "last"), "WaitingForReferences")
+        message = await until_reason(system, ("Backup", "last"), "WaitingForReferences")
         assert message.startswith("No copy is created")
         assert message.endswith("undelete blockstorage.arubacloud.com/shop-web1-data -n default`")

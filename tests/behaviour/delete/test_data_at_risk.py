@@ -1,4 +1,4 @@
-"""Where nothing confirms that data survives a request, the operator waits for a person's consent."""
+"""Tests that the operator waits for a person's consent where nothing confirms that data survives a request."""
 
 from __future__ import annotations
 
@@ -7,9 +7,8 @@ import asyncio
 import pytest
 
 from tests.behaviour.databases import test_restores as restores
-from tests.behaviour.delete.test_deleted_together import delete, nothing_is_deleted, until_gone
+from tests.behaviour.delete.test_deleted_together import assert_nothing_is_deleted, delete, until_gone
 from tests.support import kinds, schedules
-from tests.support.adoption import annotations_patch
 from tests.support.databases import create_dbaas, database, dbaas_user, grant, until_reason
 from tests.support.manifests import cloud_object, ref
 from tests.support.system import System, running_system
@@ -22,7 +21,7 @@ def backup(name: str, type_: str = "Full", **annotations: str) -> Object:
     return cloud_object("Backup", name, {"volumeReference": ref("shop"), "type": type_}, **annotations)
 
 
-async def in_cloud(system: System) -> list[str]:
+async def backup_names_in_cloud(system: System) -> list[str]:
     return sorted(row["name"] for row in await system.resources("Backup"))
 
 
@@ -32,7 +31,7 @@ async def test_a_volume_waits_until_its_backups_are_known() -> None:
         await kinds.create_subject(system, "BlockStorage")
         await system.inject_faults({"match": {"method": "GET", "path": "/backups$"}, "then": {"status": 503}})
         await delete(system, VOLUME)
-        await nothing_is_deleted(system)
+        await assert_nothing_is_deleted(system)
         await system.admin("DELETE", "faults")
         await until_gone(system, VOLUME)
 
@@ -41,7 +40,7 @@ async def test_a_volume_waits_until_its_backups_are_known() -> None:
 async def test_a_blocked_volume_with_an_invalid_policy_does_not_rewrite_its_status() -> None:
     async with running_system() as system:
         await system.apply_until_active(*kinds.prerequisites("Backup"), backup("kept", delete_policy="orphan"))
-        await system.patch(*VOLUME, annotations_patch(on_external_delete="misspelt"))
+        await system.annotate(*VOLUME, on_external_delete="misspelt")
         await delete(system, ("Backup", "kept"), VOLUME)
         await until_reason(system, "BlockStorage", "BackupsExist")
         await asyncio.sleep(10)
@@ -50,6 +49,7 @@ async def test_a_blocked_volume_with_an_invalid_policy_does_not_rewrite_its_stat
         assert (await system.get(*VOLUME))["status"] == before["status"]
 
 
+@pytest.mark.sample(1)
 @pytest.mark.kinds("DBaaSGrant", "DBaaSBackup")
 @pytest.mark.parametrize("kind", ["DBaaS", "DBaaSDatabase"])
 async def test_an_orphaned_backup_keeps_its_database_with_the_grants(kind: str) -> None:
@@ -61,10 +61,10 @@ async def test_an_orphaned_backup_keeps_its_database_with_the_grants(kind: str) 
         [row] = await system.resources("DBaaSBackup")
         await delete(system, ("DBaaSBackup", "kept"), ("DBaaSGrant", "shop"), (kind, "shop"))
         assert row["id"] in await until_reason(system, kind, "BackupsExist")
-        await nothing_is_deleted(system)
+        await assert_nothing_is_deleted(system)
         await delete(system, ("DBaaSDatabase", "other"))
         await until_gone(system, ("DBaaSDatabase", "other"))
-        await system.patch(kind, "shop", annotations_patch(allow_delete="shop"))
+        await system.annotate(kind, "shop", allow_delete="shop")
         await until_gone(system, (kind, "shop"))
 
 
@@ -79,7 +79,8 @@ async def test_a_backup_waits_for_the_later_increments_of_its_chain() -> None:
         message = await until_reason(system, "Backup", "BackupsExist", "full-1")
         assert ("'incremental-2'" in message, "'incremental-3'" in message) == (True, False)
         await asyncio.sleep(45)
-        assert await in_cloud(system) == ["full-1", "full-2", "incremental-1", "incremental-2", "incremental-3"]
+        expected = ["full-1", "full-2", "incremental-1", "incremental-2", "incremental-3"]
+        assert await backup_names_in_cloud(system) == expected
         await delete(system, ("Project", "shop"))
         await system.until(system.all_gone, within=90)
 
@@ -91,11 +92,8 @@ async def test_a_schedule_keeps_the_backup_before_an_incremental_one() -> None:
         await schedules.run_nights(system, 2)
         await system.apply_until_active(backup("changes", "Incremental"))
         await schedules.run_nights(system, 3, 4)
-        assert (
-            await schedules.copy_names(system)
-            == await in_cloud(system)
-            == ["changes", *schedules.copy_names_of_days(2, 4)]
-        )
+        expected = ["changes", *schedules.copy_names_of_days(2, 4)]
+        assert await schedules.copy_names(system) == await backup_names_in_cloud(system) == expected
         assert "used by Backup default/changes" in (await schedules.reason_and_message(system))[1]
         assert await system.all_active()
 
@@ -105,11 +103,11 @@ async def test_a_schedule_keeps_the_backup_before_an_incremental_one() -> None:
 async def test_a_registry_waits_while_its_volume_is_to_be_kept(policy: dict[str, str]) -> None:
     async with running_system() as system:
         await kinds.create_subject(system, REGISTRY[0])
-        await system.patch("BlockStorage", "registry", annotations_patch(**policy))
+        await system.annotate("BlockStorage", "registry", **policy)
         await delete(system, ("BlockStorage", "registry"), REGISTRY)
         assert "BlockStorage default/registry" in await until_reason(system, REGISTRY[0], "DeletionBlocked")
-        await nothing_is_deleted(system)
-        await system.patch(*REGISTRY, annotations_patch(allow_delete="shop"))
+        await assert_nothing_is_deleted(system)
+        await system.annotate(*REGISTRY, allow_delete="shop")
         await until_gone(system, REGISTRY)
 
 
@@ -122,13 +120,13 @@ async def test_a_restore_names_the_other_databases_and_needs_the_consent_of_a_ke
         await system.apply(restores.restore())
         assert "other databases untouched: 'ledger', 'scratch'" in await restores.until_reason(system, "ConsentMissing")
         for name in ("shop", "ledger"):
-            await system.patch("DBaaSDatabase", name, annotations_patch(allow_restore="undo"))
+            await system.annotate("DBaaSDatabase", name, allow_restore="undo")
         await asyncio.sleep(45)
         message = await restores.until_reason(system, "ConsentMissing")
         uid = (await system.get("DBaaSRestore", "undo"))["metadata"]["uid"]
         assert message.endswith(f"/ledger -n default --overwrite arubacloud.com/allow-restore={uid}`")
         assert await restores.restore_requests(system) == []
-        await system.patch("DBaaSDatabase", "ledger", annotations_patch(allow_restore=uid))
+        await system.annotate("DBaaSDatabase", "ledger", allow_restore=uid)
         await restores.until_reason(system, "Available")
 
 
@@ -144,9 +142,8 @@ async def test_a_restore_needs_the_consent_of_a_database_of_a_protected_server_o
             ledger["metadata"]["namespace"], ledger["spec"]["dbaasReference"] = "team", ref("shop")
         else:
             await system.annotate("DBaaS", "shop", deletion_protection="true")
-        await system.apply(ledger)
-        await system.until(system.all_active)
-        await system.patch("DBaaSDatabase", "shop", annotations_patch(allow_restore="undo"))
+        await system.apply_until_active(ledger)
+        await system.annotate("DBaaSDatabase", "shop", allow_restore="undo")
         await system.apply(restores.restore())
         assert f"/ledger {cause}" in await restores.until_reason(system, "ConsentMissing")
         assert await restores.restore_requests(system) == []

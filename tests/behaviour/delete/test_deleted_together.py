@@ -1,4 +1,4 @@
-"""A deletion that must wait destroys nothing first, also if the children are deleted in the same go (protocol §9.5)."""
+"""Tests that a deletion that must wait destroys nothing first, even if the children are deleted too (protocol §9.5)."""
 
 from __future__ import annotations
 
@@ -9,7 +9,6 @@ import pytest
 from hooks.aruba.model.annotations import PROTECTION
 from tests.behaviour.connectivity.test_peerings import create_foreign_mirror, peering, vpc
 from tests.support import kinds
-from tests.support.adoption import annotations_patch
 from tests.support.databases import create_dbaas, database, dbaas_user, grant, until_reason
 from tests.support.manifests import cloud_object, ref
 from tests.support.stacks import stack_of
@@ -21,21 +20,22 @@ GROUP, SERVER = ("SecurityGroup", "shop"), ("CloudServer", "shop")
 
 
 async def delete(system: System, *keys: tuple[str, str], pause: float = 0.0) -> None:
+    """Deletes the objects, given as kind and name, in this order."""
     for key in keys:
         await system.delete(*key)
         await asyncio.sleep(pause)
 
 
-async def nothing_is_deleted(system: System) -> None:
+async def assert_nothing_is_deleted(system: System) -> None:
     await asyncio.sleep(45)
     assert await kinds.deleted_paths(system) == []
 
 
 async def until_gone(system: System, *keys: tuple[str, str], within: float = 60) -> None:
-    async def gone() -> bool:
+    async def are_gone() -> bool:
         return not any([await system.get(*key) for key in keys])
 
-    await system.until(gone, within)
+    await system.until(are_gone, within)
 
 
 def group(name: str) -> Object:
@@ -43,17 +43,19 @@ def group(name: str) -> Object:
 
 
 def rule(name: str, owner: str, target: str) -> Object:
+    """Returns a rule of the group `owner` that allows traffic from the group `target`."""
     traffic = {"protocol": "TCP", "port": "22", "direction": "Ingress"}
     source = {"type": "SecurityGroup", "securityGroupReference": ref(target)}
     return cloud_object("SecurityRule", name, traffic | {"securityGroupReference": ref(owner), "target": source})
 
 
+@pytest.mark.sample(1)
 @pytest.mark.parametrize("order", [1, -1], ids=["owner first", "owner last"])
 async def test_a_group_in_use_keeps_its_rules(order: int) -> None:
     async with running_system() as system:
         await system.apply_until_active(*stack_of("server"))
         await delete(system, *(GROUP, *RULES)[::order], pause=2)
-        await nothing_is_deleted(system)
+        await assert_nothing_is_deleted(system)
         message = await until_reason(system, "SecurityRule", "WaitingForOwner", "egress-shop")
         assert message.startswith("It was deleted together with SecurityGroup default/shop")
         await asyncio.sleep(100)
@@ -63,14 +65,14 @@ async def test_a_group_in_use_keeps_its_rules(order: int) -> None:
 
 
 async def test_a_person_can_still_delete_single_children() -> None:
-    """With `allow-delete`, or by deleting one later."""
+    """A child is deleted if it has the annotation `allow-delete`, or if it is deleted later than its owner."""
     async with running_system() as system:
         await system.apply_until_active(*stack_of("server"))
         await delete(system, GROUP, RULES[0])
-        await nothing_is_deleted(system)
+        await assert_nothing_is_deleted(system)
         await delete(system, RULES[1])
         await until_gone(system, RULES[1], within=10)
-        await system.patch(*RULES[0], annotations_patch(allow_delete=RULES[0][1]))
+        await system.annotate(*RULES[0], allow_delete=RULES[0][1])
         await until_gone(system, RULES[0], within=10)
 
 
@@ -78,10 +80,10 @@ async def test_a_protected_server_keeps_everything_that_is_deleted_with_its_proj
     async with running_system() as system:
         items = stack_of("server")
         await system.apply_until_active(*items, cloud_object("KeyPair", "spare", kinds.subject("KeyPair")["spec"]))
-        await system.patch(*SERVER, annotations_patch(deletion_protection="true"))
+        await system.annotate(*SERVER, deletion_protection="true")
         await delete(system, ("KeyPair", "spare"), *((item["kind"], item["metadata"]["name"]) for item in items))
-        await nothing_is_deleted(system)
-        await system.patch(*SERVER, annotations_patch(deletion_protection=None))
+        await assert_nothing_is_deleted(system)
+        await system.annotate(*SERVER, deletion_protection=None)
         await system.until(system.all_gone, within=60)
 
 
@@ -94,7 +96,7 @@ async def test_a_dbaas_that_waits_for_a_backup_keeps_its_contents() -> None:
         backup = cloud_object("DBaaSBackup", "nightly", {"databaseReference": ref("shop")})
         await create_dbaas(system, database(), other, dbaas_user(), grant(), backup)
         await delete(system, *contents, ("DBaaS", "shop"))
-        await nothing_is_deleted(system)
+        await assert_nothing_is_deleted(system)
         await delete(system, ("DBaaSBackup", "nightly"))
         await until_gone(system, ("DBaaS", "shop"))
 
@@ -102,8 +104,8 @@ async def test_a_dbaas_that_waits_for_a_backup_keeps_its_contents() -> None:
 async def test_an_owner_that_skips_its_check_leaves_the_check_to_its_children() -> None:
     async with running_system() as system:
         await system.apply_until_active(*stack_of("server"))
-        await system.patch(*SERVER, annotations_patch(delete_policy="orphan"))
-        await system.patch("VPC", "shop", annotations_patch(allow_delete="shop"))
+        await system.annotate(*SERVER, delete_policy="orphan")
+        await system.annotate("VPC", "shop", allow_delete="shop")
         await delete(system, SERVER, ("VPC", "shop"), GROUP, *RULES)
         await asyncio.sleep(45)
         assert await kinds.deleted_paths(system, "Subnet")
@@ -115,14 +117,15 @@ async def test_a_group_that_a_rule_of_another_group_names_keeps_its_rules() -> N
         await system.apply_until_active(*stack_of("rules"), group("admins"), rule("from-shop", "admins", "shop"))
         await delete(system, GROUP)
         assert "used by SecurityRule default/from-shop" in await until_reason(system, GROUP[0], "DeletionBlocked")
-        await nothing_is_deleted(system)
+        await assert_nothing_is_deleted(system)
         await delete(system, ("SecurityRule", "from-shop"))
         await until_gone(system, GROUP)
 
 
+@pytest.mark.sample(1)
 @pytest.mark.parametrize("with_rules", [False, True])
 async def test_groups_that_name_each_other_wait_together_and_finish_together(with_rules: bool) -> None:
-    """Left and right name each other, and third names right. So all wait while a rule of third is protected."""
+    """`left` and `right` name each other, and `third` names `right`. All wait while a rule of `third` is protected."""
     names = ("left", "right", "third")
     rules = [rule("of-left", "left", "right"), rule("of-right", "right", "left"), rule("of-third", "third", "right")]
     kept = rule("kept", "third", "third")
@@ -131,8 +134,8 @@ async def test_groups_that_name_each_other_wait_together_and_finish_together(wit
     async with running_system() as system:
         await system.apply_until_active(*stack_of("vpc"), *(group(name) for _, name in groups), *rules, kept)
         await delete(system, *groups, *[("SecurityRule", f"of-{name}") for name in names if with_rules])
-        await nothing_is_deleted(system)
-        await system.patch("SecurityRule", "kept", annotations_patch(deletion_protection=None))
+        await assert_nothing_is_deleted(system)
+        await system.annotate("SecurityRule", "kept", deletion_protection=None)
         await until_gone(system, *groups, within=90)
 
 
@@ -141,11 +144,11 @@ async def test_projects_that_are_peered_with_each_other_wait_together_and_finish
     async with running_system() as system:
         networks = (*stack_of("subnet"), *stack_of("subnet", "tools"), vpc("spare"))
         await system.apply_until_active(*networks, peering("there", "shop", "tools"), peering("back", "tools", "spare"))
-        await system.patch("Subnet", "tools", annotations_patch(suspend="true"))
+        await system.annotate("Subnet", "tools", suspend="true")
         await delete(system, *((item["kind"], item["metadata"]["name"]) for item in await system.objects()))
-        await nothing_is_deleted(system)
+        await assert_nothing_is_deleted(system)
         assert "used by VPCPeering default/back" in await until_reason(system, "Project", "InUse")
-        await system.patch("Subnet", "tools", annotations_patch(suspend=None))
+        await system.annotate("Subnet", "tools", suspend=None)
         await system.until(system.all_gone, within=120)
         assert await system.resources() == []
 
@@ -157,7 +160,7 @@ async def test_a_peering_without_an_object_keeps_the_subnets_of_the_other_vpc() 
         mirror = await create_foreign_mirror(system)
         await delete(system, ("VPC", "shop"))
         assert mirror["id"] in await until_reason(system, "VPC", "DeletionBlocked")
-        await nothing_is_deleted(system)
+        await assert_nothing_is_deleted(system)
 
 
 @pytest.mark.parametrize("owner", [GROUP, ("VPC", "shop")], ids=lambda key: key[0])
@@ -165,43 +168,38 @@ async def test_a_server_without_an_object_keeps_the_rules_of_its_group(owner: tu
     async with running_system() as system:
         await system.apply_until_active(*stack_of("server"))
         server = (await system.status(*SERVER))["resourceID"]
-        await system.patch(*SERVER, annotations_patch(delete_policy="orphan"))
+        await system.annotate(*SERVER, delete_policy="orphan")
         await delete(system, SERVER, owner, *RULES)
         assert f"is used by cloudServers/{server}" in await until_reason(system, owner[0], "DeletionBlocked")
-        await system.inject_faults(
-            {"match": {"method": "GET", "path": "/(subnets|securityGroups)"}, "then": {"status": 503}}
-        )
-        await nothing_is_deleted(system)
+        reads = {"method": "GET", "path": "/(subnets|securityGroups)"}
+        await system.inject_faults({"match": reads, "then": {"status": 503}})
+        await assert_nothing_is_deleted(system)
         await system.admin("DELETE", "faults")
-        await nothing_is_deleted(system)
+        await assert_nothing_is_deleted(system)
         await system.admin("DELETE", f"resources/{server}")
         await until_gone(system, owner)
 
 
 @pytest.mark.parametrize("together", [False, True])
-async def test_an_ambiguous_child_keeps_its_siblings(together: bool) -> None:
+async def test_a_child_with_two_candidate_resources_blocks_the_deletion_of_its_siblings(together: bool) -> None:
     async with running_system() as system:
         await system.apply_until_active(*stack_of("address"))
         await system.inject_faults({"match": {"method": "POST"}, "times": 1, "then": {"status": 504}})
         await system.apply(vpc("shop"))
         await system.until(lambda: system.calls(method="POST", path="/vpcs"))
         [post], [project] = await system.calls(method="POST", path="/vpcs"), await system.resources("Project")
-        twin = {
-            "kind": "VPC",
-            "projectId": project["id"],
-            "name": "shop",
-            "tags": post["requestBody"]["metadata"]["tags"],
-        }
-        first, _ = [await system.admin("POST", "resources", twin) for _ in range(2)]
+        tags = post["requestBody"]["metadata"]["tags"]
+        duplicate = {"kind": "VPC", "projectId": project["id"], "name": "shop", "tags": tags}
+        first, _ = [await system.admin("POST", "resources", duplicate) for _ in range(2)]
         await until_reason(system, "VPC", "Ambiguous")
         await delete(system, ("Project", "shop"), *[("VPC", "shop"), ("ElasticIP", "shop")] * together)
         assert "VPC default/shop cannot be deleted" in await until_reason(system, "Project", "DeletionBlocked")
-        await nothing_is_deleted(system)
+        await assert_nothing_is_deleted(system)
         await system.admin("DELETE", f"resources/{first['id']}")
         await system.until(system.all_gone, within=400)
 
 
-async def test_a_project_does_not_wait_in_a_circle_for_a_vpc_whose_reference_is_broken() -> None:
+async def test_a_project_is_deleted_although_the_reference_of_its_vpc_is_broken() -> None:
     async with running_system() as system:
         items = stack_of("server")
         await system.apply_until_active(*items)

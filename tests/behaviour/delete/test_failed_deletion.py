@@ -1,14 +1,14 @@
-"""The cloud accepts a DELETE, but the resource then fails: the object says why, and the DELETE is repeated slowly."""
+"""Tests a DELETE that the cloud accepts but cannot finish: the object says why, and the DELETE is repeated slowly."""
 
 from __future__ import annotations
 
 import asyncio
-from datetime import datetime
 from itertools import pairwise
 
 import pytest
 
 from tests.support import kinds
+from tests.support.backoff import times_of
 from tests.support.checks import condition
 from tests.support.kinds import is_subject_gone, live_subject
 from tests.support.system import System, running_system
@@ -16,18 +16,19 @@ from tests.support.system import System, running_system
 pytestmark = pytest.mark.every_kind
 
 KINDS = [kind for kind in kinds.STATEFUL if kind != "SecurityRule"]
-WHY = "the storage node does not respond"
+FAILURE_REASON = "the storage node does not respond"
 
 
-async def fails(system: System, resource: str) -> None:
+async def keep_failing_deletion(system: System, resource: str) -> None:
     """Lets the deletion fail whenever it is under way."""
     while True:
         await asyncio.sleep(4)
         rows = {row["id"]: row["state"] for row in await system.resources()}
         if rows.get(resource) == "Deleting":
-            await system.admin("POST", f"resources/{resource}", {"state": "Failed", "failureReason": WHY})
+            await system.admin("POST", f"resources/{resource}", {"state": "Failed", "failureReason": FAILURE_REASON})
 
 
+@pytest.mark.sample(1)
 @pytest.mark.parametrize("kind", KINDS)
 @pytest.mark.usual_bodies
 async def test_a_deletion_that_fails_is_stalled_and_repeated_slowly(kind: str) -> None:
@@ -35,15 +36,15 @@ async def test_a_deletion_that_fails_is_stalled_and_repeated_slowly(kind: str) -
     async with running_system() as system:
         resource = await kinds.create_subject(system, kind)
         await system.set_quirks(neverSettle=kind)
-        failing = asyncio.ensure_future(fails(system, resource))
+        failing = asyncio.ensure_future(keep_failing_deletion(system, resource))
         await system.delete(kind, kinds.name(kind))
-        await system.until(lambda: _stalled(system, kind), within=15)
+        await system.until(lambda: is_stalled(system, kind), within=15)
         status = (await live_subject(system, kind))["status"]
-        assert (status["phase"], WHY in status["message"]) == ("Deleting", True)
+        assert (status["phase"], FAILURE_REASON in status["message"]) == ("Deleting", True)
         assert status["details"]["cause"].endswith(f"The operator retries at {status['nextAttemptTime']}")
         await asyncio.sleep(1800)
-        assert await _stalled(system, kind)
-        times = [datetime.fromisoformat(row["time"]).timestamp() for row in await system.calls(method="DELETE")]
+        assert await is_stalled(system, kind)
+        times = times_of(await system.calls(method="DELETE"))
         pauses = [later - earlier for earlier, later in pairwise(times)]
         assert min(pauses) >= 60
         assert 240 <= max(pauses) <= 430
@@ -52,7 +53,7 @@ async def test_a_deletion_that_fails_is_stalled_and_repeated_slowly(kind: str) -
         await system.until(lambda: is_subject_gone(system, kind), within=400, every=2)
 
 
-async def _stalled(system: System, kind: str) -> bool:
+async def is_stalled(system: System, kind: str) -> bool:
     item = await live_subject(system, kind)
     return (condition(item, "Ready")["reason"], condition(item, "Stalled")["status"]) == ("CloudFailed", "True")
 

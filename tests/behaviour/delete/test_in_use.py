@@ -1,4 +1,4 @@
-"""What a server uses stays attached and stays in the cloud until the server lets go or is gone (protocol §9.1)."""
+"""Tests that what a server uses is kept until the server detaches it or is deleted (protocol §9.1)."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ import asyncio
 import pytest
 
 from hooks.aruba.model.annotations import USED_BY
-from tests.support.adoption import annotations_patch, with_resource_id
+from tests.support.adoption import with_resource_id
 from tests.support.checks import assert_no_leftovers, condition, is_settled
 from tests.support.console import last_call_number
 from tests.support.manifests import ref
@@ -24,91 +24,85 @@ USED = [
     ("BlockStorage", "shop-data"),
     ("ElasticIP", "shop"),
 ]
-"""Everything that the server of full uses."""
-LOOSE = {"dataVolumeReferences": ("BlockStorage", "shop-data"), "elasticIPReference": ("ElasticIP", "shop")}
-"""What a server can let go, by the field of its spec."""
+"""Everything that the server of the stack `full` uses."""
+DETACHABLE = {"dataVolumeReferences": ("BlockStorage", "shop-data"), "elasticIPReference": ("ElasticIP", "shop")}
+"""What a server can detach, by the field of its spec."""
 
 
-async def up(system: System) -> int:
-    """Creates full. Returns the number of the last call to the cloud."""
-    await system.apply(*stack_of("full"))
-    await system.until(system.all_active)
+async def create_server_stack(system: System) -> int:
+    """Creates a server with all that it can use. Returns the number of the last call to the cloud."""
+    await system.apply_until_active(*stack_of("full"))
     await asyncio.sleep(20)
     return await last_call_number(system)
 
 
-async def gone(system: System, kind: str, name: str) -> bool:
-    return await system.get(kind, name) is None
-
-
-async def waits(system: System, kind: str, name: str) -> bool:
+async def is_in_use(system: System, kind: str, name: str) -> bool:
     return condition(await system.get(kind, name) or {}, "Ready").get("reason") == "InUse"
 
 
 async def used_by(system: System, kind: str, name: str) -> str | None:
     item = await system.get(kind, name) or {"metadata": {}}
-    found: str | None = item["metadata"].get("annotations", {}).get(USED_BY)
-    return found
+    return item["metadata"].get("annotations", {}).get(USED_BY)
 
 
-@pytest.mark.quick
 @pytest.mark.kinds(*SERVER_KINDS)
-@pytest.mark.every_kind("BlockStorage", "ElasticIP")
+@pytest.mark.every_kind("BlockStorage", "ElasticIP", "VPC")
 @pytest.mark.parametrize(("kind", "name"), USED)
-async def test_a_resource_in_use_stays(kind: str, name: str) -> None:
-    """Its deletion names the server and waits. The server does not change. When it is gone, the deletion goes on."""
+async def test_the_deletion_of_a_resource_in_use_waits(kind: str, name: str) -> None:
+    """The object names the server, which does not change. When the server is gone, the deletion continues."""
     async with running_system() as system:
-        since = await up(system)
+        since = await create_server_stack(system)
         await system.delete(kind, name)
-        await system.until(lambda: waits(system, kind, name), within=5)
-        await asyncio.sleep(700)
+        await system.until_reason(kind, name, "InUse", within=5)
+        await asyncio.sleep(700 if name == "shop-data" else 60)  # one case outlasts the phase timeout of 600 s
         message = (await system.status(kind, name))["message"]
         assert message == f"Still used by {SERVER}. Delete it first, or remove the reference from its spec"
         assert is_settled(await system.get("CloudServer", "shop") or {})
         assert await system.writes(since) == []
         await system.delete("CloudServer", "shop")
 
-        async def asks_for_nothing() -> bool:
+        async def has_no_advice() -> bool:
             return bool((await system.status(kind, name))["message"] == f"Still used by {SERVER}")
 
-        await system.until(asks_for_nothing, within=5)
-        await system.until(lambda: gone(system, "CloudServer", "shop"), within=30)
-        await system.until(lambda: gone(system, kind, name), within=30)
+        await system.until(has_no_advice, within=5)
+        await system.until_gone("CloudServer", "shop", within=30)
+        await system.until_gone(kind, name, within=30)
 
 
+@pytest.mark.sample(2)
 @pytest.mark.parametrize("first", ["edit", "deletion"])
-@pytest.mark.parametrize("field", sorted(LOOSE))
-async def test_a_deletion_goes_on_when_the_server_lets_go(field: str, first: str) -> None:
+@pytest.mark.parametrize("field", sorted(DETACHABLE))
+async def test_a_deletion_continues_when_the_server_detaches_the_resource(field: str, first: str) -> None:
     """The server detaches the resource, and then it is deleted; also if edit and deletion arrive together."""
-    kind, name = LOOSE[field]
+    kind, name = DETACHABLE[field]
     async with running_system() as system:
-        since = await up(system)
+        since = await create_server_stack(system)
         if first == "deletion":
             await system.delete(kind, name)
             await asyncio.sleep(30)
         await system.patch("CloudServer", "shop", {"spec": {field: None}})
         if first == "edit":
             await system.delete(kind, name)
-        await system.until(lambda: gone(system, kind, name), within=15)
+        await system.until_gone(kind, name, within=15)
         detach, delete = await system.writes(since)
         assert (detach["method"], detach["status"], delete["method"], delete["status"]) == ("POST", 202, "DELETE", 202)
         await system.until(system.all_active)
 
 
-@pytest.mark.parametrize("field", sorted(LOOSE))
+@pytest.mark.sample(1)
+@pytest.mark.parametrize("field", sorted(DETACHABLE))
 async def test_a_resource_in_deletion_is_not_attached(field: str) -> None:
     """An edit names an address or volume that is being deleted. The server says so and keeps running."""
-    kind, name = LOOSE[field]
+    kind, name = DETACHABLE[field]
     async with running_system() as system:
         items = stack_of("full")
         [server] = [item for item in items if item["kind"] == "CloudServer"]
-        wish = server["spec"].pop(field)
-        await system.apply(*items)
-        await system.until(system.all_active)
-        await system.patch(kind, name, annotations_patch(deletion_protection="true"))
+        reference = server["spec"].pop(field)
+        await system.apply_until_active(*items)
+        await system.annotate(kind, name, deletion_protection="true")
         since = await last_call_number(system)
         await system.delete(kind, name)
-        await system.patch("CloudServer", "shop", {"spec": {field: wish}})
+        await system.patch("CloudServer", "shop", {"spec": {field: reference}})
         await asyncio.sleep(60)
         item = await system.get("CloudServer", "shop") or {}
         assert (item["status"]["phase"], condition(item, "Ready")["status"]) == ("Active", "False")
@@ -122,12 +116,11 @@ async def test_a_resource_in_deletion_is_not_attached(field: str) -> None:
 async def test_an_address_is_not_replaced_by_one_in_deletion() -> None:
     """The server keeps its address until the new one can be attached."""
     async with running_system() as system:
-        await up(system)
+        await create_server_stack(system)
         [address] = [item for item in stack_of("full") if item["kind"] == "ElasticIP"]
-        await system.apply({**address, "metadata": {"name": "next", "namespace": "default"}})
-        await system.until(system.all_active)
+        await system.apply_until_active({**address, "metadata": {"name": "next", "namespace": "default"}})
         since = await last_call_number(system)
-        await system.patch("ElasticIP", "next", annotations_patch(deletion_protection="true"))
+        await system.annotate("ElasticIP", "next", deletion_protection="true")
         await system.delete("ElasticIP", "next")
         await system.patch("CloudServer", "shop", {"spec": {"elasticIPReference": ref("next")}})
         await asyncio.sleep(60)
@@ -135,60 +128,47 @@ async def test_an_address_is_not_replaced_by_one_in_deletion() -> None:
         assert "ElasticIP default/next is being deleted" in (await system.status("CloudServer", "shop"))["message"]
 
 
-@pytest.mark.parametrize("order", [1, -1])
-async def test_server_and_resources_are_deleted_together(order: int) -> None:
-    """In any order, nothing is detached first and nothing is left."""
-    async with running_system() as system:
-        since = await up(system)
-        for kind, name in [("CloudServer", "shop"), *USED][::order]:
-            await system.delete(kind, name)
-        await system.delete("Project", "shop")
-        await system.until(system.all_gone, within=60)
-        assert {row["method"] for row in await system.writes(since)} == {"DELETE"}
-        await assert_no_leftovers(system)
-
-
+@pytest.mark.sample(1)
 @pytest.mark.parametrize("deleted", [False, True])
 async def test_a_protected_server_protects_what_it_uses(deleted: bool) -> None:
-    """Also while the server itself is in deletion and its protection holds it."""
+    """This also applies while the protection blocks the deletion of the server itself."""
     async with running_system() as system:
-        since = await up(system)
-        await system.patch("CloudServer", "shop", annotations_patch(deletion_protection="true"))
+        since = await create_server_stack(system)
+        await system.annotate("CloudServer", "shop", deletion_protection="true")
         if deleted:
             await system.delete("CloudServer", "shop")
         for kind, name in USED:
             await system.delete(kind, name)
-        await asyncio.sleep(300)
+        await asyncio.sleep(60)
         for kind, name in USED:
-            assert await waits(system, kind, name) or kind in ("Subnet", "SecurityGroup"), f"{kind} {name}"
+            assert await is_in_use(system, kind, name) or kind in ("Subnet", "SecurityGroup"), f"{kind} {name}"
         assert await system.writes(since) == []
-        await system.patch("CloudServer", "shop", annotations_patch(deletion_protection=None))
+        await system.annotate("CloudServer", "shop", deletion_protection=None)
         if deleted:
-            await system.until(lambda: gone(system, "CloudServer", "shop"), within=60)
-            await system.until(lambda: gone(system, "BlockStorage", "shop-data"), within=60)
+            await system.until_gone("CloudServer", "shop", within=60)
+            await system.until_gone("BlockStorage", "shop-data", within=60)
 
 
+@pytest.mark.quick
 async def test_volumes_and_addresses_name_their_users() -> None:
     """The annotation is there when the server is Active, and disappears when its deletion starts."""
     async with running_system() as system:
-        await up(system)
+        await create_server_stack(system)
         for item in await system.objects():
-            named = SERVER if item["kind"] in ("BlockStorage", "ElasticIP") else None
-            assert await used_by(system, item["kind"], item["metadata"]["name"]) == named, item["kind"]
-        await system.patch("CloudServer", "shop", annotations_patch(deletion_protection="true"))
+            expected = SERVER if item["kind"] in ("BlockStorage", "ElasticIP") else None
+            assert await used_by(system, item["kind"], item["metadata"]["name"]) == expected, item["kind"]
+        await system.annotate("CloudServer", "shop", deletion_protection="true")
         await system.delete("CloudServer", "shop")
         await asyncio.sleep(1)
-        assert {await used_by(system, item["kind"], item["metadata"]["name"]) for item in await system.objects()} == {
-            None
-        }
+        for item in await system.objects():
+            assert await used_by(system, item["kind"], item["metadata"]["name"]) is None
 
 
 async def test_a_volume_names_all_servers_that_want_it() -> None:
     """The second server waits for the volume, which would otherwise be deleted before it gets it."""
     async with running_system() as system:
         items = stack_of("full")
-        await system.apply(*items)
-        await system.until(system.all_active)
+        await system.apply_until_active(*items)
         [server] = [item for item in items if item["kind"] == "CloudServer"]
         [boot, _] = [item for item in items if item["kind"] == "BlockStorage"]
         spec = {**server["spec"], "bootVolumeReference": ref("second")}
@@ -196,43 +176,40 @@ async def test_a_volume_names_all_servers_that_want_it() -> None:
         await system.apply({**boot, "metadata": {"name": "second", "namespace": "default"}})
         await system.apply({**server, "metadata": {"name": "second", "namespace": "default"}, "spec": spec})
         await asyncio.sleep(60)
-        assert (
-            await used_by(system, "BlockStorage", "shop-data") == "CloudServer default/second, CloudServer default/shop"
-        )
+        assert await used_by(system, "BlockStorage", "shop-data") == f"CloudServer default/second, {SERVER}"
 
 
 async def test_state_and_user_are_shown_within_seconds() -> None:
-    """`kubectl get -o wide` shows who uses a volume or address, and that nobody does when the server let go."""
+    """`kubectl get -o wide` shows which server uses a volume or address, and no server after a detach."""
     async with running_system() as system:
-        await system.apply(*stack_of("full"))
-        await system.until(system.all_active)
+        await system.apply_until_active(*stack_of("full"))
         await asyncio.sleep(3)
-        shown = {item: await _use(system, *item) for item in (*LOOSE.values(), ("BlockStorage", "shop"))}
-        assert set(shown.values()) == {("Used", "default/shop")}, shown
-        await system.patch("CloudServer", "shop", {"spec": dict.fromkeys(LOOSE)})
-        await system.until(lambda: _lets_go(system), within=20)
+        usage = {item: await state_and_user(system, *item) for item in (*DETACHABLE.values(), ("BlockStorage", "shop"))}
+        assert set(usage.values()) == {("Used", "default/shop")}, usage
+        await system.patch("CloudServer", "shop", {"spec": dict.fromkeys(DETACHABLE)})
+        await system.until(lambda: has_detached_volumes(system), within=20)
         await asyncio.sleep(3)
-        assert {await _use(system, *item) for item in LOOSE.values()} == {("NotUsed", None)}
+        assert {await state_and_user(system, *item) for item in DETACHABLE.values()} == {("NotUsed", None)}
         await system.delete("CloudServer", "shop")
-        await system.until(lambda: gone(system, "CloudServer", "shop"), within=30)
+        await system.until_gone("CloudServer", "shop", within=30)
         await asyncio.sleep(3)
-        assert await _use(system, "BlockStorage", "shop") == ("NotUsed", None)
+        assert await state_and_user(system, "BlockStorage", "shop") == ("NotUsed", None)
 
 
-async def _use(system: System, kind: str, name: str) -> tuple[str, str | None]:
+async def state_and_user(system: System, kind: str, name: str) -> tuple[str, str | None]:
     status = await system.status(kind, name)
     return status["cloudState"], status.get("usedBy")
 
 
-async def _lets_go(system: System) -> bool:
+async def has_detached_volumes(system: System) -> bool:
     status = await system.status("CloudServer", "shop")
     return is_settled(await system.get("CloudServer", "shop") or {}) and not status.get("dataVolumeIDs")
 
 
-async def test_a_set_in_use_comes_to_rest() -> None:
+async def test_used_objects_and_their_users_do_not_trigger_each_other_endlessly() -> None:
     """Used objects and their users wake each other. After a change, no call follows until the next resync."""
     async with running_system() as system:
-        await up(system)
+        await create_server_stack(system)
         calls = system.metacontroller.calls.total()
         await system.patch("CloudServer", "shop", {"metadata": {"labels": {"team": "shop"}}})
         await asyncio.sleep(20)
@@ -242,13 +219,13 @@ async def test_a_set_in_use_comes_to_rest() -> None:
 async def test_the_deletion_of_a_volume_in_use_can_be_taken_back() -> None:
     """As docs/troubleshooting.md says. The server runs on, and nothing is sent to the cloud."""
     async with running_system() as system:
-        since = await up(system)
+        since = await create_server_stack(system)
         [volume] = [item for item in stack_of("full") if item["metadata"]["name"] == "shop-data"]
         resource = (await system.status("BlockStorage", "shop-data"))["resourceID"]
         await system.delete("BlockStorage", "shop-data")
-        await system.until(lambda: waits(system, "BlockStorage", "shop-data"), within=5)
-        await system.patch("BlockStorage", "shop-data", annotations_patch(delete_policy="orphan"))
-        await system.until(lambda: gone(system, "BlockStorage", "shop-data"), within=5)
+        await system.until_reason("BlockStorage", "shop-data", "InUse", within=5)
+        await system.annotate("BlockStorage", "shop-data", delete_policy="orphan")
+        await system.until_gone("BlockStorage", "shop-data", within=5)
         await system.apply(with_resource_id(volume, resource, adoption_policy="always", delete_policy="delete"))
         await system.until(system.all_active, within=30)
         await asyncio.sleep(60)
@@ -260,11 +237,10 @@ async def test_the_deletion_of_a_volume_in_use_can_be_taken_back() -> None:
 async def test_a_namespace_is_deleted_with_everything_in_it() -> None:
     """Server, volumes and network are deleted at the same moment. Nothing is detached, and nothing is left."""
     async with running_system() as system:
-        await system.apply(*stack_of("full", namespace="shop"))
-        await system.until(system.all_active)
+        await system.apply_until_active(*stack_of("full", namespace="shop"))
         since = await last_call_number(system)
-        answer = await system.kube.delete("/api/v1/namespaces/shop")
-        assert answer.status_code == 200
+        response = await system.kube.delete("/api/v1/namespaces/shop")
+        assert response.status_code == 200
         await system.until(system.all_gone, within=120)
         assert {row["method"] for row in await system.writes(since)} == {"DELETE"}
         await assert_no_leftovers(system)

@@ -1,4 +1,4 @@
-"""Other finalizers and `kubectl delete --cascade`: the resource is still deleted exactly once."""
+"""Tests that the resource is deleted exactly once, also with other finalizers and `kubectl delete --cascade`."""
 
 from __future__ import annotations
 
@@ -18,10 +18,10 @@ from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind
 
-CHILD = "/api/v1/namespaces/default/secrets"
+SECRETS = "/api/v1/namespaces/default/secrets"
 
 
-async def with_a_child(system: System, kind: str) -> None:
+async def create_owned_secret(system: System, kind: str) -> None:
     """Creates a Secret that the object owns in the sense of Kubernetes."""
     owner = await live_subject(system, kind)
     reference = {
@@ -32,10 +32,11 @@ async def with_a_child(system: System, kind: str) -> None:
         "blockOwnerDeletion": True,
     }
     body = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "child", "ownerReferences": [reference]}}
-    answer = await system.kube.post(CHILD, json=body)
-    assert answer.status_code == 201, answer.text
+    response = await system.kube.post(SECRETS, json=body)
+    assert response.status_code == 201, response.text
 
 
+@pytest.mark.sample(3)
 @pytest.mark.parametrize("policy", ["Foreground", "Orphan"])
 @pytest.mark.parametrize("kind", kinds.ALL)
 @pytest.mark.field_case(60)
@@ -43,19 +44,20 @@ async def test_the_cascade_option_affects_only_kubernetes_objects(kind: str, pol
     """With `--cascade=foreground` and `=orphan` the cloud resource is deleted once. Only the owned Secret differs."""
     async with running_system() as system:
         resource = await kinds.create_subject(system, kind)
-        await with_a_child(system, kind)
+        await create_owned_secret(system, kind)
         url = f"{system.path(await live_subject(system, kind))}/{kinds.name(kind)}"
-        answer = await system.kube.request("DELETE", url, json={"propagationPolicy": policy})
-        assert answer.status_code == 200, answer.text
+        response = await system.kube.request("DELETE", url, json={"propagationPolicy": policy})
+        assert response.status_code == 200, response.text
         await system.until(lambda: is_subject_gone(system, kind), within=30)
         await asyncio.sleep(60)
         assert [path.rpartition("/")[2] for path in await kinds.deleted_paths(system)] == [resource]
         assert len(await kinds.create_requests(system, kind)) == 1
-        child = await system.kube.get(f"{CHILD}/child")
+        child = await system.kube.get(f"{SECRETS}/child")
         assert child.status_code == (200 if policy == "Orphan" else 404)
         assert "ownerReferences" not in child.json().get("metadata", {})
 
 
+@pytest.mark.sample(1)
 @pytest.mark.parametrize("kind", kinds.ALL)
 @pytest.mark.field_case(60)
 async def test_another_finalizer_keeps_the_object_for_an_hour(kind: str) -> None:
@@ -66,57 +68,56 @@ async def test_another_finalizer_keeps_the_object_for_an_hour(kind: str) -> None
     async with running_system() as system:
         item = await kinds.create_prerequisites(system, kind)
         item["metadata"]["finalizers"] = ["example.com/hold"]
-        await system.apply(item)
-        await system.until(system.all_active)
+        await system.apply_until_active(item)
         await system.delete(kind, kinds.name(kind))
-        await system.until(lambda: _ours_is_off(system, kind), within=60)
+        await system.until(lambda: has_only_foreign_finalizer(system, kind), within=60)
         since = await last_call_number(system)
         for minute in range(60):
             await asyncio.sleep(60)
             if minute % 10 == 5:
                 labels = {"touched": str(minute)}
                 await system.patch(kind, kinds.name(kind), {"metadata": {"labels": labels}})
-        calls = _finalizes(system, kind)
+        calls = finalize_log_records(system, kind)
         assert len(calls) >= 6
         assert await system.writes(since) == []
-        assert len([row for row in await system.calls(since) if _about(row, kind)]) <= len(calls)
-        await _finalize_again(system, kind)
+        assert len([row for row in await system.calls(since) if is_call_for_kind(row, kind)]) <= len(calls)
+        await assert_new_replica_finalizes(system, kind)
         assert len(await kinds.deleted_paths(system)) == 1
         assert len(await kinds.create_requests(system, kind)) == 1
         await system.patch(kind, kinds.name(kind), {"metadata": {"finalizers": None}})
         await system.until(lambda: is_subject_gone(system, kind), within=5)
 
 
-async def _ours_is_off(system: System, kind: str) -> bool:
+async def has_only_foreign_finalizer(system: System, kind: str) -> bool:
     return (await live_subject(system, kind))["metadata"]["finalizers"] == ["example.com/hold"]
 
 
-def _finalizes(system: System, kind: str) -> list[Object]:
+def finalize_log_records(system: System, kind: str) -> list[Object]:
     lines = parse_log(system.log)
     return [
         line for line in lines if line.get("finalizing") and (line["kind"], line["name"]) == (kind, kinds.name(kind))
     ]
 
 
-def _about(row: Object, kind: str) -> bool:
+def is_call_for_kind(row: Object, kind: str) -> bool:
     return kinds.KINDS[kind].collection.name in row["path"].split("/")[-2:]
 
 
-async def _finalize_again(system: System, kind: str) -> None:
+async def assert_new_replica_finalizes(system: System, kind: str) -> None:
     """Sends finalize calls to a new replica."""
     system.start_hooks(MANUAL_HOOKS)
-    hand = HookCaller(system, kind, kinds.name(kind))
-    parent = await hand.parent()
+    caller = HookCaller(system, kind, kinds.name(kind))
+    parent = await caller.parent()
     for _ in range(3):
         since = await last_call_number(system)
-        answer = await hand.call("finalize", parent)
-        assert (answer.code, answer.body["finalized"]) == (200, True)
+        response = await caller.call("finalize", parent)
+        assert (response.code, response.body["finalized"]) == (200, True)
         assert len(await system.calls(since)) <= 1
 
 
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
 async def test_a_child_without_a_finalizer_is_not_deleted_yet(kind: str) -> None:
-    """`kubectl replace` removed it, and the operator sees that late. Nothing is left behind."""
+    """`kubectl replace` removed the finalizer, and the operator sees that late. No resource is left behind."""
     async with running_system(delivery=DelayedEvents(3, PLURALS[kind])) as system:
         await kinds.create_subject(system, kind)
         await asyncio.sleep(10)
@@ -127,12 +128,12 @@ async def test_a_child_without_a_finalizer_is_not_deleted_yet(kind: str) -> None
 
 
 async def test_the_finalizer_of_another_metacontroller_controller_is_not_ours() -> None:
-    """That controller may let the child go at once, and its resource would stay."""
-    theirs, name = "metacontroller.io/decoratorcontroller-backup", kinds.name("VPC")
+    """That controller may release the child at once, which would leave its resource behind."""
+    foreign_finalizer, name = "metacontroller.io/decoratorcontroller-backup", kinds.name("VPC")
     async with running_system(delivery=DelayedEvents(3, PLURALS["VPC"])) as system:
         await kinds.create_subject(system, "VPC")
         await asyncio.sleep(10)
-        await system.patch("VPC", name, {"metadata": {"finalizers": [theirs]}})
+        await system.patch("VPC", name, {"metadata": {"finalizers": [foreign_finalizer]}})
         await system.delete("Project", "shop")
         await asyncio.sleep(2)
         assert "deletionTimestamp" not in (await system.get("VPC", name))["metadata"]

@@ -1,4 +1,8 @@
-"""What the cloud makes because of a create is deleted with the object, or named (protocol §9.6)."""
+"""Tests that what the cloud creates along with a resource is deleted with the object, or reported (protocol §9.6).
+
+A part is such a resource, for example the security group of a cluster. A mirror is the counterpart of a peering in the
+other VPC. A preset is the default network of a new project.
+"""
 
 from __future__ import annotations
 
@@ -7,21 +11,18 @@ import asyncio
 import pytest
 
 from tests.behaviour.connectivity.test_peerings import peering
-from tests.behaviour.delete.test_deleted_together import delete, nothing_is_deleted, until_gone
+from tests.behaviour.delete.test_deleted_together import assert_nothing_is_deleted, delete, until_gone
 from tests.support import kinds
 from tests.support.databases import until_reason
 from tests.support.manual_calls import kill_operator, restart_operator
+from tests.support.shop import resource_ids
 from tests.support.stacks import stack_of
 from tests.support.system import SERVER_KINDS, System, running_system
 
 FOREVER = 1e6
 
 
-async def ids(system: System) -> set[str]:
-    return {row["id"] for row in await system.resources()}
-
-
-async def left_behind(system: System) -> list[str]:
+async def left_behind_messages(system: System) -> list[str]:
     return await system.event_messages(reason="LeftBehind")
 
 
@@ -31,7 +32,7 @@ async def test_parts_and_mirrors_are_deleted_also_after_a_restart_and_a_lost_res
     async with running_system() as system:
         await system.set_quirks(partsLinger=FOREVER, partsWithoutUri=True, mirrorStays=True)
         item = await kinds.create_prerequisites(system, kind)
-        before = await ids(system)
+        before = await resource_ids(system)
         await system.apply_until_active(item)
         for group in await system.resources("SecurityGroup"):
             rule = {"kind": "SecurityRule", "name": "nodes", "projectId": group["projectId"], "parentId": group["id"]}
@@ -43,7 +44,7 @@ async def test_parts_and_mirrors_are_deleted_also_after_a_restart_and_a_lost_res
         await asyncio.sleep(10)
         restart_operator(system)
         await until_gone(system, (kind, "shop"), within=120)
-        assert (await ids(system), await left_behind(system)) == (before, [])
+        assert (await resource_ids(system), await left_behind_messages(system)) == (before, [])
 
 
 @pytest.mark.kinds("VPNTunnel", "Subnet")
@@ -62,8 +63,8 @@ async def test_parts_are_kept_while_another_cluster_has_the_owner_tag() -> None:
         await kinds.create_subject(system, "KaaS")
         [cluster], [network] = await system.resources("KaaS"), await system.resources("VPC")
         references = {"vpc": {"uri": network["uri"]}, "subnet": {"uri": (await system.resources("Subnet"))[0]["uri"]}}
-        twin = {"kind": "KaaS", "name": "twin", "projectId": cluster["projectId"], "tags": cluster["tags"]}
-        await system.admin("POST", "resources", twin | {"properties": references})
+        duplicate = {"kind": "KaaS", "name": "twin", "projectId": cluster["projectId"], "tags": cluster["tags"]}
+        await system.admin("POST", "resources", duplicate | {"properties": references})
         await delete(system, ("KaaS", "shop"))
         await asyncio.sleep(45)
         assert await kinds.deleted_paths(system) == [cluster["uri"]]
@@ -92,8 +93,9 @@ async def test_a_volume_and_a_part_in_use_are_kept_and_named() -> None:
         await delete(system, ("KaaS", "shop"))
         await until_gone(system, ("KaaS", "shop"))
         [volume] = [row for row in await system.resources("BlockStorage") if row["name"].startswith("pvc-")]
-        [message] = await left_behind(system)
-        assert {resource for resource in await ids(system) if f"({resource})" in message} == {volume["id"], group["id"]}
+        [message] = await left_behind_messages(system)
+        named = {resource for resource in await resource_ids(system) if f"({resource})" in message}
+        assert named == {volume["id"], group["id"]}
         assert len(await system.resources("Subnet")) == 1
 
 
@@ -115,7 +117,7 @@ async def test_a_preset_with_a_tag_that_lists_omit_is_kept() -> None:
         await system.admin("POST", f"resources/{preset['id']}", {"metadata": {"tags": ["mine"]}})
         await delete(system, ("Project", "shop"))
         assert preset["id"] in await until_reason(system, "Project", "DeletionBlocked")
-        await nothing_is_deleted(system)
+        await assert_nothing_is_deleted(system)
 
 
 async def test_a_preset_to_which_somebody_has_added_is_kept_and_named() -> None:
@@ -127,4 +129,4 @@ async def test_a_preset_to_which_somebody_has_added_is_kept_and_named() -> None:
         await system.admin("POST", "resources", {"kind": "Subnet", "name": "mine", "projectId": preset["projectId"]})
         await delete(system, ("Project", "shop"))
         assert preset["id"] in await until_reason(system, "Project", "DeletionBlocked")
-        await nothing_is_deleted(system)
+        await assert_nothing_is_deleted(system)

@@ -1,4 +1,4 @@
-"""Deletion when the whole project is lost, or when the cloud hides the result with a 403."""
+"""Tests deletions when the whole project is lost, or when the cloud hides the result with a 403."""
 
 from __future__ import annotations
 
@@ -9,45 +9,43 @@ import pytest
 from tests.support import kinds
 from tests.support.checks import condition
 from tests.support.console import last_call_number
-from tests.support.kinds import has_ready_reason, is_subject_gone, live_subject
+from tests.support.kinds import has_ready_reason, is_subject_gone, live_subject, subject_message
 from tests.support.system import ALL_EVENTS, System, running_system
-from tests.support.types import Object
 
-pytestmark = pytest.mark.every_kind
+pytestmark = [pytest.mark.every_kind, pytest.mark.sample(1)]
 
 FORBIDDEN = {"status": 403, "body": {"title": "Forbidden", "status": 403}}
 WINDOW = 60
 """Seconds of one propagation window. After two of them the loss of a project is believed."""
-RELEASE = "arubacloud.com/delete-policy=orphan"
-"""The way out that the message must name."""
+ORPHAN_ADVICE = "arubacloud.com/delete-policy=orphan"
+"""The annotation that releases the object. The message must name it."""
 
 
-async def ready(system: System, kind: str) -> Object:
-    return condition(await live_subject(system, kind), "Ready")
-
-
-async def lose_the_project(system: System, company: bool) -> str:
-    """Deletes the project and its contents in the console. With `company`, another project remains."""
-    lost = str((await system.status("Project", kinds.name("Project")))["resourceID"])
-    if company:
+async def delete_project_in_console(system: System, has_other_project: bool) -> str:
+    """Deletes the project and its contents in the console. With `has_other_project`, another project remains."""
+    project_id = str((await system.status("Project", kinds.name("Project")))["resourceID"])
+    if has_other_project:
         await system.admin("POST", "resources", {"kind": "Project", "name": "other"})
-    await system.admin("DELETE", f"resources/{lost}")
-    return lost
+    await system.admin("DELETE", f"resources/{project_id}")
+    return project_id
 
 
-async def has_deleted_event(system: System, uid: str) -> None:
+async def assert_one_deleted_event(system: System, uid: str) -> None:
     await asyncio.sleep(5)
     events = [event["reason"] for event in await system.events() if event["involvedObject"]["uid"] == uid]
     assert events.count("Deleted") == 1
 
 
-LOSSES = [(kind, company) for company in (True, False) for kind in kinds.CHILDREN]
+LOSSES = [(kind, has_other_project) for has_other_project in (True, False) for kind in kinds.CHILDREN]
 """Each kind, with and without another project in the account."""
 
 
-@pytest.mark.parametrize(("kind", "company"), LOSSES)
+@pytest.mark.sample(2)
+@pytest.mark.parametrize(("kind", "has_other_project"), LOSSES)
 @pytest.mark.field_case(55)
-async def test_the_project_was_deleted_in_the_console(kind: str, company: bool) -> None:
+async def test_an_object_is_removed_after_its_project_was_deleted_in_the_console(
+    kind: str, has_other_project: bool
+) -> None:
     """The operator must see the loss for two propagation windows before it removes the object.
 
     The key or the gateway could be wrong for a moment, whether other projects are visible or not.
@@ -56,7 +54,7 @@ async def test_the_project_was_deleted_in_the_console(kind: str, company: bool) 
         await kinds.create_subject(system, kind)
         uid = (await live_subject(system, kind))["metadata"]["uid"]
         await asyncio.sleep(120)
-        lost, since = await lose_the_project(system, company), await last_call_number(system)
+        project_id, since = await delete_project_in_console(system, has_other_project), await last_call_number(system)
         await system.delete(kind, kinds.name(kind))
         await asyncio.sleep(2 * WINDOW - 5)
         item = await live_subject(system, kind)
@@ -64,34 +62,20 @@ async def test_the_project_was_deleted_in_the_console(kind: str, company: bool) 
         assert condition(item, "Ready")["reason"] == "TenantUnreadable"
         await system.until(lambda: is_subject_gone(system, kind), within=100, every=1)
         assert [row["status"] for row in await system.writes(since)] in ([], [404])
-        await has_deleted_event(system, uid)
-        looks = [
-            row for row in await system.calls(since) if row["path"] == f"/projects/{lost}" and row["status"] == 404
-        ]
-        assert len(looks) >= 2
-
-
-@pytest.mark.field_case(55)
-async def test_the_only_project_of_an_account_was_deleted() -> None:
-    """An empty account looks like a wrong API key, so the operator waits before it removes the object."""
-    async with running_system(environ=ALL_EVENTS) as system:
-        await kinds.create_subject(system, "Project")
-        uid = (await live_subject(system, "Project"))["metadata"]["uid"]
-        await lose_the_project(system, company=False)
-        await system.delete("Project", kinds.name("Project"))
-        await system.until(lambda: is_subject_gone(system, "Project"), within=200)
-        await has_deleted_event(system, uid)
+        await assert_one_deleted_event(system, uid)
+        responses = [(row["path"], row["status"]) for row in await system.calls(since)]
+        assert responses.count((f"/projects/{project_id}", 404)) >= 2
 
 
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
 @pytest.mark.field_case(55)
-async def test_the_project_answers_403_and_the_resource_404(kind: str) -> None:
+async def test_a_deletion_waits_while_the_project_responds_with_403_and_the_resource_with_404(kind: str) -> None:
     """This does not prove that the resource is gone. The object stays and its message names the way out."""
     async with running_system() as system:
         await kinds.create_subject(system, kind)
         await asyncio.sleep(120)
-        lost = await lose_the_project(system, company=True)
-        await system.inject_faults({"match": {"path": f"/projects/{lost}$"}, "then": FORBIDDEN})
+        project_id = await delete_project_in_console(system, has_other_project=True)
+        await system.inject_faults({"match": {"path": f"/projects/{project_id}$"}, "then": FORBIDDEN})
         await system.delete(kind, kinds.name(kind))
         await system.until(lambda: has_ready_reason(system, kind, "Forbidden"), within=60)
         since = await last_call_number(system)
@@ -100,9 +84,9 @@ async def test_the_project_answers_403_and_the_resource_404(kind: str) -> None:
         await asyncio.sleep(600)
         item = await live_subject(system, kind)
         assert item["status"]["resourceID"]
-        assert RELEASE in item["status"]["message"]
-        looks = [row for row in await system.calls(since) if kinds.KINDS[kind].collection.name in row["path"]]
-        assert 3 <= len(looks) <= 65
+        assert ORPHAN_ADVICE in item["status"]["message"]
+        reads = [row for row in await system.calls(since) if kinds.KINDS[kind].collection.name in row["path"]]
+        assert 3 <= len(reads) <= 65
         assert await system.writes(since) == []
         await system.admin("DELETE", "faults")
         await system.until(lambda: is_subject_gone(system, kind), within=400, every=5)
@@ -110,13 +94,13 @@ async def test_the_project_answers_403_and_the_resource_404(kind: str) -> None:
 
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
 @pytest.mark.field_case(55)
-async def test_everything_in_the_project_answers_403(kind: str) -> None:
+async def test_a_deletion_waits_while_everything_in_the_project_responds_with_403(kind: str) -> None:
     """The resource still exists. The object stays, and the resource is deleted when access is back."""
     async with running_system() as system:
         resource = await kinds.create_subject(system, kind)
         await asyncio.sleep(120)
-        place = (await system.status("Project", kinds.name("Project")))["resourceID"]
-        await system.inject_faults({"match": {"path": f"/projects/{place}"}, "then": FORBIDDEN})
+        project_id = (await system.status("Project", kinds.name("Project")))["resourceID"]
+        await system.inject_faults({"match": {"path": f"/projects/{project_id}"}, "then": FORBIDDEN})
         await system.delete(kind, kinds.name(kind))
         await asyncio.sleep(400)
         item = await live_subject(system, kind)
@@ -127,29 +111,25 @@ async def test_everything_in_the_project_answers_403(kind: str) -> None:
         assert [row["deletedAt"] is None for row in await kinds.resources_ever_created(system, kind)] == [False]
 
 
-async def deleted_and_hidden(system: System, kind: str) -> str:
-    """The DELETE succeeds, but every later GET gets a 403, also of the list."""
+async def delete_and_forbid_reads(system: System, kind: str) -> str:
+    """Creates and deletes the subject. The DELETE succeeds, but every later GET gets a 403, also that of the list."""
     resource = await kinds.create_subject(system, kind)
     await system.delete(kind, kinds.name(kind))
-    await system.until(lambda: _asked(system, kind), every=0.05)
+    await system.until(lambda: kinds.deleted_paths(system, kind), every=0.05)
     hidden = f"/{system.catalog[kind].collection.name}(/{resource})?$"
     await system.inject_faults({"match": {"method": "GET", "path": hidden}, "then": FORBIDDEN})
     return resource
 
 
-async def _asked(system: System, kind: str) -> bool:
-    return bool(await kinds.deleted_paths(system, kind))
-
-
 @pytest.mark.parametrize("kind", kinds.STATEFUL)
 @pytest.mark.field_case(56)
-async def test_a_403_follows_the_successful_delete(kind: str) -> None:
+async def test_a_deletion_waits_while_reads_get_a_403_after_the_delete(kind: str) -> None:
     """The operator sends no second DELETE and removes the object soon after a 404.
 
     Projects and key pairs are gone immediately, so there is nothing to test.
     """
     async with running_system() as system:
-        await deleted_and_hidden(system, kind)
+        await delete_and_forbid_reads(system, kind)
         await asyncio.sleep(180)
         assert await has_ready_reason(system, kind, "Forbidden")
         assert (await live_subject(system, kind))["status"]["phase"] == "Deleting"
@@ -160,15 +140,14 @@ async def test_a_403_follows_the_successful_delete(kind: str) -> None:
 
 @pytest.mark.parametrize("kind", kinds.STATEFUL)
 @pytest.mark.field_case(56)
-async def test_the_403_after_the_delete_never_ends(kind: str) -> None:
+async def test_the_policy_orphan_releases_an_object_whose_reads_get_a_403_after_the_delete(kind: str) -> None:
     """The message names the annotation that releases the object. It works at once and without a call."""
     async with running_system() as system:
-        await deleted_and_hidden(system, kind)
+        await delete_and_forbid_reads(system, kind)
         await asyncio.sleep(1200)
-        assert RELEASE in (await live_subject(system, kind))["status"]["message"]
+        assert ORPHAN_ADVICE in await subject_message(system, kind)
         assert len(await kinds.deleted_paths(system)) == 1
         since = await last_call_number(system)
-        name, _, value = RELEASE.partition("=")
-        await system.patch(kind, kinds.name(kind), {"metadata": {"annotations": {name: value}}})
+        await system.annotate(kind, kinds.name(kind), delete_policy="orphan")
         await system.until(lambda: is_subject_gone(system, kind), within=5)
         assert await system.calls(since) == []

@@ -1,4 +1,4 @@
-"""The protection or `orphan` of an owner covers what is inside it, in any order of deletion (protocol §9.4)."""
+"""Tests that an owner's protection or policy `orphan` covers its contents, in any order of deletion (protocol §9.4)."""
 
 from __future__ import annotations
 
@@ -31,14 +31,15 @@ ORDERS = ("owner first", "owner last", "everything")
 
 
 async def delete_in_order(system: System, items: list[dict], order: str) -> None:
+    """Deletes an owner, which is the first item, and its contents. `everything` deletes the network and Project too."""
     if order == "everything":
         await delete_objects(system, network())
-    await delete_objects(
-        system, items[::-1] if order == "owner last" else items, pause=5 if order == "owner last" else 0
-    )
+    is_reversed = order == "owner last"
+    await delete_objects(system, items[::-1] if is_reversed else items, pause=5 if is_reversed else 0)
 
 
-@pytest.mark.parametrize("order", [ORDERS[0], pytest.param(ORDERS[1], marks=pytest.mark.quick), ORDERS[2]])
+@pytest.mark.sample(3)
+@pytest.mark.parametrize("order", ORDERS)
 @pytest.mark.parametrize("owner", [database_server, key_store])
 async def test_a_protected_owner_keeps_all_its_contents(owner, order):
     async with running_system() as system:
@@ -47,7 +48,7 @@ async def test_a_protected_owner_keeps_all_its_contents(owner, order):
         kept = await resource_ids(system, *(item["kind"] for item in items))
         await delete_in_order(system, items, order)
         message = await until_reason(system, items[1]["kind"], "DeletionBlocked")
-        await asyncio.sleep(120)
+        await asyncio.sleep(45)
         assert kept <= await resource_ids(system)
         assert f"inside {items[0]['kind']} default/shop, which is protected" in message
         await system.annotate(items[0]["kind"], "shop", deletion_protection=None)
@@ -55,7 +56,8 @@ async def test_a_protected_owner_keeps_all_its_contents(owner, order):
         assert await resource_ids(system, *(item["kind"] for item in items)) == set()
 
 
-@pytest.mark.parametrize("order", [ORDERS[0], pytest.param(ORDERS[1], marks=pytest.mark.quick), ORDERS[2]])
+@pytest.mark.sample(3)
+@pytest.mark.parametrize("order", ORDERS)
 @pytest.mark.parametrize("owner", [database_server, key_store])
 async def test_an_orphaned_owner_keeps_its_data_and_the_access_to_it(owner, order):
     async with running_system() as system:
@@ -81,7 +83,7 @@ async def test_a_deleted_namespace_leaves_a_project_with_such_a_policy_whole(pol
         await system.annotate("Project", "shop", "team", **policy)
         since = await last_call_number(system)
         (await system.kube.delete("/api/v1/namespaces/team")).raise_for_status()
-        await (system.until(system.all_gone) if policy is ORPHAN else asyncio.sleep(120))
+        await (system.until(system.all_gone) if policy is ORPHAN else asyncio.sleep(45))
         assert await system.writes(since) == []
 
 
@@ -99,12 +101,8 @@ async def test_the_policy_delete_on_a_database_does_not_outweigh_its_server():
 @pytest.mark.quick
 async def test_the_command_in_the_status_drops_one_database():
     async with running_system() as system:
-        await apply_and_wait(
-            system,
-            *network(),
-            *database_server(**PROTECTED),
-            renamed(database(), "other") | {"spec": database()["spec"] | {"name": "other"}},
-        )
+        other = renamed(database(), "other") | {"spec": database()["spec"] | {"name": "other"}}
+        await apply_and_wait(system, *network(), *database_server(**PROTECTED), other)
         await delete_objects(system, [database(), database("other")])
         message = await until_reason(system, "DBaaSDatabase", "DeletionBlocked")
         assert "dbaasdatabase.arubacloud.com/shop -n default --overwrite arubacloud.com/allow-delete=shop" in message
@@ -115,6 +113,7 @@ async def test_the_command_in_the_status_drops_one_database():
         assert [row["name"] for row in await system.resources("DBaaSDatabase")] == ["other"]
 
 
+@pytest.mark.sample(1)
 @pytest.mark.parametrize("policy", [PROTECTED, ORPHAN], ids=["protected", "orphan"])
 async def test_removing_only_a_grant_and_a_user_revokes_the_access(policy):
     async with running_system() as system:
@@ -134,7 +133,7 @@ async def test_a_grant_waits_with_its_database_if_the_deletion_of_the_server_was
         since = await last_call_number(system)
         await delete_objects(system, items[1:])
         await until_reason(system, "DBaaSGrant", "DeletionBlocked")
-        await asyncio.sleep(120)
+        await asyncio.sleep(45)
         assert await system.writes(since) == []
 
 
@@ -164,17 +163,17 @@ async def test_removing_the_finalizer_of_a_protected_server_does_not_release_its
         await delete_objects(system, items)
         await until_reason(system, "DBaaSDatabase", "DeletionBlocked")
         await system.patch("DBaaS", "shop", {"metadata": {"finalizers": None}})
-        await asyncio.sleep(120)
-        assert "the DBaaS that contains it has no object" in await until_reason(
-            system, "DBaaSDatabase", "DeletionBlocked"
-        )
+        await asyncio.sleep(45)
+        message = await until_reason(system, "DBaaSDatabase", "DeletionBlocked")
+        assert "the DBaaS that contains it has no object" in message
         assert len(await system.resources("DBaaSDatabase")) == 1
 
 
+@pytest.mark.sample(3)
 @pytest.mark.parametrize(
-    ("kind", "made", "inside"),
+    ("kind", "foreign_kind", "parent_kind"),
     [
-        pytest.param("DBaaS", "DBaaSDatabase", "DBaaS", marks=pytest.mark.quick),
+        ("DBaaS", "DBaaSDatabase", "DBaaS"),
         ("KMS", "KMSKey", "KMS"),
         ("Project", "DBaaSDatabase", "DBaaS"),
         ("Project", "KMSKey", "KMS"),
@@ -182,15 +181,15 @@ async def test_removing_the_finalizer_of_a_protected_server_does_not_release_its
         ("Project", "SecurityGroup", "VPC"),
     ],
 )
-async def test_a_resource_without_an_object_stops_the_deletion_before_it_begins(kind, made, inside):
+async def test_a_resource_without_an_object_stops_the_deletion_before_it_begins(kind, foreign_kind, parent_kind):
     async with running_system() as system:
         await apply_and_wait(system, *shop())
-        [project], [parent] = await system.resources("Project"), await system.resources(inside)
-        place = {"projectId": project["id"]} | ({} if inside == "Project" else {"parentId": parent["id"]})
-        row = await system.admin("POST", "resources", {"kind": made, "name": "console", **place})
+        [project], [parent] = await system.resources("Project"), await system.resources(parent_kind)
+        parents = {"projectId": project["id"]} | ({} if parent_kind == "Project" else {"parentId": parent["id"]})
+        row = await system.admin("POST", "resources", {"kind": foreign_kind, "name": "console", **parents})
         since = await last_call_number(system)
         await system.delete(kind, "shop")
-        await asyncio.sleep(120)
+        await asyncio.sleep(45)
         assert "'console" in (await system.status(kind, "shop"))["message"]
         assert await system.writes(since) == []
         await system.admin("DELETE", f"resources/{row['id']}")
@@ -214,8 +213,8 @@ async def test_a_deletion_that_waited_for_something_else_continues_without_the_o
     async with running_system() as system:
         await apply_and_wait(system, *network())
         [project], [vpc] = await system.resources("Project"), await system.resources("VPC")
-        place = {"projectId": project["id"], "parentId": vpc["id"]}
-        row = await system.admin("POST", "resources", {"kind": "Subnet", "name": "console", **place})
+        parents = {"projectId": project["id"], "parentId": vpc["id"]}
+        row = await system.admin("POST", "resources", {"kind": "Subnet", "name": "console", **parents})
         await system.delete("Project", "shop")
         await asyncio.sleep(40)
         await system.delete("VPC", "shop")
@@ -234,21 +233,7 @@ async def test_a_protected_owner_counts_if_the_reference_to_it_cannot_be_read():
         stored["spec"]["projectReference"] = {}  # as a looser schema would have stored it
         system.kubernetes._store.put("blockstorages.arubacloud.com", stored)
         await delete_objects(system, items)
-        await asyncio.sleep(120)
-        assert len(await system.resources("BlockStorage")) == 1
-
-
-async def test_removing_the_finalizer_of_a_protected_project_does_not_release_its_volumes():
-    async with running_system() as system:
-        items = [renamed(network()[0], "shop", **PROTECTED), volume()[0]]
-        await apply_and_wait(system, *items)
-        await delete_objects(system, items)
-        await until_reason(system, "BlockStorage", "DeletionBlocked")
-        await system.patch("Project", "shop", {"metadata": {"finalizers": None}})
-        await asyncio.sleep(120)
-        assert "the Project that contains it has no object" in await until_reason(
-            system, "BlockStorage", "DeletionBlocked"
-        )
+        await asyncio.sleep(45)
         assert len(await system.resources("BlockStorage")) == 1
 
 

@@ -1,4 +1,4 @@
-"""A project in which the platform has made a default VPC, with rules that it never deletes alone."""
+"""Tests a project with presets: a default VPC that the cloud has created, with rules that it never deletes alone."""
 
 from __future__ import annotations
 
@@ -15,11 +15,11 @@ from tests.support.importing import run_import
 from tests.support.system import System, running_system
 
 
-async def with_presets(system: System) -> list[dict[str, Any]]:
-    """Imports such a project, and allows the deletion of everything."""
+async def import_project_with_presets(system: System) -> list[dict[str, Any]]:
+    """Imports a project with presets, and allows the deletion of everything. Returns the manifests."""
     await system.set_quirks(projectPreset=True)
     project = await kinds.create_subject(system, "Project")
-    await system.patch("Project", "shop", {"metadata": {"annotations": {DELETE_POLICY: "orphan"}}})
+    await system.annotate("Project", "shop", delete_policy="orphan")
     await system.delete("Project", "shop")
     await system.until(system.all_gone)
     _, items = await run_import(system, project, take_over=True)
@@ -33,15 +33,15 @@ async def with_presets(system: System) -> list[dict[str, Any]]:
 @pytest.mark.quick
 async def test_an_imported_project_can_be_deleted() -> None:
     async with running_system() as system:
-        await with_presets(system)
+        await import_project_with_presets(system)
         await system.delete("Project", "shop", "adopted")
         await system.until(system.all_gone, within=300)
         assert await system.resources() == []
 
 
-async def test_a_preset_rule_alone_names_the_way_out() -> None:
+async def test_the_deletion_of_only_a_preset_rule_advises_the_policy_orphan() -> None:
     async with running_system() as system:
-        rules = [item for item in await with_presets(system) if item["kind"] == "SecurityRule"]
+        rules = [item for item in await import_project_with_presets(system) if item["kind"] == "SecurityRule"]
         [name] = [item["metadata"]["name"] for item in rules if item["spec"]["direction"] == "Egress"]
         await system.delete("SecurityRule", name, "adopted")
         await asyncio.sleep(60)
@@ -55,7 +55,7 @@ async def test_a_project_without_an_object_keeps_its_default_vpc() -> None:
     async with running_system() as system:
         vpc = await kinds.create_subject(system, "VPC")
         await system.admin("POST", f"resources/{vpc}", {"properties": {"default": True}})
-        await system.patch("Project", "shop", {"metadata": {"annotations": {"arubacloud.com/suspend": "true"}}})
+        await system.annotate("Project", "shop", suspend="true")
         await asyncio.sleep(5)
         await system.delete("Project", "shop")
         await system.patch("Project", "shop", {"metadata": {"finalizers": None}})

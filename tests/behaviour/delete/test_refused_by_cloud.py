@@ -1,32 +1,35 @@
-"""The cloud rejects a DELETE: the object shows the cloud's message and what is in the way at once."""
+"""Tests a DELETE that the cloud rejects: the object shows the cloud's message and the obstacle at once."""
 
 from __future__ import annotations
 
 import asyncio
-from datetime import datetime
 from itertools import pairwise
 
 import pytest
 
 from tests.support import kinds
+from tests.support.backoff import times_of
 from tests.support.checks import condition
 from tests.support.console import last_call_number
 from tests.support.databases import until_reason
 from tests.support.kinds import is_subject_gone, live_subject
+from tests.support.shop import resource_ids
 from tests.support.system import SERVER_KINDS, System, running_system
+from tests.support.tenants import until_ready_reason
 
 pytestmark = pytest.mark.every_kind
 
-PARENTS = {
+FOREIGN_CHILDREN = {
     "Project": [("VPC", "left-net"), ("BlockStorage", "left-disk"), ("KeyPair", "left-key")],
     "VPC": [("Subnet", "left-range"), ("SecurityGroup", "left-group")],
     "SecurityGroup": [("SecurityRule", "left-rule")],
 }
 """The resources that somebody created inside each parent in the console."""
-INSIDE = "because no Kubernetes object manages them: "
+BEFORE_NAMES = "because no Kubernetes object manages them: "
+"""The text of the message before the list of the foreign resources."""
 
 
-async def by_somebody(system: System, parent: str, kind: str, name: str) -> str:
+async def create_foreign_child(system: System, parent: str, kind: str, name: str) -> str:
     """Creates a resource without an object inside the subject. Returns its ID."""
     project = (await system.status("Project", "shop"))["resourceID"]
     body = {"kind": kind, "projectId": project, "name": name}
@@ -35,19 +38,9 @@ async def by_somebody(system: System, parent: str, kind: str, name: str) -> str:
     return str((await system.admin("POST", "resources", body))["id"])
 
 
-async def refused(system: System, kind: str) -> bool:
-    return condition(await live_subject(system, kind), "Ready").get("reason") == "DeleteRefused"
-
-
-async def tries(system: System, since: int) -> list[float]:
-    """Returns the time of each DELETE."""
-    rows = await system.calls(since, method="DELETE")
-    return [datetime.fromisoformat(row["time"]).timestamp() for row in rows]
-
-
-async def at_growing_intervals(system: System, since: int) -> None:
+async def assert_pauses_grow(system: System, since: int) -> None:
     """Checks that the pauses grow to about five minutes, with a jitter of a fifth and times in whole seconds."""
-    times = await tries(system, since)
+    times = times_of(await system.calls(since, method="DELETE"))
     pauses = [later - earlier for earlier, later in pairwise(times)]
     assert len(pauses) >= 4
     assert all(later >= earlier * 0.8 / 1.2 - 1 for earlier, later in pairwise(pauses)), str(pauses)
@@ -56,47 +49,46 @@ async def at_growing_intervals(system: System, since: int) -> None:
 
 
 @pytest.mark.kinds(*SERVER_KINDS)
-@pytest.mark.parametrize("kind", sorted(PARENTS))
+@pytest.mark.parametrize("kind", sorted(FOREIGN_CHILDREN))
 @pytest.mark.field_case(28)
 async def test_resources_without_an_object_are_named(kind: str) -> None:
-    """The operator never deletes them. When a person has, the deletion finishes automatically."""
+    """The operator never deletes them. When a person has deleted them, the deletion finishes automatically."""
     async with running_system() as system:
         await kinds.create_subject(system, kind)
-        left = {(one, name): await by_somebody(system, kind, one, name) for one, name in PARENTS[kind]}
+        foreign = {child: await create_foreign_child(system, kind, *child) for child in FOREIGN_CHILDREN[kind]}
         since = await last_call_number(system)
         await system.delete(kind, kinds.name(kind))
-        await system.until(lambda: refused(system, kind), within=10)
+        await until_ready_reason(system, kind, "DeleteRefused", within=10)
         item = await live_subject(system, kind)
-        named = item["status"]["message"].partition(INSIDE)[2]
+        named = item["status"]["message"].partition(BEFORE_NAMES)[2]
         assert sorted(named.partition(". ")[0].split(", ")) == sorted(
-            f"{one} {name!r} ({resource})" for (one, name), resource in left.items()
+            f"{child} {name!r} ({resource})" for (child, name), resource in foreign.items()
         )
         assert condition(item, "Stalled")["status"] == "True"
         assert item["status"]["phase"] == "Deleting"
         await asyncio.sleep(200)
-        assert {row["path"].rpartition("/")[2] for row in await system.calls(since, method="DELETE")} == {
-            item["status"]["resourceID"]
-        }
-        assert {row["id"] for row in await system.resources()} >= set(left.values())
-        for resource in left.values():
+        deleted = {row["path"].rpartition("/")[2] for row in await system.calls(since, method="DELETE")}
+        assert deleted == {item["status"]["resourceID"]}
+        assert await resource_ids(system) >= set(foreign.values())
+        for resource in foreign.values():
             await system.admin("DELETE", f"resources/{resource}")
         await system.until(lambda: is_subject_gone(system, kind), within=400, every=2)
 
 
 @pytest.mark.field_case(28)
 async def test_at_most_five_resources_are_named() -> None:
-    """Resources that have an object are not named. They are deleted first only on request."""
+    """Children that have an object are not named. They are deleted first only with the annotation `allow-delete`."""
     async with running_system() as system:
         await kinds.create_subject(system, "Subnet")
-        left = [await by_somebody(system, "VPC", "SecurityGroup", f"left-{number}") for number in range(7)]
+        foreign = [await create_foreign_child(system, "VPC", "SecurityGroup", f"left-{number}") for number in range(7)]
         since = await last_call_number(system)
         await system.delete("VPC", "shop")
         message = await until_reason(system, "VPC", "DeletionBlocked")
-        assert (sum(resource in message for resource in left), await system.writes(since)) == (5, [])
+        assert (sum(resource in message for resource in foreign), await system.writes(since)) == (5, [])
         await system.annotate("VPC", "shop", allow_delete="shop")
-        await system.until(lambda: refused(system, "VPC"), within=30)
+        await until_ready_reason(system, "VPC", "DeleteRefused", within=30)
         message = (await system.status("VPC", "shop"))["message"]
-        assert sum(resource in message for resource in left) == 5
+        assert sum(resource in message for resource in foreign) == 5
         assert ", and more" in message
         assert await system.get("Subnet", "shop") is None
 
@@ -105,14 +97,15 @@ DEFAULTS = {"VPC": "VPC", "Subnet": "subnet", "SecurityGroup": "securityGroup"}
 """Kinds that can have a default, with the cloud's name for them."""
 
 
-async def default(system: System, kind: str) -> str:
+async def create_default_and_sibling(system: System, kind: str) -> str:
     """Makes the subject the default of its kind and creates another resource beside it. Returns the other's ID."""
     resource = await kinds.create_subject(system, kind)
-    sibling = await by_somebody(system, "Project" if kind == "VPC" else "VPC", kind, "the-other-one")
+    sibling = await create_foreign_child(system, "Project" if kind == "VPC" else "VPC", kind, "the-other-one")
     await system.admin("POST", f"resources/{resource}", {"properties": {"default": True}})
     return sibling
 
 
+@pytest.mark.sample(1)
 @pytest.mark.parametrize("kind", sorted(DEFAULTS))
 @pytest.mark.field_case(29)
 async def test_the_default_resource_cannot_be_deleted(kind: str) -> None:
@@ -121,51 +114,58 @@ async def test_the_default_resource_cannot_be_deleted(kind: str) -> None:
     The deletion finishes when somebody has chosen another default in the console.
     """
     async with running_system() as system:
-        sibling = await default(system, kind)
+        sibling = await create_default_and_sibling(system, kind)
         since = await last_call_number(system)
         await system.delete(kind, kinds.name(kind))
-        await system.until(lambda: refused(system, kind), within=10)
-        assert len(await tries(system, since)) == 1
+        await until_ready_reason(system, kind, "DeleteRefused", within=10)
+        assert len(await system.calls(since, method="DELETE")) == 1
         item = await live_subject(system, kind)
         assert f"To delete a default {DEFAULTS[kind]}" in item["status"]["message"]
         assert (item["status"]["phase"], condition(item, "Ready")["status"]) == ("Deleting", "False")
         await asyncio.sleep(1500)
         item = await live_subject(system, kind)
         assert f"To delete a default {DEFAULTS[kind]}" in item["status"]["message"]
-        await at_growing_intervals(system, since)
+        await assert_pauses_grow(system, since)
         await system.admin("POST", f"resources/{item['status']['resourceID']}", {"properties": {"default": False}})
         await system.admin("POST", f"resources/{sibling}", {"properties": {"default": True}})
         await system.until(lambda: is_subject_gone(system, kind), within=400, every=2)
 
 
-LISTED = {
+FIELD_ERRORS = {
     "title": "Bad Request",
     "status": 400,
     "traceId": "00-aa-bb-00",
     "errors": [{"fieldName": "Default", "errorMessage": "must indicate a new default vpc"}],
 }
+GO_OPERATOR_MESSAGE = (
+    "Deleting ShallSynchronize - ERROR [semantic]: "
+    "Bad Request (status: 400, detail: Validation: Default: must indicate a new default vpc)"
+)
 
 
+@pytest.mark.go_scenario(12)
+@pytest.mark.sample(1)
 @pytest.mark.parametrize("kind", kinds.ALL)
 @pytest.mark.field_case(29)
-async def test_a_rejected_delete_with_field_errors(kind: str) -> None:
+async def test_a_delete_that_is_rejected_with_field_errors_is_reported_and_retried(kind: str) -> None:
     """The message has field and text at once. The operator retries at growing intervals until the DELETE succeeds."""
     async with running_system() as system:
         resource = await kinds.create_subject(system, kind)
         since = await last_call_number(system)
         match = {"method": "DELETE", "path": f"/{resource}$"}
-        await system.inject_faults({"match": match, "then": {"status": 400, "body": LISTED}})
+        await system.inject_faults({"match": match, "then": {"status": 400, "body": FIELD_ERRORS}})
         await system.delete(kind, kinds.name(kind))
-        await system.until(lambda: refused(system, kind), within=10)
-        assert len(await tries(system, since)) == 1
+        await until_ready_reason(system, kind, "DeleteRefused", within=10)
+        assert len(await system.calls(since, method="DELETE")) == 1
         item = await live_subject(system, kind)
-        words = "Bad Request: Validation: Default: must indicate a new default vpc (HTTP 400, trace 00-aa-bb-00)"
-        assert words in item["status"]["message"]
+        expected = "Bad Request: Validation: Default: must indicate a new default vpc (HTTP 400, trace 00-aa-bb-00)"
+        assert expected in item["status"]["message"]
+        assert (item["status"]["phase"], condition(item, "Deleting")["message"]) == ("Deleting", GO_OPERATOR_MESSAGE)
         assert condition(item, "Stalled")["status"] == "True"
-        told = [event["type"] for event in await system.events() if event["reason"] == "DeleteRefused"]
-        assert told == ["Warning"]
+        assert [event["type"] for event in await system.events(reason="DeleteRefused")] == ["Warning"]
         await asyncio.sleep(1500)
-        await at_growing_intervals(system, since)
+        await assert_pauses_grow(system, since)
         assert (await live_subject(system, kind))["status"]["resourceID"] == resource
         await system.admin("DELETE", "faults")
         await system.until(lambda: is_subject_gone(system, kind), within=400, every=2)
+        assert resource not in await resource_ids(system)

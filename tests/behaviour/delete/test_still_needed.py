@@ -1,4 +1,4 @@
-"""Resources that another server uses are not requested, and the object waits for them."""
+"""Tests that a server does not request a volume or address that another server uses, and waits for it instead."""
 
 from __future__ import annotations
 
@@ -16,6 +16,8 @@ from tests.support.manifests import ref
 from tests.support.system import System, running_system
 from tests.support.types import Object
 
+pytestmark = pytest.mark.field_case(45)
+
 SECOND = "second-server"
 KINDS = {
     "elasticIPReference": "ElasticIP",
@@ -25,7 +27,7 @@ KINDS = {
 """References to resources that only one server can use, with their kinds."""
 
 
-def contested(field: str) -> str:
+def contested_name(field: str) -> str:
     """Returns the name of the object that both servers refer to."""
     return "shop" if field == "bootVolumeReference" else "next"
 
@@ -38,15 +40,15 @@ def servers(field: str) -> tuple[Object, Object]:
     second["metadata"]["name"] = SECOND
     second["spec"]["bootVolumeReference"] = ref("second-boot")
     for server in (first, second):
-        server["spec"][field] = wish(field)
+        server["spec"][field] = contested_reference(field)
     return first, second
 
 
-def wish(field: str) -> Any:
-    return [ref("next")] if field == "dataVolumeReferences" else ref(contested(field))
+def contested_reference(field: str) -> Any:
+    return [ref("next")] if field == "dataVolumeReferences" else ref(contested_name(field))
 
 
-def everything(field: str) -> list[Object]:
+def referenced_objects(field: str) -> list[Object]:
     """Returns everything that both servers refer to."""
     boot = kinds.subject("BlockStorage")
     boot["metadata"]["name"] = "second-boot"
@@ -54,11 +56,10 @@ def everything(field: str) -> list[Object]:
     return [*kinds.prerequisites("CloudServer"), boot, *more]
 
 
-async def first_has_it(system: System, field: str) -> tuple[Object, str]:
+async def create_first_server(system: System, field: str) -> tuple[Object, str]:
     """Creates everything but the second server. Returns the second server and the ID of the first."""
     first, second = servers(field)
-    await system.apply(*everything(field), first)
-    await system.until(system.all_active)
+    await system.apply_until_active(*referenced_objects(field), first)
     return second, str((await system.status("CloudServer", "shop"))["resourceID"])
 
 
@@ -66,114 +67,96 @@ async def ready_reason(system: System, name: str) -> str:
     return str(condition(await system.get("CloudServer", name) or {}, "Ready").get("reason"))
 
 
-async def in_use(system: System, name: str) -> bool:
-    return await ready_reason(system, name) == "DependencyInUse"
-
-
-async def says_who(system: System, field: str, holder: str) -> None:
+async def assert_waits_for_holder(system: System, field: str, holder: str) -> None:
     """Checks that the object shows `DependencyInUse` and names the other server, and that nobody must act."""
-    await system.until(lambda: in_use(system, SECOND), within=20)
-    await asyncio.sleep(100)
-    shown = await system.get("CloudServer", SECOND) or {}
-    stalled = condition(shown, "Stalled")["status"]
-    assert (condition(shown, "Ready")["status"], await ready_reason(system, SECOND), stalled) == (
-        "False",
-        "DependencyInUse",
-        "False",
-    )
-    told = f"{KINDS[field]} default/{contested(field)} is in use by cloudServers 'shop' ({holder})"
-    assert told in shown["status"]["message"]
+    await system.until_reason("CloudServer", SECOND, "DependencyInUse", within=20)
+    await asyncio.sleep(40)
+    item = await system.get("CloudServer", SECOND) or {}
+    ready, stalled = condition(item, "Ready"), condition(item, "Stalled")
+    assert (ready["status"], ready["reason"], stalled["status"]) == ("False", "DependencyInUse", "False")
+    expected = f"{KINDS[field]} default/{contested_name(field)} is in use by cloudServers 'shop' ({holder})"
+    assert expected in item["status"]["message"]
 
 
-async def freed(system: System, field: str) -> bool:
-    resource = (await system.status(KINDS[field], contested(field)))["resourceID"]
+async def is_resource_free(system: System, field: str) -> bool:
+    resource = (await system.status(KINDS[field], contested_name(field)))["resourceID"]
     return {row["id"]: row["state"] for row in await system.resources(KINDS[field])}[resource] == "NotUsed"
 
 
-async def called(system: System, since: int) -> bool:
-    return any(row["method"] == "POST" for row in await system.writes(since))
-
-
-async def second_is_up(system: System) -> bool:
+async def is_second_ready(system: System) -> bool:
     return condition(await system.get("CloudServer", SECOND) or {}, "Ready").get("status") == "True"
 
 
-async def continues_when_free(system: System, field: str, since: int) -> None:
+async def assert_continues_when_free(system: System, field: str, since: int) -> None:
     """Checks that the operator sends one successful call within half a minute after the resource is free."""
-    await system.until(lambda: freed(system, field), within=60, every=0.1)
-    await system.until(lambda: called(system, since), within=30)
-    await system.until(lambda: second_is_up(system), within=30)
+    await system.until(lambda: is_resource_free(system, field), within=60, every=0.1)
+    await system.until(lambda: system.calls(since, method="POST"), within=30)
+    await system.until(lambda: is_second_ready(system), within=30)
     assert [row["status"] // 100 for row in await system.writes(since) if row["method"] == "POST"] == [2]
 
 
+@pytest.mark.sample(2)
 @pytest.mark.parametrize("field", sorted(KINDS))
-@pytest.mark.field_case(45)
-async def test_another_server_uses_the_referenced_resource(field: str) -> None:
+async def test_a_server_waits_for_a_resource_that_another_server_uses(field: str) -> None:
     """The message names the other server and no call is sent. When that server is gone, the second continues.
 
     Data volumes are attached to an existing server.
     """
     async with running_system() as system:
-        second, holder = await first_has_it(system, field)
+        second, holder = await create_first_server(system, field)
         await asyncio.sleep(20)
         if field == "dataVolumeReferences":
-            bare = deepcopy(second)
-            bare["spec"].pop(field)
-            await system.apply(bare)
-            await system.until(system.all_active)
+            without_volume = deepcopy(second)
+            without_volume["spec"].pop(field)
+            await system.apply_until_active(without_volume)
             since = await last_call_number(system)
             await system.patch("CloudServer", SECOND, {"spec": {field: second["spec"][field]}})
         else:
             since = await last_call_number(system)
             await system.apply(second)
-        await says_who(system, field, holder)
+        await assert_waits_for_holder(system, field, holder)
         assert await system.writes(since) == []
         await system.delete("CloudServer", "shop")
-        await continues_when_free(system, field, since)
+        await assert_continues_when_free(system, field, since)
 
 
-@pytest.mark.field_case(45)
-async def test_another_server_uses_the_data_volume_of_a_new_server() -> None:
+async def test_a_new_server_waits_for_a_data_volume_that_another_server_uses() -> None:
     """The server is created and shows `WaitingCondition` until the volume is free."""
     field = "dataVolumeReferences"
     async with running_system() as system:
-        second, holder = await first_has_it(system, field)
+        second, holder = await create_first_server(system, field)
         await asyncio.sleep(20)
         await system.apply(second)
-        await says_who(system, field, holder)
+        await assert_waits_for_holder(system, field, holder)
         assert (await system.status("CloudServer", SECOND))["phase"] == "WaitingCondition"
         since = await last_call_number(system)
         await system.delete("CloudServer", "shop")
-        await continues_when_free(system, field, since)
+        await assert_continues_when_free(system, field, since)
 
 
-@pytest.mark.field_case(45)
-async def test_another_server_uses_the_elastic_ip_that_an_edit_adds() -> None:
+async def test_an_edit_waits_for_an_elastic_ip_that_another_server_uses() -> None:
     """The operator sends no request. When an edit of the first server releases the address, the second gets it."""
     field = "elasticIPReference"
     async with running_system() as system:
-        second, holder = await first_has_it(system, field)
+        second, holder = await create_first_server(system, field)
         second["spec"].pop(field)
-        await system.apply(second)
-        await system.until(system.all_active)
+        await system.apply_until_active(second)
         await asyncio.sleep(20)
         since = await last_call_number(system)
         await system.patch("CloudServer", SECOND, {"spec": {field: ref("next")}})
-        await says_who(system, field, holder)
+        await assert_waits_for_holder(system, field, holder)
         assert await system.writes(since) == []
         await system.patch("CloudServer", "shop", {"spec": {field: None}})
-        await system.until(lambda: called(system, since), within=5)
-        await continues_when_free(system, field, await last_call_number(system))
+        await system.until(lambda: system.calls(since, method="POST"), within=5)
+        await assert_continues_when_free(system, field, await last_call_number(system))
         assert await is_up_to_date(system, "CloudServer")
 
 
-@pytest.mark.field_case(45)
-async def test_two_new_servers_want_one_elastic_ip() -> None:
+async def test_only_one_of_two_new_servers_gets_an_elastic_ip_that_both_want() -> None:
     """The cloud gives it to one of them. The other names the holder and does not repeat the request."""
     async with running_system() as system:
         first, second = servers("elasticIPReference")
-        await system.apply(*everything("elasticIPReference"))
-        await system.until(system.all_active)
+        await system.apply_until_active(*referenced_objects("elasticIPReference"))
         await system.apply(first, second)
         await asyncio.sleep(120)
         reasons = {await ready_reason(system, "shop"), await ready_reason(system, SECOND)}
@@ -182,8 +165,8 @@ async def test_two_new_servers_want_one_elastic_ip() -> None:
         assert len(refused) <= 1
         [holder] = [name for name in ("shop", SECOND) if await ready_reason(system, name) == "Available"]
         await system.delete("CloudServer", holder)
-        await system.until(lambda: left_alone(system), within=60)
+        await system.until(lambda: is_one_server_left_and_active(system), within=60)
 
 
-async def left_alone(system: System) -> bool:
+async def is_one_server_left_and_active(system: System) -> bool:
     return len(await system.list("CloudServer")) == 1 and await system.all_active()

@@ -1,4 +1,4 @@
-"""A deletion that must wait keeps the backups that were deleted with it, wherever the Project is (protocol §9.5)."""
+"""Tests that a waiting deletion of a volume or database keeps the backups that were deleted with it (protocol §9.5)."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from tests.behaviour.delete.test_deleted_together import delete, nothing_is_deleted, until_gone
+from tests.behaviour.delete.test_deleted_together import assert_nothing_is_deleted, delete, until_gone
 from tests.support import databases, kinds, shop
 from tests.support.databases import until_reason
 from tests.support.manifests import cloud_object, ref
@@ -22,6 +22,7 @@ def database_backup(name: str = "shop", **annotations: str) -> dict[str, Any]:
 
 
 async def adopted_project(system: System) -> dict[str, Any]:
+    """Creates a project in the console, and returns a manifest that adopts it."""
     await system.ensure_namespace("default")
     await databases.allow_any_adoption(system)
     row = await system.admin("POST", "resources", {"kind": "Project", "name": "shop"})
@@ -34,7 +35,7 @@ async def test_a_protected_volume_keeps_its_backup_until_the_protection_ends() -
         await shop.apply_and_wait(system, shop.network()[0], *shop.volume())
         await system.annotate(*VOLUME, deletion_protection="true")
         await delete(system, BACKUP, VOLUME)
-        await nothing_is_deleted(system)
+        await assert_nothing_is_deleted(system)
         await system.annotate(*VOLUME, deletion_protection=None)
         await until_gone(system, BACKUP, VOLUME)
 
@@ -45,7 +46,7 @@ async def test_a_volume_in_use_keeps_its_backup_unless_that_is_deleted_on_purpos
             system, *kinds.prerequisites("CloudServer"), kinds.subject("CloudServer"), shop.volume()[1]
         )
         await delete(system, VOLUME, BACKUP)
-        await nothing_is_deleted(system)
+        await assert_nothing_is_deleted(system)
         assert "still used by CloudServer default/shop" in await until_reason(system, "Backup", "WaitingForSource")
         await system.annotate(*BACKUP, allow_delete="shop")
         await until_gone(system, BACKUP)
@@ -53,26 +54,28 @@ async def test_a_volume_in_use_keeps_its_backup_unless_that_is_deleted_on_purpos
 
 async def test_a_protected_backup_keeps_the_others_of_its_source() -> None:
     async with running_system() as system:
-        folder = [*shop.database_server(), database_backup(), database_backup("year", deletion_protection="true")]
-        await shop.apply_and_wait(system, *shop.network(), *folder)
-        await shop.delete_objects(system, folder)
-        await nothing_is_deleted(system)
+        manifests = [*shop.database_server(), database_backup(), database_backup("year", deletion_protection="true")]
+        await shop.apply_and_wait(system, *shop.network(), *manifests)
+        await shop.delete_objects(system, manifests)
+        await assert_nothing_is_deleted(system)
         await system.annotate("DBaaSBackup", "year", deletion_protection=None)
         await until_gone(system, ("DBaaS", "shop"), within=180)
 
 
-@pytest.mark.parametrize("deleted", ["folder", "adopted Project"])
+@pytest.mark.sample(1)
+@pytest.mark.parametrize("deleted", ["all manifests", "adopted Project"])
 async def test_a_database_without_an_object_keeps_the_backups_of_its_server(deleted: str) -> None:
     async with running_system() as system:
-        folder, project = [*shop.database_server(), database_backup()], await adopted_project(system)
-        await shop.apply_and_wait(system, project, *shop.network()[1:], *folder)
+        manifests, project = [*shop.database_server(), database_backup()], await adopted_project(system)
+        await shop.apply_and_wait(system, project, *shop.network()[1:], *manifests)
         await databases.create_in_console(system, "DBaaSDatabase", "console")
-        await shop.delete_objects(system, folder if deleted == "folder" else [project])
-        await nothing_is_deleted(system)
-        await until_reason(system, "DBaaS" if deleted == "folder" else "Project", "DatabasesExist")
+        await shop.delete_objects(system, manifests if deleted == "all manifests" else [project])
+        await assert_nothing_is_deleted(system)
+        await until_reason(system, "DBaaS" if deleted == "all manifests" else "Project", "DatabasesExist")
 
 
-@pytest.mark.parametrize("deleted", ["folder", "adopted Project"])
+@pytest.mark.sample(2)
+@pytest.mark.parametrize("deleted", ["all manifests", "adopted Project"])
 @pytest.mark.parametrize("kind", ["Snapshot", "Backup"])
 async def test_a_copy_without_an_object_keeps_everything_that_was_deleted_with_its_volume(
     kind: str, deleted: str
@@ -83,21 +86,20 @@ async def test_a_copy_without_an_object_keeps_everything_that_was_deleted_with_i
         await system.annotate(kind, "console", delete_policy="orphan")
         await delete(system, (kind, "console"))
         await until_gone(system, (kind, "console"))
-        await shop.delete_objects(system, shop.volume() if deleted == "folder" else [project])
-        await nothing_is_deleted(system)
-        assert "'console'" in await until_reason(
-            system, "BlockStorage" if deleted == "folder" else "Project", f"{kind}sExist"
-        )
+        await shop.delete_objects(system, shop.volume() if deleted == "all manifests" else [project])
+        await assert_nothing_is_deleted(system)
+        blocked_kind = "BlockStorage" if deleted == "all manifests" else "Project"
+        assert "'console'" in await until_reason(system, blocked_kind, f"{kind}sExist")
 
 
 @pytest.mark.parametrize("annotation", [{"delete_policy": "orphan"}, {"suspend": "true"}])
 async def test_a_copy_that_is_not_deleted_with_its_object_keeps_the_others(annotation: dict[str, str]) -> None:
     async with running_system() as system:
-        folder = [*shop.volume(), cloud_object("Backup", "year", {"volumeReference": ref("shop")})]
-        await shop.apply_and_wait(system, shop.network()[0], *folder)
+        manifests = [*shop.volume(), cloud_object("Backup", "year", {"volumeReference": ref("shop")})]
+        await shop.apply_and_wait(system, shop.network()[0], *manifests)
         await system.annotate("Backup", "year", **annotation)
-        await shop.delete_objects(system, folder)
-        await nothing_is_deleted(system)
+        await shop.delete_objects(system, manifests)
+        await assert_nothing_is_deleted(system)
 
 
 @pytest.mark.parametrize("orphaned", ["before", "while it waits"])
@@ -112,7 +114,7 @@ async def test_the_advice_to_orphan_a_blocked_volume_does_not_delete_its_backup(
             await system.annotate(*VOLUME, delete_policy="orphan")
             await until_gone(system, VOLUME)
             await asyncio.sleep(2000)
-            await nothing_is_deleted(system)
+            await assert_nothing_is_deleted(system)
             await system.annotate(*BACKUP, allow_delete="shop")
         await until_gone(system, BACKUP, VOLUME)
 
@@ -125,7 +127,7 @@ async def test_a_backup_finds_its_source_after_a_finished_rename() -> None:
         await until_gone(system, VOLUME)
         await system.annotate("BlockStorage", "disk", moved_from=None, resource_name="shop", deletion_protection="true")
         await delete(system, BACKUP, ("BlockStorage", "disk"))
-        await nothing_is_deleted(system)
+        await assert_nothing_is_deleted(system)
         await system.annotate("BlockStorage", "disk", deletion_protection=None)
         await until_gone(system, BACKUP, ("BlockStorage", "disk"))
 
@@ -137,7 +139,7 @@ async def test_an_adopted_project_checks_for_a_database_that_must_be_kept() -> N
         )
         await system.annotate("DBaaSDatabase", "shop", delete_policy="orphan")
         await system.delete("Project", "shop")
-        await nothing_is_deleted(system)
+        await assert_nothing_is_deleted(system)
         assert "DBaaSDatabase default/shop must be kept" in await until_reason(system, "Project", "DeletionBlocked")
 
 
@@ -150,7 +152,7 @@ async def test_a_namespace_that_is_deleted_after_its_blocked_project_destroys_no
         await system.delete("Project", "shop", "team")
         await asyncio.sleep(60)
         (await system.kube.delete("/api/v1/namespaces/team")).raise_for_status()
-        await nothing_is_deleted(system)
+        await assert_nothing_is_deleted(system)
         await until_reason(system, "BlockStorage", "WaitingForOwner", "shop", "team")
 
 

@@ -1,4 +1,4 @@
-"""When a resource is lost, the objects that depend on it read the cloud at once, and come back with it."""
+"""Tests that the objects that depend on a lost resource read the cloud at once, and are recreated with it."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from tests.support.manifests import name_of
 from tests.support.system import System, running_system
 
 RECREATE = {"arubacloud.com/on-external-delete": "recreate"}
-NOW = {"metadata": {"annotations": {"arubacloud.com/reconcile-at": "now"}}}
+
 CASES = [
     pytest.param(child, lost, marks=[pytest.mark.kinds(child), *[pytest.mark.quick] * (child == "Subnet")])
     for child, lost in (
@@ -28,59 +28,58 @@ CASES = [
 ]
 
 
-async def start(system: System, child: str, annotations: dict[str, str], age: float) -> None:
+async def create_with_parents(system: System, child: str, annotations: dict[str, str]) -> None:
     items = [*kinds.prerequisites(child), kinds.subject(child)]
     for item in items:
         item["metadata"]["annotations"] = item["metadata"].get("annotations", {}) | annotations
     await set_password(system, valid_password())
-    await system.apply(*items)
-    await system.until(system.all_active)
-    await asyncio.sleep(age)
+    await system.apply_until_active(*items)
+    await asyncio.sleep(65)  # the absence of a resource that is younger than a minute proves nothing
 
 
-async def lose(system: System, kind: str, noticed_by: str) -> None:
-    made = (await kinds.live_subject(system, kind))["status"]["resourceID"]
-    [row] = [row for row in await system.resources(kind) if made.partition("~")[0] in (row["id"], row["name"])]
+async def delete_in_console(system: System, kind: str, noticed_by: str) -> None:
+    """Deletes the resource of a kind's subject, and triggers a reconcile of the subject of `noticed_by`."""
+    resource_id = (await kinds.live_subject(system, kind))["status"]["resourceID"]
+    [row] = [row for row in await system.resources(kind) if resource_id.partition("~")[0] in (row["id"], row["name"])]
     await system.admin("DELETE", f"resources/{row['id']}")
-    await system.patch(noticed_by, kinds.name(noticed_by), NOW)
+    await system.annotate(noticed_by, kinds.name(noticed_by), reconcile_at="now")
 
 
-async def comes_back(system: System, child: str, old: str, within: float) -> None:
-    async def back() -> bool:
+async def until_recreated(system: System, child: str, old_id: str, within: float) -> None:
+    async def is_recreated() -> bool:
         objects = await system.objects()
         assert [name_of(item) for item in objects if condition(item, "ChangeRefused")] == []
-        return (
-            all(map(is_settled, objects)) and (await kinds.live_subject(system, child))["status"]["resourceID"] != old
-        )
+        return all(map(is_settled, objects)) and (await kinds.subject_status(system, child))["resourceID"] != old_id
 
-    await system.until(back, within=within)
+    await system.until(is_recreated, within=within)
 
 
+@pytest.mark.sample(3)
 @pytest.mark.parametrize(("child", "lost"), CASES)
-async def test_children_come_back_with_their_parent(child: str, lost: str) -> None:
+async def test_children_are_recreated_with_their_parent(child: str, lost: str) -> None:
     async with running_system() as system:
-        await start(system, child, RECREATE, age=65)
-        old = (await kinds.live_subject(system, child))["status"]["resourceID"]
-        await lose(system, lost, noticed_by=lost)
-        await comes_back(system, child, old, within=30)
+        await create_with_parents(system, child, RECREATE)
+        old_id = (await kinds.live_subject(system, child))["status"]["resourceID"]
+        await delete_in_console(system, lost, noticed_by=lost)
+        await until_recreated(system, child, old_id, within=30)
 
 
 @pytest.mark.parametrize(("child", "lost"), CASES[:3])
 async def test_a_child_that_notices_the_loss_first_does_not_wait_for_its_backoff(child: str, lost: str) -> None:
     async with running_system(environ={"ARUBA_LISTING_AGE": "30m"}) as system:
-        await start(system, child, RECREATE, age=65)
-        old = (await kinds.live_subject(system, child))["status"]["resourceID"]
-        await lose(system, lost, noticed_by=child)
+        await create_with_parents(system, child, RECREATE)
+        old_id = (await kinds.live_subject(system, child))["status"]["resourceID"]
+        await delete_in_console(system, lost, noticed_by=child)
         await asyncio.sleep(120)
-        await system.patch(lost, kinds.name(lost), NOW)
-        await comes_back(system, child, old, within=30)
+        await system.annotate(lost, kinds.name(lost), reconcile_at="now")
+        await until_recreated(system, child, old_id, within=30)
 
 
 @pytest.mark.kinds("DBaaSGrant")
 async def test_nothing_inside_a_lost_server_stays_ready() -> None:
     async with running_system() as system:
-        await start(system, "DBaaSGrant", {}, age=65)
-        await lose(system, "DBaaS", noticed_by="DBaaS")
+        await create_with_parents(system, "DBaaSGrant", {})
+        await delete_in_console(system, "DBaaS", noticed_by="DBaaS")
         await asyncio.sleep(5)
         for kind in ("DBaaSDatabase", "DBaaSUser", "DBaaSGrant"):
             assert condition(await kinds.live_subject(system, kind), "Ready")["status"] == "False", kind
@@ -89,27 +88,24 @@ async def test_nothing_inside_a_lost_server_stays_ready() -> None:
 @pytest.mark.kinds("SecurityRule")
 async def test_young_children_are_not_ready_while_their_absence_is_no_proof_yet() -> None:
     async with running_system() as system:
-        await start(system, "VPC", {}, age=65)
-        await system.apply(kinds.subject("SecurityGroup"), kinds.subject("SecurityRule"))
-        await system.until(system.all_active)
-        old = (await kinds.live_subject(system, "SecurityRule"))["status"]["resourceID"]
-        await lose(system, "VPC", noticed_by="VPC")
+        await create_with_parents(system, "VPC", {})
+        await system.apply_until_active(kinds.subject("SecurityGroup"), kinds.subject("SecurityRule"))
+        old_id = (await kinds.live_subject(system, "SecurityRule"))["status"]["resourceID"]
+        await delete_in_console(system, "VPC", noticed_by="VPC")
         await asyncio.sleep(5)
         for kind in ("SecurityGroup", "SecurityRule"):
             assert await kinds.has_ready_reason(system, kind, "ResourceMissing"), kind
-        await comes_back(system, "SecurityRule", old, within=90)
+        await until_recreated(system, "SecurityRule", old_id, within=90)
 
 
 @pytest.mark.kinds("Subnet")
 async def test_a_create_that_was_refused_as_invalid_is_repeated_for_a_new_parent() -> None:
     """The cloud may call a request invalid because what it refers to is gone. That must not cost an hour."""
     async with running_system() as system:
-        await start(system, "VPC", RECREATE, age=65)
-        await system.inject_faults(
-            {"match": {"method": "POST", "path": "/subnets$"}, "times": 1, "then": {"status": 422}}
-        )
+        await create_with_parents(system, "VPC", RECREATE)
+        await kinds.fail_creates(system, "Subnet", {"status": 422}, times=1)
         await system.apply(kinds.subject("Subnet"))
         await system.until(lambda: kinds.has_ready_reason(system, "Subnet", "ValidationFailed"))
         await asyncio.sleep(60)
-        await lose(system, "VPC", noticed_by="VPC")
-        await comes_back(system, "Subnet", "", within=30)
+        await delete_in_console(system, "VPC", noticed_by="VPC")
+        await until_recreated(system, "Subnet", "", within=30)

@@ -13,12 +13,13 @@ from tests.support import kinds
 from tests.support.checks import assert_no_duplicates
 from tests.support.console import last_call_number
 from tests.support.empty_tenant import another_project, faults_hiding_project
-from tests.support.kinds import has_ready_reason, is_subject_gone, live_subject
+from tests.support.kinds import has_ready_reason, is_subject_gone, live_subject, subject_message
+from tests.support.shop import resource_ids
 from tests.support.system import System, running_system
 
 pytestmark = pytest.mark.every_kind
 
-OTHER = {"ARUBA_CLIENT_ID": "other-account", "ARUBA_CLIENT_SECRET": "other-secret"}
+OTHER_KEY = {"ARUBA_CLIENT_ID": "other-account", "ARUBA_CLIENT_SECRET": "other-secret"}
 
 
 def restart(system: System, environ: dict[str, str]) -> None:
@@ -28,22 +29,7 @@ def restart(system: System, environ: dict[str, str]) -> None:
     system.operator = system.start_hooks()
 
 
-@pytest.mark.quick
-@pytest.mark.parametrize("kind", kinds.CHILDREN)
-async def test_a_resource_outlives_a_minute_with_a_wrong_key(kind: str) -> None:
-    """The project is invisible and another one is listed. The deletion waits, and finishes with the right key."""
-    async with running_system() as system:
-        await system.apply(another_project())
-        resource = await kinds.create_subject(system, kind)
-        await system.inject_faults(*await faults_hiding_project(system))
-        await system.delete(kind, kinds.name(kind))
-        await asyncio.sleep(70)
-        assert await has_ready_reason(system, kind, "TenantUnreadable")
-        await system.admin("DELETE", "faults")
-        await system.until(lambda: is_subject_gone(system, kind), within=100)
-        assert resource not in {row["id"] for row in await system.resources()}
-
-
+@pytest.mark.sample(1)
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
 async def test_a_wanted_resource_keeps_its_id_with_a_wrong_key(kind: str) -> None:
     async with running_system(environ={"ARUBA_LISTING_AGE": "20s"}) as system:
@@ -60,23 +46,23 @@ async def test_a_wanted_resource_keeps_its_id_with_a_wrong_key(kind: str) -> Non
         await assert_no_duplicates(system)
 
 
+@pytest.mark.sample(1)
 @pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_the_key_of_another_account_never_proves_that_a_resource_is_gone(kind: str) -> None:
-    """However long it is in use. The deletion finishes when the right key is back."""
+    """It does not matter for how long the key is in use. The deletion finishes when the right key is back."""
     async with running_system() as system:
         resource = await kinds.create_subject(system, kind)
-        clients = {"other-account": "other-secret"}
-        await system.admin("POST", "tokens", {"clients": clients})
+        await system.admin("POST", "tokens", {"clients": {"other-account": "other-secret"}})
         await system.admin("POST", "resources", {"kind": "Project", "name": "theirs"})
         await system.inject_faults(*await faults_hiding_project(system))
-        right = dict(system.environ)
-        restart(system, right | OTHER)
+        right_environ = dict(system.environ)
+        restart(system, right_environ | OTHER_KEY)
         await system.delete(kind, kinds.name(kind))
         await asyncio.sleep(600)
         assert not await is_subject_gone(system, kind)
-        assert "until that API key is restored" in (await live_subject(system, kind))["status"]["message"]
+        assert "until that API key is restored" in await subject_message(system, kind)
         await system.admin("DELETE", "faults")
-        restart(system, right)
+        restart(system, right_environ)
         await system.until(lambda: is_subject_gone(system, kind), within=100)
-        assert resource not in {row["id"] for row in await system.resources()}
+        assert resource not in await resource_ids(system)

@@ -1,4 +1,4 @@
-"""A failed object recovers automatically or after an edit, and can always be deleted."""
+"""Tests that a failed object recovers automatically or after an edit, and can always be deleted."""
 
 from __future__ import annotations
 
@@ -8,42 +8,41 @@ import pytest
 
 from tests.support import kinds
 from tests.support.checks import condition
-from tests.support.kinds import is_subject_gone, live_subject
+from tests.support.console import last_call_number
+from tests.support.kinds import delete_subject, is_subject_gone, live_subject, subject_message
 from tests.support.system import System, running_system
 from tests.support.types import Object
 
-pytestmark = pytest.mark.every_kind
+pytestmark = [pytest.mark.every_kind, pytest.mark.sample(1), pytest.mark.field_case(8)]
 
 FORBIDDEN = {"status": 403, "body": {"title": "Forbidden"}}
 TIMEOUT = 640
 """Seconds after which an object without progress is Failed."""
 
 
-async def told(system: System, kind: str) -> tuple[str, str, str]:
+async def phase_reason_and_stalled(system: System, kind: str) -> tuple[str, str, str]:
     """Returns phase, reason of Ready, and Stalled."""
     item = await live_subject(system, kind)
     return item["status"]["phase"], condition(item, "Ready")["reason"], condition(item, "Stalled")["status"]
 
 
-async def timed_out(system: System, kind: str, then: Object) -> None:
-    """Answers every POST of the subject like this until the phase has timed out."""
-    item = await kinds.create_prerequisites(system, kind)
-    await system.inject_faults({"match": {"method": "POST", "path": kinds.collection_pattern(kind)}, "then": then})
-    await system.apply(item)
+async def fail_creates_until_timeout(system: System, kind: str, then: Object) -> None:
+    """Applies the subject, and treats each of its creates as the fault rule `then` says until the phase times out."""
+    await kinds.apply_with_create_fault(system, kind, then)
     await asyncio.sleep(TIMEOUT)
-    assert await told(system, kind) == ("Failed", "Timeout", "False")
+    assert await phase_reason_and_stalled(system, kind) == ("Failed", "Timeout", "False")
     assert "resourceID" not in (await live_subject(system, kind))["status"]
 
 
+@pytest.mark.sample(2)
 @pytest.mark.parametrize("edited", [False, True], ids=["untouched", "edited"])
 @pytest.mark.parametrize("kind", kinds.ALL)
 @pytest.mark.usual_bodies
-@pytest.mark.field_case(8)
 async def test_a_failed_create_recovers(kind: str, edited: bool) -> None:
     """The cloud allows the create again. The operator retries after its pause, or at once if the spec is edited."""
     async with running_system() as system:
-        await timed_out(system, kind, FORBIDDEN)
-        assert "Forbidden" in (await live_subject(system, kind))["status"]["message"]
+        await fail_creates_until_timeout(system, kind, FORBIDDEN)
+        assert "Forbidden" in await subject_message(system, kind)
         await system.admin("DELETE", "faults")
         tries = len(await kinds.create_requests(system, kind))
         if edited:
@@ -55,22 +54,19 @@ async def test_a_failed_create_recovers(kind: str, edited: bool) -> None:
 
 @pytest.mark.parametrize("kind", kinds.STATEFUL)
 @pytest.mark.usual_bodies
-@pytest.mark.field_case(8)
 async def test_an_object_with_a_failed_resource_is_deleted(kind: str) -> None:
     """The platform reports the resource as Failed. The deletion sends one DELETE."""
     async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:
         resource = await kinds.create_subject(system, kind)
         await system.admin("POST", f"resources/{resource}", {"state": "Failed", "failureReason": "out of luck"})
         await asyncio.sleep(15)
-        assert await told(system, kind) == ("Failed", "CloudFailed", "True")
-        assert "out of luck" in (await live_subject(system, kind))["status"]["message"]
-        await system.delete(kind, kinds.name(kind))
-        await system.until(lambda: is_subject_gone(system, kind), within=20)
+        assert await phase_reason_and_stalled(system, kind) == ("Failed", "CloudFailed", "True")
+        assert "out of luck" in await subject_message(system, kind)
+        await delete_subject(system, kind, within=20)
         assert [path.rpartition("/")[2] for path in await kinds.deleted_paths(system)] == [resource]
 
 
 @pytest.mark.parametrize("kind", kinds.STATEFUL)
-@pytest.mark.field_case(8)
 async def test_an_object_that_timed_out_is_deleted(kind: str) -> None:
     """The resource was created but never became ready. The deletion sends a DELETE."""
     async with running_system() as system:
@@ -78,7 +74,7 @@ async def test_an_object_that_timed_out_is_deleted(kind: str) -> None:
         await system.set_quirks(neverSettle=kind)
         await system.apply(item)
         await asyncio.sleep(TIMEOUT + kinds.KINDS[kind].max_job_duration.total_seconds())
-        assert await told(system, kind) == ("Failed", "Timeout", "False")
+        assert await phase_reason_and_stalled(system, kind) == ("Failed", "Timeout", "False")
         await system.delete(kind, kinds.name(kind))
         await asyncio.sleep(30)
         await system.set_quirks(neverSettle=None)
@@ -88,44 +84,36 @@ async def test_an_object_that_timed_out_is_deleted(kind: str) -> None:
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 @pytest.mark.without_consent
-@pytest.mark.field_case(8)
 async def test_a_failed_object_without_a_resource_is_deleted(kind: str) -> None:
     """The operator searches the cloud for the owner tag, finds nothing, and sends no DELETE."""
     async with running_system() as system:
-        await timed_out(system, kind, {"drop": "before"})
-        since = (await system.calls())[-1]["n"]
-        await system.delete(kind, kinds.name(kind))
-        await system.until(lambda: is_subject_gone(system, kind), within=100)
-        looks = await system.calls(since, method="GET")
-        assert [row["path"].rpartition("/")[2] for row in looks].count(kinds.KINDS[kind].collection.name) >= 1
+        await fail_creates_until_timeout(system, kind, {"drop": "before"})
+        since = await last_call_number(system)
+        await delete_subject(system, kind, within=100)
+        reads = await system.calls(since, method="GET")
+        assert [row["path"].rpartition("/")[2] for row in reads].count(kinds.KINDS[kind].collection.name) >= 1
         assert await kinds.deleted_paths(system) == []
         assert await kinds.resources_ever_created(system, kind) == []
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
-@pytest.mark.field_case(8)
 async def test_a_failed_object_with_an_unknown_resource_is_deleted(kind: str) -> None:
     """The create succeeded, but no list is available. The object stays until its resource is found and deleted."""
     async with running_system() as system:
         await kinds.create_prerequisites(system, kind)
-        lists = {
-            "match": {"method": "GET", "path": kinds.collection_pattern(kind)},
-            "then": {"status": 500, "body": {}},
-        }
-        await system.inject_faults({**lists, "after": 1})
-        await system.inject_faults(
-            {"match": {"method": "POST", "path": kinds.collection_pattern(kind)}, "then": {"drop": "after"}}
-        )
+        lists = {"method": "GET", "path": kinds.collection_pattern(kind)}
+        await system.inject_faults({"match": lists, "after": 1, "then": {"status": 500, "body": {}}})
+        await kinds.fail_creates(system, kind, {"drop": "after"})
         await system.apply(kinds.subject(kind))
         await asyncio.sleep(TIMEOUT)
         assert (await live_subject(system, kind))["status"]["phase"] == "Failed"
         await system.delete(kind, kinds.name(kind))
         await asyncio.sleep(200)
-        assert (await told(system, kind))[0] in ("Deleting", "Failed")
+        assert (await phase_reason_and_stalled(system, kind))[0] in ("Deleting", "Failed")
         assert await kinds.deleted_paths(system) == []
         await system.admin("DELETE", "faults")
         await system.until(lambda: is_subject_gone(system, kind), within=100)
-        [made] = await kinds.resources_ever_created(system, kind)
-        assert [path.rpartition("/")[2] for path in await kinds.deleted_paths(system, kind)] == [made["id"]]
-        assert made["deletedAt"] is not None
+        [row] = await kinds.resources_ever_created(system, kind)
+        assert [path.rpartition("/")[2] for path in await kinds.deleted_paths(system, kind)] == [row["id"]]
+        assert row["deletedAt"] is not None
         assert len(await kinds.create_requests(system, kind)) == 1

@@ -1,19 +1,20 @@
-"""Errors that end without a change of the spec, and their effect on Ready."""
+"""Tests errors that end without a change of the spec, and their effect on the condition Ready."""
 
 from __future__ import annotations
 
 import asyncio
 from collections import Counter
-from datetime import datetime
 
 import pytest
 
 from tests.behaviour.create.test_concurrent_calls import SPEC_EDITS
-from tests.behaviour.errors.test_every_refusal import NAME, entries
+from tests.behaviour.errors.test_every_refusal import NAME_ERROR, field_errors
 from tests.behaviour.status.test_while_waiting import SubjectRecorder
 from tests.support import kinds
+from tests.support.backoff import times_of
 from tests.support.checks import condition
-from tests.support.kinds import has_ready_reason, is_subject_gone, live_subject
+from tests.support.console import last_call_number
+from tests.support.kinds import delete_subject, has_ready_reason, is_subject_gone, live_subject
 from tests.support.manual_calls import restart_operator
 from tests.support.system import SERVER_KINDS, System, running_system
 from tests.support.types import Object
@@ -21,11 +22,11 @@ from tests.support.types import Object
 pytestmark = pytest.mark.every_kind
 
 
-async def ready(system: System, kind: str) -> Object:
+async def ready_condition(system: System, kind: str) -> Object:
     return condition(await live_subject(system, kind), "Ready")
 
 
-def waited_for(item: Object) -> bool:
+def would_kubectl_wait_return(item: Object) -> bool:
     """Checks whether `kubectl wait --for=condition=Ready` would return."""
     found = condition(item, "Ready")
     observed = found.get("observedGeneration", item.get("status", {}).get("observedGeneration"))
@@ -33,15 +34,15 @@ def waited_for(item: Object) -> bool:
     return current and found.get("status") == "True"
 
 
-NOW = {"arubacloud.com/reconcile-at": "now"}
 FAILURES = {
-    "ValidationFailed": {"status": 400, "body": entries(NAME)},
+    "ValidationFailed": {"status": 400, "body": field_errors(NAME_ERROR)},
     "Forbidden": {"status": 403, "body": {"title": "Forbidden"}},
     "DependencyNotReady": {"status": 400, "body": {"title": "Bad Request", "detail": "BootVolume in use"}},
     "ApiUnreachable": {"status": 503, "body": {"title": "Service Unavailable"}},
 }
 
 
+@pytest.mark.sample(4)
 @pytest.mark.parametrize("reason", sorted(FAILURES))
 @pytest.mark.parametrize("kind", sorted(SPEC_EDITS))
 @pytest.mark.field_case(97)
@@ -53,24 +54,23 @@ async def test_ready_is_false_while_an_update_fails(kind: str, reason: str) -> N
         await asyncio.sleep(5)
         history.system = system
         match = {"path": f"/{resource}(/|$)"}
-        await system.inject_faults(
-            *({"match": {**match, "method": m}, "then": FAILURES[reason]} for m in ("PUT", "POST"))
-        )
-        since = (await system.calls())[-1]["n"]
+        for method in ("PUT", "POST"):
+            await system.inject_faults({"match": {**match, "method": method}, "then": FAILURES[reason]})
+        since = await last_call_number(system)
         await system.patch(kind, kinds.name(kind), {"spec": SPEC_EDITS[kind]})
         await asyncio.sleep(40)
         assert len(history.samples) >= 2
-        assert [waited_for(sample.item) for sample in history.samples] == [False] * len(history.samples)
-        told = await ready(system, kind)
-        assert (told["status"], told["reason"], told["observedGeneration"]) == ("False", reason, 2)
+        assert [would_kubectl_wait_return(sample.item) for sample in history.samples] == [False] * len(history.samples)
+        ready = await ready_condition(system, kind)
+        assert ready["status"] == ("False")
+        assert ready["reason"] == (reason)
+        assert ready["observedGeneration"] == (2)
         await system.admin("DELETE", "faults")
         if reason == "ValidationFailed":
-            await system.patch(
-                kind, kinds.name(kind), {"metadata": {"annotations": {"arubacloud.com/reconcile-at": "1"}}}
-            )
+            await system.annotate(kind, kinds.name(kind), reconcile_at="1")
         await system.until(lambda: has_ready_reason(system, kind, "Available"), within=60)
-        waited = [waited_for(sample.item) for sample in history.samples]
-        assert waited == sorted(waited), "once Ready is True, it stays True"
+        readiness = [would_kubectl_wait_return(sample.item) for sample in history.samples]
+        assert readiness == sorted(readiness), "once Ready is True, it stays True"
         assert [row["status"] for row in await system.writes(since)][-1] in (200, 202)
         for item, _ in history.samples:
             types = [entry["type"] for entry in item["status"]["conditions"]]
@@ -78,10 +78,11 @@ async def test_ready_is_false_while_an_update_fails(kind: str, reason: str) -> N
             assert "Ready" in types
 
 
-WHERE = {"reads": {"method": "GET", "path": "/projects"}, "everything": {}, "token": {"path": "/token$"}}
+THROTTLED_REQUESTS = {"reads": {"method": "GET", "path": "/projects"}, "everything": {}, "token": {"path": "/token$"}}
 
 
-@pytest.mark.parametrize("where", sorted(WHERE))
+@pytest.mark.sample(3)
+@pytest.mark.parametrize("where", sorted(THROTTLED_REQUESTS))
 @pytest.mark.parametrize("kind", kinds.ALL)
 @pytest.mark.field_case(104)
 async def test_a_429_does_not_change_ready(kind: str, where: str) -> None:
@@ -94,8 +95,10 @@ async def test_a_429_does_not_change_ready(kind: str, where: str) -> None:
         await kinds.create_subject(system, kind)
         await asyncio.sleep(45)
         history.system = system
-        before = await ready(system, kind)
-        await system.inject_faults({"match": WHERE[where], "then": {"status": 429, "headers": {"retry-after": "25"}}})
+        before = await ready_condition(system, kind)
+        await system.inject_faults(
+            {"match": THROTTLED_REQUESTS[where], "then": {"status": 429, "headers": {"retry-after": "25"}}}
+        )
         if where == "token":
             await system.admin("POST", "tokens", {"revoke": "all"})
         since = (await system.admin("GET", "calls"))[-1]["n"]
@@ -111,45 +114,45 @@ async def test_a_429_does_not_change_ready(kind: str, where: str) -> None:
             assert {**now, "message": ""} == {**before, "message": ""}
             assert item["status"]["phase"] == "Active"
         await system.admin("DELETE", "faults")
-        await system.until(lambda: _quiet(system, kind), within=60, every=1)
-        assert [sample.item["status"]["phase"] for sample in history.samples if not waited_for(sample.item)] == []
+        await system.until(lambda: has_no_message(system, kind), within=60, every=1)
+        assert all(would_kubectl_wait_return(sample.item) for sample in history.samples)
 
 
-async def _quiet(system: System, kind: str) -> bool:
+async def has_no_message(system: System, kind: str) -> bool:
     return "message" not in (await live_subject(system, kind))["status"]
 
 
-async def _paused(system: System, since: int) -> float:
+async def pause_after_429(system: System, since: int) -> float:
     """Returns the seconds between the 429 and the next call to its path."""
     rows = await system.calls(since)
     at = next(number for number, row in enumerate(rows) if row["status"] == 429)
     same = [row for row in rows[at:] if row["path"] == rows[at]["path"]]
-    first, second = (datetime.fromisoformat(row["time"]) for row in same[:2])
-    return (second - first).total_seconds()
+    first, second = times_of(same[:2])
+    return second - first
 
 
 @pytest.mark.parametrize("kind", sorted(SPEC_EDITS))
 @pytest.mark.field_case(7)
-async def test_a_429_to_an_update_or_delete(kind: str) -> None:
+async def test_a_429_pauses_an_update_or_a_delete(kind: str) -> None:
     """The object shows `Throttled`. The operator waits as long as the cloud asks and then repeats the request once."""
     limit = {"status": 429, "headers": {"retry-after": "20"}}
     async with running_system() as system:
         resource = await kinds.create_subject(system, kind)
-        once = {"path": f"/{resource}(/|$)"}, {"times": 1, "then": limit}
-        await system.inject_faults(*({"match": {**once[0], "method": verb}, **once[1]} for verb in ("PUT", "POST")))
-        since = (await system.calls())[-1]["n"]
+        for method in ("PUT", "POST", "DELETE"):
+            match = {"method": method, "path": f"/{resource}(/|$)"}
+            await system.inject_faults({"match": match, "times": 1, "then": limit})
+        since = await last_call_number(system)
         await system.patch(kind, kinds.name(kind), {"spec": SPEC_EDITS[kind]})
         await system.until(lambda: has_ready_reason(system, kind, "Throttled"), within=15)
         assert condition(await live_subject(system, kind), "Stalled")["status"] == "False"
         await system.until(lambda: has_ready_reason(system, kind, "Available"), within=45)
-        assert 20 <= await _paused(system, since) < 40
-        await system.inject_faults({"match": {**once[0], "method": "DELETE"}, **once[1]})
-        since = (await system.calls())[-1]["n"]
+        assert 20 <= await pause_after_429(system, since) < 40
+        since = await last_call_number(system)
         await system.delete(kind, kinds.name(kind))
         await system.until(lambda: has_ready_reason(system, kind, "Throttled"), within=15)
         assert condition(await live_subject(system, kind), "Stalled")["status"] == "False"
         await system.until(lambda: is_subject_gone(system, kind), within=60)
-        assert 20 <= await _paused(system, since) < 40
+        assert 20 <= await pause_after_429(system, since) < 40
         assert [row["status"] for row in await system.writes(since)][:2] == [429, 204 if kind == "Project" else 202]
         assert len(await kinds.deleted_paths(system, kind)) == 2
 
@@ -158,20 +161,15 @@ async def test_a_429_to_an_update_or_delete(kind: str) -> None:
 @pytest.mark.without_grants
 @pytest.mark.without_consent
 @pytest.mark.field_case(7)
-async def test_a_409_to_a_create(kind: str) -> None:
+async def test_a_409_to_a_create_leads_to_the_resource_with_the_same_name(kind: str) -> None:
     """The operator finds the resource that has the same name, names it in the message, and stops. It does not adopt it.
 
     Before that it may retry a few times, while its list of resources is up to a minute old.
     """
     async with running_system() as system:
-        item = await kinds.create_prerequisites(system, kind)
-        unique = {"status": 409, "body": {"title": "Must be unique"}}
-        await system.inject_faults(
-            {"match": {"method": "POST", "path": kinds.collection_pattern(kind)}, "then": unique}
-        )
-        await system.apply(item)
+        await kinds.apply_with_create_fault(system, kind, {"status": 409, "body": {"title": "Must be unique"}})
         await system.until(lambda: has_ready_reason(system, kind, "Conflict"), within=20)
-        foreign = {"kind": kind, "name": kinds.name(kind), **await _place(system, kind)}
+        foreign = {"kind": kind, "name": kinds.name(kind), **await location_of_duplicate(system, kind)}
         other = (await system.admin("POST", "resources", foreign))["id"]
         await system.until(lambda: has_ready_reason(system, kind, "AlreadyExists"), within=100)
         item = await live_subject(system, kind)
@@ -182,18 +180,17 @@ async def test_a_409_to_a_create(kind: str) -> None:
         await system.admin("DELETE", "faults")
         await asyncio.sleep(120)
         assert len(await kinds.create_requests(system, kind)) == tries
-        await system.delete(kind, kinds.name(kind))
-        await system.until(lambda: is_subject_gone(system, kind), within=30)
+        await delete_subject(system, kind, within=30)
         assert [row["id"] for row in await system.resources(kind) if row["name"] == kinds.name(kind)] == [other]
 
 
-async def _place(system: System, kind: str) -> Object:
+async def location_of_duplicate(system: System, kind: str) -> Object:
     """Returns the parents and properties for another resource of the same name."""
     if kind == "Project":
         return {}
-    place = {"projectId": (await system.status("Project", kinds.name("Project")))["resourceID"]}
+    location = {"projectId": (await system.status("Project", kinds.name("Project")))["resourceID"]}
     if kind in SERVER_KINDS and kind != "CloudServer":
-        return place
+        return location
     if kind in ("VPCPeering", "VPCPeeringRoute"):  # there are two VPCs, and a mirror
-        place["parentId"] = (await kinds.create_requests(system, kind))[0]["path"].split("/")[-2]
-    return {**place, "properties": (await kinds.create_requests(system, kind))[0]["requestBody"]["properties"]}
+        location["parentId"] = (await kinds.create_requests(system, kind))[0]["path"].split("/")[-2]
+    return {**location, "properties": (await kinds.create_requests(system, kind))[0]["requestBody"]["properties"]}

@@ -1,4 +1,4 @@
-"""What is special about a KMS, its keys and its KMIP endpoints. The tests of all kinds cover the rest."""
+"""Tests what is special about a KMS, its keys and its KMIP endpoints. tests/kinds covers the rest."""
 
 from __future__ import annotations
 
@@ -7,7 +7,6 @@ import re
 
 import pytest
 
-from hooks.aruba.engine.read.tenancy import ADOPTION_GRANTS
 from hooks.fakes.aruba_cloud import ADMIN_PATH, REALISTIC
 from tests.behaviour.commands.test_probe import ProbedCloud
 from tests.behaviour.databases.test_connection import WITH_SECRET, secret_url, secret_values, until_secret_value
@@ -18,87 +17,76 @@ from tests.support.checks import assert_no_rejected_writes
 from tests.support.databases import create_in_console, until_reason
 from tests.support.empty_tenant import EMPTY_TENANT
 from tests.support.importing import run_import
-from tests.support.system import System, running_system
+from tests.support.kinds import delete_subject
+from tests.support.system import running_system
 from tests.support.types import Object
 from tests.unit.cli.test_plan_report import exit_codes, plan
 
 pytestmark = pytest.mark.kinds("KMSKey", "KMIP")
 
 
-def family() -> list[Object]:
+def kms_with_key_and_kmip() -> list[Object]:
     return [*kinds.prerequisites("KMSKey"), kinds.subject("KMSKey"), kinds.subject("KMIP")]
 
 
-async def up(system: System, *items: Object) -> None:
-    await system.apply(*items)
-    await system.until(system.all_active)
-
-
-async def test_the_name_has_the_tag_and_a_renamed_key_stays_the_objects() -> None:
+async def test_the_name_of_a_key_has_the_owner_tag_and_a_renamed_key_is_still_managed() -> None:
     async with running_system() as system:
         key = await kinds.create_subject(system, "KMSKey")
         [post] = await kinds.create_requests(system, "KMSKey")
         assert post["requestBody"].keys() == {"name", "algorithm"}
         assert re.fullmatch("shop-k8s-[a-z2-7]{16}", post["requestBody"]["name"])
         await system.admin("POST", f"resources/{key}", {"metadata": {"name": "renamed", "tags": []}})
-        theirs = await create_in_console(system, "KMSKey")
+        foreign = await create_in_console(system, "KMSKey")
         await system.clock.sleep(400)
         assert await kinds.has_ready_reason(system, "KMSKey", "Available")
-        await system.delete("KMSKey", "shop")
-        await system.until(lambda: kinds.is_subject_gone(system, "KMSKey"))
-        assert [row["id"] for row in await system.resources("KMSKey")] == [theirs["id"]]
+        await delete_subject(system, "KMSKey")
+        assert [row["id"] for row in await system.resources("KMSKey")] == [foreign["id"]]
 
 
 @pytest.mark.quick
-@pytest.mark.parametrize("arrives", ["before", "after"])
-async def test_a_namesake_from_the_minute_of_a_lost_request_is_never_taken(arrives: str) -> None:
+@pytest.mark.parametrize("drop", ["before", "after"])
+async def test_a_foreign_key_with_the_same_name_is_never_adopted_after_a_lost_request(drop: str) -> None:
     async with running_system() as system:
-        item = await kinds.create_prerequisites(system, "KMSKey")
-        await system.inject_faults(
-            {"match": {"method": "POST", "path": "/keys$"}, "times": 1, "then": {"drop": arrives}}
-        )
-        await system.apply(item)
+        await kinds.apply_with_create_fault(system, "KMSKey", {"drop": drop}, times=1)
         await system.until(lambda: kinds.was_create_sent(system, "KMSKey"), every=0.01)
-        theirs = await create_in_console(system, "KMSKey")
-        await until_reason(system, "KMSKey", "Available" if arrives == "after" else "AdoptionNotAllowed")
+        foreign = await create_in_console(system, "KMSKey")
+        await until_reason(system, "KMSKey", "Available" if drop == "after" else "AdoptionNotAllowed")
         assert len(await kinds.create_requests(system, "KMSKey")) == 1
-        assert (await system.status("KMSKey", "shop")).get("resourceID") != theirs["id"]
+        assert (await system.status("KMSKey", "shop")).get("resourceID") != foreign["id"]
         await system.annotate("KMSKey", "shop", delete_policy="delete")
         await system.delete("KMSKey", "shop")
         await system.clock.sleep(100)
-        assert [row["id"] for row in await system.resources("KMSKey")] == [theirs["id"]]
+        assert [row["id"] for row in await system.resources("KMSKey")] == [foreign["id"]]
 
 
 async def test_a_key_is_adopted_without_a_write() -> None:
     async with running_system() as system:
         item = await kinds.create_prerequisites(system, "KMSKey")
-        theirs, writes = await create_in_console(system, "KMSKey", "Old key"), await system.writes()
+        foreign, writes = await create_in_console(system, "KMSKey", "Old key"), await system.writes()
         await allow_adoption(system, "KMSKey")
-        await up(system, with_resource_id(item, theirs["id"]))
-        await system.delete("KMSKey", "shop")
-        await system.until(lambda: kinds.is_subject_gone(system, "KMSKey"))
+        await system.apply_until_active(with_resource_id(item, foreign["id"]))
+        await delete_subject(system, "KMSKey")
         assert await system.writes() == writes
 
 
 @pytest.mark.quick
-async def test_a_key_without_an_object_holds_its_kms_whatever_the_policy() -> None:
+async def test_a_key_without_an_object_blocks_the_deletion_of_its_kms_whatever_the_policy() -> None:
     async with running_system() as system:
         await system.set_quirks(deletedListed=True)
-        await up(system, *family())
-        theirs = await create_in_console(system, "KMSKey", "theirs")
+        await system.apply_until_active(*kms_with_key_and_kmip())
+        foreign = await create_in_console(system, "KMSKey", "theirs")
         await system.annotate("KMS", "shop", delete_policy="delete")
         await system.delete("Project", "shop")
         assert "'theirs'" in await until_reason(system, "Project", "KeysExist")
-        await system.admin("DELETE", f"resources/{theirs['id']}")
+        await system.admin("DELETE", f"resources/{foreign['id']}")
         await until_all_deleted(system)
         await assert_no_rejected_writes(system)
 
 
-@pytest.mark.quick
 @pytest.mark.kinds("BlockStorage")
-async def test_a_project_deletes_no_key_while_anything_else_stays() -> None:
+async def test_a_project_deletes_its_keys_last() -> None:
     async with running_system() as system:
-        await up(system, *family(), kinds.subject("BlockStorage"))
+        await system.apply_until_active(*kms_with_key_and_kmip(), kinds.subject("BlockStorage"))
         await system.annotate("KMSKey", "shop", deletion_protection="true")
         await system.delete("Project", "shop")
         assert "KMSKey default/shop is protected" in await until_reason(system, "Project", "DeletionBlocked")
@@ -113,9 +101,9 @@ async def test_a_project_deletes_no_key_while_anything_else_stays() -> None:
         await until_all_deleted(system)
 
 
-async def test_deletions_that_seem_to_fail_or_must_be_repeated() -> None:
+async def test_deletions_finish_although_they_seem_to_fail_or_must_be_repeated() -> None:
     async with running_system() as system:
-        await up(system, *family())
+        await system.apply_until_active(*kms_with_key_and_kmip())
         await system.set_quirks(kmipDeleteErrs=True, kmsIgnoresDeletes=2)
         await system.delete("Project", "shop")
         await system.until(system.all_gone, within=600, every=1)
@@ -136,16 +124,14 @@ async def test_a_wrong_404_does_not_hide_a_deletion_that_the_cloud_has_dropped()
         assert await system.resources("KMS") == []
 
 
-async def test_a_failed_order_is_told_and_not_repeated() -> None:
+async def test_a_failed_order_is_reported_and_not_repeated() -> None:
     async with running_system() as system:
         await system.set_quirks(kmsOrderFails=True)
-        await system.apply(*family())
+        await system.apply(*kms_with_key_and_kmip())
         assert "Failed: Ecommerce" in await until_reason(system, "KMS", "CloudFailed")
         await system.clock.sleep(400)
-        assert (len(await kinds.create_requests(system, "KMS")), await kinds.create_requests(system, "KMSKey")) == (
-            1,
-            [],
-        )
+        assert len(await kinds.create_requests(system, "KMS")) == 1
+        assert await kinds.create_requests(system, "KMSKey") == []
         await system.delete("Project", "shop")
         await until_all_deleted(system)
 
@@ -160,8 +146,8 @@ async def test_a_kmip_may_take_35_minutes() -> None:
 
 async def test_certificate_and_key_come_from_one_download() -> None:
     async with running_system() as system:
-        half = {"status": 200, "body": {"cert": "-----BEGIN A-----\n-----END A-----", "key": "pending"}}
-        await system.inject_faults({"match": {"path": "/download$"}, "then": half})
+        incomplete = {"status": 200, "body": {"cert": "-----BEGIN A-----\n-----END A-----", "key": "pending"}}
+        await system.inject_faults({"match": {"path": "/download$"}, "then": incomplete})
         await system.apply(*kinds.prerequisites("KMIP"), kinds.subject("KMIP", **WITH_SECRET))
         await system.until(lambda: system.calls(path="/download"))
         assert "download" in await until_reason(system, "KMIP", "WaitingForSecret")
@@ -171,53 +157,56 @@ async def test_certificate_and_key_come_from_one_download() -> None:
         before = len(await system.calls(path="/download"))
         await until_reason(system, "KMIP", "Available")
         await system.clock.sleep(400)
-        right = await secret_values(system)
-        assert (right.keys(), len(await system.calls(path="/download"))) == ({"tls.crt", "tls.key"}, before + 1)
-        assert ("BEGIN CERTIFICATE" in right["tls.crt"], "KEY" in right["tls.key"]) == (True, True)
-        assert right["tls.key"].split("\n")[1] not in f"{await system.objects()}{system.log.getvalue()}"
+        secret = await secret_values(system)
+        assert (secret.keys(), len(await system.calls(path="/download"))) == ({"tls.crt", "tls.key"}, before + 1)
+        assert ("BEGIN CERTIFICATE" in secret["tls.crt"], "KEY" in secret["tls.key"]) == (True, True)
+        assert secret["tls.key"].split("\n")[1] not in f"{await system.objects()}{system.log.getvalue()}"
 
         await system.kube.delete(secret_url())
-        await until_secret_value(system, "tls.key", right["tls.key"], within=400)
+        await until_secret_value(system, "tls.key", secret["tls.key"], within=400)
         await system.admin("DELETE", f"resources/{(await system.status('KMIP', 'shop'))['resourceID']}")
         await until_secret_value(system, "tls.key", None, within=400)
         await until_reason(system, "KMIP", "ExternallyDeleted")
 
 
 @pytest.mark.kinds("ContainerRegistry")
-async def test_plan_and_import() -> None:
+async def test_plan_and_import_cover_key_stores_and_registries() -> None:
     async with running_system() as system:
-        items = [*kinds.prerequisites("ContainerRegistry"), kinds.subject("ContainerRegistry")]
-        items = list({(item["kind"], item["metadata"]["name"]): item for item in [*family(), *items]}.values())
-        made = await plan(system, *items)
-        assert (exit_codes(made), made.summary.startswith(f"Plan: {len(items)} to add")) == ((0, 2), True), made.lines
-        await up(system, *items)
+        items = [
+            *kms_with_key_and_kmip(),
+            *kinds.prerequisites("ContainerRegistry"),
+            kinds.subject("ContainerRegistry"),
+        ]
+        items = list({(item["kind"], item["metadata"]["name"]): item for item in items}.values())
+        result = await plan(system, *items)
+        assert exit_codes(result) == (0, 2), result.lines  # without and with --detailed-exitcode
+        assert result.summary.startswith(f"Plan: {len(items)} to add")
+        await system.apply_until_active(*items)
         assert exit_codes(await plan(system, *items)) == (0, 0)
-        made = await plan(system, *items, delete=True)
-        marked = {change["kind"] for change in made.data["changes"] if change.get("irreversible")}
-        assert (exit_codes(made), {"KMS", "KMSKey", "KMIP", "ContainerRegistry"} - marked) == ((0, 2), set()), (
-            made.lines
-        )
+        result = await plan(system, *items, delete=True)
+        irreversible = {change["kind"] for change in result.data["changes"] if change.get("irreversible")}
+        assert exit_codes(result) == (0, 2), result.lines
+        assert irreversible >= {"KMS", "KMSKey", "KMIP", "ContainerRegistry"}
 
         await create_in_console(system, "KMSKey", "Old key", algorithm="Rsa")
         await system.annotate("Project", "shop", delete_policy="orphan")
         await system.delete("Project", "shop")
         await system.until(system.all_gone)
         [project], writes = await system.resources("Project"), await system.writes()
-        made, found = await run_import(system, project["id"], take_over=True)
-        assert (made.skipped, len(found)) == ((), len(items) + 1)
-        meta = {"name": "adopted", "annotations": {ADOPTION_GRANTS: project["id"]}}
-        await system.kube.post("/api/v1/namespaces", json={"apiVersion": "v1", "kind": "Namespace", "metadata": meta})
-        await up(system, *reversed(found))
+        imported, found = await run_import(system, project["id"], take_over=True)
+        assert (imported.skipped, len(found)) == ((), len(items) + 1)
+        await system.annotate("Namespace", "adopted", allow_adoption_in=project["id"])
+        await system.apply_until_active(*reversed(found))
         await system.clock.sleep(100)
         assert {obj["status"].get("message") for obj in await system.objects()} == {None}
         assert await system.writes() == writes
 
 
 async def test_the_probe_reports_the_shape_of_keys_without_their_names(tmp_path) -> None:
-    cloud, place = ProbedCloud(tmp_path), {}
+    cloud, parents = ProbedCloud(tmp_path), {}
     for kind in ("Project", "KMS", "KMSKey", "KMIP"):
-        made = await cloud.http.post(f"{ADMIN_PATH}/resources", json={"kind": kind, "name": "hush-hush", **place})
-        place = {"projectId": made.json()["projectId"]}
+        response = await cloud.http.post(f"{ADMIN_PATH}/resources", json={"kind": kind, "name": "hush-hush", **parents})
+        parents = {"projectId": response.json()["projectId"]}
     assert (await cloud.probe(), cloud.writes) == (0, [])
     report = cloud.report.read_text()
     assert json.loads(report)["responses"].keys() >= {"get KMS", "get KMSKey", "list KMIP"}

@@ -1,4 +1,4 @@
-"""What is special about a ContainerRegistry. The tests of all kinds cover the rest."""
+"""Tests what is special about a ContainerRegistry. tests/kinds covers the rest."""
 
 from __future__ import annotations
 
@@ -16,35 +16,35 @@ REGISTRY = "ContainerRegistry"
 pytestmark = pytest.mark.kinds(REGISTRY)
 
 
-async def test_it_has_its_address_and_volume_for_itself() -> None:
+async def test_a_registry_does_not_share_its_address_and_volume() -> None:
     async with running_system() as system:
-        made = await kinds.create_subject(system, REGISTRY)
+        resource_id = await kinds.create_subject(system, REGISTRY)
         status = await system.status(REGISTRY, "shop")
-        assert (status["url"], status["passwordState"]) == (f"https://{made}.registry.invalid", "Missing")
+        assert (status["url"], status["passwordState"]) == (f"https://{resource_id}.registry.invalid", "Missing")
         second = kinds.subject(REGISTRY)
         await system.clock.sleep(30)
         for kind in ("ElasticIP", "BlockStorage"):
             assert (await system.status(kind, "registry"))["usedBy"] == "default/shop"
         second["metadata"]["name"] = "second"
         await system.apply(second)
-        assert f"registries 'shop' ({made})" in await until_reason(system, REGISTRY, "DependencyInUse", "second")
+        assert f"registries 'shop' ({resource_id})" in await until_reason(system, REGISTRY, "DependencyInUse", "second")
         assert len(await system.calls(method="POST", path="/registries")) == 1
 
 
 @pytest.mark.kinds("Snapshot")
 async def test_a_registry_without_an_object_keeps_the_copies_of_its_volume() -> None:
     async with running_system() as system:
-        made = await kinds.create_subject(system, REGISTRY)
+        resource_id = await kinds.create_subject(system, REGISTRY)
         await system.apply(kinds.subject("Snapshot", volumeReference=ref("registry")))
         await system.annotate(REGISTRY, "shop", delete_policy="orphan")
         await system.delete(REGISTRY, "shop")
         await system.until(system.all_active)
         await system.delete("Project", "shop")
-        assert f"ContainerRegistry 'shop' ({made})" in await until_reason(system, "Project", "DeletionBlocked")
+        assert f"ContainerRegistry 'shop' ({resource_id})" in await until_reason(system, "Project", "DeletionBlocked")
         assert await kinds.deleted_paths(system) == []
 
 
-async def test_a_failed_one_that_survives_its_deletion_is_told() -> None:
+async def test_a_failed_registry_that_survives_its_deletion_is_reported() -> None:
     async with running_system() as system:
         await system.set_quirks(registryFails=True)
         await system.apply(await kinds.create_prerequisites(system, REGISTRY))
@@ -59,16 +59,15 @@ async def test_a_failed_one_that_survives_its_deletion_is_told() -> None:
         await until_all_deleted(system)
 
 
-def needs_without_rules() -> list[kinds.Object]:
+def prerequisites_without_rules() -> list[kinds.Object]:
     return [item for item in kinds.prerequisites(REGISTRY) if item["kind"] != "SecurityRule"]
 
 
-@pytest.mark.quick
-async def test_it_waits_for_the_rules_of_its_group_however_long_they_take() -> None:
+async def test_a_registry_waits_for_the_rules_of_its_group_however_long_they_take() -> None:
     async with running_system(timings=REALISTIC) as system:
         https_in, traffic_out = (item for item in kinds.prerequisites(REGISTRY) if item["kind"] == "SecurityRule")
         other_ports = kinds.subject("SecurityRule", direction="Ingress", port="8000-8100")
-        await system.apply(*needs_without_rules(), other_ports, kinds.subject(REGISTRY))
+        await system.apply(*prerequisites_without_rules(), other_ports, kinds.subject(REGISTRY))
         message = await until_reason(system, REGISTRY, "DependencyNotReady")
         assert (
             "SecurityGroup default/shop of spec.securityGroupReference has no SecurityRule for incoming HTTPS"
@@ -87,8 +86,9 @@ async def test_it_waits_for_the_rules_of_its_group_however_long_they_take() -> N
         await system.until(system.all_active, within=600, every=10)
 
 
+@pytest.mark.sample(4)
 @pytest.mark.parametrize(
-    ("rule", "state", "enough"),
+    ("rule", "state", "allows_https"),
     [
         ({"protocol": "ANY"}, "Active", True),
         ({"protocol": "TCP", "port": "*"}, "Active", True),
@@ -100,35 +100,31 @@ async def test_it_waits_for_the_rules_of_its_group_however_long_they_take() -> N
     ],
     ids=str,
 )
-async def test_rules_from_the_console_count_too(rule: dict[str, str], state: str, enough: bool) -> None:
+async def test_rules_from_the_console_count_too(rule: dict[str, str], state: str, allows_https: bool) -> None:
     async with running_system() as system:
-        await system.apply(*needs_without_rules())
-        await system.until(system.all_active)
+        await system.apply_until_active(*prerequisites_without_rules())
         await create_in_console(system, "SecurityRule", "rule-out", direction="Egress")
-        made = await create_in_console(system, "SecurityRule", "rule-in", **rule)
-        await system.admin("POST", f"resources/{made['id']}", {"state": state})
+        row = await create_in_console(system, "SecurityRule", "rule-in", **rule)
+        await system.admin("POST", f"resources/{row['id']}", {"state": state})
         await system.apply(kinds.subject(REGISTRY))
-        await until_reason(system, REGISTRY, "Available" if enough else "DependencyNotReady")
-        assert await kinds.was_create_sent(system, REGISTRY) is enough
+        await until_reason(system, REGISTRY, "Available" if allows_https else "DependencyNotReady")
+        assert await kinds.was_create_sent(system, REGISTRY) is allows_https
 
 
 async def test_the_simulator_fails_a_registry_without_the_rules() -> None:
     async with running_system() as system:
-        await system.apply(*needs_without_rules())
-        await system.until(system.all_active)
+        await system.apply_until_active(*prerequisites_without_rules())
         uris = {row["kind"]: {"uri": row["uri"]} for row in await system.resources()}
         uses = {"subnet": "Subnet", "securityGroup": "SecurityGroup", "publicIp": "ElasticIP"}
         properties = {member: uris[kind] for member, kind in (uses | {"blockStorage": "BlockStorage"}).items()}
-        made = await create_in_console(system, REGISTRY, adminUser={"username": "keeper"}, **properties)
-        assert made["state"] == "Failed"
+        registry = await create_in_console(system, REGISTRY, adminUser={"username": "keeper"}, **properties)
+        assert registry["state"] == "Failed"
 
 
-async def test_a_plan_foresees_the_wait() -> None:
+async def test_a_plan_reports_that_a_registry_would_wait_for_rules() -> None:
     async with running_system() as system:
-        made = await plan(system, *needs_without_rules(), kinds.subject(REGISTRY))
-        assert (exit_codes(made)[0], "has no SecurityRule for incoming HTTPS" in " ".join(map(str, made.lines))) == (
-            1,
-            True,
-        ), made.lines
-        made = await plan(system, kinds.subject(REGISTRY), *kinds.prerequisites(REGISTRY))
-        assert exit_codes(made) == (0, 2), made.lines
+        result = await plan(system, *prerequisites_without_rules(), kinds.subject(REGISTRY))
+        assert exit_codes(result)[0] == 1, result.lines
+        assert "has no SecurityRule for incoming HTTPS" in " ".join(map(str, result.lines))
+        result = await plan(system, kinds.subject(REGISTRY), *kinds.prerequisites(REGISTRY))
+        assert exit_codes(result) == (0, 2), result.lines

@@ -14,7 +14,7 @@ import pytest
 
 from hooks.fakes.metacontroller.api import Resource
 from hooks.manifests.controllers import WEBHOOK_TIMEOUT
-from tests.behaviour.errors.test_every_refusal import ANSWERS
+from tests.behaviour.errors.test_every_refusal import RESPONSES
 from tests.support.apply_and_delete import all_settled
 from tests.support.backoff import assert_invalid_request_backoff
 from tests.support.checks import assert_no_duplicates, condition
@@ -169,7 +169,7 @@ async def restart_and_check_calls(system: System) -> None:
 
 
 REFUSALS = {"with errors": ("invalid", 4), "without": ("not ready", 3)}
-"""The name of a response in `ANSWERS`, and the number of objects that get it."""
+"""The name of a response in `RESPONSES`, and the number of objects that get it."""
 
 
 @pytest.mark.parametrize("refusal", sorted(REFUSALS))
@@ -179,7 +179,7 @@ async def test_the_pauses_grow_while_the_cloud_rejects_every_create_for_an_hour(
     response, number = REFUSALS[refusal]
     async with running_system(kinds=["KeyPair"]) as system:
         await system.apply_until_active(project())
-        await system.inject_faults({"match": {"method": "POST", "path": "/keyPairs$"}, "then": ANSWERS[response]})
+        await system.inject_faults({"match": {"method": "POST", "path": "/keyPairs$"}, "then": RESPONSES[response]})
         since = await last_call_number(system)
         await system.apply(*numbered_objects("KeyPair", number))
         await asyncio.sleep(3550)
@@ -209,7 +209,7 @@ async def test_the_pauses_grow_while_the_cloud_rejects_every_create_for_an_hour(
 async def test_an_edit_resets_the_pause(refusal: str, moment: str) -> None:
     """The spec is edited after twenty minutes of errors. The operator sends it at once and uses short pauses again."""
     async with running_system(kinds=["VPC"]) as system:
-        stub = ObjectPerResponse(system, "VPC", {"it": ANSWERS[REFUSALS[refusal][0]]})
+        stub = ObjectPerResponse(system, "VPC", {"it": RESPONSES[REFUSALS[refusal][0]]})
         if moment == "create":
             await stub.start_responding(by_id=False)
             await stub.apply()
@@ -222,7 +222,7 @@ async def test_an_edit_resets_the_pause(refusal: str, moment: str) -> None:
         # An edit does not shorten the 15 s that a create waits for the lists after an attempt.
         await asyncio.sleep(max(0, (await stub.attempt_times("it"))[-1] + 20 - system.clock.monotonic()))
         [key] = stub.front.answers
-        stub.front.answers[key] = ANSWERS["not ready"]
+        stub.front.answers[key] = RESPONSES["not ready"]
         before = len(await stub.attempt_times("it"))
         edited = system.clock.monotonic()
         await stub.edit("it", "second")

@@ -1,4 +1,4 @@
-"""An administrator decides who may adopt, and in which projects. Nothing on an object overrides that."""
+"""Tests that an administrator decides who may adopt, and in which projects. Nothing on an object overrides that."""
 
 from __future__ import annotations
 
@@ -12,14 +12,15 @@ from hooks.aruba.model.annotations import go_finalizer, owner_tag
 from hooks.common.times import format_time
 from tests.support import kinds
 from tests.support.adoption import create_foreign_resource, with_resource_id
+from tests.support.kinds import delete_subject
 from tests.support.manifests import cloud_object, project
 from tests.support.system import running_system
 from tests.support.tenants import annotate_subject, until_ready_reason
 
 DENIED = "AdoptionNotAllowed"
-BY_NAMESPACE, NOBODY = ({"ARUBA_ADOPTION_SCOPE": scope} for scope in ("namespace", "none"))
-TAG = owner_tag("earlier")
-WAYS = {
+BY_NAMESPACE, NO_ADOPTION = ({"ARUBA_ADOPTION_SCOPE": scope} for scope in ("namespace", "none"))
+EARLIER_OWNER_TAG = owner_tag("earlier")
+CLAIMS = {
     "name": {},
     "id": {"resource_id": "{id}", "allow_adoption_in": "*"},
     "unknown id": {"resource_id": "0" * 24},
@@ -28,37 +29,37 @@ WAYS = {
     "observe by id": {"mode": "observe", "resource_id": "{id}"},
     "created-id": {"created_id": "{id} {uid}", "resource_path": "/projects {uid}"},
     "lost response": {"create_pending": "{past} {uid}"},
-    "tag": {"owner_tag": TAG + " {uid}", "create_pending": "{past} {uid}"},
+    "tag": {"owner_tag": EARLIER_OWNER_TAG + " {uid}", "create_pending": "{past} {uid}"},
     "tag of a backup": {"created_id": "{id} earlier", "resource_id": "{id}"},
     "finalizer": {},
 }
+"""The annotations with which an object could claim an existing project. The test fills in the placeholders."""
 
 
-@pytest.mark.parametrize("way", WAYS)
-async def test_no_metadata_reaches_or_reveals_an_existing_project(way: str) -> None:
+@pytest.mark.parametrize("claim", CLAIMS)
+async def test_no_metadata_reaches_or_reveals_an_existing_project(claim: str) -> None:
     async with running_system(environ=BY_NAMESPACE) as system:
-        theirs = await create_foreign_resource(system, "Project", [TAG] if "tag" in way else [])
+        foreign = await create_foreign_resource(system, "Project", [EARLIER_OWNER_TAG] if "tag" in claim else [])
         item = cloud_object(
             "Project", "shop", {"tenant": "t-100", "tags": ["mine"]}, suspend="true", delete_policy="delete"
         )
-        item["metadata"]["finalizers"] = [go_finalizer("project")] if way == "finalizer" else []
+        item["metadata"]["finalizers"] = [go_finalizer("project")] if claim == "finalizer" else []
         await system.apply(item)
         uid = (await until_ready_reason(system, "Project", "Suspended"))["metadata"]["uid"]
-        values = {"id": theirs, "uid": uid, "past": format_time(system.clock.now() - timedelta(minutes=5))}
+        values = {"id": foreign, "uid": uid, "past": format_time(system.clock.now() - timedelta(minutes=5))}
         await annotate_subject(
-            system, "Project", suspend=None, **{key: text.format(**values) for key, text in WAYS[way].items()}
+            system, "Project", suspend=None, **{key: text.format(**values) for key, text in CLAIMS[claim].items()}
         )
         status = (await until_ready_reason(system, "Project", DENIED))["status"]
-        named = any(
-            "{id}" in text for text in WAYS[way].values()
-        )  # the advice repeats that ID, whether it exists or not
-        assert theirs not in json.dumps(status).replace(f"allow-adoption-in={theirs}" * named, "")
+        # The advice repeats an ID that the annotations name, whether the resource exists or not.
+        advice = f"allow-adoption-in={foreign}" if "{id}" in "".join(CLAIMS[claim].values()) else ""
+        assert foreign not in json.dumps(status).replace(advice, "")
         await annotate_subject(system, "Project", mode=None)
         await system.delete("Project", "shop")
         await system.until(system.all_gone)
         assert await system.writes() == []
         events = json.dumps(await system.events())
-        assert way == "created-id" or theirs not in events.replace(f"allow-adoption-in={theirs}" * named, "")
+        assert claim == "created-id" or foreign not in events.replace(advice, "")
 
 
 async def test_a_namespace_adopts_only_in_its_projects_and_keeps_what_it_adopted() -> None:
@@ -69,8 +70,8 @@ async def test_a_namespace_adopts_only_in_its_projects_and_keeps_what_it_adopted
             with_resource_id(item, await create_foreign_resource(system, "VPC", []), delete_policy="delete")
         )
         await until_ready_reason(system, "VPC", DENIED)
-        own = (await system.status("Project", "shop"))["resourceID"]
-        await system.annotate("Namespace", "default", allow_adoption_in=f"another, {own.upper()}")
+        project_id = (await system.status("Project", "shop"))["resourceID"]
+        await system.annotate("Namespace", "default", allow_adoption_in=f"another, {project_id.upper()}")
         await system.until(system.all_active)
         await system.annotate("Namespace", "default", allow_adoption_in=None)
         await system.delete("Project", "shop")
@@ -85,30 +86,28 @@ async def test_a_forged_path_does_not_lead_out_of_the_allowed_project() -> None:
             "Namespace", "default", allow_adoption_in=(await system.status("Project", "shop"))["resourceID"]
         )
         other = await system.admin("POST", "resources", {"kind": "Project", "name": "payments"})
-        theirs = await system.admin("POST", "resources", {"kind": "VPC", "name": "shop", "projectId": other["id"]})
-        uid, path = (await kinds.live_subject(system, "VPC"))["metadata"]["uid"], theirs["uri"].rpartition("/")[0]
-        await annotate_subject(system, "VPC", created_id=f"{theirs['id']} {uid}", resource_path=f"{path} {uid}")
+        foreign = await system.admin("POST", "resources", {"kind": "VPC", "name": "shop", "projectId": other["id"]})
+        uid, path = (await kinds.live_subject(system, "VPC"))["metadata"]["uid"], foreign["uri"].rpartition("/")[0]
+        await annotate_subject(system, "VPC", created_id=f"{foreign['id']} {uid}", resource_path=f"{path} {uid}")
         await until_ready_reason(system, "VPC", DENIED)
-        await system.delete("VPC", "shop")
-        await system.until(lambda: kinds.is_subject_gone(system, "VPC"))
+        await delete_subject(system, "VPC")
         assert await system.calls(method="DELETE") == []
 
 
 async def test_the_setting_none_overrides_the_namespace() -> None:
-    async with running_system(environ=NOBODY) as system:
+    async with running_system(environ=NO_ADOPTION) as system:
         await system.annotate("Namespace", "default", allow_adoption_in="*")
         await system.apply(with_resource_id(project("shop"), await create_foreign_resource(system, "Project", [])))
         assert "adoption-scope" in (await until_ready_reason(system, "Project", DENIED))["status"]["message"]
 
 
-async def test_an_object_finds_its_own_resource_after_a_lost_response_and_sees_no_namesake() -> None:
-    async with running_system(environ=NOBODY) as system:
-        await system.inject_faults(
-            {"match": {"method": "POST", "path": "projects$"}, "times": 1, "then": {"drop": "after"}}
-        )
-        await system.apply(project("shop"))
-        await system.until(system.all_active)
+async def test_an_object_finds_its_own_resource_after_a_lost_response_and_reveals_no_other_of_its_name() -> None:
+    async with running_system(environ=NO_ADOPTION) as system:
+        await kinds.fail_creates(system, "Project", {"drop": "after"}, times=1)
+        await system.apply_until_active(project("shop"))
         assert len(await system.resources()) == 1
-        theirs = await system.admin("POST", "resources", {"kind": "Project", "name": "shop", "tags": [TAG]})
+        foreign = await system.admin(
+            "POST", "resources", {"kind": "Project", "name": "shop", "tags": [EARLIER_OWNER_TAG]}
+        )
         await asyncio.sleep(700)
-        assert theirs["id"] not in json.dumps(await system.status("Project", "shop"))
+        assert foreign["id"] not in json.dumps(await system.status("Project", "shop"))

@@ -1,4 +1,4 @@
-"""One object costs a limited amount of work and memory, whatever its author writes into it."""
+"""Tests that one object costs a limited amount of work and memory, whatever its author writes into it."""
 
 from __future__ import annotations
 
@@ -24,38 +24,35 @@ async def test_a_list_of_thousands_of_references_is_refused_and_not_followed() -
         await system.apply(kinds.subject("CloudServer", subnetReferences=many))
         stored = await until_ready_reason(system, "CloudServer", "IntentionValidationFailed")
         assert f"spec.subnetReferences: must have at most {MAX_LIST_LENGTH} entries" in stored["status"]["message"]
-        rules = (await HookCaller(system, "CloudServer", "shop").call("customize", stored, HOOKS)).body[
-            "relatedResources"
-        ]
-        assert max(len(rule["names"]) for rule in rules) == MAX_LIST_LENGTH + 1
+        response = await HookCaller(system, "CloudServer", "shop").call("customize", stored, HOOKS)
+        assert max(len(rule["names"]) for rule in response.body["relatedResources"]) == MAX_LIST_LENGTH + 1
 
 
 async def test_too_many_entries_detach_nothing_from_a_server() -> None:
     async with running_system() as system:
         await kinds.create_subject(system, "CloudServer")
-        shown, since = await kinds.live_subject(system, "CloudServer"), await last_request_number(system)
-        groups = [*(ref(f"more-{number}") for number in range(200)), *shown["spec"]["securityGroupReferences"]]
+        server, since = await kinds.live_subject(system, "CloudServer"), await last_request_number(system)
+        groups = [*(ref(f"more-{number}") for number in range(200)), *server["spec"]["securityGroupReferences"]]
         await system.patch("CloudServer", "shop", {"spec": {"securityGroupReferences": groups}})
         await asyncio.sleep(20)
         edited = await kinds.live_subject(system, "CloudServer")
         assert f"must have at most {MAX_LIST_LENGTH} entries" in edited["status"]["message"]
-        assert edited["metadata"]["labels"] == shown["metadata"]["labels"]
+        assert edited["metadata"]["labels"] == server["metadata"]["labels"]
         assert await system.writes(since) == []
 
 
 async def test_references_into_many_namespaces_cost_few_reads_and_little_time() -> None:
-    spread = [ref("net", f"missing-{number:02}") for number in range(MAX_LIST_LENGTH)]
+    references = [ref("net", f"missing-{number:02}") for number in range(MAX_LIST_LENGTH)]
     async with running_system(environ=GRANTED) as system:
-        await system.apply(kinds.subject("CloudServer", subnetReferences=spread))
-        shown = await until_ready_reason(system, "CloudServer", "ReferenceNotPermitted")
-        assert f"one object can use at most {MAX_NAMESPACES} Namespaces" in shown["status"]["message"]
+        await system.apply(kinds.subject("CloudServer", subnetReferences=references))
+        server = await until_ready_reason(system, "CloudServer", "ReferenceNotPermitted")
+        assert f"one object can use at most {MAX_NAMESPACES} Namespaces" in server["status"]["message"]
         await asyncio.sleep(5)
         before, began = count_kubernetes_reads(system), system.clock.monotonic()
         await HookCaller(system, "CloudServer", "shop").sync(HOOKS)
         missing_kinds = {field.to.kind for field in kinds.KINDS["CloudServer"].references if field.to}
-        assert count_kubernetes_reads(system) - before <= MAX_NAMESPACES + 1 + len(
-            missing_kinds
-        )  # one list each looks for renames
+        limit = MAX_NAMESPACES + 1 + len(missing_kinds)  # one list for each missing kind looks for renames
+        assert count_kubernetes_reads(system) - before <= limit
         assert system.clock.monotonic() - began < 0.1
 
 
@@ -66,10 +63,10 @@ async def test_a_reference_to_an_impossible_namespace_is_reported() -> None:
 
 
 async def test_large_objects_that_wait_do_not_take_the_memory_of_other_calls() -> None:
-    """Each edit of the Pending VPC starts passes whose replies are delayed. A brace counts as an object in memory."""
+    """An edit of the Pending VPC starts calls whose responses are delayed. The limiter counts a brace as an object."""
     async with running_system() as system:
-        other = NoisyNeighbor(system, failing=False)
-        usual = await other.prepare()
+        neighbor = NoisyNeighbor(system, failing=False)
+        usual_seconds = await neighbor.prepare()
         await system.apply(in_namespace(kinds.subject("VPC"), "evil"))
         for kind, number in product(("SecurityGroup", "Subnet"), range(10)):
             item = in_namespace(kinds.subject(kind, vpcReference=ref("shop", "evil")), "evil")
@@ -79,4 +76,4 @@ async def test_large_objects_that_wait_do_not_take_the_memory_of_other_calls() -
         assert (await system.status("Subnet", "large-0", "evil"))["phase"] == "Pending"
         await system.patch("VPC", "shop", {"metadata": {"annotations": {"edit": "1"}}}, "evil")
         await asyncio.sleep(0.1)
-        assert await other.time_to_active() <= 2 * usual
+        assert await neighbor.time_to_active() <= 2 * usual_seconds

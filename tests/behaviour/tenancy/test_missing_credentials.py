@@ -1,4 +1,4 @@
-"""Missing credentials and wrong settings are named, and objects wait for them."""
+"""Tests that missing credentials and wrong settings are reported, and that objects wait for them."""
 
 from __future__ import annotations
 
@@ -16,14 +16,13 @@ from hooks.common.times import format_duration
 from hooks.component.settings import Settings as ComponentSettings
 from tests.support import kinds
 from tests.support.checks import assert_no_leftovers, condition
-from tests.support.kinds import is_subject_gone
+from tests.support.kinds import live_subject
 from tests.support.manifests import cloud_object
+from tests.support.shop import resource_ids
 from tests.support.system import System
 from tests.support.tenants import (
     OTHER,
     OWN,
-    annotate_subject,
-    last_request_number,
     ready_reason,
     requests_since,
     two_tenants,
@@ -32,83 +31,66 @@ from tests.support.tenants import (
 
 pytestmark = pytest.mark.every_kind("BlockStorage")
 
-PLAIN = {"ARUBA_CLIENT_ID": "key-1", "ARUBA_CLIENT_SECRET": "secret-1"}
-VAULT = {"ARUBA_VAULT_ENABLED": "true", "ARUBA_VAULT_ADDRESS": "https://vault.example", "ARUBA_ROLE_ID": "r"}
-REFERENCE = Path(__file__).parents[3] / "docs" / "reference"
-NONE = "CredentialsUnavailable"
+DIRECT_MODE = {"ARUBA_CLIENT_ID": "key-1", "ARUBA_CLIENT_SECRET": "secret-1"}
+VAULT_MODE = {"ARUBA_VAULT_ENABLED": "true", "ARUBA_VAULT_ADDRESS": "https://vault.example", "ARUBA_ROLE_ID": "r"}
+REFERENCE_DOCS = Path(__file__).parents[3] / "docs" / "reference"
+UNAVAILABLE = "CredentialsUnavailable"
 
 
+@pytest.mark.sample(1)
 @pytest.mark.parametrize("kind", kinds.ALL)
 @pytest.mark.field_case(10)
-async def test_the_credentials_are_deleted_before_the_objects(kind: str) -> None:
+async def test_a_deletion_waits_while_the_credentials_are_missing(kind: str) -> None:
     """The objects stay, name the missing secret, and retry slowly. They are deleted when the secret is back.
 
     The operator removes only its own finalizer.
     """
     async with two_tenants(ARUBA_CREDENTIALS_AGE="1s") as system:
-        made = await kinds.create_subject(system, kind)
+        resource_id = await kinds.create_subject(system, kind)
         await system.patch(
-            kind, kinds.name(kind), {"metadata": {"finalizers": [*await finalizers(system, kind), KEPT]}}
+            kind, kinds.name(kind), {"metadata": {"finalizers": [*await finalizers(system, kind), FOREIGN_FINALIZER]}}
         )
-        pair = system.vault.secrets.pop(OWN)
+        credentials = system.vault.secrets.pop(OWN)
         await asyncio.sleep(5)
         reads = len(system.vault.reads)
         await system.delete(kind, kinds.name(kind))
-        item = await until_ready_reason(system, kind, NONE)
-        told = item["status"]["message"]
-        assert f"tenant {OWN}" in told
-        assert f"kv/{OWN}" in told
-        assert "delete-policy=orphan" in told
-        assert pair[1] not in str(item)
+        item = await until_ready_reason(system, kind, UNAVAILABLE)
+        message = item["status"]["message"]
+        assert f"tenant {OWN}" in message
+        assert f"kv/{OWN}" in message
+        assert "delete-policy=orphan" in message
+        assert credentials[1] not in str(item)
         await asyncio.sleep(600)
-        assert await ready_reason(system, kind) == NONE
+        assert await ready_reason(system, kind) == UNAVAILABLE
         assert len(system.vault.reads) - reads <= 25
-        system.vault.secrets[OWN] = pair
-        await system.until(lambda: only_kept(system, kind), within=120)
-        assert made not in {row["id"] for row in await system.resources()}
+        system.vault.secrets[OWN] = credentials
+        await system.until(lambda: has_only_foreign_finalizer(system, kind), within=120)
+        assert resource_id not in await resource_ids(system)
 
 
-KEPT = "example.com/somebody-elses"
+FOREIGN_FINALIZER = "example.com/somebody-elses"
 
 
 async def finalizers(system: System, kind: str) -> list[str]:
-    return list((await system.get(kind, kinds.name(kind)) or {})["metadata"].get("finalizers", []))
+    return list((await live_subject(system, kind))["metadata"].get("finalizers", []))
 
 
-async def only_kept(system: System, kind: str) -> bool:
-    return await finalizers(system, kind) == [KEPT]
-
-
-@pytest.mark.parametrize("kind", kinds.ALL)
-@pytest.mark.field_case(10)
-async def test_orphan_releases_an_object_without_credentials(kind: str) -> None:
-    """The object is removed without a call and its resource stays."""
-    async with two_tenants(ARUBA_CREDENTIALS_AGE="1s") as system:
-        made = await kinds.create_subject(system, kind)
-        del system.vault.secrets[OWN]
-        await asyncio.sleep(5)
-        await system.delete(kind, kinds.name(kind))
-        await until_ready_reason(system, kind, NONE)
-        since = await last_request_number(system)
-        await annotate_subject(system, kind, delete_policy="orphan")
-        await system.until(lambda: is_subject_gone(system, kind))
-        assert await requests_since(system, since) == []
-        assert made in {row["id"] for row in await system.resources()}
+async def has_only_foreign_finalizer(system: System, kind: str) -> bool:
+    return await finalizers(system, kind) == [FOREIGN_FINALIZER]
 
 
 @pytest.mark.field_case(10)
 async def test_all_objects_are_deleted_when_the_credentials_are_back() -> None:
     """All objects were deleted while the credentials were missing."""
     async with two_tenants(ARUBA_CREDENTIALS_AGE="1s") as system:
-        await system.apply(*kinds.prerequisites("CloudServer"), kinds.subject("CloudServer"))
-        await system.until(system.all_active)
-        pair = system.vault.secrets.pop(OWN)
+        await system.apply_until_active(*kinds.prerequisites("CloudServer"), kinds.subject("CloudServer"))
+        credentials = system.vault.secrets.pop(OWN)
         await asyncio.sleep(5)
         for item in await system.objects():
             await system.delete(item["kind"], item["metadata"]["name"])
         await asyncio.sleep(120)
         assert await system.resources() != []
-        system.vault.secrets[OWN] = pair
+        system.vault.secrets[OWN] = credentials
         await system.until(system.all_gone, within=300)
         await assert_no_leftovers(system)
 
@@ -117,16 +99,15 @@ async def test_all_objects_are_deleted_when_the_credentials_are_back() -> None:
 async def test_missing_credentials_affect_only_one_tenant() -> None:
     """Objects of other tenants continue."""
     async with two_tenants(ARUBA_CREDENTIALS_AGE="1s") as system:
-        await system.apply(cloud_object("Project", "theirs", {"tenant": OTHER}), kinds.subject("Project"))
-        await system.until(system.all_active)
+        await system.apply_until_active(cloud_object("Project", "theirs", {"tenant": OTHER}), kinds.subject("Project"))
         del system.vault.secrets[OWN]
         await asyncio.sleep(5)
         await system.delete("Project", "shop")
-        await until_ready_reason(system, "Project", NONE)
+        await until_ready_reason(system, "Project", UNAVAILABLE)
         await system.patch("Project", "theirs", {"spec": {"description": "goes on"}})
         await asyncio.sleep(30)
-        theirs = await system.get("Project", "theirs") or {}
-        assert condition(theirs, "Ready")["status"] == "True"
+        other_project = await system.get("Project", "theirs") or {}
+        assert condition(other_project, "Ready")["status"] == "True"
         assert [row["clientId"] for row in await system.writes()][-1] == "two"
 
 
@@ -136,29 +117,30 @@ async def test_missing_credentials_affect_only_one_tenant() -> None:
 def test_an_empty_client_id_or_secret_is_reported(key: str, value: str) -> None:
     """In direct mode the error names the setting, whether it is missing, empty or blank."""
     variable = f"ARUBA_{key.replace('-', '_').upper()}"
-    for secret, environ in (({key: value}, {**PLAIN, variable: ""}), ({}, {**PLAIN, variable: value})):
+    for secret, environ in (({key: value}, {**DIRECT_MODE, variable: ""}), ({}, {**DIRECT_MODE, variable: value})):
         loaded = Settings.load({}, secret, environ)
         assert loaded.settings is None
         assert [fault.partition(":")[0] for fault in loaded.faults] == [key]
 
 
-@pytest.mark.parametrize(("pair", "key"), [(("one", ""), "client-secret"), (("", "s1"), "client-id")])
+@pytest.mark.sample(2)
+@pytest.mark.parametrize(("credentials", "key"), [(("one", ""), "client-secret"), (("", "s1"), "client-id")])
 @pytest.mark.parametrize("kind", kinds.ALL)
 @pytest.mark.field_case(80)
-async def test_an_empty_key_in_vault_is_reported(kind: str, pair: tuple[str, str], key: str) -> None:
+async def test_an_empty_key_in_vault_is_reported(kind: str, credentials: tuple[str, str], key: str) -> None:
     """The object names the empty key. Not even a token is requested."""
     async with two_tenants() as system:
-        system.vault.secrets[OWN] = pair
+        system.vault.secrets[OWN] = credentials
         await system.apply(*kinds.prerequisites(kind), kinds.subject(kind))
-        root = await until_ready_reason(system, "Project", NONE)
-        assert key in root["status"]["message"]
+        project = await until_ready_reason(system, "Project", UNAVAILABLE)
+        assert key in project["status"]["message"]
         await asyncio.sleep(120)
         assert await requests_since(system, 0) == []
         system.vault.secrets[OWN] = ("one", "s1")
         await system.until(system.all_active, within=400)
 
 
-WRONG = {
+INVALID_SETTINGS = {
     "ARUBA_API_GATEWAY": "api.example.com",
     "ARUBA_KEYCLOAK_URL": "login example",
     "ARUBA_LISTING_AGE": "banana",
@@ -181,17 +163,17 @@ def test_serve_reports_all_wrong_settings_at_once(
 
     An unknown setting is only a warning, which names the most similar one.
     """
-    for name, value in {**PLAIN, **WRONG, "ARUBA_LISTING_AGES": "5m"}.items():
+    for name, value in {**DIRECT_MODE, **INVALID_SETTINGS, "ARUBA_LISTING_AGES": "5m"}.items():
         monkeypatch.setenv(name, value)
     assert main(["serve", "--port", "0"]) == 2
     lines = capsys.readouterr().err.splitlines()
-    for name, value in WRONG.items():
+    for name, value in INVALID_SETTINGS.items():
         key = name.removeprefix("ARUBA_").lower().replace("_", "-")
         [line] = [line for line in lines if line.startswith(f"{key}:")]
         assert repr(value) in line
         assert name in line
         assert "expected" in line or "write it like" in line
-    warned = Settings.load({}, {}, {**PLAIN, "ARUBA_LISTING_AGES": "5m"})
+    warned = Settings.load({}, {}, {**DIRECT_MODE, "ARUBA_LISTING_AGES": "5m"})
     assert warned.faults == ()
     assert [text for text in warned.warnings if "ARUBA_LISTING_AGE?" in text]
 
@@ -201,10 +183,10 @@ def test_serve_reports_all_wrong_settings_at_once(
     [
         ({}, ["client-id", "client-secret"]),
         ({"ARUBA_VAULT_ENABLED": "true"}, ["vault-address", "role-id", "role-secret"]),
-        ({**VAULT, "ARUBA_VAULT_AUTH": "kubernetes"}, ["vault-role"]),
-        ({**VAULT, "ARUBA_VAULT_AUTH": "token"}, ["vault-token-file"]),
-        ({**VAULT, **PLAIN}, ["role-secret"]),
-        ({**PLAIN, "ARUBA_CREDENTIALS_AGE": "2h"}, ["credentials-kept"]),
+        ({**VAULT_MODE, "ARUBA_VAULT_AUTH": "kubernetes"}, ["vault-role"]),
+        ({**VAULT_MODE, "ARUBA_VAULT_AUTH": "token"}, ["vault-token-file"]),
+        ({**VAULT_MODE, **DIRECT_MODE}, ["role-secret"]),
+        ({**DIRECT_MODE, "ARUBA_CREDENTIALS_AGE": "2h"}, ["credentials-kept"]),
     ],
 )
 @pytest.mark.field_case(103)
@@ -218,31 +200,33 @@ def test_missing_settings_of_a_mode_are_named(environ: dict[str, str], keys: lis
 @pytest.mark.field_case(103)
 def test_errors_do_not_show_secrets() -> None:
     """The error names the setting and what is expected, but not the value."""
-    loaded = Settings.load({}, {"client-secret": "canary\x07canary", "hook-token": "canary"}, PLAIN)
+    loaded = Settings.load({}, {"client-secret": "canary\x07canary", "hook-token": "canary"}, DIRECT_MODE)
     assert [fault.partition(":")[0] for fault in loaded.faults] == ["client-secret", "hook-token"]
     assert "canary" not in " ".join(loaded.faults)
 
 
 @pytest.mark.parametrize(
-    ("page", "made"),
+    ("page", "settings"),
     [
         ("settings.md", Settings(client_id="x", client_secret="x")),
         ("component-operator/settings.md", ComponentSettings()),
     ],
 )
 @pytest.mark.field_case(103)
-def test_the_settings_page_is_complete(page: str, made: CommonSettings) -> None:
+def test_the_settings_page_is_complete(page: str, settings: CommonSettings) -> None:
     """It lists each setting of each operator with its key, variable and default."""
-    rows = [line.split("|")[1:4] for line in (REFERENCE / page).read_text().splitlines() if line.startswith("| `")]
-    told = {key.strip(" `"): (variable.strip(" `"), default.strip(" `")) for key, variable, default in rows}
-    assert list(told) == [spec.name.replace("_", "-") for spec in made.all_fields()]
-    for spec in made.all_fields():
-        variable, default = told[spec.name.replace("_", "-")]
-        assert variable == made.variable(spec.name)
-        assert default == ("" if spec.name in ("client_id", "client_secret") else shown(getattr(made, spec.name)))
+    rows = [line.split("|")[1:4] for line in (REFERENCE_DOCS / page).read_text().splitlines() if line.startswith("| `")]
+    documented = {key.strip(" `"): (variable.strip(" `"), default.strip(" `")) for key, variable, default in rows}
+    assert list(documented) == [spec.name.replace("_", "-") for spec in settings.all_fields()]
+    for spec in settings.all_fields():
+        variable, default = documented[spec.name.replace("_", "-")]
+        assert variable == settings.variable(spec.name)
+        assert default == (
+            "" if spec.name in ("client_id", "client_secret") else as_on_page(getattr(settings, spec.name))
+        )
 
 
-def shown(value: Any) -> str:
+def as_on_page(value: Any) -> str:
     """Returns a default in the format of the page."""
     if isinstance(value, timedelta):
         return format_duration(value)

@@ -1,4 +1,4 @@
-"""No output of the operator contains a secret, even if other systems return what they received."""
+"""Tests that no output of the operator contains a secret, even if other systems return what they received."""
 
 from __future__ import annotations
 
@@ -20,12 +20,15 @@ from tests.support.system import HOOKS, System, running_system
 from tests.support.types import Object
 from tests.support.vault import FakeVault, vault_options
 
+pytestmark = pytest.mark.field_case(83)
+
 CLIENT, SECRET = "client-of-the-canary", "canary-client-secret+/=%&"
 ROLE, ROLE_SECRET, VAULT_TOKEN = "canary-role-id", "canary-role-secret", "canary-vault-token"
 HOOK_TOKEN = "canary-hook-token-0001"
 TENANT = "ARU-000001"
 BASIC = base64.b64encode(f"{CLIENT}:canary-client-secret%2B%2F%3D%25%26".encode()).decode()
-PLANTED = (SECRET, "canary-client-secret", ROLE, ROLE_SECRET, VAULT_TOKEN, HOOK_TOKEN, BASIC)
+CANARIES = (SECRET, "canary-client-secret", ROLE, ROLE_SECRET, VAULT_TOKEN, HOOK_TOKEN, BASIC)
+"""The secrets of these tests. They are distinctive, so that a search finds each leak."""
 ENVIRON = {
     "ARUBA_ROLE_ID": ROLE,
     "ARUBA_ROLE_SECRET": ROLE_SECRET,
@@ -34,24 +37,24 @@ ENVIRON = {
 }
 
 
-class VaultWithPlantedToken(FakeVault):
-    """A Vault whose login returns the planted token."""
+class VaultWithCanaryToken(FakeVault):
+    """A Vault whose login returns `VAULT_TOKEN`."""
 
     def login(self, config: VaultConfig) -> VaultLease:
         lease = super().login(config)
         return lease._replace(token=VAULT_TOKEN)
 
 
-def echo(status: int, tokens: set[str], html: bool = False) -> Object:
+def response_with_secrets(status: int, valid_tokens: set[str], html: bool = False) -> Object:
     """Returns a response that contains everything from the request."""
-    bearers = [f"Bearer {token}" for token in tokens]
-    said = " ".join([f"client_secret={SECRET}", f"Authorization: Basic {BASIC}", SECRET, *bearers])
+    bearers = [f"Bearer {token}" for token in valid_tokens]
+    text = " ".join([f"client_secret={SECRET}", f"Authorization: Basic {BASIC}", SECRET, *bearers])
     if html:
-        return {"status": status, "text": f"<html><p>{said}</p></html>", "headers": {"content-type": "text/html"}}
-    return {"status": status, "body": {"title": said, "detail": said, "errors": [{"field": "x", "message": said}]}}
+        return {"status": status, "text": f"<html><p>{text}</p></html>", "headers": {"content-type": "text/html"}}
+    return {"status": status, "body": {"title": text, "detail": text, "errors": [{"field": "x", "message": text}]}}
 
 
-async def emitted(system: System) -> str:
+async def all_output(system: System) -> str:
     """Returns all output: log, objects, Events, metrics, readiness, and the cloud's list of calls."""
     http = AsyncClient(transport=system.net, base_url=f"http://{HOOKS}")
     pages = [(await http.get(path)).text for path in ("/metrics", "/readyz")]
@@ -61,96 +64,86 @@ async def emitted(system: System) -> str:
     )
 
 
-def tokens(system: System) -> set[str]:
+def valid_tokens(system: System) -> set[str]:
     """Returns the valid access tokens."""
     return set(system.simulator.world.tokens._tokens)
 
 
-def found(text: str, more: set[str]) -> set[str]:
-    return {canary for canary in (*PLANTED, *more) if canary in text}
+def leaked_secrets(text: str, extra: set[str]) -> set[str]:
+    return {canary for canary in (*CANARIES, *extra) if canary in text}
 
 
+@pytest.mark.sample(12)
 @pytest.mark.parametrize("place", ["token", "cloud"])
 @pytest.mark.parametrize("status", [400, 401, 500, 403, 404, 409, 422, 429, 503])
 @pytest.mark.parametrize("html", [False, True], ids=["json", "html"])
-@pytest.mark.field_case(83)
 async def test_secrets_in_responses_are_masked(place: str, status: int, html: bool) -> None:
     """The token endpoint or the API returns all secrets it received, during reads, creates and deletes."""
-    vault = VaultWithPlantedToken(**{TENANT: (CLIENT, SECRET)})
+    vault = VaultWithCanaryToken(**{TENANT: (CLIENT, SECRET)})
     async with running_system(**vault_options(vault, **ENVIRON)) as system:
         await system.admin("POST", "tokens", {"clients": {CLIENT: SECRET}})
         await kinds.create_subject(system, "VPC")
-        given = tokens(system)
-        assert given, "tokens were given out"
+        issued = valid_tokens(system)
+        assert issued, "tokens were given out"
         if place == "token":
             await system.admin("POST", "tokens", {"revoke": "all"})
         path = "openid-connect/token" if place == "token" else "^/projects"
-        sent = set() if place == "token" or status == 401 else given  # after a 401 the operator uses new tokens
-        await system.inject_faults({"match": {"path": path}, "then": echo(status, sent, html)})
+        sent = set() if place == "token" or status == 401 else issued  # after a 401 the operator uses new tokens
+        await system.inject_faults({"match": {"path": path}, "then": response_with_secrets(status, sent, html)})
         await system.apply(kinds.subject("SecurityGroup"))
-        await system.patch("VPC", "shop", {"metadata": {"annotations": {"arubacloud.com/reconcile-at": "now"}}})
+        await system.annotate("VPC", "shop", reconcile_at="now")
         await system.delete("VPC", "shop")
-        await system.until(lambda: _told(system), within=60)
-        assert found(await emitted(system), given) == set()
+        await system.until(lambda: has_masked_output_or_waited(system), within=60)
+        assert leaked_secrets(await all_output(system), issued) == set()
 
 
-async def _told(system: System) -> bool:
+async def has_masked_output_or_waited(system: System) -> bool:
     return "***" in json.dumps(await system.objects()) + system.log.getvalue() or system.clock.monotonic() > 30
 
 
-@pytest.mark.field_case(83)
 async def test_secrets_in_errors_of_vault_are_masked() -> None:
     """Vault fails in every possible way, each time with its secrets in the message."""
-    for trouble in ("down", "refuses"):
-        vault = VaultWithPlantedToken(**{TENANT: (CLIENT, SECRET)})
-        setattr(vault, trouble, f"secret_id={ROLE_SECRET} role_id {ROLE}")
+    for failure in ("down", "refuses"):
+        vault = VaultWithCanaryToken(**{TENANT: (CLIENT, SECRET)})
+        setattr(vault, failure, f"secret_id={ROLE_SECRET} role_id {ROLE}")
         async with running_system(**vault_options(vault, **ENVIRON)) as system:
             await system.admin("POST", "tokens", {"clients": {CLIENT: SECRET}})
             await system.apply(*kinds.prerequisites("VPC"), kinds.subject("VPC"))
-            await system.until(lambda: _says(system, "Vault at"), within=30)
+            await system.until(lambda: has_object_with_text(system, "Vault at"), within=30)
             vault.down = vault.refuses = ""
-            await nine_active(system)
+            await system.until(system.all_active)
             vault.down = f"secret_id={ROLE_SECRET} role_id {ROLE} token {VAULT_TOKEN}"
             await asyncio.sleep(4000)  # longer than the credentials are kept
-            await system.until(lambda: _says(system, "cannot be used"), within=600)
-            assert found(await emitted(system), tokens(system)) == set()
+            await system.until(lambda: has_object_with_text(system, "cannot be used"), within=600)
+            assert leaked_secrets(await all_output(system), valid_tokens(system)) == set()
 
 
-async def _says(system: System, text: str) -> bool:
+async def has_object_with_text(system: System, text: str) -> bool:
     return text in json.dumps(await system.objects())
 
 
-async def nine_active(system: System) -> None:
-    await system.until(system.all_active, within=120)
-
-
 @pytest.mark.quick
-@pytest.mark.field_case(83)
 async def test_secrets_in_an_unexpected_exception_are_masked(monkeypatch: pytest.MonkeyPatch) -> None:
     """The exception has secrets in its text and arguments."""
-    vault = VaultWithPlantedToken(**{TENANT: (CLIENT, SECRET)})
+    vault = VaultWithCanaryToken(**{TENANT: (CLIENT, SECRET)})
     async with running_system(**vault_options(vault, **ENVIRON)) as system:
         await system.admin("POST", "tokens", {"clients": {CLIENT: SECRET}})
         await kinds.create_subject(system, "Project")
         token = next(iter(system.simulator.world.tokens._tokens))
 
-        async def broken(*args: object, **more: object) -> object:
+        async def broken(*args: object, **extra: object) -> object:
             headers = {"authorization": f"Bearer {token}", "client_secret": SECRET}
             raise RuntimeError(f"unexpected: {headers} client_secret={SECRET} {args!r}")
 
         monkeypatch.setattr("hooks.aruba.cloud.session.CloudSession._attempt", broken)
-        await system.patch("Project", "shop", {"metadata": {"annotations": {"arubacloud.com/reconcile-at": "now"}}})
-        await system.until(lambda: _logged(system, "RuntimeError"), within=30)
-        text = await emitted(system)
+        await system.annotate("Project", "shop", reconcile_at="now")
+        await system.until(lambda: "RuntimeError" in system.log.getvalue(), within=30)
+        text = await all_output(system)
         assert "a webhook call failed" in text
-        assert found(text, {token}) == set()
+        assert leaked_secrets(text, {token}) == set()
 
 
-async def _logged(system: System, text: str) -> bool:
-    return text in system.log.getvalue()
-
-
-def secretive() -> list[object]:
+def values_with_secrets() -> list[object]:
     """Returns one value of each type that contains a secret."""
     files = {"client-id": "id", "client-secret": SECRET, "hook-token": HOOK_TOKEN}
     sent = CloudRequest("POST", "http://login", "token", {"authorization": f"Bearer {VAULT_TOKEN}"}, data={"x": SECRET})
@@ -164,10 +157,9 @@ def secretive() -> list[object]:
     ]
 
 
-@pytest.mark.parametrize("value", secretive(), ids=lambda value: type(value).__name__)
-@pytest.mark.field_case(83)
+@pytest.mark.parametrize("value", values_with_secrets(), ids=lambda value: type(value).__name__)
 def test_types_with_secrets_hide_them(value: object) -> None:
     """The secret must not appear in a repr or traceback."""
     assert value is not None
-    told = [repr(value), str(value), f"{value}", *traceback.format_exception(ValueError(value))]
-    assert not [canary for canary in PLANTED for text in told if canary in text]
+    texts = [repr(value), str(value), f"{value}", *traceback.format_exception(ValueError(value))]
+    assert not [canary for canary in CANARIES for text in texts if canary in text]

@@ -1,4 +1,4 @@
-"""No request carries the token of another tenant, even with parallel calls and expiring tokens."""
+"""Tests that no request carries the token of another tenant, even with parallel calls and expiring tokens."""
 
 from __future__ import annotations
 
@@ -21,11 +21,11 @@ from tests.support.tenants import CLIENTS, OTHER, OWN, last_request_number, requ
 from tests.support.types import Object
 from tests.support.vault import FakeVault, vault_options
 
-Trouble = Callable[[System], Awaitable[None]]
-EACH = 25
-LONGEST = 0.05
+TokenFault = Callable[[System], Awaitable[None]]
+VPCS_PER_TENANT = 25
+MAX_DELAY = 0.05
 """The longest delay of a call in each direction, in seconds."""
-HOLD = 0.2
+BARRIER_TIMEOUT = 0.2
 """Seconds that a call with its token waits for a call of the other tenant."""
 
 
@@ -43,64 +43,64 @@ class Barrier:
             for event in others:
                 event.set()
             return
-        mine = asyncio.Event()
-        self._waiting.setdefault(token, set()).add(mine)
+        event_of_call = asyncio.Event()
+        self._waiting.setdefault(token, set()).add(event_of_call)
         try:
-            async with asyncio.timeout(HOLD):
-                await mine.wait()
+            async with asyncio.timeout(BARRIER_TIMEOUT):
+                await event_of_call.wait()
         except TimeoutError:
             pass
         finally:
-            self._waiting[token].discard(mine)
+            self._waiting[token].discard(event_of_call)
 
 
 @pytest.fixture
 def barrier(monkeypatch: pytest.MonkeyPatch) -> Barrier:
-    made, original = Barrier(), CloudSession._attempt
+    instance, original = Barrier(), CloudSession._attempt
 
-    async def attempt(self: CloudSession, errand: Any, token: str) -> Any:
-        await made(token)
-        return await original(self, errand, token)
+    async def attempt(self: CloudSession, request: Any, token: str) -> Any:
+        await instance(token)
+        return await original(self, request, token)
 
     monkeypatch.setattr(CloudSession, "_attempt", attempt)
-    return made
+    return instance
 
 
 class ParallelCalls:
     """Replaces Metacontroller and calls the webhooks for all objects in parallel."""
 
-    wire: Wire
+    recorder: CloudRecorder
 
     def __init__(self, system: System) -> None:
         self.system = system
         self._hooks = AsyncClient(transport=system.net, base_url=f"http://{HOOKS}", timeout=None)
 
-    async def round(self, kind: str) -> None:
+    async def sync_all(self, kind: str) -> None:
         """Sends one `/sync` for each object and stores the responses."""
-        await asyncio.gather(*(self._pass(item) for item in await self.system.list(kind)))
+        await asyncio.gather(*(self._sync(item) for item in await self.system.list(kind)))
 
-    async def until_active(self, kind: str, most: int, gap: float = 2.0, trouble: Trouble | None = None) -> None:
-        """Repeats this until all are Active, with the trouble in every second round."""
-        for number in range(most):
-            await asyncio.gather(self.round(kind), *([trouble(self.system)] if trouble and number % 2 == 0 else []))
+    async def until_active(self, kind: str, rounds: int, gap: float = 2.0, fault: TokenFault | None = None) -> None:
+        """Repeats `sync_all` until all objects are Active, with the fault in every second round."""
+        for number in range(rounds):
+            await asyncio.gather(self.sync_all(kind), *([fault(self.system)] if fault and number % 2 == 0 else []))
             if {(item.get("status") or {}).get("phase") for item in await self.system.list(kind)} == {"Active"}:
                 return
             await asyncio.sleep(gap)
         raise AssertionError(await self.system.describe())
 
-    async def _pass(self, item: Object) -> None:
-        kind, of = item["kind"], item["spec"].get("projectReference")
-        shown = {"Project.arubacloud.com/v1alpha1": {f"default/{of['name']}": await self._project(of)}} if of else {}
-        body = {"controller": {}, "parent": item, "children": {}, "related": shown, "finalizing": False}
-        answer = await self._hooks.post(f"/v2/{PLURALS[kind]}/sync", json=body)
-        if answer.status_code == 200:
+    async def _sync(self, item: Object) -> None:
+        kind, reference = item["kind"], item["spec"].get("projectReference")
+        related = {}
+        if reference:
+            owner = await self.system.get("Project", reference["name"])
+            related["Project.arubacloud.com/v1alpha1"] = {f"default/{reference['name']}": owner}
+        body = {"controller": {}, "parent": item, "children": {}, "related": related, "finalizing": False}
+        response = await self._hooks.post(f"/v2/{PLURALS[kind]}/sync", json=body)
+        if response.status_code == 200:
             url = f"{self.system.path(item)}/{item['metadata']['name']}"
             live = (await self.system.kube.get(url)).json()
-            kept = await self.system.kube.put(f"{url}/status", json={**live, "status": answer.json()["status"]})
-            assert kept.status_code == 200, kept.text
-
-    async def _project(self, of: Object) -> Object | None:
-        return await self.system.get("Project", of["name"])
+            written = await self.system.kube.put(f"{url}/status", json={**live, "status": response.json()["status"]})
+            assert written.status_code == 200, written.text
 
 
 @asynccontextmanager
@@ -109,114 +109,117 @@ async def parallel_calls(seed: int) -> AsyncIterator[ParallelCalls]:
     system = System(**vault_options(FakeVault(**{OWN: ("one", "s1"), OTHER: ("two", "s2")})))
     await system.prepare()
     await system.admin("POST", "tokens", {"clients": {"one": "s1", "two": "s2"}})
-    made = ParallelCalls(system)
+    caller = ParallelCalls(system)
     try:
         await system.apply(project("prj-own", tenant=OWN), project("prj-other", tenant=OTHER))
-        await made.until_active("Project", 6)
-        for number in range(EACH):
-            await system.apply(*(network(tenant, number) for tenant in (OWN, OTHER)))
+        await caller.until_active("Project", 6)
+        for number in range(VPCS_PER_TENANT):
+            await system.apply(*(tenant_vpc(tenant, number) for tenant in (OWN, OTHER)))
         system.operator = system.start_hooks()  # a new replica without a token
-        made.wire = Wire(system, seed)
-        yield made
+        caller.recorder = CloudRecorder(system, seed)
+        yield caller
     finally:
         await system.kubernetes.aclose()
         system.operator.limiter.cancel_all()
 
 
-def network(tenant: str, number: int) -> Object:
-    of = ref("prj-own" if tenant == OWN else "prj-other")
-    return cloud_object("VPC", f"{stem(tenant)}{number}", {"tenant": tenant, "projectReference": of})
+def tenant_vpc(tenant: str, number: int) -> Object:
+    reference = ref("prj-own" if tenant == OWN else "prj-other")
+    return cloud_object("VPC", f"{name_prefix(tenant)}{number}", {"tenant": tenant, "projectReference": reference})
 
 
-def stem(tenant: str) -> str:
+def name_prefix(tenant: str) -> str:
     return f"net-{tenant.lower()}-"
 
 
-class Wire:
+class CloudRecorder:
     """Delays every call to the cloud randomly and records its token."""
 
     def __init__(self, system: System, seed: int) -> None:
-        self.owner: dict[str, str] = {}
+        self.client_ids: dict[str, str] = {}
         """The client ID for each issued token."""
         self.sent: list[tuple[str, str, str]] = []
         """Token, method and path of each call to the API."""
-        self._pass_on, self._chance = system.net.handle_async_request, seeded_random(seed)
+        self._pass_on, self._rng = system.net.handle_async_request, seeded_random(seed)
         system.net.handle_async_request = self  # type: ignore[method-assign]
 
     async def __call__(self, request: Request) -> Response:
         if request.url.host != CLOUD:
             return await self._pass_on(request)
-        await asyncio.sleep(self._chance.uniform(0, LONGEST))
+        await asyncio.sleep(self._rng.uniform(0, MAX_DELAY))
         if request.url.path != token_path():
             token = request.headers["authorization"].removeprefix("Bearer ")
             self.sent.append((token, request.method, request.url.path))
-        answer = await self._pass_on(request)
-        if request.url.path == token_path() and answer.status_code == 200:
+        response = await self._pass_on(request)
+        if request.url.path == token_path() and response.status_code == 200:
             [client] = parse_qs((await request.aread()).decode())["client_id"]
-            self.owner[json.loads(await answer.aread())["access_token"]] = client
-        await asyncio.sleep(self._chance.uniform(0, LONGEST))
-        return answer
+            self.client_ids[json.loads(await response.aread())["access_token"]] = client
+        await asyncio.sleep(self._rng.uniform(0, MAX_DELAY))
+        return response
 
 
-async def nothing(system: System) -> None:
+async def keep_tokens(system: System) -> None:
     """Tokens are valid for an hour."""
 
 
-async def expiry(system: System) -> None:
+async def expire_tokens(system: System) -> None:
     """Tokens expire every few seconds, in the middle of a round."""
     await system.admin("POST", "tokens", {"lifetime": 5})
 
 
-async def cut_short(system: System) -> None:
+async def expire_tokens_early(system: System) -> None:
     """Tokens expire earlier than the operator expects, so the cloud rejects them."""
     await system.admin("POST", "tokens", {"lifetime": 3})
 
 
-async def revocation(system: System) -> None:
-    """All tokens are revoked while calls are in progress. It ends, because a refused create needs a valid token."""
+async def revoke_tokens(system: System) -> None:
+    """Revokes all tokens while calls are in progress. It stops after a minute, so that the creates can succeed."""
     await asyncio.sleep(0.15)
     if system.clock.monotonic() < 60:
         await system.admin("POST", "tokens", {"revoke": "all"})
 
 
-@pytest.mark.parametrize(("seed", "trouble"), list(enumerate([nothing, expiry, cut_short, revocation])))
+@pytest.mark.sample(2)
+@pytest.mark.parametrize(
+    ("seed", "fault"), list(enumerate([keep_tokens, expire_tokens, expire_tokens_early, revoke_tokens]))
+)
 @pytest.mark.field_case(4)
-async def test_every_call_carries_the_token_of_its_own_tenant(barrier: Barrier, seed: int, trouble: Trouble) -> None:
-    """Fifty calls for two tenants run in parallel, from the first sync to Active."""
-    async with parallel_calls(seed) as both:
-        system = both.system
+async def test_every_call_carries_the_token_of_its_own_tenant(barrier: Barrier, seed: int, fault: TokenFault) -> None:
+    """The calls for all VPCs of two tenants run in parallel, from the first sync to Active."""
+    async with parallel_calls(seed) as caller:
+        system = caller.system
         projects = {
             (await system.status("Project", name))["resourceID"]: tenant
             for name, tenant in (("prj-own", OWN), ("prj-other", OTHER))
         }
         since, barrier.arrivals = await last_request_number(system), 0
-        await both.until_active("VPC", 40, 4.8 if trouble is expiry else 3.0, trouble)
-        carried(both.wire, projects)
-        judged(await requests_since(system, since), projects, barrier, trouble)
-        made = await system.resources("VPC")
-        assert len(made) == 2 * EACH
-        assert all(item["name"].startswith(stem(projects[item["projectId"]])) for item in made)
+        await caller.until_active("VPC", 40, 4.8 if fault is expire_tokens else 3.0, fault)
+        assert_sent_tokens(caller.recorder, projects)
+        assert_cloud_calls(await requests_since(system, since), projects, barrier, fault)
+        vpcs = await system.resources("VPC")
+        assert len(vpcs) == 2 * VPCS_PER_TENANT
+        assert all(item["name"].startswith(name_prefix(projects[item["projectId"]])) for item in vpcs)
 
 
-def carried(wire: Wire, projects: dict[str, str]) -> None:
+def assert_sent_tokens(recorder: CloudRecorder, projects: dict[str, str]) -> None:
     """Checks that every call in a project had a token of the project's tenant."""
-    inside = [(token, path) for token, _, path in wire.sent if "/providers/" in path]
-    assert len(inside) > 2 * EACH
-    for token, path in inside:
-        assert wire.owner[token] == CLIENTS[projects[path.split("/")[2]]], path
+    in_projects = [(token, path) for token, _, path in recorder.sent if "/providers/" in path]
+    assert len(in_projects) > 2 * VPCS_PER_TENANT
+    for token, path in in_projects:
+        assert recorder.client_ids[token] == CLIENTS[projects[path.split("/")[2]]], path
 
 
-def judged(calls: list[Object], projects: dict[str, str], barrier: Barrier, trouble: Trouble) -> None:
-    """Checks the same in the simulated cloud, and that calls of both tenants really overlapped."""
-    inside = [call for call in calls if "/providers/" in call["path"]]
-    for call in inside:
+def assert_cloud_calls(calls: list[Object], projects: dict[str, str], barrier: Barrier, fault: TokenFault) -> None:
+    """Checks the tenant of each call that the simulated cloud saw, and that calls of both tenants really overlapped."""
+    in_projects = [call for call in calls if "/providers/" in call["path"]]
+    for call in in_projects:
         tenant = projects[call["path"].split("/")[2]]
         assert call["clientId"] in (CLIENTS[tenant], *([None] if call["status"] == 401 else [])), call
         if call["method"] == "POST":
-            assert call["requestBody"]["metadata"]["name"].startswith(stem(tenant))
-    assert sum(call["method"] == "POST" and call["status"] == 201 for call in inside) == 2 * EACH
-    assert barrier.arrivals > EACH
-    asked = [call["clientId"] for call in calls if call["path"] == token_path()]
+            assert call["requestBody"]["metadata"]["name"].startswith(name_prefix(tenant))
+    assert sum(call["method"] == "POST" and call["status"] == 201 for call in in_projects) == 2 * VPCS_PER_TENANT
+    assert barrier.arrivals > VPCS_PER_TENANT
+    logins = [call["clientId"] for call in calls if call["path"] == token_path()]
     for client in CLIENTS.values():
-        assert (asked.count(client) > 1) == (trouble is not nothing)
-    assert any(call["status"] == 401 for call in inside) == (trouble in (cut_short, revocation))
+        assert (logins.count(client) > 1) == (fault is not keep_tokens)
+    assert any(call["status"] == 401 for call in in_projects) == (fault in (expire_tokens_early, revoke_tokens))

@@ -1,4 +1,4 @@
-"""A DBaaS: a size that autoscaling raises, and responses that differ from requests."""
+"""Tests updates of a DBaaS: a size that autoscaling raises, and responses that differ from requests."""
 
 from __future__ import annotations
 
@@ -10,45 +10,42 @@ from tests.support import kinds
 from tests.support.edits import cloud_value, create_for_edits, edit, is_up_to_date
 from tests.support.manifests import ref
 from tests.support.system import running_system
-from tests.support.types import MERGE_PATCH_HEADERS
 
 pytestmark = pytest.mark.kinds("DBaaS", "ElasticIP", "KaaS")
 DBAAS = "DBaaS"
-RECREATE = {"metadata": {"annotations": {"arubacloud.com/on-external-delete": "recreate"}}}
 
 
-async def test_storage_that_grew_by_itself_stays() -> None:
+async def test_storage_that_autoscaling_has_raised_is_not_shrunk() -> None:
     """The operator's last reading is older than the growth."""
     async with running_system() as system:
         await system.set_quirks(putResetsOmitted=True)
-        made = await create_for_edits(system, DBAAS)
-        await system.admin("POST", f"resources/{made}", {"properties": {"storage": {"sizeGb": 55}}})
+        resource_id = await create_for_edits(system, DBAAS)
+        await system.admin("POST", f"resources/{resource_id}", {"properties": {"storage": {"sizeGb": 55}}})
         for field, value, size, puts in (("sizeGB", 50, 55, 0), ("tags", ["other-tag"], 55, 1), ("sizeGB", 60, 60, 2)):
             await edit(system, DBAAS, field, value)
             await system.until(lambda: is_up_to_date(system, DBAAS))
             assert (await system.status(DBAAS, "shop"))["sizeGB"] == size
             assert [call["status"] for call in await system.calls(method="PUT")] == [200] * puts
-        assert cloud_value(system, DBAAS, made, "autoscaling.stepGB") == 5
+        assert cloud_value(system, DBAAS, resource_id, "autoscaling.stepGB") == 5
         sent = [call["requestBody"]["properties"]["storage"] for call in await system.calls(method="PUT")]
         assert sent == [{"sizeGb": 55}, {"sizeGb": 60}]
 
 
-async def test_the_numbers_turn_autoscaling_on() -> None:
+async def test_autoscaling_is_on_unless_the_spec_disables_it() -> None:
     async with running_system() as system:
-        made = await create_for_edits(system, DBAAS)
+        resource_id = await create_for_edits(system, DBAAS)
         for enabled in (False, None):
             await edit(system, DBAAS, "autoscaling.enabled", enabled)
             await system.until(lambda: is_up_to_date(system, DBAAS))
-            assert cloud_value(system, DBAAS, made, "autoscaling.enabled") is (enabled is None)
+            assert cloud_value(system, DBAAS, resource_id, "autoscaling.enabled") is (enabled is None)
 
 
 @pytest.mark.parametrize("hidden", [False, True])
-async def test_its_address_is_shown_and_held_also_if_the_cloud_hides_the_network(hidden: bool) -> None:
+async def test_the_address_of_a_dbaas_is_shown_and_in_use_even_if_the_cloud_hides_the_network(hidden: bool) -> None:
     async with running_system() as system:
         await system.set_quirks(hiddenNetworking=hidden)
         await system.apply(*kinds.prerequisites(DBAAS), kinds.subject("ElasticIP"))
-        await system.apply(kinds.subject(DBAAS, elasticIPReference=ref("shop")))
-        await system.until(system.all_active)
+        await system.apply_until_active(kinds.subject(DBAAS, elasticIPReference=ref("shop")))
         await edit(system, DBAAS, "tags", ["other-tag"])
         await system.until(lambda: is_up_to_date(system, DBAAS))
         address = await system.status("ElasticIP", "shop")
@@ -60,16 +57,15 @@ async def test_its_address_is_shown_and_held_also_if_the_cloud_hides_the_network
 
 
 @pytest.mark.parametrize("kind", [DBAAS, "KaaS"])
-async def test_only_the_object_itself_can_ask_for_a_new_one(kind: str) -> None:
+async def test_only_the_annotation_of_the_object_itself_recreates_a_lost_resource(kind: str) -> None:
     async with running_system(environ={"ARUBA_ON_EXTERNAL_DELETE": "recreate", "ARUBA_LISTING_AGE": "10s"}) as system:
-        made = await create_for_edits(system, kind)
-        merge = MERGE_PATCH_HEADERS
-        (await system.kube.patch("/api/v1/namespaces/default", json=RECREATE, headers=merge)).raise_for_status()
-        await system.admin("DELETE", f"resources/{made}")
+        resource_id = await create_for_edits(system, kind)
+        await system.annotate("Namespace", "default", on_external_delete="recreate")
+        await system.admin("DELETE", f"resources/{resource_id}")
         await system.until(lambda: kinds.has_ready_reason(system, kind, "ExternallyDeleted"), within=200)
         await asyncio.sleep(120)
         assert "on-external-delete=recreate" in (await system.status(kind, "shop"))["message"]
         assert len(await kinds.create_requests(system, kind)) == 1
-        await system.patch(kind, "shop", RECREATE)
+        await system.annotate(kind, "shop", on_external_delete="recreate")
         await system.until(system.all_active)
         assert len(await kinds.create_requests(system, kind)) == 2

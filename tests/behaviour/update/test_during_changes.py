@@ -1,7 +1,7 @@
-"""Edits of every mutable field at a bad moment: the cloud is busy, the resource is being created, edits follow quickly,
-or the cloud rejects the change.
+"""Tests edits of every mutable field at a bad moment.
 
-No edit may be lost, and none may be reported as applied too early.
+The cloud is busy, the resource is being created, edits follow quickly, or the cloud rejects the change. No edit may be
+lost, and none may be reported as applied too early.
 """
 
 from __future__ import annotations
@@ -12,6 +12,8 @@ from typing import Any
 
 import pytest
 
+from hooks.aruba.model.annotations import owner_tag
+from tests.behaviour.create.test_concurrent_calls import SPEC_EDITS
 from tests.support import kinds
 from tests.support.backoff import assert_invalid_request_backoff, times_of
 from tests.support.checks import condition
@@ -28,10 +30,11 @@ from tests.support.edits import (
     is_up_to_date,
     prepare_for_edits,
 )
-from tests.support.go_operator import is_create_of, match_create
+from tests.support.go_operator import is_create_of
 from tests.support.history import History, recording
 from tests.support.kinds import live_subject, was_create_sent
 from tests.support.system import System, running_system
+from tests.support.tenants import until_ready_reason
 from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind
@@ -39,124 +42,126 @@ pytestmark = pytest.mark.every_kind
 STATEFUL = [(kind, field) for kind, field in EDITABLE_FIELDS if kind in kinds.STATEFUL]
 
 
-async def fulfilled(system: System, kind: str, made: str, field: str, value: Any) -> bool:
+async def is_applied(system: System, kind: str, resource_id: str, field: str, value: Any) -> bool:
     """Checks that the object is up to date, and that the cloud has the value."""
     if not await is_up_to_date(system, kind):
         return False
-    assert cloud_value(system, kind, made, field) == await as_cloud_value(system, field, value)
+    assert cloud_value(system, kind, resource_id, field) == await as_cloud_value(system, field, value)
     return True
 
 
 @pytest.mark.parametrize(("kind", "field"), STATEFUL)
-async def test_edited_while_the_cloud_is_busy(kind: str, field: str) -> None:
+async def test_an_edit_waits_while_the_cloud_is_busy(kind: str, field: str) -> None:
     """The platform is changing the resource. The operator waits and sends the edit in one request afterwards.
 
     An action may be rejected once, since there is no read before it. A Project shows no state.
     """
     value = edit_values(kind, field)[0]
     async with running_system() as system:
-        made = await create_for_edits(system, kind, field)
+        resource_id = await create_for_edits(system, kind, field)
         since = await last_call_number(system)
-        await system.admin("POST", f"resources/{made}", {"state": "Updating"})
+        await system.admin("POST", f"resources/{resource_id}", {"state": "Updating"})
         await edit(system, kind, field, value)
         await asyncio.sleep(25)
-        tried = [call["status"] for call in await system.writes(since)]
-        assert tried == [] or (field in ACTIONS and tried == [400])
+        attempts = [call["status"] for call in await system.writes(since)]
+        assert attempts == [] or (field in ACTIONS and attempts == [400])
         item = await live_subject(system, kind)
         assert item["status"]["phase"] == "Updating"
         assert condition(item, "Ready")["status"] == "False"
-        await system.admin("POST", f"resources/{made}", {"state": kinds.final_state(kind)})
-        await system.until(lambda: fulfilled(system, kind, made, field, value), within=60)
-        assert [call["status"] // 100 for call in (await system.writes(since))[len(tried) :]] == [2]
+        await system.admin("POST", f"resources/{resource_id}", {"state": kinds.final_state(kind)})
+        await system.until(lambda: is_applied(system, kind, resource_id, field, value), within=60)
+        assert [call["status"] // 100 for call in (await system.writes(since))[len(attempts) :]] == [2]
 
 
-async def writes_about(system: System, kind: str, made: str) -> list[str]:
+async def write_methods(system: System, kind: str, resource_id: str) -> list[str]:
     """Returns the methods of the accepted writes for the subject's resource, including its create."""
-    calls = [call for call in await system.writes() if is_create_of(call, kind) or f"/{made}" in call["path"]]
+    calls = [call for call in await system.writes() if is_create_of(call, kind) or f"/{resource_id}" in call["path"]]
     assert {call["status"] // 100 for call in calls} == {2}
     return [call["method"] for call in calls]
 
 
-def in_order(kind: str, field: str) -> tuple[Any, Any]:
+def two_new_values(kind: str, field: str) -> tuple[Any, Any]:
     """Returns two values. The second differs from the subject's."""
-    one, other = edit_values(kind, field)[:2]
-    return (other, one) if other == initial_value(kind, field) else (one, other)
+    first_value, second_value = edit_values(kind, field)[:2]
+    return (second_value, first_value) if second_value == initial_value(kind, field) else (first_value, second_value)
 
 
 @pytest.mark.parametrize(("kind", "field"), EDITABLE_FIELDS)
-async def test_edited_during_the_create(kind: str, field: str) -> None:
+async def test_an_edit_during_the_create_is_sent_afterwards(kind: str, field: str) -> None:
     """The first edit comes during the POST, the second while the platform is still creating the resource.
 
     The resource is created with the original value and then updated once, to the last value.
     """
-    first, last = in_order(kind, field)
+    first, last = two_new_values(kind, field)
     async with running_system() as system:
         item = await prepare_for_edits(system, kind, field)
-        await system.inject_faults({"match": match_create(kind), "then": {"delay": 2}})
+        await kinds.fail_creates(system, kind, {"delay": 2})
         if kind != "Project":
             await system.set_quirks(neverSettle=kind)
         await system.apply(item)
         await system.until(lambda: was_create_sent(system, kind))
         await edit(system, kind, field, last if kind == "Project" else first)
         await asyncio.sleep(10)
-        made = (await live_subject(system, kind))["status"]["resourceID"]
+        resource_id = (await live_subject(system, kind))["status"]["resourceID"]
         if kind != "Project":
             assert (await live_subject(system, kind))["status"]["phase"] == "Provisioning"
             await edit(system, kind, field, last)
             await asyncio.sleep(10)
-            assert await writes_about(system, kind, made) == ["POST"]
+            assert await write_methods(system, kind, resource_id) == ["POST"]
             await system.set_quirks(neverSettle=None)
-        await system.until(lambda: fulfilled(system, kind, made, field, last), within=60)
-        assert await writes_about(system, kind, made) == ["POST", "POST" if field in ACTIONS else "PUT"]
+        await system.until(lambda: is_applied(system, kind, resource_id, field, last), within=60)
+        assert await write_methods(system, kind, resource_id) == ["POST", "POST" if field in ACTIONS else "PUT"]
 
 
-def journeys(kind: str, field: str) -> list[list[Any]]:
+def edit_series(kind: str, field: str) -> list[list[Any]]:
     """Returns series of values to set quickly one after the other. A size can only grow."""
     if kinds.KINDS[kind].by_name[field].grows:
         return [list(edit_values(kind, field)) if field == "kubernetesVersion" else [50, 55, 60, 65]]
-    one, two, start = *edit_values(kind, field)[:2], "On" if field == "powerState" else initial_value(kind, field)
-    return [[one, start, two, start, one], [two, one, start]]
+    first_value, second_value = edit_values(kind, field)[:2]
+    start = "On" if field == "powerState" else initial_value(kind, field)
+    return [[first_value, start, second_value, start, first_value], [second_value, first_value, start]]
 
 
+@pytest.mark.sample(1)
 @pytest.mark.parametrize(("kind", "field"), EDITABLE_FIELDS)
-async def test_edited_several_times_in_a_row(kind: str, field: str) -> None:
+async def test_the_last_of_several_quick_edits_wins(kind: str, field: str) -> None:
     """The cloud gets the last value, with no more requests than edits."""
     async with running_system() as system:
-        made = await create_for_edits(system, kind, field)
-        for journey in journeys(kind, field):
+        resource_id = await create_for_edits(system, kind, field)
+        for series in edit_series(kind, field):
             since = await last_call_number(system)
-            for value in journey:
+            for value in series:
                 await edit(system, kind, field, value)
                 await asyncio.sleep(0.3)
-            await system.until(lambda last=journey[-1]: fulfilled(system, kind, made, field, last), within=60)
+            await system.until(lambda last=series[-1]: is_applied(system, kind, resource_id, field, last), within=60)
             count = len(await system.writes(since))
-            assert count <= len(journey)
+            assert count <= len(series)
             await asyncio.sleep(70)
-            assert await fulfilled(system, kind, made, field, journey[-1])
+            assert await is_applied(system, kind, resource_id, field, series[-1])
             assert len(await system.writes(since)) == count
 
 
-WRONG = {"title": "Bad Request", "status": 400, "errors": [{"field": "Name", "message": "is not liked today"}]}
+INVALID_REQUEST = {
+    "title": "Bad Request",
+    "status": 400,
+    "errors": [{"field": "Name", "message": "is not liked today"}],
+}
 
 
-def change_of(kind: str, field: str, made: str) -> Object:
+def match_change(kind: str, field: str, resource_id: str) -> Object:
     """Matches the request that changes a field, for faults."""
     if field in ACTIONS:
-        return {"method": "POST", "path": f"/{made}/{ACTIONS[field].name}$"}
+        return {"method": "POST", "path": f"/{resource_id}/{ACTIONS[field].name}$"}
     if field == "powerState":
-        return {"method": "POST", "path": f"/{made}/power"}
-    return {"method": "PUT", "path": f"/{made}$"}
+        return {"method": "POST", "path": f"/{resource_id}/power"}
+    return {"method": "PUT", "path": f"/{resource_id}$"}
 
 
-async def ready_reason(system: System, kind: str, wanted: str) -> bool:
-    return condition(await live_subject(system, kind), "Ready")["reason"] == wanted
-
-
-def told_true(history: History, kind: str, generation: int) -> list[datetime]:
+def ready_times(history: History, kind: str, generation: int) -> list[datetime]:
     """Returns the times at which the object was written as Ready for a generation."""
-    frames = history.of(kind, kinds.name(kind))
-    ready_at = [(frame.at, condition(frame.object, "Ready")) for frame in frames]
-    return [at for at, one in ready_at if one["status"] == "True" and one["observedGeneration"] >= generation]
+    versions = history.of(kind, kinds.name(kind))
+    ready_at = [(version.at, condition(version.object, "Ready")) for version in versions]
+    return [at for at, ready in ready_at if ready["status"] == "True" and ready["observedGeneration"] >= generation]
 
 
 @pytest.mark.parametrize(("kind", "field"), EDITABLE_FIELDS)
@@ -166,29 +171,34 @@ async def test_a_failed_change_is_reported(kind: str, field: str) -> None:
 
     A request that the cloud finds invalid is repeated with growing pauses until the spec changes.
     """
-    one, other = edit_values(kind, field)[:2]
+    first_value, second_value = edit_values(kind, field)[:2]
     async with running_system() as system:
-        made = await create_for_edits(system, kind, field)
+        resource_id = await create_for_edits(system, kind, field)
         since = await last_call_number(system)
-        before = cloud_value(system, kind, made, field)
+        before = cloud_value(system, kind, resource_id, field)
         await system.inject_faults(
-            {"match": change_of(kind, field, made), "times": 2, "then": {"status": 503}},
-            {"match": change_of(kind, field, made), "after": 1, "times": 9, "then": {"status": 400, "body": WRONG}},
+            {"match": match_change(kind, field, resource_id), "times": 2, "then": {"status": 503}},
+            {
+                "match": match_change(kind, field, resource_id),
+                "after": 1,
+                "times": 9,
+                "then": {"status": 400, "body": INVALID_REQUEST},
+            },
         )
         async with recording(system) as history:
-            await edit(system, kind, field, one)
-            await system.until(lambda: ready_reason(system, kind, "ApiUnreachable"), within=5)
+            await edit(system, kind, field, first_value)
+            await until_ready_reason(system, kind, "ApiUnreachable", within=5)
             item = await live_subject(system, kind)
             assert condition(item, "Ready")["status"] == "False"
             assert (item["status"]["phase"], "503" in item["status"]["message"]) == ("Updating", True)
-            assert cloud_value(system, kind, made, field) == before
-            await system.until(lambda: fulfilled(system, kind, made, field, one), within=90)
+            assert cloud_value(system, kind, resource_id, field) == before
+            await system.until(lambda: is_applied(system, kind, resource_id, field, first_value), within=90)
         calls = await system.writes(since)
         assert [call["status"] // 100 for call in calls] == [5, 5, 2]
-        assert min(told_true(history, kind, 2)) > datetime.fromisoformat(calls[-1]["time"])
+        assert min(ready_times(history, kind, 2)) > datetime.fromisoformat(calls[-1]["time"])
 
-        await edit(system, kind, field, other)
-        await system.until(lambda: ready_reason(system, kind, "ValidationFailed"), within=5)
+        await edit(system, kind, field, second_value)
+        await until_ready_reason(system, kind, "ValidationFailed", within=5)
         item = await live_subject(system, kind)
         assert (item["status"]["phase"], condition(item, "Stalled")["status"]) == ("Active", "True")
         assert "Name: is not liked today" in item["status"]["message"]
@@ -199,21 +209,36 @@ async def test_a_failed_change_is_reported(kind: str, field: str) -> None:
         grows = kinds.KINDS[kind].by_name[field].grows
         if field == "kubernetesVersion":
             return  # the simulator has no third version to go up to
-        for value in (70,) if grows else (one, other):
+        for value in (70,) if grows else (first_value, second_value):
             await edit(system, kind, field, value)
-            await system.until(lambda wanted=value: fulfilled(system, kind, made, field, wanted), within=20)
+            await system.until(lambda wanted=value: is_applied(system, kind, resource_id, field, wanted), within=20)
         assert [call["status"] // 100 for call in await system.writes(since)] == [5, 5, 2, *[4] * 9, 2]
 
 
+@pytest.mark.sample(2)
 @pytest.mark.parametrize("field", sorted(ACTIONS))
-async def test_an_edit_is_undone_before_the_first_lookup(field: str) -> None:
-    """What the request attached is the operator's own, so it is detached again."""
+async def test_an_attachment_that_is_undone_before_the_next_read_is_detached(field: str) -> None:
+    """The operator knows that its request attached the resource, so it detaches the resource again."""
     kind = "CloudServer"
     async with running_system() as system:
-        made = await create_for_edits(system, kind, field)
+        resource_id = await create_for_edits(system, kind, field)
         since, start = await last_call_number(system), initial_value(kind, field)
         await edit(system, kind, field, edit_values(kind, field)[0])
         await system.until(lambda: system.writes(since), every=0.05)
         await edit(system, kind, field, start)
         await asyncio.sleep(30)
-        assert await fulfilled(system, kind, made, field, start)
+        assert await is_applied(system, kind, resource_id, field, start)
+
+
+@pytest.mark.quick
+@pytest.mark.parametrize("kind", sorted(SPEC_EDITS))
+async def test_a_resource_that_got_the_tag_of_another_object_is_not_changed(kind: str) -> None:
+    """Before a change, the operator reads again who owns the resource, since its last lookup may be minutes old."""
+    async with running_system() as system:
+        resource = await kinds.create_subject(system, kind)
+        await asyncio.sleep(90)
+        await system.admin("POST", f"resources/{resource}", {"metadata": {"tags": [owner_tag("another")]}})
+        since = await last_call_number(system)
+        await system.patch(kind, kinds.name(kind), {"spec": SPEC_EDITS[kind]})
+        await asyncio.sleep(60)
+        assert await system.writes(since) == []

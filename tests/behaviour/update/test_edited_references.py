@@ -1,4 +1,4 @@
-"""A reference may get a new name. It must still lead to the resource that the object's own was created with."""
+"""Tests that a reference may get a new name, if it still leads to the same cloud resource."""
 
 from __future__ import annotations
 
@@ -15,11 +15,11 @@ from tests.support.manifests import name_of, ref
 from tests.support.system import System, running_system
 from tests.support.types import MERGE_PATCH_HEADERS, Object
 
-RESTORED = ("VolumeRestore", "volumeReference")
-"""It need not be the volume of the backup."""
+RESTORE_TARGET = ("VolumeRestore", "volumeReference")
+"""The volume that a restore writes to need not be the volume of its backup."""
 
 
-async def stand_in(system: System, original: Object, name: str, resource_id: str | None) -> None:
+async def apply_suspended_copy(system: System, original: Object, name: str, resource_id: str | None) -> None:
     """Creates a suspended copy of an object, with its status but this ID. Nothing is sent to the cloud for it."""
     annotations = {"arubacloud.com/suspend": "true"}
     copy = {key: deepcopy(original[key]) for key in ("apiVersion", "kind", "spec")}
@@ -27,30 +27,34 @@ async def stand_in(system: System, original: Object, name: str, resource_id: str
     await asyncio.sleep(2)
     status = {"status": original["status"] | {"resourceID": resource_id}}
     headers = MERGE_PATCH_HEADERS
-    answer = await system.kube.patch(f"{system.path(original)}/{name}/status", json=status, headers=headers)
-    assert answer.status_code == 200, answer.text
+    response = await system.kube.patch(f"{system.path(original)}/{name}/status", json=status, headers=headers)
+    assert response.status_code == 200, response.text
 
 
-def bound_references(kind: str) -> list[tuple[str, str]]:
+def immutable_references(kind: str) -> list[tuple[str, str]]:
     """Returns the references of the subject that no request changes, each with the kind that it leads to."""
     declared, spec = kinds.KINDS[kind], kinds.subject(kind)["spec"]
-    free = {*declared.mutable, *declared.replace.fields}
-    return [(f.name, f.to.kind) for f in declared.references if f.name in spec and f.name not in free and not f.seed]
+    changeable = {*declared.mutable, *declared.replace.fields}
+    return [
+        (field.name, field.to.kind)
+        for field in declared.references
+        if field.name in spec and field.name not in changeable and not field.seed
+    ]
 
 
 @pytest.mark.every_kind
-@pytest.mark.parametrize("kind", [kind for kind in kinds.ALL if bound_references(kind)])
+@pytest.mark.parametrize("kind", [kind for kind in kinds.ALL if immutable_references(kind)])
 async def test_a_reference_follows_a_new_name_but_not_another_resource(kind: str) -> None:
     async with running_system() as system:
         await kinds.create_subject(system, kind)
         since, before = await last_call_number(system), await kinds.live_subject(system, kind)
-        for turn, (field, target) in enumerate(bound_references(kind)):
+        for turn, (field, target) in enumerate(immutable_references(kind)):
             named = before["spec"][field]
-            if any(field in item["spec"] for item in kinds.prerequisites(kind)) and (kind, field) != RESTORED:
+            if any(field in item["spec"] for item in kinds.prerequisites(kind)) and (kind, field) != RESTORE_TARGET:
                 continue  # the other references must agree with it, which the validation checks
             original = await system.get(target, named["name"]) or {}
-            await stand_in(system, original, f"same-{turn}", original["status"]["resourceID"])
-            await stand_in(system, original, f"other-{turn}", "0123456789abcdef01234567")
+            await apply_suspended_copy(system, original, f"same-{turn}", original["status"]["resourceID"])
+            await apply_suspended_copy(system, original, f"other-{turn}", "0123456789abcdef01234567")
             for name, reason in (("other", "ChangeRefused"), ("missing", "WaitingForReferences"), ("same", "")):
                 await edit(system, kind, field, ref(f"{name}-{turn}"))
                 await asyncio.sleep(15)
@@ -66,19 +70,18 @@ async def test_a_reference_follows_a_new_name_but_not_another_resource(kind: str
 
 @pytest.mark.quick
 @pytest.mark.kinds("Subnet")
-async def test_a_refused_owner_does_not_take_the_object_along_when_it_is_deleted() -> None:
+async def test_the_deletion_of_a_refused_new_owner_does_not_delete_the_object() -> None:
     async with running_system() as system:
-        made = await kinds.create_subject(system, "Subnet")
+        resource_id = await kinds.create_subject(system, "Subnet")
         other = kinds.subject("VPC")
         other["metadata"]["name"] = "other"
-        await system.apply(other)
-        await system.until(system.all_active)
+        await system.apply_until_active(other)
         await edit(system, "Subnet", "vpcReference", ref(name_of(other)))
         await system.until(lambda: kinds.has_ready_reason(system, "Subnet", "ChangeRefused"))
         await system.delete("VPC", "other")
         await asyncio.sleep(120)
         assert await system.get("VPC", "other") is None
-        assert made in [row["id"] for row in await system.resources("Subnet")]
+        assert resource_id in [row["id"] for row in await system.resources("Subnet")]
 
 
 @pytest.mark.kinds("Backup")
@@ -93,6 +96,6 @@ async def test_a_copy_follows_the_rename_of_a_source_that_has_got_a_new_resource
         await asyncio.sleep(30)
         volume = await system.get("BlockStorage", "shop") or {}
         assert volume["status"]["resourceID"] != old
-        await stand_in(system, volume, "renamed", volume["status"]["resourceID"])
+        await apply_suspended_copy(system, volume, "renamed", volume["status"]["resourceID"])
         await edit(system, "Backup", "volumeReference", ref("renamed"))
         await system.until(lambda: is_up_to_date(system, "Backup"), within=10)

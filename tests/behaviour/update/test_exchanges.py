@@ -1,4 +1,4 @@
-"""One apply moves addresses, volumes or jobs between servers. It ends, and nothing is detached in vain."""
+"""Tests that one apply can move addresses, volumes or jobs between servers without a deadlock or a needless detach."""
 
 from __future__ import annotations
 
@@ -9,12 +9,13 @@ from typing import Any
 
 import pytest
 
-from hooks.aruba.model.annotations import PROTECTION, SUSPEND, TIMEOUT
 from tests.support import kinds
 from tests.support.checks import condition
 from tests.support.console import last_call_number
-from tests.support.manifests import ref
+from tests.support.faults import inject, matching
+from tests.support.manifests import name_of, ref
 from tests.support.resizing import OLD, servers
+from tests.support.shop import renamed
 from tests.support.stacks import stack_of
 from tests.support.system import CLOUD, System, running_system
 from tests.support.types import Object
@@ -23,14 +24,12 @@ from tests.unit.cli.test_plan_report import plan
 Layout = Mapping[str, str]
 """By server: a letter for its address and its data volume, or an empty text if it has neither."""
 SERVER = "CloudServer"
-BLIND = {"serverLinks": "null", "backLinks": "null"}
+HIDDEN_LINKS = {"serverLinks": "null", "backLinks": "null"}
+"""Quirks with which neither a server nor its attachments show each other."""
 START = {"a": "a", "b": "b"}
 SWAPPED = {"a": "b", "b": "a"}
 RESIZE = {"flavorName": OLD, "resizePolicy": "Replace"}
-
-
-def named(item: Object, name: str) -> Object:
-    return item | {"metadata": item["metadata"] | {"name": name}}
+SAMPLED = pytest.mark.sample(1)
 
 
 def server(name: str, letter: str, **spec: Any) -> Object:
@@ -39,11 +38,12 @@ def server(name: str, letter: str, **spec: Any) -> Object:
         "elasticIPReference": ref(f"address-{letter}") if letter else None,
         "dataVolumeReferences": [ref(f"data-{letter}")] if letter else [],
     }
-    return named(kinds.subject(SERVER, **attached | spec), f"server-{name}")
+    return renamed(kinds.subject(SERVER, **attached | spec), f"server-{name}")
 
 
 @asynccontextmanager
 async def with_servers(layout: Layout, **quirks: Any) -> AsyncIterator[System]:
+    """Starts a system with three addresses, three data volumes, and the servers of the layout."""
     async with running_system() as system:
         await system.set_quirks(**quirks)
         data = stack_of("full")[-2]
@@ -52,14 +52,15 @@ async def with_servers(layout: Layout, **quirks: Any) -> AsyncIterator[System]:
         )
         for letter in "abc":
             boot, address = kinds.subject("BlockStorage"), kinds.subject("ElasticIP")
-            await system.apply(named(boot, f"boot-{letter}"), named(address, f"address-{letter}"))
-            await system.apply(named(data, f"data-{letter}"))
+            await system.apply(renamed(boot, f"boot-{letter}"), renamed(address, f"address-{letter}"))
+            await system.apply(renamed(data, f"data-{letter}"))
         await apply(system, layout)
         await until_attached(system, layout)
         yield system
 
 
 async def apply(system: System, layout: Layout, **spec: Any) -> None:
+    """Creates or edits the servers of the layout."""
     for item in (server(name, letter, **spec) for name, letter in layout.items()):
         if await system.get(SERVER, item["metadata"]["name"]):
             await system.patch(SERVER, item["metadata"]["name"], {"spec": item["spec"]})
@@ -73,7 +74,10 @@ def attached(system: System) -> dict[str, set[str]]:
 
 
 def expected(layout: Layout) -> dict[str, set[str]]:
-    return {f"server-{name}": {f"address-{has}", f"data-{has}"} if has else set() for name, has in layout.items()}
+    return {
+        f"server-{name}": {f"address-{letter}", f"data-{letter}"} if letter else set()
+        for name, letter in layout.items()
+    }
 
 
 async def until_attached(system: System, layout: Layout) -> None:
@@ -89,18 +93,18 @@ async def until_attached(system: System, layout: Layout) -> None:
     ("before", "after", "spec", "quirks"),
     [
         (START, SWAPPED, {}, {}),
-        (START, SWAPPED, {}, BLIND),
-        (START, SWAPPED, RESIZE, {"serverLinks": "empty"}),
-        (START | {"c": "c"}, {"a": "b", "b": "c", "c": "a"}, {}, {"backLinks": "empty"}),
-        ({"a": "a", "b": ""}, {"b": "a", "a": ""}, RESIZE, BLIND),
-        ({"a": "a"}, {"b": "a", "a": "c"}, {}, {}),
+        pytest.param(START, SWAPPED, {}, HIDDEN_LINKS, marks=SAMPLED),
+        pytest.param(START, SWAPPED, RESIZE, {"serverLinks": "empty"}, marks=SAMPLED),
+        pytest.param(START | {"c": "c"}, {"a": "b", "b": "c", "c": "a"}, {}, {"backLinks": "empty"}, marks=SAMPLED),
+        ({"a": "a", "b": ""}, {"b": "a", "a": ""}, RESIZE, HIDDEN_LINKS),
+        pytest.param({"a": "a"}, {"b": "a", "a": "c"}, {}, {}, marks=SAMPLED),
     ],
     ids=["swap", "hidden links", "with a resize", "three servers", "move", "to a new server"],
 )
-async def test_an_exchange_ends(before: Layout, after: Layout, spec: Object, quirks: Object) -> None:
+async def test_an_exchange_of_attachments_finishes(before: Layout, after: Layout, spec: Object, quirks: Object) -> None:
     async with with_servers(before, **quirks) as system:
-        made = await plan(system, *(server(name, letter, **spec) for name, letter in after.items()))
-        assert made.data["problems"] == []
+        result = await plan(system, *(server(name, letter, **spec) for name, letter in after.items()))
+        assert result.data["problems"] == []
         await apply(system, after, **spec)
         await until_attached(system, after)
         assert len(await system.calls(method="DELETE")) == (len(before) if spec else 0)
@@ -109,14 +113,14 @@ async def test_an_exchange_ends(before: Layout, after: Layout, spec: Object, qui
 async def test_an_exchange_waits_for_a_suspended_server_and_ends_after_a_timeout() -> None:
     async with with_servers(START) as system:
         for name in START:
-            await system.patch(SERVER, f"server-{name}", {"metadata": {"annotations": {TIMEOUT: "30s"}}})
+            await system.annotate(SERVER, f"server-{name}", timeout="30s")
         await apply(system, {"a": "b"})
         await asyncio.sleep(60)
-        await system.patch(SERVER, "server-a", {"metadata": {"annotations": {SUSPEND: "true"}}})
+        await system.annotate(SERVER, "server-a", suspend="true")
         await apply(system, {"b": "a"})
         await asyncio.sleep(60)
         assert attached(system) == expected(START)
-        await system.patch(SERVER, "server-a", {"metadata": {"annotations": {SUSPEND: None}}})
+        await system.annotate(SERVER, "server-a", suspend=None)
         await until_attached(system, SWAPPED)
 
 
@@ -130,7 +134,7 @@ async def test_a_server_keeps_its_address_while_the_holder_waits_for_another_ser
 
 async def test_a_server_keeps_its_address_if_the_other_one_is_protected() -> None:
     async with with_servers(START) as system:
-        await system.patch("ElasticIP", "address-b", {"metadata": {"annotations": {PROTECTION: "true"}}})
+        await system.annotate("ElasticIP", "address-b", deletion_protection="true")
         await system.patch(SERVER, "server-b", {"spec": server("b", "a", dataVolumeReferences=[ref("data-a")])["spec"]})
         await system.patch(SERVER, "server-a", {"spec": {"elasticIPReference": ref("address-b")}})
         await asyncio.sleep(60)
@@ -139,27 +143,21 @@ async def test_a_server_keeps_its_address_if_the_other_one_is_protected() -> Non
 
 @pytest.mark.kinds(SERVER, "DBaaS")
 async def test_an_address_moves_to_another_kind_before_the_server_sees_it_free() -> None:
-    async with with_servers({"a": "a"}, **BLIND) as system:
-        cloud = system.net.hosts[CLOUD]
+    async with with_servers({"a": "a"}, **HIDDEN_LINKS) as system:
 
-        async def suspending(scope: Any, receive: Any, send: Any) -> None:
-            if scope["method"] == "POST" and "/cloudServers/" in scope["path"]:
-                system.net.hosts[CLOUD] = cloud
-                await system.patch(SERVER, "server-a", {"metadata": {"annotations": {SUSPEND: "true"}}})
-            await cloud(scope, receive, send)
+        async def suspend_once(cloud: Any, *request: Any) -> None:
+            injection.remove()
+            await system.annotate(SERVER, "server-a", suspend="true")
+            await cloud(*request)
 
-        system.net.hosts[CLOUD] = suspending
+        injection = inject(system.net, CLOUD, suspend_once, matching("POST", "/cloudServers/"))
         await apply(system, {"a": "a"}, elasticIPReference=ref("address-b"))
-        missing = [
-            item
-            for item in kinds.prerequisites("DBaaS")
-            if not await system.get(item["kind"], item["metadata"]["name"])
-        ]
+        missing = [item for item in kinds.prerequisites("DBaaS") if not await system.get(item["kind"], name_of(item))]
         await system.apply(*missing, kinds.subject("DBaaS", elasticIPReference=ref("address-a")))
         await asyncio.sleep(60)
         assert (await system.status("DBaaS", kinds.name("DBaaS")))["phase"] == "Active"
         since = await last_call_number(system)
-        await system.patch(SERVER, "server-a", {"metadata": {"annotations": {SUSPEND: None}}})
+        await system.annotate(SERVER, "server-a", suspend=None)
         await asyncio.sleep(60)
         assert await system.writes(since) == []
         assert condition(await system.get(SERVER, "server-a"), "Ready")["status"] == "True"
@@ -169,8 +167,7 @@ async def test_an_address_moves_to_another_kind_before_the_server_sees_it_free()
 async def test_two_jobs_swap_their_servers() -> None:
     async with with_servers(START, uniqueNames=True) as system:
         jobs = {name: kinds.subject("ScheduledJob", serverReference=ref(f"server-{name}")) for name in "ab"}
-        await system.apply(*(named(job, f"job-{name}") for name, job in jobs.items()))
-        await system.until(system.all_active)
+        await system.apply_until_active(*(renamed(job, f"job-{name}") for name, job in jobs.items()))
         for name, other in SWAPPED.items():
             await system.patch("ScheduledJob", f"job-{name}", {"spec": jobs[other]["spec"]})
         await system.until(system.all_active, within=100)

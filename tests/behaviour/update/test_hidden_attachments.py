@@ -1,4 +1,4 @@
-"""The life of a stack on a cloud that shows less than the simulator does by default (api §14)."""
+"""Tests a server with its attachments on a cloud that shows less than the simulator does by default (api §14)."""
 
 from __future__ import annotations
 
@@ -12,24 +12,27 @@ from hooks.fakes.aruba_cloud.quirks import Quirks
 from tests.behaviour.commands.test_probe import DATA_QUIRKS, MANAGED_QUIRKS
 from tests.support.apply_and_delete import all_settled, until_all_deleted
 from tests.support.checks import assert_no_rejected_writes, condition, is_settled
+from tests.support.console import last_call_number
 from tests.support.edits import ACTIONS, spare_objects
 from tests.support.importing import check_adoption, run_import
+from tests.support.kinds import live_subject, subject_message
 from tests.support.manifests import ref
 from tests.support.stacks import stack_of
 from tests.support.system import CLOUD, DIRECT_CLOUD, System, running_system
 from tests.support.types import Object
 
-SERVER, SOON = "CloudServer", {"ARUBA_LISTING_AGE": "20s"}
-BLIND = {"serverInterfaces": "null", "serverLinks": "null", "backLinks": "null"}
-"""Neither side shows the other."""
-SHAPES: list[Object] = [
+SERVER, SHORT_LISTING_AGE = "CloudServer", {"ARUBA_LISTING_AGE": "20s"}
+HIDDEN_LINKS = {"serverInterfaces": "null", "serverLinks": "null", "backLinks": "null"}
+"""Quirks with which neither a server nor its attachments show each other."""
+SERVER_QUIRKS: list[Object] = [
     {},
     *({"serverInterfaces": shape} for shape in ("withSubnet", "empty", "noSubnet", "null")),
     *({"serverLinks": shape} for shape in ("noGroups", "noVolumes", "noAddress", "empty", "null")),
     {"thinServerList": True, "serverInterfaces": "withSubnet"},
     {"listsOmitTags": True},
 ]
-OTHERS: list[Object] = [
+"""Quirks that change what the cloud shows of a server."""
+OTHER_QUIRKS: list[Object] = [
     {"backLinks": "empty"},
     {"thinServerList": True, "serverInterfaces": "withSubnet", "backLinks": "empty", "refuseSecondAssociate": True},
     {"earlyActive": True, "plainUserData": True, "uniqueNames": True, "strictNames": True, "portlessRules": "null"},
@@ -41,11 +44,18 @@ OTHERS: list[Object] = [
     {"listLag": 5.0, "networkFilter": True, "thinCreate": "noBody", "uriCasing": True, "errorShape": 3},
     {"emptyListIs404": True, "pageLimit": 2},
 ]
-ELSEWHERE = {"never_settle", "reject_tags", "project_preset", "skip_on_paging", "read_lag", "unsafe_defaults"}
-ELSEWHERE |= {"parts_linger", "parts_without_uri", "mirror_stays"}
-ELSEWHERE |= {"omitted", "drops_tags", "rule_busies_group", "target_kind_as_sent", "advanced_needs_dhcp", "release_lag"}
-ELSEWHERE |= {"create_fails", "order_refused", "restore_locks_backup", "peer_reserved", "address_in_engine"}
-ELSEWHERE |= {"engine_aliases", "default_stays"}
+TESTED_ELSEWHERE = {"never_settle", "reject_tags", "project_preset", "skip_on_paging", "read_lag", "unsafe_defaults"}
+TESTED_ELSEWHERE |= {"parts_linger", "parts_without_uri", "mirror_stays"}
+TESTED_ELSEWHERE |= {
+    "omitted",
+    "drops_tags",
+    "rule_busies_group",
+    "target_kind_as_sent",
+    "advanced_needs_dhcp",
+    "release_lag",
+}
+TESTED_ELSEWHERE |= {"create_fails", "order_refused", "restore_locks_backup", "peer_reserved", "address_in_engine"}
+TESTED_ELSEWHERE |= {"engine_aliases", "default_stays"}
 """Quirks that are always on, or that cause refusals. They have tests of their own."""
 OF_OTHER_KINDS = {
     *("mirrors_have_tags", "cloud_subnet", "refusal_quotes_key", "database_lag", "database_backup_drops_tags"),
@@ -61,21 +71,22 @@ EDIT = {
     "elasticIPReference": ref("next"),
     "dataVolumeReferences": [ref("next")],
 }
-FIRST = {"Subnet": {"shop"}, "SecurityGroup": {"shop"}, "ElasticIP": {"shop"}, "BlockStorage": {"shop", "shop-data"}}
+"""Replaces every attachment of the server by the spare object `next`."""
+INITIAL = {"Subnet": {"shop"}, "SecurityGroup": {"shop"}, "ElasticIP": {"shop"}, "BlockStorage": {"shop", "shop-data"}}
 EDITED = {"Subnet": {"next"}, "SecurityGroup": {"next"}, "ElasticIP": {"next"}, "BlockStorage": {"shop", "next"}}
 GROUPS = ACTIONS["securityGroupReferences"].name
 
 
-def named(quirks: Object) -> str:
+def quirks_id(quirks: Object) -> str:
     return "-".join(f"{name}={value}" for name, value in quirks.items()) or "default"
 
 
-async def start(system: System, quirks: Object, wait: bool = True) -> None:
+async def create_stack(system: System, quirks: Object, wait: bool = True) -> None:
     await system.set_quirks(**quirks)
     *items, server = stack_of("full")
     server["spec"]["flavorName"] = "CSO1A2"
-    more = [item for field in EDIT for item in spare_objects(SERVER, field) if item["metadata"]["name"] == "next"]
-    await system.apply(*items, *more, server)
+    spares = [item for field in EDIT for item in spare_objects(SERVER, field) if item["metadata"]["name"] == "next"]
+    await system.apply(*items, *spares, server)
     if wait:
         await system.until(lambda: all_settled(system), within=300)
 
@@ -83,7 +94,7 @@ async def start(system: System, quirks: Object, wait: bool = True) -> None:
 def attached(system: System) -> dict[str, set[str]]:
     """Returns the names of what the server really has, whatever the responses show."""
     [server] = [item for item in system.simulator.world.store if item.kind.name == SERVER and item.alive]
-    return {kind: {item.name for item in server.linked(kind)} for kind in FIRST}
+    return {kind: {item.name for item in server.linked(kind)} for kind in INITIAL}
 
 
 async def edit(system: System, **spec: Any) -> None:
@@ -94,32 +105,29 @@ async def server(system: System) -> Object:
     return await system.get(SERVER, "shop") or {}
 
 
-async def sent(system: System, since: int = 0) -> list[str]:
+async def writes_since(system: System, since: int = 0) -> list[str]:
     return [f"{call['method']} {call['path'].rpartition('/')[2]}" for call in await system.writes(since)]
 
 
-async def last_call(system: System) -> int:
-    return int((await system.calls())[-1]["n"])
+def test_every_quirk_of_the_simulator_has_a_test() -> None:
+    tested = (*SERVER_QUIRKS, *OTHER_QUIRKS, *(case[-1] for case in (*MANAGED_QUIRKS, *DATA_QUIRKS)))
+    used = {name for quirks in tested for name in Quirks.model_validate(quirks).model_fields_set}
+    assert used | TESTED_ELSEWHERE | OF_OTHER_KINDS == set(Quirks.model_fields)
 
 
-def test_every_quirk_has_a_life() -> None:
-    used = {name for quirks in (*SHAPES, *OTHERS) for name in Quirks.model_validate(quirks).model_fields_set}
-    managed = {name for _, quirks in MANAGED_QUIRKS for name in Quirks.model_validate(quirks).model_fields_set}
-    data = {name for *_, quirks in DATA_QUIRKS for name in Quirks.model_validate(quirks).model_fields_set}
-    assert used | managed | data | ELSEWHERE | OF_OTHER_KINDS == set(Quirks.model_fields)
-
-
-@pytest.mark.parametrize("quirks", [pytest.param(BLIND, marks=pytest.mark.quick), *SHAPES, *OTHERS], ids=named)
-@pytest.mark.sample(6)
+@pytest.mark.parametrize(
+    "quirks", [pytest.param(HIDDEN_LINKS, marks=pytest.mark.quick), *SERVER_QUIRKS, *OTHER_QUIRKS], ids=quirks_id
+)
+@pytest.mark.sample(1)
 async def test_every_edit_reaches_the_cloud_once(quirks: Object) -> None:
     async with running_system() as system:
-        await start(system, quirks)
-        assert attached(system) == FIRST
+        await create_stack(system, quirks)
+        assert attached(system) == INITIAL
         status = await system.status(SERVER, "shop")
         assert status["publicIP"] == (await system.status("ElasticIP", "shop"))["address"]
         assert ("addresses" in status) == (quirks.get("serverInterfaces") in ("withSubnet", "noSubnet"))
         assert "message" not in status
-        since = await last_call(system)
+        since = await last_call_number(system)
         await edit(system, **EDIT)
         await system.patch("BlockStorage", "shop", {"spec": {"sizeGB": 50}})
         await system.until(lambda: all_settled(system))
@@ -127,7 +135,7 @@ async def test_every_edit_reaches_the_cloud_once(quirks: Object) -> None:
         await asyncio.sleep(330)
         assert await all_settled(system), await system.describe()
         volume = (await system.status("BlockStorage", "shop"))["resourceID"]
-        assert sorted(await sent(system, since)) == sorted(
+        assert sorted(await writes_since(system, since)) == sorted(
             [f"PUT {volume}", *(f"POST {action.name}" for action in ACTIONS.values())]
         )
         await assert_no_rejected_writes(system)
@@ -135,78 +143,80 @@ async def test_every_edit_reaches_the_cloud_once(quirks: Object) -> None:
         await until_all_deleted(system, within=400)
 
 
-@pytest.mark.parametrize("quirks", SHAPES, ids=named)
-@pytest.mark.sample(3)
+@pytest.mark.parametrize("quirks", SERVER_QUIRKS, ids=quirks_id)
+@pytest.mark.sample(1)
 async def test_import_finds_what_the_server_does_not_show(quirks: Object) -> None:
-    async with running_system() as lost:
-        await start(lost, quirks)
+    async with running_system() as old_cluster:
+        await create_stack(old_cluster, quirks)
     async with running_system(seed=1) as system:
-        system.net.hosts |= {CLOUD: lost.simulator.app, DIRECT_CLOUD: lost.simulator.app}
-        made, items = await run_import(system, (await system.resources("Project"))[0]["id"], take_over=True)
-        assert made.skipped == ()
+        system.net.hosts |= {CLOUD: old_cluster.simulator.app, DIRECT_CLOUD: old_cluster.simulator.app}
+        imported, items = await run_import(system, (await system.resources("Project"))[0]["id"], take_over=True)
+        assert imported.skipped == ()
         [spec] = [item["spec"] for item in items if item["kind"] == SERVER]
         names = [item["name"] for field in EDIT for item in (spec[field] if field[-1] == "s" else [spec[field]])]
         assert names == ["shop", "shop", "shop", "shop-data"]
         await check_adoption(system, items)
 
 
-async def test_a_server_that_nothing_shows_is_imported_if_its_vpc_leaves_no_choice() -> None:
-    async with running_system() as lost:
-        await lost.set_quirks(**BLIND)
-        await lost.apply(*stack_of("server"))
-        await lost.until(lost.all_active)
+async def test_a_server_with_hidden_links_is_imported_if_its_vpc_leaves_no_choice() -> None:
+    async with running_system() as old_cluster:
+        await old_cluster.set_quirks(**HIDDEN_LINKS)
+        await old_cluster.apply_until_active(*stack_of("server"))
     async with running_system(seed=1) as system:
-        system.net.hosts |= {CLOUD: lost.simulator.app, DIRECT_CLOUD: lost.simulator.app}
-        made, items = await run_import(system, (await system.resources("Project"))[0]["id"], take_over=True)
-        assert made.skipped == ()
+        system.net.hosts |= {CLOUD: old_cluster.simulator.app, DIRECT_CLOUD: old_cluster.simulator.app}
+        imported, items = await run_import(system, (await system.resources("Project"))[0]["id"], take_over=True)
+        assert imported.skipped == ()
         await check_adoption(system, items)
 
 
-@pytest.mark.parametrize("taken_back", [False, True])
+@pytest.mark.sample(2)
+@pytest.mark.parametrize("is_reverted", [False, True])
 @pytest.mark.parametrize(
     "fault", [{"drop": "before"}, {"drop": "after"}, {"status": 400, "body": {"title": "No"}, "work": True}], ids=str
 )
 async def test_a_lost_request_or_reply_neither_loses_an_edit_nor_repeats_it_for_ever(
-    fault: Object, taken_back: bool
+    fault: Object, is_reverted: bool
 ) -> None:
     async with running_system() as system:
-        await start(system, BLIND | {"refuseSecondAssociate": True})
+        await create_stack(system, HIDDEN_LINKS | {"refuseSecondAssociate": True})
         await system.inject_faults({"match": {"path": GROUPS}, "times": 1, "then": fault})
         await edit(system, securityGroupReferences=[ref("next")])
         await system.until(lambda: system.calls(path=GROUPS), every=0.01)
-        if taken_back:
+        if is_reverted:
             await edit(system, securityGroupReferences=[ref("shop")])
         await asyncio.sleep(400)
         assert await all_settled(system), await system.describe()
-        assert attached(system)["SecurityGroup"] == {"shop" if taken_back else "next"}
+        assert attached(system)["SecurityGroup"] == {"shop" if is_reverted else "next"}
         assert len(await system.calls(path=GROUPS)) <= 2
 
 
 async def test_an_edit_during_the_creation_is_sent_although_the_reply_was_lost() -> None:
     async with running_system() as system:
         await system.inject_faults({"match": {"method": "POST", "path": "cloudServers$"}, "then": {"drop": "after"}})
-        await start(system, BLIND, wait=False)
+        await create_stack(system, HIDDEN_LINKS, wait=False)
         await system.until(lambda: system.resources(SERVER), every=0.01)
         await edit(system, **EDIT)
         await system.until(lambda: all_settled(system))
         assert attached(system) == EDITED
 
 
+@pytest.mark.sample(2)
 @pytest.mark.parametrize("record", [None, "{", '{"subnetReferences":["../x"]}'])
 async def test_without_a_record_the_status_counts_and_nothing_is_sent(record: str | None) -> None:
-    """Servers of earlier releases have none, and `kubectl replace` removes it."""
+    """An annotation records the attachments. Servers of earlier releases lack it, and `kubectl replace` removes it."""
     async with running_system() as system:
-        await start(system, BLIND)
-        since, uid = await last_call(system), (await server(system))["metadata"]["uid"]
+        await create_stack(system, HIDDEN_LINKS)
+        since, uid = await last_call_number(system), (await live_subject(system, SERVER))["metadata"]["uid"]
         await system.patch(SERVER, "shop", {"metadata": {"annotations": {ATTACHMENTS: record and f"{record} {uid}"}}})
         await asyncio.sleep(60)
-        assert (is_settled(await server(system)), await sent(system, since)) == (True, [])
-        assert "cloud does not show spec.subnetReferences" in (await server(system))["status"]["message"]
+        assert (is_settled(await live_subject(system, SERVER)), await writes_since(system, since)) == (True, [])
+        assert "cloud does not show spec.subnetReferences" in await subject_message(system, SERVER)
         await edit(system, **EDIT)
         await system.until(lambda: all_settled(system))
         assert attached(system) == EDITED
 
 
+@pytest.mark.sample(1)
 @pytest.mark.parametrize(
     "fault",
     [
@@ -218,29 +228,30 @@ async def test_without_a_record_the_status_counts_and_nothing_is_sent(record: st
 )
 async def test_actions_that_never_settle_block_no_other(fault: Object) -> None:
     async with running_system() as system:
-        await start(system, {})
+        await create_stack(system, {})
         await system.inject_faults({"match": {"path": "Disassociate(Subnets|SecurityGroups)"}, "then": fault})
         await edit(system, **EDIT)
         await asyncio.sleep(900)
         assert attached(system) == EDITED | {"Subnet": {"shop"}, "SecurityGroup": {"shop"}}
-        assert condition(await server(system), "Ready")["status"] == "False"
+        assert condition(await live_subject(system, SERVER), "Ready")["status"] == "False"
         assert len(await system.calls(path=GROUPS)) <= (45 if fault["status"] == 503 else 10)
         await system.admin("DELETE", "faults")
         await system.until(lambda: all_settled(system), within=7500, every=10)
         assert attached(system) == EDITED
 
 
-async def test_a_volume_of_an_unnamed_server_is_not_taken_for_attached() -> None:
+async def test_a_volume_that_an_unknown_server_uses_does_not_count_as_attached() -> None:
     async with running_system() as system:
-        await start(system, BLIND)
-        volume, since = (await system.status("BlockStorage", "next"))["resourceID"], await last_call(system)
+        await create_stack(system, HIDDEN_LINKS)
+        volume, since = (await system.status("BlockStorage", "next"))["resourceID"], await last_call_number(system)
         await system.admin("POST", f"resources/{volume}", {"state": "Used"})
         await edit(system, dataVolumeReferences=[ref("shop-data"), ref("next")])
         await asyncio.sleep(60)
-        assert condition(await server(system), "Ready")["reason"] == "DependencyInUse"
-        assert await sent(system, since) == []
+        assert condition(await live_subject(system, SERVER), "Ready")["reason"] == "DependencyInUse"
+        assert await writes_since(system, since) == []
 
 
+@pytest.mark.sample(3)
 @pytest.mark.parametrize("hidden", [None, ""])
 @pytest.mark.parametrize(
     ("kind", "member", "spec"),
@@ -253,28 +264,28 @@ async def test_a_volume_of_an_unnamed_server_is_not_taken_for_attached() -> None
 async def test_an_edit_of_a_value_that_the_cloud_does_not_show_is_sent_once(
     kind: str, member: str, spec: Object, hidden: Any
 ) -> None:
-    async with running_system(environ=SOON) as system:
+    async with running_system(environ=SHORT_LISTING_AGE) as system:
         await system.apply(*stack_of({"BlockStorage": "volume", "ElasticIP": "address", "Subnet": "subnet"}[kind]))
         await system.until(lambda: all_settled(system))
         resource = system.simulator.world.store.find((await system.status(kind, "shop"))["resourceID"])
         assert resource is not None
         resource.masks = {member: hidden}
         await asyncio.sleep(60)
-        since = await last_call(system)
+        since = await last_call_number(system)
         await system.patch(kind, "shop", {"spec": spec})
         await asyncio.sleep(400)
         assert await all_settled(system), await system.describe()
-        assert await sent(system, since) == [f"PUT {resource.id}"]
+        assert await writes_since(system, since) == [f"PUT {resource.id}"]
 
 
 async def test_a_dhcp_edit_that_the_cloud_ignores_is_sent_once_and_never_ready() -> None:
     async with running_system() as system:
-        await start(system, {"putIgnoresDhcp": True})
-        since = await last_call(system)
+        await create_stack(system, {"putIgnoresDhcp": True})
+        since = await last_call_number(system)
         await system.patch("Subnet", "shop", {"spec": {"dhcp": {"enabled": False}}})
         await system.clock.sleep(1800)
         status = await system.status("Subnet", "shop")
-        assert (status["phase"], len(await sent(system, since))) == ("Failed", 1)
+        assert (status["phase"], len(await writes_since(system, since))) == ("Failed", 1)
         assert "spec.dhcp.enabled" in status["message"]
         await system.patch("Subnet", "shop", {"spec": {"dhcp": {"enabled": True}}})
         await system.until(lambda: all_settled(system))

@@ -1,4 +1,7 @@
-"""A PUT of a cluster has all its pools. It must undo neither the autoscaler nor a person."""
+"""Tests that a PUT of a KaaS cluster, which has all its node pools, undoes neither the autoscaler nor a person.
+
+The operator owns, and may remove, only the pools that it has created.
+"""
 
 from __future__ import annotations
 
@@ -9,9 +12,10 @@ import pytest
 
 from tests.kinds.data.kaas import JOBS, MAIN
 from tests.support import kinds
-from tests.support.adoption import create_orphaned_resources, kind_and_name, with_resource_id
+from tests.support.adoption import create_orphaned_resources, kind_and_name, with_annotations, with_resource_id
 from tests.support.console import last_call_number
 from tests.support.edits import create_for_edits, edit, is_up_to_date, prepare_for_edits, try_patch
+from tests.support.kinds import delete_subject, until_message
 from tests.support.system import HOOKS, System, running_system
 from tests.support.types import Object
 from tests.unit.cli.test_plan_report import plan
@@ -19,13 +23,13 @@ from tests.unit.cli.test_plan_report import plan
 pytestmark = pytest.mark.kinds("KaaS")
 
 KAAS = "KaaS"
-SOON = {"ARUBA_LISTING_AGE": "10s"}
+SHORT_LISTING_AGE = {"ARUBA_LISTING_AGE": "10s"}
 SCALING = MAIN | {"autoscaling": {"min": 1, "max": 6}}
 REFUSAL = {"status": 400, "body": {"title": "Bad Request", "errors": [{"field": "Quota", "message": "exceeded"}]}}
 
 
-async def pools(system: System, made: str) -> dict[str, int]:
-    return {pool["name"]: pool["nodes"] for pool in await system.admin("GET", f"resources/{made}/pools")}
+async def node_counts(system: System, resource_id: str) -> dict[str, int]:
+    return {pool["name"]: pool["nodes"] for pool in await system.admin("GET", f"resources/{resource_id}/pools")}
 
 
 async def sent_pools(system: System) -> list[list[str]]:
@@ -33,56 +37,45 @@ async def sent_pools(system: System) -> list[list[str]]:
     return [[pool["name"] for pool in body["properties"]["nodePools"]] for body in bodies]
 
 
-async def at_console(system: System, made: str, name: str, nodes: int) -> None:
-    await system.admin("POST", f"resources/{made}/pools", {"name": name, "nodes": nodes})
+async def set_pool_in_console(system: System, resource_id: str, name: str, nodes: int) -> None:
+    await system.admin("POST", f"resources/{resource_id}/pools", {"name": name, "nodes": nodes})
 
 
-async def change(system: System, field: str, value: Any) -> None:
+async def edit_and_wait(system: System, field: str, value: Any) -> None:
     await edit(system, KAAS, field, value)
     await system.until(lambda: is_up_to_date(system, KAAS))
 
 
-async def told(system: System, text: str) -> None:
-    async def says() -> bool:
-        return text in (await system.status(KAAS, "shop")).get("message", "")
-
-    await system.until(says)
-
-
-async def omit(system: System, *members: str) -> None:
+async def hide_members(system: System, *members: str) -> None:
     await system.set_quirks(omitted=[{"kind": KAAS, "member": member} for member in members])
-
-
-async def next_put(system: System, then: Object) -> None:
-    await system.inject_faults({"match": {"method": "PUT"}, "times": 1, "then": then})
 
 
 @pytest.mark.quick
 async def test_neither_the_autoscaler_nor_a_person_is_undone() -> None:
     """The operator's last reading is older than both changes."""
     async with running_system() as system:
-        made = await create_for_edits(system, KAAS)
-        await change(system, "nodePools", [SCALING, JOBS])
-        await at_console(system, made, "main", 5)
-        await at_console(system, made, "theirs", 3)
-        await change(system, "nodePools", [SCALING])
-        assert await pools(system, made) == {"main": 5, "theirs": 3}
-        await told(system, "also has theirs at spec.nodePools, which the operator did not create")
-        await at_console(system, made, "main", 6)
-        await change(system, "tags", ["other-tag"])
-        await change(system, "kubernetesVersion", "1.33.2")
-        assert await pools(system, made) == {"main": 6, "theirs": 3}
+        resource_id = await create_for_edits(system, KAAS)
+        await edit_and_wait(system, "nodePools", [SCALING, JOBS])
+        await set_pool_in_console(system, resource_id, "main", 5)
+        await set_pool_in_console(system, resource_id, "theirs", 3)
+        await edit_and_wait(system, "nodePools", [SCALING])
+        assert await node_counts(system, resource_id) == {"main": 5, "theirs": 3}
+        await until_message(system, KAAS, "also has theirs at spec.nodePools, which the operator did not create")
+        await set_pool_in_console(system, resource_id, "main", 6)
+        await edit_and_wait(system, "tags", ["other-tag"])
+        await edit_and_wait(system, "kubernetesVersion", "1.33.2")
+        assert await node_counts(system, resource_id) == {"main": 6, "theirs": 3}
         status = await system.status(KAAS, "shop")
         assert (status["nodes"], status["kubernetesVersion"]) == (9, "1.33.2")
 
 
 async def test_the_count_of_a_scaling_pool_is_no_difference_and_follows_new_bounds() -> None:
-    async with running_system(environ=SOON) as system:
-        made = await create_for_edits(system, KAAS)
-        await change(system, "nodePools", [SCALING])
+    async with running_system(environ=SHORT_LISTING_AGE) as system:
+        resource_id = await create_for_edits(system, KAAS)
+        await edit_and_wait(system, "nodePools", [SCALING])
         since = await last_call_number(system)
-        await at_console(system, made, "main", 6)
-        await change(system, "nodePools", [SCALING | {"nodes": 3}])
+        await set_pool_in_console(system, resource_id, "main", 6)
+        await edit_and_wait(system, "nodePools", [SCALING | {"nodes": 3}])
         await asyncio.sleep(60)
         assert await system.writes(since) == []
         for pool, nodes in (
@@ -90,133 +83,131 @@ async def test_the_count_of_a_scaling_pool_is_no_difference_and_follows_new_boun
             (SCALING | {"autoscaling": {"min": 1, "max": 4}}, 4),
             (MAIN, 2),
         ):
-            await change(system, "nodePools", [pool])
-            assert await pools(system, made) == {"main": nodes}
+            await edit_and_wait(system, "nodePools", [pool])
+            assert await node_counts(system, resource_id) == {"main": nodes}
 
 
 async def test_no_put_for_what_somebody_has_done_meanwhile() -> None:
     async with running_system() as system:
-        made = await create_for_edits(system, KAAS)
+        resource_id = await create_for_edits(system, KAAS)
         await asyncio.sleep(30)
         since = await last_call_number(system)
-        await at_console(system, made, "main", 3)
-        await change(system, "nodePools", [MAIN | {"nodes": 3}])
+        await set_pool_in_console(system, resource_id, "main", 3)
+        await edit_and_wait(system, "nodePools", [MAIN | {"nodes": 3}])
         assert await system.writes(since) == []
 
 
 @pytest.mark.parametrize("killed", [False, True])
-async def test_a_pool_is_ours_although_the_reply_was_lost(killed: bool) -> None:
+async def test_the_operator_owns_a_pool_although_the_response_was_lost(killed: bool) -> None:
     async with running_system() as system:
-        made = await create_for_edits(system, KAAS)
+        resource_id = await create_for_edits(system, KAAS)
         await system.set_quirks(neverSettle=KAAS)
-        await next_put(system, {"drop": "after", "delay": 1})
+        await system.inject_faults({"match": {"method": "PUT"}, "times": 1, "then": {"drop": "after", "delay": 1}})
         await edit(system, KAAS, "nodePools", [MAIN, JOBS])
         await system.until(lambda: system.calls(method="PUT"), every=0.01)
         if killed:
             system.net.cut(HOOKS)
         await asyncio.sleep(3)
-        assert "jobs" in await pools(system, made)
+        assert "jobs" in await node_counts(system, resource_id)
         await edit(system, KAAS, "nodePools", [MAIN])
         if killed:
             system.operator.limiter.cancel_all()
             system.start_hooks()
         await system.set_quirks(neverSettle=None)
         await system.until(lambda: is_up_to_date(system, KAAS), within=400)
-        await asyncio.sleep(400)
-        assert await pools(system, made) == {"main": 2}
+        await asyncio.sleep(330)  # until the next periodic read of the cloud
+        assert await node_counts(system, resource_id) == {"main": 2}
 
 
-async def test_a_pool_of_the_create_is_ours_although_the_spec_dropped_it_at_once() -> None:
+async def test_the_operator_owns_a_pool_of_the_create_although_the_spec_dropped_it_at_once() -> None:
     async with running_system() as system:
         await prepare_for_edits(system, KAAS)
-        await system.inject_faults(
-            {"match": {"method": "POST", "path": "kaas$"}, "times": 1, "then": {"drop": "after"}}
-        )
+        await kinds.fail_creates(system, KAAS, {"drop": "after"}, times=1)
         await system.apply(kinds.subject(KAAS, nodePools=[MAIN, JOBS]))
         await system.until(lambda: kinds.was_create_sent(system, KAAS), every=0.01)
-        await change(system, "nodePools", [MAIN])
-        assert await pools(system, (await system.status(KAAS, "shop"))["resourceID"]) == {"main": 2}
+        await edit_and_wait(system, "nodePools", [MAIN])
+        assert await node_counts(system, (await system.status(KAAS, "shop"))["resourceID"]) == {"main": 2}
 
 
 @pytest.mark.parametrize("history", ["replaced", "removed", "lost", "refused", "named"])
-async def test_a_persons_pool_stays_whatever_its_name_once_meant(history: str) -> None:
-    async with running_system(environ=SOON) as system:
-        made = await create_for_edits(system, KAAS)
+async def test_a_pool_from_the_console_is_kept_whatever_its_name_once_meant(history: str) -> None:
+    """The operator once created the pool `jobs`, tried to create it, or found it in the spec."""
+    async with running_system(environ=SHORT_LISTING_AGE) as system:
+        resource_id = await create_for_edits(system, KAAS)
         if history in ("replaced", "removed"):
-            await change(system, "nodePools", [MAIN, JOBS])
+            await edit_and_wait(system, "nodePools", [MAIN, JOBS])
         if history in ("lost", "refused"):
             await system.inject_faults(
                 {"match": {"method": "PUT"}, "then": {"drop": "before"} if history == "lost" else REFUSAL}
             )
             await edit(system, KAAS, "nodePools", [MAIN, JOBS])
-            await told(system, "Change failed")
+            await until_message(system, KAAS, "Change failed")
         if history in ("removed", "lost"):
-            await change(system, "nodePools", [MAIN])
+            await edit_and_wait(system, "nodePools", [MAIN])
         await system.admin("DELETE", "faults")
-        await system.admin("DELETE", f"resources/{made}/pools/jobs")
-        theirs = {"name": "jobs", "nodes": 1, "instance": "K4A8", "dataCenter": "ITBG-2"}
-        await system.admin("POST", f"resources/{made}/pools", theirs)
+        await system.admin("DELETE", f"resources/{resource_id}/pools/jobs")
+        foreign_pool = {"name": "jobs", "nodes": 1, "instance": "K4A8", "dataCenter": "ITBG-2"}
+        await system.admin("POST", f"resources/{resource_id}/pools", foreign_pool)
         if history == "named":
-            await change(system, "nodePools", [MAIN, JOBS])
-        await change(system, "nodePools", [MAIN | {"nodes": 3}])
-        assert await pools(system, made) == {"main": 3, "jobs": 1}
+            await edit_and_wait(system, "nodePools", [MAIN, JOBS])
+        await edit_and_wait(system, "nodePools", [MAIN | {"nodes": 3}])
+        assert await node_counts(system, resource_id) == {"main": 3, "jobs": 1}
 
 
-async def test_no_pool_of_an_adopted_cluster_is_ours_also_after_a_create_that_failed() -> None:
+async def fail_create_beside_older_cluster(system: System, *hidden_members: str) -> str:
+    """Creates a cluster without an object, and an object whose own create is refused. Returns the cluster's ID."""
+    *others, cluster = items = [*kinds.prerequisites(KAAS), kinds.subject(KAAS, nodePools=[MAIN, JOBS])]
+    ids = await create_orphaned_resources(system, *items)
+    if hidden_members:
+        await hide_members(system, *hidden_members)
+        await asyncio.sleep(300)  # the cluster must be clearly older than the object
+    await system.apply(*(with_resource_id(item, ids[kind_and_name(item)]) for item in others))
+    await system.apply(with_annotations(cluster, resource_name="another"))
+    await until_message(system, KAAS, "Set spec.nodeCIDR")
+    return ids[KAAS, "shop"]
+
+
+async def test_the_operator_owns_no_pool_of_an_adopted_cluster_even_after_a_failed_create() -> None:
     async with running_system() as system:
-        items = [*kinds.prerequisites(KAAS), kinds.subject(KAAS, nodePools=[MAIN, JOBS])]
-        ids = await create_orphaned_resources(system, *items)
-        await system.apply(*(with_resource_id(item, ids[kind_and_name(item)]) for item in items[:-1]))
-        items[-1]["metadata"]["annotations"] = {"arubacloud.com/resource-name": "another"}
-        await system.apply(items[-1])
-        await told(system, "Set spec.nodeCIDR")
-        named = {"arubacloud.com/resource-id": ids[KAAS, "shop"], "arubacloud.com/adoption-policy": "always"}
-        await system.patch(KAAS, "shop", {"metadata": {"annotations": named | {"arubacloud.com/resource-name": None}}})
-        await change(system, "nodePools", [MAIN | {"nodes": 3}])
-        assert await pools(system, ids[KAAS, "shop"]) == {"main": 3, "jobs": 1}
+        resource_id = await fail_create_beside_older_cluster(system)
+        await system.annotate(KAAS, "shop", resource_id=resource_id, adoption_policy="always", resource_name=None)
+        await edit_and_wait(system, "nodePools", [MAIN | {"nodes": 3}])
+        assert await node_counts(system, resource_id) == {"main": 3, "jobs": 1}
         assert (await system.status(KAAS, "shop"))["origin"] == "Adopted"
 
 
-async def test_the_pools_of_a_confirmed_create_are_ours_without_tags_and_dates() -> None:
+async def test_the_operator_owns_the_pools_of_a_confirmed_create_without_tags_and_dates() -> None:
     async with running_system() as system:
-        await omit(system, "metadata.tags", "metadata.creationDate", "properties.nodePools.creationDate")
-        made = await create_for_edits(system, KAAS)
-        await at_console(system, made, "theirs", 3)
-        await change(system, "nodePools", [JOBS])
-        assert await pools(system, made) == {"theirs": 3, "jobs": 1}
+        await hide_members(system, "metadata.tags", "metadata.creationDate", "properties.nodePools.creationDate")
+        resource_id = await create_for_edits(system, KAAS)
+        await set_pool_in_console(system, resource_id, "theirs", 3)
+        await edit_and_wait(system, "nodePools", [JOBS])
+        assert await node_counts(system, resource_id) == {"theirs": 3, "jobs": 1}
 
 
 @pytest.mark.parametrize("evidence", ["uid", "metadata.name", "metadata.creationDate", "nodePools.creationDate"])
-async def test_a_written_created_id_does_not_make_the_pools_of_an_older_cluster_ours(evidence: str) -> None:
+async def test_a_forged_created_id_gives_the_operator_no_pool_of_an_older_cluster(evidence: str) -> None:
     """A refused create has announced both pools. Only `evidence` shows that it did not create the cluster."""
     async with running_system() as system:
-        items = [*kinds.prerequisites(KAAS), kinds.subject(KAAS, nodePools=[MAIN, JOBS])]
-        ids = await create_orphaned_resources(system, *items)
-        made = ids[KAAS, "shop"]
         members = ("metadata.tags", "metadata.name", "metadata.creationDate", "properties.nodePools.creationDate")
-        await omit(system, *(member for member in members if not member.endswith(evidence)))
-        await asyncio.sleep(300)
-        await system.apply(*(with_resource_id(item, ids[kind_and_name(item)]) for item in items[:-1]))
-        items[-1]["metadata"]["annotations"] = {"arubacloud.com/resource-name": "another"}
-        await system.apply(items[-1])
-        await told(system, "Set spec.nodeCIDR")
-        named = {"arubacloud.com/resource-id": made, "arubacloud.com/adoption-policy": "always"}
-        await system.patch(KAAS, "shop", {"metadata": {"annotations": named}})
+        hidden = [member for member in members if not member.endswith(evidence)]
+        resource_id = await fail_create_beside_older_cluster(system, *hidden)
+        await system.annotate(KAAS, "shop", resource_id=resource_id, adoption_policy="always")
         await system.until(lambda: is_up_to_date(system, KAAS))
         uid = "copied" if evidence == "uid" else (await system.get(KAAS, "shop"))["metadata"]["uid"]
-        await system.patch(KAAS, "shop", {"metadata": {"annotations": {"arubacloud.com/created-id": f"{made} {uid}"}}})
-        await change(system, "nodePools", [MAIN | {"nodes": 3}])
-        assert await pools(system, made) == {"main": 3, "jobs": 1}
+        await system.annotate(KAAS, "shop", created_id=f"{resource_id} {uid}")
+        await edit_and_wait(system, "nodePools", [MAIN | {"nodes": 3}])
+        assert await node_counts(system, resource_id) == {"main": 3, "jobs": 1}
 
 
-@pytest.mark.parametrize("shown", [None, [], [{"name": "main", "nodes": 2}]])
-async def test_nothing_is_sent_while_the_cloud_hides_pools(shown: Any) -> None:
+@pytest.mark.parametrize("cloud_pools", [None, [], [{"name": "main", "nodes": 2}]])
+async def test_nothing_is_sent_while_the_cloud_hides_pools(cloud_pools: Any) -> None:
     async with running_system() as system:
-        made = await create_for_edits(system, KAAS)
+        resource_id = await create_for_edits(system, KAAS)
         since = await last_call_number(system)
-        await system.admin("POST", f"resources/{made}", {"properties": {"nodePools": shown}})
+        await system.admin("POST", f"resources/{resource_id}", {"properties": {"nodePools": cloud_pools}})
         await edit(system, KAAS, "tags", ["other-tag"])
-        await told(system, "does not show all of spec.nodePools")
+        await until_message(system, KAAS, "does not show all of spec.nodePools")
         assert await system.writes(since) == []
 
 
@@ -224,39 +215,39 @@ async def test_nothing_is_sent_while_the_cloud_hides_pools(shown: Any) -> None:
 async def test_a_cluster_is_ready_without_the_autoscaling_of_a_pool_and_an_edit_names_the_member(member: str) -> None:
     async with running_system() as system:
         await prepare_for_edits(system, KAAS)
-        await omit(system, f"properties.nodePools.{member}")
+        await hide_members(system, f"properties.nodePools.{member}")
         await system.apply(kinds.subject(KAAS, nodePools=[SCALING, JOBS]))
         await system.until(lambda: is_up_to_date(system, KAAS))
         status = await system.status(KAAS, "shop")
-        theirs = {"name": "theirs", "nodes": 3, "autoscaling": True, "minCount": 0, "maxCount": 9}
-        await system.admin("POST", f"resources/{status['resourceID']}/pools", theirs)
+        foreign_pool = {"name": "theirs", "nodes": 3, "autoscaling": True, "minCount": 0, "maxCount": 9}
+        await system.admin("POST", f"resources/{status['resourceID']}/pools", foreign_pool)
         await edit(system, KAAS, "nodePools", [MAIN])
-        await told(system, f"(properties.nodePools.{member} missing)")
+        await until_message(system, KAAS, f"(properties.nodePools.{member} missing)")
         assert (status["nodes"], await sent_pools(system)) == (3, [])
-        await omit(system)
+        await hide_members(system)
         await system.until(lambda: is_up_to_date(system, KAAS), within=400)
-        shown = await system.admin("GET", f"resources/{status['resourceID']}/pools")
-        assert {pool["name"]: pool["autoscaling"] for pool in shown} == {"main": False, "theirs": True}
+        cloud_pools = await system.admin("GET", f"resources/{status['resourceID']}/pools")
+        assert {pool["name"]: pool["autoscaling"] for pool in cloud_pools} == {"main": False, "theirs": True}
 
 
 async def test_no_put_clears_a_hidden_allow_list_that_the_spec_has() -> None:
-    async with running_system(environ=SOON) as system:
-        await omit(system, "properties.apiServerAccessProfile.authorizedIpRanges")
-        made = await create_for_edits(system, KAAS)
-        await at_console(system, made, "main", 4)
+    async with running_system(environ=SHORT_LISTING_AGE) as system:
+        await hide_members(system, "properties.apiServerAccessProfile.authorizedIpRanges")
+        resource_id = await create_for_edits(system, KAAS)
+        await set_pool_in_console(system, resource_id, "main", 4)
         await system.until(lambda: system.calls(method="PUT"))
-        await change(system, "tags", ["other-tag"])
+        await edit_and_wait(system, "tags", ["other-tag"])
         bodies = [call["requestBody"]["properties"] for call in await system.calls(method="PUT")]
         assert {tuple(body["apiServerAccessProfile"]["authorizedIpRanges"]) for body in bodies} == {("192.0.2.0/24",)}
 
 
-async def test_other_shapes_of_a_cluster() -> None:
+async def test_pools_are_replaced_although_the_cloud_shows_the_cluster_in_another_shape() -> None:
     async with running_system() as system:
         await system.set_quirks(thinCluster=True, poolsMisnamed=True, putResetsOmitted=True)
-        made = await create_for_edits(system, KAAS)
-        await change(system, "nodePools", [JOBS])
+        resource_id = await create_for_edits(system, KAAS)
+        await edit_and_wait(system, "nodePools", [JOBS])
         await asyncio.sleep(400)
-        assert (await pools(system, made), len(await system.calls(method="PUT"))) == ({"jobs": 1}, 2)
+        assert (await node_counts(system, resource_id), len(await system.calls(method="PUT"))) == ({"jobs": 1}, 2)
 
 
 async def test_a_removal_that_the_cloud_ignores_is_sent_once() -> None:
@@ -270,12 +261,12 @@ async def test_a_removal_that_the_cloud_ignores_is_sent_once() -> None:
 
 async def test_a_pool_is_removed_only_when_the_cluster_is_ready_with_the_new_one() -> None:
     async with running_system() as system:
-        made = await create_for_edits(system, KAAS)
+        resource_id = await create_for_edits(system, KAAS)
         await system.set_quirks(neverSettle=KAAS)
         await edit(system, KAAS, "nodePools", [JOBS])
-        await told(system, "Only then does the operator remove nodePools[main]")
+        await until_message(system, KAAS, "Only then does the operator remove nodePools[main]")
         await asyncio.sleep(200)
-        assert await pools(system, made) == {"main": 2, "jobs": 1}
+        assert await node_counts(system, resource_id) == {"main": 2, "jobs": 1}
         [event] = await system.event_messages(reason="Changing")
         assert ("nodePools[jobs]" in event, "nodePools[main]" in event) == (True, False)
         await system.set_quirks(neverSettle=None)
@@ -286,13 +277,13 @@ async def test_a_pool_is_removed_only_when_the_cluster_is_ready_with_the_new_one
 @pytest.mark.parametrize("then", [REFUSAL, {"status": 200, "body": {}}], ids=["refused", "ignored"])
 async def test_the_old_pool_is_kept_if_the_cloud_does_not_add_the_new_one(then: Object) -> None:
     async with running_system() as system:
-        made = await create_for_edits(system, KAAS)
+        resource_id = await create_for_edits(system, KAAS)
         await system.inject_faults({"match": {"method": "PUT"}, "then": then})
         await edit(system, KAAS, "nodePools", [JOBS])
         await asyncio.sleep(700)
         assert {tuple(names) for names in await sent_pools(system)} == {("main", "jobs")}
-        await change(system, "nodePools", [MAIN])
-        assert await pools(system, made) == {"main": 2}
+        await edit_and_wait(system, "nodePools", [MAIN])
+        assert await node_counts(system, resource_id) == {"main": 2}
 
 
 async def test_plan_says_what_happens_to_a_pool() -> None:
@@ -309,16 +300,16 @@ async def test_plan_says_what_happens_to_a_pool() -> None:
 
 
 async def test_drift_names_the_pool_and_the_field() -> None:
-    async with running_system(environ=SOON) as system:
-        made = await create_for_edits(system, KAAS)
-        await system.patch(KAAS, "shop", {"metadata": {"annotations": {"arubacloud.com/drift-policy": "report"}}})
-        await at_console(system, made, "main", 4)
-        await told(system, "Drift: spec.nodePools[main].nodes is 2, the cloud has 4. ")
+    async with running_system(environ=SHORT_LISTING_AGE) as system:
+        resource_id = await create_for_edits(system, KAAS)
+        await system.annotate(KAAS, "shop", drift_policy="report")
+        await set_pool_in_console(system, resource_id, "main", 4)
+        await until_message(system, KAAS, "Drift: spec.nodePools[main].nodes is 2, the cloud has 4. ")
 
 
-async def test_bad_input_names_the_field_and_the_next_edit_mends_it() -> None:
+async def test_bad_input_names_the_field_and_the_next_edit_corrects_it() -> None:
     async with running_system() as system:
-        made = await create_for_edits(system, KAAS)
+        resource_id = await create_for_edits(system, KAAS)
         for field, value, text in (
             ("nodePools", [MAIN | {"nodes": 0}], "spec.nodePools[main] needs at least 1 node"),
             ("nodePools", [MAIN | {"autoscaling": {"min": 3, "max": 2}}], "autoscaling.min is above max"),
@@ -327,51 +318,53 @@ async def test_bad_input_names_the_field_and_the_next_edit_mends_it() -> None:
             ("kubernetesVersion", "1.99.0", "does not offer spec.kubernetesVersion 1.99.0"),
         ):
             await edit(system, KAAS, field, value)
-            await told(system, text)
-            await change(system, field, kinds.subject(KAAS)["spec"][field])
-        assert await pools(system, made) == {"main": 2}
+            await until_message(system, KAAS, text)
+            await edit_and_wait(system, field, kinds.subject(KAAS)["spec"][field])
+        assert await node_counts(system, resource_id) == {"main": 2}
         for wrong in ([], [MAIN, MAIN]):
             assert (await try_patch(system, KAAS, {"nodePools": wrong})).status_code == 422
 
 
 async def test_versions_and_redundancy_only_go_up() -> None:
-    async with running_system(environ=SOON) as system:
-        made = await create_for_edits(system, KAAS)
-        await change(system, "highAvailability", True)
+    async with running_system(environ=SHORT_LISTING_AGE) as system:
+        resource_id = await create_for_edits(system, KAAS)
+        await edit_and_wait(system, "highAvailability", True)
         for spec in ({"kubernetesVersion": "1.9.9"}, {"kubernetesVersion": "1.32.2"}, {"highAvailability": False}):
             refusal = await try_patch(system, KAAS, spec)
             assert (refusal.status_code, f"{next(iter(spec))} can only" in refusal.text) == (422, True)
-        await change(system, "highAvailability", None)
-        await system.admin("POST", f"resources/{made}", {"properties": {"kubernetesVersion": {"value": "1.34.1"}}})
-        await told(system, "set spec.kubernetesVersion to 1.34.1")
-        await change(system, "tags", ["other-tag"])
+        await edit_and_wait(system, "highAvailability", None)
+        await system.admin(
+            "POST", f"resources/{resource_id}", {"properties": {"kubernetesVersion": {"value": "1.34.1"}}}
+        )
+        await until_message(system, KAAS, "set spec.kubernetesVersion to 1.34.1")
+        await edit_and_wait(system, "tags", ["other-tag"])
         sent = (await system.calls(method="PUT"))[-1]["requestBody"]["properties"]
         assert (sent["kubernetesVersion"], sent["ha"]) == ({"value": "1.34.1"}, True)
 
 
-@pytest.mark.parametrize("asked", [False, True])
-async def test_the_addresses_of_load_balancers_go_only_on_request(asked: bool) -> None:
+@pytest.mark.parametrize("is_requested", [False, True])
+async def test_the_addresses_of_load_balancers_are_deleted_only_on_request(is_requested: bool) -> None:
     async with running_system() as system:
-        made = await create_for_edits(system, KAAS)
+        resource_id = await create_for_edits(system, KAAS)
         project = (await system.status("Project", "shop"))["resourceID"]
         address = await system.admin("POST", "resources", {"kind": "ElasticIP", "projectId": project, "name": "front"})
-        await system.admin("POST", f"resources/{made}", {"uses": [address["id"]]})
-        await change(system, "deleteLoadBalancerIPs", asked)
-        await system.delete(KAAS, "shop")
-        await system.until(lambda: kinds.is_subject_gone(system, KAAS))
-        assert (len(await system.resources("ElasticIP")), await system.calls(method="PUT")) == (0 if asked else 1, [])
+        await system.admin("POST", f"resources/{resource_id}", {"uses": [address["id"]]})
+        await edit_and_wait(system, "deleteLoadBalancerIPs", is_requested)
+        await delete_subject(system, KAAS)
+        assert len(await system.resources("ElasticIP")) == (0 if is_requested else 1)
+        assert await system.calls(method="PUT") == ([])
 
 
 async def test_an_edit_keeps_an_upgrade_that_was_scheduled_in_the_console() -> None:
     async with running_system() as system:
-        made = await create_for_edits(system, KAAS)
+        resource_id = await create_for_edits(system, KAAS)
         running = (await system.status(KAAS, "shop"))["kubernetesVersion"]
         scheduled = {"value": running, "upgradeTo": {"value": "1.34.1", "scheduledAt": "2040-01-01T03:00:00Z"}}
-        await system.admin("POST", f"resources/{made}", {"properties": {"kubernetesVersion": scheduled}})
+        await system.admin("POST", f"resources/{resource_id}", {"properties": {"kubernetesVersion": scheduled}})
         planned = "\n".join(map(str, (await plan(system, kinds.subject(KAAS, tags=["other-tag"]))).lines))
         assert ("other-tag" in planned, "kubernetesVersion" in planned) == (True, False), planned
-        await change(system, "tags", ["other-tag"])
-        in_cloud = system.simulator.world.store.find(made).properties
+        await edit_and_wait(system, "tags", ["other-tag"])
+        in_cloud = system.simulator.world.store.find(resource_id).properties
         assert (in_cloud["kubernetesVersion"], len(await system.calls(method="PUT"))) == (scheduled, 1)
-        await change(system, "kubernetesVersion", "1.34.1")
+        await edit_and_wait(system, "kubernetesVersion", "1.34.1")
         assert in_cloud["kubernetesVersion"] == {"value": "1.34.1"}

@@ -1,4 +1,4 @@
-"""An edit of a server's spec does not detach a volume or address whose object is protected."""
+"""Tests that an edit of a server's spec does not detach a volume or address whose object is protected."""
 
 from __future__ import annotations
 
@@ -6,27 +6,27 @@ import asyncio
 
 import pytest
 
-from tests.behaviour.delete.test_protection import refuse
-from tests.support.adoption import annotations_patch
 from tests.support.checks import condition
 from tests.support.console import last_call_number
 from tests.support.edits import ACTIONS, create_for_edits, edit, is_up_to_date, referenced_uris, spare_objects
+from tests.support.faults import forbid, matching
+from tests.support.kinds import subject_message, until_message
 from tests.support.manifests import TARGETS, ref
 from tests.support.system import System, running_system
-from tests.support.types import MERGE_PATCH_HEADERS
 
 SERVER = "CloudServer"
 DATA = "dataVolumeReferences"
 EXCLUSIVE = (DATA, "elasticIPReference")
-EVERYWHERE = {"ARUBA_DELETION_PROTECTION": "true"}
+"""The fields for resources that only one server can use."""
+PROTECT_ALL = {"ARUBA_DELETION_PROTECTION": "true"}
 
 
-def dropped(field: str) -> str:
+def dropped_name(field: str) -> str:
     """Returns the name of the object that the edits below remove from the spec."""
     return "next" if field == DATA else "shop"
 
 
-async def running(system: System, field: str) -> int:
+async def create_server(system: System, field: str) -> int:
     """Creates a server whose data volumes are `next` and `third`. Returns the number of the last call."""
     await create_for_edits(system, SERVER, field)
     if field == DATA:
@@ -38,69 +38,62 @@ async def running(system: System, field: str) -> int:
 
 async def protect(system: System, where: str, field: str, value: str | None) -> None:
     """Sets the annotation on the object or on its Namespace. A setting is lifted by the object's own annotation."""
-    patch = annotations_patch(deletion_protection=value)
     if where == "namespace":
-        await system.kube.patch("/api/v1/namespaces/default", json=patch, headers=MERGE_PATCH_HEADERS)
+        await system.annotate("Namespace", "default", deletion_protection=value)
     elif where == "object" or value is None:
-        own = annotations_patch(deletion_protection=value or "false")
-        await system.patch(TARGETS[field], dropped(field), own)
+        await system.annotate(TARGETS[field], dropped_name(field), deletion_protection=value or "false")
 
 
-async def says(system: System, *words: str) -> bool:
-    message = (await system.status(SERVER, "shop")).get("message", "")
-    return all(word in message for word in words)
-
-
+@pytest.mark.sample(2)
 @pytest.mark.parametrize("where", ["object", "namespace", "setting"])
 @pytest.mark.parametrize("field", EXCLUSIVE)
 async def test_a_protected_resource_stays_attached(field: str, where: str) -> None:
     """The server keeps running and names the object. When the protection ends, the resource is detached."""
-    async with running_system(environ=EVERYWHERE if where == "setting" else {}) as system:
-        since = await running(system, field)
+    async with running_system(environ=PROTECT_ALL if where == "setting" else {}) as system:
+        since = await create_server(system, field)
         await protect(system, where, field, "true")
         await edit(system, SERVER, field, [ref("third")] if field == DATA else None)
-        named = f"{TARGETS[field]} default/{dropped(field)} is protected, so it is not detached"
-        await system.until(lambda: says(system, named, f"add it to spec.{field} again"), within=5)
-        await asyncio.sleep(700)
+        expected = f"{TARGETS[field]} default/{dropped_name(field)} is protected, so it is not detached"
+        await until_message(system, SERVER, expected, within=5)
+        assert f"add it to spec.{field} again" in await subject_message(system, SERVER)
+        await asyncio.sleep(660)  # longer than the phase timeout
         item = await system.get(SERVER, "shop") or {}
         ready = condition(item, "Ready")
         assert (item["status"]["phase"], ready["status"], ready["reason"]) == ("Active", "False", "DetachBlocked")
         assert await system.writes(since) == []
         [event] = await system.events(reason="DetachBlocked")
-        assert named in event["message"]
+        assert expected in event["message"]
         await protect(system, where, field, None)
         await system.until(lambda: is_up_to_date(system, SERVER), within=60)
         [call] = await system.writes(since)
         assert call["path"].endswith(ACTIONS[field].name)
 
 
-@pytest.mark.quick
 async def test_a_protected_volume_does_not_hold_up_others() -> None:
     """Of two volumes that an edit drops, only the protected one stays, and a new one is attached."""
     async with running_system() as system:
-        since = await running(system, DATA)
-        await system.patch("BlockStorage", "next", annotations_patch(deletion_protection="true"))
+        since = await create_server(system, DATA)
+        await system.annotate("BlockStorage", "next", deletion_protection="true")
         spare = spare_objects(SERVER, DATA)[0]
         spare["metadata"]["name"] = "fourth"
-        await system.apply(spare)
-        await system.until(system.all_active)
+        await system.apply_until_active(spare)
         await edit(system, SERVER, DATA, [ref("fourth")])
-        await system.until(lambda: says(system, "BlockStorage default/next is protected"), within=30)
+        await until_message(system, SERVER, "BlockStorage default/next is protected", within=30)
         [call] = [row for row in await system.writes(since) if "cloudServers" in row["path"]]
         action = ACTIONS[DATA]
-        sides = {side: [item["uri"] for item in found] for side, found in call["requestBody"].items()}
+        requested = {member: [item["uri"] for item in found] for member, found in call["requestBody"].items()}
         new, old = [await referenced_uris(system, DATA, ref(name)) for name in ("fourth", "third")]
-        assert sides == {action.add: new, action.remove: old}
+        assert requested == {action.add: new, action.remove: old}
 
 
 async def test_a_protected_address_is_not_replaced() -> None:
-    """A server has one address: the new one is not attached while the old one stays."""
+    """A server has one address, so the new address is not attached while the old address is kept."""
     field = "elasticIPReference"
     async with running_system() as system:
-        since = await running(system, field)
-        await system.patch("ElasticIP", "shop", annotations_patch(deletion_protection="true"))
+        since = await create_server(system, field)
+        await system.annotate("ElasticIP", "shop", deletion_protection="true")
         await edit(system, SERVER, field, ref("next"))
-        await system.until(lambda: says(system, "ElasticIP default/shop is protected"), within=5)
+        await until_message(system, SERVER, "ElasticIP default/shop is protected", within=5)
         await asyncio.sleep(60)
         assert await system.writes(since) == []
         await edit(system, SERVER, field, ref("shop"))
@@ -110,11 +103,11 @@ async def test_a_protected_address_is_not_replaced() -> None:
 
 @pytest.mark.quick
 async def test_nothing_is_detached_while_the_protection_is_unknown() -> None:
-    """An old role lacks the right to read the Namespace, which may protect the volume."""
+    """An old role lacks the permission to read the Namespace, which may protect the volume."""
     async with running_system() as system:
-        since = await running(system, DATA)
-        refuse(system, "namespaces")
+        since = await create_server(system, DATA)
+        forbid(system, matching("GET", "/namespaces/[^/]+$"))
         await edit(system, SERVER, DATA, None)
-        await system.until(lambda: says(system, "Kubernetes refused a request of the operator"), within=5)
+        await until_message(system, SERVER, "Kubernetes refused a request of the operator", within=5)
         await asyncio.sleep(60)
         assert await system.writes(since) == []

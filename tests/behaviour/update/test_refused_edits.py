@@ -1,4 +1,4 @@
-"""A spec that the operator refuses does not fail an existing resource, and everything that refers to it continues."""
+"""Tests that a refused spec does not fail an existing resource, and that the objects that refer to it keep working."""
 
 from __future__ import annotations
 
@@ -6,63 +6,65 @@ import asyncio
 
 import pytest
 
+from tests.behaviour.errors.test_recovery import phase_reason_and_stalled
 from tests.support import kinds
-from tests.support.checks import condition, is_settled
+from tests.support.checks import is_settled
 from tests.support.system import System, running_system
 from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind
 
-WRONG: dict[str, Object] = {"IntentionValidationFailed": {"tags": ["web"]}, "TenantMismatch": {"tenant": "ARU-000009"}}
+INVALID_EDITS: dict[str, Object] = {
+    "IntentionValidationFailed": {"tags": ["web"]},
+    "TenantMismatch": {"tenant": "ARU-000009"},
+}
 """A tag that is too short, and a tenant that differs from the Project's: each with the reason of Ready."""
-TENANT = {"spec": {"tenant": "ARU-000009"}}
+WRONG_TENANT = {"spec": {"tenant": "ARU-000009"}}
 
 
-async def told(system: System, kind: str) -> tuple[str, str, str]:
-    """Returns the phase, the reason of Ready, and whether a person must act."""
-    item = await kinds.live_subject(system, kind)
-    return item["status"]["phase"], condition(item, "Ready")["reason"], condition(item, "Stalled")["status"]
+async def until_status(system: System, kind: str, *wanted: str, within: float) -> None:
+    """Waits until the subject has this phase, this reason of Ready, and this status of Stalled."""
+
+    async def has_status() -> bool:
+        return await phase_reason_and_stalled(system, kind) == wanted
+
+    await system.until(has_status, within=within)
 
 
-async def until_told(system: System, kind: str, *wanted: str, within: float) -> None:
-    async def is_so() -> bool:
-        return await told(system, kind) == wanted
-
-    await system.until(is_so, within=within)
-
-
-@pytest.mark.parametrize("reason", WRONG)
+@pytest.mark.sample(1)
+@pytest.mark.parametrize("reason", INVALID_EDITS)
 async def test_what_refers_to_a_network_with_a_refused_edit_continues(reason: str) -> None:
     """A new subnet is created, a server stays Ready, and the corrected VPC is Ready within seconds."""
     async with running_system() as system:
         await kinds.create_subject(system, "CloudServer")
         before = await system.writes()
-        right = kinds.subject("VPC")["spec"]
-        await system.patch("VPC", "shop", {"spec": WRONG[reason]})
-        await until_told(system, "VPC", "Active", reason, "True", within=3)
+        valid_spec = kinds.subject("VPC")["spec"]
+        await system.patch("VPC", "shop", {"spec": INVALID_EDITS[reason]})
+        await until_status(system, "VPC", "Active", reason, "True", within=3)
         new = kinds.subject("Subnet", cidr="192.168.77.0/24")
         new["metadata"]["name"] = "later"
         await system.apply(new)
         await asyncio.sleep(40)
         assert [item["metadata"]["name"] for item in await system.objects() if not is_settled(item)] == ["shop"]
         assert [call["path"].rpartition("/")[2] for call in (await system.writes())[len(before) :]] == ["subnets"]
-        await system.patch("VPC", "shop", {"spec": {"tenant": right["tenant"], "tags": right.get("tags")}})
-        await until_told(system, "VPC", "Active", "Available", "False", within=5)
+        await system.patch("VPC", "shop", {"spec": {"tenant": valid_spec["tenant"], "tags": valid_spec.get("tags")}})
+        await until_status(system, "VPC", "Active", "Available", "False", within=5)
 
 
+@pytest.mark.sample(1)
 @pytest.mark.parametrize("kind", [kind for kind in kinds.STATEFUL if kind != "SecurityRule"])
 async def test_the_phase_follows_the_resource_while_the_spec_is_refused(kind: str) -> None:
     """The cloud reports a failure, the provider repairs it, and later somebody deletes the resource."""
     async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:
         resource = await kinds.create_subject(system, kind)
-        await system.patch(kind, kinds.name(kind), TENANT)
-        await until_told(system, kind, "Active", "TenantMismatch", "True", within=5)
+        await system.patch(kind, kinds.name(kind), WRONG_TENANT)
+        await until_status(system, kind, "Active", "TenantMismatch", "True", within=5)
         await system.admin("POST", f"resources/{resource}", {"state": "Failed", "failureReason": "no power"})
-        await until_told(system, kind, "Failed", "CloudFailed", "True", within=45)
+        await until_status(system, kind, "Failed", "CloudFailed", "True", within=45)
         await system.admin("POST", f"resources/{resource}", {"state": kinds.final_state(kind)})
-        await until_told(system, kind, "Active", "TenantMismatch", "True", within=45)
+        await until_status(system, kind, "Active", "TenantMismatch", "True", within=45)
         await system.admin("DELETE", f"resources/{resource}")
-        await until_told(system, kind, "Failed", "TenantMismatch", "True", within=45)
+        await until_status(system, kind, "Failed", "TenantMismatch", "True", within=45)
 
 
 async def test_a_server_names_the_key_pair_that_was_created_again() -> None:
@@ -72,14 +74,13 @@ async def test_a_server_names_the_key_pair_that_was_created_again() -> None:
         old = (await system.status("KeyPair", "shop"))["resourceID"]
         await asyncio.sleep(60)
         await system.admin("DELETE", f"resources/{old}")
-        await until_told(system, "CloudServer", "Active", "ChangeRefused", "True", within=120)
+        await until_status(system, "CloudServer", "Active", "ChangeRefused", "True", within=120)
         new = (await system.status("KeyPair", "shop"))["resourceID"]
         assert (await system.status("CloudServer", "shop"))["message"] == (
             f"The cloud cannot change this: spec.keyPairReference is {new} (KeyPair default/shop), the cloud has {old}"
             ". This CloudServer continues to use its current resource. Refer to the object that manages "
-            "that resource, or remove the "
-            "reference. To use the other resource, create another CloudServer"
+            "that resource, or remove the reference. To use the other resource, create another CloudServer"
         )
         await system.patch("CloudServer", "shop", {"spec": {"keyPairReference": None}})
-        await until_told(system, "CloudServer", "Active", "Available", "False", within=5)
+        await until_status(system, "CloudServer", "Active", "Available", "False", within=5)
         assert await system.calls(method="DELETE") == []

@@ -1,4 +1,4 @@
-"""An edit of a SecurityRule creates the new rule, and then deletes the old one: no gap, and nothing left over."""
+"""Tests that an edit of a SecurityRule creates the new rule and then deletes the old rule, without gap or leftover."""
 
 from __future__ import annotations
 
@@ -10,42 +10,54 @@ from typing import Any
 
 import pytest
 
-from hooks.aruba.model.annotations import DELETE_POLICY, MODE, REPLACED, RESOURCE_ID, SUSPEND
+from hooks.aruba.model.annotations import DELETE_POLICY, REPLACED, RESOURCE_ID
 from tests.support import kinds
 from tests.support.checks import condition
+from tests.support.faults import inject, matching
+from tests.support.kinds import delete_subject
 from tests.support.manifests import ref
+from tests.support.shop import renamed
 from tests.support.stacks import stack_of
 from tests.support.system import CLOUD, HOOKS, KUBE, System, running_system
-from tests.support.types import Object
+from tests.support.types import MERGE_PATCH_HEADERS, Object
 from tests.unit.cli.test_plan_report import plan
 
 RULE = ("SecurityRule", "egress-shop")
 POST = {"method": "POST", "path": "securityRules"}
 DELETE = {"method": "DELETE", "path": "securityRules"}
 PUT = {"method": "PUT", "path": "securityRules"}
-MERGE_PATCH = "application/merge-patch+json"
-NARROW = {"value": "10.1.0.0/16"}
+
+NARROW_TARGET = {"value": "10.1.0.0/16"}
+
+
+def is_rule_write(scope: Any) -> bool:
+    return scope["method"] != "GET" and "securityrules" in scope["path"].lower()
 
 
 def refusal(status: int, field: str = "") -> Object:
+    """Returns the `then` of a fault rule that rejects a request, with an error for `field` if that is given."""
     errors = [{"field": field, "message": "no"}] if field else []
     return {"status": status, "body": {"title": "Refused", "status": status, "errors": errors}}
 
 
 @asynccontextmanager
-async def with_rule(deleted_first: int = 0, **quirks: Any) -> AsyncIterator[tuple[System, str]]:
-    """Checks how many rules of a wanted object are deleted before a later one is Active."""
+async def running_rule(deleted_first: int = 0, **quirks: Any) -> AsyncIterator[tuple[System, str]]:
+    """Yields a system with an Active rule, and the rule's ID.
+
+    At the end, exactly `deleted_first` old rules must have been deleted before their replacement was Active.
+    """
     async with running_system() as system:
-        cloud, gaps = system.net.hosts[CLOUD], []
+        gaps = []
 
-        async def watched(scope: Any, receive: Any, send: Any) -> None:
-            item = await system.get(*RULE) if scope["method"] == "DELETE" else None
-            if item and "securityRules" in scope["path"] and "deletionTimestamp" not in item["metadata"]:
+        async def record_gap(cloud: Any, scope: Any, *exchange: Any) -> None:
+            item = await system.get(*RULE)
+            if item and "deletionTimestamp" not in item["metadata"]:
                 newest = (await system.resources("SecurityRule"))[-1]
-                gaps.extend([scope["path"]] * (newest["state"] != "Active" or newest["id"] in scope["path"]))
-            await cloud(scope, receive, send)
+                if newest["state"] != "Active" or newest["id"] in scope["path"]:
+                    gaps.append(scope["path"])
+            await cloud(scope, *exchange)
 
-        system.net.hosts[CLOUD] = watched
+        inject(system.net, CLOUD, record_gap, matching(**DELETE))
         await system.set_quirks(**quirks)
         await kinds.create_subject(system, "SecurityRule")
         yield system, (await system.status(*RULE))["resourceID"]
@@ -56,17 +68,15 @@ async def edit(system: System, **spec: Any) -> None:
     await system.patch(*RULE, {"spec": spec})
 
 
-async def annotate(system: System, annotations: Object) -> None:
-    await system.patch(*RULE, {"metadata": {"annotations": annotations}})
+async def until_reason(system: System, reason: str = "Available", within: float = 600) -> Object:
+    """Waits until the rule has this reason for its current spec. Returns its status."""
 
-
-async def ready(system: System, reason: str = "Available", within: float = 600) -> Object:
-    async def reached() -> bool:
+    async def has_reason() -> bool:
         item = await system.get(*RULE)
         found = condition(item, "Ready")
         return (found.get("reason"), found.get("observedGeneration")) == (reason, item["metadata"]["generation"])
 
-    await system.until(reached, within)
+    await system.until(has_reason, within)
     return await system.status(*RULE)
 
 
@@ -80,16 +90,17 @@ async def ports(system: System) -> list[str]:
     return [properties["port"] for properties in await rules(system)]
 
 
-async def was_created(system: System) -> bool:
+async def has_second_rule(system: System) -> bool:
     return len(await system.resources("SecurityRule", everything=True)) > 1
 
 
-async def methods(system: System) -> list[str]:
+async def write_methods(system: System) -> list[str]:
     return [call["method"] for call in await system.writes() if "securityRules" in call["path"]]
 
 
+@pytest.mark.sample(2)
 @pytest.mark.parametrize(
-    ("spec", "shown"),
+    ("spec", "expected"),
     [
         pytest.param({"port": 443}, {"port": "443"}, marks=pytest.mark.quick),
         ({"protocol": "UDP", "direction": "Ingress"}, {"protocol": "UDP", "direction": "Ingress"}),
@@ -97,22 +108,22 @@ async def methods(system: System) -> list[str]:
         ({"protocol": "ICMP", "port": None}, {"protocol": "ICMP"}),
     ],
 )
-async def test_an_edit_replaces_the_rule(spec: Object, shown: Object) -> None:
-    async with with_rule() as (system, old):
+async def test_an_edit_replaces_the_rule(spec: Object, expected: Object) -> None:
+    async with running_rule() as (system, old_id):
         await edit(system, **spec)
-        status = await ready(system)
+        status = await until_reason(system)
         [row] = await system.resources("SecurityRule")
-        assert row["id"] == status["resourceID"] != old
-        assert (await rules(system))[0].items() >= shown.items()
+        assert row["id"] == status["resourceID"] != old_id
+        assert (await rules(system))[0].items() >= expected.items()
         assert ("replaces" in status, status.get("message")) == (False, None)
-        await asyncio.sleep(900)
-        assert await methods(system) == ["POST", "POST", "DELETE"]
+        await asyncio.sleep(330)  # until the next periodic read of the cloud
+        assert await write_methods(system) == ["POST", "POST", "DELETE"]
 
 
 async def test_another_spelling_or_other_tags_replace_nothing() -> None:
-    async with with_rule() as (system, old):
+    async with running_rule() as (system, old_id):
         await edit(system, target={"value": "0.0.0.1/0"}, tags=["other"])
-        assert (await ready(system))["resourceID"] == old
+        assert (await until_reason(system))["resourceID"] == old_id
 
 
 @pytest.mark.parametrize(
@@ -120,42 +131,42 @@ async def test_another_spelling_or_other_tags_replace_nothing() -> None:
     [{"uniqueNames": True}, {"listLag": 12.0, "deletedRuleLag": 30.0}, {"thinCreate": "noBody", "listLag": 12.0}],
     ids=str,
 )
-async def test_edits_in_quick_succession(quirks: Object) -> None:
-    async with with_rule(**quirks) as (system, _):
+async def test_the_last_of_several_quick_edits_wins(quirks: Object) -> None:
+    async with running_rule(**quirks) as (system, _):
         for port, pause in ((1, 0.3), (2, 1), (3, 3), (4, 0), (5, 20), (6, 0)):
             await edit(system, port=port)
             await asyncio.sleep(pause)
-        await ready(system)
+        await until_reason(system)
         assert await ports(system) == ["6"]
 
 
 @pytest.mark.parametrize("match", [POST, DELETE], ids=["POST", "DELETE"])
 @pytest.mark.parametrize("side", ["before", "after"])
-async def test_a_lost_request_or_reply(match: Object, side: str) -> None:
-    async with with_rule() as (system, _):
+async def test_a_lost_request_or_response_causes_no_second_replacement(match: Object, side: str) -> None:
+    async with running_rule() as (system, _):
         await system.inject_faults({"match": match, "times": 1, "then": {"delay": 0.5, "drop": side}})
         await edit(system, port=443)
-        await ready(system)
+        await until_reason(system)
         assert await ports(system) == ["443"]
         assert len(await system.resources("SecurityRule", everything=True)) == 2
 
 
+@pytest.mark.sample(6)
 @pytest.mark.parametrize("then", ["nothing", "replace", "delete"])
 @pytest.mark.parametrize("write", range(1, 9))
-async def test_a_kill_after_any_write(write: int, then: str) -> None:
+async def test_a_replacement_survives_a_kill_after_any_write(write: int, then: str) -> None:
     """The writes are those to the cloud, and the patches of the object."""
-    async with with_rule() as (system, old):
+    async with running_rule() as (system, old_id):
         writes, killed = count(1), asyncio.Event()
+
+        async def kill_after_write(app: Any, *request: Any) -> None:
+            await app(*request)
+            if next(writes) == write + 1:  # the first write is the test's own edit
+                system.net.cut(HOOKS)
+                killed.set()
+
         for host in (CLOUD, KUBE):
-
-            async def dying(scope: Any, receive: Any, send: Any, app: Any = system.net.hosts[host]) -> None:
-                await app(scope, receive, send)
-                counts = scope["method"] != "GET" and "securityrules" in scope["path"].lower()
-                if counts and next(writes) == write + 1:
-                    system.net.cut(HOOKS)
-                    killed.set()
-
-            system.net.hosts[host] = dying
+            inject(system.net, host, kill_after_write, is_rule_write)
         await edit(system, port=443)
         await asyncio.wait_for(killed.wait(), 60)
         if then == "replace":
@@ -164,28 +175,25 @@ async def test_a_kill_after_any_write(write: int, then: str) -> None:
             await system.delete(*RULE)
         system.operator = system.start_hooks()
         if then == "replace" and write in (3, 4, 5):  # nothing shows any more that the new rule is the object's
-            assert f"has not deleted the replaced resource {old}" in (await ready(system, "Ambiguous"))["message"]
-            await annotate(system, {RESOURCE_ID: (await system.resources("SecurityRule"))[-1]["id"]})
-        await (
-            system.until(lambda: kinds.is_subject_gone(system, "SecurityRule"), 600)
-            if then == "delete"
-            else ready(system)
-        )
+            message = (await until_reason(system, "Ambiguous"))["message"]
+            assert f"has not deleted the replaced resource {old_id}" in message
+            await system.annotate(*RULE, resource_id=(await system.resources("SecurityRule"))[-1]["id"])
+        await (system.until_gone(*RULE, within=600) if then == "delete" else until_reason(system))
         assert await ports(system) == ([] if then == "delete" else ["443"])
         assert len(await system.resources("SecurityRule", everything=True)) <= 2
 
 
 @pytest.mark.quick
 async def test_the_old_rule_stays_while_the_new_one_is_refused() -> None:
-    async with with_rule() as (system, old):
+    async with running_rule() as (system, old_id):
         await edit(system, port="90-80")
-        assert (await ready(system, "IntentionValidationFailed"))["resourceID"] == old
+        assert (await until_reason(system, "IntentionValidationFailed"))["resourceID"] == old_id
         await system.inject_faults({"match": POST, "times": 1, "then": {"status": 422}})
         await edit(system, port=443)
-        assert (await ready(system, "ValidationFailed"))["replaces"][0].endswith(old)
+        assert (await until_reason(system, "ValidationFailed"))["replaces"][0].endswith(old_id)
         assert await ports(system) == ["8080-8090"]
         await edit(system, port=444)
-        await ready(system)
+        await until_reason(system)
         assert await ports(system) == ["444"]
 
 
@@ -195,59 +203,58 @@ async def targets(system: System) -> list[str]:
 
 @pytest.mark.parametrize("then", [None, refusal(409), refusal(400)], ids=["field", "conflict", "no field"])
 async def test_the_old_rule_is_deleted_first_if_it_has_the_port(then: Object | None) -> None:
-    async with with_rule(deleted_first=1, oneRulePerPort=True, uniqueNames=True) as (system, old):
+    async with running_rule(deleted_first=1, oneRulePerPort=True, uniqueNames=True) as (system, old_id):
         await system.inject_faults(*[{"match": POST, "then": then}] * bool(then))
-        await edit(system, target=NARROW)
+        await edit(system, target=NARROW_TARGET)
         await asyncio.sleep(100)
-        message = (await ready(system, "DependencyInUse"))["message"]
-        assert (f"deletes {old} first" in message, await targets(system)) == (True, ["0.0.0.0/0"])
+        message = (await until_reason(system, "DependencyInUse"))["message"]
+        assert (f"deletes {old_id} first" in message, await targets(system)) == (True, ["0.0.0.0/0"])
         await system.until(lambda: system.calls(method="DELETE"), within=300, every=1)
         await system.admin("DELETE", "faults")
-        await ready(system, within=60)
-        assert await targets(system) == [NARROW["value"]]
+        await until_reason(system, within=60)
+        assert await targets(system) == [NARROW_TARGET["value"]]
 
 
 async def test_without_a_rule_the_create_is_repeated_every_minute_and_a_revert_brings_it_back() -> None:
-    async with with_rule(deleted_first=1, oneRulePerPort=True) as (system, old):
+    async with running_rule(deleted_first=1, oneRulePerPort=True) as (system, old_id):
         await system.inject_faults({"match": POST, "then": refusal(400, "Unknown")})
-        await edit(system, target=NARROW)
+        await edit(system, target=NARROW_TARGET)
         await asyncio.sleep(900)
-        assert await system.replace(kinds.subject("SecurityRule", target={"type": "Ip"} | NARROW)) == 200
+        assert await system.replace(kinds.subject("SecurityRule", target={"type": "Ip"} | NARROW_TARGET)) == 200
         await asyncio.sleep(600)
         before = len(await system.calls(method="POST"))
         await asyncio.sleep(300)
         assert len(await system.calls(method="POST")) >= before + 5
-        assert (
-            f"{old} may be deleted already. To get its values back, revert" in (await system.status(*RULE))["message"]
-        )
+        message = (await system.status(*RULE))["message"]
+        assert f"{old_id} may be deleted already. To get its values back, revert" in message
         await system.admin("DELETE", "faults")
         await edit(system, target={"value": "0.0.0.0/0"})
-        await ready(system, within=60)
+        await until_reason(system, within=60)
         assert await targets(system) == ["0.0.0.0/0"]
 
 
 @pytest.mark.parametrize(
     ("spec", "then"),
     [
-        ({"target": NARROW}, refusal(400, "Ecommerce.Order")),
-        ({"target": NARROW}, refusal(400, "Status")),
-        ({"target": NARROW}, refusal(403)),
-        ({"target": NARROW}, refusal(400, "Target.Value")),
+        ({"target": NARROW_TARGET}, refusal(400, "Ecommerce.Order")),
+        ({"target": NARROW_TARGET}, refusal(400, "Status")),
+        ({"target": NARROW_TARGET}, refusal(403)),
+        ({"target": NARROW_TARGET}, refusal(400, "Target.Value")),
         ({"port": 443}, refusal(400, "Port")),
     ],
     ids=["billing", "busy", "forbidden", "invalid target", "another port"],
 )
 async def test_a_refusal_for_another_reason_keeps_the_old_rule(spec: Object, then: Object) -> None:
-    async with with_rule(oneRulePerPort=True) as (system, old):
+    async with running_rule(oneRulePerPort=True) as (system, old_id):
         await system.inject_faults({"match": POST, "then": then})
         await edit(system, **spec)
         await asyncio.sleep(420)
-        assert f"has not deleted the replaced resource {old}" in (await system.status(*RULE))["message"]
+        assert f"has not deleted the replaced resource {old_id}" in (await system.status(*RULE))["message"]
 
 
-async def test_only_an_unbroken_series_in_a_ready_group_deletes_first() -> None:
-    async with with_rule(oneRulePerPort=True) as (system, _):
-        await edit(system, target=NARROW)
+async def test_the_old_rule_is_deleted_first_only_after_consecutive_conflicts_in_a_ready_group() -> None:
+    async with running_rule(oneRulePerPort=True) as (system, _):
+        await edit(system, target=NARROW_TARGET)
         await asyncio.sleep(60)
         await system.inject_faults({"match": POST, "times": 3, "then": refusal(403)})
         await asyncio.sleep(200)
@@ -259,13 +266,12 @@ async def test_only_an_unbroken_series_in_a_ready_group_deletes_first() -> None:
 
 
 async def test_a_port_that_another_rule_has_too_keeps_the_old_rule() -> None:
-    async with with_rule() as (system, _):
-        await system.apply(named_rule("other", target={"type": "Ip", "value": "10.2.0.0/16"}))
-        await system.until(system.all_active)
+    async with running_rule() as (system, _):
+        await system.apply_until_active(named_rule("other", target={"type": "Ip", "value": "10.2.0.0/16"}))
         await system.set_quirks(oneRulePerPort=True)
-        await edit(system, target=NARROW)
+        await edit(system, target=NARROW_TARGET)
         await asyncio.sleep(300)
-        await ready(system, "ValidationFailed")
+        await until_reason(system, "ValidationFailed")
 
 
 @pytest.mark.parametrize("scope", ["any", "none"])
@@ -273,15 +279,17 @@ async def test_a_revert_before_the_deletion_keeps_the_old_rule(scope: str) -> No
     async with running_system(environ={"ARUBA_ADOPTION_SCOPE": scope}) as system:
         await system.set_quirks(oneRulePerPort=True, uniqueNames=True)
         await kinds.create_subject(system, "SecurityRule")
-        old = (await system.status(*RULE))["resourceID"]
-        await edit(system, target=NARROW)
+        old_id = (await system.status(*RULE))["resourceID"]
+        await edit(system, target=NARROW_TARGET)
         await asyncio.sleep(60)
         await edit(system, target={"value": "0.0.0.0/0"})
         await asyncio.sleep(300)
-        status = await ready(system)
-        assert (status["resourceID"], "replaces" in status, "DELETE" in await methods(system)) == (old, False, False)
+        status = await until_reason(system)
+        assert status["resourceID"] == (old_id)
+        assert "replaces" not in status
+        assert "DELETE" not in await write_methods(system)
         await edit(system, port=443)
-        await ready(system)
+        await until_reason(system)
         assert await ports(system) == ["443"]
 
 
@@ -289,23 +297,22 @@ async def test_a_revert_before_the_deletion_keeps_the_old_rule(scope: str) -> No
     "then", [None, {"status": 500}, {"status": 200, "body": {}}], ids=["works", "fails", "ignored"]
 )
 async def test_an_edit_does_not_depend_on_the_rename(then: Object | None) -> None:
-    async with with_rule(deleted_first=bool(then), uniqueNames=True, rulePutNeedsProperties=True) as (system, _):
+    async with running_rule(deleted_first=bool(then), uniqueNames=True, rulePutNeedsProperties=True) as (system, _):
         await system.inject_faults(*[{"match": PUT, "then": then}] * bool(then))
         await edit(system, port=443)
-        await ready(system)
+        await until_reason(system)
         assert await ports(system) == ["443"]
 
 
 def named_rule(name: str, **spec: Any) -> Object:
-    item = kinds.subject("SecurityRule", **spec)
-    item["metadata"]["name"] = name
-    return item
+    return renamed(kinds.subject("SecurityRule", **spec), name)
 
 
+@pytest.mark.sample(2)
 @pytest.mark.parametrize("strict", [False, True])
 @pytest.mark.parametrize(
     ("field", "values"),
-    [("port", [81, 82]), ("port", [81, 82, 83]), ("target", [NARROW, {"value": "10.2.0.0/16"}])],
+    [("port", [81, 82]), ("port", [81, 82, 83]), ("target", [NARROW_TARGET, {"value": "10.2.0.0/16"}])],
     ids=["two ports", "three ports", "targets"],
 )
 async def test_rules_exchange_their_values(field: str, values: list[Any], strict: bool) -> None:
@@ -321,113 +328,108 @@ async def test_rules_exchange_their_values(field: str, values: list[Any], strict
                 await system.patch("SecurityRule", name, {"spec": {field: value}})
             await system.until(system.all_active, within=400, every=2)
         rows = sorted(await system.resources("SecurityRule"), key=lambda row: row["name"])
-        shown = [system.simulator.world.store.find(row["id"]).properties for row in rows]
-        assert [int(row["port"]) if field == "port" else {"value": row["target"]["value"]} for row in shown] == wanted
+        properties = [system.simulator.world.store.find(row["id"]).properties for row in rows]
+        assert [
+            int(row["port"]) if field == "port" else {"value": row["target"]["value"]} for row in properties
+        ] == wanted
 
 
 async def test_a_rule_that_waits_for_a_stuck_one_is_not_deleted_first() -> None:
-    async with with_rule(oneRulePerPort=True) as (system, _):
-        await system.apply(named_rule("other", port=443))
-        await system.until(system.all_active)
+    async with running_rule(oneRulePerPort=True) as (system, _):
+        await system.apply_until_active(named_rule("other", port=443))
         await system.patch("SecurityRule", "other", {"spec": {"port": "8080-8090"}})
         await edit(system, port=443)
         await asyncio.sleep(60)
-        await system.patch("SecurityRule", "other", {"metadata": {"annotations": {SUSPEND: "true"}}})
+        await system.annotate("SecurityRule", "other", suspend="true")
         await asyncio.sleep(300)
-        assert "of SecurityRule default/other has the same" in (await ready(system, "DependencyInUse"))["message"]
-        assert "DELETE" not in await methods(system)
+        message = (await until_reason(system, "DependencyInUse"))["message"]
+        assert "of SecurityRule default/other has the same" in message
+        assert "DELETE" not in await write_methods(system)
 
 
-async def test_an_untagged_rule_is_deleted_although_the_status_has_lost_it() -> None:
-    async with with_rule() as (system, _):
+async def test_the_old_rule_is_deleted_after_an_outage_although_the_status_has_lost_its_id() -> None:
+    async with running_rule() as (system, old_id):
         await system.inject_faults({"match": DELETE, "then": {"status": 503}})
         await edit(system, port=443)
-        await ready(system, "ApiUnreachable")
+        message = (await until_reason(system, "ApiUnreachable"))["message"]
+        assert f"cannot delete the replaced resource {old_id}" in message
         await asyncio.sleep(1)
-        url, headers = f"{system.path(await system.get(*RULE))}/{RULE[1]}/status", {"Content-Type": MERGE_PATCH}
+        url, headers = f"{system.path(await system.get(*RULE))}/{RULE[1]}/status", MERGE_PATCH_HEADERS
         assert (await system.kube.patch(url, json={"status": {"replaces": None}}, headers=headers)).status_code == 200
         await asyncio.sleep(10)
         assert "replaces" not in await system.status(*RULE)
         await system.admin("DELETE", "faults")
-        await ready(system)
-        assert await ports(system) == ["443"]
-
-
-async def test_it_is_not_ready_while_the_old_rule_cannot_be_deleted() -> None:
-    async with with_rule() as (system, old):
-        await system.inject_faults({"match": DELETE, "times": 3, "then": {"status": 503}})
-        await edit(system, port=443)
-        assert f"cannot delete the replaced resource {old}" in (await ready(system, "ApiUnreachable"))["message"]
-        await ready(system)
+        await until_reason(system)
         assert await ports(system) == ["443"]
 
 
 async def test_a_cloud_that_shows_other_values_causes_no_endless_replacement() -> None:
-    async with with_rule() as (system, old):
-        await system.admin("POST", f"resources/{old}", {"properties": {"port": "1-65535"}})
-        assert (await ready(system, "ChangeRefused"))["resourceID"] == old
+    async with running_rule() as (system, old_id):
+        await system.admin("POST", f"resources/{old_id}", {"properties": {"port": "1-65535"}})
+        assert (await until_reason(system, "ChangeRefused"))["resourceID"] == old_id
 
 
 async def test_an_adopted_rule_is_replaced_only_if_it_may_be_deleted() -> None:
-    async with with_rule() as (system, old):
-        await annotate(system, {DELETE_POLICY: "orphan"})
+    async with running_rule() as (system, old_id):
+        await system.annotate(*RULE, delete_policy="orphan")
         await system.delete(*RULE)
         await system.until(lambda: kinds.is_subject_gone(system, "SecurityRule"))
-        await system.admin("POST", f"resources/{old}", {"metadata": {"tags": []}})
+        await system.admin("POST", f"resources/{old_id}", {"metadata": {"tags": []}})
         item = kinds.subject("SecurityRule")
-        item["metadata"]["annotations"] = {RESOURCE_ID: old}
+        item["metadata"]["annotations"] = {RESOURCE_ID: old_id}
         await system.apply(item)
-        await ready(system)
+        await until_reason(system)
         await edit(system, port=443)
-        assert f"{DELETE_POLICY}=delete" in (await ready(system, "ChangeRefused"))["message"]
-        await annotate(system, {DELETE_POLICY: "delete"})
-        await system.until(lambda: was_created(system), every=0.05)
-        await annotate(system, {RESOURCE_ID: old})  # as a GitOps tool does
-        assert (await ready(system)).get("message") is None
+        assert f"{DELETE_POLICY}=delete" in (await until_reason(system, "ChangeRefused"))["message"]
+        await system.annotate(*RULE, delete_policy="delete")
+        await system.until(lambda: has_second_rule(system), every=0.05)
+        await system.annotate(*RULE, resource_id=old_id)  # as a GitOps tool does
+        assert (await until_reason(system)).get("message") is None
         assert await ports(system) == ["443"]
 
 
 async def test_the_annotation_cannot_delete_the_rule_of_somebody_else() -> None:
     async with running_system() as system:
-        await system.apply(*stack_of("rules"))
-        await system.until(system.all_active)
-        theirs = await system.get("SecurityRule", "ingress-shop")
-        path = theirs["metadata"]["annotations"]["arubacloud.com/resource-path"].split()[0]
+        await system.apply_until_active(*stack_of("rules"))
+        other_rule = await system.get("SecurityRule", "ingress-shop")
+        path = other_rule["metadata"]["annotations"]["arubacloud.com/resource-path"].split()[0]
         uid = (await system.get(*RULE))["metadata"]["uid"]
-        await system.admin("POST", f"resources/{theirs['status']['resourceID']}", {"metadata": {"tags": []}})
-        await system.patch("SecurityRule", "ingress-shop", {"metadata": {"annotations": {DELETE_POLICY: "orphan"}}})
+        await system.admin("POST", f"resources/{other_rule['status']['resourceID']}", {"metadata": {"tags": []}})
+        await system.annotate("SecurityRule", "ingress-shop", delete_policy="orphan")
         await system.delete("SecurityRule", "ingress-shop")
         await asyncio.sleep(5)
-        await annotate(system, {REPLACED: f"{path}/{theirs['status']['resourceID']} {uid}"})
-        assert "If it does, delete it in the console" in (await ready(system, "Ambiguous"))["message"]
-        await annotate(system, {REPLACED: None})
-        await ready(system)
-        assert "DELETE" not in await methods(system)
+        await system.patch(
+            *RULE, {"metadata": {"annotations": {REPLACED: f"{path}/{other_rule['status']['resourceID']} {uid}"}}}
+        )
+        assert "If it does, delete it in the console" in (await until_reason(system, "Ambiguous"))["message"]
+        await system.patch(*RULE, {"metadata": {"annotations": {REPLACED: None}}})
+        await until_reason(system)
+        assert "DELETE" not in await write_methods(system)
 
 
 async def test_plan_counts_the_replaced_rule() -> None:
-    async with with_rule() as (system, old):
-        made = await plan(system, kinds.subject("SecurityRule", port=443))
-        assert f"- SecurityRule default/egress-shop  ({old}, replaced by a new one)" in made.lines
-        assert made.summary.startswith("Plan: 1 to add, 0 to change, 1 to destroy.")
+    async with running_rule() as (system, old_id):
+        result = await plan(system, kinds.subject("SecurityRule", port=443))
+        assert f"- SecurityRule default/egress-shop  ({old_id}, replaced by a new one)" in result.lines
+        assert result.summary.startswith("Plan: 1 to add, 0 to change, 1 to destroy.")
 
 
-async def test_the_mode_observe_only_says_it() -> None:
-    async with with_rule() as (system, old):
-        await annotate(system, {MODE: "observe"})
+async def test_the_mode_observe_only_reports_the_replacement() -> None:
+    async with running_rule() as (system, old_id):
+        await system.annotate(*RULE, mode="observe")
         await edit(system, port=443)
-        status = await ready(system, "Observing")
-        assert (status["phase"], status["resourceID"]) == ("Active", old)
+        status = await until_reason(system, "Observing")
+        assert (status["phase"], status["resourceID"]) == ("Active", old_id)
         assert status["message"].startswith("Would replace the resource to change spec.port")
 
 
 @pytest.mark.quick
-async def test_an_address_as_target_is_followed_and_cannot_go_first() -> None:
-    async with with_rule() as (system, old):
+async def test_a_rule_follows_an_elastic_ip_as_its_target_and_blocks_its_deletion() -> None:
+    async with running_rule() as (system, old_id):
         await edit(system, target={"value": None, "elasticIPReference": ref("shop")})
-        assert (await ready(system, "WaitingForReferences"))["resourceID"] == old
+        assert (await until_reason(system, "WaitingForReferences"))["resourceID"] == old_id
         await system.apply(kinds.subject("ElasticIP"))
-        await ready(system)
+        await until_reason(system)
         [rule] = await rules(system)
         assert rule["target"]["value"] == f"{(await system.status('ElasticIP', 'shop'))['address']}/32"
         await system.delete("ElasticIP", "shop")
@@ -437,18 +439,16 @@ async def test_an_address_as_target_is_followed_and_cannot_go_first() -> None:
         assert await system.resources() == []
 
 
-@pytest.mark.quick
 async def test_a_rule_needs_to_name_only_its_group() -> None:
     async with running_system() as system:
         *others, rule, _ = stack_of("rules")
         del rule["spec"]["vpcReference"], rule["spec"]["projectReference"], others[-1]["spec"]["projectReference"]
         await system.apply(rule)
-        await ready(system, "WaitingForReferences")
+        await until_reason(system, "WaitingForReferences")
         await system.apply(*reversed(others))
-        await ready(system)
+        await until_reason(system)
         await edit(system, port=443)
-        assert (await ready(system))["vpcReference"] == ref("shop")
+        assert (await until_reason(system))["vpcReference"] == ref("shop")
         assert await system.event_messages(event_type="Warning") == []
-        await system.delete("VPC", "shop")
-        await system.until(lambda: kinds.is_subject_gone(system, "VPC"))
+        await delete_subject(system, "VPC")
         assert [row["kind"] for row in await system.resources()] == ["Project"]

@@ -1,9 +1,9 @@
-"""With `resizePolicy: Replace`, an edit of the flavor replaces the server. One server and all volumes remain."""
+"""Tests that with `resizePolicy: Replace` an edit of the flavor replaces the server, and keeps all volumes."""
 
 from __future__ import annotations
 
 import asyncio
-from itertools import count, cycle
+from itertools import count
 from typing import Any
 
 import pytest
@@ -13,6 +13,7 @@ from tests.support import kinds
 from tests.support.checks import is_settled
 from tests.support.console import call, stored_resource
 from tests.support.edits import try_patch
+from tests.support.faults import add_second_replica, inject, matching
 from tests.support.manifests import cloud_object, ref
 from tests.support.resizing import (
     DELETE,
@@ -32,13 +33,13 @@ from tests.support.shop import ORPHAN, PROTECTED, renamed, until_gone, until_rea
 from tests.support.system import CLOUD, HOOKS, KUBE, System
 from tests.support.types import Object
 
-SOON = {"ARUBA_LISTING_AGE": "20s"}
+SHORT_LISTING_AGE = {"ARUBA_LISTING_AGE": "20s"}
 
 
 @pytest.mark.quick
 @pytest.mark.kinds("ScheduledJob")
 async def test_the_new_server_gets_the_volumes_the_address_the_power_state_and_the_jobs() -> None:
-    async with running_server(SOON) as (system, old):
+    async with running_server(SHORT_LISTING_AGE) as (system, old_id):
         job = {"serverReference": ref("shop"), "action": "PowerOn", "at": "2035-01-01T00:00:00Z"}
         await system.apply(cloud_object("ScheduledJob", "shop", job))
         await until_ready(system)
@@ -47,20 +48,17 @@ async def test_the_new_server_gets_the_volumes_the_address_the_power_state_and_t
         await resize(system)
         await until_ready(system, within=30)
         status = await system.status(*SERVER)
-        assert check_server(system, NEW, "Stopped") == status["resourceID"] != old
-        assert (status["publicIP"], status["flavorName"], status.keys() & {"resize", "message"}) == (
-            address,
-            NEW,
-            set(),
-        )
+        assert check_server(system, NEW, "Stopped") == status["resourceID"] != old_id
+        assert (status["publicIP"], status["flavorName"]) == (address, NEW)
+        assert not status.keys() & {"resize", "message"}
         assert RESIZING not in (await system.get(*SERVER))["metadata"]["annotations"]
         [found] = await system.resources("ScheduledJob")
         assert system.simulator.world.store.find(found["id"]).hidden["server"].id == status["resourceID"]
         assert await system.event_messages(event_type="Warning") == []
 
 
-async def test_afterwards_the_power_state_is_left_alone_and_a_lost_server_is_only_reported() -> None:
-    async with running_server(SOON) as (system, _):
+async def test_after_a_resize_the_power_state_is_left_alone_and_a_lost_server_is_only_reported() -> None:
+    async with running_server(SHORT_LISTING_AGE) as (system, _):
         await call(system, "POST", f"{(await stored_resource(system, *SERVER))['uri']}/poweroff", {})
         await resize(system)
         await until_reason(system)
@@ -71,16 +69,15 @@ async def test_afterwards_the_power_state_is_left_alone_and_a_lost_server_is_onl
         await until_reason(system, "ExternallyDeleted")
 
 
-async def test_without_the_policy_the_edit_is_refused_with_its_name() -> None:
-    async with running_server() as (system, old):
+async def test_without_the_policy_the_edit_is_refused_and_the_message_names_the_policy() -> None:
+    async with running_server() as (system, old_id):
         for spec in ({"flavorName": NEW}, {"flavorName": NEW, "resizePolicy": "Refuse"}):
-            answer = await try_patch(system, "CloudServer", spec)
-            assert (answer.status_code, "unless spec.resizePolicy is Replace" in answer.text) == (422, True)
+            response = await try_patch(system, "CloudServer", spec)
+            assert (response.status_code, "unless spec.resizePolicy is Replace" in response.text) == (422, True)
         await resize(system, OLD)
-        assert (await until_reason(system))["resourceID"] == old
+        assert (await until_reason(system))["resourceID"] == old_id
 
 
-@pytest.mark.quick
 async def test_a_refused_flavor_names_the_old_one_and_a_revert_brings_the_server_back() -> None:
     async with running_server(trialAccount=True) as (system, _):
         await resize(system)
@@ -102,9 +99,9 @@ async def test_the_volumes_stay_in_use_while_no_server_exists() -> None:
 
 
 async def test_a_revert_replaces_a_new_server_that_has_failed() -> None:
-    async with running_server() as (system, old):
+    async with running_server() as (system, old_id):
         await resize(system)
-        await system.admin("POST", f"resources/{await until_replaced(system, old)}", {"state": "Failed"})
+        await system.admin("POST", f"resources/{await until_replaced(system, old_id)}", {"state": "Failed"})
         await until_reason(system, "CloudFailed", text=f"set spec.flavorName to {OLD}")
         await resize(system, OLD, resizePolicy=None)
         await until_reason(system)
@@ -112,13 +109,13 @@ async def test_a_revert_replaces_a_new_server_that_has_failed() -> None:
 
 
 async def test_a_revert_after_a_delete_that_never_arrived_keeps_the_server() -> None:
-    async with running_server(SOON) as (system, old):
+    async with running_server(SHORT_LISTING_AGE) as (system, old_id):
         await system.inject_faults({"match": DELETE, "then": {"drop": "before"}})
         await resize(system)
         await system.until(lambda: system.calls(method="DELETE"))
         await resize(system, OLD, resizePolicy=None)
         assert "resize" not in await until_reason(system)
-        assert check_server(system, OLD) == old
+        assert check_server(system, OLD) == old_id
 
 
 @pytest.mark.parametrize("policy", [PROTECTED, ORPHAN], ids=["protected", "orphan"])
@@ -134,18 +131,18 @@ async def test_a_policy_that_comes_after_the_delete_keeps_the_new_server(policy:
 
 
 async def test_a_revert_by_kubectl_replace_just_after_the_delete_brings_the_server_back() -> None:
-    async with running_server() as (system, old):
+    async with running_server() as (system, old_id):
         await system.inject_faults({"match": DELETE, "times": 1, "then": {"delay": 3.0}})
         await resize(system)
 
-        async def is_fenced() -> bool:
+        async def has_resizing_annotation() -> bool:
             return RESIZING in (await system.get(*SERVER))["metadata"]["annotations"]
 
-        await system.until(is_fenced, every=0.05)
+        await system.until(has_resizing_annotation, every=0.05)
         system.net.cut(HOOKS)
         assert await system.replace(stack()[-1]) == 200
         system.operator = system.start_hooks()
-        assert (await until_reason(system))["resourceID"] == check_server(system, OLD) != old
+        assert (await until_reason(system))["resourceID"] == check_server(system, OLD) != old_id
 
 
 async def test_an_edit_during_a_create_that_was_refused_but_done_resizes_again() -> None:
@@ -160,11 +157,11 @@ async def test_an_edit_during_a_create_that_was_refused_but_done_resizes_again()
 
 
 async def test_a_refused_delete_is_reported_and_repeated() -> None:
-    async with running_server() as (system, old):
+    async with running_server() as (system, old_id):
         await system.inject_faults({"match": DELETE, "times": 2, "then": {"status": 403}})
         await resize(system)
         status = await until_reason(system, "ResizeBlocked", text="cannot delete the server")
-        assert (status["phase"], check_server(system, OLD)) == ("Active", old)
+        assert (status["phase"], check_server(system, OLD)) == ("Active", old_id)
         await until_reason(system)
         check_server(system, NEW)
 
@@ -172,10 +169,9 @@ async def test_a_refused_delete_is_reported_and_repeated() -> None:
 @pytest.mark.sample(2)
 @pytest.mark.parametrize("match", [DELETE, POST], ids=["DELETE", "POST"])
 @pytest.mark.parametrize("side", ["before", "after"])
-async def test_two_replicas_and_a_lost_request_or_reply(match: Object, side: str) -> None:
+async def test_a_resize_survives_a_lost_request_or_response_with_two_replicas(match: Object, side: str) -> None:
     async with running_server() as (system, _):
-        apps = cycle([system.operator.app, system.start_hooks("second.test").app])
-        system.net.hosts[HOOKS] = lambda *call: next(apps)(*call)  # noqa: PLW0108 - another replica for each call
+        add_second_replica(system)
         await system.inject_faults({"match": match, "times": 1, "then": {"delay": 0.5, "drop": side}})
         await resize(system)
         await until_reason(system)
@@ -191,7 +187,7 @@ async def test_two_replicas_and_a_lost_request_or_reply(match: Object, side: str
     ],
     ids=["hidden links", "late lists"],
 )
-async def test_a_cloud_that_shows_less(quirks: Object) -> None:
+async def test_a_resize_works_on_a_cloud_that_shows_less(quirks: Object) -> None:
     async with running_server(**quirks) as (system, _):
         await resize(system)
         await until_reason(system)
@@ -202,18 +198,15 @@ async def kill_after(system: System, number: int, writes_only: bool) -> bool:
     """Resizes, and cuts the webhooks off after their request with this number. False if the resize needs fewer."""
     requests, killed = count(1), asyncio.Event()
     await resize(system)
-    for host in (CLOUD, KUBE):
 
-        async def dying(
-            scope: Any, receive: Any, send: Any, app: Any = system.net.hosts[host], host: str = host
-        ) -> None:
-            await app(scope, receive, send)
-            counts = host == CLOUD or "cloudservers/" in scope["path"]
-            if counts and not (writes_only and scope["method"] == "GET") and next(requests) == number:
-                system.net.cut(HOOKS)
-                killed.set()
+    async def kill_after_request(app: Any, scope: Any, *exchange: Any) -> None:
+        await app(scope, *exchange)
+        if not (writes_only and scope["method"] == "GET") and next(requests) == number:
+            system.net.cut(HOOKS)
+            killed.set()
 
-        system.net.hosts[host] = dying
+    inject(system.net, CLOUD, kill_after_request)
+    inject(system.net, KUBE, kill_after_request, matching(path="cloudservers/"))
 
     async def is_over() -> bool:
         [server] = [item for item in await system.objects() if item["kind"] == "CloudServer"]
@@ -225,6 +218,7 @@ async def kill_after(system: System, number: int, writes_only: bool) -> bool:
 
 
 async def continue_after_kill(system: System, then: str) -> None:
+    """Makes the change that `then` names, starts the webhooks again, and checks the result."""
     manifest = stack(flavorName=NEW, resizePolicy="Replace")[-1]
     if then == "replace":
         assert await system.replace(manifest) == 200
@@ -263,7 +257,7 @@ async def test_the_kills_cover_the_whole_resize() -> None:
 
 @pytest.mark.sample(3)
 @pytest.mark.parametrize("request_number", range(1, REQUESTS + 1))
-async def test_a_kill_after_any_request(request_number: int) -> None:
+async def test_a_resize_survives_a_kill_after_any_request(request_number: int) -> None:
     async with running_server() as (system, _):
         await kill_after(system, request_number, writes_only=False)
         await continue_after_kill(system, "nothing")
@@ -273,7 +267,7 @@ async def test_a_kill_after_any_request(request_number: int) -> None:
 @pytest.mark.sample(4)
 @pytest.mark.parametrize("then", ["replace", "revert", "rename", "delete"])
 @pytest.mark.parametrize("write", range(1, WRITES + 1))
-async def test_a_kill_after_any_write_and_then_a_change(write: int, then: str) -> None:
+async def test_a_resize_survives_a_kill_after_any_write_and_a_further_change(write: int, then: str) -> None:
     async with running_server() as (system, _):
         await kill_after(system, write, writes_only=True)
         await continue_after_kill(system, then)

@@ -1,4 +1,4 @@
-"""Only an edit resizes a server, and only if nothing is known that would stop or diminish the new one."""
+"""Tests that only an edit resizes a server, and only if nothing known would stop the new server or lose a part."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from collections.abc import Awaitable, Callable
 import pytest
 
 from hooks.aruba.model.marks import USER_DATA
-from tests.behaviour.go_operator.test_takeover import ACTIVE, begin, leave
+from tests.behaviour.go_operator.test_takeover import ACTIVE, apply_go_object, start_webhooks
 from tests.support import kinds
 from tests.support.adoption import create_orphaned_resources, with_resource_id
 from tests.support.cloud_commands import run_command
@@ -31,26 +31,28 @@ from tests.support.shop import renamed, until_gone, until_ready
 from tests.support.system import HOOKS, System, running_system
 from tests.unit.cli.test_plan_report import exit_codes, plan
 
-SOON = {"ARUBA_LISTING_AGE": "20s"}
+SHORT_LISTING_AGE = {"ARUBA_LISTING_AGE": "20s"}
 Prepare = Callable[[System], Awaitable[object]]
 
 
-async def in_console(system: System, kind: str, name: str, change: dict[str, object]) -> None:
+async def change_in_console(system: System, kind: str, name: str, change: dict[str, object]) -> None:
     await system.admin("POST", f"resources/{(await stored_resource(system, kind, name))['id']}", change)
 
 
 async def attach_unnamed(system: System) -> None:
+    """Attaches a volume in the console that the server's spec does not name."""
     await system.apply(cloud_object("BlockStorage", "extra", {"projectReference": ref("shop")}))
     await until_ready(system)
     await change_attachments(system, "dataVolumeReferences", add=("extra",))
 
 
 async def attach_hidden(system: System) -> None:
+    """Is `attach_unnamed` on a cloud that does not show a server's volumes."""
     await system.set_quirks(serverLinks="null")
     await attach_unnamed(system)
 
 
-async def lose_key(system: System) -> None:
+async def delete_key_in_console(system: System) -> None:
     await system.admin("DELETE", f"resources/{(await stored_resource(system, 'KeyPair', 'shop'))['id']}")
 
 
@@ -60,11 +62,14 @@ OBSTACLES: dict[str, tuple[Prepare, str]] = {
     "bad name": (lambda system: system.annotate(*SERVER, resource_name="a"), "the name 'a'"),
     "volume in deletion": (lambda system: system.delete("BlockStorage", "shop"), "default/shop is being deleted"),
     "busy volume": (
-        lambda system: in_console(system, "BlockStorage", "shop", {"state": "Updating"}),
+        lambda system: change_in_console(system, "BlockStorage", "shop", {"state": "Updating"}),
         "BlockStorage default/shop is",
     ),
-    "lost key": (lose_key, "KeyPair default/shop is missing"),
-    "other zone": (lambda system: in_console(system, *SERVER, {"properties": {"dataCenter": "ITBG-2"}}), "spec.zone"),
+    "lost key": (delete_key_in_console, "KeyPair default/shop is missing"),
+    "other zone": (
+        lambda system: change_in_console(system, *SERVER, {"properties": {"dataCenter": "ITBG-2"}}),
+        "spec.zone",
+    ),
     "unnamed volume": (attach_unnamed, "spec.dataVolumeReferences does not name"),
     "hidden volume": (attach_hidden, "spec.dataVolumeReferences does not name"),
     "no list": (
@@ -72,28 +77,29 @@ OBSTACLES: dict[str, tuple[Prepare, str]] = {
         "403",
     ),
 }
+"""For each obstacle: the function that creates it, and a part of the expected message."""
 
 
 @pytest.mark.sample(4)
 @pytest.mark.parametrize("name", [pytest.param(n, marks=[pytest.mark.quick] * (n == "protected")) for n in OBSTACLES])
 async def test_an_obstacle_keeps_the_server(name: str) -> None:
     prepare, text = OBSTACLES[name]
-    async with running_server() as (system, old):
+    async with running_server() as (system, old_id):
         await prepare(system)
         if name == "other zone":
             await system.annotate(*SERVER, reconcile_at="now")
         await resize(system)
         status = await until_reason(system, "ResizeBlocked", text=text)
         assert f"To cancel the resize, set spec.flavorName to {OLD}" in status["message"]
-        assert (status["phase"], [server.id for server in servers(system)]) == ("Active", [old])
+        assert (status["phase"], [server.id for server in servers(system)]) == ("Active", [old_id])
         assert await kinds.deleted_paths(system, "CloudServer") == []
 
 
 async def test_a_flavor_outside_the_catalog_needs_a_confirmation() -> None:
-    async with running_server() as (system, old):
+    async with running_server() as (system, old_id):
         for flavor, text in (("CSO4A9", "not in the catalog, which has CSO4A8"), ("cso4a8", "spells")):
             await resize(system, flavor)
-            assert (await until_reason(system, "ResizeBlocked", text=text))["resourceID"] == old
+            assert (await until_reason(system, "ResizeBlocked", text=text))["resourceID"] == old_id
         await resize(system, "CSO4A9")
         await system.annotate(*SERVER, allow_flavor="CSO4A9")
         await until_reason(system, "ValidationFailed", text=f"set spec.flavorName to {OLD}")
@@ -108,17 +114,17 @@ async def test_windows_and_user_data_are_checked_first() -> None:
         await system.kube.post(
             secrets, json={"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "init"}, **secret}
         )
-        old = (await until_reason(system))["resourceID"]
+        old_id = (await until_reason(system))["resourceID"]
         await resize(system, "CSO1A2")
         await until_reason(system, "ResizeBlocked", text="CSO1A2 is only for Linux")
         await system.kube.delete(f"{secrets}/init")
         await resize(system, "CSO2A4")
         await until_reason(system, "ResizeBlocked", text="Secret")
-        assert check_server(system, NEW) == old
+        assert check_server(system, NEW) == old_id
 
 
 async def test_another_server_with_the_name_is_found_first() -> None:
-    async with running_server() as (system, old):
+    async with running_server() as (system, old_id):
         boot = cloud_object(
             "BlockStorage", "other", {"projectReference": ref("shop"), "bootable": True, "image": "LU24-001"}
         )
@@ -126,13 +132,13 @@ async def test_another_server_with_the_name_is_found_first() -> None:
         del other["spec"]["dataVolumeReferences"], other["spec"]["elasticIPReference"]
         await system.apply(boot, other)
         await until_ready(system)
-        await in_console(system, "CloudServer", "other", {"metadata": {"name": "shop"}})
+        await change_in_console(system, "CloudServer", "other", {"metadata": {"name": "shop"}})
         await resize(system)
-        assert (await until_reason(system, "ResizeBlocked", text="has the name 'shop' too"))["resourceID"] == old
+        assert (await until_reason(system, "ResizeBlocked", text="has the name 'shop' too"))["resourceID"] == old_id
 
 
-async def test_suspend_observe_and_a_removed_policy_hold_it_back() -> None:
-    async with running_server() as (system, old):
+async def test_suspend_observe_and_a_removed_policy_prevent_a_resize() -> None:
+    async with running_server() as (system, old_id):
         await system.annotate(*SERVER, suspend="true")
         await resize(system)
         await asyncio.sleep(40)
@@ -142,44 +148,45 @@ async def test_suspend_observe_and_a_removed_policy_hold_it_back() -> None:
         await resize(system, resizePolicy=None)
         await system.annotate(*SERVER, mode=None)
         await until_reason(system, "ChangeRefused", text="only with spec.resizePolicy: Replace")
-        assert check_server(system, OLD) == old
+        assert check_server(system, OLD) == old_id
         await resize(system)
         await until_reason(system)
         check_server(system, NEW)
 
 
-@pytest.mark.quick
 async def test_a_change_in_the_console_replaces_nothing_even_together_with_an_edit() -> None:
-    async with running_server(SOON) as (system, old):
-        await in_console(system, *SERVER, {"properties": {"flavorName": "CSO2A4"}})
+    async with running_server(SHORT_LISTING_AGE) as (system, old_id):
+        await change_in_console(system, *SERVER, {"properties": {"flavorName": "CSO2A4"}})
         await resize(system, OLD, powerState="On")
         await until_reason(system, "ChangeRefused", text="Only a later edit")
         await resize(system)
-        await in_console(system, *SERVER, {"properties": {"flavorName": OLD}})
-        assert (await until_reason(system, "ChangeRefused", text=f"the cloud has {OLD}"))["resourceID"] == old
+        await change_in_console(system, *SERVER, {"properties": {"flavorName": OLD}})
+        assert (await until_reason(system, "ChangeRefused", text=f"the cloud has {OLD}"))["resourceID"] == old_id
 
 
 async def test_a_change_in_the_console_that_no_listing_has_shown_yet_replaces_nothing() -> None:
-    async with running_server() as (system, old):
-        await in_console(system, *SERVER, {"properties": {"flavorName": "CSO2A4"}})
+    async with running_server() as (system, old_id):
+        await change_in_console(system, *SERVER, {"properties": {"flavorName": "CSO2A4"}})
         await resize(system)
-        assert (await until_reason(system, "ChangeRefused"))["resourceID"] == check_server(system, "CSO2A4") == old
+        assert (await until_reason(system, "ChangeRefused"))["resourceID"] == check_server(system, "CSO2A4") == old_id
 
 
 async def test_a_server_that_only_the_status_names_is_not_deleted() -> None:
-    async with running_server(SOON) as (system, old):
-        await in_console(system, *SERVER, {"metadata": {"tags": stack()[-1]["spec"].get("tags", [])}})
+    async with running_server(SHORT_LISTING_AGE) as (system, old_id):
+        await change_in_console(system, *SERVER, {"metadata": {"tags": stack()[-1]["spec"].get("tags", [])}})
         await asyncio.sleep(90)
         assert await system.replace(stack(flavorName=NEW, resizePolicy="Replace")[-1]) == 200
-        assert (await until_reason(system, "ResizeBlocked", text="may not have created it"))["resourceID"] == old
+        assert (await until_reason(system, "ResizeBlocked", text="may not have created it"))["resourceID"] == old_id
 
 
 async def test_a_rename_with_another_flavor_replaces_nothing() -> None:
-    async with running_server() as (system, old):
+    async with running_server() as (system, old_id):
         await system.apply(renamed(stack(flavorName=NEW, resizePolicy="Replace")[-1], "store", moved_from="shop"))
         await system.delete(*SERVER)
         await until_gone(system, "CloudServer")
-        assert (await until_reason(system, "ChangeRefused", "store"))["resourceID"] == check_server(system, OLD) == old
+        assert (
+            (await until_reason(system, "ChangeRefused", "store"))["resourceID"] == check_server(system, OLD) == old_id
+        )
 
 
 async def test_an_adopted_server_needs_an_edit_and_the_permission_to_delete_it() -> None:
@@ -206,8 +213,8 @@ async def test_a_server_of_the_go_operator_is_resized_only_by_a_later_edit() -> 
         ids = await create_orphaned_resources(system, *stack())
         system.net.cut(HOOKS)
         for item in stack(flavorName=NEW, resizePolicy="Replace"):
-            await leave(system, ACTIVE, item, ids)
-        begin(system)
+            await apply_go_object(system, ACTIVE, item, ids)
+        start_webhooks(system)
         assert (await until_reason(system, "ChangeRefused"))["resourceID"] == ids[SERVER]
         await resize(system, OLD)
         await until_reason(system)
@@ -233,19 +240,21 @@ async def test_a_restore_from_before_the_resize_replaces_nothing(source: str) ->
             assert check_server(system, NEW) == new
 
 
-async def test_plan_shows_the_replacement_and_why_follows_an_obstacle(capsys: pytest.CaptureFixture[str]) -> None:
-    async with running_server() as (system, old):
+async def test_plan_shows_the_replacement_and_the_command_why_shows_an_obstacle(
+    capsys: pytest.CaptureFixture[str],
+) -> None:
+    async with running_server() as (system, old_id):
         items = stack(flavorName=NEW, resizePolicy="Replace")
-        made = await plan(system, *items)
-        assert made.lines[:6] == [
-            f"- CloudServer default/shop  ({old}, replaced for a resize)",
+        result = await plan(system, *items)
+        assert result.lines[:6] == [
+            f"- CloudServer default/shop  ({old_id}, replaced for a resize)",
             "    the server is down until the new one is ready",
             "    the operator does not delete its volumes or its public address, and gives them to the new server",
             "    its private address may change",
             f"    flavorName: {OLD} → {NEW}",
             "+ CloudServer default/shop",
         ]
-        assert (made.data["problems"], exit_codes(made), check_server(system, OLD)) == ([], (0, 2), old)
+        assert (result.data["problems"], exit_codes(result), check_server(system, OLD)) == ([], (0, 2), old_id)
         await system.set_quirks(serverLinks="null", backLinks="null")
         assert (await plan(system, *items)).data["problems"] == []
         await system.delete("BlockStorage", "shop-data")

@@ -1,4 +1,4 @@
-"""The setting `kind-groups` in the webhooks, and commands in a cluster that lacks a group."""
+"""Tests the setting `kind-groups`, which enables optional kinds, and commands in a cluster that lacks a group."""
 
 from __future__ import annotations
 
@@ -19,10 +19,11 @@ from hooks.common.telemetry.metrics import Metrics
 from hooks.fakes.lean_client import LeanClient
 from tests.support import kinds
 from tests.support.faults import FaultyKubernetes, forbid
+from tests.support.kinds import delete_subject
 from tests.support.system import HOOKS, KUBE, System, running_system
 from tests.unit.cli.test_plan_report import plan
 
-GROUPED = [kind.names.plural for kind in discover() if kind.group]
+GROUPED_PLURALS = [kind.names.plural for kind in discover() if kind.group]
 
 
 async def restart(system: System, groups: str = "") -> set[str]:
@@ -37,12 +38,14 @@ async def restart(system: System, groups: str = "") -> set[str]:
         telemetry=Telemetry(create_logger(system.log, "info", system.clock.now), Metrics("aruba")),
     )
     system.net.hosts[HOOKS] = system.operator.app
-    answers = {plural: await system.cloud.post(f"http://{HOOKS}/v2/{plural}/sync", json={}) for plural in GROUPED}
-    return {plural for plural, answer in answers.items() if answer.status_code != 404}
+    responses = {
+        plural: await system.cloud.post(f"http://{HOOKS}/v2/{plural}/sync", json={}) for plural in GROUPED_PLURALS
+    }
+    return {plural for plural, response in responses.items() if response.status_code != 404}
 
 
 @pytest.mark.kinds(*kinds.CORE_KINDS)
-async def test_without_groups_a_life_asks_for_none_of_their_kinds_and_for_no_secret() -> None:
+async def test_without_groups_the_operator_requests_none_of_their_kinds_and_no_secret() -> None:
     async with running_system() as system:
         kube = FaultyKubernetes(system)
         assert await restart(system) == set()
@@ -51,7 +54,7 @@ async def test_without_groups_a_life_asks_for_none_of_their_kinds_and_for_no_sec
         await system.until(system.all_gone)
         paths = {item.path for item in kube.requests} | {call["path"] for call in await system.calls()}
         assert any("elasticips" in path for path in paths)
-        words = (*GROUPED, "secrets", "Aruba.Database", "Aruba.Container")
+        words = (*GROUPED_PLURALS, "secrets", "Aruba.Database", "Aruba.Container")
         assert [path for path in paths if any(word in path for word in words)] == []
 
 
@@ -61,8 +64,7 @@ async def test_a_group_stays_on_while_it_has_objects() -> None:
         await kinds.create_subject(system, "KaaS")
         assert await restart(system) == {"containerregistries", "kaases"}
         assert "containers remains enabled" in system.operator.health.notes()[0]
-        await system.delete("KaaS", "shop")
-        await system.until(lambda: kinds.is_subject_gone(system, "KaaS"))
+        await delete_subject(system, "KaaS")
         assert await restart(system) == set()
         assert await restart(system, "containers") == {"containerregistries", "kaases"}
 
@@ -70,16 +72,18 @@ async def test_a_group_stays_on_while_it_has_objects() -> None:
 @pytest.mark.kinds("Subnet")
 async def test_a_plan_names_the_missing_group_and_lists_none_of_its_kinds() -> None:
     async with running_system() as system:
-        forbid(system, lambda scope: scope["path"].rpartition("/")[2] in GROUPED)
+        forbid(system, lambda scope: scope["path"].rpartition("/")[2] in GROUPED_PLURALS)
         assert (await ApiClient(system.kube, system.clock).served_kinds(discover())).groups == ()
-        made = await plan(system, *kinds.prerequisites("KaaS"), kinds.subject("KaaS", connectionSecret={"name": "out"}))
-        assert "no kind KaaS: it needs the group containers" in " ".join(" ".join(map(str, made.lines)).split())
+        result = await plan(
+            system, *kinds.prerequisites("KaaS"), kinds.subject("KaaS", connectionSecret={"name": "out"})
+        )
+        assert "no kind KaaS: it needs the group containers" in " ".join(" ".join(map(str, result.lines)).split())
         assert (await system.kube.get("/api/v1/secrets")).json()["items"] == []
 
 
 @pytest.mark.kinds("KaaS")
 @pytest.mark.parametrize("status", [401, 403, 500])
-async def test_an_import_goes_on_if_the_service_of_a_group_refuses(status: int) -> None:
+async def test_an_import_continues_if_the_service_of_a_group_refuses(status: int) -> None:
     async with running_system() as system:
         await kinds.create_subject(system, "KaaS")
         await system.inject_faults({"match": {"path": ".*Aruba.Database.*"}, "then": {"status": status}})
@@ -89,11 +93,11 @@ async def test_an_import_goes_on_if_the_service_of_a_group_refuses(status: int) 
             root = FoundResource(
                 kind, kind.collection.path, (await cloud.get_resource(kind.collection.path, project["id"])).live
             )
-            seen = await read_project(catalog, root, cloud.list_resources, cloud.get_resource)
-        assert isinstance(seen, ProjectContents), seen
-        assert (len(seen.warnings), len(seen.refused)) == ((2, 0) if status == 500 else (0, 2))
+            contents = await read_project(catalog, root, cloud.list_resources, cloud.get_resource)
+        assert isinstance(contents, ProjectContents), contents
+        assert (len(contents.warnings), len(contents.refused)) == ((2, 0) if status == 500 else (0, 2))
         text = format_stream(
-            build_import(catalog, seen.found, ImportTarget("shop", take_over=True)), seen, project["id"]
+            build_import(catalog, contents.found, ImportTarget("shop", take_over=True)), contents, project["id"]
         )
         assert "dbaases at" in text
         assert "it needs the group containers" in text

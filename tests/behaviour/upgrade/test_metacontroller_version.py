@@ -1,4 +1,4 @@
-"""Calls of a Metacontroller configuration that cannot work are rejected."""
+"""Tests that the webhooks reject the calls of a Metacontroller configuration that cannot work."""
 
 from __future__ import annotations
 
@@ -11,6 +11,7 @@ from hooks.aruba.names import operator_names
 from hooks.common.http import AsyncClient
 from hooks.manifests import composite_controllers
 from tests.support import kinds
+from tests.support.console import last_call_number
 from tests.support.reports import parse_log
 from tests.support.system import HOOKS, System, running_system
 from tests.support.types import Object
@@ -18,23 +19,20 @@ from tests.support.types import Object
 pytestmark = pytest.mark.every_kind("VPC")
 
 
-def declared(kind: str) -> Object:
+def composite_controller(kind: str) -> Object:
     plural = kinds.KINDS[kind].names.plural
-    return next(
-        controller
-        for controller in composite_controllers(operator_names(discover()))
-        if controller["metadata"]["name"].startswith(f"{plural}.")
-    )
+    controllers = composite_controllers(operator_names(discover()))
+    return next(controller for controller in controllers if controller["metadata"]["name"].startswith(f"{plural}."))
 
 
-async def asked(system: System, kind: str, hook: str, controller: Object) -> tuple[int, Object]:
+async def call_hook(system: System, kind: str, hook: str, controller: Object) -> tuple[int, Object]:
     """Sends a call for the stored object, as Metacontroller does."""
     parent = await system.get(kind, kinds.name(kind))
     body = {"controller": controller, "parent": parent, "children": {}, "related": {}, "finalizing": False}
     url = f"http://{HOOKS}/v2/{kinds.KINDS[kind].names.plural}/{hook}"
     async with AsyncClient(transport=system.net, timeout=30) as client:
-        answer = await client.post(url, json=body)
-        return answer.status_code, answer.json()
+        response = await client.post(url, json=body)
+        return response.status_code, response.json()
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
@@ -46,16 +44,16 @@ async def test_calls_of_hook_version_v1_are_rejected(kind: str) -> None:
     """
     async with running_system() as system:
         await kinds.create_subject(system, kind)
-        since = int((await system.calls())[-1]["n"])
-        old = copy.deepcopy(declared(kind))
+        since = await last_call_number(system)
+        old = copy.deepcopy(composite_controller(kind))
         for hook in old["spec"]["hooks"].values():
             del hook["version"]
         for hook in ("sync", "finalize", "customize"):
-            code, told = await asked(system, kind, hook, old)
-            assert (code, told["error"]) == (400, "the CompositeController has webhooks of version v1, not v2")
-            assert "4.17.2" in told["hint"]
+            code, body = await call_hook(system, kind, hook, old)
+            assert (code, body["error"]) == (400, "the CompositeController has webhooks of version v1, not v2")
+            assert "4.17.2" in body["hint"]
         assert await system.writes(since) == []
         lines = parse_log(system.log)
         (line,) = {line["error"] for line in lines if line["message"] == "refused"}
-        assert line == told["error"]
-        assert (await asked(system, kind, "customize", declared(kind)))[0] == 200
+        assert line == body["error"]
+        assert (await call_hook(system, kind, "customize", composite_controller(kind)))[0] == 200

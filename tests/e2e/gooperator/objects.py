@@ -6,7 +6,7 @@ import json
 from copy import deepcopy
 from typing import NamedTuple
 
-from tests.behaviour.go_operator.test_takeover import ACTIVE, MADE, Left, status_of, theirs
+from tests.behaviour.go_operator.test_takeover import ACTIVE, CREATED_PHASES, GoState, go_operator_finalizer, go_status
 from tests.e2e.install_environment import InstallEnvironment
 from tests.support import kinds
 from tests.support.adoption import Key, kind_and_name
@@ -23,7 +23,7 @@ class GoObject(NamedTuple):
     """An object, the state it was left in, and whether it is being deleted."""
 
     item: Object
-    state: Left
+    state: GoState
     is_deleting: bool = False
 
 
@@ -33,16 +33,21 @@ def sample_objects() -> list[GoObject]:
     creating = (*pending, ("Creating", "Synchronizing"))
     return [
         *(GoObject(item, ACTIVE) for item in stack_of("full")),
-        GoObject(named("VPC", "half-way"), Left(creating)),
-        GoObject(named("ElasticIP", "half-way"), Left(creating, known=False)),
+        GoObject(named("VPC", "half-way"), GoState(creating)),
+        GoObject(named("ElasticIP", "half-way"), GoState(creating, has_id=False)),
         GoObject(
-            named("BlockStorage", "late"), Left((*pending, ("Creating", "Failed"), ("Failed", "Failed")), known=False)
+            named("BlockStorage", "late"),
+            GoState((*pending, ("Creating", "Failed"), ("Failed", "Failed")), has_id=False),
         ),
-        GoObject(named("VPC", "failed"), Left((*MADE, ("Active", "Synchronized"), ("Failed", "Synchronized")))),
-        GoObject(named("KeyPair", "strict"), Left((*MADE, ("Failed", "PostValidationFailed")))),
-        GoObject(named("ElasticIP", "waiting"), Left(pending, known=False, there=False)),
         GoObject(
-            named("ElasticIP", "going"), Left((*MADE, ("Active", "Synchronized"), ("Deleting", "Synchronizing"))), True
+            named("VPC", "failed"), GoState((*CREATED_PHASES, ("Active", "Synchronized"), ("Failed", "Synchronized")))
+        ),
+        GoObject(named("KeyPair", "strict"), GoState((*CREATED_PHASES, ("Failed", "PostValidationFailed")))),
+        GoObject(named("ElasticIP", "waiting"), GoState(pending, has_id=False, has_resource=False)),
+        GoObject(
+            named("ElasticIP", "going"),
+            GoState((*CREATED_PHASES, ("Active", "Synchronized"), ("Deleting", "Synchronizing"))),
+            True,
         ),
     ]
 
@@ -130,13 +135,13 @@ async def create_objects(env: InstallEnvironment, go_objects: list[GoObject], id
     uids: dict[Key, str] = {}
     for entry in go_objects:
         item = deepcopy(entry.item)
-        item["metadata"]["finalizers"] = [theirs(item["kind"])]
+        item["metadata"]["finalizers"] = [go_operator_finalizer(item["kind"])]
         _add_owner_metadata(item, uids)
         url = f"{API}/namespaces/{item['metadata']['namespace']}/{PLURALS[item['kind']]}"
         live = await env.until(lambda url=url, item=item: _try_to_create(env, url, item))
         uids[kind_and_name(item)] = live["metadata"]["uid"]
         url = f"{url}/{item['metadata']['name']}"
-        response = await env.kube.put(f"{url}/status", json={**live, "status": status_of(entry.state, item, ids)})
+        response = await env.kube.put(f"{url}/status", json={**live, "status": go_status(entry.state, item, ids)})
         assert response.status_code == 200, response.text
         if entry.is_deleting:
             await env.kube.delete(url)

@@ -1,4 +1,7 @@
-"""Scenarios S22 to S24 of the Go operator (go §4.3). Docstrings name the faults that these webhooks do not copy."""
+"""Tests the scenarios of scenarios.md about duplicate resources, boot volumes and owner metadata.
+
+W and a number names a fault of the Go operator on that page, which this operator does not copy.
+"""
 
 from __future__ import annotations
 
@@ -11,19 +14,19 @@ from tests.support import kinds
 from tests.support.adoption import create_foreign_resource
 from tests.support.checks import condition
 from tests.support.console import last_call_number
-from tests.support.go_operator import match_create, phase_and_reason, until_phase
+from tests.support.go_operator import phase_and_reason, until_phase
 from tests.support.history import arrival_time, first_in_phase, recording
-from tests.support.kinds import is_subject_gone, live_subject
+from tests.support.kinds import delete_subject, live_subject, subject_message
 from tests.support.system import System, running_system
 from tests.support.tag_in_name import metadata
 
-pytestmark = pytest.mark.every_kind
+pytestmark = [pytest.mark.every_kind, pytest.mark.sample(1)]
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 @pytest.mark.own_names
 @pytest.mark.go_scenario(22)
-async def test_two_resources_of_one_name(kind: str) -> None:
+async def test_two_resources_with_the_name_of_an_object_are_left_alone(kind: str) -> None:
     """A name proves no ownership (W10). The operator names a resource, changes neither and creates no third."""
     async with running_system() as system:
         item = await kinds.create_prerequisites(system, kind)
@@ -32,55 +35,52 @@ async def test_two_resources_of_one_name(kind: str) -> None:
         await system.apply(item)
         await until_phase(system, kind, "Failed/IntentionValidationFailed")
         await asyncio.sleep(60)
-        told = await live_subject(system, kind)
-        assert condition(told, "Ready")["reason"] == "AlreadyExists"
-        assert any(entry in told["status"]["message"] for entry in ids)
+        live = await live_subject(system, kind)
+        assert condition(live, "Ready")["reason"] == "AlreadyExists"
+        assert any(entry in live["status"]["message"] for entry in ids)
         assert await system.writes(since) == []
-        await system.delete(kind, kinds.name(kind))
-        await system.until(lambda: is_subject_gone(system, kind), within=20)
+        await delete_subject(system, kind, within=20)
         assert {row["id"] for row in await system.resources(kind)} >= set(ids)
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 @pytest.mark.go_scenario(22)
-async def test_two_resources_have_the_objects_owner_tag(kind: str) -> None:
+async def test_two_resources_with_the_owner_tag_of_an_object_are_ambiguous(kind: str) -> None:
     """The operator reports `Ambiguous` and chooses neither. When one of them is gone, the object gets the other."""
     async with running_system() as system:
-        item = await kinds.create_prerequisites(system, kind)
-        await system.inject_faults({"match": match_create(kind), "times": 1, "then": {"drop": "before"}})
-        await system.apply(item)
+        await kinds.apply_with_create_fault(system, kind, {"drop": "before"}, times=1)
         await system.until(lambda: kinds.create_requests(system, kind))
         [attempted] = await kinds.create_requests(system, kind)
         tags = metadata(attempted["requestBody"])["tags"]
         ids = [await create_foreign_resource(system, kind, tags) for _ in range(2)]
         since = await last_call_number(system)
         await until_phase(system, kind, "Failed/IntentionValidationFailed")
-        told = await live_subject(system, kind)
-        assert condition(told, "Ready")["reason"] == "Ambiguous"
-        assert any(entry in told["status"]["message"] for entry in ids)
+        live = await live_subject(system, kind)
+        assert condition(live, "Ready")["reason"] == "Ambiguous"
+        assert any(entry in live["status"]["message"] for entry in ids)
         await system.admin("DELETE", f"resources/{ids[0]}")
-        await system.until(lambda: _is(system, kind, ids[1]), within=120)
+        await system.until(lambda: is_active_with(system, kind, ids[1]), within=120)
         changes = [call["path"] for call in await system.writes(since)]
         assert len(changes) <= 1
         assert all(f"/{ids[1]}" in path for path in changes)
 
 
-async def _is(system: System, kind: str, resource_id: str) -> bool:
+async def is_active_with(system: System, kind: str, resource_id: str) -> bool:
     """Checks that the object is Active with this resource, which may differ from the spec."""
     status = (await live_subject(system, kind))["status"]
     return status["phase"] == "Active" and status["resourceID"] == resource_id
 
 
 @pytest.mark.go_scenario(23)
-async def test_the_boot_volume_is_not_ready_yet() -> None:
+async def test_a_server_waits_until_its_boot_volume_is_ready() -> None:
     """The operator sends the server's POST soon after the volume is ready, and not before."""
     async with running_system() as system:
         await system.set_quirks(neverSettle="BlockStorage")
         await system.apply(*kinds.prerequisites("CloudServer"), kinds.subject("CloudServer"))
         await asyncio.sleep(90)
         assert await phase_and_reason(system, "CloudServer") == "Pending/Synchronized"
-        told = (await live_subject(system, "CloudServer"))["status"]["message"]
-        assert told == "Waiting until BlockStorage default/shop is Active"
+        message = await subject_message(system, "CloudServer")
+        assert message == "Waiting until BlockStorage default/shop is Active"
         assert await kinds.create_requests(system, "CloudServer") == []
         await system.set_quirks(neverSettle=None)
         async with recording(system) as history:
@@ -92,7 +92,7 @@ async def test_the_boot_volume_is_not_ready_yet() -> None:
 
 
 @pytest.mark.go_scenario(23)
-async def test_the_boot_volume_is_busy_again() -> None:
+async def test_a_server_is_created_after_its_boot_volume_was_busy_again() -> None:
     """The volume is Active but busy, so the cloud rejects the POST. The operator retries."""
     async with running_system() as system:
         item = await kinds.create_prerequisites(system, "CloudServer")
@@ -101,8 +101,8 @@ async def test_the_boot_volume_is_busy_again() -> None:
         async with recording(system) as history:
             await system.apply(item)
             await asyncio.sleep(20)
-            waits = ("DependencyNotReady", "WaitingForReferences")  # the cloud's answer, or the volume's new status
-            assert condition(await live_subject(system, "CloudServer"), "Ready")["reason"] in waits
+            reasons = ("DependencyNotReady", "WaitingForReferences")  # the cloud's answer, or the volume's new status
+            assert condition(await live_subject(system, "CloudServer"), "Ready")["reason"] in reasons
             await system.admin("POST", f"resources/{volume}", {"state": "NotUsed"})
             await system.until(system.all_active, within=60)
         assert "Failed" not in {frame.phase for frame in history.of("CloudServer")}
@@ -111,7 +111,7 @@ async def test_the_boot_volume_is_busy_again() -> None:
 
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
 @pytest.mark.go_scenario(24)
-async def test_owner_annotation_and_label_are_removed_by_hand(kind: str) -> None:
+async def test_the_owner_annotation_and_label_are_restored_after_their_removal(kind: str) -> None:
     """The edit triggers a reconcile that restores both. Nothing is sent to the cloud."""
     owner = kinds.KINDS[kind].owner
     label = f"arubacloud.com/owner-{owner.to.kind.lower()}"
@@ -121,11 +121,11 @@ async def test_owner_annotation_and_label_are_removed_by_hand(kind: str) -> None
         since = await last_call_number(system)
         keys = {"annotations": {"arubacloud.com/owner-references": None}, "labels": {label: None}}
         await system.patch(kind, kinds.name(kind), {"metadata": keys})
-        await system.until(lambda: _owned(system, kind, label), within=5)
+        await system.until(lambda: has_owner_metadata(system, kind, label), within=5)
         after = (await live_subject(system, kind))["metadata"]
         assert (after["annotations"], after["labels"]) == (before["annotations"], before["labels"])
         [entry] = json.loads(after["annotations"]["arubacloud.com/owner-references"])
-        parent = await system.get(owner.to.kind, kinds.name(owner.to.kind)) or {}
+        parent = await live_subject(system, owner.to.kind)
         assert entry == {
             "apiVersion": "arubacloud.com/v1alpha1",
             "kind": owner.to.kind,
@@ -139,6 +139,6 @@ async def test_owner_annotation_and_label_are_removed_by_hand(kind: str) -> None
         assert await system.writes(since) == []
 
 
-async def _owned(system: System, kind: str, label: str) -> bool:
+async def has_owner_metadata(system: System, kind: str, label: str) -> bool:
     meta = (await live_subject(system, kind))["metadata"]
     return label in meta.get("labels", {}) and "arubacloud.com/owner-references" in meta.get("annotations", {})

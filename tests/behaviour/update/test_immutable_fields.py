@@ -1,4 +1,4 @@
-"""Edits of immutable fields after the create.
+"""Tests edits of immutable fields after the create.
 
 The API server rejects them. If an edit gets through, the object reports it, and the old value clears the message. The
 operator never recreates a resource.
@@ -39,7 +39,7 @@ from tests.support.fixed_fields import (
     refused_fields,
     resource_of,
 )
-from tests.support.kinds import live_subject
+from tests.support.kinds import live_subject, subject_message
 from tests.support.manifests import TARGETS, name_of, ref
 from tests.support.system import System, running_system
 from tests.support.types import Object
@@ -47,81 +47,80 @@ from tests.support.types import Object
 pytestmark = pytest.mark.every_kind
 
 DEFINITIONS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
-RULES = "x-kubernetes-validations"
-KINDS = [kind for kind in kinds.ALL if any(of == kind for of, _ in IMMUTABLE_FIELDS)]
-TIED = ("region", "zone", "projectReference", "vpcReference")
-"""Fields that must agree with the referenced objects (S13), so tests edit all of these objects."""
+TRANSITION_RULES = "x-kubernetes-validations"
+KINDS = [kind for kind in kinds.ALL if any(owner_kind == kind for owner_kind, _ in IMMUTABLE_FIELDS)]
+SHARED_FIELDS = ("region", "zone", "projectReference", "vpcReference")
+"""Fields that must agree with the referenced objects, so tests edit all of these objects."""
 
 
-async def with_others(system: System, kind: str, fields: list[str]) -> str:
+async def create_with_alternatives(system: System, kind: str, fields: list[str]) -> str:
     """Creates the subject and the objects that other values of these fields refer to. Returns its resource ID."""
     found = [item for field in fields for item in extra_objects(kind, field, other_name(kind, field))]
     unique = {(item["kind"], name_of(item)): item for item in found}
     await system.apply(*kinds.prerequisites(kind), *unique.values(), *spare_objects(kind, "securityGroupReferences"))
     await system.until(system.all_active)
-    await system.apply(kinds.subject(kind))
-    await system.until(system.all_active)
+    await system.apply_until_active(kinds.subject(kind))
     return str((await live_subject(system, kind))["status"]["resourceID"])
 
 
 def other_name(kind: str, field: str) -> str:
+    """Returns the name of the object that the field's other value refers to, or "" if the field is no reference."""
     value = other_value(kind, field)
     return value["name"] if isinstance(value, dict) else ""
 
 
 @asynccontextmanager
-async def unguarded(kind: str, fields: list[str]) -> AsyncIterator[tuple[System, str]]:
+async def system_without_transition_rules(kind: str, fields: list[str]) -> AsyncIterator[tuple[System, str]]:
     """Creates the subject and removes the transition rules from the CRDs, as with an old API server."""
     async with running_system() as system:
-        made = await with_others(system, kind, fields)
+        resource_id = await create_with_alternatives(system, kind, fields)
         for crd in crds(system.catalog):
-            crd["spec"]["versions"][0]["schema"]["openAPIV3Schema"].pop(RULES, None)
+            crd["spec"]["versions"][0]["schema"]["openAPIV3Schema"].pop(TRANSITION_RULES, None)
             url = f"{DEFINITIONS}/{crd['metadata']['name']}"
             live = (await system.kube.get(url)).json()["metadata"]
             crd["metadata"]["resourceVersion"] = live["resourceVersion"]
-            answer = await system.kube.put(url, json=crd)
-            assert answer.status_code == 200, answer.text
-        yield system, made
+            response = await system.kube.put(url, json=crd)
+            assert response.status_code == 200, response.text
+        yield system, resource_id
 
 
-async def everywhere(system: System, kind: str, field: str, value: Any, beside: Object) -> None:
+async def edit_with_prerequisites(system: System, kind: str, field: str, value: Any, other_fields: Object) -> None:
     """Edits the subject, and first the objects that must agree with it."""
-    for item in [*kinds.prerequisites(kind), *spare_objects(kind, *beside)] if field in TIED else []:
+    for item in [*kinds.prerequisites(kind), *spare_objects(kind, *other_fields)] if field in SHARED_FIELDS else []:
         if field in item["spec"]:
             await system.patch(item["kind"], name_of(item), {"spec": {field: value}})
-    await system.patch(kind, kinds.name(kind), {"spec": {**nest_value(field, value), **beside}})
+    await system.patch(kind, kinds.name(kind), {"spec": {**nest_value(field, value), **other_fields}})
 
 
-async def in_words(system: System, field: str, value: Any) -> str:
+async def as_in_message(system: System, field: str, value: Any) -> str:
     """Returns a value in the form of a message: references as the resource's ID."""
     if field in TARGETS:
         return await resource_of(system, field, value)
     return ", ".join(value) if isinstance(value, list) else str(value)
 
 
-def told(item: Object) -> tuple[str, ...]:
-    """Returns the phase and the most important conditions."""
+def status_summary(item: Object) -> tuple[str, ...]:
+    """Returns the phase, the status and reason of Ready, and the statuses of Stalled and ChangeRefused."""
     ready, stalled, refused = (condition(item, name) for name in ("Ready", "Stalled", "ChangeRefused"))
     phase = item["status"]["phase"]
     return phase, ready["status"], ready["reason"], stalled["status"], refused.get("status", "")
 
 
 REFUSED = ("Active", "False", "ChangeRefused", "True", "True")
-FINE = ("Active", "True", "Available", "False", "False")
+AVAILABLE = ("Active", "True", "Available", "False", "False")
 
 
-async def tells(system: System, kind: str, wanted: tuple[str, ...]) -> bool:
+async def has_status(system: System, kind: str, wanted: tuple[str, ...]) -> bool:
     item = await live_subject(system, kind)
-    return told(item) == wanted and item["status"]["observedGeneration"] == item["metadata"]["generation"]
+    return status_summary(item) == wanted and item["status"]["observedGeneration"] == item["metadata"]["generation"]
 
 
-async def events_of(system: System, kind: str, reason: str) -> int:
+async def count_events(system: System, kind: str, reason: str) -> int:
     """Returns how often an Event with this reason was written for the subject."""
-    about = [e for e in await system.events() if e["involvedObject"]["kind"] == kind and e["reason"] == reason]
-    return sum(e.get("count", 1) for e in about if e["involvedObject"]["name"] == kinds.name(kind))
+    return sum(event.get("count", 1) for event in await system.events(kind=kind, name=kinds.name(kind), reason=reason))
 
 
-def beside(kind: str, turn: int) -> Object:
+def mutable_edit(kind: str, turn: int) -> Object:
     """Returns a mutable field with a new value, for the same edit."""
     if not kinds.KINDS[kind].mutable:
         return {}
@@ -132,38 +131,37 @@ def beside(kind: str, turn: int) -> Object:
 
 @pytest.mark.parametrize("kind", KINDS)
 @pytest.mark.field_case(69)
-async def test_an_edit_of_an_immutable_field_gets_through(kind: str) -> None:
+async def test_an_edit_of_an_immutable_field_that_bypasses_the_schema_is_reported(kind: str) -> None:
     """The object stays Active. Ready is False with `ChangeRefused`, the field and both values.
 
     Other changes in the same edit are applied. The old value clears the message.
     """
-    async with unguarded(kind, immutable_fields(kind)) as (system, made):
+    async with system_without_transition_rules(kind, immutable_fields(kind)) as (system, resource_id):
         count = len(await system.resources(everything=True))
         hidden = (("DBaaS", "elasticIPReference"), ("ScheduledJob", "region"))  # unknown is not different
         hidden += (("VPCPeering", "region"), ("VPCPeeringRoute", "region"))
         hidden += (("VPCPeeringRoute", "vpcReference"),)  # the same edit everywhere would move the remote subnet too
         hidden += (("DBaaSBackup", "dbaasReference"),)  # it must agree with the database
         for turn, field in enumerate(name for name in refused_fields(kind) if (kind, name) not in hidden):
-            since, before, more = await last_call_number(system), initial_value(kind, field), beside(kind, turn)
-            await everywhere(system, kind, field, other_value(kind, field), more)
-            await system.until(lambda: tells(system, kind, REFUSED), within=30)
-            message = (await live_subject(system, kind))["status"]["message"]
+            since, before = await last_call_number(system), initial_value(kind, field)
+            other_fields = mutable_edit(kind, turn)
+            await edit_with_prerequisites(system, kind, field, other_value(kind, field), other_fields)
+            await system.until(lambda: has_status(system, kind, REFUSED), within=30)
+            message = await subject_message(system, kind)
             actual = before if before is not None else DEFAULTS[field]
-            for part in (
-                f"spec.{field}",
-                *[await in_words(system, field, v) for v in (other_value(kind, field), actual)],
-            ):
+            values = [await as_in_message(system, field, value) for value in (other_value(kind, field), actual)]
+            for part in (f"spec.{field}", *values):
                 assert part.lower() in message.lower()
             await asyncio.sleep(20)
-            assert await tells(system, kind, REFUSED)
-            for name, value in more.items():
-                assert cloud_value(system, kind, made, name) == await as_cloud_value(system, name, value)
-            assert len(await system.writes(since)) == len(more)
-            assert await events_of(system, kind, "ChangeRefused") == turn + 1
-            await everywhere(system, kind, field, before, more)
-            await system.until(lambda: tells(system, kind, FINE), within=30)
-            assert len(await system.writes(since)) == len(more)
-        assert (await live_subject(system, kind))["status"]["resourceID"] == made
+            assert await has_status(system, kind, REFUSED)
+            for name, value in other_fields.items():
+                assert cloud_value(system, kind, resource_id, name) == await as_cloud_value(system, name, value)
+            assert len(await system.writes(since)) == len(other_fields)
+            assert await count_events(system, kind, "ChangeRefused") == turn + 1
+            await edit_with_prerequisites(system, kind, field, before, other_fields)
+            await system.until(lambda: has_status(system, kind, AVAILABLE), within=30)
+            assert len(await system.writes(since)) == len(other_fields)
+        assert (await live_subject(system, kind))["status"]["resourceID"] == resource_id
         assert len(await system.resources(everything=True)) == count
 
 
@@ -173,19 +171,19 @@ DEFAULTS = {"type": "Standard"}
 
 @pytest.mark.quick
 @pytest.mark.field_case(69)
-async def test_a_smaller_size_gets_through() -> None:
+async def test_a_smaller_size_that_bypasses_the_schema_is_reported() -> None:
     """It is reported like an immutable field. The tags of the same edit are sent with the real size."""
-    async with unguarded("BlockStorage", []) as (system, made):
+    async with system_without_transition_rules("BlockStorage", []) as (system, resource_id):
         since = await last_call_number(system)
         await system.patch("BlockStorage", "shop", {"spec": {"sizeGB": 39, "tags": ["smaller-one"]}})
-        await system.until(lambda: tells(system, "BlockStorage", REFUSED), within=20)
-        message = (await live_subject(system, "BlockStorage"))["status"]["message"]
+        await system.until(lambda: has_status(system, "BlockStorage", REFUSED), within=20)
+        message = await subject_message(system, "BlockStorage")
         assert "spec.sizeGB is 39, the cloud has 40" in message
         [put] = await system.writes(since)
         assert (put["status"], put["requestBody"]["properties"]["sizeGb"]) == (202, 40)
-        assert cloud_value(system, "BlockStorage", made, "tags") == ["smaller-one"]
+        assert cloud_value(system, "BlockStorage", resource_id, "tags") == ["smaller-one"]
         await edit(system, "BlockStorage", "sizeGB", 40)
-        await system.until(lambda: tells(system, "BlockStorage", FINE), within=20)
+        await system.until(lambda: has_status(system, "BlockStorage", AVAILABLE), within=20)
         assert len(await system.writes(since)) == 1
 
 
@@ -195,7 +193,7 @@ async def test_a_server_changes_only_through_actions() -> None:
     kind = "CloudServer"
     wanted = {field: edit_values(kind, field)[0] for field in ACTIONS}
     async with running_system() as system:
-        made = await create_for_edits(system, kind, *ACTIONS)
+        resource_id = await create_for_edits(system, kind, *ACTIONS)
         since = await last_call_number(system)
         await system.patch(kind, kinds.name(kind), {"spec": wanted})
         await system.until(lambda: is_up_to_date(system, kind), within=60)
@@ -203,11 +201,11 @@ async def test_a_server_changes_only_through_actions() -> None:
         assert [call["path"].rsplit("/", 1)[1] for call in calls] == [action.name for action in ACTIONS.values()]
         for call, field in zip(calls, ACTIONS, strict=True):
             await check_request(system, kind, field, initial_value(kind, field), call)
-            assert cloud_value(system, kind, made, field) == await as_cloud_value(system, field, wanted[field])
+            assert cloud_value(system, kind, resource_id, field) == await as_cloud_value(system, field, wanted[field])
         for field in ("tags", "flavorName"):
-            answer = await try_patch(system, kind, {field: other_value(kind, field)})
-            assert answer.status_code == 422
-            assert f"{field} cannot be changed once the resource exists" in answer.json()["message"]
+            response = await try_patch(system, kind, {field: other_value(kind, field)})
+            assert response.status_code == 422
+            assert f"{field} cannot be changed once the resource exists" in response.json()["message"]
         await asyncio.sleep(60)
         assert len(await system.writes(since)) == len(ACTIONS)
 
@@ -215,7 +213,7 @@ async def test_a_server_changes_only_through_actions() -> None:
 @pytest.mark.field_case(23)
 async def test_a_security_rule_changes_only_its_metadata() -> None:
     """New tags are one PUT with name, tags and the unchanged properties. The rule keeps its ID."""
-    async with unguarded("SecurityRule", []) as (system, made):
+    async with system_without_transition_rules("SecurityRule", []) as (system, resource_id):
         since = await last_call_number(system)
         await edit(system, "SecurityRule", "tags", ["web-front"])
         await system.until(lambda: is_up_to_date(system, "SecurityRule"), within=20)
@@ -230,4 +228,4 @@ async def test_a_security_rule_changes_only_its_metadata() -> None:
         assert [tag for tag in metadata["tags"] if not OWNER_TAG.fullmatch(tag)] == ["web-front"]
         await asyncio.sleep(120)
         assert len(await system.writes(since)) == 1
-        assert [row["id"] for row in await kinds.resources_ever_created(system, "SecurityRule")] == [made]
+        assert [row["id"] for row in await kinds.resources_ever_created(system, "SecurityRule")] == [resource_id]

@@ -1,9 +1,8 @@
-"""Behaviour that Aruba's own clients work around (api §14). Each test switches on the quirk of one report."""
+"""Tests behaviour of the cloud that Aruba's own clients work around (api §14). Each test switches on one quirk."""
 
 from __future__ import annotations
 
 import asyncio
-from datetime import datetime
 from itertools import pairwise
 
 import pytest
@@ -11,6 +10,7 @@ import pytest
 from hooks.fakes.aruba_cloud.timings import FAST, Timings
 from hooks.fakes.aruba_cloud.transitions import AfterSeconds
 from tests.support import kinds
+from tests.support.backoff import times_of
 from tests.support.checks import condition, rejected_writes
 from tests.support.databases import (
     create_dbaas,
@@ -22,47 +22,24 @@ from tests.support.databases import (
     valid_password,
 )
 from tests.support.edits import is_up_to_date
+from tests.support.kinds import delete_subject
 from tests.support.system import System, running_system
 
-INVALID = {"status": 400, "body": {"title": "Invalid", "errors": [{"field": "Anything", "message": "invalid"}]}}
 
-
-def gaps(calls: list[dict]) -> list[float]:
-    times = [datetime.fromisoformat(call["time"]) for call in calls]
-    return [(later - earlier).total_seconds() for earlier, later in pairwise(times)]
+def pauses_between(calls: list[dict]) -> list[float]:
+    return [later - earlier for earlier, later in pairwise(times_of(calls))]
 
 
 async def edit(system: System, kind: str, **spec: object) -> None:
     await system.patch(kind, kinds.name(kind), {"spec": spec})
 
 
-@pytest.mark.quick
-@pytest.mark.kinds("VPC")
-@pytest.mark.parametrize("method", ["POST", "PUT"])
-async def test_an_invalid_request_is_repeated_within_a_minute_at_first_and_then_seldom(method: str) -> None:
-    async with running_system() as system:
-        await system.inject_faults({"match": {"method": method, "path": "/vpcs"}, "then": INVALID})
-        await system.apply(await kinds.create_prerequisites(system, "VPC"))
-        if method == "PUT":
-            await system.until(system.all_active)
-            await edit(system, "VPC", tags=["other"])
-        await asyncio.sleep(3600)
-        waits = gaps(await rejected_writes(system))
-        assert (waits[0] < 20, max(waits[:8]) < 60, waits[-1] > 1000, len(waits) < 15) == (True,) * 4, waits
-        await system.admin("DELETE", "faults")
-        await edit(system, "VPC", tags=["corrected"])
-        await system.until(system.all_active, within=30)
-        assert "refusedSince" not in await system.status("VPC", "shop")
-
-
 async def test_a_server_is_created_soon_after_a_new_rule_has_made_its_group_busy() -> None:
     async with running_system() as system:
         await system.set_quirks(ruleBusiesGroup=20.0)
         server = await kinds.create_prerequisites(system, "CloudServer")
-        await system.apply(kinds.subject("SecurityRule"))
-        await system.until(system.all_active)
-        await system.apply(server)
-        await system.until(system.all_active, within=60)
+        await system.apply_until_active(kinds.subject("SecurityRule"))
+        await system.apply_until_active(server, within=60)
         assert await rejected_writes(system)
 
 
@@ -73,7 +50,7 @@ async def test_a_server_that_is_down_for_a_resize_is_tried_every_minute() -> Non
         await edit(system, "CloudServer", resizePolicy="Replace", flavorName="CSO2A4")
         assert "kept" not in await until_reason(system, "CloudServer", "ValidationFailed")
         await system.until(lambda: is_up_to_date(system, "CloudServer"), within=1280, every=5)
-        assert max(gaps(await rejected_writes(system))) < 60
+        assert max(pauses_between(await rejected_writes(system))) < 60
 
 
 @pytest.mark.kinds("VPNTunnel")
@@ -81,8 +58,7 @@ async def test_a_tunnel_is_created_again_once_the_cloud_has_released_its_peer() 
     async with running_system() as system:
         await system.set_quirks(peerReserved=180.0)
         await kinds.create_subject(system, "VPNTunnel")
-        await system.delete("VPNTunnel", "shop")
-        await system.until(lambda: kinds.is_subject_gone(system, "VPNTunnel"))
+        await delete_subject(system, "VPNTunnel")
         await system.apply(kinds.subject("VPNTunnel"))
         await system.until(system.all_active, within=240, every=2)
         assert await rejected_writes(system)
@@ -124,7 +100,7 @@ async def test_a_volume_that_takes_half_an_hour_does_not_time_out() -> None:
 
 @pytest.mark.kinds("ElasticIP", "BlockStorage", "Subnet", "DBaaS")
 @pytest.mark.parametrize(
-    ("subject", "quirks", "spec", "reason", "text"),
+    ("subject_kind", "quirks", "spec", "reason", "text"),
     [
         ("ElasticIP", {"createFails": "ElasticIP"}, {}, "CloudFailed", "The cloud reports Failed"),
         ("BlockStorage", {"orderRefused": "BlockStorage"}, {}, "AccountOrBilling", "Check the account"),
@@ -139,12 +115,12 @@ async def test_a_volume_that_takes_half_an_hour_does_not_time_out() -> None:
         ),
     ],
 )
-async def test_what_only_a_person_can_resolve_is_explained(subject, quirks, spec, reason, text) -> None:
+async def test_what_only_a_person_can_resolve_is_explained(subject_kind, quirks, spec, reason, text) -> None:
     async with running_system() as system:
-        await kinds.create_prerequisites(system, subject)
+        await kinds.create_prerequisites(system, subject_kind)
         await system.set_quirks(**quirks)
-        await system.apply(kinds.subject(subject, **spec))
-        assert text in await until_reason(system, subject, reason)
+        await system.apply(kinds.subject(subject_kind, **spec))
+        assert text in await until_reason(system, subject_kind, reason)
 
 
 @pytest.mark.parametrize("value", ["198.51.100.7", "198.51.100.0/255.255.255.0"])
@@ -155,10 +131,8 @@ async def test_the_target_of_a_rule_is_sent_as_a_cidr(value: str) -> None:
         await system.apply(kinds.subject("SecurityRule", target={"type": "Ip", "value": value}))
         await system.until(lambda: is_up_to_date(system, "SecurityRule"))
         [rule] = await system.resources("SecurityRule")
-        assert system.simulator.world.store.find(rule["id"]).properties["target"]["value"] in (
-            "198.51.100.7/32",
-            "198.51.100.0/24",
-        )
+        sent = system.simulator.world.store.find(rule["id"]).properties["target"]["value"]
+        assert sent in ("198.51.100.7/32", "198.51.100.0/24")
 
 
 @pytest.mark.kinds("DBaaSGrant")

@@ -1,4 +1,4 @@
-"""A fact that protects data survives every other status, and an upgrade."""
+"""Tests that a deletion that waits for consent keeps waiting after another status has interrupted it, or an upgrade."""
 
 import asyncio
 
@@ -6,14 +6,16 @@ import pytest
 
 from hooks.aruba.engine.read.remembered import read_remembered
 from tests.support.databases import until_reason
-from tests.support.faults import FaultyKubernetes, respond_with_status
+from tests.support.faults import forbid, matching
 from tests.support.shop import KINDS, PROTECTED, apply_and_wait, delete_objects, network, until_gone, volume
 from tests.support.system import CLOUD, running_system
 
 pytestmark = pytest.mark.kinds(*KINDS)
 
 
-def annotated(**annotations):
+def temporary_annotations(**annotations):
+    """Returns an interruption that sets these annotations for two minutes."""
+
     async def interrupt(system, kind):
         await system.annotate(kind, "shop", **annotations)
         await asyncio.sleep(120)
@@ -22,16 +24,10 @@ def annotated(**annotations):
     return interrupt
 
 
-async def forbidden(system, kind):
-    api, deny = FaultyKubernetes(system), respond_with_status(403, "Forbidden")
-
-    async def deny_projects(app, scope, receive, send):
-        await (deny(app, scope, receive, send) if "/projects/shop" in scope["path"] else app(scope, receive, send))
-
-    api.begin(deny_projects)
-    await until_reason(system, kind, "KubernetesRefused")
-    await asyncio.sleep(900)  # longer than the timeout
-    api.end()
+async def forbid_project_reads(system, kind):
+    with forbid(system, matching(path="/projects/shop")):
+        await until_reason(system, kind, "KubernetesRefused")
+        await asyncio.sleep(900)  # longer than the phase timeout
 
 
 async def cloud_outage(system, kind):
@@ -42,12 +38,13 @@ async def cloud_outage(system, kind):
 
 
 INTERRUPTIONS = {
-    "suspension": annotated(suspend="true"),
-    "observe": annotated(mode="observe"),
-    "own protection": annotated(**PROTECTED),
-    "Kubernetes refuses": forbidden,
+    "suspension": temporary_annotations(suspend="true"),
+    "observe": temporary_annotations(mode="observe"),
+    "own protection": temporary_annotations(**PROTECTED),
+    "Kubernetes refuses": forbid_project_reads,
     "cloud outage": cloud_outage,
 }
+"""Functions that make an object show another status for a while."""
 
 
 @pytest.mark.parametrize("name", [pytest.param("suspension", marks=pytest.mark.quick), *list(INTERRUPTIONS)[1:]])
@@ -60,7 +57,7 @@ async def test_a_volume_keeps_waiting_when_its_protected_project_has_no_object(n
         await until_reason(system, "BlockStorage", "DeletionBlocked")
         await system.patch("Project", "shop", {"metadata": {"finalizers": None}})
         await INTERRUPTIONS[name](system, "BlockStorage")
-        await asyncio.sleep(600)
+        await asyncio.sleep(330)  # until the next periodic read of the cloud
         assert "has no object" in await until_reason(system, "BlockStorage", "DeletionBlocked")
         assert await system.calls(method="DELETE") == []
 
@@ -69,6 +66,7 @@ async def test_a_volume_keeps_waiting_when_its_protected_project_has_no_object(n
         assert await system.resources("BlockStorage") == []
 
 
+@pytest.mark.sample(1)
 @pytest.mark.parametrize("name", INTERRUPTIONS)
 async def test_a_copy_keeps_waiting_when_its_source_is_orphaned(name):
     async with running_system() as system:
@@ -79,11 +77,11 @@ async def test_a_copy_keeps_waiting_when_its_source_is_orphaned(name):
         await system.annotate("BlockStorage", "shop", delete_policy="orphan")
         await until_gone(system, "BlockStorage")
         await INTERRUPTIONS[name](system, "Backup")
-        await asyncio.sleep(600)
+        await asyncio.sleep(330)  # until the next periodic read of the cloud
         assert await system.calls(method="DELETE") == []
 
 
-OLD_BLOCK = (
+MESSAGE_OF_EARLIER_RELEASE = (
     "The deletion is blocked: it is inside Project default/shop, which is protected. To delete BlockStorage "
     "default/shop and its data on purpose, run: kubectl annotate --overwrite arubs shop -n default "
     "arubacloud.com/allow-delete=shop. To remove this object and keep the resources, set "
@@ -95,7 +93,7 @@ OLD_BLOCK = (
 @pytest.mark.parametrize(
     ("reason", "message", "needs_consent"),
     [
-        ("DeletionBlocked", OLD_BLOCK, True),
+        ("DeletionBlocked", MESSAGE_OF_EARLIER_RELEASE, True),
         ("DeletionBlocked", "The deletion is blocked: this object is protected", False),
         ("Suspended", "Suspended: the operator does nothing", True),
         ("KubernetesRefused", "Kubernetes refused a request of the operator", True),

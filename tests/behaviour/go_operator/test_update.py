@@ -1,4 +1,7 @@
-"""Scenarios S16 to S21 of the Go operator (go §4.3). Docstrings name the faults that these webhooks do not copy."""
+"""Tests the scenarios of scenarios.md about edits and cascading deletion.
+
+W and a number names a fault of the Go operator on that page, which this operator does not copy.
+"""
 
 from __future__ import annotations
 
@@ -18,17 +21,17 @@ from tests.support.manifests import name_of, spread_over_namespaces
 from tests.support.stacks import stack_of
 from tests.support.system import running_system
 
-pytestmark = pytest.mark.every_kind
+pytestmark = [pytest.mark.every_kind, pytest.mark.sample(1)]
 
 TAGGED = [kind for kind in kinds.ALL if "tags" in kinds.KINDS[kind].mutable]
 
 
 @pytest.mark.parametrize("kind", TAGGED)
 @pytest.mark.go_scenario(16)
-async def test_tags_edited(kind: str) -> None:
+async def test_an_edit_of_the_tags_is_sent(kind: str) -> None:
     """One PUT sends the new tags, also of a SecurityRule (W14) and if the last tag is removed (W19)."""
     async with running_system() as system:
-        made = await kinds.create_subject(system, kind)
+        resource_id = await kinds.create_subject(system, kind)
         for tags in (["other-tag", "more-tags"], []):
             since = await last_call_number(system)
             async with recording(system) as history:
@@ -36,45 +39,34 @@ async def test_tags_edited(kind: str) -> None:
                 await system.until(lambda: is_up_to_date(system, kind), within=20)
             assert phase_sequence(history.of(kind, kinds.name(kind)))[-2:] == ["Updating", "Active"]
             [put] = await system.writes(since)
-            assert (put["method"], put["path"].rsplit("/", 1)[1]) == ("PUT", made)
-            [row] = [row for row in await system.resources(kind) if row["id"] == made]
+            assert (put["method"], put["path"].rsplit("/", 1)[1]) == ("PUT", resource_id)
+            [row] = [row for row in await system.resources(kind) if row["id"] == resource_id]
             assert set(row["tags"]) - owner_tags(row) == set(tags)
             assert len(owner_tags(row)) == 1
 
 
-FIXED = {"KeyPair": {"value": "ssh-ed25519 AAAAC3other ops"}}
-"""The scenario also edits a rule. That replaces it here: see tests/behaviour/update/test_replaced_rules.py."""
+IMMUTABLE_EDITS = [
+    ("KeyPair", "value", "ssh-ed25519 AAAAC3other ops"),
+    *((kind, "region", "ITBG-Other") for kind in kinds.CHILDREN),
+]
+"""Scenario 17 also edits a rule, which this operator replaces: see tests/behaviour/update/test_replaced_rules.py."""
 
 
-@pytest.mark.parametrize("kind", sorted(FIXED))
-@pytest.mark.go_scenario(17)
-async def test_an_immutable_field_is_edited(kind: str) -> None:
-    """The API server rejects the edit and names the field. The Go operator rolls the spec back instead (W14)."""
-    [field] = FIXED[kind]
+@pytest.mark.sample(4)
+@pytest.mark.every_kind("KeyPair")
+@pytest.mark.parametrize(("kind", "field", "value"), IMMUTABLE_EDITS)
+@pytest.mark.usual_bodies
+@pytest.mark.go_scenario(17, 18)
+async def test_the_api_server_rejects_the_edit_of_an_immutable_field(kind: str, field: str, value: str) -> None:
+    """The Go operator rolls the spec back instead (W14), or silently ignores the edit (W2)."""
     async with running_system() as system:
         await kinds.create_subject(system, kind)
         before, since = await live_subject(system, kind), await last_call_number(system)
-        answer = await try_patch(system, kind, FIXED[kind])
-        assert answer.status_code == 422
-        assert f"spec.{field}" in answer.json()["message"]
+        response = await try_patch(system, kind, {field: value})
+        assert response.status_code == 422
+        assert f"spec.{field}" in response.json()["message"]
         await asyncio.sleep(60)
         assert await live_subject(system, kind) == before
-        assert await system.writes(since) == []
-
-
-@pytest.mark.parametrize("kind", kinds.CHILDREN)
-@pytest.mark.usual_bodies
-@pytest.mark.go_scenario(18)
-async def test_the_region_is_edited(kind: str) -> None:
-    """The API server rejects the edit and names the field. With the Go operator it is silently ignored (W2)."""
-    async with running_system() as system:
-        await kinds.create_subject(system, kind)
-        since = await last_call_number(system)
-        answer = await try_patch(system, kind, {"region": "ITBG-Other"})
-        assert answer.status_code == 422
-        assert "spec.region" in answer.json()["message"]
-        await asyncio.sleep(60)
-        assert await is_up_to_date(system, kind)
         assert await system.writes(since) == []
 
 
@@ -88,9 +80,9 @@ async def test_a_volume_can_grow_and_not_shrink() -> None:
         await system.until(lambda: is_up_to_date(system, "BlockStorage"), within=20)
         [put] = await system.writes(since)
         assert (put["method"], put["requestBody"]["properties"]["sizeGb"]) == ("PUT", 80)
-        answer = await try_patch(system, "BlockStorage", {"sizeGB": 40})
-        assert answer.status_code == 422
-        assert "spec.sizeGB" in answer.json()["message"]
+        response = await try_patch(system, "BlockStorage", {"sizeGB": 40})
+        assert response.status_code == 422
+        assert "spec.sizeGB" in response.json()["message"]
         await asyncio.sleep(60)
         assert await is_up_to_date(system, "BlockStorage")
         assert len(await system.writes(since)) == 1
@@ -98,15 +90,14 @@ async def test_a_volume_can_grow_and_not_shrink() -> None:
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 @pytest.mark.go_scenario(20)
-async def test_a_new_generation_without_a_difference(kind: str) -> None:
+async def test_a_new_generation_without_a_difference_sends_nothing(kind: str) -> None:
     """The edit only writes down a value that already applies. Only observedGeneration changes; no PUT is sent."""
     added = {"description": ""} if kind == "Project" else {"tenant": "ARU-000001"}
     [field] = added
     async with running_system() as system:
         item = await kinds.create_prerequisites(system, kind)
         del item["spec"][field]
-        await system.apply(item)
-        await system.until(system.all_active)
+        await system.apply_until_active(item)
         since = await last_call_number(system)
         async with recording(system) as history:
             await system.patch(kind, kinds.name(kind), {"spec": added})
@@ -131,10 +122,10 @@ async def test_a_project_with_children_in_two_namespaces_is_deleted() -> None:
     deletes = history.sent("DELETE")
     assert {call["status"] for call in deletes} <= {202, 204}
     assert len(deletes) == len(items)
-    ended_at = {row["id"]: row["deletedAt"] for row in history.resources}
-    asked_at = {call["path"].rsplit("/", 1)[1]: call["time"] for call in deletes}
+    deleted_at = {row["id"]: row["deletedAt"] for row in history.resources}
+    requested_at = {call["path"].rsplit("/", 1)[1]: call["time"] for call in deletes}
     for call in deletes:
         inside = [row["id"] for row in history.resources if row["uri"].startswith(f"{call['path']}/")]
-        assert all(ended_at[item] <= asked_at[call["path"].rsplit("/", 1)[1]] for item in inside), call["path"]
+        assert all(deleted_at[item] <= requested_at[call["path"].rsplit("/", 1)[1]] for item in inside), call["path"]
     assert deletes[0]["path"].split("/")[-2] == "cloudServers"
     assert deletes[-1]["path"].split("/")[-2] == "projects"

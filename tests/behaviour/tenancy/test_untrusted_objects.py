@@ -1,4 +1,4 @@
-"""An object in another Namespace holds a deletion only with a permitted reference and a resource."""
+"""Tests that an object in another Namespace affects a resource only if it has a permitted reference and a resource."""
 
 from __future__ import annotations
 
@@ -10,43 +10,44 @@ import pytest
 from hooks.aruba.model.annotations import user_label
 from hooks.common.times import format_time
 from tests.support import kinds, schedules
-from tests.support.adoption import annotations_patch, create_orphaned_resources, with_resource_id
-from tests.support.faults import WRITES, FaultyKubernetes, pass_through, respond_with_status
+from tests.support.adoption import annotations_patch, create_orphaned_resources, with_annotations, with_resource_id
+from tests.support.faults import WRITES, inject, matching, respond_with_status
+from tests.support.kinds import delete_subject
 from tests.support.manifests import cloud_object, ref
 from tests.support.stacks import stack_of
-from tests.support.system import System, running_system
+from tests.support.system import KUBE, System, running_system
 from tests.support.tenants import OTHER, annotate_subject, in_namespace, until_ready_reason
 
-EVIL = "evil"
+UNTRUSTED = "evil"
 
 
-async def labels_for(system: System, kind: str) -> dict[str, str]:
+async def forged_labels(system: System, kind: str) -> dict[str, str]:
+    """Returns the labels that mark an object as a child and as a user of this kind's subject."""
     uid = (await kinds.live_subject(system, kind))["metadata"]["uid"]
     return {f"arubacloud.com/owner-{kind.lower()}": uid, user_label(uid): "true"}
 
 
-async def plant(system: System, kind: str, victim: str, **annotations: str) -> None:
-    """Creates an object that never gets a resource and never goes away, with all the records of one that has one."""
-    item = in_namespace(kinds.subject(kind), EVIL)
+async def apply_forged_dependent(system: System, kind: str, target_kind: str, **annotations: str) -> None:
+    """Creates an object that never gets a resource and is never removed, with the annotations of a created object."""
+    item = in_namespace(kinds.subject(kind), UNTRUSTED)
     item["metadata"] |= annotations_patch(suspend="true", **annotations)["metadata"]
-    item["metadata"] |= {"labels": await labels_for(system, victim), "finalizers": ["example.com/stay"]}
+    item["metadata"] |= {"labels": await forged_labels(system, target_kind), "finalizers": ["example.com/stay"]}
     await system.apply(item)
-    uid = (await until_ready_reason(system, kind, "Suspended", EVIL))["metadata"]["uid"]
+    uid = (await until_ready_reason(system, kind, "Suspended", UNTRUSTED))["metadata"]["uid"]
     forged = annotations_patch(create_pending=f"{format_time(system.clock.now())} {uid}", created_id=f"abc {uid}")
-    await system.patch(kind, kinds.name(kind), forged, EVIL)
+    await system.patch(kind, kinds.name(kind), forged, UNTRUSTED)
     await asyncio.sleep(2)
 
 
 @pytest.mark.parametrize(
     ("policy", "protected", "deleted"), [("any", "true", False), ("any", "false", True), ("granted", "false", False)]
 )
-async def test_descendants_without_a_resource_hold_nothing(policy: str, protected: str, deleted: bool) -> None:
+async def test_descendants_without_a_resource_block_no_deletion(policy: str, protected: str, deleted: bool) -> None:
     async with running_system(environ={"ARUBA_REFERENCE_POLICY": policy}) as system:
         await kinds.create_subject(system, "VPC")
-        await plant(system, "VPC", "Project", deletion_protection=protected, delete_policy="orphan")
-        await plant(system, "Subnet", "VPC", deletion_protection=protected)
-        await system.delete("Project", "shop")
-        await system.until(lambda: kinds.is_subject_gone(system, "Project"))
+        await apply_forged_dependent(system, "VPC", "Project", deletion_protection=protected, delete_policy="orphan")
+        await apply_forged_dependent(system, "Subnet", "VPC", deletion_protection=protected)
+        await delete_subject(system, "Project")
         assert await system.resources() == []
         assert ["deletionTimestamp" in item["metadata"] for item in await system.objects()] == [deleted] * 2
 
@@ -54,23 +55,23 @@ async def test_descendants_without_a_resource_hold_nothing(policy: str, protecte
 async def test_a_server_that_was_never_created_does_not_use_an_address() -> None:
     async with running_system() as system:
         await kinds.create_subject(system, "ElasticIP")
-        await plant(system, "CloudServer", "ElasticIP")
+        await apply_forged_dependent(system, "CloudServer", "ElasticIP")
         await assert_unused(system)
 
 
 async def assert_unused(system: System) -> None:
+    """Checks that the ElasticIP names no user and can be deleted."""
     assert "arubacloud.com/used-by" not in (await kinds.live_subject(system, "ElasticIP"))["metadata"]["annotations"]
-    await system.delete("ElasticIP", "shop")
-    await system.until(lambda: kinds.is_subject_gone(system, "ElasticIP"))
+    await delete_subject(system, "ElasticIP")
 
 
 @pytest.mark.parametrize("policy", ["granted", "same-tenant"])
 async def test_a_real_server_does_not_use_an_address_that_it_may_not_name(policy: str) -> None:
     async with running_system(environ={"ARUBA_REFERENCE_POLICY": policy}) as system:
-        await system.apply(*stack_of("full", "theirs", EVIL, OTHER))
+        await system.apply(*stack_of("full", "theirs", UNTRUSTED, OTHER))
         await kinds.create_subject(system, "ElasticIP")
-        patch: dict[str, Any] = {"metadata": {"labels": await labels_for(system, "ElasticIP")}}
-        await system.patch("CloudServer", "theirs", patch | {"spec": {"elasticIPReference": ref("shop")}}, EVIL)
+        patch: dict[str, Any] = {"metadata": {"labels": await forged_labels(system, "ElasticIP")}}
+        await system.patch("CloudServer", "theirs", patch | {"spec": {"elasticIPReference": ref("shop")}}, UNTRUSTED)
         await asyncio.sleep(5)
         await assert_unused(system)
 
@@ -78,10 +79,9 @@ async def test_a_real_server_does_not_use_an_address_that_it_may_not_name(policy
 async def test_a_resource_keeps_its_protection_after_the_grant_and_an_invalid_value_is_named() -> None:
     async with running_system(environ={"ARUBA_REFERENCE_POLICY": "granted"}) as system:
         await system.annotate("Namespace", "default", allow_references_from="guest")
-        await system.apply(in_namespace(await kinds.create_prerequisites(system, "VPC"), "guest"))
-        await system.until(system.all_active)
+        await system.apply_until_active(in_namespace(await kinds.create_prerequisites(system, "VPC"), "guest"))
         await system.annotate("Namespace", "default", allow_references_from=None)
-        await system.patch("VPC", "shop", annotations_patch(deletion_protection="nope"), "guest")
+        await system.annotate("VPC", "shop", "guest", deletion_protection="nope")
         await system.delete("Project", "shop")
         message = (await until_ready_reason(system, "Project", "DeletionBlocked"))["status"]["message"]
         assert "VPC guest/shop is protected" in message
@@ -89,7 +89,7 @@ async def test_a_resource_keeps_its_protection_after_the_grant_and_an_invalid_va
 
 
 async def test_the_status_names_the_project_in_which_the_resource_was_seen() -> None:
-    """Otherwise a forged path would leave an ID in the status that makes a stranger a relative."""
+    """Otherwise a forged path would leave an ID in the status that makes the object count as another's child."""
     async with running_system() as system:
         await kinds.create_subject(system, "VPC")
         before = await kinds.live_subject(system, "VPC")
@@ -103,11 +103,11 @@ async def test_the_status_names_the_project_in_which_the_resource_was_seen() -> 
         assert (await system.status("VPC", "shop"))["projectID"] == own
 
 
-async def test_a_stranger_with_the_id_of_an_address_does_not_keep_it_attached() -> None:
+async def test_an_untrusted_object_with_the_id_of_an_address_does_not_keep_it_attached() -> None:
     async with running_system(environ={"ARUBA_REFERENCE_POLICY": "granted"}) as system:
         await kinds.create_subject(system, "CloudServer")
-        await plant(system, "ElasticIP", "Project", deletion_protection="true")
-        item = await system.get("ElasticIP", "shop", EVIL) or {}
+        await apply_forged_dependent(system, "ElasticIP", "Project", deletion_protection="true")
+        item = await system.get("ElasticIP", "shop", UNTRUSTED) or {}
         item["status"]["resourceID"] = (await system.status("ElasticIP", "shop"))["resourceID"]
         assert (await system.kube.put(f"{system.path(item)}/shop/status", json=item)).status_code == 200
         await system.patch("CloudServer", "shop", {"spec": {"elasticIPReference": None}})
@@ -117,15 +117,15 @@ async def test_a_stranger_with_the_id_of_an_address_does_not_keep_it_attached() 
 
 @pytest.mark.parametrize(("allowed", "reason"), [("another-project", "Available"), ("*", "AlreadyExists")])
 @pytest.mark.parametrize("record", ["adopting", "resource_path"])
-async def test_forged_records_stop_no_adoption_that_their_author_may_not_make(
+async def test_forged_annotations_stop_no_adoption_that_their_author_may_not_make(
     record: str, allowed: str, reason: str
 ) -> None:
     async with running_system(environ={"ARUBA_ADOPTION_SCOPE": "namespace"}) as system:
         [project] = (await create_orphaned_resources(system, kinds.subject("Project"))).values()
-        await system.apply(with_resource_id(in_namespace(kinds.subject("Project"), EVIL), project, suspend="true"))
-        uid = (await until_ready_reason(system, "Project", "Suspended", EVIL))["metadata"]["uid"]
-        await system.patch("Project", "shop", annotations_patch(**{record: f"{project} {uid}"}), EVIL)
-        await system.annotate("Namespace", EVIL, allow_adoption_in=allowed)
+        await system.apply(with_resource_id(in_namespace(kinds.subject("Project"), UNTRUSTED), project, suspend="true"))
+        uid = (await until_ready_reason(system, "Project", "Suspended", UNTRUSTED))["metadata"]["uid"]
+        await system.annotate("Project", "shop", UNTRUSTED, **{record: f"{project} {uid}"})
+        await system.annotate("Namespace", UNTRUSTED, allow_adoption_in=allowed)
         await system.annotate("Namespace", "default", allow_adoption_in=project)
         await asyncio.sleep(2)
         await system.apply(with_resource_id(kinds.subject("Project"), project))
@@ -135,9 +135,9 @@ async def test_forged_records_stop_no_adoption_that_their_author_may_not_make(
 async def test_large_objects_with_the_label_of_an_address_do_not_stop_its_updates() -> None:
     async with running_system(environ={"ARUBA_BODY_LIMIT": str(2**20)}) as system:
         await kinds.create_subject(system, "ElasticIP")
-        item = in_namespace(kinds.subject("CloudServer"), EVIL)
+        item = in_namespace(kinds.subject("CloudServer"), UNTRUSTED)
         item["metadata"] |= annotations_patch(suspend="true", ballast="x" * 200_000)["metadata"]
-        item["metadata"]["labels"] = await labels_for(system, "ElasticIP")
+        item["metadata"]["labels"] = await forged_labels(system, "ElasticIP")
         await system.apply(*({**item, "metadata": {**item["metadata"], "name": f"fat-{n}"}} for n in range(8)))
         await asyncio.sleep(5)
         await system.patch("ElasticIP", "shop", {"spec": {"tags": ["edited"]}})
@@ -145,10 +145,10 @@ async def test_large_objects_with_the_label_of_an_address_do_not_stop_its_update
         assert "edited" in (await system.resources("ElasticIP"))[0]["tags"]
 
 
-async def test_strangers_do_not_push_the_true_user_of_an_address_out_of_its_call() -> None:
+async def test_untrusted_objects_do_not_push_the_real_user_of_an_address_out_of_its_call() -> None:
     async with running_system() as system:
         await kinds.create_prerequisites(system, "CloudServer")
-        item, labels = in_namespace(kinds.subject("CloudServer"), EVIL), await labels_for(system, "ElasticIP")
+        item, labels = in_namespace(kinds.subject("CloudServer"), UNTRUSTED), await forged_labels(system, "ElasticIP")
         for number, size in enumerate((120_000, 120_000, 8000, 4000, 2000, *[0] * 20)):
             named = {"name": f"fat-{number}", "labels": labels}
             ballast = annotations_patch(suspend="true", ballast="x" * size)["metadata"]
@@ -161,20 +161,21 @@ async def test_strangers_do_not_push_the_true_user_of_an_address_out_of_its_call
 
 
 @pytest.mark.parametrize(("allowed", "stops"), [("another-project", False), ("*", True)])
-async def test_records_without_a_status_count_only_if_their_author_may_adopt(allowed: str, stops: bool) -> None:
-    """The stranger's object is too large for a call, so it never gets a status."""
+async def test_annotations_without_a_status_count_only_if_their_author_may_adopt(allowed: str, stops: bool) -> None:
+    """The object in the other Namespace is too large for a call, so it never gets a status."""
     async with running_system(environ={"ARUBA_ADOPTION_SCOPE": "namespace", "ARUBA_BODY_LIMIT": str(2**16)}) as system:
         [project] = (await create_orphaned_resources(system, kinds.subject("Project"))).values()
         await system.annotate("Namespace", "default", allow_adoption_in=project)
-        await system.apply(with_resource_id(kinds.subject("Project"), project, delete_policy="delete"))
-        await system.until(system.all_active)
-        await system.apply(with_resource_id(in_namespace(kinds.subject("Project"), EVIL), project, ballast="x" * 2**16))
-        await system.annotate("Namespace", EVIL, allow_adoption_in=allowed)
-        uid = (await system.get("Project", "shop", EVIL))["metadata"]["uid"]
-        await system.patch("Project", "shop", annotations_patch(resource_path=f"/projects {uid}"), EVIL)
+        await system.apply_until_active(with_resource_id(kinds.subject("Project"), project, delete_policy="delete"))
+        await system.apply(
+            with_resource_id(in_namespace(kinds.subject("Project"), UNTRUSTED), project, ballast="x" * 2**16)
+        )
+        await system.annotate("Namespace", UNTRUSTED, allow_adoption_in=allowed)
+        uid = (await system.get("Project", "shop", UNTRUSTED))["metadata"]["uid"]
+        await system.annotate("Project", "shop", UNTRUSTED, resource_path=f"/projects {uid}")
         await system.delete("Project", "shop")
         await asyncio.sleep(20)
-        assert "phase" not in await system.status("Project", "shop", EVIL)
+        assert "phase" not in await system.status("Project", "shop", UNTRUSTED)
         assert bool(await system.resources()) is stops
 
 
@@ -184,10 +185,9 @@ async def test_a_label_does_not_keep_an_old_copy_of_a_schedule() -> None:
         await schedules.create_schedule(system, schedules.schedule(kind="Snapshot", keep=1))
         await schedules.run_nights(system, 2)
         [old] = await system.list("Snapshot")
-        stranger = in_namespace(kinds.subject("BlockStorage"), EVIL)
-        stranger["metadata"] |= annotations_patch(suspend="true")["metadata"]
-        stranger["metadata"]["labels"] = {user_label(old["metadata"]["uid"]): "true"}
-        await system.apply(stranger)
+        untrusted_volume = with_annotations(in_namespace(kinds.subject("BlockStorage"), UNTRUSTED), suspend="true")
+        untrusted_volume["metadata"]["labels"] = {user_label(old["metadata"]["uid"]): "true"}
+        await system.apply(untrusted_volume)
         await schedules.run_nights(system, 3)
         assert await schedules.copy_names(system, "Snapshot") == schedules.copy_names_of_days(3)
 
@@ -195,28 +195,26 @@ async def test_a_label_does_not_keep_an_old_copy_of_a_schedule() -> None:
 async def test_a_rename_does_not_write_to_an_object_that_only_has_the_label() -> None:
     async with running_system() as system:
         await kinds.create_subject(system, "ElasticIP")
-        await plant(system, "CloudServer", "ElasticIP")
-        before = (await system.get("CloudServer", "shop", EVIL))["metadata"]["labels"]
+        await apply_forged_dependent(system, "CloudServer", "ElasticIP")
+        before = (await system.get("CloudServer", "shop", UNTRUSTED))["metadata"]["labels"]
         await system.apply(cloud_object("ElasticIP", "new", kinds.subject("ElasticIP")["spec"], moved_from="shop"))
-        await system.delete("ElasticIP", "shop")
-        await system.until(lambda: kinds.is_subject_gone(system, "ElasticIP"))
-        assert (await system.get("CloudServer", "shop", EVIL))["metadata"]["labels"] == before
+        await delete_subject(system, "ElasticIP")
+        assert (await system.get("CloudServer", "shop", UNTRUSTED))["metadata"]["labels"] == before
 
 
 @pytest.mark.parametrize("kind", ["BlockStorage", "VPC"])
 async def test_moved_from_shows_nothing_about_a_project_in_which_its_author_may_not_adopt(kind: str) -> None:
     async with running_system(environ={"ARUBA_ADOPTION_SCOPE": "namespace", "ARUBA_DELETION_DELAY": "5m"}) as system:
         await kinds.create_subject(system, kind)
-        await system.apply(cloud_object("Project", "mine", {}, EVIL))
-        await system.until(system.all_active)
-        own = (await system.status("Project", "mine", EVIL))["resourceID"]
-        await system.annotate("Namespace", EVIL, allow_adoption_in=own)
+        await system.apply_until_active(cloud_object("Project", "mine", {}, UNTRUSTED))
+        own = (await system.status("Project", "mine", UNTRUSTED))["resourceID"]
+        await system.annotate("Namespace", UNTRUSTED, allow_adoption_in=own)
         await system.delete(kind, "shop")
-        spec, messages = kinds.subject(kind)["spec"] | {"projectReference": ref("mine", EVIL)}, set()
+        spec, messages = kinds.subject(kind)["spec"] | {"projectReference": ref("mine", UNTRUSTED)}, set()
         for name in ("shop", "none"):
-            await system.apply(cloud_object(kind, f"guess-{name}", spec, EVIL, moved_from=f"default/{name}"))
+            await system.apply(cloud_object(kind, f"guess-{name}", spec, UNTRUSTED, moved_from=f"default/{name}"))
             await asyncio.sleep(10)
-            messages.add((await system.status(kind, f"guess-{name}", EVIL))["message"].replace(name, "NAME"))
+            messages.add((await system.status(kind, f"guess-{name}", UNTRUSTED))["message"].replace(name, "NAME"))
         [message] = messages
         assert "does not exist or does not allow the move" in message
 
@@ -224,14 +222,9 @@ async def test_moved_from_shows_nothing_about_a_project_in_which_its_author_may_
 async def test_a_child_in_another_namespace_that_cannot_be_written_does_not_stop_a_rename() -> None:
     too_large = respond_with_status(413, "RequestEntityTooLarge", WRITES)
 
-    async def refuse_theirs(app, scope, receive, send) -> None:
-        await (too_large if f"/namespaces/{EVIL}/" in scope["path"] else pass_through)(app, scope, receive, send)
-
     async with running_system() as system:
         await kinds.create_subject(system, "Project")
-        await system.apply(cloud_object("VPC", "theirs", {"projectReference": ref("shop")}, EVIL))
-        await system.until(system.all_active)
-        FaultyKubernetes(system).begin(refuse_theirs)
+        await system.apply_until_active(cloud_object("VPC", "theirs", {"projectReference": ref("shop")}, UNTRUSTED))
+        inject(system.net, KUBE, too_large, matching(path=f"/namespaces/{UNTRUSTED}/"))
         await system.apply(cloud_object("Project", "renamed", kinds.subject("Project")["spec"], moved_from="shop"))
-        await system.delete("Project", "shop")
-        await system.until(lambda: kinds.is_subject_gone(system, "Project"))
+        await delete_subject(system, "Project")
