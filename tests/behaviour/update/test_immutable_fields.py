@@ -73,6 +73,7 @@ def other_name(kind: str, field: str) -> str:
 async def system_without_transition_rules(kind: str, fields: list[str]) -> AsyncIterator[tuple[System, str]]:
     """Creates the subject and removes the transition rules from the CRDs, as with an old API server."""
     async with running_system() as system:
+        await system.set_quirks(dropsTags={})  # so that the tags of a SecurityRule can be checked
         resource_id = await create_with_alternatives(system, kind, fields)
         for crd in crds(system.catalog):
             crd["spec"]["versions"][0]["schema"]["openAPIV3Schema"].pop(TRANSITION_RULES, None)
