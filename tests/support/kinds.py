@@ -139,8 +139,7 @@ async def until_message(system: System, kind: str, text: str, within: float | No
 
 async def delete_subject(system: System, kind: str, namespace: str = "default", within: float | None = None) -> None:
     """Deletes the subject and waits until it is gone."""
-    await system.delete(kind, name(kind), namespace)
-    await system.until_gone(kind, name(kind), namespace, within)
+    await system.delete_and_wait(kind, name(kind), namespace, within)
 
 
 async def fail_creates(system: System, kind: str, then: Object, times: int | None = None) -> None:

@@ -223,6 +223,12 @@ class System(Waiting):
         response = await self.kube.delete(f"{_path(kind, namespace)}/{name}")
         assert response.status_code in (200, 202), response.text
 
+    async def delete_and_wait(
+        self, kind: str, name: str, namespace: str = "default", within: float | None = None
+    ) -> None:
+        await self.delete(kind, name, namespace)
+        await self.until_gone(kind, name, namespace, within)
+
     # checks
 
     async def until_gone(self, kind: str, name: str, namespace: str = "default", within: float | None = None) -> None:

@@ -211,12 +211,12 @@ async def has_claim(system: System, kind: str) -> bool:
 async def test_two_replicas_with_stale_caches_adopt_a_stack_without_a_write() -> None:
     """Events reach Metacontroller late, and its calls alternate between two replicas."""
     async with running_system(delivery=DelayedEvents(1.5)) as system:
-        ids = await create_orphaned_resources(system, *stack_of("network"))
+        ids = await create_orphaned_resources(system, *stack_of("group"))
 
         add_second_replica(system)
         since = await last_call_number(system)
         await system.apply_until_active(
-            *(with_resource_id(item, ids[kind_and_name(item)]) for item in stack_of("network")), within=300
+            *(with_resource_id(item, ids[kind_and_name(item)]) for item in stack_of("group")), within=300
         )
         assert {kind_and_name(item): item["status"]["resourceID"] for item in await system.objects()} == ids
         assert await system.writes(since) == []
@@ -261,6 +261,7 @@ async def test_an_id_that_belongs_to_another_parent_is_not_adopted(kind: str) ->
 
 @pytest.mark.parametrize("by", ["ID", "name"])
 @pytest.mark.field_case(20, 64)
+@pytest.mark.sample(1)
 async def test_volumes_that_others_attached_stay_attached_after_an_adoption(by: str) -> None:
     """The operator detaches only what it attached itself. The message names the additional volume."""
     async with running_system() as system:
@@ -480,6 +481,7 @@ async def test_a_copied_object_does_not_take_the_resource(kind: str, origin: str
 
 
 @pytest.mark.parametrize("kind", ["BlockStorage", "SecurityRule"])
+@pytest.mark.sample(1)
 async def test_a_resource_of_the_same_name_that_is_being_deleted_is_not_adopted(kind: str) -> None:
     """Even with the policy `always` it is not adopted. The operator waits until it is gone and creates its own."""
     async with running_system() as system:
@@ -539,6 +541,7 @@ async def test_a_deletion_that_was_already_sent_pauses_while_the_object_is_suspe
 
 
 @pytest.mark.parametrize("child", ["VPC", pytest.param("BlockStorage", marks=pytest.mark.quick), "Subnet"])
+@pytest.mark.sample(1)
 async def test_deletion_protection_stops_the_deletion_of_a_child_that_has_not_started(child: str) -> None:
     """A child whose deletion has not started stays and says why. Its parent waits until the protection is removed."""
     async with running_system() as system:

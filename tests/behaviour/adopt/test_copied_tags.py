@@ -25,6 +25,7 @@ from tests.support.kinds import (
     until_message,
 )
 from tests.support.manifests import cloud_object
+from tests.support.second_cluster import restore_status
 from tests.support.shop import resource_ids
 from tests.support.system import System, running_system
 from tests.support.tenants import annotate_subject, until_ready_reason
@@ -153,19 +154,12 @@ async def test_an_object_keeps_its_present_resource_if_a_restored_status_has_an_
         await annotate_subject(system, kind, reconcile_at="1")
         await system.until(lambda: has_another_resource(system, kind, first), within=100)
         second = (await subject_status(system, kind))["resourceID"]
-        await write_id_into_status(system, kind, first)
+        await restore_status(kinds.subject(kind) | {"status": {"resourceID": first}}, system)
         await annotate_subject(system, kind, reconcile_at="2")
         await system.until(lambda: has_another_resource(system, kind, first), within=100)
         assert (await subject_status(system, kind))["resourceID"] == second
         await delete_subject(system, kind, within=60)
         assert second not in await resource_ids(system)
-
-
-async def write_id_into_status(system: System, kind: str, resource: str) -> None:
-    live = await live_subject(system, kind)
-    url = f"{system.path(live)}/{kinds.name(kind)}/status"
-    response = await system.kube.put(url, json={**live, "status": {**live["status"], "resourceID": resource}})
-    assert response.status_code == 200, response.text
 
 
 @pytest.mark.quick

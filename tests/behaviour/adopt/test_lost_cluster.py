@@ -149,8 +149,7 @@ async def test_a_resource_without_an_owner_tag_stays_adopted_after_a_restore():
         await first.admin("POST", "resources", {"kind": "BlockStorage", "name": "shop", "projectId": project["id"]})
         async with second_cluster(first) as second:
             await restore(second, "git", [PROJECT, VOLUME], await lose_cluster(first))
-            await second.delete("BlockStorage", "shop")
-            await until_gone(second, "BlockStorage")
+            await second.delete_and_wait("BlockStorage", "shop")
         assert len(await first.resources("BlockStorage")) == 1
 
 

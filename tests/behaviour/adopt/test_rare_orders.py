@@ -30,8 +30,9 @@ from tests.support.kinds import (
     subject_status,
 )
 from tests.support.manual_calls import kill_operator, restart_operator
+from tests.support.second_cluster import restore_status
 from tests.support.shop import renamed, resource_ids
-from tests.support.system import API, System, running_system
+from tests.support.system import System, running_system
 from tests.support.tenants import annotate_subject, in_namespace
 from tests.support.types import Object
 
@@ -240,10 +241,7 @@ async def test_an_object_with_an_unknown_phase_can_be_suspended() -> None:
     async with running_system() as system:
         await kinds.create_subject(system, "VPC")
         kill_operator(system)
-        live = await live_subject(system, "VPC")
-        url = f"{API}/namespaces/default/vpcs/shop/status"
-        response = await system.kube.put(url, json={**live, "status": {**live["status"], "phase": "Odd"}})
-        assert response.status_code == 200, response.text
+        await restore_status(kinds.subject("VPC") | {"status": {"phase": "Odd"}}, system)
         await annotate_subject(system, "VPC", suspend="true")
         restart_operator(system)
         await asyncio.sleep(60)

@@ -28,6 +28,7 @@ from hooks.fakes.loopback import Loopback
 from tests.support.foreign_project import make_foreign_project
 from tests.support.plausible_quirks import plausible_quirks
 from tests.support.time import LoopClock
+from tests.support.types import Object
 
 ENVIRON = {
     "ARUBA_API_GATEWAY": "http://cloud.test",
@@ -167,6 +168,12 @@ class ProbedCloud(Loopback):
         return assumptions_with(json.loads(self.report.read_text()), verdict)
 
 
+async def cloud_with_quirks(folder: Path, quirks: Object, kill_at: int = 0) -> ProbedCloud:
+    cloud = ProbedCloud(folder, kill_at)
+    await cloud.set_quirks(quirks)
+    return cloud
+
+
 def assumptions_with(report, verdict: str) -> dict[str, str]:
     return {
         key: assumption["seen"] for key, assumption in report["assumptions"].items() if assumption["verdict"] == verdict
@@ -200,19 +207,17 @@ async def test_the_probe_only_reads_by_default_and_a_trial_leaves_other_projects
     ]
 
 
-@pytest.mark.parametrize(("key", "quirk"), QUIRKS, ids=str)
-@pytest.mark.sample(4)
-async def test_a_quirk_contradicts_its_assumption_and_no_other(tmp_path, key, quirk):
-    cloud = ProbedCloud(tmp_path)
-    await cloud.set_quirks(quirk)
-    assert await cloud.probe("--billable") == 1
+@pytest.mark.parametrize(("option", "key", "quirk"), [*(("--billable", *row) for row in QUIRKS), *DATA_QUIRKS], ids=str)
+@pytest.mark.sample(6)
+async def test_a_quirk_contradicts_its_assumption_and_no_other(tmp_path, option, key, quirk):
+    cloud = await cloud_with_quirks(tmp_path, quirk)
+    assert await cloud.probe(option) == 1
     assert list(cloud.assumptions_with("contradicted")) == [key]
     assert await cloud.resources() == []
 
 
 async def test_all_plausible_quirks_together_stop_no_check_and_leave_nothing(tmp_path):
-    cloud = ProbedCloud(tmp_path)
-    await cloud.set_quirks(plausible_quirks(20.0))
+    cloud = await cloud_with_quirks(tmp_path, plausible_quirks(20.0))
     assert await cloud.probe("--billable") == 1
     assert cloud.assumptions_with("not tried").keys() == MANAGED_ASSUMPTIONS | TRIAL_ASSUMPTIONS
     assert "default-vpc" in cloud.assumptions_with("contradicted")
@@ -220,35 +225,25 @@ async def test_all_plausible_quirks_together_stop_no_check_and_leave_nothing(tmp
 
 
 async def test_a_cleanup_clears_a_default_flag_that_the_cloud_does_not_show(tmp_path):
-    cloud = ProbedCloud(tmp_path, kill_at=2)
-    await cloud.set_quirks({"firstVpcDefault": True, "omitted": [{"kind": "VPC", "member": "properties.default"}]})
+    cloud = await cloud_with_quirks(
+        tmp_path, {"firstVpcDefault": True, "omitted": [{"kind": "VPC", "member": "properties.default"}]}, kill_at=2
+    )
     await cloud.probe("--network")
     assert (await cloud.probe("--cleanup", str(cloud.journal), "--timeout=2m"), await cloud.resources()) == (0, [])
 
 
 async def test_a_default_vpc_that_cannot_be_deleted_is_named_and_keeps_nothing_billed(tmp_path, capsys):
-    cloud = ProbedCloud(tmp_path)
-    await cloud.set_quirks({"firstVpcDefault": True, "defaultStays": True})
+    cloud = await cloud_with_quirks(tmp_path, {"firstVpcDefault": True, "defaultStays": True})
     assert await cloud.probe("--billable", "--timeout=5m") == 2
     assert {row["kind"] for row in await cloud.resources()} == {"Project", "VPC"}
     assert "left: VPC probe-vpc" in capsys.readouterr().err
-
-
-@pytest.mark.parametrize(("option", "key", "quirk"), DATA_QUIRKS, ids=str)
-@pytest.mark.sample(3)
-async def test_a_cloud_that_destroys_data_or_cannot_enlarge_a_volume_is_found(tmp_path, option, key, quirk):
-    cloud = ProbedCloud(tmp_path)
-    await cloud.set_quirks(quirk)
-    assert await cloud.probe(option) == 1
-    assert (list(cloud.assumptions_with("contradicted")), await cloud.resources()) == ([key], [])
 
 
 @pytest.mark.parametrize("first", range(1, 9))
 @pytest.mark.sample(1)
 async def test_a_cleanup_after_a_kill_at_any_write_leaves_nothing(tmp_path, first):
     for kill_at in range(first, 200, 8):  # every eighth write, until the probe ends without a kill
-        cloud = ProbedCloud(tmp_path, kill_at)
-        await cloud.set_quirks({"listLag": 7.0})
+        cloud = await cloud_with_quirks(tmp_path, {"listLag": 7.0}, kill_at)
         if await cloud.probe("--billable") is not None:
             break
         assert await cloud.probe("--cleanup", str(cloud.journal)) == 0, kill_at
@@ -308,8 +303,9 @@ def test_the_shape_of_a_response_has_no_values():
 async def test_the_simulator_can_replay_a_report(tmp_path):
     """With PROBE_REPORT, this is the report of a real account. A failure shows where the simulator lacks a quirk."""
     if not (file := os.environ.get("PROBE_REPORT")):
-        cloud = ProbedCloud(tmp_path)
-        await cloud.set_quirks({"serverLinks": "noVolumes", "uniqueNames": False, "deletedRead": 403})
+        cloud = await cloud_with_quirks(
+            tmp_path, {"serverLinks": "noVolumes", "uniqueNames": False, "deletedRead": 403}
+        )
         await cloud.probe("--billable")
     report = json.loads((Path(file) if file else cloud.report).read_text())
     contradicted = assumptions_with(report, "contradicted")

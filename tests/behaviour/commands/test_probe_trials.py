@@ -11,7 +11,7 @@ from hooks.aruba.kinds import discover
 from hooks.cli.probe.optional_trials import TRIALS
 from hooks.common.http import Response
 from hooks.fakes.aruba_cloud import REALISTIC, Simulator
-from tests.behaviour.commands.test_probe import TRIAL_ASSUMPTIONS, TRIAL_QUIRKS, ProbedCloud
+from tests.behaviour.commands.test_probe import TRIAL_ASSUMPTIONS, TRIAL_QUIRKS, ProbedCloud, cloud_with_quirks
 from tests.support.time import LoopClock
 
 
@@ -39,8 +39,7 @@ async def test_each_trial_ends_within_the_default_limit_at_realistic_timings(tmp
 @pytest.mark.parametrize(("trial", "key", "quirk"), TRIAL_QUIRKS, ids=str)
 @pytest.mark.sample(5)
 async def test_a_quirk_contradicts_its_assumption_and_no_other(tmp_path, trial, key, quirk):
-    cloud = ProbedCloud(tmp_path)
-    await cloud.set_quirks(quirk)
+    cloud = await cloud_with_quirks(tmp_path, quirk)
     assert await cloud.probe("--trial", trial) == (2 if key == "database-lag" else 1)
     assert list(cloud.assumptions_with("contradicted")) == [key]
     assert {row["kind"] for row in await cloud.resources()} <= {"ScheduledJob"}
@@ -86,8 +85,7 @@ async def test_a_rewritten_response_contradicts_the_assumptions_that_have_no_qui
 
 
 async def test_a_registry_that_cannot_be_deleted_is_named(tmp_path, capsys):
-    cloud = ProbedCloud(tmp_path)
-    await cloud.set_quirks({"registryFails": True})
+    cloud = await cloud_with_quirks(tmp_path, {"registryFails": True})
     assert await cloud.probe("--trial", "registry", "--timeout=5m") == 2
     assert ("left: ContainerRegistry probe-registry" in capsys.readouterr().err, cloud.journal.exists()) == (True, True)
 

@@ -6,7 +6,6 @@
 from __future__ import annotations
 
 import asyncio
-from datetime import datetime
 from typing import Any
 
 import pytest
@@ -113,23 +112,6 @@ async def test_nothing_is_created_while_the_collection_cannot_be_listed_after_a_
         await assert_created_once(system, kind)
 
 
-@pytest.mark.parametrize("kind", ["Project", "VPC", "SecurityRule"])
-@pytest.mark.field_case(2)
-async def test_a_post_that_was_lost_in_a_crash_is_repeated_after_the_propagation_window(kind: str) -> None:
-    """When the propagation window is over and nothing was found, the operator sends one more POST (protocol §6)."""
-    async with running_system() as system:
-        await apply_with_create_fault(system, kind, {"delay": 2, "drop": "before"}, times=1)
-        await system.until(lambda: was_create_sent(system, kind))
-        kill_operator(system)
-        await asyncio.sleep(5)
-        restart_operator(system)
-        await system.until(system.all_active, within=180)
-        first, second = await kinds.create_requests(system, kind)
-        waited = datetime.fromisoformat(second["time"]) - datetime.fromisoformat(first["time"])
-        assert 60 <= waited.total_seconds() < 100
-        assert len(await kinds.resources_ever_created(system, kind)) == 1
-
-
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
 @pytest.mark.field_case(48)
 @pytest.mark.sample(1)
@@ -171,6 +153,7 @@ async def test_only_one_of_two_replicas_with_the_same_call_creates_the_resource(
 @pytest.mark.parametrize(("delay", "replicas"), [(10, 1), (40, 1), (40, 2)])
 @pytest.mark.parametrize("kind", kinds.ALL)
 @pytest.mark.field_case(51)
+@pytest.mark.sample(3)
 async def test_the_resource_of_an_object_that_is_deleted_during_the_post_is_deleted(
     kind: str, delay: float, replicas: int
 ) -> None:

@@ -151,21 +151,14 @@ async def test_invalid_tags_are_never_sent_to_an_existing_resource(kind: str) ->
         assert put["requestBody"]["metadata"]["tags"] == ["long-enough", *owner]
 
 
-def with_billing_period(kind: str, name: str, period: str) -> Object:
-    return renamed(kinds.subject(kind, billingPeriod=period), name)
-
-
 @pytest.mark.field_case(37)
 async def test_the_billing_period_has_the_format_of_its_kind() -> None:
     """A volume sends a field, an elastic IP sends a billing plan. The spec of a server has no billing period."""
     async with running_system() as system:
         await kinds.create_prerequisites(system, "BlockStorage")
-        await system.apply(
-            with_billing_period("BlockStorage", "by-the-hour", "Hour"),
-            with_billing_period("ElasticIP", "by-the-hour", "Hour"),
-            with_billing_period("ElasticIP", "by-the-month", "Month"),
-        )
-        await system.until(system.all_active)
+        address = kinds.subject("ElasticIP", billingPeriod="Month")
+        hourly = (renamed(kinds.subject(kind, billingPeriod="Hour"), "by-the-hour") for kind in PERIOD_PROPERTIES)
+        await system.apply_until_active(*hourly, renamed(address, "by-the-month"))
         sent = {
             (row["path"].rpartition("/")[2], row["requestBody"]["metadata"]["name"]): row["requestBody"]["properties"]
             for row in await system.calls(method="POST", path="/providers/")

@@ -27,7 +27,7 @@ from tests.support.kinds import (
     live_subject,
     subject_status,
 )
-from tests.support.manual_calls import HookCaller
+from tests.support.manual_calls import HookCaller, kill_operator, restart_operator
 from tests.support.system import CLOUD, System, running_system
 from tests.support.tenants import annotate_subject, until_ready_reason
 
@@ -68,14 +68,21 @@ async def test_the_resource_is_found_by_its_tag_after_half_a_response_to_the_pos
 @pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.ALL)
 @pytest.mark.without_consent
-@pytest.mark.field_case(41)
-async def test_a_post_that_never_arrives_is_repeated_after_the_propagation_window(kind: str) -> None:
+@pytest.mark.parametrize("with_crash", [False, True])
+@pytest.mark.field_case(2, 41)
+@pytest.mark.sample(2)
+async def test_a_post_that_never_arrives_is_repeated_after_the_propagation_window(kind: str, with_crash: bool) -> None:
     """Nothing was created. The operator searches for the whole propagation window before it sends one more POST."""
     async with running_system() as system:
         await apply_with_create_fault(system, kind, {"delay": 0.5, "drop": "before"}, times=1)
+        if with_crash:
+            await system.until(lambda: kinds.was_create_sent(system, kind))
+            kill_operator(system)
+            await asyncio.sleep(5)
+            restart_operator(system)
         await system.until(system.all_active, within=120)
         first, second = (datetime.fromisoformat(row["time"]) for row in await kinds.create_requests(system, kind))
-        assert 60 <= (second - first).total_seconds() < 80
+        assert 60 <= (second - first).total_seconds() < (100 if with_crash else 80)
         lookups = await system.calls((await kinds.create_requests(system, kind))[0]["n"], method="GET")
         assert len([row for row in lookups if datetime.fromisoformat(row["time"]) < second]) >= 3
         assert len(await kinds.resources_ever_created(system, kind)) == 1

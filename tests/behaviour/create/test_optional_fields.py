@@ -12,7 +12,7 @@ from tests.support.apply_and_delete import all_settled
 from tests.support.checks import assert_no_rejected_writes, condition, is_settled
 from tests.support.edits import edit, is_up_to_date, try_patch
 from tests.support.importing import check_adoption, run_import
-from tests.support.kinds import live_subject, until_message
+from tests.support.kinds import delete_subject, live_subject, until_message
 from tests.support.stacks import stack_of
 from tests.support.system import CLOUD, DIRECT_CLOUD, System, running_system
 from tests.support.types import Object
@@ -148,3 +148,24 @@ async def test_an_incremental_backup_waits_for_a_full_one() -> None:
         await until_message(system, "Backup", "needs a complete Full backup of this volume")
         await system.apply_until_active(with_spec(backup, type="Full") | {"metadata": {"name": "full"}}, within=60)
         assert is_settled(await live_subject(system, "Backup"))
+
+
+async def test_a_new_network_is_neither_the_default_nor_filled_by_the_platform() -> None:
+    """The simulated cloud takes an omitted flag for true, so the operator must send each flag as false."""
+    async with running_system() as system:
+        await kinds.create_subject(system, "CloudServer")
+        found = {kind: await system.resources(kind) for kind in ("VPC", "Subnet", "SecurityGroup", "SecurityRule")}
+        assert [len(rows) for rows in found.values()] == [1, 1, 1, 0]
+        for row in (row for rows in found.values() for row in rows):
+            assert system.simulator.world.store.find(row["id"]).properties["default"] is False
+
+
+@pytest.mark.quick
+async def test_the_boot_volume_stays_when_its_server_is_deleted() -> None:
+    """It has an object of its own, with its own policies."""
+    async with running_system() as system:
+        await kinds.create_subject(system, "CloudServer")
+        before = [row["id"] for row in await system.resources("BlockStorage")]
+        await delete_subject(system, "CloudServer")
+        assert [row["id"] for row in await system.resources("BlockStorage")] == before
+        assert {row["state"] for row in await system.resources("BlockStorage")} == {"NotUsed"}

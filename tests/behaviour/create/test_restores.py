@@ -116,8 +116,7 @@ async def test_a_request_with_an_unclear_result_is_never_repeated(fault):
         await system.annotate(KIND, "undo", reconcile_at="now", on_external_delete="recreate")
         await asyncio.sleep(LONG_WAIT)
         assert (len(await restore_requests(system)), await system.resources(KIND, everything=True)) == (1, [])
-        await system.delete(KIND, "undo")
-        await system.until_gone(KIND, "undo", within=LONG_WAIT)
+        await system.delete_and_wait(KIND, "undo", within=LONG_WAIT)
 
 
 async def test_an_unclear_request_is_not_repeated_if_the_volume_is_replaced_and_consents_again():
@@ -161,8 +160,7 @@ async def test_a_finished_restore_stays_ready_without_its_record_in_the_cloud():
         await asyncio.sleep(LONG_WAIT)
         assert "no longer has a record" in await until_reason(system, "Available")
         assert len(await restore_requests(system)) == 1
-        await system.delete(KIND, "undo")
-        await system.until_gone(KIND, "undo", within=LONG_WAIT)
+        await system.delete_and_wait(KIND, "undo", within=LONG_WAIT)
 
 
 async def test_a_record_that_disappears_before_the_end_is_no_success():
@@ -182,8 +180,7 @@ async def test_the_same_manifest_again_needs_a_new_consent(volume_replaced):
     """A GitOps tool creates a deleted object again, and keeps the annotation on the volume."""
     async with running_system() as system:
         await run_restore(system)
-        await system.delete(KIND, "undo")
-        await system.until_gone(KIND, "undo", within=LONG_WAIT)
+        await system.delete_and_wait(KIND, "undo", within=LONG_WAIT)
         if volume_replaced:
             assert await system.replace(stack(allow_restore="undo")[-1]) == 200
         await system.apply(restore())
@@ -251,7 +248,7 @@ async def test_a_snapshot_of_etcd_from_before_the_request_finds_the_record():
 
 async def test_a_consent_that_was_just_withdrawn_does_not_count():
 
-    async with running_system(delivery=(cache := DelayedEvents(15, "blockstorages", is_on=False))) as system:
+    async with running_system(delivery=(cache := DelayedEvents(5, "blockstorages", is_on=False))) as system:
         await create_stack(system, allow_restore="undo")
         cache.is_on = True
         await system.annotate(VOLUME, "scratch", allow_restore=None)

@@ -32,11 +32,6 @@ QUIRKS = [
 """Combinations of settings of the simulated cloud, for behaviour that the real cloud may have."""
 
 
-async def delete_and_wait(system: System, kind: str, name: str = "shop") -> None:
-    await system.delete(kind, name)
-    await until_gone(system, kind, name)
-
-
 async def cloud_names(system: System, kind: str = "DBaaSDatabase") -> list[str]:
     return sorted(row["name"] for row in await system.resources(kind))
 
@@ -50,7 +45,7 @@ async def test_each_resource_is_created_once_and_deleted_with_the_project(quirks
         assert [await cloud_names(system, kind) for kind in DBAAS_CHILD_KINDS] == [["shop"]] * 3
         await asyncio.sleep(400)
         assert await system.all_active()
-        await delete_and_wait(system, "Project")
+        await system.delete_and_wait("Project", "shop", within=600)
         assert (await system.resources(), await system.objects()) == ([], [])
         refused = [call for call in await system.writes() if call["status"] >= 400]
         assert refused == [] or "usersLag" in quirks
@@ -61,7 +56,7 @@ async def test_two_services_can_have_the_same_name() -> None:
         second = renamed(kinds.subject("DBaaS"), "second")
         second["spec"].pop("elasticIPReference", None)
         await create_dbaas(system, second, database(), database("other", service="second"))
-        await delete_and_wait(system, "DBaaSDatabase")
+        await system.delete_and_wait("DBaaSDatabase", "shop", within=600)
         assert (await cloud_names(system), await system.all_active()) == (["shop"], True)
 
 
@@ -74,7 +69,7 @@ async def test_of_two_objects_with_one_name_the_older_gets_it() -> None:
         message = await until_reason(system, "DBaaSDatabase", "AlreadyExists", "a-younger")
         assert "belongs to DBaaSDatabase default/older. Nothing was changed" in message
         assert all(text in message for text in ("moved-from=older", "change spec.name"))
-        await delete_and_wait(system, "DBaaSDatabase", "a-younger")
+        await system.delete_and_wait("DBaaSDatabase", "a-younger")
         assert await cloud_names(system) == ["shop"]
 
 
@@ -98,7 +93,7 @@ async def test_a_name_in_another_case_is_another_database() -> None:
         await create_in_console(system, "DBaaSDatabase", "Shop")
         await system.apply(database())
         await until_reason(system, "DBaaSDatabase", "Available")
-        await delete_and_wait(system, "DBaaSDatabase")
+        await system.delete_and_wait("DBaaSDatabase", "shop", within=600)
         assert await cloud_names(system) == ["Shop"]
 
 
@@ -124,7 +119,7 @@ async def test_a_database_that_is_found_after_a_lost_response_is_deleted_only_wi
         await system.apply(database())
         assert "somebody else may have created" in await until_reason(system, "DBaaSDatabase", "Available")
         assert (await system.status("DBaaSDatabase", "shop"))["origin"] == "Adopted"
-        await delete_and_wait(system, "DBaaSDatabase" if alone else "Project")
+        await system.delete_and_wait("DBaaSDatabase" if alone else "Project", "shop", within=600)
         assert await cloud_names(system) == ["shop"] * alone
 
 
@@ -189,7 +184,7 @@ async def test_another_namespace_needs_a_grant_whatever_the_settings_are() -> No
         records = owner["metadata"]["annotations"].items()
         forged = {name: text.replace(owner["metadata"]["uid"], uid) for name, text in records}
         await system.annotate("DBaaSDatabase", "shop", delete_policy="orphan")
-        await delete_and_wait(system, "DBaaSDatabase")
+        await system.delete_and_wait("DBaaSDatabase", "shop", within=600)
         await system.patch("DBaaSDatabase", "thief", {"metadata": {"annotations": forged}}, "team")
         await asyncio.sleep(5)
         await system.delete("DBaaSDatabase", "thief", "team")

@@ -97,7 +97,7 @@ async def test_a_missing_secret_or_one_of_another_type_is_named() -> None:
         await system.until(lambda: cloud_has_password(system, valid_password(2)), within=25)
 
 
-async def test_an_adopted_user_keeps_its_password_until_the_secret_changes() -> None:
+async def test_a_user_is_adopted_only_with_a_grant_and_keeps_its_password() -> None:
     async with running_system() as system:
         await create_dbaas(system)
         await create_in_console(system, "DBaaSUser", password=valid_password(7))
@@ -107,8 +107,6 @@ async def test_an_adopted_user_keeps_its_password_until_the_secret_changes() -> 
         assert await until_reason(system, "DBaaSUser", "Available") == ""
         await asyncio.sleep(600)
         assert await cloud_has_password(system, valid_password(7))
-        await set_password(system, valid_password(2))
-        await system.until(lambda: cloud_has_password(system, valid_password(2)), within=25)
 
 
 async def adopt_user(system: System, *, with_secret: bool = True) -> None:

@@ -192,8 +192,7 @@ async def test_a_server_that_fails_meanwhile_is_no_success():
         [server] = await system.resources("DBaaS")
         system.simulator.world.store.find(server["id"]).state = "Failed"
         assert "state of the DBaaS" in await until_reason(system, "CloudFailed")
-        await system.delete(KIND, "undo")
-        await system.until_gone(KIND, "undo")
+        await system.delete_and_wait(KIND, "undo")
         assert await kinds.deleted_paths(system) == []
 
 
@@ -216,8 +215,7 @@ async def test_neither_a_replace_nor_the_same_manifest_repeats_the_restore():
         assert await system.replace(restore()) == 200
         await asyncio.sleep(LONG_WAIT)
         await until_reason(system, "Available")
-        await system.delete(KIND, "undo")
-        await system.until_gone(KIND, "undo", within=9)
+        await system.delete_and_wait(KIND, "undo", within=9)
         await system.apply(restore())
         message = await until_reason(system, "ConsentMissing")
         assert len(await restore_requests(system)) == 1
@@ -231,14 +229,12 @@ async def test_a_rename_does_not_repeat_the_restore_although_the_consent_is_rena
     async with running_system() as system:
         await run_restore(system)
         if pruned_first:
-            await system.delete(KIND, "undo")
-            await system.until_gone(KIND, "undo")
+            await system.delete_and_wait(KIND, "undo")
         await system.annotate(DATABASE, "shop", allow_restore="renamed")
         await system.apply(restore("renamed", moved_from="undo"))
         await until_reason(system, reason, "renamed")
         if not pruned_first:
-            await system.delete(KIND, "undo")
-            await system.until_gone(KIND, "undo")
+            await system.delete_and_wait(KIND, "undo")
             await until_reason(system, reason, "renamed")
         assert len(await restore_requests(system)) == 1
 

@@ -74,8 +74,7 @@ async def create_edit_and_delete_a_vpc(system: System, name: str) -> None:
     await system.until(lambda: has_ready_status(system, name, "True", 1), within=READY_WITHIN)
     await system.patch("VPC", name, {"spec": {"tags": ["edited"]}})
     await system.until(lambda: has_ready_status(system, name, "True", 2), within=READY_WITHIN)
-    await system.delete("VPC", name)
-    await system.until_gone("VPC", name, within=READY_WITHIN)
+    await system.delete_and_wait("VPC", name, within=READY_WITHIN)
 
 
 async def has_ready_status(system: System, name: str, status: str, generation: int) -> bool:

@@ -13,6 +13,7 @@ from itertools import product
 import pytest
 
 from hooks.aruba.model.annotations import SCHEDULE_LABEL
+from tests.behaviour.adopt.test_lost_cluster import lose_cluster
 from tests.support import databases, kinds
 from tests.support.checks import condition
 from tests.support.importing import run_import
@@ -40,12 +41,6 @@ pytestmark = pytest.mark.kinds(*KINDS, "DBaaSBackup")
 
 async def has_no_resources(system, *of_kinds):
     return not await resource_ids(system, *of_kinds)
-
-
-async def lose_cluster(system):
-    """Keeps this cluster's operator from doing anything more."""
-    await system.annotate("Namespace", "default", suspend="true")
-    await asyncio.sleep(10)
 
 
 @asynccontextmanager
@@ -224,8 +219,7 @@ async def test_after_a_restore_copies_of_an_empty_database_do_not_replace_those_
         await databases.delete_in_console(first, "DBaaSDatabase")
         await first.annotate("DBaaSDatabase", "shop", on_external_delete="recreate", reconcile_at="1")
         await run_nights(first, 3)
-        saved = deepcopy(await first.objects())
-        await lose_cluster(first)
+        saved = await lose_cluster(first)
         if not shows_dates:
             await first.set_quirks(omitted=[{"kind": "DBaaSBackup", "member": "metadata.creationDate"}])
         async with new_cluster(first) as second:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+from contextlib import asynccontextmanager
 
 import pytest
 
@@ -35,6 +36,13 @@ from tests.support.system import running_system
 
 pytestmark = pytest.mark.kinds(*KINDS)
 PROJECT, (VOLUME, BACKUP) = network()[0], volume()
+
+
+@asynccontextmanager
+async def running_with_volume():
+    async with running_system(kinds=["Backup"]) as system:
+        await apply_and_wait(system, PROJECT, VOLUME)
+        yield system
 
 
 @pytest.mark.kinds(*kinds.KINDS)
@@ -96,8 +104,7 @@ async def test_a_backup_still_blocks_the_deletion_of_its_renamed_volume():
         await apply_and_wait(system, PROJECT, *volume())
         await system.apply(renamed(VOLUME, "files", moved_from="shop"))
         assert "BlockStorage default/files" in await until_reason(system, "BlockStorage", "Moved")
-        await system.delete("BlockStorage", "shop")
-        await until_gone(system, "BlockStorage")
+        await system.delete_and_wait("BlockStorage", "shop")
         await system.delete("BlockStorage", "files")
         assert "Backup default/shop" in await until_reason(system, "BlockStorage", "InUse", "files")
         assert len(await system.resources("BlockStorage")) == 1
@@ -151,8 +158,7 @@ async def test_the_contents_of_a_dbaas_that_another_object_asks_for_are_kept_too
 
 @pytest.mark.quick
 async def test_an_empty_successor_of_the_same_name_needs_consent():
-    async with running_system() as system:
-        await apply_and_wait(system, PROJECT, VOLUME)
+    async with running_with_volume() as system:
         before = await resource_ids(system, "BlockStorage")
         await system.apply(renamed(VOLUME, "files", resource_name="shop"))
         await system.delete("BlockStorage", "shop")
@@ -164,8 +170,7 @@ async def test_an_empty_successor_of_the_same_name_needs_consent():
 
 @pytest.mark.parametrize("value", ["shpo", "Not A Name", "files"])
 async def test_a_wrong_old_name_creates_nothing_and_deletes_nothing(value):
-    async with running_system() as system:
-        await apply_and_wait(system, PROJECT, VOLUME)
+    async with running_with_volume() as system:
         since = await last_call_number(system)
         await system.apply(renamed(VOLUME, "files", moved_from=value))
         await system.delete("BlockStorage", "shop")
@@ -177,36 +182,30 @@ async def test_a_wrong_old_name_creates_nothing_and_deletes_nothing(value):
 
 
 async def test_an_annotation_that_comes_too_late_still_keeps_the_old_data():
-    async with running_system() as system:
-        await apply_and_wait(system, PROJECT, VOLUME)
+    async with running_with_volume() as system:
         await apply_and_wait(system, renamed(VOLUME, "files"))
         await system.annotate("BlockStorage", "files", moved_from="shop")
         await system.delete("BlockStorage", "shop")
         assert "created its own resource" in await until_reason(system, "BlockStorage", "DeletionBlocked")
         first = (await system.status("BlockStorage", "shop"))["resourceID"]
         await system.annotate("BlockStorage", "shop", **PROTECTED)
-        await system.delete("BlockStorage", "files")
-        await until_gone(system, "BlockStorage", "files")
+        await system.delete_and_wait("BlockStorage", "files")
         await asyncio.sleep(60)
         await apply_and_wait(system, renamed(VOLUME, "files", moved_from="shop"))
         assert await resource_ids(system, "BlockStorage") == {first}
 
 
 async def test_the_old_object_never_deletes_what_the_new_one_has_orphaned():
-    async with running_system() as system:
-        await apply_and_wait(system, PROJECT, VOLUME)
+    async with running_with_volume() as system:
         await system.apply(renamed(VOLUME, "files", moved_from="shop", **ORPHAN))
         await until_reason(system, "BlockStorage", "Available", "files")
-        await system.delete("BlockStorage", "files")
-        await until_gone(system, "BlockStorage", "files")
-        await system.delete("BlockStorage", "shop")
-        await until_gone(system, "BlockStorage")
+        await system.delete_and_wait("BlockStorage", "files")
+        await system.delete_and_wait("BlockStorage", "shop")
         assert len(await system.resources("BlockStorage")) == 1
 
 
 async def test_a_replace_of_the_old_object_does_not_give_it_the_resource_back():
-    async with running_system() as system:
-        await apply_and_wait(system, PROJECT, VOLUME)
+    async with running_with_volume() as system:
         await system.apply(renamed(VOLUME, "files", moved_from="shop"))
         await until_reason(system, "BlockStorage", "Available", "files")
         await until_reason(system, "BlockStorage", "Moved")
@@ -218,8 +217,7 @@ async def test_a_replace_of_the_old_object_does_not_give_it_the_resource_back():
 
 
 async def test_a_reverted_rename_keeps_the_data():
-    async with running_system() as system:
-        await apply_and_wait(system, PROJECT, VOLUME)
+    async with running_with_volume() as system:
         since = await last_call_number(system)
         await system.apply(renamed(VOLUME, "files", moved_from="shop"))
         await system.delete("BlockStorage", "shop")
@@ -255,15 +253,13 @@ async def test_an_adopted_resource_stays_adopted():
         await system.apply(renamed(VOLUME, "files", moved_from="shop"))
         await system.delete("BlockStorage", "shop")
         await until_ready(system)
-        await system.delete("BlockStorage", "files")
-        await until_gone(system, "BlockStorage", "files")
+        await system.delete_and_wait("BlockStorage", "files")
         assert await resource_ids(system, "BlockStorage") == {row["id"]}
 
 
 @pytest.mark.parametrize("consent", ["deleted", "moved-to"])
 async def test_another_namespace_needs_the_consent_of_the_old_object(consent):
-    async with running_system() as system:
-        await apply_and_wait(system, PROJECT, VOLUME)
+    async with running_with_volume() as system:
         await system.apply(renamed(VOLUME, "files", "team", moved_from="default/shop"))
         assert "does not allow the move" in await until_reason(system, "BlockStorage", "CannotMove", "files", "team")
         assert await until_reason(system, "BlockStorage", "Available") == ""
@@ -298,8 +294,7 @@ async def test_a_protected_object_is_not_taken_by_another_namespace_while_its_de
 
 
 async def test_a_rename_that_is_reverted_before_its_prune_keeps_the_data():
-    async with running_system() as system:
-        await apply_and_wait(system, PROJECT, VOLUME)
+    async with running_with_volume() as system:
         since = await last_call_number(system)
         await system.apply(renamed(VOLUME, "files", moved_from="shop"))
         await until_reason(system, "BlockStorage", "Available", "files")

@@ -8,12 +8,12 @@ import pytest
 
 from hooks.cli.plan import components
 from hooks.component.planning.changes import ChangeVerb, Key, ObjectChange, Wave
-from tests.support.shop import KINDS, apply_and_wait, database_server, network, renamed, volume, with_references
+from tests.behaviour.rename.test_moved_from import PROJECT, VOLUME, running_with_volume
+from tests.support.shop import KINDS, apply_and_wait, database_server, network, renamed, with_references
 from tests.support.system import running_system
 from tests.unit.cli.test_plan_report import exit_codes, plan
 
 pytestmark = pytest.mark.kinds(*KINDS)
-PROJECT, VOLUME = network()[0], volume()[0]
 
 
 @pytest.mark.parametrize("prune", [None, ""])
@@ -31,8 +31,7 @@ async def test_a_move_is_shown_and_destroys_nothing(prune):
 
 @pytest.mark.parametrize(("prune", "deletion"), [(None, "a prune would delete"), ("", "this plan deletes")])
 async def test_a_plain_rename_gets_a_warning(prune, deletion):
-    async with running_system() as system:
-        await apply_and_wait(system, PROJECT, VOLUME)
+    async with running_with_volume() as system:
         report = await plan(system, PROJECT, renamed(VOLUME, "files"), prune=prune)
         [note] = report.data["notes"]
         assert note.startswith(f"{deletion} BlockStorage default/shop with its data")
@@ -41,8 +40,7 @@ async def test_a_plain_rename_gets_a_warning(prune, deletion):
 
 
 async def test_another_volume_or_a_selector_that_spares_the_old_one_gets_no_warning():
-    async with running_system() as system:
-        await apply_and_wait(system, PROJECT, VOLUME)
+    async with running_with_volume() as system:
         larger = renamed(VOLUME | {"spec": VOLUME["spec"] | {"sizeGB": 50}}, "files")
         assert (await plan(system, PROJECT, larger)).data["notes"] == []
         spared = await plan(system, PROJECT, larger, prune="app=other")
@@ -50,8 +48,7 @@ async def test_another_volume_or_a_selector_that_spares_the_old_one_gets_no_warn
 
 
 async def test_a_rename_that_keeps_the_cloud_name_would_wait():
-    async with running_system() as system:
-        await apply_and_wait(system, PROJECT, VOLUME)
+    async with running_with_volume() as system:
         report = await plan(system, PROJECT, renamed(VOLUME, "files", resource_name="shop"), prune="")
         assert (report.data["changes"], exit_codes(report)) == ([], (1, 1))
         assert all("moved-from=shop" in problem["message"] for problem in report.data["problems"])

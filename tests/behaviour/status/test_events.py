@@ -89,8 +89,7 @@ async def test_an_object_that_never_had_a_resource_reports_no_deletion_and_no_re
             await kinds.create_prerequisites(system, "VPC")
         await system.apply(renamed(kinds.subject("VPC"), name))
         await asyncio.sleep(5)
-        await system.delete("VPC", name)
-        await system.until_gone("VPC", name, within=10)
+        await system.delete_and_wait("VPC", name, within=10)
         await asyncio.sleep(1)
         assert await event_texts(system, "VPC", "Deleted", "Recovered") == ["There was no resource to delete"]
 

@@ -15,6 +15,7 @@ from tests.support.adoption import (
 )
 from tests.support.checks import condition
 from tests.support.console import last_call_number
+from tests.support.edits import is_up_to_date
 from tests.support.kinds import (
     has_ready_reason,
     is_subject_gone,
@@ -49,8 +50,7 @@ async def test_a_suspended_object_sends_nothing_and_stays_ready(kind: str, level
     async with running_system() as system:
         await kinds.create_subject(system, kind)
         ready = condition(await live_subject(system, kind), "Ready")
-        await annotate_at(system, kind, level, suspend="true")
-        await system.until(lambda: has_suspended_status(system, kind, "True"), within=5)
+        await set_suspended(system, kind, level, suspend=True)
         since = await last_call_number(system)
         if kind in kinds.TAGGED:
             await system.patch(kind, kinds.name(kind), {"spec": {"tags": ["later"]}})
@@ -60,22 +60,20 @@ async def test_a_suspended_object_sends_nothing_and_stays_ready(kind: str, level
         assert "arubacloud.com/suspend" in item["status"]["message"]
         assert [row for row in await system.calls(since) if f"/{item['status']['resourceID']}" in row["path"]] == []
         assert await system.writes(since) == []
-        await annotate_at(system, kind, level, suspend=None)
-        await system.until(lambda: has_suspended_status(system, kind, "False"), within=5)
-        await system.until(lambda: is_available(system, kind), within=60)
+        await set_suspended(system, kind, level, suspend=False)
+        await system.until(lambda: is_up_to_date(system, kind), within=60)
         methods = [row["method"] for row in await system.writes(since)]
         assert methods == (["PUT"] if kind in kinds.TAGGED else [])
 
 
-async def has_suspended_status(system: System, kind: str, status: str) -> bool:
-    return bool(condition(await live_subject(system, kind), "Suspended").get("status") == status)
+async def set_suspended(system: System, kind: str, level: str, *, suspend: bool) -> None:
+    """Sets or removes the annotation, and waits until the condition Suspended follows it."""
 
+    async def has_followed() -> bool:
+        return condition(await live_subject(system, kind), "Suspended").get("status") == str(suspend)
 
-async def is_available(system: System, kind: str) -> bool:
-    item = await live_subject(system, kind)
-    ready = condition(item, "Ready")
-    current = ready.get("observedGeneration") == item["metadata"]["generation"]
-    return bool(ready.get("reason") == "Available" and current)
+    await annotate_at(system, kind, level, suspend="true" if suspend else None)
+    await system.until(has_followed, within=5)
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
@@ -102,8 +100,7 @@ async def test_the_deletion_of_a_suspended_object_is_blocked(kind: str, remedy: 
     async with running_system() as system:
         resource = await kinds.create_subject(system, kind)
         level = "object" if remedy == "orphan" else "namespace"
-        await annotate_at(system, kind, level, suspend="true")
-        await system.until(lambda: has_suspended_status(system, kind, "True"), within=5)
+        await set_suspended(system, kind, level, suspend=True)
         since = await last_call_number(system)
         await system.delete(kind, kinds.name(kind))
         await asyncio.sleep(700)
@@ -207,7 +204,7 @@ async def test_a_policy_can_be_set_in_three_places(level: str) -> None:
         await system.until(lambda: has_ready_reason(system, "VPC", "Drifted"))
         assert await system.writes(since) == []
         await annotate_subject(system, "VPC", drift_policy="correct")
-        await system.until(lambda: is_available(system, "VPC"))
+        await system.until(lambda: is_up_to_date(system, "VPC"))
         assert [row["method"] for row in await system.writes(since)] == ["PUT"]
 
 
@@ -230,8 +227,6 @@ async def test_a_rejected_update_is_reported_again_after_suspend_and_resume(kind
         await system.patch(kind, kinds.name(kind), {"spec": {"tags": ["refused"]}})
         await system.until(lambda: has_ready_reason(system, kind, "ValidationFailed"))
         message = await subject_message(system, kind)
-        await annotate_subject(system, kind, suspend="true")
-        await system.until(lambda: has_suspended_status(system, kind, "True"), within=5)
-        await annotate_subject(system, kind, suspend=None)
-        await system.until(lambda: has_suspended_status(system, kind, "False"), within=5)
+        await set_suspended(system, kind, "object", suspend=True)
+        await set_suspended(system, kind, "object", suspend=False)
         assert await subject_message(system, kind) == message
