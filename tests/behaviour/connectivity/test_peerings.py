@@ -99,7 +99,8 @@ async def test_two_peered_projects_are_deleted_without_leftovers_in_either_order
         await asyncio.sleep(60)
         assert len(await system.resources(ROUTE)) == (first == "other")
         await system.delete("Project", "other" if first == "shop" else "shop")
-        await until_all_deleted(system, within=60)
+        await system.until(system.all_gone, within=60)
+        assert await system.resources() == []
         await assert_no_rejected_writes(system)
 
 

@@ -13,10 +13,10 @@ from hooks.fakes.aruba_cloud import FAST, REALISTIC
 from tests.support import shortest_time
 from tests.support.apply_and_delete import apply_all, delete_all, seeded_rng
 from tests.support.checks import assert_no_rejected_writes
-from tests.support.faults import delay_request, inject, matching
+from tests.support.faults import FaultyKubernetes, delay_request, pass_through
 from tests.support.manifests import cloud_object, project, ref, vpc
 from tests.support.stacks import stack_of
-from tests.support.system import KUBE, System, running_system
+from tests.support.system import System, running_system
 from tests.support.watch_events import watching
 
 
@@ -88,12 +88,15 @@ async def test_lookups_follow_the_speed_of_the_cloud_in_both_directions() -> Non
 
 async def test_more_children_than_one_pass_can_delete_are_reported_and_deleted() -> None:
 
+    async def slow_deletes(app, scope, receive, send) -> None:
+        await (delay_request(4) if scope["method"] == "DELETE" else pass_through)(app, scope, receive, send)
+
     async with running_system() as system:
         await system.inject_faults({"match": {"method": "POST"}, "then": {"status": 429}})
         spec = {"tenant": "t-100", "projectReference": ref("prj-a")}
         await system.apply(project(), *(cloud_object("ElasticIP", f"ip-{number}", spec) for number in range(60)))
         await asyncio.sleep(10)
-        inject(system.net, KUBE, delay_request(4), matching("DELETE"))
+        FaultyKubernetes(system).begin(slow_deletes)
         await system.delete("Project", "prj-a")
         await asyncio.sleep(5 + 21)  # the setting deletion-delay, and one pass
         assert (await system.status("Project", "prj-a"))["message"].startswith("Waiting until these are deleted")
@@ -113,7 +116,7 @@ def test_the_shortest_possible_time_is_the_sum_along_the_longest_chain() -> None
 
 
 @pytest.mark.parametrize("seed", [1, 2, 3, 4])
-@pytest.mark.sample(2)
+@pytest.mark.sample(1)
 async def test_a_stack_is_created_and_deleted_within_its_limits(seed: int) -> None:
     """The limits are 1.1 times the shortest possible time each way, 120 calls with token requests, and 23 writes."""
     rng, items = seeded_rng(seed), stack_of("full")

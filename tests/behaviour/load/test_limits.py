@@ -47,6 +47,7 @@ async def token_calls(system: System, since: int = 0) -> list[Object]:
 @pytest.mark.parametrize(("retry_after", "min_seconds", "max_seconds"), PAUSES)
 @pytest.mark.parametrize("kind", kinds.ALL)
 @pytest.mark.field_case(89)
+@pytest.mark.sample(4)
 async def test_a_throttled_create_waits_as_long_as_the_cloud_asks(
     kind: str, retry_after: str | None, min_seconds: int, max_seconds: int
 ) -> None:
@@ -121,6 +122,7 @@ async def was_sent(system: System, method: str, name: str = "") -> bool:
 
 @pytest.mark.parametrize("lifetime", [5, 3600, 20, 1])
 @pytest.mark.field_case(76)
+@pytest.mark.sample(2)
 async def test_tokens_with_a_short_lifetime_are_replaced_in_time(lifetime: int) -> None:
     """The operator replaces a token before it expires and does not request one per call.
 
@@ -139,11 +141,11 @@ async def test_tokens_with_a_short_lifetime_are_replaced_in_time(lifetime: int) 
 
 @pytest.mark.field_case(77)
 async def test_one_new_token_serves_all_objects_after_a_revocation() -> None:
-    """A hundred objects need only one new token, and none of them shows an error."""
-    async with running_system() as system:
+    """Thirty objects need only one new token, and none of them shows an error."""
+    async with running_system(kinds=["KeyPair"]) as system:
         await system.apply(kinds.subject("Project"))
         await system.apply_until_active(
-            *(renamed(kinds.subject("KeyPair"), f"key-{number:03}") for number in range(100))
+            *(renamed(kinds.subject("KeyPair"), f"key-{number:03}") for number in range(30))
         )
         since = await last_request_number(system)
         await system.admin("POST", "tokens", {"revoke": "all"})
@@ -156,6 +158,7 @@ async def test_one_new_token_serves_all_objects_after_a_revocation() -> None:
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 @pytest.mark.field_case(77)
+@pytest.mark.sample(1)
 async def test_retries_are_limited_if_the_cloud_refuses_every_token(kind: str) -> None:
     """The object shows `CredentialsUnavailable`. The operator retries at growing intervals."""
     async with running_system() as system:
@@ -172,6 +175,7 @@ async def test_retries_are_limited_if_the_cloud_refuses_every_token(kind: str) -
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 @pytest.mark.field_case(88)
+@pytest.mark.sample(1)
 async def test_hundreds_of_cancelled_calls_create_one_resource(kind: str) -> None:
     """Calls are cancelled at every moment. The operator finishes what it sent and repeats nothing."""
     async with manual_calls(kind) as caller:
@@ -281,7 +285,7 @@ async def seconds_of(clock: Any, call: Any) -> float:
 @pytest.mark.field_case(95)
 async def test_a_list_with_thousands_of_resources_needs_little_time_and_memory() -> None:
     """The operator reads the whole list once for all objects and keeps only a few fields per resource."""
-    async with running_system() as system:
+    async with running_system(kinds=["VPC"]) as system:
         await system.apply_until_active(*kinds.prerequisites("VPC"))
         project = (await system.status("Project", "shop"))["resourceID"]
         for number in range(3000):

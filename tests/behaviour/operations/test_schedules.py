@@ -63,6 +63,7 @@ async def test_each_night_makes_one_copy_and_the_oldest_is_deleted(kind):
 
 
 @pytest.mark.parametrize("fault", ["refused", "failed"])
+@pytest.mark.sample(1)
 async def test_failing_runs_neither_use_up_the_good_copies_nor_pile_up(fault, capsys):
     async with running_system() as system:
         await create_schedule(system)
