@@ -10,7 +10,6 @@ from tests.support.stacks import stack_of
 from tests.support.system import CLOUD, DIRECT_CLOUD, SERVER_KINDS, running_system
 
 
-@pytest.mark.quick
 @pytest.mark.kinds(*SERVER_KINDS, "Snapshot", "Backup")
 async def test_an_imported_project_is_adopted_without_a_write() -> None:
     async with running_system() as system:
