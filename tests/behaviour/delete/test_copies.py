@@ -20,6 +20,7 @@ pytestmark = pytest.mark.kinds("Snapshot", "Backup")
 
 PAGE = "docs/cloud/volume-backups.md"
 PROJECT, VOLUME = ("Project", "shop-prod"), ("BlockStorage", "shop-web1-data")
+"""The kind and name of an object, as in the following constants."""
 SNAPSHOT, BACKUP = ("Snapshot", "before-upgrade"), ("Backup", "year-end")
 RECREATE_BY_DEFAULT = {"ARUBA_LISTING_AGE": "30s", "ARUBA_ON_EXTERNAL_DELETE": "recreate"}
 
@@ -220,8 +221,8 @@ async def test_copies_are_kept_while_the_list_of_snapshots_is_incomplete() -> No
     async with running_system() as system:
         await create_volume_with_copies(system)
         await system.annotate(*BACKUP, deletion_protection=None)
-        short = {"status": 200, "body": {"total": 2, "values": []}}
-        await system.inject_faults({"match": {"method": "GET", "path": "snapshots$"}, "then": short})
+        incomplete_list = {"status": 200, "body": {"total": 2, "values": []}}
+        await system.inject_faults({"match": {"method": "GET", "path": "snapshots$"}, "then": incomplete_list})
         await system.delete(*PROJECT)
         assert "is incomplete" in await until_reason(system, PROJECT, "DeletionBlocked")
         assert await kinds.deleted_paths(system) == []

@@ -49,7 +49,6 @@ async def test_a_blocked_volume_with_an_invalid_policy_does_not_rewrite_its_stat
         assert (await system.get(*VOLUME))["status"] == before["status"]
 
 
-@pytest.mark.sample(1)
 @pytest.mark.kinds("DBaaSGrant", "DBaaSBackup")
 @pytest.mark.parametrize("kind", ["DBaaS", "DBaaSDatabase"])
 async def test_an_orphaned_backup_keeps_its_database_with_the_grants(kind: str) -> None:

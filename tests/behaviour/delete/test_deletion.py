@@ -58,6 +58,7 @@ DELETE_RESPONSES: dict[str, Object] = {
     "400": {"status": 400, "body": REFUSAL},
 }
 RESPONSE_PAIRS = [("202", "problem"), ("204", "empty"), ("404", "Deleted"), ("400", "empty"), ("202", "Deleted")]
+"""Keys of `DELETE_RESPONSES` and `GONE_RESPONSES`. Each response occurs at least once."""
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)

@@ -39,7 +39,7 @@ async def assert_deletion_waits(system: System, kind: str) -> None:
 @pytest.mark.quick
 @pytest.mark.parametrize(("kind", "variant"), [*((kind, "problem") for kind in kinds.ALL), ("VPC", "bare")])
 async def test_a_deletion_waits_while_the_whole_tenant_looks_empty(kind: str, variant: str) -> None:
-    """The object stays for two propagation windows. If the tenant is visible again, the resource is deleted."""
+    """The object is kept for two propagation windows. If the tenant is visible again, the resource is deleted."""
     async with running_system(environ=SHORT_LISTING_AGE) as system:
         await system.apply(another_project())
         resource = await kinds.create_subject(system, kind)
@@ -91,14 +91,14 @@ INCONCLUSIVE = {
         ],
         100,
     ),
-    "HTML page of a proxy": (EMPTY_TENANT["html"], 60),
+    "HTML page": (EMPTY_TENANT["html"], 60),
 }
 """Fault rules whose 404 proves nothing, and the seconds that the deletion may need after their end."""
 
 
-@pytest.mark.sample(2)
-@pytest.mark.parametrize("kind", kinds.CHILDREN)
-@pytest.mark.parametrize("fault", INCONCLUSIVE)
+@pytest.mark.parametrize(
+    ("kind", "fault"), [*((kind, "no list of projects") for kind in kinds.CHILDREN), ("Project", "HTML page")]
+)
 async def test_a_deletion_waits_as_long_as_a_404_cannot_be_confirmed(kind: str, fault: str) -> None:
     rules, within = INCONCLUSIVE[fault]
     async with running_system(environ=SHORT_LISTING_AGE) as system:
@@ -106,7 +106,7 @@ async def test_a_deletion_waits_as_long_as_a_404_cannot_be_confirmed(kind: str, 
         since = await last_call_number(system)
         await system.inject_faults(*rules)
         await system.delete(kind, kinds.name(kind))
-        await asyncio.sleep(300)
+        await asyncio.sleep(180)  # longer than two propagation windows
         assert (await phase_and_conditions(system, kind))[:3] == ("Deleting", "False", "ApiUnreachable")
         await system.admin("DELETE", "faults")
         await system.until(lambda: is_subject_gone(system, kind), within=within)

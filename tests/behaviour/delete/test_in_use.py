@@ -128,7 +128,6 @@ async def test_an_address_is_not_replaced_by_one_in_deletion() -> None:
         assert "ElasticIP default/next is being deleted" in (await system.status("CloudServer", "shop"))["message"]
 
 
-@pytest.mark.sample(1)
 @pytest.mark.parametrize("deleted", [False, True])
 async def test_a_protected_server_protects_what_it_uses(deleted: bool) -> None:
     """This also applies while the protection blocks the deletion of the server itself."""

@@ -20,6 +20,7 @@ from tests.support.stacks import stack_of
 from tests.support.system import SERVER_KINDS, System, running_system
 
 FOREVER = 1e6
+"""Seconds for which a part lingers, so that the cloud never deletes it during a test."""
 
 
 async def left_behind_messages(system: System) -> list[str]:

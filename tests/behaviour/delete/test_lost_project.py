@@ -16,7 +16,7 @@ pytestmark = [pytest.mark.every_kind, pytest.mark.sample(1)]
 
 FORBIDDEN = {"status": 403, "body": {"title": "Forbidden", "status": 403}}
 WINDOW = 60
-"""Seconds of one propagation window. After two of them the loss of a project is believed."""
+"""Seconds for which reads may lag (a propagation window). After two windows, a project counts as lost."""
 ORPHAN_ADVICE = "arubacloud.com/delete-policy=orphan"
 """The annotation that releases the object. The message must name it."""
 
@@ -70,7 +70,7 @@ async def test_an_object_is_removed_after_its_project_was_deleted_in_the_console
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
 @pytest.mark.field_case(55)
 async def test_a_deletion_waits_while_the_project_responds_with_403_and_the_resource_with_404(kind: str) -> None:
-    """This does not prove that the resource is gone. The object stays and its message names the way out."""
+    """This does not prove that the resource is gone. The object is kept, and its message advises `orphan`."""
     async with running_system() as system:
         await kinds.create_subject(system, kind)
         await asyncio.sleep(120)
@@ -95,7 +95,7 @@ async def test_a_deletion_waits_while_the_project_responds_with_403_and_the_reso
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
 @pytest.mark.field_case(55)
 async def test_a_deletion_waits_while_everything_in_the_project_responds_with_403(kind: str) -> None:
-    """The resource still exists. The object stays, and the resource is deleted when access is back."""
+    """The resource still exists. The object is kept, and the resource is deleted when access is back."""
     async with running_system() as system:
         resource = await kinds.create_subject(system, kind)
         await asyncio.sleep(120)

@@ -123,7 +123,7 @@ async def test_the_deletion_waits_while_the_list_of_snapshots_changes_between_it
 
 
 async def test_a_404_for_an_empty_list_of_snapshots_does_not_block_the_deletion() -> None:
-    """Some lists answer 404 when they are empty. The volume is deleted."""
+    """Some lists respond with 404 when they are empty. The volume is deleted."""
     async with running_system() as system:
         await create_volumes(system)
         await system.set_quirks(emptyListIs404=True)

@@ -18,7 +18,7 @@ from tests.support.types import Object
 
 pytestmark = pytest.mark.field_case(45)
 
-SECOND = "second-server"
+SECOND_SERVER = "second-server"
 KINDS = {
     "elasticIPReference": "ElasticIP",
     "bootVolumeReference": "BlockStorage",
@@ -37,7 +37,7 @@ def servers(field: str) -> tuple[Object, Object]:
     first = kinds.subject("CloudServer")
     first["spec"].pop("elasticIPReference")
     second = deepcopy(first)
-    second["metadata"]["name"] = SECOND
+    second["metadata"]["name"] = SECOND_SERVER
     second["spec"]["bootVolumeReference"] = ref("second-boot")
     for server in (first, second):
         server["spec"][field] = contested_reference(field)
@@ -69,9 +69,9 @@ async def ready_reason(system: System, name: str) -> str:
 
 async def assert_waits_for_holder(system: System, field: str, holder: str) -> None:
     """Checks that the object shows `DependencyInUse` and names the other server, and that nobody must act."""
-    await system.until_reason("CloudServer", SECOND, "DependencyInUse", within=20)
+    await system.until_reason("CloudServer", SECOND_SERVER, "DependencyInUse", within=20)
     await asyncio.sleep(40)
-    item = await system.get("CloudServer", SECOND) or {}
+    item = await system.get("CloudServer", SECOND_SERVER) or {}
     ready, stalled = condition(item, "Ready"), condition(item, "Stalled")
     assert (ready["status"], ready["reason"], stalled["status"]) == ("False", "DependencyInUse", "False")
     expected = f"{KINDS[field]} default/{contested_name(field)} is in use by cloudServers 'shop' ({holder})"
@@ -84,7 +84,7 @@ async def is_resource_free(system: System, field: str) -> bool:
 
 
 async def is_second_ready(system: System) -> bool:
-    return condition(await system.get("CloudServer", SECOND) or {}, "Ready").get("status") == "True"
+    return condition(await system.get("CloudServer", SECOND_SERVER) or {}, "Ready").get("status") == "True"
 
 
 async def assert_continues_when_free(system: System, field: str, since: int) -> None:
@@ -110,7 +110,7 @@ async def test_a_server_waits_for_a_resource_that_another_server_uses(field: str
             without_volume["spec"].pop(field)
             await system.apply_until_active(without_volume)
             since = await last_call_number(system)
-            await system.patch("CloudServer", SECOND, {"spec": {field: second["spec"][field]}})
+            await system.patch("CloudServer", SECOND_SERVER, {"spec": {field: second["spec"][field]}})
         else:
             since = await last_call_number(system)
             await system.apply(second)
@@ -128,7 +128,7 @@ async def test_a_new_server_waits_for_a_data_volume_that_another_server_uses() -
         await asyncio.sleep(20)
         await system.apply(second)
         await assert_waits_for_holder(system, field, holder)
-        assert (await system.status("CloudServer", SECOND))["phase"] == "WaitingCondition"
+        assert (await system.status("CloudServer", SECOND_SERVER))["phase"] == "WaitingCondition"
         since = await last_call_number(system)
         await system.delete("CloudServer", "shop")
         await assert_continues_when_free(system, field, since)
@@ -143,7 +143,7 @@ async def test_an_edit_waits_for_an_elastic_ip_that_another_server_uses() -> Non
         await system.apply_until_active(second)
         await asyncio.sleep(20)
         since = await last_call_number(system)
-        await system.patch("CloudServer", SECOND, {"spec": {field: ref("next")}})
+        await system.patch("CloudServer", SECOND_SERVER, {"spec": {field: ref("next")}})
         await assert_waits_for_holder(system, field, holder)
         assert await system.writes(since) == []
         await system.patch("CloudServer", "shop", {"spec": {field: None}})
@@ -159,11 +159,11 @@ async def test_only_one_of_two_new_servers_gets_an_elastic_ip_that_both_want() -
         await system.apply_until_active(*referenced_objects("elasticIPReference"))
         await system.apply(first, second)
         await asyncio.sleep(120)
-        reasons = {await ready_reason(system, "shop"), await ready_reason(system, SECOND)}
+        reasons = {await ready_reason(system, "shop"), await ready_reason(system, SECOND_SERVER)}
         assert reasons == {"Available", "DependencyInUse"}
         refused = [row for row in await system.calls(method="POST", path="/cloudServers") if row["status"] >= 400]
         assert len(refused) <= 1
-        [holder] = [name for name in ("shop", SECOND) if await ready_reason(system, name) == "Available"]
+        [holder] = [name for name in ("shop", SECOND_SERVER) if await ready_reason(system, name) == "Available"]
         await system.delete("CloudServer", holder)
         await system.until(lambda: is_one_server_left_and_active(system), within=60)
 

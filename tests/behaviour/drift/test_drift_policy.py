@@ -30,6 +30,7 @@ POLICY = "arubacloud.com/drift-policy"
 KINDS_WITH_OWN_TESTS = ("CloudServer", "DBaaS", "KaaS")
 """tests/behaviour/update covers their attachments, their node pools, and the values that the cloud raises."""
 FIELDS = [(kind, field) for kind, field in EDITABLE_FIELDS if kind not in KINDS_WITH_OWN_TESTS or field == "tags"]
+"""Pairs of a kind and one of its editable fields."""
 ONE_FIELD_PER_KIND = [next(pair for pair in FIELDS if pair[0] == kind) for kind in sorted({kind for kind, _ in FIELDS})]
 CORRECTED_CASES = [(kind, field, None) for kind, field in FIELDS] + [
     (kind, field, "correct") for kind, field in ONE_FIELD_PER_KIND

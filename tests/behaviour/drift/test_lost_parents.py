@@ -26,6 +26,7 @@ CASES = [
         ("KMSKey", "KMS"),
     )
 ]
+"""Pairs of a child's kind and the kind of an ancestor whose resource is lost."""
 
 
 async def create_with_parents(system: System, child: str, annotations: dict[str, str]) -> None:

@@ -33,6 +33,7 @@ EXHAUSTIVE_CASES = [
     (demo_manifests, {}),
     (demo_manifests, PRESET),
 ]
+"""Only `make exhaustive` runs these combinations."""
 
 
 @pytest.mark.parametrize(

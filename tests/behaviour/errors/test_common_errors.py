@@ -114,7 +114,7 @@ async def test_a_create_waits_while_the_cloud_is_unreachable(kind: str) -> None:
 
 
 async def test_readyz_shows_rejected_credentials() -> None:
-    """`/readyz` still answers 200, with the reason."""
+    """`/readyz` still responds with 200, with the reason."""
     async with running_system() as system:
         hooks = AsyncClient(transport=system.net, base_url=f"http://{HOOKS}")
 

@@ -190,8 +190,8 @@ async def test_a_create_waits_while_the_account_has_a_billing_problem(kind: str)
         await assert_billing_error_without_stall(objects)
         pauses = [later - earlier for earlier, later in pairwise(await objects.attempt_times("billing"))]
         assert 10 <= len(pauses) <= 30
-        grown = [pause for pause in pauses if pause > 10]
-        assert [pair for pair in pairwise(grown) if pair[1] < 0.6 * pair[0]] == []
+        long_pauses = [pause for pause in pauses if pause > 10]
+        assert [pair for pair in pairwise(long_pauses) if pair[1] < 0.6 * pair[0]] == []
         assert 230 <= pauses[-1] <= 370
         objects.front.answers.clear()
         await system.until(lambda: has_recovered(objects), within=370, every=5)

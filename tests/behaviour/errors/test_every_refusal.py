@@ -51,6 +51,7 @@ RESPONSES: dict[str, Object] = {
 """All responses except for 429, which pauses the collection and has its own test."""
 MESSAGE_PARTS = {"invalid": "Name: is not liked", "busy": "Status: is Updating", "in use": "BootVolume in use"}
 UNKNOWN_OUTCOME = ("408", "500", "html 502", "503", "cut")
+"""After these responses, the operator cannot know whether the request was performed."""
 
 
 class ExpectedStatus(NamedTuple):

@@ -59,7 +59,7 @@ async def assert_survives_empty_tenant(system: System, kind: str, variant: str) 
 async def test_a_tenant_that_looks_empty_is_not_believed(kind: str, has_other_project: bool) -> None:
     """The object stays Active with Ready Unknown. The reason is `ApiUnreachable` or `TenantUnreadable`.
 
-    When the cloud answers correctly again, the object is Ready.
+    When the cloud responds correctly again, the object is Ready.
     """
     async with running_system(environ=SHORT_LISTING_AGE) as system:
         item = await create_with_contents(system, kind, *([another_project()] if has_other_project else []))
@@ -107,7 +107,7 @@ async def collection_writes(system: System, kind: str, since: int) -> list[tuple
 @pytest.mark.parametrize("kind", kinds.ALL)
 @pytest.mark.without_consent
 async def test_a_resource_that_is_really_lost_after_the_fault_is_noticed(kind: str) -> None:
-    """The rest of the project still answers. The policy of the kind decides, and at most one resource is created."""
+    """The rest of the project still responds. The policy of the kind decides, and at most one resource is created."""
     async with running_system(environ=SHORT_LISTING_AGE) as system:
         item = await create_with_contents(system, kind, another_project())
         resource = item["status"]["resourceID"]

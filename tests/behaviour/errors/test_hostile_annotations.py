@@ -23,6 +23,7 @@ VALUES: dict[str, str] = {
     "used-by": "x" * 5000,
     "owner-references": "{not json",
 }
+"""An invalid value for each annotation. The test replaces `{uid}` by the UID of the object."""
 
 
 @pytest.mark.parametrize("name", VALUES)

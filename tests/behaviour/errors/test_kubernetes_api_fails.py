@@ -61,6 +61,7 @@ IN_FLIGHT_SECONDS = 25.0
 SETTLE_SECONDS = 330.0
 """Seconds until every object was read once after it became Active."""
 CACHES = 10
+"""The number of Metacontroller's caches, which list and watch again after a failure."""
 PER_OBJECT, PER_CACHE = 50, 12
 """Limits for the first minute: fourteen retries per object and six per cache, with a few requests each."""
 

@@ -98,7 +98,7 @@ async def test_a_failed_object_without_a_resource_is_deleted(kind: str) -> None:
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_a_failed_object_with_an_unknown_resource_is_deleted(kind: str) -> None:
-    """The create succeeded, but no list is available. The object stays until its resource is found and deleted."""
+    """The create succeeded, but no list is available. The object is kept until its resource is found and deleted."""
     async with running_system() as system:
         await kinds.create_prerequisites(system, kind)
         lists = {"method": "GET", "path": kinds.collection_pattern(kind)}

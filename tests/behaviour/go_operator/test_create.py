@@ -154,8 +154,8 @@ async def test_a_create_that_gets_a_503_is_retried_after_a_search(kind: str) -> 
         assert [row["deletedAt"] for row in await kinds.resources_ever_created(system, kind)] == [None]
     versions = history.of(kind, kinds.name(kind))
     messages = {condition(version.object, "Creating").get("message") for version in versions}
-    ending = "ERROR [technical]: Service Unavailable (status: 503, detail: try later)"
-    assert f"Creating Synchronizing - {ending}" in messages
+    suffix = "ERROR [technical]: Service Unavailable (status: 503, detail: try later)"
+    assert f"Creating Synchronizing - {suffix}" in messages
     assert "Failed" not in {version.phase for version in versions}
     once, again = [arrival_time(call) for call in history.calls if is_create_of(call, kind)]
     assert 60 <= (again - once).total_seconds() < 75
@@ -167,7 +167,7 @@ async def test_a_create_that_gets_a_503_is_retried_after_a_search(kind: str) -> 
 async def test_a_create_times_out_after_ten_minutes(kind: str) -> None:
     """The object fails with the Go operator's message, even if errors came in between (W5).
 
-    When the cloud answers again, it becomes Active (W6).
+    When the cloud responds again, it becomes Active (W6).
     """
     async with running_system() as system:
         await kinds.apply_with_create_fault(system, kind, {"status": 503})

@@ -101,11 +101,11 @@ async def test_a_server_is_created_after_its_boot_volume_was_busy_again() -> Non
         async with recording(system) as history:
             await system.apply(item)
             await asyncio.sleep(20)
-            reasons = ("DependencyNotReady", "WaitingForReferences")  # the cloud's answer, or the volume's new status
+            reasons = ("DependencyNotReady", "WaitingForReferences")  # the cloud's response, or the volume's new status
             assert condition(await live_subject(system, "CloudServer"), "Ready")["reason"] in reasons
             await system.admin("POST", f"resources/{volume}", {"state": "NotUsed"})
             await system.until(system.all_active, within=60)
-        assert "Failed" not in {frame.phase for frame in history.of("CloudServer")}
+        assert "Failed" not in {version.phase for version in history.of("CloudServer")}
         assert len(await kinds.resources_ever_created(system, "CloudServer")) == 1
 
 

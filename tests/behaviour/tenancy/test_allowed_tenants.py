@@ -198,7 +198,7 @@ async def test_a_namespace_that_cannot_be_read_allows_no_tenant(kind: str, statu
 @pytest.mark.parametrize("tenant", INVALID_TENANTS)
 @pytest.mark.field_case(3)
 async def test_the_schema_rejects_an_invalid_tenant(kind: str, tenant: str) -> None:
-    """The API server answers 422 to the create and to the edit, and names the field."""
+    """The API server responds with 422 to the create and to the edit, and names the field."""
     async with two_tenants() as system:
         item = kinds.subject(kind, tenant=tenant)
         await system.ensure_namespace("default")

@@ -41,7 +41,7 @@ UNAVAILABLE = "CredentialsUnavailable"
 @pytest.mark.parametrize("kind", kinds.ALL)
 @pytest.mark.field_case(10)
 async def test_a_deletion_waits_while_the_credentials_are_missing(kind: str) -> None:
-    """The objects stay, name the missing secret, and retry slowly. They are deleted when the secret is back.
+    """The objects name the missing secret and retry slowly. They are deleted when the secret is back.
 
     The operator removes only its own finalizer.
     """

@@ -27,6 +27,7 @@ ROLE, ROLE_SECRET, VAULT_TOKEN = "canary-role-id", "canary-role-secret", "canary
 HOOK_TOKEN = "canary-hook-token-0001"
 TENANT = "ARU-000001"
 BASIC = base64.b64encode(f"{CLIENT}:canary-client-secret%2B%2F%3D%25%26".encode()).decode()
+"""The client's credentials as they appear in an Authorization header."""
 CANARIES = (SECRET, "canary-client-secret", ROLE, ROLE_SECRET, VAULT_TOKEN, HOOK_TOKEN, BASIC)
 """The secrets of these tests. They are distinctive, so that a search finds each leak."""
 ENVIRON = {

@@ -147,7 +147,7 @@ async def test_a_permission_applies_only_to_the_named_namespaces(allowed: str) -
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
 @pytest.mark.without_consent
 async def test_a_withdrawn_permission_stops_updates(kind: str) -> None:
-    """The resource stays and gets no more updates. It can still be deleted."""
+    """The resource is kept and gets no more updates. It can still be deleted."""
     async with running_system(environ={**GRANTED, "ARUBA_LISTING_AGE": "1m"}) as system:
         resource_id = await create_with_permission(system, kind)
         await system.annotate("Namespace", HOST_NAMESPACE, allow_references_from=None)

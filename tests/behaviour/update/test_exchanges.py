@@ -26,13 +26,14 @@ Layout = Mapping[str, str]
 SERVER = "CloudServer"
 HIDDEN_LINKS = {"serverLinks": "null", "backLinks": "null"}
 """Quirks with which neither a server nor its attachments show each other."""
-START = {"a": "a", "b": "b"}
-SWAPPED = {"a": "b", "b": "a"}
+INITIAL_LAYOUT = {"a": "a", "b": "b"}
+SWAPPED_LAYOUT = {"a": "b", "b": "a"}
 RESIZE = {"flavorName": OLD, "resizePolicy": "Replace"}
 SAMPLED = pytest.mark.sample(1)
 
 
 def server(name: str, letter: str, **spec: Any) -> Object:
+    """Returns a server with the address and data volume of this letter, or with neither if the letter is empty."""
     attached = {
         "bootVolumeReference": ref(f"boot-{name}"),
         "elasticIPReference": ref(f"address-{letter}") if letter else None,
@@ -69,6 +70,7 @@ async def apply(system: System, layout: Layout, **spec: Any) -> None:
 
 
 def attached(system: System) -> dict[str, set[str]]:
+    """Returns the names of the address and data volumes that each server has in the cloud."""
     linked = {row.name: (*row.linked("ElasticIP"), *row.linked("BlockStorage")) for row in servers(system)}
     return {name: {item.name for item in items if "boot" not in item.name} for name, items in linked.items()}
 
@@ -92,10 +94,12 @@ async def until_attached(system: System, layout: Layout) -> None:
 @pytest.mark.parametrize(
     ("before", "after", "spec", "quirks"),
     [
-        (START, SWAPPED, {}, {}),
-        pytest.param(START, SWAPPED, {}, HIDDEN_LINKS, marks=SAMPLED),
-        pytest.param(START, SWAPPED, RESIZE, {"serverLinks": "empty"}, marks=SAMPLED),
-        pytest.param(START | {"c": "c"}, {"a": "b", "b": "c", "c": "a"}, {}, {"backLinks": "empty"}, marks=SAMPLED),
+        (INITIAL_LAYOUT, SWAPPED_LAYOUT, {}, {}),
+        pytest.param(INITIAL_LAYOUT, SWAPPED_LAYOUT, {}, HIDDEN_LINKS, marks=SAMPLED),
+        pytest.param(INITIAL_LAYOUT, SWAPPED_LAYOUT, RESIZE, {"serverLinks": "empty"}, marks=SAMPLED),
+        pytest.param(
+            INITIAL_LAYOUT | {"c": "c"}, {"a": "b", "b": "c", "c": "a"}, {}, {"backLinks": "empty"}, marks=SAMPLED
+        ),
         ({"a": "a", "b": ""}, {"b": "a", "a": ""}, RESIZE, HIDDEN_LINKS),
         pytest.param({"a": "a"}, {"b": "a", "a": "c"}, {}, {}, marks=SAMPLED),
     ],
@@ -111,21 +115,21 @@ async def test_an_exchange_of_attachments_finishes(before: Layout, after: Layout
 
 
 async def test_an_exchange_waits_for_a_suspended_server_and_ends_after_a_timeout() -> None:
-    async with with_servers(START) as system:
-        for name in START:
+    async with with_servers(INITIAL_LAYOUT) as system:
+        for name in INITIAL_LAYOUT:
             await system.annotate(SERVER, f"server-{name}", timeout="30s")
         await apply(system, {"a": "b"})
         await asyncio.sleep(60)
         await system.annotate(SERVER, "server-a", suspend="true")
         await apply(system, {"b": "a"})
         await asyncio.sleep(60)
-        assert attached(system) == expected(START)
+        assert attached(system) == expected(INITIAL_LAYOUT)
         await system.annotate(SERVER, "server-a", suspend=None)
-        await until_attached(system, SWAPPED)
+        await until_attached(system, SWAPPED_LAYOUT)
 
 
 async def test_a_server_keeps_its_address_while_the_holder_waits_for_another_server() -> None:
-    async with with_servers(START | {"c": "c"}) as system:
+    async with with_servers(INITIAL_LAYOUT | {"c": "c"}) as system:
         since = await last_call_number(system)
         await apply(system, {"a": "b", "b": "c"})
         await asyncio.sleep(60)
@@ -133,12 +137,12 @@ async def test_a_server_keeps_its_address_while_the_holder_waits_for_another_ser
 
 
 async def test_a_server_keeps_its_address_if_the_other_one_is_protected() -> None:
-    async with with_servers(START) as system:
+    async with with_servers(INITIAL_LAYOUT) as system:
         await system.annotate("ElasticIP", "address-b", deletion_protection="true")
         await system.patch(SERVER, "server-b", {"spec": server("b", "a", dataVolumeReferences=[ref("data-a")])["spec"]})
         await system.patch(SERVER, "server-a", {"spec": {"elasticIPReference": ref("address-b")}})
         await asyncio.sleep(60)
-        assert attached(system) == expected(START)
+        assert attached(system) == expected(INITIAL_LAYOUT)
 
 
 @pytest.mark.kinds(SERVER, "DBaaS")
@@ -165,13 +169,13 @@ async def test_an_address_moves_to_another_kind_before_the_server_sees_it_free()
 
 @pytest.mark.kinds("ScheduledJob")
 async def test_two_jobs_swap_their_servers() -> None:
-    async with with_servers(START, uniqueNames=True) as system:
+    async with with_servers(INITIAL_LAYOUT, uniqueNames=True) as system:
         jobs = {name: kinds.subject("ScheduledJob", serverReference=ref(f"server-{name}")) for name in "ab"}
         await system.apply_until_active(*(renamed(job, f"job-{name}") for name, job in jobs.items()))
-        for name, other in SWAPPED.items():
+        for name, other in SWAPPED_LAYOUT.items():
             await system.patch("ScheduledJob", f"job-{name}", {"spec": jobs[other]["spec"]})
         await system.until(system.all_active, within=100)
         for row in await system.resources("ScheduledJob"):
             [step] = system.simulator.world.store.find(row["id"]).properties["steps"]
-            wanted = await system.status(SERVER, f"server-{SWAPPED[row['name'][-1]]}")
+            wanted = await system.status(SERVER, f"server-{SWAPPED_LAYOUT[row['name'][-1]]}")
             assert step["resourceUri"].endswith(wanted["resourceID"])

@@ -74,7 +74,7 @@ EDIT = {
 """Replaces every attachment of the server by the spare object `next`."""
 INITIAL = {"Subnet": {"shop"}, "SecurityGroup": {"shop"}, "ElasticIP": {"shop"}, "BlockStorage": {"shop", "shop-data"}}
 EDITED = {"Subnet": {"next"}, "SecurityGroup": {"next"}, "ElasticIP": {"next"}, "BlockStorage": {"shop", "next"}}
-GROUPS = ACTIONS["securityGroupReferences"].name
+GROUP_ACTION = ACTIONS["securityGroupReferences"].name
 
 
 def quirks_id(quirks: Object) -> str:
@@ -99,10 +99,6 @@ def attached(system: System) -> dict[str, set[str]]:
 
 async def edit(system: System, **spec: Any) -> None:
     await system.patch(SERVER, "shop", {"spec": spec})
-
-
-async def server(system: System) -> Object:
-    return await system.get(SERVER, "shop") or {}
 
 
 async def writes_since(system: System, since: int = 0) -> list[str]:
@@ -179,15 +175,15 @@ async def test_a_lost_request_or_reply_neither_loses_an_edit_nor_repeats_it_for_
 ) -> None:
     async with running_system() as system:
         await create_stack(system, HIDDEN_LINKS | {"refuseSecondAssociate": True})
-        await system.inject_faults({"match": {"path": GROUPS}, "times": 1, "then": fault})
+        await system.inject_faults({"match": {"path": GROUP_ACTION}, "times": 1, "then": fault})
         await edit(system, securityGroupReferences=[ref("next")])
-        await system.until(lambda: system.calls(path=GROUPS), every=0.01)
+        await system.until(lambda: system.calls(path=GROUP_ACTION), every=0.01)
         if is_reverted:
             await edit(system, securityGroupReferences=[ref("shop")])
         await asyncio.sleep(400)
         assert await all_settled(system), await system.describe()
         assert attached(system)["SecurityGroup"] == {"shop" if is_reverted else "next"}
-        assert len(await system.calls(path=GROUPS)) <= 2
+        assert len(await system.calls(path=GROUP_ACTION)) <= 2
 
 
 async def test_an_edit_during_the_creation_is_sent_although_the_reply_was_lost() -> None:
@@ -234,7 +230,7 @@ async def test_actions_that_never_settle_block_no_other(fault: Object) -> None:
         await asyncio.sleep(900)
         assert attached(system) == EDITED | {"Subnet": {"shop"}, "SecurityGroup": {"shop"}}
         assert condition(await live_subject(system, SERVER), "Ready")["status"] == "False"
-        assert len(await system.calls(path=GROUPS)) <= (45 if fault["status"] == 503 else 10)
+        assert len(await system.calls(path=GROUP_ACTION)) <= (45 if fault["status"] == 503 else 10)
         await system.admin("DELETE", "faults")
         await system.until(lambda: all_settled(system), within=7500, every=10)
         assert attached(system) == EDITED

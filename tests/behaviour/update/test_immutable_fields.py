@@ -108,6 +108,7 @@ def status_summary(item: Object) -> tuple[str, ...]:
 
 
 REFUSED = ("Active", "False", "ChangeRefused", "True", "True")
+"""A value of `status_summary`, like `AVAILABLE`."""
 AVAILABLE = ("Active", "True", "Available", "False", "False")
 
 

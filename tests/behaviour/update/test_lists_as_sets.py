@@ -55,7 +55,7 @@ def reversed_with_duplicates(system: System, resource_id: str) -> Object:
     interfaces = [{"subnet": item.uri, "ips": []} for item in server.linked("Subnet")]
     return {
         "linkedResources": [link for link in reversed(links) for _ in range(2)],
-        "networkInterfaces": [card for card in reversed(interfaces) for _ in range(2)],
+        "networkInterfaces": [interface for interface in reversed(interfaces) for _ in range(2)],
     }
 
 

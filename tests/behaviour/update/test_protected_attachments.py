@@ -70,7 +70,7 @@ async def test_a_protected_resource_stays_attached(field: str, where: str) -> No
 
 
 async def test_a_protected_volume_does_not_hold_up_others() -> None:
-    """Of two volumes that an edit drops, only the protected one stays, and a new one is attached."""
+    """Of two volumes that an edit drops, only the protected volume is kept, and a new volume is attached."""
     async with running_system() as system:
         since = await create_server(system, DATA)
         await system.annotate("BlockStorage", "next", deletion_protection="true")

@@ -48,7 +48,7 @@ async def test_deletions_wait_while_the_operator_is_not_installed() -> None:
 
 @pytest.mark.field_case(107)
 async def test_the_deletion_of_all_crds_keeps_all_resources() -> None:
-    """All objects are removed without a DELETE. An Event says that the resource stays."""
+    """All objects are removed without a DELETE. An Event says that the resource is kept."""
     async with running_system() as system:
         await system.apply_until_active(*stack_of("full"))
         ids = {item["status"]["resourceID"] for item in await system.objects()}
@@ -70,7 +70,7 @@ async def are_crds_gone(system: System) -> bool:
 @pytest.mark.parametrize("kind", kinds.ALL)
 @pytest.mark.field_case(107)
 async def test_the_deletion_of_one_crd_keeps_all_resources(kind: str) -> None:
-    """Only objects of this kind are removed. Their resources stay."""
+    """Only objects of this kind are removed. Their resources are kept."""
     async with running_system() as system:
         await system.apply_until_active(*stack_of("full"))
         before = {item["metadata"]["uid"] for item in await system.objects() if item["kind"] != kind}
