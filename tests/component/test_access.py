@@ -1,4 +1,4 @@
-"""ServiceAccounts and remote clusters. The same scenarios run on real API servers."""
+"""Tests Components that use a ServiceAccount or a remote cluster. tests/e2e runs the same scenarios."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ from tests.support.component.scenarios_access import AuditedUser, AuditEntry
 from tests.support.component.user import User, blueprint, component, config_map
 from tests.support.rbac import bare_object, binding, role, rule
 
-FAR = "http://far.test"
+REMOTE_URL = "http://far.test"
 
 
 @asynccontextmanager
@@ -43,53 +43,51 @@ async def two_clusters() -> AsyncIterator[tuple[AuditedUser, User]]:
         cluster.net.hosts["far.test"] = KubernetesApi(cluster.clock, seeded_random(2)).app
         yield (
             AuditedUser(cluster.user(), log.copy),
-            User(LeanClient(transport=cluster.net, base_url=FAR), cluster.clock),
+            User(LeanClient(transport=cluster.net, base_url=REMOTE_URL), cluster.clock),
         )
 
 
 @pytest.mark.component_scenario(85)
-async def test_the_component_continues_when_its_account_gets_the_rights() -> None:
-    async with two_clusters() as (scene, _):
-        await scenarios.permissions_are_granted_and_revoked(scene)
+async def test_a_component_continues_when_its_service_account_gets_the_permissions() -> None:
+    async with two_clusters() as (user, _):
+        await scenarios.permissions_are_granted_and_revoked(user)
 
 
 @pytest.mark.quick
 @pytest.mark.component_scenario(85)
 async def test_an_account_for_config_maps_creates_nothing_else() -> None:
-    async with two_clusters() as (scene, _):
-        await scenarios.only_config_maps(scene)
+    async with two_clusters() as (user, _):
+        await scenarios.only_config_maps(user)
 
 
 @pytest.mark.component_scenario(86)
-async def test_the_default_account() -> None:
-    """R#208: an installation can make least privilege the default."""
-    async with two_clusters() as (scene, _):
-        await scenarios.default_account(scene)
+async def test_the_setting_for_a_default_service_account_applies_to_components_without_one() -> None:
+    async with two_clusters() as (user, _):
+        await scenarios.default_account(user)
 
 
 @pytest.mark.quick
 @pytest.mark.component_scenario(87)
-async def test_objects_in_a_remote_cluster() -> None:
-    async with two_clusters() as (scene, remote):
-        await scenarios.objects_in_a_remote_cluster(scene, remote, kubeconfig(FAR))
+async def test_objects_are_applied_and_deleted_in_a_remote_cluster() -> None:
+    async with two_clusters() as (user, remote):
+        await scenarios.objects_in_a_remote_cluster(user, remote, kubeconfig(REMOTE_URL))
 
 
 @pytest.mark.component_scenario(38)
 async def test_lookup_reads_the_remote_cluster_and_local_lookup_the_own_one() -> None:
-    async with two_clusters() as (scene, remote):
-        await scenarios.lookups_in_two_clusters(scene, remote, kubeconfig(FAR))
+    async with two_clusters() as (user, remote):
+        await scenarios.lookups_in_two_clusters(user, remote, kubeconfig(REMOTE_URL))
 
 
-@pytest.mark.parametrize("place", ["team", "default"])
-async def test_a_deleted_namespace_waits_only_for_objects_outside_of_it(place: str) -> None:
-    async with running_components() as cluster:
-        user, account = cluster.user(), {"kind": "ServiceAccount", "name": "deployer", "namespace": "team"}
-        await user.apply(bare_object("Namespace", "team"), role("deployer", place, rule("configmaps")))
-        await user.apply(binding("deployer", place) | {"subjects": [account]})
-        objects = blueprint("app", config_map("a", place)), component("app", serviceAccountName="deployer")
-        await user.apply(*(obj | {"metadata": {"name": "app", "namespace": "team"}} for obj in objects))
-        await user.until(lambda: user.get("ConfigMap", "a", place))
-        await user.delete("RoleBinding", "deployer", place)
-        await user.delete("Namespace", "team")
-        await asyncio.sleep(60)
-        assert (await user.get("Namespace", "team") is None) is (place == "team")
+@pytest.mark.parametrize("namespace", ["team", "default"])
+async def test_a_deleted_namespace_waits_only_for_objects_outside_of_it(user, namespace) -> None:
+    account = {"kind": "ServiceAccount", "name": "deployer", "namespace": "team"}
+    await user.apply(bare_object("Namespace", "team"), role("deployer", namespace, rule("configmaps")))
+    await user.apply(binding("deployer", namespace) | {"subjects": [account]})
+    objects = blueprint("app", config_map("a", namespace)), component("app", serviceAccountName="deployer")
+    await user.apply(*(obj | {"metadata": {"name": "app", "namespace": "team"}} for obj in objects))
+    await user.until(lambda: user.get("ConfigMap", "a", namespace))
+    await user.delete("RoleBinding", "deployer", namespace)
+    await user.delete("Namespace", "team")
+    await asyncio.sleep(60)
+    assert (await user.get("Namespace", "team") is None) is (namespace == "team")

@@ -1,4 +1,4 @@
-"""Objects of an API whose server is part of the Component."""
+"""Tests objects of an aggregated API whose server is part of a Component."""
 
 from __future__ import annotations
 
@@ -7,81 +7,71 @@ from typing import Any
 
 import pytest
 
-from tests.support.component.running import KUBE_FOR_HOOKS, ComponentSystem, running_components
+from tests.support.component.running import KUBE_FOR_HOOKS, ComponentSystem
 from tests.support.component.scenarios_outages import with_stale_group
-from tests.support.component.user import User, blueprint, component, crd_manifest, custom_object
+from tests.support.component.user import User, blueprint, component, config_map, crd_manifest, custom_object
 
 GROUP = "metrics.example.com"
-SERVICE = f"""
+API_SERVICE = f"""
 apiVersion: apiregistration.k8s.io/v1
 kind: APIService
 metadata: {{name: v1.{GROUP}}}
 spec: {{group: {GROUP}, version: v1, groupPriorityMinimum: 1000, versionPriority: 100}}
 """
-SERVER = """
-apiVersion: v1
-kind: ConfigMap
-metadata: {name: server}
-"""
 
 
-async def _prepare(cluster: ComponentSystem, runs: Callable[[], Awaitable[Any]]) -> User:
-    """Applies a Component with an APIService, its server and one object.
+async def install_api(cluster: ComponentSystem, is_running: Callable[[], Awaitable[Any]]) -> User:
+    """Installs a Component with an APIService, a ConfigMap that stands for its server, and one object of the API.
 
-    A CustomResourceDefinition plays the server. The API server cannot list the kinds of the group unless `runs`.
+    A CRD serves the API. Discovery of its group fails unless `is_running` returns true.
     """
-    user = User(cluster.client, cluster.clock)
+    user = cluster.user()
     await user.apply(crd_manifest(GROUP))
-    await user.apply(blueprint("app", SERVICE, SERVER, custom_object(GROUP, "one")), component("app"))
-    await user.until_state("Ready", "app")
-    cluster.net.hosts[KUBE_FOR_HOOKS] = with_stale_group(cluster.api.app, GROUP, runs)
+    await user.install(API_SERVICE, config_map("server"), custom_object(GROUP, "one"))
+    cluster.net.hosts[KUBE_FOR_HOOKS] = with_stale_group(cluster.api.app, GROUP, is_running)
     return user
 
 
-async def test_the_server_is_deleted_before_the_component_is_gone() -> None:
-    async with running_components() as cluster:
+async def test_the_server_is_deleted_before_the_component_is_gone(cluster, user) -> None:
 
-        async def runs() -> bool:
-            return (await cluster.client.get("/api/v1/namespaces/default/configmaps/server")).status_code == 200
+    async def is_running() -> bool:
+        return (await cluster.client.get("/api/v1/namespaces/default/configmaps/server")).status_code == 200
 
-        user = await _prepare(cluster, runs)
-        await user.delete("Component", "app")
-        await user.until_gone("Component", "app")
-        assert await user.get("APIService", f"v1.{GROUP}") is None
+    user = await install_api(cluster, is_running)
+    await user.delete_and_wait("Component", "app")
+    assert await user.get("APIService", f"v1.{GROUP}") is None
 
 
 @pytest.mark.quick
-async def test_nothing_is_deleted_while_the_server_is_down() -> None:
-    async with running_components() as cluster:
-        down = True
+async def test_nothing_is_deleted_while_the_server_is_down(cluster, user) -> None:
+    down = True
 
-        async def runs() -> bool:
-            return not down
+    async def is_running() -> bool:
+        return not down
 
-        user = await _prepare(cluster, runs)
-        await user.clock.sleep(30)
-        await user.delete("Component", "app")
-        await user.until_state("Deleting/DeletionBlocked", "app", f"APIService v1.{GROUP}")
-        assert await user.get("ConfigMap", "server")
-        down = False
-        await user.until_gone("Component", "app")
+    user = await install_api(cluster, is_running)
+    await user.clock.sleep(30)
+    await user.delete("Component", "app")
+    await user.until_state("Deleting/DeletionBlocked", "app", f"APIService v1.{GROUP}")
+    assert await user.get("ConfigMap", "server")
+    down = False
+    await user.until_gone("Component", "app")
 
 
-async def test_the_namespace_of_another_component_stays_while_the_server_is_down() -> None:
+async def test_the_namespace_of_another_component_stays_while_the_server_is_down(cluster, user) -> None:
     """Objects of that API may be in it."""
-    async with running_components() as cluster:
-        down = True
+    down = True
 
-        async def runs() -> bool:
-            return not down
+    async def is_running() -> bool:
+        return not down
 
-        user = await _prepare(cluster, runs)
-        await user.apply(
-            blueprint("other", "{apiVersion: v1, kind: Namespace, metadata: {name: shop}}"), component("other")
-        )
-        await user.until_state("Ready", "other")
-        await user.delete("Component", "other")
-        await user.until_state("Deleting", "other", f"discovery is currently unavailable for {GROUP}")
-        assert "deletionTimestamp" not in (await user.live("Namespace", "shop"))["metadata"]
-        down = False
-        await user.until_gone("Namespace", "shop")
+    user = await install_api(cluster, is_running)
+    await user.apply(
+        blueprint("other", "{apiVersion: v1, kind: Namespace, metadata: {name: shop}}"), component("other")
+    )
+    await user.until_state("Ready", "other")
+    await user.delete("Component", "other")
+    await user.until_state("Deleting", "other", f"discovery is currently unavailable for {GROUP}")
+    assert "deletionTimestamp" not in (await user.live("Namespace", "shop"))["metadata"]
+    down = False
+    await user.until_gone("Namespace", "shop")

@@ -1,14 +1,13 @@
-"""Manifests with faults: the status names the object, what runs keeps running, and the next edit is enough."""
+"""Tests invalid manifests: the status names the object, existing objects are kept, and a correction is enough."""
 
 from __future__ import annotations
 
 import pytest
 
-from tests.support.component.running import running_user
-from tests.support.component.user import blueprint, component, config_map, crd_manifest, custom_object
+from tests.support.component.user import blueprint, config_map, crd_manifest, custom_object
 
 _DEPLOYMENT = "apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: bad}\nspec: {replicas: many}\n"
-FAULTS = {
+BAD_MANIFESTS = {
     "broken YAML": (
         "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: bad\ndata: {a: b}\n",
         "0.yaml, document 1, near line 3",
@@ -44,23 +43,20 @@ FAULTS = {
 }
 
 
-@pytest.mark.parametrize("name", FAULTS)
-async def test_bad_manifest(name: str) -> None:
-    bad, message = FAULTS[name]
-    async with running_user() as user:
-        await user.apply(blueprint("app", config_map("runs"), config_map("dropped")))
-        await user.apply(component("app", missingNamespacesPolicy="DoNotCreate"))
-        await user.until_state("Ready", "app")
-        before = await user.live("ConfigMap", "runs")
-        changed = config_map("runs", text="new", apply_order=10)
-        await user.apply(blueprint("app", bad, changed))
-        await user.until_state("Error/Error", "app", message)
-        await user.clock.sleep(10)
-        assert await user.live("ConfigMap", "runs") == before
-        assert await user.get("ConfigMap", "dropped")
-        assert await user.get("ConfigMap", "bad") is None
+@pytest.mark.parametrize("name", BAD_MANIFESTS)
+async def test_a_bad_manifest_is_reported_and_changes_nothing_until_it_is_corrected(user, name) -> None:
+    bad, message = BAD_MANIFESTS[name]
+    await user.install(config_map("runs"), config_map("dropped"), missingNamespacesPolicy="DoNotCreate")
+    before = await user.live("ConfigMap", "runs")
+    changed = config_map("runs", text="new", apply_order=10)
+    await user.apply(blueprint("app", bad, changed))
+    await user.until_state("Error/Error", "app", message)
+    await user.clock.sleep(10)
+    assert await user.live("ConfigMap", "runs") == before
+    assert await user.get("ConfigMap", "dropped")
+    assert await user.get("ConfigMap", "bad") is None
 
-        await user.apply(blueprint("app", config_map("good"), changed))
-        await user.until_state("Ready", "app", within=5)
-        assert (await user.live("ConfigMap", "runs"))["data"] == {"text": "new"}
-        assert await user.get("ConfigMap", "dropped") is None
+    await user.apply(blueprint("app", config_map("good"), changed))
+    await user.until_state("Ready", "app", within=5)
+    assert (await user.live("ConfigMap", "runs"))["data"] == {"text": "new"}
+    assert await user.get("ConfigMap", "dropped") is None

@@ -1,4 +1,4 @@
-"""The change-over from SAP's operator: observed first, then switched on, and back."""
+"""Tests the migration from SAP's operator: our operator first only observes, then takes over, and can hand back."""
 
 from __future__ import annotations
 
@@ -31,8 +31,13 @@ APP = ("Component", "app")
 
 
 @asynccontextmanager
-async def observed(edit: Callable[[Object], object] = id) -> AsyncIterator[tuple[ComponentSystem, AppUser]]:
-    """`edit` changes the Component that SAP's operator leaves."""
+async def observing_saps_component(
+    edit: Callable[[Object], object] = id,
+) -> AsyncIterator[tuple[ComponentSystem, AppUser]]:
+    """Runs the operator in the mode `observe` with the objects recorded from SAP's operator.
+
+    `edit` changes the recorded Component first.
+    """
 
     def prepare(item: Object) -> None:
         if item["kind"] == "Component":
@@ -50,13 +55,13 @@ async def observed(edit: Callable[[Object], object] = id) -> AsyncIterator[tuple
         yield cluster, cluster.user()
 
 
-async def switch_on(cluster: ComponentSystem) -> None:
+async def leave_observe_mode(cluster: ComponentSystem) -> None:
     await cluster.restart_hooks()
     cluster.requests.clear()
     await asyncio.sleep(60)
 
 
-def written(cluster: ComponentSystem) -> set[str]:
+def written_names(cluster: ComponentSystem) -> set[str]:
     """Returns the end of each path that the hooks have written to. The operator's own objects do not count."""
     paths = {path for method, path in cluster.requests if method != "GET" and "/events" not in path}
     paths = {
@@ -65,11 +70,12 @@ def written(cluster: ComponentSystem) -> set[str]:
     return {path.rpartition("/")[2] for path in paths} - {"secrets", "namespaces", "leases"}
 
 
-def record(component: Object, name: str) -> Object:
+def inventory_entry(component: Object, name: str) -> Object:
     return next(item for item in component["status"]["inventory"] if item["name"] == name)
 
 
 async def hand_back(cluster: ComponentSystem) -> int:
+    """Gives the finalizers back to SAP's operator, prints the result, and returns the exit code."""
     problem = await process_finalizers(ApiClient(cluster.client, cluster.clock), remove=False, hand_back=True)
     print_message(problem)
     return int(bool(problem))
@@ -77,13 +83,13 @@ async def hand_back(cluster: ComponentSystem) -> int:
 
 @pytest.mark.quick
 async def test_nothing_is_written_and_a_reapply_changes_nothing() -> None:
-    async with observed() as (cluster, user):
+    async with observing_saps_component() as (cluster, user):
         before, status = await sap.dependents(user), await user.status()
         assert (await sap.forecasts(user))[-1] == "Would change nothing"
-        await switch_on(cluster)
-        assert written(cluster) == set()
+        await leave_observe_mode(cluster)
+        assert written_names(cluster) == set()
         await asyncio.sleep(4000)
-        assert written(cluster) == set(sap.DEPENDENTS) - {"post-upgrade"}
+        assert written_names(cluster) == set(sap.DEPENDENTS) - {"post-upgrade"}
         assert await sap.dependents(user) == before
         after = await user.status()
         for field in ("state", "revision", "processingDigest", "lastProcessingDigest", "sourceRef"):
@@ -92,11 +98,11 @@ async def test_nothing_is_written_and_a_reapply_changes_nothing() -> None:
 
 
 async def test_a_later_change_writes_only_what_it_changes() -> None:
-    async with observed() as (cluster, user):
-        await switch_on(cluster)
+    async with observing_saps_component() as (cluster, user):
+        await leave_observe_mode(cluster)
         await user.apply(secret("values", values="text: new"))
         await user.until_ready(3, within=800)
-        assert written(cluster) == {"shown", "web", "jobs", "pre-upgrade", "post-upgrade"}
+        assert written_names(cluster) == {"shown", "web", "jobs", "pre-upgrade", "post-upgrade"}
         labels = (await user.live("Deployment", "web"))["spec"]["template"]["metadata"]["labels"]
         assert labels == {"heritage": SAP_OPERATOR_NAME, "revision": "3"}
         await user.patch(*APP, {"spec": {"values": {"fixed": "two"}}})
@@ -104,17 +110,17 @@ async def test_a_later_change_writes_only_what_it_changes() -> None:
 
 
 async def test_the_digests_outlast_a_first_pass_that_fails() -> None:
-    async with observed() as (cluster, user):
+    async with observing_saps_component() as (cluster, user):
         await user.delete("Secret", "values")
-        await switch_on(cluster)
+        await leave_observe_mode(cluster)
         await user.until_status("Pending")
         await user.apply(secret("values", values="text: hello"))
         await user.until_ready(2)
-        assert written(cluster) == set()
+        assert written_names(cluster) == set()
 
 
-async def test_a_change_during_the_switch_is_foretold_and_not_lost() -> None:
-    async with observed() as (cluster, user):
+async def test_a_change_during_the_switch_is_forecast_and_not_lost() -> None:
+    async with observing_saps_component() as (cluster, user):
         before = await sap.dependents(user), await user.status(), await cluster.list(BLUEPRINT_VERSION)
         await user.patch(
             "Blueprint", "app", {"spec": {"files": {"templates/texts.yaml": config_map("shown", text="b")}}}
@@ -124,29 +130,29 @@ async def test_a_change_during_the_switch_is_foretold_and_not_lost() -> None:
         assert "; run the hooks Job default/pre-upgrade, Job default/post-upgrade; delete ConfigMap default/fix" in text
         assert "; update ConfigMap default/shown" in text
         assert (await sap.dependents(user), await user.status(), await cluster.list(BLUEPRINT_VERSION)) == before
-        await switch_on(cluster)
+        await leave_observe_mode(cluster)
         await until_text(user, "b")
 
 
 async def test_the_forecast_names_an_object_that_differs_and_leaves_it() -> None:
-    async with observed() as (_, user):
+    async with observing_saps_component() as (_, user):
         await user.patch("ConfigMap", "shown", {"data": {"text": "other"}})
         await asyncio.sleep(330)
         assert "Would at the next reapply change ConfigMap default/shown" in await sap.forecasts(user)
         assert (await user.live("ConfigMap", "shown"))["data"] == {"text": "other"}
 
 
-async def test_a_rollout_under_way_with_old_spellings() -> None:
+async def test_a_rollout_in_progress_with_the_older_status_values_of_saps_operator_finishes() -> None:
     def edit(component: Object) -> None:
         component["status"]["state"] = "Pending"
         component["status"]["conditions"][0] |= {"status": "Unknown", "reason": "Reytrying"}
-        record(component, "post-upgrade").update(phase="Creating", updatePolicy="recreate")
-        record(component, "shown").update(phase="Updating", status="", deletePolicy="")
+        inventory_entry(component, "post-upgrade").update(phase="Creating", updatePolicy="recreate")
+        inventory_entry(component, "shown").update(phase="Updating", status="", deletePolicy="")
 
-    async with observed(edit) as (cluster, user):
-        await switch_on(cluster)
+    async with observing_saps_component(edit) as (cluster, user):
+        await leave_observe_mode(cluster)
         await user.until_ready(2)
-        assert written(cluster) == {"shown"}
+        assert written_names(cluster) == {"shown"}
 
 
 @pytest.mark.quick
@@ -156,32 +162,32 @@ async def test_a_rollout_under_way_with_old_spellings() -> None:
 )
 def test_an_inventory_that_may_be_of_an_older_version_is_not_trusted(status: Object, inherited: bool) -> None:
     raw = sap.recorded(*APP)
-    raw["status"] |= {**status, "inventory": [record(raw, "shown")]}
+    raw["status"] |= {**status, "inventory": [inventory_entry(raw, "shown")]}
     assert bool(read_component(raw).status.inventory[0].standsFor) == inherited
 
 
+@pytest.mark.sample(1)
 @pytest.mark.parametrize(("old", "revision"), [({"lastProcessingDigest": "old"}, 3), ({"revision": 0}, 1)])
 async def test_the_revision_is_the_one_that_saps_operator_would_use(old: Object, revision: int) -> None:
-    async with observed(lambda component: component["status"].update(old)) as (cluster, user):
-        await switch_on(cluster)
+    async with observing_saps_component(lambda component: component["status"].update(old)) as (cluster, user):
+        await leave_observe_mode(cluster)
         assert (await user.status())["revision"] == revision
 
 
-@pytest.mark.quick
-@pytest.mark.parametrize("early", [True, False])
-async def test_a_deletion_is_left_to_saps_operator_until_the_switch(early: bool) -> None:
-    async with observed() as (cluster, user):
-        if not early:
-            await switch_on(cluster)
+@pytest.mark.parametrize("before_switch", [True, False])
+async def test_a_deletion_is_left_to_saps_operator_until_the_switch(before_switch: bool) -> None:
+    async with observing_saps_component() as (cluster, user):
+        if not before_switch:
+            await leave_observe_mode(cluster)
         for kind in ("Component", "Blueprint"):
             await user.delete(kind, "app")
         await asyncio.sleep(60)
-        if early:
+        if before_switch:
             for kind in ("Component", "Blueprint"):
                 assert (await user.live(kind, "app"))["metadata"]["finalizers"] == [SAP_OPERATOR_NAME]
             assert await sap.dependents(user)
             assert await cluster.list(BLUEPRINT_VERSION)
-            await switch_on(cluster)
+            await leave_observe_mode(cluster)
             # It has no Lease, so nothing shows whether it was deleted with `--cascade=orphan`.
             await confirm(user, await user.until_state("Deleting/DeletionBlocked", "app", "cannot tell"))
             await user.until_gone("Component", "app")
@@ -189,44 +195,42 @@ async def test_a_deletion_is_left_to_saps_operator_until_the_switch(early: bool)
             assert (await user.get(kind, name) is None) == (name != "post-upgrade")
 
 
-async def test_a_deletion_that_nobody_else_would_finish_waits(capsys: pytest.CaptureFixture[str]) -> None:
-    async with running_components() as cluster:
-        user = cluster.user()
-        await user.deploy(config_map("one"))
-        await user.until_ready()
-        cluster.start_hooks(mode="observe")
-        await user.delete(*APP)
-        await asyncio.sleep(60)
-        assert "Would delete ConfigMap default/one" in await sap.forecasts(user)
-        assert await hand_back(cluster) == 1
-        assert "blueprint default/app: handed back\ncomponent default/app is being deleted" in capsys.readouterr().out
-        await switch_on(cluster)
-        assert await user.get("ConfigMap", "one") is None
+async def test_a_deletion_that_nobody_else_would_finish_waits(cluster, user, capsys) -> None:
+    await user.install(config_map("one"))
+    cluster.start_hooks(mode="observe")
+    await user.delete(*APP)
+    await asyncio.sleep(60)
+    assert "Would delete ConfigMap default/one" in await sap.forecasts(user)
+    assert await hand_back(cluster) == 1
+    assert "blueprint default/app: handed back\ncomponent default/app is being deleted" in capsys.readouterr().out
+    await leave_observe_mode(cluster)
+    assert await user.get("ConfigMap", "one") is None
 
 
-async def test_a_component_that_was_handed_back_in_vain_stays_ours() -> None:
-    async with running_components() as cluster:
-        user = cluster.user()
-        await user.deploy_files(chart(a=config_map_template("cat .Release.Service .Release.Revision")))
-        await user.until_ready()
-        await asyncio.sleep(5)
-        assert await hand_back(cluster) == 0
-        assert SAP_OPERATOR_NAME in (await user.live(*APP))["metadata"]["finalizers"]
-        await user.patch(*APP, {"spec": {"name": "other"}})
-        await until_text(user, "Helm 2")
+async def test_a_component_that_saps_operator_never_takes_back_is_still_reconciled(cluster, user) -> None:
+    await user.install_files(chart(a=config_map_template("cat .Release.Service .Release.Revision")))
+    await asyncio.sleep(5)
+    assert await hand_back(cluster) == 0
+    assert SAP_OPERATOR_NAME in (await user.live(*APP))["metadata"]["finalizers"]
+    await user.patch(*APP, {"spec": {"name": "other"}})
+    await until_text(user, "Helm 2")
 
 
-async def test_to_keep_only_the_dependents_removes_saps_finalizer_too() -> None:
-    async with observed() as (cluster, user):
+async def test_removing_the_finalizers_also_removes_the_finalizer_of_saps_operator() -> None:
+    async with observing_saps_component() as (cluster, user):
         assert not await process_finalizers(ApiClient(cluster.client, cluster.clock), remove=True)
         assert SAP_OPERATOR_NAME not in (await user.live(*APP))["metadata"].get("finalizers", ())
 
 
-async def test_the_digest_of_a_component_with_all_fields() -> None:
-    odd = read_component(raw := sap.recorded("Component", "odd"))
-    async with observed() as (cluster, _):
-        secrets = await read_secrets("default", odd.spec, cluster.objects, cluster.deadline())
-    references = {"source": odd.status.sourceRef.digest, "spec.kubeConfig": checksum(b"text: hello"), **secrets.digests}
+async def test_a_component_with_all_fields_has_the_digest_that_saps_operator_gives_it() -> None:
+    parsed = read_component(raw := sap.recorded("Component", "odd"))
+    async with observing_saps_component() as (cluster, _):
+        secrets = await read_secrets("default", parsed.spec, cluster.objects, cluster.deadline())
+    references = {
+        "source": parsed.status.sourceRef.digest,
+        "spec.kubeConfig": checksum(b"text: hello"),
+        **secrets.digests,
+    }
     assert sap_digest(raw, references) == raw["status"]["processingDigest"]
 
 
@@ -237,12 +241,12 @@ async def test_the_same_file_behind_a_redirect_is_no_change() -> None:
         digest = sap_digest(component, {"source": "theirs", "spec.valuesFrom[0]": checksum(b"text: hello")})
         component["status"].update(sourceRef=source, processingDigest=digest, lastProcessingDigest=digest)
 
-    async with observed(edit) as (cluster, user):
+    async with observing_saps_component(edit) as (cluster, user):
         server, archive = ArtifactServer(cluster.net), pack(sap.recorded("Blueprint", "app")["spec"]["files"])
         server.put("/a", archive, etag="1")
-        await switch_on(cluster)
+        await leave_observe_mode(cluster)
         await user.until_ready(2)
-        assert written(cluster) == set()
+        assert written_names(cluster) == set()
         server.put("/a", archive, etag="2")
         await user.until_ready(3)
 

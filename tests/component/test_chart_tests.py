@@ -12,7 +12,7 @@ from hooks.common.http import Response
 from hooks.component.model.names import TEST_AT
 from tests.support.component.app import AppUser, manifest
 from tests.support.component.commands import Commands
-from tests.support.component.runs import hook_job, running_with_recorder, with_helm_annotations
+from tests.support.component.runs import hook_job, with_helm_annotations
 from tests.support.component.user import config_map
 from tests.support.rendering import chart
 
@@ -24,7 +24,7 @@ FILES = chart(
 )
 
 
-async def until_cleaned(user: AppUser) -> None:
+async def until_no_test_is_listed(user: AppUser) -> None:
     async def has_no_records() -> bool:
         return all("hook" not in item for item in (await user.status())["inventory"])
 
@@ -32,78 +32,67 @@ async def until_cleaned(user: AppUser) -> None:
 
 
 @pytest.mark.quick
-async def test_the_command_runs_the_tests_each_time_and_changes_nothing_else() -> None:
-    async with running_with_recorder() as (user, runs):
-        await user.deploy_files(FILES, values={"result": "2s"})
-        await user.until_ready()
-        assert runs.take_started() == []
-        for _ in range(2):
-            printed = await Commands(user)("component test app")
-            assert [line for line in printed.splitlines() if "log" not in line] == [
-                "Job default/first: passed",
-                "Job default/second: passed",
-                "All tests passed (2)",
-            ]
-            assert runs.take_started() == ["first", "second"]
-        await until_cleaned(user)
-        assert [await user.get("Job", "first"), await user.get("ConfigMap", "input")] == [None, None]
-        assert not (await user.live("Job", "second"))["metadata"].get("finalizers")
-        await user.until_ready(revision=1)
-
-
-async def test_the_objects_of_the_tests_stay_while_the_request_stands() -> None:
-    async with running_with_recorder() as (user, runs):
-        await user.deploy_files(FILES, values={"result": "2s"})
-        await user.until_ready()
-        await user.patch("Component", "app", {"metadata": {"annotations": {TEST_AT: "1"}}})
-        await user.until_live("Component", "app", lambda live: "result" in live["status"].get("tests", {}))
-        await user.restart_hooks()
-        await user.clock.sleep(700)
-        assert await user.get("Job", "first")
-        await user.deploy_files(FILES, values={"result": "1s"})
-        await user.until_ready(2)
+async def test_the_command_runs_the_tests_each_time_and_changes_nothing_else(user, runs) -> None:
+    await user.install_files(FILES, values={"result": "2s"})
+    assert runs.take_started() == []
+    for _ in range(2):
+        printed = await Commands(user)("component test app")
+        assert [line for line in printed.splitlines() if "log" not in line] == [
+            "Job default/first: passed",
+            "Job default/second: passed",
+            "All tests passed (2)",
+        ]
         assert runs.take_started() == ["first", "second"]
-        await user.remove()
+    await until_no_test_is_listed(user)
+    assert [await user.get("Job", "first"), await user.get("ConfigMap", "input")] == [None, None]
+    assert not (await user.live("Job", "second"))["metadata"].get("finalizers")
+    await user.until_ready(revision=1)
 
 
+async def test_the_objects_of_the_tests_are_kept_while_the_request_annotation_exists(user, runs) -> None:
+    await user.install_files(FILES, values={"result": "2s"})
+    await user.annotate("Component", "app", {TEST_AT: "1"})
+    await user.until_live("Component", "app", lambda live: "result" in live["status"].get("tests", {}))
+    await user.restart_hooks()
+    await user.clock.sleep(700)
+    assert await user.get("Job", "first")
+    await user.install_files(FILES, as_revision=2, values={"result": "1s"})
+    assert runs.take_started() == ["first", "second"]
+    await user.remove()
+
+
+@pytest.mark.sample(1)
 @pytest.mark.parametrize(("result", "text"), [("failed", "Job default/second failed"), ("never", "did not finish")])
-async def test_a_failure_on_request_does_not_count_for_the_component(result: str, text: str) -> None:
-    async with running_with_recorder() as (user, _):
-        await user.deploy_files(FILES, values={"result": result}, rollback={"history": 2}, timeout="10s")
-        await user.until_ready()
-        with pytest.raises(CommandError, match=text):
-            await Commands(user)("component test app --timeout 60s")
-        assert TEST_AT not in (await user.live("Component", "app"))["metadata"].get("annotations", {})
-        await until_cleaned(user)
-        assert not (await user.live("Job", "second"))["metadata"].get("finalizers")
-        await user.until_ready(revision=1)
+async def test_a_failure_on_request_does_not_count_for_the_component(user, result, text) -> None:
+    await user.install_files(FILES, values={"result": result}, rollback={"history": 2}, timeout="10s")
+    with pytest.raises(CommandError, match=text):
+        await Commands(user)("component test app --timeout 60s")
+    assert TEST_AT not in (await user.live("Component", "app"))["metadata"].get("annotations", {})
+    await until_no_test_is_listed(user)
+    assert not (await user.live("Job", "second"))["metadata"].get("finalizers")
+    await user.until_ready(revision=1)
 
 
-@pytest.mark.quick
-async def test_a_failed_test_rolls_the_upgrade_back() -> None:
+async def test_a_failed_test_rolls_the_upgrade_back(user, runs) -> None:
     files = FILES | chart(both=hook_job("both", "post-install,post-upgrade,test", hook_weight=-2))
     spec = {"runTests": True, "rollback": {"history": 3}}
-    async with running_with_recorder() as (user, runs):
-        await user.deploy_files(files, values={"result": "2s"}, **spec)
-        await user.until_ready()
-        assert runs.take_started() == ["both", "both", "first", "second"]
-        await user.deploy_files(files, values={"result": "failed"}, **spec)
-        await user.until_status("Error/RolledBack", "test hook Job default/second failed", within=120)
-        assert runs.take_started() == ["both", "both", "first", "second"]
-        assert (await user.live("ConfigMap", "conf"))["data"] == {"text": "2s"}
-        assert [entry["revision"] for entry in (await user.status())["history"]] == [1]
-        with pytest.raises(CommandError, match="is not Ready"):
-            await Commands(user)("component test app")
+    await user.install_files(files, values={"result": "2s"}, **spec)
+    assert runs.take_started() == ["both", "both", "first", "second"]
+    await user.deploy_files(files, values={"result": "failed"}, **spec)
+    await user.until_status("Error/RolledBack", "test hook Job default/second failed", within=120)
+    assert runs.take_started() == ["both", "both", "first", "second"]
+    assert (await user.live("ConfigMap", "conf"))["data"] == {"text": "2s"}
+    assert [entry["revision"] for entry in (await user.status())["history"]] == [1]
+    with pytest.raises(CommandError, match="is not Ready"):
+        await Commands(user)("component test app")
 
 
-async def test_a_component_without_tests() -> None:
-    async with running_with_recorder() as (user, _):
-        await user.deploy(config_map("conf"))
-        await user.until_ready()
-        assert "has no tests" in await Commands(user)("component test app")
+async def test_the_command_says_when_a_component_has_no_tests(user) -> None:
+    await user.install(config_map("conf"))
+    assert "has no tests" in await Commands(user)("component test app")
 
 
-async def test_the_log_is_read_before_the_pod_is_deleted(monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_the_log_is_read_before_the_pod_is_deleted(user, monkeypatch) -> None:
     send = ApiClient.request
 
     async def with_logs(self: ApiClient, method: str, path: str, **options: Any) -> Any:
@@ -115,9 +104,7 @@ async def test_the_log_is_read_before_the_pod_is_deleted(monkeypatch: pytest.Mon
 
     monkeypatch.setattr(ApiClient, "request", with_logs)
     pod = manifest("Pod", "check", spec={"containers": [{"name": "main", "image": "a"}], "restartPolicy": "Never"})
-    async with running_with_recorder() as (user, _):
-        test = with_helm_annotations(pod, hook="test", hook_delete_policy="hook-succeeded")
-        await user.deploy_files(chart(conf=config_map("conf"), test=test))
-        await user.until_ready()
-        assert "Pod default/check: passed\n  main: ok?[2J\n" in await Commands(user)("component test app")
-        await user.until_gone("Pod", "check")
+    test = with_helm_annotations(pod, hook="test", hook_delete_policy="hook-succeeded")
+    await user.install_files(chart(conf=config_map("conf"), test=test))
+    assert "Pod default/check: passed\n  main: ok?[2J\n" in await Commands(user)("component test app")
+    await user.until_gone("Pod", "check")

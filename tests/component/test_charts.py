@@ -1,4 +1,4 @@
-"""Components that install Helm charts."""
+"""Tests Components that install Helm charts."""
 
 from __future__ import annotations
 
@@ -7,156 +7,130 @@ from base64 import b64decode
 from itertools import cycle
 
 import pytest
-import yaml
 from cryptography import x509
 
 from hooks.component.model.names import APPLY_ORDER
-from tests.support.component.app import deployment, job, manifest
-from tests.support.component.running import HOOKS, running_components, running_user
-from tests.support.component.runs import with_helm_annotations
+from tests.support.component.app import deployment, job
+from tests.support.component.rollbacks import claim, text_of
+from tests.support.component.running import HOOKS
+from tests.support.component.runs import wave_patch, with_helm_annotations
 from tests.support.component.scenarios_rendering import capabilities, until_text
 from tests.support.component.user import config_map, secret
 from tests.support.rendering import chart, config_map_template
 
 
-def in_wave(kind: str, wave: int) -> dict:
-    patch = {"apiVersion": "v1", "kind": kind, "metadata": {"name": "any", "annotations": {APPLY_ORDER: str(wave)}}}
-    return {"target": {"kind": kind}, "patch": yaml.safe_dump(patch)}
-
-
 @pytest.mark.component_scenario(22)
-async def test_only_a_folder_with_chart_yaml_is_a_chart() -> None:
+async def test_only_a_folder_with_chart_yaml_is_a_chart(user) -> None:
     files = chart(a=config_map_template('hasKey . "Release"'))
-    async with running_user() as user:
-        await user.deploy_files(files)
-        await until_text(user, "true")
-        del files["Chart.yaml"]
-        await user.deploy_files(files)
-        await until_text(user, "false")
+    await user.deploy_files(files)
+    await until_text(user, "true")
+    del files["Chart.yaml"]
+    await user.deploy_files(files)
+    await until_text(user, "false")
 
 
 @pytest.mark.quick
 @pytest.mark.component_scenario(23)
-async def test_values_are_merged_in_their_order() -> None:
+async def test_values_are_merged_in_their_order(user) -> None:
     files = chart(a=config_map_template(".Values.m")) | {"values.yaml": "m: {a: 0, b: 0, c: 0, d: 0, l: [0]}"}
-    async with running_user() as user:
-        await user.apply(secret("a", values="m: {b: 1, c: 1, d: 1, l: [1, 1]}"))
-        await user.apply(secret("b", values="m: {c: 2, d: 2, l: [2]}"))
-        await user.deploy_files(files, valuesFrom=[{"name": "a"}, {"name": "b"}], values={"m": {"d": 3}})
-        await until_text(user, "map[a:0 b:1 c:2 d:3 l:[2]]")
+    await user.apply(secret("a", values="m: {b: 1, c: 1, d: 1, l: [1, 1]}"))
+    await user.apply(secret("b", values="m: {c: 2, d: 2, l: [2]}"))
+    await user.deploy_files(files, valuesFrom=[{"name": "a"}, {"name": "b"}], values={"m": {"d": 3}})
+    await until_text(user, "map[a:0 b:1 c:2 d:3 l:[2]]")
 
 
 @pytest.mark.component_scenario(24, 25)
-async def test_the_first_usual_key_counts_and_a_change_is_rendered() -> None:
-    async with running_user() as user:
-        await user.deploy_files(
-            chart(a=config_map_template(".Values.key")), valuesFrom=[{"name": "a"}], requeueInterval="30s"
-        )
-        data = {}
-        for key in ("values.yml", "values.yaml", "values"):
-            data[key] = f"key: {key}"
-            await user.apply(secret("a", **data))
-            await until_text(user, key, within=35)
-        await user.until_ready(3)
+async def test_the_first_default_key_of_a_values_secret_counts_and_a_change_is_rendered(user) -> None:
+    await user.deploy_files(
+        chart(a=config_map_template(".Values.key")), valuesFrom=[{"name": "a"}], requeueInterval="30s"
+    )
+    data = {}
+    for key in ("values.yml", "values.yaml", "values"):
+        data[key] = f"key: {key}"
+        await user.apply(secret("a", **data))
+        await until_text(user, key, within=35)
+    await user.until_ready(3)
 
 
 @pytest.mark.component_scenario(26)
-async def test_the_release_follows_the_revision() -> None:
-    """Charts get a revision that counts the changes (R#362)."""
+async def test_the_release_follows_the_revision(user) -> None:
     files = chart(
         a=config_map_template("cat .Release.Name .Release.Revision .Release.IsInstall .Release.IsUpgrade now.Hour")
     )
-    async with running_user() as user:
-        await user.deploy_files(files)
-        await asyncio.sleep(3600)
-        await until_text(user, "app 1 true false 8")
-        await user.deploy_files(files, name="shop")
-        await until_text(user, "shop 2 false true 9")
+    await user.deploy_files(files)
+    await asyncio.sleep(3600)
+    await until_text(user, "app 1 true false 8")  # the virtual clock starts at 08:00
+    await user.deploy_files(files, name="shop")
+    await until_text(user, "shop 2 false true 9")
 
 
 @pytest.mark.component_scenario(27)
-async def test_capabilities_are_those_of_the_cluster() -> None:
-    async with running_user() as user:
-        await capabilities(user)
+async def test_capabilities_are_those_of_the_cluster(user) -> None:
+    await capabilities(user)
 
 
 @pytest.mark.component_scenario(28)
-async def test_only_a_patch_may_add_annotations_of_the_operator() -> None:
-    async with running_user() as user:
-        await user.deploy_files(chart(a=config_map("a", apply_order=3)))
-        await user.until_status("Error", f"ConfigMap a: a chart must not set the annotation {APPLY_ORDER}")
-        await user.deploy_files(chart(a=config_map("a")), postBuild={"patches": [in_wave("ConfigMap", 3)]})
-        await user.until_status("Ready")
-        assert (await user.inventory_entry("a"))["applyOrder"] == 3
+async def test_only_a_patch_may_add_annotations_of_the_operator(user) -> None:
+    await user.deploy_files(chart(a=config_map("a", apply_order=3)))
+    await user.until_status("Error", f"ConfigMap a: a chart must not set the annotation {APPLY_ORDER}")
+    await user.deploy_files(chart(a=config_map("a")), postBuild={"patches": [wave_patch(3, kind="ConfigMap")]})
+    await user.until_status("Ready")
+    assert (await user.inventory_entry("a"))["applyOrder"] == 3
 
 
 @pytest.mark.quick
 @pytest.mark.component_scenario(29)
-async def test_a_post_install_hook_runs_once() -> None:
+async def test_a_post_install_hook_runs_once(cluster, user) -> None:
     hook = with_helm_annotations(
         job("hook", ready_after="5s"), hook="post-install", hook_weight="5", hook_delete_policy="hook-succeeded"
     )
     files = chart(hook=hook, web=deployment("web"))
-    async with running_components() as cluster:
-        user = cluster.user()
-        await user.deploy_files(files)
-        await user.until_status("Processing", "web")
-        assert await user.get("Job", "hook") is None
-        await user.run_deployment("web")
-        await user.until_live("Job", "hook")
-        await user.until_ready()
-        item = await user.inventory_entry("hook")
-        assert (item["phase"], item["applyOrder"], await user.get("Job", "hook")) == ("Completed", 106, None)
-        cluster.requests.clear()
-        await user.deploy_files(files, values={"new": True})
-        await user.until_ready(2)
-        assert not [path for method, path in cluster.requests if method != "GET" and "/jobs" in path]
+    await user.deploy_files(files)
+    await user.until_status("Processing", "web")
+    assert await user.get("Job", "hook") is None
+    await user.run_deployment("web")
+    await user.until_live("Job", "hook")
+    await user.until_ready()
+    item = await user.inventory_entry("hook")
+    assert (item["phase"], item["applyOrder"], await user.get("Job", "hook")) == ("Completed", 106, None)
+    cluster.requests.clear()
+    await user.install_files(files, as_revision=2, values={"new": True})
+    assert not [path for method, path in cluster.requests if method != "GET" and "/jobs" in path]
 
 
 @pytest.mark.component_scenario(30)
-async def test_tests_and_unknown_hooks_are_left_out() -> None:
+async def test_tests_and_unknown_hooks_are_left_out(user) -> None:
     hooks = {name: with_helm_annotations(job(name), hook=name) for name in ("test", "pre-rollback", "crd-install")}
-    async with running_user() as user:
-        await user.deploy_files(chart(a=config_map("a"), **hooks))
-        await user.until_ready()
-        assert [item["name"] for item in (await user.status())["inventory"]] == ["a"]
+    await user.install_files(chart(a=config_map("a"), **hooks))
+    assert [item["name"] for item in (await user.status())["inventory"]] == ["a"]
 
 
 @pytest.mark.component_scenario(31)
-async def test_a_pre_upgrade_hook_runs_before_each_upgrade() -> None:
+async def test_a_pre_upgrade_hook_runs_before_each_upgrade(user) -> None:
     files = chart(
         hook=with_helm_annotations(job("hook", ready_after="5s"), hook="pre-upgrade"),
         a=config_map_template(".Release.Revision"),
     )
-    async with running_user() as user:
-        await user.deploy_files(files)
-        await user.until_ready()
-        assert await user.get("Job", "hook") is None
-        ran = set()
-        for revision in (2, 3):
-            await user.deploy_files(files, values={"revision": revision})
-            await user.until_live("Job", "hook", lambda live: live["metadata"]["uid"] not in ran)
-            await until_text(user, str(revision - 1), within=0)
-            await user.until_ready(revision)
-            ran.add((await user.live("Job", "hook"))["metadata"]["uid"])
+    await user.install_files(files)
+    assert await user.get("Job", "hook") is None
+    earlier_uids = set()
+    for revision in (2, 3):
+        await user.deploy_files(files, values={"revision": revision})
+        await user.until_live("Job", "hook", lambda live: live["metadata"]["uid"] not in earlier_uids)
+        await until_text(user, str(revision - 1), within=0)
+        await user.until_ready(revision)
+        earlier_uids.add((await user.live("Job", "hook"))["metadata"]["uid"])
 
 
 @pytest.mark.quick
 @pytest.mark.component_scenario(32)
-async def test_kept_objects_stay() -> None:
-    spec = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
-    claims = {
-        name: with_helm_annotations(manifest("PersistentVolumeClaim", name, spec=spec), resource_policy="keep")
-        for name in "ab"
-    }
-    async with running_user() as user:
-        await user.deploy_files(chart(**claims))
-        await user.until_ready()
-        assert (await user.inventory_entry("a"))["deletePolicy"] == "Orphan"
-        await user.deploy_files(chart(a=claims["a"]))
-        await user.until_ready(2)
-        await user.remove()
-        assert all([await user.get("PersistentVolumeClaim", name) for name in claims])
+async def test_objects_with_the_resource_policy_keep_are_never_deleted(user) -> None:
+    claims = {name: with_helm_annotations(claim(name), resource_policy="keep") for name in "ab"}
+    await user.install_files(chart(**claims))
+    assert (await user.inventory_entry("a"))["deletePolicy"] == "Orphan"
+    await user.install_files(chart(a=claims["a"]), as_revision=2)
+    await user.remove()
+    assert all([await user.get("PersistentVolumeClaim", name) for name in claims])
 
 
 CERTIFICATES = """{{ $ca := genCA "ca" 1 }}
@@ -172,55 +146,54 @@ webhooks: [{name: web.example.org, clientConfig: {caBundle: {{ $ca.Cert | b64enc
 """
 
 
-async def test_generated_certificates_agree_across_waves_replicas_and_revisions() -> None:
+async def test_generated_certificates_agree_across_waves_replicas_and_revisions(cluster, user) -> None:
     files = chart(tls=CERTIFICATES, web=deployment("web"))
-    spec = {"postBuild": {"patches": [in_wave("Secret", -1), in_wave("ValidatingWebhookConfiguration", 1)]}}
-    async with running_components() as cluster:
-        user = cluster.user()
+    spec = {
+        "postBuild": {"patches": [wave_patch(-1, kind="Secret"), wave_patch(1, kind="ValidatingWebhookConfiguration")]}
+    }
 
-        def take_turns(*replicas) -> None:
-            turn = cycle(replicas)
-            cluster.net.hosts[HOOKS] = lambda *call: next(turn).app(*call)
+    def alternate_between(*replicas) -> None:
+        turn = cycle(replicas)
+        cluster.net.hosts[HOOKS] = lambda *call: next(turn).app(*call)
 
-        async def agreeing() -> dict:
-            data = (await user.live("Secret", "tls"))["data"]
-            bundle = (await user.live("ValidatingWebhookConfiguration", "web"))["webhooks"][0]["clientConfig"]
-            leaf, ca = (x509.load_pem_x509_certificate(b64decode(pem)) for pem in (data["tls.crt"], bundle["caBundle"]))
-            leaf.verify_directly_issued_by(ca)
-            return data
+    async def verified_secret_data() -> dict:
+        data = (await user.live("Secret", "tls"))["data"]
+        bundle = (await user.live("ValidatingWebhookConfiguration", "web"))["webhooks"][0]["clientConfig"]
+        leaf, ca = (x509.load_pem_x509_certificate(b64decode(pem)) for pem in (data["tls.crt"], bundle["caBundle"]))
+        leaf.verify_directly_issued_by(ca)
+        return data
 
-        second = cluster.start_hooks()
-        take_turns(cluster.operator, second)
-        await user.deploy_files(files, requeueInterval="10s", **spec)
-        await user.until_live("Deployment", "web")
-        await cluster.restart_hooks()
-        take_turns(cluster.operator, second)
-        await user.run_deployment("web")
-        await user.until_ready()
-        first = await agreeing()
+    second = cluster.start_hooks()
+    alternate_between(cluster.operator, second)
+    await user.deploy_files(files, requeueInterval="10s", **spec)
+    await user.until_live("Deployment", "web")
+    await cluster.restart_hooks()
+    alternate_between(cluster.operator, second)
+    await user.run_deployment("web")
+    await user.until_ready()
+    first = await verified_secret_data()
 
-        await asyncio.sleep(1)
-        cluster.requests.clear()
-        await asyncio.sleep(120)
-        assert sum(path.endswith("/components/app") for _, path in cluster.requests) >= 10
-        assert {method for method, _ in cluster.requests} == {"GET"}
-        assert b"component_renders_total 2.0" in second.telemetry.metrics.render(), "one of them with another seed"
-        assert second.health.report(draining=False)[1]["peers"]["render"]["workers"] == 1
+    await asyncio.sleep(1)
+    cluster.requests.clear()
+    await asyncio.sleep(120)
+    assert sum(path.endswith("/components/app") for _, path in cluster.requests) >= 10
+    assert {method for method, _ in cluster.requests} == {"GET"}
+    assert b"component_renders_total 2.0" in second.telemetry.metrics.render(), (
+        "the second render has another random seed"
+    )
+    assert second.health.report(draining=False)[1]["peers"]["render"]["workers"] == 1
 
-        await user.deploy_files(files, **spec)
-        await user.until_ready(2)
-        assert await agreeing() == first
-        await asyncio.sleep(16.2 * 3600)
-        renewed = await agreeing()
-        assert (renewed["password"], renewed["tls.crt"] == first["tls.crt"]) == (first["password"], False)
+    await user.install_files(files, as_revision=2, **spec)
+    assert await verified_secret_data() == first
+    await asyncio.sleep(16.2 * 3600)  # more than two thirds of the day for which the certificates are valid
+    renewed = await verified_secret_data()
+    assert (renewed["password"], renewed["tls.crt"] == first["tls.crt"]) == (first["password"], False)
 
 
-async def test_another_component_gets_other_passwords() -> None:
-    async with running_user() as user:
-        passwords = set()
-        for _ in range(2):
-            await user.deploy_files(chart(a=config_map_template("randAlphaNum 16")))
-            await user.until_ready()
-            passwords.add((await user.live("ConfigMap", "shown"))["data"]["text"])
-            await user.remove()
-        assert len(passwords) == 2
+async def test_another_component_gets_other_passwords(user) -> None:
+    passwords = set()
+    for _ in range(2):
+        await user.install_files(chart(a=config_map_template("randAlphaNum 16")))
+        passwords.add(await text_of(user, "shown"))
+        await user.remove()
+    assert len(passwords) == 2

@@ -16,7 +16,11 @@ from tests.support.rendering import InProcessWorker
 from tests.support.sops import age_key, encrypted
 from tools import kubernetes_fields
 
-CLOUD, WEB, PROD = "charts/data/templates/cloud.yaml", "charts/web/templates/web.yaml", "envs/prod/shop.yaml"
+CLOUD_FILE, WEB_FILE, PROD_FILE = (
+    "charts/data/templates/cloud.yaml",
+    "charts/web/templates/web.yaml",
+    "envs/prod/shop.yaml",
+)
 COMPONENT = """apiVersion: core.cs.sap.com/v1alpha1
 kind: Component
 metadata: {name: %s}
@@ -52,53 +56,66 @@ def run(tmp_path, monkeypatch, capsys):
     return run
 
 
-def copy(case: str) -> None:
+def copy_example(case: str) -> None:
     shutil.copytree(TOP / "tests/inputs" / case, ".", dirs_exist_ok=True)
 
 
-def from_git(name: str, path: str, source: str = "all", **spec) -> str:
+def git_component(name: str, path: str, source: str = "all", **spec) -> str:
     return COMPONENT % (name, json.dumps({"sourceRef": {"fluxGitRepository": {"name": source}}, "path": path} | spec))
 
 
-@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16"])
+@pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16", pytest.param("utf-8", marks=pytest.mark.sample(0))])
 def test_each_mistake_of_the_shop_is_found_also_as_windows_saves_it(run, encoding):
-    copy("shop-mistakes")
+    copy_example("shop-mistakes")
     for path in Path().rglob("*.yaml"):
         path.write_text(path.read_text(), encoding, newline="\r\n")
     errors, _ = run({})
     expected = {17: "VPC shop-prod/shpo does not exist", 33: "70000", 48: "postgres-16", 83: "invalid hour"}
     for line, text in expected.items():
-        assert any(error.startswith(f"{CLOUD}:{line}: ") and text in error for error in errors), errors
+        assert any(error.startswith(f"{CLOUD_FILE}:{line}: ") and text in error for error in errors), errors
     assert not any("postgres-16" in error for error in run({}, "--allow-unlisted")[0])
 
 
+@pytest.mark.sample(10)
 @pytest.mark.parametrize(
     ("file", "old", "new", "line", "text"),
     [
-        (CLOUD, "flavorName", "flavourName", 49, "did you mean flavorName?"),
-        (CLOUD, "  annotations: {aruba", "  anotations: {aruba", 46, "did you mean annotations?"),
-        (CLOUD, "deletion-protection", "deletion-protecton", 46, "did you mean arubacloud.com/deletion-protection?"),
-        (CLOUD, "quote .Values.protect", ".Values.protect", 46, "write the value in quotes"),
-        (CLOUD, "com/v1alpha1\nkind: SecurityRule", "co/v1alpha1\nkind: SecurityRule", 27, "has no kind"),
-        (CLOUD, "key: password}", "key: pasword}", 69, "the key 'pasword'"),
-        (CLOUD, "{name: shop-password, key", "{name: shop-pasword, key", 69, "did you mean shop-password?"),
-        (CLOUD, "      databaseReference: {name: shop}", "      databaseReference: {name: x}", 89, "does not exist"),
-        (WEB, "replicas:", "replica:", 7, "did you mean replicas?"),
-        (WEB, "shop-database", "shop-databse", 18, "did you mean shop-database?"),
-        (PROD, "{name: shop}}", "{name: shop, namespace: a}}", 14, "but GitRepository shop-prod/shop is"),
-        (WEB, "port: 80", "port: http", 25, "must be of type integer"),
-        (WEB, ".Values.image }}", ".Values.image }", 16, 'unexpected "}"'),
-        (PROD, "sizeGB: 50", "sizeGB: 0", 17, f"greater than or equal to 1 (see also {CLOUD}:50)"),
-        (PROD, "timeout: 1h", "timeout: 1 hour", 16, "should match"),
-        (PROD, "{name: data}]", "{name: date}]", 25, "dependency shop-prod/date is not found"),
-        (PROD, "{name: data}]", "{name: web}]", 25, "form a cycle"),
-        (PROD, "charts/web", "charts/wbe", 24, "no such folder"),
-        (PROD, "name: web,", "name: Web,", 21, "metadata.name is not valid"),
-        (PROD, "  rollback", "   rollback", 26, "did not find expected key"),
+        (CLOUD_FILE, "flavorName", "flavourName", 49, "did you mean flavorName?"),
+        (CLOUD_FILE, "  annotations: {aruba", "  anotations: {aruba", 46, "did you mean annotations?"),
+        (
+            CLOUD_FILE,
+            "deletion-protection",
+            "deletion-protecton",
+            46,
+            "did you mean arubacloud.com/deletion-protection?",
+        ),
+        (CLOUD_FILE, "quote .Values.protect", ".Values.protect", 46, "write the value in quotes"),
+        (CLOUD_FILE, "com/v1alpha1\nkind: SecurityRule", "co/v1alpha1\nkind: SecurityRule", 27, "has no kind"),
+        (CLOUD_FILE, "key: password}", "key: pasword}", 69, "the key 'pasword'"),
+        (CLOUD_FILE, "{name: shop-password, key", "{name: shop-pasword, key", 69, "did you mean shop-password?"),
+        (
+            CLOUD_FILE,
+            "      databaseReference: {name: shop}",
+            "      databaseReference: {name: x}",
+            89,
+            "does not exist",
+        ),
+        (WEB_FILE, "replicas:", "replica:", 7, "did you mean replicas?"),
+        (WEB_FILE, "shop-database", "shop-databse", 18, "did you mean shop-database?"),
+        (PROD_FILE, "{name: shop}}", "{name: shop, namespace: a}}", 14, "but GitRepository shop-prod/shop is"),
+        (WEB_FILE, "port: 80", "port: http", 25, "must be of type integer"),
+        (WEB_FILE, ".Values.image }}", ".Values.image }", 16, 'unexpected "}"'),
+        (PROD_FILE, "sizeGB: 50", "sizeGB: 0", 17, f"greater than or equal to 1 (see also {CLOUD_FILE}:50)"),
+        (PROD_FILE, "timeout: 1h", "timeout: 1 hour", 16, "should match"),
+        (PROD_FILE, "{name: data}]", "{name: date}]", 25, "dependency shop-prod/date is not found"),
+        (PROD_FILE, "{name: data}]", "{name: web}]", 25, "form a cycle"),
+        (PROD_FILE, "charts/web", "charts/wbe", 24, "no such folder"),
+        (PROD_FILE, "name: web,", "name: Web,", 21, "metadata.name is not valid"),
+        (PROD_FILE, "  rollback", "   rollback", 26, "did not find expected key"),
     ],
 )
 def test_one_mistake_gives_one_error_at_its_line(run, file, old, new, line, text):
-    copy("shop")
+    copy_example("shop")
     (error,), _ = run({file: Path(file).read_text().replace(old, new, 1)}, "envs/prod")
     assert error.startswith(f"{file}:{line}: "), error
     assert text in error
@@ -106,8 +123,8 @@ def test_one_mistake_gives_one_error_at_its_line(run, file, old, new, line, text
 
 def test_each_file_counts_once_whether_it_is_applied_built_or_rendered(run):
     files = {
-        "root.yaml": from_git("root", "apps"),
-        "apps/network.yaml": from_git("network", "network/prod"),
+        "root.yaml": git_component("root", "apps"),
+        "apps/network.yaml": git_component("network", "network/prod"),
         "network/base/vpc.yaml": VPC,
         "network/base/kustomization.yaml": "resources: [vpc.yaml]",
         "network/prod/kustomization.yaml": "resources: [../base]",
@@ -127,16 +144,16 @@ def test_each_file_counts_once_whether_it_is_applied_built_or_rendered(run):
     assert "it is also defined by copy.yaml" in error
 
 
-def test_what_needs_something_else_is_listed_and_hides_no_other_file(run):
+def test_what_cannot_be_checked_offline_is_listed_and_hides_no_other_file(run):
     lookup = '{{ (mustLookup "v1" "Secret" "default" "a").data }}'
     adopted = PROJECT.replace(
         "name: shop", "name: shop, annotations: {arubacloud.com/resource-id: 66a10244f62b99c686572a9f}"
     )
     files = {
-        "a.yaml": from_git("a", "a", valuesFrom=[{"name": "values"}]),
-        "b.yaml": from_git("b", "b"),
+        "a.yaml": git_component("a", "a", valuesFrom=[{"name": "values"}]),
+        "b.yaml": git_component("b", "b"),
         "b/a.yaml": lookup,
-        "c.yaml": from_git("c", "", source="other"),
+        "c.yaml": git_component("c", "", source="other"),
         "d.yaml": "{apiVersion: example.com/v1, kind: Widget, metadata: {name: d}, spec: {size: large}}",
         "e.yaml": f"{adopted}\n---\n{VPC}",
         "f/Chart.yaml": "{apiVersion: v2, name: f, version: 1.0.0}",
@@ -155,7 +172,10 @@ def test_only_the_encrypted_values_of_a_folder_are_not_checked(run, only_data):
     options = ["--encrypted-regex=^(data|stringData)$"] * only_data
     texts = {f"apps/{name}": json.dumps(secret | {"metadata": {"name": name}}) for name in ("a.yaml", "b.json")}
     secrets = {name: encrypted(name, text, age_key(), *options).decode() for name, text in texts.items()}
-    files = {"root.yaml": from_git("root", "apps", decryption={"secretRef": {"name": "keys"}}), "apps/vpc.yaml": VPC}
+    files = {
+        "root.yaml": git_component("root", "apps", decryption={"secretRef": {"name": "keys"}}),
+        "apps/vpc.yaml": VPC,
+    }
     (error,), skipped = run(files | secrets)
     assert "Project default/shop does not exist" in error
     assert any("encrypted values are not read" in item for item in skipped)
@@ -181,7 +201,7 @@ def test_objects_that_exist_elsewhere_are_passed_with_f(run):
     assert "spec.size" in error
 
 
-def test_the_formats_for_people_and_for_github(run, capsys):
+def test_errors_are_printed_as_text_or_as_github_annotations(run, capsys):
     run({"a,b.yaml": VPC.replace("projectReference", "100%")})
     assert main(["check", "-o", "github"]) == 1
     assert capsys.readouterr().out.startswith(
@@ -197,5 +217,5 @@ def test_a_folder_with_nothing_to_check_is_no_success(tmp_path, capsys, folder, 
     assert text in capsys.readouterr().err
 
 
-def test_the_fields_of_kubernetes_are_fresh():
+def test_the_generated_list_of_kubernetes_fields_is_up_to_date():
     assert Path(schemas.__file__).with_name("kubernetes_fields.json").read_text() == kubernetes_fields.generate()

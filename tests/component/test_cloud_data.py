@@ -1,4 +1,4 @@
-"""Cloud objects in Components: instructions, kept objects, blocked deletions and rollbacks."""
+"""Tests that Components with cloud objects lose no cloud data in updates, deletions and rollbacks."""
 
 from __future__ import annotations
 
@@ -14,10 +14,11 @@ from hooks.common.kube_types.kind_description import KIND_DESCRIPTION
 from hooks.common.times import format_time
 from hooks.component.model.names import CONFIRM, DELETE_ORDER, DELETE_POLICY, DRIFT, MOVED, OWNER_ID, PRUNE
 from tests.support import rbac
-from tests.support.component.app import advised_confirmation, deployment, job, manifest
+from tests.support.component.app import advised_confirmation, deployment, manifest
 from tests.support.component.cloud_objects import (
     BOOT,
     KEEP,
+    KINDS,
     NETWORK,
     PROJECT,
     PROTECTED,
@@ -32,60 +33,75 @@ from tests.support.component.cloud_objects import (
     schedule,
     server,
 )
+from tests.support.component.runs import hook_job
 from tests.support.component.user import blueprint, component, config_map, crd_manifest
+from tests.support.rendering import chart
 
-A = "arubacloud.com/"
+ARUBA = "arubacloud.com/"
 HISTORY = {"rollback": {"history": 5, "automatic": False}}
-WITH_DATABASE = ["DBaaS", "DBaaSDatabase", "Project", "SecurityGroup", "SecurityRule", "Subnet", "VPC"]
-ORPHANED = {f"{A}delete-policy": "orphan"}
+DATABASE_KINDS = ["DBaaS", "DBaaSDatabase", "Project", "SecurityGroup", "SecurityRule", "Subnet", "VPC"]
+"""The cloud resources of a database with its server and network."""
+ORPHANED = {f"{ARUBA}delete-policy": "orphan"}
 ORPHANED_PROJECT = cloud_manifest("Project", "shop", ORPHANED)
+ONLY_DISKS = ("BlockStorage",)
+"""Kinds for tests with only Projects and disks. Each further kind costs a list in each pass of a deletion."""
 DISK_CRD = ("CustomResourceDefinition", "blockstorages.arubacloud.com")
 pytestmark = pytest.mark.sweep
 
 
-async def make_copies(platform: PlatformTeam, count: int) -> None:
+def disk_in_other_namespace(annotations: dict[str, str]) -> dict:
+    """Returns a disk in the Namespace `other` that refers to the Project in `default`."""
+    item = yaml.safe_load(disk("theirs", annotations))
+    item["metadata"]["namespace"], item["spec"]["projectReference"]["namespace"] = "other", "default"
+    return item
+
+
+async def make_backups(platform: PlatformTeam, count: int) -> None:
+    """Makes the BackupSchedule `nightly` run `count` times."""
     for number in range(count):
-        await platform.annotate("BackupSchedule", "nightly", {f"{A}run-at": str(number)})
+        await platform.annotate("BackupSchedule", "nightly", {f"{ARUBA}run-at": str(number)})
         await asyncio.sleep(90)
     assert len(await platform.system.resources("Backup")) == count
 
 
-# Instructions
+# Annotations that users set
 
 
 @pytest.mark.parametrize("policy", ["SsaOverride", "Replace", "Recreate", "drift"])
-async def test_no_update_removes_an_instruction_that_the_manifests_did_not_set(policy: str) -> None:
+async def test_no_update_removes_an_annotation_of_the_cloud_operator_that_the_manifests_did_not_set(
+    policy: str,
+) -> None:
     def manifests(tag: str, annotations: dict[str, str]) -> tuple[str, ...]:
         group = cloud_manifest("VPC", "shop", annotations, projectReference="shop", tags=[tag])
         return PROJECT, group, manifest("Namespace", "team")
 
-    by_hand = {f"{A}drift-policy": "report", "example.com/note": "by hand"}
+    by_hand = {f"{ARUBA}drift-policy": "report", "example.com/note": "by hand"}
     async with running_both() as platform:
         spec = {} if policy == "drift" else {"updatePolicy": policy}
-        await platform.deploy(*manifests("first", {f"{A}timeout": "1h"}), **spec)
+        await platform.deploy(*manifests("first", {f"{ARUBA}timeout": "1h"}), **spec)
         await platform.annotate("Component", "app", {DRIFT: "correct" if policy == "drift" else None})
         await platform.annotate("VPC", "shop", by_hand)
         await platform.annotate("Namespace", "team", by_hand)
         await platform.reapply()
         await platform.deploy(*manifests("second", {}), **spec)
         for annotations in (await platform.annotations("VPC", "shop"), await platform.annotations("Namespace", "team")):
-            assert annotations[f"{A}drift-policy"] == "report"
-            assert annotations.keys().isdisjoint((f"{A}timeout", "example.com/note"))
-        assert f"{A}created-id" in await platform.annotations("VPC", "shop")
+            assert annotations[f"{ARUBA}drift-policy"] == "report"
+            assert annotations.keys().isdisjoint((f"{ARUBA}timeout", "example.com/note"))
+        assert f"{ARUBA}created-id" in await platform.annotations("VPC", "shop")
         assert await platform.system.calls(method="DELETE") == []
 
 
-async def test_a_description_that_was_set_by_hand_outlasts_a_reapply_of_its_crd() -> None:
+async def test_a_kind_description_that_was_set_by_hand_outlasts_a_reapply_of_its_crd() -> None:
     crd = ("CustomResourceDefinition", "widgets.things.example")
-    async with running_both() as platform:
+    async with running_both(kinds=ONLY_DISKS) as platform:
         await platform.deploy(crd_manifest("things.example"))
         await platform.annotate(*crd, {KIND_DESCRIPTION: "{}"})
         await platform.reapply()
         assert KIND_DESCRIPTION in await platform.annotations(*crd)
 
 
-async def test_the_crds_of_an_older_release_are_described_too() -> None:
-    async with running_both() as platform:
+async def test_protection_counts_also_if_the_crds_have_no_kind_description() -> None:
+    async with running_both(kinds=ONLY_DISKS) as platform:
         for plural in ("projects", "blockstorages"):
             await platform.annotate("CustomResourceDefinition", f"{plural}.arubacloud.com", {KIND_DESCRIPTION: None})
         await platform.deploy(PROJECT, disk())
@@ -94,13 +110,12 @@ async def test_the_crds_of_an_older_release_are_described_too() -> None:
         assert "BlockStorage default/data is protected" in await platform.blocked_deletion()
 
 
-async def test_an_invalid_description_stops_the_component_until_it_is_corrected() -> None:
-    async with running_both() as platform:
+async def test_an_invalid_kind_description_blocks_a_deletion_until_it_is_corrected() -> None:
+    async with running_both(kinds=ONLY_DISKS) as platform:
         await platform.deploy(PROJECT, disk())
-        crd = ("CustomResourceDefinition", "blockstorages.arubacloud.com")
-        await platform.annotate(*crd, {KIND_DESCRIPTION: '{"date": true}'})
+        await platform.annotate(*DISK_CRD, {KIND_DESCRIPTION: '{"date": true}'})
         assert "date: Extra inputs are not permitted" in await platform.blocked_deletion()
-        await platform.annotate(*crd, {KIND_DESCRIPTION: "{}"})
+        await platform.annotate(*DISK_CRD, {KIND_DESCRIPTION: "{}"})
         await platform.user.until_gone("Component", "app", within=900)
 
 
@@ -108,68 +123,63 @@ async def test_an_invalid_description_stops_the_component_until_it_is_corrected(
 
 
 @pytest.mark.parametrize(
-    ("manifests", "left"),
+    ("manifests", "remaining"),
     [
         ((PROJECT, disk("data", KEEP), disk("other")), ["BlockStorage", "Project"]),
-        ((PROJECT, disk("data", {f"{A}delete-policy": "orphan"}), disk("other")), ["BlockStorage", "Project"]),
-        ((*NETWORK, rule(), dbaas({"helm.sh/resource-policy": "keep"}), database(), disk()), WITH_DATABASE),
-        ((*NETWORK, rule(), dbaas(), database(KEEP), disk()), WITH_DATABASE),
-        ((cloud_manifest("Project", "shop", {f"{A}delete-policy": "orphan"}), disk()), ["BlockStorage", "Project"]),
+        ((PROJECT, disk("data", {f"{ARUBA}delete-policy": "orphan"}), disk("other")), ["BlockStorage", "Project"]),
+        ((*NETWORK, rule(), dbaas({"helm.sh/resource-policy": "keep"}), database(), disk()), DATABASE_KINDS),
+        ((*NETWORK, rule(), dbaas(), database(KEEP), disk()), DATABASE_KINDS),
+        ((cloud_manifest("Project", "shop", {f"{ARUBA}delete-policy": "orphan"}), disk()), ["BlockStorage", "Project"]),
         (
-            (cloud_manifest("Project", "shop", {f"{A}delete-policy": "orphan", DELETE_ORDER: "1"}), disk()),
+            (cloud_manifest("Project", "shop", {f"{ARUBA}delete-policy": "orphan", DELETE_ORDER: "1"}), disk()),
             ["BlockStorage", "Project"],
         ),
     ],
     ids=["disk", "resource of a disk", "server", "database", "resource of the project", "the same in a later wave"],
 )
-async def test_what_is_kept_keeps_what_it_needs_and_contains(manifests: tuple[str, ...], left: list[str]) -> None:
+async def test_a_kept_object_keeps_the_objects_that_it_needs_and_contains(
+    manifests: tuple[str, ...], remaining: list[str]
+) -> None:
     async with running_both() as platform:
         await platform.deploy(*manifests)
         await platform.remove()
-        await platform.assert_untouched(left)
+        await platform.assert_untouched(remaining)
 
 
-async def test_a_database_in_the_server_of_another_component_goes_with_that_server() -> None:
+async def test_a_database_in_the_server_of_another_component_is_deleted_with_that_server() -> None:
     async with running_both() as platform:
         await platform.deploy(*NETWORK, rule(), dbaas(), name="base")
         second = cloud_manifest("DBaaSDatabase", "test", {DELETE_POLICY: "delete"}, dbaasReference="shop", name="test")
         await platform.deploy(database(), second)
         await platform.remove()
-        await platform.assert_untouched(WITH_DATABASE)
+        await platform.assert_untouched(DATABASE_KINDS)
         assert OWNER_ID not in await platform.annotations("DBaaSDatabase", "shop")
         assert "DBaaSDatabase default/shop is kept for DBaaS default/shop" in str(await platform.system.events())
         await platform.remove("base")
         assert await platform.cloud_kinds() == []
 
 
-async def test_what_waits_for_a_confirmation_holds_back_what_it_needs() -> None:
+async def test_an_object_that_waits_for_a_confirmation_keeps_the_objects_that_it_needs() -> None:
     async with running_both() as platform:
         await platform.deploy(*NETWORK, rule(), dbaas(), database())
         await platform.annotate("Component", "app", {PRUNE: "confirm-data"})
         await platform.deploy(PROJECT)
-        await platform.assert_untouched(WITH_DATABASE)
+        await platform.assert_untouched(DATABASE_KINDS)
         await platform.annotate("Component", "app", {CONFIRM: advised_confirmation(await platform.user.status())})
         await platform.user.until_gone("VPC", "shop", within=600)
 
 
-# Obstacles
+# Blocked deletions
 
 
 @pytest.mark.parametrize("where", ["object", "namespace", "setting", "suspended", "hook", "child"])
 async def test_a_deletion_that_cannot_finish_stops_before_its_first_write(where: str) -> None:
     environ = {"ARUBA_DELETION_PROTECTION": "true"} if where == "setting" else {}
     annotations = PROTECTED if where in ("object", "hook", "child") else {}
-    manifests = (*NETWORK, rule(), config_map("first"), disk("data", annotations))
-    async with running_both(environ=environ) as platform:
+    manifests = (*NETWORK[:2], config_map("first"), disk("data", annotations))
+    async with running_both(environ=environ, kinds=("VPC", "BlockStorage")) as platform:
         if where == "hook":
-            files = {f"templates/{number}.yaml": text for number, text in enumerate(manifests)}
-            hook = yaml.safe_load(job("cleanup"))
-            hook["metadata"]["annotations"] = {"helm.sh/hook": "pre-delete"}
-            files |= {
-                "Chart.yaml": "{apiVersion: v2, name: app, version: 1.0.0}",
-                "templates/hook.yaml": yaml.dump(hook),
-            }
-            await platform.user.deploy_files(files)
+            await platform.user.deploy_files(chart(all="---\n".join(manifests), hook=hook_job("cleanup", "pre-delete")))
             await platform.user.until_status("Ready", within=600)
         elif where == "child":
             child = blueprint("child", manifests[-1]), component("child")
@@ -177,14 +187,15 @@ async def test_a_deletion_that_cannot_finish_stops_before_its_first_write(where:
         else:
             await platform.deploy(*manifests)
         await platform.annotate("Namespace", "default", PROTECTED if where == "namespace" else {})
-        await platform.annotate("BlockStorage", "data", {f"{A}suspend": "true"} if where == "suspended" else {})
-        assert "BlockStorage default/data is p" in await platform.blocked_deletion()
+        await platform.annotate("BlockStorage", "data", {f"{ARUBA}suspend": "true"} if where == "suspended" else {})
+        cause = "paused" if where == "suspended" else "protected"
+        assert f"BlockStorage default/data is {cause}" in await platform.blocked_deletion()
         assert await platform.user.get("ConfigMap", "first")
         assert not await platform.user.get("Job", "cleanup")
 
 
-async def test_a_parent_deletes_the_cloud_objects_of_its_child_and_two_components_go_together() -> None:
-    async with running_both() as platform:
+async def test_a_parent_deletes_the_cloud_objects_of_its_child_together_with_another_component() -> None:
+    async with running_both(kinds=ONLY_DISKS) as platform:
         child = blueprint("child", disk()), component("child")
         await platform.deploy(PROJECT, *map(yaml.safe_dump, child))
         await platform.deploy(disk("other"), name="second")
@@ -193,7 +204,7 @@ async def test_a_parent_deletes_the_cloud_objects_of_its_child_and_two_component
 
 
 @pytest.mark.parametrize("between", ["snapshot", "key", "copy"])
-async def test_two_components_that_need_each_other_stop_together_and_go_together(between: str) -> None:
+async def test_two_components_that_need_each_other_are_blocked_together_and_deleted_together(between: str) -> None:
     """The first has the Project, the second a part of it, and that part is needed by an object in the Project."""
     first, second = {
         "snapshot": ((cloud_manifest("Snapshot", volumeReference="data"),), (disk(),)),
@@ -204,12 +215,12 @@ async def test_two_components_that_need_each_other_stop_together_and_go_together
         "copy": ((), (disk(), schedule())),
     }[between]
     kind = "KMS" if between == "key" else "BlockStorage"
-    async with running_both() as platform:
+    async with running_both(kinds={"key": ("KMSKey",), "snapshot": ("Snapshot",), "copy": KINDS}[between]) as platform:
         await platform.deploy(PROJECT)
         await platform.deploy(*second, name="second")
         await platform.deploy(PROJECT, *first)
         if between == "copy":
-            await make_copies(platform, 1)
+            await make_backups(platform, 1)
         await platform.annotate(kind, "data", PROTECTED)
         await platform.blocked_deletion("second")
         await platform.blocked_deletion()
@@ -220,7 +231,7 @@ async def test_two_components_that_need_each_other_stop_together_and_go_together
 
 
 async def test_an_orphaned_project_does_not_wait_for_another_component() -> None:
-    async with running_both() as platform:
+    async with running_both(kinds=ONLY_DISKS) as platform:
         await platform.deploy(ORPHANED_PROJECT, disk())
         await platform.deploy(disk("other"), config_map("slow", delete_order=-1), name="second")
         await platform.user.patch("ConfigMap", "slow", {"metadata": {"finalizers": ["example.com/slow"]}})
@@ -231,19 +242,19 @@ async def test_an_orphaned_project_does_not_wait_for_another_component() -> None
 
 
 async def test_a_suspended_object_stops_a_deletion_also_if_it_was_adopted() -> None:
-    async with running_both() as platform:
+    async with running_both(kinds=ONLY_DISKS) as platform:
         await platform.deploy(PROJECT)
         project = (await platform.system.status("Project", "shop"))["resourceID"]
         body = {"kind": "BlockStorage", "name": "data", "projectId": project, "properties": {"dataCenter": "ITBG-1"}}
-        made = await platform.system.admin("POST", "resources", body)
-        await platform.deploy(PROJECT, disk("data", {f"{A}resource-id": made["id"]}))
-        await platform.annotate("BlockStorage", "data", {f"{A}suspend": "true"})
+        resource = await platform.system.admin("POST", "resources", body)
+        await platform.deploy(PROJECT, disk("data", {f"{ARUBA}resource-id": resource["id"]}))
+        await platform.annotate("BlockStorage", "data", {f"{ARUBA}suspend": "true"})
         await platform.blocked_deletion()
 
 
 async def test_what_an_orphaned_disk_needs_is_recorded_before_the_disk_is_deleted(monkeypatch) -> None:
-    async with running_both() as platform:
-        await platform.deploy(PROJECT, disk("data", {f"{A}delete-policy": "orphan"}))
+    async with running_both(kinds=ONLY_DISKS) as platform:
+        await platform.deploy(PROJECT, disk("data", {f"{ARUBA}delete-policy": "orphan"}))
         store, recorded = platform.system.kubernetes._store, []
 
         def put(table: str, obj: dict, put=store.put) -> dict:
@@ -258,7 +269,7 @@ async def test_what_an_orphaned_disk_needs_is_recorded_before_the_disk_is_delete
 
 
 async def test_an_orphaned_project_that_is_kept_keeps_its_other_disks() -> None:
-    async with running_both() as platform:
+    async with running_both(kinds=ONLY_DISKS) as platform:
         await platform.deploy(ORPHANED_PROJECT, disk("data", KEEP), disk("other"))
         await platform.remove()
         await platform.assert_untouched(["BlockStorage", "BlockStorage", "Project"])
@@ -274,12 +285,12 @@ async def test_a_blocked_pruning_deletes_nothing_and_a_revert_cancels_it() -> No
             (everything[1:], "which is in the manifests, still needs Project default/shop"),
         ):
             assert cause in await platform.deploy(*remaining, state="Error")
-            await platform.assert_untouched(WITH_DATABASE)
+            await platform.assert_untouched(DATABASE_KINDS)
             await platform.deploy(*everything)
 
 
 async def test_a_moved_disk_keeps_the_project_of_its_former_component() -> None:
-    async with running_both() as platform:
+    async with running_both(kinds=ONLY_DISKS) as platform:
         await platform.deploy(PROJECT, disk(), disk("other"))
         await platform.deploy(PROJECT, disk("data", {MOVED: "true"}), disk("other"))
         await platform.deploy(disk(), name="second")
@@ -292,7 +303,7 @@ async def test_a_moved_disk_keeps_the_project_of_its_former_component() -> None:
 async def test_copies_block_the_deletion_of_their_source_but_not_that_of_the_project() -> None:
     async with running_both() as platform:
         await platform.deploy(PROJECT, disk(), schedule())
-        await make_copies(platform, 1)
+        await make_backups(platform, 1)
         assert "which belongs to no Component, still needs BlockStorage" in await platform.deploy(
             PROJECT, state="Error"
         )
@@ -304,14 +315,13 @@ async def test_copies_block_the_deletion_of_their_source_but_not_that_of_the_pro
 async def test_a_reference_from_another_namespace_blocks_only_with_the_id_of_its_target() -> None:
     async with running_both(environ={"ARUBA_REFERENCE_POLICY": "granted"}) as platform:
         await platform.deploy(PROJECT)
-        stranger = yaml.safe_load(disk("theirs", PROTECTED))
-        stranger["metadata"]["namespace"] = "other"
-        stranger["spec"]["projectReference"]["namespace"] = "default"
-        await platform.user.apply(manifest("Namespace", "other"), stranger)
+        foreign_disk = disk_in_other_namespace(PROTECTED)
+        await platform.user.apply(manifest("Namespace", "other"), foreign_disk)
         await platform.remove()
 
 
 async def allow_team(platform: PlatformTeam, resources: str) -> None:
+    """Gives the ServiceAccount `team` all permissions for these cloud resources in the Namespace `default`."""
     granted = rbac.rule(resources, "*", "arubacloud.com"), rbac.rule("events")
     await platform.user.apply(rbac.role("team", "default", *granted), rbac.binding("team", "default"))
 
@@ -324,36 +334,32 @@ async def test_a_database_stays_in_a_server_that_its_account_cannot_see(how: str
         other = cloud_manifest("DBaaSDatabase", "test", {DELETE_POLICY: "delete"}, dbaasReference="shop", name="test")
         await platform.deploy(database(), other, serviceAccountName="team")
         await (platform.remove() if how == "deletion" else platform.deploy(other, serviceAccountName="team"))
-        await platform.assert_untouched(sorted(WITH_DATABASE + ["DBaaSDatabase"] * (how == "pruning")))
+        await platform.assert_untouched(sorted(DATABASE_KINDS + ["DBaaSDatabase"] * (how == "pruning")))
 
 
-@pytest.mark.parametrize("has_proof", [True, False])
-async def test_a_project_stays_for_a_disk_in_a_namespace_that_its_account_cannot_see(has_proof: bool) -> None:
+@pytest.mark.parametrize("has_id_field", [True, False])
+async def test_a_project_stays_for_a_disk_in_a_namespace_that_its_account_cannot_see(has_id_field: bool) -> None:
     async with running_both() as platform:
         await allow_team(platform, "projects")
         await platform.deploy(PROJECT, serviceAccountName="team")
-        theirs = yaml.safe_load(disk("theirs", KEEP))
-        theirs["metadata"]["namespace"] = "other"
-        theirs["spec"]["projectReference"]["namespace"] = "default"
-        await platform.deploy(manifest("Namespace", "other"), yaml.safe_dump(theirs), name="second")
-        if not has_proof:
+        foreign_disk = disk_in_other_namespace(KEEP)
+        await platform.deploy(manifest("Namespace", "other"), yaml.safe_dump(foreign_disk), name="second")
+        if not has_id_field:
             described = json.dumps({"partOf": [{"field": "spec.projectReference", "kind": "Project"}]})
             await platform.annotate(*DISK_CRD, {KIND_DESCRIPTION: described})
         await platform.remove()
         await platform.assert_untouched(["BlockStorage", "Project"])
-        cause = "BlockStorage other/theirs" if has_proof else "a BlockStorage of another Namespace"
+        cause = "BlockStorage other/theirs" if has_id_field else "a BlockStorage of another Namespace"
         assert f"Project default/shop is kept for {cause}" in str(await platform.system.events())
 
 
-async def test_an_obstacle_in_another_namespace_is_not_named_without_the_id_of_its_target() -> None:
-    async with running_both() as platform:
+async def test_a_blocking_object_in_another_namespace_is_not_named_without_the_id_of_its_target() -> None:
+    async with running_both(kinds=ONLY_DISKS) as platform:
         await platform.deploy(PROJECT)
         described = json.dumps({"uses": [{"field": "spec.projectReference", "kind": "Project"}]})
         await platform.annotate(*DISK_CRD, {KIND_DESCRIPTION: described})
-        theirs = yaml.safe_load(disk("theirs"))
-        theirs["metadata"]["namespace"] = "other"
-        theirs["spec"]["projectReference"]["namespace"] = "default"
-        await platform.user.apply(manifest("Namespace", "other"), theirs)
+        foreign_disk = disk_in_other_namespace({})
+        await platform.user.apply(manifest("Namespace", "other"), foreign_disk)
         await asyncio.sleep(60)
         assert "BlockStorage of another Namespace still needs Project" in await platform.blocked_deletion()
         assert "theirs" not in str(await platform.user.status())
@@ -367,7 +373,7 @@ async def test_an_obstacle_in_another_namespace_is_not_named_without_the_id_of_i
     ],
     ids=["parts", "parent"],
 )
-async def test_what_nobody_may_read_is_an_obstacle(dropped: str, resources: str, cause: str) -> None:
+async def test_related_objects_that_cannot_be_read_block_a_deletion(dropped: str, resources: str, cause: str) -> None:
     async with running_both() as platform:
         await allow_team(platform, resources)
         await platform.deploy(*NETWORK, dbaas(), name="base")
@@ -378,7 +384,7 @@ async def test_what_nobody_may_read_is_an_obstacle(dropped: str, resources: str,
 
 
 async def test_a_namespace_with_a_protected_object_is_kept() -> None:
-    async with running_both() as platform:
+    async with running_both(kinds=ONLY_DISKS) as platform:
         await platform.deploy(manifest("Namespace", "team"))
         by_hand = yaml.safe_load(cloud_manifest("Project", "shop", PROTECTED))
         by_hand["metadata"]["namespace"] = "team"
@@ -399,7 +405,7 @@ async def test_the_message_names_a_dropped_server_that_keeps_its_successor_waiti
     async with running_both() as platform:
         await platform.deploy(*NETWORK, BOOT, server())
         await platform.deploy(*NETWORK, BOOT, server("renamed"), state="Processing")
-        await platform.user.until_status("Processing", f"annotation {A}moved-from=shop")
+        await platform.user.until_status("Processing", f"annotation {ARUBA}moved-from=shop")
 
 
 # Rollbacks
@@ -412,7 +418,7 @@ async def test_a_rollback_destroys_and_replaces_nothing() -> None:
         added = cloud_manifest("SecurityGroup", "second", vpcReference="shop")
         later = (rule(443), BOOT, server(**attached), disk("data", PROTECTED, sizeGB=40), schedule(14), added)
         await platform.deploy(*NETWORK, *later, **HISTORY)
-        await make_copies(platform, 3)
+        await make_backups(platform, 3)
         since = len(await platform.system.calls())
         message = await platform.roll_back()
         assert "BackupSchedule default/nightly keeps spec.keep (14)" in message
@@ -426,7 +432,7 @@ async def test_a_rollback_destroys_and_replaces_nothing() -> None:
 async def test_a_rollback_keeps_the_new_name_of_a_renamed_object(names: str) -> None:
     async with running_both() as platform:
         for old, new in zip(("", *names), names, strict=False):
-            annotations = PROTECTED | ({f"{A}moved-from": f"disk-{old}"} if old else {})
+            annotations = PROTECTED | ({f"{ARUBA}moved-from": f"disk-{old}"} if old else {})
             snapshot = cloud_manifest("Snapshot", volumeReference=f"disk-{new}")
             await platform.deploy(PROJECT, disk(f"disk-{new}", annotations), snapshot, **HISTORY)
         assert f"disk-{names[-1]} keeps its name instead of disk-a" in await platform.roll_back()
@@ -435,20 +441,20 @@ async def test_a_rollback_keeps_the_new_name_of_a_renamed_object(names: str) -> 
 
 
 async def test_a_rollback_prunes_the_old_object_of_a_rename_also_if_it_was_adopted() -> None:
-    async with running_both() as platform:
+    async with running_both(kinds=ONLY_DISKS) as platform:
         await platform.user.apply(PROJECT, disk())
         await platform.deploy(PROJECT, disk(), **HISTORY)
-        renamed = disk("new", {f"{A}moved-from": "data"})
+        renamed = disk("new", {f"{ARUBA}moved-from": "data"})
         await platform.deploy(PROJECT, renamed, deployment("broken"), state="Processing", **HISTORY)
         await platform.roll_back()
         assert [obj["metadata"]["name"] for obj in await platform.system.list("BlockStorage")] == ["new"]
 
 
 async def test_a_rollback_keeps_the_object_that_has_the_cloud_name_of_an_older_one() -> None:
-    async with running_both() as platform:
+    async with running_both(kinds=ONLY_DISKS) as platform:
         await platform.deploy(PROJECT, disk(), **HISTORY)
         await platform.deploy(PROJECT, **HISTORY)
-        await platform.deploy(PROJECT, disk("other", {f"{A}resource-name": "data"}), **HISTORY)
+        await platform.deploy(PROJECT, disk("other", {f"{ARUBA}resource-name": "data"}), **HISTORY)
         assert "default/other keeps its name instead of data" in await platform.roll_back()
 
 
@@ -456,7 +462,7 @@ async def test_an_automatic_rollback_undoes_what_has_failed_and_keeps_what_has_n
     spec = {"rollback": {"history": 5}, "timeout": "2m"}
     async with running_both() as platform:
         await platform.deploy(*NETWORK, rule(80), disk("older"), **spec)
-        renamed = disk("newer", {f"{A}moved-from": "older"}, sizeGB=40)
+        renamed = disk("newer", {f"{ARUBA}moved-from": "older"}, sizeGB=40)
         await platform.deploy(*NETWORK, rule(70000), renamed, state="Error/RolledBack", **spec)
         await platform.assert_untouched(["BlockStorage", "Project", "SecurityGroup", "SecurityRule", "Subnet", "VPC"])
         assert [obj["spec"]["sizeGB"] for obj in await platform.system.list("BlockStorage")] == [40]
@@ -470,10 +476,8 @@ async def test_a_rollback_keeps_a_password_that_the_cloud_has_also_in_the_secret
         await asyncio.sleep(120)
         since = len(await platform.system.calls())
         message = await platform.roll_back()
-        assert ("Secret default/app keeps the present password in url" in message, "example-" in message) == (
-            True,
-            False,
-        )
+        assert "Secret default/app keeps the present password in url" in message
+        assert "example-" not in message
         data = {key: b64decode(text) for key, text in (await platform.user.live("Secret", "app"))["data"].items()}
         assert data == {"url": b"mysql://shop:New-example-34!@db", "note": b"Old"}
         assert await platform.system.writes(since) == []
@@ -481,7 +485,7 @@ async def test_a_rollback_keeps_a_password_that_the_cloud_has_also_in_the_secret
 
 @pytest.mark.parametrize("where", ["manifest", "BlockStorage", "Namespace"])
 async def test_a_rollback_adopts_the_resource_that_the_upgrade_has_orphaned(where: str) -> None:
-    async with running_both() as platform:
+    async with running_both(kinds=ONLY_DISKS) as platform:
         await platform.deploy(PROJECT, disk("data", ORPHANED if where == "manifest" else {}), **HISTORY)
         if where != "manifest":
             await platform.annotate(where, "default" if where == "Namespace" else "data", ORPHANED)
@@ -494,16 +498,16 @@ async def test_a_rollback_adopts_the_resource_that_the_upgrade_has_orphaned(wher
 
 @pytest.mark.parametrize("how", ["rename", "adoption"])
 async def test_a_rollback_skips_an_object_whose_resource_another_component_has(how: str) -> None:
-    async with running_both() as platform:
+    async with running_both(kinds=ONLY_DISKS) as platform:
         await platform.deploy(PROJECT, disk("data", ORPHANED if how == "adoption" else {}), **HISTORY)
-        held = (await platform.system.status("BlockStorage", "data"))["resourceID"]
+        resource_id = (await platform.system.status("BlockStorage", "data"))["resourceID"]
         if how == "rename":
-            await platform.deploy(disk("new", {f"{A}moved-from": "data"}), name="second")
+            await platform.deploy(disk("new", {f"{ARUBA}moved-from": "data"}), name="second")
         await platform.deploy(PROJECT, **HISTORY)
-        adopting = {f"{A}resource-id": held, f"{A}adoption-policy": "always"}
+        adopting = {f"{ARUBA}resource-id": resource_id, f"{ARUBA}adoption-policy": "always"}
         await platform.deploy(disk("new", adopting if how == "adoption" else {}), name="second")
         assert "because BlockStorage default/new has its resource now" in await platform.roll_back()
-        assert [obj["status"]["resourceID"] for obj in await platform.system.list("BlockStorage")] == [held]
+        assert [obj["status"]["resourceID"] for obj in await platform.system.list("BlockStorage")] == [resource_id]
 
 
 async def test_a_rollback_does_not_repeat_a_restore() -> None:
@@ -511,19 +515,19 @@ async def test_a_rollback_does_not_repeat_a_restore() -> None:
         backup = cloud_manifest("Backup", volumeReference="data")
         await platform.deploy(PROJECT, disk(), backup, **HISTORY)
         restore = cloud_manifest("VolumeRestore", "again", backupReference="shop", volumeReference="data")
-        await platform.deploy(PROJECT, disk("data", {f"{A}allow-restore": "again"}), backup, restore, **HISTORY)
+        await platform.deploy(PROJECT, disk("data", {f"{ARUBA}allow-restore": "again"}), backup, restore, **HISTORY)
         await platform.deploy(PROJECT, disk(), backup, **HISTORY)
         since = len(await platform.system.calls())
         assert "VolumeRestore default/again is not created again" in await platform.roll_back(2)
         assert await platform.system.writes(since) == []
-        assert f"{A}allow-restore" not in await platform.annotations("BlockStorage", "data")
+        assert f"{ARUBA}allow-restore" not in await platform.annotations("BlockStorage", "data")
 
 
 async def test_a_rollback_does_not_bring_back_a_schedule_that_would_delete_copies() -> None:
     async with running_both() as platform:
         await platform.deploy(PROJECT, disk(), schedule(1), **HISTORY)
         await platform.deploy(PROJECT, disk(), schedule(14), **HISTORY)
-        await make_copies(platform, 2)
+        await make_backups(platform, 2)
         await platform.deploy(PROJECT, disk(), **HISTORY)
         assert "BackupSchedule default/nightly is not created again" in await platform.roll_back()
         await platform.assert_untouched(["Backup", "Backup", "BlockStorage", "Project"])
@@ -533,7 +537,7 @@ async def test_a_failed_backup_blocks_no_upgrade() -> None:
     async with running_both() as platform:
         await platform.deploy(PROJECT, disk(), schedule())
         await platform.system.set_quirks(copyFails=True)
-        await make_copies(platform, 1)
+        await make_backups(platform, 1)
         assert "has failed" in (await platform.system.status("BackupSchedule", "nightly"))["message"]
         await platform.deploy(PROJECT, disk(), schedule(), config_map("settings"))
 
@@ -541,11 +545,11 @@ async def test_a_failed_backup_blocks_no_upgrade() -> None:
 @pytest.mark.parametrize("is_pruned", [True, False])
 async def test_a_rollback_keeps_the_new_name_of_a_schedule(is_pruned: bool) -> None:
     renamed = yaml.safe_load(schedule())
-    renamed["metadata"] = {"name": "daily", "annotations": {f"{A}moved-from": "nightly"}}
+    renamed["metadata"] = {"name": "daily", "annotations": {f"{ARUBA}moved-from": "nightly"}}
     unready = cloud_manifest("VPC", projectReference="missing")
     async with running_both() as platform:
         await platform.deploy(PROJECT, disk(), schedule(), **HISTORY)
-        await make_copies(platform, 1)
+        await make_backups(platform, 1)
         others = () if is_pruned else (unready,)
         state = "Ready" if is_pruned else "Processing"
         await platform.deploy(PROJECT, disk(), json.dumps(renamed), *others, state=state, **HISTORY)
@@ -565,7 +569,7 @@ async def test_a_rollback_skips_a_job_whose_time_has_passed() -> None:
 
 
 async def test_a_reapply_keeps_a_disk_that_was_grown_by_hand() -> None:
-    async with running_both() as platform:
+    async with running_both(kinds=ONLY_DISKS) as platform:
         await platform.deploy(PROJECT, disk())
         await platform.user.patch("BlockStorage", "data", {"spec": {"sizeGB": 40}})
         await asyncio.sleep(30)

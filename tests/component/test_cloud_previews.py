@@ -42,6 +42,7 @@ pytestmark = pytest.mark.sweep
 
 @asynccontextmanager
 async def with_credentials(monkeypatch: pytest.MonkeyPatch, secret: bool = True) -> AsyncIterator[PlatformTeam]:
+    """Starts both operators, and lets the commands reach the cloud. Without `secret`, they cannot log in."""
     async with running_both() as platform:
         for name, value in platform.system.environ.items():
             if secret or "CLIENT" not in name:
@@ -52,12 +53,12 @@ async def with_credentials(monkeypatch: pytest.MonkeyPatch, secret: bool = True)
 
 async def plan_both(platform: PlatformTeam, *manifests: str) -> tuple[PlanOutput, bool, str]:
     """Returns the Component's plan, and whether the plan for the cloud succeeds, with its text in one line."""
-    shown = await plan(platform.user, blueprint("app", *manifests), component("app"))
-    rendered = find_rendered([ComponentPlan(("default", "app"), changes=shown.changes)])
+    output = await plan(platform.user, blueprint("app", *manifests), component("app"))
+    rendered = find_rendered([ComponentPlan(("default", "app"), changes=output.changes)])
     report = await cloud_plan.check_rendered(
         rendered, Namespace(), ApiClient(platform.user.client, platform.user.clock)
     )
-    return shown, report.succeeds, " ".join(as_text(report).split())
+    return output, report.succeeds, " ".join(as_text(report).split())
 
 
 @pytest.mark.parametrize("has_credentials", [True, False])
@@ -78,20 +79,20 @@ async def test_a_plan_finds_the_mistakes_in_cloud_objects(
 async def test_a_plan_says_what_happens_to_data(monkeypatch: pytest.MonkeyPatch) -> None:
     async with with_credentials(monkeypatch) as platform:
         await platform.deploy(PROJECT, disk(), disk("safe", PROTECTED))
-        shown, succeeds, text = await plan_both(platform, PROJECT, disk("safe", PROTECTED))
-        assert shown.says("delete BlockStorage default/data (WITH ITS DATA)")
+        output, succeeds, text = await plan_both(platform, PROJECT, disk("safe", PROTECTED))
+        assert output.says("delete BlockStorage default/data (WITH ITS DATA)")
         assert (succeeds, "this cannot be undone" in text) == (True, True)
 
         recreated = disk("data", {UPDATE_POLICY: "recreate"}, tags=["other"])
         assert "1 to destroy" in (await plan_both(platform, PROJECT, recreated, disk("safe", PROTECTED)))[2]
 
-        shown, _, _ = await plan_both(platform, PROJECT, disk())
-        assert (shown.code, shown.changes) == (1, [])
-        assert shown.says("BlockStorage default/safe is protected")
+        output, _, _ = await plan_both(platform, PROJECT, disk())
+        assert (output.code, output.changes) == (1, [])
+        assert output.says("BlockStorage default/safe is protected")
 
         renamed = disk("newer", PROTECTED | {"arubacloud.com/moved-from": "safe"})
-        shown, succeeds, text = await plan_both(platform, PROJECT, disk(), renamed)
-        assert (shown.code, succeeds, "WITH ITS DATA" in shown.text) == (0, True, False), text
+        output, succeeds, text = await plan_both(platform, PROJECT, disk(), renamed)
+        assert (output.code, succeeds, "WITH ITS DATA" in output.text) == (0, True, False), text
         assert "0 to destroy, 1 to move" in text
 
 
@@ -109,7 +110,9 @@ async def test_remove_lists_what_is_kept_and_refuses_what_cannot_finish(monkeypa
         assert "deletionTimestamp" not in (await platform.user.live("Component", "app"))["metadata"]
 
 
-async def test_remove_finds_no_obstacle_in_a_user_that_it_deletes_too(monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_remove_is_not_blocked_by_a_dependent_resource_that_it_deletes_too(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
     async with with_credentials(monkeypatch) as platform:
         await deploying.deploy(platform.user, deploying.manifests(*NETWORK, dbaas(), disk("data", KEEP)))
         await platform.user.until_state("Ready", "app", within=600)
@@ -125,8 +128,8 @@ async def test_a_user_who_sees_less_than_the_operator_is_not_stopped(monkeypatch
         user.client.headers["Impersonate-User"] = rbac.username("me")
         text = await Commands(user)("component remove app --dry-run")
         assert "Project default/shop (WITH ITS DATA; unless the operator finds related objects" in text
-        shown = await plan(user, blueprint("app", PROJECT), component("app"))
-        assert (shown.code, shown.says("delete BlockStorage default/data (WITH ITS DATA)")) == (0, True), shown.text
+        output = await plan(user, blueprint("app", PROJECT), component("app"))
+        assert (output.code, output.says("delete BlockStorage default/data (WITH ITS DATA)")) == (0, True), output.text
 
 
 async def test_the_preview_of_a_rollback_says_what_it_leaves(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -177,16 +180,16 @@ async def test_previews_include_the_objects_of_a_child_component(monkeypatch: py
 
     async with with_credentials(monkeypatch) as platform:
         assert await deploying.deploy(platform.user, deploying.manifests(*manifests(disk()))) == 0
-        shown, _, text = await plan_both(platform, *manifests())
-        assert shown.says("Component default/child")
-        assert shown.says("delete BlockStorage default/data (WITH ITS DATA)")
+        output, _, text = await plan_both(platform, *manifests())
+        assert output.says("Component default/child")
+        assert output.says("delete BlockStorage default/data (WITH ITS DATA)")
         assert "1 to destroy" in text
         assert "3 to destroy" in await Commands(platform.user)("component remove app --dry-run")
 
 
-async def test_a_plan_with_a_placeholder_reports_no_edit(monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_a_plan_with_the_placeholder_of_a_moved_object_reports_no_edit(monkeypatch: pytest.MonkeyPatch) -> None:
     async with with_credentials(monkeypatch) as platform:
         await platform.deploy(PROJECT, disk())
-        shown, _, _ = await plan_both(platform, PROJECT, disk("data", {MOVED: "true"}))
-        assert "somebody" not in shown.text
-        assert shown.says("orphan BlockStorage default/data")
+        output, _, _ = await plan_both(platform, PROJECT, disk("data", {MOVED: "true"}))
+        assert "somebody" not in output.text
+        assert output.says("orphan BlockStorage default/data")

@@ -16,22 +16,21 @@ from hooks.cli.import_.next_steps import Grant, format_commands
 from hooks.cli.install import api as install
 from hooks.cli.release import metadata as release
 from hooks.cli.shared import object_client
-from hooks.cli.shared.components import component_path
 from hooks.cli.shared.object_client import CommandError
-from tests.component.test_environment import both
-from tests.component.test_other_clusters import REMOTE, add_cluster, kubeconfig
-from tests.component.test_rollback import rolled_back, text_of, version, with_versions
+from tests.component.test_environment import both_operators
+from tests.component.test_incidents import add_pod
 from tests.support.component import pod_states
 from tests.support.component.app import deployment
 from tests.support.component.commands import Commands
-from tests.support.component.running import HOOKS, running_components, running_user
-from tests.support.component.runs import hook_job, running_with_recorder
+from tests.support.component.remote import REMOTE, add_cluster, kubeconfig
+from tests.support.component.rollbacks import deploy_versions, text_of, until_rolled_back, version
+from tests.support.component.running import HOOKS
+from tests.support.component.runs import hook_job
 from tests.support.component.user import blueprint, component, config_map, secret
 from tests.support.manifests import cloud_object, project, vpc
 from tests.support.rendering import chart
-from tests.support.types import MERGE_PATCH_HEADERS
 
-CLOUD = [yaml.safe_dump(project()), yaml.safe_dump(vpc(tenant="ARU-000009"))]
+CLOUD_MANIFESTS = [yaml.safe_dump(project()), yaml.safe_dump(vpc(tenant="ARU-000009"))]
 
 
 @pytest.fixture(autouse=True)
@@ -40,147 +39,131 @@ def _terminal(monkeypatch):
 
 
 @pytest.mark.quick
-async def test_reconcile_repairs_drift_and_runs_no_hook() -> None:
+async def test_reconcile_repairs_drift_and_runs_no_hook(user, runs) -> None:
     hook = hook_job("migrate", "pre-install,pre-upgrade,post-upgrade")
     files = chart(hook=hook, a=config_map("a"))
-    async with running_with_recorder() as (user, runs):
-        kubectl = Commands(user)
-        await user.deploy_files(files)
-        await user.until_ready()
-        for _ in range(2):
-            await user.patch("ConfigMap", "a", {"data": {"text": "edited"}})
-            assert (await kubectl("component reconcile app")).startswith("Component default/app is Ready\n")
-            assert await text_of(user, "a") == "hello"
-        assert runs.take_started() == ["migrate"]
-        assert not any(item.get("due") for item in (await user.status())["inventory"])
+    kubectl = Commands(user)
+    await user.install_files(files)
+    for _ in range(2):
         await user.patch("ConfigMap", "a", {"data": {"text": "edited"}})
-        await asyncio.sleep(700)
-        assert await text_of(user, "a") == "edited"
-
-
-async def test_a_request_outlasts_the_wait_for_an_earlier_wave() -> None:
-    async with running_user() as user:
-        await user.deploy(deployment("web"), config_map("a", apply_order=1), config_map("b", reconcile_policy="once"))
-        await user.until_status("Processing", "web")
-        await user.run_deployment("web")
-        await user.until_ready()
-        await user.set_status("Deployment", "web", readyReplicas=0)
-        await user.until_status("Processing", "web")
-        assert "Deployment/web  InProgress  False" in await Commands(user)("component tree")
-        for name in "ab":
-            await user.patch("ConfigMap", name, {"data": {"text": "edited"}})
-        assert "Deployment default/web is not ready" in await Commands(user)("component reconcile app")
-        await user.run_deployment("web")
-        await user.until_status("Ready")
-        assert [await text_of(user, name) for name in "ab"] == ["hello", "edited"]
-        assert not any(item.get("due") for item in (await user.status())["inventory"])
-
-
-async def test_why_finds_the_pod_of_a_failed_hook_and_reconcile_runs_it_again() -> None:
-    async with running_with_recorder() as (user, runs):
-        kubectl = Commands(user)
-        await user.deploy_files(chart(hook=hook_job("migrate", "pre-install", takes="failed"), a=config_map("a")))
-        await user.until_status("Error", " failed")
-        uid = (await user.live("Job", "migrate"))["metadata"]["uid"]
-        owner = {"apiVersion": "batch/v1", "kind": "Job", "name": "migrate", "uid": uid}
-        meta = {"name": "run", "ownerReferences": [owner], "annotations": {"simulated/ready-after": "never"}}
-        spec = {"nodeName": "one", "containers": [{"name": "main", "image": pod_states.IMAGE}]}
-        await user.apply({"apiVersion": "v1", "kind": "Pod", "metadata": meta, "spec": spec})
-        status = pod_states.scheduled_pod("Failed", pod_states.container(pod_states.terminated(3)))
-        path, headers = "/api/v1/namespaces/default/pods/run/status", MERGE_PATCH_HEADERS
-        (await user.client.patch(path, json={"status": status}, headers=headers)).raise_for_status()
-        assert (
-            "  because Job default/migrate is Failed (BackoffLimitExceeded)\n"
-            "    because Pod default/run is Failed (Error)\n"
-            "      The container main terminated with exit code 3\n"
-            "      For the log of Pod default/run, run:\n"
-            "        kubectl logs pod/run -n default -c main\n"
-        ) in await kubectl("component why app")
-        kubectl.forbidden = ("/pods",)
-        assert "further causes" in (await kubectl.root_causes("component why app"))["Job/migrate"]["message"]
-        runs.take_started()
-        await kubectl("component reconcile app")
-        assert runs.take_started() == ["migrate"]
-
-
-async def test_a_suspension_lasts_although_another_component_has_the_object() -> None:
-    inner = yaml.safe_dump_all([blueprint("inner", config_map("a")), component("inner")])
-    async with running_components() as cluster:
-        user, kubectl = cluster.user(), Commands(cluster.user())
-        await user.deploy(inner)
-        await user.until_ready()
-        assert await kubectl("aruba suspend inner") == "Component default/inner is Pending (Suspended)\n"
-        await user.patch("ConfigMap", "a", {"data": {"text": "edited"}})
-        assert "kubectl component resume inner -n default" in await kubectl("component reconcile --all", 1)
-        assert (await user.live("Component", "inner"))["spec"]["suspend"] is True
-        assert list(await kubectl.root_causes("component why app")) == ["Component/inner"]
-        assert "\n   └─ ConfigMap/a " in await kubectl("component tree inner app")
-        assert await text_of(user, "a") == "edited"
-        await kubectl("component resume components inner")
+        assert (await kubectl("component reconcile app")).startswith("Component default/app is Ready\n")
         assert await text_of(user, "a") == "hello"
-        cluster.net.cut(HOOKS)
-        with pytest.raises(CommandError, match=r"within 5s\. To check the operator, run `kubectl component doctor"):
-            await kubectl("component reconcile app --timeout 5s")
+    assert runs.take_started() == ["migrate"]
+    assert not any(item.get("due") for item in (await user.status())["inventory"])
+    await user.patch("ConfigMap", "a", {"data": {"text": "edited"}})
+    await asyncio.sleep(700)
+    assert await text_of(user, "a") == "edited"
 
 
-async def test_reconcile_tries_a_failed_upgrade_again_and_resume_does_not() -> None:
-    async with running_user() as user:
-        kubectl = Commands(user)
-        await with_versions(user, 1)
-        await user.set_manifests(*version("2", takes="never"))
-        await rolled_back(user)
-        assert "reconcile" not in await kubectl("component why app")
-        await kubectl("component suspend app")
-        assert "(RolledBack)" in await kubectl("component resume app")
-        await kubectl("component reconcile app")
-        assert await text_of(user, "a") == "2"
+async def test_a_reconcile_request_outlasts_the_wait_for_an_earlier_wave(user) -> None:
+    await user.deploy(deployment("web"), config_map("a", apply_order=1), config_map("b", reconcile_policy="once"))
+    await user.until_status("Processing", "web")
+    await user.run_deployment("web")
+    await user.until_ready()
+    await user.set_status("Deployment", "web", readyReplicas=0)
+    await user.until_status("Processing", "web")
+    assert "Deployment/web  InProgress  False" in await Commands(user)("component tree")
+    for name in "ab":
+        await user.patch("ConfigMap", name, {"data": {"text": "edited"}})
+    assert "Deployment default/web is not ready" in await Commands(user)("component reconcile app")
+    await user.run_deployment("web")
+    await user.until_status("Ready")
+    assert [await text_of(user, name) for name in "ab"] == ["hello", "edited"]
+    assert not any(item.get("due") for item in (await user.status())["inventory"])
 
 
-async def test_why_follows_sources_dependencies_cycles_and_deletions() -> None:
-    async with running_user() as user:
-        kubectl, same = Commands(user), {"sourceRef": {"blueprint": {"name": "app"}}}
-        await user.deploy(config_map("{{ name }}"), dependencies=[{"name": "bass"}, {"name": "base"}])
-        await user.apply(component("base", sourceRef={"blueprint": {"name": "ap"}}))
-        await user.apply(*(component(a, dependencies=[{"name": b}], **same) for a, b in ("xy", "yx")))
-        await asyncio.sleep(5)
-        roots = await kubectl.root_causes("component why app")
-        assert [(name, one["advice"].partition("Did you mean ")[2]) for name, one in roots.items()] == [
-            ("Component/bass", "Component default/base?"),
-            ("Blueprint/ap", "Blueprint default/app?"),
-        ]
-        assert (await kubectl("component why x")).endswith("    because of Component default/x: see above\n")
-        graph = await kubectl("component graph")
-        assert "default/bass<br/>Component - missing" in graph
-        await user.delete("Component", "base")
-        await user.until_state("DeletionPending", "base")
-        assert "remove base from" in (await kubectl.root_causes("component why base"))["Component/app"]["advice"]
+async def test_why_finds_the_pod_of_a_failed_hook_and_reconcile_runs_it_again(user, runs) -> None:
+    kubectl = Commands(user)
+    await user.deploy_files(chart(hook=hook_job("migrate", "pre-install", takes="failed"), a=config_map("a")))
+    await user.until_status("Error", " failed")
+    status = pod_states.scheduled_pod("Failed", pod_states.container(pod_states.terminated(3)))
+    await add_pod(user, await user.live("Job", "migrate"), status)
+    assert (
+        "  because Job default/migrate is Failed (BackoffLimitExceeded)\n"
+        "    because Pod default/pod-0 is Failed (Error)\n"
+        "      The container main terminated with exit code 3\n"
+        "      For the log of Pod default/pod-0, run:\n"
+        "        kubectl logs pod/pod-0 -n default -c main\n"
+    ) in await kubectl("component why app")
+    kubectl.forbidden = ("/pods",)
+    assert "further causes" in (await kubectl.root_causes("component why app"))["Job/migrate"]["message"]
+    runs.take_started()
+    await kubectl("component reconcile app")
+    assert runs.take_started() == ["migrate"]
 
 
-async def test_a_component_that_contains_itself_is_shown_once() -> None:
-    async with running_user() as user:
-        kubectl = Commands(user)
-        await user.deploy(yaml.safe_dump(component("app")), deployment("web"))
-        await user.until_status("Processing", "web")
-        assert (await kubectl("aruba tree")).count("Component/app") == 1
-        assert list(await kubectl.root_causes("aruba why app -A")) == ["Deployment/web"]
+async def test_a_suspension_lasts_although_another_component_has_the_object(cluster, user) -> None:
+    inner = yaml.safe_dump_all([blueprint("inner", config_map("a")), component("inner")])
+    kubectl = Commands(user)
+    await user.install(inner)
+    assert await kubectl("aruba suspend inner") == "Component default/inner is Pending (Suspended)\n"
+    await user.patch("ConfigMap", "a", {"data": {"text": "edited"}})
+    assert "kubectl component resume inner -n default" in await kubectl("component reconcile --all", 1)
+    assert (await user.live("Component", "inner"))["spec"]["suspend"] is True
+    assert list(await kubectl.root_causes("component why app")) == ["Component/inner"]
+    assert "\n   └─ ConfigMap/a " in await kubectl("component tree inner app")
+    assert await text_of(user, "a") == "edited"
+    await kubectl("component resume components inner")
+    assert await text_of(user, "a") == "hello"
+    cluster.net.cut(HOOKS)
+    with pytest.raises(CommandError, match=r"within 5s\. To check the operator, run `kubectl component doctor"):
+        await kubectl("component reconcile app --timeout 5s")
 
 
-async def test_objects_in_another_cluster_are_not_looked_up_here() -> None:
-    async with running_components() as cluster:
-        user, kubectl = cluster.user(), Commands(cluster.user())
-        add_cluster(cluster)
-        await user.apply(secret("far", value=kubeconfig()))
-        await user.deploy(deployment("web"), kubeConfig=REMOTE)
-        await user.until_status("Processing", "web")
-        found = (await kubectl.root_causes("component why app"))["Deployment/web"]
-        assert (found["cluster"], found["phase"]) == ("http://far.test", "Creating")
-        assert not any("deployments" in path for path in kubectl.requests)
+async def test_reconcile_tries_a_failed_upgrade_again_and_resume_does_not(user) -> None:
+    kubectl = Commands(user)
+    await deploy_versions(user, 1)
+    await user.set_manifests(*version("2", takes="never"))
+    await until_rolled_back(user)
+    assert "reconcile" not in await kubectl("component why app")
+    await kubectl("component suspend app")
+    assert "(RolledBack)" in await kubectl("component resume app")
+    await kubectl("component reconcile app")
+    assert await text_of(user, "a") == "2"
+
+
+async def test_why_follows_sources_dependencies_cycles_and_deletions(user) -> None:
+    kubectl, same = Commands(user), {"sourceRef": {"blueprint": {"name": "app"}}}
+    await user.deploy(config_map("{{ name }}"), dependencies=[{"name": "bass"}, {"name": "base"}])
+    await user.apply(component("base", sourceRef={"blueprint": {"name": "ap"}}))
+    await user.apply(*(component(a, dependencies=[{"name": b}], **same) for a, b in ("xy", "yx")))
+    await asyncio.sleep(5)
+    roots = await kubectl.root_causes("component why app")
+    assert [(name, cause["advice"].partition("Did you mean ")[2]) for name, cause in roots.items()] == [
+        ("Component/bass", "Component default/base?"),
+        ("Blueprint/ap", "Blueprint default/app?"),
+    ]
+    assert (await kubectl("component why x")).endswith("    because of Component default/x: see above\n")
+    graph = await kubectl("component graph")
+    assert "default/bass<br/>Component - missing" in graph
+    await user.delete("Component", "base")
+    await user.until_state("DeletionPending", "base")
+    assert "remove base from" in (await kubectl.root_causes("component why base"))["Component/app"]["advice"]
+
+
+async def test_a_component_that_contains_itself_is_shown_once(user) -> None:
+    kubectl = Commands(user)
+    await user.deploy(yaml.safe_dump(component("app")), deployment("web"))
+    await user.until_status("Processing", "web")
+    assert (await kubectl("aruba tree")).count("Component/app") == 1
+    assert list(await kubectl.root_causes("aruba why app -A")) == ["Deployment/web"]
+
+
+async def test_objects_in_another_cluster_are_not_looked_up_here(cluster, user) -> None:
+    kubectl = Commands(user)
+    add_cluster(cluster)
+    await user.apply(secret("far", value=kubeconfig()))
+    await user.deploy(deployment("web"), kubeConfig=REMOTE)
+    await user.until_status("Processing", "web")
+    found = (await kubectl.root_causes("component why app"))["Deployment/web"]
+    assert (found["cluster"], found["phase"]) == ("http://far.test", "Creating")
+    assert not any("deployments" in path for path in kubectl.requests)
 
 
 async def test_cloud_objects_are_below_their_component_and_lead_to_the_cause() -> None:
-    async with both() as (user, system):
+    async with both_operators() as (user, system):
         kubectl = Commands(user)
-        await user.apply(blueprint("prj-a", *CLOUD), component("prj-a"))
+        await user.apply(blueprint("prj-a", *CLOUD_MANIFESTS), component("prj-a"))
         await system.apply(vpc("net-b", "team"))
         await asyncio.sleep(20)
         assert (await kubectl.root_causes("component why prj-a"))["VPC/net-a"]["reason"] == "TenantMismatch"
@@ -193,8 +176,8 @@ async def test_cloud_objects_are_below_their_component_and_lead_to_the_cause() -
         assert tree["elsewhere"] == {"team": 1}
         async with run_in_background((board := Board(user.client, user.clock)).run()):
             await asyncio.sleep(1)
-            shown = [(row.depth, row.name) for row in board.rows()]
-        assert shown == [(0, "prj-a"), (1, "prj-a"), (2, "net-a"), (2, "net-b")]
+            rows = [(row.depth, row.name) for row in board.rows()]
+        assert rows == [(0, "prj-a"), (1, "prj-a"), (2, "net-a"), (2, "net-b")]
         assert "1 more in team" in await kubectl("aruba tree project/prj-a")
 
         # Scripts that name cloud objects keep their meaning.
@@ -204,9 +187,9 @@ async def test_cloud_objects_are_below_their_component_and_lead_to_the_cause() -
 
 
 async def test_what_cannot_be_read_is_not_taken_for_absent() -> None:
-    async with both() as (user, _):
+    async with both_operators() as (user, _):
         kubectl = Commands(user)
-        await user.apply(blueprint("app", *CLOUD), component("app"))
+        await user.apply(blueprint("app", *CLOUD_MANIFESTS), component("app"))
         await asyncio.sleep(20)
         kubectl.forbidden = ("/components",)
         assert "cannot list Component" in await kubectl("aruba tree")
@@ -225,19 +208,18 @@ async def test_what_cannot_be_read_is_not_taken_for_absent() -> None:
         assert "may have more dependents" in await kubectl("aruba tree")
 
 
-async def test_more_objects_need_no_more_requests() -> None:
-    async with running_user() as user:
-        kubectl, counts = Commands(user), []
-        for size in (5, 25):
-            await user.deploy(*(deployment(f"web-{number}") for number in range(size)))
-            await asyncio.sleep(3)
-            assert len(await kubectl.root_causes("component why app")) == size
-            counts.append(len(kubectl.requests))
-        assert counts[0] == counts[1]
+async def test_more_objects_need_no_more_requests(user) -> None:
+    kubectl, counts = Commands(user), []
+    for size in (5, 25):
+        await user.deploy(*(deployment(f"web-{number}") for number in range(size)))
+        await asyncio.sleep(3)
+        assert len(await kubectl.root_causes("component why app")) == size
+        counts.append(len(kubectl.requests))
+    assert counts[0] == counts[1]
 
 
 async def test_a_deleting_component_shows_its_cause_and_is_undeleted_as_a_whole() -> None:
-    async with both() as (user, system):
+    async with both_operators() as (user, system):
         kubectl = Commands(user)
         await user.apply(blueprint("app", yaml.safe_dump(project()), yaml.safe_dump(vpc())), component("app"))
         await user.until_state("Ready", "app")
@@ -258,27 +240,23 @@ async def test_a_deleting_component_shows_its_cause_and_is_undeleted_as_a_whole(
         assert blocked["advice"][-1]["command"] == text.splitlines()[-1].strip()
 
 
-async def test_why_needs_no_details_from_an_older_operator() -> None:
-    async with running_components() as cluster:
-        user, kubectl = cluster.user(), Commands(cluster.user())
-        await user.deploy_files(chart(hook=hook_job("migrate", "pre-install", takes="failed")))
-        await user.apply(component("user", dependencies=[{"name": "base"}], sourceRef={"blueprint": {"name": "app"}}))
-        await user.apply(component("base", sourceRef={"blueprint": {"name": "app"}}, suspend=True), component("lost"))
-        await asyncio.sleep(5)
-        await user.delete("Component", "base")
-        await asyncio.sleep(5)
-        cluster.net.cut(HOOKS)
-        for name, cause in (("app", "Job/migrate"), ("base", "Component/user"), ("lost", "Blueprint/lost")):
-            path = f"{component_path('default', name)}/status"
-            await user.client.patch(
-                path, json={"status": {"details": None, "waits": None}}, headers=MERGE_PATCH_HEADERS
-            )
-            assert list(await kubectl.root_causes(f"component why {name}")) == [cause]
-        assert await user.message() in " ".join((await kubectl("component why app")).split())
+async def test_why_needs_no_details_from_an_older_operator(cluster, user) -> None:
+    kubectl = Commands(user)
+    await user.deploy_files(chart(hook=hook_job("migrate", "pre-install", takes="failed")))
+    await user.apply(component("user", dependencies=[{"name": "base"}], sourceRef={"blueprint": {"name": "app"}}))
+    await user.apply(component("base", sourceRef={"blueprint": {"name": "app"}}, suspend=True), component("lost"))
+    await asyncio.sleep(5)
+    await user.delete("Component", "base")
+    await asyncio.sleep(5)
+    cluster.net.cut(HOOKS)
+    for name, cause in (("app", "Job/migrate"), ("base", "Component/user"), ("lost", "Blueprint/lost")):
+        await user.set_status("Component", name, details=None, waits=None)
+        assert list(await kubectl.root_causes(f"component why {name}")) == [cause]
+    assert await user.message() in " ".join((await kubectl("component why app")).split())
 
 
 async def test_why_looks_below_an_object_in_all_namespaces_or_says_that_it_cannot() -> None:
-    async with both() as (user, system):
+    async with both_operators() as (user, system):
         kubectl = Commands(user)
         await user.apply(blueprint("app", yaml.safe_dump(project())), component("app"))
         await user.until_state("Ready", "app")
@@ -298,7 +276,7 @@ async def test_why_looks_below_an_object_in_all_namespaces_or_says_that_it_canno
 async def test_no_command_writes_as_a_field_manager_that_flux_takes_over(tmp_path, monkeypatch) -> None:
     """Flux removes the fields of each manager that begins with `kubectl`, as the names of our plugins do."""
     monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
-    async with both() as (user, system):
+    async with both_operators() as (user, system):
         kubectl, managers = Commands(user), set()
 
         async def record(method, request):

@@ -1,4 +1,4 @@
-"""Blueprints whose files fit only as an archive."""
+"""Tests Blueprints whose files fit into etcd only as a compressed archive."""
 
 from __future__ import annotations
 
@@ -20,12 +20,13 @@ from hooks.component.sources.blueprint_archive import GUARD_PATH, STILL_UNPACKIN
 from hooks.component.sources.unpacker import Unpacker
 from tests.support.artifacts import pack
 from tests.support.component.commands import Commands
+from tests.support.component.rollbacks import text_of
 from tests.support.component.running import running_user
 from tests.support.component.user import config_map
 from tests.support.time import LoopClock
 
 LARGE = {"large.txt": b"<" * 250_000}
-"""Takes six times its size in etcd."""
+"""A file that takes six times its size in etcd, because JSON escapes each `<`."""
 
 
 def bundle(text, more=LARGE, secret_paths=()):
@@ -35,29 +36,29 @@ def bundle(text, more=LARGE, secret_paths=()):
     )
 
 
-async def deploy(user, made):
+async def deploy(user, built):
+    """Applies a bundle as the command `deploy` does, and returns the text of the ConfigMap `a`."""
     cluster = ApiClient(user.client, user.clock)
-    sent = await apply_bundle(made, await read_live(made, "default", cluster, False, print), cluster, print)
+    sent = await apply_bundle(built, await read_live(built, "default", cluster, False, print), cluster, print)
     assert (await wait_for_component(sent, cluster, timedelta(seconds=30)))[0] == 0
-    return (await user.live("ConfigMap", "a"))["data"]["text"]
+    return await text_of(user, "a")
 
 
-async def read(spec):
+async def read_files(spec):
     return await blueprints.read_all_files("default", "app", spec, "default", None, Unpacker(LoopClock()), Deadline(0))
 
 
 @pytest.mark.quick
-async def test_files_change_between_both_forms_and_can_be_rolled_back():
-    async with running_user() as user:
-        assert await deploy(user, bundle("small", {})) == "small"
-        large = bundle("large")
-        assert await deploy(user, large) == "large"
-        version = await user.live("BlueprintVersion", f"app--{large.component['digest']}")
-        assert version["spec"]["archive"] == large.blueprint["archive"]
-        assert await deploy(user, bundle("small again", {})) == "small again"
-        assert list((await user.live("Blueprint", "app"))["spec"]) == ["files"]
-        await Commands(user)("component rollback app")
-        assert (await user.live("ConfigMap", "a"))["data"]["text"] == "large"
+async def test_files_change_between_both_forms_and_can_be_rolled_back(user):
+    assert await deploy(user, bundle("small", {})) == "small"
+    large = bundle("large")
+    assert await deploy(user, large) == "large"
+    version = await user.live("BlueprintVersion", f"app--{large.component['digest']}")
+    assert version["spec"]["archive"] == large.blueprint["archive"]
+    assert await deploy(user, bundle("small again", {})) == "small again"
+    assert list((await user.live("Blueprint", "app"))["spec"]) == ["files"]
+    await Commands(user)("component rollback app")
+    assert await text_of(user, "a") == "large"
 
 
 async def test_an_archive_is_unpacked_once_for_all_passes_and_components(monkeypatch):
@@ -71,11 +72,11 @@ async def test_an_archive_is_unpacked_once_for_all_passes_and_components(monkeyp
 
     monkeypatch.setattr(Unpacker, "_run_steps", slowly)
     files = {"a.yaml": b"{apiVersion: v1, kind: ConfigMap, metadata: {name: {{ name }} } }", **LARGE}
-    made = build_bundle("app", PackedFiles("templates", files), {})
-    assert await read(BlueprintSpec(**made.blueprint)) is STILL_UNPACKING
+    built = build_bundle("app", PackedFiles("templates", files), {})
+    assert await read_files(BlueprintSpec(**built.blueprint)) is STILL_UNPACKING
     unpacked.clear()
     async with running_user() as user:
-        blueprint, component = made.objects("default")
+        blueprint, component = built.objects("default")
         components = [component | {"metadata": {"name": name}} for name in "abc"]
         await user.apply(yaml.safe_dump_all([blueprint, *components]))
         await asyncio.sleep(700)
@@ -84,26 +85,24 @@ async def test_an_archive_is_unpacked_once_for_all_passes_and_components(monkeyp
     assert len(unpacked) == 1
 
 
-async def test_a_secret_file_is_not_in_the_archive():
-    made = bundle("from the Secret", secret_paths=["a.yaml"])
-    public = BlueprintSpec(archive=made.blueprint["archive"], files={GUARD_PATH: ""})
-    assert (await read(public)).files == LARGE
-    async with running_user() as user:
-        assert await deploy(user, made) == "from the Secret"
+async def test_a_secret_file_is_not_in_the_archive(user):
+    built = bundle("from the Secret", secret_paths=["a.yaml"])
+    public = BlueprintSpec(archive=built.blueprint["archive"], files={GUARD_PATH: ""})
+    assert (await read_files(public)).files == LARGE
+    assert await deploy(user, built) == "from the Secret"
 
 
-async def test_nothing_is_pruned_if_an_older_crd_has_dropped_the_archive():
-    async with running_user() as user:
-        await deploy(user, bundle("large"))
-        await user.patch("Component", "app", {"spec": {"digest": None}})
-        await user.patch("Blueprint", "app", {"spec": {"archive": None}})
-        await user.until_status("Error", "spec.archive is missing")
-        assert await user.get("ConfigMap", "a")
+async def test_nothing_is_pruned_if_an_older_crd_has_dropped_the_archive(user):
+    await deploy(user, bundle("large"))
+    await user.patch("Component", "app", {"spec": {"digest": None}})
+    await user.patch("Blueprint", "app", {"spec": {"archive": None}})
+    await user.until_status("Error", "spec.archive is missing")
+    assert await user.get("ConfigMap", "a")
 
 
 def test_an_older_operator_refuses_the_files_that_it_sees():
-    seen = dict.fromkeys(bundle("large").blueprint["files"], "spec.files")
-    assert "is not a valid path" in blueprints._check_paths(seen)
+    visible_files = dict.fromkeys(bundle("large").blueprint["files"], "spec.files")
+    assert "is not a valid path" in blueprints._check_paths(visible_files)
 
 
 def test_the_digest_depends_only_on_the_files():
@@ -111,7 +110,7 @@ def test_the_digest_depends_only_on_the_files():
 
 
 @pytest.mark.parametrize(
-    ("archive", "files", "said"),
+    ("archive", "files", "message"),
     [
         (pack({"a": ""}), {}, "needs the empty entry"),
         (pack({"a": ""}), {GUARD_PATH: "", "a": ""}, "'a' is in spec.files and in spec.archive"),
@@ -121,5 +120,5 @@ def test_the_digest_depends_only_on_the_files():
     ],
     ids=lambda value: value if isinstance(value, str) else "",
 )
-async def test_a_wrong_archive_is_refused(archive, files, said):
-    assert said in (await read(BlueprintSpec(files=files, archive=b64encode(archive).decode()))).text
+async def test_a_wrong_archive_is_refused(archive, files, message):
+    assert message in (await read_files(BlueprintSpec(files=files, archive=b64encode(archive).decode()))).text

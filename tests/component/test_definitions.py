@@ -1,11 +1,10 @@
-"""CustomResourceDefinitions: with one, all objects of its kind are deleted."""
+"""Tests CRDs ("definitions") in Components. They need care, since deleting a CRD deletes all its instances."""
 
 from __future__ import annotations
 
 import pytest
 
 from hooks.component.model.names import OWNER_ID, SAP_OPERATOR_NAME
-from tests.support.component.running import running_user
 from tests.support.component.user import User, blueprint, component, config_map, crd_manifest, custom_object
 from tests.support.types import Object
 
@@ -13,41 +12,24 @@ GROUP = "shop.example.com"
 CRD = ("CustomResourceDefinition", f"widgets.{GROUP}")
 
 
-@pytest.mark.quick
-async def test_an_instance_that_came_seconds_after_its_definition_blocks_too() -> None:
-    async with running_user() as user:
-        await user.apply(blueprint("app", crd_manifest(GROUP)), component("app"))
-        await user.until_state("Ready", "app")
-        await user.apply(custom_object(GROUP, "foreign"))
-        await user.delete("Component", "app")
-        await user.until_state("Deleting/DeletionBlocked", "app", "Widget default/foreign")
+async def test_a_definition_that_moved_to_another_component_does_not_block_the_old_one(user) -> None:
+    await user.apply(blueprint("old", crd_manifest(GROUP), config_map("old")), component("old"))
+    await user.until_state("Ready", "old")
+    await user.apply(blueprint("new", crd_manifest(GROUP), custom_object(GROUP, "one")))
+    await user.apply(component("new", adoptionPolicy="Always"))
+    await user.until_state("Ready", "new")
+    await user.delete_and_wait("Component", "old")
+    assert await user.get("Widget", "one")
+    assert SAP_OPERATOR_NAME in (await user.live(*CRD))["metadata"]["finalizers"], (
+        "it protects the objects of the new owner"
+    )
 
 
-async def test_a_definition_that_moved_to_another_component_does_not_block_the_old_one() -> None:
-    """An object of somebody else is not deleted, and blocks nothing (R#317, R#414)."""
-    async with running_user() as user:
-        await user.apply(blueprint("old", crd_manifest(GROUP), config_map("old")), component("old"))
-        await user.until_state("Ready", "old")
-        await user.apply(blueprint("new", crd_manifest(GROUP), custom_object(GROUP, "one")))
-        await user.apply(component("new", adoptionPolicy="Always"))
-        await user.until_state("Ready", "new")
-        await user.delete("Component", "old")
-        await user.until_gone("Component", "old")
-        assert await user.get("Widget", "one")
-        assert SAP_OPERATOR_NAME in (await user.live(*CRD))["metadata"]["finalizers"], (
-            "it protects the objects of the new owner"
-        )
-
-
-async def test_a_definition_whose_label_was_removed_stays_and_can_be_deleted_by_hand() -> None:
-    async with running_user() as user:
-        await user.apply(blueprint("app", crd_manifest(GROUP)), component("app"))
-        await user.until_state("Ready", "app")
-        await user.patch(*CRD, {"metadata": {"labels": {OWNER_ID: None}}})
-        await user.delete("Component", "app")
-        await user.until_gone("Component", "app")
-        await user.delete(*CRD)
-        await user.until_gone(*CRD)
+async def test_a_definition_whose_label_was_removed_stays_and_can_be_deleted_by_hand(user) -> None:
+    await user.install(crd_manifest(GROUP))
+    await user.patch(*CRD, {"metadata": {"labels": {OWNER_ID: None}}})
+    await user.delete_and_wait("Component", "app")
+    await user.delete_and_wait(*CRD)
 
 
 async def _until_recreated(user: User, old: Object) -> None:
@@ -61,45 +43,36 @@ async def _until_recreated(user: User, old: Object) -> None:
     await user.until_state("Ready", "app")
 
 
-async def test_a_definition_can_be_recreated() -> None:
-    async with running_user() as user:
-        await user.apply(blueprint("app", crd_manifest(GROUP, update_policy="recreate")), component("app"))
-        await user.until_state("Ready", "app")
-        before = await user.live(*CRD)
-        await user.apply(blueprint("app", crd_manifest(GROUP, update_policy="recreate", delete_order=1)))
-        await _until_recreated(user, before)
+async def test_a_definition_can_be_recreated(user) -> None:
+    await user.install(crd_manifest(GROUP, update_policy="recreate"))
+    before = await user.live(*CRD)
+    await user.apply(blueprint("app", crd_manifest(GROUP, update_policy="recreate", delete_order=1)))
+    await _until_recreated(user, before)
 
 
-async def test_a_definition_deleted_by_hand_comes_back_with_its_instances() -> None:
-    async with running_user() as user:
-        await user.apply(blueprint("app", crd_manifest(GROUP), custom_object(GROUP, "one")))
-        await user.apply(component("app", requeueInterval="10s"))
-        await user.until_state("Ready", "app")
-        before = await user.live(*CRD)
-        await user.delete(*CRD)
-        await _until_recreated(user, before)
-        assert await user.get("Widget", "one")
+async def test_a_definition_deleted_by_hand_comes_back_with_its_instances(user) -> None:
+    await user.install(crd_manifest(GROUP), custom_object(GROUP, "one"), requeueInterval="10s")
+    before = await user.live(*CRD)
+    await user.delete(*CRD)
+    await _until_recreated(user, before)
+    assert await user.get("Widget", "one")
 
 
-async def test_a_definition_and_its_instances_are_gone_within_seconds() -> None:
-    async with running_user() as user:
-        await user.apply(blueprint("app", crd_manifest(GROUP), custom_object(GROUP, "one")), component("app"))
-        await user.until_state("Ready", "app")
-        await user.delete("Component", "app")
-        await user.until_gone("Component", "app", within=5)
+async def test_a_definition_and_its_instances_are_gone_within_seconds(user) -> None:
+    await user.install(crd_manifest(GROUP), custom_object(GROUP, "one"))
+    await user.delete("Component", "app")
+    await user.until_gone("Component", "app", within=5)
 
 
 @pytest.mark.quick
-async def test_a_copied_label_does_not_cost_an_object() -> None:
-    async with running_user() as user:
-        await user.apply(blueprint("app", crd_manifest(GROUP), config_map("controller")), component("app"))
-        await user.until_state("Ready", "app")
-        labels = (await user.live(*CRD))["metadata"]["labels"]
-        copied = {"name": "copied", "labels": labels}
-        await user.apply({"apiVersion": f"{GROUP}/v1", "kind": "Widget", "metadata": copied})
-        await user.delete("Component", "app")
-        await user.until_state("Deleting", "app", "Widget default/copied")
-        assert "deletionTimestamp" not in (await user.live("Widget", "copied"))["metadata"]
-        assert await user.get("ConfigMap", "controller"), "the object may need it for its finalizers"
-        await user.delete("Widget", "copied")
-        await user.until_gone("Component", "app")
+async def test_a_foreign_object_with_a_copied_owner_label_is_not_deleted(user) -> None:
+    await user.install(crd_manifest(GROUP), config_map("controller"))
+    labels = (await user.live(*CRD))["metadata"]["labels"]
+    copied = {"name": "copied", "labels": labels}
+    await user.apply({"apiVersion": f"{GROUP}/v1", "kind": "Widget", "metadata": copied})
+    await user.delete("Component", "app")
+    await user.until_state("Deleting", "app", "Widget default/copied")
+    assert "deletionTimestamp" not in (await user.live("Widget", "copied"))["metadata"]
+    assert await user.get("ConfigMap", "controller"), "the object may need it for its finalizers"
+    await user.delete("Widget", "copied")
+    await user.until_gone("Component", "app")

@@ -1,4 +1,4 @@
-"""`deploy` and `remove` with a Git repository. The tests play Flux's source controller."""
+"""Tests `deploy` and `remove` with a Git repository and a fake of Flux's source controller."""
 
 from __future__ import annotations
 
@@ -9,7 +9,8 @@ from hooks.cli.deploy.apply import FETCH_REQUEST
 from tests.support.artifacts import ArtifactServer, FakeSourceController, Repository, pack
 from tests.support.component.commands import Commands
 from tests.support.component.deploying import deploy, deploy_git, manifests
-from tests.support.component.running import running_components, running_user
+from tests.support.component.rollbacks import text_of
+from tests.support.component.running import running_components
 from tests.support.component.user import component, config_map, crd_manifest
 
 URL, SOURCE = "https://git.test/app.git", Repository("app")
@@ -20,7 +21,7 @@ KUSTOMIZATION = """
 
 
 @asynccontextmanager
-async def with_flux():
+async def fetching_flux():
     """Yields a Flux that takes five seconds for each request to fetch."""
     async with running_components() as cluster:
         user = cluster.user()
@@ -44,27 +45,23 @@ async def with_flux():
             task.cancel()
 
 
-async def text(user):
-    return (await user.live("ConfigMap", "a"))["data"]["text"]
-
-
 async def test_each_run_waits_for_the_files_that_flux_fetches_for_it(capsys):
-    async with with_flux() as flux:
+    async with fetching_flux() as flux:
         user = flux.user
         assert await deploy_git(user, URL, "--branch", "main", "--path", "prod", "--git-secret", "login") == 0
-        assert await text(user) == "{{ one }}"
+        assert await text_of(user) == "{{ one }}"
         await flux.release(SOURCE, "v2", pack({"prod/a.yaml": config_map("a", text="two")}))
         assert await deploy_git(user, URL, "--branch", "main", "--path", "prod") == 0
-        assert await text(user) == "two"
+        assert await text_of(user) == "two"
         assert (await user.live("GitRepository", "app"))["spec"]["secretRef"] == {"name": "login"}
         assert await deploy_git(user, "https://other.test/app", "--tag", "v9", "--path", "prod") == 1
         assert "Flux cannot fetch GitRepository default/app" in capsys.readouterr().err
         spec = (await user.live("GitRepository", "app"))["spec"]
-        assert (spec["ref"], "secretRef" in spec, await text(user)) == ({"tag": "v9"}, False, "two")
+        assert (spec["ref"], "secretRef" in spec, await text_of(user)) == ({"tag": "v9"}, False, "two")
 
 
 async def test_a_component_changes_its_source_and_remove_deletes_both_unless_flux_needs_one():
-    async with with_flux() as flux:
+    async with fetching_flux() as flux:
         user = flux.user
         assert await deploy(user, manifests(config_map("a"))) == 0
         uid = (await user.live("ConfigMap", "a"))["metadata"]["uid"]
@@ -80,17 +77,16 @@ async def test_a_component_changes_its_source_and_remove_deletes_both_unless_flu
 
 
 async def test_a_source_of_somebody_else_is_not_replaced(capsys):
-    async with with_flux() as flux:
+    async with fetching_flux() as flux:
         await flux.select(SOURCE)
         await flux.user.apply(component("app", sourceRef=SOURCE.ref, path="prod", skipTemplates=True))
         assert await deploy_git(flux.user, URL, "--tag", "v1") == 1
         assert await deploy(flux.user, manifests(config_map("b"))) == 1
-        said = capsys.readouterr().err
-        assert ("was not created by this command" in said, "a source other than" in said) == (True, True)
+        printed = capsys.readouterr().err
+        assert ("was not created by this command" in printed, "a source other than" in printed) == (True, True)
 
 
-async def test_without_flux_nothing_is_written(capsys):
-    async with running_user() as user:
-        assert await deploy_git(user, URL, "--tag", "v1") == 1
-        assert "needs Flux's source controller" in capsys.readouterr().err
-        assert await user.get("Component", "app") is None
+async def test_without_flux_nothing_is_written(user, capsys):
+    assert await deploy_git(user, URL, "--tag", "v1") == 1
+    assert "needs Flux's source controller" in capsys.readouterr().err
+    assert await user.get("Component", "app") is None

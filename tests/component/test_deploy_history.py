@@ -3,69 +3,61 @@
 from __future__ import annotations
 
 import pytest
-from starlette.responses import JSONResponse
 
 from hooks.cli.deploy.bundle import PackedFiles
 from tests.support.component.app import deployment
 from tests.support.component.commands import Commands
 from tests.support.component.deploying import deploy, manifests
-from tests.support.component.running import KUBE_FOR_HOOKS, running_components, running_user
+from tests.support.component.faults import refuse
+from tests.support.component.running import running_user
+from tests.support.component.runs import with_helm_annotations
 from tests.support.component.user import config_map
+from tests.support.rendering import chart
 
 FILES = manifests(config_map("a"))
 
 
-async def rollback(user):
+async def rollback_spec(user):
     return (await user.live("Component", "app"))["spec"].get("rollback")
 
 
-@pytest.mark.quick
-async def test_a_stuck_upgrade_is_not_rolled_back_by_itself_but_can_be():
-    async with running_user() as user:
-        assert await deploy(user, FILES, "--ready-within", "5s") == 0
-        assert await deploy(user, manifests(deployment("web"))) == 1
-        await user.clock.sleep(120)
-        assert await user.get("Deployment", "web")
-        await Commands(user)("component rollback app")
-        assert await user.get("Deployment", "web") is None
+async def test_a_stuck_upgrade_is_not_rolled_back_by_itself_but_can_be(user):
+    assert await deploy(user, FILES, "--ready-within", "5s") == 0
+    assert await deploy(user, manifests(deployment("web"))) == 1
+    await user.clock.sleep(120)
+    assert await user.get("Deployment", "web")
+    await Commands(user)("component rollback app")
+    assert await user.get("Deployment", "web") is None
 
 
-async def test_only_options_change_the_history_of_an_existing_component():
-    async with running_user() as user:
-        for words, expected in (
-            ("", {"history": 5, "automatic": False}),
-            ("--history 3", {"history": 3}),
-            ("", {"history": 3}),
-            ("--no-auto-rollback", {"history": 3, "automatic": False}),
-            ("--history 4", {"history": 4, "automatic": False}),
-            ("--history 0", None),
-            ("", None),
-            ("--auto-rollback", {"history": 5, "automatic": True}),
-        ):
-            assert await deploy(user, FILES, *words.split()) == 0
-            assert await rollback(user) == expected, words
+async def test_only_options_change_the_history_of_an_existing_component(user):
+    for flags, expected in (
+        ("", {"history": 5, "automatic": False}),
+        ("--history 3", {"history": 3}),
+        ("", {"history": 3}),
+        ("--no-auto-rollback", {"history": 3, "automatic": False}),
+        ("--history 4", {"history": 4, "automatic": False}),
+        ("--history 0", None),
+        ("", None),
+        ("--auto-rollback", {"history": 5, "automatic": True}),
+    ):
+        assert await deploy(user, FILES, *flags.split()) == 0
+        assert await rollback_spec(user) == expected, flags
 
 
-async def test_an_operator_that_may_not_store_the_history_still_deploys(capsys):
-    async with running_components() as cluster:
-
-        async def app(scope, receive, reply):
-            stores = scope["method"] == "POST" and scope["path"].endswith("/default/secrets")
-            await (JSONResponse({"message": "forbidden"}, 403) if stores else cluster.api.app)(scope, receive, reply)
-
-        cluster.net.hosts[KUBE_FOR_HOOKS] = app
-        assert await deploy(cluster.user(), FILES) == 0
-        out, err = capsys.readouterr()
-        assert ("cannot be stored for a rollback" in out, "add --history 0" in err) == (True, True)
-        assert await deploy(cluster.user(), FILES, "--history", "0") == 0
-        assert "stored" not in "".join(capsys.readouterr())
+async def test_an_operator_that_may_not_store_the_history_still_deploys(cluster, user, capsys):
+    refuse(cluster, "POST", "/default/secrets$")
+    assert await deploy(user, FILES) == 0
+    out, err = capsys.readouterr()
+    assert ("cannot be stored for a rollback" in out, "add --history 0" in err) == (True, True)
+    assert await deploy(user, FILES, "--history", "0") == 0
+    assert "stored" not in "".join(capsys.readouterr())
 
 
 @pytest.mark.parametrize(("hook", "noted"), [("test", True), ("post-install", False)])
 async def test_a_chart_with_tests_gets_a_note(hook, noted, capsys):
-    template = f'{{apiVersion: v1, kind: ConfigMap, metadata: {{name: a, annotations: {{"helm.sh/hook": {hook}}}}}}}'
-    files = {"Chart.yaml": "{apiVersion: v2, name: a, version: 1.0.0}", "templates/b.yaml": config_map("b")}
-    chart = {name: text.encode() for name, text in (files | {"templates/a.yaml": template}).items()}
+    files = chart(a=with_helm_annotations(config_map("a"), hook=hook), b=config_map("b"))
+    encoded = {name: text.encode() for name, text in files.items()}
     async with running_user() as user:
-        assert await deploy(user, PackedFiles("a chart", chart)) == 0
+        assert await deploy(user, PackedFiles("a chart", encoded)) == 0
     assert ("kubectl component test app -n default" in capsys.readouterr().err) is noted

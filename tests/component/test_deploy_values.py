@@ -6,19 +6,14 @@ import pytest
 import yaml
 
 from hooks.cli.deploy.bundle import PackedFiles
-from tests.component.test_deploy_git import SOURCE, URL, with_flux
+from tests.component.test_deploy_git import SOURCE, URL, fetching_flux
 from tests.support.artifacts import pack
 from tests.support.component.deploying import deploy, deploy_git
-from tests.support.component.running import running_user
+from tests.support.component.rollbacks import claim
+from tests.support.component.upgrades import PVC
 from tests.support.component.user import config_map, crd_manifest, custom_object
 
-PVC = "PersistentVolumeClaim"
-CLAIM = """
-apiVersion: v1
-kind: PersistentVolumeClaim
-metadata: {name: data}
-spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
-"""
+CLAIM = claim("data")
 STATEFUL_SET = """
 apiVersion: apps/v1
 kind: StatefulSet
@@ -35,6 +30,7 @@ WITH_DISK = "--set", "disk.enabled=true,disk.size=1,text=a"
 
 
 def chart(enabled: str = "false", optional: str = CLAIM, other: str = config_map("a")) -> PackedFiles:
+    """Returns a chart that has the manifest `optional` only if the value `disk.enabled` is true."""
     files = {
         "Chart.yaml": "{apiVersion: v2, name: app, version: 1.0.0}",
         "values.yaml": f"disk: {{enabled: {enabled}}}",
@@ -44,7 +40,7 @@ def chart(enabled: str = "false", optional: str = CLAIM, other: str = config_map
     return PackedFiles("a chart", {name: text.encode() for name, text in files.items()})
 
 
-async def stored(user):
+async def stored_specs(user):
     return [(await user.live(kind, "app"))["spec"] for kind in ("Component", "Blueprint")]
 
 
@@ -53,67 +49,59 @@ async def has_claim(user):
     return bool(live) and "deletionTimestamp" not in live["metadata"]
 
 
-@pytest.mark.parametrize("words", ["--timeout 0s", "--set disk.size=2,text=a", "--reuse-values --reset-values"])
-async def test_a_run_without_some_earlier_values_writes_nothing_if_it_would_delete_data(words, capsys):
-    async with running_user() as user:
-        assert await deploy(user, chart(), *WITH_DISK) == 0
-        before = await stored(user)
-        assert await deploy(user, chart(other=config_map("b")), *words.split()) == 1
-        said = capsys.readouterr().err
-        assert ("not in this run: disk" in said, f"would be lost with {PVC} default/data" in said) == (True, True)
-        assert await stored(user) == before
+@pytest.mark.parametrize("flags", ["--timeout 0s", "--set disk.size=2,text=a", "--reuse-values --reset-values"])
+async def test_a_run_without_some_earlier_values_writes_nothing_if_it_would_delete_data(user, flags, capsys):
+    assert await deploy(user, chart(), *WITH_DISK) == 0
+    before = await stored_specs(user)
+    assert await deploy(user, chart(other=config_map("b")), *flags.split()) == 1
+    printed = capsys.readouterr().err
+    assert ("not in this run: disk" in printed, f"would be lost with {PVC} default/data" in printed) == (True, True)
+    assert await stored_specs(user) == before
 
 
-async def test_values_may_be_dropped_if_no_data_is_lost_and_a_value_may_remove_data():
-    async with running_user() as user:
-        await deploy(user, chart(), *WITH_DISK)
-        assert await deploy(user, chart(), "--set", "disk.enabled=true") == 0
-        assert (await has_claim(user), (await user.live("Component", "app"))["metadata"].get("annotations")) == (
-            True,
-            None,
-        )
-        assert (await deploy(user, chart(), "--set", "disk.enabled=false"), await has_claim(user)) == (0, False)
+async def test_values_may_be_dropped_if_no_data_is_lost_and_a_value_may_remove_data(user):
+    await deploy(user, chart(), *WITH_DISK)
+    assert await deploy(user, chart(), "--set", "disk.enabled=true") == 0
+    assert await has_claim(user)
+    assert (await user.live("Component", "app"))["metadata"].get("annotations") is None
+    assert (await deploy(user, chart(), "--set", "disk.enabled=false"), await has_claim(user)) == (0, False)
 
 
-async def test_reused_values_are_merged_and_a_new_default_deletes_no_data(capsysbinary):
-    async with running_user() as user:
-        assert await deploy(user, chart("true"), "--reuse-values", "--set", "a.b=1,a.c=1,d={1,2},e=1") == 0
-        words, merged = ("--reuse-values", "--set", "a.b=2,d[0]=3,e=null"), {"a": {"b": 2, "c": 1}, "d": [3]}
-        capsysbinary.readouterr()
-        assert await deploy(user, chart("true"), *words, "-o", "yaml") == 0
-        assert list(yaml.safe_load_all(capsysbinary.readouterr().out))[1]["spec"]["values"] == merged
-        assert await deploy(user, chart("true"), *words) == 0
-        assert (await stored(user))[0]["values"] == merged
-        assert (await deploy(user, chart("false"), "--reuse-values"), await has_claim(user)) == (1, True)
+async def test_reused_values_are_merged_and_a_new_default_deletes_no_data(user, capsysbinary):
+    assert await deploy(user, chart("true"), "--reuse-values", "--set", "a.b=1,a.c=1,d={1,2},e=1") == 0
+    flags, merged = ("--reuse-values", "--set", "a.b=2,d[0]=3,e=null"), {"a": {"b": 2, "c": 1}, "d": [3]}
+    capsysbinary.readouterr()
+    assert await deploy(user, chart("true"), *flags, "-o", "yaml") == 0
+    assert list(yaml.safe_load_all(capsysbinary.readouterr().out))[1]["spec"]["values"] == merged
+    assert await deploy(user, chart("true"), *flags) == 0
+    assert (await stored_specs(user))[0]["values"] == merged
+    assert (await deploy(user, chart("false"), "--reuse-values"), await has_claim(user)) == (1, True)
 
 
-async def test_fewer_replicas_count_if_their_volumes_are_deleted():
-    async with running_user() as user:
-        assert await deploy(user, chart(other=STATEFUL_SET), "--set", "replicas=2") == 0
-        assert await deploy(user, chart(other=STATEFUL_SET)) == 1
-        assert (await user.live("StatefulSet", "db"))["spec"]["replicas"] == 2
+async def test_fewer_replicas_count_if_their_volumes_are_deleted(user):
+    assert await deploy(user, chart(other=STATEFUL_SET), "--set", "replicas=2") == 0
+    assert await deploy(user, chart(other=STATEFUL_SET)) == 1
+    assert (await user.live("StatefulSet", "db"))["spec"]["replicas"] == 2
 
 
-async def test_an_object_counts_if_it_owns_a_claim():
-    async with running_user() as user:
-        await user.install_crd(crd_manifest("db.example", "Database"))
-        database = chart(optional=custom_object("db.example", "db", "Database"))
-        assert await deploy(user, database, *WITH_DISK) == 0
-        owner = {"apiVersion": "db.example/v1", "kind": "Database", "name": "db"}
-        owner["uid"] = (await user.live("Database", "db"))["metadata"]["uid"]
-        await user.apply(yaml.safe_load(CLAIM) | {"metadata": {"name": "data", "ownerReferences": [owner]}})
-        assert (await deploy(user, database), await has_claim(user)) == (1, True)
+async def test_an_object_counts_if_it_owns_a_claim(user):
+    await user.install_crd(crd_manifest("db.example", "Database"))
+    database = chart(optional=custom_object("db.example", "db", "Database"))
+    assert await deploy(user, database, *WITH_DISK) == 0
+    owner = {"apiVersion": "db.example/v1", "kind": "Database", "name": "db"}
+    owner["uid"] = (await user.live("Database", "db"))["metadata"]["uid"]
+    await user.apply(yaml.safe_load(CLAIM) | {"metadata": {"name": "data", "ownerReferences": [owner]}})
+    assert (await deploy(user, database), await has_claim(user)) == (1, True)
 
 
-async def test_a_run_that_cannot_be_rendered_does_not_let_the_next_run_delete_data():
-    async with running_user() as user:
-        await deploy(user, chart(), *WITH_DISK)
-        assert await deploy(user, chart(other='{{ fail "on purpose" }}')) == 1
-        assert (await deploy(user, chart()), await has_claim(user)) == (0, True)
+async def test_a_run_that_cannot_be_rendered_does_not_let_the_next_run_delete_data(user):
+    await deploy(user, chart(), *WITH_DISK)
+    assert await deploy(user, chart(other='{{ fail "on purpose" }}')) == 1
+    assert (await deploy(user, chart()), await has_claim(user)) == (0, True)
 
 
 async def test_with_git_the_operator_waits_for_a_confirmation(capsys):
-    async with with_flux() as flux:
+    async with fetching_flux() as flux:
         await flux.release(SOURCE, "v2", pack(dict(chart().files)))
         assert await deploy_git(flux.user, URL, "--tag", "v2", *WITH_DISK) == 0
         assert (await deploy_git(flux.user, URL, "--tag", "v2"), await has_claim(flux.user)) == (0, True)
@@ -121,8 +109,7 @@ async def test_with_git_the_operator_waits_for_a_confirmation(capsys):
         assert ("prune: confirm-data" in printed.err, "kubectl annotate" in printed.out) == (True, True)
 
 
-async def test_the_namespace_is_created_on_request():
-    async with running_user() as user:
-        assert await deploy(user, chart(), "-n", "new") == 1
-        assert await deploy(user, chart(), "-n", "new", "--create-namespace") == 0
-        assert await deploy(user, chart(), "--create-namespace") == 0
+async def test_the_namespace_is_created_on_request(user):
+    assert await deploy(user, chart(), "-n", "new") == 1
+    assert await deploy(user, chart(), "-n", "new", "--create-namespace") == 0
+    assert await deploy(user, chart(), "--create-namespace") == 0

@@ -9,7 +9,6 @@ import pytest
 from hooks.component.model.names import CONFIRM
 from tests.support.component.app import confirm
 from tests.support.component.plans import plan
-from tests.support.component.running import running_user
 from tests.support.component.user import blueprint, component, config_map, crd_manifest
 from tests.support.rendering import build_render_job, chart, in_folder, run_render_job
 
@@ -50,44 +49,37 @@ def test_templates_that_are_switched_off_are_not_blank(name: str) -> None:
 
 
 @pytest.mark.quick
-async def test_an_emptied_source_needs_a_confirmation_each_time() -> None:
-    async with running_user() as user:
-        for _ in range(2):
-            await user.deploy(config_map("data"))
-            await user.until_status("Ready", "(1)")
-            shown = await plan(user, blueprint("app", ""))
-            await user.set_manifests("")
-            message = await user.until_status("Error", "The source has no manifest, so ConfigMap default/data would")
-            assert (shown.code, shown.changes, shown.says(message)) == (1, [], True)
-            await user.clock.sleep(60)
-            assert await user.get("ConfigMap", "data")
-            assert re.search(rf"{CONFIRM}=empty:\w{{12}}`$", message)
-            await confirm(user, message)
-            await user.until_status("Ready", "no objects")
-            assert await user.get("ConfigMap", "data") is None
-
-
-async def test_a_chart_that_has_only_its_definitions_left() -> None:
-    definitions = {"crds/a.yaml": crd_manifest("a.example")}
-    async with running_user() as user:
-        await user.deploy_files(chart(a=config_map("data")) | definitions)
-        await user.until_ready()
-        await user.deploy_files(chart() | definitions)
-        await user.until_status("Error", "has no manifest, so ConfigMap default/data would")
-
-
-async def test_a_path_without_manifests() -> None:
-    files = {"app/a.yaml": config_map("data"), "docs/README.md": "Hello"}
-    async with running_user() as user:
-        await user.deploy_files(files, path="app")
-        await user.until_ready()
-        await user.deploy_files(files, path="docs")
-        await user.until_status("Error", 'path "docs" of the source has no manifest')
-
-
-async def test_values_may_switch_a_whole_chart_off() -> None:
-    async with running_user() as user:
-        await user.deploy_files(chart(a=OPTIONAL), values={"on": True})
-        await user.until_ready()
-        await user.apply(component("app", values={"on": False}))
+async def test_an_emptied_source_needs_a_confirmation_each_time(user) -> None:
+    for _ in range(2):
+        await user.deploy(config_map("data"))
+        await user.until_status("Ready", "(1)")
+        output = await plan(user, blueprint("app", ""))
+        await user.set_manifests("")
+        message = await user.until_status("Error", "The source has no manifest, so ConfigMap default/data would")
+        assert (output.code, output.changes, output.says(message)) == (1, [], True)
+        await user.clock.sleep(60)
+        assert await user.get("ConfigMap", "data")
+        assert re.search(rf"{CONFIRM}=empty:\w{{12}}`$", message)
+        await confirm(user, message)
         await user.until_status("Ready", "no objects")
+        assert await user.get("ConfigMap", "data") is None
+
+
+async def test_a_chart_with_only_crds_left_needs_a_confirmation(user) -> None:
+    definitions = {"crds/a.yaml": crd_manifest("a.example")}
+    await user.install_files(chart(a=config_map("data")) | definitions)
+    await user.deploy_files(chart() | definitions)
+    await user.until_status("Error", "has no manifest, so ConfigMap default/data would")
+
+
+async def test_a_path_without_manifests_needs_a_confirmation(user) -> None:
+    files = {"app/a.yaml": config_map("data"), "docs/README.md": "Hello"}
+    await user.install_files(files, path="app")
+    await user.deploy_files(files, path="docs")
+    await user.until_status("Error", 'path "docs" of the source has no manifest')
+
+
+async def test_values_may_switch_a_whole_chart_off(user) -> None:
+    await user.install_files(chart(a=OPTIONAL), values={"on": True})
+    await user.apply(component("app", values={"on": False}))
+    await user.until_status("Ready", "no objects")

@@ -1,4 +1,4 @@
-"""Both operators in one cluster: a Component with cloud resources and an application."""
+"""Tests both operators in one cluster, with a Component that has cloud resources and an application."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 
 from hooks.cli.demo.both import MANIFESTS, RESOURCE_COUNT
-from tests.support.checks import assert_no_leftovers, assert_no_rejected_writes
+from tests.support.checks import assert_no_leftovers, rejected_writes
 from tests.support.component.running import running_components
 from tests.support.component.user import User
 from tests.support.system import System, running_system
@@ -18,16 +18,17 @@ USES = {
     **dict.fromkeys(("SecurityGroup", "Subnet"), ("VPC",)),
     **dict.fromkeys(("VPC", "BlockStorage", "ElasticIP", "KeyPair"), ("Project",)),
 }
+"""For each kind, the kinds that must be deleted after it."""
 
 
 @asynccontextmanager
-async def both() -> AsyncIterator[tuple[User, System]]:
+async def both_operators() -> AsyncIterator[tuple[User, System]]:
     async with running_components() as cluster, running_system(kubernetes=cluster.api) as system:
         yield cluster.user(), system
 
 
-async def test_it_is_ready_only_when_the_cloud_is() -> None:
-    async with both() as (user, system):
+async def test_a_component_is_ready_after_its_cloud_resources_and_deletes_them_in_order_after_the_application() -> None:
+    async with both_operators() as (user, system):
         await system.inject_faults(
             {"match": {"method": "POST", "path": "cloudServers"}, "times": 1, "then": {"status": 503}}
         )
@@ -48,11 +49,6 @@ async def test_it_is_ready_only_when_the_cloud_is() -> None:
         (container,) = (await user.live("Deployment", "shop"))["spec"]["template"]["spec"]["containers"]
         assert container["env"][0]["value"] == (await system.status("ElasticIP", "shop"))["address"]
 
-
-async def test_its_deletion_empties_the_cloud_in_order_after_the_application_is_gone() -> None:
-    async with both() as (user, system):
-        await user.apply(MANIFESTS.read_text())
-        await user.until_state("Ready", "shop")
         await user.patch("Deployment", "shop", {"metadata": {"finalizers": ["example.com/slow"]}})
         await user.delete("Component", "shop")
         await asyncio.sleep(5)
@@ -61,7 +57,7 @@ async def test_its_deletion_empties_the_cloud_in_order_after_the_application_is_
         await user.until_gone("Component", "shop")
 
         await assert_no_leftovers(system)
-        await assert_no_rejected_writes(system)
+        assert [call["status"] for call in await rejected_writes(system)] == [503], "only the injected fault"
         kinds = {row["id"]: row["kind"] for row in await system.resources(everything=True)}
         order = [kinds[call["path"].rpartition("/")[2]] for call in await system.calls(method="DELETE")]
         assert len(order) == len(kinds) == RESOURCE_COUNT

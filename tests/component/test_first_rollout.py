@@ -11,10 +11,10 @@ from tests.support.component.running import running_components
 from tests.support.component.user import blueprint, component, config_map
 from tests.support.types import Object
 
-TABLE = "application/json;as=Table;v=v1;g=meta.k8s.io,application/json"
+ACCEPT_TABLE = "application/json;as=Table;v=v1;g=meta.k8s.io,application/json"
 
 
-def _told(component: Object) -> tuple[str, str]:
+def state_and_reason(component: Object) -> tuple[str, str]:
     """Returns the state of a Component and the reason of its condition."""
     status = component["status"]
     return status.get("state", ""), next((each["reason"] for each in status.get("conditions", ())), "")
@@ -22,12 +22,11 @@ def _told(component: Object) -> tuple[str, str]:
 
 @pytest.mark.component_scenario(4)
 async def test_the_first_status_is_not_ready() -> None:
-    async with running_components() as cluster, recording_components(cluster.client) as seen:
+    async with running_components() as cluster, recording_components(cluster.client) as versions:
         user = cluster.user()
-        await user.deploy(config_map("hello"))
-        await user.until_ready()
-        assert seen[0]["status"] == {"observedGeneration": -1}
-        assert list(dict.fromkeys(map(_told, seen))) == [
+        await user.install(config_map("hello"))
+        assert versions[0]["status"] == {"observedGeneration": -1}
+        assert list(dict.fromkeys(map(state_and_reason, versions))) == [
             ("", ""),
             ("Processing", "Processing"),
             ("Ready", "Ready"),
@@ -35,69 +34,53 @@ async def test_the_first_status_is_not_ready() -> None:
 
 
 @pytest.mark.component_scenario(6)
-async def test_kubectl_shows_the_state() -> None:
-    async with running_components() as cluster:
-        user = cluster.user()
-        await user.deploy(config_map("hello"))
-        await user.until_ready()
-        table = (await cluster.client.get(COMPONENTS, headers={"Accept": TABLE})).json()
-        columns = [column["name"] for column in table["columnDefinitions"]]
-        assert columns == ["Name", "State", "Reason", "Age", "Message"]
-        assert table["rows"][0]["cells"][4].startswith("All objects are ready")
-        assert table["rows"][0]["cells"][:3] == ["app", "Ready", "Ready"]
+async def test_kubectl_shows_the_state(cluster, user) -> None:
+    await user.install(config_map("hello"))
+    table = (await cluster.client.get(COMPONENTS, headers={"Accept": ACCEPT_TABLE})).json()
+    columns = [column["name"] for column in table["columnDefinitions"]]
+    assert columns == ["Name", "State", "Reason", "Age", "Message"]
+    assert table["rows"][0]["cells"][4].startswith("All objects are ready")
+    assert table["rows"][0]["cells"][:3] == ["app", "Ready", "Ready"]
 
 
 @pytest.mark.component_scenario(8)
-async def test_a_pass_without_news_writes_nothing() -> None:
-    async with running_components() as cluster:
-        user = cluster.user()
-        await user.deploy(config_map("hello"), config_map("world"), requeueInterval="1m")
-        await user.until_ready()
-        before = await user.live("Component", "app")
-        cluster.requests.clear()
-        await asyncio.sleep(600)
-        assert cluster.requests.count(("GET", f"{COMPONENTS}/app")) >= 9
-        assert {method for method, _ in cluster.requests} == {"GET"}
-        assert await user.live("Component", "app") == before
+async def test_a_pass_without_changes_writes_nothing(cluster, user) -> None:
+    await user.install(config_map("hello"), config_map("world"), requeueInterval="1m")
+    before = await user.live("Component", "app")
+    cluster.requests.clear()
+    await asyncio.sleep(600)
+    assert cluster.requests.count(("GET", f"{COMPONENTS}/app")) >= 9
+    assert {method for method, _ in cluster.requests} == {"GET"}
+    assert await user.live("Component", "app") == before
 
 
 @pytest.mark.component_scenario(9)
 async def test_the_finalizer_is_there_before_the_first_dependent() -> None:
-    async with running_components() as cluster, recording_components(cluster.client) as seen:
+    async with running_components() as cluster, recording_components(cluster.client) as versions:
         user = cluster.user()
-        await user.deploy(config_map("hello"))
-        await user.until_ready()
-        protected = next(each for each in seen if each["metadata"].get("finalizers"))
+        await user.install(config_map("hello"))
+        protected = next(each for each in versions if each["metadata"].get("finalizers"))
         created = await user.live("ConfigMap", "hello")
         assert int(protected["metadata"]["resourceVersion"]) < int(created["metadata"]["resourceVersion"])
 
 
-def _config(name: str) -> str:
-    return f"apiVersion: v1\nkind: ConfigMap\nmetadata: {{name: {name}}}\n"
-
-
 @pytest.mark.quick
 @pytest.mark.component_scenario(33)
-async def test_all_yaml_files_of_the_folder_are_applied() -> None:
+async def test_all_yaml_files_of_the_folder_are_applied(user) -> None:
     files = {
-        "app/one.yaml": f"{_config('one')}---\n{_config('two')}",
-        "app/more/three.yml": _config("three"),
-        "app/.hidden.yaml": _config("hidden"),
+        "app/one.yaml": f"{config_map('one')}---\n{config_map('two')}",
+        "app/more/three.yml": config_map("three"),
+        "app/.hidden.yaml": config_map("hidden"),
         "app/README.md": "# Not a manifest",
-        "other/four.yaml": _config("four"),
+        "other/four.yaml": config_map("four"),
     }
-    async with running_components() as cluster:
-        user = cluster.user()
-        await user.apply({**blueprint("app"), "spec": {"files": files}}, component("app", path="app"))
-        await user.until_ready()
-        assert {item["name"] for item in (await user.status())["inventory"]} == {"one", "two", "three"}
+    await user.apply({**blueprint("app"), "spec": {"files": files}}, component("app", path="app"))
+    await user.until_ready()
+    assert {item["name"] for item in (await user.status())["inventory"]} == {"one", "two", "three"}
 
 
 @pytest.mark.component_scenario(33)
-async def test_a_source_without_manifests_is_ready() -> None:
-    async with running_components() as cluster:
-        user = cluster.user()
-        await user.deploy()
-        await user.until_ready()
-        assert "inventory" not in await user.status()
-        assert await user.message() == "The manifests have no objects"
+async def test_a_source_without_manifests_is_ready(user) -> None:
+    await user.install()
+    assert "inventory" not in await user.status()
+    assert await user.message() == "The manifests have no objects"

@@ -1,4 +1,4 @@
-"""A new Component is compared with the Kustomization or HelmRelease that it replaces."""
+"""Tests that a new Component is compared with the Flux Kustomization or HelmRelease that it replaces."""
 
 from __future__ import annotations
 
@@ -9,32 +9,23 @@ from hooks.cli.import_.flux_cluster import read_cluster
 from hooks.cli.shared.cluster import ApiClient
 from hooks.component.importing.switch import import_flux
 from hooks.component.model.names import OWNER_ID
-from tests.component.test_takeover import FILES, SHOWN, as_helm, record
 from tests.support.artifacts import ArtifactServer, FakeSourceController, pack
 from tests.support.component.app import confirm
 from tests.support.component.flux_objects import GROUPS, flux_object, installed_by_flux
-from tests.support.component.running import running_components, running_user
-from tests.support.component.runs import running_with_recorder
+from tests.support.component.helm_releases import HELM_CHART, INSTALLED_CONFIG_MAP, apply_as_helm, release_secret
 from tests.support.component.scenarios_rendering import until_text
 from tests.support.component.user import blueprint, component, config_map, crd_manifest, secret
+from tests.support.rbac import bare_object, binding, role, rule
 from tests.support.rendering import chart, config_map_template
 
 BLOCKED = "Error/TakeoverBlocked"
 ROLE = "{apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {name: 'shop:view'}, rules: []}"
-KEYS = {"secretRef": {"name": "keys"}}
+KEYS_REF = {"secretRef": {"name": "keys"}}
 
 
-def namespace(name: str) -> dict:
-    return {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}}
-
-
-def team_may(*groups: str) -> list[dict]:
-    """Returns all permissions in these API groups for the ServiceAccount `team`."""
-    head = {"apiVersion": "rbac.authorization.k8s.io/v1", "metadata": {"name": "team"}}
-    role = {"kind": "ClusterRole", "rules": [{"apiGroups": groups, "resources": ["*"], "verbs": ["*"]}]}
-    reference = {"apiGroup": "rbac.authorization.k8s.io", "kind": "ClusterRole", "name": "team"}
-    subjects = [{"kind": "ServiceAccount", "name": "team", "namespace": "default"}]
-    return [head | role, head | {"kind": "ClusterRoleBinding", "roleRef": reference, "subjects": subjects}]
+def team_permissions(group: str) -> list[dict]:
+    """Returns all permissions in an API group for the ServiceAccount `team`."""
+    return [role("team", "", rule("*", "*", group)), binding("team", "", "team")]
 
 
 @pytest.mark.parametrize(
@@ -43,166 +34,158 @@ def team_may(*groups: str) -> list[dict]:
         pytest.param({"prune": False}, "later delete objects", {"deletePolicy": "Orphan"}, marks=pytest.mark.quick),
         ({"deletionPolicy": "Orphan"}, "later delete objects", {"deletePolicy": "Orphan"}),
         ({"serviceAccountName": "team"}, "ServiceAccount default/team", {"serviceAccountName": "team"}),
-        ({"decryption": KEYS}, "not decrypt", {"decryption": KEYS}),
+        ({"decryption": KEYS_REF}, "not decrypt", {"decryption": KEYS_REF}),
         ({"targetNamespace": "shop"}, "uses shop", {"postBuild": {"syntax": "Flux", "targetNamespace": "shop"}}),
     ],
 )
-async def test_a_protecting_setting_needs_its_counterpart(setting, text, counterpart) -> None:
-    place = setting.get("targetNamespace", "default")
-    async with running_user() as user:
-        await user.apply(namespace("shop"), secret("keys"), *team_may(""))
-        await installed_by_flux(user, "Kustomization", config_map("a", place), **setting)
-        await user.deploy(config_map("a"))
-        await user.until_status(BLOCKED, text)
-        assert OWNER_ID not in (await user.live("ConfigMap", "a", place))["metadata"]["labels"]
-        assert place == "default" or await user.get("ConfigMap", "a") is None
-        await user.deploy(config_map("a"), **counterpart)
-        await user.until_status("Ready")
+async def test_a_protecting_setting_needs_its_counterpart(user, setting, text, counterpart) -> None:
+    target_namespace = setting.get("targetNamespace", "default")
+    await user.apply(bare_object("Namespace", "shop"), secret("keys"), *team_permissions(""))
+    await installed_by_flux(user, "Kustomization", config_map("a", target_namespace), **setting)
+    await user.deploy(config_map("a"))
+    await user.until_status(BLOCKED, text)
+    assert OWNER_ID not in (await user.live("ConfigMap", "a", target_namespace))["metadata"]["labels"]
+    assert target_namespace == "default" or await user.get("ConfigMap", "a") is None
+    await user.deploy(config_map("a"), **counterpart)
+    await user.until_status("Ready")
 
 
 @pytest.mark.parametrize(
     ("setting", "text"),
     [
         ({"suspend": False}, "compete with Kustomization other/apps, which is not suspended"),
-        ({"kubeConfig": KEYS}, "not use the kubeconfig"),
+        ({"kubeConfig": KEYS_REF}, "not use the kubeconfig"),
         ({"serviceAccountName": "team"}, "not act as the ServiceAccount other/team"),
         ({}, "leave out ConfigMap default/b of Kustomization other/apps"),
     ],
 )
-async def test_the_labels_lead_to_a_kustomization_with_another_name_and_a_confirmation_overrides_it(setting, text):
-    async with running_user() as user:
-        await user.apply(namespace("other"), *team_may("*"))
-        applied = config_map("a"), config_map("b"), ROLE
-        await installed_by_flux(user, "Kustomization", *applied, name="apps", namespace="other", **setting)
-        await user.deploy(config_map("a"), ROLE, serviceAccountName="team")
-        await confirm(user, await user.until_status(BLOCKED, text))
-        await user.until_status("Ready")
-        assert await user.get("ConfigMap", "b")
+async def test_the_labels_lead_to_a_kustomization_with_another_name_and_a_confirmation_overrides_it(
+    user, setting, text
+):
+    await user.apply(bare_object("Namespace", "other"), *team_permissions("*"))
+    applied = config_map("a"), config_map("b"), ROLE
+    await installed_by_flux(user, "Kustomization", *applied, name="apps", namespace="other", **setting)
+    await user.deploy(config_map("a"), ROLE, serviceAccountName="team")
+    await confirm(user, await user.until_status(BLOCKED, text))
+    await user.until_status("Ready")
+    assert await user.get("ConfigMap", "b")
 
 
 @pytest.mark.parametrize(
     ("path", "suspend", "state"), [("./", True, BLOCKED), ("b", True, "Ready"), ("", None, "Ready")]
 )
 async def test_without_labels_or_the_same_name_a_suspended_kustomization_of_the_same_folder_counts(
-    path, suspend, state
+    cluster, user, path, suspend, state
 ):
-    async with running_components() as cluster:
-        user = cluster.user()
-        source = await (await FakeSourceController(user, ArtifactServer(cluster.net)).install()).publish(
-            "apps", pack({"a.yaml": config_map("a")})
-        )
-        await user.apply(namespace("shop"))
-        await installed_by_flux(user, "Kustomization", config_map("a", "shop"), name="shop", path=path, suspend=suspend)
-        await user.apply(component("app", sourceRef=source))
-        await user.until_status(state)
+    source = await (await FakeSourceController(user, ArtifactServer(cluster.net)).install()).publish(
+        "apps", pack({"a.yaml": config_map("a")})
+    )
+    await user.apply(bare_object("Namespace", "shop"))
+    await installed_by_flux(user, "Kustomization", config_map("a", "shop"), name="shop", path=path, suspend=suspend)
+    await user.apply(component("app", sourceRef=source))
+    await user.until_status(state)
 
 
-async def test_a_kustomization_in_another_namespace_is_read_only_with_the_permissions_of_the_component() -> None:
-    async with running_user() as user:
-        await user.apply(namespace("other"), *team_may(""))
-        await installed_by_flux(user, "Kustomization", config_map("a"), config_map("private"), namespace="other")
-        await user.deploy(config_map("a"), serviceAccountName="team")
-        assert "private" not in await user.until_status(BLOCKED, "replace Kustomization other/app without comparing it")
+async def test_a_kustomization_in_another_namespace_is_read_only_with_the_permissions_of_the_component(user) -> None:
+    await user.apply(bare_object("Namespace", "other"), *team_permissions(""))
+    await installed_by_flux(user, "Kustomization", config_map("a"), config_map("private"), namespace="other")
+    await user.deploy(config_map("a"), serviceAccountName="team")
+    assert "private" not in await user.until_status(BLOCKED, "replace Kustomization other/app without comparing it")
 
 
-async def test_a_component_that_has_objects_is_not_compared_again() -> None:
-    async with running_user() as user:
-        await user.deploy(config_map("a"))
-        await user.until_ready()
-        await installed_by_flux(user, "Kustomization", config_map("b"), prune=False)
-        await user.set_manifests(config_map("a"), config_map("b"))
-        await user.until_ready(2)
+async def test_a_component_that_has_objects_is_not_compared_again(user) -> None:
+    await user.install(config_map("a"))
+    await installed_by_flux(user, "Kustomization", config_map("b"), prune=False)
+    await user.set_manifests(config_map("a"), config_map("b"))
+    await user.until_ready(2)
 
 
-async def test_a_helm_release_of_flux_must_be_the_same_release_and_a_confirmation_runs_no_hook() -> None:
-    async with running_with_recorder() as (user, runs):
-        await installed_by_flux(user, "HelmRelease", SHOWN, config_map("extra"))
-        await as_helm(user, SHOWN, record(1, "deployed"))
-        await user.deploy_files(FILES, values={"n": 1}, name="other")
-        await user.until_status(BLOCKED, "install another release than app of HelmRelease default/app")
-        await user.deploy_files(FILES, values={"n": 1})
-        await confirm(user, await user.until_status(BLOCKED, "would leave out ConfigMap default/extra"))
-        await user.until_status("Ready")
-        assert runs.take_started() == []
+async def test_a_helm_release_of_flux_must_be_the_same_release_and_a_confirmation_runs_no_hook(user, runs) -> None:
+    await installed_by_flux(user, "HelmRelease", INSTALLED_CONFIG_MAP, config_map("extra"))
+    await apply_as_helm(user, INSTALLED_CONFIG_MAP, release_secret(1, "deployed"))
+    await user.deploy_files(HELM_CHART, values={"n": 1}, name="other")
+    await user.until_status(BLOCKED, "install another release than app of HelmRelease default/app")
+    await user.deploy_files(HELM_CHART, values={"n": 1})
+    await confirm(user, await user.until_status(BLOCKED, "would leave out ConfigMap default/extra"))
+    await user.until_status("Ready")
+    assert runs.take_started() == []
 
 
-async def test_the_record_of_helm_replaces_the_inventory_of_an_older_flux() -> None:
-    manifest = "\n---\n".join((SHOWN, ROLE, config_map("extra")))
-    files = FILES | chart(role=ROLE)
-    async with running_user() as user:
-        await installed_by_flux(user, "HelmRelease")
-        await as_helm(user, SHOWN, ROLE, record(1, "deployed", files, manifest=manifest))
-        await user.deploy_files(files, values={"n": 1})
-        await user.until_status(BLOCKED, "would leave out ConfigMap default/extra of HelmRelease default/app.")
+async def test_the_record_of_helm_replaces_the_inventory_of_an_older_flux(user) -> None:
+    manifest = "\n---\n".join((INSTALLED_CONFIG_MAP, ROLE, config_map("extra")))
+    files = HELM_CHART | chart(role=ROLE)
+    await installed_by_flux(user, "HelmRelease")
+    await apply_as_helm(user, INSTALLED_CONFIG_MAP, ROLE, release_secret(1, "deployed", files, manifest=manifest))
+    await user.deploy_files(files, values={"n": 1})
+    await user.until_status(BLOCKED, "would leave out ConfigMap default/extra of HelmRelease default/app.")
 
 
-def versioned(version: str) -> dict:
+def chart_with_version(version: str) -> dict:
     metadata = yaml.safe_dump({"apiVersion": "v2", "name": "app", "version": version})
     return chart(a=config_map_template("cat .Chart.Version .Values.n")) | {"Chart.yaml": metadata}
 
 
 @pytest.mark.parametrize(("from_registry", "later"), [(True, "1.3.0+bbbbbbbbbbbb 2"), (False, "v1.3.0 2")])
-async def test_a_chart_keeps_the_digest_that_flux_has_appended_to_its_version(from_registry, later) -> None:
-    async with running_components() as cluster:
-        user = cluster.user()
-        flux = await FakeSourceController(user, ArtifactServer(cluster.net)).install()
+async def test_a_chart_keeps_the_digest_that_flux_has_appended_to_its_version(
+    cluster, user, from_registry, later
+) -> None:
+    flux = await FakeSourceController(user, ArtifactServer(cluster.net)).install()
 
-        async def deploy(version: str, digest: str, n: int) -> None:
-            if not from_registry:
-                await user.deploy_files(versioned(version), values={"n": n})
-                return
-            tag = f"{version}@sha256:{digest * 64}"
-            source = await flux.publish("chart", pack(versioned(version)), tag, "OCIRepository")
-            await user.apply(component("app", sourceRef=source, values={"n": n}))
+    async def deploy(version: str, digest: str, n: int) -> None:
+        if not from_registry:
+            await user.deploy_files(chart_with_version(version), values={"n": n})
+            return
+        tag = f"{version}@sha256:{digest * 64}"
+        source = await flux.publish("chart", pack(chart_with_version(version)), tag, "OCIRepository")
+        await user.apply(component("app", sourceRef=source, values={"n": n}))
 
-        installed = "1.2.0+aaaaaaaaaaaa"
-        await as_helm(user, config_map("shown", text=f"{installed} 1"), record(1, "deployed", versioned(installed)))
-        await deploy("v1.2.0", "a", 1)
-        await user.until_ready()
-        assert not (await user.status())["operation"]["takeover"].get("otherChart")
-        await deploy("v1.2.0", "a", 2)
-        await until_text(user, f"{installed} 2")
-        await deploy("v1.3.0", "b", 2)
-        await until_text(user, later)
+    installed = "1.2.0+aaaaaaaaaaaa"
+    await apply_as_helm(
+        user,
+        config_map("shown", text=f"{installed} 1"),
+        release_secret(1, "deployed", chart_with_version(installed)),
+    )
+    await deploy("v1.2.0", "a", 1)
+    await user.until_ready()
+    assert not (await user.status())["operation"]["takeover"].get("otherChart")
+    await deploy("v1.2.0", "a", 2)
+    await until_text(user, f"{installed} 2")
+    await deploy("v1.3.0", "b", 2)
+    await until_text(user, later)
 
 
-async def test_a_target_path_sets_one_value_that_overrides_all_others_and_stays_hidden() -> None:
+async def test_a_target_path_sets_one_value_that_overrides_all_others_and_stays_hidden(user) -> None:
     contents = {"plain": "example,other=1", "quoted": '"007"', "number": "7", "list": "{a,b}"}
     refs = [{"name": "db", "key": key, "targetPath": f"users[0].{key}"} for key in contents]
-    async with running_user() as user:
-        await user.apply(secret("db", **contents))
-        spec = {"valuesFrom": refs, "values": {"users": [{"plain": "", "name": "a"}]}}
-        await user.deploy_files(chart(a=config_map_template("toJson .Values")), **spec)
-        user_values = '{"list":["a","b"],"name":"a","number":7,"plain":"example,other=1","quoted":"007"}'
-        await until_text(user, f'{{"users":[{user_values}]}}')
-        await user.deploy_files(chart(a="{{ fail (first .Values.users).plain }}"), **spec)
-        assert "example" not in await user.until_status("Error", "(hidden)")
-        await user.deploy_files(FILES, valuesFrom=[refs[0] | {"targetPath": "a=b"}])
-        await user.until_status("Error", 'the targetPath "a=b", which cannot be set')
+    await user.apply(secret("db", **contents))
+    spec = {"valuesFrom": refs, "values": {"users": [{"plain": "", "name": "a"}]}}
+    await user.deploy_files(chart(a=config_map_template("toJson .Values")), **spec)
+    user_values = '{"list":["a","b"],"name":"a","number":7,"plain":"example,other=1","quoted":"007"}'
+    await until_text(user, f'{{"users":[{user_values}]}}')
+    await user.deploy_files(chart(a="{{ fail (first .Values.users).plain }}"), **spec)
+    assert "example" not in await user.until_status("Error", "(hidden)")
+    await user.deploy_files(HELM_CHART, valuesFrom=[refs[0] | {"targetPath": "a=b"}])
+    await user.until_status("Error", 'the targetPath "a=b", which cannot be set')
 
 
-async def test_import_knows_a_parent_that_is_a_component_already() -> None:
+async def test_import_notes_secret_values_that_a_parent_component_substitutes(user) -> None:
     child = flux_object("Kustomization", "child", postBuild={"substitute": {"A": "${PASSWORD}"}})
-    async with running_user() as user:
-        await user.install_crd(crd_manifest(GROUPS["Kustomization"], "Kustomization"))
-        await user.apply(secret("variables", PASSWORD="example"))
-        await user.deploy(yaml.safe_dump(child), postBuild={"substituteFrom": [{"name": "variables"}]})
-        await user.until_ready()
-        setup = await read_cluster(ApiClient(user.client, user.clock), "")
-        (result,) = import_flux(setup, setup.applied)
-        assert "values from a Secret in plain text" in result.notes[0].text
+    await user.install_crd(crd_manifest(GROUPS["Kustomization"], "Kustomization"))
+    await user.apply(secret("variables", PASSWORD="example"))
+    await user.install(yaml.safe_dump(child), postBuild={"substituteFrom": [{"name": "variables"}]})
+    setup = await read_cluster(ApiClient(user.client, user.clock), "")
+    (result,) = import_flux(setup, setup.applied)
+    assert "values from a Secret in plain text" in result.notes[0].text
 
 
 @pytest.mark.parametrize("kind", GROUPS)
-async def test_a_parent_prunes_an_active_object_of_flux_only_if_no_component_has_replaced_it(kind) -> None:
-    async with running_user() as user:
-        await installed_by_flux(user, kind, config_map("a"), name="child")
-        await user.apply(blueprint("child", config_map("a")), component("child"))
-        await user.until_state("Ready", "child")
-        await user.deploy(config_map("b"), *(yaml.safe_dump(flux_object(kind, name)) for name in ("child", "other")))
-        await user.until_ready()
-        await user.patch(kind, "child", {"spec": {"suspend": False}})
-        await user.set_manifests(config_map("b"))
-        await user.until_status("Processing", "Flux would delete the objects of Component default/child")
-        await user.until_gone(kind, "other")
-        assert await user.get(kind, "child")
+async def test_a_parent_prunes_an_active_object_of_flux_only_if_no_component_has_replaced_it(user, kind) -> None:
+    await installed_by_flux(user, kind, config_map("a"), name="child")
+    await user.apply(blueprint("child", config_map("a")), component("child"))
+    await user.until_state("Ready", "child")
+    await user.install(config_map("b"), *(yaml.safe_dump(flux_object(kind, name)) for name in ("child", "other")))
+    await user.patch(kind, "child", {"spec": {"suspend": False}})
+    await user.set_manifests(config_map("b"))
+    await user.until_status("Processing", "Flux would delete the objects of Component default/child")
+    await user.until_gone(kind, "other")
+    assert await user.get(kind, "child")

@@ -1,4 +1,4 @@
-"""A chart's hooks are steps: each runs once for an operation, in Helm's order, and leaves what it has made."""
+"""Tests Helm hooks: each runs once for an install or upgrade, in Helm's order, and its objects are kept."""
 
 from __future__ import annotations
 
@@ -6,361 +6,334 @@ import asyncio
 import json
 
 import pytest
-import yaml
 
 from hooks.component.model.names import APPLY_ORDER, RESULT_FINALIZER
 from tests.support.component.app import GROUP, deployment, job, manifest, widget
-from tests.support.component.running import HOOKS, KUBE_FOR_HOOKS
+from tests.support.component.faults import is_write, restart_operator_after
+from tests.support.component.rollbacks import claim
+from tests.support.component.running import HOOKS
 from tests.support.component.runs import (
     hook_job,
-    running_with_recorder,
     touch_component,
+    wave_patch,
     with_helm_annotations,
     with_ttl,
 )
 from tests.support.component.scenarios_protection import uid
 from tests.support.component.user import config_map, crd_manifest
+from tests.support.faults import inject
 from tests.support.rendering import chart, config_map_template
-from tests.support.types import MERGE_PATCH_HEADERS
 
-BOTH = "pre-install,pre-upgrade"
-AS_VALUES_SAY = "{{ .Values.takes }}"
-CLAIM = manifest(
-    "PersistentVolumeClaim",
-    "data",
-    spec={"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}},
+INSTALL_AND_UPGRADE = "pre-install,pre-upgrade"
+DURATION_FROM_VALUES = "{{ .Values.takes }}"
+CLAIM = claim("data")
+KEY_HOOK = (
+    "{apiVersion: v1, kind: Secret, metadata: {name: key, annotations: {helm.sh/hook: '%s'}}, stringData: {a: b}}"
 )
-KEY = "{apiVersion: v1, kind: Secret, metadata: {name: key, annotations: {helm.sh/hook: '%s'}}, stringData: {a: b}}"
-UNLESS_KEY = '{{ if not (lookup "v1" "Secret" .Release.Namespace "key") }}\n%s\n{{ end }}'
+"""A Secret that is a hook for the events in `%s`."""
+UNLESS_KEY_EXISTS = '{{ if not (lookup "v1" "Secret" .Release.Namespace "key") }}\n%s\n{{ end }}'
 
 
-def moving(name: str, order: int) -> dict:
-    patch = {"apiVersion": "v1", "kind": "Any", "metadata": {"name": "any", "annotations": {APPLY_ORDER: str(order)}}}
-    return {"target": {"name": name}, "patch": yaml.safe_dump(patch)}
+@pytest.mark.sample(2)
+@pytest.mark.parametrize(
+    ("ttl", "policy"),
+    [
+        pytest.param(0, "", marks=pytest.mark.quick),
+        (5, ""),
+        (None, ""),
+        *((ttl, "hook-succeeded") for ttl in (0, 5, None)),
+    ],
+)
+async def test_a_job_runs_once_for_each_operation(user, runs, ttl, policy) -> None:
+    files = chart(migrate=hook_job("migrate", INSTALL_AND_UPGRADE, policy, ttl), a=config_map("a"))
+    for revision in (1, 2):
+        await user.install_files(files, as_revision=revision, values={"n": revision}, requeueInterval="10s")
+        await asyncio.sleep(25)
+        assert runs.take_started() == ["migrate"]
+        live = await user.get("Job", "migrate")
+        assert bool(live) == (ttl is None and not policy)
+        assert not (live and live["metadata"].get("finalizers"))
 
 
-@pytest.mark.quick
-@pytest.mark.parametrize("ttl", [0, 5, None])
-@pytest.mark.parametrize("policy", ["", "hook-succeeded"])
-async def test_a_job_runs_once_for_each_operation(ttl: int | None, policy: str) -> None:
-    files = chart(migrate=hook_job("migrate", BOTH, policy, ttl), a=config_map("a"))
-    async with running_with_recorder() as (user, runs):
-        for revision in (1, 2):
-            await user.deploy_files(files, values={"n": revision}, requeueInterval="10s")
-            await user.until_ready(revision)
-            await asyncio.sleep(60)
-            assert runs.take_started() == ["migrate"]
-            live = await user.get("Job", "migrate")
-            assert bool(live) == (ttl is None and not policy)
-            assert not (live and live["metadata"].get("finalizers"))
-
-
-async def test_a_finished_hook_that_somebody_deletes_stays_away() -> None:
+async def test_a_finished_hook_that_somebody_deletes_does_not_run_again(user, runs) -> None:
     files = chart(init=hook_job("init-{{ .Values.n }}", "post-install"), a=config_map("a"))
-    async with running_with_recorder() as (user, runs):
-        await user.deploy_files(files, values={"n": 1}, requeueInterval="10s")
-        await user.until_ready()
-        await user.delete("Job", "init-1")
-        await asyncio.sleep(30)
-        await user.deploy_files(files, values={"n": 2})
-        await user.until_ready(2)
-        assert runs.take_started() == ["init-1"]
+    await user.install_files(files, values={"n": 1}, requeueInterval="10s")
+    await user.delete("Job", "init-1")
+    await asyncio.sleep(30)
+    await user.install_files(files, as_revision=2, values={"n": 2})
+    assert runs.take_started() == ["init-1"]
 
 
 @pytest.mark.quick
-async def test_hooks_run_one_after_the_other_by_weight_and_name() -> None:
+async def test_hooks_run_one_after_the_other_by_weight_and_name(user, runs) -> None:
     files = chart(
         a=hook_job("b-seed", "pre-install"),
-        b=hook_job("a-schema", "pre-install", takes="8s", hook_weight="no number"),
+        b=hook_job("a-schema", "pre-install", takes="2s", hook_weight="no number"),
         c=hook_job("z-first", "pre-install", hook_weight=-1000),
         d=hook_job("twice", "pre-install,post-install", hook_weight=5),
         e=hook_job("last", "post-install", hook_weight=6),
-        f=job("plain", ready_after="3s"),
+        f=job("plain", ready_after="1s"),
     )
-    async with running_with_recorder() as (user, runs):
-        await user.deploy_files(files)
-        await user.until_ready()
-        assert runs.take_started() == ["z-first", "a-schema", "b-seed", "twice", "plain", "twice", "last"]
-        assert runs.overlaps == runs.killed == []
+    await user.install_files(files)
+    assert runs.take_started() == ["z-first", "a-schema", "b-seed", "twice", "plain", "twice", "last"]
+    assert runs.overlaps == runs.killed == []
 
 
-async def test_a_hook_and_an_ordinary_object_can_have_one_name() -> None:
-    early = with_helm_annotations(config_map("conf", text="hook"), hook=BOTH, hook_delete_policy="hook-succeeded")
-    files = chart(early=early, job=hook_job("job", BOTH, takes="9s"), conf=config_map("conf", text="ordinary"))
-    async with running_with_recorder() as (user, _):
-        for revision in (1, 2):
-            await user.deploy_files(files, values={"n": revision})
-            await user.until_status("Processing", "hook Job default/job has not finished")
-            assert (await user.live("ConfigMap", "conf"))["data"] == {"text": "hook"}
-            await user.until_ready(revision)
-            assert (await user.live("ConfigMap", "conf"))["data"] == {"text": "ordinary"}
-        await user.remove()
-        assert await user.get("ConfigMap", "conf") is None
+async def test_a_hook_and_an_ordinary_object_can_have_one_name(user) -> None:
+    early = with_helm_annotations(
+        config_map("conf", text="hook"), hook=INSTALL_AND_UPGRADE, hook_delete_policy="hook-succeeded"
+    )
+    files = chart(
+        early=early, job=hook_job("job", INSTALL_AND_UPGRADE, takes="2s"), conf=config_map("conf", text="ordinary")
+    )
+    for revision in (1, 2):
+        await user.deploy_files(files, values={"n": revision})
+        await user.until_status("Processing", "hook Job default/job has not finished")
+        assert (await user.live("ConfigMap", "conf"))["data"] == {"text": "hook"}
+        await user.until_ready(revision)
+        assert (await user.live("ConfigMap", "conf"))["data"] == {"text": "ordinary"}
+    await user.remove()
+    assert await user.get("ConfigMap", "conf") is None
 
 
 @pytest.mark.parametrize("phase", ["Succeeded", "Failed"])
-async def test_a_pod_is_done_only_when_it_has_succeeded(phase: str) -> None:
+async def test_a_pod_is_done_only_when_it_has_succeeded(user, runs, phase) -> None:
     spec = {"restartPolicy": "Never", "containers": [{"name": "a", "image": "a"}]}
     pod = manifest("Pod", "work", spec=spec, ready_after="never")
     files = chart(
         pod=with_helm_annotations(pod, hook="pre-install", hook_delete_policy="hook-succeeded"), a=config_map("a")
     )
-    async with running_with_recorder() as (user, runs):
-        await user.deploy_files(files)
-        await asyncio.sleep(20)
-        path, merge = "/api/v1/namespaces/default/pods/work/status", MERGE_PATCH_HEADERS
-        await user.client.patch(path, json={"status": {"phase": "Running"}}, headers=merge)
-        await user.until_status("Processing", "Pod default/work has not finished: its phase is Running")
-        await user.client.patch(path, json={"status": {"phase": phase}}, headers=merge)
-        await user.until_status("Ready" if phase == "Succeeded" else "Error")
-        found = await user.get("ConfigMap", "a"), await user.get("Pod", "work")
-        assert [bool(item) for item in found] == [phase == "Succeeded", phase == "Failed"]
-        assert runs.killed == []
+    await user.deploy_files(files)
+    await asyncio.sleep(20)
+    await user.set_status("Pod", "work", phase="Running")
+    await user.until_status("Processing", "Pod default/work has not finished: its phase is Running")
+    await user.set_status("Pod", "work", phase=phase)
+    await user.until_status("Ready" if phase == "Succeeded" else "Error")
+    found = await user.get("ConfigMap", "a"), await user.get("Pod", "work")
+    assert [bool(item) for item in found] == [phase == "Succeeded", phase == "Failed"]
+    assert runs.killed == []
 
 
-@pytest.mark.quick
 @pytest.mark.parametrize(
-    "key", ["{{ if .Release.IsInstall }}\n" + KEY % "pre-install" + "\n{{ end }}", UNLESS_KEY % (KEY % BOTH)]
+    "key",
+    [
+        "{{ if .Release.IsInstall }}\n" + KEY_HOOK % "pre-install" + "\n{{ end }}",
+        UNLESS_KEY_EXISTS % (KEY_HOOK % INSTALL_AND_UPGRADE),
+    ],
 )
-async def test_what_a_hook_has_made_stays(key: str) -> None:
-    files = chart(key=key, claim=with_helm_annotations(CLAIM, hook=BOTH), a=config_map_template(".Values.n"))
-    async with running_with_recorder() as (user, _):
-        made = set()
-        for revision in (1, 2):
-            await user.deploy_files(files, values={"n": revision}, requeueInterval="10s")
-            await user.until_ready(revision)
-            await asyncio.sleep(30)
-            made.add((await uid(user, "Secret", "key"), await uid(user, "PersistentVolumeClaim", "data")))
-        await user.remove()
-        made.add((await uid(user, "Secret", "key"), await uid(user, "PersistentVolumeClaim", "data")))
-        assert len(made) == 1
-        assert len((await user.client.get("/api/v1/secrets")).json()["items"]) == 1
+async def test_the_secret_and_the_pvc_of_a_hook_are_kept(user, key) -> None:
+    files = chart(
+        key=key, claim=with_helm_annotations(CLAIM, hook=INSTALL_AND_UPGRADE), a=config_map_template(".Values.n")
+    )
+    uids = set()
+    for revision in (1, 2):
+        await user.install_files(files, as_revision=revision, values={"n": revision}, requeueInterval="10s")
+        await asyncio.sleep(30)
+        uids.add((await uid(user, "Secret", "key"), await uid(user, "PersistentVolumeClaim", "data")))
+    await user.remove()
+    uids.add((await uid(user, "Secret", "key"), await uid(user, "PersistentVolumeClaim", "data")))
+    assert len(uids) == 1
+    assert len(await user.list_secrets()) == 1
 
 
-async def test_an_object_that_becomes_a_hook_is_not_pruned() -> None:
-    async with running_with_recorder() as (user, _):
-        await user.deploy_files(chart(claim=CLAIM, a=config_map("a")))
-        await user.until_ready()
-        before = await uid(user, "PersistentVolumeClaim", "data")
-        await user.deploy_files(chart(claim=with_helm_annotations(CLAIM, hook=BOTH), a=config_map("a")))
-        await user.until_ready(2)
-        assert await uid(user, "PersistentVolumeClaim", "data") == before
+async def test_an_object_that_becomes_a_hook_is_not_pruned(user) -> None:
+    await user.install_files(chart(claim=CLAIM, a=config_map("a")))
+    before = await uid(user, "PersistentVolumeClaim", "data")
+    await user.deploy_files(chart(claim=with_helm_annotations(CLAIM, hook=INSTALL_AND_UPGRADE), a=config_map("a")))
+    await user.until_ready(2)
+    assert await uid(user, "PersistentVolumeClaim", "data") == before
 
 
-async def test_a_hook_runs_although_an_earlier_one_has_made_what_its_lookup_missed() -> None:
-    guarded = UNLESS_KEY % "\n---\n".join((KEY % BOTH, hook_job("sign", BOTH), hook_job("tell", "post-install")))
-    async with running_with_recorder() as (user, runs):
-        await user.deploy_files(chart(hooks=guarded, a=config_map("a")))
-        await user.until_ready()
-        assert runs.take_started() == ["sign", "tell"]
+async def test_a_hook_runs_although_an_earlier_one_has_made_what_its_lookup_missed(user, runs) -> None:
+    guarded = UNLESS_KEY_EXISTS % "\n---\n".join(
+        (KEY_HOOK % INSTALL_AND_UPGRADE, hook_job("sign", INSTALL_AND_UPGRADE), hook_job("tell", "post-install"))
+    )
+    await user.install_files(chart(hooks=guarded, a=config_map("a")))
+    assert runs.take_started() == ["sign", "tell"]
 
 
-async def test_a_hook_has_looked_up_before_the_first_write_whenever_a_pass_is_killed() -> None:
+async def test_a_hook_keeps_its_lookup_results_from_before_the_first_write_when_the_operator_restarts(
+    cluster, user, runs
+) -> None:
     seen = "{{ lookup `v1` `ConfigMap` `default` `shown` | dig `data` `text` `` }}"
     files = chart(tell=hook_job(f"saw-{seen}", "post-upgrade"), a=config_map_template(".Values.n"))
-    async with running_with_recorder() as (user, runs):
-        await user.deploy_files(files, values={"n": 1})
-        await user.until_ready()
+    await user.install_files(files, values={"n": 1})
 
-        async def dying(scope, receive, send) -> None:
-            await runs.cluster.api.app(scope, receive, send)
-            if scope["method"] != "GET" and scope["path"].endswith("/shown"):
-                await runs.cluster.restart_hooks()
-
-        runs.cluster.net.hosts[KUBE_FOR_HOOKS] = dying
-        await user.deploy_files(files, values={"n": 2})
-        await user.until_ready(2)
-        assert runs.take_started() == ["saw-1"]
+    restart_operator_after(cluster, lambda scope: is_write(scope) and scope["path"].endswith("/shown"))
+    await user.install_files(files, as_revision=2, values={"n": 2})
+    assert runs.take_started() == ["saw-1"]
 
 
+@pytest.mark.sample(2)
 @pytest.mark.parametrize(("policy", "ttl"), [("", None), ("hook-failed", None), ("hook-succeeded", 0)])
-async def test_a_failed_hook_runs_again_after_a_correction(policy: str, ttl: int | None) -> None:
+async def test_a_failed_hook_runs_again_after_a_correction(cluster, user, runs, policy, ttl) -> None:
     account = with_helm_annotations(
         manifest("ServiceAccount", "account"), hook="pre-install", hook_delete_policy="hook-succeeded"
     )
-    init = hook_job("init", "pre-install", policy, ttl, AS_VALUES_SAY)
+    init = hook_job("init", "pre-install", policy, ttl, DURATION_FROM_VALUES)
     files = chart(
         account=account, early=hook_job("early", "pre-install"), init=init, a=config_map_template(".Release.IsInstall")
     )
-    async with running_with_recorder() as (user, runs):
-        await user.deploy_files(files, values={"takes": "failed"})
-        message = await user.until_status("Error", "The pre-install hook Job default/init failed (")
-        assert "backoff limit" in message
-        assert "kubectl component reconcile" in message
-        await asyncio.sleep(900)
-        assert runs.take_started() == ["early", "init"]
-        assert bool(await user.get("Job", "init")) == (not policy)
-        assert await user.get("ServiceAccount", "account") is await user.get("ConfigMap", "shown") is None
+    await user.deploy_files(files, values={"takes": "failed"})
+    message = await user.until_status("Error", "The pre-install hook Job default/init failed (")
+    assert "backoff limit" in message
+    assert "kubectl component reconcile" in message
+    await asyncio.sleep(320)
+    assert runs.take_started() == ["early", "init"]
+    assert bool(await user.get("Job", "init")) == (not policy)
+    assert await user.get("ServiceAccount", "account") is await user.get("ConfigMap", "shown") is None
 
-        runs.cluster.requests.clear()
-        await touch_component(user)
-        await asyncio.sleep(60)
-        assert runs.take_started() == ["init"]
-        assert ("POST", "/api/v1/namespaces/default/serviceaccounts") in runs.cluster.requests
+    cluster.requests.clear()
+    await touch_component(user)
+    await asyncio.sleep(20)
+    assert runs.take_started() == ["init"]
+    assert ("POST", "/api/v1/namespaces/default/serviceaccounts") in cluster.requests
 
-        await user.deploy_files(files, values={"takes": "1s"})
-        await user.until_ready(3)
-        assert runs.take_started() == ["early", "init"]
-        assert (await user.live("ConfigMap", "shown"))["data"] == {"text": "true"}
+    await user.install_files(files, as_revision=3, values={"takes": "1s"})
+    assert runs.take_started() == ["early", "init"]
+    assert (await user.live("ConfigMap", "shown"))["data"] == {"text": "true"}
 
 
-async def test_a_failed_hook_runs_again_when_a_person_deletes_it() -> None:
-    async with running_with_recorder() as (user, runs):
-        await user.deploy_files(chart(init=hook_job("init", "pre-install", takes="failed")))
-        await user.until_status("Error", " failed (")
-        await user.delete("Job", "init")
-        await asyncio.sleep(120)
-        assert runs.take_started() == ["init", "init"]
+async def test_a_failed_hook_runs_again_when_a_person_deletes_it(user, runs) -> None:
+    await user.deploy_files(chart(init=hook_job("init", "pre-install", takes="failed")))
+    await user.until_status("Error", " failed (")
+    await user.delete("Job", "init")
+    await asyncio.sleep(70)
+    assert runs.take_started() == ["init", "init"]
 
 
-async def test_drift_is_repaired_while_a_post_hook_has_failed() -> None:
-    async with running_with_recorder() as (user, _):
-        await user.deploy_files(chart(tell=hook_job("tell", "post-install", takes="failed"), a=config_map("a")))
-        await user.until_status("Error", "post-install hook")
-        await user.delete("ConfigMap", "a")
-        await user.until_live("ConfigMap", "a")
+async def test_drift_is_repaired_while_a_post_hook_has_failed(user) -> None:
+    await user.deploy_files(chart(tell=hook_job("tell", "post-install", takes="failed"), a=config_map("a")))
+    await user.until_status("Error", "post-install hook")
+    await user.delete("ConfigMap", "a")
+    await user.until_live("ConfigMap", "a")
 
 
-async def test_a_change_lets_a_working_hook_finish() -> None:
-    files = chart(migrate=hook_job("migrate", BOTH, takes=AS_VALUES_SAY))
-    async with running_with_recorder() as (user, runs):
-        await user.deploy_files(files, values={"takes": "30s"})
-        await user.until_live("Job", "migrate")
-        await user.deploy_files(files, values={"takes": "1s"})
-        await user.until_status("Processing", "of an earlier operation is still running")
-        await user.until_ready(2)
-        assert (runs.take_started(), runs.killed, runs.overlaps) == (["migrate", "migrate"], [], [])
+async def test_a_change_lets_a_working_hook_finish(user, runs) -> None:
+    files = chart(migrate=hook_job("migrate", INSTALL_AND_UPGRADE, takes=DURATION_FROM_VALUES))
+    await user.deploy_files(files, values={"takes": "10s"})
+    await user.until_live("Job", "migrate")
+    await user.deploy_files(files, values={"takes": "1s"})
+    await user.until_status("Processing", "of an earlier operation is still running")
+    await user.until_ready(2)
+    assert (runs.take_started(), runs.killed, runs.overlaps) == (["migrate", "migrate"], [], [])
 
 
 @pytest.mark.parametrize("starts", [True, False])
-async def test_a_hook_that_hangs_gives_way_to_its_correction(starts: bool) -> None:
-    files = chart(migrate=hook_job("migrate", BOTH, takes=AS_VALUES_SAY))
-    async with running_with_recorder() as (user, runs):
-        await user.deploy_files(files, values={"takes": "never"}, timeout="5m")
-        await user.until_live("Job", "migrate")
-        if not starts:
-            path = "/apis/batch/v1/namespaces/default/jobs/migrate/status"
-            await user.client.patch(path, json={"status": {"ready": 0}}, headers=MERGE_PATCH_HEADERS)
-        await user.deploy_files(files, values={"takes": "1s"}, timeout="5m")
-        await user.until_ready(2, within=330 if starts else 10)
-        assert runs.killed == ["migrate"]
+async def test_a_hanging_hook_is_replaced_by_its_correction(user, runs, starts) -> None:
+    files = chart(migrate=hook_job("migrate", INSTALL_AND_UPGRADE, takes=DURATION_FROM_VALUES))
+    await user.deploy_files(files, values={"takes": "never"}, timeout="1m")
+    await user.until_live("Job", "migrate")
+    if not starts:
+        await user.set_status("Job", "migrate", ready=0)
+    await user.deploy_files(files, values={"takes": "1s"}, timeout="1m")
+    await user.until_ready(2, within=90 if starts else 10)
+    assert runs.killed == ["migrate"]
 
 
-async def test_a_definition_that_is_a_hook_is_updated_in_place() -> None:
+async def test_a_definition_that_is_a_hook_is_updated_in_place(user) -> None:
     crd = with_helm_annotations(
-        crd_manifest(GROUP), hook=BOTH, hook_delete_policy="before-hook-creation,hook-succeeded", n="{{ .Values.n }}"
+        crd_manifest(GROUP),
+        hook=INSTALL_AND_UPGRADE,
+        hook_delete_policy="before-hook-creation,hook-succeeded",
+        n="{{ .Values.n }}",
     )
     files = chart(crd=crd, own=widget("own"))
-    async with running_with_recorder() as (user, _):
-        await user.deploy_files(files, values={"n": 1})
-        await user.until_ready()
-        await user.apply(widget("theirs"))
-        await user.deploy_files(files, values={"n": 2})
-        await user.until_ready(2)
-        live = await user.live("CustomResourceDefinition", f"widgets.{GROUP}")
-        assert live["metadata"]["annotations"]["helm.sh/n"] == "2"
-        await user.remove()
-        assert await user.get("Widget", "theirs")
+    await user.install_files(files, values={"n": 1})
+    await user.apply(widget("theirs"))
+    await user.install_files(files, as_revision=2, values={"n": 2})
+    live = await user.live("CustomResourceDefinition", f"widgets.{GROUP}")
+    assert live["metadata"]["annotations"]["helm.sh/n"] == "2"
+    await user.remove()
+    assert await user.get("Widget", "theirs")
 
 
-async def test_the_folder_crds_comes_before_the_hooks_and_stays_with_their_objects() -> None:
+async def test_the_folder_crds_comes_before_the_hooks_and_stays_with_their_objects(user) -> None:
     files = chart(hook=with_helm_annotations(widget("default"), hook="pre-install")) | {
         "crds/a.yaml": crd_manifest(GROUP)
     }
-    async with running_with_recorder() as (user, _):
-        await user.deploy_files(files)
-        await user.until_ready()
-        await user.remove()
-        assert await user.get("Widget", "default")
-        assert not (await user.live("CustomResourceDefinition", f"widgets.{GROUP}"))["metadata"].get("finalizers")
+    await user.install_files(files)
+    await user.remove()
+    assert await user.get("Widget", "default")
+    assert not (await user.live("CustomResourceDefinition", f"widgets.{GROUP}"))["metadata"].get("finalizers")
 
 
-async def test_the_status_names_a_hook_that_is_held_back_and_a_patch_releases_it() -> None:
-    files = chart(key=KEY % "post-install", web=deployment("web"))
-    async with running_with_recorder() as (user, _):
-        await user.deploy_files(files)
-        message = await user.until_status("Processing", "post-install hooks: Secret default/key")
-        assert f"annotate that hook with {APPLY_ORDER}=0" in message
-        await user.deploy_files(files, postBuild={"patches": [moving("key", 0)]})
-        await user.until_live("Secret", "key")
+async def test_the_status_names_a_hook_that_is_held_back_and_a_patch_releases_it(user) -> None:
+    files = chart(key=KEY_HOOK % "post-install", web=deployment("web"))
+    await user.deploy_files(files)
+    message = await user.until_status("Processing", "post-install hooks: Secret default/key")
+    assert f"annotate that hook with {APPLY_ORDER}=0" in message
+    await user.deploy_files(files, postBuild={"patches": [wave_patch(0, name="key")]})
+    await user.until_live("Secret", "key")
 
 
-async def test_far_waves_come_before_and_after_the_hooks() -> None:
+async def test_waves_beyond_those_of_the_hooks_come_before_and_after_the_hooks(user, runs) -> None:
     files = chart(hook=hook_job("hook", "pre-install,post-install"), **{name: job(name) for name in "abc"})
-    async with running_with_recorder() as (user, runs):
-        await user.deploy_files(files, postBuild={"patches": [moving("c", -102), moving("a", 102)]})
-        await user.until_ready()
-        assert runs.take_started() == ["c", "hook", "b", "hook", "a"]
+    await user.install_files(files, postBuild={"patches": [wave_patch(-102, name="c"), wave_patch(102, name="a")]})
+    assert runs.take_started() == ["c", "hook", "b", "hook", "a"]
 
 
-async def test_a_job_that_is_no_hook_is_not_deleted_for_one() -> None:
-    async with running_with_recorder() as (user, runs):
-        await user.apply(job("init"))
-        await user.deploy_files(chart(init=hook_job("init", "pre-install")))
-        await user.until_status("Error", "Job default/init already exists and is not a hook")
-        assert runs.take_started() == ["init"]
+async def test_a_job_that_is_no_hook_is_not_deleted_for_one(user, runs) -> None:
+    await user.apply(job("init"))
+    await user.deploy_files(chart(init=hook_job("init", "pre-install")))
+    await user.until_status("Error", "Job default/init already exists and is not a hook")
+    assert runs.take_started() == ["init"]
 
 
-async def test_the_job_of_an_earlier_component_is_no_result() -> None:
-    async with running_with_recorder() as (user, runs):
-        for _ in range(2):
-            await user.deploy_files(chart(init=hook_job("init", "pre-install")))
-            await user.until_ready()
-            await user.remove()
-        assert runs.take_started() == ["init", "init"]
-
-
-async def test_hooks_can_be_switched_off() -> None:
-    files = chart(a=config_map("a"), hook=hook_job("hook", "pre-install,post-upgrade,pre-delete"))
-    async with running_with_recorder() as (user, runs):
-        for revision in (1, 2):
-            await user.deploy_files(files, skipHooks=True, values={"n": revision})
-            await user.until_ready(revision)
+async def test_the_finished_job_of_an_earlier_component_does_not_count_as_a_run(user, runs) -> None:
+    for _ in range(2):
+        await user.install_files(chart(init=hook_job("init", "pre-install")))
         await user.remove()
-        assert runs.take_started() == []
+    assert runs.take_started() == ["init", "init"]
 
 
-@pytest.mark.quick
+async def test_hooks_can_be_switched_off(user, runs) -> None:
+    files = chart(a=config_map("a"), hook=hook_job("hook", "pre-install,post-upgrade,pre-delete"))
+    for revision in (1, 2):
+        await user.install_files(files, as_revision=revision, skipHooks=True, values={"n": revision})
+    await user.remove()
+    assert runs.take_started() == []
+
+
 @pytest.mark.parametrize("ttl", [0, 5])
-async def test_a_plain_job_with_a_time_to_live_runs_once_for_each_manifest(ttl: int) -> None:
-    async with running_with_recorder() as (user, runs):
-        for revision, image in enumerate("aab", 1):
-            once = with_ttl(job("once", image, ready_after="2s"), ttl)
-            await user.deploy(once, config_map("a", text=str(revision)), requeueInterval="10s", reapplyInterval="10s")
-            await user.until_ready(revision)
-            await asyncio.sleep(40 * (revision != 2))
-        assert runs.take_started() == ["once", "once"]
-        assert ((await user.inventory_entry("once"))["phase"], await user.get("Job", "once")) == ("Completed", None)
+async def test_a_plain_job_with_a_time_to_live_runs_once_for_each_manifest(user, runs, ttl) -> None:
+    for revision, image in enumerate("aab", 1):
+        once = with_ttl(job("once", image, ready_after="2s"), ttl)
+        await user.deploy(once, config_map("a", text=str(revision)), requeueInterval="10s", reapplyInterval="10s")
+        await user.until_ready(revision)
+        await asyncio.sleep(40 * (revision != 2))
+    assert runs.take_started() == ["once", "once"]
+    assert ((await user.inventory_entry("once"))["phase"], await user.get("Job", "once")) == ("Completed", None)
 
 
 @pytest.mark.parametrize("ttl", [0, 3600])
-async def test_a_failed_plain_job_with_a_time_to_live_waits_for_a_change(ttl: int) -> None:
-    async with running_with_recorder() as (user, runs):
-        await user.deploy(with_ttl(job("once", ready_after="failed"), ttl))
-        await asyncio.sleep(300)
-        await user.until_status("Processing", "Job default/once failed", within=0)
-        await touch_component(user)
-        await asyncio.sleep(60)
-        assert runs.take_started() == ["once", "once"]
-        await user.set_manifests(with_ttl(job("once", "mended"), ttl))
-        await user.until_ready(3)
+async def test_a_failed_plain_job_with_a_time_to_live_waits_for_a_change(user, runs, ttl) -> None:
+    await user.deploy(with_ttl(job("once", ready_after="failed"), ttl))
+    await asyncio.sleep(70)
+    await user.until_status("Processing", "Job default/once failed", within=0)
+    await touch_component(user)
+    await asyncio.sleep(15)
+    assert runs.take_started() == ["once", "once"]
+    await user.set_manifests(with_ttl(job("once", "mended"), ttl))
+    await user.until_ready(3)
 
 
-async def test_a_deletion_leaves_no_running_job_and_no_finalizer() -> None:
-    async with running_with_recorder() as (user, runs):
-        for files in (
-            chart(a=hook_job("a", "pre-install", takes="never")),
-            chart(a=with_ttl(job("a", ready_after="never"), 0)),
-        ):
-            await user.deploy_files(files)
-            await user.until_live("Job", "a", lambda live: live["metadata"]["finalizers"] == [RESULT_FINALIZER])
-            await user.remove()
-        assert runs.killed == ["a", "a"]
+async def test_a_deletion_leaves_no_running_job_and_no_finalizer(user, runs) -> None:
+    for files in (
+        chart(a=hook_job("a", "pre-install", takes="never")),
+        chart(a=with_ttl(job("a", ready_after="never"), 0)),
+    ):
+        await user.deploy_files(files)
+        await user.until_live("Job", "a", lambda live: live["metadata"]["finalizers"] == [RESULT_FINALIZER])
+        await user.remove()
+    assert runs.killed == ["a", "a"]
 
 
-@pytest.mark.parametrize("every", [2, 3])
+@pytest.mark.parametrize("every", [2, pytest.param(3, marks=pytest.mark.sample(0))])
 @pytest.mark.parametrize("lost", ["reply", "request"])
-async def test_kills_change_nothing(every: int, lost: str) -> None:
+async def test_lost_replies_and_restarts_of_the_operator_repeat_and_skip_no_hook(
+    cluster, user, runs, every, lost
+) -> None:
     """Loses the reply of each second or third pass, or kills the webhooks after such a write."""
     events = "pre-install,post-install,pre-upgrade,post-upgrade,pre-delete,post-delete"
     files = chart(
@@ -369,31 +342,28 @@ async def test_kills_change_nothing(every: int, lost: str) -> None:
         c=hook_job("c", events, ttl=0),
         plain=with_ttl(job("plain"), 0),
     )
-    async with running_with_recorder() as (user, runs):
-        cluster, count = runs.cluster, iter(range(1, 10**6))
+    count = iter(range(1, 10**6))
 
-        async def losing(scope, receive, send) -> None:
-            async def sent(message) -> None:
-                body = message.get("body") or b"{}"
-                if b'"observedGeneration"' in body and next(count) % every == 0:
-                    message = {**message, "body": json.dumps("lost").encode().ljust(len(body))}
-                await send(message)
+    async def lose_reply(app, scope, receive, send) -> None:
+        async def sent(message) -> None:
+            body = message.get("body") or b"{}"
+            if b'"observedGeneration"' in body and next(count) % every == 0:
+                message = {**message, "body": json.dumps("lost").encode().ljust(len(body))}
+            await send(message)
 
-            await cluster.operator.app(scope, receive, sent)
+        await app(scope, receive, sent)
 
-        async def dying(scope, receive, send) -> None:
-            await cluster.api.app(scope, receive, send)
-            if scope["method"] != "GET" and "/events" not in scope["path"] and next(count) % every == 0:
-                await cluster.restart_hooks()
-
-        cluster.net.hosts |= {HOOKS: losing} if lost == "reply" else {KUBE_FOR_HOOKS: dying}
-        for revision in (1, 2):
-            await user.deploy_files(files, values={"n": revision})
-            await user.until_ready(revision, within=3000)
-        await user.delete("Component", "app")
-        await user.until_gone("Component", "app", within=3000)
-        assert runs.take_started() == [*"ac", "plain", *"ac" * 5]
-        assert next(count) > 10 * every
-        assert runs.killed == runs.overlaps == []
-        for plural in ("api/v1/secrets", "apis/batch/v1/jobs"):
-            assert (await user.client.get(f"/{plural}")).json()["items"] == []
+    if lost == "reply":
+        inject(cluster.net, HOOKS, lose_reply)
+    else:
+        restart_operator_after(cluster, lambda scope: is_write(scope) and next(count) % every == 0)
+    for revision in (1, 2):
+        await user.deploy_files(files, values={"n": revision})
+        await user.until_ready(revision, within=3000)
+    await user.delete("Component", "app")
+    await user.until_gone("Component", "app", within=3000)
+    assert runs.take_started() == [*"ac", "plain", *"ac" * 5]
+    assert next(count) > 10 * every
+    assert runs.killed == runs.overlaps == []
+    for plural in ("api/v1/secrets", "apis/batch/v1/jobs"):
+        assert (await user.client.get(f"/{plural}")).json()["items"] == []

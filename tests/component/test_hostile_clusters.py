@@ -1,11 +1,10 @@
-"""A tenant chooses the kubeconfig and runs the server behind it. Others must not suffer."""
+"""Tests that a tenant who controls a kubeconfig and its server cannot harm the operator or other tenants."""
 
 from __future__ import annotations
 
 import asyncio
 import json
 from contextlib import aclosing
-from typing import Any
 
 import pytest
 import trustme
@@ -22,9 +21,9 @@ from hooks.fakes.loopback import Loopback
 from hooks.kube.config import untrusted_client
 from hooks.kube.events import EventContent, build_event
 from hooks.kube.kubeconfig import KubeconfigError, RestConfig, parse_untrusted
-from tests.component.test_other_clusters import REMOTE, add_cluster, kubeconfig
-from tests.support.component.running import ComponentSystem, running_components
+from tests.support.component.remote import REMOTE, add_cluster, kubeconfig
 from tests.support.component.user import blueprint, component, config_map, secret
+from tests.support.faults import inject, matching, respond_with
 from tests.support.rendering import config_map_template
 from tests.support.time import LoopClock
 from tests.unit.test_transport import OK, answering
@@ -74,46 +73,37 @@ async def test_an_endless_list_cannot_fill_the_memory() -> None:
 
 
 async def test_a_queued_event_is_small() -> None:
-    answered = {"kind": "ConfigMap", "metadata": {"name": "a", "uid": "u" * 100_000}}
-    assert len(str(build_event(answered, EventContent(False, "Created", ""), "test", LoopClock().now()))) < 2000
-
-
-def replace_path(cluster: ComponentSystem, ending: str, app: Any) -> None:
-    """Adds a cluster in which another app serves the paths with this ending."""
-    add_cluster(cluster)
-    honest = cluster.net.hosts["far.test"]
-    cluster.net.hosts["far.test"] = lambda scope, *more: (app if scope["path"].endswith(ending) else honest)(
-        scope, *more
-    )
+    involved = {"kind": "ConfigMap", "metadata": {"name": "a", "uid": "u" * 100_000}}
+    assert len(str(build_event(involved, EventContent(False, "Created", ""), "test", LoopClock().now()))) < 2000
 
 
 @pytest.mark.parametrize(
     ("ending", "status", "remote"), [("/kube-system", 404, True), ("/configmaps/a", 200, True), ("/apis", 200, False)]
 )
-async def test_nonsense_is_shown_and_is_no_internal_error(ending: str, status: int, remote: bool) -> None:
-    async with running_components() as cluster:
-        user = cluster.user()
-        replace_path(cluster, ending, JSONResponse({"kind": "Status", "details": 1, "items": [1]}, status))
-        await user.apply(secret("far", value=kubeconfig()))
-        spec = {"kubeConfig": REMOTE} if remote else {"values": {"far": kubeconfig()}}
-        await user.deploy(config_map("a") if remote else LOOKUP, **spec)
-        await user.until_status("Error", "does not answer like a Kubernetes API")
-        assert '"ERROR"' not in cluster.log.getvalue()
+async def test_a_malformed_response_is_shown_and_is_no_internal_error(cluster, user, ending, status, remote) -> None:
+    add_cluster(cluster)
+    malformed = JSONResponse({"kind": "Status", "details": 1, "items": [1]}, status)
+    inject(cluster.net, "far.test", respond_with(malformed), matching(path=f"{ending}$"))
+    await user.apply(secret("far", value=kubeconfig()))
+    spec = {"kubeConfig": REMOTE} if remote else {"values": {"far": kubeconfig()}}
+    await user.deploy(config_map("a") if remote else LOOKUP, **spec)
+    await user.until_status("Error", "does not answer like a Kubernetes API")
+    assert '"ERROR"' not in cluster.log.getvalue()
 
 
-async def test_lookups_in_a_cluster_that_hangs_delay_no_other_component() -> None:
-    async with running_components() as cluster:
-        user, spec = cluster.user(), {"values": {"far": kubeconfig()}, "sourceRef": {"blueprint": {"name": "slow"}}}
-        replace_path(cluster, "/api", lambda *_: asyncio.sleep(25))
-        await user.apply(blueprint("slow", LOOKUP), *(component(f"c{number}", **spec) for number in range(22)))
-        await asyncio.sleep(3)
-        await user.deploy(config_map("a"))
-        await user.until_ready(within=1)
+async def test_lookups_in_a_cluster_that_hangs_delay_no_other_component(cluster, user) -> None:
+    spec = {"values": {"far": kubeconfig()}, "sourceRef": {"blueprint": {"name": "slow"}}}
+    add_cluster(cluster)
+    inject(cluster.net, "far.test", lambda *_: asyncio.sleep(25), matching(path="/api$"))
+    await user.apply(blueprint("slow", LOOKUP), *(component(f"c{number}", **spec) for number in range(22)))
+    await asyncio.sleep(3)
+    await user.deploy(config_map("a"))
+    await user.until_ready(within=1)
 
 
 async def test_a_namespace_with_many_kubeconfigs_closes_only_its_own_connections() -> None:
     remotes = RemoteClusterCache(lambda access: LeanClient(transport=Loopback({}), base_url=access.server), LoopClock())
-    modest = await remotes.get(kubeconfig(), "blue")
+    other_tenants_cluster = await remotes.get(kubeconfig(), "blue")
     for number in range(MAX_KUBECONFIGS):
         await remotes.get(kubeconfig(token=str(number)), "red")
-    assert await remotes.get(kubeconfig(), "blue") is modest
+    assert await remotes.get(kubeconfig(), "blue") is other_tenants_cluster

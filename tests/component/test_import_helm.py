@@ -17,10 +17,8 @@ import yaml
 from hooks.cli.import_.helm import import_from_helm
 from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.usage import usage_of
-from tests.component.test_takeover import FILES, SHOWN, as_helm, record
 from tests.support.artifacts import pack
-from tests.support.component.running import running_user
-from tests.support.component.runs import running_with_recorder
+from tests.support.component.helm_releases import HELM_CHART, INSTALLED_CONFIG_MAP, apply_as_helm, release_secret
 from tests.support.component.user import blueprint, component, config_map, crd_manifest, custom_object
 from tests.support.rendering import InProcessWorker, chart, config_map_template
 from tests.support.types import Object
@@ -32,10 +30,10 @@ metadata: {name: shown, labels: {helm.toolkit.fluxcd.io/name: theirs, helm.toolk
 """
 
 
-class Imported(NamedTuple):
+class ImportOutput(NamedTuple):
     code: int
     objects: list[Object]
-    said: str
+    stderr: str
 
 
 @pytest.fixture(autouse=True)
@@ -43,12 +41,12 @@ def _no_repositories(tmp_path, monkeypatch):
     monkeypatch.setenv("HELM_REPOSITORY_CONFIG", str(tmp_path / "absent"))
 
 
-async def run_import(user, *words: str) -> Imported:
+async def run_import(user, *words: str) -> ImportOutput:
     usage_of("import").add_arguments(parser := ArgumentParser())
     args = parser.parse_args(["--helm", *words])
     with redirect_stdout(io.StringIO()) as out, redirect_stderr(io.StringIO()) as err:
         code = await import_from_helm(args, ApiClient(user.client, user.clock), InProcessWorker)
-    return Imported(code, list(yaml.safe_load_all(out.getvalue())), err.getvalue())
+    return ImportOutput(code, list(yaml.safe_load_all(out.getvalue())), err.getvalue())
 
 
 def with_manifest(secret: Object, manifest: str) -> Object:
@@ -59,79 +57,85 @@ def with_manifest(secret: Object, manifest: str) -> Object:
 async def install_with_subchart(user, folder: Path) -> Path:
     """Returns the published chart. The release has other defaults, as after an upgrade with --reuse-values."""
     files = chart() | {f"charts/db/{name}": text for name, text in chart(a=config_map("db")).items()}
-    installed = record(1, "deployed", files | {"values.yaml": "size: 2"})
-    await as_helm(user, config_map("db"), with_manifest(installed, "---\n# Source: app/charts/db/templates/a.yaml\n"))
+    installed = release_secret(1, "deployed", files | {"values.yaml": "size: 2"})
+    await apply_as_helm(
+        user, config_map("db"), with_manifest(installed, "---\n# Source: app/charts/db/templates/a.yaml\n")
+    )
     published = files | {"values.yaml": "size: 1"}
     (archive := folder / "app.tgz").write_bytes(pack({f"app/{name}": text for name, text in published.items()}))
     return archive
 
 
-async def test_a_release_with_large_numbers_is_taken_over_without_a_hook(tmp_path):
+async def test_a_release_with_large_numbers_is_taken_over_without_a_hook(user, runs, tmp_path):
     files, values = (
-        FILES | chart(a=config_map_template("cat .Values.tag .Values.size")),
+        HELM_CHART | chart(a=config_map_template("cat .Values.tag .Values.size")),
         {"tag": 20260101, "size": 5000000},
     )
-    async with running_with_recorder() as (user, runs):
-        await as_helm(user, config_map("shown", text="20260101 5e+06"), record(1, "deployed", files, values=values))
-        code, _, said = await run_import(user, "--output", str(tmp_path))
-        assert (code, "may hold passwords" in said, await user.get("Component", "app")) == (0, True, None)
-        file = tmp_path / "default_app.yaml"
-        assert file.stat().st_mode & 0o077 == 0
-        await user.apply(*yaml.safe_load_all(file.read_text()))
-        await user.until_ready()
-        assert runs.take_started() == []
-        assert (await run_import(user))[:2] == (0, []), "it has a Component now"
+    await apply_as_helm(
+        user, config_map("shown", text="20260101 5e+06"), release_secret(1, "deployed", files, values=values)
+    )
+    code, _, stderr = await run_import(user, "--output", str(tmp_path))
+    assert (code, "may hold passwords" in stderr, await user.get("Component", "app")) == (0, True, None)
+    file = tmp_path / "default_app.yaml"
+    assert file.stat().st_mode & 0o077 == 0
+    await user.apply(*yaml.safe_load_all(file.read_text()))
+    await user.until_ready()
+    assert runs.take_started() == []
+    assert (await run_import(user))[:2] == (0, []), "it has a Component now"
 
 
-async def test_a_chart_with_subcharts_must_be_the_installed_one(tmp_path):
-    async with running_user() as user:
-        archive = await install_with_subchart(user, tmp_path)
-        (other := tmp_path / "other.tgz").write_bytes(pack({f"app/{name}": text for name, text in FILES.items()}))
-        code, objects, said = await run_import(user, "--chart", str(other))
-        assert (code, objects, "is not the chart that is installed" in said) == (1, [], True)
-        await user.apply(*(await run_import(user, "--chart", str(archive))).objects)
-        await user.until_ready()
-        assert [item["name"] for item in (await user.live("Component", "app"))["status"]["inventory"]] == ["db"]
+async def test_a_chart_with_subcharts_must_be_the_installed_one(user, tmp_path):
+    archive = await install_with_subchart(user, tmp_path)
+    (other := tmp_path / "other.tgz").write_bytes(pack({f"app/{name}": text for name, text in HELM_CHART.items()}))
+    code, objects, stderr = await run_import(user, "--chart", str(other))
+    assert (code, objects, "is not the chart that is installed" in stderr) == (1, [], True)
+    await user.apply(*(await run_import(user, "--chart", str(archive))).objects)
+    await user.until_ready()
+    assert [item["name"] for item in (await user.live("Component", "app"))["status"]["inventory"]] == ["db"]
 
 
 @pytest.mark.parametrize("folder", ["crds", "files"])
-async def test_a_chart_with_crds_is_told_that_they_will_be_updated(folder):
-    async with running_user() as user:
-        files = FILES | {f"{folder}/a.yaml": crd_manifest("example.org", "Widget")}
-        await as_helm(user, SHOWN, record(1, "deployed", files))
-        assert ("also updates the chart's CRDs" in (await run_import(user)).said) == (folder == "crds")
+async def test_import_warns_that_the_crds_of_a_chart_will_be_updated(user, folder):
+    files = HELM_CHART | {f"{folder}/a.yaml": crd_manifest("example.org", "Widget")}
+    await apply_as_helm(user, INSTALLED_CONFIG_MAP, release_secret(1, "deployed", files))
+    assert ("also updates the chart's CRDs" in (await run_import(user)).stderr) == (folder == "crds")
 
 
-async def test_a_takeover_that_would_change_something_is_suspended():
-    async with running_user() as user:
-        await as_helm(user, config_map("shown", text="edited"), record(1, "deployed"))
-        code, objects, said = await run_import(user)
-        assert (code, objects[-1]["spec"]["suspend"], "default/shown in data.text" in said) == (1, True, True)
+async def test_a_takeover_that_would_change_something_is_suspended(user):
+    await apply_as_helm(user, config_map("shown", text="edited"), release_secret(1, "deployed"))
+    code, objects, stderr = await run_import(user)
+    assert (code, objects[-1]["spec"]["suspend"], "default/shown in data.text" in stderr) == (1, True, True)
 
 
 @pytest.mark.parametrize(
     ("existing", "code", "reason"),
     [
-        ([record(1, "deployed"), record(2, "pending-upgrade")], 1, "has the status pending-upgrade"),
-        ([record(1, "uninstalled")], 0, "it is uninstalled"),
-        ([record(1, "deployed") | {"data": {"release": "AAAA"}}], 1, "is not a valid record"),
-        ([record(1, "deployed", FILES | chart(a='{{ include "of.library" . }}'))], 1, "--chart CHART"),
-        ([record(1, "deployed"), blueprint("app", SHOWN)], 1, "would overwrite Blueprint default/app"),
-        ([record(1, "deployed"), component("app") | {"spec": component("app")["spec"] | {"name": "b"}}], 1, "its name"),
+        ([release_secret(1, "deployed"), release_secret(2, "pending-upgrade")], 1, "has the status pending-upgrade"),
+        ([release_secret(1, "uninstalled")], 0, "it is uninstalled"),
+        ([release_secret(1, "deployed") | {"data": {"release": "AAAA"}}], 1, "is not a valid record"),
+        ([release_secret(1, "deployed", HELM_CHART | chart(a='{{ include "of.library" . }}'))], 1, "--chart CHART"),
+        (
+            [release_secret(1, "deployed"), blueprint("app", INSTALLED_CONFIG_MAP)],
+            1,
+            "would overwrite Blueprint default/app",
+        ),
+        (
+            [release_secret(1, "deployed"), component("app") | {"spec": component("app")["spec"] | {"name": "b"}}],
+            1,
+            "its name",
+        ),
     ],
 )
-async def test_a_release_that_is_left_out_is_named(existing, code, reason):
-    async with running_user() as user:
-        await as_helm(user, SHOWN, *existing)
-        result = await run_import(user, "-A")
-        assert (*result[:2], "Release default/app" in result.said, reason in result.said) == (code, [], True, True)
+async def test_a_release_that_is_left_out_is_named(user, existing, code, reason):
+    await apply_as_helm(user, INSTALLED_CONFIG_MAP, *existing)
+    result = await run_import(user, "-A")
+    assert (*result[:2], "Release default/app" in result.stderr, reason in result.stderr) == (code, [], True, True)
 
 
-async def test_a_release_is_left_to_its_helm_release_while_that_exists():
-    async with running_user() as user:
-        await as_helm(user, SHOWN, with_manifest(record(1, "deployed"), FLUX_OBJECT))
-        assert (await run_import(user)).objects
-        await user.install_crd(crd_manifest("helm.toolkit.fluxcd.io", "HelmRelease"))
-        await user.apply(custom_object("helm.toolkit.fluxcd.io", "theirs", "HelmRelease"))
-        code, objects, said = await run_import(user)
-        assert (code, objects, "HelmRelease default/theirs: import that with --flux" in said) == (0, [], True)
+async def test_a_release_is_left_to_its_helm_release_while_that_exists(user):
+    await apply_as_helm(user, INSTALLED_CONFIG_MAP, with_manifest(release_secret(1, "deployed"), FLUX_OBJECT))
+    assert (await run_import(user)).objects
+    await user.install_crd(crd_manifest("helm.toolkit.fluxcd.io", "HelmRelease"))
+    await user.apply(custom_object("helm.toolkit.fluxcd.io", "theirs", "HelmRelease"))
+    code, objects, stderr = await run_import(user)
+    assert (code, objects, "HelmRelease default/theirs: import that with --flux" in stderr) == (0, [], True)

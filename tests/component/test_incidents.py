@@ -13,19 +13,18 @@ from hooks.component.model.names import ROLLBACK
 from hooks.component.planning.offline import read_manifests
 from hooks.component.render.fault import BadInput
 from tests.component.test_live_edits import HISTORY, unwrapped
-from tests.component.test_rollback import claim, stored, version
-from tests.component.test_secrets import refuse
 from tests.support.component import pod_states
 from tests.support.component.app import AppUser, deployment, job, manifest
 from tests.support.component.commands import Commands
-from tests.support.component.running import running_components, running_user
+from tests.support.component.faults import refuse
+from tests.support.component.rollbacks import claim, history_secrets, version
 from tests.support.component.runs import hook_job
 from tests.support.component.user import component, config_map, secret
 from tests.support.rendering import chart
-from tests.support.types import MERGE_PATCH_HEADERS, Object
+from tests.support.types import Object
 
 
-def versioned(number: str, **templates: str) -> Object:
+def chart_with_version(number: str, **templates: str) -> Object:
     return chart(**templates) | {"Chart.yaml": f"apiVersion: v2\nname: shop\nversion: {number}\n"}
 
 
@@ -37,32 +36,29 @@ async def add_pod(user: AppUser, owner: Object, status: Object, labels: Object |
     meta["annotations"] = {"simulated/ready-after": "never"}
     spec |= {"nodeName": "one", "containers": [{"name": "main", "image": pod_states.IMAGE}]}
     await user.apply({"apiVersion": "v1", "kind": "Pod", "metadata": meta, "spec": spec})
-    path = "/api/v1/namespaces/default/pods/pod-0/status"
-    (await user.client.patch(path, json={"status": status}, headers=MERGE_PATCH_HEADERS)).raise_for_status()
+    await user.set_status("Pod", "pod-0", **status)
 
 
-async def test_the_history_names_the_chart_and_what_changed_but_no_value() -> None:
-    async with running_user() as user:
-        page = config_map("a", text="{{ .Values.image.tag }}")
-        for number, word in enumerate(("first-word", "other-word"), 1):
-            await user.patch("Component", "app", {"spec": {"suspend": True}}) if number > 1 else None
-            await user.apply(secret("extra", values=f"password: {word}"))
-            spec = {"values": {"image": {"tag": word, "name": "same"}}, "valuesFrom": [{"name": "extra"}], **HISTORY}
-            await user.deploy_files(versioned(f"1.{number}.0", a=page), **spec)
-            await user.patch("Component", "app", {"spec": {"suspend": None}})
-            await user.until_status("Ready")
-        text = await Commands(user)("component history app")
-        assert ["shop-1.1.0" in row for row in text.splitlines()[1:]] == [True, False]
-        changes = "values: from Secret default/extra, image.tag; changed: ConfigMap/a"
-        assert unwrapped(text).endswith(f"shop-1.2.0 1 in use {changes}")
-        assert "-word" not in json.dumps(await user.status())
-        for item in await stored(user):  # an older operator fails at any other key
-            content = json.loads(zlib.decompress(b64decode(item["data"]["manifests"])))
-            assert content.keys() - {"secrets"} == {"objects", "crds", "namespace"}
+async def test_the_history_names_the_chart_and_what_changed_but_no_value(user) -> None:
+    page = config_map("a", text="{{ .Values.image.tag }}")
+    for number, word in enumerate(("first-word", "other-word"), 1):
+        await user.patch("Component", "app", {"spec": {"suspend": True}}) if number > 1 else None
+        await user.apply(secret("extra", values=f"password: {word}"))
+        spec = {"values": {"image": {"tag": word, "name": "same"}}, "valuesFrom": [{"name": "extra"}], **HISTORY}
+        await user.deploy_files(chart_with_version(f"1.{number}.0", a=page), **spec)
+        await user.patch("Component", "app", {"spec": {"suspend": None}})
+        await user.until_status("Ready")
+    text = await Commands(user)("component history app")
+    assert ["shop-1.1.0" in row for row in text.splitlines()[1:]] == [True, False]
+    changes = "values: from Secret default/extra, image.tag; changed: ConfigMap/a"
+    assert unwrapped(text).endswith(f"shop-1.2.0 1 in use {changes}")
+    assert "-word" not in json.dumps(await user.status())
+    for item in await history_secrets(user):  # an older operator fails at any other key
+        content = json.loads(zlib.decompress(b64decode(item["data"]["manifests"])))
+        assert content.keys() - {"secrets"} == {"objects", "crds", "namespace"}
 
 
-@pytest.mark.quick
-async def test_a_rollback_first_says_what_it_will_do() -> None:
+async def test_a_rollback_first_says_what_it_will_do(user) -> None:
     def files(text: str, **more: str) -> Object:
         login = yaml.safe_dump(secret("login", password=f"{text}-password", user="same"))
         migration = job("migrate", f"example.org/job:{text}", ready_after="1s")
@@ -70,66 +66,57 @@ async def test_a_rollback_first_says_what_it_will_do() -> None:
         common = {"same": config_map("same"), "hook": hook_job("undo", "pre-rollback")}
         return chart(a=config_map("a", text=text), login=login, job=migration, data=claim(text), **common, **more)
 
-    async with running_user() as user:
-        kubectl = Commands(user)
-        kept = config_map("c").replace("annotations: {}", "annotations: {helm.sh/resource-policy: keep}")
-        await user.deploy_files(files("old"), **HISTORY)
-        await user.until_ready()
-        await user.deploy_files(files("new", b=config_map("b"), c=kept), **HISTORY)
-        await user.until_ready(2)
-        preview = (await kubectl("component rollback app --dry-run")).splitlines()
-        assert preview[1:-1] == [
-            "  delete   ConfigMap default/b",
-            "  keep     ConfigMap default/c: it is protected, shared or adopted",
-            "  keep     PersistentVolumeClaim default/new: it is deleted only after you confirm that",
-            "  create   PersistentVolumeClaim default/old: it comes back EMPTY, without its earlier data",
-            "  restore  ConfigMap default/a",
-            "  restore  Secret default/login: these keys return to older values: password",
-            "  run      Job default/migrate: it runs again, with its older manifest",
-            "  run      Job undo: pre-rollback hook",
-        ]
-        kubectl.forbidden = ("/secrets",)
-        assert "cannot be shown" in await kubectl("component rollback app --dry-run", 1)
-        assert ROLLBACK not in (await user.live("Component", "app"))["metadata"].get("annotations", {})
-        kubectl.forbidden = ()
-        assert (await kubectl("component rollback app")).splitlines()[: len(preview) - 1] == preview[:-1]
-        assert "--undo" not in await kubectl("component why app")
-        exist = [await user.get("ConfigMap", name) for name in "bc"] + [await user.get("PersistentVolumeClaim", "new")]
-        assert list(map(bool, exist)) == [False, True, True]
+    kubectl = Commands(user)
+    kept = config_map("c").replace("annotations: {}", "annotations: {helm.sh/resource-policy: keep}")
+    await user.install_files(files("old"), **HISTORY)
+    await user.install_files(files("new", b=config_map("b"), c=kept), as_revision=2, **HISTORY)
+    preview = (await kubectl("component rollback app --dry-run")).splitlines()
+    assert preview[1:-1] == [
+        "  delete   ConfigMap default/b",
+        "  keep     ConfigMap default/c: it is protected, shared or adopted",
+        "  keep     PersistentVolumeClaim default/new: it is deleted only after you confirm that",
+        "  create   PersistentVolumeClaim default/old: it comes back EMPTY, without its earlier data",
+        "  restore  ConfigMap default/a",
+        "  restore  Secret default/login: these keys return to older values: password",
+        "  run      Job default/migrate: it runs again, with its older manifest",
+        "  run      Job undo: pre-rollback hook",
+    ]
+    kubectl.forbidden = ("/secrets",)
+    assert "cannot be shown" in await kubectl("component rollback app --dry-run", 1)
+    assert ROLLBACK not in (await user.live("Component", "app"))["metadata"].get("annotations", {})
+    kubectl.forbidden = ()
+    assert (await kubectl("component rollback app")).splitlines()[: len(preview) - 1] == preview[:-1]
+    assert "--undo" not in await kubectl("component why app")
+    exist = [await user.get("ConfigMap", name) for name in "bc"] + [await user.get("PersistentVolumeClaim", "new")]
+    assert list(map(bool, exist)) == [False, True, True]
 
 
 @pytest.mark.parametrize(
-    ("history", "way_out"),
+    ("history", "advice"),
     [
         (HISTORY, "To go back to revision 1, run: kubectl component rollback app -n default"),
         ({}, "To go back, deploy the previous files and values, or revert the commit."),
     ],
 )
-async def test_why_ends_with_the_way_out_of_a_stuck_rollout(history: Object, way_out: str) -> None:
-    async with running_user() as user:
-        await user.deploy(*version("1"), **history)
-        await user.until_ready()
-        await user.set_manifests(*version("2", takes="never"))
-        await user.until_status("Processing", "web is not ready")
-        assert unwrapped(await Commands(user)("component why app")).endswith(way_out)
+async def test_why_ends_with_advice_on_how_to_leave_a_stuck_rollout(user, history, advice) -> None:
+    await user.install(*version("1"), **history)
+    await user.set_manifests(*version("2", takes="never"))
+    await user.until_status("Processing", "web is not ready")
+    assert unwrapped(await Commands(user)("component why app")).endswith(advice)
 
 
-async def test_why_names_the_finished_pod_that_holds_a_pvc() -> None:
-    async with running_user() as user:
-        kubectl = Commands(user)
-        await user.deploy_files(chart(data=claim("data"), hook=hook_job("seed", "post-install")))
-        await user.until_ready()
-        await user.patch(
-            "PersistentVolumeClaim", "data", {"metadata": {"finalizers": ["kubernetes.io/pvc-protection"]}}
-        )
-        volumes = [{"name": "data", "persistentVolumeClaim": {"claimName": "data"}}]
-        await add_pod(user, await user.live("Job", "seed"), {"phase": "Succeeded"}, volumes=volumes)
-        await user.delete("Component", "app")
-        await user.until_status("Deleting", "pvc-protection")
-        cause = (await kubectl.root_causes("component why app"))["Pod/pod-0"]
-        assert cause["advice"].endswith("with its data, run `kubectl delete job.batch/seed -n default`")
-        await user.delete("Pod", "pod-0")
-        assert "kubectl patch" not in await kubectl("component why app")
+async def test_why_names_the_finished_pod_that_holds_a_pvc(user) -> None:
+    kubectl = Commands(user)
+    await user.install_files(chart(data=claim("data"), hook=hook_job("seed", "post-install")))
+    await user.patch("PersistentVolumeClaim", "data", {"metadata": {"finalizers": ["kubernetes.io/pvc-protection"]}})
+    volumes = [{"name": "data", "persistentVolumeClaim": {"claimName": "data"}}]
+    await add_pod(user, await user.live("Job", "seed"), {"phase": "Succeeded"}, volumes=volumes)
+    await user.delete("Component", "app")
+    await user.until_status("Deleting", "pvc-protection")
+    cause = (await kubectl.root_causes("component why app"))["Pod/pod-0"]
+    assert cause["advice"].endswith("with its data, run `kubectl delete job.batch/seed -n default`")
+    await user.delete("Pod", "pod-0")
+    assert "kubectl patch" not in await kubectl("component why app")
 
 
 @pytest.mark.parametrize(
@@ -141,32 +128,24 @@ async def test_why_names_the_finished_pod_that_holds_a_pvc() -> None:
         ("StatefulSet", "RollingUpdate", "new", False),
     ],
 )
-async def test_why_names_a_pod_that_must_be_deleted(kind: str, strategy: str, revision: str, advised: bool) -> None:
+async def test_why_names_a_pod_that_must_be_deleted(user, kind, strategy, revision, advised) -> None:
     spec = yaml.safe_load(deployment("web"))["spec"] | {"updateStrategy": {"type": strategy}}
     del spec["replicas"]
-    async with running_user() as user:
-        await user.deploy(manifest(kind, "web", "apps/v1", spec, ready_after="never"))
-        await user.until_status("Ready" if strategy == "OnDelete" else "Processing/Processing", "ready")
-        status = {"desiredNumberScheduled": 2} if kind == "DaemonSet" else {"updateRevision": "new"}
-        path = f"/apis/apps/v1/namespaces/default/{kind.lower()}s/web/status"
-        (await user.client.patch(path, json={"status": status}, headers=MERGE_PATCH_HEADERS)).raise_for_status()
-        await add_pod(user, await user.live(kind, "web"), pod_states.BAD_IMAGE, {"controller-revision-hash": revision})
-        assert ("kubectl delete pod/pod-0 -n default" in await Commands(user)("component why app")) == advised
+    await user.deploy(manifest(kind, "web", "apps/v1", spec, ready_after="never"))
+    await user.until_status("Ready" if strategy == "OnDelete" else "Processing/Processing", "ready")
+    status = {"desiredNumberScheduled": 2} if kind == "DaemonSet" else {"updateRevision": "new"}
+    await user.set_status(kind, "web", **status)
+    await add_pod(user, await user.live(kind, "web"), pod_states.BAD_IMAGE, {"controller-revision-hash": revision})
+    assert ("kubectl delete pod/pod-0 -n default" in await Commands(user)("component why app")) == advised
 
 
-async def test_a_denial_by_a_policy_gets_no_advice_to_replace_the_object() -> None:
-    async with running_components() as cluster:
-        user = cluster.user()
-        await user.deploy(config_map("a"))
-        await user.until_ready()
-        refuse(
-            cluster, "PATCH", "ValidatingAdmissionPolicy 'p' with binding 'b' denied request: text is immutable", 422
-        )
-        await user.set_manifests(config_map("a", text="new"))
-        message = await user.until_status(
-            "Error", "the ValidatingAdmissionPolicy 'p' forbids this: change the manifest"
-        )
-        assert "update-policy" not in message
+async def test_a_denial_by_a_policy_gets_no_advice_to_replace_the_object(cluster, user) -> None:
+    await user.install(config_map("a"))
+    denial = "ValidatingAdmissionPolicy 'p' with binding 'b' denied request: text is immutable"
+    refuse(cluster, "PATCH", "/configmaps", 422, denial)
+    await user.set_manifests(config_map("a", text="new"))
+    message = await user.until_status("Error", "the ValidatingAdmissionPolicy 'p' forbids this: change the manifest")
+    assert "update-policy" not in message
 
 
 def test_a_misspelled_kind_gets_a_suggestion() -> None:

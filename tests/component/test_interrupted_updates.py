@@ -1,13 +1,14 @@
-"""The hooks die at some request of an update, and a new process continues."""
+"""Tests that a new operator process continues an update during which the old process was killed."""
 
 from __future__ import annotations
+
+from itertools import count
 
 import pytest
 
 from hooks.component.model.status import Phase
 from tests.support.component.app import job
-from tests.support.component.cluster import KUBE
-from tests.support.component.running import ComponentSystem, running_components
+from tests.support.component.faults import restart_operator_after
 from tests.support.component.user import config_map
 
 
@@ -22,33 +23,18 @@ def _manifests(version: str) -> list[str]:
     ]
 
 
-def _die_at(cluster: ComponentSystem, request: int) -> None:
-    """Kills the hooks after the API server has carried out their request with this number."""
-    app = cluster.api.app
-
-    async def serve(scope: object, receive: object, send: object) -> None:
-        await app(scope, receive, send)
-        if len(cluster.requests) >= request:
-            cluster.net.hosts[KUBE] = app
-            await cluster.restart_hooks()
-
-    cluster.net.hosts[KUBE] = serve
-
-
+@pytest.mark.sample(4)
 @pytest.mark.parametrize("request_number", range(1, 41, 5))
-async def test_hooks_killed_during_an_update(request_number: int) -> None:
-    async with running_components() as cluster:
-        user = cluster.user()
-        await user.deploy(*_manifests("1"))
-        await user.until_ready()
-        cluster.requests.clear()
-        _die_at(cluster, request_number)
-        await user.set_manifests(*_manifests("2"))
-        await user.until_ready(revision=2)
-        phases = {item["name"]: item["phase"] for item in (await user.status())["inventory"]}
-        ready = dict.fromkeys(("first", "recreated", "only-2", "last"), Phase.READY)
-        assert phases == {**ready, "migrate": Phase.COMPLETED}
-        for name in ("first", "recreated", "last"):
-            assert (await user.live("ConfigMap", name))["data"] == {"text": "2"}
-        assert await user.get("ConfigMap", "only-1") is None
-        assert await user.get("Job", "migrate") is None
+async def test_an_update_finishes_after_a_restart_of_the_operator_at_any_request(cluster, user, request_number) -> None:
+    await user.install(*_manifests("1"))
+    numbers = count(1)
+    restart_operator_after(cluster, lambda _scope: next(numbers) == request_number)
+    await user.set_manifests(*_manifests("2"))
+    await user.until_ready(revision=2)
+    phases = {item["name"]: item["phase"] for item in (await user.status())["inventory"]}
+    ready = dict.fromkeys(("first", "recreated", "only-2", "last"), Phase.READY)
+    assert phases == {**ready, "migrate": Phase.COMPLETED}
+    for name in ("first", "recreated", "last"):
+        assert (await user.live("ConfigMap", name))["data"] == {"text": "2"}
+    assert await user.get("ConfigMap", "only-1") is None
+    assert await user.get("Job", "migrate") is None

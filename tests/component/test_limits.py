@@ -1,10 +1,9 @@
-"""Input past a limit is refused with a message, and stops nobody else."""
+"""Tests that input beyond a limit is refused with a message, and does not affect other Components."""
 
 from __future__ import annotations
 
 import asyncio
 import json
-from typing import Any
 
 import pytest
 from starlette.responses import Response
@@ -15,143 +14,124 @@ from hooks.component.model.blueprint import BlueprintSpec
 from hooks.component.sources.blueprints import decode_files
 from tests.support.artifacts import ArtifactServer, pack
 from tests.support.component import scenarios_limits as scenarios
-from tests.support.component.running import HOOKS, KUBE_FOR_HOOKS, running_components, running_user
+from tests.support.component.running import HOOKS, KUBE_FOR_HOOKS
 from tests.support.component.user import component, config_map
+from tests.support.faults import inject, matching, respond_with
 from tests.support.types import Object
 
 
 @pytest.mark.quick
 @pytest.mark.parametrize("name", scenarios.SCENARIOS)
-async def test_what_the_api_server_decides(name: str) -> None:
-    async with running_user() as user:
-        await scenarios.SCENARIOS[name](user)
+async def test_the_shared_scenario_for_limits_of_the_api_server_succeeds(user, name) -> None:
+    await scenarios.SCENARIOS[name](user)
 
 
-SLASHED = {"name": "a/b"}
+NAME_WITH_SLASH = {"name": "a/b"}
 
 
 @pytest.mark.parametrize(
-    ("spec", "told"),
+    ("spec", "message"),
     [
         ({"path": "a/" * MAX_PATH_LENGTH}, "spec.path has more than 1024 characters"),
-        ({"sourceRef": {"blueprint": SLASHED}}, 'spec.sourceRef.blueprint.name is "a/b"'),
+        ({"sourceRef": {"blueprint": NAME_WITH_SLASH}}, 'spec.sourceRef.blueprint.name is "a/b"'),
         ({"sourceRef": {"fluxBucket": {"name": "a", "namespace": "a/b"}}}, "spec.sourceRef.fluxBucket.namespace is"),
-        ({"postBuild": {"substituteFrom": [SLASHED]}}, "spec.postBuild.substituteFrom[0].name is"),
-        ({"decryption": {"secretRef": SLASHED}}, "spec.decryption.secretRef.name is"),
-        ({"kubeConfig": {"secretRef": SLASHED}}, "spec.kubeConfig.secretRef.name is"),
+        ({"postBuild": {"substituteFrom": [NAME_WITH_SLASH]}}, "spec.postBuild.substituteFrom[0].name is"),
+        ({"decryption": {"secretRef": NAME_WITH_SLASH}}, "spec.decryption.secretRef.name is"),
+        ({"kubeConfig": {"secretRef": NAME_WITH_SLASH}}, "spec.kubeConfig.secretRef.name is"),
         ({"serviceAccountName": "a:b"}, "set it to the name of a ServiceAccount"),
     ],
 )
-async def test_a_wrong_name_in_the_spec(spec: Object, told: str) -> None:
-    async with running_user() as user:
-        await user.deploy(config_map("a"), **spec)
-        await user.until_status("Error/Error", told)
-        await user.remove()
+async def test_an_invalid_name_in_the_spec_is_an_error(user, spec, message) -> None:
+    await user.deploy(config_map("a"), **spec)
+    await user.until_status("Error/Error", message)
+    await user.remove()
 
 
 @pytest.mark.quick
-async def test_a_blueprint_has_the_limits_of_an_archive() -> None:
+async def test_a_blueprint_has_the_limits_of_an_archive(user) -> None:
     assert "more than 50000 files" in decode_files(
         BlueprintSpec(files=dict.fromkeys(map(str, range(MAX_ENTRIES + 1)), ""))
     )
-    async with running_user() as user:
-        await user.deploy_files({"a/" * 600 + "x.yaml": config_map("a")})
-        assert len(await user.until_status("Error/Error", "has more than 1024 characters")) < 200
+    await user.deploy_files({"a/" * 600 + "x.yaml": config_map("a")})
+    assert len(await user.until_status("Error/Error", "has more than 1024 characters")) < 200
 
 
-async def test_a_component_that_is_already_too_large_stays_ready_and_can_be_deleted(
-    monkeypatch: pytest.MonkeyPatch,
-) -> None:
-    async with running_user() as user:
-        await user.deploy(config_map("a"), requeueInterval="5s")
-        await user.until_ready()
-        monkeypatch.setattr(limits, "ETCD_MAX_BYTES", limits.RESERVED_BYTES + 100)
-        await asyncio.sleep(20)
-        assert (await user.status())["state"] == "Ready"
-        await user.set_manifests(config_map("a"), config_map("b"))
-        await user.until_status("Error", "The list of 2 objects needs")
-        await user.remove()
-        assert await user.get("ConfigMap", "a") is None
+async def test_a_component_that_is_already_too_large_stays_ready_and_can_be_deleted(user, monkeypatch) -> None:
+    await user.install(config_map("a"), requeueInterval="5s")
+    monkeypatch.setattr(limits, "ETCD_MAX_BYTES", limits.RESERVED_BYTES + 100)
+    await asyncio.sleep(20)
+    assert (await user.status())["state"] == "Ready"
+    await user.set_manifests(config_map("a"), config_map("b"))
+    await user.until_status("Error", "The list of 2 objects needs")
+    await user.remove()
+    assert await user.get("ConfigMap", "a") is None
 
 
-async def test_no_record_is_larger_than_its_estimate(monkeypatch: pytest.MonkeyPatch) -> None:
-    async with running_user() as user:
-        estimates, record = list[Object](), limits._estimate_record
-        monkeypatch.setattr(limits, "_estimate_record", lambda one: estimates.append(record(one)) or estimates[-1])
-        await user.deploy(config_map("a"))
-        await user.until_ready()
-        assert 0 <= len(json.dumps(estimates[0])) - len(json.dumps(await user.inventory_entry("a"))) < 20
+async def test_no_record_is_larger_than_its_estimate(user, monkeypatch) -> None:
+    estimates, record = list[Object](), limits._estimate_record
+    monkeypatch.setattr(
+        limits, "_estimate_record", lambda dependent: estimates.append(record(dependent)) or estimates[-1]
+    )
+    await user.install(config_map("a"))
+    assert 0 <= len(json.dumps(estimates[0])) - len(json.dumps(await user.inventory_entry("a"))) < 20
 
 
 @pytest.mark.parametrize("levels", [300, 5000])
 @pytest.mark.parametrize("padding", [0, 300_000])
-async def test_a_call_about_a_very_deep_component_is_answered(levels: int, padding: int) -> None:
-    async with running_components() as cluster:
-        user = cluster.user()
-        await user.deploy(config_map("a"))
-        await user.until_ready()
-        parent = await user.live("Component", "app")
-        parent["spec"]["values"] = {"deep": "HERE", "padding": "x" * padding}
-        call = json.dumps({"parent": parent}).replace('"HERE"', "[" * levels + "]" * levels)
-        for hook in ("sync", "customize"):
-            answer = await cluster.client.post(f"http://{HOOKS}/v2/components/{hook}", content=call)
-            assert answer.status_code == 200, answer.text
+async def test_a_call_about_a_very_deep_component_is_answered(cluster, user, levels, padding) -> None:
+    await user.install(config_map("a"))
+    parent = await user.live("Component", "app")
+    parent["spec"]["values"] = {"deep": "HERE", "padding": "x" * padding}
+    call = json.dumps({"parent": parent}).replace('"HERE"', "[" * levels + "]" * levels)
+    for hook in ("sync", "customize"):
+        response = await cluster.client.post(f"http://{HOOKS}/v2/components/{hook}", content=call)
+        assert response.status_code == 200, response.text
 
 
 @pytest.mark.quick
-@pytest.mark.parametrize("odd", ["[" * 5000 + "]" * 5000, '"no object"'], ids=["deep", "wrong type"])
-async def test_an_unreadable_component_fails_no_list_and_still_counts(odd: str) -> None:
+@pytest.mark.parametrize("malformed", ["[" * 5000 + "]" * 5000, '"no object"'], ids=["deep", "wrong type"])
+async def test_an_unreadable_component_fails_no_list_and_still_counts(cluster, user, malformed) -> None:
     source = {"blueprint": {"name": "app"}, "httpRepository": "HERE"}
     other = component("other", sourceRef=source, dependencies=[{"name": "app"}])
     other["metadata"]["namespace"] = "default"
-    listed = Response(json.dumps({"items": [other]}).replace('"HERE"', odd))
-    async with running_components() as cluster:
-        user = cluster.user()
-        await user.deploy(config_map("a"))
-        await user.until_ready()
+    listed = Response(json.dumps({"items": [other]}).replace('"HERE"', malformed))
+    await user.install(config_map("a"))
 
-        def api(scope: Any, *more: Any) -> Any:
-            return (listed if scope["path"].endswith("/components") else cluster.api.app)(scope, *more)
-
-        cluster.net.hosts[KUBE_FOR_HOOKS] = api
-        await user.delete("Component", "app")
-        await user.until_status("DeletionPending", "depend on this one: default/other")
-        await user.delete("Blueprint", "app")
-        await user.until_live("Blueprint", "app", lambda live: "default/other" in str(live.get("status")))
+    inject(cluster.net, KUBE_FOR_HOOKS, respond_with(listed), matching(path="/components$"))
+    await user.delete("Component", "app")
+    await user.until_status("DeletionPending", "depend on this one: default/other")
+    await user.delete("Blueprint", "app")
+    await user.until_live("Blueprint", "app", lambda live: "default/other" in str(live.get("status")))
 
 
-async def test_a_call_about_an_earlier_component_of_the_same_name_changes_nothing() -> None:
-    async with running_components() as cluster:
-        user = cluster.user()
-        await user.deploy(config_map("a"))
-        await user.until_ready()
-        earlier = await user.live("Component", "app")
-        earlier["metadata"]["uid"] = "earlier"
-        answer = await cluster.client.post(f"http://{HOOKS}/v2/components/sync", json={"parent": earlier})
-        assert (answer.status_code, "does not exist any more" in answer.text) == (429, True)
+async def test_a_call_about_an_earlier_component_of_the_same_name_changes_nothing(cluster, user) -> None:
+    await user.install(config_map("a"))
+    earlier = await user.live("Component", "app")
+    earlier["metadata"]["uid"] = "earlier"
+    response = await cluster.client.post(f"http://{HOOKS}/v2/components/sync", json={"parent": earlier})
+    assert (response.status_code, "does not exist any more" in response.text) == (429, True)
 
 
 @pytest.mark.quick
-async def test_the_setting_limits_http_sources_and_their_redirects() -> None:
-    async with running_components() as cluster:
-        user, server = cluster.user(), ArtifactServer(cluster.net)
-        archive = pack({"a.yaml": config_map("a")})
-        good, other = (server.put(path, archive, etag="1") for path in ("/team/a", "/team-b/a"))
-        server.answers["/team/head"] = Response(status_code=302, headers={"location": other})
-        server.answers["/team/get"] = Response(status_code=302, headers={"location": other, "etag": "1"})
+async def test_the_setting_limits_http_sources_and_their_redirects(cluster, user) -> None:
+    server = ArtifactServer(cluster.net)
+    archive = pack({"a.yaml": config_map("a")})
+    good, other = (server.put(path, archive, etag="1") for path in ("/team/a", "/team-b/a"))
+    server.answers["/team/head"] = Response(status_code=302, headers={"location": other})
+    server.answers["/team/get"] = Response(status_code=302, headers={"location": other, "etag": "1"})
 
-        async def use(url: str, state: str, text: str = "") -> None:
-            await user.apply(component("app", sourceRef={"httpRepository": {"url": url}}))
-            await user.until_status(state, text, within=400)
+    async def use(url: str, state: str, text: str = "") -> None:
+        await user.apply(component("app", sourceRef={"httpRepository": {"url": url}}))
+        await user.until_status(state, text, within=400)
 
-        await use(f"{server.url}/team/get", "Ready")
-        server.downloads.clear()
-        await user.restart_hooks(http_sources=(f"{server.url}/team",))
-        await use(other, "Error", f"http-sources: use a URL below {server.url}/team")
-        for path in ("head", "get"):
-            await use(f"{server.url}/team/{path}", "Error", "redirects to a URL that the operator's setting")
-        assert "/team-b/a" not in server.downloads
-        await use(good, "Ready")
-        await user.restart_hooks(http_sources=())
-        await use(good, "Error", "http-sources: use a Blueprint")
-        assert await user.get("ConfigMap", "a")
+    await use(f"{server.url}/team/get", "Ready")
+    server.downloads.clear()
+    await user.restart_hooks(http_sources=(f"{server.url}/team",))
+    await use(other, "Error", f"http-sources: use a URL below {server.url}/team")
+    for path in ("head", "get"):
+        await use(f"{server.url}/team/{path}", "Error", "redirects to a URL that the operator's setting")
+    assert "/team-b/a" not in server.downloads
+    await use(good, "Ready")
+    await user.restart_hooks(http_sources=())
+    await use(good, "Error", "http-sources: use a Blueprint")
+    assert await user.get("ConfigMap", "a")

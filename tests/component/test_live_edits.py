@@ -11,18 +11,17 @@ import pytest
 import yaml
 
 from hooks.component.model.names import DRIFT
-from tests.component.test_rollback import rolled_back, text_of, version, with_versions
-from tests.support.component.app import AppUser, deployment, manifest
+from tests.support.component.app import AppUser, deployment
 from tests.support.component.commands import Commands
 from tests.support.component.plans import plan
-from tests.support.component.running import running_user
-from tests.support.component.upgrades import changed_database, database
+from tests.support.component.rollbacks import deploy_versions, text_of, until_rolled_back, version
+from tests.support.component.upgrades import autoscaler, changed_database, database
 from tests.support.component.user import User, blueprint, config_map, secret
 from tests.support.types import Object
 
 HISTORY = {"rollback": {"history": 2, "automatic": False}}
-WEB = "/apis/apps/v1/namespaces/default/deployments/web"
-IMAGE = "spec.template.spec.containers[main].image"
+WEB_PATH = "/apis/apps/v1/namespaces/default/deployments/web"
+IMAGE_FIELD = "spec.template.spec.containers[main].image"
 
 
 def as_manager(user: AppUser, manager: str) -> User:
@@ -32,179 +31,157 @@ def as_manager(user: AppUser, manager: str) -> User:
 async def set_image(user: AppUser, image: str = "example.org/hotfix") -> None:
     change = [{"op": "replace", "path": "/spec/template/spec/containers/0/image", "value": image}]
     headers = {"Content-Type": "application/json-patch+json"}
-    answer = await user.client.patch(WEB, json=change, headers=headers, params={"fieldManager": "kubectl-set"})
-    answer.raise_for_status()
+    response = await user.client.patch(WEB_PATH, json=change, headers=headers, params={"fieldManager": "kubectl-set"})
+    response.raise_for_status()
     await asyncio.sleep(15)
 
 
-async def found(kubectl: Commands) -> Object:
+async def live_edits(kubectl: Commands) -> Object:
     return json.loads(await kubectl("component why app -o json"))["objects"][0]["liveEdits"]
 
 
-async def fates(kubectl: Commands) -> dict[str, bool | None]:
-    """Returns for each edited field whether it will be reverted."""
-    edits = (await found(kubectl))["edits"]
+async def will_be_reverted(kubectl: Commands) -> dict[str, bool | None]:
+    """Returns for each edited field, as `OBJECT FIELD`, whether the operator will revert it."""
+    edits = (await live_edits(kubectl))["edits"]
     return {f"{edit['name']} {field['field']}": edit["reverted"] for edit in edits for field in edit["fields"]}
 
 
-async def repairs(user: AppUser) -> list[str]:
+async def repair_events(user: AppUser) -> list[str]:
     await asyncio.sleep(2)
-    events = await user.events()
-    return sorted(event["message"] for event in events if event["reason"] in ("EditReverted", "Recreated"))
+    return sorted(await user.event_messages(reason="EditReverted") + await user.event_messages(reason="Recreated"))
 
 
 def unwrapped(text: str) -> str:
+    """Returns the text in one line, with single spaces."""
     return " ".join(text.split())
 
 
 @pytest.mark.quick
-async def test_every_command_shows_the_edits_and_no_value() -> None:
-    async with running_user() as user:
-        kubectl, login = Commands(user), yaml.safe_dump(secret("login", password="first-password", user="someone"))
-        await user.deploy(deployment("web", ready_after="1s"), login, **HISTORY)
-        await user.until_ready()
-        assert await found(kubectl) == {"edits": [], "unknown": [], "advice": [], "remedies": []}
-        await set_image(user)
-        typed = b64encode(b"typed-password").decode()
-        await as_manager(user, "kubectl-edit").patch("Secret", "login", {"data": {"password": typed, "user": None}})
-        planned = await plan(user, await user.live("Component", "app"))
-        assert json.loads(planned.json)["hasChanges"]
-        outputs = [planned.text, await kubectl("component why app"), await kubectl("component tree")]
-        for text in map(unwrapped, outputs):
-            assert (
-                f"Deployment default/web was edited: kubectl-set changed {IMAGE}. It will be reverted in 60 m" in text
-            )
-            assert "kubectl-edit changed data.password; somebody removed data.user." in text
-            assert re.search("To revert now, run:? `?kubectl component reconcile app -n default", text)
-            assert "No action is needed" not in text
-        assert "Deployment/web Ready True Edited" in unwrapped(outputs[2])
-        outputs += [planned.json, await kubectl("component reconcile app"), *await repairs(user)]
-        assert f"Reverted in Deployment default/web: kubectl-set changed {IMAGE}" in outputs[4]
-        assert [text.removeprefix("Applied the manifest of ") for text in outputs[5:]] == [
-            f"Deployment default/web over these edits: kubectl-set changed {IMAGE}",
-            "Secret default/login over these edits: kubectl-edit changed data.password; somebody removed data.user",
-        ]
-        assert not [word for word in ("-password", typed, "hotfix") if word in "".join(outputs)]
-        assert "No action is needed" in await kubectl("component why app")
+async def test_every_command_shows_the_edits_and_no_value(user) -> None:
+    kubectl, login = Commands(user), yaml.safe_dump(secret("login", password="first-password", user="someone"))
+    await user.install(deployment("web", ready_after="1s"), login, **HISTORY)
+    assert await live_edits(kubectl) == {"edits": [], "unknown": [], "advice": [], "remedies": []}
+    await set_image(user)
+    typed = b64encode(b"typed-password").decode()
+    await as_manager(user, "kubectl-edit").patch("Secret", "login", {"data": {"password": typed, "user": None}})
+    planned = await plan(user, await user.live("Component", "app"))
+    assert json.loads(planned.json)["hasChanges"]
+    outputs = [planned.text, await kubectl("component why app"), await kubectl("component tree")]
+    for text in map(unwrapped, outputs):
+        assert (
+            f"Deployment default/web was edited: kubectl-set changed {IMAGE_FIELD}. It will be reverted in 60 m" in text
+        )
+        assert "kubectl-edit changed data.password; somebody removed data.user." in text
+        assert re.search("To revert now, run:? `?kubectl component reconcile app -n default", text)
+        assert "No action is needed" not in text
+    assert "Deployment/web Ready True Edited" in unwrapped(outputs[2])
+    outputs += [planned.json, await kubectl("component reconcile app"), *await repair_events(user)]
+    assert f"Reverted in Deployment default/web: kubectl-set changed {IMAGE_FIELD}" in outputs[4]
+    assert [text.removeprefix("Applied the manifest of ") for text in outputs[5:]] == [
+        f"Deployment default/web over these edits: kubectl-set changed {IMAGE_FIELD}",
+        "Secret default/login over these edits: kubectl-edit changed data.password; somebody removed data.user",
+    ]
+    assert not [word for word in ("-password", typed, "hotfix") if word in "".join(outputs)]
+    assert "No action is needed" in await kubectl("component why app")
 
 
 @pytest.mark.parametrize("policy", ["SsaOverride", "SsaMerge", "Replace"])
-async def test_the_prediction_is_what_the_next_reapply_does(policy: str) -> None:
-    async with running_user() as user:
-        kubectl, names = Commands(user), ("changed", "added", "other-tool", "ignored", "controlled", "same")
-        ignored = [{"name": "ignored", "paths": ["/data/*"]}]
-        manifests = (*map(config_map, names), config_map("once", reconcile_policy="once"))
-        await user.deploy(*manifests, ignoreFields=ignored, updatePolicy=policy, **HISTORY)
-        await user.until_ready()
-        edits = {"added": "kubectl-edit", "other-tool": "lens"}
-        for name in ("changed", "added", "other-tool", "ignored", "once", "same"):
-            change = {"data": {"more" if name in edits else "text": "edited"}}
-            await as_manager(user, edits.get(name, "kubectl-patch")).patch("ConfigMap", name, change)
-        await as_manager(user, "kubectl-patch").patch("ConfigMap", "same", {"data": {"text": "hello"}})
-        await as_manager(user, "ca-injector").patch("ConfigMap", "controlled", {"data": {"text": "filled in"}})
-        predicted = await fates(kubectl)
-        assert sorted(name.split()[0] for name in predicted) == ["added", "changed", "ignored", "once", "other-tool"]
-        await asyncio.sleep(3500)
-        assert await text_of(user, "changed") == "edited"
-        await asyncio.sleep(800)
-        for field, reverted in predicted.items():
-            data = (await user.live("ConfigMap", field.split()[0]))["data"]
-            assert reverted == ("edited" not in data.values()), field
+async def test_the_prediction_is_what_the_next_reapply_does(user, policy) -> None:
+    kubectl, names = Commands(user), ("changed", "added", "other-tool", "ignored", "controlled", "same")
+    ignored = [{"name": "ignored", "paths": ["/data/*"]}]
+    manifests = (*map(config_map, names), config_map("once", reconcile_policy="once"))
+    await user.install(*manifests, ignoreFields=ignored, updatePolicy=policy, **HISTORY)
+    edits = {"added": "kubectl-edit", "other-tool": "lens"}
+    for name in ("changed", "added", "other-tool", "ignored", "once", "same"):
+        change = {"data": {"more" if name in edits else "text": "edited"}}
+        await as_manager(user, edits.get(name, "kubectl-patch")).patch("ConfigMap", name, change)
+    await as_manager(user, "kubectl-patch").patch("ConfigMap", "same", {"data": {"text": "hello"}})
+    await as_manager(user, "ca-injector").patch("ConfigMap", "controlled", {"data": {"text": "filled in"}})
+    predicted = await will_be_reverted(kubectl)
+    assert sorted(name.split()[0] for name in predicted) == ["added", "changed", "ignored", "once", "other-tool"]
+    await asyncio.sleep(3500)
+    assert await text_of(user, "changed") == "edited"
+    await asyncio.sleep(800)
+    for field, reverted in predicted.items():
+        data = (await user.live("ConfigMap", field.split()[0]))["data"]
+        assert reverted == ("edited" not in data.values()), field
 
 
-async def test_a_suspended_component_keeps_edits_and_deletions_until_it_is_resumed() -> None:
-    async with running_user() as user:
-        kubectl = Commands(user)
-        await user.deploy(config_map("a"), config_map("b"))
-        await user.until_ready()
-        await kubectl("component suspend app")
-        await as_manager(user, "kubectl-edit").patch("ConfigMap", "a", {"data": {"text": "edited"}})
-        await user.delete("ConfigMap", "b")
-        text = unwrapped(await kubectl("component why app"))
-        assert "kubectl-edit set data.text. It is not reverted while the Component is suspended." in text
-        assert "ConfigMap default/b was deleted. It is not created again while" in text
-        assert (text.count("kubectl component resume"), "reconcile" in text) == (1, False)
-        await kubectl("component resume app")
-        assert (await repairs(user))[1:] == ["ConfigMap default/b had been deleted, and was created again"]
+async def test_a_suspended_component_keeps_edits_and_deletions_until_it_is_resumed(user) -> None:
+    kubectl = Commands(user)
+    await user.install(config_map("a"), config_map("b"))
+    await kubectl("component suspend app")
+    await as_manager(user, "kubectl-edit").patch("ConfigMap", "a", {"data": {"text": "edited"}})
+    await user.delete("ConfigMap", "b")
+    text = unwrapped(await kubectl("component why app"))
+    assert "kubectl-edit set data.text. It is not reverted while the Component is suspended." in text
+    assert "ConfigMap default/b was deleted. It is not created again while" in text
+    assert (text.count("kubectl component resume"), "reconcile" in text) == (1, False)
+    await kubectl("component resume app")
+    assert (await repair_events(user))[1:] == ["ConfigMap default/b had been deleted, and was created again"]
 
 
-async def test_what_cannot_be_checked_is_unknown() -> None:
-    async with running_user() as user:
-        kubectl = Commands(user)
-        await user.deploy(config_map("a"), yaml.safe_dump(secret("login", password="first")), **HISTORY)
-        await user.until_ready()
-        await as_manager(user, "kubectl-edit").patch("ConfigMap", "a", {"data": {"text": "edited"}})
-        kubectl.forbidden = ("/secrets",)
-        assert await fates(kubectl) == {"a data.text": True}
-        assert (await found(kubectl))["unknown"] == [
-            "Live edits are unknown (no permission to read): Secret default/login.",
-            "Whether somebody removed a field is unknown, because revision 1 cannot be read from its Secret.",
-        ]
-        kubectl.forbidden = ("/configmaps",)
-        assert "No action is needed" not in await kubectl("component why app")
-        assert "unknown for objects of these Components: default/app" in await kubectl("component tree")
+async def test_what_cannot_be_checked_is_unknown(user) -> None:
+    kubectl = Commands(user)
+    await user.install(config_map("a"), yaml.safe_dump(secret("login", password="first")), **HISTORY)
+    await as_manager(user, "kubectl-edit").patch("ConfigMap", "a", {"data": {"text": "edited"}})
+    kubectl.forbidden = ("/secrets",)
+    assert await will_be_reverted(kubectl) == {"a data.text": True}
+    assert (await live_edits(kubectl))["unknown"] == [
+        "Live edits are unknown (no permission to read): Secret default/login.",
+        "Whether somebody removed a field is unknown, because revision 1 cannot be read from its Secret.",
+    ]
+    kubectl.forbidden = ("/configmaps",)
+    assert "No action is needed" not in await kubectl("component why app")
+    assert "unknown for objects of these Components: default/app" in await kubectl("component tree")
 
 
-async def test_an_edit_that_a_program_repeats_causes_one_event() -> None:
-    async with running_user() as user:
-        await user.deploy(config_map("a"))
-        await user.patch("Component", "app", {"metadata": {"annotations": {DRIFT: "correct"}}})
-        await user.until_status("Ready")
-        for _ in range(3):
-            await as_manager(user, "script").patch("ConfigMap", "a", {"data": {"text": "edited"}})
-            await user.until_live("ConfigMap", "a", lambda live: live["data"]["text"] == "hello")
-        assert len(await repairs(user)) == 1
+async def test_an_edit_that_a_program_repeats_causes_one_event(user) -> None:
+    await user.deploy(config_map("a"))
+    await user.annotate("Component", "app", {DRIFT: "correct"})
+    await user.until_status("Ready")
+    for _ in range(3):
+        await as_manager(user, "script").patch("ConfigMap", "a", {"data": {"text": "edited"}})
+        await user.until_live("ConfigMap", "a", lambda live: live["data"]["text"] == "hello")
+    assert len(await repair_events(user)) == 1
 
 
-async def test_after_an_automatic_rollback_no_advice_deploys_the_failed_version() -> None:
-    async with running_user() as user:
-        await with_versions(user, 1)
-        await user.set_manifests(*version("2", takes="never"))
-        await rolled_back(user)
-        assert await repairs(user) == []
-        await set_image(user)
-        text = await Commands(user)("component why app")
-        assert (f"changed {IMAGE}" in unwrapped(text), "reconcile" in text) == (True, False)
+async def test_after_an_automatic_rollback_no_advice_deploys_the_failed_version(user) -> None:
+    await deploy_versions(user, 1)
+    await user.set_manifests(*version("2", takes="never"))
+    await until_rolled_back(user)
+    assert await repair_events(user) == []
+    await set_image(user)
+    text = await Commands(user)("component why app")
+    assert (f"changed {IMAGE_FIELD}" in unwrapped(text), "reconcile" in text) == (True, False)
 
 
-async def test_scaling_by_hand_is_reverted_unless_an_autoscaler_decides() -> None:
-    target = {"apiVersion": "apps/v1", "kind": "Deployment", "name": "web"}
-    autoscaler = manifest(
-        "HorizontalPodAutoscaler", "web", "autoscaling/v2", {"scaleTargetRef": target, "maxReplicas": 5}
-    )
-    async with running_user() as user:
-        kubectl = Commands(user)
-        await user.deploy(deployment("web", ready_after="1s"), **HISTORY)
-        await user.until_ready()
-        for replicas, reverted in ((3, True), (4, False)):
-            await user.patch("Deployment", "web", {"spec": {"replicas": replicas}})
-            assert await fates(kubectl) == {"web spec.replicas": reverted}
-            await kubectl("component reconcile app")
-            assert (await user.live("Deployment", "web"))["spec"]["replicas"] == (1 if reverted else replicas)
-            await user.apply(autoscaler)
+async def test_scaling_by_hand_is_reverted_unless_an_autoscaler_decides(user) -> None:
+    kubectl = Commands(user)
+    await user.install(deployment("web", ready_after="1s"), **HISTORY)
+    for replicas, reverted in ((3, True), (4, False)):
+        await user.patch("Deployment", "web", {"spec": {"replicas": replicas}})
+        assert await will_be_reverted(kubectl) == {"web spec.replicas": reverted}
+        await kubectl("component reconcile app")
+        assert (await user.live("Deployment", "web"))["spec"]["replicas"] == (1 if reverted else replicas)
+        await user.apply(autoscaler("web"))
 
 
-async def test_replicas_that_are_kept_for_their_volumes_are_not_called_reverted() -> None:
-    async with running_user() as user:
-        kubectl = Commands(user)
-        await user.deploy(
-            database(replicas=1, persistentVolumeClaimRetentionPolicy={"whenScaled": "Delete"}), **HISTORY
-        )
-        await user.until_ready()
-        await as_manager(user, "kubectl").patch("StatefulSet", "db", {"spec": {"replicas": 5}})
-        predicted, text = await fates(kubectl), await kubectl("component reconcile app")
-        assert ("keeps its 5 replicas" in unwrapped(text), "Reverted" in text) == (True, False)
-        assert (predicted, await repairs(user)) == ({"db spec.replicas": False}, [])
+async def test_replicas_that_are_kept_for_their_volumes_are_not_called_reverted(user) -> None:
+    kubectl = Commands(user)
+    await user.install(database(replicas=1, persistentVolumeClaimRetentionPolicy={"whenScaled": "Delete"}), **HISTORY)
+    await as_manager(user, "kubectl").patch("StatefulSet", "db", {"spec": {"replicas": 5}})
+    predicted, text = await will_be_reverted(kubectl), await kubectl("component reconcile app")
+    assert ("keeps its 5 replicas" in unwrapped(text), "Reverted" in text) == (True, False)
+    assert (predicted, await repair_events(user)) == ({"db spec.replicas": False}, [])
 
 
 @pytest.mark.parametrize("cause", ["refused", "too small", "paused"])
-async def test_what_a_plan_proposes_but_does_not_write_is_no_edit(cause: str) -> None:
-    async with running_user() as user:
-        await user.deploy(database())
-        await user.until_ready()
-        if cause == "paused":
-            pause = {"metadata": {"annotations": {"kustomize.toolkit.fluxcd.io/reconcile": "disabled"}}}
-            await as_manager(user, "flux-controller").patch("StatefulSet", "db", pause)
-        proposed = changed_database(database("1Mi" if cause == "too small" else "1Gi"), {"tier": "data"})
-        shown = await plan(user, blueprint("app", proposed))
-        assert (shown.code, shown.says("was edited")) == (int(cause != "paused"), False), shown.text
+async def test_what_a_plan_proposes_but_does_not_write_is_no_edit(user, cause) -> None:
+    await user.install(database())
+    if cause == "paused":
+        pause = {"metadata": {"annotations": {"kustomize.toolkit.fluxcd.io/reconcile": "disabled"}}}
+        await as_manager(user, "flux-controller").patch("StatefulSet", "db", pause)
+    proposed = changed_database(database("1Mi" if cause == "too small" else "1Gi"), {"tier": "data"})
+    output = await plan(user, blueprint("app", proposed))
+    assert (output.code, output.says("was edited")) == (int(cause != "paused"), False), output.text

@@ -14,14 +14,15 @@ from hooks.cli.dashboard.server import create_app, run_in_background
 from hooks.common.http import AsyncClient
 from hooks.fakes.kubernetes.kinds.readiness import FAILED
 from hooks.fakes.loopback import Loopback
-from tests.component.test_rollback import with_versions
 from tests.support.component.app import deployment
+from tests.support.component.rollbacks import deploy_versions
 from tests.support.component.running import running_user
 from tests.support.component.user import User, blueprint, component, config_map, secret
 
 
 @asynccontextmanager
 async def live_page(user, namespace=""):
+    """Serves the page, and yields a function that reads one of its JSON endpoints."""
     board = Board(user.client, user.clock, namespace)
     browser = AsyncClient(transport=Loopback({"localhost": create_app(board, None)}), base_url="http://localhost")
 
@@ -56,7 +57,7 @@ async def test_failures_come_first_and_a_component_has_only_its_own_objects_and_
 
 async def test_the_details_have_the_history_and_the_live_edits_without_values() -> None:
     async with running_user() as user, live_page(user) as read:
-        await with_versions(user, 1)
+        await deploy_versions(user, 1)
         await user.deploy(
             config_map("a"), yaml.safe_dump(secret("login", password="example-1")), rollback={"history": 3}
         )

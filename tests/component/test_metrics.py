@@ -19,60 +19,53 @@ MONITORING = TOP / "helm/component-operator/monitoring"
 PAGE = TOP / "docs/reference/component-operator/metrics.md"
 
 
-async def test_a_replica_without_passes_shows_the_same_components_and_none_that_is_gone() -> None:
-    async with running_components() as cluster:
-        user, _ = cluster.user(), cluster.start_hooks("idle.test")
-        await user.apply(component("paused", suspend=True))
-        await user.deploy(config_map("a"), deployment("web"))
-        await user.until_status("Processing", "Deployment")
-        for host in (HOOKS, "idle.test"):
-            page = await scrape(cluster, host)
-            assert sorted(metric_values(page, "component_state", name="app")) == [0, 0, 0, 0, 0, 1]
-            assert metric_values(page, "component_state", name="app", namespace="default", state="Processing") == [1]
-            assert metric_values(page, "runtime_dependents_total", name="app") == [2]
-            assert metric_values(page, "unready_dependents_total", name="app") == [1]
-            assert metric_values(page, "component_suspended") == [0, 1]
-        await user.remove()
-        await asyncio.sleep(LISTING_TTL)
-        for host in ("idle.test", HOOKS):
-            page = await scrape(cluster, host)
-            assert metric_values(page, "", name="app") == []
-        assert [metric_values(page, "operations_total", action=item) for item in ("create", "update", "delete")] == [
-            [2],
-            [],
-            [2],
-        ]
-        assert metric_values(page, "reconcile_errors_total") == []
+async def test_a_replica_without_passes_shows_the_same_components_and_none_that_is_gone(cluster, user) -> None:
+    cluster.start_hooks("idle.test")
+    await user.apply(component("paused", suspend=True))
+    await user.deploy(config_map("a"), deployment("web"))
+    await user.until_status("Processing", "Deployment")
+    for host in (HOOKS, "idle.test"):
+        page = await scrape(cluster, host)
+        assert sorted(metric_values(page, "component_state", name="app")) == [0, 0, 0, 0, 0, 1]
+        assert metric_values(page, "component_state", name="app", namespace="default", state="Processing") == [1]
+        assert metric_values(page, "runtime_dependents_total", name="app") == [2]
+        assert metric_values(page, "unready_dependents_total", name="app") == [1]
+        assert metric_values(page, "component_suspended") == [0, 1]
+    await user.remove()
+    await asyncio.sleep(LISTING_TTL)
+    for host in ("idle.test", HOOKS):
+        page = await scrape(cluster, host)
+        assert metric_values(page, "", name="app") == []
+    for action, values in (("create", [2]), ("update", []), ("delete", [2])):
+        assert metric_values(page, "operations_total", action=action) == values
+    assert metric_values(page, "reconcile_errors_total") == []
 
 
-async def test_scrapes_share_one_list_and_show_no_old_state_if_it_fails() -> None:
-    async with running_components() as cluster:
-        await cluster.user().apply(component("app", suspend=True))
-        await asyncio.sleep(1)
-        before, cluster.net.latency = len(cluster.requests), 0.01
-        for page in await asyncio.gather(*(scrape(cluster) for _ in range(3))):
-            assert metric_values(page, "listing_success") == [1]
-            assert sum(metric_values(page, "runtime_requests_total")) == len(cluster.requests) == before + 1
-        cluster.net.cut(KUBE_FOR_HOOKS)
-        await asyncio.sleep(LISTING_TTL)
-        page = await scrape(cluster)
-        assert (metric_values(page, "listing_success"), metric_values(page, "component_state")) == ([0], [])
+async def test_scrapes_share_one_list_and_show_no_old_state_if_it_fails(cluster, user) -> None:
+    await user.apply(component("app", suspend=True))
+    await asyncio.sleep(1)
+    before, cluster.net.latency = len(cluster.requests), 0.01
+    for page in await asyncio.gather(*(scrape(cluster) for _ in range(3))):
+        assert metric_values(page, "listing_success") == [1]
+        assert sum(metric_values(page, "runtime_requests_total")) == len(cluster.requests) == before + 1
+    cluster.net.cut(KUBE_FOR_HOOKS)
+    await asyncio.sleep(LISTING_TTL)
+    page = await scrape(cluster)
+    assert (metric_values(page, "listing_success"), metric_values(page, "component_state")) == ([0], [])
 
 
-async def test_passes_that_only_observe_count_so_that_no_alert_fires() -> None:
-    async with running_components() as cluster:
-        cluster.operator = cluster.start_hooks(mode="observe")
-        await cluster.user().apply(component("app"))
-        await asyncio.sleep(600)
-        assert metric_values(await scrape(cluster), "reconcile_total")[0] > 1
+async def test_passes_that_only_observe_count_so_that_no_alert_fires(cluster, user) -> None:
+    cluster.operator = cluster.start_hooks(mode="observe")
+    await user.apply(component("app"))
+    await asyncio.sleep(600)
+    assert metric_values(await scrape(cluster), "reconcile_total")[0] > 1
 
 
 async def test_page_dashboard_and_alerts_name_only_metrics_and_labels_that_exist() -> None:
     async with running_components() as cluster:
         user = cluster.user()
         await user.apply(blueprint("bad", "{{ broken"), component("bad"))
-        await user.deploy(config_map("a"))
-        await user.until_ready()
+        await user.install(config_map("a"))
         await user.until_state("Error", "bad")
         page = [
             item for item in await scrape(cluster) if item.samples and not re.search("^process_|_created$", item.name)
@@ -86,7 +79,7 @@ async def test_page_dashboard_and_alerts_name_only_metrics_and_labels_that_exist
     (group,) = yaml.safe_load((MONITORING / "alerts.yaml").read_text())["groups"]
     guide = (TOP / "docs/operate/monitor.md").read_text()
     assert [rule["alert"] for rule in group["rules"]] == re.findall(r"\n\| \[`(Component\w+)`", guide)
-    for query, shown in queries(MONITORING):
-        check_names(query, shown, served)
+    for query, legend_labels in queries(MONITORING):
+        check_names(query, legend_labels, served)
         for name, selector in re.findall(r"(\w+){(.*?)}", query):
             assert metric_values(page, name, **dict(re.findall(r'(\w+)!?="(.*?)"', selector))), query

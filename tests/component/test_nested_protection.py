@@ -8,7 +8,6 @@ import yaml
 
 from hooks.component.model.names import CONFIRM
 from tests.support.component.app import advised_confirmation
-from tests.support.component.running import running_user
 from tests.support.component.user import blueprint, component, config_map, crd_manifest, custom_object
 
 GROUP = "things.example"
@@ -16,27 +15,26 @@ DESCRIPTION = json.dumps({"data": True, "protectedBy": [{"annotation": f"{GROUP}
 
 
 async def confirm(user, name: str) -> None:
-    token = advised_confirmation((await user.live("Component", name))["status"])
-    await user.patch("Component", name, {"metadata": {"annotations": {CONFIRM: token}}})
+    await user.annotate(
+        "Component", name, {CONFIRM: advised_confirmation((await user.live("Component", name))["status"])}
+    )
 
 
-async def test_a_confirmation_does_not_apply_to_a_child_that_was_created_again() -> None:
+async def test_a_confirmation_does_not_apply_to_a_child_that_was_created_again(user) -> None:
     child, other = yaml.safe_dump(component("child")), config_map("a")
-    async with running_user() as user:
-        await user.install_crd(crd_manifest(GROUP, kind_description=DESCRIPTION))
-        await user.apply(blueprint("child", custom_object(GROUP, "w")))
-        await user.deploy(child, other)
-        await user.until_ready()
-        await user.patch("Widget", "w", {"metadata": {"annotations": {f"{GROUP}/protected": "yes"}}})
-        await user.set_manifests(other)
-        await user.until_status("Error", "the child Component then asks again")
-        await confirm(user, "app")
-        await user.until_state("Deleting", "child", "is protected")
-        await confirm(user, "child")
-        await user.until_gone("Component", "child")
-        await user.set_manifests(child, other)
-        await user.until(lambda: user.get("Component", "child"))
-        await user.until_state("Ready", "child")
-        await user.set_manifests(other)
-        await user.until_status("Error", "is protected")
-        assert "deletionTimestamp" not in (await user.live("Component", "child"))["metadata"]
+    await user.install_crd(crd_manifest(GROUP, kind_description=DESCRIPTION))
+    await user.apply(blueprint("child", custom_object(GROUP, "w")))
+    await user.install(child, other)
+    await user.patch("Widget", "w", {"metadata": {"annotations": {f"{GROUP}/protected": "yes"}}})
+    await user.set_manifests(other)
+    await user.until_status("Error", "the child Component then asks again")
+    await confirm(user, "app")
+    await user.until_state("Deleting", "child", "is protected")
+    await confirm(user, "child")
+    await user.until_gone("Component", "child")
+    await user.set_manifests(child, other)
+    await user.until(lambda: user.get("Component", "child"))
+    await user.until_state("Ready", "child")
+    await user.set_manifests(other)
+    await user.until_status("Error", "is protected")
+    assert "deletionTimestamp" not in (await user.live("Component", "child"))["metadata"]

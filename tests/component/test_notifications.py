@@ -9,54 +9,50 @@ from typing import Any
 
 import pytest
 import yaml
-from starlette.responses import Response
 
 from tests.support.component.app import deployment
 from tests.support.component.cluster import KUBE
+from tests.support.component.faults import refuse
 from tests.support.component.monitoring import ADDRESS, enable_notifications, events, metric_values, reasons, scrape
-from tests.support.component.running import running_components, running_user
 from tests.support.component.user import component, config_map, crd_manifest
 from tests.support.pages import steps
 
 
 @pytest.mark.component_scenario(89)
-async def test_each_event_is_posted_once_with_revision_and_token() -> None:
-    """O#39, O#40: without them, Flux shows no revision, and takes the next rollout for a duplicate."""
-    async with running_components() as cluster:
-        user, receiver, passed = cluster.user(), enable_notifications(cluster), {"event.toolkit.fluxcd.io/env": "prod"}
-        annotations = {"event.toolkit.fluxcd.io/big": "x" * 5000, "private": "yes", **passed}
-        await user.set_manifests(config_map("a"))
-        await user.apply(component("app") | {"metadata": {"name": "app", "annotations": annotations}})
-        await user.until_ready()
-        await user.patch("Component", "app", {"spec": {"values": {"a": 1}}})
-        await user.until_ready(2)
-        await user.set_manifests("{{ broken")
-        await user.until_status("Error")
+async def test_each_event_is_posted_once_with_revision_and_token(cluster, user) -> None:
+    """Without a revision and a token, Flux shows no revision, and takes the next rollout for a duplicate."""
+    receiver, forwarded = enable_notifications(cluster), {"event.toolkit.fluxcd.io/env": "prod"}
+    annotations = {"event.toolkit.fluxcd.io/big": "x" * 5000, "private": "yes", **forwarded}
+    await user.set_manifests(config_map("a"))
+    await user.apply(component("app") | {"metadata": {"name": "app", "annotations": annotations}})
+    await user.until_ready()
+    await user.patch("Component", "app", {"spec": {"values": {"a": 1}}})
+    await user.until_ready(2)
+    await user.set_manifests("{{ broken")
+    await user.until_status("Error")
 
-        for event, body in zip(await events(user, "Component"), receiver.bodies, strict=True):
-            assert body == {
-                **{field: event[field] for field in ("involvedObject", "reason", "message")},
-                "severity": "error" if event["reason"] == "Error" else "info",
-                "timestamp": event["lastTimestamp"],
-                "metadata": event["metadata"]["annotations"] | passed,
-                "reportingController": "component-operator.cs.sap.com",
-                "reportingInstance": socket.gethostname(),
-            }
-        assert {(str(request.url), request.headers["Content-Type"]) for request in receiver.requests} == {
-            (ADDRESS, "application/json")
+    for event, body in zip(await events(user, "Component"), receiver.bodies, strict=True):
+        assert body == {
+            **{field: event[field] for field in ("involvedObject", "reason", "message")},
+            "severity": "error" if event["reason"] == "Error" else "info",
+            "timestamp": event["lastTimestamp"],
+            "metadata": event["metadata"]["annotations"] | forwarded,
+            "reportingController": "component-operator.cs.sap.com",
+            "reportingInstance": socket.gethostname(),
         }
-        first, second = (body["metadata"] for body in receiver.bodies if body["reason"] == "Ready")
-        assert first["core.cs.sap.com/revision"] == second["core.cs.sap.com/revision"] == "generation:1"
-        assert first["core.cs.sap.com/token"] != second["core.cs.sap.com/token"]
+    assert {(str(request.url), request.headers["Content-Type"]) for request in receiver.requests} == {
+        (ADDRESS, "application/json")
+    }
+    first, second = (body["metadata"] for body in receiver.bodies if body["reason"] == "Ready")
+    assert first["core.cs.sap.com/revision"] == second["core.cs.sap.com/revision"] == "generation:1"
+    assert first["core.cs.sap.com/token"] != second["core.cs.sap.com/token"]
 
 
-async def test_flux_gets_the_steps_that_have_no_event() -> None:
-    async with running_components() as cluster:
-        user, receiver = cluster.user(), enable_notifications(cluster, event_level="changes")
-        await user.deploy(config_map("a"))
-        await user.until_ready()
-        assert await reasons(user, "Component") == ["Ready"]
-        assert [body["reason"] for body in receiver.bodies] == ["Processing", "Ready"]
+async def test_flux_gets_the_steps_that_have_no_event(cluster, user) -> None:
+    receiver = enable_notifications(cluster, event_level="changes")
+    await user.install(config_map("a"))
+    assert await reasons(user, "Component") == ["Ready"]
+    assert [body["reason"] for body in receiver.bodies] == ["Processing", "Ready"]
 
 
 @pytest.mark.parametrize(
@@ -65,78 +61,66 @@ async def test_flux_gets_the_steps_that_have_no_event() -> None:
     ids=["duplicate", "refused", "failing", "hanging", "down"],
 )
 @pytest.mark.component_scenario(89)
-async def test_a_receiver_delays_nothing(status: int, delay: float, attempts: int) -> None:
-    async with running_components() as cluster:
-        user, receiver = cluster.user(), enable_notifications(cluster, status, delay)
-        if not attempts:
-            cluster.net.cut("flux.test")
-        await user.deploy(config_map("a"))
-        await user.until_ready(within=1)
-        told = await reasons(user, "Component")
-        assert told[-1] == "Ready"
-        await asyncio.sleep(120)
-        assert Counter(body["reason"] for body in receiver.bodies) == Counter(told * attempts)
-        outcome = "sent" if status == 429 else "failed"
-        assert metric_values(await scrape(cluster), "events_total", to="receiver", outcome=outcome) == [len(told)]
-        assert cluster.log.getvalue().count("notifications are lost") == (outcome == "failed")
+async def test_a_receiver_delays_nothing(cluster, user, status, delay, attempts) -> None:
+    receiver = enable_notifications(cluster, status, delay)
+    if not attempts:
+        cluster.net.cut("flux.test")
+    await user.deploy(config_map("a"))
+    await user.until_ready(within=1)
+    event_reasons = await reasons(user, "Component")
+    assert event_reasons[-1] == "Ready"
+    await asyncio.sleep(120)
+    assert Counter(body["reason"] for body in receiver.bodies) == Counter(event_reasons * attempts)
+    outcome = "sent" if status == 429 else "failed"
+    assert metric_values(await scrape(cluster), "events_total", to="receiver", outcome=outcome) == [len(event_reasons)]
+    assert cluster.log.getvalue().count("notifications are lost") == (outcome == "failed")
 
 
 @pytest.mark.component_scenario(88)
-async def test_a_new_replica_repeats_an_error_only_after_five_minutes() -> None:
-    async with running_components() as cluster:
-        user = cluster.user()
-        await user.deploy(deployment("web"), timeout="2s")
-        await user.until_status("Error/Timeout")
-        for seconds, repeats in ((290, 0), (200, 1), (290, 1)):
-            receiver = enable_notifications(cluster)
-            await asyncio.sleep(seconds)
-            assert len(receiver.bodies) == repeats
-
-
-async def test_a_status_that_cannot_be_stored_is_told_once() -> None:
-    async with running_components() as cluster:
+async def test_a_new_replica_repeats_an_error_only_after_five_minutes(cluster, user) -> None:
+    await user.deploy(deployment("web"), timeout="2s")
+    await user.until_status("Error/Timeout")
+    for seconds, repeats in ((290, 0), (200, 1), (290, 1)):
         receiver = enable_notifications(cluster)
+        await asyncio.sleep(seconds)
+        assert len(receiver.bodies) == repeats
 
-        async def failing(scope: Any, receive: Any, send: Any) -> None:
-            await (Response(status_code=500) if scope["path"].endswith("/status") else cluster.api.app)(
-                scope, receive, send
-            )
 
-        cluster.net.hosts[KUBE] = failing
-        await cluster.user().apply(component("app"))
-        await asyncio.sleep(1)
-        assert metric_values(await scrape(cluster), "reconcile_total")[0] > 2
-        assert [body["reason"] for body in receiver.bodies] == ["Retrying"]
+async def test_a_status_that_cannot_be_stored_is_posted_once(cluster, user) -> None:
+    receiver = enable_notifications(cluster)
+
+    refuse(cluster, "", "/status$", 500, host=KUBE)
+    await user.apply(component("app"))
+    await asyncio.sleep(1)
+    assert metric_values(await scrape(cluster), "reconcile_total")[0] > 2
+    assert [body["reason"] for body in receiver.bodies] == ["Retrying"]
 
 
 @pytest.mark.parametrize(("delay", "last"), [(0.5, "Ready"), (4, "Processing")])
-async def test_a_replica_that_stops_sends_for_two_more_seconds(delay: float, last: str) -> None:
-    async with running_components() as cluster:
-        user, receiver = cluster.user(), enable_notifications(cluster, delay=delay)
-        await user.deploy(config_map("a"))
-        await user.until_ready()
-        async with asyncio.timeout(2.1):
-            await asyncio.gather(*(close(cluster.deadline()) for close in cluster.operator.closing))
-        assert receiver.bodies[-1]["reason"] == last
+async def test_a_replica_that_stops_sends_for_two_more_seconds(cluster, user, delay, last) -> None:
+    receiver = enable_notifications(cluster, delay=delay)
+    await user.install(config_map("a"))
+    async with asyncio.timeout(2.1):
+        await asyncio.gather(*(close(cluster.deadline()) for close in cluster.operator.closing))
+    assert receiver.bodies[-1]["reason"] == last
 
 
-async def test_the_patch_of_the_page_lets_an_alert_name_components() -> None:
+async def test_the_documented_crd_patch_lets_a_flux_alert_name_components(user) -> None:
     """The CRD has only that part of Flux's schema which the patch changes."""
     page = steps("docs/operate/notifications.md")
     files = {step.file: yaml.safe_load(step.text) for step in page if step.file.startswith("alert")}
 
-    def having(**properties: Any) -> dict[str, Any]:
+    def object_schema(**properties: Any) -> dict[str, Any]:
         return {"type": "object", "x-kubernetes-preserve-unknown-fields": True, "properties": properties}
 
-    sources = {"type": "array", "items": having(kind={"type": "string", "enum": ["Kustomization"]})}
+    sources = {"type": "array", "items": object_schema(kind={"type": "string", "enum": ["Kustomization"]})}
     crd = yaml.safe_load(crd_manifest("notification.toolkit.fluxcd.io", "Alert"))
-    schema = {"openAPIV3Schema": having(spec=having(eventSources=sources))}
+    schema = {"openAPIV3Schema": object_schema(spec=object_schema(eventSources=sources))}
     crd["spec"]["versions"][0] |= {"name": "v1beta3", "schema": schema}
-    async with running_user() as user:
-        await user.apply(crd)
-        await asyncio.sleep(1)
-        with pytest.raises(AssertionError, match="Unsupported value"):
-            await user.apply(files["alert.yaml"])
-        await user.patch("CustomResourceDefinition", crd["metadata"]["name"], files["alert-kinds.yaml"])
-        await asyncio.sleep(1)
+    await user.apply(crd)
+    await asyncio.sleep(1)
+    with pytest.raises(AssertionError, match="Unsupported value"):
         await user.apply(files["alert.yaml"])
+    await user.patch("CustomResourceDefinition", crd["metadata"]["name"], files["alert-kinds.yaml"])
+    await asyncio.sleep(1)
+    await user.apply(files["alert.yaml"])

@@ -1,4 +1,4 @@
-"""An API group that is down is unknown, not absent."""
+"""Tests that the objects of an unavailable API group count as unknown, and not as deleted."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from contextlib import asynccontextmanager
 
 import pytest
 
-from tests.support.component.running import KUBE_FOR_HOOKS, running_components
+from tests.support.component.running import KUBE_FOR_HOOKS
 from tests.support.component.scenarios_outages import GROUP, SCENARIOS, with_stale_group
 
 
@@ -15,16 +15,14 @@ async def _never() -> bool:
     return False
 
 
-@pytest.mark.quick
 @pytest.mark.parametrize("name", SCENARIOS)
-async def test_an_outage_removes_nothing(name: str) -> None:
-    async with running_components() as cluster:
+async def test_an_outage_removes_nothing(cluster, user, name) -> None:
 
-        @asynccontextmanager
-        async def outage() -> AsyncIterator[None]:
-            cluster.net.hosts[KUBE_FOR_HOOKS] = with_stale_group(cluster.api.app, GROUP, _never)
-            await cluster.clock.sleep(60)  # the hooks keep the list of kinds for a while
-            yield
-            cluster.net.hosts[KUBE_FOR_HOOKS] = cluster.api.app
+    @asynccontextmanager
+    async def outage() -> AsyncIterator[None]:
+        cluster.net.hosts[KUBE_FOR_HOOKS] = with_stale_group(cluster.api.app, GROUP, _never)
+        await cluster.clock.sleep(60)  # the hooks keep the list of kinds for a while
+        yield
+        cluster.net.hosts[KUBE_FOR_HOOKS] = cluster.api.app
 
-        await SCENARIOS[name](cluster.user(), outage)
+    await SCENARIOS[name](user, outage)

@@ -14,64 +14,64 @@ from tests.support.databases import delete_in_console, password_in_cloud, valid_
 from tests.support.platform import running_platform, value_of
 
 
-async def test_a_new_password_arrives_and_stays_and_the_application_goes_before_its_cluster() -> None:
-    async with running_platform() as running:
-        (_, user, system), there = running, await running.new_cluster()
+async def test_a_new_password_reaches_the_application_which_is_deleted_before_its_cluster() -> None:
+    async with running_platform() as platform:
+        (_, user, system), remote = platform, await platform.new_cluster()
         await user.apply(MANIFESTS.read_text())
-        await running.until_ready()
-        assert await value_of(there, "database", "password") == await password_in_cloud(system)
-        assert await running.change_password(there, valid_password()) <= PROPAGATION_TIMEOUT
+        await platform.until_ready()
+        assert await value_of(remote, "database", "password") == await password_in_cloud(system)
+        assert await platform.change_password(remote, valid_password()) <= PROPAGATION_TIMEOUT
         again = {"component-operator.cs.sap.com/reconcile-at": "now"}
-        await user.patch("Component", "shop", {"metadata": {"annotations": again}})
+        await user.annotate("Component", "shop", again)
         await asyncio.sleep(PROPAGATION_TIMEOUT)
         assert await password_in_cloud(system) == valid_password()
-        assert (await there.live("Deployment", "web"))["metadata"]["generation"] == 2, "new Pods, and only once"
+        assert (await remote.live("Deployment", "web"))["metadata"]["generation"] == 2, "new Pods, and only once"
 
-        await there.patch("Deployment", "web", {"metadata": {"finalizers": ["example.com/slow"]}})
-        removal = asyncio.ensure_future(running.remove())
+        await remote.patch("Deployment", "web", {"metadata": {"finalizers": ["example.com/slow"]}})
+        removal = asyncio.ensure_future(platform.remove())
         await asyncio.sleep(10)
         assert await system.calls(method="DELETE") == []
-        await there.patch("Deployment", "web", {"metadata": {"finalizers": None}})
+        await remote.patch("Deployment", "web", {"metadata": {"finalizers": None}})
         await removal
         await assert_no_leftovers(system)
 
 
-@pytest.mark.parametrize("first", ["Project", "console"])
+@pytest.mark.parametrize("first", [pytest.param("Project", marks=pytest.mark.sample(0)), "console"])
 async def test_the_deletion_ends_if_somebody_deletes_the_cluster_first(first: str) -> None:
-    async with running_platform() as running:
-        (cluster, user, system), _ = running, await running.new_cluster()
+    async with running_platform() as platform:
+        (cluster, user, system), _ = platform, await platform.new_cluster()
         await user.apply(MANIFESTS.read_text())
-        await running.until_ready()
+        await platform.until_ready()
         cluster.net.cut("kaas.test")
         await (delete_in_console(system, "KaaS") if first == "console" else user.delete(first, "shop"))
-        assert await running.remove() < 900
+        assert await platform.remove() < 900
         await assert_no_leftovers(system)
 
 
 async def test_the_application_moves_to_the_cluster_that_replaces_a_deleted_one() -> None:
-    async with running_platform() as running:
-        (cluster, user, system), _ = running, await running.new_cluster()
+    async with running_platform() as platform:
+        (cluster, user, system), _ = platform, await platform.new_cluster()
         await user.apply(MANIFESTS.read_text())
-        await running.until_ready()
+        await platform.until_ready()
         await user.delete("KaaS", "shop")
         cluster.net.cut("kaas.test")
-        successor = await running.new_cluster("successor.test")
+        successor = await platform.new_cluster("successor.test")
         await system.until(lambda: successor.get("Deployment", "web"), within=900, every=1)
         assert len(await system.resources("KaaS")) == 1
 
 
 async def test_data_stays_when_it_leaves_the_chart_and_a_rollback_shrinks_nothing() -> None:
-    async with running_platform() as running:
-        (_, user, system), _ = running, await running.new_cluster()
+    async with running_platform() as platform:
+        (_, user, system), _ = platform, await platform.new_cluster()
         await user.apply(MANIFESTS.read_text())
-        await running.until_ready()
+        await platform.until_ready()
         await user.patch("Component", "shop", {"spec": {"values": {"databaseGB": 40, "kubernetesVersion": "1.34.1"}}})
         await user.until_state("Ready", "shop")
-        await user.patch("Component", "shop", {"metadata": {"annotations": {ROLLBACK: "1"}}})
+        await user.annotate("Component", "shop", {ROLLBACK: "1"})
         await asyncio.sleep(10)
         assert (await user.live("DBaaS", "shop"))["spec"]["sizeGB"] == 40
         assert (await user.live("KaaS", "shop"))["spec"]["kubernetesVersion"] == "1.34.1"
-        await user.patch("Component", "shop", {"metadata": {"annotations": {ROLLBACK: None}}})
+        await user.annotate("Component", "shop", {ROLLBACK: None})
         files = dict.fromkeys(f"templates/{name}.yaml" for name in ("cluster", "database", "application"))
         await user.patch("Blueprint", "platform", {"spec": {"files": files}})
         await user.until_state("Ready", "shop", "need your confirmation")
@@ -79,10 +79,10 @@ async def test_data_stays_when_it_leaves_the_chart_and_a_rollback_shrinks_nothin
 
 
 async def test_wordpress_starts_with_the_login_of_its_database() -> None:
-    async with running_platform() as running:
-        _, user, system = running
+    async with running_platform() as platform:
+        _, user, system = platform
         await user.apply(MANIFESTS.with_name("wordpress.yaml").read_text())
-        await running.until_ready("blog")
+        await platform.until_ready("blog")
         assert await system.all_active()
         start = yaml.safe_load(await value_of(user, "blog-start", "userData"))
         assert dict(line.split("=", 1) for line in start["write_files"][0]["content"].split()) == {
@@ -91,5 +91,5 @@ async def test_wordpress_starts_with_the_login_of_its_database() -> None:
             "WORDPRESS_DB_USER": "wordpress",
             "WORDPRESS_DB_PASSWORD": await password_in_cloud(system),
         }
-        await running.remove("blog")
+        await platform.remove("blog")
         await assert_no_leftovers(system)

@@ -21,7 +21,7 @@ from tests.support.system import CLOUD, DIRECT_CLOUD
 
 pytestmark = [pytest.mark.sweep, pytest.mark.usefixtures("_in_empty_folder")]
 
-BACKING_UP, RESTORING = (TOP / "docs/operate/restore-both.md").read_text().split("## The order")
+BACKUP_TEXT, RESTORE_TEXT = (TOP / "docs/operate/restore-both.md").read_text().split("## The order")
 PROTECTION = "arubacloud.com/deletion-protection"
 COMPONENTS = ("shop", "shop-app")
 
@@ -31,7 +31,7 @@ def _in_empty_folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(tmp_path)
 
 
-async def follow(platform: ManagedPlatform, page: str, *sections: str, without: str = "") -> None:
+async def run_guide(platform: ManagedPlatform, page: str, *sections: str, without: str = "") -> None:
     """Runs the commands of these sections in the Namespace `default`, except the words `without`."""
     for step in steps(page):
         if step.section.startswith(sections):
@@ -39,9 +39,10 @@ async def follow(platform: ManagedPlatform, page: str, *sections: str, without: 
             await run_line(f"set -e\n{block}", platform.user.client)
 
 
-async def follow_links(platform: ManagedPlatform, text: str, without: str = "") -> None:
+async def run_linked_sections(platform: ManagedPlatform, text: str, without: str = "") -> None:
+    """Runs the numbered sections of other guides to which the text links."""
     for page, number in re.findall(r"\]\(([\w-]+\.md)#(\d)-", text):
-        await follow(platform, f"docs/operate/{page}", f"{number}.", without=without)
+        await run_guide(platform, f"docs/operate/{page}", f"{number}.", without=without)
 
 
 async def reapply(platform: ManagedPlatform) -> None:
@@ -62,7 +63,7 @@ async def successor_of(old: ManagedPlatform) -> AsyncIterator[ManagedPlatform]:
 @pytest.mark.parametrize("event", ["loss", pytest.param("move", marks=pytest.mark.sample(0))])
 async def test_a_platform_continues_in_another_cluster(event: str) -> None:
     async with running_platform() as old:
-        there = await old.new_cluster()
+        remote = await old.new_cluster()
 
         async def state(platform: ManagedPlatform) -> tuple[object, ...]:
             return (
@@ -70,8 +71,8 @@ async def test_a_platform_continues_in_another_cluster(event: str) -> None:
                 {item["status"]["resourceID"] for item in await platform.system.objects()},
                 {row["id"] for row in await platform.system.resources()},
                 await password_in_cloud(platform.system),
-                await value_of(there, "database", "password"),
-                (await there.live("Deployment", "web"))["metadata"]["uid"],
+                await value_of(remote, "database", "password"),
+                (await remote.live("Deployment", "web"))["metadata"]["uid"],
                 (await platform.user.live("DBaaS", "shop"))["metadata"]["annotations"].get(PROTECTION),
             )
 
@@ -79,17 +80,17 @@ async def test_a_platform_continues_in_another_cluster(event: str) -> None:
         await old.until_ready()
         await run_line(f"kubectl annotate dbaas shop {PROTECTION}=true", old.user.client)
         before = await state(old)
-        await follow_links(old, BACKING_UP)
+        await run_linked_sections(old, BACKUP_TEXT)
         if event == "move":
             await run_line("kubectl delete components --all --cascade=orphan", old.user.client)
             for name in COMPONENTS:
                 await old.cluster.until_gone(name)
-            await follow(old, "docs/operate/move-project.md", "1.", "2.", without="--context old")
+            await run_guide(old, "docs/operate/move-project.md", "1.", "2.", without="--context old")
             await asyncio.sleep(PROPAGATION_TIMEOUT)
             assert await old.system.objects() == []
 
     async with successor_of(old) as new:
-        await follow_links(new, RESTORING, without="-f passwords.yaml")
+        await run_linked_sections(new, RESTORE_TEXT, without="-f passwords.yaml")
         await reapply(new)
         assert await state(new) == before
 
@@ -102,7 +103,7 @@ async def test_a_changed_password_is_kept_although_the_source_has_its_secret() -
         await platform.user.apply(re.sub(r"\S+/reconcile-policy: once", annotation, MANIFESTS.read_text()))
         await platform.until_ready()
         first = await password_in_cloud(platform.system)
-        await follow(platform, "docs/cloud/database.md", "Change the password")
+        await run_guide(platform, "docs/cloud/database.md", "Change the password")
         await reapply(platform)
         assert await password_in_cloud(platform.system) == await value_of(platform.user, "shop-password", "password")
         assert await password_in_cloud(platform.system) != first

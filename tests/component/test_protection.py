@@ -1,4 +1,4 @@
-"""Nothing is deleted by accident: policies, containers, re-creation, moves and consent."""
+"""Tests that delete policies, Namespaces, re-creations and moves delete nothing by accident."""
 
 from __future__ import annotations
 
@@ -7,194 +7,155 @@ import pytest
 from hooks.component.model.names import DELETE_POLICY, RESOURCE_POLICY
 from tests.support.component.app import job, manifest
 from tests.support.component.plans import plan
-from tests.support.component.running import KUBE_FOR_HOOKS, running_components, running_user
+from tests.support.component.rollbacks import claim
+from tests.support.component.running import KUBE_FOR_HOOKS
 from tests.support.component.scenarios_protection import SCENARIOS, change_manifests, deploy, namespace, remove, uid
 from tests.support.component.user import blueprint, component, config_map
-from tests.support.types import MERGE_PATCH_HEADERS
+from tests.support.faults import inject, matching, without_permissions
 
 
-def claim(name: str, size: str = "1Gi", **annotations) -> str:
-    spec = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": size}}}
-    return manifest("PersistentVolumeClaim", name, spec=spec, **annotations)
-
-
-@pytest.mark.quick
 @pytest.mark.parametrize("name", SCENARIOS)
-async def test_scenario(name: str) -> None:
-    async with running_user() as user:
-        await SCENARIOS[name](user, name)
+async def test_the_shared_protection_scenario_succeeds(user, name) -> None:
+    await SCENARIOS[name](user, name)
 
 
-@pytest.mark.quick
 @pytest.mark.parametrize(
     "policies", [{}, {"update_policy": "replace"}, {"update_policy": "ssa-merge"}, {"drift": "correct"}], ids=str
 )
-async def test_an_annotation_that_keeps_a_live_object_outlasts_updates(policies: dict[str, str]) -> None:
-    async with running_user() as user:
-        await deploy(user, "app", config_map("data", **policies), config_map("other"))
-        for annotation in ({DELETE_POLICY: "orphan"}, {RESOURCE_POLICY: "keep"}):
-            await user.patch("ConfigMap", "data", {"metadata": {"annotations": annotation}})
-            edit = config_map("data", text=str(annotation), **policies)
-            assert not (await plan(user, blueprint("app", edit, config_map("other")))).says(f"{DELETE_POLICY}: orphan")
-            await change_manifests(user, "app", edit, config_map("other"))
+async def test_an_annotation_that_keeps_a_live_object_outlasts_updates(user, policies) -> None:
+    await deploy(user, "app", config_map("data", **policies), config_map("other"))
+    for annotation in ({DELETE_POLICY: "orphan"}, {RESOURCE_POLICY: "keep"}):
+        await user.annotate("ConfigMap", "data", annotation)
+        edit = config_map("data", text=str(annotation), **policies)
+        assert not (await plan(user, blueprint("app", edit, config_map("other")))).says(f"{DELETE_POLICY}: orphan")
+        await change_manifests(user, "app", edit, config_map("other"))
+    await user.clock.sleep(30)
+    live = await user.live("ConfigMap", "data")
+    assert {DELETE_POLICY, RESOURCE_POLICY} <= live["metadata"]["annotations"].keys()
+    await user.clock.sleep(30)
+    await change_manifests(user, "app", config_map("other"))
+    assert await user.live("ConfigMap", "data") == live
+
+
+@pytest.mark.quick
+async def test_an_adopted_namespace_is_kept_when_the_manifests_drop_it_a_second_time(user) -> None:
+    await deploy(user, "app", config_map("data"))
+    await user.apply(namespace("shop"))
+    for _ in range(2):
+        await change_manifests(user, "app", config_map("data"), namespace("shop"))
+        await change_manifests(user, "app", config_map("data"))
         await user.clock.sleep(30)
-        live = await user.live("ConfigMap", "data")
-        assert {DELETE_POLICY, RESOURCE_POLICY} <= live["metadata"]["annotations"].keys()
-        await user.clock.sleep(30)
-        await change_manifests(user, "app", config_map("other"))
-        assert await user.live("ConfigMap", "data") == live
-
-
-@pytest.mark.quick
-async def test_a_namespace_from_before_stays_when_the_manifests_drop_it_a_second_time() -> None:
-    async with running_user() as user:
-        await deploy(user, "app", config_map("data"))
-        await user.apply(namespace("shop"))
-        for _ in range(2):
-            await change_manifests(user, "app", config_map("data"), namespace("shop"))
-            await change_manifests(user, "app", config_map("data"))
-            await user.clock.sleep(30)
-            assert await uid(user, "Namespace", "shop")
-
-
-@pytest.mark.quick
-async def test_only_its_own_annotation_recreates_a_claim() -> None:
-    async with running_user() as user:
-        await deploy(user, "app", claim("data"), updatePolicy="Recreate")
-        before = await uid(user, "PersistentVolumeClaim", "data")
-        await change_manifests(user, "app", claim("data", "2Gi"))
-        assert await uid(user, "PersistentVolumeClaim", "data") == before
-        await change_manifests(user, "app", claim("data", "3Gi", update_policy="recreate"))
-        assert await uid(user, "PersistentVolumeClaim", "data") != before
-
-
-async def test_a_job_runs_again_and_is_purged_although_the_spec_says_orphan() -> None:
-    async with running_user() as user:
-        others = [job("once", purge_order=0), config_map("data", purge_order=0)]
-        await deploy(user, "app", job("hook", update_policy="recreate"), *others, deletePolicy="Orphan")
-        before = await uid(user, "Job", "hook")
-        await change_manifests(user, "app", job("hook", "example.org/job:2", update_policy="recreate"), *others)
-        assert await uid(user, "Job", "hook") not in (None, before)
-        assert not await uid(user, "Job", "once")
-        assert await uid(user, "ConfigMap", "data")
-
-
-@pytest.mark.quick
-async def test_a_namespace_that_cannot_be_checked_blocks_the_deletion() -> None:
-    async with running_components() as cluster:
-        user, app = cluster.user(), cluster.api.app
-        await deploy(user, "app", namespace("shop"))
-
-        async def refusing(scope, receive, send) -> None:
-            if scope["path"] == "/api/v1/namespaces/shop/secrets":
-                scope = scope | {"headers": [*scope["headers"], (b"impersonate-user", b"nobody")]}
-            await app(scope, receive, send)
-
-        cluster.net.hosts[KUBE_FOR_HOOKS] = refusing
-        await user.delete("Component", "app")
-        assert "delete-policy=orphan" in await user.until_status("Deleting", "cannot check what is in it")
         assert await uid(user, "Namespace", "shop")
-        cluster.net.hosts[KUBE_FOR_HOOKS] = app
-        await user.until_gone("Namespace", "shop")
 
 
 @pytest.mark.quick
-async def test_a_namespace_that_is_older_than_the_component_stays_without_the_flag() -> None:
+async def test_only_its_own_annotation_recreates_a_claim(user) -> None:
+    await deploy(user, "app", claim("data"), updatePolicy="Recreate")
+    before = await uid(user, "PersistentVolumeClaim", "data")
+    await change_manifests(user, "app", claim("data", "2Gi"))
+    assert await uid(user, "PersistentVolumeClaim", "data") == before
+    await change_manifests(user, "app", claim("data", "3Gi", update_policy="recreate"))
+    assert await uid(user, "PersistentVolumeClaim", "data") != before
+
+
+async def test_a_job_runs_again_and_is_purged_although_the_spec_says_orphan(user) -> None:
+    others = [job("once", purge_order=0), config_map("data", purge_order=0)]
+    await deploy(user, "app", job("hook", update_policy="recreate"), *others, deletePolicy="Orphan")
+    before = await uid(user, "Job", "hook")
+    await change_manifests(user, "app", job("hook", "example.org/job:2", update_policy="recreate"), *others)
+    assert await uid(user, "Job", "hook") not in (None, before)
+    assert not await uid(user, "Job", "once")
+    assert await uid(user, "ConfigMap", "data")
+
+
+@pytest.mark.quick
+async def test_a_namespace_that_cannot_be_checked_blocks_the_deletion(cluster, user) -> None:
+    await deploy(user, "app", namespace("shop"))
+
+    forbidden = inject(cluster.net, KUBE_FOR_HOOKS, without_permissions, matching(path="/namespaces/shop/secrets$"))
+    await user.delete("Component", "app")
+    assert "delete-policy=orphan" in await user.until_status("Deleting", "cannot check what is in it")
+    assert await uid(user, "Namespace", "shop")
+    forbidden.remove()
+    await user.until_gone("Namespace", "shop")
+
+
+@pytest.mark.quick
+async def test_a_namespace_that_is_older_than_the_component_is_kept_without_the_field_adopted(cluster, user) -> None:
     """A stored record may lack `adopted`."""
-    async with running_components() as cluster:
-        user = cluster.user()
-        await user.apply(namespace("shop"))
-        await cluster.clock.sleep(2)
-        await deploy(user, "app", namespace("shop"))
-        (item,) = (await user.status())["inventory"]
-        del item["adopted"]
-        path = "/apis/core.cs.sap.com/v1alpha1/namespaces/default/components/app/status"
-        headers = MERGE_PATCH_HEADERS
-        assert (await user.client.patch(path, json={"status": {"inventory": [item]}}, headers=headers)).is_success
-        await remove(user, "app")
-        assert await uid(user, "Namespace", "shop")
+    await user.apply(namespace("shop"))
+    await cluster.clock.sleep(2)
+    await deploy(user, "app", namespace("shop"))
+    (item,) = (await user.status())["inventory"]
+    del item["adopted"]
+    await user.set_status("Component", "app", inventory=[item])
+    await remove(user, "app")
+    assert await uid(user, "Namespace", "shop")
 
 
-async def test_a_namespace_with_another_component_stays() -> None:
-    async with running_user() as user:
-        await deploy(user, "app", namespace("shop"))
-        guest = component("guest", suspend=True)
-        guest["metadata"]["namespace"] = "shop"
-        await user.apply(guest)
-        await remove(user, "app")
-        assert await uid(user, "Component", "guest", "shop")
+async def test_a_namespace_with_another_component_stays(user) -> None:
+    await deploy(user, "app", namespace("shop"))
+    guest = component("guest", suspend=True)
+    guest["metadata"]["namespace"] = "shop"
+    await user.apply(guest)
+    await remove(user, "app")
+    assert await uid(user, "Component", "guest", "shop")
 
 
-async def test_copies_of_the_labels_do_not_keep_a_namespace() -> None:
-    """Controllers copy the marks of a dependent to what they make of it."""
-    async with running_user() as user:
-        await deploy(user, "app", namespace("shop"), config_map("data", "shop"))
-        meta = (await user.live("ConfigMap", "data", "shop"))["metadata"]
-        owner = {"apiVersion": "v1", "kind": "Pod", "name": "other", "uid": "1", "controller": True}
-        copied = {name: meta[name] for name in ("namespace", "labels", "annotations")}
-        await user.apply(
-            {"apiVersion": "v1", "kind": "Secret", "metadata": copied | {"name": "a", "ownerReferences": [owner]}}
-        )
-        await user.apply({"apiVersion": "v1", "kind": "Endpoints", "metadata": copied | {"name": "a"}})
-        await remove(user, "app")
-        assert await user.get("Namespace", "shop") is None
+async def test_copies_of_the_labels_do_not_keep_a_namespace(user) -> None:
+    """Controllers copy the labels and annotations of an object to the objects that they derive from it."""
+    await deploy(user, "app", namespace("shop"), config_map("data", "shop"))
+    meta = (await user.live("ConfigMap", "data", "shop"))["metadata"]
+    owner = {"apiVersion": "v1", "kind": "Pod", "name": "other", "uid": "1", "controller": True}
+    copied = {name: meta[name] for name in ("namespace", "labels", "annotations")}
+    await user.apply(
+        {"apiVersion": "v1", "kind": "Secret", "metadata": copied | {"name": "a", "ownerReferences": [owner]}}
+    )
+    await user.apply({"apiVersion": "v1", "kind": "Endpoints", "metadata": copied | {"name": "a"}})
+    await remove(user, "app")
+    assert await user.get("Namespace", "shop") is None
 
 
-async def test_a_moved_object_stays_if_its_manifest_goes_before_it_is_given_up() -> None:
-    async with running_user() as user:
-        await deploy(user, "app", config_map("data"))
-        waiting = job("slow", ready_after="never")
-        await change_manifests(
-            user, "app", waiting, manifest("ConfigMap", "data", moved="true"), state="Processing", text="slow"
-        )
-        await change_manifests(user, "app", config_map("other"))
-        assert await uid(user, "ConfigMap", "data")
+async def test_a_moved_object_is_kept_if_its_placeholder_is_removed_before_the_object_is_released(user) -> None:
+    await deploy(user, "app", config_map("data"))
+    waiting = job("slow", ready_after="never")
+    await change_manifests(
+        user, "app", waiting, manifest("ConfigMap", "data", moved="true"), state="Processing", text="slow"
+    )
+    await change_manifests(user, "app", config_map("other"))
+    assert await uid(user, "ConfigMap", "data")
 
 
-async def test_consent_is_for_pruning_only_and_a_wrong_word_is_an_error() -> None:
-    async with running_user() as user:
-        await deploy(user, "app", claim("data"), claim("logs"), annotations={"prune": "confirm-data"})
-        await change_manifests(user, "app", claim("data"), text="PersistentVolumeClaim/default/logs@")
-        await user.patch(
-            "Component", "app", {"metadata": {"annotations": {"component-operator.cs.sap.com/prune": "ask"}}}
-        )
-        await user.until_status("Error", "expected one of automatic, confirm-data")
-        assert await uid(user, "PersistentVolumeClaim", "logs")
-        await remove(user, "app")
-        assert [await uid(user, "PersistentVolumeClaim", name) for name in ("data", "logs")] == [None, None]
+async def test_consent_is_for_pruning_only_and_an_unknown_value_is_an_error(user) -> None:
+    await deploy(user, "app", claim("data"), claim("logs"), annotations={"prune": "confirm-data"})
+    await change_manifests(user, "app", claim("data"), text="PersistentVolumeClaim/default/logs@")
+    await user.annotate("Component", "app", {"component-operator.cs.sap.com/prune": "ask"})
+    await user.until_status("Error", "expected one of automatic, confirm-data")
+    assert await uid(user, "PersistentVolumeClaim", "logs")
+    await remove(user, "app")
+    assert [await uid(user, "PersistentVolumeClaim", name) for name in ("data", "logs")] == [None, None]
 
 
-async def test_the_policy_of_a_new_manifest_counts_before_the_object_has_it() -> None:
-    async with running_user() as user:
-        await deploy(user, "app", config_map("data"), updatePolicy="Recreate")
-        before = await uid(user, "ConfigMap", "data")
-        await change_manifests(user, "app", config_map("data", delete_policy="orphan-on-delete"))
-        assert await uid(user, "ConfigMap", "data") == before
+async def test_the_policy_of_a_new_manifest_counts_before_the_object_has_it(user) -> None:
+    await deploy(user, "app", config_map("data"), updatePolicy="Recreate")
+    before = await uid(user, "ConfigMap", "data")
+    await change_manifests(user, "app", config_map("data", delete_policy="orphan-on-delete"))
+    assert await uid(user, "ConfigMap", "data") == before
 
 
-async def test_a_plan_shows_what_waits_for_consent_and_what_stays() -> None:
-    async with running_user() as user:
-        objects = claim("data"), config_map("plain"), config_map("goes")
-        await deploy(user, "app", *objects, annotations={"prune": "confirm-data"})
-        shown = await plan(user, blueprint("app", manifest("ConfigMap", "goes", moved="true")))
-        assert shown.verbs == {"plain": "delete", "goes": "orphan"}
-        assert shown.says(
-            f"PersistentVolumeClaim/default/data@{(await uid(user, 'PersistentVolumeClaim', 'data'))[-8:]}"
-        )
+async def test_a_plan_shows_what_waits_for_consent_and_what_stays(user) -> None:
+    objects = claim("data"), config_map("plain"), config_map("goes")
+    await deploy(user, "app", *objects, annotations={"prune": "confirm-data"})
+    output = await plan(user, blueprint("app", manifest("ConfigMap", "goes", moved="true")))
+    assert output.verbs == {"plain": "delete", "goes": "orphan"}
+    assert output.says(f"PersistentVolumeClaim/default/data@{(await uid(user, 'PersistentVolumeClaim', 'data'))[-8:]}")
 
 
-async def test_without_the_right_to_leases_there_is_a_warning_and_no_deletion() -> None:
-    async with running_components() as cluster:
-        user, app = cluster.user(), cluster.api.app
+async def test_without_the_right_to_leases_there_is_a_warning_and_no_deletion(cluster, user) -> None:
 
-        async def refusing(scope, receive, send) -> None:
-            if "/leases" in scope["path"]:
-                scope = scope | {"headers": [*scope["headers"], (b"impersonate-user", b"nobody")]}
-            await app(scope, receive, send)
-
-        cluster.net.hosts[KUBE_FOR_HOOKS] = refusing
-        await deploy(user, "app", config_map("data"))
-        await user.delete("Component", "app")
-        await user.until_status("Error", "check for --cascade=orphan")
-        assert await uid(user, "ConfigMap", "data")
-        assert "NoLease" in {event["reason"] for event in await user.events()}
+    inject(cluster.net, KUBE_FOR_HOOKS, without_permissions, matching(path="/leases"))
+    await deploy(user, "app", config_map("data"))
+    await user.delete("Component", "app")
+    await user.until_status("Error", "check for --cascade=orphan")
+    assert await uid(user, "ConfigMap", "data")
+    assert await user.events(reason="NoLease")

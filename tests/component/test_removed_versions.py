@@ -8,44 +8,40 @@ from hooks.cli.shared.object_client import CommandError
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.component.engine.read.validation import read_dependents
 from hooks.component.model.names import ROLLBACK
-from tests.component.test_takeover import as_helm
 from tests.support.component.commands import Commands
-from tests.support.component.running import running_user
+from tests.support.component.helm_releases import apply_as_helm
 from tests.support.component.scenarios_edits import removed_versions
 from tests.support.component.scenarios_versions import NEW, OLD, SCENARIOS, Gadgets, take_over
 from tests.support.types import Object
 from tests.unit.component.engine.manifests import component_defaults
 
 
-@pytest.mark.parametrize("play", [*SCENARIOS.values(), removed_versions])
-async def test_scenario(play) -> None:
-    async with running_user() as user:
-        await play(user, "app")
+@pytest.mark.parametrize("scenario", [*SCENARIOS.values(), removed_versions])
+async def test_the_shared_scenario_for_removed_versions_succeeds(user, scenario) -> None:
+    await scenario(user, "app")
 
 
 @pytest.mark.parametrize("manager", ["helm", "kustomize-controller"])
-async def test_a_takeover_is_checked_without_a_write(manager: str) -> None:
-    async with running_user() as user:
+async def test_a_takeover_is_checked_without_a_write(user, manager) -> None:
 
-        async def install(values: Object) -> None:
-            await as_helm(user, *values["all"].split("---\n"), manager=manager)
+    async def install(values: Object) -> None:
+        await apply_as_helm(user, *values["all"].split("---\n"), manager=manager)
 
-        await take_over(Gadgets(user, "app"), install)
+    await take_over(Gadgets(user, "app"), install)
 
 
-async def test_a_rollback_to_a_kind_that_is_gone_asks_for_its_crd() -> None:
-    async with running_user() as user:
-        gadgets = Gadgets(user, "app")
-        await gadgets.install()
-        await gadgets.deploy(1, gadgets.manifest(OLD, "a"), rollback={"history": 3})
-        await gadgets.deploy(2, rollback={"history": 3})
-        await user.delete("CustomResourceDefinition", "apps.app.example")
-        with pytest.raises(CommandError, match=r"would fail: .*install its CRD again"):
-            await Commands(user)("component rollback app")
-        await user.patch("Component", "app", {"metadata": {"annotations": {ROLLBACK: "1"}}})
-        assert "apiVersion" not in await user.until_status("Error", "install its CRD again")
-        await gadgets.install()
-        await user.until_status("Pending/RolledBack", within=700)
+async def test_a_rollback_to_a_kind_that_is_gone_asks_for_its_crd(user) -> None:
+    gadgets = Gadgets(user, "app")
+    await gadgets.install()
+    await gadgets.deploy(1, gadgets.manifest(OLD, "a"), rollback={"history": 3})
+    await gadgets.deploy(2, rollback={"history": 3})
+    await user.delete("CustomResourceDefinition", "apps.app.example")
+    with pytest.raises(CommandError, match=r"would fail: .*install its CRD again"):
+        await Commands(user)("component rollback app")
+    await user.annotate("Component", "app", {ROLLBACK: "1"})
+    assert "apiVersion" not in await user.until_status("Error", "install its CRD again")
+    await gadgets.install()
+    await user.until_status("Pending/RolledBack", within=700)
 
 
 def test_a_group_whose_discovery_is_down_has_lost_no_version() -> None:

@@ -1,4 +1,4 @@
-"""What Components cost the API server, in requests of the webhooks, and the waits that they do not have."""
+"""Tests how many requests the operator sends to the API server, and that it does not wait without need."""
 
 from __future__ import annotations
 
@@ -20,291 +20,250 @@ from hooks.component.model.names import OWNER_ID
 from hooks.component.model.status import Item
 from tests.support.component.app import GATES, deployment, gate, manifest
 from tests.support.component.cluster import KUBE
-from tests.support.component.running import KUBE_FOR_HOOKS, ComponentSystem, running_components
+from tests.support.component.running import KUBE_FOR_HOOKS, ComponentSystem
 from tests.support.component.scenarios_watching import depending
 from tests.support.component.user import config_map, crd_manifest
+from tests.support.faults import inject, matching, query, record_requests
 from tests.unit.component.engine.manifests import valid_dependents
 
 ALL_COMPONENTS = ("GET", "/apis/core.cs.sap.com/v1alpha1/components")
 
 
-def counted(cluster: ComponentSystem) -> Counter[str]:
+def take_request_counts(cluster: ComponentSystem) -> Counter[str]:
     """Returns the requests since the last call, such as `GET configmaps`, and `LIST` for a whole collection."""
     paths = ((method, path.partition("/namespaces/default/")[2].split("/")) for method, path in cluster.requests)
-    found = Counter(f"{'LIST' if (method, len(parts)) == ('GET', 1) else method} {parts[0]}" for method, parts in paths)
+    counts = Counter(
+        f"{'LIST' if (method, len(parts)) == ('GET', 1) else method} {parts[0]}" for method, parts in paths
+    )
     cluster.requests.clear()
-    return found
+    return counts
 
 
-async def test_a_new_component_needs_two_passes_and_no_list() -> None:
-    async with running_components() as cluster:
-        await cluster.user().deploy(config_map("a"), config_map("b"))
-        await cluster.user().until_ready()
-        await asyncio.sleep(5)
-        found = counted(cluster)
-        assert (found["GET components"], found["GET configmaps"], found["PATCH configmaps"]) == (2, 2, 2)
-        assert (found["LIST configmaps"], found["GET leases"], found["POST events"]) == (0, 0, 1)
+async def test_a_new_component_needs_two_passes_and_no_list(cluster, user) -> None:
+    await user.deploy(config_map("a"), config_map("b"))
+    await user.until_ready()
+    await asyncio.sleep(5)
+    counts = take_request_counts(cluster)
+    assert (counts["GET components"], counts["GET configmaps"], counts["PATCH configmaps"]) == (2, 2, 2)
+    assert (counts["LIST configmaps"], counts["GET leases"], counts["POST events"]) == (0, 0, 1)
 
 
-async def test_an_idle_pass_checks_all_its_leases_with_one_request() -> None:
-    async with running_components() as cluster:
-        await cluster.user().deploy(deployment("a", ready_after="0s"), deployment("b", ready_after="0s"))
-        await asyncio.sleep(100)
-        counted(cluster)
-        await asyncio.sleep(600)
-        assert {name: count for name, count in counted(cluster).items() if "leases" in name} == {"LIST leases": 1}
+async def test_an_idle_pass_checks_all_its_leases_with_one_request(cluster, user) -> None:
+    await user.deploy(deployment("a", ready_after="0s"), deployment("b", ready_after="0s"))
+    await asyncio.sleep(100)
+    take_request_counts(cluster)
+    await asyncio.sleep(600)
+    assert {name: count for name, count in take_request_counts(cluster).items() if "leases" in name} == {
+        "LIST leases": 1
+    }
 
 
-async def test_after_a_lost_reply_the_objects_are_listed_and_not_written_again() -> None:
-    async with running_components() as cluster:
-        app, lost = cluster.net.hosts[KUBE], []
+async def test_after_a_lost_reply_the_objects_are_listed_and_not_written_again(cluster, user) -> None:
+    lost = []
 
-        async def losing(scope, receive, send) -> None:
-            fails = scope["path"].endswith("/components/app/status") and not lost and await user.get("ConfigMap", "a")
-            lost.extend([1] if fails else [])
-            await (Response(status_code=500) if fails else app)(scope, receive, send)
+    async def fail_once_after_the_create(app, *request) -> None:
+        if not lost and await user.get("ConfigMap", "a"):
+            lost.append(1)
+            app = Response(status_code=500)
+        await app(*request)
 
-        user, cluster.net.hosts[KUBE] = cluster.user(), losing
-        await user.deploy(config_map("a"))
-        await user.until_ready()
-        found = counted(cluster)
-        assert (lost, found["PATCH configmaps"], found["LIST configmaps"]) == ([1], 1, 1)
-
-
-async def test_a_wait_for_a_workload_is_not_polled() -> None:
-    async with running_components() as cluster:
-        user = cluster.user()
-        await user.deploy(config_map("a"), deployment("web"))
-        await user.until_status("Processing", "is not ready")
-        await asyncio.sleep(1)
-        counted(cluster)
-        await asyncio.sleep(25)
-        assert counted(cluster)["LIST configmaps"] <= 3
-        await user.run_deployment("web")
-        await user.until_ready(within=0.5)
+    inject(cluster.net, KUBE, fail_once_after_the_create, matching(path="/components/app/status$"))
+    await user.install(config_map("a"))
+    counts = take_request_counts(cluster)
+    assert (lost, counts["PATCH configmaps"], counts["LIST configmaps"]) == ([1], 1, 1)
 
 
-async def test_a_wait_for_a_workload_and_for_an_unwatched_object_is_polled() -> None:
-    async with running_components() as cluster:
-        user = cluster.user()
-        await user.install_crd(crd_manifest(GATES, "Gate"))
-        await user.deploy(gate("slow"), deployment("web"))
-        await user.until_status("Processing", "is not ready")
-        counted(cluster)
-        await asyncio.sleep(5)
-        assert counted(cluster)["GET components"] >= 5
+async def test_a_wait_for_a_workload_is_not_polled(cluster, user) -> None:
+    await user.deploy(config_map("a"), deployment("web"))
+    await user.until_status("Processing", "is not ready")
+    await asyncio.sleep(1)
+    take_request_counts(cluster)
+    await asyncio.sleep(25)
+    assert take_request_counts(cluster)["LIST configmaps"] <= 3
+    await user.run_deployment("web")
+    await user.until_ready(within=0.5)
 
 
-async def test_a_wait_for_a_workload_and_for_the_end_of_a_deletion_is_polled() -> None:
-    async with running_components() as cluster:
-        user = cluster.user()
-        await user.deploy(config_map("a"), deployment("web"))
-        await user.until_status("Processing", "is not ready")
-        await user.patch("ConfigMap", "a", {"metadata": {"finalizers": ["example.org/hold"]}})
-        await user.delete("ConfigMap", "a")
-        await user.until_status("Processing", "is being deleted")
-        await user.patch("ConfigMap", "a", {"metadata": {"finalizers": None}})
-        await user.until(lambda: user.get("ConfigMap", "a"), within=1.5)
+async def test_a_wait_for_a_workload_and_for_an_unwatched_object_is_polled(cluster, user) -> None:
+    await user.install_crd(crd_manifest(GATES, "Gate"))
+    await user.deploy(gate("slow"), deployment("web"))
+    await user.until_status("Processing", "is not ready")
+    take_request_counts(cluster)
+    await asyncio.sleep(5)
+    assert take_request_counts(cluster)["GET components"] >= 5
 
 
-async def test_a_definition_is_read_whole_only_when_it_has_changed() -> None:
-    async with running_components() as cluster:
-        user, app, whole = cluster.user(), cluster.net.hosts[KUBE_FOR_HOOKS], []
+async def test_a_wait_for_a_workload_and_for_the_end_of_a_deletion_is_polled(user) -> None:
+    await user.deploy(config_map("a"), deployment("web"))
+    await user.until_status("Processing", "is not ready")
+    await user.patch("ConfigMap", "a", {"metadata": {"finalizers": ["example.org/hold"]}})
+    await user.delete("ConfigMap", "a")
+    await user.until_status("Processing", "is being deleted")
+    await user.patch("ConfigMap", "a", {"metadata": {"finalizers": None}})
+    await user.until(lambda: user.get("ConfigMap", "a"), within=1.5)
 
-        async def noting(scope, receive, send) -> None:
-            if scope["path"].endswith("definitions") and b"PartialObject" not in dict(scope["headers"])[b"accept"]:
-                whole.append(scope["path"])
-            await app(scope, receive, send)
 
-        await user.deploy(crd_manifest("a.example"), requeueInterval="10s")
-        await user.until_ready()
-        await asyncio.sleep(15)
-        cluster.net.hosts[KUBE_FOR_HOOKS] = noting
-        await asyncio.sleep(35)
-        assert (whole, (await user.status())["state"]) == ([], "Ready")
-        await user.patch("CustomResourceDefinition", "widgets.a.example", {"metadata": {"labels": {"a": "b"}}})
-        await asyncio.sleep(35)
-        assert (len(whole), (await user.status())["state"]) == (1, "Ready")
+async def test_a_definition_is_read_whole_only_when_it_has_changed(cluster, user) -> None:
+
+    def lists_whole_crds(scope) -> bool:
+        return scope["path"].endswith("definitions") and b"PartialObject" not in dict(scope["headers"])[b"accept"]
+
+    await user.install(crd_manifest("a.example"), requeueInterval="10s")
+    await asyncio.sleep(15)
+    whole = record_requests(cluster.net, KUBE_FOR_HOOKS, lists_whole_crds)
+    await asyncio.sleep(35)
+    assert (whole, (await user.status())["state"]) == ([], "Ready")
+    await user.patch("CustomResourceDefinition", "widgets.a.example", {"metadata": {"labels": {"a": "b"}}})
+    await asyncio.sleep(35)
+    assert (len(whole), (await user.status())["state"]) == (1, "Ready")
 
 
 @pytest.mark.parametrize(
-    ("count", "named"), [(MAX_LISTS_BY_NAME, [True] * MAX_LISTS_BY_NAME), (MAX_LISTS_BY_NAME + 1, [False])]
+    ("count", "expected"), [(MAX_LISTS_BY_NAME, (MAX_LISTS_BY_NAME,) * 2), (MAX_LISTS_BY_NAME + 1, (1, 0))]
 )
-async def test_a_few_objects_are_read_without_a_search_of_their_namespace(count: int, named: list[bool]) -> None:
-    async with running_components() as cluster:
-        user, app, seen = cluster.user(), cluster.net.hosts[KUBE_FOR_HOOKS], []
+async def test_a_few_objects_are_read_without_a_search_of_their_namespace(cluster, user, count, expected) -> None:
 
-        async def noting(scope, receive, send) -> None:
-            if scope["path"].endswith("/configmaps"):
-                seen.append(b"fieldSelector" in scope["query_string"])
-            await app(scope, receive, send)
-
-        await user.deploy(*(config_map(f"c{number}") for number in range(count)), requeueInterval="10s")
-        await user.until_ready()
-        cluster.net.hosts[KUBE_FOR_HOOKS] = noting
-        await asyncio.sleep(15)
-        assert seen == named
+    await user.install(*(config_map(f"c{number}") for number in range(count)), requeueInterval="10s")
+    is_list = matching(path="/configmaps$")
+    lists = record_requests(cluster.net, KUBE_FOR_HOOKS, is_list)
+    by_name = record_requests(
+        cluster.net, KUBE_FOR_HOOKS, lambda scope: is_list(scope) and "fieldSelector" in query(scope)
+    )
+    await asyncio.sleep(15)
+    assert (len(lists), len(by_name)) == expected
 
 
-async def test_a_name_with_the_signs_of_a_selector_is_found() -> None:
-    async with running_components() as cluster:
-        user, name = cluster.user(), "a,b=c\\d"
-        await user.deploy(manifest("ClusterRole", name, "rbac.authorization.k8s.io/v1"))
-        await user.until_ready()
-        await user.remove()
-        assert await user.get("ClusterRole", name) is None
+async def test_a_name_with_the_signs_of_a_selector_is_found(user) -> None:
+    name = "a,b=c\\d"
+    await user.install(manifest("ClusterRole", name, "rbac.authorization.k8s.io/v1"))
+    await user.remove()
+    assert await user.get("ClusterRole", name) is None
 
 
-async def test_a_chain_waits_once_for_its_records_to_settle() -> None:
-    async with running_components() as cluster:
-        user, names = cluster.user(), [f"link-{number}" for number in range(6)]
-        for number, name in enumerate(names):
-            await user.apply(*depending(name, *names[:number][-1:]))
-        await user.until_state("Ready", names[-1])
-        for name in names:
-            await user.delete("Component", name)
-        assert await cluster.until_gone(names[0]) < 2 * SETTLE_TIME.total_seconds()
-        assert [await user.get("ConfigMap", name) for name in names] == [None] * len(names)
+async def test_the_deletion_of_a_new_chain_waits_only_once_for_late_creates(cluster, user) -> None:
+    names = [f"link-{number}" for number in range(6)]
+    for number, name in enumerate(names):
+        await user.apply(*depending(name, *names[:number][-1:]))
+    await user.until_state("Ready", names[-1])
+    for name in names:
+        await user.delete("Component", name)
+    assert await cluster.until_gone(names[0]) < 2 * SETTLE_TIME.total_seconds()
+    assert [await user.get("ConfigMap", name) for name in names] == [None] * len(names)
 
 
-async def test_a_waiting_component_searches_for_a_cycle_once() -> None:
-    async with running_components() as cluster:
-        user = cluster.user()
-        await user.apply(*depending("b", "missing"))
-        blueprint, last = depending("c", "b")
-        last["spec"]["retryInterval"] = "1s"
-        await user.apply(blueprint, last)
-        await user.until_state("Pending", "c", "is not ready")
-        await asyncio.sleep(1)
-        cluster.requests.clear()
-        await asyncio.sleep(20)
-        valid_dependents = Counter(path.rpartition("/components/")[2] for _, path in cluster.requests)
-        assert (valid_dependents["b"] > 10, valid_dependents["missing"]) == (True, 0)
+async def test_a_waiting_component_searches_for_a_cycle_once(cluster, user) -> None:
+    await user.apply(*depending("b", "missing"))
+    blueprint, last = depending("c", "b")
+    last["spec"]["retryInterval"] = "1s"
+    await user.apply(blueprint, last)
+    await user.until_state("Pending", "c", "is not ready")
+    await asyncio.sleep(1)
+    cluster.requests.clear()
+    await asyncio.sleep(20)
+    reads = Counter(path.rpartition("/components/")[2] for _, path in cluster.requests)
+    assert (reads["b"] > 10, reads["missing"]) == (True, 0)
 
 
-async def test_a_wave_of_deletions_lists_all_components_once() -> None:
-    async with running_components() as cluster:
-        user, names = cluster.user(), [f"app-{number}" for number in range(30)]
-        for name in names:
-            await user.apply(*depending(name))
-        for name in names:
-            await user.until_state("Ready", name)
-        cluster.requests.clear()
-        for name in names:
-            await user.delete("Component", name)
-        for name in names:
-            await user.until_gone("Component", name)
-        assert cluster.requests.count(ALL_COMPONENTS) == 1
+async def test_a_wave_of_deletions_lists_all_components_once(cluster, user) -> None:
+    names = [f"app-{number}" for number in range(30)]
+    for name in names:
+        await user.apply(*depending(name))
+    for name in names:
+        await user.until_state("Ready", name)
+    cluster.requests.clear()
+    for name in names:
+        await user.delete("Component", name)
+    for name in names:
+        await user.until_gone("Component", name)
+    assert cluster.requests.count(ALL_COMPONENTS) == 1
 
 
-async def test_a_list_from_before_the_deletion_does_not_count() -> None:
-    async with running_components() as cluster:
-        user = cluster.user()
-        await user.apply(*depending("other"), *depending("db"))
-        await user.until_state("Ready", "db")
-        await user.delete("Component", "other")
-        await user.until_state("Deleting", "other")
-        await user.apply(*depending("web", "db"))
-        await user.until_state("Ready", "web", within=1)
-        await user.delete("Component", "db")
-        await user.until_state("DeletionPending", "db", "default/web", within=1)
-        assert await user.get("ConfigMap", "db")
+async def test_a_list_from_before_the_deletion_does_not_count(user) -> None:
+    await user.apply(*depending("other"), *depending("db"))
+    await user.until_state("Ready", "db")
+    await user.delete("Component", "other")
+    await user.until_state("Deleting", "other")
+    await user.apply(*depending("web", "db"))
+    await user.until_state("Ready", "web", within=1)
+    await user.delete("Component", "db")
+    await user.until_state("DeletionPending", "db", "default/web", within=1)
+    assert await user.get("ConfigMap", "db")
 
 
-async def test_a_blocked_deletion_sees_a_new_depender_at_once() -> None:
-    async with running_components() as cluster:
-        user = cluster.user()
-        await user.apply(*depending("db"))
-        await user.until_state("Ready", "db")
-        await user.patch("Component", "db", {"metadata": {"finalizers": [*await finalizers(cluster), "example.org/x"]}})
-        await user.delete("Component", "db")
-        await user.until_state("Deleting/DeletionBlocked", "db")
-        await user.apply(*depending("web", "db"))
-        await user.until_state("DeletionPending", "db", "default/web", within=DELETION_LISTING_TTL / 3)
+async def test_a_blocked_deletion_sees_a_new_depender_at_once(user) -> None:
+    await user.apply(*depending("db"))
+    await user.until_state("Ready", "db")
+    finalizers = (await user.live("Component", "db"))["metadata"]["finalizers"]
+    await user.patch("Component", "db", {"metadata": {"finalizers": [*finalizers, "example.org/x"]}})
+    await user.delete("Component", "db")
+    await user.until_state("Deleting/DeletionBlocked", "db")
+    await user.apply(*depending("web", "db"))
+    await user.until_state("DeletionPending", "db", "default/web", within=DELETION_LISTING_TTL / 3)
 
 
-async def finalizers(cluster: ComponentSystem) -> list[str]:
-    return (await cluster.user().live("Component", "db"))["metadata"]["finalizers"]
-
-
-async def test_a_replica_that_has_missed_the_creation_still_finds_the_object() -> None:
-    async with running_components() as cluster:
-        user = cluster.user()
-        await user.deploy(config_map("a"))
-        await user.until_ready()
-        item = mark_unneeded(Item.model_validate(await user.inventory_entry("a")), cluster.clock.now())
-        label = (await user.live("ConfigMap", "a"))["metadata"]["labels"][OWNER_ID]
-        served = await cluster.objects.resources(cluster.deadline())
-        live = await read_live_objects(
-            [item], {}, OwnerId("", label), served, cluster.objects, cluster.deadline(), absent={item.key}
-        )
-        assert item.key in live
+async def test_a_replica_that_has_missed_the_creation_still_finds_the_object(cluster, user) -> None:
+    await user.install(config_map("a"))
+    item = mark_unneeded(Item.model_validate(await user.inventory_entry("a")), cluster.clock.now())
+    label = (await user.live("ConfigMap", "a"))["metadata"]["labels"][OWNER_ID]
+    served = await cluster.objects.resources(cluster.deadline())
+    live = await read_live_objects(
+        [item], {}, OwnerId("", label), served, cluster.objects, cluster.deadline(), absent={item.key}
+    )
+    assert item.key in live
 
 
 @pytest.mark.quick
-@pytest.mark.parametrize(("rest", "waits"), [(0, True), (SETTLE_TIME.total_seconds(), False)])
-async def test_a_deletion_waits_only_shortly_after_an_object_was_created(rest: float, waits: bool) -> None:
-    async with running_components() as cluster:
-        user = cluster.user()
-        await user.deploy(config_map("a"), config_map("b"))
-        await user.until_ready()
-        await asyncio.sleep(rest)
-        await user.deploy(config_map("a", text="changed"), config_map("b"))
-        await user.until_ready(revision=2)
-        counted(cluster)
-        await user.delete("Component", "app")
-        assert (await cluster.until_gone() >= SETTLE_TIME.total_seconds()) == waits
-        assert (counted(cluster)["LIST configmaps"] > 2) == waits
+@pytest.mark.parametrize(("idle_seconds", "waits"), [(0, True), (SETTLE_TIME.total_seconds(), False)])
+async def test_a_deletion_waits_only_shortly_after_an_object_was_created(cluster, user, idle_seconds, waits) -> None:
+    await user.install(config_map("a"), config_map("b"))
+    await asyncio.sleep(idle_seconds)
+    await user.install(config_map("a", text="changed"), config_map("b"), as_revision=2)
+    take_request_counts(cluster)
+    await user.delete("Component", "app")
+    assert (await cluster.until_gone() >= SETTLE_TIME.total_seconds()) == waits
+    assert (take_request_counts(cluster)["LIST configmaps"] > 2) == waits
 
 
-async def test_a_deletion_waits_for_an_object_that_is_missing() -> None:
-    async with running_components() as cluster:
-        user = cluster.user()
-        await user.deploy(config_map("a"))
-        await asyncio.sleep(60)
-        await user.delete("ConfigMap", "a")
-        await user.delete("Component", "app")
-        assert await cluster.until_gone() >= SETTLE_TIME.total_seconds()
+async def test_a_deletion_waits_for_an_object_that_is_missing(cluster, user) -> None:
+    await user.deploy(config_map("a"))
+    await asyncio.sleep(60)
+    await user.delete("ConfigMap", "a")
+    await user.delete("Component", "app")
+    assert await cluster.until_gone() >= SETTLE_TIME.total_seconds()
 
 
-async def test_an_object_at_rest_is_pruned_without_a_wait() -> None:
-    async with running_components() as cluster:
-        user = cluster.user()
-        await user.deploy(config_map("a"))
-        await asyncio.sleep(60)
-        await user.deploy(config_map("b"))
-        await user.until_ready(revision=2, within=0.5)
-        assert await user.get("ConfigMap", "a") is None
+async def test_an_object_at_rest_is_pruned_without_a_wait(user) -> None:
+    await user.deploy(config_map("a"))
+    await asyncio.sleep(60)
+    await user.deploy(config_map("b"))
+    await user.until_ready(revision=2, within=0.5)
+    assert await user.get("ConfigMap", "a") is None
 
 
-async def test_an_object_that_has_lost_its_label_gets_no_create() -> None:
+async def test_an_object_that_has_lost_its_label_gets_no_create(cluster, user) -> None:
     """Such a create could arrive after the deletion of an object that has existed all the time."""
-    async with running_components() as cluster:
-        user = cluster.user()
-        await user.deploy(config_map("a"))
-        await user.until_ready()
-        item = Item.model_validate(await user.inventory_entry("a") | {"phase": "ScheduledForApplication"})
-        served, wanted = (
-            await cluster.objects.resources(cluster.deadline()),
-            {item.key: valid_dependents(yaml.safe_load(config_map("a")))[0]},
-        )
-        assert item.key in await read_live_objects(
-            [item], wanted, OwnerId("", "x"), served, cluster.objects, cluster.deadline()
-        )
+    await user.install(config_map("a"))
+    item = Item.model_validate(await user.inventory_entry("a") | {"phase": "ScheduledForApplication"})
+    served, wanted = (
+        await cluster.objects.resources(cluster.deadline()),
+        {item.key: valid_dependents(yaml.safe_load(config_map("a")))[0]},
+    )
+    assert item.key in await read_live_objects(
+        [item], wanted, OwnerId("", "x"), served, cluster.objects, cluster.deadline()
+    )
 
 
-async def test_a_chain_at_rest_is_deleted_without_a_wait_and_with_one_listing(monkeypatch: pytest.MonkeyPatch) -> None:
-    async with running_components() as cluster:
-        user, names, listed_at = cluster.user(), [f"link-{number}" for number in range(10)], set()
+async def test_a_chain_at_rest_is_deleted_without_a_wait_and_with_one_listing(cluster, user, monkeypatch) -> None:
+    names, listed_at = [f"link-{number}" for number in range(10)], set()
 
-        def noting(*arguments) -> DependencyGraph:
-            listed_at.add(cluster.clock.monotonic())
-            return DependencyGraph(*arguments)
+    def record_listing(*arguments) -> DependencyGraph:
+        listed_at.add(cluster.clock.monotonic())
+        return DependencyGraph(*arguments)
 
-        for number, name in enumerate(names):
-            await user.apply(*depending(name, *names[:number][-1:]))
-        await asyncio.sleep(60)
-        monkeypatch.setattr(search, "DependencyGraph", noting)
-        await asyncio.gather(*(user.delete("Component", name) for name in names))
-        assert await cluster.until_gone(names[0]) < 1
-        assert len(listed_at) == 1
+    for number, name in enumerate(names):
+        await user.apply(*depending(name, *names[:number][-1:]))
+    await asyncio.sleep(60)
+    monkeypatch.setattr(search, "DependencyGraph", record_listing)
+    await asyncio.gather(*(user.delete("Component", name) for name in names))
+    assert await cluster.until_gone(names[0]) < 1
+    assert len(listed_at) == 1

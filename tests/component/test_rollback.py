@@ -1,121 +1,85 @@
-"""The history of a Component, and the way back after a failed upgrade or on request."""
+"""Tests the history of a Component, and rollbacks after a failed upgrade or on request."""
 
 from __future__ import annotations
 
 import asyncio
 import json
-from argparse import ArgumentParser
 from base64 import b64encode
 from hashlib import shake_128
-from types import SimpleNamespace
 
 import pytest
-from starlette.responses import JSONResponse
 
-from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.object_client import CommandError
-from hooks.cli.usage import usage_of
 from hooks.component.controllers.stores import revisions
 from hooks.component.controllers.stores.revisions import SECRET_TYPE
 from hooks.component.model.names import CONFIRM, DIGEST, PRUNE, ROLLBACK
-from tests.component.test_delete_hooks import secrets
-from tests.component.test_other_clusters import REMOTE, add_cluster, kubeconfig
-from tests.component.test_secrets import refuse
-from tests.component.test_setbacks import Refusing
-from tests.support.cloud_commands import entry_point
 from tests.support.component.app import AppUser, confirm, deployment, manifest
+from tests.support.component.commands import Commands
+from tests.support.component.faults import is_write, refuse, restart_operator_after
 from tests.support.component.plans import plan
-from tests.support.component.running import KUBE_FOR_HOOKS, running_components, running_user
-from tests.support.component.runs import RunRecorder, hook_job, running_with_recorder, touch_component
+from tests.support.component.remote import REMOTE, add_cluster, kubeconfig
+from tests.support.component.rollbacks import (
+    ROLLBACK_TIMEOUT,
+    WITH_HISTORY,
+    claim,
+    deploy_versions,
+    history_secrets,
+    request_rollback,
+    text_of,
+    until_rolled_back,
+    version,
+)
+from tests.support.component.running import KUBE_FOR_HOOKS
+from tests.support.component.runs import RunRecorder, hook_job, touch_component
 from tests.support.component.scenarios_secrets import assert_secrets_are_hidden
 from tests.support.component.user import blueprint, component, config_map, crd_manifest, secret
+from tests.support.faults import inject, respond_with_status
 from tests.support.rendering import chart
 from tests.support.types import Object
 
-BACK = {"rollback": {"history": 3}, "timeout": "20s"}
-LONG = 300
 
-
-def version(text: str, takes: str = "1s") -> list[str]:
-    web = deployment("web", ready_after=takes).replace("app:1", f"app:{text}")
-    return [config_map("a", text=text), config_map(f"only-{text}"), web]
-
-
-def claim(name: str, size: str = "1Gi", **annotations: object) -> str:
-    spec = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": size}}}
-    return manifest("PersistentVolumeClaim", name, spec=spec, **annotations)
-
-
-async def text_of(user: AppUser, name: str = "a") -> str:
-    return (await user.live("ConfigMap", name))["data"]["text"]
-
-
-async def stored(user: AppUser) -> list[Object]:
-    return [item for item in await secrets(user) if item.get("type") == SECRET_TYPE]
-
-
-async def kept(user: AppUser) -> list[int]:
+async def stored_revisions(user: AppUser) -> list[int]:
     return [entry["revision"] for entry in (await user.status()).get("history", ())]
 
 
-async def ask(user: AppUser, value: str | None) -> None:
-    await user.patch("Component", "app", {"metadata": {"annotations": {ROLLBACK: value}}})
-
-
-async def rolled_back(user: AppUser, to: int = 1, state: str = "Error") -> str:
-    return await user.until_status(
-        f"{state}/RolledBack", f"Rolled back to revision {to}{',' if state == 'Pending' else '.'}", within=LONG
-    )
-
-
-async def with_versions(user: AppUser, count: int, **spec: object) -> None:
-    for number in range(1, count + 1):
-        await user.deploy(*version(str(number)), **BACK | spec)
-        await user.until_ready(number)
-
-
 @pytest.mark.quick
-async def test_an_upgrade_that_times_out_is_undone_until_the_next_change() -> None:
-    async with running_user() as user:
-        await with_versions(user, 1)
-        await user.set_manifests(*version("2", takes="never"))
-        message = await rolled_back(user)
-        assert (message.startswith("The upgrade failed: "), "reconcile" in message) == (True, False)
-        assert "Not finished within 20s. Deployment default/web is not ready" in message
-        assert (await text_of(user), await user.get("ConfigMap", "only-2")) == ("1", None)
-        await user.delete("ConfigMap", "only-1")
-        await user.until_live("ConfigMap", "only-1", within=700)
-        await user.until_status("Error/RolledBack", within=1)
-        await user.set_manifests(*version("3"))
-        await user.until_ready(3)
-        assert (await text_of(user), await kept(user)) == ("3", [1, 3])
-        await user.remove()
-        assert await stored(user) == []
+async def test_an_upgrade_that_times_out_is_undone_until_the_next_change(user) -> None:
+    await deploy_versions(user, 1)
+    await user.set_manifests(*version("2", takes="never"))
+    message = await until_rolled_back(user)
+    assert (message.startswith("The upgrade failed: "), "reconcile" in message) == (True, False)
+    assert "Not finished within 20s. Deployment default/web is not ready" in message
+    assert (await text_of(user), await user.get("ConfigMap", "only-2")) == ("1", None)
+    await user.delete("ConfigMap", "only-1")
+    await user.until_live("ConfigMap", "only-1", within=700)
+    await user.until_status("Error/RolledBack", within=1)
+    await user.set_manifests(*version("3"))
+    await user.until_ready(3)
+    assert (await text_of(user), await stored_revisions(user)) == ("3", [1, 3])
+    await user.remove()
+    assert await history_secrets(user) == []
 
 
-async def test_only_a_real_change_or_an_annotation_tries_again() -> None:
+async def test_only_a_real_change_or_an_annotation_tries_again(user) -> None:
     def files(text: str, takes: str, readme: str = "") -> Object:
         return {"app/all.yaml": "---\n".join(version(text, takes)), "readme.txt": readme}
 
-    async with running_user() as user:
-        await user.deploy_files(files("1", "1s"), path="app", **BACK)
-        await user.until_ready()
-        await user.deploy_files(files("2", "never"), path="app", **BACK)
-        await rolled_back(user)
-        written = (await user.live("ConfigMap", "a"))["metadata"]["resourceVersion"]
-        await user.deploy_files(files("2", "never", "another commit"), path="app", **BACK)
-        for suspend in (True, False):
-            await asyncio.sleep(5)
-            await user.patch("Component", "app", {"spec": {"suspend": suspend}})
-        await rolled_back(user)
-        assert (await user.live("ConfigMap", "a"))["metadata"]["resourceVersion"] == written
-        await touch_component(user)
-        await user.until_live("ConfigMap", "only-2")
-        await rolled_back(user)
+    await user.install_files(files("1", "1s"), path="app", **WITH_HISTORY)
+    await user.deploy_files(files("2", "never"), path="app", **WITH_HISTORY)
+    await until_rolled_back(user)
+    written = (await user.live("ConfigMap", "a"))["metadata"]["resourceVersion"]
+    await user.deploy_files(files("2", "never", "another commit"), path="app", **WITH_HISTORY)
+    for suspend in (True, False):
+        await asyncio.sleep(5)
+        await user.patch("Component", "app", {"spec": {"suspend": suspend}})
+    await until_rolled_back(user)
+    assert (await user.live("ConfigMap", "a"))["metadata"]["resourceVersion"] == written
+    await touch_component(user)
+    await user.until_live("ConfigMap", "only-2")
+    await until_rolled_back(user)
 
 
-@pytest.mark.quick
-async def test_a_failed_hook_is_tried_again_and_the_old_chart_runs_its_rollback_hooks() -> None:
+async def test_a_failed_hook_is_tried_again_and_the_old_chart_runs_its_rollback_hooks(user, runs) -> None:
     def files(text: str) -> Object:
         return chart(
             a=config_map("a", text=text),
@@ -125,554 +89,486 @@ async def test_a_failed_hook_is_tried_again_and_the_old_chart_runs_its_rollback_
             end=hook_job(f"end-{text}", "pre-delete"),
         )
 
-    async with running_with_recorder() as (user, runs):
-        await user.deploy_files(files("1"), rollback={"history": 3, "retries": 2})
-        await user.until_ready()
-        await user.deploy_files(files("2"), rollback={"history": 3, "retries": 2})
-        assert "the post-upgrade hook Job default/check failed" in (await rolled_back(user)).replace("The", "the")
-        assert (runs.take_started(), await text_of(user)) == (["check"] * 3 + ["before-1", "after-1"], "1")
-        await user.remove()
-        assert runs.take_started() == ["end-1"]
+    await user.install_files(files("1"), rollback={"history": 3, "retries": 2})
+    await user.deploy_files(files("2"), rollback={"history": 3, "retries": 2})
+    assert "the post-upgrade hook Job default/check failed" in (await until_rolled_back(user)).replace("The", "the")
+    assert (runs.take_started(), await text_of(user)) == (["check"] * 3 + ["before-1", "after-1"], "1")
+    await user.remove()
+    assert runs.take_started() == ["end-1"]
 
 
-async def test_a_refusal_that_ends_soon_is_no_failure() -> None:
-    async with running_user() as user:
-        await user.deploy(config_map("a"), rollback={"history": 3}, missingNamespacesPolicy="DoNotCreate")
-        await user.until_ready()
-        await user.set_manifests(config_map("a"), config_map("b", "later"))
-        await user.until_status("Error", "Namespace later does not exist")
-        await asyncio.sleep(10)
-        await user.apply(manifest("Namespace", "later"))
-        await user.until_ready(2)
+async def test_a_refusal_that_ends_soon_is_no_failure(user) -> None:
+    await user.install(config_map("a"), rollback={"history": 3}, missingNamespacesPolicy="DoNotCreate")
+    await user.set_manifests(config_map("a"), config_map("b", "later"))
+    await user.until_status("Error", "Namespace later does not exist")
+    await asyncio.sleep(10)
+    await user.apply(manifest("Namespace", "later"))
+    await user.until_ready(2)
 
 
-async def test_an_outage_of_the_operator_is_no_failure() -> None:
-    async with running_components() as cluster:
-        user = cluster.user()
-        await with_versions(user, 1, timeout="60s")
-        await user.set_manifests(
-            deployment("new", ready_after="10s"), deployment("next", ready_after="50s", apply_order=1)
-        )
-        await user.until_status("Processing", "Deployment default/new is not ready")
-        outage = Refusing(cluster, KUBE_FOR_HOOKS, "GET", "/components/app", 503)
-        await asyncio.sleep(600)
-        assert await user.get("Deployment", "next") is None
-        outage.on = False
-        await user.until_ready(2, within=600)
+async def test_an_outage_of_the_operator_is_no_failure(cluster, user) -> None:
+    await deploy_versions(user, 1, timeout="60s")
+    await user.set_manifests(deployment("new", ready_after="10s"), deployment("next", ready_after="50s", apply_order=1))
+    await user.until_status("Processing", "Deployment default/new is not ready")
+    outage = refuse(cluster, "GET", "/components/app", 503)
+    await asyncio.sleep(600)
+    assert await user.get("Deployment", "next") is None
+    outage.remove()
+    await user.until_ready(2, within=600)
 
 
-async def test_a_broken_version_after_an_unfinished_one_leads_back_too() -> None:
-    async with running_user() as user:
-        await with_versions(user, 1, timeout="1h")
-        await user.set_manifests(*version("2", takes="never"))
-        await user.until_live("ConfigMap", "only-2")
-        await user.set_manifests("{{ fail 'x' ")
-        assert "The current version cannot be applied" in await rolled_back(user)
-        assert await text_of(user) == "1"
+async def test_a_broken_version_after_an_unfinished_one_is_rolled_back_too(user) -> None:
+    await deploy_versions(user, 1, timeout="1h")
+    await user.set_manifests(*version("2", takes="never"))
+    await user.until_live("ConfigMap", "only-2")
+    await user.set_manifests("{{ fail 'x' ")
+    assert "The current version cannot be applied" in await until_rolled_back(user)
+    assert await text_of(user) == "1"
 
 
 @pytest.mark.parametrize("spec", [{"rollback": {"history": 3, "automatic": False}}, {}])
-async def test_nothing_goes_back_unasked(spec: Object) -> None:
-    async with running_user() as user:
-        await user.deploy(*version("1"), timeout="20s", **spec)
-        await user.until_ready()
-        await user.set_manifests(*version("2", takes="never"))
-        await asyncio.sleep(LONG)
-        await user.until_status("Error/Timeout", within=0)
-        assert (await text_of(user), len(await stored(user))) == ("2", len(spec))
+async def test_nothing_is_rolled_back_without_history_or_with_automatic_false(user, spec) -> None:
+    await user.install(*version("1"), timeout="20s", **spec)
+    await user.set_manifests(*version("2", takes="never"))
+    await asyncio.sleep(ROLLBACK_TIMEOUT)
+    await user.until_status("Error/Timeout", within=0)
+    assert (await text_of(user), len(await history_secrets(user))) == ("2", len(spec))
 
 
-async def test_a_rollback_obeys_the_guards_and_leaves_what_was_there_before() -> None:
-    async with running_user() as user:
-        await user.apply(claim("theirs"))
-        await user.set_manifests(*version("1"), claim("grown"))
-        await user.apply(
-            component("app", **BACK) | {"metadata": {"name": "app", "annotations": {PRUNE: "confirm-data"}}}
-        )
-        await user.until_ready()
-        added = claim("theirs"), claim("new"), claim("grown", "2Gi"), config_map("kept", delete_policy="orphan")
-        await user.set_manifests(*version("2", takes="never"), *added)
-        message = await rolled_back(user)
-        assert "PersistentVolumeClaim/default/new@" in message
-        assert "theirs" not in message
-        await confirm(user, message)
-        await user.until_gone("PersistentVolumeClaim", "new")
-        await rolled_back(user)
-        assert await text_of(user) == "1"
-        assert await user.get("PersistentVolumeClaim", "theirs")
-        assert await user.get("ConfigMap", "kept")
-        assert (await user.live("PersistentVolumeClaim", "grown"))["spec"]["resources"]["requests"]["storage"] == "2Gi"
+async def test_a_rollback_obeys_the_guards_and_leaves_what_was_there_before(user) -> None:
+    await user.apply(claim("theirs"))
+    await user.set_manifests(*version("1"), claim("grown"))
+    await user.apply(
+        component("app", **WITH_HISTORY) | {"metadata": {"name": "app", "annotations": {PRUNE: "confirm-data"}}}
+    )
+    await user.until_ready()
+    added = claim("theirs"), claim("new"), claim("grown", "2Gi"), config_map("kept", delete_policy="orphan")
+    await user.set_manifests(*version("2", takes="never"), *added)
+    message = await until_rolled_back(user)
+    assert "PersistentVolumeClaim/default/new@" in message
+    assert "theirs" not in message
+    await confirm(user, message)
+    await user.until_gone("PersistentVolumeClaim", "new")
+    await until_rolled_back(user)
+    assert await text_of(user) == "1"
+    assert await user.get("PersistentVolumeClaim", "theirs")
+    assert await user.get("ConfigMap", "kept")
+    assert (await user.live("PersistentVolumeClaim", "grown"))["spec"]["resources"]["requests"]["storage"] == "2Gi"
 
 
 @pytest.mark.parametrize("path", ["crds/a.yaml", "templates/a.yaml"])
-async def test_a_definition_stays_new(path: str) -> None:
+async def test_a_crd_is_not_rolled_back(user, path) -> None:
     old = crd_manifest("things.example")
     new = old.replace("    singular:", "    shortNames: [wd]\n    singular:")
-    async with running_user() as user:
-        await user.deploy_files(chart(web=deployment("web", ready_after="1s")) | {path: old}, **BACK)
-        await user.until_ready()
-        await user.deploy_files(chart(web=deployment("other")) | {path: new}, **BACK)
-        await rolled_back(user)
-        assert (await user.live("CustomResourceDefinition", "widgets.things.example"))["spec"]["names"]["shortNames"]
+    await user.install_files(chart(web=deployment("web", ready_after="1s")) | {path: old}, **WITH_HISTORY)
+    await user.deploy_files(chart(web=deployment("other")) | {path: new}, **WITH_HISTORY)
+    await until_rolled_back(user)
+    assert (await user.live("CustomResourceDefinition", "widgets.things.example"))["spec"]["names"]["shortNames"]
 
 
 @pytest.mark.quick
-async def test_a_request_goes_back_without_the_source_and_holds_until_it_is_withdrawn() -> None:
-    async with running_user() as user:
-        await with_versions(user, 3, rollback={"history": 2})
-        await asyncio.sleep(1)
-        assert (await kept(user), len(await stored(user))) == ([2, 3], 2)
-        await ask(user, "1")
-        await user.until_status("Error", "status.history: the stored revisions are 2, 3")
-        await user.patch("Component", "app", {"spec": {"valuesFrom": [{"name": "gone"}]}})
-        await ask(user, "2@now")
-        assert "Secret default/gone does not exist" in await rolled_back(user, 2, "Pending")
-        assert (await text_of(user), await user.get("ConfigMap", "only-3")) == ("2", None)
-        await user.apply(secret("gone", values="{}"))
-        await touch_component(user)
-        await asyncio.sleep(60)
-        await rolled_back(user, 2, "Pending")
-        await ask(user, None)
-        await user.until_status("Ready")
-        assert await text_of(user) == "3"
+async def test_a_requested_rollback_needs_no_source_and_lasts_until_it_is_withdrawn(user) -> None:
+    await deploy_versions(user, 3, rollback={"history": 2})
+    await asyncio.sleep(1)
+    assert (await stored_revisions(user), len(await history_secrets(user))) == ([2, 3], 2)
+    await request_rollback(user, "1")
+    await user.until_status("Error", "status.history: the stored revisions are 2, 3")
+    await user.patch("Component", "app", {"spec": {"valuesFrom": [{"name": "gone"}]}})
+    await request_rollback(user, "2@now")
+    assert "Secret default/gone does not exist" in await until_rolled_back(user, 2, "Pending")
+    assert (await text_of(user), await user.get("ConfigMap", "only-3")) == ("2", None)
+    await user.apply(secret("gone", values="{}"))
+    await touch_component(user)
+    await asyncio.sleep(60)
+    await until_rolled_back(user, 2, "Pending")
+    await request_rollback(user, None)
+    await user.until_status("Ready")
+    assert await text_of(user) == "3"
 
 
-async def test_a_failed_upgrade_goes_back_to_what_was_in_use_and_an_old_request_is_not_repeated() -> None:
-    async with running_user() as user:
-        await with_versions(user, 2)
-        await ask(user, "1")
-        await rolled_back(user, 1, "Pending")
-        await user.set_manifests(*version("3", takes="never"))
-        await rolled_back(user, 1)
-        await user.set_manifests(*version("4"))
-        await user.until_status("Ready")
-        assert await text_of(user) == "4"
+async def test_a_failed_upgrade_goes_back_to_what_was_in_use_and_an_old_request_is_not_repeated(user) -> None:
+    await deploy_versions(user, 2)
+    await request_rollback(user, "1")
+    await until_rolled_back(user, 1, "Pending")
+    await user.set_manifests(*version("3", takes="never"))
+    await until_rolled_back(user, 1)
+    await user.set_manifests(*version("4"))
+    await user.until_status("Ready")
+    assert await text_of(user) == "4"
 
 
 @pytest.mark.parametrize("source", ["app", "gone"])
-async def test_each_request_runs_the_hooks_also_without_a_source(source: str) -> None:
-    async with running_with_recorder() as (user, runs):
-        await user.deploy_files(chart(hook=hook_job("hook", "pre-rollback")), **BACK)
-        await user.until_ready()
-        await user.patch("Component", "app", {"spec": {"sourceRef": {"blueprint": {"name": source}}}})
-        for token in "ab":
-            await ask(user, f"1@{token}")
-            await asyncio.sleep(30)
-            await rolled_back(user, 1, "Pending")
-            assert runs.take_started() == ["hook"]
+async def test_each_request_runs_the_hooks_also_without_a_source(user, runs, source) -> None:
+    await user.install_files(chart(hook=hook_job("hook", "pre-rollback")), **WITH_HISTORY)
+    await user.patch("Component", "app", {"spec": {"sourceRef": {"blueprint": {"name": source}}}})
+    for token in "ab":
+        await request_rollback(user, f"1@{token}")
+        await asyncio.sleep(30)
+        await until_rolled_back(user, 1, "Pending")
+        assert runs.take_started() == ["hook"]
 
 
-async def test_a_request_on_a_new_component_is_a_leftover() -> None:
-    async with running_user() as user:
-        await user.set_manifests(*version("1"))
-        await user.apply(component("app", **BACK) | {"metadata": {"name": "app", "annotations": {ROLLBACK: "1"}}})
-        await user.until_ready()
-        await asyncio.sleep(700)
-        await user.until_ready(within=0)
+async def test_a_rollback_request_on_a_new_component_is_ignored(user) -> None:
+    await user.set_manifests(*version("1"))
+    await user.apply(component("app", **WITH_HISTORY) | {"metadata": {"name": "app", "annotations": {ROLLBACK: "1"}}})
+    await user.until_ready()
+    await asyncio.sleep(700)
+    await user.until_ready(within=0)
 
 
-async def test_a_changed_secret_is_never_applied_and_is_written_again() -> None:
-    async def spoil() -> None:
+async def test_a_changed_secret_is_never_applied_and_is_written_again(user) -> None:
+    async def corrupt_history() -> None:
         name = (await user.status())["history"][-1]["secret"]
         await user.patch("Secret", name, {"data": {"manifests": b64encode(b"other").decode()}})
 
-    async with running_user() as user:
-        await with_versions(user, 1)
-        await spoil()
-        await asyncio.sleep(700)
-        [one] = await stored(user)
-        assert len(one["data"]["manifests"]) > 100
-        await spoil()
-        await user.set_manifests(*version("2", takes="never"))
-        await user.until_status("Error/Timeout", "of revision 1 is missing or changed", within=LONG)
-        await ask(user, "1")
-        await user.until_status("Error", "restore it. To cancel the rollback")
+    await deploy_versions(user, 1)
+    await corrupt_history()
+    await asyncio.sleep(700)
+    [item] = await history_secrets(user)
+    assert len(item["data"]["manifests"]) > 100
+    await corrupt_history()
+    await user.set_manifests(*version("2", takes="never"))
+    await user.until_status("Error/Timeout", "of revision 1 is missing or changed", within=ROLLBACK_TIMEOUT)
+    await request_rollback(user, "1")
+    await user.until_status("Error", "restore it. To cancel the rollback")
 
 
-async def test_what_a_lookup_changes_within_a_revision_is_stored() -> None:
+async def test_what_a_lookup_changes_within_a_revision_is_stored(user) -> None:
     copy = config_map("a", text="TEXT").replace("TEXT", '{{ (lookup "v1" "ConfigMap" "default" "given").data.text }}')
-    async with running_user() as user:
-        await user.apply(config_map("given", text="first"))
-        await user.deploy_files(chart(a=copy), **BACK)
-        await user.until_ready()
-        await user.apply(config_map("given", text="second"))
-        await asyncio.sleep(700)
-        await user.deploy_files(chart(a=config_map("a"), web=deployment("web")), **BACK)
-        await rolled_back(user)
-        assert (await text_of(user), await kept(user), len(await stored(user))) == ("second", [1], 1)
+    await user.apply(config_map("given", text="first"))
+    await user.install_files(chart(a=copy), **WITH_HISTORY)
+    await user.apply(config_map("given", text="second"))
+    await asyncio.sleep(700)
+    await user.deploy_files(chart(a=config_map("a"), web=deployment("web")), **WITH_HISTORY)
+    await until_rolled_back(user)
+    assert await text_of(user) == "second"
+    assert await stored_revisions(user) == [1]
+    assert len(await history_secrets(user)) == 1
 
 
-async def test_no_rollback_goes_past_a_revision_that_is_too_large(monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_no_rollback_goes_past_a_revision_that_is_too_large(user, monkeypatch) -> None:
     monkeypatch.setattr(revisions, "MAX_PACKED_BYTES", 2000)
-    async with running_user() as user:
-        await with_versions(user, 1)
-        await user.set_manifests(config_map("large", text=b64encode(shake_128(b"noise").digest(2000)).decode()))
-        await user.until_status("Ready", "This revision cannot be stored for a rollback: its manifests take")
-        await user.set_manifests(*version("3", takes="never"))
-        await user.until_status("Error/Timeout", "was not stored: its manifests take", within=LONG)
+    await deploy_versions(user, 1)
+    await user.set_manifests(config_map("large", text=b64encode(shake_128(b"noise").digest(2000)).decode()))
+    await user.until_status("Ready", "This revision cannot be stored for a rollback: its manifests take")
+    await user.set_manifests(*version("3", takes="never"))
+    await user.until_status("Error/Timeout", "was not stored: its manifests take", within=ROLLBACK_TIMEOUT)
 
 
-async def test_the_secrets_go_when_no_history_is_wanted_and_with_an_orphaning_deletion() -> None:
-    async with running_user() as user:
-        await with_versions(user, 2)
-        await user.apply(component("app"))
-        await user.until_ready(3)
-        assert (await stored(user), await kept(user)) == ([], [])
-        await user.apply(component("app", **BACK))
-        await user.until_ready(4)
-        assert await kept(user) == [2]
-        path = "/apis/core.cs.sap.com/v1alpha1/namespaces/default/components/app"
-        await user.client.request("DELETE", path, json={"propagationPolicy": "Orphan"})
-        await user.until_gone("Component", "app")
-        assert (await stored(user), await text_of(user)) == ([], "2")
+async def test_the_history_is_deleted_when_it_is_switched_off_and_with_an_orphaning_deletion(user) -> None:
+    await deploy_versions(user, 2)
+    await user.apply(component("app"))
+    await user.until_ready(3)
+    assert (await history_secrets(user), await stored_revisions(user)) == ([], [])
+    await user.apply(component("app", **WITH_HISTORY))
+    await user.until_ready(4)
+    assert await stored_revisions(user) == [2]
+    path = "/apis/core.cs.sap.com/v1alpha1/namespaces/default/components/app"
+    await user.client.request("DELETE", path, json={"propagationPolicy": "Orphan"})
+    await user.until_gone("Component", "app")
+    assert (await history_secrets(user), await text_of(user)) == ([], "2")
 
 
 PASSWORD = "apiVersion: v1\nkind: Secret\nmetadata: {name: db}\nstringData: {word: '{{ randAlphaNum %d }}'}\n"
 
 
 @pytest.mark.parametrize("is_chart", [True, False])
-async def test_the_old_objects_and_passwords_return_although_the_hooks_die_after_each_kind_of_write(is_chart) -> None:
+async def test_the_old_objects_and_passwords_return_although_the_operator_restarts_after_each_write(
+    cluster, user, is_chart
+) -> None:
     def files(text: str, takes: str, length: int) -> Object:
         parts = {"all": "---\n".join(version(text, takes)), "db": PASSWORD % length}
         if is_chart:
             return chart(**parts, up=hook_job("up", "pre-upgrade"), down=hook_job("down", "pre-rollback"))
-        return {f"{name}.yaml": one for name, one in parts.items()} | {
+        return {f"{name}.yaml": item for name, item in parts.items()} | {
             "kustomization.yaml": "resources: [all.yaml, db.yaml]"
         }
 
-    async with running_components() as cluster:
-        user, runs, app, seen = cluster.user(), RunRecorder(cluster), cluster.api.app, []
+    runs, writes = RunRecorder(cluster), []
 
-        async def deadly(scope, receive, send) -> None:
-            await app(scope, receive, send)
-            write = scope["method"], scope["path"]
-            if scope["method"] != "GET" and "events" not in scope["path"] and seen[-1:] != [write]:
-                seen.append(write)
-                await cluster.restart_hooks()
+    def is_another_write(scope) -> bool:
+        write = scope["method"], scope["path"]
+        if is_new := is_write(scope) and writes[-1:] != [write]:
+            writes.append(write)
+        return is_new
 
-        cluster.net.hosts[KUBE_FOR_HOOKS] = deadly
-        await user.deploy_files(files("1", "1s", 8), **BACK)
-        await user.until_ready(within=LONG)
-        password = (await user.live("Secret", "db"))["data"]
-        await user.apply(blueprint("app") | {"spec": {"files": files("2", "never", 9)}})
-        await user.until_live("Secret", "db", lambda one: one["data"] != password, within=LONG)
-        await rolled_back(user)
-        assert (await text_of(user), await user.get("ConfigMap", "only-2")) == ("1", None)
-        assert ((await user.live("Secret", "db"))["data"], len(await stored(user))) == (password, 1)
-        assert (runs.take_started(), len(seen) > 8) == (["up", "down"] * is_chart, True)
+    restart_operator_after(cluster, is_another_write)
+    await user.deploy_files(files("1", "1s", 8), **WITH_HISTORY)
+    await user.until_ready(within=ROLLBACK_TIMEOUT)
+    password = (await user.live("Secret", "db"))["data"]
+    await user.apply(blueprint("app") | {"spec": {"files": files("2", "never", 9)}})
+    await user.until_live("Secret", "db", lambda item: item["data"] != password, within=ROLLBACK_TIMEOUT)
+    await until_rolled_back(user)
+    assert (await text_of(user), await user.get("ConfigMap", "only-2")) == ("1", None)
+    assert ((await user.live("Secret", "db"))["data"], len(await history_secrets(user))) == (password, 1)
+    assert (runs.take_started(), len(writes) > 8) == (["up", "down"] * is_chart, True)
 
 
-async def command(user: AppUser, line: str) -> int:
-    name, *words = line.split()
-    parser = ArgumentParser()
-    usage_of(name).add_arguments(parser)
-    return await entry_point(name)(
-        SimpleNamespace(cluster=ApiClient(user.client, user.clock)), "default", parser.parse_args(words)
-    )
+async def test_the_commands_list_the_revisions_and_go_back_step_by_step(user) -> None:
+    await deploy_versions(user, 3)
+    kubectl = Commands(user)
+    for text in "21":
+        printed = await kubectl("component rollback app")
+        assert await text_of(user) == text
+    assert "Rolled back to revision 1, as requested" in printed
+    rows = [line.split() for line in (await kubectl("component history component/app")).splitlines()[1:4]]
+    changes = "changed: ConfigMap/a, Deployment/web; added: ConfigMap/only-{}; removed: ConfigMap/only-{}"
+    assert [" ".join([row[0], *row[2:]]) for row in rows] == [
+        "1 generation:1 3 in use",
+        f"2 generation:2 3 {changes.format(2, 1)}",
+        f"3 generation:3 3 {changes.format(3, 2)}",
+    ]
+    with pytest.raises(CommandError, match=r"no earlier revision.*: 1, 2, 3"):
+        await Commands(user)("component rollback app")
+    for flags, text in (("--to-revision 2", "2"), ("--undo", "3")):
+        await kubectl(f"component rollback app {flags}")
+        assert await text_of(user) == text
+    history = json.loads(await kubectl("component history app -o json"))
+    assert [item["inUse"] for item in history["revisions"]] == [False, False, True]
 
 
-async def test_the_commands_list_the_revisions_and_go_back_step_by_step(capsys: pytest.CaptureFixture[str]) -> None:
-    async with running_user() as user:
-        await with_versions(user, 3)
-        for text in "21":
-            assert (await command(user, "rollback app"), await text_of(user)) == (0, text)
-        assert "Rolled back to revision 1, as requested" in capsys.readouterr().out
-        await command(user, "history component/app")
-        rows = [line.split() for line in capsys.readouterr().out.splitlines()[1:4]]
-        changes = "changed: ConfigMap/a, Deployment/web; added: ConfigMap/only-{}; removed: ConfigMap/only-{}"
-        assert [" ".join([row[0], *row[2:]]) for row in rows] == [
-            "1 generation:1 3 in use",
-            f"2 generation:2 3 {changes.format(2, 1)}",
-            f"3 generation:3 3 {changes.format(3, 2)}",
-        ]
-        with pytest.raises(CommandError, match=r"no earlier revision.*: 1, 2, 3"):
-            await command(user, "rollback app")
-        assert (await command(user, "rollback app --to-revision 2"), await text_of(user)) == (0, "2")
-        assert (await command(user, "rollback app --undo"), await text_of(user)) == (0, "3")
-        capsys.readouterr()
-        await command(user, "history app -o json")
-        assert [revision["inUse"] for revision in json.loads(capsys.readouterr().out)["revisions"]] == [
-            False,
-            False,
-            True,
-        ]
+async def test_the_command_ends_an_upgrade_that_hangs_and_says_what_it_cannot_do(user) -> None:
+    await deploy_versions(user, 2, timeout="1h")
+    await user.set_manifests(*version("3", takes="never"))
+    await user.until_live("ConfigMap", "only-3")
+    with pytest.raises(CommandError, match="not finished within 1 s"):
+        await Commands(user)("component rollback app --timeout 1s")
+    await until_rolled_back(user, 2, "Pending")
+    await user.patch("Component", "app", {"spec": {"suspend": True}})
+    with pytest.raises(CommandError, match="is suspended"):
+        await Commands(user)("component rollback app")
+    await user.deploy(config_map("a"))
+    await user.patch("Component", "app", {"spec": {"suspend": False}})
+    await user.until_status("Ready")
+    with pytest.raises(CommandError, match=r"keeps no history.*deploy the previous files.*spec"):
+        await Commands(user)("component history app")
 
 
-async def test_the_command_ends_an_upgrade_that_hangs_and_says_what_it_cannot_do() -> None:
-    async with running_user() as user:
-        await with_versions(user, 2, timeout="1h")
-        await user.set_manifests(*version("3", takes="never"))
-        await user.until_live("ConfigMap", "only-3")
-        with pytest.raises(CommandError, match="not finished within 1 s"):
-            await command(user, "rollback app --timeout 1s")
-        await rolled_back(user, 2, "Pending")
-        await user.patch("Component", "app", {"spec": {"suspend": True}})
-        with pytest.raises(CommandError, match="is suspended"):
-            await command(user, "rollback app")
-        await user.deploy(config_map("a"))
-        await user.patch("Component", "app", {"spec": {"suspend": False}})
-        await user.until_status("Ready")
-        with pytest.raises(CommandError, match=r"keeps no history.*deploy the previous files.*spec"):
-            await command(user, "history app")
+async def test_the_command_rolls_back_to_the_revision_in_use_and_not_to_an_abandoned_one(user) -> None:
+    await deploy_versions(user, 2)
+    await Commands(user)("component rollback app")
+    await user.set_manifests(*version("3"))
+    await user.until_status("Ready")
+    await Commands(user)("component rollback app")
+    assert await text_of(user) == "1"
 
 
-async def test_the_command_goes_back_to_what_was_in_use_and_not_to_what_was_given_up() -> None:
-    async with running_user() as user:
-        await with_versions(user, 2)
-        await command(user, "rollback app")
-        await user.set_manifests(*version("3"))
-        await user.until_status("Ready")
-        assert (await command(user, "rollback app"), await text_of(user)) == (0, "1")
+async def test_an_upgrade_that_has_changed_nothing_goes_on_when_its_conflict_ends(user) -> None:
+    await user.apply(blueprint("other", config_map("theirs")), component("other"))
+    gone = config_map("gone", moved="true")
+    await user.install(*version("1"), gone, **WITH_HISTORY)
+    await user.set_manifests(*version("2"), gone, config_map("theirs"))
+    await asyncio.sleep(100)
+    await user.until_status("Error/Error", "theirs", within=0)
+    await user.delete("Component", "other")
+    await user.until_ready(2, within=ROLLBACK_TIMEOUT)
 
 
-async def test_an_upgrade_that_has_changed_nothing_goes_on_when_its_conflict_ends() -> None:
-    async with running_user() as user:
-        await user.apply(blueprint("other", config_map("theirs")), component("other"))
-        gone = config_map("gone", moved="true")
-        await user.deploy(*version("1"), gone, **BACK)
-        await user.until_ready()
-        await user.set_manifests(*version("2"), gone, config_map("theirs"))
-        await asyncio.sleep(100)
-        await user.until_status("Error/Error", "theirs", within=0)
-        await user.delete("Component", "other")
-        await user.until_ready(2, within=LONG)
+async def test_a_consent_or_a_pause_by_kubectl_apply_is_no_new_attempt(user) -> None:
+    await deploy_versions(user, 1)
+    await user.set_manifests(*version("2", takes="never"))
+    await until_rolled_back(user)
+    written = (await user.live("ConfigMap", "a"))["metadata"]["resourceVersion"]
+    for suspend in (True, False):
+        annotations = {"kubectl.kubernetes.io/last-applied-configuration": str(suspend), DIGEST: str(suspend)}
+        annotations[CONFIRM] = str(suspend)
+        await user.patch("Component", "app", {"metadata": {"annotations": annotations}, "spec": {"suspend": suspend}})
+        await asyncio.sleep(5)
+    await until_rolled_back(user)
+    assert (await user.live("ConfigMap", "a"))["metadata"]["resourceVersion"] == written
 
 
-async def test_a_consent_or_a_pause_by_kubectl_apply_is_no_new_attempt() -> None:
-    async with running_user() as user:
-        await with_versions(user, 1)
-        await user.set_manifests(*version("2", takes="never"))
-        await rolled_back(user)
-        written = (await user.live("ConfigMap", "a"))["metadata"]["resourceVersion"]
-        for suspend in (True, False):
-            marks = {"kubectl.kubernetes.io/last-applied-configuration": str(suspend), DIGEST: str(suspend)}
-            marks[CONFIRM] = str(suspend)
-            await user.patch("Component", "app", {"metadata": {"annotations": marks}, "spec": {"suspend": suspend}})
-            await asyncio.sleep(5)
-        await rolled_back(user)
-        assert (await user.live("ConfigMap", "a"))["metadata"]["resourceVersion"] == written
-
-
-async def test_a_rollback_hook_that_fails_says_how_to_go_on() -> None:
+async def test_a_rollback_hook_that_fails_says_how_to_go_on(user, runs) -> None:
     def files(text: str, takes: str) -> Object:
         return chart(all="---\n".join(version(text, takes)), hook=hook_job("down", "pre-rollback", takes="failed"))
 
-    async with running_with_recorder() as (user, runs):
-        await user.deploy_files(files("1", "1s"), **BACK)
-        await user.until_ready()
-        await user.deploy_files(files("2", "never"), **BACK)
-        await user.until_status("Error", "To roll back without hooks", within=LONG)
-        await user.patch("Component", "app", {"spec": {"skipHooks": True}})
-        await rolled_back(user, 1)
-        assert (await text_of(user), runs.take_started()) == ("1", ["down"])
-        assert (await plan(user, blueprint("app") | {"spec": {"files": files("2", "never")}})).says("Rolled back to")
-        assert (await plan(user, blueprint("app") | {"spec": {"files": files("3", "1s")}})).verbs["only-3"] == "create"
+    await user.install_files(files("1", "1s"), **WITH_HISTORY)
+    await user.deploy_files(files("2", "never"), **WITH_HISTORY)
+    await user.until_status("Error", "To roll back without hooks", within=ROLLBACK_TIMEOUT)
+    await user.patch("Component", "app", {"spec": {"skipHooks": True}})
+    await until_rolled_back(user, 1)
+    assert (await text_of(user), runs.take_started()) == ("1", ["down"])
+    assert (await plan(user, blueprint("app") | {"spec": {"files": files("2", "never")}})).says("Rolled back to")
+    assert (await plan(user, blueprint("app") | {"spec": {"files": files("3", "1s")}})).verbs["only-3"] == "create"
 
 
 @pytest.mark.parametrize("rendered", [True, False])
-async def test_a_refusal_shows_no_password_of_the_old_revision(rendered: bool) -> None:
-    """It came from a Secret of that revision, or from values that have changed since."""
+async def test_a_refusal_shows_no_password_of_the_old_revision(cluster, user, rendered) -> None:
+    """The password came from a Secret of that revision, or from values that have changed since."""
     old = "word-of-the-first"
     first = manifest("Secret", "db") + f"stringData: {{word: {old}}}\n" if rendered else config_map("b", text="${word}")
-    async with running_components() as cluster:
-        user = cluster.user()
-        await user.apply(secret("given", word="other" if rendered else old))
-        await user.deploy(config_map("a", text="1"), first, postBuild={"substituteFrom": [{"name": "given"}]}, **BACK)
-        await user.until_ready()
-        await user.set_manifests(config_map("a", text="2"))
-        await user.apply(secret("given", word="word-two"))
-        await user.until_live("ConfigMap", "a", lambda live: live["data"]["text"] == "2")
-        await asyncio.sleep(30)
-        refuse(cluster, "PATCH", f"no {old} here")
-        await ask(user, "1")
-        await user.until_status("Error", "no (hidden) here")
-        await assert_secrets_are_hidden(user, old)
+    await user.apply(secret("given", word="other" if rendered else old))
+    await user.install(
+        config_map("a", text="1"), first, postBuild={"substituteFrom": [{"name": "given"}]}, **WITH_HISTORY
+    )
+    await user.set_manifests(config_map("a", text="2"))
+    await user.apply(secret("given", word="word-two"))
+    await user.until_live("ConfigMap", "a", lambda live: live["data"]["text"] == "2")
+    await asyncio.sleep(30)
+    refuse(cluster, "PATCH", "/configmaps", message=f"no {old} here")
+    await request_rollback(user, "1")
+    await user.until_status("Error", "no (hidden) here")
+    await assert_secrets_are_hidden(user, old)
 
 
-async def test_a_secret_that_cannot_be_written_or_deleted_is_tried_again() -> None:
-    async with running_components() as cluster:
-        user = cluster.user()
-        writing, deleting = (
-            Refusing(cluster, KUBE_FOR_HOOKS, verb, "/default/secrets", 403) for verb in ("POST", "DELETE")
-        )
-        await with_versions(user, 1, rollback={"history": 1})
-        with pytest.raises(CommandError, match="revision 1 was not stored"):
-            await command(user, "rollback app --to-revision 1")
-        [before] = (await user.status())["history"]
-        await asyncio.sleep(100)
-        writing.on = False
-        await asyncio.sleep(30)
-        [entry], [one] = (await user.status())["history"], await stored(user)
-        assert (entry["readyAt"], one["metadata"]["ownerReferences"][0]["name"]) == (before["readyAt"], "app")
-        await user.set_manifests(*version("2"))
-        await user.until_ready(2)
-        await asyncio.sleep(30)
-        assert await kept(user) == [1, 2]
-        deleting.on = False
-        await asyncio.sleep(700)
-        assert (await kept(user), len(await stored(user))) == ([2], 1)
+async def test_a_secret_that_cannot_be_written_or_deleted_is_tried_again(cluster, user) -> None:
+    deleting, writing = (refuse(cluster, verb, "/default/secrets") for verb in ("DELETE", "POST"))
+    await deploy_versions(user, 1, rollback={"history": 1})
+    with pytest.raises(CommandError, match="revision 1 was not stored"):
+        await Commands(user)("component rollback app --to-revision 1")
+    [before] = (await user.status())["history"]
+    await asyncio.sleep(100)
+    writing.remove()
+    await asyncio.sleep(30)
+    [entry], [item] = (await user.status())["history"], await history_secrets(user)
+    assert (entry["readyAt"], item["metadata"]["ownerReferences"][0]["name"]) == (before["readyAt"], "app")
+    await user.set_manifests(*version("2"))
+    await user.until_ready(2)
+    await asyncio.sleep(30)
+    assert await stored_revisions(user) == [1, 2]
+    deleting.remove()
+    await asyncio.sleep(700)
+    assert (await stored_revisions(user), len(await history_secrets(user))) == ([2], 1)
 
 
-async def test_a_deletion_takes_a_secret_that_no_status_names_and_leaves_one_of_another_type() -> None:
-    async with running_user() as user:
-        await with_versions(user, 1)
-        await user.patch("Component", "app", {"spec": {"suspend": True}})
-        name = (await stored(user))[0]["metadata"]["name"]
-        await user.delete("Secret", name)
-        await user.apply(secret(name), secret(f"{name[:-1]}2") | {"type": SECRET_TYPE})
-        await user.remove()
-        assert (await stored(user), bool(await user.get("Secret", name))) == ([], True)
+async def test_a_deletion_removes_an_unlisted_history_secret_and_keeps_a_secret_of_another_type(user) -> None:
+    await deploy_versions(user, 1)
+    await user.patch("Component", "app", {"spec": {"suspend": True}})
+    name = (await history_secrets(user))[0]["metadata"]["name"]
+    await user.delete("Secret", name)
+    await user.apply(secret(name), secret(f"{name[:-1]}2") | {"type": SECRET_TYPE})
+    await user.remove()
+    assert (await history_secrets(user), bool(await user.get("Secret", name))) == ([], True)
 
 
-async def test_neither_a_first_installation_nor_a_later_outage_nor_an_upgrade_without_a_history_goes_back() -> None:
-    async with running_user() as user:
-        await user.deploy(*version("1", takes="never"), rollback={"history": 3, "retries": 1}, timeout="5s")
-        await asyncio.sleep(60)
-        assert "rollback" not in await user.until_status("Error/Timeout", within=0)
-        await user.deploy(*version("2"), timeout="5s")
-        await user.until_status("Ready")
-        await user.deploy(*version("3", takes="never"), **BACK)
-        await user.until_status("Error/Timeout", "deploy or commit the previous files", within=LONG)
-        await user.run_deployment("web")
-        await user.until_status("Ready")
-        await user.set_status("Deployment", "web", availableReplicas=0)
-        await asyncio.sleep(800)
-        await user.until_status("Error/Timeout", within=0)
-        assert (await user.status())["operation"]["type"] == "Upgrade"
+async def test_no_rollback_follows_a_first_installation_a_later_outage_or_an_upgrade_without_history(user) -> None:
+    await user.deploy(*version("1", takes="never"), rollback={"history": 3, "retries": 1}, timeout="5s")
+    await asyncio.sleep(60)
+    assert "rollback" not in await user.until_status("Error/Timeout", within=0)
+    await user.deploy(*version("2"), timeout="5s")
+    await user.until_status("Ready")
+    await user.deploy(*version("3", takes="never"), **WITH_HISTORY)
+    await user.until_status("Error/Timeout", "deploy or commit the previous files", within=ROLLBACK_TIMEOUT)
+    await user.run_deployment("web")
+    await user.until_status("Ready")
+    await user.set_status("Deployment", "web", availableReplicas=0)
+    await asyncio.sleep(800)
+    await user.until_status("Error/Timeout", within=0)
+    assert (await user.status())["operation"]["type"] == "Upgrade"
 
 
-async def test_an_upgrade_whose_rights_are_corrected_gets_its_time() -> None:
-    async with running_components() as cluster:
-        user = cluster.user()
-        await with_versions(user, 1, timeout="1h")
-        await user.set_manifests(*version("2", takes="400s"))
-        await user.until_live("ConfigMap", "only-2")
-        forbidden = Refusing(cluster, KUBE_FOR_HOOKS, "GET", "/deployments", 403)
-        await user.until_status("Error", "403")
-        await asyncio.sleep(60)
-        forbidden.on = False
-        await user.until_ready(2, within=600)
+async def test_an_upgrade_whose_permissions_are_corrected_gets_its_full_timeout(cluster, user) -> None:
+    await deploy_versions(user, 1, timeout="1h")
+    await user.set_manifests(*version("2", takes="400s"))
+    await user.until_live("ConfigMap", "only-2")
+    forbidden = refuse(cluster, "GET", "/deployments", 403)
+    await user.until_status("Error", "403")
+    await asyncio.sleep(60)
+    forbidden.remove()
+    await user.until_ready(2, within=600)
 
 
-async def test_an_upgrade_in_which_only_a_hook_has_run_is_undone() -> None:
+async def test_an_upgrade_in_which_only_a_hook_has_run_is_undone(user, runs) -> None:
     def files(takes: str) -> Object:
         up, down = hook_job("up", "pre-upgrade", takes=takes), hook_job("down", "pre-rollback")
         return chart(a=config_map("a"), up=up, down=down)
 
-    async with running_with_recorder() as (user, runs):
-        await user.deploy_files(files("1s"), rollback={"history": 3}, timeout="5s")
-        await user.until_ready()
-        await user.deploy_files(files("failed"), rollback={"history": 3}, timeout="5s")
-        await user.until_status("Error/RolledBack", within=25)  # a short timeout shortens the patience
-        assert runs.take_started() == ["up", "down"]
-        await user.patch("Component", "app", {"spec": {"skipHooks": True}})
-        await user.until_status("Ready")
+    await user.install_files(files("1s"), rollback={"history": 3}, timeout="5s")
+    await user.deploy_files(files("failed"), rollback={"history": 3}, timeout="5s")
+    await user.until_status("Error/RolledBack", within=25)  # a short timeout also shortens the wait for retries
+    assert runs.take_started() == ["up", "down"]
+    await user.patch("Component", "app", {"spec": {"skipHooks": True}})
+    await user.until_status("Ready")
 
 
-async def test_a_rollback_in_another_cluster_returns_to_the_old_namespace() -> None:
-    async with running_components() as cluster:
-        user, far = cluster.user(), add_cluster(cluster)
-        await user.apply(secret("far", value=kubeconfig()))
-        await user.deploy(config_map("a"), kubeConfig=REMOTE, namespace="old", **BACK)
-        await user.until_ready()
-        await user.deploy(config_map("a"), deployment("web"), kubeConfig=REMOTE, namespace="new", **BACK)
-        await rolled_back(user)
-        assert [bool(await far.get("ConfigMap", "a", item)) for item in ("old", "new")] == [True, False]
-        assert len(await stored(user)) == 1
+async def test_a_rollback_in_another_cluster_returns_to_the_old_namespace(cluster, user) -> None:
+    far = add_cluster(cluster)
+    await user.apply(secret("far", value=kubeconfig()))
+    await user.install(config_map("a"), kubeConfig=REMOTE, namespace="old", **WITH_HISTORY)
+    await user.deploy(config_map("a"), deployment("web"), kubeConfig=REMOTE, namespace="new", **WITH_HISTORY)
+    await until_rolled_back(user)
+    assert [bool(await far.get("ConfigMap", "a", item)) for item in ("old", "new")] == [True, False]
+    assert len(await history_secrets(user)) == 1
 
 
-async def test_a_rollback_without_a_source_outlasts_the_end_of_the_history_and_ends_when_the_source_returns() -> None:
-    async with running_user() as user:
-        await with_versions(user, 2)
-        await ask(user, "1")
-        await rolled_back(user, 1, "Pending")
-        for suspend in (True, False):
-            await user.deploy(*version("2"), valuesFrom=[{"name": "gone"}], suspend=suspend)
-            await asyncio.sleep(5)
-        await asyncio.sleep(60)
-        assert ("default/gone" in await rolled_back(user, 1, "Pending"), await kept(user)) == (True, [1])
-        await user.apply(secret("gone", values="{}"))
-        await user.until_status("Ready", within=30)
-        assert (await text_of(user), await stored(user)) == ("2", [])
-
-
-async def test_a_request_gives_up_a_version_that_has_not_begun_and_an_edit_ends_it_at_any_stage() -> None:
-    async with running_user() as user:
-        await user.deploy_files(
-            chart(a=config_map("a", text="1"), down=hook_job("down", "post-rollback", takes="never")), **BACK
-        )
-        await user.until_ready()
-        change = {"metadata": {"annotations": {ROLLBACK: "1"}}, "spec": {"values": {"new": 1}}}
-        await user.patch("Component", "app", change)
-        await user.until_live("Job", "down")
-        await user.patch("Component", "app", {"metadata": {"annotations": {"other": "x"}}})
+async def test_a_rollback_without_a_source_outlasts_the_end_of_the_history_and_ends_when_the_source_returns(
+    user,
+) -> None:
+    await deploy_versions(user, 2)
+    await request_rollback(user, "1")
+    await until_rolled_back(user, 1, "Pending")
+    for suspend in (True, False):
+        await user.deploy(*version("2"), valuesFrom=[{"name": "gone"}], suspend=suspend)
         await asyncio.sleep(5)
-        await user.until_status("Processing/RollingBack", within=0)
-        await user.patch("Component", "app", {"spec": {"skipHooks": True, "timeout": "5s"}})
-        await user.until_status("Ready")
+    await asyncio.sleep(60)
+    assert "default/gone" in await until_rolled_back(user, 1, "Pending")
+    assert await stored_revisions(user) == [1]
+    await user.apply(secret("gone", values="{}"))
+    await user.until_status("Ready", within=30)
+    assert (await text_of(user), await history_secrets(user)) == ("2", [])
 
 
-async def test_the_command_refuses_what_the_operator_would_not_do() -> None:
-    async with running_user() as user:
-        await with_versions(user, 2)
-        with pytest.raises(CommandError, match="no manual rollback"):
-            await command(user, "rollback app --undo")
-        await user.patch("Component", "app", {"spec": {"ignoreFields": [{"paths": ["wrong"]}]}})
-        with pytest.raises(CommandError, match="write a JSON pointer"):
-            await command(user, "rollback app")
-        await user.delete("Component", "app")
-        with pytest.raises(CommandError, match="is being deleted"):
-            await command(user, "rollback app")
+async def test_a_request_abandons_a_version_that_has_not_begun_and_an_edit_ends_the_rollback_at_any_stage(user) -> None:
+    await user.install_files(
+        chart(a=config_map("a", text="1"), down=hook_job("down", "post-rollback", takes="never")), **WITH_HISTORY
+    )
+    change = {"metadata": {"annotations": {ROLLBACK: "1"}}, "spec": {"values": {"new": 1}}}
+    await user.patch("Component", "app", change)
+    await user.until_live("Job", "down")
+    await user.annotate("Component", "app", {"other": "x"})
+    await asyncio.sleep(5)
+    await user.until_status("Processing/RollingBack", within=0)
+    await user.patch("Component", "app", {"spec": {"skipHooks": True, "timeout": "5s"}})
+    await user.until_status("Ready")
 
 
-async def test_an_old_revision_goes_at_once_unless_a_rollback_begins_with_it() -> None:
-    async with running_components() as cluster:
-        user, app, refusals = cluster.user(), cluster.api.app, []
-        for number in (1, 2, 3):
-            await asyncio.sleep(5)
-            await user.deploy(
-                config_map("a", text="{{ .text }}"), values={"text": f"{number}"}, rollback={"history": 2}
-            )
-            await user.until_ready(number)
-        await asyncio.sleep(1)
-        assert await kept(user) == [2, 3]
-
-        def refusing_once(scope, receive, send):
-            if scope["method"] != "DELETE" or refusals:
-                return app(scope, receive, send)
-            refusals.append(scope["path"])
-            return JSONResponse({"kind": "Status"}, 500)(scope, receive, send)
-
-        cluster.net.hosts[KUBE_FOR_HOOKS] = refusing_once
-        change = {"metadata": {"annotations": {ROLLBACK: "2"}}, "spec": {"rollback": {"history": 1}}}
-        await user.patch("Component", "app", change)
-        await rolled_back(user, 2, "Pending")
-        assert await text_of(user) == "2"
+async def test_the_command_refuses_what_the_operator_would_not_do(user) -> None:
+    await deploy_versions(user, 2)
+    with pytest.raises(CommandError, match="no manual rollback"):
+        await Commands(user)("component rollback app --undo")
+    await user.patch("Component", "app", {"spec": {"ignoreFields": [{"paths": ["wrong"]}]}})
+    with pytest.raises(CommandError, match="write a JSON pointer"):
+        await Commands(user)("component rollback app")
+    await user.delete("Component", "app")
+    with pytest.raises(CommandError, match="is being deleted"):
+        await Commands(user)("component rollback app")
 
 
-async def test_what_a_lookup_has_left_unready_is_not_stored() -> None:
+async def test_an_old_revision_is_deleted_at_once_unless_a_rollback_begins_with_it(cluster, user) -> None:
+    for number in (1, 2, 3):
+        await asyncio.sleep(5)
+        await user.deploy(config_map("a", text="{{ .text }}"), values={"text": f"{number}"}, rollback={"history": 2})
+        await user.until_ready(number)
+    await asyncio.sleep(1)
+    assert await stored_revisions(user) == [2, 3]
+
+    error = respond_with_status(500, "InternalError")
+    once = inject(cluster.net, KUBE_FOR_HOOKS, error, lambda scope: scope["method"] == "DELETE" and not once.requests)
+    change = {"metadata": {"annotations": {ROLLBACK: "2"}}, "spec": {"rollback": {"history": 1}}}
+    await user.patch("Component", "app", change)
+    await until_rolled_back(user, 2, "Pending")
+    assert await text_of(user) == "2"
+
+
+async def test_what_a_lookup_has_left_unready_is_not_stored(user) -> None:
     web = deployment("web", ready_after="TAKES").replace("app:1", "app:TAKES")
     web = web.replace("TAKES", '{{ (lookup "v1" "ConfigMap" "default" "given").data.text }}')
-    async with running_user() as user:
-        await user.apply(config_map("given", text="1s"))
-        await user.deploy_files(chart(web=web), requeueInterval="20s", **BACK)
-        await user.until_ready()
-        before = (await user.status())["history"]
-        await user.apply(config_map("given", text="never"))
-        await user.until_status("Error/Timeout")
-        assert (await user.status())["history"] == before
+    await user.apply(config_map("given", text="1s"))
+    await user.install_files(chart(web=web), requeueInterval="20s", **WITH_HISTORY)
+    before = (await user.status())["history"]
+    await user.apply(config_map("given", text="never"))
+    await user.until_status("Error/Timeout")
+    assert (await user.status())["history"] == before
 
 
-async def test_a_request_gives_up_what_a_dependency_holds_back() -> None:
-    async with running_user() as user:
-        await user.deploy(*version("1", takes="5s"), rollback={"history": 3, "automatic": False}, timeout="20s")
-        await user.until_ready()
-        await user.set_manifests(*version("2", takes="never"))
-        await user.until_status("Error/Timeout")
-        await user.patch("Component", "app", {"spec": {"dependencies": [{"name": "absent"}]}})
-        await user.set_manifests(*version("3"))
-        await user.until_status("Pending", "default/absent is not found")
-        await ask(user, "1")
-        await user.until_status("Processing/RollingBack", "Deployment default/web is not ready")
-        await rolled_back(user, 1, "Pending")
-        assert await text_of(user) == "1"
+async def test_a_request_abandons_a_version_that_waits_for_a_dependency(user) -> None:
+    await user.install(*version("1", takes="5s"), rollback={"history": 3, "automatic": False}, timeout="20s")
+    await user.set_manifests(*version("2", takes="never"))
+    await user.until_status("Error/Timeout")
+    await user.patch("Component", "app", {"spec": {"dependencies": [{"name": "absent"}]}})
+    await user.set_manifests(*version("3"))
+    await user.until_status("Pending", "default/absent is not found")
+    await request_rollback(user, "1")
+    await user.until_status("Processing/RollingBack", "Deployment default/web is not ready")
+    await until_rolled_back(user, 1, "Pending")
+    assert await text_of(user) == "1"

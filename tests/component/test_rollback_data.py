@@ -1,4 +1,4 @@
-"""Data outlasts the rollback of a parent Component, and the end of a rollback."""
+"""Tests that data outlasts the rollback of a parent Component, and the end of a rollback."""
 
 from __future__ import annotations
 
@@ -8,11 +8,10 @@ import pytest
 import yaml
 
 from hooks.component.model.names import PARENT_ROLLBACK
-from tests.component.test_rollback import BACK, LONG, ask, claim, rolled_back
 from tests.component.test_stateful_sets import db, spec_of
 from tests.support.component.app import AppUser, confirm
 from tests.support.component.commands import Commands
-from tests.support.component.running import running_user
+from tests.support.component.rollbacks import ROLLBACK_TIMEOUT, WITH_HISTORY, claim, request_rollback, until_rolled_back
 from tests.support.component.upgrades import PVC, size_of
 from tests.support.component.user import blueprint, component, config_map
 
@@ -22,11 +21,12 @@ def child(name: str, *manifests: str, **spec: object) -> list[str]:
 
 
 def in_blueprint(*manifests: str) -> list[str]:
+    """Returns a child Component whose Blueprint has the manifests."""
     return child("db", *manifests)
 
 
 def in_spec(*manifests: str) -> list[str]:
-    """The Blueprint has all versions, and the spec selects one."""
+    """Returns a child Component whose Blueprint has all versions, and whose `spec.path` selects these manifests."""
     files = {f"{number}/all.yaml": "---\n".join(texts) for number, texts in enumerate(VERSIONS)}
     source = blueprint("db") | {"spec": {"files": files}}
     return [yaml.safe_dump(source), yaml.safe_dump(component("db", path=str(VERSIONS.index(manifests))))]
@@ -44,64 +44,60 @@ VERSIONS = (
 
 
 async def until_applied(user: AppUser, version: int) -> None:
-    await user.until_live("ConfigMap", "a", lambda live: live["data"]["text"] == str(version), within=LONG)
+    await user.until_live("ConfigMap", "a", lambda live: live["data"]["text"] == str(version), within=ROLLBACK_TIMEOUT)
     await asyncio.sleep(1)
-    await user.until_state("Ready", "db", within=LONG)
+    await user.until_state("Ready", "db", within=ROLLBACK_TIMEOUT)
 
 
 @pytest.mark.parametrize("wrap", [in_spec, in_blueprint, in_grandchild])
-async def test_the_rollback_of_a_parent_has_the_same_guards_in_its_children(wrap) -> None:
-    async with running_user() as user:
-        for version in (0, 1):
-            await user.deploy(*wrap(*VERSIONS[version]), rollback={"history": 3}, skipTemplates=True)
-            await until_applied(user, version)
-            await user.until_ready(version + 1)
-        assert await user.get(PVC, "old") is None
-        added = (await user.live(PVC, "new"))["metadata"]["uid"]
-        preview = await Commands(user)("component rollback app --no-wait")
-        assert ("its data is kept" if wrap is in_spec else "keep their data") in preview
-        await until_applied(user, 0)
-        await rolled_back(user, state="Pending")
-        assert ((await spec_of(user))["replicas"], size_of(await user.live(PVC, "grown"))) == (4, "2Gi")
-        await user.until_state("Ready", "db", "PersistentVolumeClaim/default/new@")
+async def test_the_rollback_of_a_parent_has_the_same_guards_in_its_children(user, wrap) -> None:
+    for version in (0, 1):
+        await user.deploy(*wrap(*VERSIONS[version]), rollback={"history": 3}, skipTemplates=True)
+        await until_applied(user, version)
+        await user.until_ready(version + 1)
+    assert await user.get(PVC, "old") is None
+    added = (await user.live(PVC, "new"))["metadata"]["uid"]
+    preview = await Commands(user)("component rollback app --no-wait")
+    assert ("its data is kept" if wrap is in_spec else "keep their data") in preview
+    await until_applied(user, 0)
+    await until_rolled_back(user, state="Pending")
+    assert ((await spec_of(user))["replicas"], size_of(await user.live(PVC, "grown"))) == (4, "2Gi")
+    await user.until_state("Ready", "db", "PersistentVolumeClaim/default/new@")
 
-        await ask(user, None)
-        await until_applied(user, 1)
-        assert (await user.live(PVC, "new"))["metadata"]["uid"] == added
-        await user.until_state("Ready", "db", "PersistentVolumeClaim/default/old@")
-        assert PARENT_ROLLBACK not in (await user.live("Component", "db"))["metadata"]["labels"]
+    await request_rollback(user, None)
+    await until_applied(user, 1)
+    assert (await user.live(PVC, "new"))["metadata"]["uid"] == added
+    await user.until_state("Ready", "db", "PersistentVolumeClaim/default/old@")
+    assert PARENT_ROLLBACK not in (await user.live("Component", "db"))["metadata"]["labels"]
 
-        await user.set_manifests(*wrap(*VERSIONS[2]))
-        await until_applied(user, 2)
-        assert ((await spec_of(user))["replicas"], size_of(await user.live(PVC, "grown"))) == (3, "3Gi")
-        assert await user.get(PVC, "new") is None
-
-
-async def test_a_change_that_reaches_a_child_in_parts_prunes_nothing_that_the_rollback_has_kept() -> None:
-    async with running_user() as user:
-        for version in (0, 1):
-            await user.deploy(*in_spec(*VERSIONS[version]), rollback={"history": 3}, skipTemplates=True)
-            await until_applied(user, version)
-        await ask(user, "1")
-        await until_applied(user, 0)
-        entries = (await user.live("Component", "db"))["metadata"]["managedFields"]
-        assert any(entry["operation"] == "Apply" and PARENT_ROLLBACK in str(entry) for entry in entries), (
-            "the write that restores the spec must itself have the label"
-        )
-        await user.set_manifests(*in_spec(*VERSIONS[2]))
-        await until_applied(user, 2)
-        await user.until_state("Ready", "db", "PersistentVolumeClaim/default/new@")
+    await user.set_manifests(*wrap(*VERSIONS[2]))
+    await until_applied(user, 2)
+    assert ((await spec_of(user))["replicas"], size_of(await user.live(PVC, "grown"))) == (3, "3Gi")
+    assert await user.get(PVC, "new") is None
 
 
-async def test_data_that_only_a_rollback_has_brought_back_waits_for_confirmation_after_it() -> None:
-    async with running_user() as user:
-        for revision, manifests in enumerate(([claim("files"), config_map("old")], []), 1):
-            await user.deploy(config_map("a"), *manifests, **BACK)
-            await user.until_ready(revision)
-        await ask(user, "1")
-        await rolled_back(user, state="Pending")
-        await ask(user, None)
-        message = await user.until_status("Ready", "PersistentVolumeClaim/default/files@")
-        assert await user.get("ConfigMap", "old") is None
-        await confirm(user, message)
-        await user.until_gone(PVC, "files")
+async def test_a_change_that_reaches_a_child_in_parts_prunes_nothing_that_the_rollback_has_kept(user) -> None:
+    for version in (0, 1):
+        await user.deploy(*in_spec(*VERSIONS[version]), rollback={"history": 3}, skipTemplates=True)
+        await until_applied(user, version)
+    await request_rollback(user, "1")
+    await until_applied(user, 0)
+    entries = (await user.live("Component", "db"))["metadata"]["managedFields"]
+    assert any(entry["operation"] == "Apply" and PARENT_ROLLBACK in str(entry) for entry in entries), (
+        "the write that restores the spec must itself have the label"
+    )
+    await user.set_manifests(*in_spec(*VERSIONS[2]))
+    await until_applied(user, 2)
+    await user.until_state("Ready", "db", "PersistentVolumeClaim/default/new@")
+
+
+async def test_data_that_only_a_rollback_has_brought_back_waits_for_confirmation_after_it(user) -> None:
+    for revision, manifests in enumerate(([claim("files"), config_map("old")], []), 1):
+        await user.install(config_map("a"), *manifests, as_revision=revision, **WITH_HISTORY)
+    await request_rollback(user, "1")
+    await until_rolled_back(user, state="Pending")
+    await request_rollback(user, None)
+    message = await user.until_status("Ready", "PersistentVolumeClaim/default/files@")
+    assert await user.get("ConfigMap", "old") is None
+    await confirm(user, message)
+    await user.until_gone(PVC, "files")

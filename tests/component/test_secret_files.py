@@ -14,11 +14,10 @@ from hooks.component.model.names import API_VERSION, ROLLBACK
 from hooks.component.sources.blueprints import decode_files
 from tests.support.component.deploying import deploy
 from tests.support.component.plans import plan
-from tests.support.component.running import running_user
 from tests.support.component.user import component, config_map, secret
 
-FILES = "blueprint-files-app"
-APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
+FILES_SECRET = "blueprint-files-app"
+LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 
 
 def source(password, **more):
@@ -31,75 +30,73 @@ async def password(user):
     return b64decode((await user.live("Secret", "db"))["data"]["password"]).decode()
 
 
-async def readable(user):
+async def text_readable_by_viewers(user):
     """Returns all that the role view can read of the source and the Component."""
     kinds = ("blueprints", "blueprintversions", "components")
     return "".join([(await user.client.get(f"/apis/{API_VERSION}/{kind}")).text for kind in kinds])
 
 
 @pytest.mark.quick
-async def test_files_move_into_the_secret_stay_there_and_move_back_only_on_request(capsys):
-    async with running_user() as user:
-        assert await deploy(user, source("first-made-up"), "--history", "3") == 0
-        assert "warning: db.yaml contains a Secret with unencrypted data" in capsys.readouterr().err
-        await user.patch("Blueprint", "app", {"metadata": {"annotations": {APPLIED: "first-made-up"}}})
-        before = (await user.live("Secret", "db"))["metadata"]["resourceVersion"]
-        assert await deploy(user, source("first-made-up"), "--secret-files") == 0
-        assert (await user.live("Secret", "db"))["metadata"]["resourceVersion"] == before
-        assert await deploy(user, source("second-made-up")) == 0
-        assert (await password(user), "warning" in capsys.readouterr().err) == ("second-made-up", False)
-        await asyncio.sleep(130)  # until the operator has deleted the unused versions
-        assert "made-up" not in await readable(user)
-        await user.patch("Component", "app", {"metadata": {"annotations": {ROLLBACK: "1"}}})
-        await user.until_status("Pending/RolledBack")
-        assert await password(user) == "first-made-up"
-        assert await deploy(user, source("third-made-up"), "--no-secret-files") == 0
-        assert (await password(user), await user.get("Secret", FILES)) == ("third-made-up", None)
+async def test_files_move_into_the_secret_stay_there_and_move_back_only_on_request(user, capsys):
+    assert await deploy(user, source("first-made-up"), "--history", "3") == 0
+    assert "warning: db.yaml contains a Secret with unencrypted data" in capsys.readouterr().err
+    await user.annotate("Blueprint", "app", {LAST_APPLIED: "first-made-up"})
+    before = (await user.live("Secret", "db"))["metadata"]["resourceVersion"]
+    assert await deploy(user, source("first-made-up"), "--secret-files") == 0
+    assert (await user.live("Secret", "db"))["metadata"]["resourceVersion"] == before
+    assert await deploy(user, source("second-made-up")) == 0
+    assert (await password(user), "warning" in capsys.readouterr().err) == ("second-made-up", False)
+    await asyncio.sleep(130)  # until the operator has deleted the unused versions
+    assert "made-up" not in await text_readable_by_viewers(user)
+    await user.annotate("Component", "app", {ROLLBACK: "1"})
+    await user.until_status("Pending/RolledBack")
+    assert await password(user) == "first-made-up"
+    assert await deploy(user, source("third-made-up"), "--no-secret-files") == 0
+    assert (await password(user), await user.get("Secret", FILES_SECRET)) == ("third-made-up", None)
 
 
 @pytest.mark.quick
-async def test_without_the_right_secret_nothing_is_pruned():
-    async with running_user() as user:
-        await deploy(user, source("made-up"), "--secret-files")
-        await user.patch("Component", "app", {"spec": {"digest": None, "requeueInterval": "5s"}})
-        kept = await user.live("Secret", FILES)
-        await user.patch("Secret", FILES, {"data": {"files": "e30="}})
-        await user.until_status("Pending", "does not match spec.secretFilesDigest")
-        await user.delete("Secret", FILES)
-        await user.until_status("Pending", f"Secret default/{FILES} with files of Blueprint default/app does not exist")
-        await user.apply(secret(FILES) | {"data": kept["data"]})
-        await user.until_status("Error", "does not have the type")
-        assert await deploy(user, source("another"), "--secret-files") == 1, "it replaces no foreign Secret"
-        # An older CRD drops the field, and an older operator does not read it.
-        assert "not a valid path" in decode_files(
-            BlueprintSpec(files=(await user.live("Blueprint", "app"))["spec"]["files"])
-        )
-        await user.patch("Blueprint", "app", {"spec": {"secretFilesDigest": None}})
-        await user.until_status("Error", "needs an operator that knows spec.secretFilesDigest")
-        assert await password(user) == "made-up"
+async def test_without_the_right_secret_nothing_is_pruned(user):
+    await deploy(user, source("made-up"), "--secret-files")
+    await user.patch("Component", "app", {"spec": {"digest": None, "requeueInterval": "5s"}})
+    kept = await user.live("Secret", FILES_SECRET)
+    await user.patch("Secret", FILES_SECRET, {"data": {"files": "e30="}})
+    await user.until_status("Pending", "does not match spec.secretFilesDigest")
+    await user.delete("Secret", FILES_SECRET)
+    await user.until_status(
+        "Pending", f"Secret default/{FILES_SECRET} with files of Blueprint default/app does not exist"
+    )
+    await user.apply(secret(FILES_SECRET) | {"data": kept["data"]})
+    await user.until_status("Error", "does not have the type")
+    assert await deploy(user, source("another"), "--secret-files") == 1, "it replaces no foreign Secret"
+    # An older CRD drops the field, and an older operator does not read it.
+    assert "not a valid path" in decode_files(
+        BlueprintSpec(files=(await user.live("Blueprint", "app"))["spec"]["files"])
+    )
+    await user.patch("Blueprint", "app", {"spec": {"secretFilesDigest": None}})
+    await user.until_status("Error", "needs an operator that knows spec.secretFilesDigest")
+    assert await password(user) == "made-up"
 
 
-async def test_another_namespace_cannot_use_the_secret_and_the_blueprint_takes_it_along():
-    async with running_user() as user:
-        await deploy(user, source("made-up"), "--secret-files")
-        other = component("other", sourceRef={"blueprint": {"name": "app", "namespace": "default"}})
-        other["metadata"]["namespace"] = "blue"
-        await user.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "blue"}}, other)
-        await asyncio.sleep(5)
-        status = (await user.live("Component", "other", "blue"))["status"]
-        assert "only Components in its Namespace may use" in status["conditions"][0]["message"]
-        assert await user.get("Secret", "db", "blue") is None
-        await user.delete("Component", "other", "blue")
-        await user.remove()
-        await user.until_gone("Secret", FILES)
+async def test_another_namespace_cannot_use_the_secret_and_it_is_deleted_with_the_blueprint(user):
+    await deploy(user, source("made-up"), "--secret-files")
+    other = component("other", sourceRef={"blueprint": {"name": "app", "namespace": "default"}})
+    other["metadata"]["namespace"] = "blue"
+    await user.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "blue"}}, other)
+    await asyncio.sleep(5)
+    status = (await user.live("Component", "other", "blue"))["status"]
+    assert "only Components in its Namespace may use" in status["conditions"][0]["message"]
+    assert await user.get("Secret", "db", "blue") is None
+    await user.delete("Component", "other", "blue")
+    await user.remove()
+    await user.until_gone("Secret", FILES_SECRET)
 
 
-async def test_neither_a_plan_nor_a_message_shows_the_content():
-    async with running_user() as user:
-        made = build_bundle("app", source("made-up"), {}, None, ["db.yaml"])
-        shown = await plan(user, made.secret(None), *made.objects(None))
-        assert (shown.verbs, "made-up" in shown.text) == ({"a": "create", "db": "create"}, False)
-        failing = {".env": "TOKEN=made-up-token", "b.yaml": '{{ fail (readFile ".env" | toString) }}'}
-        assert await deploy(user, source("made-up", **failing), "--secret-files") == 1
-        assert "(hidden)" in await user.message()
-        assert "made-up" not in await readable(user)
+async def test_neither_a_plan_nor_a_message_shows_the_content(user):
+    bundle = build_bundle("app", source("made-up"), {}, None, ["db.yaml"])
+    output = await plan(user, bundle.secret(None), *bundle.objects(None))
+    assert (output.verbs, "made-up" in output.text) == ({"a": "create", "db": "create"}, False)
+    failing = {".env": "TOKEN=made-up-token", "b.yaml": '{{ fail (readFile ".env" | toString) }}'}
+    assert await deploy(user, source("made-up", **failing), "--secret-files") == 1
+    assert "(hidden)" in await user.message()
+    assert "made-up" not in await text_readable_by_viewers(user)

@@ -4,27 +4,30 @@ from __future__ import annotations
 
 import pytest
 import yaml
-from starlette.responses import JSONResponse
 
-from hooks.component.model.names import API_VERSION, RECONCILE_AT, ROLLBACK
-from tests.component.test_transitions import HISTORY, roll_back
+from hooks.component.model.names import RECONCILE_AT, ROLLBACK
 from tests.support.component.app import GROUP, AppUser, manifest
 from tests.support.component.commands import Commands
 from tests.support.component.plans import plan
-from tests.support.component.running import KUBE_FOR_HOOKS, running_components, running_user
+from tests.support.component.rollbacks import WITH_HISTORY, roll_back
+from tests.support.component.running import KUBE_FOR_HOOKS
 from tests.support.component.scenarios_protection import change_manifests, deploy, uid
 from tests.support.component.scenarios_transitions import delete_with, reapply, with_metadata
 from tests.support.component.upgrades import PVC, autoscaler, claim_spec, database, scale, size_of
 from tests.support.component.user import component, crd_manifest
+from tests.support.faults import inject, matching, respond_with_status
 from tests.support.rbac import binding, role, rule
 from tests.support.types import MERGE_PATCH_HEADERS, Object
 
 PATH = "/apis/apps/v1/namespaces/default/statefulsets/db"
-SCALED = {"persistentVolumeClaimRetentionPolicy": {"whenScaled": "Delete"}}
+DELETE_WHEN_SCALED = {"persistentVolumeClaimRetentionPolicy": {"whenScaled": "Delete"}}
 
 
 def db(replicas: int, size: str = "1Gi", start: int = 0, **spec: object) -> str:
-    return database(size, replicas=replicas, **SCALED, **({"ordinals": {"start": start}} if start else {}), **spec)
+    """Returns the StatefulSet `db`, which deletes PVCs when it is scaled down. `start` is its first ordinal."""
+    return database(
+        size, replicas=replicas, **DELETE_WHEN_SCALED, **({"ordinals": {"start": start}} if start else {}), **spec
+    )
 
 
 async def spec_of(user: AppUser) -> Object:
@@ -37,8 +40,8 @@ async def ordinals(user: AppUser) -> range:
     return range(start, start + spec["replicas"])
 
 
-async def leave(user: AppUser, claims: object = (), pods: object = (), size: str = "1Gi") -> None:
-    """Creates what the controller of StatefulSets would."""
+async def create_claims_and_pods(user: AppUser, claims: object = (), pods: object = (), size: str = "1Gi") -> None:
+    """Creates PVCs and Pods with these ordinals, as the StatefulSet controller would."""
     pod = {"containers": [{"name": "main", "image": "db"}]}
     for text in (
         *(manifest(PVC, f"data-db-{ordinal}", spec=claim_spec(size)) for ordinal in claims),
@@ -52,7 +55,7 @@ async def suspend(user: AppUser) -> None:
     await user.until_status("Pending/Suspended")
 
 
-async def replace_unseen(user: AppUser) -> None:
+async def delete_and_resume(user: AppUser) -> None:
     """Deletes the StatefulSet of a suspended Component as the status advises, and resumes the Component."""
     assert (await user.client.request("DELETE", PATH, json={"propagationPolicy": "Orphan"})).is_success
     await user.patch("Component", "app", {"spec": {"suspend": False}})
@@ -61,14 +64,12 @@ async def replace_unseen(user: AppUser) -> None:
 
 async def forget_record(user: AppUser, **fields: Object) -> None:
     """Makes the inventory look as if the previous release had written it."""
-    path = f"/apis/{API_VERSION}/namespaces/default/components/app/status"
     item = {name: value for name, value in (await user.inventory_entry("db")).items() if name != "statefulSet"}
-    assert (
-        await user.client.patch(path, json={"status": {"inventory": [item | fields]}}, headers=MERGE_PATCH_HEADERS)
-    ).is_success
+    await user.set_status("Component", "app", inventory=[item | fields])
 
 
 REPLACEMENTS = {
+    # "unseen" means while the Component is suspended. Each case has
     # the manifest before and after, the remaining PVCs and Pods, and the ordinals of the new StatefulSet
     "scaled up unseen": (db(1), db(1), range(3), (), range(3)),
     "only Pods remain": (db(1), db(1), (), range(3), range(3)),
@@ -78,7 +79,7 @@ REPLACEMENTS = {
     "lowered, but scaled up unseen": (db(3), db(2), range(4), range(4), range(4)),
     "a PVC of an earlier scale-down": (db(2), db(2), (0, 1, 7), range(2), range(2)),
     "a gap and a copy": (db(1), db(1), (0, 3, 2024), (), range(4)),
-    "replicas removed from the manifest": (db(3), database(**SCALED), range(3), range(3), range(3)),
+    "replicas removed from the manifest": (db(3), database(**DELETE_WHEN_SCALED), range(3), range(3), range(3)),
     "replaced by an older operator": (database(replicas=1), database(replicas=1), (), (), range(3)),
     "another first ordinal": (db(2, start=5), db(2, start=5), range(5, 8), (), range(5, 8)),
     "moved unseen": (db(2), db(2), (4, 5), (4, 5), range(4, 6)),
@@ -92,194 +93,173 @@ REPLACEMENTS = {
 @pytest.mark.parametrize(
     "case", [pytest.param(case, marks=[pytest.mark.quick] * (case == "scaled up unseen")) for case in REPLACEMENTS]
 )
-async def test_a_new_stateful_set_has_the_ordinals_that_are_in_use(case: str) -> None:
+async def test_a_new_stateful_set_has_the_ordinals_that_are_in_use(user, case) -> None:
     before, after, claims, pods, expected = REPLACEMENTS[case]
-    async with running_user() as user:
-        await deploy(user, "app", before)
-        await suspend(user)
-        await leave(user, claims, pods)
-        await user.set_manifests(after)
-        if case == "no record":
-            await forget_record(user)
-        if case == "replaced by an older operator":
-            await forget_record(user, carried={"replicas": 3})
-        if case == "no status":
-            await user.patch("Component", "app", {"spec": {"deletePolicy": "Orphan"}})
-            await delete_with(user, "app", "Orphan")
-            await user.until_gone("Component", "app")
-            await user.deploy(after, suspend=True)
-        await replace_unseen(user)
-        assert await ordinals(user) == expected
-        await user.until_status("Ready")
-        await reapply(user, "app")
-        assert await ordinals(user) == (range(1) if case == "replaced by an older operator" else expected)
+    await deploy(user, "app", before)
+    await suspend(user)
+    await create_claims_and_pods(user, claims, pods)
+    await user.set_manifests(after)
+    if case == "no record":
+        await forget_record(user)
+    if case == "replaced by an older operator":
+        await forget_record(user, carried={"replicas": 3})
+    if case == "no status":
+        await user.patch("Component", "app", {"spec": {"deletePolicy": "Orphan"}})
+        await delete_with(user, "app", "Orphan")
+        await user.until_gone("Component", "app")
+        await user.deploy(after, suspend=True)
+    await delete_and_resume(user)
+    assert await ordinals(user) == expected
+    await user.until_status("Ready")
+    await reapply(user, "app")
+    assert await ordinals(user) == (range(1) if case == "replaced by an older operator" else expected)
 
 
-async def test_a_scale_down_that_no_pass_has_seen_is_not_undone() -> None:
-    async with running_user() as user:
-        await deploy(user, "app", db(1))
-        await scale(user, "statefulsets", "db", 4)
-        await reapply(user, "app")
-        await suspend(user)
-        await leave(user, range(4), range(2))
-        await user.apply(manifest("Pod", "db-9", spec={"containers": [{"name": "other"}]}))
-        await user.patch(PVC, "data-db-2", {"metadata": {"finalizers": ["kubernetes.io/pvc-protection"]}})
-        await user.delete(PVC, "data-db-2")
-        owner = {"apiVersion": "v1", "kind": "Pod", "name": "db-3", "uid": "terminating"}
-        await user.patch(PVC, "data-db-3", {"metadata": {"ownerReferences": [owner]}})
-        await replace_unseen(user)
-        assert await ordinals(user) == range(2)
+async def test_a_scale_down_that_no_pass_has_seen_is_not_undone(user) -> None:
+    await deploy(user, "app", db(1))
+    await scale(user, "statefulsets", "db", 4)
+    await reapply(user, "app")
+    await suspend(user)
+    await create_claims_and_pods(user, range(4), range(2))
+    await user.apply(manifest("Pod", "db-9", spec={"containers": [{"name": "other"}]}))
+    await user.patch(PVC, "data-db-2", {"metadata": {"finalizers": ["kubernetes.io/pvc-protection"]}})
+    await user.delete(PVC, "data-db-2")
+    owner = {"apiVersion": "v1", "kind": "Pod", "name": "db-3", "uid": "terminating"}
+    await user.patch(PVC, "data-db-3", {"metadata": {"ownerReferences": [owner]}})
+    await delete_and_resume(user)
+    assert await ordinals(user) == range(2)
 
 
-async def test_nothing_is_created_while_a_listing_fails() -> None:
-    async with running_components() as cluster:
-        user = cluster.user()
-        await deploy(user, "app", db(1))
-        await leave(user, range(3))
-        failures = iter(range(3))
-
-        async def serve(scope: Object, *channels: object) -> None:
-            fails = scope["path"].endswith("/persistentvolumeclaims") and next(failures, None) is not None
-            await (JSONResponse({"kind": "Status", "code": 503}, 503) if fails else cluster.api.app)(scope, *channels)
-
-        await suspend(user)
-        cluster.net.hosts[KUBE_FOR_HOOKS] = serve
-        await replace_unseen(user)
-        assert await ordinals(user) == range(3)
+async def test_nothing_is_created_while_a_listing_fails(cluster, user) -> None:
+    await deploy(user, "app", db(1))
+    await create_claims_and_pods(user, range(3))
+    await suspend(user)
+    error, is_list = respond_with_status(503, "ServiceUnavailable"), matching(path="/persistentvolumeclaims$")
+    outage = inject(cluster.net, KUBE_FOR_HOOKS, error, lambda scope: is_list(scope) and len(outage.requests) < 3)
+    await delete_and_resume(user)
+    assert await ordinals(user) == range(3)
 
 
-async def test_kept_replicas_are_no_drift() -> None:
-    async with running_user() as user:
-        await deploy(user, "app", database(**SCALED), annotations={"drift": "correct"})
-        await scale(user, "statefulsets", "db", 3)
-        before = (await user.inventory_entry("db"))["lastAppliedAt"]
-        await user.clock.sleep(700)
-        assert (await user.inventory_entry("db"))["lastAppliedAt"] == before
+async def test_kept_replicas_are_no_drift(user) -> None:
+    await deploy(user, "app", database(**DELETE_WHEN_SCALED), annotations={"drift": "correct"})
+    await scale(user, "statefulsets", "db", 3)
+    before = (await user.inventory_entry("db"))["lastAppliedAt"]
+    await user.clock.sleep(700)
+    assert (await user.inventory_entry("db"))["lastAppliedAt"] == before
 
 
-async def test_an_autoscaler_outside_the_manifests_keeps_the_recorded_replicas_of_a_replacement() -> None:
-    async with running_user() as user:
-        await deploy(user, "app", database(replicas=1))
-        await user.apply(autoscaler("db", "StatefulSet"))
-        await scale(user, "statefulsets", "db", 3)
-        await reapply(user, "app")
-        await suspend(user)
-        await replace_unseen(user)
-        assert await ordinals(user) == range(3)
+async def test_an_autoscaler_outside_the_manifests_keeps_the_recorded_replicas_of_a_replacement(user) -> None:
+    await deploy(user, "app", database(replicas=1))
+    await user.apply(autoscaler("db", "StatefulSet"))
+    await scale(user, "statefulsets", "db", 3)
+    await reapply(user, "app")
+    await suspend(user)
+    await delete_and_resume(user)
+    assert await ordinals(user) == range(3)
 
 
-async def test_without_the_permission_to_list_the_claims_are_retained_until_surplus_pods_are_gone() -> None:
+async def test_without_the_permission_to_list_the_claims_are_retained_until_surplus_pods_are_gone(user) -> None:
     async def when_scaled() -> str:
         return (await spec_of(user))["persistentVolumeClaimRetentionPolicy"]["whenScaled"]
 
-    async with running_user() as user:
-        await user.apply(role("narrow", "default", rule("statefulsets", group="apps")), binding("narrow", "default"))
-        await deploy(user, "app", db(1), serviceAccountName="narrow")
-        await scale(user, "statefulsets", "db", 3)
-        await reapply(user, "app")
-        assert await when_scaled() == "Delete"
-        await suspend(user)
-        await replace_unseen(user)
-        await user.until_status("Ready")
-        assert (await ordinals(user), await when_scaled()) == (range(3), "Retain")
-        assert (
-            await user.client.patch(f"{PATH}/status", json={"status": {"replicas": 4}}, headers=MERGE_PATCH_HEADERS)
-        ).is_success
-        await user.patch("Component", "app", {"metadata": {"annotations": {RECONCILE_AT: "again"}}})
-        await user.until_status("Processing", "keeps whenScaled: Retain")
-        assert await when_scaled() == "Retain"
+    await user.apply(role("narrow", "default", rule("statefulsets", group="apps")), binding("narrow", "default"))
+    await deploy(user, "app", db(1), serviceAccountName="narrow")
+    await scale(user, "statefulsets", "db", 3)
+    await reapply(user, "app")
+    assert await when_scaled() == "Delete"
+    await suspend(user)
+    await delete_and_resume(user)
+    await user.until_status("Ready")
+    assert (await ordinals(user), await when_scaled()) == (range(3), "Retain")
+    await user.set_status("StatefulSet", "db", replicas=4)
+    await user.annotate("Component", "app", {RECONCILE_AT: "again"})
+    await user.until_status("Processing", "keeps whenScaled: Retain")
+    assert await when_scaled() == "Retain"
 
 
 @pytest.mark.parametrize("policy", ["Recreate", "Replace", "SsaOverride"])
-async def test_no_update_policy_resets_replicas_that_the_manifest_lacks(policy: str) -> None:
-    async with running_user() as user:
-        await deploy(user, "app", db(2), updatePolicy=policy)
-        await user.client.patch(
-            f"{PATH}?fieldManager=kubectl-edit", json={"spec": {"replicas": 3}}, headers=MERGE_PATCH_HEADERS
-        )
-        await leave(user, (0, 1, 2, 7))
-        await change_manifests(user, "app", database(minReadySeconds=1, **SCALED))
-        assert await ordinals(user) == range(3)
+async def test_no_update_policy_resets_replicas_that_the_manifest_lacks(user, policy) -> None:
+    await deploy(user, "app", db(2), updatePolicy=policy)
+    await user.client.patch(
+        f"{PATH}?fieldManager=kubectl-edit", json={"spec": {"replicas": 3}}, headers=MERGE_PATCH_HEADERS
+    )
+    await create_claims_and_pods(user, (0, 1, 2, 7))
+    await change_manifests(user, "app", database(minReadySeconds=1, **DELETE_WHEN_SCALED))
+    assert await ordinals(user) == range(3)
 
 
-async def test_the_end_of_an_autoscaler_or_of_a_rollback_is_no_scale_down() -> None:
-    async with running_user() as user:
-        await deploy(user, "app", db(2), **HISTORY)
-        await change_manifests(user, "app", db(3), autoscaler("db", "StatefulSet"))
-        await scale(user, "statefulsets", "db", 5)
-        await change_manifests(user, "app", db(3, minReadySeconds=1), autoscaler("db", "StatefulSet"))
-        await change_manifests(user, "app", db(3, minReadySeconds=2), text="keeps its 5 replicas")
-        await change_manifests(user, "app", db(4), text="keeps its 5 replicas")
-        await roll_back(user, 4)
-        await change_manifests(user, "app", db(3, minReadySeconds=3), text="keeps its 5 replicas")
-        await change_manifests(user, "app", db(2))
-        assert await ordinals(user) == range(2)
-        await roll_back(user, (await user.status())["history"][-2]["revision"])
-        await change_manifests(user, "app", db(2, minReadySeconds=4), text="keeps its 3 replicas")
+async def test_the_end_of_an_autoscaler_or_of_a_rollback_is_no_scale_down(user) -> None:
+    await deploy(user, "app", db(2), **WITH_HISTORY)
+    await change_manifests(user, "app", db(3), autoscaler("db", "StatefulSet"))
+    await scale(user, "statefulsets", "db", 5)
+    await change_manifests(user, "app", db(3, minReadySeconds=1), autoscaler("db", "StatefulSet"))
+    await change_manifests(user, "app", db(3, minReadySeconds=2), text="keeps its 5 replicas")
+    await change_manifests(user, "app", db(4), text="keeps its 5 replicas")
+    await roll_back(user, 4)
+    await change_manifests(user, "app", db(3, minReadySeconds=3), text="keeps its 5 replicas")
+    await change_manifests(user, "app", db(2))
+    assert await ordinals(user) == range(2)
+    await roll_back(user, (await user.status())["history"][-2]["revision"])
+    await change_manifests(user, "app", db(2, minReadySeconds=4), text="keeps its 3 replicas")
 
 
-async def test_a_rollback_keeps_the_first_ordinal() -> None:
-    async with running_user() as user:
-        await deploy(user, "app", db(2, start=2), **HISTORY)
-        await change_manifests(user, "app", db(2))
-        assert "it keeps its first ordinal 0" in await Commands(user)("component rollback app --dry-run")
-        assert "keeps 0 in spec.ordinals.start" in await roll_back(user)
-        assert await ordinals(user) == range(2)
-        await user.patch("StatefulSet", "db", {"spec": {"ordinals": {"start": 1}}})
-        await change_manifests(user, "app", db(2, minReadySeconds=1), text="keeps 1 in spec.ordinals.start")
+async def test_a_rollback_keeps_the_first_ordinal(user) -> None:
+    await deploy(user, "app", db(2, start=2), **WITH_HISTORY)
+    await change_manifests(user, "app", db(2))
+    assert "it keeps its first ordinal 0" in await Commands(user)("component rollback app --dry-run")
+    assert "keeps 0 in spec.ordinals.start" in await roll_back(user)
+    assert await ordinals(user) == range(2)
+    await user.patch("StatefulSet", "db", {"spec": {"ordinals": {"start": 1}}})
+    await change_manifests(user, "app", db(2, minReadySeconds=1), text="keeps 1 in spec.ordinals.start")
 
 
 @pytest.mark.quick
-async def test_a_rollback_in_the_middle_of_a_growth_keeps_replicas_and_size() -> None:
-    async with running_user() as user:
-        await deploy(user, "app", db(2), **HISTORY)
-        await change_manifests(user, "app", db(4))
-        await leave(user, range(4))
-        await user.patch("StatefulSet", "db", {"metadata": {"finalizers": ["example.org/hold"]}})
-        await user.set_manifests(db(4, "2Gi"))
-        await user.until_live("StatefulSet", "db", lambda live: "deletionTimestamp" in live["metadata"])
-        await user.restart_hooks(mode="observe")
-        await user.patch("StatefulSet", "db", {"metadata": {"finalizers": None}})
-        printed = await Commands(user)("component rollback app --to-revision 1 --dry-run")
-        assert "create   StatefulSet default/db: it keeps its 4 replicas and the size 2Gi of data" in printed
-        await user.patch("Component", "app", {"metadata": {"annotations": {ROLLBACK: "1"}}})
-        await user.restart_hooks()
-        await user.until_status("Pending/RolledBack", "keeps its 4 replicas")
-        spec = await spec_of(user)
-        assert (spec["replicas"], size_of(spec["volumeClaimTemplates"][0])) == (4, "2Gi")
+async def test_a_rollback_in_the_middle_of_a_growth_keeps_replicas_and_size(user) -> None:
+    await deploy(user, "app", db(2), **WITH_HISTORY)
+    await change_manifests(user, "app", db(4))
+    await create_claims_and_pods(user, range(4))
+    await user.patch("StatefulSet", "db", {"metadata": {"finalizers": ["example.org/hold"]}})
+    await user.set_manifests(db(4, "2Gi"))
+    await user.until_live("StatefulSet", "db", lambda live: "deletionTimestamp" in live["metadata"])
+    await user.restart_hooks(mode="observe")
+    await user.patch("StatefulSet", "db", {"metadata": {"finalizers": None}})
+    printed = await Commands(user)("component rollback app --to-revision 1 --dry-run")
+    assert "create   StatefulSet default/db: it keeps its 4 replicas and the size 2Gi of data" in printed
+    await user.annotate("Component", "app", {ROLLBACK: "1"})
+    await user.restart_hooks()
+    await user.until_status("Pending/RolledBack", "keeps its 4 replicas")
+    spec = await spec_of(user)
+    assert (spec["replicas"], size_of(spec["volumeClaimTemplates"][0])) == (4, "2Gi")
 
 
 @pytest.mark.parametrize("claims", [range(3), ()], ids=["PVCs remain", "PVCs are deleted"])
-async def test_a_new_stateful_set_keeps_its_size_while_it_has_claims(claims: range) -> None:
-    async with running_user() as user:
-        await deploy(user, "app", db(1, "2Gi"))
-        await leave(user, claims, size="2Gi")
-        await change_manifests(user, "app", db(1), state="Error", text="cannot shrink")
-        await suspend(user)
-        assert (await user.client.request("DELETE", PATH, json={"propagationPolicy": "Orphan"})).is_success
-        shown = await plan(user, component("app", suspend=False))
-        assert (shown.says("keeps its 3 replicas"), shown.says("keeps the size 2Gi")) == (bool(claims),) * 2
-        await user.patch("Component", "app", {"spec": {"suspend": False}})
-        await user.until_status("Ready")
-        assert size_of((await spec_of(user))["volumeClaimTemplates"][0]) == ("2Gi" if claims else "1Gi")
+async def test_a_new_stateful_set_keeps_its_size_while_it_has_claims(user, claims) -> None:
+    await deploy(user, "app", db(1, "2Gi"))
+    await create_claims_and_pods(user, claims, size="2Gi")
+    await change_manifests(user, "app", db(1), state="Error", text="cannot shrink")
+    await suspend(user)
+    assert (await user.client.request("DELETE", PATH, json={"propagationPolicy": "Orphan"})).is_success
+    output = await plan(user, component("app", suspend=False))
+    assert (output.says("keeps its 3 replicas"), output.says("keeps the size 2Gi")) == (bool(claims),) * 2
+    await user.patch("Component", "app", {"spec": {"suspend": False}})
+    await user.until_status("Ready")
+    assert size_of((await spec_of(user))["volumeClaimTemplates"][0]) == ("2Gi" if claims else "1Gi")
 
 
-@pytest.mark.quick
-async def test_what_a_rollback_has_kept_does_not_fail_at_the_next_reapply() -> None:
+async def test_what_a_rollback_has_kept_does_not_fail_at_the_next_reapply(user) -> None:
     def manifests(size: str, *versions: str) -> list[str]:
         crd = yaml.safe_load(crd_manifest(GROUP))
         first = crd["spec"]["versions"][0]
         crd["spec"]["versions"] = [first | {"name": name, "storage": name == versions[-1]} for name in versions]
         return [db(1, size), manifest(PVC, "logs", spec=claim_spec(size)), yaml.safe_dump(crd)]
 
-    async with running_user() as user:
-        await deploy(user, "app", *manifests("1Gi", "v1"), **HISTORY)
-        await change_manifests(user, "app", *manifests("2048Mi", "v1", "v2"))
-        await roll_back(user)
-        await change_manifests(
-            user, "app", *manifests("1Gi", "v1"), manifest("Secret", "new"), text="keeps the size 2Gi of data"
-        )
-        before = await uid(user, "StatefulSet", "db")
-        await reapply(user, "app")
-        assert (size_of(await user.live(PVC, "logs")), await uid(user, "StatefulSet", "db")) == ("2Gi", before)
-        assert len((await user.live("CustomResourceDefinition", f"widgets.{GROUP}", ""))["spec"]["versions"]) == 2
+    await deploy(user, "app", *manifests("1Gi", "v1"), **WITH_HISTORY)
+    await change_manifests(user, "app", *manifests("2048Mi", "v1", "v2"))
+    await roll_back(user)
+    await change_manifests(
+        user, "app", *manifests("1Gi", "v1"), manifest("Secret", "new"), text="keeps the size 2Gi of data"
+    )
+    before = await uid(user, "StatefulSet", "db")
+    await reapply(user, "app")
+    assert (size_of(await user.live(PVC, "logs")), await uid(user, "StatefulSet", "db")) == ("2Gi", before)
+    assert len((await user.live("CustomResourceDefinition", f"widgets.{GROUP}", ""))["spec"]["versions"]) == 2

@@ -6,7 +6,6 @@ The Component `app` of team B is in the Namespace `default`.
 from __future__ import annotations
 
 import asyncio
-import json
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 
@@ -28,15 +27,17 @@ from tests.support.component.runs import hook_job
 from tests.support.component.scenarios_sources import config_map_archive, deploy_from_git, until_applied
 from tests.support.component.scenarios_watching import depending
 from tests.support.component.user import blueprint, component, config_map
+from tests.support.faults import inject, matching
 from tests.support.rbac import bare_object, binding, username
 from tests.support.rendering import chart
+from tests.support.reports import parse_log
 from tests.support.types import Object
 
-SEPARATED = {"cross_namespace_dependencies": False, "cross_namespace_sources": False}
+NO_CROSS_NAMESPACE = {"cross_namespace_dependencies": False, "cross_namespace_sources": False}
 DEPENDS_ON_APP = depends_on_label(ComponentName("default", "app"))
-THEIR_BLUEPRINT = {"blueprint": {"name": "app", "namespace": "default"}}
-REST = 70
-"""Seconds after which no poll and no repeated search is left."""
+BLUEPRINT_OF_TEAM_B = {"blueprint": {"name": "app", "namespace": "default"}}
+QUIET_AFTER = 70
+"""Seconds after which the operator has stopped polling and repeating searches."""
 
 
 @asynccontextmanager
@@ -54,7 +55,7 @@ async def labels(cluster: ComponentSystem, name: str, namespace: str = "default"
     return (await cluster.user().live("Component", name, namespace))["metadata"].get("labels") or {}
 
 
-async def claiming(cluster: ComponentSystem, manifest: str, owner: str) -> Object:
+async def with_forged_owner(cluster: ComponentSystem, manifest: str, owner: str) -> Object:
     """Returns an object of team A with the owner label and annotation of a Component of team B."""
     cluster_id = (await cluster.user().live("Namespace", "kube-system"))["metadata"]["uid"]
     claimed = owner_id(cluster_id, "default", owner)
@@ -63,14 +64,13 @@ async def claiming(cluster: ComponentSystem, manifest: str, owner: str) -> Objec
 
 @pytest.mark.quick
 async def test_a_refused_reference_neither_learns_nor_changes_nor_blocks_anything() -> None:
-    async with two_teams(**SEPARATED) as cluster:
+    async with two_teams(**NO_CROSS_NAMESPACE) as cluster:
         user, forged = cluster.user(), {DEPENDS_ON_APP: "unknown"}
-        references = {"sourceRef": THEIR_BLUEPRINT, "dependencies": [{"name": "app", "namespace": "default"}]}
+        references = {"sourceRef": BLUEPRINT_OF_TEAM_B, "dependencies": [{"name": "app", "namespace": "default"}]}
         await user.apply(of_team_a(component("listener", suspend=True, **references), labels=forged))
-        await asyncio.sleep(REST)
+        await asyncio.sleep(QUIET_AFTER)
         cluster.requests.clear()
-        await user.deploy(config_map("a"))
-        await user.until_ready()
+        await user.install(config_map("a"))
         assert HAS_DEPENDERS not in await labels(cluster, "app")
         await user.apply(*depending("own", "app"))
         await user.set_manifests(config_map("b"))
@@ -81,13 +81,13 @@ async def test_a_refused_reference_neither_learns_nor_changes_nor_blocks_anythin
         assert not [path for _, path in cluster.requests if path.endswith("v1alpha1/components")]
 
 
-async def test_a_refused_user_of_a_flux_source_is_not_woken() -> None:
-    async with two_teams(controllers=with_flux, **SEPARATED) as cluster:
+async def test_a_component_with_a_refused_reference_to_a_flux_source_is_not_woken() -> None:
+    async with two_teams(controllers=with_flux, **NO_CROSS_NAMESPACE) as cluster:
         flux = await FakeSourceController(cluster.user(), ArtifactServer(cluster.net)).install()
         await deploy_from_git(flux, "app")
         ref = {"fluxGitRepository": {"name": "app", "namespace": "default"}}
         await flux.user.apply(of_team_a(component("listener", sourceRef=ref)))
-        await asyncio.sleep(REST)
+        await asyncio.sleep(QUIET_AFTER)
         await flux.publish("app", config_map_archive("app", "v2"), "v2")
         await until_applied(flux, "app", "v2", revision=2)
         assert await labels(cluster, "listener", "team-a") == {}
@@ -98,64 +98,63 @@ async def test_a_label_without_the_dependency_has_no_effect_with_any_settings() 
         forged = {DEPENDS_ON_APP: "unknown"}
         await cluster.user().apply(of_team_a(component("listener", suspend=True), labels=forged))
         await cluster.user().deploy(config_map("a"))
-        await asyncio.sleep(REST)
+        await asyncio.sleep(QUIET_AFTER)
         assert (await labels(cluster, "app"), await labels(cluster, "listener", "team-a")) == ({}, forged)
 
 
 async def test_a_forged_label_does_not_wake_a_deletion_of_another_team() -> None:
-    async with two_teams(**SEPARATED) as cluster:
+    async with two_teams(**NO_CROSS_NAMESPACE) as cluster:
         user = cluster.user()
         await user.apply(*depending("app"), *depending("own", "app"))
         await user.until_state("Ready", "own")
         await user.delete("Component", "app")
         await user.until_status("DeletionPending")
         await user.apply(of_team_a(component("listener"), labels={DEPENDS_ON_APP: "unknown"}))
-        await asyncio.sleep(REST)
+        await asyncio.sleep(QUIET_AFTER)
         assert WOKEN not in await labels(cluster, "app")
 
 
 @pytest.mark.parametrize("hangs", [False, True])
-async def test_a_user_that_cannot_be_labelled_stalls_no_pass_of_the_blueprint(hangs: bool) -> None:
+async def test_a_component_that_cannot_be_labelled_stalls_no_pass_of_its_blueprint(hangs: bool) -> None:
     """A Component at the API server's size limit has no room for the label."""
     async with two_teams() as cluster:
-        user, app = cluster.user(), cluster.net.hosts[KUBE_FOR_HOOKS]
+        user = cluster.user()
 
-        async def refusing(scope, receive, send) -> None:
-            if scope["method"] != "PATCH" or not scope["path"].endswith("/components/listener"):
-                return await app(scope, receive, send)
+        async def too_large(_app, *request) -> None:
             await asyncio.sleep(100 * hangs)
-            return await JSONResponse({"message": "etcdserver: request is too large"}, 500)(scope, receive, send)
+            await JSONResponse({"message": "etcdserver: request is too large"}, 500)(*request)
 
         await user.deploy(config_map("a"))
-        await user.apply(of_team_a(component("listener", suspend=True, sourceRef=THEIR_BLUEPRINT)))
-        await asyncio.sleep(REST)
-        cluster.net.hosts[KUBE_FOR_HOOKS] = refusing
+        await user.apply(of_team_a(component("listener", suspend=True, sourceRef=BLUEPRINT_OF_TEAM_B)))
+        await asyncio.sleep(QUIET_AFTER)
+        refused = inject(cluster.net, KUBE_FOR_HOOKS, too_large, matching("PATCH", "/components/listener$"))
         await user.set_manifests(config_map("b"))
         await user.until_live("ConfigMap", "b", within=1)
         await user.until_live("Blueprint", "app", lambda live: live["status"]["observedGeneration"] == 2, within=5)
         await asyncio.sleep(10)
         assert len(await cluster.list(BLUEPRINT_VERSION)) == 1
-        assert "team-a/listener" in {json.loads(line).get("target") for line in cluster.log.getvalue().splitlines()}
-        before, cluster.net.hosts[KUBE_FOR_HOOKS] = await labels(cluster, "listener", "team-a"), app
+        assert "team-a/listener" in {record.get("target") for record in parse_log(cluster.log)}
+        before = await labels(cluster, "listener", "team-a")
+        refused.remove()
         await asyncio.sleep(10)
         assert await labels(cluster, "listener", "team-a") != before
 
 
 async def test_a_workload_that_claims_a_component_has_no_effect() -> None:
-    async with two_teams(**SEPARATED) as cluster:
+    async with two_teams(**NO_CROSS_NAMESPACE) as cluster:
         await cluster.user().deploy(deployment("web", ready_after="0s"))
-        await asyncio.sleep(REST)
+        await asyncio.sleep(QUIET_AFTER)
         cluster.requests.clear()
-        await cluster.user().apply(await claiming(cluster, deployment("web"), "app"))
-        await asyncio.sleep(REST)
+        await cluster.user().apply(await with_forged_owner(cluster, deployment("web"), "app"))
+        await asyncio.sleep(QUIET_AFTER)
         assert [method for method, _ in cluster.requests] == ["GET"]
 
 
-@pytest.mark.parametrize("settings", [SEPARATED, {}])
-async def test_a_conflict_tells_of_a_missing_owner_only_if_a_dependency_could(settings: Object) -> None:
+@pytest.mark.parametrize("settings", [NO_CROSS_NAMESPACE, {}])
+async def test_a_conflict_reveals_a_missing_owner_only_if_a_dependency_could_reveal_it_too(settings: Object) -> None:
     async with two_teams(**settings) as cluster:
         user = cluster.user()
-        await user.apply(await claiming(cluster, config_map("a"), "missing"))
+        await user.apply(await with_forged_owner(cluster, config_map("a"), "missing"))
         await user.apply(of_team_a(blueprint("probe", config_map("a"))), of_team_a(component("probe")))
         await asyncio.sleep(5)
         (ready,) = (await user.live("Component", "probe", "team-a"))["status"]["conditions"]
@@ -165,42 +164,40 @@ async def test_a_conflict_tells_of_a_missing_owner_only_if_a_dependency_could(se
 
 def use_own_account(cluster: ComponentSystem) -> list[str]:
     """Lets the API server authorize the webhooks as their ServiceAccount. Returns the list that gets each 403."""
-    app, refused = cluster.net.hosts[KUBE_FOR_HOOKS], list[str]()
+    refused = list[str]()
 
-    async def authorizing(scope, receive, send) -> None:
-        async def noting(message) -> None:
+    async def authorizing(app, scope, receive, send) -> None:
+        async def record_refusal(message) -> None:
             if message.get("status") == 403:
                 refused.append(f"{scope['method']} {scope['path']}")
             await send(message)
 
         headers = {b"impersonate-user": username(ACCOUNT, NAMESPACE).encode()} | dict(scope["headers"])
-        await app(scope | {"headers": list(headers.items())}, receive, noting)
+        await app(scope | {"headers": list(headers.items())}, receive, record_refusal)
 
-    cluster.net.hosts[KUBE_FOR_HOOKS] = authorizing
+    inject(cluster.net, KUBE_FOR_HOOKS, authorizing)
     return refused
 
 
-async def test_the_restricted_role_allows_the_whole_life_of_a_component() -> None:
-    async with running_components(default_service_account="deployer", **SEPARATED) as cluster:
+async def test_the_restricted_role_allows_the_whole_lifecycle_of_a_component() -> None:
+    async with running_components(default_service_account="deployer", **NO_CROSS_NAMESPACE) as cluster:
         user = cluster.user()
         await user.apply(bare_object("Namespace", NAMESPACE), *operator_rbac(operator_names(), ["default"]))
         await user.apply(binding("deployer", "default", "edit"))
         refused, spec = use_own_account(cluster), {"rollback": {"history": 2}, "dependencies": [{"name": "db"}]}
         files = {"web": deployment("web", ready_after="0s"), "bye": hook_job("bye", "pre-delete")}
         await user.apply(*depending("db"))
-        await user.deploy_files(chart(**files), **spec)
-        await user.until_ready()
+        await user.install_files(chart(**files), **spec)
         await user.delete("Deployment", "web")
         await user.until_live("Deployment", "web", within=1)
         for lease in await cluster.list(LEASES):
             await user.patch("Lease", lease["metadata"]["name"], {"metadata": {"labels": None}})
-        await user.deploy_files(chart(**files, a=config_map("a", text="{{ uuidv4 }}")), **spec)
-        await user.until_ready(revision=2)
-        await asyncio.sleep(REST)
+        await user.install_files(chart(**files, a=config_map("a", text="{{ uuidv4 }}")), as_revision=2, **spec)
+        await asyncio.sleep(QUIET_AFTER)
         await user.delete("Component", "db")
         await user.remove()
         await user.until_gone("Component", "db")
-        await asyncio.sleep(REST)
+        await asyncio.sleep(QUIET_AFTER)
         assert (refused, await cluster.list(LEASES)) == ([], [])
 
 
@@ -221,7 +218,7 @@ async def test_the_status_of_an_own_flux_source_does_not_lead_to_the_artifact_of
         "/gitrepository/team-a/app/v1.tar.gz",
         config_map_archive("theirs"),
     )
-    async with two_teams(**SEPARATED) as cluster:
+    async with two_teams(**NO_CROSS_NAMESPACE) as cluster:
         user, artifacts = cluster.user(), ArtifactServer(cluster.net)
         flux = await FakeSourceController(user, artifacts).install()
         await flux.publish("app", data, namespace="team-a")

@@ -1,24 +1,24 @@
-"""When the operator looks at a Component again, and when its timeout starts. All clocks are in the status."""
+"""Tests when the operator reconciles a Component again, and when its timeout starts. The status stores all timers."""
 
 from __future__ import annotations
 
 import asyncio
-import json
 from datetime import datetime
 from itertools import pairwise
 
 import pytest
 
 from tests.support.component.app import GATES, deployment, gate
-from tests.support.component.running import ComponentSystem, running_components, running_user
+from tests.support.component.running import ComponentSystem
 from tests.support.component.user import config_map, crd_manifest, secret
+from tests.support.reports import parse_log
 
 VALUES = [{"name": "values"}]
 
 
 def gaps(cluster: ComponentSystem) -> list[float]:
     """Returns the seconds between the passes of the Component."""
-    lines = map(json.loads, cluster.log.getvalue().splitlines())
+    lines = parse_log(cluster.log)
     times = [datetime.fromisoformat(line["timestamp"]) for line in lines if line.get("kind") == "Component"]
     return [(later - earlier).total_seconds() for earlier, later in pairwise(times)]
 
@@ -36,80 +36,72 @@ def gaps(cluster: ComponentSystem) -> list[float]:
     ],
 )
 @pytest.mark.promise("CO-57")
-async def test_the_intervals(spec: dict, seconds: float) -> None:
-    async with running_components() as cluster:
-        await cluster.user().deploy(config_map("a"), **spec)
-        await asyncio.sleep(2.3 * seconds)
-        assert all(seconds <= gap <= 1.051 * seconds for gap in gaps(cluster)[-2:])
+async def test_the_time_between_passes_follows_the_intervals_in_the_spec(cluster, user, spec, seconds) -> None:
+    await user.deploy(config_map("a"), **spec)
+    await asyncio.sleep(2.3 * seconds)
+    assert all(seconds <= gap <= 1.051 * seconds for gap in gaps(cluster)[-2:])
 
 
-async def test_polls_become_slower_also_with_a_new_replica() -> None:
-    """R#287, R#136 and R#254: few polls, and no restart without a change."""
-    async with running_components() as cluster:
-        user = cluster.user()
-        await user.install_crd(crd_manifest(GATES, "Gate"))
-        await user.deploy(gate("slow"))
-        await asyncio.sleep(50)
-        await user.restart_hooks()
-        await asyncio.sleep(70)
-        rounded = [int(gap) for gap in gaps(cluster)]
-        assert rounded == sorted(rounded)
-        assert set(rounded) == {0, 1, 2, 10}
-        assert len(rounded) < 65
-        assert (await user.status())["revision"] == 1
+async def test_polls_become_slower_also_with_a_new_replica(cluster, user) -> None:
+    await user.install_crd(crd_manifest(GATES, "Gate"))
+    await user.deploy(gate("slow"))
+    await asyncio.sleep(50)
+    await user.restart_hooks()
+    await asyncio.sleep(70)
+    rounded = [int(gap) for gap in gaps(cluster)]
+    assert rounded == sorted(rounded)
+    assert set(rounded) == {0, 1, 2, 10}, "the steps of the polling interval, in seconds"
+    assert len(rounded) < 65
+    assert (await user.status())["revision"] == 1
 
 
 @pytest.mark.component_scenario(82)
-async def test_the_timeout_starts_with_the_first_objects() -> None:
-    """R#260 and R#272: waiting for a Secret does not count."""
-    async with running_user() as user:
-        await user.deploy(deployment("web"), valuesFrom=VALUES, timeout="5m")
-        await asyncio.sleep(540)
-        await user.until_status("Pending/Retrying", within=0)
-        await user.apply(secret("values", values="a: 1"))
-        await user.until_status("Processing/Processing", "not ready")
-        await asyncio.sleep(298)
-        await user.restart_hooks()
-        await user.until_status("Processing", within=0)
-        await user.until_status("Error/Timeout", "Deployment default/web", within=2.2)
-        await user.delete("Secret", "values")
-        await user.until_status("Pending/Timeout")
-        await user.apply(secret("values", values="a: 1"))
-        await user.run_deployment("web")
-        await user.until_ready(within=1)
+async def test_the_timeout_starts_with_the_first_objects(user) -> None:
+    """Waiting for a Secret does not count."""
+    await user.deploy(deployment("web"), valuesFrom=VALUES, timeout="5m")
+    await asyncio.sleep(540)
+    await user.until_status("Pending/Retrying", within=0)
+    await user.apply(secret("values", values="a: 1"))
+    await user.until_status("Processing/Processing", "not ready")
+    await asyncio.sleep(298)
+    await user.restart_hooks()
+    await user.until_status("Processing", within=0)
+    await user.until_status("Error/Timeout", "Deployment default/web", within=2.2)
+    await user.delete("Secret", "values")
+    await user.until_status("Pending/Timeout")
+    await user.apply(secret("values", values="a: 1"))
+    await user.run_deployment("web")
+    await user.until_ready(within=1)
 
 
 @pytest.mark.component_scenario(83)
-async def test_each_change_resets_the_timeout() -> None:
-    async with running_user() as user:
-        await user.apply(secret("values", values="a: 1"))
-        await user.deploy(deployment("web"), valuesFrom=VALUES, timeout="10s")
-        for change in (
-            lambda: user.set_manifests(deployment("web"), config_map("a")),
-            lambda: user.apply(secret("values", values="a: 2")),
-            lambda: user.patch("Component", "app", {"spec": {"values": {"b": 1}}}),
-            lambda: user.patch("Component", "app", {"metadata": {"annotations": {"note": "x"}}}),
-        ):
-            await user.until_status("Error/Timeout", within=11)
-            await change()
-            await user.until_status("Processing/Processing", within=11)
-            await asyncio.sleep(8)
-            await user.until_status("Processing", within=0)
+async def test_each_change_resets_the_timeout(user) -> None:
+    await user.apply(secret("values", values="a: 1"))
+    await user.deploy(deployment("web"), valuesFrom=VALUES, timeout="10s")
+    for change in (
+        lambda: user.set_manifests(deployment("web"), config_map("a")),
+        lambda: user.apply(secret("values", values="a: 2")),
+        lambda: user.patch("Component", "app", {"spec": {"values": {"b": 1}}}),
+        lambda: user.annotate("Component", "app", {"note": "x"}),
+    ):
+        await user.until_status("Error/Timeout", within=11)
+        await change()
+        await user.until_status("Processing/Processing", within=11)
+        await asyncio.sleep(8)
+        await user.until_status("Processing", within=0)
 
 
 @pytest.mark.parametrize("end", ["ready", "timeout"])
 @pytest.mark.component_scenario(84)
-async def test_a_sticky_component_skips_versions(end: str) -> None:
-    async with running_components() as cluster:
-        user = cluster.user()
-        await user.deploy(deployment("web"), sticky=True, timeout="20s")
-        for name in ("second", "third"):
-            await asyncio.sleep(5)
-            await user.set_manifests(deployment("web"), config_map(name))
+async def test_a_sticky_component_skips_versions(cluster, user, end) -> None:
+    await user.deploy(deployment("web"), sticky=True, timeout="20s")
+    for name in ("second", "third"):
         await asyncio.sleep(5)
-        assert await user.get("ConfigMap", "third") is None
-        if end == "ready":
-            await user.run_deployment("web")
-        await user.until_live("ConfigMap", "third", within=1 if end == "ready" else 7)
-        assert (await user.status())["revision"] == 2
-        assert not [path for _, path in cluster.requests if path.endswith("/second")]
+        await user.set_manifests(deployment("web"), config_map(name))
+    await asyncio.sleep(5)
+    assert await user.get("ConfigMap", "third") is None
+    if end == "ready":
+        await user.run_deployment("web")
+    await user.until_live("ConfigMap", "third", within=1 if end == "ready" else 7)
+    assert (await user.status())["revision"] == 2
+    assert not [path for _, path in cluster.requests if path.endswith("/second")]

@@ -12,7 +12,7 @@ import yaml
 
 from hooks.cli.shared.object_client import CommandError
 from hooks.component.model.names import OWNER_ID, RESULT_FINALIZER, UNDELETE
-from tests.component.test_environment import both
+from tests.component.test_environment import both_operators
 from tests.support.component.app import job, manifest
 from tests.support.component.cloud_objects import PROJECT, PROTECTED, disk, running_both
 from tests.support.component.commands import Commands
@@ -20,7 +20,6 @@ from tests.support.component.runs import RunRecorder, hook_job, running_with_rec
 from tests.support.component.upgrades import PVC, claim_spec
 from tests.support.component.user import User, blueprint, component, config_map
 from tests.support.manifests import project, vpc
-from tests.support.types import MERGE_PATCH_HEADERS
 
 GENERATED = """
 apiVersion: v1
@@ -37,7 +36,7 @@ TEMPLATES = (
     hook_job("setup", "pre-install,pre-upgrade,pre-rollback"),
     hook_job("cleanup", "pre-delete"),
 )
-SLOW = {"metadata": {"finalizers": ["example.com/slow"]}}
+ADD_FINALIZER = {"metadata": {"finalizers": ["example.com/slow"]}}
 
 
 @pytest.fixture(autouse=True)
@@ -46,13 +45,14 @@ def _journal(tmp_path, monkeypatch):
 
 
 def chart(*templates: str) -> dict:
+    """Returns the Blueprint `app` with a chart of these templates."""
     files = {f"templates/{number}.yaml": text for number, text in enumerate(templates)}
     return blueprint("app") | {"spec": {"files": files | {"Chart.yaml": "{apiVersion: v2, name: app, version: 1.0.0}"}}}
 
 
 @asynccontextmanager
-async def installed() -> AsyncIterator[tuple[User, RunRecorder, Commands]]:
-    """The Component `app`, whose deletion the Component `user` blocks."""
+async def component_with_depender() -> AsyncIterator[tuple[User, RunRecorder, Commands]]:
+    """Installs the Component `app`, and the Component `user`, which depends on it and so blocks its deletion."""
     async with running_with_recorder() as (user, runs):
         await user.apply(chart(*TEMPLATES), component("app", rollback={"history": 3}))
         await user.apply(blueprint("user", config_map("b")), component("user", dependencies=[{"name": "app"}]))
@@ -61,8 +61,8 @@ async def installed() -> AsyncIterator[tuple[User, RunRecorder, Commands]]:
         yield user, runs, Commands(user)
 
 
-async def delete(user: User, runs: RunRecorder) -> dict:
-    """Returns the Secret with the generated values."""
+async def begin_deletion(user: User, runs: RunRecorder) -> dict:
+    """Deletes `app`, waits until that is blocked, and returns the Secret with the generated values."""
     runs.take_started()
     await user.delete("Component", "app")
     await user.until_state("DeletionPending", "app", "kubectl component undelete app -n default")
@@ -82,15 +82,14 @@ async def assert_unchanged(user: User, runs: RunRecorder, secret: dict, state: s
 
 async def assert_deletable(user: User, runs: RunRecorder) -> None:
     await user.delete("Component", "user")
-    await user.delete("Component", "app")
-    await user.until_gone("Component", "app")
+    await user.delete_and_wait("Component", "app")
     assert runs.take_started() == ["cleanup"]
     assert (await user.client.get("/api/v1/namespaces/default/secrets")).json()["items"] == []
 
 
 async def test_an_install_and_a_rollback_continue_without_a_write_or_a_hook() -> None:
-    async with installed() as (user, runs, kubectl):
-        secret = await delete(user, runs)
+    async with component_with_depender() as (user, runs, kubectl):
+        secret = await begin_deletion(user, runs)
         assert "Undeleted: Component default/app is Ready" in await kubectl("component undelete app")
         await assert_unchanged(user, runs, secret)
 
@@ -98,16 +97,16 @@ async def test_an_install_and_a_rollback_continue_without_a_write_or_a_hook() ->
         await user.until_state("Ready", "app")
         assert (await user.live("Secret", "generated"))["data"]["password"] == secret["data"]["password"]
         await kubectl("component rollback app")
-        secret = await delete(user, runs)
+        secret = await begin_deletion(user, runs)
         await kubectl("aruba undelete component/app")
         await assert_unchanged(user, runs, secret, "Pending/RolledBack")
         await assert_deletable(user, runs)
 
 
 async def test_each_run_continues_an_interrupted_one(tmp_path) -> None:
-    async with installed() as (user, runs, kubectl):
+    async with component_with_depender() as (user, runs, kubectl):
         for step in count():
-            secret, writes = await delete(user, runs), count()
+            secret, writes = await begin_deletion(user, runs), count()
 
             async def interrupt(_method, request, step=step, writes=writes):
                 if "dryRun" not in request["query"] and next(writes) == step:
@@ -126,83 +125,78 @@ async def test_each_run_continues_an_interrupted_one(tmp_path) -> None:
 
 
 async def test_a_component_that_a_tool_creates_first_gets_the_status() -> None:
-    async with installed() as (user, runs, kubectl):
-        secret = await delete(user, runs)
+    async with component_with_depender() as (user, runs, kubectl):
+        secret = await begin_deletion(user, runs)
 
-        async def faster(method, request):
+        async def create_component_first(method, request):
             if method == "POST" and request["content"]["kind"] == "Component" and "dryRun" not in request["query"]:
                 await user.apply(component("app", rollback={"history": 3}))
                 await asyncio.sleep(5)
 
-        kubectl.before_write = faster
+        kubectl.before_write = create_component_first
         await kubectl("component undelete app")
         await assert_unchanged(user, runs, secret)
 
 
-async def test_a_deletion_that_an_older_operator_began_is_cancelled_too() -> None:
-    async with running_with_recorder() as (user, runs):
-        await user.apply(chart(GENERATED, TEMPLATES[2], config_map("a")), component("app"))
-        await user.until_state("Ready", "app")
-        await user.patch("ConfigMap", "a", SLOW)
-        secret = await user.live("Secret", "generated")
-        await user.delete("Component", "app")
-        await asyncio.sleep(5)
-        path = "/apis/core.cs.sap.com/v1alpha1/namespaces/default/components/app/status"
-        merge = MERGE_PATCH_HEADERS
-        await user.client.patch(path, json={"status": {"beforeDeletion": None}}, headers=merge)
-        await Commands(user)("component undelete app")
-        await user.patch("ConfigMap", "a", {"metadata": {"finalizers": None}})
-        await user.until_state("Ready", "app")
-        assert ((await user.live("Secret", "generated"))["data"], runs.take_started()) == (secret["data"], ["setup"])
+async def test_a_deletion_that_an_older_operator_began_is_cancelled_too(user, runs) -> None:
+    await user.apply(chart(GENERATED, TEMPLATES[2], config_map("a")), component("app"))
+    await user.until_state("Ready", "app")
+    await user.patch("ConfigMap", "a", ADD_FINALIZER)
+    secret = await user.live("Secret", "generated")
+    await user.delete("Component", "app")
+    await asyncio.sleep(5)
+    await user.set_status("Component", "app", beforeDeletion=None)
+    await Commands(user)("component undelete app")
+    await user.patch("ConfigMap", "a", {"metadata": {"finalizers": None}})
+    await user.until_state("Ready", "app")
+    assert ((await user.live("Secret", "generated"))["data"], runs.take_started()) == (secret["data"], ["setup"])
 
 
-async def test_it_names_what_is_lost_and_creates_it_again() -> None:
-    async with running_with_recorder() as (user, _):
-        volumes = [manifest(PVC, name, spec=claim_spec()) for name in ("gone", "used")]
-        source = chart(GENERATED, *volumes)
-        await user.apply(source, component("app"))
-        await user.until_state("Ready", "app")
-        secret = await user.live("Secret", "generated")
-        await user.patch(PVC, "used", SLOW)
-        await user.delete("Component", "app")
-        await user.delete("Blueprint", "app")
-        await asyncio.sleep(10)
-        lines = (await Commands(user)("component undelete app", 1)).splitlines()
-        above = {line.strip(): lines[index - 1] for index, line in enumerate(lines)}
-        assert "WITHOUT THEIR DATA" in above[f"{PVC} default/gone"]
-        assert "COPY THEIR DATA" in above[f"{PVC} default/used"]
-        assert any("Blueprint default/app was deleted too" in line for line in lines)
-        await user.patch(PVC, "used", {"metadata": {"finalizers": None}})
-        await user.apply(source)
-        await user.until_state("Ready", "app")
-        assert (await user.live("Secret", "generated"))["data"] == secret["data"]
+async def test_undelete_names_what_is_lost_and_creates_it_again(user) -> None:
+    volumes = [manifest(PVC, name, spec=claim_spec()) for name in ("gone", "used")]
+    source = chart(GENERATED, *volumes)
+    await user.apply(source, component("app"))
+    await user.until_state("Ready", "app")
+    secret = await user.live("Secret", "generated")
+    await user.patch(PVC, "used", ADD_FINALIZER)
+    await user.delete("Component", "app")
+    await user.delete("Blueprint", "app")
+    await asyncio.sleep(10)
+    lines = (await Commands(user)("component undelete app", 1)).splitlines()
+    above = {line.strip(): lines[index - 1] for index, line in enumerate(lines)}
+    assert "WITHOUT THEIR DATA" in above[f"{PVC} default/gone"]
+    assert "COPY THEIR DATA" in above[f"{PVC} default/used"]
+    assert any("Blueprint default/app was deleted too" in line for line in lines)
+    await user.patch(PVC, "used", {"metadata": {"finalizers": None}})
+    await user.apply(source)
+    await user.until_state("Ready", "app")
+    assert (await user.live("Secret", "generated"))["data"] == secret["data"]
 
 
-async def test_a_running_delete_hook_is_stopped_and_runs_in_the_next_deletion() -> None:
-    async with running_with_recorder() as (user, runs):
-        await user.apply(chart(config_map("a"), hook_job("cleanup", "pre-delete", takes="30s")), component("app"))
-        await user.until_state("Ready", "app")
-        await user.delete("Component", "app")
-        await user.until_state("Deleting", "app", "has not finished")
-        assert RESULT_FINALIZER in (await user.live("Job", "cleanup"))["metadata"]["finalizers"]
-        assert "Job default/cleanup" in await Commands(user)("component undelete app")
-        assert runs.killed == runs.take_started() == ["cleanup"]
-        await user.delete("Component", "app")
-        await user.until_gone("Component", "app")
-        assert runs.take_started() == ["cleanup"]
+async def test_a_running_delete_hook_is_stopped_and_runs_in_the_next_deletion(user, runs) -> None:
+    await user.apply(chart(config_map("a"), hook_job("cleanup", "pre-delete", takes="30s")), component("app"))
+    await user.until_state("Ready", "app")
+    await user.delete("Component", "app")
+    await user.until_state("Deleting", "app", "has not finished")
+    assert RESULT_FINALIZER in (await user.live("Job", "cleanup"))["metadata"]["finalizers"]
+    assert "Job default/cleanup" in await Commands(user)("component undelete app")
+    assert runs.killed == runs.take_started() == ["cleanup"]
+    await user.delete_and_wait("Component", "app")
+    assert runs.take_started() == ["cleanup"]
 
 
-async def test_it_refuses_before_its_first_write() -> None:
-    async with installed() as (user, runs, kubectl):
-        await delete(user, runs)
+async def test_undelete_refuses_before_its_first_write() -> None:
+    async with component_with_depender() as (user, runs, kubectl):
+        await begin_deletion(user, runs)
         before = await user.live("Component", "app")
-        for kubectl.forbidden in (("/status",), ("/secrets",)):
+        for path in ("/status", "/secrets"):
+            kubectl.forbidden = (path,)
             with pytest.raises(CommandError, match="not you"):
                 await kubectl("component undelete app")
         assert await user.live("Component", "app") == before
 
         kubectl.forbidden, team = (), component("team", sourceRef={"blueprint": {"name": "none"}})
-        team["metadata"] |= {"namespace": "team", **SLOW["metadata"]}
+        team["metadata"] |= {"namespace": "team", **ADD_FINALIZER["metadata"]}
         await user.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "team"}}, team)
         await asyncio.sleep(2)
         await user.delete("Namespace", "team")
@@ -213,7 +207,7 @@ async def test_it_refuses_before_its_first_write() -> None:
 
 
 async def test_a_parent_is_undeleted_with_its_child_and_their_cloud_objects() -> None:
-    async with both() as (user, system):
+    async with both_operators() as (user, system):
         kubectl, child = Commands(user), yaml.safe_dump(component("app"))
         await user.apply(blueprint("app", yaml.safe_dump(project()), yaml.safe_dump(vpc())))
         await user.apply(blueprint("parent", child), component("parent"))
@@ -221,7 +215,7 @@ async def test_a_parent_is_undeleted_with_its_child_and_their_cloud_objects() ->
         writes = await system.writes()
         await system.annotate("VPC", "net-a", deletion_protection="true")
         await system.delete("VPC", "net-a")
-        await user.patch("Component", "app", {"metadata": {"annotations": {"poll": "now"}}})
+        await user.annotate("Component", "app", {"poll": "now"})
         message = await user.until_state("Processing", "app", "is protected")
         assert "finalizers" not in message
         finalizers = (await user.live("Component", "app"))["metadata"]["finalizers"]
@@ -247,7 +241,7 @@ async def test_a_parent_is_undeleted_with_its_child_and_their_cloud_objects() ->
 
 
 async def test_an_object_that_its_component_prunes_needs_its_manifest_first() -> None:
-    async with both() as (user, system):
+    async with both_operators() as (user, system):
         kubectl, manifests = Commands(user), [yaml.safe_dump(project()), yaml.safe_dump(vpc())]
         await user.apply(blueprint("app", *manifests), component("app"))
         await user.until_state("Ready", "app")

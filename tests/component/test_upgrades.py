@@ -6,12 +6,11 @@ import asyncio
 
 import pytest
 
-from hooks.component.model.names import API_VERSION, CONFIG_DIGESTS, RESTART_POLICY
-from tests.component.test_transitions import HISTORY, roll_back
+from hooks.component.model.names import CONFIG_DIGESTS, RESTART_POLICY
 from tests.support.component.app import GROUP, AppUser, job, manifest, widget
 from tests.support.component.plans import plan
-from tests.support.component.running import running_user
-from tests.support.component.runs import hook_job, running_with_recorder, touch_component
+from tests.support.component.rollbacks import WITH_HISTORY, roll_back
+from tests.support.component.runs import hook_job, touch_component
 from tests.support.component.scenarios_protection import change_manifests, deploy, uid
 from tests.support.component.scenarios_transitions import create_owned_claim, reapply
 from tests.support.component.upgrades import (
@@ -26,13 +25,15 @@ from tests.support.component.upgrades import (
     storage_class,
     workload,
 )
-from tests.support.component.user import blueprint, component, config_map, crd_manifest, secret
+from tests.support.component.user import blueprint, config_map, crd_manifest, secret
 from tests.support.rendering import chart
 from tests.support.types import MERGE_PATCH_HEADERS, Object
 
 RANDOM = "{{ randAlphaNum 8 | lower }}"
 PASSWORD = "{apiVersion: v1, kind: Secret, metadata: {name: key}, stringData: {password: '{{ randAlphaNum 16 }}'}}"
-ROLLING = chart(web=workload("web", pod_annotations={"rollme": RANDOM}), key=PASSWORD, job=job(f"migrate-{RANDOM}"))
+CHART_WITH_RANDOM_VALUES = chart(
+    web=workload("web", pod_annotations={"rollme": RANDOM}), key=PASSWORD, job=job(f"migrate-{RANDOM}")
+)
 RESTARTS = {"annotations": {"restart-policy": "on-config-change"}}
 RECREATE = {"strategy": {"type": "Recreate"}}
 DELETES_CLAIMS = {"persistentVolumeClaimRetentionPolicy": {"whenDeleted": "Delete", "whenScaled": "Delete"}}
@@ -42,133 +43,120 @@ async def spec_of(user: AppUser, name: str = "web", kind: str = "Deployment") ->
     return (await user.live(kind, name))["spec"]
 
 
-async def template(user: AppUser) -> Object:
+async def pod_template(user: AppUser) -> Object:
     return (await spec_of(user))["template"]
 
 
-async def as_begun_by_an_older_operator(user: AppUser) -> None:
-    path = f"/apis/{API_VERSION}/namespaces/default/components/app/status"
-    headers = MERGE_PATCH_HEADERS
-    answer = await user.client.patch(path, json={"status": {"operation": {"rulesVersion": None}}}, headers=headers)
-    assert answer.is_success
+async def forget_rules_version(user: AppUser) -> None:
+    """Removes the field of the operation that older operators do not write."""
+    await user.set_status("Component", "app", operation={"rulesVersion": None})
 
 
-@pytest.mark.quick
-async def test_random_triggers_change_with_each_upgrade_and_passwords_do_not() -> None:
-    async with running_with_recorder() as (user, runs):
-        templates, passwords = [], []
-        for number in (1, 2, 3):
-            await user.deploy_files(ROLLING, values={"n": number}, **HISTORY)
-            await user.until_ready(number)
-            templates.append(str(await template(user)))
-            passwords.append(str((await user.live("Secret", "key"))["data"]))
-        assert (len(set(templates)), len(set(passwords)), len(set(runs.take_started()))) == (3, 1, 3)
+async def test_random_triggers_change_with_each_upgrade_and_passwords_do_not(user, runs) -> None:
+    templates, passwords = [], []
+    for number in (1, 2, 3):
+        await user.install_files(CHART_WITH_RANDOM_VALUES, as_revision=number, values={"n": number}, **WITH_HISTORY)
+        templates.append(str(await pod_template(user)))
+        passwords.append(str((await user.live("Secret", "key"))["data"]))
+    assert (len(set(templates)), len(set(passwords)), len(set(runs.take_started()))) == (3, 1, 3)
 
-        await user.restart_hooks()
-        await touch_component(user)
-        await user.until_ready(4)
-        assert (str(await template(user)), runs.take_started()) == (templates[-1], [])
-        await roll_back(user, 2)
-        assert str(await template(user)) == templates[1]
+    await user.restart_hooks()
+    await touch_component(user)
+    await user.until_ready(4)
+    assert (str(await pod_template(user)), runs.take_started()) == (templates[-1], [])
+    await roll_back(user, 2)
+    assert str(await pod_template(user)) == templates[1]
 
 
-async def test_an_upgrade_that_an_older_operator_began_keeps_its_random_values() -> None:
+async def test_an_upgrade_that_an_older_operator_began_keeps_its_random_values(user) -> None:
     files = chart(
         web=workload("web", pod_annotations={"rollme": RANDOM}), hook=hook_job("slow", "pre-upgrade", takes="20s")
     )
-    async with running_user() as user:
-        await user.deploy_files(files, values={"n": 1})
-        await user.until_ready()
-        before = await template(user)
-        await user.deploy_files(files, values={"n": 2})
-        await user.until_status("Processing", "Job default/slow has not finished")
-        await as_begun_by_an_older_operator(user)
-        await user.restart_hooks()
-        await user.until_ready(2)
-        assert await template(user) == before
+    await user.install_files(files, values={"n": 1})
+    before = await pod_template(user)
+    await user.deploy_files(files, values={"n": 2})
+    await user.until_status("Processing", "Job default/slow has not finished")
+    await forget_rules_version(user)
+    await user.restart_hooks()
+    await user.until_ready(2)
+    assert await pod_template(user) == before
 
 
 @pytest.mark.quick
-async def test_a_workload_restarts_once_when_its_config_changes() -> None:
+async def test_a_workload_restarts_once_when_its_config_changes(user) -> None:
     web = workload("web", pod_using(config_map="conf", secret="connection"))
-    async with running_user() as user:
-        await user.apply(secret("connection", password="one"))
-        await deploy(user, "app", config_map("conf"), config_map("other"), web)
-        first = await template(user)
-        await user.patch("Component", "app", {"metadata": {"annotations": {RESTART_POLICY: "on-config-change"}}})
-        await user.until_live("Deployment", "web", lambda live: CONFIG_DIGESTS in live["metadata"]["annotations"])
-        await change_manifests(user, "app", config_map("conf"), config_map("other", text="new"), web)
-        assert await template(user) == first
+    await user.apply(secret("connection", password="one"))
+    await deploy(user, "app", config_map("conf"), config_map("other"), web)
+    first = await pod_template(user)
+    await user.annotate("Component", "app", {RESTART_POLICY: "on-config-change"})
+    await user.until_live("Deployment", "web", lambda live: CONFIG_DIGESTS in live["metadata"]["annotations"])
+    await change_manifests(user, "app", config_map("conf"), config_map("other", text="new"), web)
+    assert await pod_template(user) == first
 
-        generation = (await user.live("Deployment", "web"))["metadata"]["generation"]
-        web = workload("web", pod_using(config_map="conf", secret="connection", image="2"))
-        await change_manifests(user, "app", config_map("conf", text="new"), web)
-        assert (await user.live("Deployment", "web"))["metadata"]["generation"] == generation + 1
+    generation = (await user.live("Deployment", "web"))["metadata"]["generation"]
+    web = workload("web", pod_using(config_map="conf", secret="connection", image="2"))
+    await change_manifests(user, "app", config_map("conf", text="new"), web)
+    assert (await user.live("Deployment", "web"))["metadata"]["generation"] == generation + 1
 
-        second = await template(user)
-        await user.apply(secret("connection", password="two"))
-        await user.until_live("Deployment", "web", lambda live: live["spec"]["template"] != second, within=40)
+    second = await pod_template(user)
+    await user.apply(secret("connection", password="two"))
+    await user.until_live("Deployment", "web", lambda live: live["spec"]["template"] != second, within=40)
 
-        third = await template(user)
-        await user.delete("Secret", "connection")
-        await reapply(user, "app")
-        await user.patch("Component", "app", {"metadata": {"annotations": {RESTART_POLICY: None}}})
-        await reapply(user, "app")
-        assert await template(user) == third
+    third = await pod_template(user)
+    await user.delete("Secret", "connection")
+    await reapply(user, "app")
+    await user.annotate("Component", "app", {RESTART_POLICY: None})
+    await reapply(user, "app")
+    assert await pod_template(user) == third
 
 
-async def test_config_of_a_rollback_and_an_optional_secret_restart_the_workload() -> None:
+async def test_config_of_a_rollback_and_an_optional_secret_restart_the_workload(user) -> None:
     web, exempt = (
         workload(name, pod_using(config_map="conf", secret="late", optional=True)) for name in ("web", "exempt")
     )
     exempt = exempt.replace("annotations: {}\n  name:", f"annotations: {{{RESTART_POLICY}: never}}\n  name:")
-    async with running_user() as user:
-        await deploy(user, "app", config_map("conf"), web, exempt, **RESTARTS, **HISTORY)
-        seen = [await template(user)]
-        await change_manifests(user, "app", config_map("conf", text="new"), web, exempt)
-        seen.append(await template(user))
-        await roll_back(user)
-        seen.append(await template(user))
-        await user.apply(secret("late", key="value"))
-        await user.until_live("Deployment", "web", lambda live: live["spec"]["template"] != seen[-1], within=40)
-        assert len(set(map(str, seen))) == 3
-        assert (await user.live("Deployment", "exempt"))["metadata"]["generation"] == 1
+    await deploy(user, "app", config_map("conf"), web, exempt, **RESTARTS, **WITH_HISTORY)
+    seen = [await pod_template(user)]
+    await change_manifests(user, "app", config_map("conf", text="new"), web, exempt)
+    seen.append(await pod_template(user))
+    await roll_back(user)
+    seen.append(await pod_template(user))
+    await user.apply(secret("late", key="value"))
+    await user.until_live("Deployment", "web", lambda live: live["spec"]["template"] != seen[-1], within=40)
+    assert len(set(map(str, seen))) == 3
+    assert (await user.live("Deployment", "exempt"))["metadata"]["generation"] == 1
 
 
 @pytest.mark.quick
-async def test_an_autoscaler_owns_the_replicas_from_its_first_upgrade_to_its_last() -> None:
-    async with running_user() as user:
-        await deploy(user, "app", workload("web", spec={"replicas": 4}))
-        await change_manifests(user, "app", workload("web"), autoscaler("web"))
-        assert (await spec_of(user))["replicas"] == 4
-        await scale(user, "deployments", "web", 6)
-        await change_manifests(
-            user, "app", workload("web", pod_using(image="2"), spec={"replicas": 2}), autoscaler("web")
-        )
-        await reapply(user, "app")
-        assert (await spec_of(user))["replicas"] == 6
-        await change_manifests(user, "app", workload("web", spec={"replicas": 0}), autoscaler("web"))
-        assert (await spec_of(user))["replicas"] == 0
-        await change_manifests(user, "app", workload("web", spec={"replicas": 2}), autoscaler("web"))
-        await scale(user, "deployments", "web", 6)
-        await change_manifests(user, "app", workload("web", spec={"replicas": 3}))
-        assert (await spec_of(user))["replicas"] == 3
+async def test_an_autoscaler_owns_the_replicas_from_its_first_upgrade_to_its_last(user) -> None:
+    await deploy(user, "app", workload("web", spec={"replicas": 4}))
+    await change_manifests(user, "app", workload("web"), autoscaler("web"))
+    assert (await spec_of(user))["replicas"] == 4
+    await scale(user, "deployments", "web", 6)
+    await change_manifests(user, "app", workload("web", pod_using(image="2"), spec={"replicas": 2}), autoscaler("web"))
+    await reapply(user, "app")
+    assert (await spec_of(user))["replicas"] == 6
+    await change_manifests(user, "app", workload("web", spec={"replicas": 0}), autoscaler("web"))
+    assert (await spec_of(user))["replicas"] == 0
+    await change_manifests(user, "app", workload("web", spec={"replicas": 2}), autoscaler("web"))
+    await scale(user, "deployments", "web", 6)
+    await change_manifests(user, "app", workload("web", spec={"replicas": 3}))
+    assert (await spec_of(user))["replicas"] == 3
 
 
-async def test_an_autoscaler_outside_the_manifests_counts_as_long_as_it_exists() -> None:
-    async with running_user() as user:
-        await deploy(user, "app", workload("web", spec={"replicas": 2}), **HISTORY)
-        await user.apply(autoscaler("web"))
-        await scale(user, "deployments", "web", 6)
-        await change_manifests(user, "app", workload("web", pod_using(image="2"), spec={"replicas": 2}))
-        await roll_back(user)
-        assert (await spec_of(user))["replicas"] == 6
-        await user.delete("HorizontalPodAutoscaler", "web")
-        await change_manifests(user, "app", workload("web", pod_using(image="3"), spec={"replicas": 2}))
-        assert (await spec_of(user))["replicas"] == 2
+async def test_an_autoscaler_outside_the_manifests_counts_as_long_as_it_exists(user) -> None:
+    await deploy(user, "app", workload("web", spec={"replicas": 2}), **WITH_HISTORY)
+    await user.apply(autoscaler("web"))
+    await scale(user, "deployments", "web", 6)
+    await change_manifests(user, "app", workload("web", pod_using(image="2"), spec={"replicas": 2}))
+    await roll_back(user)
+    assert (await spec_of(user))["replicas"] == 6
+    await user.delete("HorizontalPodAutoscaler", "web")
+    await change_manifests(user, "app", workload("web", pod_using(image="3"), spec={"replicas": 2}))
+    assert (await spec_of(user))["replicas"] == 2
 
 
-async def with_scaled_database(user: AppUser, **spec: object) -> None:
+async def deploy_scaled_database(user: AppUser, **spec: object) -> None:
     """Deploys a StatefulSet that deletes its PVCs, and that somebody has scaled and restarted."""
     await deploy(user, "app", database(**DELETES_CLAIMS), config_map("conf"), **spec)
     await scale(user, "statefulsets", "db", 2)
@@ -179,46 +167,44 @@ async def with_scaled_database(user: AppUser, **spec: object) -> None:
         await create_owned_claim(user, name, await user.live("StatefulSet", "db"))
 
 
-async def sizes(user: AppUser) -> list[str]:
+async def claim_sizes(user: AppUser) -> list[str]:
     return [size_of(await user.live(PVC, f"data-db-{name}")) for name in (0, 1, 7, "other")]
 
 
 @pytest.mark.quick
-async def test_volumes_grow_and_a_rollback_keeps_their_size() -> None:
-    async with running_user() as user:
-        await with_scaled_database(user, **HISTORY)
-        before = await spec_of(user, "db", "StatefulSet")
-        shown = await plan(user, blueprint("app", database("2Gi", **DELETES_CLAIMS), config_map("conf")))
-        assert (shown.code, shown.verbs) == (0, {"db": "re-create"})
-        assert shown.says("keeps its Pods and PersistentVolumeClaims")
-        assert await sizes(user) == ["1Gi"] * 4
+async def test_volumes_grow_and_a_rollback_keeps_their_size(user) -> None:
+    await deploy_scaled_database(user, **WITH_HISTORY)
+    before = await spec_of(user, "db", "StatefulSet")
+    output = await plan(user, blueprint("app", database("2Gi", **DELETES_CLAIMS), config_map("conf")))
+    assert (output.code, output.verbs) == (0, {"db": "re-create"})
+    assert output.says("keeps its Pods and PersistentVolumeClaims")
+    assert await claim_sizes(user) == ["1Gi"] * 4
 
-        await change_manifests(user, "app", database("2Gi", **DELETES_CLAIMS), config_map("conf"))
-        await change_manifests(user, "app", database("2Gi", minReadySeconds=5, **DELETES_CLAIMS), config_map("other"))
-        await roll_back(user)
-        after = await spec_of(user, "db", "StatefulSet")
-        assert await sizes(user) == ["2Gi", "2Gi", "2Gi", "1Gi"]
-        assert size_of(after.pop("volumeClaimTemplates")[0]) == "2Gi"
-        assert after == {name: value for name, value in before.items() if name != "volumeClaimTemplates"}
+    await change_manifests(user, "app", database("2Gi", **DELETES_CLAIMS), config_map("conf"))
+    await change_manifests(user, "app", database("2Gi", minReadySeconds=5, **DELETES_CLAIMS), config_map("other"))
+    await roll_back(user)
+    after = await spec_of(user, "db", "StatefulSet")
+    assert await claim_sizes(user) == ["2Gi", "2Gi", "2Gi", "1Gi"]
+    assert size_of(after.pop("volumeClaimTemplates")[0]) == "2Gi"
+    assert after == {name: value for name, value in before.items() if name != "volumeClaimTemplates"}
 
 
-async def test_a_replacement_keeps_the_replicas_after_a_kill_at_any_request() -> None:
-    async with running_with_recorder() as (user, runs):
-        await with_scaled_database(user)
-        kills = []
+async def test_a_replacement_keeps_the_replicas_after_a_kill_at_any_request(cluster, user) -> None:
+    await deploy_scaled_database(user)
+    kills = []
 
-        def kill(table: str, _) -> None:
-            if table in ("statefulsets.apps", "persistentvolumeclaims"):
-                kills.append(asyncio.ensure_future(user.restart_hooks()))
+    def kill(table: str, _) -> None:
+        if table in ("statefulsets.apps", "persistentvolumeclaims"):
+            kills.append(asyncio.ensure_future(user.restart_hooks()))
 
-        runs.cluster.api._store.observers.append(kill)
-        await change_manifests(user, "app", database("2Gi", **DELETES_CLAIMS))
-        await asyncio.gather(*kills)
-        await reapply(user, "app")
-        after = await spec_of(user, "db", "StatefulSet")
-        assert (after["replicas"], after["template"]["metadata"]["annotations"]) == (2, {"restartedAt": "noon"})
-        assert await sizes(user) == ["2Gi", "2Gi", "2Gi", "1Gi"]
-        assert "carried" not in await user.inventory_entry("db")
+    cluster.api._store.observers.append(kill)
+    await change_manifests(user, "app", database("2Gi", **DELETES_CLAIMS))
+    await asyncio.gather(*kills)
+    await reapply(user, "app")
+    after = await spec_of(user, "db", "StatefulSet")
+    assert (after["replicas"], after["template"]["metadata"]["annotations"]) == (2, {"restartedAt": "noon"})
+    assert await claim_sizes(user) == ["2Gi", "2Gi", "2Gi", "1Gi"]
+    assert "carried" not in await user.inventory_entry("db")
 
 
 @pytest.mark.parametrize(
@@ -229,18 +215,17 @@ async def test_a_replacement_keeps_the_replicas_after_a_kill_at_any_request() ->
         pytest.param(database("2Gi", minReadySeconds=5), "would reset a field in spec.ignoreFields", id="ignored"),
     ],
 )
-async def test_volumes_that_cannot_grow_are_left_alone(manifest: str, text: str) -> None:
-    async with running_user() as user:
-        ignored = [{"paths": ["/spec/minReadySeconds"]}]
-        await deploy(user, "app", database(minReadySeconds=1), config_map("conf"), ignoreFields=ignored)
-        before = await user.live("StatefulSet", "db")
-        await create_owned_claim(user, "data-db-0", before)
-        manifest = manifest if "minReady" in manifest else manifest + "  minReadySeconds: 1\n"
-        await change_manifests(user, "app", manifest, config_map("conf", text="new"), state="Error", text=text)
-        assert await user.live("StatefulSet", "db") == before
-        assert size_of(await user.live(PVC, "data-db-0")) == "1Gi"
-        if "changed" not in text:
-            assert (await user.live("ConfigMap", "conf"))["data"] == {"text": "hello"}
+async def test_volumes_that_cannot_grow_are_left_alone(user, manifest, text) -> None:
+    ignored = [{"paths": ["/spec/minReadySeconds"]}]
+    await deploy(user, "app", database(minReadySeconds=1), config_map("conf"), ignoreFields=ignored)
+    before = await user.live("StatefulSet", "db")
+    await create_owned_claim(user, "data-db-0", before)
+    manifest = manifest if "minReady" in manifest else manifest + "  minReadySeconds: 1\n"
+    await change_manifests(user, "app", manifest, config_map("conf", text="new"), state="Error", text=text)
+    assert await user.live("StatefulSet", "db") == before
+    assert size_of(await user.live(PVC, "data-db-0")) == "1Gi"
+    if "changed" not in text:
+        assert (await user.live("ConfigMap", "conf"))["data"] == {"text": "hello"}
 
 
 @pytest.mark.parametrize(
@@ -251,28 +236,26 @@ async def test_volumes_that_cannot_grow_are_left_alone(manifest: str, text: str)
         pytest.param({"pod": {"hostNetwork": True}}, id="host port"),
     ],
 )
-async def test_a_renamed_workload_does_not_wait_for_its_predecessor(new: Object) -> None:
-    async with running_user() as user:
-        await deploy(user, "app", workload("old"), config_map("old"))
-        await user.set_manifests(workload("new", ready_after="never", **new))
-        await user.until_gone("Deployment", "old")
-        await user.until_status("Processing", "Deployment default/new is not ready")
-        assert await uid(user, "ConfigMap", "old")
+async def test_a_renamed_workload_does_not_wait_for_its_predecessor(user, new) -> None:
+    await deploy(user, "app", workload("old"), config_map("old"))
+    await user.set_manifests(workload("new", ready_after="never", **new))
+    await user.until_gone("Deployment", "old")
+    await user.until_status("Processing", "Deployment default/new is not ready")
+    assert await uid(user, "ConfigMap", "old")
 
 
 @pytest.mark.quick
-async def test_the_predecessor_serves_while_the_new_pods_can_start_beside_it() -> None:
-    async with running_user() as user:
-        await deploy(user, "app", workload("old"))
-        await user.set_manifests(workload("new", ready_after="never"))
-        await user.until_status("Error/Timeout", "Still running until then: Deployment default/old", within=700)
-        quota = {"type": "ReplicaFailure", "status": "True", "reason": "FailedCreate"}
-        await user.set_status("Deployment", "new", conditions=[quota])
-        await user.until_gone("Deployment", "old")
+async def test_the_predecessor_serves_while_the_new_pods_can_start_beside_it(user) -> None:
+    await deploy(user, "app", workload("old"), timeout="5s")
+    await user.set_manifests(workload("new", ready_after="never"))
+    await user.until_status("Error/Timeout", "Still running until then: Deployment default/old")
+    quota = {"type": "ReplicaFailure", "status": "True", "reason": "FailedCreate"}
+    await user.set_status("Deployment", "new", conditions=[quota])
+    await user.until_gone("Deployment", "old")
 
 
 @pytest.mark.parametrize("case", ["data", "kept", "delete order", "finalizer", "older operator"])
-async def test_nothing_is_pruned_early_that_may_still_be_needed(case: str) -> None:
+async def test_nothing_is_pruned_early_that_may_still_be_needed(user, case) -> None:
     old = {
         "data": [database(**DELETES_CLAIMS)],
         "kept": [workload("db", delete_policy="orphan")],
@@ -280,54 +263,48 @@ async def test_nothing_is_pruned_early_that_may_still_be_needed(case: str) -> No
         "finalizer": [workload("db"), widget("served")],
         "older operator": [workload("db")],
     }[case]
-    async with running_user() as user:
-        await user.install_crd(crd_manifest(GROUP))
-        await deploy(user, "app", *old)
-        if case == "finalizer":
-            await user.patch("Widget", "served", {"metadata": {"finalizers": ["example.org/db"]}})
-        await user.set_manifests(workload("new", ready_after="never"))
-        await user.until_status("Processing", "Deployment default/new is not ready")
-        if case == "older operator":
-            await as_begun_by_an_older_operator(user)
-        await user.set_status("Deployment", "new", conditions=[{"type": "ReplicaFailure", "status": "True"}])
-        await user.until_status("Error/Timeout", within=700)
-        assert await uid(user, "StatefulSet" if case == "data" else "Deployment", "db")
+    await user.install_crd(crd_manifest(GROUP))
+    await deploy(user, "app", *old, timeout="15s")
+    if case == "finalizer":
+        await user.patch("Widget", "served", {"metadata": {"finalizers": ["example.org/db"]}})
+    await user.set_manifests(workload("new", ready_after="never"))
+    await user.until_status("Processing", "Deployment default/new is not ready")
+    if case == "older operator":
+        await forget_rules_version(user)
+    await user.set_status("Deployment", "new", conditions=[{"type": "ReplicaFailure", "status": "True"}])
+    await user.until_status("Error/Timeout")
+    assert await uid(user, "StatefulSet" if case == "data" else "Deployment", "db")
 
 
 @pytest.mark.parametrize(("mode", "state"), [("WaitForFirstConsumer", "Ready"), ("Immediate", "Error/Timeout")])
-async def test_a_claim_that_waits_for_its_first_pod_does_not_hold_its_wave(mode: str, state: str) -> None:
+async def test_a_claim_that_waits_for_its_first_pod_does_not_hold_its_wave(user, mode, state) -> None:
     claim = manifest(PVC, "data", spec=claim_spec(storage_class="disks"), apply_order=-1, ready_after="never")
-    async with running_user() as user:
-        await user.apply(storage_class("disks", volumeBindingMode=mode))
-        await user.deploy(claim, workload("web", pod_mounting("data")), timeout="30s")
-        await user.until_status(state)
-        assert bool(await uid(user, "Deployment", "web")) == (state == "Ready")
+    await user.apply(storage_class("disks", volumeBindingMode=mode))
+    await user.deploy(claim, workload("web", pod_mounting("data")), timeout="30s")
+    await user.until_status(state)
+    assert bool(await uid(user, "Deployment", "web")) == (state == "Ready")
 
 
-async def test_a_namespace_of_a_chart_is_deleted_although_a_hook_ran_in_it() -> None:
+async def test_a_namespace_of_a_chart_is_deleted_although_a_hook_ran_in_it(user) -> None:
     files = chart(space=manifest("Namespace", "shop"), hook=hook_job("first", "pre-install", "hook-succeeded"))
-    async with running_user() as user:
-        await user.apply(blueprint("app") | {"spec": {"files": files}}, component("app", namespace="shop"))
-        await user.until_ready()
-        await user.remove()
-        await user.until_gone("Namespace", "shop")
+    await user.install_files(files, namespace="shop")
+    await user.remove()
+    await user.until_gone("Namespace", "shop")
 
 
-async def test_only_a_pause_in_the_manifest_counts_as_ready() -> None:
-    async with running_user() as user:
-        await user.deploy(workload("web", ready_after="never"), timeout="30s")
-        await user.until_live("Deployment", "web")
-        await user.patch("Deployment", "web", {"spec": {"paused": True}})
-        await user.until_status("Error/Timeout")
-        await change_manifests(user, "app", workload("web", spec={"paused": True}, ready_after="never"))
+async def test_only_a_pause_in_the_manifest_counts_as_ready(user) -> None:
+    await user.deploy(workload("web", ready_after="never"), timeout="30s")
+    await user.until_live("Deployment", "web")
+    await user.patch("Deployment", "web", {"spec": {"paused": True}})
+    await user.until_status("Error/Timeout")
+    await change_manifests(user, "app", workload("web", spec={"paused": True}, ready_after="never"))
 
 
-async def test_an_observed_generation_of_digits_is_a_number() -> None:
-    async with running_user() as user:
-        await user.install_crd(crd_manifest(GROUP))
-        await user.deploy(widget("rollout", status_hint="has-observed-generation"))
-        await user.until_live("Widget", "rollout")
-        await user.set_status("Widget", "rollout", observedGeneration="0")
-        await user.until_status("Processing", "has not yet seen the latest change")
-        await user.set_status("Widget", "rollout", observedGeneration="1")
-        await user.until_ready()
+async def test_an_observed_generation_of_digits_is_a_number(user) -> None:
+    await user.install_crd(crd_manifest(GROUP))
+    await user.deploy(widget("rollout", status_hint="has-observed-generation"))
+    await user.until_live("Widget", "rollout")
+    await user.set_status("Widget", "rollout", observedGeneration="0")
+    await user.until_status("Processing", "has not yet seen the latest change")
+    await user.set_status("Widget", "rollout", observedGeneration="1")
+    await user.until_ready()

@@ -1,4 +1,8 @@
-"""What wakes a Component without related rules, what does not, and that the older controllers keep working."""
+"""Tests which changes wake a Component, that is, start a pass at once, and which do not.
+
+DecoratorControllers watch workloads and sources, and wake a Component by changing one of its labels. The "older
+controllers" are the CompositeControllers alone, which use Metacontroller's related resources instead.
+"""
 
 from __future__ import annotations
 
@@ -14,70 +18,61 @@ from hooks.manifests import all_controllers, composite_controllers
 from tests.support.artifacts import ArtifactServer, FakeSourceController
 from tests.support.component import scenarios_watching as scenarios
 from tests.support.component.app import deployment
+from tests.support.component.faults import refuse
+from tests.support.component.rollbacks import text_of
 from tests.support.component.running import (
     HOOKS,
     KUBE_FOR_HOOKS,
     ComponentSystem,
     running_components,
-    running_user,
     with_flux,
 )
 from tests.support.component.runs import hook_job
 from tests.support.component.scenarios_sources import config_map_archive, deploy_from_git, until_applied
 from tests.support.component.scenarios_watching import depending
 from tests.support.component.user import blueprint, component, config_map, operator_annotations
+from tests.support.faults import Injection, inject, matching, query, respond_with, respond_with_status
 from tests.support.rendering import chart
 
-REST = 40
-"""Seconds after which no poll of a finished rollout is left."""
+QUIET_AFTER = 40
+"""Seconds after which the operator has stopped polling a finished rollout."""
 
 
-def passes(cluster: ComponentSystem) -> int:
+def count_passes(cluster: ComponentSystem) -> int:
     return cluster.metacontroller.calls["components", "sync"]
 
 
-async def with_ready_workload(cluster: ComponentSystem, **spec) -> None:
+async def deploy_ready_workload(cluster: ComponentSystem, **spec) -> None:
     user = cluster.user()
     await user.deploy(deployment("web"), **spec)
     await user.until_status("Processing", "is not ready")
     await user.run_deployment("web")
     await user.until_ready(within=0.5)
-    await asyncio.sleep(REST)
+    await asyncio.sleep(QUIET_AFTER)
 
 
-def refuse(cluster: ComponentSystem, status: int, refused, message: str = "refused") -> None:
-    """Lets the API server refuse those requests of the webhooks for whose ASGI scope `refused` is true."""
-    app = cluster.net.hosts[KUBE_FOR_HOOKS]
+def hide_components_from_cached_lists(cluster: ComponentSystem) -> Injection:
+    """Makes the API server's cache stale: a list that is served from it has no Component."""
 
-    async def refusing(scope, receive, send) -> None:
-        answer = JSONResponse({"kind": "Status", "message": message}, status)
-        await (answer if refused(scope) else app)(scope, receive, send)
+    def is_cached_list(scope) -> bool:
+        return scope["path"].endswith("/components") and "resourceVersionMatch" in query(scope)
 
-    cluster.net.hosts[KUBE_FOR_HOOKS] = refusing
+    return inject(cluster.net, KUBE_FOR_HOOKS, respond_with(JSONResponse({"items": []})), is_cached_list)
 
 
-def empty_searches(cluster: ComponentSystem):
-    """Lets the API server's cache show no Component. Returns the function that ends this."""
-    app = cluster.net.hosts[KUBE_FOR_HOOKS]
-
-    async def lagging(scope, receive, send) -> None:
-        is_search = scope["path"].endswith("/components") and b"resourceVersionMatch" in scope["query_string"]
-        await (JSONResponse({"items": []}) if is_search else app)(scope, receive, send)
-
-    cluster.net.hosts[KUBE_FOR_HOOKS] = lagging
-    return lambda: cluster.net.hosts.update({KUBE_FOR_HOOKS: app})
-
-
-async def watch_leases(cluster: ComponentSystem) -> list[dict]:
-    answer = await cluster.client.get("/apis/coordination.k8s.io/v1/leases", params={"labelSelector": WATCHES_DELETION})
-    return answer.json()["items"]
+async def list_watch_leases(cluster: ComponentSystem) -> list[dict]:
+    """Returns the Leases through which the operator notices the deletion of a workload."""
+    response = await cluster.client.get(
+        "/apis/coordination.k8s.io/v1/leases", params={"labelSelector": WATCHES_DELETION}
+    )
+    return response.json()["items"]
 
 
 @pytest.mark.quick
 @pytest.mark.parametrize("controllers", [all_controllers, composite_controllers])
 async def test_a_workload_that_fails_is_noticed_at_once(controllers) -> None:
     async with running_components(controllers=controllers) as cluster:
-        await with_ready_workload(cluster)
+        await deploy_ready_workload(cluster)
         user = cluster.user()
         await user.set_status("Deployment", "web", availableReplicas=0, readyReplicas=0)
         await user.until_status("Processing", "is not ready", within=0.2)
@@ -94,12 +89,11 @@ async def test_the_older_controllers_keep_working(scenario) -> None:
         await scenario(cluster.user(), within=5)
 
 
-async def test_a_deleted_workload_is_noticed_in_any_namespace() -> None:
-    async with running_user() as user:
-        await scenarios.workloads_are_watched_in_any_namespace(user, within=0.2)
+async def test_a_deleted_workload_is_noticed_in_any_namespace(user) -> None:
+    await scenarios.workloads_are_watched_in_any_namespace(user, within=0.2)
 
 
-async def test_no_related_rule_is_needed() -> None:
+async def test_the_customize_hook_asks_for_no_related_resources() -> None:
     async with running_components(controllers=with_flux) as cluster:
         user, flux = cluster.user(), await FakeSourceController(cluster.user(), ArtifactServer(cluster.net)).install()
         await user.apply(*depending("db"), *depending("web", "db"))
@@ -107,100 +101,88 @@ async def test_no_related_rule_is_needed() -> None:
         controller = with_flux(cluster.names)[0]
         for name in ("web", "app"):
             body = {"controller": controller, "parent": await user.live("Component", name)}
-            answer = await cluster.client.post(f"http://{HOOKS}/v2/components/customize", json=body)
-            assert answer.json() == {"relatedResources": []}
+            response = await cluster.client.post(f"http://{HOOKS}/v2/components/customize", json=body)
+            assert response.json() == {"relatedResources": []}
 
 
-async def test_a_change_that_keeps_the_readiness_starts_no_pass() -> None:
-    async with running_components() as cluster:
-        await with_ready_workload(cluster)
-        before = passes(cluster)
-        await cluster.user().set_status("Deployment", "web", collisionCount=1)
-        await cluster.user().patch("Deployment", "web", {"metadata": {"labels": {"team": "a"}}})
-        await asyncio.sleep(REST)
-        assert passes(cluster) == before
+async def test_a_change_that_keeps_the_readiness_starts_no_pass(cluster, user) -> None:
+    await deploy_ready_workload(cluster)
+    before = count_passes(cluster)
+    await user.set_status("Deployment", "web", collisionCount=1)
+    await user.patch("Deployment", "web", {"metadata": {"labels": {"team": "a"}}})
+    await asyncio.sleep(QUIET_AFTER)
+    assert count_passes(cluster) == before
 
 
-async def test_a_health_check_expression_sees_every_change() -> None:
-    async with running_components() as cluster:
-        rule = {
-            "apiVersion": "apps/v1",
-            "kind": "Deployment",
-            "current": "has(status.readyReplicas) && !has(status.collisionCount)",
-        }
-        await with_ready_workload(cluster, healthCheckExprs=[rule])
-        await cluster.user().set_status("Deployment", "web", collisionCount=1)
-        await cluster.user().until_status("Processing", "is not ready", within=0.2)
+async def test_a_health_check_expression_sees_every_change(cluster, user) -> None:
+    rule = {
+        "apiVersion": "apps/v1",
+        "kind": "Deployment",
+        "current": "has(status.readyReplicas) && !has(status.collisionCount)",
+    }
+    await deploy_ready_workload(cluster, healthCheckExprs=[rule])
+    await user.set_status("Deployment", "web", collisionCount=1)
+    await user.until_status("Processing", "is not ready", within=0.2)
 
 
-async def test_drift_of_a_ready_workload_is_corrected_at_once() -> None:
-    async with running_components() as cluster:
-        user = cluster.user()
-        await user.deploy(deployment("web", drift="correct", ready_after=0, team="a"))
-        await user.until_ready()
-        await asyncio.sleep(REST)
-        (name,) = operator_annotations({"team": "a"})
-        await user.patch("Deployment", "web", {"metadata": {"annotations": {name: "b"}}})
-        await user.until_live("Deployment", "web", lambda live: live["metadata"]["annotations"][name] == "a", within=1)
+async def test_drift_of_a_ready_workload_is_corrected_at_once(user) -> None:
+    await user.install(deployment("web", drift="correct", ready_after=0, team="a"))
+    await asyncio.sleep(QUIET_AFTER)
+    (name,) = operator_annotations({"team": "a"})
+    await user.annotate("Deployment", "web", {name: "b"})
+    await user.until_live("Deployment", "web", lambda live: live["metadata"]["annotations"][name] == "a", within=1)
 
 
-async def test_a_workload_that_is_restored_to_an_older_manifest_is_applied_again_at_once() -> None:
-    async with running_components() as cluster:
-        user = cluster.user()
-        await user.deploy(deployment("web", ready_after=0))
-        await user.until_ready()
-        await asyncio.sleep(REST)
-        await user.patch("Deployment", "web", {"metadata": {"annotations": {DIGEST: "old"}}})
-        await user.until_live(
-            "Deployment", "web", lambda live: live["metadata"]["annotations"][DIGEST] != "old", within=1
-        )
+async def test_a_workload_that_is_restored_to_an_older_manifest_is_applied_again_at_once(user) -> None:
+    await user.install(deployment("web", ready_after=0))
+    await asyncio.sleep(QUIET_AFTER)
+    await user.annotate("Deployment", "web", {DIGEST: "old"})
+    await user.until_live("Deployment", "web", lambda live: live["metadata"]["annotations"][DIGEST] != "old", within=1)
 
 
+@pytest.mark.sample(1)
 @pytest.mark.parametrize("seconds", [100, 105])
-async def test_the_end_of_a_long_helm_hook_is_noticed_at_once(seconds: int) -> None:
-    async with running_user() as user:
-        await user.deploy_files(
-            chart(migrate=hook_job("migrate", "pre-install", takes=f"{seconds}s"), a=config_map("a"))
-        )
-        await user.until_ready(within=seconds + 1)
+async def test_the_end_of_a_long_helm_hook_is_noticed_at_once(user, seconds) -> None:
+    await user.deploy_files(chart(migrate=hook_job("migrate", "pre-install", takes=f"{seconds}s"), a=config_map("a")))
+    await user.until_ready(within=seconds + 1)
 
 
-async def test_a_wake_up_that_fails_is_repeated() -> None:
-    async with running_components() as cluster:
-        user, now = cluster.user(), asyncio.get_running_loop().time
-        await with_ready_workload(cluster)
-        end = now() + 1
-        refuse(cluster, 500, lambda scope: scope["method"] == "PATCH" and now() < end)
-        await user.set_status("Deployment", "web", availableReplicas=0, readyReplicas=0)
-        await user.until_status("Processing", "is not ready", within=5)
+async def test_a_wake_up_that_fails_is_repeated(cluster, user) -> None:
+    now = asyncio.get_running_loop().time
+    await deploy_ready_workload(cluster)
+    end = now() + 1
+    inject(
+        cluster.net,
+        KUBE_FOR_HOOKS,
+        respond_with_status(500, "InternalError"),
+        lambda scope: scope["method"] == "PATCH" and now() < end,
+    )
+    await user.set_status("Deployment", "web", availableReplicas=0, readyReplicas=0)
+    await user.until_status("Processing", "is not ready", within=5)
 
 
-async def test_a_workload_that_only_a_pass_has_seen_ready_is_checked_again() -> None:
+async def test_a_workload_that_only_a_pass_has_seen_ready_is_checked_again(cluster, user) -> None:
     """Metacontroller merges the two changes of a workload that is ready for a moment."""
-    async with running_components() as cluster:
-        user, app = cluster.user(), cluster.net.hosts[KUBE_FOR_HOOKS]
-        await with_ready_workload(cluster)
-        answers = [JSONResponse({"items": [await user.live("Deployment", "web")]})]
-        await user.set_status("Deployment", "web", availableReplicas=0, readyReplicas=0)
-        await asyncio.sleep(REST)
+    await deploy_ready_workload(cluster)
+    ready = respond_with(JSONResponse({"items": [await user.live("Deployment", "web")]}))
+    await user.set_status("Deployment", "web", availableReplicas=0, readyReplicas=0)
+    await asyncio.sleep(QUIET_AFTER)
 
-        async def ready_once(scope, receive, send) -> None:
-            await (answers.pop() if answers and scope["path"].endswith("/deployments") else app)(scope, receive, send)
-
-        cluster.net.hosts[KUBE_FOR_HOOKS] = ready_once
-        await user.set_status("Deployment", "web", collisionCount=1)
-        await user.until_ready()
-        await user.until_status("Processing", "is not ready", within=11)
+    is_list = matching(path="/deployments$")
+    once = inject(cluster.net, KUBE_FOR_HOOKS, ready, lambda scope: is_list(scope) and not once.requests)
+    await user.set_status("Deployment", "web", collisionCount=1)
+    await user.until_ready()
+    await user.until_status("Processing", "is not ready", within=11)
 
 
 async def test_nothing_is_written_at_rest_although_metacontroller_reports_all_objects_again() -> None:
     async with running_components(controllers=with_flux) as cluster:
         user, flux = cluster.user(), await FakeSourceController(cluster.user(), ArtifactServer(cluster.net)).install()
-        await with_ready_workload(cluster)
+        await deploy_ready_workload(cluster)
         await deploy_from_git(flux, "from-git")
         await user.apply(*depending("web", "app", "from-git"))
         await user.until_state("Ready", "web")
-        await asyncio.sleep(REST)
+        await asyncio.sleep(QUIET_AFTER)
         await user.restart_hooks()
         cluster.requests.clear()
         await asyncio.sleep(1900)
@@ -208,219 +190,195 @@ async def test_nothing_is_written_at_rest_although_metacontroller_reports_all_ob
         assert {method for method, _ in cluster.requests} == {"GET"}
 
 
-async def test_templates_do_not_see_the_labels() -> None:
-    async with running_components() as cluster:
-        user, copy = cluster.user(), config_map("copy", text="{{ component.Labels | default dict | len }}")
-        await user.apply(*depending("db"))
-        await user.set_manifests(deployment("web"), copy)
-        await user.apply(component("app", dependencies=[{"name": "db"}]))
-        await user.until_status("Processing", "Deployment default/web")
-        await asyncio.sleep(1)
-        await user.run_deployment("web")
-        await user.until_ready()
-        assert len((await user.live("Component", "app"))["metadata"]["labels"]) == 2
-        assert (await user.live("ConfigMap", "copy"))["data"]["text"] == "0"
+async def test_templates_do_not_see_the_wake_up_labels(user) -> None:
+    copy = config_map("copy", text="{{ component.Labels | default dict | len }}")
+    await user.apply(*depending("db"))
+    await user.set_manifests(deployment("web"), copy)
+    await user.apply(component("app", dependencies=[{"name": "db"}]))
+    await user.until_status("Processing", "Deployment default/web")
+    await asyncio.sleep(1)
+    await user.run_deployment("web")
+    await user.until_ready()
+    assert len((await user.live("Component", "app"))["metadata"]["labels"]) == 2
+    assert await text_of(user, "copy") == "0"
 
 
-async def test_a_dependency_that_was_replaced_without_its_labels_still_wakes() -> None:
-    async with running_user() as user:
-        await user.deploy(deployment("web"))
-        await user.apply(*depending("later", "app"))
-        await user.until_state("Pending", "later", "is not ready")
-        await asyncio.sleep(REST)
-        await user.patch("Component", "app", {"metadata": {"labels": {HAS_DEPENDERS: None}}})
-        await user.run_deployment("web")
-        await user.until_state("Ready", "later", within=0.5)
+async def test_a_dependency_that_was_replaced_without_its_labels_still_wakes(user) -> None:
+    await user.deploy(deployment("web"))
+    await user.apply(*depending("later", "app"))
+    await user.until_state("Pending", "later", "is not ready")
+    await asyncio.sleep(QUIET_AFTER)
+    await user.patch("Component", "app", {"metadata": {"labels": {HAS_DEPENDERS: None}}})
+    await user.run_deployment("web")
+    await user.until_state("Ready", "later", within=0.5)
 
 
-async def test_a_new_dependency_wakes_those_that_waited_for_it() -> None:
-    async with running_user() as user:
-        await user.apply(*depending("later", "app"))
-        await asyncio.sleep(REST)
-        await user.deploy(deployment("web"))
-        await user.until_state("Pending", "later", "is not ready", within=0.5)
+async def test_a_new_dependency_wakes_those_that_waited_for_it(user) -> None:
+    await user.apply(*depending("later", "app"))
+    await asyncio.sleep(QUIET_AFTER)
+    await user.deploy(deployment("web"))
+    await user.until_state("Pending", "later", "is not ready", within=0.5)
 
 
-async def test_a_dependency_that_fails_reaches_its_dependers() -> None:
-    async with running_components() as cluster:
-        user = cluster.user()
-        await user.apply(*depending("later", "app"))
-        await with_ready_workload(cluster)
-        await user.until_state("Ready", "later", within=0)
-        await user.set_status("Deployment", "web", availableReplicas=0, readyReplicas=0)
-        await user.until_state("Pending", "later", "is not ready", within=0.5)
+async def test_a_dependency_that_fails_reaches_its_dependers(cluster, user) -> None:
+    await user.apply(*depending("later", "app"))
+    await deploy_ready_workload(cluster)
+    await user.until_state("Ready", "later", within=0)
+    await user.set_status("Deployment", "web", availableReplicas=0, readyReplicas=0)
+    await user.until_state("Pending", "later", "is not ready", within=0.5)
 
 
-async def test_dependencies_are_polled_if_the_labels_are_refused() -> None:
-    async with running_components() as cluster:
-        user = cluster.user()
-        refuse(cluster, 403, lambda scope: scope["method"] == "PATCH" and "/components/" in scope["path"])
-        await user.deploy(deployment("web"))
-        await user.apply(*depending("later", "app"))
-        await asyncio.sleep(REST)
-        await user.run_deployment("web")
-        await user.until_state("Ready", "later", within=25)
+async def test_dependencies_are_polled_if_the_labels_are_refused(cluster, user) -> None:
+    refuse(cluster, "PATCH", "/components/")
+    await user.deploy(deployment("web"))
+    await user.apply(*depending("later", "app"))
+    await asyncio.sleep(QUIET_AFTER)
+    await user.run_deployment("web")
+    await user.until_state("Ready", "later", within=25)
 
 
 @pytest.mark.parametrize("selectable", [True, False])
-async def test_a_blueprint_wakes_only_its_own_components(selectable: bool) -> None:
-    async with running_components() as cluster:
-        user = cluster.user()
-        refuse(cluster, 400, lambda scope: not selectable and b"fieldSelector=s" in scope["query_string"])
-        await user.apply(*depending("a"), *depending("b"))
-        await asyncio.sleep(REST)
-        before = passes(cluster)
-        await user.apply(blueprint("a", config_map("a", text="new")))
-        await user.until_live("ConfigMap", "a", lambda live: live["data"]["text"] == "new", within=0.2)
-        await asyncio.sleep(REST)
-        assert passes(cluster) == before + 2
+async def test_a_blueprint_wakes_only_its_own_components(cluster, user, selectable) -> None:
+    if not selectable:  # older API servers cannot select by a field of the spec
+        error = respond_with_status(400, "BadRequest")
+        inject(cluster.net, KUBE_FOR_HOOKS, error, lambda scope: b"fieldSelector=s" in scope["query_string"])
+    await user.apply(*depending("a"), *depending("b"))
+    await asyncio.sleep(QUIET_AFTER)
+    before = count_passes(cluster)
+    await user.apply(blueprint("a", config_map("a", text="new")))
+    await user.until_live("ConfigMap", "a", lambda live: live["data"]["text"] == "new", within=0.2)
+    await asyncio.sleep(QUIET_AFTER)
+    assert count_passes(cluster) == before + 2
 
 
-async def test_the_search_for_users_reads_none_of_a_source_with_the_same_name_elsewhere() -> None:
-    async with running_user() as user:
-        await scenarios.only_the_users_of_a_source_are_read(user)
+async def test_the_search_for_users_reads_none_of_a_source_with_the_same_name_elsewhere(user) -> None:
+    await scenarios.only_the_users_of_a_source_are_read(user)
 
 
 async def test_a_source_of_flux_wakes_its_components_once_for_each_version() -> None:
     async with running_components(controllers=with_flux) as cluster:
         flux = await FakeSourceController(cluster.user(), ArtifactServer(cluster.net)).install()
         await deploy_from_git(flux, "app")
-        await asyncio.sleep(REST)
-        before = passes(cluster)
+        await asyncio.sleep(QUIET_AFTER)
+        before = count_passes(cluster)
         await asyncio.sleep(100)
         await flux.publish("app", config_map_archive("app", "v2"), "v2")
         await asyncio.sleep(0.5)
         assert (await flux.user.live("ConfigMap", "app"))["data"]["text"] == "v2"
         await until_applied(flux, "app", "v2", revision=2)
-        await asyncio.sleep(REST)
-        assert passes(cluster) == before + 2
+        await asyncio.sleep(QUIET_AFTER)
+        assert count_passes(cluster) == before + 2
 
 
-async def test_a_component_that_ignores_a_new_version_is_woken_only_once() -> None:
-    async with running_components() as cluster:
-        user = cluster.user()
-        await user.deploy(config_map("a"))
-        await user.until_ready()
-        await user.patch("Component", "app", {"spec": {"suspend": True}})
-        await asyncio.sleep(REST)
-        cluster.requests.clear()
-        await user.set_manifests(config_map("a", text="new"))
-        await asyncio.sleep(1900)
-        assert [method for method, path in cluster.requests if path.endswith("/components/app")].count("PATCH") == 1
+async def test_a_component_that_ignores_a_new_version_is_woken_only_once(cluster, user) -> None:
+    await user.install(config_map("a"))
+    await user.patch("Component", "app", {"spec": {"suspend": True}})
+    await asyncio.sleep(QUIET_AFTER)
+    cluster.requests.clear()
+    await user.set_manifests(config_map("a", text="new"))
+    await asyncio.sleep(1900)
+    assert [method for method, path in cluster.requests if path.endswith("/components/app")].count("PATCH") == 1
 
 
 async def test_a_user_of_a_source_that_the_first_search_misses_is_found_later() -> None:
     async with running_components(controllers=with_flux) as cluster:
         flux = await FakeSourceController(cluster.user(), ArtifactServer(cluster.net)).install()
         await deploy_from_git(flux, "app")
-        await asyncio.sleep(REST)
-        catch_up = empty_searches(cluster)
+        await asyncio.sleep(QUIET_AFTER)
+        stale_cache = hide_components_from_cached_lists(cluster)
         await flux.publish("app", config_map_archive("app", "v2"), "v2")
         await asyncio.sleep(10)
-        catch_up()
+        stale_cache.remove()
         await flux.user.until_live("ConfigMap", "app", lambda live: live["data"]["text"] == "v2", within=50)
 
 
-async def test_a_blueprint_that_is_back_with_the_same_generation_wakes_its_waiting_components() -> None:
-    async with running_user() as user:
-        await user.deploy(config_map("a"))
-        await user.until_ready()
-        await user.delete("Blueprint", "app")
-        await user.until_status("Pending")
-        await user.patch("Blueprint", "app", {"metadata": {"finalizers": None}})
+async def test_a_blueprint_that_is_back_with_the_same_generation_wakes_its_waiting_components(user) -> None:
+    await user.install(config_map("a"))
+    await user.delete("Blueprint", "app")
+    await user.until_status("Pending")
+    await user.patch("Blueprint", "app", {"metadata": {"finalizers": None}})
+    await asyncio.sleep(1)
+    await user.set_manifests(config_map("a", text="new"))
+    await user.until_live("ConfigMap", "a", lambda live: live["data"]["text"] == "new", within=0.5)
+
+
+async def test_a_blueprint_that_is_created_during_the_first_pass_is_noticed(cluster, user) -> None:
+
+    async def create_blueprint(app, *request) -> None:
+        once.remove()
+        await user.set_manifests(config_map("a"))
         await asyncio.sleep(1)
-        await user.set_manifests(config_map("a", text="new"))
-        await user.until_live("ConfigMap", "a", lambda live: live["data"]["text"] == "new", within=0.5)
+        await app(*request)
+
+    # After it has read its Blueprint, a new Component lists the Components that depend on it.
+    once = inject(cluster.net, KUBE_FOR_HOOKS, create_blueprint, matching(path="/components$"))
+    await user.apply(component("app"))
+    await user.until_ready(within=2)
 
 
-async def test_a_blueprint_that_is_created_during_the_first_pass_is_noticed() -> None:
-    async with running_components() as cluster:
-        user, app, held = cluster.user(), cluster.net.hosts[KUBE_FOR_HOOKS], []
-
-        async def creating_after_the_read(scope, receive, send) -> None:
-            if scope["path"].endswith("/components") and not held:  # a new Component looks for dependers
-                held.append(True)
-                await user.set_manifests(config_map("a"))
-                await asyncio.sleep(1)
-            await app(scope, receive, send)
-
-        cluster.net.hosts[KUBE_FOR_HOOKS] = creating_after_the_read
-        await user.apply(component("app"))
-        await user.until_ready(within=2)
+async def test_a_blueprint_in_use_is_kept_although_the_cache_shows_no_user(cluster, user) -> None:
+    await user.install(config_map("a"))
+    hide_components_from_cached_lists(cluster)
+    await user.delete("Blueprint", "app")
+    await asyncio.sleep(QUIET_AFTER)
+    assert "Deletion blocked" in (await user.live("Blueprint", "app"))["status"]["message"]
 
 
-async def test_a_blueprint_in_use_is_kept_although_the_cache_shows_no_user() -> None:
-    async with running_components() as cluster:
-        user = cluster.user()
-        await user.deploy(config_map("a"))
-        await user.until_ready()
-        empty_searches(cluster)
-        await user.delete("Blueprint", "app")
-        await asyncio.sleep(REST)
-        assert "Deletion blocked" in (await user.live("Blueprint", "app"))["status"]["message"]
+async def test_a_lease_that_loses_its_component_is_replaced(cluster, user) -> None:
+    await deploy_ready_workload(cluster)
+    (meta,) = (lease["metadata"] for lease in await list_watch_leases(cluster))
+    await user.patch("Lease", meta["name"], {"metadata": {"ownerReferences": meta["ownerReferences"][:1]}})
+    await user.until_live(
+        "Lease", meta["name"], lambda live: live["metadata"]["uid"] != meta["uid"], within=QUIET_AFTER
+    )
 
 
-async def test_a_lease_that_loses_its_component_is_replaced() -> None:
-    async with running_components() as cluster:
-        user = cluster.user()
-        await with_ready_workload(cluster)
-        (meta,) = (lease["metadata"] for lease in await watch_leases(cluster))
-        await user.patch("Lease", meta["name"], {"metadata": {"ownerReferences": meta["ownerReferences"][:1]}})
-        await user.until_live("Lease", meta["name"], lambda live: live["metadata"]["uid"] != meta["uid"], within=REST)
+async def test_the_next_pass_replaces_a_deleted_lease(cluster, user) -> None:
+    await deploy_ready_workload(cluster, requeueInterval="100s")
+    (lease,) = await list_watch_leases(cluster)
+    await user.delete("Lease", lease["metadata"]["name"])
+    await user.until_live("Lease", lease["metadata"]["name"], within=100)
 
 
-async def test_the_next_pass_replaces_a_deleted_lease() -> None:
-    async with running_components() as cluster:
-        await with_ready_workload(cluster, requeueInterval="100s")
-        (lease,) = await watch_leases(cluster)
-        await cluster.user().delete("Lease", lease["metadata"]["name"])
-        await cluster.user().until_live("Lease", lease["metadata"]["name"], within=100)
+async def test_the_leases_of_an_older_release_are_labelled_and_kept(cluster, user) -> None:
+    path = "/apis/coordination.k8s.io/v1/namespaces/default/leases"
+    await deploy_ready_workload(cluster, requeueInterval="100s")
+    before = [lease["metadata"] for lease in (await cluster.client.get(path)).json()["items"]]
+    for meta in before:
+        await user.patch("Lease", meta["name"], {"metadata": {"labels": {STORED_FOR: None}}})
+    await asyncio.sleep(100)
+    after = (await cluster.client.get(path, params={"labelSelector": STORED_FOR})).json()["items"]
+    assert [lease["metadata"]["uid"] for lease in after] == [meta["uid"] for meta in before]
 
 
-async def test_the_leases_of_an_older_release_are_labelled_and_kept() -> None:
-    async with running_components() as cluster:
-        user, path = cluster.user(), "/apis/coordination.k8s.io/v1/namespaces/default/leases"
-        await with_ready_workload(cluster, requeueInterval="100s")
-        before = [lease["metadata"] for lease in (await cluster.client.get(path)).json()["items"]]
-        for meta in before:
-            await user.patch("Lease", meta["name"], {"metadata": {"labels": {STORED_FOR: None}}})
-        await asyncio.sleep(100)
-        after = (await cluster.client.get(path, params={"labelSelector": STORED_FOR})).json()["items"]
-        assert [lease["metadata"]["uid"] for lease in after] == [meta["uid"] for meta in before]
-
-
-async def test_a_workload_that_leaves_the_inventory_loses_its_lease() -> None:
-    async with running_components() as cluster:
-        await with_ready_workload(cluster, deletePolicy="Orphan")
-        await cluster.user().set_manifests(config_map("a"))
-        await cluster.user().until_ready(revision=2)
-        assert await cluster.user().get("Deployment", "web")
-        assert await watch_leases(cluster) == []
+async def test_a_workload_that_leaves_the_inventory_loses_its_lease(cluster, user) -> None:
+    await deploy_ready_workload(cluster, deletePolicy="Orphan")
+    await user.set_manifests(config_map("a"))
+    await user.until_ready(revision=2)
+    assert await user.get("Deployment", "web")
+    assert await list_watch_leases(cluster) == []
 
 
 @pytest.mark.parametrize(("kind", "name"), [("Component", "app"), ("Deployment", "web")])
-async def test_no_lease_is_created_during_a_deletion(kind: str, name: str) -> None:
-    async with running_components() as cluster:
-        user = cluster.user()
-        await with_ready_workload(cluster)
-        (lease,) = await watch_leases(cluster)
-        await user.delete("Lease", lease["metadata"]["name"])
-        finalizers = [*(await user.live(kind, name))["metadata"].get("finalizers", ()), "example.org/hold"]
-        await user.patch(kind, name, {"metadata": {"finalizers": finalizers}})
-        await user.delete(kind, name)
-        await user.patch("Component", "app", {"metadata": {"labels": {"starts": "a-pass"}}})
-        await asyncio.sleep(REST)
-        assert await watch_leases(cluster) == []
+async def test_no_lease_is_created_during_a_deletion(cluster, user, kind, name) -> None:
+    await deploy_ready_workload(cluster)
+    (lease,) = await list_watch_leases(cluster)
+    await user.delete("Lease", lease["metadata"]["name"])
+    finalizers = [*(await user.live(kind, name))["metadata"].get("finalizers", ()), "example.org/hold"]
+    await user.patch(kind, name, {"metadata": {"finalizers": finalizers}})
+    await user.delete(kind, name)
+    await user.patch("Component", "app", {"metadata": {"labels": {"starts": "a-pass"}}})
+    await asyncio.sleep(QUIET_AFTER)
+    assert await list_watch_leases(cluster) == []
 
 
-async def test_a_workload_of_a_component_in_another_cluster_is_left_alone() -> None:
-    async with running_components() as cluster:
-        await with_ready_workload(cluster)
-        foreign, owner = yaml.safe_load(deployment("foreign")), owner_id("other-cluster", "default", "app")
-        foreign["metadata"] |= {"labels": {OWNER_ID: owner.label}, "annotations": {OWNER_ID: owner.text}}
-        await cluster.user().apply(foreign)
-        await asyncio.sleep(REST)
-        assert len(await watch_leases(cluster)) == 1
+async def test_a_workload_of_a_component_in_another_cluster_is_left_alone(cluster, user) -> None:
+    await deploy_ready_workload(cluster)
+    foreign, owner = yaml.safe_load(deployment("foreign")), owner_id("other-cluster", "default", "app")
+    foreign["metadata"] |= {"labels": {OWNER_ID: owner.label}, "annotations": {OWNER_ID: owner.text}}
+    await user.apply(foreign)
+    await asyncio.sleep(QUIET_AFTER)
+    assert len(await list_watch_leases(cluster)) == 1
 
 
 @pytest.mark.parametrize(
@@ -431,89 +389,69 @@ async def test_a_workload_of_a_component_in_another_cluster_is_left_alone() -> N
         ("ValidatingAdmissionPolicy 'names' denied request", "a Lease was refused"),
     ],
 )
-async def test_a_refused_lease_is_reported_and_tried_again(refusal: str, cause: str) -> None:
-    async with running_components() as cluster:
-        app = cluster.net.hosts[KUBE_FOR_HOOKS]
-        refuse(cluster, 403, lambda scope: scope["method"] == "POST" and scope["path"].endswith("/leases"), refusal)
-        await with_ready_workload(cluster)
-        events = (await cluster.client.get("/api/v1/namespaces/default/events")).json()["items"]
-        messages = [event["message"] for event in events if event["reason"] == "NoLease"]
-        assert [cause in message for message in messages] == [True, True]
-        assert "Deployment default/web" in "".join(messages)
-        cluster.net.hosts[KUBE_FOR_HOOKS] = app
-        await cluster.until(lambda: watch_leases(cluster), within=REST)
+async def test_a_refused_lease_is_reported_and_tried_again(cluster, user, refusal, cause) -> None:
+    refused = refuse(cluster, "POST", "/leases$", message=refusal)
+    await deploy_ready_workload(cluster)
+    messages = await user.event_messages(reason="NoLease")
+    assert [cause in message for message in messages] == [True, True]
+    assert "Deployment default/web" in "".join(messages)
+    refused.remove()
+    await cluster.until(lambda: list_watch_leases(cluster), within=QUIET_AFTER)
 
 
 @pytest.mark.parametrize("name", ["app", "renamed"])
-async def test_a_new_component_watches_the_workload_that_it_finds_in_place(name: str) -> None:
-    async with running_components() as cluster:
-        user = cluster.user()
-        await with_ready_workload(cluster, deletePolicy="Orphan")
-        await user.delete("Component", "app")
-        await user.until_gone("Component", "app")
-        await user.apply(component(name, sourceRef={"blueprint": {"name": "app"}}, adoptionPolicy="Always"))
-        await asyncio.sleep(1)
-        if name == "renamed":  # its adoption changes the Deployment
-            await user.run_deployment("web")
-        await user.until_state("Ready", name)
-        await asyncio.sleep(REST)
-        await user.delete("Deployment", "web")
-        await user.until_live("Deployment", "web", within=0.2)
+async def test_a_new_component_watches_the_workload_that_it_finds_in_place(cluster, user, name) -> None:
+    await deploy_ready_workload(cluster, deletePolicy="Orphan")
+    await user.delete_and_wait("Component", "app")
+    await user.apply(component(name, sourceRef={"blueprint": {"name": "app"}}, adoptionPolicy="Always"))
+    await asyncio.sleep(1)
+    if name == "renamed":  # its adoption changes the Deployment
+        await user.run_deployment("web")
+    await user.until_state("Ready", name)
+    await asyncio.sleep(QUIET_AFTER)
+    await user.delete("Deployment", "web")
+    await user.until_live("Deployment", "web", within=0.2)
 
 
-async def test_a_deletion_removes_only_its_own_leases_and_before_the_workloads() -> None:
-    async with running_components() as cluster:
-        user = cluster.user()
-        await with_ready_workload(cluster)
-        await user.apply(blueprint("other", deployment("other")), component("other"))
-        await asyncio.sleep(REST)
-        cluster.requests.clear()
-        await user.delete("Component", "app")
-        await cluster.until_gone()
-        await asyncio.sleep(REST)
-        deleted = [path.split("/")[-2] for method, path in cluster.requests if method == "DELETE"]
-        assert deleted == ["leases", "deployments"]
-        (lease,) = await watch_leases(cluster)
-        assert lease["metadata"]["annotations"] == {WATCHES_DELETION: "default/other/Deployment/other"}
+async def test_a_deletion_removes_only_its_own_leases_and_before_the_workloads(cluster, user) -> None:
+    await deploy_ready_workload(cluster)
+    await user.apply(blueprint("other", deployment("other")), component("other"))
+    await asyncio.sleep(QUIET_AFTER)
+    cluster.requests.clear()
+    await user.delete("Component", "app")
+    await cluster.until_gone()
+    await asyncio.sleep(QUIET_AFTER)
+    deleted = [path.split("/")[-2] for method, path in cluster.requests if method == "DELETE"]
+    assert deleted == ["leases", "deployments"]
+    (lease,) = await list_watch_leases(cluster)
+    assert lease["metadata"]["annotations"] == {WATCHES_DELETION: "default/other/Deployment/other"}
 
 
-async def test_copied_labels_wake_nobody() -> None:
-    async with running_components() as cluster:
-        await with_ready_workload(cluster)
-        user, before = cluster.user(), passes(cluster)
-        live = await user.live("Deployment", "web")
-        operator_annotations = {
-            part: {OWNER_ID: live["metadata"][part][OWNER_ID]} for part in ("labels", "annotations")
-        }
-        await user.apply(
-            {
-                "apiVersion": "apps/v1",
-                "kind": "Deployment",
-                "metadata": {"name": "copy"} | operator_annotations,
-                "spec": live["spec"],
-            }
-        )
-        for name, text in (("elsewhere", "default/app/Deployment/web"), ("invalid", "../../Deployment/web")):
-            meta = {"name": name, "namespace": "kube-system", "labels": {WATCHES_DELETION: "true"}}
-            meta["annotations"] = {WATCHES_DELETION: text}
-            await user.apply({"apiVersion": "coordination.k8s.io/v1", "kind": "Lease", "metadata": meta})
-        await asyncio.sleep(REST)
-        assert passes(cluster) == before
-        assert await user.get("Lease", "invalid", "kube-system") is None
+async def test_copied_labels_wake_nobody(cluster, user) -> None:
+    await deploy_ready_workload(cluster)
+    before = count_passes(cluster)
+    live = await user.live("Deployment", "web")
+    copied = {part: {OWNER_ID: live["metadata"][part][OWNER_ID]} for part in ("labels", "annotations")}
+    await user.apply(yaml.safe_load(deployment("web")) | {"metadata": {"name": "copy"} | copied})
+    for name, text in (("elsewhere", "default/app/Deployment/web"), ("invalid", "../../Deployment/web")):
+        meta = {"name": name, "namespace": "kube-system", "labels": {WATCHES_DELETION: "true"}}
+        meta["annotations"] = {WATCHES_DELETION: text}
+        await user.apply({"apiVersion": "coordination.k8s.io/v1", "kind": "Lease", "metadata": meta})
+    await asyncio.sleep(QUIET_AFTER)
+    assert count_passes(cluster) == before
+    assert await user.get("Lease", "invalid", "kube-system") is None
 
 
-async def test_the_mode_observe_writes_nothing() -> None:
-    async with running_components() as cluster:
-        await with_ready_workload(cluster)
-        await cluster.restart_hooks(mode="observe")
-        cluster.requests.clear()
-        await cluster.user().set_status("Deployment", "web", availableReplicas=0, readyReplicas=0)
-        await asyncio.sleep(REST)
-        assert {method for method, _ in cluster.requests} <= {"GET"}
+async def test_the_mode_observe_writes_nothing(cluster, user) -> None:
+    await deploy_ready_workload(cluster)
+    await cluster.restart_hooks(mode="observe")
+    cluster.requests.clear()
+    await user.set_status("Deployment", "web", availableReplicas=0, readyReplicas=0)
+    await asyncio.sleep(QUIET_AFTER)
+    assert {method for method, _ in cluster.requests} <= {"GET"}
 
 
 @pytest.mark.parametrize("body", [{}, {"object": []}, {"object": {"kind": "Deployment", "metadata": {"name": 1}}}])
-async def test_an_invalid_call_is_refused(body) -> None:
-    async with running_components() as cluster:
-        assert (await cluster.client.post(f"http://{HOOKS}/v2/components/wake", json=body)).status_code == 400
-        assert (await cluster.client.post(f"http://{HOOKS}/v2/blueprints/wake", json=body)).status_code == 404
+async def test_an_invalid_call_is_refused(cluster, body) -> None:
+    assert (await cluster.client.post(f"http://{HOOKS}/v2/components/wake", json=body)).status_code == 400
+    assert (await cluster.client.post(f"http://{HOOKS}/v2/blueprints/wake", json=body)).status_code == 404

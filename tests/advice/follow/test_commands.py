@@ -37,9 +37,9 @@ from tests.advice.harness import Case, follow, parameters
 from tests.advice.scripted import ScriptedProblem, read_printed
 from tests.advice.shell import run_line
 from tests.component import test_import_helm as helm
-from tests.component.test_deploy_git import URL, with_flux
+from tests.component.test_deploy_git import URL, fetching_flux
 from tests.component.test_deploy_values import chart
-from tests.component.test_environment import both
+from tests.component.test_environment import both_operators
 from tests.component.test_incidents import add_pod
 from tests.support import kinds, shop
 from tests.support.component import cloud_objects as owned
@@ -418,7 +418,7 @@ APPLIED_VPC = cloud.CloudCase(
 
 @asynccontextmanager
 async def pruned_by_component(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
-    async with both() as (user, system):
+    async with both_operators() as (user, system):
         kubectl, protected = Commands(user), vpc()
         protected["metadata"]["annotations"] = {"arubacloud.com/deletion-protection": "true"}
         manifests = [yaml.safe_dump(project()), yaml.safe_dump(protected)]
@@ -447,7 +447,7 @@ async def pruned_by_component(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
 
 @asynccontextmanager
 async def removal_with_cloud_data(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
-    async with both() as (user, system):
+    async with both_operators() as (user, system):
         manifests = [yaml.safe_dump(item) for item in (shop.network()[0], shop.volume()[0])]
         assert await deploying.deploy(user, deploying.manifests(*manifests)) == 0
         kubectl, followed = Commands(user), []
@@ -563,7 +563,7 @@ def problem_printed_by_deploy(user: User, run, remedy) -> ScriptedProblem:
 
 @asynccontextmanager
 async def suspended_repository(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
-    async with with_flux() as flux:
+    async with fetching_flux() as flux:
         run = partial(deploying.deploy_git, flux.user, URL, "--tag", "v1", "--path", "prod")
         assert await run() == 0
         await flux.user.patch("GitRepository", "app", {"spec": {"suspend": True}})

@@ -9,7 +9,7 @@ import yaml
 
 from hooks.common.clock import Clock
 from hooks.common.http import AsyncClient
-from hooks.component.model.names import CONFIRM
+from hooks.component.model.names import API_VERSION, CONFIRM
 from tests.support.component.user import User, blueprint, component, operator_annotations
 from tests.support.types import MERGE_PATCH_HEADERS, Object
 
@@ -20,6 +20,11 @@ GATES = "gates.example"
 STATUS = {
     "Deployment": "/apis/apps/v1/namespaces/default/deployments/{}/status",
     "Gate": f"/apis/{GATES}/v1/namespaces/default/gates/{{}}/status",
+    "Component": f"/apis/{API_VERSION}/namespaces/default/components/{{}}/status",
+    "Job": "/apis/batch/v1/namespaces/default/jobs/{}/status",
+    "Pod": "/api/v1/namespaces/default/pods/{}/status",
+    "StatefulSet": "/apis/apps/v1/namespaces/default/statefulsets/{}/status",
+    "DaemonSet": "/apis/apps/v1/namespaces/default/daemonsets/{}/status",
     "Widget": f"/apis/{GROUP}/v1/namespaces/default/widgets/{{}}/status",
 }
 
@@ -50,6 +55,19 @@ class AppUser(User):
     async def deploy_files(self, files: Object, **spec: Any) -> None:
         """Creates or changes the Component, with these files by their path."""
         await self.apply(blueprint("app") | {"spec": {"files": files}}, component("app", **spec))
+
+    async def install(self, *manifests: str, as_revision: int = 1, **spec: Any) -> None:
+        """Creates or changes the Component with these manifests, and waits until that revision is Ready."""
+        await self.deploy(*manifests, **spec)
+        await self.until_ready(as_revision)
+
+    async def install_files(self, files: Object, as_revision: int = 1, **spec: Any) -> None:
+        """Creates or changes the Component with these files, and waits until that revision is Ready."""
+        await self.deploy_files(files, **spec)
+        await self.until_ready(as_revision)
+
+    async def list_secrets(self) -> list[Object]:
+        return (await self.client.get("/api/v1/secrets")).json()["items"]
 
     async def status(self) -> Object:
         status: Object = (await self.live("Component", "app")).get("status") or {}
@@ -118,8 +136,7 @@ class AppUser(User):
     async def remove(self) -> None:
         """Deletes the Component and its source, and waits until both are gone."""
         for kind in ("Component", "Blueprint"):
-            await self.delete(kind, "app")
-            await self.until_gone(kind, "app")
+            await self.delete_and_wait(kind, "app")
 
 
 def manifest(kind: str, name: str, api_version: str = "v1", spec: Object | None = None, **annotations: Any) -> str:

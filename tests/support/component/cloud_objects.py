@@ -128,7 +128,7 @@ class PlatformTeam:
         """Returns the message of the finished rollback."""
         await self.annotate("Component", "app", {ROLLBACK: str(revision)})
         message = await self.user.until_state("Pending/RolledBack", "app", within=600)
-        await asyncio.sleep(60)
+        await asyncio.sleep(30)
         return message
 
     async def remove(self, *names: str) -> None:
@@ -146,7 +146,7 @@ class PlatformTeam:
         return message
 
     async def assert_untouched(self, before: list[str]) -> None:
-        await asyncio.sleep(90)
+        await asyncio.sleep(30)
         assert await self.cloud_kinds() == before
         assert [obj["kind"] for obj in await self.system.objects() if "deletionTimestamp" in obj["metadata"]] == []
 

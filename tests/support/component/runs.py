@@ -10,7 +10,7 @@ from typing import Any
 import yaml
 
 from hooks.fakes.kubernetes.registry.store import StoreEvent
-from tests.support.component.app import AppUser, job
+from tests.support.component.app import AppUser, job, manifest
 from tests.support.component.running import ComponentSystem, running_components
 from tests.support.types import Object
 
@@ -86,7 +86,9 @@ def with_ttl(text: str, seconds: int | None) -> str:
     return yaml.safe_dump(item)
 
 
-def hook_job(name: str, events: str, policy: str = "", ttl: int | None = None, takes: str = "2s", **more: Any) -> str:
+def hook_job(
+    name: str, events: str, policy: str = "", ttl: int | None = None, takes: str = "500ms", **more: Any
+) -> str:
     """`takes` can also be `failed`, `never`, or a template."""
     more |= {"hook_delete_policy": policy} if policy else {}
     return with_helm_annotations(with_ttl(job(name, ready_after=takes), ttl), hook=events, **more)
@@ -95,3 +97,8 @@ def hook_job(name: str, events: str, policy: str = "", ttl: int | None = None, t
 async def touch_component(user: AppUser, text: str = "now") -> None:
     """Changes an annotation of the Component, which starts a new revision."""
     await user.patch("Component", "app", {"metadata": {"annotations": {"again": text}}})
+
+
+def wave_patch(wave: int, **target: str) -> Object:
+    """Returns an entry of `postBuild.patches` that moves the objects with this `kind` or `name` into a wave."""
+    return {"target": target, "patch": manifest("Any", "any", apply_order=wave)}

@@ -66,6 +66,14 @@ class User(Waiting):
         changed = await self._objects.patch(await self._resource(kind), live, change, self._deadline())
         assert isinstance(changed, dict), changed
 
+    async def annotate(self, kind: str, name: str, annotations: Object) -> None:
+        """Sets annotations by their full names. None removes an annotation."""
+        await self.patch(kind, name, {"metadata": {"annotations": annotations}})
+
+    async def delete_and_wait(self, kind: str, name: str, namespace: str = "default") -> None:
+        await self.delete(kind, name, namespace)
+        await self.until_gone(kind, name, namespace)
+
     async def delete(self, kind: str, name: str, namespace: str = "default") -> None:
         """Deletes an object and does not wait until it is gone. Like kubectl, it deletes any version of the object."""
         while True:

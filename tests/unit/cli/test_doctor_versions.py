@@ -15,7 +15,7 @@ from hooks.cli.doctor.downgrade import check_downgrade
 from hooks.cli.shared.cluster import ApiClient
 from hooks.common.http import AsyncClient
 from hooks.component.manifests import crds as component_crds
-from tests.component.test_hooks_as_waves import lay_out, recorded
+from tests.component.test_hooks_of_older_release import recorded_objects, restore_objects
 from tests.support.component.runs import hook_job, running_with_recorder, touch_component
 from tests.support.component.user import config_map
 from tests.support.pages import TOP
@@ -129,7 +129,7 @@ async def test_components_whose_hooks_the_older_version_would_run_are_named(chec
 async def test_hooks_that_the_older_version_has_run_count_only_after_a_change(checkout) -> None:
     older = _read_older_crds(str(checkout))
     async with running_with_recorder() as (user, runs):
-        lay_out(runs, recorded("upgraded"))
+        restore_objects(runs, recorded_objects("upgraded"))
         await user.clock.sleep(30)
         assert "operation" in await user.status()
         assert (await component_downgrade_findings(user, older)).startswith("ok")

@@ -1,0 +1,127 @@
+"""Tests that Components continue from the status of commit 166ccbf, which ran Helm hooks as ordinary waves.
+
+The recording has the objects that this version left in local mode in several states. Their Blueprint has the chart.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import json
+from pathlib import Path
+
+import pytest
+
+from tests.support import component as support
+from tests.support.component.app import AppUser
+from tests.support.component.runs import RunRecorder
+from tests.support.types import Object
+
+RECORDING = Path(support.__file__).with_name("hooks_as_waves.jsonl")
+UPGRADE_HOOKS = ["moved", "migrate", "notify"]
+"""The Jobs that the recorded chart runs in an upgrade."""
+HOOK_OBJECTS = (("Secret", "key"), ("PersistentVolumeClaim", "data"))
+
+
+def recorded_objects(state: str) -> list[tuple[str, Object]]:
+    lines = map(json.loads, RECORDING.read_text().splitlines())
+    return [(line["table"], line["object"]) for line in lines if state in line["states"]]
+
+
+def restore_objects(runs: RunRecorder, objects: list[tuple[str, Object]]) -> None:
+    """Writes into the store directly, to keep the UIDs. The controllers do not see workloads that have finished."""
+    store = runs.cluster.api._store
+    observers = store.observers
+    for table, item in objects:
+        status = item.get("status") or {}
+        finished = any(map(status.get, ("succeeded", "failed", "readyReplicas"))) and not status.get("active")
+        store.observers = [] if finished else observers
+        if table == "persistentvolumeclaims":  # a real API server also fills in defaults when it reads an object
+            item["spec"].setdefault("volumeMode", "Filesystem")
+        store.put(table, item)
+    store.observers = observers
+    runs.take_started()
+
+
+async def fingerprints(user: AppUser, *names: tuple[str, str]) -> list[object]:
+    """Returns what shows that an object was created again, has restarted its Pods, or has another password."""
+    found = [await user.live(*name) for name in names]
+    return [(item["metadata"]["uid"], item.get("spec"), item.get("data")) for item in found]
+
+
+async def unblock(user: AppUser, state: str) -> None:
+    """Removes the suspension or the failure that the recorded Component waits for."""
+    if state.startswith(("suspended", "waiting")):
+        await user.patch("Component", "app" if state == "suspended" else "base", {"spec": {"suspend": False}})
+    if state.startswith("failed"):
+        await user.until_status("Error", "hook Job default/migrate failed")
+        await user.patch("Component", "app", {"spec": {"values": {"migrate": None}}})
+
+
+@pytest.mark.sample(2)
+@pytest.mark.parametrize(
+    ("state", "due"),
+    [
+        ("installed", []),
+        ("upgraded", []),
+        ("suspended", []),
+        ("waiting", []),
+        ("waiting-to-upgrade", UPGRADE_HOOKS),
+        ("pre-install", ["plain", "notify"]),
+        ("post-install", []),
+        ("pre-upgrade", ["notify"]),
+        ("post-upgrade", []),
+        ("failed-install", ["init", "migrate", "plain", "notify"]),
+        ("failed-twice", ["init", "migrate", "plain", "notify"]),
+        ("failed-upgrade", UPGRADE_HOOKS),
+    ],
+)
+async def test_only_due_hooks_run_and_the_next_operations_are_right(user, runs, state, due) -> None:
+    objects = recorded_objects(state)
+    has_pods = any(item["kind"] == "Deployment" for _, item in objects)
+    restarts = not has_pods or state in ("waiting-to-upgrade", "pre-upgrade", "failed-upgrade")
+    kept = [*HOOK_OBJECTS, *[("Secret", "db")] * has_pods]
+    restore_objects(runs, objects)
+    unchanged = kept if restarts else [*kept, ("Deployment", "web")]
+    before = await fingerprints(user, *unchanged)
+    await asyncio.sleep(30)
+    assert await fingerprints(user, *unchanged) == before
+    await unblock(user, state)
+    await user.until_status("Ready", within=200)
+    await asyncio.sleep(30)
+    assert (runs.take_started(), runs.killed) == (due, [])
+    assert await user.get("Job", "init") is await user.get("Job", "notify") is None
+    if "init" in due:  # the installation has begun again
+        before[0] = (await fingerprints(user, unchanged[0]))[0]
+    assert await fingerprints(user, *unchanged) == before
+    assert await user.get("ConfigMap", "patched")
+
+    revision = (await user.status())["revision"]
+    await user.patch("Component", "app", {"spec": {"values": {"n": 9}}})
+    await user.until_ready(revision + 1, within=200)
+    assert runs.take_started() == UPGRADE_HOOKS
+    assert await fingerprints(user, *kept) == before[: len(kept)]
+
+    await user.remove()
+    assert await fingerprints(user, *HOOK_OBJECTS) == before[: len(HOOK_OBJECTS)]
+    assert await user.get("Deployment", "web") is await user.get("Secret", "db") is None
+
+
+async def test_an_edit_during_the_suspension_is_an_upgrade(user, runs) -> None:
+    restore_objects(runs, recorded_objects("suspended"))
+    await user.patch("Component", "app", {"spec": {"suspend": False, "values": {"n": 9}}})
+    await user.until_ready(4, within=200)
+    assert runs.take_started() == UPGRADE_HOOKS
+
+
+@pytest.mark.parametrize("state", ["deleting", "suspended"])
+async def test_a_deletion_needs_no_render(user, runs, state) -> None:
+    restore_objects(runs, recorded_objects(state))
+    if state == "deleting":
+        await user.patch("Deployment", "web", {"metadata": {"finalizers": None}})
+    else:
+        await user.until_live("Lease", f"component-{(await user.live('Component', 'app'))['metadata']['uid']}")
+        await user.delete("Component", "app")
+    await user.until_gone("Component", "app")
+    assert runs.take_started() == []
+    assert await user.get("Deployment", "web") is await user.get("Secret", "db") is None
+    assert state == "deleting" or await fingerprints(user, *HOOK_OBJECTS)
