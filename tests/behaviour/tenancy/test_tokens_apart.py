@@ -179,9 +179,13 @@ async def revoke_tokens(system: System) -> None:
         await system.admin("POST", "tokens", {"revoke": "all"})
 
 
-@pytest.mark.sample(2)
 @pytest.mark.parametrize(
-    ("seed", "fault"), list(enumerate([keep_tokens, expire_tokens, expire_tokens_early, revoke_tokens]))
+    ("seed", "fault"),
+    [
+        *(pytest.param(*case, marks=pytest.mark.sample(0)) for case in enumerate([keep_tokens, expire_tokens])),
+        (2, expire_tokens_early),
+        (3, revoke_tokens),
+    ],
 )
 @pytest.mark.field_case(4)
 async def test_every_call_carries_the_token_of_its_own_tenant(barrier: Barrier, seed: int, fault: TokenFault) -> None:

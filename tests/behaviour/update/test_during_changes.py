@@ -50,6 +50,7 @@ async def is_applied(system: System, kind: str, resource_id: str, field: str, va
     return True
 
 
+@pytest.mark.every_kind("CloudServer")
 @pytest.mark.parametrize(("kind", "field"), STATEFUL)
 async def test_an_edit_waits_while_the_cloud_is_busy(kind: str, field: str) -> None:
     """The platform is changing the resource. The operator waits and sends the edit in one request afterwards.

@@ -165,8 +165,7 @@ async def test_a_server_with_hidden_links_is_imported_if_its_vpc_leaves_no_choic
         await check_adoption(system, items)
 
 
-@pytest.mark.sample(2)
-@pytest.mark.parametrize("is_reverted", [False, True])
+@pytest.mark.parametrize("is_reverted", [False, pytest.param(True, marks=pytest.mark.sample(1))])
 @pytest.mark.parametrize(
     "fault", [{"drop": "before"}, {"drop": "after"}, {"status": 400, "body": {"title": "No"}, "work": True}], ids=str
 )
@@ -196,8 +195,9 @@ async def test_an_edit_during_the_creation_is_sent_although_the_reply_was_lost()
         assert attached(system) == EDITED
 
 
-@pytest.mark.sample(2)
-@pytest.mark.parametrize("record", [None, "{", '{"subnetReferences":["../x"]}'])
+@pytest.mark.parametrize(
+    "record", [None, pytest.param("{", marks=pytest.mark.sample(0)), '{"subnetReferences":["../x"]}']
+)
 async def test_without_a_record_the_status_counts_and_nothing_is_sent(record: str | None) -> None:
     """An annotation records the attachments. Servers of earlier releases lack it, and `kubectl replace` removes it."""
     async with running_system() as system:
@@ -212,12 +212,11 @@ async def test_without_a_record_the_status_counts_and_nothing_is_sent(record: st
         assert attached(system) == EDITED
 
 
-@pytest.mark.sample(1)
 @pytest.mark.parametrize(
     "fault",
     [
-        {"status": 202},
-        {"status": 503},
+        pytest.param({"status": 202}, marks=pytest.mark.sample(1)),
+        pytest.param({"status": 503}, marks=pytest.mark.sample(1)),
         {"status": 400, "body": {"title": "Invalid", "errors": [{"field": "Subnets", "message": "not allowed"}]}},
     ],
     ids=["no-effect", "outage", "refused"],
