@@ -1,6 +1,7 @@
 """Every citation leads to a heading of a background page or a list of cases, or to a row of a promise table.
 
 Code, tests and pages cite facts in short forms: `api §8.5`, `mc §3.5`, `protocol §7.2`, `inventory §4.1`, `go §2.1`.
+Tests write the name of the file instead: `aruba-api.md §8.5`.
 Only tests cite the lists of cases, mostly in markers. docs/background/README.md explains them. A section without the
 name of a page, such as `§8.5`, is one of the same page. A rule of the design is cited by its anchor.
 """
@@ -28,6 +29,7 @@ PAGES = {
 """The pages of each word, relative to BACKGROUND."""
 WORDS = {(BACKGROUND / page).resolve(): word for word, pages in PAGES.items() for page in pages}
 SECTION = re.compile(r"\b(api|mc|protocol|inventory|go) §([\d.]*\d)((?:(?:,|,? and| to)\s+§[\d.]*\d)*)")
+FILE_NAME = re.compile(rf"\b({'|'.join(pages[0] for pages in PAGES.values())})(?= §)")
 BARE_SECTION = re.compile(r"§([\d.]*\d)")
 CASES = re.compile(r"(?<!  )\b[Cc]ases? (\d{1,3}(?:(?:, | and )\d{1,3})*)(?!\d)|\bmark\.field_case\(([\d, ]+)\)")
 SCENARIOS = re.compile(r"\bCS (\d+(?:(?:, | and )\d+)*)|\bmark\.component_scenario\(([\d, ]+)\)")
@@ -53,6 +55,7 @@ def headings(page: str) -> set[str]:
 
 def citations(text: str, own_word: str = "") -> Iterator[tuple[str, str]]:
     """Each citation as the word of its page and its number."""
+    text = FILE_NAME.sub(lambda name: WORDS[BACKGROUND / name[0]], text)
     for word, first, more in SECTION.findall(text):
         yield from ((word, number) for number in (first, *BARE_SECTION.findall(more)))
     yield from ((own_word, number) for number in BARE_SECTION.findall(SECTION.sub("", text)))

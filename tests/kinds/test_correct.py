@@ -124,7 +124,7 @@ async def check_correction(kind: str, field: str) -> None:
 
 
 async def test_a_projects_tenant_cannot_be_corrected() -> None:
-    """This is the only exception (protocol §14). The API server rejects the edit even without a resource."""
+    """This is the only exception (create-protocol.md §14). The API server rejects the edit even without a resource."""
     async with running_system() as system:
         await system.inject_faults({"match": match_create("Project"), "then": field_error("name")})
         await system.apply(kinds.subject("Project"))

@@ -1,4 +1,4 @@
-"""Every kind: create and delete, missing references, flags, a crash after the create (protocol §15.2)."""
+"""Every kind: create and delete, missing references, flags, a crash after the create (create-protocol.md §15.2)."""
 
 from __future__ import annotations
 
@@ -107,7 +107,7 @@ async def test_a_crash_after_the_post_creates_no_second_resource(kind: str) -> N
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_create_and_delete_contain_every_flag_that_the_api_declares(kind: str) -> None:
-    """The operator leaves no dangerous default to the cloud (api §8.10)."""
+    """The operator leaves no dangerous default to the cloud (aruba-api.md §8.10)."""
     async with running_system() as system:
         since = await last_call_number(system)
         await kinds.create_subject(system, kind)

@@ -37,7 +37,7 @@ RENAMED = "named-at-console"
 
 
 def put_body(kind: str, spec: Object, more: Object) -> Object:
-    """Returns the complete PUT according to the API's documentation (api §8), without the owner tag."""
+    """Returns the complete PUT according to the API's documentation (aruba-api.md §8), without the owner tag."""
     metadata = {"name": RENAMED, "tags": sorted(spec.get("tags", []))}
     properties = kind_data(kind).put(spec) | more
     body = {"metadata": metadata | ({"location": BERGAMO} if kind_data(kind).put_has_region else {})}
@@ -151,7 +151,7 @@ async def test_another_order_of_a_list_sends_nothing(kind: str, field: str) -> N
 
 
 async def test_a_volume_accepts_only_hourly_billing() -> None:
-    """Another period in the spec is rejected before any call. One in the cloud is corrected (api §8.8)."""
+    """Another period in the spec is rejected before any call. One in the cloud is corrected (aruba-api.md §8.8)."""
     async with running_system(environ=FAST_POLLING) as system:
         resource_id = await create_for_edits(system, "BlockStorage")
         since = await last_call_number(system)

@@ -1,4 +1,4 @@
-"""CompositeControllers and RBAC follow Metacontroller's pitfall checklist (mc §7) and grant no further rights."""
+"""CompositeControllers and RBAC follow Metacontroller's pitfall checklist and grant no further rights."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The schemas accept every value that the Go operator's schemas accept (go §1). Its fields are listed here by hand."""
+"""The schemas accept every value that the Go operator's schemas accept. Its fields are listed here by hand."""
 
 from __future__ import annotations
 

@@ -176,7 +176,7 @@ def test_the_tenant_of_a_project_can_never_change(crd_of, status):
 
 
 def test_a_project_without_a_tenant_can_be_updated(crd_of):
-    """The Go operator's rule lacks this exception and rejects every later update of such a Project (go §1.1)."""
+    """The Go operator's rule lacks this exception and rejects every later update of such a Project."""
     old = with_field(active_object("Project", resourceID="abc"), "tenant", None)
     assert rejected_fields(crd_of["Project"], old, with_field(old, "description", "new")) == []
     assert rejected_fields(crd_of["Project"], old, with_field(old, "tenant", "ARU-000001")) == []

@@ -1,4 +1,4 @@
-"""Only one cluster manages a resource after a restore or a copy of its objects (protocol §10).
+"""Only one cluster manages a resource after a restore or a copy of its objects (create-protocol.md §10).
 
 Every test has two clusters that use one cloud account. `protocol` stands for docs/background/create-protocol.md.
 """

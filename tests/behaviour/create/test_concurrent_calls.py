@@ -39,7 +39,7 @@ CREATE_TAKES_LONG = {"delay": 40}
 @pytest.mark.field_case(1, 49)
 @pytest.mark.sample(3)
 async def test_one_resource_is_created_if_the_post_takes_longer_than_the_webhook_call(kind: str, replicas: int) -> None:
-    """The webhook call ends before the POST. Later the operator finds the resource by its owner tag (protocol §6)."""
+    """The webhook call ends before the POST. Later the operator finds the resource by its owner tag."""
     async with running_system() as system:
         if replicas == 2:
             add_second_replica(system)
@@ -74,7 +74,7 @@ async def test_one_resource_is_created_if_metacontroller_drops_the_response_with
 @pytest.mark.parametrize("kind", kinds.ALL)
 @pytest.mark.field_case(1)
 async def test_a_second_call_during_the_post_gets_a_429(kind: str) -> None:
-    """A 200 without the ID could overwrite the status that the first call returns (protocol §6)."""
+    """A 200 without the ID could overwrite the status that the first call returns (create-protocol.md §6)."""
     async with manual_calls(kind) as caller:
         await caller.sync_until_create_pending("none")
         await fail_creates(caller.system, kind, {"delay": 15})
@@ -190,7 +190,7 @@ SPEC_EDITS = {
 async def test_no_update_follows_the_delete_of_an_object_that_is_deleted_during_an_update(
     kind: str, replicas: int
 ) -> None:
-    """The operator sends no update after the DELETE. Finalize gets a 429 while the update runs (protocol §6)."""
+    """The operator sends no update after the DELETE. Finalize gets a 429 while the update runs."""
     async with running_system() as system:
         if replicas == 2:
             add_second_replica(system)

@@ -1,4 +1,4 @@
-"""The operator recognizes a resource whose tags the cloud drops, as it does for every security rule (api §8.5).
+"""The operator recognizes a resource whose tags the cloud drops, as it does for every security rule.
 
 `api` stands for docs/background/aruba-api.md.
 """

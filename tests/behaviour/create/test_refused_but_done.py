@@ -1,4 +1,4 @@
-"""The API refuses a create request that it carried out, or its response names another resource (protocol §5).
+"""The API refuses a create request that it carried out, or its response names another resource (create-protocol.md §5).
 
 A refusal does not prove that nothing was created. The operator searches for the resource before it sends another
 request, and before it releases a deleted object. In a fault rule, `"work": True` means that the cloud performs the
@@ -72,7 +72,7 @@ async def test_the_resource_of_a_refused_create_is_deleted_with_its_object(
 async def test_one_resource_is_created_if_lists_show_the_result_of_a_refused_request_late(
     action: str, refusal: str
 ) -> None:
-    """A refusal that names no faulty field counts only with a listing that began some time after it (protocol §5)."""
+    """A refusal that names no faulty field counts only with a listing that began some time after it."""
     async with running_system() as system:
         item = await kinds.create_prerequisites(system, "ElasticIP")
         await asyncio.sleep(20)  # what the object needs is visible by now

@@ -1,4 +1,4 @@
-"""Tests that a deletion that must wait destroys nothing first, even if the children are deleted too (protocol §9.5)."""
+"""Tests that a deletion that must wait destroys nothing first, even if the children are deleted too."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Tests that what the cloud creates along with a resource is deleted with the object, or reported (protocol §9.6).
+"""Tests that what the cloud creates along with a resource is deleted with the object, or reported.
 
 A part is such a resource, for example the security group of a cluster. A mirror is the counterpart of a peering in the
 other VPC. A preset is the default network of a new project.

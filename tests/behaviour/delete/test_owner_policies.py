@@ -1,4 +1,4 @@
-"""Tests that an owner's protection or policy `orphan` covers its contents, in any order of deletion (protocol §9.4)."""
+"""Tests that an owner's protection or policy `orphan` covers its contents, in any order of deletion."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Tests what blocks a deletion at its start: protection, children to keep, missing permissions (protocol §9.1)."""
+"""Tests what blocks a deletion at its start: protection, children to keep, missing permissions."""
 
 from __future__ import annotations
 

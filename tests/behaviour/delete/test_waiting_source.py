@@ -1,4 +1,4 @@
-"""Tests that a waiting deletion of a volume or database keeps the backups that were deleted with it (protocol §9.5)."""
+"""Tests that a waiting deletion of a volume or database keeps the backups that were deleted with it."""
 
 from __future__ import annotations
 

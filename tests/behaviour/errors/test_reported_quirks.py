@@ -1,4 +1,4 @@
-"""Tests behaviour of the cloud that Aruba's own clients work around (api §14). Each test switches on one quirk."""
+"""Tests behaviour of the cloud that Aruba's own clients work around. Each test switches on one quirk."""
 
 from __future__ import annotations
 

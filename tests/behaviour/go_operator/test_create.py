@@ -81,7 +81,7 @@ async def test_a_child_waits_until_its_parent_is_ready(kind: str) -> None:
 @pytest.mark.parametrize("kind", kinds.ALL)
 @pytest.mark.go_scenario(3)
 async def test_a_create_that_is_rejected_with_field_errors_fails_the_object(kind: str) -> None:
-    """The message is that of the Go operator. The request is repeated with pauses of up to an hour (protocol §13)."""
+    """The message is that of the Go operator. The request is repeated with pauses of up to an hour."""
     expected = (
         "One or more validation errors occurred. (status: 400, detail: Validation: Tag: length must be at least 4)"
     )
@@ -144,7 +144,7 @@ async def test_a_create_that_is_rejected_without_field_errors_is_retried(kind: s
 @pytest.mark.without_consent
 @pytest.mark.go_scenario(6)
 async def test_a_create_that_gets_a_503_is_retried_after_a_search(kind: str) -> None:
-    """The resource may exist, so the operator searches for it before it sends another POST (protocol §6)."""
+    """The resource may exist, so the operator searches for it before it sends another POST (create-protocol.md §6)."""
     async with running_system() as system:
         item = await kinds.create_prerequisites(system, kind)
         body = {"title": "Service Unavailable", "status": 503, "detail": "try later"}

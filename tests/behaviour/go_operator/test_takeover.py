@@ -1,4 +1,4 @@
-"""Tests objects that the Go operator left behind, in every phase (go §2.2).
+"""Tests objects that the Go operator left behind, in every phase (go-operator.md §2.2).
 
 The webhooks take them over without a write to the cloud. They remove its finalizer together with Metacontroller's.
 """

@@ -84,7 +84,7 @@ IMPOSSIBLE_PORTS = [
 
 @pytest.mark.field_case(24)
 async def test_impossible_ports_are_rejected_before_any_call() -> None:
-    """The schema accepts them, as the Go operator's did. The operator's own validation rejects them (protocol §14)."""
+    """The schema accepts them, as the Go operator's did. The operator's own validation rejects them."""
     async with running_system() as system:
         await kinds.create_prerequisites(system, "SecurityRule")
         wrong = {f"rule-{index}": rule(f"rule-{index}", *pair) for index, pair in enumerate(IMPOSSIBLE_PORTS)}

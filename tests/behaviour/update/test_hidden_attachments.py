@@ -1,4 +1,4 @@
-"""Tests a server with its attachments on a cloud that shows less than the simulator does by default (api §14)."""
+"""Tests a server with its attachments on a cloud that shows less than the simulator does by default."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Tests that an edit of a field that the cloud does not show is sent, or that the message says why (protocol §14)."""
+"""Tests that an edit of a field that the cloud does not show is sent, or that the message says why."""
 
 from __future__ import annotations
 

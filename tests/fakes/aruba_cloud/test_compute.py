@@ -1,4 +1,4 @@
-"""Servers: create, actions, deletion, and the resources that they use (api §8.9, §9, §13)."""
+"""Servers: create, actions, deletion, and the resources that they use (aruba-api.md §8.9, §9, §13)."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""VPCs, subnets, security groups and rules, elastic IPs (api §8.2 to §8.5, §8.7, §13)."""
+"""VPCs, subnets, security groups and rules, elastic IPs (aruba-api.md §8.2 to §8.5, §8.7, §13)."""
 
 from __future__ import annotations
 

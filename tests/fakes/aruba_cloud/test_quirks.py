@@ -1,6 +1,6 @@
 """The quirks: settings of the simulator for behaviour of the real cloud that is not known for certain.
 
-The defaults follow reports from the live cloud (api §14).
+The defaults follow reports from the live cloud (aruba-api.md §14).
 """
 
 from __future__ import annotations

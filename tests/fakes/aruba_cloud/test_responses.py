@@ -1,4 +1,4 @@
-"""What all kinds have in common: errors, lists, routing and quirks (api §5, §13)."""
+"""What all kinds have in common: errors, lists, routing and quirks (aruba-api.md §5, §13)."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Volumes, snapshots and projects (api §8.1, §8.8, §13)."""
+"""Volumes, snapshots and projects (aruba-api.md §8.1, §8.8, §13)."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The token endpoint, and access to resources with a token (api §2, §13)."""
+"""The token endpoint, and access to resources with a token (aruba-api.md §2, §13)."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Reading CompositeControllers, and rejecting unsupported ones (mc §1)."""
+"""Reading CompositeControllers, and rejecting unsupported ones (metacontroller.md §1)."""
 
 from __future__ import annotations
 
@@ -24,13 +24,13 @@ def with_webhook(**webhook):
     [("30s", 30), ("1m30s", 90), ("500ms", 0.5), ("0s", 10), (None, 10)],
 )
 def test_time_outs_are_go_durations(timeout, seconds):
-    """mc §1.3: the default, also for zero, is 10 s."""
+    """metacontroller.md §1.3: the default, also for zero, is 10 s."""
     more = {} if timeout is None else {"timeout": timeout}
     assert with_webhook(url="http://x", **more).timeout == seconds
 
 
 def test_a_service_becomes_a_url():
-    """mc §1.3: no `.svc`, port 80 for every protocol; `url` takes precedence."""
+    """metacontroller.md §1.3: no `.svc`, port 80 for every protocol; `url` takes precedence."""
     service = {"name": "op", "namespace": "sys"}
     assert with_webhook(service=service, path="/sync").url == "http://op.sys:80/sync"
     assert with_webhook(service=service | {"port": 8443, "protocol": "https"}, path="/s").url == "https://op.sys:8443/s"

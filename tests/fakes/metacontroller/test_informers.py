@@ -1,4 +1,4 @@
-"""The caches: watches, lost watches and delayed events (mc §3.1, §3.5); start and stop."""
+"""The caches: watches, lost watches and delayed events (metacontroller.md §3.1, §3.5); start and stop."""
 
 from __future__ import annotations
 
@@ -116,7 +116,7 @@ async def test_bookmarks_move_the_version_and_change_nothing():
 
 
 async def test_the_delivery_can_delay_watch_events():
-    """mc §3.5: `Delivery` can hold an event back; later events wait behind it."""
+    """metacontroller.md §3.5: `Delivery` can hold an event back; later events wait behind it."""
 
     class Gate:
         def __init__(self):
@@ -153,7 +153,7 @@ async def test_the_resync_period_calls_for_all_parents_at_once():
 
 @pytest.mark.parametrize("resync", [None, 4000])
 async def test_the_cache_flush_syncs_all_parents_without_a_shorter_resync_period(resync):
-    """mc §1.1: a resync period longer than the flush has no effect."""
+    """metacontroller.md §1.1: a resync period longer than the flush has no effect."""
     harness = sync_only_harness(spec={} if resync is None else {"resyncPeriodSeconds": resync})
     await harness.kube.put("vpcs", vpc())
     async with harness.running():
@@ -195,7 +195,7 @@ async def test_a_restart_calls_for_all_parents_again():
 
 
 async def test_a_definition_that_comes_late_is_waited_for():
-    """mc §1.1. Another controller may already use the cache; its objects still count as new."""
+    """metacontroller.md §1.1. Another controller may already use the cache; its objects still count as new."""
     harness = MetacontrollerHarness(
         composite("subnets", hooks=("sync", "customize")), composite("vpcs", hooks=("sync",))
     )

@@ -1,4 +1,4 @@
-"""The work queue (mc §2.6, §3.2, §3.6)."""
+"""The work queue (metacontroller.md §2.6, §3.2, §3.6)."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ async def test_adds_before_processing_collapse_into_one():
 
 
 async def test_adds_during_processing_make_the_key_come_back_once_it_is_done():
-    """mc §3.2: two workers never process the same key."""
+    """metacontroller.md §3.2: two workers never process the same key."""
     queue = WorkQueue(LoopClock())
     queue.add("a")
     assert await queue.get() == "a"
@@ -50,7 +50,7 @@ async def test_adds_during_processing_make_the_key_come_back_once_it_is_done():
 
 
 async def test_of_several_delays_the_earliest_wins_and_only_it_fires():
-    """mc §3.6: a later request can move the timer only to an earlier time, and there is one timer per key."""
+    """A later request can move the timer only to an earlier time, and there is one timer per key."""
     queue = WorkQueue(LoopClock())
     queue.add_after("a", 60)
     queue.add_after("a", 30)
@@ -60,7 +60,7 @@ async def test_of_several_delays_the_earliest_wins_and_only_it_fires():
 
 
 async def test_a_pending_delay_survives_an_earlier_add():
-    """mc §3.6: a sync that an event caused does not cancel the timer."""
+    """metacontroller.md §3.6: a sync that an event caused does not cancel the timer."""
     queue = WorkQueue(LoopClock())
     queue.add_after("a", 30)
     queue.add("a")
@@ -68,7 +68,7 @@ async def test_a_pending_delay_survives_an_earlier_add():
 
 
 async def test_a_delay_of_zero_adds_the_key_at_once():
-    """mc §2.6: a webhook can cause a hot loop in this way."""
+    """metacontroller.md §2.6: a webhook can cause a hot loop in this way."""
     queue = WorkQueue(LoopClock())
     queue.add_after("a", 0)
     queue.add_after("b", -3)
@@ -103,7 +103,7 @@ async def test_about_fifteen_tries_in_the_first_three_minutes():
 
 
 async def test_retries_of_one_controller_share_a_bucket():
-    """mc §2.6: 100 at once, then ten per second."""
+    """metacontroller.md §2.6: 100 at once, then ten per second."""
     queue = WorkQueue(LoopClock())
     for n in range(120):
         queue.retry(str(n))

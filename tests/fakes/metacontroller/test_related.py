@@ -1,4 +1,4 @@
-"""Customize and related objects (mc §2.2, §4)."""
+"""Customize and related objects (metacontroller.md §2.2, §4)."""
 
 from __future__ import annotations
 
@@ -71,7 +71,7 @@ def related_names(harness, group="Vpc.net.example.com/v1"):
     ],
 )
 async def test_what_a_rule_selects(rule, expected):
-    """mc §4.2, for version v2. A rule that selects nothing still has its group (mc §2.2)."""
+    """metacontroller.md §4.2, for version v2. A rule that selects nothing still has its group."""
     harness = await harness_with_vpcs(VPCS | rule)
     async with harness.running():
         await asyncio.sleep(1)
@@ -80,7 +80,7 @@ async def test_what_a_rule_selects(rule, expected):
 
 
 async def test_related_objects_are_grouped_by_kind_and_keyed_by_namespace_and_name():
-    """mc §2.2: the keys of groups and objects."""
+    """metacontroller.md §2.2: the keys of groups and objects."""
     harness = await harness_with_vpcs(
         VPCS | {"namespace": "a", "names": ["one"]},
         VPCS | {"namespace": "b", "names": ["three", "absent"]},
@@ -107,7 +107,7 @@ async def test_the_customize_request_has_two_fields():
 
 @pytest.mark.parametrize("selector", [{}, {"matchLabels": {"a": "b"}}])
 async def test_a_rule_with_both_names_and_a_selector_is_refused(selector):
-    """mc §4.2: the sync fails."""
+    """metacontroller.md §4.2: the sync fails."""
     harness = await harness_with_vpcs(VPCS | {"names": ["one"], "labelSelector": selector})
     async with harness.running():
         await asyncio.sleep(1)
@@ -124,7 +124,7 @@ async def test_a_related_kind_that_nobody_serves_blocks_the_parent():
 
 
 async def test_a_kind_that_is_not_listed_yet_is_waited_for_without_an_event():
-    """mc §2.6: backoff without an Event."""
+    """metacontroller.md §2.6: backoff without an Event."""
     harness = await harness_with_vpcs(VPCS)
     harness.kube.failures = [("GET", "/v1/vpcs", 503)]
     async with harness.running():
@@ -137,7 +137,7 @@ async def test_a_kind_that_is_not_listed_yet_is_waited_for_without_an_event():
 
 
 async def test_customize_is_asked_once_a_generation():
-    """mc §4.1: changes of labels, annotations or status do not cause a call."""
+    """metacontroller.md §4.1: changes of labels, annotations or status do not cause a call."""
     harness = await harness_with_vpcs(VPCS | {"namespace": "a"})
     async with harness.running():
         await asyncio.sleep(1)
@@ -165,7 +165,7 @@ async def test_the_rules_of_a_generation_last_20_minutes():
 
 
 async def test_an_error_of_customize_is_not_remembered():
-    """mc §4.1, §3.8: the sync fails with an Event, and the next one calls `customize` again."""
+    """metacontroller.md §4.1, §3.8: the sync fails with an Event, and the next one calls `customize` again."""
     harness = await harness_with_vpcs()
     responses = [Response(b"", 500), Response(b"no", 200), {"relatedResources": []}]
 
@@ -195,7 +195,7 @@ async def test_429_of_customize_waits_without_an_event():
 
 
 async def test_an_object_in_another_namespace_wakes_its_parents():
-    """mc §4.4: after a create, update or deletion. Other objects queue no parent."""
+    """metacontroller.md §4.4: after a create, update or deletion. Other objects queue no parent."""
     harness = await harness_with_vpcs(VPCS | {"namespace": "c", "names": ["other"]})
     async with harness.running():
         await asyncio.sleep(1)
@@ -216,7 +216,7 @@ async def test_an_object_in_another_namespace_wakes_its_parents():
 
 
 async def test_an_object_that_stops_matching_wakes_the_parents_it_matched():
-    """mc §4.4: rules are applied to the old and the new state."""
+    """metacontroller.md §4.4: rules are applied to the old and the new state."""
     harness = await harness_with_vpcs(VPCS | {"labelSelector": {"matchLabels": {"color": "red"}}})
     async with harness.running():
         await asyncio.sleep(1)
@@ -231,7 +231,7 @@ async def test_an_object_that_stops_matching_wakes_the_parents_it_matched():
 
 
 async def test_a_wake_up_is_lost_when_customize_fails():
-    """mc §4.4: the event calls `customize` for every parent without cached rules, and is lost if that fails."""
+    """The event calls `customize` for every parent without cached rules, and is lost if that fails."""
     harness = await harness_with_vpcs(VPCS | {"namespace": "c"})
     async with harness.running():
         await asyncio.sleep(1)
@@ -254,7 +254,7 @@ async def test_a_wake_up_is_lost_when_customize_fails():
 
 
 async def test_a_slow_customize_delays_every_controller_of_that_kind():
-    """mc §4.4: `customize` runs while the shared cache delivers an event, so later events wait for it."""
+    """`customize` runs while the shared cache delivers an event, so later events wait for it."""
     harness = MetacontrollerHarness(
         composite("subnets", hooks=("sync", "customize")), composite("vpcs", hooks=("sync",))
     )
@@ -301,7 +301,7 @@ async def test_only_the_kind_the_namespace_and_the_name_of_a_rule_wake():
 
 
 async def test_listing_related_objects_again_wakes_nobody():
-    """mc §4.4: an update with the same resourceVersion does not count, except for parents (mc §3.1)."""
+    """metacontroller.md §4.4: an update with the same resourceVersion does not count, except for parents."""
     harness = await harness_with_vpcs(VPCS)
     async with harness.running():
         await asyncio.sleep(1)
@@ -314,7 +314,7 @@ async def test_listing_related_objects_again_wakes_nobody():
 
 
 def test_a_rule_without_selector_and_names_is_everything():
-    """mc §4.2: it selects all objects of the kind."""
+    """metacontroller.md §4.2: it selects all objects of the kind."""
     (rule,) = parse_customize_reply(dumps({"relatedResources": [{"apiVersion": "v1", "resource": "namespaces"}]}))
     assert rule == RelatedRule("v1", "namespaces", "", frozenset(), None)
     assert rule.matches({"metadata": {"name": "any"}})

@@ -1,4 +1,4 @@
-"""The sync loop (mc §3): order of the steps, stale caches, status writes, finalizers."""
+"""The sync loop (metacontroller.md §3): order of the steps, stale caches, status writes, finalizers."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ FINALIZER = "metacontroller.io/compositecontroller-vpcs.net.example.com"
 
 
 async def test_the_finalizer_is_stored_before_the_first_hook_call():
-    """mc §3.3 step 2: the hook receives the object that the finalizer's PUT returned."""
+    """metacontroller.md §3.3 step 2: the hook receives the object that the finalizer's PUT returned."""
     async with MetacontrollerHarness().running() as harness:
         await harness.kube.put("vpcs", vpc())
         await asyncio.sleep(1)
@@ -48,7 +48,7 @@ class DelayedDelivery:
 
 
 async def test_the_second_call_of_a_new_object_sees_no_status():
-    """mc §3.5: the event of the finalizer queues the parent again before the status write is in the cache."""
+    """The event of the finalizer queues the parent again before the status write is in the cache."""
     harness = MetacontrollerHarness(delivery=DelayedDelivery(0.05))
     harness.net.latency = 0.02
     async with harness.running():
@@ -80,7 +80,7 @@ async def test_an_unchanged_status_costs_one_get_and_no_put():
 
 
 async def test_a_float_is_never_equal_to_the_stored_integer():
-    """mc §3.4: a status that the API server changes costs one PUT per sync, but causes no loop."""
+    """metacontroller.md §3.4: a status that the API server changes costs one PUT per sync, but causes no loop."""
     harness = MetacontrollerHarness(composite(hooks=("sync",)))
     await harness.kube.put("vpcs", vpc(status={"size": 1, "observedGeneration": 1}))
 
@@ -95,7 +95,7 @@ async def test_a_float_is_never_equal_to_the_stored_integer():
 
 
 async def test_a_reply_without_status_wipes_it():
-    """mc §2.4: `{}` and `null` are valid responses that erase the status."""
+    """metacontroller.md §2.4: `{}` and `null` are valid responses that erase the status."""
     for response in (b"{}", b"null", b'{"status": null, "children": null, "finalized": null}'):
         harness = MetacontrollerHarness()
         await harness.kube.put("vpcs", vpc(status={"id": "x"}))
@@ -111,7 +111,7 @@ async def test_a_reply_without_status_wipes_it():
 
 
 async def test_a_stale_answer_overwrites_a_newer_status():
-    """mc §3.4: Metacontroller compares only the UID, not the version that the hook received."""
+    """metacontroller.md §3.4: Metacontroller compares only the UID, not the version that the hook received."""
     harness = MetacontrollerHarness(composite(hooks=("sync",)))
     await harness.kube.put("vpcs", vpc())
 
@@ -138,7 +138,7 @@ async def test_a_stale_answer_overwrites_a_newer_status():
 
 
 async def test_an_object_of_the_same_name_keeps_its_own_status():
-    """mc §3.4: the UID protects the new object. That the old one is gone is no error."""
+    """metacontroller.md §3.4: the UID protects the new object. That the old one is gone is no error."""
     harness = MetacontrollerHarness(composite(hooks=("sync",)))
     await harness.kube.put("vpcs", vpc(metadata={"uid": "first"}))
 
@@ -158,7 +158,7 @@ async def test_an_object_of_the_same_name_keeps_its_own_status():
 
 
 async def test_a_status_conflict_is_tried_four_times():
-    """mc §3.4: pauses of 10, 50 and 250 ms. After the fourth conflict the sync still counts as a success."""
+    """Pauses of 10, 50 and 250 ms. After the fourth conflict the sync still counts as a success."""
     for refusals, stored in ((3, True), (4, False)):
         harness = MetacontrollerHarness(composite(hooks=("sync",)))
         await harness.kube.put("vpcs", vpc())
@@ -189,7 +189,7 @@ async def test_the_pauses_of_a_status_conflict():
 
 
 async def test_a_status_that_is_refused_for_another_reason_fails_the_sync():
-    """mc §3.3 step 8: only 404 and 409 are ignored."""
+    """metacontroller.md §3.3 step 8: only 404 and 409 are ignored."""
     harness = MetacontrollerHarness(composite(hooks=("sync",)))
     await harness.kube.put("vpcs", vpc())
     harness.kube.failures = [("PUT", "/status", 422)]
@@ -225,7 +225,7 @@ async def harness_with_finalizer(**meta):
 
 
 async def test_the_finalizer_stays_until_the_hook_returns_finalized():
-    """mc §3.7: after `false`, the status is written, and the next call waits for an event."""
+    """metacontroller.md §3.7: after `false`, the status is written, and the next call waits for an event."""
     harness = await harness_with_finalizer()
     async with harness.running():
         await asyncio.sleep(1)
@@ -242,7 +242,7 @@ async def test_the_finalizer_stays_until_the_hook_returns_finalized():
 
 
 async def test_finalize_is_called_again_after_true_while_another_finalizer_holds_the_object():
-    """mc §3.7: the hook must be idempotent."""
+    """metacontroller.md §3.7: the hook must be idempotent."""
     harness = await harness_with_finalizer(
         labels={"done": "1"}, finalizers=[FINALIZER, "example.com/other"], deletionTimestamp="2026-07-01T08:00:00Z"
     )
@@ -258,7 +258,7 @@ async def test_finalize_is_called_again_after_true_while_another_finalizer_holds
 
 
 async def test_a_deleting_object_never_gets_the_finalizer_but_is_finalized():
-    """mc §3.7: finalize may be called for an object that never had the finalizer."""
+    """metacontroller.md §3.7: finalize may be called for an object that never had the finalizer."""
     harness = await harness_with_finalizer(
         labels={"done": "1"}, finalizers=["example.com/other"], deletionTimestamp="2026-07-01T08:00:00Z"
     )
@@ -270,7 +270,7 @@ async def test_a_deleting_object_never_gets_the_finalizer_but_is_finalized():
 
 
 async def test_an_object_whose_labels_stop_matching_is_finalized():
-    """mc §1.1, §3.7: only while it has the finalizer. Afterwards the controller ignores it."""
+    """metacontroller.md §1.1, §3.7: only while it has the finalizer. Afterwards the controller ignores it."""
     harness = MetacontrollerHarness(composite(parent={"labelSelector": {"matchLabels": {"managed": "yes"}}}))
     await harness.kube.put("vpcs", vpc(metadata={"labels": {"managed": "yes"}}))
     await harness.kube.put("vpcs", vpc("unselected"))
@@ -294,7 +294,7 @@ async def test_an_object_whose_labels_stop_matching_is_finalized():
 
 
 async def test_labels_that_changed_in_the_queue_are_read_when_its_turn_comes():
-    """mc §3.3 step 1: an object that no longer matches gets neither a finalizer nor a call."""
+    """metacontroller.md §3.3 step 1: an object that no longer matches gets neither a finalizer nor a call."""
     harness = MetacontrollerHarness(composite(parent={"labelSelector": {"matchLabels": {"managed": "yes"}}}), workers=1)
     for name in ("one", "two"):
         await harness.kube.put("vpcs", vpc(name, metadata={"labels": {"managed": "yes"}}))
@@ -313,7 +313,7 @@ async def test_labels_that_changed_in_the_queue_are_read_when_its_turn_comes():
 
 
 async def test_an_unselected_object_only_loses_our_finalizer_when_nobody_finalizes():
-    """mc §3.3 step 2: the selector is checked again after the finalizer was removed."""
+    """metacontroller.md §3.3 step 2: the selector is checked again after the finalizer was removed."""
     harness = MetacontrollerHarness(
         composite(hooks=("sync",), parent={"labelSelector": {"matchLabels": {"managed": "yes"}}})
     )
@@ -325,7 +325,7 @@ async def test_an_unselected_object_only_loses_our_finalizer_when_nobody_finaliz
 
 
 async def test_the_status_after_finalizing_has_the_latest_generation():
-    """mc §3.3 step 6: the sync continues with the object that the finalizer's PUT returned."""
+    """metacontroller.md §3.3 step 6: the sync continues with the object that the finalizer's PUT returned."""
     harness = MetacontrollerHarness()
     deleting = {"finalizers": [FINALIZER, "example.com/other"], "deletionTimestamp": "2026-07-01T08:00:00Z"}
     await harness.kube.put("vpcs", vpc(metadata=deleting))
@@ -347,7 +347,7 @@ async def test_the_status_after_finalizing_has_the_latest_generation():
 
 
 async def test_finalized_from_sync_removes_the_finalizer_and_the_next_sync_adds_it():
-    """mc §2.4: Metacontroller obeys `finalized` in a sync response, which causes a loop."""
+    """metacontroller.md §2.4: Metacontroller obeys `finalized` in a sync response, which causes a loop."""
     harness = MetacontrollerHarness()
     await harness.kube.put("vpcs", vpc())
 
@@ -362,7 +362,7 @@ async def test_finalized_from_sync_removes_the_finalizer_and_the_next_sync_adds_
 
 
 async def test_without_a_finalize_hook_our_old_finalizer_is_dropped():
-    """mc §3.7: in the next sync."""
+    """metacontroller.md §3.7: in the next sync."""
     harness = MetacontrollerHarness(composite(hooks=("sync",)))
     await harness.kube.put("vpcs", vpc(metadata={"finalizers": [FINALIZER, "example.com/other"]}))
     async with harness.running():
@@ -372,7 +372,7 @@ async def test_without_a_finalize_hook_our_old_finalizer_is_dropped():
 
 
 async def test_without_a_finalize_hook_a_deleting_parent_is_synced():
-    """mc §2.3: `finalizing: false` does not mean that the parent stays."""
+    """metacontroller.md §2.3: `finalizing: false` does not mean that the parent stays."""
     harness = MetacontrollerHarness(composite(hooks=("sync",)))
     deleting = {"finalizers": ["example.com/other"], "deletionTimestamp": "2026-07-01T08:00:00Z"}
     await harness.kube.put("vpcs", vpc(metadata=deleting))
@@ -394,7 +394,7 @@ async def test_a_parent_that_vanished_causes_no_call():
 
 
 async def test_any_change_of_the_parent_causes_a_call():
-    """mc §3.1: status written by anyone, labels, annotations, finalizers."""
+    """metacontroller.md §3.1: status written by anyone, labels, annotations, finalizers."""
     harness = MetacontrollerHarness(composite(hooks=("sync",)))
     await harness.kube.put("vpcs", vpc())
     async with harness.running():
@@ -407,7 +407,7 @@ async def test_any_change_of_the_parent_causes_a_call():
 
 
 async def test_with_ignore_status_changes_only_other_changes_cause_a_call():
-    """mc §1.1: generation, labels and annotations count, and so does a deletion."""
+    """metacontroller.md §1.1: generation, labels and annotations count, and so does a deletion."""
     harness = MetacontrollerHarness(composite(parent={"ignoreStatusChanges": True}))
     async with harness.running():
         await harness.kube.put("vpcs", vpc())
@@ -444,7 +444,7 @@ async def test_one_parent_is_never_synced_twice_at_once_and_events_coalesce():
 
 
 async def test_workers_bound_the_calls_of_a_controller():
-    """mc §3.2: each controller processes `workers` parents at a time."""
+    """metacontroller.md §3.2: each controller processes `workers` parents at a time."""
     harness = MetacontrollerHarness(composite(hooks=("sync",)), composite("subnets", hooks=("sync",)), workers=2)
     for n in range(6):
         await harness.kube.put("vpcs", vpc(f"v{n}"))

@@ -1,4 +1,4 @@
-"""Webhook calls (mc §2.1, §2.4-2.6): valid responses, and the effects of failures."""
+"""Webhook calls (metacontroller.md §2.1, §2.4-2.6): valid responses, and the effects of failures."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ def sync_times(harness):
 
 @pytest.mark.parametrize("code", [201, 202, 204, 304, 400, 404, 412, 500, 503])
 async def test_only_200_is_success(code):
-    """mc §2.1, §2.6: other codes cause an Event and backoff, and nothing is written."""
+    """metacontroller.md §2.1, §2.6: other codes cause an Event and backoff, and nothing is written."""
     body = b"" if code in (204, 304) else b'{"status": {"phase": "No"}, "resyncAfterSeconds": 1}'
     harness = await harness_with_responses(Response(body, code), ACTIVE_RESPONSE)
     async with harness.running():
@@ -80,7 +80,7 @@ async def test_a_redirect_is_followed():
     ],
 )
 async def test_429_is_retried_after_the_time_in_retry_after(header, second):
-    """mc §2.6: an integer or a date; other values mean at once. No Event, and nothing is written."""
+    """metacontroller.md §2.6: an integer or a date; other values mean at once. No Event, and nothing is written."""
     busy = Response(b"{}", 429, {} if header is None else {"Retry-After": header})
     harness = await harness_with_responses(busy, ACTIVE_RESPONSE)
     async with harness.running():
@@ -90,7 +90,7 @@ async def test_429_is_retried_after_the_time_in_retry_after(header, second):
 
 
 async def test_a_date_is_rounded_up():
-    """mc §2.6: never earlier than requested."""
+    """metacontroller.md §2.6: never earlier than requested."""
     harness = await harness_with_responses(
         Response(b"", 429, {"Retry-After": "Wed, 01 Jul 2026 08:00:07 GMT"}), ACTIVE_RESPONSE
     )
@@ -101,7 +101,7 @@ async def test_a_date_is_rounded_up():
 
 
 async def test_429_leaves_the_back_off_as_it_was():
-    """mc §2.6: it neither grows nor resets."""
+    """metacontroller.md §2.6: it neither grows nor resets."""
     failure = Response(b"", 500)
     harness = await harness_with_responses(
         failure, failure, Response(b"", 429, {"Retry-After": "2"}), failure, ACTIVE_RESPONSE
@@ -112,7 +112,7 @@ async def test_429_leaves_the_back_off_as_it_was():
 
 
 async def test_a_shorter_429_replaces_a_longer_resync():
-    """mc §3.6: one timer per key; the earliest time wins."""
+    """metacontroller.md §3.6: one timer per key; the earliest time wins."""
     harness = await harness_with_responses(
         ACTIVE_RESPONSE | {"resyncAfterSeconds": 30},
         Response(b"", 429, {"Retry-After": "5"}),
@@ -124,7 +124,7 @@ async def test_a_shorter_429_replaces_a_longer_resync():
 
 
 async def test_resync_after_seconds_comes_as_asked():
-    """mc §3.6: fractions count; zero and negative values are ignored."""
+    """metacontroller.md §3.6: fractions count; zero and negative values are ignored."""
     harness = await harness_with_responses(
         ACTIVE_RESPONSE | {"resyncAfterSeconds": 2.5}, ACTIVE_RESPONSE | {"resyncAfterSeconds": -1}
     )
@@ -147,7 +147,7 @@ async def test_a_success_starts_the_back_off_anew():
 
 
 async def test_failures_double_the_backoff_and_an_event_skips_it():
-    """mc §2.6: each failure doubles the backoff of this object only."""
+    """metacontroller.md §2.6: each failure doubles the backoff of this object only."""
     harness = await harness_with_responses(Response(b"", 500))
     async with harness.running():
         await asyncio.sleep(1)
@@ -158,7 +158,7 @@ async def test_failures_double_the_backoff_and_an_event_skips_it():
 
 
 async def test_a_time_out_covers_the_whole_call_and_leaves_the_handler_running():
-    """mc §1.3, §2.6: the retry runs beside the first call."""
+    """metacontroller.md §1.3, §2.6: the retry runs beside the first call."""
     harness = await harness_with_responses(ACTIVE_RESPONSE)
     done = []
 
@@ -180,7 +180,7 @@ async def test_a_time_out_covers_the_whole_call_and_leaves_the_handler_running()
 
 
 async def test_a_slow_body_is_cut_off_by_the_same_timeout():
-    """mc §1.3: the timeout includes reading the body."""
+    """metacontroller.md §1.3: the timeout includes reading the body."""
 
     async def slowly():
         for part in (b'{"status"', b": {}", b', "children": []', b"}"):
@@ -214,7 +214,7 @@ async def test_nobody_listening_is_a_failure_like_any_other():
 
 
 async def test_events_of_one_object_are_bounded():
-    """mc §5.2: 25 at once, then one every five minutes."""
+    """metacontroller.md §5.2: 25 at once, then one every five minutes."""
     harness = await harness_with_responses(Response(b"", 500))
     await harness.kube.put("vpcs", vpc("two"))
     async with harness.running():
@@ -238,7 +238,7 @@ DECODED = [
 
 @pytest.mark.parametrize(("raw", "expected"), DECODED)
 def test_replies_that_decode(raw, expected):
-    """mc §2.4: null means missing. The contents of `status` are not checked."""
+    """metacontroller.md §2.4: null means missing. The contents of `status` are not checked."""
     reply = parse_composite_reply(raw)
     assert (reply.status, reply.resync_after, reply.finalized) == expected
 
@@ -272,7 +272,7 @@ def test_replies_that_decode(raw, expected):
     ],
 )
 def test_replies_that_do_not_decode(raw):
-    """mc §2.5, column `strict`."""
+    """metacontroller.md §2.5, column `strict`."""
     with pytest.raises(WebhookError):
         parse_composite_reply(raw)
 
@@ -307,7 +307,7 @@ def test_child_resources_are_refused():
     ],
 )
 def test_rules_that_do_not_decode(rule):
-    """mc §2.5: in loose mode, a misspelled field would select everything."""
+    """metacontroller.md §2.5: in loose mode, a misspelled field would select everything."""
     with pytest.raises((WebhookError, UnsupportedError)):
         parse_customize_reply(b'{"relatedResources": [' + rule + b"]}")
 

@@ -1,6 +1,6 @@
 """The test data of each kind, in one file per kind.
 
-The values are written from the API's documentation (api §8), not derived, so that a wrong declaration fails.
+The values are written from the API's documentation (aruba-api.md §8), not derived, so that a wrong declaration fails.
 """
 
 from __future__ import annotations

@@ -121,7 +121,7 @@ metricsService: {type: ClusterIP}
 serviceAccount: {annotations: {}, automount: true, create: true, name: ""}
 vault: {enabled: false}
 """
-"""A values file for the Go operator's chart (go §3.5) with this operator's image."""
+"""A values file for the Go operator's chart (go-operator.md §3.5) with this operator's image."""
 UPSTREAM_MULTI = {
     "config": {
         "auth": {

@@ -1,4 +1,4 @@
-"""Recorded error bodies: the class of each, and the text that users see (api §5.3, §5.5)."""
+"""Recorded error bodies: the class of each, and the text that users see (aruba-api.md §5.3, §5.5)."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Every error response has one class and a text of one line (api §5.3, §5.5)."""
+"""Every error response has one class and a text of one line (aruba-api.md §5.3, §5.5)."""
 
 import json
 

@@ -1,4 +1,4 @@
-"""Listings: all pages, shared between callers, and complete only if that is proven (protocol §7, §8)."""
+"""Listings: all pages, shared between callers, and complete only if that is proven (create-protocol.md §7, §8)."""
 
 import asyncio
 from datetime import timedelta

@@ -1,4 +1,4 @@
-"""The check of the project after a 404: it exists, others do, or nothing is visible (protocol §7.3)."""
+"""The check of the project after a 404: it exists, others do, or nothing is visible (create-protocol.md §7.3)."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ EMPTY_LIST_REPLIES = {
     "a 404": NOT_FOUND_REPLY,
     "a bare 404": Reply(404, None, {}),
 }
-"""All responses that mean an empty list (api §5.1)."""
+"""All responses that mean an empty list (aruba-api.md §5.1)."""
 
 
 def list_reply(*names: str, total: int | None = None) -> Reply:

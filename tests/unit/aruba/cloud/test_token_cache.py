@@ -1,4 +1,4 @@
-"""Access tokens: shared, renewed early, and requested rarely; no message contains a secret (api §2)."""
+"""Access tokens: shared, renewed early, and requested rarely; no message contains a secret (aruba-api.md §2)."""
 
 import asyncio
 

@@ -1,4 +1,4 @@
-"""The table of failures has a rule for every class, for creation and change and for deletion (protocol §13)."""
+"""The table of failures has a rule for every class, for creation and change and for deletion."""
 
 from __future__ import annotations
 
