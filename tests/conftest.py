@@ -39,10 +39,10 @@ def pytest_configure(config: pytest.Config) -> None:
         "real_time: needs real sockets or processes, so real time",
         "every_kind(*preferred): applies to every kind; three kinds stand for all, except in `make all-kinds`",
         "kinds(*names): the kinds that its systems start, besides its parameter `kind`",
-        "without_grants: adopts or refers across Namespaces with the default settings, so not for privileged kinds",
-        "without_consent: creates twice, or under another name or Namespace, so not for a kind that overwrites",
-        "usual_bodies: needs tags, a region or a reason of failure, so not for kinds with flat bodies",
-        "own_names: finds a resource by its name, so not for a kind whose names the cloud chooses",
+        "not_for_privileged_kinds: adopts or refers across Namespaces without a grant, which they need",
+        "not_for_overwriting_kinds: creates twice or under another name, for which a restore needs a new consent",
+        "needs_tags_or_region: is left out for kinds whose API has no tags, region or reason of failure",
+        "not_for_kinds_named_by_cloud: finds a resource by the name of its object",
         "sample(count): is slow, so the CI runs only this number of its cases, and `make exhaustive` runs all",
         "quick: runs in `make test` although it starts the whole system; only for one kind if it takes several",
         "sweep: runs in `make sweep`, not in `make test`",
@@ -63,9 +63,14 @@ def _does_not_apply(item: pytest.Item) -> bool:
     if (name := _kind(item)) is None:
         return False
     kind, marked = System.catalog[name], item.get_closest_marker
-    if (kind.collection.flat and marked("usual_bodies")) or (kind.collection.cloud_names and marked("own_names")):
+    if (kind.collection.flat and marked("needs_tags_or_region")) or (
+        kind.collection.cloud_names and marked("not_for_kinds_named_by_cloud")
+    ):
         return True
-    return bool((kind.privileged and marked("without_grants")) or (kind.overwrites and marked("without_consent")))
+    return bool(
+        (kind.privileged and marked("not_for_privileged_kinds"))
+        or (kind.overwrites and marked("not_for_overwriting_kinds"))
+    )
 
 
 def _kind(item: pytest.Item) -> str | None:

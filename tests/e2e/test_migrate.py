@@ -57,7 +57,7 @@ async def _are_all_claimed(env: InstallEnvironment) -> bool:
         any(name.startswith("metacontroller.io/") for name in meta.get("finalizers", ())) for meta in found
     ]
     owned = [meta for meta in found if any("/owner-" in name for name in meta.get("labels", {}))]
-    return all(have_finalizer) and len(owned) == len(found) - 1
+    return all(have_finalizer) and len(owned) == len(found) - 1  # the Project has no owner
 
 
 async def _are_all_observed(baseline: Baseline) -> bool:
@@ -148,8 +148,8 @@ async def test_the_migration_from_a_helm_release_and_its_undo_lose_nothing(tmp_p
         await env.sh(f"{INSTALL_GO} && {WAIT_FOR_DEPLOYMENTS}")
         baseline = await create_baseline(env)
         check_report(await migrate_to_observe_mode(baseline, "2. Stop the Go operator"))
-        have_finalizer = await env.sh("helm get manifest arubacloud-operator --namespace aruba-system")
-        assert "replicas: 0" in have_finalizer
+        manifest = await env.sh("helm get manifest arubacloud-operator --namespace aruba-system")
+        assert "replicas: 0" in manifest
         assert "CustomResourceDefinition" not in have_finalizer
         await check_observe_mode(baseline)
         await leave_observe_mode(baseline)

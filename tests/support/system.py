@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import asyncio
 import io
+import re
 from base64 import b64encode
 from collections.abc import AsyncIterator, Callable, Iterable, Mapping
 from contextlib import asynccontextmanager
@@ -274,12 +275,15 @@ class System(Waiting):
         return "\n".join(lines) + "\n" + self.log.getvalue()[-3000:]
 
     async def calls(self, since: int = 0, method: str = "", path: str = "") -> list[Object]:
-        """Returns the calls to the cloud API, without token requests. `since` is the serial number `n` of a call."""
+        """Returns the calls to the cloud API, without token requests.
+
+        `since` is the serial number `n` of a call, and `path` is a regular expression.
+        """
         rows = (await self.cloud.get(f"{ADMIN_PATH}/calls?since={since}")).json()
         return [
             row
             for row in rows
-            if row["path"] != token_path() and (not method or row["method"] == method) and path in row["path"]
+            if row["path"] != token_path() and (not method or row["method"] == method) and re.search(path, row["path"])
         ]
 
     async def writes(self, since: int = 0) -> list[Object]:

@@ -71,7 +71,7 @@ async def test_an_adopted_resource_is_updated_and_gets_no_owner_tag(kind: str) -
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 @pytest.mark.parametrize("policy", ["if-unowned", "always"])
-@pytest.mark.own_names
+@pytest.mark.not_for_kinds_named_by_cloud
 @pytest.mark.sample(3)
 async def test_a_resource_of_the_same_name_is_adopted_if_the_policy_allows_it(kind: str, policy: str) -> None:
     """A resource with the same name and without an owner is adopted. Nothing is written or created."""
@@ -89,7 +89,7 @@ async def test_a_resource_of_the_same_name_is_adopted_if_the_policy_allows_it(ki
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 @pytest.mark.parametrize("policy", ["never", "if-unowned", "always"])
-@pytest.mark.own_names
+@pytest.mark.not_for_kinds_named_by_cloud
 @pytest.mark.sample(4)
 async def test_a_resource_with_the_owner_tag_of_a_deleted_object_is_adopted_only_with_the_policy_always(
     kind: str, policy: str
@@ -130,7 +130,7 @@ async def test_an_id_to_adopt_that_does_not_exist_is_reported_and_nothing_is_cre
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
-@pytest.mark.without_grants
+@pytest.mark.not_for_privileged_kinds
 async def test_only_one_of_two_objects_adopts_a_resource_at_the_same_time(kind: str) -> None:
     """One object gets the resource. The other fails and names the first. Nothing is written."""
     async with running_system() as system:
@@ -153,7 +153,7 @@ async def test_only_one_of_two_objects_adopts_a_resource_at_the_same_time(kind: 
 
 @pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.ALL)
-@pytest.mark.own_names
+@pytest.mark.not_for_kinds_named_by_cloud
 async def test_two_resources_of_the_same_name_are_ambiguous(kind: str) -> None:
     """Even with the policy `always`, the operator adopts neither of them. The message names both; an ID decides."""
     async with running_system() as system:
@@ -171,8 +171,8 @@ async def test_two_resources_of_the_same_name_are_ambiguous(kind: str) -> None:
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
-@pytest.mark.without_grants
-@pytest.mark.without_consent
+@pytest.mark.not_for_privileged_kinds
+@pytest.mark.not_for_overwriting_kinds
 @pytest.mark.sample(1)
 async def test_two_objects_of_one_name_that_are_created_at_the_same_time_keep_their_own_resources(kind: str) -> None:
     """Two objects in different Namespaces may both create a resource. Each keeps its own and names the other.
@@ -206,7 +206,7 @@ async def test_two_objects_of_one_name_that_are_created_at_the_same_time_keep_th
 
 @pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.ALL)
-@pytest.mark.without_consent
+@pytest.mark.not_for_overwriting_kinds
 @pytest.mark.sample(1)
 async def test_a_lost_adopted_resource_is_recreated_only_if_the_policy_allows_it(kind: str) -> None:
     """The operator reports the loss. With `on-external-delete: recreate` it creates a new resource for the object."""

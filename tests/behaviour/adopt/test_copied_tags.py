@@ -54,8 +54,8 @@ async def test_a_copy_outlives_the_object_of_the_original(kind: str) -> None:
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
-@pytest.mark.without_consent
-@pytest.mark.own_names
+@pytest.mark.not_for_overwriting_kinds
+@pytest.mark.not_for_kinds_named_by_cloud
 async def test_a_copy_with_another_name_replaces_nothing(kind: str) -> None:
     """The original is deleted in the console. The object does not take the copy, and does not delete it."""
     async with running_system() as system:
@@ -118,7 +118,7 @@ async def test_a_resource_with_a_computed_tag_is_not_taken(kind: str) -> None:
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
-@pytest.mark.usual_bodies
+@pytest.mark.needs_tags_or_region
 async def test_tags_of_the_operators_form_are_refused(kind: str) -> None:
     async with running_system() as system:
         await kinds.create_prerequisites(system, kind)
@@ -141,7 +141,7 @@ async def test_a_resource_whose_tag_was_replaced_just_before_the_deletion_is_kep
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
-@pytest.mark.without_consent
+@pytest.mark.not_for_overwriting_kinds
 @pytest.mark.sample(1)
 async def test_an_object_keeps_its_present_resource_if_a_restored_status_has_an_older_id(kind: str) -> None:
     """The resource was created again since the backup. The object keeps the present one, and deletes it with itself."""
@@ -164,7 +164,7 @@ async def test_an_object_keeps_its_present_resource_if_a_restored_status_has_an_
 
 @pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.TAGGED)
-@pytest.mark.without_grants
+@pytest.mark.not_for_privileged_kinds
 async def test_copied_annotations_give_another_object_no_control_over_the_resource(kind: str) -> None:
     """Somebody writes the ID and the tag of the subject's resource on another object. It can neither change nor delete
     the resource, and its message names the subject.

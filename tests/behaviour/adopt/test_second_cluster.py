@@ -119,7 +119,7 @@ async def test_a_backup_of_manifests_adopts_all_resources_after_one_annotation_o
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
-@pytest.mark.without_grants
+@pytest.mark.not_for_privileged_kinds
 async def test_the_manifest_of_an_adopted_object_changes_nothing_in_a_second_cluster(kind: str) -> None:
     """The copy has the annotations `resource-id` and `adoption-policy`, and an old spec. It changes nothing until the
     Namespace allows it.

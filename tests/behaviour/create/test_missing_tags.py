@@ -42,7 +42,7 @@ async def create_rule_in_console(system: System, **properties: object) -> str:
 
 @pytest.mark.quick
 @pytest.mark.every_kind(RULE, "Snapshot", "VPCPeering")
-@pytest.mark.usual_bodies
+@pytest.mark.needs_tags_or_region
 @pytest.mark.parametrize("loss", ["always", "untilUpdate"])
 @pytest.mark.parametrize("kind", kinds.ALL)
 @pytest.mark.sample(2)

@@ -62,8 +62,8 @@ RESPONSE_PAIRS = [("202", "problem"), ("204", "empty"), ("404", "Deleted"), ("40
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
-@pytest.mark.without_consent
-@pytest.mark.usual_bodies
+@pytest.mark.not_for_overwriting_kinds
+@pytest.mark.needs_tags_or_region
 @pytest.mark.field_case(6)
 async def test_every_form_in_which_the_cloud_reports_a_deleted_resource_is_understood(kind: str) -> None:
     """The operator understands each response to the DELETE and the next GET. It reads before it judges a 400."""
@@ -214,7 +214,7 @@ async def _remove_by_force(system: System, kind: str, name: str) -> None:
 
 @pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.STATEFUL)
-@pytest.mark.without_consent
+@pytest.mark.not_for_overwriting_kinds
 @pytest.mark.field_case(57)
 async def test_a_resource_that_is_deleted_outside_of_kubernetes_is_not_replaced_until_it_is_gone(kind: str) -> None:
     """While the resource is `Deleting`, the operator creates nothing. If it comes back, the object is Ready again.

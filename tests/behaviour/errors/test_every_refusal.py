@@ -159,8 +159,8 @@ class ErrorResponseHarness(ObjectPerResponse):
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
-@pytest.mark.without_consent
-@pytest.mark.usual_bodies
+@pytest.mark.not_for_overwriting_kinds
+@pytest.mark.needs_tags_or_region
 async def test_every_error_response_to_a_create_is_shown_and_retried(kind: str) -> None:
     """All requests are retried, an invalid one at once after an edit. No error blocks the deletion.
 
@@ -179,8 +179,8 @@ async def test_every_error_response_to_a_create_is_shown_and_retried(kind: str) 
 
 
 @pytest.mark.parametrize("kind", [kind for kind in kinds.ALL if kinds.KINDS[kind].mutable])
-@pytest.mark.without_consent
-@pytest.mark.usual_bodies
+@pytest.mark.not_for_overwriting_kinds
+@pytest.mark.needs_tags_or_region
 async def test_every_error_response_to_an_update_is_shown_and_retried(kind: str) -> None:
     """The same rules apply to PUTs and to a server's actions, but no object fails. Key pairs have no updates."""
     async with running_system() as system:
@@ -198,7 +198,7 @@ async def test_every_error_response_to_an_update_is_shown_and_retried(kind: str)
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
-@pytest.mark.without_consent
+@pytest.mark.not_for_overwriting_kinds
 async def test_every_error_response_to_a_delete_is_shown_and_retried(kind: str) -> None:
     """The operator always retries. A resource that the API still shows contradicts a 404, and the object says so."""
     async with running_system() as system:

@@ -37,7 +37,7 @@ async def fail_creates_until_timeout(system: System, kind: str, then: Object) ->
 @pytest.mark.sample(2)
 @pytest.mark.parametrize("edited", [False, True], ids=["untouched", "edited"])
 @pytest.mark.parametrize("kind", kinds.ALL)
-@pytest.mark.usual_bodies
+@pytest.mark.needs_tags_or_region
 async def test_a_failed_create_recovers(kind: str, edited: bool) -> None:
     """The cloud allows the create again. The operator retries after its pause, or at once if the spec is edited."""
     async with running_system() as system:
@@ -53,7 +53,7 @@ async def test_a_failed_create_recovers(kind: str, edited: bool) -> None:
 
 
 @pytest.mark.parametrize("kind", kinds.STATEFUL)
-@pytest.mark.usual_bodies
+@pytest.mark.needs_tags_or_region
 async def test_an_object_with_a_failed_resource_is_deleted(kind: str) -> None:
     """The platform reports the resource as Failed. The deletion sends one DELETE."""
     async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:
@@ -83,7 +83,7 @@ async def test_an_object_that_timed_out_is_deleted(kind: str) -> None:
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
-@pytest.mark.without_consent
+@pytest.mark.not_for_overwriting_kinds
 async def test_a_failed_object_without_a_resource_is_deleted(kind: str) -> None:
     """The operator searches the cloud for the owner tag, finds nothing, and sends no DELETE."""
     async with running_system() as system:

@@ -98,7 +98,7 @@ async def test_a_create_that_is_rejected_with_field_errors_fails_the_object(kind
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
-@pytest.mark.usual_bodies
+@pytest.mark.needs_tags_or_region
 @pytest.mark.go_scenario(4)
 async def test_a_corrected_spec_is_sent_at_once_after_a_rejected_create(kind: str) -> None:
     """The operator sends the next POST at once and the object becomes Active."""
@@ -121,7 +121,7 @@ async def test_a_corrected_spec_is_sent_at_once_after_a_rejected_create(kind: st
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
-@pytest.mark.without_consent
+@pytest.mark.not_for_overwriting_kinds
 @pytest.mark.go_scenario(5)
 async def test_a_create_that_is_rejected_without_field_errors_is_retried(kind: str) -> None:
     """The object stays in Creating with the cloud's message. The operator retries when lists have caught up (W5)."""
@@ -141,7 +141,7 @@ async def test_a_create_that_is_rejected_without_field_errors_is_retried(kind: s
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
-@pytest.mark.without_consent
+@pytest.mark.not_for_overwriting_kinds
 @pytest.mark.go_scenario(6)
 async def test_a_create_that_gets_a_503_is_retried_after_a_search(kind: str) -> None:
     """The resource may exist, so the operator searches for it before it sends another POST (create-protocol.md §6)."""
@@ -162,7 +162,7 @@ async def test_a_create_that_gets_a_503_is_retried_after_a_search(kind: str) -> 
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
-@pytest.mark.without_consent
+@pytest.mark.not_for_overwriting_kinds
 @pytest.mark.go_scenario(7)
 async def test_a_create_times_out_after_ten_minutes(kind: str) -> None:
     """The object fails with the Go operator's message, even if errors came in between (W5).
@@ -188,7 +188,7 @@ async def test_a_create_times_out_after_ten_minutes(kind: str) -> None:
 
 
 @pytest.mark.parametrize("kind", [kind for kind in kinds.ALL if kind != "Project"])
-@pytest.mark.usual_bodies
+@pytest.mark.needs_tags_or_region
 @pytest.mark.go_scenario(8)
 async def test_an_object_fails_and_recovers_with_its_resource(kind: str) -> None:
     """The object shows the platform's reason, also if it was Active (W4), and recovers with the resource (W6)."""

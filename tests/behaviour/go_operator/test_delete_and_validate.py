@@ -96,7 +96,7 @@ FAILURE_CASES = [
 
 @pytest.mark.sample(4)
 @pytest.mark.parametrize(("kind", "reason"), FAILURE_CASES)
-@pytest.mark.usual_bodies
+@pytest.mark.needs_tags_or_region
 @pytest.mark.go_scenario(11)
 async def test_an_object_is_deleted_after_a_failed_validation(kind: str, reason: str) -> None:
     """The operator sends a DELETE only if there is a resource."""
@@ -138,7 +138,7 @@ async def test_a_tenant_that_differs_from_that_of_the_parent_fails_the_validatio
 
 
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
-@pytest.mark.usual_bodies
+@pytest.mark.needs_tags_or_region
 @pytest.mark.go_scenario(14)
 async def test_all_mistakes_are_listed_once(kind: str) -> None:
     """They are separated by `; `. The wrong tenant is one mistake, although it differs from every reference's."""

@@ -149,7 +149,7 @@ async def test_an_object_with_an_id_is_taken_over(kind: str, go_state: str) -> N
 @pytest.mark.sample(4)
 @pytest.mark.parametrize("go_state", WITHOUT_ID)
 @pytest.mark.parametrize("kind", kinds.ALL)
-@pytest.mark.own_names
+@pytest.mark.not_for_kinds_named_by_cloud
 async def test_an_object_without_an_id_gets_the_resource_of_its_name(kind: str, go_state: str) -> None:
     async with left_by_go(kind, WITHOUT_ID[go_state]) as (system, resource, since):
         start_webhooks(system)
@@ -161,7 +161,7 @@ async def test_an_object_without_an_id_gets_the_resource_of_its_name(kind: str, 
 
 @pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.ALL)
-@pytest.mark.own_names
+@pytest.mark.not_for_kinds_named_by_cloud
 async def test_an_object_without_an_id_fails_if_two_resources_have_its_name(kind: str) -> None:
     async with left_by_go(kind, WITHOUT_ID["creating, Synchronizing"]) as (system, resource, since):
         start_webhooks(system)
@@ -177,7 +177,7 @@ async def test_an_object_without_an_id_fails_if_two_resources_have_its_name(kind
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
-@pytest.mark.without_consent
+@pytest.mark.not_for_overwriting_kinds
 async def test_an_object_without_a_resource_creates_one(kind: str) -> None:
     """The Go operator may have sent a POST just before it stopped, so the webhooks wait until lists have caught up."""
     state = WITHOUT_ID["creating, Synchronizing"]._replace(has_resource=False)
@@ -231,7 +231,7 @@ DELETED_STATES = {
 @pytest.mark.sample(5)
 @pytest.mark.parametrize("go_state", DELETED_STATES)
 @pytest.mark.parametrize("kind", kinds.ALL)
-@pytest.mark.own_names
+@pytest.mark.not_for_kinds_named_by_cloud
 async def test_an_object_in_deletion_is_removed_with_its_resource(kind: str, go_state: str) -> None:
     async with left_by_go(kind, DELETED_STATES[go_state]) as (system, resource, since):
         await system.delete(kind, kinds.name(kind))

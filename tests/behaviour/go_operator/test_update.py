@@ -55,7 +55,7 @@ IMMUTABLE_EDITS = [
 @pytest.mark.sample(4)
 @pytest.mark.every_kind("KeyPair")
 @pytest.mark.parametrize(("kind", "field", "value"), IMMUTABLE_EDITS)
-@pytest.mark.usual_bodies
+@pytest.mark.needs_tags_or_region
 @pytest.mark.go_scenario(17, 18)
 async def test_the_api_server_rejects_the_edit_of_an_immutable_field(kind: str, field: str, value: str) -> None:
     """The Go operator rolls the spec back instead (W14), or silently ignores the edit (W2)."""

@@ -196,8 +196,7 @@ async def test_the_pauses_grow_while_the_cloud_rejects_every_create_for_an_hour(
             pauses = [pause for pause in (later - earlier for earlier, later in pairwise(times)) if pause > 10]
             assert [pair for pair in pairwise(pauses) if pair[1] < 0.6 * pair[0]] == []
             assert all(200 <= pause <= 400 for pause in pauses[-4:])
-        # Between two attempts: a listing after the refusal, and the proof that nothing exists (create-protocol.md
-        # §7.3).
+        # Between two attempts: a listing after the refusal, and the proof that nothing exists.
         posts = sum(map(len, attempts.values()))
         assert len(rows) - posts <= (2 if refusal == "with errors" else 4) * posts
 

@@ -76,7 +76,7 @@ async def test_a_namespace_may_use_only_its_tenants(kind: str) -> None:
 @pytest.mark.sample(3)
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
 @pytest.mark.parametrize("tenant", [OWN, ""])
-@pytest.mark.without_grants
+@pytest.mark.not_for_privileged_kinds
 @pytest.mark.field_case(3)
 async def test_a_child_cannot_use_another_tenant_through_its_parent(kind: str, tenant: str) -> None:
     """The child refers to a Project in another Namespace, with that Project's tenant or without any."""

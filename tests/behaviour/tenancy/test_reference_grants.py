@@ -114,7 +114,7 @@ async def test_without_permission_there_is_no_owner(kind: str) -> None:
 @pytest.mark.sample(3)
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
 @pytest.mark.parametrize("allowed", [GUEST_NAMESPACE, "*", f"team-red, {GUEST_NAMESPACE}"])
-@pytest.mark.without_consent
+@pytest.mark.not_for_overwriting_kinds
 async def test_the_object_continues_after_the_permission(kind: str, allowed: str) -> None:
     """A change of the Namespace's annotation triggers a reconcile."""
     async with running_system(environ=GRANTED) as system:
@@ -145,7 +145,7 @@ async def test_a_permission_applies_only_to_the_named_namespaces(allowed: str) -
 
 @pytest.mark.sample(1)
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
-@pytest.mark.without_consent
+@pytest.mark.not_for_overwriting_kinds
 async def test_a_withdrawn_permission_stops_updates(kind: str) -> None:
     """The resource is kept and gets no more updates. It can still be deleted."""
     async with running_system(environ={**GRANTED, "ARUBA_LISTING_AGE": "1m"}) as system:
@@ -167,7 +167,7 @@ async def test_a_withdrawn_permission_stops_updates(kind: str) -> None:
 
 @pytest.mark.sample(1)
 @pytest.mark.parametrize("kind", TAGGED_CHILDREN)
-@pytest.mark.without_consent
+@pytest.mark.not_for_overwriting_kinds
 async def test_a_restored_permission_resumes_updates(kind: str) -> None:
     """An edit from the time in between is sent now."""
     async with running_system(environ=GRANTED) as system:

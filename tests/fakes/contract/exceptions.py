@@ -1,8 +1,9 @@
 """Known differences between the simulator and the published OpenAPI files. An unused entry fails the test.
 
-The files are generated and incomplete (aruba-api.md §12). Where clients have seen other responses from the real cloud,
-the
+The files are generated and incomplete (api §12). Where clients have seen other responses from the real cloud, the
 simulator returns those.
+
+A citation that begins with "api" names a section of docs/background/aruba-api.md.
 
 The error schema lacks `errors` and `traceId`. No field is declared as required, and names, tags and sizes have no
 limits. Every operation has a member `APIDOC`, which OpenAPI does not allow. The schemas forbid unknown members, but the
@@ -38,13 +39,10 @@ class KnownDifference:
 UNDECLARED = "undeclared status"
 
 KNOWN_DIFFERENCES = (
-    KnownDifference(".*", 401, UNDECLARED, "any call may return 401; the files list it for a few (aruba-api.md §8,
-    §12)"),
-    KnownDifference(".*", 403, UNDECLARED, "a project of another client; listed for three deletes only (aruba-api.md
-    §12)"),
+    KnownDifference(".*", 401, UNDECLARED, "any call may return 401; the files list it for a few (api §8, §12)"),
+    KnownDifference(".*", 403, UNDECLARED, "a project of another client; listed for three deletes only (api §12)"),
     KnownDifference(
-        "(POST|GET) .*", 404, UNDECLARED, "the parent in the path does not exist; not declared for most calls
-        (aruba-api.md §12)"
+        "(POST|GET) .*", 404, UNDECLARED, "the parent in the path does not exist; not declared for most calls (api §12)"
     ),
     KnownDifference(
         "GET .*/(elasticIps|securityGroups|securityRules|cloudServers|databases|users|grants|kms|keys|kmip)",
@@ -53,42 +51,38 @@ KNOWN_DIFFERENCES = (
         "an unreadable offset, limit or filter; declared for the other lists",
     ),
     KnownDifference(
-        "POST .*/associateDisassociateElasticIPs", 400, UNDECLARED, "the one action without a 400 (aruba-api.md §8.9)"
+        "POST .*/associateDisassociateElasticIPs", 400, UNDECLARED, "the one action without a 400 (api §8.9)"
     ),
-    KnownDifference("GET .*/keyPairs", 200, ": additionalProperties", "the list is declared as one key pair
-    (aruba-api.md §12)"),
-    KnownDifference("PUT .*/keyPairs/.*", 405, "undeclared call", "a key pair has no PUT (aruba-api.md §8.6)"),
+    KnownDifference("GET .*/keyPairs", 200, ": additionalProperties", "the list is declared as one key pair (api §12)"),
+    KnownDifference("PUT .*/keyPairs/.*", 405, "undeclared call", "a key pair has no PUT (api §8.6)"),
     KnownDifference(
-        "PUT .*/cloudServers/.*", 400, "undeclared call", "a PUT that reaches the cloud is refused (aruba-api.md §8.9)"
+        "PUT .*/cloudServers/.*", 400, "undeclared call", "a PUT that reaches the cloud is refused (api §8.9)"
     ),
     KnownDifference("PUT .*/cloudServers/.*", 404, "undeclared call", "as for any server that does not exist"),
     KnownDifference(
-        "PUT .*/elasticIps/.*", 200, "undeclared body", "the response is declared without a body (aruba-api.md §8.7)"
+        "PUT .*/elasticIps/.*", 200, "undeclared body", "the response is declared without a body (api §8.7)"
     ),
     KnownDifference(
         ".*/securityRules.*",
         200,
         r"(values/)?properties/target/kind: enum",
-        "`Ip` comes back as `IP` (aruba-api.md §3.2)",
+        "`Ip` comes back as `IP` (api §3.2)",
     ),
     KnownDifference("POST .*/securityRules", 201, "properties/target/kind: enum", "`Ip` comes back as `IP`"),
-    KnownDifference("PUT .*/securityRules/.*", 200, "properties/port: type", "the PUT's port is an object (aruba-api.md
-    §8.5)"),
-    KnownDifference("DELETE .*/(databases|users)/[^/]*", 409, UNDECLARED, "it still has grants (aruba-api.md §8.14)"),
+    KnownDifference("PUT .*/securityRules/.*", 200, "properties/port: type", "the PUT's port is an object (api §8.5)"),
+    KnownDifference("DELETE .*/(databases|users)/[^/]*", 409, UNDECLARED, "it still has grants (api §8.14)"),
     KnownDifference("PUT .*/kaas/{id}", 200, "undeclared body", "declared without a body, but the SDK reads one"),
-    KnownDifference("PUT .*/kaas/{id}", 500, "undeclared body", "the response to a request without pools (aruba-api.md
-    §14)"),
+    KnownDifference("PUT .*/kaas/{id}", 500, "undeclared body", "the response to a request without pools (api §14)"),
     KnownDifference("PUT .*/registries/{id}", 200, "undeclared body", "declared without a body, but the SDK reads one"),
-    KnownDifference("DELETE .*/kms/.*", 400, UNDECLARED, "it still has keys, or is changing (aruba-api.md §8.20)"),
-    KnownDifference("POST .*/vpcPeeringRoutes", 201, "undeclared body", "a live run received an ID (aruba-api.md
-    §8.16)"),
+    KnownDifference("DELETE .*/kms/.*", 400, UNDECLARED, "it still has keys, or is changing (api §8.20)"),
+    KnownDifference("POST .*/vpcPeeringRoutes", 201, "undeclared body", "a live run received an ID (api §8.16)"),
     KnownDifference(
         "PUT .*/vpcPeeringRoutes/{id}", 200, "undeclared body", "declared without a body, but the SDK reads one"
     ),
     KnownDifference(
-        "GET .*Database/backups/.*", 200, "undeclared call", "Aruba's SDK reads a backup by ID (aruba-api.md §8.19)"
+        "GET .*Database/backups/.*", 200, "undeclared call", "Aruba's SDK reads a backup by ID (api §8.19)"
     ),
-    KnownDifference("GET .*/download", 200, "undeclared body", "the kubeconfig has no schema (aruba-api.md §8.15)"),
+    KnownDifference("GET .*/download", 200, "undeclared body", "the kubeconfig has no schema (api §8.15)"),
 )
 
 
