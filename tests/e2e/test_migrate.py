@@ -150,7 +150,7 @@ async def test_the_migration_from_a_helm_release_and_its_undo_lose_nothing(tmp_p
         check_report(await migrate_to_observe_mode(baseline, "2. Stop the Go operator"))
         manifest = await env.sh("helm get manifest arubacloud-operator --namespace aruba-system")
         assert "replicas: 0" in manifest
-        assert "CustomResourceDefinition" not in have_finalizer
+        assert "CustomResourceDefinition" not in manifest
         await check_observe_mode(baseline)
         await leave_observe_mode(baseline)
         await undo_migration(baseline, "Undo: restart the Go operator")
