@@ -16,9 +16,10 @@ from hooks.fakes.kubernetes.http.access import action_of
 from hooks.fakes.kubernetes.http.paths import parse_path
 from hooks.fakes.lean_client import LeanClient
 from tests.support.component import scenarios_access as scenarios
-from tests.support.component.running import KUBE_FOR_HOOKS, running_components
+from tests.support.component.running import running_components
 from tests.support.component.scenarios_access import AuditedUser, AuditEntry
 from tests.support.component.user import User, blueprint, component, config_map
+from tests.support.faults import KUBE_FOR_HOOKS
 from tests.support.rbac import bare_object, binding, role, rule
 
 REMOTE_URL = "http://far.test"

@@ -7,9 +7,10 @@ from typing import Any
 
 import pytest
 
-from tests.support.component.running import KUBE_FOR_HOOKS, ComponentSystem
+from tests.support.component.running import ComponentSystem
 from tests.support.component.scenarios_outages import with_stale_group
 from tests.support.component.user import User, blueprint, component, config_map, crd_manifest, custom_object
+from tests.support.faults import KUBE_FOR_HOOKS
 
 GROUP = "metrics.example.com"
 API_SERVICE = f"""

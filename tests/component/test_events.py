@@ -12,8 +12,9 @@ from tests.support.component.app import deployment, manifest
 from tests.support.component.faults import refuse
 from tests.support.component.monitoring import EventReceiver, events, metric_values, reasons, scrape
 from tests.support.component.remote import REMOTE, add_cluster, kubeconfig
-from tests.support.component.running import HOOKS, KUBE_FOR_HOOKS, running_components
+from tests.support.component.running import HOOKS, running_components
 from tests.support.component.user import blueprint, component, config_map, secret
+from tests.support.faults import KUBE_FOR_HOOKS
 from tests.support.rbac import binding, role, rule
 
 

@@ -14,9 +14,9 @@ from hooks.component.model.blueprint import BlueprintSpec
 from hooks.component.sources.blueprints import decode_files
 from tests.support.artifacts import ArtifactServer, pack
 from tests.support.component import scenarios_limits as scenarios
-from tests.support.component.running import HOOKS, KUBE_FOR_HOOKS
+from tests.support.component.running import HOOKS
 from tests.support.component.user import component, config_map
-from tests.support.faults import inject, matching, respond_with
+from tests.support.faults import KUBE_FOR_HOOKS, inject, matching, respond_with
 from tests.support.types import Object
 
 

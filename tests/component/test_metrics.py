@@ -11,8 +11,9 @@ from hooks.component.monitoring.collectors import LISTING_TTL
 from tests.support.alerts import check_names, queries
 from tests.support.component.app import deployment
 from tests.support.component.monitoring import metric_values, scrape
-from tests.support.component.running import HOOKS, KUBE_FOR_HOOKS, running_components
+from tests.support.component.running import HOOKS, running_components
 from tests.support.component.user import blueprint, component, config_map
+from tests.support.faults import KUBE_FOR_HOOKS
 from tests.support.pages import TOP
 
 MONITORING = TOP / "helm/component-operator/monitoring"

@@ -7,8 +7,8 @@ from contextlib import asynccontextmanager
 
 import pytest
 
-from tests.support.component.running import KUBE_FOR_HOOKS
 from tests.support.component.scenarios_outages import GROUP, SCENARIOS, with_stale_group
+from tests.support.faults import KUBE_FOR_HOOKS
 
 
 async def _never() -> bool:

@@ -8,10 +8,9 @@ from hooks.component.model.names import DELETE_POLICY, RESOURCE_POLICY
 from tests.support.component.app import job, manifest
 from tests.support.component.plans import plan
 from tests.support.component.rollbacks import claim
-from tests.support.component.running import KUBE_FOR_HOOKS
 from tests.support.component.scenarios_protection import SCENARIOS, change_manifests, deploy, namespace, remove, uid
 from tests.support.component.user import blueprint, component, config_map
-from tests.support.faults import inject, matching, without_permissions
+from tests.support.faults import KUBE_FOR_HOOKS, inject, matching, without_permissions
 
 
 @pytest.mark.parametrize("name", SCENARIOS)

@@ -20,10 +20,10 @@ from hooks.component.model.names import OWNER_ID
 from hooks.component.model.status import Item
 from tests.support.component.app import GATES, deployment, gate, manifest
 from tests.support.component.cluster import KUBE
-from tests.support.component.running import KUBE_FOR_HOOKS, ComponentSystem
+from tests.support.component.running import ComponentSystem
 from tests.support.component.scenarios_watching import depending
 from tests.support.component.user import config_map, crd_manifest
-from tests.support.faults import inject, matching, query, record_requests
+from tests.support.faults import KUBE_FOR_HOOKS, inject, matching, query, record_requests
 from tests.unit.component.engine.manifests import valid_dependents
 
 ALL_COMPONENTS = ("GET", "/apis/core.cs.sap.com/v1alpha1/components")

@@ -29,11 +29,10 @@ from tests.support.component.rollbacks import (
     until_rolled_back,
     version,
 )
-from tests.support.component.running import KUBE_FOR_HOOKS
 from tests.support.component.runs import RunRecorder, hook_job, touch_component
 from tests.support.component.scenarios_secrets import assert_secrets_are_hidden
 from tests.support.component.user import blueprint, component, config_map, crd_manifest, secret
-from tests.support.faults import inject, respond_with_status
+from tests.support.faults import KUBE_FOR_HOOKS, inject, respond_with_status
 from tests.support.rendering import chart
 from tests.support.types import Object
 

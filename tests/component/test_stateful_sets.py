@@ -10,12 +10,11 @@ from tests.support.component.app import GROUP, AppUser, manifest
 from tests.support.component.commands import Commands
 from tests.support.component.plans import plan
 from tests.support.component.rollbacks import WITH_HISTORY, roll_back
-from tests.support.component.running import KUBE_FOR_HOOKS
 from tests.support.component.scenarios_protection import change_manifests, deploy, uid
 from tests.support.component.scenarios_transitions import delete_with, reapply, with_metadata
 from tests.support.component.upgrades import PVC, autoscaler, claim_spec, database, scale, size_of
 from tests.support.component.user import component, crd_manifest
-from tests.support.faults import inject, matching, respond_with_status
+from tests.support.faults import KUBE_FOR_HOOKS, inject, matching, respond_with_status
 from tests.support.rbac import binding, role, rule
 from tests.support.types import MERGE_PATCH_HEADERS, Object
 

@@ -22,12 +22,12 @@ from hooks.component.model.resources import BLUEPRINT_VERSION, LEASES
 from hooks.component.names import ACCOUNT, NAMESPACE, operator_names
 from tests.support.artifacts import ArtifactServer, FakeSourceController
 from tests.support.component.app import deployment
-from tests.support.component.running import KUBE_FOR_HOOKS, ComponentSystem, running_components, with_flux
+from tests.support.component.running import ComponentSystem, running_components, with_flux
 from tests.support.component.runs import hook_job
 from tests.support.component.scenarios_sources import config_map_archive, deploy_from_git, until_applied
 from tests.support.component.scenarios_watching import depending
 from tests.support.component.user import blueprint, component, config_map
-from tests.support.faults import inject, matching
+from tests.support.faults import KUBE_FOR_HOOKS, inject, matching
 from tests.support.rbac import bare_object, binding, username
 from tests.support.rendering import chart
 from tests.support.reports import parse_log

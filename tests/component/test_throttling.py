@@ -17,9 +17,9 @@ from tests.support.component.commands import Commands
 from tests.support.component.faults import refuse
 from tests.support.component.monitoring import events
 from tests.support.component.remote import REMOTE, add_cluster, kubeconfig
-from tests.support.component.running import KUBE_FOR_HOOKS, ComponentSystem, running_components
+from tests.support.component.running import ComponentSystem, running_components
 from tests.support.component.user import component, config_map, secret
-from tests.support.faults import Injection
+from tests.support.faults import KUBE_FOR_HOOKS, Injection
 from tests.support.rendering import config_map_template
 
 

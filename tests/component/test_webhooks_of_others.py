@@ -6,9 +6,8 @@ import asyncio
 import json
 
 from hooks.component.model.names import DIGEST
-from tests.support.component.running import KUBE_FOR_HOOKS
 from tests.support.component.user import config_map
-from tests.support.faults import inject, matching
+from tests.support.faults import KUBE_FOR_HOOKS, inject, matching
 
 
 async def remove_digest(app, scope, receive, send) -> None:

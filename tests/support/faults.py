@@ -21,10 +21,10 @@ from hooks.fakes.lean_client import LeanClient
 from hooks.fakes.loopback import App, Loopback
 from tests.support.system import HOOKS, KUBE, System
 
-DIRECT_KUBE = "behind.kube.test"
+DIRECT_KUBE = "direct.kube.test"
 """The host name at which the test reaches the Kubernetes API without the faults of `FaultyKubernetes`."""
-KUBE_FOR_HOOKS = "kube-of-hooks.test"
-"""A host name for a `FaultyKubernetes` that disturbs only the webhooks, and not Metacontroller."""
+KUBE_FOR_HOOKS = "kube-for-hooks.test"
+"""The host name of the Kubernetes API for the hooks, so that a test can disturb only their requests."""
 Scope = dict[str, Any]
 Fault = Callable[[App, Scope, Any, Any], Awaitable[None]]
 WRITES, READS = frozenset({"POST", "PUT", "PATCH", "DELETE"}), frozenset({"GET"})

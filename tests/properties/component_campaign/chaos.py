@@ -29,7 +29,8 @@ from tests.properties.component_campaign.manifests import path_of
 from tests.properties.component_campaign.sources import OPTIONAL_API
 from tests.properties.driver.replicas import DelayedDelivery, Replicas
 from tests.properties.driver.result import Log
-from tests.support.component.running import KUBE_FOR_HOOKS, ComponentSystem
+from tests.support.component.running import ComponentSystem
+from tests.support.faults import KUBE_FOR_HOOKS
 from tests.support.rbac import WRITE
 from tests.support.types import MERGE_PATCH_HEADERS
 

@@ -11,7 +11,8 @@ from starlette.responses import JSONResponse
 from hooks.common.clock import Random
 from tests.properties.driver.replicas import DelayedDelivery, Replicas
 from tests.properties.driver.result import Log
-from tests.support.component.running import KUBE_FOR_HOOKS, ComponentSystem
+from tests.support.component.running import ComponentSystem
+from tests.support.faults import KUBE_FOR_HOOKS
 
 MAX_WRITE_DELAY = 2.5
 """Seconds. A write takes effect within `SETTLE_TIME` of its sender's death, as the inventory protocol assumes."""

@@ -12,8 +12,9 @@ import yaml
 
 from hooks.component.model.names import DELETE_POLICY, RECONCILE_AT, ROLLBACK
 from tests.support.component.app import AppUser
-from tests.support.component.running import KUBE_FOR_HOOKS, ComponentSystem, running_components
+from tests.support.component.running import ComponentSystem, running_components
 from tests.support.component.user import blueprint, component
+from tests.support.faults import KUBE_FOR_HOOKS
 from tests.support.system import System, running_system
 
 KINDS = ("CloudServer", "SecurityRule", "Backup", "Snapshot", "VolumeRestore", "DBaaSGrant", "DBaaSBackup", "KMSKey")

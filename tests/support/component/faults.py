@@ -4,8 +4,8 @@ from collections.abc import Callable
 
 from starlette.responses import JSONResponse
 
-from tests.support.component.running import KUBE_FOR_HOOKS, ComponentSystem
-from tests.support.faults import Injection, Scope, inject, matching, respond_with
+from tests.support.component.running import ComponentSystem
+from tests.support.faults import KUBE_FOR_HOOKS, Injection, Scope, inject, matching, respond_with
 
 
 def refuse(

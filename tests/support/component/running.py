@@ -27,13 +27,12 @@ from hooks.manifests import OperatorNames, all_controllers
 from hooks.server import assembly
 from tests.support.component.app import AppUser
 from tests.support.component.cluster import KUBE, FakeCluster
+from tests.support.faults import KUBE_FOR_HOOKS
 from tests.support.rendering import InProcessWorker
 from tests.support.types import Object
 from tests.support.waiting import Waiting
 
 HOOKS = "hooks.test"
-KUBE_FOR_HOOKS = "behind.kube.test"
-"""The host name of the Kubernetes API for the hooks, so that a test can disturb only their requests."""
 
 
 def with_flux(names: OperatorNames) -> list[Object]:

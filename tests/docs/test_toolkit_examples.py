@@ -1,0 +1,16 @@
+"""The examples of the toolkit in TESTING.md pass."""
+
+import re
+from pathlib import Path
+
+PAGE = Path(__file__).parents[2] / "TESTING.md"
+
+
+async def test_the_examples_pass():
+    [code] = re.findall(r"```python\n(.*?)```", PAGE.read_text(), re.DOTALL)
+    names = {}
+    exec(code, names)  # noqa: S102 - our own page
+    examples = [function for name, function in names.items() if name.startswith("test_")]
+    assert len(examples) == 2
+    for example in examples:
+        await example()
