@@ -38,7 +38,7 @@ OVERLAYS = {
 }
 
 
-def definition(group: str, version: str, kind: str, scope: str = "Namespaced") -> Object:
+def schemaless_crd(group: str, version: str, kind: str, scope: str = "Namespaced") -> Object:
     """Returns a CRD without a schema, for a kind that the small API lacks."""
     plural = re.sub("y$", "ie", kind.lower()) + "s"
     schema = {"openAPIV3Schema": {"type": "object", "x-kubernetes-preserve-unknown-fields": True}}
@@ -48,7 +48,7 @@ def definition(group: str, version: str, kind: str, scope: str = "Namespaced") -
     return head | {"metadata": {"name": f"{plural}.{group}"}, "spec": spec}
 
 
-async def put(kube: AsyncClient, *items: Object) -> None:
+async def apply_as_tool(kube: AsyncClient, *items: Object) -> None:
     """Applies objects as a GitOps tool does. The small API has no admission policies."""
     for item in (item for item in items if not item["kind"].startswith("ValidatingAdmissionPolicy")):
         api = "/api/v1" if item["apiVersion"] == "v1" else f"/apis/{item['apiVersion']}"
@@ -56,7 +56,7 @@ async def put(kube: AsyncClient, *items: Object) -> None:
         await apply(kube, f"{api}/namespaces/{namespace}/{plural}" if namespace else f"{api}/{plural}", item, "tool")
 
 
-class Source:
+class ManifestSource:
     """Manifests that a tool applies. `apply_again` writes only when the real tool would."""
 
     def __init__(self, kube: AsyncClient, tool: Tool, operator: str) -> None:
@@ -85,11 +85,13 @@ class Source:
             self._forced_at = forced
         if self.is_due or self.tool not in (Tool.HAND, Tool.HELM):
             tool_metadata = {"metadata": TOOL_METADATA[self.tool]}
-            await put(self.kube, *(merge_values(item, tool_metadata) for item in (*self.render(), *self.extra)))
+            await apply_as_tool(
+                self.kube, *(merge_values(item, tool_metadata) for item in (*self.render(), *self.extra))
+            )
         self.is_due = False
 
 
-class Chart(Source):
+class ChartSource(ManifestSource):
     """The chart with its values, as `install --export` renders it."""
 
     values: tuple[str, ...] = ()
@@ -103,7 +105,7 @@ class Chart(Source):
             self.values += tuple(found[1].split(" and "))
 
 
-class Kustomization(Source):
+class KustomizationSource(ManifestSource):
     """The overlays, as docs/operate/install-without-helm.md uses them."""
 
     def __init__(self, kube: AsyncClient, tool: Tool, operator: str) -> None:

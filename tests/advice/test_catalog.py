@@ -13,7 +13,7 @@ import pytest
 
 from tests.advice.catalog import PAGE, TOP, cases, page, remedies
 
-NO_ADVICE = (
+FOLDERS_WITHOUT_ADVICE = (
     "hooks/fakes",
     "hooks/manifests",
     "hooks/aruba/manifests",
@@ -83,7 +83,7 @@ def test_no_advice_is_written_outside_of_the_remedies(package):
 def undeclared_advice(path: Path) -> Iterator[str]:
     """Yields the texts of a module that name a command or tell the reader to change an annotation."""
     file = str(path.relative_to(TOP))
-    if file.startswith(NO_ADVICE) or path.name == "remedies.py":
+    if file.startswith(FOLDERS_WITHOUT_ADVICE) or path.name == "remedies.py":
         return
     tree, names = ast.parse(path.read_text()), vars(import_module(file.removesuffix(".py").replace("/", ".")))
     skipped = {id(inner) for node in ast.walk(tree) for part in _documentation(node) for inner in ast.walk(part)}

@@ -31,7 +31,7 @@ from tests.support.system import System, running_system
 from tests.support.types import Object
 
 FAST_POLLING = {"ARUBA_LISTING_AGE": "10s"}
-OPTIONAL = [
+OPTIONAL_FIELDS = [
     (kind, field.name)
     for kind in kinds.ALL
     for field in kinds.KINDS[kind].fields
@@ -41,7 +41,7 @@ OPTIONAL = [
 ]
 """Every field of every kind that a manifest can omit, and that the operator compares with the cloud."""
 OTHER_REGION = {"metadata": {"location": {"value": "ITMI-Milan"}}}
-IN_CLOUD: dict[Any, Object] = {
+CONSOLE_CHANGES: dict[Any, Object] = {
     "tags": {"metadata": {"tags": ["from-console", "not-in-git"]}},
     "region": OTHER_REGION,
 }
@@ -74,7 +74,7 @@ async def adopt_without_field(system: System, kind: str, field: str) -> str:
     resource_id = ids[kind, kinds.name(kind)]
     if field not in TARGETS:
         await system.admin(
-            "POST", f"resources/{resource_id}", IN_CLOUD.get(field) or kind_data(kind).non_default_values[field]
+            "POST", f"resources/{resource_id}", CONSOLE_CHANGES.get(field) or kind_data(kind).non_default_values[field]
         )
     subject["spec"].pop(field, None)
     before, since = stored_resource(system, resource_id), await last_call_number(system)
@@ -101,7 +101,7 @@ async def test_an_imported_resource_is_adopted_without_a_write(kind: str) -> Non
 @pytest.mark.parametrize("kind", kinds.ALL)
 @pytest.mark.sample(3)
 async def test_adoption_changes_no_field_that_the_manifest_omits(kind: str, subtests: pytest.Subtests) -> None:
-    for field in (field for field_kind, field in OPTIONAL if field_kind == kind):
+    for field in (field for field_kind, field in OPTIONAL_FIELDS if field_kind == kind):
         with subtests.test(field):
             await check_omitted_field(kind, field)
 
@@ -136,11 +136,11 @@ def member_of(kind: str, field: str) -> str:
     return at.path.split(".")[0] if at is not None else "location" if field == "region" else field
 
 
-CREATED = [(kind, "tags") for kind in kinds.TAGGED] + [("Project", "description")]
+REMOVABLE_FIELDS = [(kind, "tags") for kind in kinds.TAGGED] + [("Project", "description")]
 
 
 @pytest.mark.every_kind
-@pytest.mark.parametrize(("kind", "field"), CREATED)
+@pytest.mark.parametrize(("kind", "field"), REMOVABLE_FIELDS)
 async def test_removing_a_field_from_the_manifest_changes_nothing_in_the_cloud(kind: str, field: str) -> None:
     """From then on people may change it in the cloud. An empty value removes what is there."""
     async with running_system(environ=FAST_POLLING) as system:

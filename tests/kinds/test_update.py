@@ -33,12 +33,12 @@ from tests.support.types import Object
 
 FAST_POLLING = {"ARUBA_LISTING_AGE": "10s"}
 BERGAMO = {"value": "ITBG-Bergamo"}
-RENAMED = "named-at-console"
+NAME_FROM_CONSOLE = "named-at-console"
 
 
 def put_body(kind: str, spec: Object, more: Object) -> Object:
     """Returns the complete PUT according to the API's documentation (aruba-api.md §8), without the owner tag."""
-    metadata = {"name": RENAMED, "tags": sorted(spec.get("tags", []))}
+    metadata = {"name": NAME_FROM_CONSOLE, "tags": sorted(spec.get("tags", []))}
     properties = kind_data(kind).put(spec) | more
     body = {"metadata": metadata | ({"location": BERGAMO} if kind_data(kind).put_has_region else {})}
     return body | ({"properties": properties} if properties else {})
@@ -52,12 +52,12 @@ def without_owner_tag(body: Object) -> Object:
     return {**body, "metadata": {**body["metadata"], "tags": rest}}
 
 
-async def changed_at_console(system: System, kind: str, resource_id: str) -> None:
+async def change_in_console(system: System, kind: str, resource_id: str) -> None:
     """Changes the resource long after the operator last read it."""
     if kind_data(kind).put is None:
         return
     await asyncio.sleep(400)
-    change = {"metadata": {"name": RENAMED}, "properties": kind_data(kind).console_properties}
+    change = {"metadata": {"name": NAME_FROM_CONSOLE}, "properties": kind_data(kind).console_properties}
     await system.admin("POST", f"resources/{resource_id}", change)
 
 
@@ -111,7 +111,7 @@ async def check_edit(kind: str, field: str) -> None:
     async with running_system() as system:
         await system.set_quirks(dropsTags={})
         resource_id = await create_for_edits(system, kind, field)
-        await changed_at_console(system, kind, resource_id)
+        await change_in_console(system, kind, resource_id)
         await asyncio.sleep(1)
         before = initial_value(kind, field)
         for value in edit_values(kind, field):
@@ -128,11 +128,11 @@ async def check_edit(kind: str, field: str) -> None:
             before = value
 
 
-ORDERED = [(kind, field) for kind, field in EDITABLE_FIELDS if isinstance(edit_values(kind, field)[0], list)]
+LIST_FIELDS = [(kind, field) for kind, field in EDITABLE_FIELDS if isinstance(edit_values(kind, field)[0], list)]
 
 
 @pytest.mark.every_kind
-@pytest.mark.parametrize(("kind", "field"), ORDERED)
+@pytest.mark.parametrize(("kind", "field"), LIST_FIELDS)
 async def test_another_order_of_a_list_sends_nothing(kind: str, field: str) -> None:
     """The status gets the new generation at once."""
     async with running_system() as system:
@@ -164,7 +164,7 @@ async def test_a_volume_accepts_only_hourly_billing() -> None:
         await edit(system, "BlockStorage", "billingPeriod", "Hour")
         await system.until(lambda: is_up_to_date(system, "BlockStorage"), within=10)
         assert await system.writes(since) == []
-        change = {"metadata": {"name": RENAMED}, "properties": {"billingPeriod": "Month"}}
+        change = {"metadata": {"name": NAME_FROM_CONSOLE}, "properties": {"billingPeriod": "Month"}}
         await system.admin("POST", f"resources/{resource_id}", change)
         await system.until(
             lambda: cloud_value(system, "BlockStorage", resource_id, "billingPeriod") == "Hour", within=30
@@ -186,7 +186,7 @@ async def test_kinds_without_put_never_send_one(kind: str) -> None:
         for field in fields:
             await edit(system, kind, field, edit_values(kind, field)[0])
         await system.admin(
-            "POST", f"resources/{resource_id}", {"metadata": {"tags": ["from-console"], "name": RENAMED}}
+            "POST", f"resources/{resource_id}", {"metadata": {"tags": ["from-console"], "name": NAME_FROM_CONSOLE}}
         )
         await asyncio.sleep(25)
         assert await system.calls(method="PUT") == []

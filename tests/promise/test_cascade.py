@@ -18,8 +18,12 @@ from tests.support.manifests import cloud_object, project, ref, spread_over_name
 from tests.support.stacks import stack_of
 from tests.support.system import System, running_system
 
-DIRECT = {kind for kind, owner in OWNERS.items() if owner == "Project"}
-PARENTS = [("SecurityGroup", ["SecurityRule"]), ("VPC", ["Subnet", "SecurityGroup"]), ("Project", sorted(DIRECT))]
+PROJECT_CHILDREN = {kind for kind, owner in OWNERS.items() if owner == "Project"}
+PARENTS_WITH_CHILDREN = [
+    ("SecurityGroup", ["SecurityRule"]),
+    ("VPC", ["Subnet", "SecurityGroup"]),
+    ("Project", sorted(PROJECT_CHILDREN)),
+]
 
 
 def deletion_time(lifecycle: History, kind: str, name: str) -> datetime:
@@ -38,7 +42,7 @@ def delete_request_time(lifecycle: History, kind: str, name: str = "shop") -> da
 
 @pytest.mark.promise("EN-41")
 def test_deleting_a_parent_deletes_its_direct_children(lifecycle: History) -> None:
-    for parent, kinds in PARENTS:
+    for parent, kinds in PARENTS_WITH_CHILDREN:
         began = deletion_time(lifecycle, parent, "shop")
         for kind, name in children(lifecycle, kinds):
             assert began <= deletion_time(lifecycle, kind, name) < delete_request_time(lifecycle, parent), (
@@ -49,10 +53,14 @@ def test_deleting_a_parent_deletes_its_direct_children(lifecycle: History) -> No
 
 @pytest.mark.promise("EN-42")
 def test_the_parent_waits_for_its_children_to_be_deleted(lifecycle: History) -> None:
-    for parent, kinds in PARENTS:
-        shown = [first_in_phase(lifecycle.of(kind, name), "Deleted").at for kind, name in children(lifecycle, kinds)]
-        assert max(shown) < delete_request_time(lifecycle, parent)
-        after_delay = [f for f in lifecycle.of(parent) if "may still take over" not in f.status.get("message", "")]
+    for parent, kinds in PARENTS_WITH_CHILDREN:
+        deleted_times = [
+            first_in_phase(lifecycle.of(kind, name), "Deleted").at for kind, name in children(lifecycle, kinds)
+        ]
+        assert max(deleted_times) < delete_request_time(lifecycle, parent)
+        after_delay = [
+            each for each in lifecycle.of(parent) if "may still take over" not in each.status.get("message", "")
+        ]
         waiting = first_in_phase(after_delay, "Deleting", "ShallSynchronize")
         assert waiting.status["message"].startswith("Waiting until these are deleted: ")
         named = [kind for kind in kinds if f"{kind} default/" in waiting.status["message"]]
@@ -61,7 +69,7 @@ def test_the_parent_waits_for_its_children_to_be_deleted(lifecycle: History) -> 
 
 @pytest.mark.promise("EN-43")
 def test_the_parent_is_then_deleted_in_the_cloud(lifecycle: History) -> None:
-    for parent, kinds in PARENTS:
+    for parent, kinds in PARENTS_WITH_CHILDREN:
         objects = [lifecycle.of(kind, name)[-1] for kind, name in children(lifecycle, kinds)]
         assert {version.verb for version in objects} == {"DELETED"}
         last = max(version.at for version in objects)

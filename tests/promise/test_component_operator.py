@@ -14,7 +14,7 @@ from tests.support.component.user import blueprint, component, config_map
 CONFIG_MAPS = "/api/v1/namespaces/default/configmaps/"
 
 
-def _written(cluster: ComponentSystem, method: str) -> list[str]:
+def _written_config_maps(cluster: ComponentSystem, method: str) -> list[str]:
     """Returns the ConfigMaps that the operator has written with this method, in order."""
     return [path.removeprefix(CONFIG_MAPS) for each, path in cluster.requests if each == method and CONFIG_MAPS in path]
 
@@ -37,7 +37,7 @@ async def test_the_range_of_wave_numbers() -> None:
         orders = {"last": 32767, "late": 1, "early": -1, "first": -32768}
         await user.deploy(config_map("default"), *(config_map(name, apply_order=n) for name, n in orders.items()))
         await user.until_ready()
-        assert _written(cluster, "PATCH") == ["first", "early", "default", "late", "last"]
+        assert _written_config_maps(cluster, "PATCH") == ["first", "early", "default", "late", "last"]
 
 
 @pytest.mark.promise("CO-33")
@@ -75,8 +75,8 @@ async def test_the_delete_order_does_not_follow_the_apply_order() -> None:
         await user.deploy(*(config_map(name, apply_order=n, delete_order=m) for name, (n, m) in orders.items()))
         await user.until_ready()
         await user.remove()
-        assert _written(cluster, "PATCH") == ["a", "b", "c"]
-        assert _written(cluster, "DELETE") == ["b", "c", "a"]
+        assert _written_config_maps(cluster, "PATCH") == ["a", "b", "c"]
+        assert _written_config_maps(cluster, "DELETE") == ["b", "c", "a"]
 
 
 @pytest.mark.promise("CO-54")
@@ -86,13 +86,13 @@ async def test_errors_are_retried_less_and_less_often() -> None:
         await user.deploy(config_map("hello", apply_order="wrong"))
         await user.until_status("Error/Error")
 
-        async def passes(seconds: float) -> int:
+        async def count_passes(seconds: float) -> int:
             cluster.requests.clear()
             await asyncio.sleep(seconds)
             return cluster.requests.count(("GET", f"{COMPONENTS}/app"))
 
-        assert 5 <= await passes(60) <= 7
-        assert 1 <= await passes(600) <= 6
+        assert 5 <= await count_passes(60) <= 7
+        assert 1 <= await count_passes(600) <= 6
 
 
 @pytest.mark.promise("CO-56")
@@ -115,7 +115,7 @@ async def test_only_changed_manifests_are_applied() -> None:
         cluster.requests.clear()
         await user.set_manifests(config_map("changed", text="2"), config_map("same"))
         await user.until_ready(revision=2)
-        assert _written(cluster, "PATCH") == ["changed"]
+        assert _written_config_maps(cluster, "PATCH") == ["changed"]
 
 
 @pytest.mark.promise("CO-79")

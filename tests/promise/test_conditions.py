@@ -132,7 +132,9 @@ def test_synchronized_means_confirmed_and_stable(lifecycle: History) -> None:
             assert condition(version.object, "Ready")["status"] == "True"
             assert version.status.get("cloudState", "") in ready
             assert version.status["resourceID"] in {row["id"] for row in lifecycle.resources}
-    idle_changes = [f for f in lifecycle.versions if lifecycle.marks["active"] < f.at < lifecycle.marks["delete"]]
+    idle_changes = [
+        each for each in lifecycle.versions if lifecycle.marks["active"] < each.at < lifecycle.marks["delete"]
+    ]
     assert idle_changes == []
     idle_calls = [c for c in lifecycle.calls if lifecycle.marks["active"] < arrival_time(c) < lifecycle.marks["delete"]]
     assert {c["method"] for c in idle_calls} == {"GET"}

@@ -38,7 +38,10 @@ USED_BY_SERVER = {
 
 def last_active_versions(lifecycle: History) -> list[ObjectVersion]:
     """Returns the last version of every object before its Project is deleted."""
-    return [[f for f in versions if f.at <= lifecycle.marks["delete"]][-1] for versions in lifecycle.objects().values()]
+    return [
+        [each for each in versions if each.at <= lifecycle.marks["delete"]][-1]
+        for versions in lifecycle.objects().values()
+    ]
 
 
 def owner(version: ObjectVersion) -> dict[str, str] | None:

@@ -35,7 +35,7 @@ CREATE_WINDOW = timedelta(seconds=60)
 """How long the operator waits before it repeats a POST whose outcome is unknown."""
 
 
-FAILED_NET = "Waiting: VPC default/net-a has failed. See the message of the failed object"
+FAILED_VPC_MESSAGE = "Waiting: VPC default/net-a has failed. See the message of the failed object"
 
 
 @pytest.mark.promise("EN-10")
@@ -52,8 +52,8 @@ def test_the_phase_is_always_in_status(lifecycle: History, stuck: History) -> No
         for versions in history.objects().values():
             reported = [version.phase for version in versions if version.status.get("conditions")]
             assert set(reported) <= PHASES
-            shown = [bool(version.phase) for version in versions]
-            assert shown == sorted(shown), "once there is a phase, it never goes away"
+            has_phase = [bool(version.phase) for version in versions]
+            assert has_phase == sorted(has_phase), "once there is a phase, it never goes away"
             added, seen = versions[0].at, next(version.at for version in versions if version.phase)
             assert seen - added < timedelta(seconds=1)
 
@@ -103,9 +103,12 @@ def test_without_progress_the_object_fails(stuck: History) -> None:
         old = condition(version.object, phase)
         assert (old["status"], old["reason"], old["message"]) == ("False", "Failed", reported)
         assert f"{phase} took longer than 10m0s without progress" in version.status["message"]
-    moved = stuck.of("VPC", "net-b")
-    assert "Failed" not in phase_sequence(moved)
-    assert first_in_phase(moved, "Active").at - first_in_phase(moved, "Creating").at > PHASE_TIMEOUT + POLL_INTERVAL
+    progressing_vpc = stuck.of("VPC", "net-b")
+    assert "Failed" not in phase_sequence(progressing_vpc)
+    assert (
+        first_in_phase(progressing_vpc, "Active").at - first_in_phase(progressing_vpc, "Creating").at
+        > PHASE_TIMEOUT + POLL_INTERVAL
+    )
 
 
 @pytest.mark.promise("EN-14")
@@ -145,7 +148,8 @@ async def test_failed_is_recoverable(stuck: History) -> None:
         # A 500 leaves the outcome of a POST unknown, so the operator waits for one window before the next POST.
         within = POLL_INTERVAL + CREATE_WINDOW if kind == "ElasticIP" else POLL_INTERVAL
         assert (
-            first_in_phase([f for f in versions if f.at > stuck.marks["healed"]], end).at - stuck.marks["healed"]
+            first_in_phase([each for each in versions if each.at > stuck.marks["healed"]], end).at
+            - stuck.marks["healed"]
             < within
         )
     async with running_system() as system:
@@ -168,7 +172,7 @@ async def test_a_corrected_cause_is_retried_without_being_asked() -> None:
         await system.inject_faults({"match": match, "then": {"status": 400, "body": wrong}})
         await system.apply(project(), vpc(tags=["blue"]), _group())
         await until_phase(system, "VPC", "net-a", "Failed")
-        await system.until(lambda: _has_message(system, "SecurityGroup", "sg-a", FAILED_NET))
+        await system.until(lambda: _has_message(system, "SecurityGroup", "sg-a", FAILED_VPC_MESSAGE))
         await asyncio.sleep(120)
         assert_invalid_request_backoff(times_of(await system.calls(method="POST", path="vpcs")), attempts=5)
         await system.admin("DELETE", "faults")

@@ -34,10 +34,10 @@ TABLES = {
     "CO": Table("component-operator.en.txt", "component-operator.md", "English", 230),
 }
 """The tables by the prefix of their row numbers."""
-NAMED = re.compile(r"`(tests/[\w/]+\.py)::(\w+)`")
-MARKED = re.compile(r'@pytest\.mark\.promise\("([A-Z]{2}-\d+)"\)\n(?:async )?def (test_\w+)')
-LATER = re.compile(r"\blater: (?P<subject>[A-Za-z][^;`#]{5,})$")
-COPIED = 5
+NAMED_TEST = re.compile(r"`(tests/[\w/]+\.py)::(\w+)`")
+MARKED_TEST = re.compile(r'@pytest\.mark\.promise\("([A-Z]{2}-\d+)"\)\n(?:async )?def (test_\w+)')
+POSTPONED_PROOF = re.compile(r"\blater: (?P<subject>[A-Za-z][^;`#]{5,})$")
+QUOTATION_LENGTH = 5
 """This many equal words in a row count as a quotation."""
 
 
@@ -88,9 +88,9 @@ def compare(text: str, sources: Iterable[str]) -> tuple[list[str], list[str]]:
 
 
 def word_sequences(text: str) -> set[tuple[str, ...]]:
-    """Returns all runs of COPIED words, without case and punctuation. A name such as `spec.path` is one word."""
+    """Returns all runs of `QUOTATION_LENGTH` words, without case and punctuation. `spec.path` is one word."""
     words = re.findall(r"\w+(?:[./'’-]\w+)*", text.lower())
-    return {tuple(words[at : at + COPIED]) for at in range(len(words) - COPIED + 1)}
+    return {tuple(words[at : at + QUOTATION_LENGTH]) for at in range(len(words) - QUOTATION_LENGTH + 1)}
 
 
 @cache
@@ -116,10 +116,12 @@ def exists(path: str, name: str) -> bool:
 
 def problem(entry: Row) -> str | None:
     """Returns why this row is wrong, or None."""
-    named = NAMED.findall(entry.proof)
+    named = NAMED_TEST.findall(entry.proof)
     if missing := [each for each in named if not exists(*each)]:
         return f"names no test there is: {missing}"
-    return None if named or LATER.search(entry.proof) else "has neither a test nor a 'later:' with its subject"
+    return (
+        None if named or POSTPONED_PROOF.search(entry.proof) else "has neither a test nor a 'later:' with its subject"
+    )
 
 
 @pytest.mark.parametrize("prefix", TABLES)
@@ -149,9 +151,11 @@ def test_every_row_names_an_existing_test_or_what_is_missing(prefix: str) -> Non
 
 
 def test_every_promise_test_is_named_in_the_row_of_its_marker() -> None:
-    named = {(test, entry.number) for prefix in TABLES for entry in rows(prefix) for test in NAMED.findall(entry.proof)}
+    named = {
+        (test, entry.number) for prefix in TABLES for entry in rows(prefix) for test in NAMED_TEST.findall(entry.proof)
+    }
     for path, name in promise_tests():
-        numbers = {test: number for number, test in MARKED.findall((ROOT / path).read_text(encoding="utf-8"))}
+        numbers = {test: number for number, test in MARKED_TEST.findall((ROOT / path).read_text(encoding="utf-8"))}
         assert name in numbers, f"{path}::{name} needs the marker `promise` as its last decorator"
         assert ((path, name), numbers[name]) in named
 

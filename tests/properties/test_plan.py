@@ -29,7 +29,7 @@ from hooks.cli.shared.cluster import ApiClient
 from hooks.common.clock import Random, seeded_random
 from hooks.common.http import AsyncClient
 from hooks.common.times import format_time
-from tests.kinds.data.kaas import JOBS, MAIN
+from tests.kinds.data.kaas import JOBS_POOL, MAIN_POOL
 from tests.support import kinds
 from tests.support.adoption import create_orphaned_resources, kind_and_name, with_resource_id
 from tests.support.console import last_call_number
@@ -185,7 +185,11 @@ async def test_a_plan_follows_short_references_and_hides_user_data() -> None:
 
 @pytest.mark.kinds("DBaaS", "KaaS")
 async def test_a_plan_matches_the_changes_of_a_cluster_and_a_database_server() -> None:
-    items = [*kinds.prerequisites("DBaaS"), kinds.subject("DBaaS"), kinds.subject("KaaS", nodePools=[MAIN, JOBS])]
+    items = [
+        *kinds.prerequisites("DBaaS"),
+        kinds.subject("DBaaS"),
+        kinds.subject("KaaS", nodePools=[MAIN_POOL, JOBS_POOL]),
+    ]
     async with running_system() as system:
         first = await make_plan(system, deepcopy(items))
         assert {end.phase for end in first.final_statuses} == {"Active"}
@@ -196,7 +200,7 @@ async def test_a_plan_matches_the_changes_of_a_cluster_and_a_database_server() -
         cluster = (await system.status("KaaS", "shop"))["resourceID"]
         await system.admin("POST", f"resources/{cluster}/pools", {"name": "theirs"})
         items[-2]["spec"] |= {"sizeGB": 60, "autoscaling": {"enabled": True, "freeGB": 2, "stepGB": 9}}
-        items[-1]["spec"] |= {"nodePools": [MAIN | {"nodes": 3}], "kubernetesVersion": "1.33.2"}
+        items[-1]["spec"] |= {"nodePools": [MAIN_POOL | {"nodes": 3}], "kubernetesVersion": "1.33.2"}
         plan, since = await make_plan(system, deepcopy(items)), await last_call_number(system)
         await _apply(system, items)
         await asyncio.sleep(60)

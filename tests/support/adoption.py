@@ -19,10 +19,10 @@ Key = tuple[str, str]
 """Kind and name."""
 
 
-async def create_orphaned_resources(system: System, *items: Object, tags: bool = False) -> dict[Key, str]:
+async def create_orphaned_resources(system: System, *items: Object, keep_tags: bool = False) -> dict[Key, str]:
     """Creates resources for these objects (by default the full stack), removes the objects, and returns the IDs.
 
-    The operator's tags are removed too, unless `tags` is set.
+    The operator's tags are removed too, unless `keep_tags` is set.
     """
     items = items or tuple(stack_of("full"))
     await system.apply(*items)
@@ -33,7 +33,7 @@ async def create_orphaned_resources(system: System, *items: Object, tags: bool =
     await system.delete("Project", project["metadata"]["name"])
     await system.until(system.all_gone)
     await allow_adoption(system, *(item["kind"] for item in items))
-    if not tags:
+    if not keep_tags:
         for row in await system.resources():
             kept = [tag for tag in row["tags"] if tag not in owner_tags(row)]
             await system.admin("POST", f"resources/{row['id']}", {"metadata": {"tags": kept}})
@@ -86,7 +86,7 @@ async def set_tunnel_key(system: System, kind: str) -> None:
         await asyncio.sleep(60)
 
 
-def _server(rows: list[Object], boot: Object) -> Object:
+def _server_properties(rows: list[Object], boot: Object) -> Object:
     """Returns the properties of a server in the set's network, with its own boot volume."""
 
     def of(kind: str) -> Object:
@@ -96,7 +96,7 @@ def _server(rows: list[Object], boot: Object) -> Object:
     return {"dataCenter": "ITBG-1", "flavorName": "CSO2A4", "bootVolume": {"uri": boot["uri"]}, **network}
 
 
-async def _tunnel(system: System) -> Object:
+async def _tunnel_properties(system: System) -> Object:
     """Returns the properties of a tunnel in the set's VPC, with its own address and range."""
     rows = await system.resources()
     [vpc] = [row for row in rows if row["kind"] == "VPC"]
@@ -127,7 +127,7 @@ async def properties_of(system: System, kind: str) -> Object:
         nodes = own | {"address": f"172.20.{len(rows)}.0/24"}
         return {"vpc": {"uri": uri["VPC"]}, "subnet": {"uri": uri["Subnet"]}, "nodeCidr": nodes, "securityGroup": own}
     if kind == "VPNTunnel":
-        return await _tunnel(system)
+        return await _tunnel_properties(system)
     if kind in ("VPCPeeringRoute", "VPNRoute"):
         spec = {"localCIDR": "192.168.1.0/24", "remoteCIDR": "10.30.1.0/24"} | spec
     if kind == "ScheduledJob":
@@ -161,7 +161,7 @@ async def create_foreign_resource(system: System, kind: str, tags: list[str]) ->
         image = {"bootable": True, "image": "LU24-001", "sizeGb": 20, "billingPeriod": "Hour", "dataCenter": "ITBG-1"}
         disk = {"kind": "BlockStorage", "projectId": project, "name": "other-disk", "properties": image}
         boot = await system.admin("POST", "resources", disk)
-        resource["properties"] = _server(await system.resources(), boot)
+        resource["properties"] = _server_properties(await system.resources(), boot)
     if kind == "ContainerRegistry":
         for member, of in (("publicIp", "ElasticIP"), ("blockStorage", "BlockStorage")):
             own = await system.admin("POST", "resources", {"kind": of, "projectId": project, "name": "other"})

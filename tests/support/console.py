@@ -62,4 +62,4 @@ async def set_in_cloud(system: System, kind: str, field: str, value: Any) -> Non
 
 async def last_call_number(system: System) -> int:
     """Returns the number of the last call to the cloud, as a start for `system.calls(since)`."""
-    return max((stored_resource["n"] for stored_resource in await system.calls()), default=0)
+    return max((row["n"] for row in await system.calls()), default=0)

@@ -14,7 +14,7 @@ from tests.support.manifests import TARGETS, references
 from tests.support.system import System
 from tests.support.types import Object
 
-IGNORED = "tenant"
+IGNORED_FIELD = "tenant"
 """This field selects the credentials. The tests of tenants cover it."""
 
 
@@ -32,7 +32,7 @@ IMMUTABLE_FIELDS = [
     for kind in kinds.ALL
     for field in kinds.KINDS[kind].fields
     if field.name not in kinds.KINDS[kind].mutable
-    and field.name not in (IGNORED, "connectionSecret.name", "resizePolicy")
+    and field.name not in (IGNORED_FIELD, "connectionSecret.name", "resizePolicy")
     and not field.name.startswith("dhcp.")  # they must fit the range, and have tests of their own
     and field.name not in supplied_fields(kind)
     and not (field.supplies or field.confidential or field.seed or field.on_delete)
@@ -62,10 +62,10 @@ def extra_objects(kind: str, field: str, name: str) -> list[Object]:
     """Returns the objects that a reference to `elsewhere`, `second` or `plain` needs, in the order to apply them."""
     if field not in TARGETS:
         return []
-    return _named(TARGETS[field], name)
+    return _subject_copy_with_needs(TARGETS[field], name)
 
 
-def _named(kind: str, name: str) -> list[Object]:
+def _subject_copy_with_needs(kind: str, name: str) -> list[Object]:
     """Returns an object with this name and its needs. `elsewhere` belongs to another tenant."""
     item = deepcopy(kinds.subject(kind))
     item["metadata"]["name"] = name
@@ -74,20 +74,20 @@ def _named(kind: str, name: str) -> list[Object]:
         item["spec"]["tenant"] = "ARU-000002"
         for reference, found in references(item):
             found["name"] = name
-            before += [entry for entry in _named(TARGETS[reference], name) if entry not in before]
+            before += [entry for entry in _subject_copy_with_needs(TARGETS[reference], name) if entry not in before]
     if name == "plain":
         item["spec"] = {key: value for key, value in item["spec"].items() if key not in ("bootable", "image")}
     if kind == "DBaaSDatabase":
         item["spec"]["name"] = name
     if (kind, name) == ("VPNTunnel", "second"):
         item["spec"] |= {"cidr": "10.97.0.0/24", "elasticIPReference": dict(SECOND)}
-        before += _named("ElasticIP", name)
+        before += _subject_copy_with_needs("ElasticIP", name)
     if kind == "Subnet":
         item["spec"]["cidr"] = "192.168.9.0/24"
     if (kind, name) == ("CloudServer", "second"):  # it cannot share its boot volume and its address
         item["spec"]["bootVolumeReference"] = dict(SECOND)
         item["spec"].pop("elasticIPReference", None)
-        before += _named("BlockStorage", name)
+        before += _subject_copy_with_needs("BlockStorage", name)
     return [*before, item]
 
 

@@ -67,21 +67,21 @@ async def make_foreign_project(http: AsyncClient, *, server: bool = True) -> For
     await project.make("Subnet", "Shop-Front", subnet, tags=["shop"], **vpc)
     for name in ("Shop-Web", "Shop-Db"):
         await project.make("SecurityGroup", name, tags=["shop"], **vpc)
-    await _rules(project)
+    await _create_rules(project)
     await project.make("KeyPair", "Ops-Laptop", {"value": KEY})
     await project.make("ElasticIP", "Shop-Ip", {"billingPlan": {"billingPeriod": "Hour"}})
     await project.make("ElasticIP", "Spare-Ip", {"billingPlan": {"billingPeriod": "Month"}})
     await project.make("BlockStorage", "Web1-Boot", DISK | {"bootable": True, "image": "LU24-001"})
     await project.make("BlockStorage", "Web1-Data", {"sizeGb": 50, "billingPeriod": "Hour"})
     if server:
-        await _server(project)
+        await _create_server(project)
         data = project.uri("BlockStorage", "Web1-Data")
         await project.make("Snapshot", "Before-Upgrade", {"volume": data})
         await project.make("Backup", "Year-End", {"sourceVolume": data, "retentionDays": 30})
     return project
 
 
-async def _rules(project: ForeignProject) -> None:
+async def _create_rules(project: ForeignProject) -> None:
     group = {"parentId": project.id("SecurityGroup", "Shop-Web")}
     target = {"kind": "SecurityGroup", "value": project.resources["SecurityGroup", "Shop-Db"]["uri"]}
     rules: dict[str, Object] = {
@@ -95,7 +95,7 @@ async def _rules(project: ForeignProject) -> None:
         await project.make("SecurityRule", name, properties, **group)
 
 
-async def _server(project: ForeignProject) -> None:
+async def _create_server(project: ForeignProject) -> None:
     properties = {
         "dataCenter": "ITBG-2",
         "flavorName": "CSO2A4",

@@ -70,7 +70,7 @@ class History:
     marks: dict[str, datetime] = field(default_factory=dict)
 
     def of(self, kind: str, name: str = "") -> list[ObjectVersion]:
-        return [f for f in self.versions if f.kind == kind and name in ("", f.name)]
+        return [version for version in self.versions if version.kind == kind and name in ("", version.name)]
 
     def objects(self) -> dict[tuple[str, str], list[ObjectVersion]]:
         """Returns the versions by kind and name, in the order in which the objects appeared."""
@@ -81,7 +81,7 @@ class History:
 
     def with_status(self) -> Iterator[ObjectVersion]:
         """Returns the versions that have a status from the operator. A new object has none yet."""
-        return (f for f in self.versions if f.status.get("conditions"))
+        return (version for version in self.versions if version.status.get("conditions"))
 
     def sent(self, method: str, path: str = "") -> list[Object]:
         """Returns the calls to the cloud with this method, and with this text in their path."""
@@ -90,12 +90,12 @@ class History:
 
 def phase_steps(versions: list[ObjectVersion]) -> list[str]:
     """Returns steps such as `Creating/Synchronizing`, without repetitions."""
-    return _without_repetitions([f.step for f in versions if f.phase])
+    return _without_repetitions([version.step for version in versions if version.phase])
 
 
 def phase_sequence(versions: list[ObjectVersion]) -> list[str]:
     """Returns the phases in order, without repetitions."""
-    return _without_repetitions([f.phase for f in versions if f.phase])
+    return _without_repetitions([version.phase for version in versions if version.phase])
 
 
 def _without_repetitions(words: list[str]) -> list[str]:
@@ -104,7 +104,7 @@ def _without_repetitions(words: list[str]) -> list[str]:
 
 def first_in_phase(versions: list[ObjectVersion], phase: str, reason: str = "") -> ObjectVersion:
     """Returns the first version in a phase. Fails if there is none."""
-    found = next((f for f in versions if f.phase == phase and reason in ("", f.reason)), None)
+    found = next((version for version in versions if version.phase == phase and reason in ("", version.reason)), None)
     assert found is not None, f"never {phase}/{reason}: {phase_steps(versions)}"
     return found
 

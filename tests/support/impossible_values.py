@@ -12,7 +12,7 @@ def changed_sample(kind, change):
     return {"apiVersion": "arubacloud.com/v1alpha1", "kind": kind, "metadata": {"name": "sample"}, "spec": spec}
 
 
-def _each(kind, field, wrong, right, change=None):
+def _field_cases(kind, field, wrong, right, change=None):
     """Returns cases for wrong and right values of a field. `change` builds the change of the spec from a value."""
     change = change or (lambda value: {field: value})
     return [(kind, change(item), field) for item in wrong] + [(kind, change(item), "") for item in right]
@@ -22,8 +22,8 @@ def _ref(name):
     return {"name": name, "namespace": "default"}
 
 
-def _dhcp(field, wrong, right):
-    return _each("Subnet", f"dhcp.{field}", wrong, right, lambda value: {"dhcp": {field: value}})
+def _dhcp_cases(field, wrong, right):
+    return _field_cases("Subnet", f"dhcp.{field}", wrong, right, lambda value: {"dhcp": {field: value}})
 
 
 def _range(start, count):
@@ -38,7 +38,7 @@ CASES = [
         for field in kind.references
         if "." not in field.name
     ),
-    *_each(
+    *_field_cases(
         "Subnet",
         "cidr",
         "10.0.300.0/24 10.0.0.0/33 10.0.01.0/24 10.0.0.1/24 10.0.1.0/23 8.8.8.0/24 10.0.0.0/7 172.32.0.0/16".split()
@@ -49,21 +49,21 @@ CASES = [
     ("Subnet", {"cidr": None, "dhcp": {"dns": ["10.0.0.1"]}}, "dhcp"),
     ("Subnet", {"cidr": None, "dhcp": {"enabled": True, "dns": []}}, ""),
     ("Subnet", {"type": "Basic", "dhcp": {"range": _range("1.10", 5)}}, "dhcp"),
-    *_dhcp("range", [_range("0.255", 2), _range("1.200", 57), _range("1.300", 1)], [_range("1.200", 56)]),
-    *_dhcp("dns", [["1.1.1.1", "1.1.1.256"]], [["1.1.1.255"]]),
-    *_dhcp(
+    *_dhcp_cases("range", [_range("0.255", 2), _range("1.200", 57), _range("1.300", 1)], [_range("1.200", 56)]),
+    *_dhcp_cases("dns", [["1.1.1.1", "1.1.1.256"]], [["1.1.1.255"]]),
+    *_dhcp_cases(
         "routes",
         [[{"address": a, "gateway": g}] for a, g in (("1.0.0.0/40", "1.1.1.1"), ("1.0.0.0/8", "1.1.1.999"))],
         [],
     ),
-    *_each(
+    *_field_cases(
         "SecurityRule",
         "port",
         ["70000", 70000, 0, -1, "90-80", "80-65536", "80,443", "http", "80-", "", None, "9" * 30],
         [1, "65535", "80-80", "1-65535", "all", "*"],
     ),
-    *_each("SecurityRule", "port", ["80", 0], [None, "ALL"], lambda port: {"protocol": "ICMP", "port": port}),
-    *_each(
+    *_field_cases("SecurityRule", "port", ["80", 0], [None, "ALL"], lambda port: {"protocol": "ICMP", "port": port}),
+    *_field_cases(
         "SecurityRule",
         "target.value",
         ["10.0.300.0/24", "0.0.0.0/33", "any", "", "10.0.0/8"],
@@ -75,22 +75,22 @@ CASES = [
     ("BlockStorage", {"bootable": False, "image": "LU24-001"}, "bootable"),
     ("BlockStorage", {"bootable": True, "snapshotReference": _ref("a")}, ""),
     ("BlockStorage", {"backupReference": _ref("a"), "snapshotReference": _ref("a")}, "backupReference"),
-    *_each("BlockStorage", "billingPeriod", ["Month"], ["Hour"]),
-    *_each(
+    *_field_cases("BlockStorage", "billingPeriod", ["Month"], ["Hour"]),
+    *_field_cases(
         "CloudServer", "dataVolumeReferences", [[_ref("shop-web1-boot")], [_ref("a")] * 2], [[_ref("a"), _ref("b")]]
     ),
-    *_each("CloudServer", "elasticIPReference", [], [_ref("")]),
-    *_each(
+    *_field_cases("CloudServer", "elasticIPReference", [], [_ref("")]),
+    *_field_cases(
         "DBaaS", "autoscaling", [{}, {"freeGB": 2}, {"enabled": True}], [{"enabled": False}, {"freeGB": 2, "stepGB": 5}]
     ),
-    *_each(
+    *_field_cases(
         "KaaS",
         "nodePools",
         [{}, {"nodes": 0}, {"autoscaling": {"min": 2, "max": 1}}],
         [{"nodes": 1}, {"autoscaling": {"min": 0, "max": 1}}],
         lambda size: {"nodePools": [{"name": "main", "flavorName": "K2A4", "zone": "ITBG-1", **size}]},
     ),
-    *_each("ContainerRegistry", "adminUsername", ["admin", "Admin"], ["admin2"]),
+    *_field_cases("ContainerRegistry", "adminUsername", ["admin", "Admin"], ["admin2"]),
     ("VPCPeering", {"remoteVpcReference": _ref("shop-net")}, "remoteVpcReference"),
     *(
         (kind, {field: wrong, reference: None}, field)
@@ -102,14 +102,16 @@ CASES = [
         )
         for wrong in ("10.0.300.0/24", "10.0.0.1/24", "8.8.8.0/24")
     ),
-    *_each("VPNRoute", "remoteCIDR", ["10.0.0.0/33", "10.0.0.1/24"], ["198.51.100.0/24"]),
-    *_each("VPNTunnel", "peerAddress", ["vpn.example.com", "203.0.113.1/32", "203.0.113.256"], ["198.51.100.7"]),
-    *_each("VPNTunnel", "ike", [{"encryption": "AES-256"}, {"hash": "sha2"}, {"dhGroup": "dh-group14"}], [{}]),
-    *_each("VPNTunnel", "esp", [{"encryption": "aes"}, {"hash": "SHA256"}, {"pfs": "14"}], [{"pfs": "disable"}]),
-    *_each("VPNTunnel", "psk", [{"cloudSite": "a", "onPremSite": "b"}], []),
-    *_each("DBaaSDatabase", "name", ["shop-db", "Shop", "1st"], ["app", "app_db"]),
-    *_each("DBaaSUser", "username", ["shop-db", "Shop"], ["app_1"]),
-    *_each("VPC", "projectReference", [_ref("")], []),
-    *_each("KeyPair", "value", ["~/.ssh/id_rsa.pub", "AAAAC3Nz", "-----BEGIN"], ["ecdsa-sha2-nistp256 AAAAE2Vj\n"]),
+    *_field_cases("VPNRoute", "remoteCIDR", ["10.0.0.0/33", "10.0.0.1/24"], ["198.51.100.0/24"]),
+    *_field_cases("VPNTunnel", "peerAddress", ["vpn.example.com", "203.0.113.1/32", "203.0.113.256"], ["198.51.100.7"]),
+    *_field_cases("VPNTunnel", "ike", [{"encryption": "AES-256"}, {"hash": "sha2"}, {"dhGroup": "dh-group14"}], [{}]),
+    *_field_cases("VPNTunnel", "esp", [{"encryption": "aes"}, {"hash": "SHA256"}, {"pfs": "14"}], [{"pfs": "disable"}]),
+    *_field_cases("VPNTunnel", "psk", [{"cloudSite": "a", "onPremSite": "b"}], []),
+    *_field_cases("DBaaSDatabase", "name", ["shop-db", "Shop", "1st"], ["app", "app_db"]),
+    *_field_cases("DBaaSUser", "username", ["shop-db", "Shop"], ["app_1"]),
+    *_field_cases("VPC", "projectReference", [_ref("")], []),
+    *_field_cases(
+        "KeyPair", "value", ["~/.ssh/id_rsa.pub", "AAAAC3Nz", "-----BEGIN"], ["ecdsa-sha2-nistp256 AAAAE2Vj\n"]
+    ),
 ]
 """The kind, the change of its sample, and the field that the warning must name, which is empty for a valid change."""

@@ -20,7 +20,7 @@ from hooks.fakes.loopback import Loopback
 from hooks.fakes.metacontroller.webhook_client import WebhookClient
 from hooks.kube.transport import KubeTransport
 
-PROSE = frozenset({"message", "cause", "action", "lastError", "failure", "changes"})
+TEXT_FIELDS = frozenset({"message", "cause", "action", "lastError", "failure", "changes"})
 """The fields of a status, at any depth, that have text for people."""
 _OWN_GROUPS = ("arubacloud.com/", "core.cs.sap.com/")
 _WORD = re.compile(r"Xq(\d+)qX~*")
@@ -38,7 +38,7 @@ class _Cipher:
         is_own = str(value.get("apiVersion")).startswith(_OWN_GROUPS)
         return {
             name: self._word(item)
-            if in_status and name in PROSE and item and isinstance(item, str)
+            if in_status and name in TEXT_FIELDS and item and isinstance(item, str)
             else self.hide(item, in_status or (is_own and name == "status"))
             for name, item in value.items()
         }

@@ -12,16 +12,16 @@ from tests.support.system import System, running_system
 from tests.support.types import Object
 
 SERVER = ("CloudServer", "shop")
-OLD, NEW = "CSO1A2", "CSO4A8"
+OLD_FLAVOR, NEW_FLAVOR = "CSO1A2", "CSO4A8"
 ATTACHED = {"Subnet": {"shop"}, "SecurityGroup": {"shop"}, "ElasticIP": {"shop"}, "BlockStorage": {"shop", "shop-data"}}
-DELETE = {"method": "DELETE", "path": "cloudServers"}
-POST = {"method": "POST", "path": "cloudServers$"}
+SERVER_DELETES = {"method": "DELETE", "path": "cloudServers"}
+SERVER_CREATES = {"method": "POST", "path": "cloudServers$"}
 
 
 def stack(**spec: Any) -> list[Object]:
     """Returns the manifests. The server is the last one."""
     items = [item for item in stack_of("full") if item["kind"] != "SecurityRule"]
-    items[-1]["spec"] |= {"flavorName": OLD, **spec}
+    items[-1]["spec"] |= {"flavorName": OLD_FLAVOR, **spec}
     return items
 
 
@@ -41,7 +41,7 @@ async def data_resource_ids(system: System) -> set[str]:
     return {row["id"] for row in await system.resources() if row["kind"] in ("BlockStorage", "ElasticIP")}
 
 
-async def resize(system: System, flavor: str = NEW, **spec: Any) -> None:
+async def resize(system: System, flavor: str = NEW_FLAVOR, **spec: Any) -> None:
     await system.patch(*SERVER, {"spec": {"flavorName": flavor, "resizePolicy": "Replace", **spec}})
 
 

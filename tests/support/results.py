@@ -27,7 +27,7 @@ FILE = Path(__file__).with_name("results.json")
 COLLECTIONS = {kind.collection.name: kind.names.kind for kind in discover()}
 COMPARED_PHASES = ("Creating", "Active", "Updating", "Deleting", "Deleted", "Failed")
 """Phases that do not depend on the pace. Pending, Provisioning and WaitingCondition can be too short to be seen."""
-LEFT_OUT = ("CloudServer", "Updating")
+UNCOMPARED_KIND_AND_PHASE = ("CloudServer", "Updating")
 
 
 async def check_result(system: System, name: str) -> None:
@@ -46,7 +46,7 @@ async def result(system: System, name: str) -> Object:
         await SCENARIOS[name](system)
     rows, writes = await system.resources(everything=True), await system.writes()
     return {
-        "writes": dict(sorted(Counter(word for call in writes if (word := _write(call))).items())),
+        "writes": dict(sorted(Counter(word for call in writes if (word := _write_name(call))).items())),
         "refused": sum(1 for call in writes if (call["status"] or 599) >= 400),
         "resources": sorted(f"{row['kind']} {row['name']}" for row in rows),
         "left": sorted(f"{row['kind']} {row['name']}" for row in rows if not row["deletedAt"]),
@@ -54,7 +54,7 @@ async def result(system: System, name: str) -> Object:
     }
 
 
-def _write(call: Object) -> str:
+def _write_name(call: Object) -> str:
     """Returns a name such as `POST VPC`. Actions have their own name and count only if they add something."""
     *_, before, last = call["path"].split("/")
     if last in COLLECTIONS:
@@ -72,7 +72,7 @@ def _phase_sequences(events: list[Event]) -> dict[str, list[str]]:
         sequence = phases.setdefault(event.key, [])
         if (
             event.phase in COMPARED_PHASES
-            and (event.item["kind"], event.phase) != LEFT_OUT
+            and (event.item["kind"], event.phase) != UNCOMPARED_KIND_AND_PHASE
             and sequence[-1:] != [event.phase]
         ):
             sequence.append(event.phase)
@@ -82,7 +82,7 @@ def _phase_sequences(events: list[Event]) -> dict[str, list[str]]:
     return keys_by_sequence
 
 
-async def _all() -> dict[str, Object]:
+async def _run_all_scenarios() -> dict[str, Object]:
     found = {}
     for name in SCENARIOS:
         async with running_system() as system:
@@ -93,7 +93,7 @@ async def _all() -> dict[str, Object]:
 def main() -> None:
     """Runs all scenarios and exits with 1 if a result differs from results.json. `--write` updates the file."""
     with asyncio.Runner(loop_factory=virtual_loop) as runner:
-        found = runner.run(_all())
+        found = runner.run(_run_all_scenarios())
     if "--write" in sys.argv[1:]:
         entries = (
             f' "{name}": {{\n' + ",\n".join(f'  "{k}": {json.dumps(v)}' for k, v in summary.items()) + "\n }"

@@ -20,7 +20,7 @@ async def second_cluster(first: System, **environ: str) -> AsyncIterator[System]
         yield other
 
 
-async def restore_database(source: System, target: System, saved: list[Object] | None = None) -> None:
+async def restore_etcd_snapshot(source: System, target: System, saved: list[Object] | None = None) -> None:
     """Copies all objects with UID and status, as a restored etcd snapshot has them."""
     for item in saved or await source.objects():
         target.kubernetes._store.put(f"{PLURALS[item['kind']]}.{GROUP}", item)

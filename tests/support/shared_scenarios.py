@@ -75,7 +75,7 @@ def acceptance_test(name: str) -> list[Object]:
     return samples(sample_sets("e2e")[name], "aruba-test", namespace)
 
 
-async def one_by_one(system: System, items: list[Object]) -> None:
+async def apply_one_by_one(system: System, items: list[Object]) -> None:
     """Applies the objects one after the other, and deletes them one after the other in reverse order."""
     for item in items:
         await system.apply(item)
@@ -86,7 +86,7 @@ async def one_by_one(system: System, items: list[Object]) -> None:
     await until_all_deleted(system)
 
 
-async def together(system: System, items: list[Object]) -> None:
+async def apply_together(system: System, items: list[Object]) -> None:
     """Applies all objects at once and deletes them in reverse order without waiting."""
     await system.apply(*items)
     for item in items:
@@ -164,8 +164,8 @@ async def edit_specs(system: System) -> None:
 
 
 SCENARIOS: dict[str, Scenario] = {
-    **{name: (lambda system, name=name: one_by_one(system, acceptance_test(name))) for name in ONE_BY_ONE},
-    **{name: (lambda system, name=name: together(system, acceptance_test(name))) for name in TOGETHER},
+    **{name: (lambda system, name=name: apply_one_by_one(system, acceptance_test(name))) for name in ONE_BY_ONE},
+    **{name: (lambda system, name=name: apply_together(system, acceptance_test(name))) for name in TOGETHER},
     "full stack": full_stack,
     "three namespaces": three_namespaces,
     "project alone": delete_only_the_project,

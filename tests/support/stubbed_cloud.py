@@ -26,14 +26,14 @@ class DroppedConnectionError(Exception):
 
 
 class StubbedCloud:
-    """`answers` maps an object, by cloud name or ID, to the response for its writes.
+    """`responses` maps an object, by cloud name or ID, to the response for its writes.
 
     A response has the form of an admin fault's `then`; `bytes` sets a raw body. `request_times` records the times of
     these writes. `reads` is the response to every GET, if set. All other requests reach the simulated cloud.
     """
 
     def __init__(self, system: System) -> None:
-        self.answers: dict[str, Object] = {}
+        self.responses: dict[str, Object] = {}
         self.reads: Object | None = None
         self.request_times: dict[str, list[float]] = defaultdict(list)
         self._cloud = system.net.hosts[CLOUD]
@@ -46,14 +46,14 @@ class StubbedCloud:
             return {"type": "http.request", "body": body, "more_body": False}
 
         then = self._replaced(scope, body) if scope["method"] in WRITES else self.reads
-        case = self._cloud if then is None else build_response(then)
-        await case(scope, again, send)
+        app = self._cloud if then is None else build_response(then)
+        await app(scope, again, send)
 
     def _replaced(self, scope: Any, body: bytes) -> Object | None:
-        found = {*scope["path"].split("/"), name_in_body(body)} & self.answers.keys()
+        found = {*scope["path"].split("/"), name_in_body(body)} & self.responses.keys()
         for name in found:
             self.request_times[name].append(asyncio.get_running_loop().time())
-            return self.answers[name]
+            return self.responses[name]
         return None
 
 
@@ -63,8 +63,8 @@ def name_in_body(body: bytes) -> str:
         request = json.loads(body)
     except ValueError:
         return ""
-    name_in_body = isinstance(request, dict) and {"metadata", "name"} & request.keys()
-    return str(tag_in_name.metadata(request).get("name")) if name_in_body else ""
+    has_name = isinstance(request, dict) and {"metadata", "name"} & request.keys()
+    return str(tag_in_name.metadata(request).get("name")) if has_name else ""
 
 
 def build_response(then: Object) -> Response:
@@ -78,23 +78,23 @@ def build_response(then: Object) -> Response:
 
 
 class ObjectPerResponse:
-    """Creates one object of a kind for each response to test. `case` is the name of a response in `answers`."""
+    """Creates one object of a kind for each response to test. `case` is the name of a response in `responses`."""
 
-    def __init__(self, system: System, kind: str, answers: dict[str, Object]) -> None:
-        self.system, self.kind, self.answers = system, kind, answers
-        self.front = StubbedCloud(system)
-        self.names = {case: f"case-{number:02}" for number, case in enumerate(answers)}
+    def __init__(self, system: System, kind: str, responses: dict[str, Object]) -> None:
+        self.system, self.kind, self.responses = system, kind, responses
+        self.cloud_stub = StubbedCloud(system)
+        self.names = {case: f"case-{number:02}" for number, case in enumerate(responses)}
 
-    async def shown(self, case: str) -> Object:
+    async def live_object(self, case: str) -> Object:
         name = self.names[case]
         found = [x for x in await self.system.objects() if (x["kind"], x["metadata"]["name"]) == (self.kind, name)]
         return found[0] if found else {}
 
     async def id(self, case: str) -> str:
-        return str((await self.shown(case)).get("status", {}).get("resourceID", ""))
+        return str((await self.live_object(case)).get("status", {}).get("resourceID", ""))
 
     async def ready(self, case: str) -> Object:
-        return condition(await self.shown(case), "Ready")
+        return condition(await self.live_object(case), "Ready")
 
     async def apply(self) -> None:
         await self.system.apply(*registry_prerequisites(self.kind, len(self.names)))
@@ -108,7 +108,7 @@ class ObjectPerResponse:
     async def start_responding(self, by_id: bool) -> None:
         """Starts to send each object its response."""
         for case, name in self.names.items():
-            self.front.answers[await self.id(case) if by_id else name] = self.answers[case]
+            self.cloud_stub.responses[await self.id(case) if by_id else name] = self.responses[case]
 
     async def edit(self, case: str, text: str = "first") -> None:
         """Changes the spec in a way that the cloud would accept. For a server that is an action."""
@@ -122,7 +122,7 @@ class ObjectPerResponse:
 
     async def attempt_times(self, case: str) -> list[float]:
         """Returns the times of all requests that got this response."""
-        return self.front.request_times.get(self.names[case]) or self.front.request_times[await self.id(case)]
+        return self.cloud_stub.request_times.get(self.names[case]) or self.cloud_stub.request_times[await self.id(case)]
 
 
 def numbered_subject(kind: str, number: int) -> Object:

@@ -293,18 +293,18 @@ class System(Waiting):
     async def resources(self, kind: str = "", everything: bool = False) -> list[Object]:
         """Returns the resources of the simulated cloud. `everything` includes the deleted ones."""
         rows = (await self.cloud.get(f"{ADMIN_PATH}/state{'?all=1' if everything else ''}")).json()["resources"]
-        rows = [tag_in_name.split(row) if row["kind"] in tag_in_name.KINDS else row for row in rows]
+        rows = [tag_in_name.split_off_tag(row) if row["kind"] in tag_in_name.KINDS else row for row in rows]
         return [row for row in rows if not kind or row["kind"] == kind]
 
     async def admin(self, method: str, path: str, body: Any = None) -> Any:
         """Calls the admin API of the simulated cloud, which changes resources without the rules of the public API."""
         if path == "resources" and body["kind"] in tag_in_name.KINDS:
-            body = tag_in_name.joined(body)
+            body = tag_in_name.with_tag_in_name(body)
         if path.startswith("resources/") and {"name", "tags"} & set((body or {}).get("metadata", ())):
             for row in await self.resources():
                 if path == f"resources/{row['id']}" and row["kind"] in tag_in_name.KINDS:
                     named = {"name": row["name"], "tags": row["tags"]} | body["metadata"]
-                    body = body | {"metadata": tag_in_name.joined(named)}
+                    body = body | {"metadata": tag_in_name.with_tag_in_name(named)}
         response = await self.cloud.request(method, f"{ADMIN_PATH}/{path}", json=body)
         assert response.status_code < 300, response.text
         return response.json() if response.content else None

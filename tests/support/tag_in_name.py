@@ -13,7 +13,7 @@ KINDS = ("KMIP", "KMSKey")
 _TAG = re.compile(r"k8s-[a-z2-7]{16}")
 
 
-def split(named: Object) -> Object:
+def split_off_tag(named: Object) -> Object:
     """Returns a row or a request body with the tag taken out of its name."""
     name, tag = named["name"][:-21], named["name"][-20:]
     return named | ({"name": name, "tags": [tag]} if _TAG.fullmatch(tag) else {"tags": []})
@@ -21,10 +21,10 @@ def split(named: Object) -> Object:
 
 def metadata(body: Object) -> Object:
     """Returns name and tags of a create, whatever its shape."""
-    return body.get("metadata") or split(body)
+    return body.get("metadata") or split_off_tag(body)
 
 
-def joined(named: Object) -> Object:
+def with_tag_in_name(named: Object) -> Object:
     """Returns a row or a request body with the owner tag appended to its name. Other tags are dropped."""
     tags = [tag for tag in named.get("tags") or () if _TAG.fullmatch(tag)]
     return named | {"name": "-".join([named["name"], *tags[:1]]), "tags": None}

@@ -13,16 +13,19 @@ from tests.support.system import GROUP, PLURALS, System, running_system
 from tests.support.types import Object
 from tests.support.vault import FakeVault, vault_options
 
-OWN, OTHER = "ARU-000001", "t-200"
+OWN_TENANT, OTHER_TENANT = "ARU-000001", "t-200"
 """The tenant of the subjects in `kinds`, and another one."""
-CLIENTS = {OWN: "one", OTHER: "two"}
-TENANTS, GRANTED = "arubacloud.com/tenants", "arubacloud.com/allow-references-from"
+CLIENTS = {OWN_TENANT: "one", OTHER_TENANT: "two"}
+TENANTS_ANNOTATION, REFERENCE_GRANT_ANNOTATION = "arubacloud.com/tenants", "arubacloud.com/allow-references-from"
 
 
 @asynccontextmanager
 async def two_tenants(**environ: str) -> AsyncIterator[System]:
-    """Starts a system in Vault mode. Client `one` belongs to OWN, `two` to OTHER; neither sees the other's projects."""
-    vault = FakeVault(**{OWN: ("one", "s1"), OTHER: ("two", "s2")})
+    """Starts a system in Vault mode. Client `one` belongs to `OWN_TENANT`, and `two` to `OTHER_TENANT`.
+
+    Neither client sees the projects of the other.
+    """
+    vault = FakeVault(**{OWN_TENANT: ("one", "s1"), OTHER_TENANT: ("two", "s2")})
     async with running_system(**vault_options(vault, **environ)) as system:
         await system.admin("POST", "tokens", {"clients": {"one": "s1", "two": "s2"}})
         yield system

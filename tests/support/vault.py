@@ -32,7 +32,7 @@ class FakeVault:
         self.denied: set[str] = set()
         self.down = ""
         self.refuses = ""
-        self.asked: list[str] = []
+        self.all_calls: list[str] = []
         """All calls: `login`, `renew`, `valid`, or the tenant whose secret was read."""
         self.ended: set[str] = set()
         """Tokens that are no longer valid."""
@@ -42,7 +42,7 @@ class FakeVault:
         self._call("login")
         if self.refuses:
             raise LoginRefusedError(self.refuses)
-        return VaultLease(f"token-{self.asked.count('login')}", self.lease, True)
+        return VaultLease(f"token-{self.all_calls.count('login')}", self.lease, True)
 
     def renew(self, config: VaultConfig, lease: VaultLease) -> VaultLease | None:
         self._call("renew")
@@ -63,10 +63,10 @@ class FakeVault:
     @property
     def reads(self) -> list[str]:
         """The tenants whose secrets were read, in order."""
-        return [item for item in self.asked if item not in ("login", "renew", "valid")]
+        return [item for item in self.all_calls if item not in ("login", "renew", "valid")]
 
     def _call(self, what: str) -> None:
-        self.asked.append(what)
+        self.all_calls.append(what)
         if self.down:
             raise VaultDownError(self.down)
 

@@ -36,7 +36,7 @@ from tests.support.shop import PROTECTED, renamed
 
 FAST_POLLING = creating.FAST_POLLING["environ"]
 BY_NAMESPACE = {"ARUBA_ADOPTION_SCOPE": "namespace"}
-RESTORES, DATABASES, BACKUPS = ("VolumeRestore",), ("DBaaSGrant",), ("Backup",)
+RESTORE_KINDS, DATABASE_KINDS, BACKUP_KINDS = ("VolumeRestore",), ("DBaaSGrant",), ("Backup",)
 
 UNLISTED_FLAVOR = "CSO4A9"
 
@@ -81,7 +81,7 @@ async def new_object_has_the_volume(problem: CloudProblem) -> bool:
 
 
 async def is_resized(problem: CloudProblem) -> bool:
-    return await is_ready(problem) and (await problem.live())["status"]["flavorName"] != resizing.OLD
+    return await is_ready(problem) and (await problem.live())["status"]["flavorName"] != resizing.OLD_FLAVOR
 
 
 async def is_deleted_with_its_object(problem: CloudProblem) -> bool:
@@ -306,7 +306,7 @@ async def invalid_name(system):
     return "VPC", "net.a"
 
 
-def server_with(flavor: str = resizing.NEW, **annotations: str):
+def server_with(flavor: str = resizing.NEW_FLAVOR, **annotations: str):
     async def produce(system):
         await shop.apply_and_wait(system, *resizing.stack())
         await system.annotate(*resizing.SERVER, **annotations)
@@ -452,14 +452,14 @@ async def adopted_user(system):
     return "DBaaSGrant"
 
 
-def deletes(remedy: Remedy, title: str, produce, *lost_kinds: str, **options) -> CloudCase:
+def deleting_case(remedy: Remedy, title: str, produce, *lost_kinds: str, **options) -> CloudCase:
     """Returns a case whose advice deletes the resources of these kinds. The first is that of the object."""
     return CloudCase(remedy, title, produce, is_deleted(lost_kinds[0]), loses=lost_kinds, **options)
 
 
-VOLUME = ("BlockStorage",)
-NETWORK = ("VPC", "Subnet")
-SERVER = ("DBaaS", "DBaaSDatabase", "DBaaSUser", "DBaaSGrant")
+VOLUME_KINDS = ("BlockStorage",)
+NETWORK_KINDS = ("VPC", "Subnet")
+DATABASE_SERVER_KINDS = ("DBaaS", "DBaaSDatabase", "DBaaSUser", "DBaaSGrant")
 KEEP, DELETE = remedies.KEEP_RESOURCE, remedies.DELETE_ON_PURPOSE
 ROWS = [
     CloudCase(KEEP, "protected", adopting.deleted(**PROTECTED), is_gone),
@@ -470,9 +470,9 @@ ROWS = [
     CloudCase(KEEP, "unreachable", deleting.api_unreachable, is_gone),
     CloudCase(KEEP, "snapshots", deleting.has_snapshots, is_gone),
     CloudCase(KEEP, "waits for its owner", deleting.is_deleted_with_its_owner, is_gone),
-    CloudCase(KEEP, "waits for its source", deleting.is_deleted_with_its_source, is_gone, kinds=BACKUPS),
+    CloudCase(KEEP, "waits for its source", deleting.is_deleted_with_its_source, is_gone, kinds=BACKUP_KINDS),
     CloudCase(KEEP, "ambiguous", ambiguous_deletion, is_gone),
-    CloudCase(KEEP, "database without object", database_without_object, is_gone, kinds=DATABASES),
+    CloudCase(KEEP, "database without object", database_without_object, is_gone, kinds=DATABASE_KINDS),
     CloudCase(
         remedies.KEEP_WHEN_DELETED,
         "tag of another",
@@ -480,25 +480,39 @@ ROWS = [
         will_keep_resource,
         environ=FAST_POLLING,
     ),
-    deletes(DELETE, "protected owner", adopting.owner_is_protected, "Subnet"),
-    deletes(DELETE, "waits for its owner", deleting.is_deleted_with_its_owner, "Subnet"),
-    deletes(DELETE, "waits for its source", deleting.is_deleted_with_its_source, "Backup", kinds=BACKUPS),
-    deletes(DELETE, "database", database_of_protected_server, "DBaaSDatabase", "DBaaSGrant", kinds=DATABASES),
-    deletes(remedies.DELETE_PROTECTED, "child", adopting.child_annotated(**PROTECTED), *NETWORK),
-    deletes(remedies.DELETE_PROTECTED, "object", adopting.deleted(**PROTECTED), "VPC"),
-    deletes(remedies.DELETE_PROTECTED, "Namespace", protected_by_namespace, "BlockStorage"),
-    deletes(remedies.DELETE_KEPT, "orphaned child", adopting.child_annotated(delete_policy="orphan"), *NETWORK),
-    deletes(remedies.DELETE_KEPT, "adopted child", adopting.child_was_adopted, *NETWORK),
-    deletes(remedies.DELETE_KEPT, "database without object", database_without_object, *SERVER, kinds=DATABASES),
-    deletes(remedies.DELETE_AMBIGUOUS, "lost tags", ambiguous_deletion, "VPC"),
-    deletes(remedies.RESUME_DELETION, "suspended child", adopting.child_annotated(suspend="true"), *NETWORK),
-    deletes(remedies.RESUME_DELETION, "observed child", adopting.child_annotated(mode="observe"), *NETWORK),
-    deletes(remedies.RESUME_DELETION, "Namespace", suspended_by_namespace, "BlockStorage"),
-    deletes(remedies.DELETE_FROM_HERE, "deleted", deleted_elsewhere, "VPC"),
-    CloudCase(remedies.UNDELETE, "source of a copy", copy_of_deleted_volume, volume_is_back, kinds=BACKUPS),
-    CloudCase(remedies.UNDELETE_APPLIED, "source of a copy", copy_of_deleted_volume, volume_is_back, kinds=BACKUPS),
+    deleting_case(DELETE, "protected owner", adopting.owner_is_protected, "Subnet"),
+    deleting_case(DELETE, "waits for its owner", deleting.is_deleted_with_its_owner, "Subnet"),
+    deleting_case(DELETE, "waits for its source", deleting.is_deleted_with_its_source, "Backup", kinds=BACKUP_KINDS),
+    deleting_case(
+        DELETE, "database", database_of_protected_server, "DBaaSDatabase", "DBaaSGrant", kinds=DATABASE_KINDS
+    ),
+    deleting_case(remedies.DELETE_PROTECTED, "child", adopting.child_annotated(**PROTECTED), *NETWORK_KINDS),
+    deleting_case(remedies.DELETE_PROTECTED, "object", adopting.deleted(**PROTECTED), "VPC"),
+    deleting_case(remedies.DELETE_PROTECTED, "Namespace", protected_by_namespace, "BlockStorage"),
+    deleting_case(
+        remedies.DELETE_KEPT, "orphaned child", adopting.child_annotated(delete_policy="orphan"), *NETWORK_KINDS
+    ),
+    deleting_case(remedies.DELETE_KEPT, "adopted child", adopting.child_was_adopted, *NETWORK_KINDS),
+    deleting_case(
+        remedies.DELETE_KEPT,
+        "database without object",
+        database_without_object,
+        *DATABASE_SERVER_KINDS,
+        kinds=DATABASE_KINDS,
+    ),
+    deleting_case(remedies.DELETE_AMBIGUOUS, "lost tags", ambiguous_deletion, "VPC"),
+    deleting_case(
+        remedies.RESUME_DELETION, "suspended child", adopting.child_annotated(suspend="true"), *NETWORK_KINDS
+    ),
+    deleting_case(remedies.RESUME_DELETION, "observed child", adopting.child_annotated(mode="observe"), *NETWORK_KINDS),
+    deleting_case(remedies.RESUME_DELETION, "Namespace", suspended_by_namespace, "BlockStorage"),
+    deleting_case(remedies.DELETE_FROM_HERE, "deleted", deleted_elsewhere, "VPC"),
+    CloudCase(remedies.UNDELETE, "source of a copy", copy_of_deleted_volume, volume_is_back, kinds=BACKUP_KINDS),
+    CloudCase(
+        remedies.UNDELETE_APPLIED, "source of a copy", copy_of_deleted_volume, volume_is_back, kinds=BACKUP_KINDS
+    ),
     CloudCase(remedies.DELETE_OBJECT, "moved", adopting.renamed_from("shop", "shop"), is_gone),
-    CloudCase(remedies.DELETE_OBJECT, "restore", creating.no_consent, is_gone, kinds=RESTORES),
+    CloudCase(remedies.DELETE_OBJECT, "restore", creating.no_consent, is_gone, kinds=RESTORE_KINDS),
     CloudCase(remedies.REMOVE_MANIFEST, "moved", adopting.renamed_from("shop", "shop"), is_gone, remove_manifest),
     CloudCase(remedies.ADOPT, "same name", creating.name_exists, has_resources("VPC", 1)),
     CloudCase(
@@ -548,7 +562,7 @@ ROWS = [
         remedies.NAME_OLD_OBJECT, "same range", renamed_subnet, has_resources("Subnet", 1), annotates(moved_from="shop")
     ),
     CloudCase(remedies.ALLOW_MOVE, "other Namespace", move_to_other_namespace, has_resources("BlockStorage", 1)),
-    CloudCase(remedies.REPEAT_MOVE, "late", late_move, has_volume_when_applied_again, loses=VOLUME),
+    CloudCase(remedies.REPEAT_MOVE, "late", late_move, has_volume_when_applied_again, loses=VOLUME_KINDS),
     CloudCase(remedies.TAKE_BACK, "successor is gone", successor_is_gone, has_resources("BlockStorage", 1)),
     CloudCase(
         remedies.MANAGE_HERE,
@@ -571,7 +585,7 @@ ROWS = [
     CloudCase(remedies.ALLOW_FLAVOR, "new flavor", server_with(UNLISTED_FLAVOR), is_resized),
     CloudCase(remedies.RENAME_SERVER, "same name", server_name_is_taken, is_resized),
     CloudCase(remedies.FORGET_REPLACED, "forged", replaced_without_proof, has_resources("SecurityRule", 2)),
-    CloudCase(remedies.ALLOW_RESTORE, "volume", creating.no_consent, is_ready, kinds=RESTORES),
+    CloudCase(remedies.ALLOW_RESTORE, "volume", creating.no_consent, is_ready, kinds=RESTORE_KINDS),
     CloudCase(
         remedies.DOWNLOAD_BACKUP,
         "lost server",
@@ -612,9 +626,9 @@ ROWS = [
         grant_references,
         environ={"ARUBA_REFERENCE_POLICY": "granted"},
     ),
-    CloudCase(remedies.BIND_SECRETS_ROLE, "password", secrets_are_forbidden, is_ready, kinds=DATABASES),
-    CloudCase(remedies.RETYPE_SECRET, "password", secret_of_other_type, is_ready, kinds=DATABASES),
-    CloudCase(remedies.CONFIRM_SECRET, "adopted user", adopted_user, can_log_in, kinds=DATABASES),
+    CloudCase(remedies.BIND_SECRETS_ROLE, "password", secrets_are_forbidden, is_ready, kinds=DATABASE_KINDS),
+    CloudCase(remedies.RETYPE_SECRET, "password", secret_of_other_type, is_ready, kinds=DATABASE_KINDS),
+    CloudCase(remedies.CONFIRM_SECRET, "adopted user", adopted_user, can_log_in, kinds=DATABASE_KINDS),
 ]
 CASES = as_cases(ROWS)
 

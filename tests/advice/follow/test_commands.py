@@ -55,7 +55,7 @@ from tests.support.types import MERGE_PATCH_HEADERS
 from tests.unit.cli.test_plan_report import plan
 
 PVC, FINALIZER = "PersistentVolumeClaim", "example.com/backup"
-STATUS = "/apis/apps/v1/namespaces/default/statefulsets/web/status"
+STATEFUL_SET_STATUS_PATH = "/apis/apps/v1/namespaces/default/statefulsets/web/status"
 
 
 def as_advice(items: list[dict]) -> tuple[Advice, ...]:
@@ -122,7 +122,7 @@ async def suspended_by_command(problem: Problem) -> None:
     await problem.set_manifests(NEW)
 
 
-async def edited(problem: Problem) -> None:
+async def edited_config_map(problem: Problem) -> None:
     await problem.install(OLD)
     person = User(problem.user.client, problem.user.clock, manager="kubectl-edit")
     await person.patch("ConfigMap", "a", {"data": {"text": "edited"}})
@@ -192,12 +192,14 @@ async def outdated_pod(problem: Problem) -> None:
     spec = yaml.safe_load(deployment("web"))["spec"]
     await problem.deploy(VOLUME, manifest("StatefulSet", "web", "apps/v1", spec, ready_after="never"))
     await problem.user.until_state("Processing", "app", "StatefulSet default/web is not ready")
-    await problem.user.client.patch(STATUS, json={"status": {"updateRevision": "new"}}, headers=MERGE_PATCH_HEADERS)
+    await problem.user.client.patch(
+        STATEFUL_SET_STATUS_PATH, json={"status": {"updateRevision": "new"}}, headers=MERGE_PATCH_HEADERS
+    )
     owner = await problem.user.live("StatefulSet", "web")
     await add_pod(problem.user, owner, pod_states.BAD_IMAGE, {"controller-revision-hash": "old"})
 
 
-def lacks(kind: str, name: str):
+def is_absent(kind: str, name: str):
     async def solved(problem: Problem) -> bool:
         return await problem.user.get(kind, name) is None
 
@@ -283,8 +285,8 @@ async def removal_with_one_namespace(problem: Problem) -> None:
 ROWS = [
     Row(shared.RESUME, suspended_by_command, solved=has_text("new")),
     Row(shared.RESUME_APPLIED, suspended_in_manifest, lambda problem: problem.edit({"spec": {"suspend": None}})),
-    Row(shared.KEEP_EDIT, edited, solved=has_text("edited"), run=keep_edit),
-    Row(shared.RECONCILE, edited, solved=has_text("old")),
+    Row(shared.KEEP_EDIT, edited_config_map, solved=has_text("edited"), run=keep_edit),
+    Row(shared.RECONCILE, edited_config_map, solved=has_text("old")),
     Row(shared.CHECK_OPERATOR, stopped_operator, run=check_operator),
     Row(shared.LIST_OBJECTS, unknown_name, run=list_objects),
     Row(READ_LOG, failed_hook, run=read_log),
@@ -299,16 +301,16 @@ ROWS = [
         why.DESCRIBE, unready_workload, run=prints_then_repairs("Replicas:", lambda problem: problem.set_manifests(OLD))
     ),
     Row(why.RESUME_ROLLOUT, paused_deployment, solved=is_not_paused),
-    Row(why.REPLACE_POD, outdated_pod, solved=lacks("Pod", "pod-0")),
+    Row(why.REPLACE_POD, outdated_pod, solved=is_absent("Pod", "pod-0")),
     Row(why.DROP_FINALIZER, finalizer_of("ConfigMap", "a"), solved=Problem.is_gone),
     Row(why.DROP_FINALIZER, finalizer_of("Component", "app"), solved=Problem.is_gone),
-    Row(why.RELEASE_VOLUME, volume_of_finished_job, solved=lacks("Pod", "pod-0")),
+    Row(why.RELEASE_VOLUME, volume_of_finished_job, solved=is_absent("Pod", "pod-0")),
     Row(component_operator.ORPHAN, removal_with_data, solved=Problem.is_gone),
-    Row(remove.REMOVE_WITH_DATA, removal_with_data, solved=lacks(PVC, "files")),
+    Row(remove.REMOVE_WITH_DATA, removal_with_data, solved=is_absent(PVC, "files")),
     Row(component_operator.DELETE_OBJECT, removal_of_applied, forget_manifest, Problem.is_gone),
     Row(remove.REMOVE_AT_SOURCE, removal_of_applied, take_out_of_source, Problem.is_gone),
     Row(remove.REMOVE_AT_SOURCE, removal_of_applied_with_data, Problem.delete, Problem.is_gone),
-    Row(remove.DELETE_SOURCE, removal_with_one_namespace, solved=lacks("Blueprint", "app")),
+    Row(remove.DELETE_SOURCE, removal_with_one_namespace, solved=is_absent("Blueprint", "app")),
 ]
 WITHOUT_SAFE_WAY = (why.RELEASE_VOLUME, component_operator.DELETE_OBJECT, remove.REMOVE_AT_SOURCE)
 

@@ -24,19 +24,32 @@ from hooks.fakes.loopback import Loopback
 from tests.advice.harness import Case, follow, parameters
 from tests.advice.scripted import ScriptedProblem
 from tests.advice.shell import run_line
-from tests.advice.sources import OVERLAYS, Chart, Kustomization, Source, definition, kustomize, put
+from tests.advice.sources import (
+    OVERLAYS,
+    ChartSource,
+    KustomizationSource,
+    ManifestSource,
+    apply_as_tool,
+    kustomize,
+    schemaless_crd,
+)
 from tests.support.time import LoopClock
 from tests.unit.cli.installed import InstalledCluster
 
-HAND = (Tool.HAND,)
+BY_HAND = (Tool.HAND,)
 GITOPS = (Tool.FLUX, Tool.ARGO_CD, Tool.COMPONENT)
 COMPONENTS = "components.core.cs.sap.com"
-Damage = str | Callable[[Source], Awaitable[None]]
+Damage = str | Callable[[ManifestSource], Awaitable[None]]
 
 
 @asynccontextmanager
-async def damaged(
-    kind: type[Source], operator: str, damage: Damage, symptom: str, tool: Tool, values: tuple[str, ...] = ()
+async def damaged_installation(
+    source_class: type[ManifestSource],
+    operator: str,
+    damage: Damage,
+    symptom: str,
+    tool: Tool,
+    values: tuple[str, ...] = (),
 ) -> AsyncIterator[ScriptedProblem]:
     """Installs an operator and damages it. The problem is each finding that has the words of `symptom`."""
     api = KubernetesApi(LoopClock(), seeded_random(0))
@@ -44,7 +57,7 @@ async def damaged(
         AsyncClient(transport=Loopback({"kube.test": api.app}), base_url="http://kube.test") as kube,
         AsyncClient(transport=InstalledCluster()) as webhook_client,
     ):
-        source = kind(kube, tool, operator)
+        source = source_class(kube, tool, operator)
         source.values = values
         await _prepare(source)
         await source.apply_again()
@@ -77,15 +90,19 @@ async def damaged(
     await api.aclose()
 
 
-async def _prepare(source: Source) -> None:
+async def _prepare(source: ManifestSource) -> None:
     """Applies what the guides do before the operator itself."""
     names = ("flux", CHARTS[source.operator].namespace)
-    await put(source.kube, *({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}} for name in names))
-    await put(source.kube, *metacontroller_crds(ARUBA), definition("helm.toolkit.fluxcd.io", "v2", "HelmRelease"))
+    await apply_as_tool(
+        source.kube, *({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}} for name in names)
+    )
+    await apply_as_tool(
+        source.kube, *metacontroller_crds(ARUBA), schemaless_crd("helm.toolkit.fluxcd.io", "v2", "HelmRelease")
+    )
     release = {"apiVersion": "helm.toolkit.fluxcd.io/v2", "kind": "HelmRelease"}
-    await put(source.kube, release | {"metadata": {"name": "ops", "namespace": "flux"}})
-    if isinstance(source, Kustomization):
-        await put(source.kube, *kustomize(f"resources: [{OVERLAYS[source.operator][0]}]"))
+    await apply_as_tool(source.kube, release | {"metadata": {"name": "ops", "namespace": "flux"}})
+    if isinstance(source, KustomizationSource):
+        await apply_as_tool(source.kube, *kustomize(f"resources: [{OVERLAYS[source.operator][0]}]"))
 
 
 def _edit(advice: Advice, item: dict) -> dict | None:
@@ -100,15 +117,15 @@ def _edit(advice: Advice, item: dict) -> dict | None:
 def adding(text: str) -> Damage:
     """Returns a function that damages the installation by adding manifests to the tool's source."""
 
-    async def add(source: Source) -> None:
+    async def add(source: ManifestSource) -> None:
         source.extra, source.is_due = list(yaml.safe_load_all(text)), True
         await source.apply_again()
 
     return add
 
 
-async def disabled_group(source: Source) -> None:
-    await put(source.kube, *kustomize("resources: [crds/keys]"))
+async def disabled_group(source: ManifestSource) -> None:
+    await apply_as_tool(source.kube, *kustomize("resources: [crds/keys]"))
     kms = {"apiVersion": "arubacloud.com/v1alpha1", "kind": "KMS", "metadata": {"name": "a"}}
     response = await source.kube.post(
         "/apis/arubacloud.com/v1alpha1/namespaces/default/kmses",
@@ -117,14 +134,16 @@ async def disabled_group(source: Source) -> None:
     assert response.is_success, response.text
 
 
-def row(remedy: Remedy, title: str, *problem: object, tools: tuple[Tool, ...] = HAND, **options: object) -> Case:
-    return Case(remedy, title, partial(damaged, *problem, **options), tools)
+def damage_case(
+    remedy: Remedy, title: str, *problem: object, tools: tuple[Tool, ...] = BY_HAND, **options: object
+) -> Case:
+    return Case(remedy, title, partial(damaged_installation, *problem, **options), tools)
 
 
 NO_CONTROLLER = (f"kubectl delete compositecontroller {COMPONENTS}", "CompositeController .* is missing")
 NO_CRDS = ("kubectl delete crd vpcs.arubacloud.com subnets.arubacloud.com", "^CRD .* is missing")
-GROUP = (disabled_group, "the group keys (is disabled|has)|includes keys")
-SLOW = "requests per second to the"
+DISABLED_GROUP = (disabled_group, "the group keys (is disabled|has)|includes keys")
+LOW_RATE_SYMPTOM = "requests per second to the"
 DUPLICATE = adding("""{apiVersion: metacontroller.k8s.io/v1alpha1, kind: CompositeController, metadata: {name: mine},
   spec: {parentResource: {apiVersion: core.cs.sap.com/v1alpha1, resource: components}}}""")
 SEPARATE_METACONTROLLER = adding("""{apiVersion: v1, kind: Namespace, metadata: {name: engine}}
@@ -137,47 +156,54 @@ NO_METACONTROLLER_CRD = (
     "Metacontroller's CRD|CompositeController .* is missing",
 )
 OBSERVE = "kubectl -n component-system set env deployment/component-operator-hooks COMPONENT_MODE=observe"
-MAIN = [
-    row(remedies.CHANGE_VALUES, "mode", Chart, "component", "", "mode is observe", tools=(*HAND, Tool.HELM, *GITOPS),
-        values=("options.mode=observe",)),
-    row(remedies.EDIT_MANIFESTS, "mode", Kustomization, "component", OBSERVE, "mode is observe", tools=HAND),
-    row(remedies.APPLY_AGAIN, "exported", Chart, "component", *NO_CONTROLLER, tools=(Tool.HAND, Tool.ARGO_CD)),
-    row(remedies.FORCE_HELM_RELEASE, "controller", Chart, "component", *NO_CONTROLLER, tools=(Tool.HELM,)),
-    row(remedies.APPLY_CRDS, "missing", Kustomization, "component", "kubectl delete crd blueprints.core.cs.sap.com",
-        "^CRD .* is missing"),
-    row(remedies.APPLY_METACONTROLLER_CRDS, "missing", Chart, "component", *NO_METACONTROLLER_CRD),
-    row(doctor_remedies.DELETE_DUPLICATE, "second", Chart, "component", DUPLICATE, "also serves",
+# Each row: remedy, title, source, operator, damage (a command line or a function), and a pattern for the finding.
+MAIN_CASES = [
+    damage_case(remedies.CHANGE_VALUES, "mode", ChartSource, "component", "", "mode is observe",
+        tools=(*BY_HAND, Tool.HELM, *GITOPS), values=("options.mode=observe",)),
+    damage_case(remedies.EDIT_MANIFESTS, "mode", KustomizationSource, "component", OBSERVE, "mode is observe",
+        tools=BY_HAND),
+    damage_case(remedies.APPLY_AGAIN, "exported", ChartSource, "component", *NO_CONTROLLER,
+        tools=(Tool.HAND, Tool.ARGO_CD)),
+    damage_case(remedies.FORCE_HELM_RELEASE, "controller", ChartSource, "component", *NO_CONTROLLER,
+        tools=(Tool.HELM,)),
+    damage_case(remedies.APPLY_CRDS, "missing", KustomizationSource, "component",
+        "kubectl delete crd blueprints.core.cs.sap.com", "^CRD .* is missing"),
+    damage_case(remedies.APPLY_METACONTROLLER_CRDS, "missing", ChartSource, "component", *NO_METACONTROLLER_CRD),
+    damage_case(doctor_remedies.DELETE_DUPLICATE, "second", ChartSource, "component", DUPLICATE, "also serves",
         tools=(Tool.FLUX,)),
 ]  # fmt: skip
-OTHERS = [
-    row(remedies.CHANGE_VALUES, "group", Chart, "aruba", *GROUP, tools=(Tool.HAND, Tool.FLUX)),
-    row(remedies.CHANGE_VALUES, "references", Chart, "aruba", "", "reference-policy is any"),
-    row(remedies.CHANGE_VALUES, "flags", Chart, "component", "", SLOW, values=("metacontroller.requestLimit=5",)),
-    row(remedies.CHANGE_VALUES, "memory", Chart, "component", "", "may not start",
+OTHER_CASES = [
+    damage_case(remedies.CHANGE_VALUES, "group", ChartSource, "aruba", *DISABLED_GROUP, tools=(Tool.HAND, Tool.FLUX)),
+    damage_case(remedies.CHANGE_VALUES, "references", ChartSource, "aruba", "", "reference-policy is any"),
+    damage_case(remedies.CHANGE_VALUES, "flags", ChartSource, "component", "", LOW_RATE_SYMPTOM,
+        values=("metacontroller.requestLimit=5",)),
+    damage_case(remedies.CHANGE_VALUES, "memory", ChartSource, "component", "", "may not start",
         values=("metacontroller.memoryLimit=32Mi",)),
-    row(remedies.CHANGE_VALUES, "version", Chart, "component", "", "too old",
+    damage_case(remedies.CHANGE_VALUES, "version", ChartSource, "component", "", "too old",
         values=("metacontroller.image.tag=v4.11.0",)),
-    row(remedies.EDIT_MANIFESTS, "mode", Kustomization, "component", OBSERVE, "mode is observe", tools=GITOPS),
-    row(remedies.EDIT_MANIFESTS, "group", Kustomization, "aruba", *GROUP),
-    row(remedies.EDIT_MANIFESTS, "references", Kustomization, "aruba", "", "reference-policy is any"),
-    row(remedies.EDIT_MANIFESTS, "flags", Kustomization, "component", SEPARATE_METACONTROLLER, SLOW,
-        tools=(Tool.HAND, Tool.HELM)),
-    row(remedies.APPLY_AGAIN, "exported", Chart, "component", *NO_CONTROLLER, tools=(Tool.FLUX, Tool.COMPONENT)),
-    row(remedies.APPLY_AGAIN, "overlay", Kustomization, "component", *NO_CONTROLLER),
-    row(remedies.APPLY_AGAIN, "settings", Chart, "aruba", "kubectl -n ops delete cm aruba-cloud-operator-hooks",
-        "^ConfigMap .* is missing|api-gateway is not set"),
-    row(remedies.APPLY_AGAIN, "crds", Chart, "aruba", *NO_CRDS, tools=(Tool.FLUX,)),
-    row(doctor_remedies.DELETE_DUPLICATE, "second", Chart, "component", DUPLICATE, "also serves"),
+    damage_case(remedies.EDIT_MANIFESTS, "mode", KustomizationSource, "component", OBSERVE, "mode is observe",
+        tools=GITOPS),
+    damage_case(remedies.EDIT_MANIFESTS, "group", KustomizationSource, "aruba", *DISABLED_GROUP),
+    damage_case(remedies.EDIT_MANIFESTS, "references", KustomizationSource, "aruba", "", "reference-policy is any"),
+    damage_case(remedies.EDIT_MANIFESTS, "flags", KustomizationSource, "component", SEPARATE_METACONTROLLER,
+        LOW_RATE_SYMPTOM, tools=(Tool.HAND, Tool.HELM)),
+    damage_case(remedies.APPLY_AGAIN, "exported", ChartSource, "component", *NO_CONTROLLER,
+        tools=(Tool.FLUX, Tool.COMPONENT)),
+    damage_case(remedies.APPLY_AGAIN, "overlay", KustomizationSource, "component", *NO_CONTROLLER),
+    damage_case(remedies.APPLY_AGAIN, "settings", ChartSource, "aruba",
+        "kubectl -n ops delete cm aruba-cloud-operator-hooks", "^ConfigMap .* is missing|api-gateway is not set"),
+    damage_case(remedies.APPLY_AGAIN, "crds", ChartSource, "aruba", *NO_CRDS, tools=(Tool.FLUX,)),
+    damage_case(doctor_remedies.DELETE_DUPLICATE, "second", ChartSource, "component", DUPLICATE, "also serves"),
 ]  # fmt: skip
-CASES = [*MAIN, *OTHERS]
+CASES = [*MAIN_CASES, *OTHER_CASES]
 
 
-@pytest.mark.parametrize(("case", "tool"), parameters(MAIN))
+@pytest.mark.parametrize(("case", "tool"), parameters(MAIN_CASES))
 async def test_following_the_advice_ends_the_problem(case: Case, tool: Tool) -> None:
     await follow(case, tool)
 
 
-@pytest.mark.parametrize(("case", "tool"), parameters(OTHERS))
+@pytest.mark.parametrize(("case", "tool"), parameters(OTHER_CASES))
 @pytest.mark.sample(2)
 async def test_following_the_other_advice_ends_the_problem(case: Case, tool: Tool) -> None:
     await follow(case, tool)

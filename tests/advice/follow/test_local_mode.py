@@ -54,7 +54,7 @@ class HomeFolder:
 
 
 @asynccontextmanager
-async def diagnosed(remedy: Remedy, damage: str, _tool: Tool) -> AsyncIterator[ScriptedProblem]:
+async def problem_found_by_doctor(remedy: Remedy, damage: str, _tool: Tool) -> AsyncIterator[ScriptedProblem]:
     """Without a `damage`, local mode does not run yet."""
     with TemporaryDirectory() as home:
         home_folder, printed = HomeFolder(home), []
@@ -80,7 +80,7 @@ async def diagnosed(remedy: Remedy, damage: str, _tool: Tool) -> AsyncIterator[S
 
 
 @asynccontextmanager
-async def orphaning(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
+async def delete_with_cascade_orphan(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
     with TemporaryDirectory() as home:
         home_folder = HomeFolder(home)
 
@@ -106,14 +106,14 @@ async def orphaning(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
 
 
 CASES = [
-    Case(START_LOCAL, "no kubeconfig", partial(diagnosed, START_LOCAL, "")),
+    Case(START_LOCAL, "no kubeconfig", partial(problem_found_by_doctor, START_LOCAL, "")),
     Case(
         RESTART_LOCAL,
         "no CRD",
-        partial(diagnosed, RESTART_LOCAL, "kubectl delete crd vpcs.arubacloud.com"),
+        partial(problem_found_by_doctor, RESTART_LOCAL, "kubectl delete crd vpcs.arubacloud.com"),
         has_no_safe_way=True,
     ),
-    Case(ORPHAN_BY_POLICY, "project", orphaning),
+    Case(ORPHAN_BY_POLICY, "project", delete_with_cascade_orphan),
 ]
 
 

@@ -32,7 +32,7 @@ from hooks.manifests import composite_controllers
 from tests.advice.harness import Case, follow, parameters
 from tests.advice.scripted import ScriptedProblem, read_printed
 from tests.advice.shell import run_line
-from tests.advice.sources import Source, put
+from tests.advice.sources import ManifestSource, apply_as_tool
 from tests.behaviour.commands.test_probe import ProbedCloud
 from tests.support.component.runs import hook_job, running_with_recorder
 from tests.support.component.user import config_map
@@ -51,9 +51,9 @@ async def output_of(command: Awaitable[object]) -> str:
 @asynccontextmanager
 async def managed_object(tool: Tool) -> AsyncIterator[ScriptedProblem]:
     async with system_without_operator() as system:
-        source = Source(system.kube, tool, "aruba")
+        source = ManifestSource(system.kube, tool, "aruba")
         source.extra = composite_controllers(operator_names(discover(())))
-        await put(system.kube, *metacontroller_crds(ARUBA))
+        await apply_as_tool(system.kube, *metacontroller_crds(ARUBA))
         await source.apply_again()
         await system.apply(vpc_with_traces())
         usage_of("release").add_arguments(parser := ArgumentParser())

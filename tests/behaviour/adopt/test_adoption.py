@@ -96,7 +96,7 @@ async def test_a_resource_with_the_owner_tag_of_a_deleted_object_is_adopted_only
 ) -> None:
     """Only the policy `always` adopts it. Otherwise the message names the annotations to set."""
     async with running_system() as system:
-        ids = await adopt_prerequisites(system, kind, tags=True)
+        ids = await adopt_prerequisites(system, kind, keep_tags=True)
         since = await last_call_number(system)
         await system.apply(with_annotations(kinds.subject(kind), adoption_policy=policy))
         resource = ids[kind, kinds.name(kind)]
@@ -195,8 +195,8 @@ async def test_two_objects_of_one_name_that_are_created_at_the_same_time_keep_th
             assert len(ids) == 1
             return
         assert len(set(ids)) == 2
-        for first, duplicate, namespace in zip(status, reversed(ids), ("team-b", "default"), strict=True):
-            assert f"{duplicate} ({kind} {namespace}/{kinds.name(kind)}) with the same name" in first["message"]
+        for own_status, duplicate, namespace in zip(status, reversed(ids), ("team-b", "default"), strict=True):
+            assert f"{duplicate} ({kind} {namespace}/{kinds.name(kind)}) with the same name" in own_status["message"]
         await delete_subject(system, kind, "team-b")
         await asyncio.sleep(60)
         item = await live_subject(system, kind)

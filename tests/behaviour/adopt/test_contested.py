@@ -49,7 +49,7 @@ MOMENTS = (0.0, 0.1, 1.2)
 """Seconds after an object was applied: before it has recorded its create, just before the POST, and later."""
 
 
-async def forget_metadata(system: System, kind: str) -> None:
+async def erase_metadata(system: System, kind: str) -> None:
     """Removes annotations and labels, as `kubectl replace` does, but keeps the finalizers."""
 
     async def try_write() -> bool:
@@ -61,7 +61,7 @@ async def forget_metadata(system: System, kind: str) -> None:
     await system.until(try_write, within=1, every=0.001)
 
 
-async def forget_status(system: System, kind: str) -> None:
+async def erase_status(system: System, kind: str) -> None:
     async def try_write() -> bool:
         live = await live_subject(system, kind)
         return (await system.kube.put(f"{subject_url(system, kind)}/status", json={**live, "status": {}})).is_success
@@ -73,18 +73,18 @@ async def kubectl_replace(system: System, kind: str) -> None:
     assert await system.replace(kinds.subject(kind)) == 200
 
 
-async def forget_both(system: System, kind: str) -> None:
+async def erase_metadata_and_status(system: System, kind: str) -> None:
     """Removes metadata and status while the webhooks are down, so that they never see one without the other."""
     kill_operator(system)
-    await forget_metadata(system, kind)
-    await forget_status(system, kind)
+    await erase_metadata(system, kind)
+    await erase_status(system, kind)
     restart_operator(system)
 
 
 LOSSES: dict[str, Callable[[System, str], Awaitable[None]]] = {
-    "metadata": forget_metadata,
-    "status": forget_status,
-    "both": forget_both,
+    "metadata": erase_metadata,
+    "status": erase_status,
+    "both": erase_metadata_and_status,
     "replace": kubectl_replace,
 }
 
@@ -136,12 +136,12 @@ async def test_an_adopted_object_without_metadata_and_status_asks_for_the_id_aga
     async with running_system() as system:
         resource = await adopt_subject(system, kind)
         since = await last_call_number(system)
-        await forget_both(system, kind)
+        await erase_metadata_and_status(system, kind)
         await system.until(lambda: has_ready_reason(system, kind, "AlreadyExists"))
         assert f"arubacloud.com/resource-id={resource}" in await subject_message(system, kind)
         await annotate_subject(system, kind, resource_id=resource)
         await system.until(system.all_active)
-        await forget_both(system, kind)
+        await erase_metadata_and_status(system, kind)
         await asyncio.sleep(3)
         await delete_subject(system, kind)
         assert await system.writes(since) == []

@@ -1,7 +1,6 @@
 """The operator does not take resources that somebody copied or retagged in the console (create-protocol.md §3).
 
-The owner tag can be copied and computed, so it does not make a resource the object's. `protocol` stands for
-docs/background/create-protocol.md.
+The owner tag can be copied and computed, so it does not make a resource the object's.
 """
 
 from __future__ import annotations

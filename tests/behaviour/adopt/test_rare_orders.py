@@ -7,7 +7,7 @@ import asyncio
 import pytest
 
 from tests.behaviour.adopt.test_adoption import adopt_prerequisites
-from tests.behaviour.adopt.test_contested import delete_crd, forget_status
+from tests.behaviour.adopt.test_contested import delete_crd, erase_status
 from tests.behaviour.go_operator.test_takeover import ACTIVE, WITHOUT_ID, left_by_go, start_webhooks
 from tests.support import kinds
 from tests.support.adoption import (
@@ -160,7 +160,7 @@ async def test_the_owner_keeps_its_resource_when_its_status_is_lost() -> None:
         await system.annotate("VPC", kinds.name("VPC"), "team-b", suspend=None, resource_id=resource)
         await asyncio.sleep(40)
         assert (await subject_status(system, "VPC"))["resourceID"] == resource
-        await forget_status(system, "VPC")
+        await erase_status(system, "VPC")
         await asyncio.sleep(90)
         assert (await subject_status(system, "VPC")).get("resourceID") == resource
 
@@ -184,7 +184,7 @@ async def test_a_resource_of_the_go_operator_is_found_without_status_and_name() 
         start_webhooks(system)
         await asyncio.sleep(30)
         await system.admin("POST", f"resources/{resource}", {"metadata": {"name": "renamed"}})
-        await forget_status(system, "VPC")
+        await erase_status(system, "VPC")
         await asyncio.sleep(200)
         assert await system.writes(since) == []
 

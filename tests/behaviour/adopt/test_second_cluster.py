@@ -1,6 +1,6 @@
 """Only one cluster manages a resource after a restore or a copy of its objects (create-protocol.md §10).
 
-Every test has two clusters that use one cloud account. `protocol` stands for docs/background/create-protocol.md.
+Every test has two clusters that use one cloud account.
 """
 
 from __future__ import annotations
@@ -14,7 +14,7 @@ from tests.support.adoption import adopt_subject
 from tests.support.checks import condition
 from tests.support.console import last_call_number
 from tests.support.kinds import delete_subject, subject_message
-from tests.support.second_cluster import GROUP, apply_backup, restore_database, second_cluster
+from tests.support.second_cluster import GROUP, apply_backup, restore_etcd_snapshot, second_cluster
 from tests.support.stacks import stack_of
 from tests.support.system import System, running_system
 
@@ -40,7 +40,7 @@ async def test_a_restored_etcd_in_a_second_cluster_changes_nothing_until_it_is_h
         await first.apply_until_active(*stack_of("network-and-volume"))
         since = await last_call_number(first)
         async with second_cluster(first, **environ) as second:
-            await restore_database(first, second)
+            await restore_etcd_snapshot(first, second)
             await second.until(lambda: all_have_reason(second, "ManagedElsewhere"), within=100)
             await second.delete("Project", "shop")
             await second.until(lambda: all_have_reason(second, "ManagedElsewhere"), within=100)
@@ -58,7 +58,7 @@ async def test_copied_objects_stay_managed_elsewhere_after_kubectl_replace() -> 
         await first.apply_until_active(*kinds.prerequisites("Subnet"), kinds.subject("Subnet"))
         since = await last_call_number(first)
         async with second_cluster(first) as second:
-            await restore_database(first, second)
+            await restore_etcd_snapshot(first, second)
             for item in (*kinds.prerequisites("Subnet"), kinds.subject("Subnet")):
                 assert await second.replace(item) == 200
             await second.until(lambda: all_have_reason(second, "ManagedElsewhere"), within=100)
@@ -77,7 +77,7 @@ async def test_a_new_object_creates_nothing_in_a_parent_that_another_installatio
         await first.apply_until_active(*kinds.prerequisites(kind))
         since = await last_call_number(first)
         async with second_cluster(first) as second:
-            await restore_database(first, second)
+            await restore_etcd_snapshot(first, second)
             await second.apply(kinds.subject(kind))
             await asyncio.sleep(60)
             assert await first.writes(since) == []
@@ -92,7 +92,7 @@ async def test_a_cluster_that_is_restored_under_its_name_continues_at_once() -> 
     async with running_system(environ={"ARUBA_CLUSTER_NAME": "prod"}) as first:
         await first.apply_until_active(*stack_of("group"))
         async with second_cluster(first, ARUBA_CLUSTER_NAME="prod") as second:
-            await restore_database(first, second)
+            await restore_etcd_snapshot(first, second)
             await second.until(second.all_active, within=100)
             await second.delete("Project", "shop")
             await second.until(second.all_gone, within=200)

@@ -95,9 +95,11 @@ async def test_a_registry_that_cannot_be_deleted_is_named(tmp_path, capsys):
 async def test_a_cleanup_after_a_kill_at_each_of_its_creates_leaves_nothing(tmp_path, trial):
     first = ProbedCloud(tmp_path)
     await first.probe("--trial", trial)
-    new = "Peering|vpn|/jobs|/restores|/kms|/registries|Database/backups"
+    trial_paths = "Peering|vpn|/jobs|/restores|/kms|/registries|Database/backups"
     creates = [
-        n for n, write in enumerate(first.writes, 1) if write.method == "POST" and re.search(new, write.url.path)
+        n
+        for n, write in enumerate(first.writes, 1)
+        if write.method == "POST" and re.search(trial_paths, write.url.path)
     ]
     assert creates
     for kill_at in creates:

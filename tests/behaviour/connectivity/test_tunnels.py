@@ -10,7 +10,7 @@ from hooks.aruba.model.marks import USER_DATA
 from hooks.fakes.aruba_cloud.timings import FAST, Timings
 from hooks.fakes.aruba_cloud.transitions import AfterSeconds
 from tests.behaviour.databases.test_connection import all_reports
-from tests.kinds.data.vpntunnel import ESP, IKE, put
+from tests.kinds.data.vpntunnel import ESP, IKE, put_properties
 from tests.support import kinds
 from tests.support.adoption import adopt_subject, create_orphaned_resources
 from tests.support.checks import assert_no_rejected_writes
@@ -125,7 +125,7 @@ async def test_settings_start_with_defaults_and_change_in_one_request() -> None:
         assert (sent["ike"], sent["esp"]) == (IKE, ESP)
         await system.patch(TUNNEL, "shop", {"spec": changed})
         await system.until(lambda: is_up_to_date(system, TUNNEL))
-        assert [call["requestBody"]["properties"] for call in await system.writes(since)] == [put(changed)]
+        assert [call["requestBody"]["properties"] for call in await system.writes(since)] == [put_properties(changed)]
 
 
 async def test_a_tunnel_that_takes_a_quarter_of_an_hour_never_fails() -> None:

@@ -1,7 +1,4 @@
-"""Duplicate, late and parallel webhook calls must create only one resource.
-
-`protocol` stands for docs/background/create-protocol.md.
-"""
+"""Duplicate, late and parallel webhook calls must create only one resource."""
 
 from __future__ import annotations
 

@@ -1,7 +1,4 @@
-"""The operator recognizes a resource whose tags the cloud drops, as it does for every security rule.
-
-`api` stands for docs/background/aruba-api.md.
-"""
+"""The operator recognizes a resource whose tags the cloud drops, as it does for every security rule."""
 
 from __future__ import annotations
 

@@ -102,10 +102,10 @@ def time_of_last_active(history: History, kind: str) -> datetime:
     """Returns the time at which the last of the subject's references became Active."""
     names = {(item["kind"], name_of(item)) for item in kinds.prerequisites(kind)}
     first: dict[tuple[str, str], datetime] = {}
-    for frame in history.versions:
-        key = (frame.kind, frame.name)
-        if frame.meta["namespace"] == OTHER_NAMESPACE and key in names and frame.phase == "Active":
-            first.setdefault(key, frame.at)
+    for version in history.versions:
+        key = (version.kind, version.name)
+        if version.meta["namespace"] == OTHER_NAMESPACE and key in names and version.phase == "Active":
+            first.setdefault(key, version.at)
     assert first.keys() == names
     return max(first.values())
 

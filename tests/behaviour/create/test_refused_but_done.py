@@ -2,7 +2,7 @@
 
 A refusal does not prove that nothing was created. The operator searches for the resource before it sends another
 request, and before it releases a deleted object. In a fault rule, `"work": True` means that the cloud performs the
-request although it responds with an error. `protocol` stands for docs/background/create-protocol.md.
+request although it responds with an error.
 """
 
 from __future__ import annotations

@@ -1,7 +1,6 @@
 """A VolumeRestore overwrites a volume only with the volume's consent, and at most once (create-protocol.md §18).
 
 The consent is the annotation allow-restore on the volume. The cloud keeps a record of each restore for some time.
-`protocol` stands for docs/background/create-protocol.md.
 """
 
 from __future__ import annotations
@@ -15,7 +14,7 @@ from tests.support.apply_and_delete import until_all_deleted
 from tests.support.checks import assert_no_rejected_writes
 from tests.support.faults import DelayedEvents
 from tests.support.manifests import cloud_object, ref
-from tests.support.second_cluster import apply_backup, restore_database, second_cluster
+from tests.support.second_cluster import apply_backup, restore_etcd_snapshot, second_cluster
 from tests.support.system import running_system
 from tests.unit.cli.test_plan_report import exit_codes, plan
 
@@ -241,7 +240,7 @@ async def test_a_snapshot_of_etcd_from_before_the_request_finds_the_record():
         assert await restore_requests(first) == []
         await until_reason(first, "Available")
         async with second_cluster(first, ARUBA_CLUSTER_NAME="prod") as second:
-            await restore_database(first, second, before)
+            await restore_etcd_snapshot(first, second, before)
             await until_reason(second, "Ambiguous")
             assert len(await restore_requests(first)) == 1
 

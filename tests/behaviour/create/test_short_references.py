@@ -13,7 +13,7 @@ from tests.support.checks import assert_no_rejected_writes
 from tests.support.kinds import delete_subject
 from tests.support.manifests import cloud_object, ref
 from tests.support.system import running_system
-from tests.support.tenants import OTHER, OWN, in_namespace, two_tenants, until_ready_reason
+from tests.support.tenants import OTHER_TENANT, OWN_TENANT, in_namespace, two_tenants, until_ready_reason
 from tests.support.types import Object
 
 
@@ -34,7 +34,7 @@ def rule(group: str, target: str) -> Object:
 
 async def test_a_stack_with_short_references_has_the_tenant_of_its_project_and_is_deleted_with_it() -> None:
     async with two_tenants(ARUBA_TENANT_POLICY="namespace", ARUBA_REFERENCE_POLICY="same-tenant") as system:
-        await system.annotate("Namespace", "team", tenants=OWN)
+        await system.annotate("Namespace", "team", tenants=OWN_TENANT)
         await system.apply(in_namespace(in_short_form(kinds.subject("CloudServer")), "team"))
         await until_ready_reason(system, "CloudServer", "WaitingForReferences", "team")
         await system.apply_until_active(
@@ -52,19 +52,20 @@ async def test_a_stack_with_short_references_has_the_tenant_of_its_project_and_i
 
 
 @pytest.mark.parametrize(
-    ("tenant", "granted", "reason"), [(OWN, "net", "ReferenceNotPermitted"), (OTHER, "*", "TenantNotAllowed")]
+    ("tenant", "granted", "reason"),
+    [(OWN_TENANT, "net", "ReferenceNotPermitted"), (OTHER_TENANT, "*", "TenantNotAllowed")],
 )
 async def test_an_inherited_project_needs_the_same_permissions(tenant: str, granted: str, reason: str) -> None:
     async with two_tenants(ARUBA_TENANT_POLICY="namespace", ARUBA_REFERENCE_POLICY="granted") as system:
-        await system.annotate("Namespace", "default", tenants=OWN, allow_references_from=granted)
-        await system.annotate("Namespace", "net", tenants=OWN, allow_references_from="app")
+        await system.annotate("Namespace", "default", tenants=OWN_TENANT, allow_references_from=granted)
+        await system.annotate("Namespace", "net", tenants=OWN_TENANT, allow_references_from="app")
         await system.annotate("Namespace", "app", tenants=tenant)
         await system.apply_until_active(kinds.subject("Project"), in_namespace(kinds.subject("VPC"), "net"))
         subnet = kinds.subject("Subnet", vpcReference={"name": "shop", "namespace": "net"})
         await system.apply(in_namespace(in_short_form(subnet), "app"))
         assert "projectReference" not in (await until_ready_reason(system, "Subnet", reason, "app"))["status"]
         assert await kinds.create_requests(system, "Subnet") == []
-        await system.annotate("Namespace", "app", tenants=OWN)
+        await system.annotate("Namespace", "app", tenants=OWN_TENANT)
         await system.annotate("Namespace", "default", allow_references_from="*")
         await system.until(system.all_active)
 

@@ -15,8 +15,8 @@ from tests.support.system import CLOUD, System, running_system
 from tests.support.tenants import until_ready_reason
 from tests.support.types import MERGE_PATCH_HEADERS
 
-TEXT = "#cloud-config\nruncmd: [echo canary-è-canary]\n"
-ENCODED = b64encode(TEXT.encode()).decode()
+CLOUD_CONFIG = "#cloud-config\nruncmd: [echo canary-è-canary]\n"
+ENCODED = b64encode(CLOUD_CONFIG.encode()).decode()
 
 
 def record_user_data(system: System, refusal: str = "") -> list[str]:
@@ -57,7 +57,7 @@ async def create_secret(system: System, namespace: str, secret_type: str) -> Non
 async def test_inline_data_is_not_shown_even_if_the_cloud_quotes_it() -> None:
     async with running_system(environ={"ARUBA_LOG_LEVEL": "debug"}) as system:
         sent = record_user_data(system, f"cannot use {ENCODED[:30]}")
-        await system.apply(*kinds.prerequisites("CloudServer"), kinds.subject("CloudServer", userData=TEXT))
+        await system.apply(*kinds.prerequisites("CloudServer"), kinds.subject("CloudServer", userData=CLOUD_CONFIG))
         await until_ready_reason(system, "CloudServer", "ValidationFailed")
         assert sent == [ENCODED]
         await assert_user_data_not_reported(system)

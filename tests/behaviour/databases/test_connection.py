@@ -35,7 +35,7 @@ GRANT, KAAS = "DBaaSGrant", "KaaS"
 WITH_SECRET = {"connectionSecret": {"name": "out"}}
 
 DEBUG = {"ARUBA_LOG_LEVEL": "debug"}
-databases, clusters = pytest.mark.kinds(*DBAAS_CHILD_KINDS), pytest.mark.kinds(KAAS)
+with_database_kinds, with_cluster_kinds = pytest.mark.kinds(*DBAAS_CHILD_KINDS), pytest.mark.kinds(KAAS)
 
 
 def secret_url(name: str = "out", namespace: str = "default") -> str:
@@ -86,7 +86,7 @@ async def assert_not_reported(system: System, *secrets: str) -> None:
     assert [text for text in secrets if text in reports or b64encode(text.encode()).decode() in reports] == []
 
 
-@databases
+@with_database_kinds
 @pytest.mark.quick
 async def test_a_grant_writes_the_login_and_only_passwords_that_the_cloud_has() -> None:
     async with running_system(environ=DEBUG) as system:
@@ -113,7 +113,7 @@ async def test_a_grant_writes_the_login_and_only_passwords_that_the_cloud_has() 
         await until_secret_value(system, "host", None, within=120)
 
 
-@databases
+@with_database_kinds
 async def test_the_secret_is_restored_renamed_and_removed() -> None:
     async with running_system() as system:
         await create_grant(system)
@@ -139,7 +139,7 @@ async def test_the_secret_is_restored_renamed_and_removed() -> None:
         assert "connection" not in await system.status(GRANT, "shop")
 
 
-@databases
+@with_database_kinds
 @pytest.mark.quick
 async def test_a_secret_of_another_type_or_object_is_never_touched() -> None:
     async with running_system() as system:
@@ -160,7 +160,7 @@ async def test_a_secret_of_another_type_or_object_is_never_touched() -> None:
         assert await secret_values(system, "opaque") == await secret_values(system, "foreign") == {"own": "x"}
 
 
-@databases
+@with_database_kinds
 async def test_the_password_of_another_namespace_is_left_out() -> None:
     async with running_system() as system:
         await create_dbaas(system, database(), dbaas_user())
@@ -172,7 +172,7 @@ async def test_the_password_of_another_namespace_is_left_out() -> None:
         assert {"host", "password"} & (await secret_values(system, namespace="other")).keys() == {"host"}
 
 
-@databases
+@with_database_kinds
 async def test_an_adopted_user_gives_its_password_after_the_first_change() -> None:
     async with running_system() as system:
         await create_dbaas(system, database())
@@ -187,7 +187,7 @@ async def test_an_adopted_user_gives_its_password_after_the_first_change() -> No
         await until_secret_value(system, "password", valid_password(2))
 
 
-@databases
+@with_database_kinds
 async def test_a_reference_to_another_user_does_not_change_the_login() -> None:
     async with running_system() as system:
         await create_grant(system)
@@ -201,7 +201,7 @@ async def test_a_reference_to_another_user_does_not_change_the_login() -> None:
         assert (await secret_values(system))["username"] == "shop"
 
 
-@clusters
+@with_cluster_kinds
 @pytest.mark.parametrize("form", [None, "plain"])
 async def test_the_kubeconfig_is_renewed_after_an_upgrade_and_survives_a_failed_download(form: str | None) -> None:
     async with running_system(environ=DEBUG) as system:
@@ -227,7 +227,7 @@ async def test_the_kubeconfig_is_renewed_after_an_upgrade_and_survives_a_failed_
         assert "kaas.invalid" not in await all_reports(system)
 
 
-@clusters
+@with_cluster_kinds
 async def test_the_kubeconfig_is_deleted_only_with_the_proof_that_its_cluster_is_lost() -> None:
     async with running_system() as system:
         cluster_id = await create_cluster(system, **WITH_SECRET)
@@ -245,7 +245,7 @@ async def test_the_kubeconfig_is_deleted_only_with_the_proof_that_its_cluster_is
         assert await system.get(KAAS, "shop") == before, "the status no longer changes"
 
 
-@clusters
+@with_cluster_kinds
 async def test_the_kubeconfig_is_renewed_daily() -> None:
     async with running_system() as system:
         cluster_id = await create_cluster(system, **WITH_SECRET)
@@ -257,7 +257,7 @@ async def test_the_kubeconfig_is_renewed_daily() -> None:
         await until_secret_value(system, "value", second)
 
 
-@clusters
+@with_cluster_kinds
 @pytest.mark.parametrize("policy", [{annotations.MODE: "observe"}, {annotations.SUSPEND: "true"}])
 async def test_an_object_that_may_change_nothing_writes_no_secret(policy: dict[str, str]) -> None:
     async with running_system() as system:
@@ -267,7 +267,7 @@ async def test_an_object_that_may_change_nothing_writes_no_secret(policy: dict[s
         assert (await secret_values(system), await count_downloads(system)) == ({}, 0)
 
 
-@clusters
+@with_cluster_kinds
 async def test_without_the_permission_for_secrets_the_message_names_the_command() -> None:
     async with running_system() as system:
         await create_cluster(system)
@@ -279,7 +279,7 @@ async def test_without_the_permission_for_secrets_the_message_names_the_command(
         assert not await until_reason(system, KAAS, "Available")
 
 
-@clusters
+@with_cluster_kinds
 async def test_a_forged_call_gets_no_kubeconfig() -> None:
     async with running_system() as system:
         await create_cluster(system)
@@ -291,7 +291,7 @@ async def test_a_forged_call_gets_no_kubeconfig() -> None:
         assert (await secret_values(system), await count_downloads(system)) == ({}, 0)
 
 
-@clusters
+@with_cluster_kinds
 @pytest.mark.parametrize("may_refer", [False, True])
 async def test_another_namespace_gets_no_kubeconfig_without_a_grant_to_adopt(may_refer: bool) -> None:
     """The cluster has no object any more, and all settings have their defaults."""

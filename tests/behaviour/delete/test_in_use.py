@@ -15,7 +15,7 @@ from tests.support.stacks import stack_of
 from tests.support.system import SERVER_KINDS, System, running_system
 
 SERVER = "CloudServer default/shop"
-USED = [
+USED_OBJECTS = [
     ("VPC", "shop"),
     ("Subnet", "shop"),
     ("SecurityGroup", "shop"),
@@ -47,7 +47,7 @@ async def used_by(system: System, kind: str, name: str) -> str | None:
 
 @pytest.mark.kinds(*SERVER_KINDS)
 @pytest.mark.every_kind("BlockStorage", "ElasticIP", "VPC")
-@pytest.mark.parametrize(("kind", "name"), USED)
+@pytest.mark.parametrize(("kind", "name"), USED_OBJECTS)
 async def test_the_deletion_of_a_resource_in_use_waits(kind: str, name: str) -> None:
     """The object names the server, which does not change. When the server is gone, the deletion continues."""
     async with running_system() as system:
@@ -136,10 +136,10 @@ async def test_a_protected_server_protects_what_it_uses(deleted: bool) -> None:
         await system.annotate("CloudServer", "shop", deletion_protection="true")
         if deleted:
             await system.delete("CloudServer", "shop")
-        for kind, name in USED:
+        for kind, name in USED_OBJECTS:
             await system.delete(kind, name)
         await asyncio.sleep(60)
-        for kind, name in USED:
+        for kind, name in USED_OBJECTS:
             assert await is_in_use(system, kind, name) or kind in ("Subnet", "SecurityGroup"), f"{kind} {name}"
         assert await system.writes(since) == []
         await system.annotate("CloudServer", "shop", deletion_protection=None)

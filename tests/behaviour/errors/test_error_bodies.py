@@ -130,7 +130,7 @@ async def test_any_error_body_of_a_rejected_write_becomes_a_readable_message(kin
         await asyncio.sleep(20)
         unclear = {name for name in UNUSUAL_BODIES if write == "create" and UNUSUAL_BODIES[name][0] >= 500}
         for name in objects.names:
-            status = (await objects.shown(name))["status"]
+            status = (await objects.live_object(name))["status"]
             if name not in unclear:  # if the result of a create is unknown, the message says that instead
                 assert_readable(name, status)
             reason = (await objects.ready(name))["reason"]
@@ -180,11 +180,14 @@ async def test_a_create_waits_while_the_account_has_a_billing_problem(kind: str)
         await objects.start_responding(by_id=False)
         await objects.apply()
         await asyncio.sleep(500)
-        spec = await objects.ready("billing and spec"), condition(await objects.shown("billing and spec"), "Stalled")
-        assert [spec[0]["reason"], spec[1]["status"]] == ["ValidationFailed", "True"]
+        conditions = (
+            await objects.ready("billing and spec"),
+            condition(await objects.live_object("billing and spec"), "Stalled"),
+        )
+        assert [conditions[0]["reason"], conditions[1]["status"]] == ["ValidationFailed", "True"]
         assert_invalid_request_backoff(await objects.attempt_times("billing and spec"), attempts=9)
         assert (await objects.ready("billing"))["reason"] == "AccountOrBilling"
-        assert (await objects.shown("billing"))["status"]["phase"] == "Creating"
+        assert (await objects.live_object("billing"))["status"]["phase"] == "Creating"
         await assert_billing_error_without_stall(objects)
         await asyncio.sleep(2500)
         await assert_billing_error_without_stall(objects)
@@ -193,12 +196,12 @@ async def test_a_create_waits_while_the_account_has_a_billing_problem(kind: str)
         long_pauses = [pause for pause in pauses if pause > 10]
         assert [pair for pair in pairwise(long_pauses) if pair[1] < 0.6 * pair[0]] == []
         assert 230 <= pauses[-1] <= 370
-        objects.front.answers.clear()
+        objects.cloud_stub.responses.clear()
         await system.until(lambda: has_recovered(objects), within=370, every=5)
 
 
 async def assert_billing_error_without_stall(objects: ObjectPerResponse) -> None:
-    item = await objects.shown("billing")
+    item = await objects.live_object("billing")
     assert condition(item, "Stalled")["status"] == "False"
     assert ": ".join(BILLING_ERROR) in item["status"]["message"]
 
@@ -220,10 +223,10 @@ async def test_an_update_waits_while_the_account_has_a_billing_problem(kind: str
         resource = await objects.id("billing")
         await objects.edit("billing")
         await asyncio.sleep(500)
-        ready, item = await objects.ready("billing"), await objects.shown("billing")
+        ready, item = await objects.ready("billing"), await objects.live_object("billing")
         assert (ready["status"], ready["reason"]) == ("False", "AccountOrBilling")
         await assert_billing_error_without_stall(objects)
         assert (item["status"]["phase"], item["status"]["resourceID"]) == ("Updating", resource)
         assert 8 <= len(await objects.attempt_times("billing")) <= 20
-        objects.front.answers.clear()
+        objects.cloud_stub.responses.clear()
         await system.until(lambda: has_recovered(objects), within=370, every=5)

@@ -84,7 +84,7 @@ ON_DELETE = {
 }
 KIND_WITH_ALL_RESPONSES = {"creating": "Subnet", "changing": "CloudServer", "deleting": "VPC"}
 """The kind that is tested with all responses. Other kinds get one response of each class."""
-ONE_OF_EACH = ("busy", "invalid", "422", "401", "403", "404", "503")
+ONE_RESPONSE_PER_CLASS = ("busy", "invalid", "422", "401", "403", "404", "503")
 DELETED_AFTER_REJECTION = "422"
 """The response whose object the test deletes instead of correcting it."""
 FAULT_SECONDS = 70
@@ -96,7 +96,9 @@ class ErrorResponseHarness(ObjectPerResponse):
 
     def __init__(self, system: System, kind: str, write: str, table: dict[str, ExpectedStatus]) -> None:
         self.write = write
-        self.expected = table if kind == KIND_WITH_ALL_RESPONSES[write] else {case: table[case] for case in ONE_OF_EACH}
+        self.expected = (
+            table if kind == KIND_WITH_ALL_RESPONSES[write] else {case: table[case] for case in ONE_RESPONSE_PER_CLASS}
+        )
         super().__init__(system, kind, {case: RESPONSES[case] for case in self.expected})
 
     async def assert_reasons(self, has_resource: bool) -> None:
@@ -106,7 +108,7 @@ class ErrorResponseHarness(ObjectPerResponse):
         await asyncio.sleep(FAULT_SECONDS)
         assert await self.all_show_reason(), await self.system.describe()
         for case, expected in self.expected.items():
-            item = await self.shown(case)
+            item = await self.live_object(case)
             stalled = condition(item, "Stalled")["status"] == "True"
             assert (condition(item, "Ready")["status"], stalled) == ("False", expected.stalled), case
             assert (item["status"]["phase"] == "Failed") == (expected is INVALID and not has_resource), case
@@ -137,7 +139,7 @@ class ErrorResponseHarness(ObjectPerResponse):
 
         All remaining objects recover without an edit.
         """
-        self.front.answers.clear()
+        self.cloud_stub.responses.clear()
         invalid = [case for case, expected in self.expected.items() if expected is INVALID]
         for case in invalid:
             await (self.delete(case) if case == DELETED_AFTER_REJECTION else self.edit(case, tag))
@@ -149,13 +151,13 @@ class ErrorResponseHarness(ObjectPerResponse):
         return all([await self._has_recovered(case) for case in cases])
 
     async def _has_recovered(self, case: str) -> bool:
-        item, ready = await self.shown(case), await self.ready(case)
+        item, ready = await self.live_object(case), await self.ready(case)
         if case == DELETED_AFTER_REJECTION:
             return item == {}
         return (ready.get("status"), ready.get("observedGeneration")) == ("True", item["metadata"]["generation"])
 
     async def are_gone(self) -> bool:
-        return not any([await self.shown(case) for case in self.expected])
+        return not any([await self.live_object(case) for case in self.expected])
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
@@ -212,6 +214,6 @@ async def test_every_error_response_to_a_delete_is_shown_and_retried(kind: str) 
         await harness.assert_reasons(has_resource=True)
         await harness.assert_retries_are_paced()
         ids = [await harness.id(case) for case in harness.expected]
-        harness.front.answers.clear()
+        harness.cloud_stub.responses.clear()
         await system.until(harness.are_gone, within=400, every=2)
         assert sorted(path.rpartition("/")[2] for path in await kinds.deleted_paths(system, kind)) == sorted(ids)

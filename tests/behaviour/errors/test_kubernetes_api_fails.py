@@ -70,7 +70,7 @@ def request_limit(objects: int) -> int:
     return objects * PER_OBJECT + CACHES * PER_CACHE
 
 
-async def bring_to(system: System, moment: str, items: list[Object]) -> None:
+async def run_until_moment(system: System, moment: str, items: list[Object]) -> None:
     """Creates the objects, and returns during their creation, during their deletion, or when they are idle."""
     if moment == "create":
         await system.apply(*items)
@@ -115,7 +115,7 @@ async def test_the_operator_survives_a_failure_of_the_kubernetes_api(failure: st
     """During the failure nothing unverified is written. Afterwards everything finishes."""
     async with running_system() as system:
         api, items = FaultyKubernetes(system), stack_of("full")
-        await bring_to(system, moment, items)
+        await run_until_moment(system, moment, items)
         before = await system.objects()
         api.begin(FAILURES[failure])
         began = system.clock.monotonic()
@@ -138,7 +138,7 @@ async def test_the_operator_survives_repeated_failures_of_the_kubernetes_api(mom
     """Short failures follow each other, so that different requests succeed in between."""
     async with running_system() as system:
         api = FaultyKubernetes(system)
-        await bring_to(system, moment, stack_of("full"))
+        await run_until_moment(system, moment, stack_of("full"))
         for turn in range(40):
             api.begin([faults.drop_connection, faults.lose_response][turn % 2])
             await asyncio.sleep(0.7)
@@ -172,7 +172,7 @@ async def test_nothing_is_written_while_only_the_webhooks_cannot_reach_the_kuber
     """A network policy can cause this. Nothing is written to the cloud, and the status claims nothing new."""
     async with running_system() as system:
         api, items = isolate_webhooks(system), stack_of("full")
-        await bring_to(system, moment, items)
+        await run_until_moment(system, moment, items)
         api.begin(FAILURES[failure])
         began = system.clock.monotonic()
         await asyncio.sleep(IN_FLIGHT_SECONDS)

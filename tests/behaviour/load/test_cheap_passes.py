@@ -105,7 +105,7 @@ async def test_more_children_than_one_pass_can_delete_are_reported_and_deleted()
 
 DELETION_DELAY = 5
 """Seconds of the setting deletion-delay."""
-WRITES = {"POST": 12, "DELETE": 11}
+EXPECTED_WRITES = {"POST": 12, "DELETE": 11}
 """Eleven creates and one attach, eleven deletes."""
 
 
@@ -127,5 +127,5 @@ async def test_a_stack_is_created_and_deleted_within_its_limits(seed: int) -> No
         assert seconds_to_delete <= DELETION_DELAY + 1.1 * shortest_time.seconds_to_gone(items, REALISTIC)
         calls = await system.admin("GET", "calls")
         assert len(calls) <= 120, Counter((call["method"], call["path"].rpartition("/")[2]) for call in calls)
-        assert Counter(call["method"] for call in await system.writes()) == WRITES
+        assert Counter(call["method"] for call in await system.writes()) == EXPECTED_WRITES
         await assert_no_rejected_writes(system)

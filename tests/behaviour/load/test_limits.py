@@ -28,7 +28,7 @@ from tests.support.manifests import cloud_object, name_of, ref
 from tests.support.manual_calls import MANUAL_HOOKS, manual_calls
 from tests.support.shop import renamed
 from tests.support.system import KUBE, System, running_system
-from tests.support.tenants import OTHER, OWN, last_request_number, requests_since, two_tenants
+from tests.support.tenants import OTHER_TENANT, OWN_TENANT, last_request_number, requests_since, two_tenants
 from tests.support.types import Object
 from tests.support.vault import FakeVault, vault_options
 
@@ -72,7 +72,7 @@ async def test_a_throttled_create_waits_as_long_as_the_cloud_asks(
 async def test_a_pause_applies_to_one_tenant() -> None:
     """The objects of the throttled collection wait. Objects of other tenants continue."""
     async with two_tenants(ARUBA_LISTING_AGE="5s") as system:
-        for name, tenant in (("ours", OWN), ("theirs", OTHER)):
+        for name, tenant in (("ours", OWN_TENANT), ("theirs", OTHER_TENANT)):
             spec = {**kinds.subject("VPC")["spec"], "tenant": tenant, "projectReference": ref(name)}
             await system.apply(cloud_object("Project", name, {"tenant": tenant}), cloud_object("VPC", name, spec))
         await system.until(system.all_active)

@@ -1,7 +1,4 @@
-"""With many objects, the operator copes with a project that does not respond, a restart, and rejected creates.
-
-`protocol` stands for docs/background/create-protocol.md.
-"""
+"""With many objects, the operator copes with a project that does not respond, a restart, and rejected creates."""
 
 from __future__ import annotations
 
@@ -220,8 +217,8 @@ async def test_an_edit_resets_the_pause(refusal: str, moment: str) -> None:
         await asyncio.sleep(1200)
         # An edit does not shorten the 15 s that a create waits for the lists after an attempt.
         await asyncio.sleep(max(0, (await stub.attempt_times("it"))[-1] + 20 - system.clock.monotonic()))
-        [key] = stub.front.answers
-        stub.front.answers[key] = RESPONSES["not ready"]
+        [key] = stub.cloud_stub.responses
+        stub.cloud_stub.responses[key] = RESPONSES["not ready"]
         before = len(await stub.attempt_times("it"))
         edited = system.clock.monotonic()
         await stub.edit("it", "second")
@@ -230,5 +227,5 @@ async def test_an_edit_resets_the_pause(refusal: str, moment: str) -> None:
         assert attempts[0] - edited < 3
         assert attempts[1] - attempts[0] < (16 if moment == "create" else 10)  # a create waits 15 s for the lists
         assert (await stub.ready("it"))["reason"] == "DependencyNotReady"
-        stub.front.answers.clear()
+        stub.cloud_stub.responses.clear()
         await system.until(system.all_active, within=40)

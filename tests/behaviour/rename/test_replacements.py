@@ -16,7 +16,7 @@ from tests.support.adoption import with_annotations
 from tests.support.checks import condition
 from tests.support.faults import inject, matching
 from tests.support.kinds import subject_message
-from tests.support.resizing import NEW, resize, running_server, stack
+from tests.support.resizing import NEW_FLAVOR, resize, running_server, stack
 from tests.support.shop import renamed
 from tests.support.system import CLOUD, HOOKS, KUBE, System, running_system
 from tests.support.types import Object
@@ -174,7 +174,9 @@ async def test_a_resize_ends_while_the_old_object_exists() -> None:
     async with running_server() as (system, old):
         await resize(system)
         await system.until(lambda: system.calls(method="DELETE"), every=0.01)
-        await system.apply(renamed(stack(flavorName=NEW, resizePolicy="Replace")[-1], "second", moved_from="shop"))
+        await system.apply(
+            renamed(stack(flavorName=NEW_FLAVOR, resizePolicy="Replace")[-1], "second", moved_from="shop")
+        )
         assert await until_successor_ready(system, "CloudServer") != old
 
 

@@ -1,7 +1,4 @@
-"""The operator interprets the values of the cloud's API correctly: ports, pages, URIs and attachments.
-
-`protocol` stands for docs/background/create-protocol.md.
-"""
+"""The operator interprets the values of the cloud's API correctly: ports, pages, URIs and attachments."""
 
 from __future__ import annotations
 
@@ -98,11 +95,11 @@ async def test_impossible_ports_are_rejected_before_any_call() -> None:
         assert await system.calls(path="/securityRules") == []
 
 
-MISSING = {"title": "Not Found", "status": 404, "detail": "volume not found"}
-NOT_READY = {"title": "CloudServer.Create.InvalidStatus", "status": 400, "detail": "bootVolume not found"}
+NOT_FOUND_BODY = {"title": "Not Found", "status": 404, "detail": "volume not found"}
+NOT_READY_BODY = {"title": "CloudServer.Create.InvalidStatus", "status": 400, "detail": "bootVolume not found"}
 
 
-@pytest.mark.parametrize("body", [MISSING, NOT_READY], ids=["404", "400"])
+@pytest.mark.parametrize("body", [NOT_FOUND_BODY, NOT_READY_BODY], ids=["404", "400"])
 @pytest.mark.field_case(32)
 @pytest.mark.sample(1)
 async def test_a_create_is_retried_while_a_new_volume_is_not_visible_to_another_service(body: Object) -> None:
@@ -262,7 +259,7 @@ def stack_with_two_volumes() -> list[Object]:
 
 
 SLOW_ATTACH = Timings({**FAST.durations, "CloudServer": {**FAST.durations["CloudServer"], "attach": AfterSeconds(8)}})
-ATTACH = "/attachDetachDataVolumes"
+ATTACH_PATH = "/attachDetachDataVolumes"
 
 
 @pytest.mark.field_case(44)
@@ -270,11 +267,11 @@ async def test_an_accepted_attach_without_effect_is_repeated() -> None:
     """The status never shows the volumes as attached. The operator retries when the server is no longer `Updating`."""
     async with running_system(timings=SLOW_ATTACH) as system:
         await system.apply(*stack_with_two_volumes())
-        await system.until(lambda: system.calls(method="POST", path=ATTACH))
+        await system.until(lambda: system.calls(method="POST", path=ATTACH_PATH))
         await asyncio.sleep(3)
         status = await system.status("CloudServer", "shop")
         assert (status["phase"], status.get("dataVolumeIDs")) == ("WaitingCondition", None)
-        assert len(await system.calls(method="POST", path=ATTACH)) == 1
+        assert len(await system.calls(method="POST", path=ATTACH_PATH)) == 1
         for kind, name, state in (
             ("CloudServer", "shop", "Active"),
             ("BlockStorage", "vol-a", "NotUsed"),
@@ -282,7 +279,7 @@ async def test_an_accepted_attach_without_effect_is_repeated() -> None:
         ):
             await system.admin("POST", f"resources/{(await system.status(kind, name))['resourceID']}", {"state": state})
         await system.until(system.all_active)
-        first, second = await system.calls(method="POST", path=ATTACH)
+        first, second = await system.calls(method="POST", path=ATTACH_PATH)
         assert (first["status"], second["status"]) == (202, 202)
         volumes = {(await system.status("BlockStorage", name))["resourceID"] for name in ("vol-a", "vol-b")}
         assert set((await system.status("CloudServer", "shop"))["dataVolumeIDs"]) == volumes
@@ -300,7 +297,7 @@ async def test_only_the_volume_that_was_detached_in_the_cloud_is_attached_again(
         await system.admin("POST", f"resources/{server}", {"state": "Active"})
         await system.until(lambda: has_attached(system, sorted(ids.values())), within=90)
         _, again = [
-            row for row in await system.calls(method="POST", path=ATTACH) if row["requestBody"]["volumesToAttach"]
+            row for row in await system.calls(method="POST", path=ATTACH_PATH) if row["requestBody"]["volumesToAttach"]
         ]
         assert [last_segment(volume["uri"]) for volume in again["requestBody"]["volumesToAttach"]] == [ids["vol-b"]]
 

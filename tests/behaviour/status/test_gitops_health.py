@@ -24,7 +24,7 @@ pytestmark = [pytest.mark.every_kind, pytest.mark.field_case(99)]
 FREQUENT_READS = {"ARUBA_LISTING_AGE": "10s"}
 ARGO_HEALTH = {"InProgress": "Progressing", "Failed": "Degraded", "Current": "Healthy", "Terminating": "Progressing"}
 """Argo CD's health for each result of kstatus."""
-INVALID = {"title": "Bad Request", "status": 400, "errors": [{"field": "Name", "message": "is not liked"}]}
+INVALID_REQUEST_BODY = {"title": "Bad Request", "status": 400, "errors": [{"field": "Name", "message": "is not liked"}]}
 
 
 def verdicts(item: Object) -> tuple[str, str]:
@@ -34,12 +34,12 @@ def verdicts(item: Object) -> tuple[str, str]:
 
 def assert_tools_agree(history: History, kind: str) -> None:
     """Checks that kstatus and Argo CD agree after every write, and that Argo CD shows the operator's message."""
-    frames = history.of(kind, kinds.name(kind))
-    assert len(frames) > 2
-    for frame in frames:
-        found = health(frame.object)
-        assert found.status == ARGO_HEALTH[kstatus(frame.object)], frame.step
-        assert found.message == frame.status.get("message", "") or found.message.startswith("Waiting ")
+    versions = history.of(kind, kinds.name(kind))
+    assert len(versions) > 2
+    for version in versions:
+        found = health(version.object)
+        assert found.status == ARGO_HEALTH[kstatus(version.object)], version.step
+        assert found.message == version.status.get("message", "") or found.message.startswith("Waiting ")
 
 
 @pytest.mark.quick
@@ -60,7 +60,7 @@ async def test_a_deleted_object_is_progressing_until_it_is_gone(kind: str) -> No
     async with running_system() as system:
         resource = await kinds.create_subject(system, kind)
         match = {"method": "DELETE", "path": f"/{resource}$"}
-        await system.inject_faults({"match": match, "then": {"status": 400, "body": INVALID}})
+        await system.inject_faults({"match": match, "then": {"status": 400, "body": INVALID_REQUEST_BODY}})
         async with recording(system) as history:
             await system.delete(kind, kinds.name(kind))
             await until_ready_reason(system, kind, "DeleteRefused", within=20)
@@ -80,7 +80,7 @@ async def test_an_object_is_degraded_after_a_rejected_update(kind: str) -> None:
     async with running_system() as system:
         resource = await kinds.create_subject(system, kind)
         match = {"method": "PUT", "path": f"/{resource}$"}
-        await system.inject_faults({"match": match, "then": {"status": 400, "body": INVALID}})
+        await system.inject_faults({"match": match, "then": {"status": 400, "body": INVALID_REQUEST_BODY}})
         async with recording(system) as history:
             await system.patch(kind, kinds.name(kind), {"spec": {"tags": ["from-owner"]}})
             await until_ready_reason(system, kind, "ValidationFailed", within=20)

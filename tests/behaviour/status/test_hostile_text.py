@@ -13,7 +13,7 @@ from tests.support.checks import condition
 from tests.support.kinds import apply_with_create_fault, live_subject, until_message
 from tests.support.reports import parse_log
 from tests.support.system import System, running_system
-from tests.support.tenants import OWN, two_tenants, until_ready_reason
+from tests.support.tenants import OWN_TENANT, two_tenants, until_ready_reason
 from tests.support.types import Object
 
 pytestmark = [pytest.mark.every_kind("BlockStorage"), pytest.mark.field_case(85)]
@@ -100,7 +100,7 @@ async def test_text_from_vault_is_made_harmless() -> None:
         await asyncio.sleep(30)
         await system.delete("Project", "shop")
         await system.until(system.all_gone)
-        assert OWN not in system.vault.asked
+        assert OWN_TENANT not in system.vault.all_calls
         for event in await system.events():
             assert event["message"].isprintable()
         assert parse_log(system.log)

@@ -1,8 +1,7 @@
 """Webhooks must not cause endless status writes.
 
 They often get an object from before their last response (metacontroller.md §3.5). Two responses could then overwrite
-each other, and
-each write triggers the next call. `mc` stands for docs/background/metacontroller.md.
+each other, and each write triggers the next call.
 """
 
 from __future__ import annotations

@@ -1,7 +1,4 @@
-"""No error may erase an ID from the status, and every state of the cloud has a meaning.
-
-`protocol` stands for docs/background/create-protocol.md.
-"""
+"""No error may erase an ID from the status, and every state of the cloud has a meaning."""
 
 from __future__ import annotations
 

@@ -14,7 +14,7 @@ from tests.support.checks import condition
 from tests.support.kinds import live_subject, subject_status
 from tests.support.manual_calls import restart_operator
 from tests.support.system import PLURALS, System, running_system
-from tests.support.tag_in_name import split
+from tests.support.tag_in_name import split_off_tag
 from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind
@@ -63,7 +63,8 @@ class SubjectRecorder:
             entry for entry in self.system.simulator.world.store if entry.kind.name == self.kind and entry.alive
         ]
         return any(
-            split({"name": entry.name})["name"] == item["metadata"]["name"] and entry.settled for entry in resources
+            split_off_tag({"name": entry.name})["name"] == item["metadata"]["name"] and entry.settled
+            for entry in resources
         )
 
 

@@ -1,6 +1,6 @@
 """Tests which tenants an object may use. The operator checks this before it calls Vault or the cloud.
 
-The tenant `OWN` logs in with the client ID `one`, and the tenant `OTHER` with `two`.
+The tenant `OWN_TENANT` logs in with the client ID `one`, and the tenant `OTHER_TENANT` with `two`.
 """
 
 from __future__ import annotations
@@ -26,8 +26,8 @@ from tests.support.manifests import cloud_object, ref
 from tests.support.shop import resource_ids
 from tests.support.system import HOOKS, KUBE, System, running_system
 from tests.support.tenants import (
-    OTHER,
-    OWN,
+    OTHER_TENANT,
+    OWN_TENANT,
     annotate_subject,
     assert_refused,
     in_namespace,
@@ -64,32 +64,32 @@ async def test_a_namespace_may_use_only_its_tenants(kind: str) -> None:
         item = await until_ready_reason(system, kind, NOT_ALLOWED)
         await asyncio.sleep(300)
         assert_refused(await live_subject(system, kind), NOT_ALLOWED)
-        assert f"'{OWN}' is not allowed in Namespace default" in item["status"]["message"]
+        assert f"'{OWN_TENANT}' is not allowed in Namespace default" in item["status"]["message"]
         assert "arubacloud.com/tenants" in item["status"]["message"]
-        assert system.vault.asked == []
+        assert system.vault.all_calls == []
         assert await requests_since(system, 0) == []
-        await system.annotate("Namespace", "default", tenants=f"t-100, {OWN}")
+        await system.annotate("Namespace", "default", tenants=f"t-100, {OWN_TENANT}")
         await system.until(system.all_active, within=60)
-        assert set(system.vault.reads) == {OWN}
+        assert set(system.vault.reads) == {OWN_TENANT}
 
 
 @pytest.mark.sample(3)
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
-@pytest.mark.parametrize("tenant", [OWN, ""])
+@pytest.mark.parametrize("tenant", [OWN_TENANT, ""])
 @pytest.mark.not_for_privileged_kinds
 @pytest.mark.field_case(3)
 async def test_a_child_cannot_use_another_tenant_through_its_parent(kind: str, tenant: str) -> None:
     """The child refers to a Project in another Namespace, with that Project's tenant or without any."""
     async with two_tenants(**BY_NAMESPACE) as system:
-        await system.annotate("Namespace", "default", tenants=OWN)
-        await system.annotate("Namespace", "team-blue", tenants=OTHER)
+        await system.annotate("Namespace", "default", tenants=OWN_TENANT)
+        await system.annotate("Namespace", "team-blue", tenants=OTHER_TENANT)
         await kinds.create_prerequisites(system, kind)
-        since, reads = await last_request_number(system), len(system.vault.asked)
+        since, reads = await last_request_number(system), len(system.vault.all_calls)
         await system.apply(in_namespace(kinds.subject(kind, tenant=tenant), "team-blue"))
         assert_refused(await until_ready_reason(system, kind, NOT_ALLOWED, "team-blue"), NOT_ALLOWED)
         await asyncio.sleep(60)
         assert [row["path"] for row in await system.writes(since)] == []
-        assert len(system.vault.asked) == reads
+        assert len(system.vault.all_calls) == reads
         assert await kinds.resources_ever_created(system, kind) == []
 
 
@@ -97,7 +97,7 @@ async def test_a_child_cannot_use_another_tenant_through_its_parent(kind: str, t
 async def test_a_namespace_without_the_annotation_may_use_no_tenant() -> None:
     """A missing or empty annotation allows nothing, not even an object without a tenant."""
     async with two_tenants(**BY_NAMESPACE) as system:
-        for text in (None, "", " , ,", "*", f"{OWN}x"):
+        for text in (None, "", " , ,", "*", f"{OWN_TENANT}x"):
             await system.annotate("Namespace", "default", tenants=text)
             await system.apply(kinds.subject("Project"))
             assert_refused(await until_ready_reason(system, "Project", NOT_ALLOWED), NOT_ALLOWED)
@@ -106,7 +106,7 @@ async def test_a_namespace_without_the_annotation_may_use_no_tenant() -> None:
         await system.apply(kinds.subject("Project", tenant=""))
         item = await until_ready_reason(system, "Project", NOT_ALLOWED)
         assert "an object without a tenant is not allowed" in item["status"]["message"]
-        assert system.vault.asked == []
+        assert system.vault.all_calls == []
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
@@ -117,27 +117,27 @@ async def test_a_forged_tenant_annotation_gives_no_access(kind: str) -> None:
     The deletion waits, and the message names `delete-policy: orphan`, which works without a call.
     """
     async with two_tenants(**BY_NAMESPACE) as system:
-        await system.annotate("Namespace", "default", tenants=OWN)
+        await system.annotate("Namespace", "default", tenants=OWN_TENANT)
         resource_id = await kinds.create_subject(system, kind)
         uid = (await live_subject(system, kind))["metadata"]["uid"]
         await asyncio.sleep(2)  # volumes and addresses still look at their new user
-        since, reads = await last_request_number(system), len(system.vault.asked)
+        since, reads = await last_request_number(system), len(system.vault.all_calls)
         await annotate_subject(
-            system, kind, resource_tenant=f"{OTHER} {uid}", create_pending=f"2020-01-01T00:00:00Z {uid}"
+            system, kind, resource_tenant=f"{OTHER_TENANT} {uid}", create_pending=f"2020-01-01T00:00:00Z {uid}"
         )
         assert_refused(await until_ready_reason(system, kind, NOT_ALLOWED), NOT_ALLOWED)
         await system.delete(kind, kinds.name(kind))
         item = await until_ready_reason(system, kind, "DeletionBlocked")
-        assert f"'{OTHER}' is not allowed" in item["status"]["message"]
+        assert f"'{OTHER_TENANT}' is not allowed" in item["status"]["message"]
         assert "delete-policy=orphan" in item["status"]["message"]
         await asyncio.sleep(60)
         later = await requests_since(system, since)  # what the subject needs is still read from time to time
         assert {(call["method"], call["clientId"]) for call in later} <= {("GET", "one")}
         assert [call for call in later if kinds.KINDS[kind].collection.name in call["path"]] == []
-        assert system.vault.asked[reads:] == []
+        assert system.vault.all_calls[reads:] == []
         await annotate_subject(system, kind, delete_policy="orphan")
         await system.until(lambda: is_subject_gone(system, kind))
-        assert OTHER not in await client_ids(system, since)  # what a server used reads its own resource again
+        assert OTHER_TENANT not in await client_ids(system, since)  # what a server used reads its own resource again
         assert await system.writes(since) == []
         assert resource_id in await resource_ids(system)
 
@@ -147,14 +147,14 @@ async def test_a_forged_tenant_annotation_gives_no_access(kind: str) -> None:
 async def test_forged_annotations_on_a_new_object_give_no_access(kind: str) -> None:
     """They claim an earlier create and an ID to adopt, under a tenant that is not allowed."""
     async with two_tenants(**BY_NAMESPACE) as system:
-        await system.annotate("Namespace", "default", tenants=OWN)
+        await system.annotate("Namespace", "default", tenants=OWN_TENANT)
         item = await kinds.create_prerequisites(system, kind)
         system.operator.limiter.cancel_all()
         system.net.cut(HOOKS)
         await system.apply(item)
         uid = (await live_subject(system, kind))["metadata"]["uid"]
-        since, reads = await last_request_number(system), len(system.vault.asked)
-        annotations = {"resource_tenant": f"{OTHER} {uid}", "create_pending": f"2020-01-01T00:00:00Z {uid}"}
+        since, reads = await last_request_number(system), len(system.vault.all_calls)
+        annotations = {"resource_tenant": f"{OTHER_TENANT} {uid}", "create_pending": f"2020-01-01T00:00:00Z {uid}"}
         await annotate_subject(
             system, kind, **annotations, resource_id="0123456789abcdef01234567", adoption_policy="always"
         )
@@ -162,7 +162,7 @@ async def test_forged_annotations_on_a_new_object_give_no_access(kind: str) -> N
         assert_refused(await until_ready_reason(system, kind, NOT_ALLOWED), NOT_ALLOWED)
         await asyncio.sleep(60)
         assert await client_ids(system, since) <= {"one"}
-        assert OTHER not in system.vault.asked[reads:]
+        assert OTHER_TENANT not in system.vault.all_calls[reads:]
         assert await kinds.resources_ever_created(system, kind) == []
 
 
@@ -176,7 +176,7 @@ async def test_a_namespace_that_cannot_be_read_allows_no_tenant(kind: str, statu
     `delete-policy: orphan` still releases the object.
     """
     async with two_tenants(**BY_NAMESPACE) as system:
-        await system.annotate("Namespace", "default", tenants=OWN)
+        await system.annotate("Namespace", "default", tenants=OWN_TENANT)
         resource_id = await kinds.create_subject(system, kind)
         inject(system.net, KUBE, respond_with_status(status, "Failure"), matching("GET", "/namespaces/default$"))
         await system.annotate(kind, kinds.name(kind), reconcile_at="now")
@@ -226,7 +226,7 @@ async def test_an_invalid_tenant_that_bypassed_the_schema_is_not_used(kind: str,
         await asyncio.sleep(60)
         await system.delete(kind, kinds.name(kind))
         await system.until(system.all_gone)
-        assert system.vault.asked == []
+        assert system.vault.all_calls == []
         assert await requests_since(system, 0) == []
 
 
@@ -260,12 +260,12 @@ async def create_and_change_tenant(system: System, kind: str) -> tuple[str, int,
     """Changes the tenant of an Active object. Returns its resource ID, and the numbers of calls and Vault reads."""
     resource_id = await kinds.create_subject(system, kind)
     await asyncio.sleep(5)
-    since, reads = await last_request_number(system), len(system.vault.asked)
-    await system.patch(kind, kinds.name(kind), {"spec": {"tenant": OTHER}})
+    since, reads = await last_request_number(system), len(system.vault.all_calls)
+    await system.patch(kind, kinds.name(kind), {"spec": {"tenant": OTHER_TENANT}})
     return resource_id, since, reads
 
 
-MISMATCHES = {MISMATCH: ({}, (OTHER, OWN)), NOT_ALLOWED: (BY_NAMESPACE, (OTHER,))}
+MISMATCHES = {MISMATCH: ({}, (OTHER_TENANT, OWN_TENANT)), NOT_ALLOWED: (BY_NAMESPACE, (OTHER_TENANT,))}
 """For each reason after an edit of the tenant: the operator's settings, and the tenants that the message names."""
 
 
@@ -279,7 +279,7 @@ async def test_a_changed_tenant_stops_all_changes(kind: str, reason: str) -> Non
     """
     policy, named_tenants = MISMATCHES[reason]
     async with two_tenants(**policy, ARUBA_LISTING_AGE="1m") as system:
-        await system.annotate("Namespace", "default", tenants=OWN)
+        await system.annotate("Namespace", "default", tenants=OWN_TENANT)
         resource_id, since, reads = await create_and_change_tenant(system, kind)
         item = await until_ready_reason(system, kind, reason)
         assert_refused(item, reason)
@@ -288,8 +288,8 @@ async def test_a_changed_tenant_stops_all_changes(kind: str, reason: str) -> Non
         await asyncio.sleep(200)
         assert await system.writes(since) == []
         assert await client_ids(system, since) <= {"one"}
-        assert OTHER not in system.vault.asked[reads:]
-        await system.patch(kind, kinds.name(kind), {"spec": {"tenant": OWN}})
+        assert OTHER_TENANT not in system.vault.all_calls[reads:]
+        await system.patch(kind, kinds.name(kind), {"spec": {"tenant": OWN_TENANT}})
         await system.until(system.all_active, within=30)
         assert [row["path"] for row in await system.writes(since)] == []
         assert await system.resources() == rows
@@ -303,19 +303,19 @@ async def test_a_changed_tenant_stops_all_changes(kind: str, reason: str) -> Non
 async def test_a_child_without_a_tenant_uses_its_projects_tenant(kind: str, how: str) -> None:
     """All its calls use the Project's credentials."""
     async with two_tenants(**BY_NAMESPACE) as system:
-        await system.annotate("Namespace", "default", tenants=OWN)
+        await system.annotate("Namespace", "default", tenants=OWN_TENANT)
         item = await kinds.create_prerequisites(system, kind)
         item["spec"]["tenant"] = ""
         if how == "left out":
             del item["spec"]["tenant"]
         await system.apply_until_active(item)
         metadata = (await live_subject(system, kind))["metadata"]
-        assert metadata["annotations"]["arubacloud.com/resource-tenant"] == f"{OWN} {metadata['uid']}"
+        assert metadata["annotations"]["arubacloud.com/resource-tenant"] == f"{OWN_TENANT} {metadata['uid']}"
         await system.delete("Project", "shop")
         await system.until(system.all_gone)
         await assert_no_leftovers(system)
         assert await client_ids(system) == {"one"}
-        assert set(system.vault.reads) == {OWN}
+        assert set(system.vault.reads) == {OWN_TENANT}
 
 
 @pytest.mark.field_case(81)
@@ -324,7 +324,7 @@ async def test_a_projects_tenant_cannot_be_changed() -> None:
     async with two_tenants() as system:
         await system.apply(kinds.subject("Project"))
         for _ in ("before the create", "after the create"):
-            response = await try_patch(system, "Project", {"tenant": OTHER})
+            response = await try_patch(system, "Project", {"tenant": OTHER_TENANT})
             assert response.status_code == 422
             assert "tenant is immutable" in response.json()["message"]
             await system.until(system.all_active)
@@ -340,7 +340,7 @@ async def test_a_project_needs_a_tenant_in_vault_mode() -> None:
         assert "TenantRequired" in item["status"]["message"]
         await asyncio.sleep(60)
         assert (await system.status("VPC", "shop"))["phase"] == "Pending"
-        assert system.vault.asked == []
+        assert system.vault.all_calls == []
         assert await requests_since(system, 0) == []
         await system.delete("Project", "shop")
         await system.delete("VPC", "shop")
@@ -357,7 +357,7 @@ async def test_a_404_for_another_tenant_does_not_prove_a_deletion(kind: str) -> 
     """
     async with two_tenants(ARUBA_PROPAGATION_WINDOW="10s") as system:
         resource_id, _, _ = await create_and_change_tenant(system, kind)
-        await system.apply(cloud_object("Project", "theirs", {"tenant": OTHER}))
+        await system.apply(cloud_object("Project", "theirs", {"tenant": OTHER_TENANT}))
         await until_ready_reason(system, kind, MISMATCH)
         await annotate_subject(system, kind, resource_tenant=None)
         await system.delete(kind, kinds.name(kind))
@@ -372,22 +372,23 @@ async def test_each_project_uses_the_credentials_of_its_tenant() -> None:
     """This applies to reads, creates and deletes."""
     async with two_tenants() as system:
         await system.apply(
-            cloud_object("Project", "ours", {"tenant": OWN}), cloud_object("Project", "theirs", {"tenant": OTHER})
+            cloud_object("Project", "ours", {"tenant": OWN_TENANT}),
+            cloud_object("Project", "theirs", {"tenant": OTHER_TENANT}),
         )
-        for name, tenant in (("ours", OWN), ("theirs", OTHER)):
+        for name, tenant in (("ours", OWN_TENANT), ("theirs", OTHER_TENANT)):
             spec = {**kinds.subject("VPC")["spec"], "tenant": tenant, "projectReference": ref(name)}
             await system.apply_until_active(cloud_object("VPC", name, spec))
         for name, client in (("ours", "one"), ("theirs", "two")):
             own = (await system.status("Project", name))["resourceID"]
             assert {row["clientId"] for row in await system.calls(path=own)} == {client}
-        assert sorted(system.vault.reads) == sorted([OWN, OTHER])
+        assert sorted(system.vault.reads) == sorted([OWN_TENANT, OTHER_TENANT])
 
 
 @pytest.mark.field_case(81)
 async def test_a_resource_of_another_tenant_cannot_be_adopted() -> None:
     """The operator searches for the ID with the object's own credentials and does not find it, whatever the policy."""
     async with two_tenants() as system:
-        await system.apply_until_active(cloud_object("Project", "theirs", {"tenant": OTHER}))
+        await system.apply_until_active(cloud_object("Project", "theirs", {"tenant": OTHER_TENANT}))
         foreign_id = (await system.status("Project", "theirs"))["resourceID"]
         item = with_annotations(kinds.subject("Project"), resource_id=foreign_id, adoption_policy="always")
         since = await last_request_number(system)
@@ -406,7 +407,7 @@ async def test_a_resource_of_another_tenant_cannot_be_adopted() -> None:
 async def test_a_deletion_uses_the_tenant_of_the_creation(kind: str, reason: str) -> None:
     """An edit to another tenant, even to one that is not allowed, stops the object but not its deletion."""
     async with two_tenants(**MISMATCHES[reason][0]) as system:
-        await system.annotate("Namespace", "default", tenants=OWN)
+        await system.annotate("Namespace", "default", tenants=OWN_TENANT)
         resource_id, _, _ = await create_and_change_tenant(system, kind)
         await until_ready_reason(system, kind, reason)
         await delete_subject(system, kind, within=60)
@@ -419,18 +420,18 @@ async def test_objects_survive_the_change_from_direct_mode_to_vault_mode() -> No
     async with running_system() as system:
         await system.apply(cloud_object("Project", "shop-prod", {}))
         await system.apply_until_active(cloud_object("VPC", "shop-net", {"projectReference": ref("shop-prod")}))
-        system.vault = FakeVault(**{OWN: ("aruba-local", "aruba-local-secret")})
+        system.vault = FakeVault(**{OWN_TENANT: ("aruba-local", "aruba-local-secret")})
         system.environ.update(ENVIRON)
         system.net.cut(HOOKS)
         system.operator = system.start_hooks()
-        await system.patch("Project", "shop-prod", {"spec": {"tenant": OWN}})
+        await system.patch("Project", "shop-prod", {"spec": {"tenant": OWN_TENANT}})
         since = await last_call_number(system)
         await system.patch("VPC", "shop-net", {"spec": {"tags": ["changed"]}})
         await system.until(lambda: is_change_applied(system, since), within=60)
         await system.delete("Project", "shop-prod")
         await system.until(system.all_gone, within=120)
         assert await system.resources() == []
-        assert set(system.vault.reads) == {OWN}
+        assert set(system.vault.reads) == {OWN_TENANT}
 
 
 async def is_change_applied(system: System, since: int) -> bool:

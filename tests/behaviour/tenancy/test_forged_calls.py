@@ -32,7 +32,7 @@ from tests.support.manifests import cloud_object, ref
 from tests.support.manual_calls import HookCaller, HookResponse, manual_calls
 from tests.support.shop import renamed
 from tests.support.system import HOOKS, KUBE, PLURALS, System, running_system
-from tests.support.tenants import OTHER, OWN, annotate_subject, last_request_number, two_tenants
+from tests.support.tenants import OTHER_TENANT, OWN_TENANT, annotate_subject, last_request_number, two_tenants
 from tests.support.types import Object
 
 pytestmark = [pytest.mark.every_kind("BlockStorage"), pytest.mark.field_case(19)]
@@ -205,7 +205,7 @@ async def test_forged_annotations_have_no_effect(kind: str) -> None:
         for forged in (
             {"resource_id": foreign_id, "adoption_policy": "always"},
             {"resource_path": f"/projects/{foreign_id} {uid}"},
-            {"resource_tenant": f"{OTHER} {uid}"},
+            {"resource_tenant": f"{OTHER_TENANT} {uid}"},
             {"create_pending": f"none {uid}"},
             {"create_pending": f"2020-01-01T00:00:00Z {uid}"},
             {"delete_policy": "delete", "deletion_protection": "false"},
@@ -251,7 +251,7 @@ async def until_about_to_create(caller: Forger) -> None:
 async def forger_before_create(kind: str) -> AsyncIterator[Forger]:
     """Applies the subject and waits until the operator has recorded its intention. The next call creates."""
     async with running_system() as system:
-        await system.apply(cloud_object("Project", "victim", {"tenant": OWN}))
+        await system.apply(cloud_object("Project", "victim", {"tenant": OWN_TENANT}))
         item = await kinds.create_prerequisites(system, kind)
         await system.until(system.all_active)
         system.net.cut(HOOKS)
@@ -275,7 +275,7 @@ async def forger_during_deletion(kind: str, **annotations: str) -> AsyncIterator
     """Deletes the subject. Yields a forger and the ID of a similar resource without an owner tag."""
     async with running_system() as system:
         await kinds.create_subject(system, kind)
-        await system.apply_until_active(cloud_object("Project", "victim", {"tenant": OWN}))
+        await system.apply_until_active(cloud_object("Project", "victim", {"tenant": OWN_TENANT}))
         foreign_id = await create_foreign_resource(system, kind, [])
         await annotate_subject(system, kind, **annotations)
         await asyncio.sleep(70)
@@ -368,7 +368,7 @@ async def test_forged_children_are_not_deleted_and_hide_no_real_child() -> None:
     """The deletion is real. The body shows wrong children, or none although there are some."""
     async with running_system() as system:
         await kinds.create_subject(system, "Subnet")
-        await system.apply(cloud_object("Project", "other", {"tenant": OWN}))
+        await system.apply(cloud_object("Project", "other", {"tenant": OWN_TENANT}))
         spec = {**kinds.subject("VPC")["spec"], "projectReference": ref("other")}
         await system.apply_until_active(cloud_object("VPC", "theirs", spec))
         await asyncio.sleep(70)
@@ -396,26 +396,26 @@ async def test_forged_children_are_not_deleted_and_hide_no_real_child() -> None:
 async def test_a_forged_namespace_allows_no_tenant(kind: str) -> None:
     """The body shows a Namespace that allows every tenant. The operator reads the real one and sends nothing."""
     async with two_tenants(ARUBA_TENANT_POLICY="namespace", ARUBA_REFERENCE_POLICY="granted") as system:
-        await system.annotate("Namespace", "default", tenants=OWN)
+        await system.annotate("Namespace", "default", tenants=OWN_TENANT)
         await kinds.create_subject(system, kind)
         await system.annotate("Namespace", "default", tenants="t-900", allow_references_from=None)
         system.operator.limiter.cancel_all()
         system.net.cut(HOOKS)
         system.start_hooks(FORGER_HOST)
         forger = Forger(system, kind, kinds.name(kind))
-        since, reads = await last_request_number(system), len(system.vault.asked)
-        name = {"name": "default", "annotations": {"arubacloud.com/tenants": "*," + OWN}}
-        related_objects = {**await forger._related(), "Namespace.v1": {"default": {"metadata": name}}}
+        since, reads = await last_request_number(system), len(system.vault.all_calls)
+        forged_metadata = {"name": "default", "annotations": {"arubacloud.com/tenants": "*," + OWN_TENANT}}
+        related_objects = {**await forger._related(), "Namespace.v1": {"default": {"metadata": forged_metadata}}}
         for body in (await forger.parent(), {**await forger.parent(), "status": {}}):
             response = await forger.post("sync", body, related_objects)
             assert response.code == 429 or condition(response.body, "Ready")["reason"] == "TenantNotAllowed"
         assert await system.calls(since) == []
-        assert system.vault.asked[reads:] == []
+        assert system.vault.all_calls[reads:] == []
 
 
 async def test_a_forged_project_of_the_vpc_is_not_inherited() -> None:
     async with running_system() as system:
-        await system.apply(cloud_object("Project", "victim", {"tenant": OWN}))
+        await system.apply(cloud_object("Project", "victim", {"tenant": OWN_TENANT}))
         item = await kinds.create_prerequisites(system, "Subnet")
         del item["spec"]["projectReference"]
         system.net.cut(HOOKS)

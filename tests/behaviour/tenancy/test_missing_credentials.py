@@ -21,8 +21,8 @@ from tests.support.manifests import cloud_object
 from tests.support.shop import resource_ids
 from tests.support.system import System
 from tests.support.tenants import (
-    OTHER,
-    OWN,
+    OTHER_TENANT,
+    OWN_TENANT,
     ready_reason,
     requests_since,
     two_tenants,
@@ -50,20 +50,20 @@ async def test_a_deletion_waits_while_the_credentials_are_missing(kind: str) -> 
         await system.patch(
             kind, kinds.name(kind), {"metadata": {"finalizers": [*await finalizers(system, kind), FOREIGN_FINALIZER]}}
         )
-        credentials = system.vault.secrets.pop(OWN)
+        credentials = system.vault.secrets.pop(OWN_TENANT)
         await asyncio.sleep(5)
         reads = len(system.vault.reads)
         await system.delete(kind, kinds.name(kind))
         item = await until_ready_reason(system, kind, UNAVAILABLE)
         message = item["status"]["message"]
-        assert f"tenant {OWN}" in message
-        assert f"kv/{OWN}" in message
+        assert f"tenant {OWN_TENANT}" in message
+        assert f"kv/{OWN_TENANT}" in message
         assert "delete-policy=orphan" in message
         assert credentials[1] not in str(item)
         await asyncio.sleep(600)
         assert await ready_reason(system, kind) == UNAVAILABLE
         assert len(system.vault.reads) - reads <= 25
-        system.vault.secrets[OWN] = credentials
+        system.vault.secrets[OWN_TENANT] = credentials
         await system.until(lambda: has_only_foreign_finalizer(system, kind), within=120)
         assert resource_id not in await resource_ids(system)
 
@@ -84,13 +84,13 @@ async def test_all_objects_are_deleted_when_the_credentials_are_back() -> None:
     """All objects were deleted while the credentials were missing."""
     async with two_tenants(ARUBA_CREDENTIALS_AGE="1s") as system:
         await system.apply_until_active(*kinds.prerequisites("CloudServer"), kinds.subject("CloudServer"))
-        credentials = system.vault.secrets.pop(OWN)
+        credentials = system.vault.secrets.pop(OWN_TENANT)
         await asyncio.sleep(5)
         for item in await system.objects():
             await system.delete(item["kind"], item["metadata"]["name"])
         await asyncio.sleep(120)
         assert await system.resources() != []
-        system.vault.secrets[OWN] = credentials
+        system.vault.secrets[OWN_TENANT] = credentials
         await system.until(system.all_gone, within=300)
         await assert_no_leftovers(system)
 
@@ -99,8 +99,10 @@ async def test_all_objects_are_deleted_when_the_credentials_are_back() -> None:
 async def test_missing_credentials_affect_only_one_tenant() -> None:
     """Objects of other tenants continue."""
     async with two_tenants(ARUBA_CREDENTIALS_AGE="1s") as system:
-        await system.apply_until_active(cloud_object("Project", "theirs", {"tenant": OTHER}), kinds.subject("Project"))
-        del system.vault.secrets[OWN]
+        await system.apply_until_active(
+            cloud_object("Project", "theirs", {"tenant": OTHER_TENANT}), kinds.subject("Project")
+        )
+        del system.vault.secrets[OWN_TENANT]
         await asyncio.sleep(5)
         await system.delete("Project", "shop")
         await until_ready_reason(system, "Project", UNAVAILABLE)
@@ -130,13 +132,13 @@ def test_an_empty_client_id_or_secret_is_reported(key: str, value: str) -> None:
 async def test_an_empty_key_in_vault_is_reported(kind: str, credentials: tuple[str, str], key: str) -> None:
     """The object names the empty key. Not even a token is requested."""
     async with two_tenants() as system:
-        system.vault.secrets[OWN] = credentials
+        system.vault.secrets[OWN_TENANT] = credentials
         await system.apply(*kinds.prerequisites(kind), kinds.subject(kind))
         project = await until_ready_reason(system, "Project", UNAVAILABLE)
         assert key in project["status"]["message"]
         await asyncio.sleep(120)
         assert await requests_since(system, 0) == []
-        system.vault.secrets[OWN] = ("one", "s1")
+        system.vault.secrets[OWN_TENANT] = ("one", "s1")
         await system.until(system.all_active, within=400)
 
 

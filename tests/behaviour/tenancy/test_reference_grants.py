@@ -13,8 +13,8 @@ from tests.support.manifests import TARGETS, cloud_object, references
 from tests.support.shop import resource_ids
 from tests.support.system import System, running_system
 from tests.support.tenants import (
-    OTHER,
-    OWN,
+    OTHER_TENANT,
+    OWN_TENANT,
     annotate_subject,
     assert_refused,
     in_namespace,
@@ -88,10 +88,10 @@ async def test_the_message_does_not_reveal_tenant_or_region() -> None:
     """Rules that compare the two objects must not run without permission."""
     async with running_system(environ=GRANTED) as system:
         await kinds.create_prerequisites(system, "Subnet")
-        item = in_namespace(kinds.subject("Subnet", tenant=OTHER, region="ITBG-Elsewhere"), GUEST_NAMESPACE)
+        item = in_namespace(kinds.subject("Subnet", tenant=OTHER_TENANT, region="ITBG-Elsewhere"), GUEST_NAMESPACE)
         await system.apply(item)
         message = message_of(await until_ready_reason(system, "Subnet", DENIED, GUEST_NAMESPACE))
-        assert OWN not in message
+        assert OWN_TENANT not in message
         assert kinds.subject("VPC")["spec"]["region"] not in message
 
 
@@ -207,16 +207,16 @@ async def test_the_policy_same_tenant_allows_only_references_within_a_tenant() -
     async with two_tenants(**SAME_TENANT) as system:
         await kinds.create_prerequisites(system, "Subnet")
         await system.apply_until_active(in_namespace(kinds.subject("Subnet"), GUEST_NAMESPACE))
-        await system.apply_until_active(cloud_object("Project", "theirs", {"tenant": OTHER}))
-        since, reads = await last_request_number(system), len(system.vault.asked)
-        item = deepcopy(kinds.subject("VPC", tenant=OTHER))
+        await system.apply_until_active(cloud_object("Project", "theirs", {"tenant": OTHER_TENANT}))
+        since, reads = await last_request_number(system), len(system.vault.all_calls)
+        item = deepcopy(kinds.subject("VPC", tenant=OTHER_TENANT))
         await system.apply(in_namespace(item, GUEST_NAMESPACE))
         found = await until_ready_reason(system, "VPC", DENIED, GUEST_NAMESPACE)
         assert_refused(found, DENIED)
-        assert f"its tenant is '{OWN}', but this object's tenant is '{OTHER}'" in message_of(found)
+        assert f"its tenant is '{OWN_TENANT}', but this object's tenant is '{OTHER_TENANT}'" in message_of(found)
         await asyncio.sleep(60)
         assert await system.writes(since) == []
-        assert system.vault.asked[reads:] == []
+        assert system.vault.all_calls[reads:] == []
 
 
 async def test_the_policy_same_tenant_accepts_inherited_tenants() -> None:
@@ -234,8 +234,8 @@ async def test_the_policy_same_tenant_uses_the_recorded_tenant() -> None:
     async with two_tenants(**SAME_TENANT) as system:
         await system.apply_until_active(kinds.subject("Project"), kinds.subject("VPC", tenant=""))
         uid = (await system.get("VPC", "shop") or {})["metadata"]["uid"]
-        await annotate_subject(system, "VPC", resource_tenant=f"{OTHER} {uid}")
+        await annotate_subject(system, "VPC", resource_tenant=f"{OTHER_TENANT} {uid}")
         await system.apply(kinds.subject("Subnet", tenant=""))
         found = await until_ready_reason(system, "Subnet", DENIED)
-        assert f"its tenant is '{OTHER}'" in message_of(found)
+        assert f"its tenant is '{OTHER_TENANT}'" in message_of(found)
         assert await kinds.create_requests(system, "Subnet") == []

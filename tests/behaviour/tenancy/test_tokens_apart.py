@@ -17,7 +17,7 @@ from hooks.common.http import AsyncClient, Request, Response
 from hooks.fakes.aruba_cloud import token_path
 from tests.support.manifests import cloud_object, project, ref
 from tests.support.system import CLOUD, HOOKS, PLURALS, System
-from tests.support.tenants import CLIENTS, OTHER, OWN, last_request_number, requests_since
+from tests.support.tenants import CLIENTS, OTHER_TENANT, OWN_TENANT, last_request_number, requests_since
 from tests.support.types import Object
 from tests.support.vault import FakeVault, vault_options
 
@@ -106,15 +106,15 @@ class ParallelCalls:
 @asynccontextmanager
 async def parallel_calls(seed: int) -> AsyncIterator[ParallelCalls]:
     """Creates a Project for each tenant with many new VPCs, and delays calls randomly."""
-    system = System(**vault_options(FakeVault(**{OWN: ("one", "s1"), OTHER: ("two", "s2")})))
+    system = System(**vault_options(FakeVault(**{OWN_TENANT: ("one", "s1"), OTHER_TENANT: ("two", "s2")})))
     await system.prepare()
     await system.admin("POST", "tokens", {"clients": {"one": "s1", "two": "s2"}})
     caller = ParallelCalls(system)
     try:
-        await system.apply(project("prj-own", tenant=OWN), project("prj-other", tenant=OTHER))
+        await system.apply(project("prj-own", tenant=OWN_TENANT), project("prj-other", tenant=OTHER_TENANT))
         await caller.until_active("Project", 6)
         for number in range(VPCS_PER_TENANT):
-            await system.apply(*(tenant_vpc(tenant, number) for tenant in (OWN, OTHER)))
+            await system.apply(*(tenant_vpc(tenant, number) for tenant in (OWN_TENANT, OTHER_TENANT)))
         system.operator = system.start_hooks()  # a new replica without a token
         caller.recorder = CloudRecorder(system, seed)
         yield caller
@@ -124,7 +124,7 @@ async def parallel_calls(seed: int) -> AsyncIterator[ParallelCalls]:
 
 
 def tenant_vpc(tenant: str, number: int) -> Object:
-    reference = ref("prj-own" if tenant == OWN else "prj-other")
+    reference = ref("prj-own" if tenant == OWN_TENANT else "prj-other")
     return cloud_object("VPC", f"{name_prefix(tenant)}{number}", {"tenant": tenant, "projectReference": reference})
 
 
@@ -194,7 +194,7 @@ async def test_every_call_carries_the_token_of_its_own_tenant(barrier: Barrier, 
         system = caller.system
         projects = {
             (await system.status("Project", name))["resourceID"]: tenant
-            for name, tenant in (("prj-own", OWN), ("prj-other", OTHER))
+            for name, tenant in (("prj-own", OWN_TENANT), ("prj-other", OTHER_TENANT))
         }
         since, barrier.arrivals = await last_request_number(system), 0
         await caller.until_active("VPC", 40, 4.8 if fault is expire_tokens else 3.0, fault)

@@ -16,7 +16,7 @@ from tests.support.kinds import delete_subject
 from tests.support.manifests import cloud_object, ref
 from tests.support.stacks import stack_of
 from tests.support.system import KUBE, System, running_system
-from tests.support.tenants import OTHER, annotate_subject, in_namespace, until_ready_reason
+from tests.support.tenants import OTHER_TENANT, annotate_subject, in_namespace, until_ready_reason
 
 UNTRUSTED = "evil"
 
@@ -68,7 +68,7 @@ async def assert_unused(system: System) -> None:
 @pytest.mark.parametrize("policy", ["granted", "same-tenant"])
 async def test_a_real_server_does_not_use_an_address_that_it_may_not_name(policy: str) -> None:
     async with running_system(environ={"ARUBA_REFERENCE_POLICY": policy}) as system:
-        await system.apply(*stack_of("full", "theirs", UNTRUSTED, OTHER))
+        await system.apply(*stack_of("full", "theirs", UNTRUSTED, OTHER_TENANT))
         await kinds.create_subject(system, "ElasticIP")
         patch: dict[str, Any] = {"metadata": {"labels": await forged_labels(system, "ElasticIP")}}
         await system.patch("CloudServer", "theirs", patch | {"spec": {"elasticIPReference": ref("shop")}}, UNTRUSTED)
@@ -98,7 +98,7 @@ async def test_the_status_names_the_project_in_which_the_resource_was_seen() -> 
         await asyncio.sleep(70)
         await annotate_subject(system, "VPC", resource_path=path.replace(own, other), on_external_delete="report")
         assert (await until_ready_reason(system, "VPC", "ExternallyDeleted"))["status"]["projectID"] == other
-        await system.patch("VPC", "shop", annotations_patch(resource_path=path) | {"spec": {"tenant": OTHER}})
+        await system.patch("VPC", "shop", annotations_patch(resource_path=path) | {"spec": {"tenant": OTHER_TENANT}})
         await asyncio.sleep(5)
         assert (await system.status("VPC", "shop"))["projectID"] == own
 

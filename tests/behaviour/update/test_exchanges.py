@@ -14,7 +14,7 @@ from tests.support.checks import condition
 from tests.support.console import last_call_number
 from tests.support.faults import inject, matching
 from tests.support.manifests import name_of, ref
-from tests.support.resizing import OLD, servers
+from tests.support.resizing import OLD_FLAVOR, servers
 from tests.support.shop import renamed
 from tests.support.stacks import stack_of
 from tests.support.system import CLOUD, System, running_system
@@ -28,7 +28,7 @@ HIDDEN_LINKS = {"serverLinks": "null", "backLinks": "null"}
 """Quirks with which neither a server nor its attachments show each other."""
 INITIAL_LAYOUT = {"a": "a", "b": "b"}
 SWAPPED_LAYOUT = {"a": "b", "b": "a"}
-RESIZE = {"flavorName": OLD, "resizePolicy": "Replace"}
+RESIZE = {"flavorName": OLD_FLAVOR, "resizePolicy": "Replace"}
 SAMPLED = pytest.mark.sample(1)
 
 
@@ -43,7 +43,7 @@ def server(name: str, letter: str, **spec: Any) -> Object:
 
 
 @asynccontextmanager
-async def with_servers(layout: Layout, **quirks: Any) -> AsyncIterator[System]:
+async def running_with_servers(layout: Layout, **quirks: Any) -> AsyncIterator[System]:
     """Starts a system with three addresses, three data volumes, and the servers of the layout."""
     async with running_system() as system:
         await system.set_quirks(**quirks)
@@ -75,7 +75,7 @@ def attached(system: System) -> dict[str, set[str]]:
     return {name: {item.name for item in items if "boot" not in item.name} for name, items in linked.items()}
 
 
-def expected(layout: Layout) -> dict[str, set[str]]:
+def expected_attachments(layout: Layout) -> dict[str, set[str]]:
     return {
         f"server-{name}": {f"address-{letter}", f"data-{letter}"} if letter else set()
         for name, letter in layout.items()
@@ -88,7 +88,7 @@ async def until_attached(system: System, layout: Layout) -> None:
         return is_ready and await system.all_active()
 
     await system.until(is_done, within=300, every=2)
-    assert attached(system) == expected(layout)
+    assert attached(system) == expected_attachments(layout)
 
 
 @pytest.mark.parametrize(
@@ -106,7 +106,7 @@ async def until_attached(system: System, layout: Layout) -> None:
     ids=["swap", "hidden links", "with a resize", "three servers", "move", "to a new server"],
 )
 async def test_an_exchange_of_attachments_finishes(before: Layout, after: Layout, spec: Object, quirks: Object) -> None:
-    async with with_servers(before, **quirks) as system:
+    async with running_with_servers(before, **quirks) as system:
         result = await plan(system, *(server(name, letter, **spec) for name, letter in after.items()))
         assert result.data["problems"] == []
         await apply(system, after, **spec)
@@ -115,7 +115,7 @@ async def test_an_exchange_of_attachments_finishes(before: Layout, after: Layout
 
 
 async def test_an_exchange_waits_for_a_suspended_server_and_ends_after_a_timeout() -> None:
-    async with with_servers(INITIAL_LAYOUT) as system:
+    async with running_with_servers(INITIAL_LAYOUT) as system:
         for name in INITIAL_LAYOUT:
             await system.annotate(SERVER, f"server-{name}", timeout="30s")
         await apply(system, {"a": "b"})
@@ -123,13 +123,13 @@ async def test_an_exchange_waits_for_a_suspended_server_and_ends_after_a_timeout
         await system.annotate(SERVER, "server-a", suspend="true")
         await apply(system, {"b": "a"})
         await asyncio.sleep(60)
-        assert attached(system) == expected(INITIAL_LAYOUT)
+        assert attached(system) == expected_attachments(INITIAL_LAYOUT)
         await system.annotate(SERVER, "server-a", suspend=None)
         await until_attached(system, SWAPPED_LAYOUT)
 
 
 async def test_a_server_keeps_its_address_while_the_holder_waits_for_another_server() -> None:
-    async with with_servers(INITIAL_LAYOUT | {"c": "c"}) as system:
+    async with running_with_servers(INITIAL_LAYOUT | {"c": "c"}) as system:
         since = await last_call_number(system)
         await apply(system, {"a": "b", "b": "c"})
         await asyncio.sleep(60)
@@ -137,17 +137,17 @@ async def test_a_server_keeps_its_address_while_the_holder_waits_for_another_ser
 
 
 async def test_a_server_keeps_its_address_if_the_other_one_is_protected() -> None:
-    async with with_servers(INITIAL_LAYOUT) as system:
+    async with running_with_servers(INITIAL_LAYOUT) as system:
         await system.annotate("ElasticIP", "address-b", deletion_protection="true")
         await system.patch(SERVER, "server-b", {"spec": server("b", "a", dataVolumeReferences=[ref("data-a")])["spec"]})
         await system.patch(SERVER, "server-a", {"spec": {"elasticIPReference": ref("address-b")}})
         await asyncio.sleep(60)
-        assert attached(system) == expected(INITIAL_LAYOUT)
+        assert attached(system) == expected_attachments(INITIAL_LAYOUT)
 
 
 @pytest.mark.kinds(SERVER, "DBaaS")
 async def test_an_address_moves_to_another_kind_before_the_server_sees_it_free() -> None:
-    async with with_servers({"a": "a"}, **HIDDEN_LINKS) as system:
+    async with running_with_servers({"a": "a"}, **HIDDEN_LINKS) as system:
 
         async def suspend_once(cloud: Any, *request: Any) -> None:
             injection.remove()
@@ -169,7 +169,7 @@ async def test_an_address_moves_to_another_kind_before_the_server_sees_it_free()
 
 @pytest.mark.kinds("ScheduledJob")
 async def test_two_jobs_swap_their_servers() -> None:
-    async with with_servers(INITIAL_LAYOUT, uniqueNames=True) as system:
+    async with running_with_servers(INITIAL_LAYOUT, uniqueNames=True) as system:
         jobs = {name: kinds.subject("ScheduledJob", serverReference=ref(f"server-{name}")) for name in "ab"}
         await system.apply_until_active(*(renamed(job, f"job-{name}") for name, job in jobs.items()))
         for name, other in SWAPPED_LAYOUT.items():

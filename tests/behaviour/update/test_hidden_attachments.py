@@ -57,7 +57,7 @@ TESTED_ELSEWHERE |= {
 TESTED_ELSEWHERE |= {"create_fails", "order_refused", "restore_locks_backup", "peer_reserved", "address_in_engine"}
 TESTED_ELSEWHERE |= {"engine_aliases", "default_stays"}
 """Quirks that are always on, or that cause refusals. They have tests of their own."""
-OF_OTHER_KINDS = {
+QUIRKS_OF_OTHER_KINDS = {
     *("mirrors_have_tags", "cloud_subnet", "refusal_quotes_key", "database_lag", "database_backup_drops_tags"),
     *("silent_database_restore", "restore_recreates_database", "copy_fails"),
     *("deleted_job", "kms_order_fails", "kms_ignores_deletes", "kmip_delete_errs", "registry_fails"),
@@ -72,8 +72,18 @@ EDIT = {
     "dataVolumeReferences": [ref("next")],
 }
 """Replaces every attachment of the server by the spare object `next`."""
-INITIAL = {"Subnet": {"shop"}, "SecurityGroup": {"shop"}, "ElasticIP": {"shop"}, "BlockStorage": {"shop", "shop-data"}}
-EDITED = {"Subnet": {"next"}, "SecurityGroup": {"next"}, "ElasticIP": {"next"}, "BlockStorage": {"shop", "next"}}
+INITIAL_ATTACHMENTS = {
+    "Subnet": {"shop"},
+    "SecurityGroup": {"shop"},
+    "ElasticIP": {"shop"},
+    "BlockStorage": {"shop", "shop-data"},
+}
+EDITED_ATTACHMENTS = {
+    "Subnet": {"next"},
+    "SecurityGroup": {"next"},
+    "ElasticIP": {"next"},
+    "BlockStorage": {"shop", "next"},
+}
 GROUP_ACTION = ACTIONS["securityGroupReferences"].name
 
 
@@ -94,7 +104,7 @@ async def create_stack(system: System, quirks: Object, wait: bool = True) -> Non
 def attached(system: System) -> dict[str, set[str]]:
     """Returns the names of what the server really has, whatever the responses show."""
     [server] = [item for item in system.simulator.world.store if item.kind.name == SERVER and item.alive]
-    return {kind: {item.name for item in server.linked(kind)} for kind in INITIAL}
+    return {kind: {item.name for item in server.linked(kind)} for kind in INITIAL_ATTACHMENTS}
 
 
 async def edit(system: System, **spec: Any) -> None:
@@ -108,7 +118,7 @@ async def writes_since(system: System, since: int = 0) -> list[str]:
 def test_every_quirk_of_the_simulator_has_a_test() -> None:
     tested = (*SERVER_QUIRKS, *OTHER_QUIRKS, *(case[-1] for case in (*MANAGED_QUIRKS, *DATA_QUIRKS)))
     used = {name for quirks in tested for name in Quirks.model_validate(quirks).model_fields_set}
-    assert used | TESTED_ELSEWHERE | OF_OTHER_KINDS == set(Quirks.model_fields)
+    assert used | TESTED_ELSEWHERE | QUIRKS_OF_OTHER_KINDS == set(Quirks.model_fields)
 
 
 @pytest.mark.parametrize(
@@ -118,7 +128,7 @@ def test_every_quirk_of_the_simulator_has_a_test() -> None:
 async def test_every_edit_reaches_the_cloud_once(quirks: Object) -> None:
     async with running_system() as system:
         await create_stack(system, quirks)
-        assert attached(system) == INITIAL
+        assert attached(system) == INITIAL_ATTACHMENTS
         status = await system.status(SERVER, "shop")
         assert status["publicIP"] == (await system.status("ElasticIP", "shop"))["address"]
         assert ("addresses" in status) == (quirks.get("serverInterfaces") in ("withSubnet", "noSubnet"))
@@ -127,7 +137,7 @@ async def test_every_edit_reaches_the_cloud_once(quirks: Object) -> None:
         await edit(system, **EDIT)
         await system.patch("BlockStorage", "shop", {"spec": {"sizeGB": 50}})
         await system.until(lambda: all_settled(system))
-        assert attached(system) == EDITED
+        assert attached(system) == EDITED_ATTACHMENTS
         await asyncio.sleep(330)
         assert await all_settled(system), await system.describe()
         volume = (await system.status("BlockStorage", "shop"))["resourceID"]
@@ -192,7 +202,7 @@ async def test_an_edit_during_the_creation_is_sent_although_the_reply_was_lost()
         await system.until(lambda: system.resources(SERVER), every=0.01)
         await edit(system, **EDIT)
         await system.until(lambda: all_settled(system))
-        assert attached(system) == EDITED
+        assert attached(system) == EDITED_ATTACHMENTS
 
 
 @pytest.mark.parametrize(
@@ -209,7 +219,7 @@ async def test_without_a_record_the_status_counts_and_nothing_is_sent(record: st
         assert "cloud does not show spec.subnetReferences" in await subject_message(system, SERVER)
         await edit(system, **EDIT)
         await system.until(lambda: all_settled(system))
-        assert attached(system) == EDITED
+        assert attached(system) == EDITED_ATTACHMENTS
 
 
 @pytest.mark.parametrize(
@@ -227,12 +237,12 @@ async def test_actions_that_never_settle_block_no_other(fault: Object) -> None:
         await system.inject_faults({"match": {"path": "Disassociate(Subnets|SecurityGroups)"}, "then": fault})
         await edit(system, **EDIT)
         await asyncio.sleep(900)
-        assert attached(system) == EDITED | {"Subnet": {"shop"}, "SecurityGroup": {"shop"}}
+        assert attached(system) == EDITED_ATTACHMENTS | {"Subnet": {"shop"}, "SecurityGroup": {"shop"}}
         assert condition(await live_subject(system, SERVER), "Ready")["status"] == "False"
         assert len(await system.calls(path=GROUP_ACTION)) <= (45 if fault["status"] == 503 else 10)
         await system.admin("DELETE", "faults")
         await system.until(lambda: all_settled(system), within=7500, every=10)
-        assert attached(system) == EDITED
+        assert attached(system) == EDITED_ATTACHMENTS
 
 
 async def test_a_volume_that_an_unknown_server_uses_does_not_count_as_attached() -> None:

@@ -10,7 +10,7 @@ from typing import Any
 
 import pytest
 
-from tests.kinds.data.kaas import JOBS, MAIN
+from tests.kinds.data.kaas import JOBS_POOL, MAIN_POOL
 from tests.support import kinds
 from tests.support.adoption import create_orphaned_resources, kind_and_name, with_annotations, with_resource_id
 from tests.support.console import last_call_number
@@ -24,7 +24,7 @@ pytestmark = pytest.mark.kinds("KaaS")
 
 KAAS = "KaaS"
 SHORT_LISTING_AGE = {"ARUBA_LISTING_AGE": "10s"}
-SCALING = MAIN | {"autoscaling": {"min": 1, "max": 6}}
+SCALING = MAIN_POOL | {"autoscaling": {"min": 1, "max": 6}}
 REFUSAL = {"status": 400, "body": {"title": "Bad Request", "errors": [{"field": "Quota", "message": "exceeded"}]}}
 
 
@@ -55,7 +55,7 @@ async def test_neither_the_autoscaler_nor_a_person_is_undone() -> None:
     """The operator's last reading is older than both changes."""
     async with running_system() as system:
         resource_id = await create_for_edits(system, KAAS)
-        await edit_and_wait(system, "nodePools", [SCALING, JOBS])
+        await edit_and_wait(system, "nodePools", [SCALING, JOBS_POOL])
         await set_pool_in_console(system, resource_id, "main", 5)
         await set_pool_in_console(system, resource_id, "theirs", 3)
         await edit_and_wait(system, "nodePools", [SCALING])
@@ -81,7 +81,7 @@ async def test_the_count_of_a_scaling_pool_is_no_difference_and_follows_new_boun
         for pool, nodes in (
             (SCALING | {"autoscaling": {"min": 1, "max": 7}}, 6),
             (SCALING | {"autoscaling": {"min": 1, "max": 4}}, 4),
-            (MAIN, 2),
+            (MAIN_POOL, 2),
         ):
             await edit_and_wait(system, "nodePools", [pool])
             assert await node_counts(system, resource_id) == {"main": nodes}
@@ -93,7 +93,7 @@ async def test_no_put_for_what_somebody_has_done_meanwhile() -> None:
         await asyncio.sleep(30)
         since = await last_call_number(system)
         await set_pool_in_console(system, resource_id, "main", 3)
-        await edit_and_wait(system, "nodePools", [MAIN | {"nodes": 3}])
+        await edit_and_wait(system, "nodePools", [MAIN_POOL | {"nodes": 3}])
         assert await system.writes(since) == []
 
 
@@ -103,13 +103,13 @@ async def test_the_operator_owns_a_pool_although_the_response_was_lost(killed: b
         resource_id = await create_for_edits(system, KAAS)
         await system.set_quirks(neverSettle=KAAS)
         await system.inject_faults({"match": {"method": "PUT"}, "times": 1, "then": {"drop": "after", "delay": 1}})
-        await edit(system, KAAS, "nodePools", [MAIN, JOBS])
+        await edit(system, KAAS, "nodePools", [MAIN_POOL, JOBS_POOL])
         await system.until(lambda: system.calls(method="PUT"), every=0.01)
         if killed:
             system.net.cut(HOOKS)
         await asyncio.sleep(3)
         assert "jobs" in await node_counts(system, resource_id)
-        await edit(system, KAAS, "nodePools", [MAIN])
+        await edit(system, KAAS, "nodePools", [MAIN_POOL])
         if killed:
             system.operator.limiter.cancel_all()
             system.start_hooks()
@@ -123,9 +123,9 @@ async def test_the_operator_owns_a_pool_of_the_create_although_the_spec_dropped_
     async with running_system() as system:
         await prepare_for_edits(system, KAAS)
         await kinds.fail_creates(system, KAAS, {"drop": "after"}, times=1)
-        await system.apply(kinds.subject(KAAS, nodePools=[MAIN, JOBS]))
+        await system.apply(kinds.subject(KAAS, nodePools=[MAIN_POOL, JOBS_POOL]))
         await system.until(lambda: kinds.was_create_sent(system, KAAS), every=0.01)
-        await edit_and_wait(system, "nodePools", [MAIN])
+        await edit_and_wait(system, "nodePools", [MAIN_POOL])
         assert await node_counts(system, (await system.status(KAAS, "shop"))["resourceID"]) == {"main": 2}
 
 
@@ -135,28 +135,28 @@ async def test_a_pool_from_the_console_is_kept_whatever_its_name_once_meant(hist
     async with running_system(environ=SHORT_LISTING_AGE) as system:
         resource_id = await create_for_edits(system, KAAS)
         if history in ("replaced", "removed"):
-            await edit_and_wait(system, "nodePools", [MAIN, JOBS])
+            await edit_and_wait(system, "nodePools", [MAIN_POOL, JOBS_POOL])
         if history in ("lost", "refused"):
             await system.inject_faults(
                 {"match": {"method": "PUT"}, "then": {"drop": "before"} if history == "lost" else REFUSAL}
             )
-            await edit(system, KAAS, "nodePools", [MAIN, JOBS])
+            await edit(system, KAAS, "nodePools", [MAIN_POOL, JOBS_POOL])
             await until_message(system, KAAS, "Change failed")
         if history in ("removed", "lost"):
-            await edit_and_wait(system, "nodePools", [MAIN])
+            await edit_and_wait(system, "nodePools", [MAIN_POOL])
         await system.admin("DELETE", "faults")
         await system.admin("DELETE", f"resources/{resource_id}/pools/jobs")
         foreign_pool = {"name": "jobs", "nodes": 1, "instance": "K4A8", "dataCenter": "ITBG-2"}
         await system.admin("POST", f"resources/{resource_id}/pools", foreign_pool)
         if history == "named":
-            await edit_and_wait(system, "nodePools", [MAIN, JOBS])
-        await edit_and_wait(system, "nodePools", [MAIN | {"nodes": 3}])
+            await edit_and_wait(system, "nodePools", [MAIN_POOL, JOBS_POOL])
+        await edit_and_wait(system, "nodePools", [MAIN_POOL | {"nodes": 3}])
         assert await node_counts(system, resource_id) == {"main": 3, "jobs": 1}
 
 
 async def fail_create_beside_older_cluster(system: System, *hidden_members: str) -> str:
     """Creates a cluster without an object, and an object whose own create is refused. Returns the cluster's ID."""
-    *others, cluster = items = [*kinds.prerequisites(KAAS), kinds.subject(KAAS, nodePools=[MAIN, JOBS])]
+    *others, cluster = items = [*kinds.prerequisites(KAAS), kinds.subject(KAAS, nodePools=[MAIN_POOL, JOBS_POOL])]
     ids = await create_orphaned_resources(system, *items)
     if hidden_members:
         await hide_members(system, *hidden_members)
@@ -171,7 +171,7 @@ async def test_the_operator_owns_no_pool_of_an_adopted_cluster_even_after_a_fail
     async with running_system() as system:
         resource_id = await fail_create_beside_older_cluster(system)
         await system.annotate(KAAS, "shop", resource_id=resource_id, adoption_policy="always", resource_name=None)
-        await edit_and_wait(system, "nodePools", [MAIN | {"nodes": 3}])
+        await edit_and_wait(system, "nodePools", [MAIN_POOL | {"nodes": 3}])
         assert await node_counts(system, resource_id) == {"main": 3, "jobs": 1}
         assert (await system.status(KAAS, "shop"))["origin"] == "Adopted"
 
@@ -181,7 +181,7 @@ async def test_the_operator_owns_the_pools_of_a_confirmed_create_without_tags_an
         await hide_members(system, "metadata.tags", "metadata.creationDate", "properties.nodePools.creationDate")
         resource_id = await create_for_edits(system, KAAS)
         await set_pool_in_console(system, resource_id, "theirs", 3)
-        await edit_and_wait(system, "nodePools", [JOBS])
+        await edit_and_wait(system, "nodePools", [JOBS_POOL])
         assert await node_counts(system, resource_id) == {"theirs": 3, "jobs": 1}
 
 
@@ -196,7 +196,7 @@ async def test_a_forged_created_id_gives_the_operator_no_pool_of_an_older_cluste
         await system.until(lambda: is_up_to_date(system, KAAS))
         uid = "copied" if evidence == "uid" else (await system.get(KAAS, "shop"))["metadata"]["uid"]
         await system.annotate(KAAS, "shop", created_id=f"{resource_id} {uid}")
-        await edit_and_wait(system, "nodePools", [MAIN | {"nodes": 3}])
+        await edit_and_wait(system, "nodePools", [MAIN_POOL | {"nodes": 3}])
         assert await node_counts(system, resource_id) == {"main": 3, "jobs": 1}
 
 
@@ -216,12 +216,12 @@ async def test_a_cluster_is_ready_without_the_autoscaling_of_a_pool_and_an_edit_
     async with running_system() as system:
         await prepare_for_edits(system, KAAS)
         await hide_members(system, f"properties.nodePools.{member}")
-        await system.apply(kinds.subject(KAAS, nodePools=[SCALING, JOBS]))
+        await system.apply(kinds.subject(KAAS, nodePools=[SCALING, JOBS_POOL]))
         await system.until(lambda: is_up_to_date(system, KAAS))
         status = await system.status(KAAS, "shop")
         foreign_pool = {"name": "theirs", "nodes": 3, "autoscaling": True, "minCount": 0, "maxCount": 9}
         await system.admin("POST", f"resources/{status['resourceID']}/pools", foreign_pool)
-        await edit(system, KAAS, "nodePools", [MAIN])
+        await edit(system, KAAS, "nodePools", [MAIN_POOL])
         await until_message(system, KAAS, f"(properties.nodePools.{member} missing)")
         assert (status["nodes"], await sent_pools(system)) == (3, [])
         await hide_members(system)
@@ -245,7 +245,7 @@ async def test_pools_are_replaced_although_the_cloud_shows_the_cluster_in_anothe
     async with running_system() as system:
         await system.set_quirks(thinCluster=True, poolsMisnamed=True, putResetsOmitted=True)
         resource_id = await create_for_edits(system, KAAS)
-        await edit_and_wait(system, "nodePools", [JOBS])
+        await edit_and_wait(system, "nodePools", [JOBS_POOL])
         await asyncio.sleep(400)
         assert (await node_counts(system, resource_id), len(await system.calls(method="PUT"))) == ({"jobs": 1}, 2)
 
@@ -254,7 +254,7 @@ async def test_a_removal_that_the_cloud_ignores_is_sent_once() -> None:
     async with running_system() as system:
         await system.set_quirks(putKeepsPools=True)
         await create_for_edits(system, KAAS)
-        await edit(system, KAAS, "nodePools", [JOBS])
+        await edit(system, KAAS, "nodePools", [JOBS_POOL])
         await system.until(lambda: kinds.has_ready_reason(system, KAAS, "Timeout"), within=900, every=10)
         assert await sent_pools(system) == [["main", "jobs"], ["jobs"]]
 
@@ -263,7 +263,7 @@ async def test_a_pool_is_removed_only_when_the_cluster_is_ready_with_the_new_one
     async with running_system() as system:
         resource_id = await create_for_edits(system, KAAS)
         await system.set_quirks(neverSettle=KAAS)
-        await edit(system, KAAS, "nodePools", [JOBS])
+        await edit(system, KAAS, "nodePools", [JOBS_POOL])
         await until_message(system, KAAS, "Only then does the operator remove nodePools[main]")
         await asyncio.sleep(200)
         assert await node_counts(system, resource_id) == {"main": 2, "jobs": 1}
@@ -279,23 +279,23 @@ async def test_the_old_pool_is_kept_if_the_cloud_does_not_add_the_new_one(then: 
     async with running_system() as system:
         resource_id = await create_for_edits(system, KAAS)
         await system.inject_faults({"match": {"method": "PUT"}, "then": then})
-        await edit(system, KAAS, "nodePools", [JOBS])
+        await edit(system, KAAS, "nodePools", [JOBS_POOL])
         await asyncio.sleep(700)
         assert {tuple(names) for names in await sent_pools(system)} == {("main", "jobs")}
-        await edit_and_wait(system, "nodePools", [MAIN])
+        await edit_and_wait(system, "nodePools", [MAIN_POOL])
         assert await node_counts(system, resource_id) == {"main": 2}
 
 
 async def test_plan_says_what_happens_to_a_pool() -> None:
     async with running_system() as system:
         await create_for_edits(system, KAAS)
-        renamed = await plan(system, kinds.subject(KAAS, nodePools=[JOBS]))
+        renamed = await plan(system, kinds.subject(KAAS, nodePools=[JOBS_POOL]))
         assert "- nodePools[main] of KaaS default/shop" in renamed.lines
         assert renamed.summary.startswith("Plan: 0 to add, 1 to change, 1 to destroy. 1 of 1")
         assert [entry.get("item") for entry in renamed.data["changes"]] == [None, "nodePools[main]"]
-        larger = await plan(system, kinds.subject(KAAS, nodePools=[MAIN | {"flavorName": "K4A8"}]))
+        larger = await plan(system, kinds.subject(KAAS, nodePools=[MAIN_POOL | {"flavorName": "K4A8"}]))
         assert "for nodePools[main].flavorName, the cloud may rebuild" in larger.data["changes"][0]["warnings"][0]
-        moved = await plan(system, kinds.subject(KAAS, nodePools=[MAIN | {"zone": "ITBG-2"}]))
+        moved = await plan(system, kinds.subject(KAAS, nodePools=[MAIN_POOL | {"zone": "ITBG-2"}]))
         assert (moved.data["changes"], "give that entry a new name" in str(moved.lines[1])) == ([], True)
 
 
@@ -311,17 +311,17 @@ async def test_bad_input_names_the_field_and_the_next_edit_corrects_it() -> None
     async with running_system() as system:
         resource_id = await create_for_edits(system, KAAS)
         for field, value, text in (
-            ("nodePools", [MAIN | {"nodes": 0}], "spec.nodePools[main] needs at least 1 node"),
-            ("nodePools", [MAIN | {"autoscaling": {"min": 3, "max": 2}}], "autoscaling.min is above max"),
-            ("nodePools", [MAIN | {"flavorName": "K9A9"}], "flavorName of spec.nodePools (K9A9)"),
-            ("nodePools", [MAIN | {"zone": "ITBG-2"}], "spec.nodePools[main].zone cannot change from ITBG-1 to"),
+            ("nodePools", [MAIN_POOL | {"nodes": 0}], "spec.nodePools[main] needs at least 1 node"),
+            ("nodePools", [MAIN_POOL | {"autoscaling": {"min": 3, "max": 2}}], "autoscaling.min is above max"),
+            ("nodePools", [MAIN_POOL | {"flavorName": "K9A9"}], "flavorName of spec.nodePools (K9A9)"),
+            ("nodePools", [MAIN_POOL | {"zone": "ITBG-2"}], "spec.nodePools[main].zone cannot change from ITBG-1 to"),
             ("kubernetesVersion", "1.99.0", "does not offer spec.kubernetesVersion 1.99.0"),
         ):
             await edit(system, KAAS, field, value)
             await until_message(system, KAAS, text)
             await edit_and_wait(system, field, kinds.subject(KAAS)["spec"][field])
         assert await node_counts(system, resource_id) == {"main": 2}
-        for wrong in ([], [MAIN, MAIN]):
+        for wrong in ([], [MAIN_POOL, MAIN_POOL]):
             assert (await try_patch(system, KAAS, {"nodePools": wrong})).status_code == 422
 
 

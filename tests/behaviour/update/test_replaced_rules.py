@@ -23,9 +23,9 @@ from tests.support.types import MERGE_PATCH_HEADERS, Object
 from tests.unit.cli.test_plan_report import plan
 
 RULE = ("SecurityRule", "egress-shop")
-POST = {"method": "POST", "path": "securityRules"}
-DELETE = {"method": "DELETE", "path": "securityRules"}
-PUT = {"method": "PUT", "path": "securityRules"}
+RULE_CREATES = {"method": "POST", "path": "securityRules"}
+RULE_DELETES = {"method": "DELETE", "path": "securityRules"}
+RULE_UPDATES = {"method": "PUT", "path": "securityRules"}
 
 NARROW_TARGET = {"value": "10.1.0.0/16"}
 
@@ -57,7 +57,7 @@ async def running_rule(deleted_first: int = 0, **quirks: Any) -> AsyncIterator[t
                     gaps.append(scope["path"])
             await cloud(scope, *exchange)
 
-        inject(system.net, CLOUD, record_gap, matching(**DELETE))
+        inject(system.net, CLOUD, record_gap, matching(**RULE_DELETES))
         await system.set_quirks(**quirks)
         await kinds.create_subject(system, "SecurityRule")
         yield system, (await system.status(*RULE))["resourceID"]
@@ -140,7 +140,7 @@ async def test_the_last_of_several_quick_edits_wins(quirks: Object) -> None:
         assert await ports(system) == ["6"]
 
 
-@pytest.mark.parametrize("match", [POST, DELETE], ids=["POST", "DELETE"])
+@pytest.mark.parametrize("match", [RULE_CREATES, RULE_DELETES], ids=["POST", "DELETE"])
 @pytest.mark.parametrize("side", ["before", "after"])
 async def test_a_lost_request_or_response_causes_no_second_replacement(match: Object, side: str) -> None:
     async with running_rule() as (system, _):
@@ -188,7 +188,7 @@ async def test_the_old_rule_stays_while_the_new_one_is_refused() -> None:
     async with running_rule() as (system, old_id):
         await edit(system, port="90-80")
         assert (await until_reason(system, "IntentionValidationFailed"))["resourceID"] == old_id
-        await system.inject_faults({"match": POST, "times": 1, "then": {"status": 422}})
+        await system.inject_faults({"match": RULE_CREATES, "times": 1, "then": {"status": 422}})
         await edit(system, port=443)
         assert (await until_reason(system, "ValidationFailed"))["replaces"][0].endswith(old_id)
         assert await ports(system) == ["8080-8090"]
@@ -204,7 +204,7 @@ async def targets(system: System) -> list[str]:
 @pytest.mark.parametrize("then", [None, refusal(409), refusal(400)], ids=["field", "conflict", "no field"])
 async def test_the_old_rule_is_deleted_first_if_it_has_the_port(then: Object | None) -> None:
     async with running_rule(deleted_first=1, oneRulePerPort=True, uniqueNames=True) as (system, old_id):
-        await system.inject_faults(*[{"match": POST, "then": then}] * bool(then))
+        await system.inject_faults(*[{"match": RULE_CREATES, "then": then}] * bool(then))
         await edit(system, target=NARROW_TARGET)
         await asyncio.sleep(100)
         message = (await until_reason(system, "DependencyInUse"))["message"]
@@ -217,7 +217,7 @@ async def test_the_old_rule_is_deleted_first_if_it_has_the_port(then: Object | N
 
 async def test_without_a_rule_the_create_is_repeated_every_minute_and_a_revert_brings_it_back() -> None:
     async with running_rule(deleted_first=1, oneRulePerPort=True) as (system, old_id):
-        await system.inject_faults({"match": POST, "then": refusal(400, "Unknown")})
+        await system.inject_faults({"match": RULE_CREATES, "then": refusal(400, "Unknown")})
         await edit(system, target=NARROW_TARGET)
         await asyncio.sleep(900)
         assert await system.replace(kinds.subject("SecurityRule", target={"type": "Ip"} | NARROW_TARGET)) == 200
@@ -246,7 +246,7 @@ async def test_without_a_rule_the_create_is_repeated_every_minute_and_a_revert_b
 )
 async def test_a_refusal_for_another_reason_keeps_the_old_rule(spec: Object, then: Object) -> None:
     async with running_rule(oneRulePerPort=True) as (system, old_id):
-        await system.inject_faults({"match": POST, "then": then})
+        await system.inject_faults({"match": RULE_CREATES, "then": then})
         await edit(system, **spec)
         await asyncio.sleep(420)
         assert f"has not deleted the replaced resource {old_id}" in (await system.status(*RULE))["message"]
@@ -256,7 +256,7 @@ async def test_the_old_rule_is_deleted_first_only_after_consecutive_conflicts_in
     async with running_rule(oneRulePerPort=True) as (system, _):
         await edit(system, target=NARROW_TARGET)
         await asyncio.sleep(60)
-        await system.inject_faults({"match": POST, "times": 3, "then": refusal(403)})
+        await system.inject_faults({"match": RULE_CREATES, "times": 3, "then": refusal(403)})
         await asyncio.sleep(200)
         group = (await system.status("SecurityGroup", "shop"))["resourceID"]
         busy = {"status": 200, "body": {"metadata": {"id": group}, "status": {"state": "Updating"}}}
@@ -298,7 +298,7 @@ async def test_a_revert_before_the_deletion_keeps_the_old_rule(scope: str) -> No
 )
 async def test_an_edit_does_not_depend_on_the_rename(then: Object | None) -> None:
     async with running_rule(deleted_first=bool(then), uniqueNames=True, rulePutNeedsProperties=True) as (system, _):
-        await system.inject_faults(*[{"match": PUT, "then": then}] * bool(then))
+        await system.inject_faults(*[{"match": RULE_UPDATES, "then": then}] * bool(then))
         await edit(system, port=443)
         await until_reason(system)
         assert await ports(system) == ["443"]
@@ -349,7 +349,7 @@ async def test_a_rule_that_waits_for_a_stuck_one_is_not_deleted_first() -> None:
 
 async def test_the_old_rule_is_deleted_after_an_outage_although_the_status_has_lost_its_id() -> None:
     async with running_rule() as (system, old_id):
-        await system.inject_faults({"match": DELETE, "then": {"status": 503}})
+        await system.inject_faults({"match": RULE_DELETES, "then": {"status": 503}})
         await edit(system, port=443)
         message = (await until_reason(system, "ApiUnreachable"))["message"]
         assert f"cannot delete the replaced resource {old_id}" in message

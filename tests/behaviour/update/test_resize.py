@@ -16,11 +16,11 @@ from tests.support.edits import try_patch
 from tests.support.faults import add_second_replica, inject, matching
 from tests.support.manifests import cloud_object, ref
 from tests.support.resizing import (
-    DELETE,
-    NEW,
-    OLD,
-    POST,
+    NEW_FLAVOR,
+    OLD_FLAVOR,
     SERVER,
+    SERVER_CREATES,
+    SERVER_DELETES,
     check_server,
     resize,
     running_server,
@@ -48,8 +48,8 @@ async def test_the_new_server_gets_the_volumes_the_address_the_power_state_and_t
         await resize(system)
         await until_ready(system, within=30)
         status = await system.status(*SERVER)
-        assert check_server(system, NEW, "Stopped") == status["resourceID"] != old_id
-        assert (status["publicIP"], status["flavorName"]) == (address, NEW)
+        assert check_server(system, NEW_FLAVOR, "Stopped") == status["resourceID"] != old_id
+        assert (status["publicIP"], status["flavorName"]) == (address, NEW_FLAVOR)
         assert not status.keys() & {"resize", "message"}
         assert RESIZING not in (await system.get(*SERVER))["metadata"]["annotations"]
         [found] = await system.resources("ScheduledJob")
@@ -64,17 +64,17 @@ async def test_after_a_resize_the_power_state_is_left_alone_and_a_lost_server_is
         await until_reason(system)
         await call(system, "POST", f"{(await stored_resource(system, *SERVER))['uri']}/poweron", {})
         await asyncio.sleep(60)
-        check_server(system, NEW)
+        check_server(system, NEW_FLAVOR)
         await system.admin("DELETE", f"resources/{servers(system)[0].id}")
         await until_reason(system, "ExternallyDeleted")
 
 
 async def test_without_the_policy_the_edit_is_refused_and_the_message_names_the_policy() -> None:
     async with running_server() as (system, old_id):
-        for spec in ({"flavorName": NEW}, {"flavorName": NEW, "resizePolicy": "Refuse"}):
+        for spec in ({"flavorName": NEW_FLAVOR}, {"flavorName": NEW_FLAVOR, "resizePolicy": "Refuse"}):
             response = await try_patch(system, "CloudServer", spec)
             assert (response.status_code, "unless spec.resizePolicy is Replace" in response.text) == (422, True)
-        await resize(system, OLD)
+        await resize(system, OLD_FLAVOR)
         assert (await until_reason(system))["resourceID"] == old_id
 
 
@@ -82,11 +82,11 @@ async def test_a_refused_flavor_names_the_old_one_and_a_revert_brings_the_server
     async with running_server(trialAccount=True) as (system, _):
         await resize(system)
         message = (await until_reason(system, "ValidationFailed"))["message"]
-        assert f"may not use spec.flavorName {NEW}" in message
-        assert f"To get it back as it was, set spec.flavorName to {OLD}" in message
-        await resize(system, OLD, resizePolicy=None)
+        assert f"may not use spec.flavorName {NEW_FLAVOR}" in message
+        assert f"To get it back as it was, set spec.flavorName to {OLD_FLAVOR}" in message
+        await resize(system, OLD_FLAVOR, resizePolicy=None)
         await until_reason(system)
-        check_server(system, OLD)
+        check_server(system, OLD_FLAVOR)
 
 
 async def test_the_volumes_stay_in_use_while_no_server_exists() -> None:
@@ -102,20 +102,20 @@ async def test_a_revert_replaces_a_new_server_that_has_failed() -> None:
     async with running_server() as (system, old_id):
         await resize(system)
         await system.admin("POST", f"resources/{await until_replaced(system, old_id)}", {"state": "Failed"})
-        await until_reason(system, "CloudFailed", text=f"set spec.flavorName to {OLD}")
-        await resize(system, OLD, resizePolicy=None)
+        await until_reason(system, "CloudFailed", text=f"set spec.flavorName to {OLD_FLAVOR}")
+        await resize(system, OLD_FLAVOR, resizePolicy=None)
         await until_reason(system)
-        check_server(system, OLD)
+        check_server(system, OLD_FLAVOR)
 
 
 async def test_a_revert_after_a_delete_that_never_arrived_keeps_the_server() -> None:
     async with running_server(SHORT_LISTING_AGE) as (system, old_id):
-        await system.inject_faults({"match": DELETE, "then": {"drop": "before"}})
+        await system.inject_faults({"match": SERVER_DELETES, "then": {"drop": "before"}})
         await resize(system)
         await system.until(lambda: system.calls(method="DELETE"))
-        await resize(system, OLD, resizePolicy=None)
+        await resize(system, OLD_FLAVOR, resizePolicy=None)
         assert "resize" not in await until_reason(system)
-        assert check_server(system, OLD) == old_id
+        assert check_server(system, OLD_FLAVOR) == old_id
 
 
 @pytest.mark.parametrize("policy", [PROTECTED, ORPHAN], ids=["protected", "orphan"])
@@ -127,12 +127,12 @@ async def test_a_policy_that_comes_after_the_delete_keeps_the_new_server(policy:
         await until_reason(system)
         await system.delete(*SERVER)
         await asyncio.sleep(30)
-        check_server(system, NEW)
+        check_server(system, NEW_FLAVOR)
 
 
 async def test_a_revert_by_kubectl_replace_just_after_the_delete_brings_the_server_back() -> None:
     async with running_server() as (system, old_id):
-        await system.inject_faults({"match": DELETE, "times": 1, "then": {"delay": 3.0}})
+        await system.inject_faults({"match": SERVER_DELETES, "times": 1, "then": {"delay": 3.0}})
         await resize(system)
 
         async def has_resizing_annotation() -> bool:
@@ -142,13 +142,13 @@ async def test_a_revert_by_kubectl_replace_just_after_the_delete_brings_the_serv
         system.net.cut(HOOKS)
         assert await system.replace(stack()[-1]) == 200
         system.operator = system.start_hooks()
-        assert (await until_reason(system))["resourceID"] == check_server(system, OLD) != old_id
+        assert (await until_reason(system))["resourceID"] == check_server(system, OLD_FLAVOR) != old_id
 
 
 async def test_an_edit_during_a_create_that_was_refused_but_done_resizes_again() -> None:
     async with running_server() as (system, _):
         refusal = {"status": 403, "body": {"title": "No", "status": 403}, "work": True}
-        await system.inject_faults({"match": POST, "times": 1, "then": refusal})
+        await system.inject_faults({"match": SERVER_CREATES, "times": 1, "then": refusal})
         await resize(system)
         await until_reason(system, "Forbidden")
         await resize(system, "CSO2A4")
@@ -158,16 +158,16 @@ async def test_an_edit_during_a_create_that_was_refused_but_done_resizes_again()
 
 async def test_a_refused_delete_is_reported_and_repeated() -> None:
     async with running_server() as (system, old_id):
-        await system.inject_faults({"match": DELETE, "times": 2, "then": {"status": 403}})
+        await system.inject_faults({"match": SERVER_DELETES, "times": 2, "then": {"status": 403}})
         await resize(system)
         status = await until_reason(system, "ResizeBlocked", text="cannot delete the server")
-        assert (status["phase"], check_server(system, OLD)) == ("Active", old_id)
+        assert (status["phase"], check_server(system, OLD_FLAVOR)) == ("Active", old_id)
         await until_reason(system)
-        check_server(system, NEW)
+        check_server(system, NEW_FLAVOR)
 
 
 @pytest.mark.sample(2)
-@pytest.mark.parametrize("match", [DELETE, POST], ids=["DELETE", "POST"])
+@pytest.mark.parametrize("match", [SERVER_DELETES, SERVER_CREATES], ids=["DELETE", "POST"])
 @pytest.mark.parametrize("side", ["before", "after"])
 async def test_a_resize_survives_a_lost_request_or_response_with_two_replicas(match: Object, side: str) -> None:
     async with running_server() as (system, _):
@@ -175,7 +175,7 @@ async def test_a_resize_survives_a_lost_request_or_response_with_two_replicas(ma
         await system.inject_faults({"match": match, "times": 1, "then": {"delay": 0.5, "drop": side}})
         await resize(system)
         await until_reason(system)
-        check_server(system, NEW)
+        check_server(system, NEW_FLAVOR)
         assert len(await kinds.resources_ever_created(system, "CloudServer")) == 2
 
 
@@ -191,7 +191,7 @@ async def test_a_resize_works_on_a_cloud_that_shows_less(quirks: Object) -> None
     async with running_server(**quirks) as (system, _):
         await resize(system)
         await until_reason(system)
-        check_server(system, NEW)
+        check_server(system, NEW_FLAVOR)
 
 
 async def kill_after(system: System, number: int, writes_only: bool) -> bool:
@@ -210,7 +210,7 @@ async def kill_after(system: System, number: int, writes_only: bool) -> bool:
 
     async def is_over() -> bool:
         [server] = [item for item in await system.objects() if item["kind"] == "CloudServer"]
-        return killed.is_set() or (is_settled(server) and server["status"].get("flavorName") == NEW)
+        return killed.is_set() or (is_settled(server) and server["status"].get("flavorName") == NEW_FLAVOR)
 
     await system.until(is_over, every=0.05)
     requests = count(number + 1)  # no kill comes later
@@ -219,11 +219,11 @@ async def kill_after(system: System, number: int, writes_only: bool) -> bool:
 
 async def continue_after_kill(system: System, then: str) -> None:
     """Makes the change that `then` names, starts the webhooks again, and checks the result."""
-    manifest = stack(flavorName=NEW, resizePolicy="Replace")[-1]
+    manifest = stack(flavorName=NEW_FLAVOR, resizePolicy="Replace")[-1]
     if then == "replace":
         assert await system.replace(manifest) == 200
     elif then == "revert":
-        await resize(system, OLD)
+        await resize(system, OLD_FLAVOR)
     elif then == "rename":
         await system.apply(renamed(manifest, "store", moved_from="shop"))
     if then in ("delete", "rename"):
@@ -237,26 +237,29 @@ async def continue_after_kill(system: System, then: str) -> None:
         await asyncio.sleep(150)
         [server] = servers(system)
         flavor = server.properties["flavorName"]
-        status = await until_reason(system, "Available" if flavor == NEW else "ChangeRefused", "store")
+        status = await until_reason(system, "Available" if flavor == NEW_FLAVOR else "ChangeRefused", "store")
         assert check_server(system, flavor) == status["resourceID"]
     else:
         await until_reason(system)
         await asyncio.sleep(70)
-        assert check_server(system, OLD if then == "revert" else NEW) == (await until_reason(system))["resourceID"]
+        assert (
+            check_server(system, OLD_FLAVOR if then == "revert" else NEW_FLAVOR)
+            == (await until_reason(system))["resourceID"]
+        )
 
 
-WRITES, REQUESTS = 19, 125
+MAX_WRITES, MAX_REQUESTS = 19, 125
 """At most so many requests belong to a resize: those to the cloud, and those for the server's object."""
 
 
 async def test_the_kills_cover_the_whole_resize() -> None:
-    for number, writes_only in ((WRITES, True), (REQUESTS, False)):
+    for number, writes_only in ((MAX_WRITES, True), (MAX_REQUESTS, False)):
         async with running_server() as (system, _):
             assert not await kill_after(system, number + 1, writes_only)
 
 
 @pytest.mark.sample(3)
-@pytest.mark.parametrize("request_number", range(1, REQUESTS + 1))
+@pytest.mark.parametrize("request_number", range(1, MAX_REQUESTS + 1))
 async def test_a_resize_survives_a_kill_after_any_request(request_number: int) -> None:
     async with running_server() as (system, _):
         await kill_after(system, request_number, writes_only=False)
@@ -266,7 +269,7 @@ async def test_a_resize_survives_a_kill_after_any_request(request_number: int) -
 
 @pytest.mark.sample(4)
 @pytest.mark.parametrize("then", ["replace", "revert", "rename", "delete"])
-@pytest.mark.parametrize("write", range(1, WRITES + 1))
+@pytest.mark.parametrize("write", range(1, MAX_WRITES + 1))
 async def test_a_resize_survives_a_kill_after_any_write_and_a_further_change(write: int, then: str) -> None:
     async with running_server() as (system, _):
         await kill_after(system, write, writes_only=True)

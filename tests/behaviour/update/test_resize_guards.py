@@ -15,8 +15,8 @@ from tests.support.cloud_commands import run_command
 from tests.support.console import change_attachments, stored_resource
 from tests.support.manifests import cloud_object, ref
 from tests.support.resizing import (
-    NEW,
-    OLD,
+    NEW_FLAVOR,
+    OLD_FLAVOR,
     SERVER,
     check_server,
     resize,
@@ -26,7 +26,7 @@ from tests.support.resizing import (
     until_reason,
     until_replaced,
 )
-from tests.support.second_cluster import apply_backup, restore_database, second_cluster
+from tests.support.second_cluster import apply_backup, restore_etcd_snapshot, second_cluster
 from tests.support.shop import renamed, until_gone, until_ready
 from tests.support.system import HOOKS, System, running_system
 from tests.unit.cli.test_plan_report import exit_codes, plan
@@ -90,7 +90,7 @@ async def test_an_obstacle_keeps_the_server(name: str) -> None:
             await system.annotate(*SERVER, reconcile_at="now")
         await resize(system)
         status = await until_reason(system, "ResizeBlocked", text=text)
-        assert f"To cancel the resize, set spec.flavorName to {OLD}" in status["message"]
+        assert f"To cancel the resize, set spec.flavorName to {OLD_FLAVOR}" in status["message"]
         assert (status["phase"], [server.id for server in servers(system)]) == ("Active", [old_id])
         assert await kinds.deleted_paths(system, "CloudServer") == []
 
@@ -102,12 +102,12 @@ async def test_a_flavor_outside_the_catalog_needs_a_confirmation() -> None:
             assert (await until_reason(system, "ResizeBlocked", text=text))["resourceID"] == old_id
         await resize(system, "CSO4A9")
         await system.annotate(*SERVER, allow_flavor="CSO4A9")
-        await until_reason(system, "ValidationFailed", text=f"set spec.flavorName to {OLD}")
+        await until_reason(system, "ValidationFailed", text=f"set spec.flavorName to {OLD_FLAVOR}")
 
 
 async def test_windows_and_user_data_are_checked_first() -> None:
     async with running_system() as system:
-        items = stack(flavorName=NEW, userDataFrom={"secretKeyRef": {"name": "init", "key": "text"}})
+        items = stack(flavorName=NEW_FLAVOR, userDataFrom={"secretKeyRef": {"name": "init", "key": "text"}})
         next(item for item in items if item["spec"].get("bootable"))["spec"]["image"] = "WS22-001_W2K22_1_0"
         await system.apply(*items)
         secrets, secret = "/api/v1/namespaces/default/secrets", {"type": USER_DATA, "data": {"text": "Iw=="}}
@@ -120,7 +120,7 @@ async def test_windows_and_user_data_are_checked_first() -> None:
         await system.kube.delete(f"{secrets}/init")
         await resize(system, "CSO2A4")
         await until_reason(system, "ResizeBlocked", text="Secret")
-        assert check_server(system, NEW) == old_id
+        assert check_server(system, NEW_FLAVOR) == old_id
 
 
 async def test_another_server_with_the_name_is_found_first() -> None:
@@ -143,25 +143,27 @@ async def test_suspend_observe_and_a_removed_policy_prevent_a_resize() -> None:
         await resize(system)
         await asyncio.sleep(40)
         await system.annotate(*SERVER, suspend=None, mode="observe")
-        status = await until_reason(system, "Observing", text=f"Would replace the server to resize it from {OLD}")
+        status = await until_reason(
+            system, "Observing", text=f"Would replace the server to resize it from {OLD_FLAVOR}"
+        )
         assert (status["phase"], "resize" in status) == ("Active", False)
         await resize(system, resizePolicy=None)
         await system.annotate(*SERVER, mode=None)
         await until_reason(system, "ChangeRefused", text="only with spec.resizePolicy: Replace")
-        assert check_server(system, OLD) == old_id
+        assert check_server(system, OLD_FLAVOR) == old_id
         await resize(system)
         await until_reason(system)
-        check_server(system, NEW)
+        check_server(system, NEW_FLAVOR)
 
 
 async def test_a_change_in_the_console_replaces_nothing_even_together_with_an_edit() -> None:
     async with running_server(SHORT_LISTING_AGE) as (system, old_id):
         await change_in_console(system, *SERVER, {"properties": {"flavorName": "CSO2A4"}})
-        await resize(system, OLD, powerState="On")
+        await resize(system, OLD_FLAVOR, powerState="On")
         await until_reason(system, "ChangeRefused", text="Only a later edit")
         await resize(system)
-        await change_in_console(system, *SERVER, {"properties": {"flavorName": OLD}})
-        assert (await until_reason(system, "ChangeRefused", text=f"the cloud has {OLD}"))["resourceID"] == old_id
+        await change_in_console(system, *SERVER, {"properties": {"flavorName": OLD_FLAVOR}})
+        assert (await until_reason(system, "ChangeRefused", text=f"the cloud has {OLD_FLAVOR}"))["resourceID"] == old_id
 
 
 async def test_a_change_in_the_console_that_no_listing_has_shown_yet_replaces_nothing() -> None:
@@ -175,57 +177,61 @@ async def test_a_server_that_only_the_status_names_is_not_deleted() -> None:
     async with running_server(SHORT_LISTING_AGE) as (system, old_id):
         await change_in_console(system, *SERVER, {"metadata": {"tags": stack()[-1]["spec"].get("tags", [])}})
         await asyncio.sleep(90)
-        assert await system.replace(stack(flavorName=NEW, resizePolicy="Replace")[-1]) == 200
+        assert await system.replace(stack(flavorName=NEW_FLAVOR, resizePolicy="Replace")[-1]) == 200
         assert (await until_reason(system, "ResizeBlocked", text="may not have created it"))["resourceID"] == old_id
 
 
 async def test_a_rename_with_another_flavor_replaces_nothing() -> None:
     async with running_server() as (system, old_id):
-        await system.apply(renamed(stack(flavorName=NEW, resizePolicy="Replace")[-1], "store", moved_from="shop"))
+        await system.apply(
+            renamed(stack(flavorName=NEW_FLAVOR, resizePolicy="Replace")[-1], "store", moved_from="shop")
+        )
         await system.delete(*SERVER)
         await until_gone(system, "CloudServer")
         assert (
-            (await until_reason(system, "ChangeRefused", "store"))["resourceID"] == check_server(system, OLD) == old_id
+            (await until_reason(system, "ChangeRefused", "store"))["resourceID"]
+            == check_server(system, OLD_FLAVOR)
+            == old_id
         )
 
 
 async def test_an_adopted_server_needs_an_edit_and_the_permission_to_delete_it() -> None:
     async with running_system() as system:
         ids = await create_orphaned_resources(system, *stack())
-        items = stack(flavorName=NEW, resizePolicy="Replace")
+        items = stack(flavorName=NEW_FLAVOR, resizePolicy="Replace")
         await system.apply(*(with_resource_id(item, ids[item["kind"], item["metadata"]["name"]]) for item in items))
         await until_reason(system, "ChangeRefused")
-        await resize(system, OLD)
+        await resize(system, OLD_FLAVOR)
         await until_reason(system)
         await resize(system)
         await until_reason(system, "ResizeBlocked", text="delete-policy=delete")
-        assert check_server(system, OLD) == ids[SERVER]
+        assert check_server(system, OLD_FLAVOR) == ids[SERVER]
         await system.annotate(*SERVER, delete_policy="delete")
         await until_replaced(system, ids[SERVER])
         await until_reason(system)
         await system.annotate(*SERVER, resource_id=ids[SERVER])  # as a GitOps tool does
         await asyncio.sleep(5)
-        assert (await until_reason(system))["resourceID"] == check_server(system, NEW)
+        assert (await until_reason(system))["resourceID"] == check_server(system, NEW_FLAVOR)
 
 
 async def test_a_server_of_the_go_operator_is_resized_only_by_a_later_edit() -> None:
     async with running_system() as system:
         ids = await create_orphaned_resources(system, *stack())
         system.net.cut(HOOKS)
-        for item in stack(flavorName=NEW, resizePolicy="Replace"):
+        for item in stack(flavorName=NEW_FLAVOR, resizePolicy="Replace"):
             await apply_go_object(system, ACTIVE, item, ids)
         start_webhooks(system)
         assert (await until_reason(system, "ChangeRefused"))["resourceID"] == ids[SERVER]
-        await resize(system, OLD)
+        await resize(system, OLD_FLAVOR)
         await until_reason(system)
         await resize(system)
-        assert (await until_reason(system))["resourceID"] == check_server(system, NEW)
+        assert (await until_reason(system))["resourceID"] == check_server(system, NEW_FLAVOR)
 
 
 @pytest.mark.parametrize("source", ["objects", "etcd"])
 async def test_a_restore_from_before_the_resize_replaces_nothing(source: str) -> None:
     async with running_server() as (system, _):
-        await resize(system, OLD)
+        await resize(system, OLD_FLAVOR)
         await until_reason(system)
         saved = await system.objects()
         await resize(system)
@@ -233,28 +239,28 @@ async def test_a_restore_from_before_the_resize_replaces_nothing(source: str) ->
         system.net.cut(HOOKS)
         async with second_cluster(system, ARUBA_ADOPTION_POLICY="restore") as other:
             await other.ensure_namespace("default")
-            await (apply_backup(saved, other) if source == "objects" else restore_database(system, other, saved))
+            await (apply_backup(saved, other) if source == "objects" else restore_etcd_snapshot(system, other, saved))
             for item in saved if source == "etcd" else ():
                 await other.annotate(item["kind"], item["metadata"]["name"], installation="this")
             await until_reason(other, "ChangeRefused" if source == "objects" else "Ambiguous")
-            assert check_server(system, NEW) == new
+            assert check_server(system, NEW_FLAVOR) == new
 
 
 async def test_plan_shows_the_replacement_and_the_command_why_shows_an_obstacle(
     capsys: pytest.CaptureFixture[str],
 ) -> None:
     async with running_server() as (system, old_id):
-        items = stack(flavorName=NEW, resizePolicy="Replace")
+        items = stack(flavorName=NEW_FLAVOR, resizePolicy="Replace")
         result = await plan(system, *items)
         assert result.lines[:6] == [
             f"- CloudServer default/shop  ({old_id}, replaced for a resize)",
             "    the server is down until the new one is ready",
             "    the operator does not delete its volumes or its public address, and gives them to the new server",
             "    its private address may change",
-            f"    flavorName: {OLD} → {NEW}",
+            f"    flavorName: {OLD_FLAVOR} → {NEW_FLAVOR}",
             "+ CloudServer default/shop",
         ]
-        assert (result.data["problems"], exit_codes(result), check_server(system, OLD)) == ([], (0, 2), old_id)
+        assert (result.data["problems"], exit_codes(result), check_server(system, OLD_FLAVOR)) == ([], (0, 2), old_id)
         await system.set_quirks(serverLinks="null", backLinks="null")
         assert (await plan(system, *items)).data["problems"] == []
         await system.delete("BlockStorage", "shop-data")

@@ -13,8 +13,8 @@ from tests.kinds.data import (
 )
 from tests.support.types import Object
 
-MAIN = {"name": "main", "flavorName": "K2A4", "zone": "ITBG-1", "nodes": 2}
-JOBS = {"name": "jobs", "flavorName": "K4A8", "zone": "ITBG-2", "nodes": 1}
+MAIN_POOL = {"name": "main", "flavorName": "K2A4", "zone": "ITBG-1", "nodes": 2}
+JOBS_POOL = {"name": "jobs", "flavorName": "K4A8", "zone": "ITBG-2", "nodes": 1}
 SPEC = {
     **IN_PROJECT,
     "tags": ["cluster"],
@@ -23,7 +23,7 @@ SPEC = {
     "subnetReference": SHOP,
     "nodeCIDR": "172.16.0.0/24",
     "podCIDR": "10.200.0.0/16",
-    "nodePools": [MAIN],
+    "nodePools": [MAIN_POOL],
     "highAvailability": False,
     "maxStorageGB": 100,
     "apiServer": {"allowedCIDRs": ["192.0.2.0/24"], "private": False},
@@ -31,7 +31,7 @@ SPEC = {
 }
 
 
-def put(given: Object) -> Object:
+def put_properties(given: Object) -> Object:
     spec = SPEC | given
     return {
         "kubernetesVersion": {"value": spec["kubernetesVersion"]},
@@ -66,7 +66,7 @@ DATA = KindData(
     edits={
         "tags": TAGS,
         "kubernetesVersion": ("1.33.2", "1.34.1"),
-        "nodePools": ([MAIN, JOBS], [MAIN | {"nodes": 3}]),
+        "nodePools": ([MAIN_POOL, JOBS_POOL], [MAIN_POOL | {"nodes": 3}]),
         "highAvailability": (),
         "maxStorageGB": (200, 300),
         "billingPeriod": ("Month", "Year"),
@@ -76,7 +76,7 @@ DATA = KindData(
     other_spelling={"properties": {"kubernetesVersion": {"value": "v1.32.3"}}, **LOWER_CASE_REGION},
     drift=({"properties": {"kubernetesVersion": {"value": "1.32.3"}, "apiServerAccessProfile": {"x": 1}}}, "PUT"),
     recreated=False,
-    put=put,
+    put=put_properties,
     put_has_region=True,
     never_hidden=("nodePools",),
     non_default_values={

@@ -32,7 +32,7 @@ SPEC = {
 }
 
 
-def put(given: Object) -> Object:
+def put_properties(given: Object) -> Object:
     spec = SPEC | given
     psk = {name: spec["psk"][name] for name in SITES} | {"secret": "***"}  # as the log of calls has it
     settings = {"peerClientPublicIp": spec["peerAddress"], "ike": spec["ike"], "esp": spec["esp"], "psk": psk}
@@ -61,7 +61,7 @@ DATA = KindData(
     other_spelling=LOWER_CASE_REGION,
     drift=(CONSOLE_TAGS, "PUT"),
     recreated=True,
-    put=put,
+    put=put_properties,
     put_has_region=True,
     non_default_values={"billingPeriod": {"properties": {"billingPlan": {"billingPeriod": "Month"}}}},
     extra_resources=1,

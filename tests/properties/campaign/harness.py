@@ -14,7 +14,7 @@ from tests.properties.driver.replicas import DelayedDelivery, Replicas
 from tests.properties.driver.result import SETTLE_TIMEOUT, Result, run_concurrently
 from tests.properties.driver.traffic import MOMENTS, Traffic
 from tests.support.checks import find_duplicates
-from tests.support.second_cluster import restore_database, second_cluster
+from tests.support.second_cluster import restore_etcd_snapshot, second_cluster
 from tests.support.system import CLOUD, System, running_system
 from tests.support.types import Object
 
@@ -111,7 +111,7 @@ class ArubaHarness:
         """Restores etcd in a second cluster, and deletes everything there. The cloud may get no write from it."""
         self.log("the cluster's database is restored in a second cluster")
         async with self.second_cluster(("POST", "PUT", "PATCH", "DELETE")) as second:
-            await restore_database(self.system, second)
+            await restore_etcd_snapshot(self.system, second)
             await asyncio.sleep(5)
             for item in await second.objects():
                 await second.delete(item["kind"], item["metadata"]["name"], item["metadata"]["namespace"])

@@ -17,7 +17,7 @@ from itertools import count
 from hooks.aruba.model.annotations import DELETE_POLICY, RESOURCE_ID
 from hooks.common.clock import seeded_random
 from hooks.common.http import HTTPError
-from tests.kinds.data.kaas import JOBS, MAIN
+from tests.kinds.data.kaas import JOBS_POOL, MAIN_POOL
 from tests.properties.campaign.chaos import Chaos
 from tests.properties.campaign.harness import ArubaHarness, describe_duplicates, run_plan
 from tests.properties.campaign.plan import FAULTS as ALL_FAULTS
@@ -124,7 +124,7 @@ class DatabaseOwner(User):
         """Changes the size of one pool, and adds and removes another."""
         for nodes in range(3, self._rng.randint(4, 7)):
             await self._harness.pause_until_write(seconds / 2)
-            cluster["spec"]["nodePools"] = [MAIN | {"nodes": nodes}, *[JOBS] * self._rng.randint(0, 1)]
+            cluster["spec"]["nodePools"] = [MAIN_POOL | {"nodes": nodes}, *[JOBS_POOL] * self._rng.randint(0, 1)]
             self._log(f"the cluster gets {cluster['spec']['nodePools']}")
             await self._patch_field(cluster, "nodePools")
 
@@ -170,8 +170,9 @@ async def _cluster_scenario(harness: ArubaHarness) -> None:
             return False
         [row] = await system.resources("KaaS")
         pools = {pool["name"]: pool["nodes"] for pool in await system.admin("GET", f"resources/{row['id']}/pools")}
-        if "replace" in harness.plan.extras and JOBS not in cluster["spec"]["nodePools"]:
-            pools.pop(JOBS["name"], None)  # the annotation that announced it may be lost, and then the pool is kept
+        if "replace" in harness.plan.extras and JOBS_POOL not in cluster["spec"]["nodePools"]:
+            # The annotation that announced it may be lost, and then the pool is kept.
+            pools.pop(JOBS_POOL["name"], None)
         config = (await system.admin("GET", f"resources/{row['id']}/kubeconfig"))["content"]
         wanted = foreign_pools | {pool["name"]: pool["nodes"] for pool in cluster["spec"]["nodePools"]}
         return pools == wanted and await _connection_value(system, "value") == config

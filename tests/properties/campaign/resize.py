@@ -18,11 +18,11 @@ from tests.properties.driver.traffic import MOMENTS
 from tests.support.checks import condition
 from tests.support.console import call, stored_resource
 from tests.support.manifests import cloud_object, ref
-from tests.support.resizing import ATTACHED, OLD, SERVER, data_resource_ids, servers, stack
+from tests.support.resizing import ATTACHED, OLD_FLAVOR, SERVER, data_resource_ids, servers, stack
 from tests.support.system import System
 from tests.support.types import Object
 
-FLAVORS = (OLD, "CSO2A4", "CSO4A8")
+FLAVORS = (OLD_FLAVOR, "CSO2A4", "CSO4A8")
 JOB = {"serverReference": ref("shop"), "action": "PowerOn", "at": "2035-01-01T00:00:00Z"}
 
 
@@ -61,8 +61,8 @@ class ResizingUser(User):
         """Also goes back to the old flavor if the message says so."""
         await super().follow_advice()
         ready = condition(await self._system.get(*SERVER) or {}, "Ready")
-        if "may not use" in ready.get("message", "") and f"set spec.flavorName to {OLD}" in ready["message"]:
-            await self.set_flavor(OLD)
+        if "may not use" in ready.get("message", "") and f"set spec.flavorName to {OLD_FLAVOR}" in ready["message"]:
+            await self.set_flavor(OLD_FLAVOR)
 
 
 async def _scenario(harness: ArubaHarness) -> None:

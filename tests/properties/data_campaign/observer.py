@@ -89,7 +89,7 @@ class CloudObserver:
 
 def _name(resource: Resource) -> str:
     named = {"name": resource.name}
-    return (tag_in_name.split(named) if resource.kind.name in tag_in_name.KINDS else named)["name"]
+    return (tag_in_name.split_off_tag(named) if resource.kind.name in tag_in_name.KINDS else named)["name"]
 
 
 def _matches(entry: Entry, resource: Resource) -> bool:
