@@ -37,7 +37,7 @@ BAD_MANIFESTS = {
         "Cannot create ConfigMap default/Bad_Name: the Kubernetes API answered 422",
     ),
     "missing Namespace": (
-        config_map("bad", "nowhere"),
+        config_map("bad", namespace="nowhere"),
         "Cannot create ConfigMap nowhere/bad: Namespace nowhere does not exist, and spec.missingNamespacesPolicy",
     ),
 }

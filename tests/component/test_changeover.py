@@ -20,9 +20,9 @@ from hooks.component.sources.flux import FluxSource, read_version
 from hooks.component.sources.secrets import read_secrets
 from tests.support import sap
 from tests.support.artifacts import ArtifactServer, pack
-from tests.support.component.app import AppUser, confirm
+from tests.support.component.app import AppUser, confirm_as_advised
 from tests.support.component.running import ComponentSystem, running_components
-from tests.support.component.scenarios_rendering import until_text
+from tests.support.component.scenarios_rendering import until_rendered_text
 from tests.support.component.user import config_map, secret
 from tests.support.rendering import chart, config_map_template
 from tests.support.types import Object
@@ -88,7 +88,7 @@ async def test_nothing_is_written_and_a_reapply_changes_nothing() -> None:
         assert (await sap.forecasts(user))[-1] == "Would change nothing"
         await leave_observe_mode(cluster)
         assert written_names(cluster) == set()
-        await asyncio.sleep(4000)
+        await asyncio.sleep(4000)  # longer than the reapply interval of one hour
         assert written_names(cluster) == set(sap.DEPENDENTS) - {"post-upgrade"}
         assert await sap.dependents(user) == before
         after = await user.status()
@@ -101,7 +101,7 @@ async def test_a_later_change_writes_only_what_it_changes() -> None:
     async with observing_saps_component() as (cluster, user):
         await leave_observe_mode(cluster)
         await user.apply(secret("values", values="text: new"))
-        await user.until_ready(3, within=800)
+        await user.until_ready(revision=3, within=800)
         assert written_names(cluster) == {"shown", "web", "jobs", "pre-upgrade", "post-upgrade"}
         labels = (await user.live("Deployment", "web"))["spec"]["template"]["metadata"]["labels"]
         assert labels == {"heritage": SAP_OPERATOR_NAME, "revision": "3"}
@@ -110,12 +110,13 @@ async def test_a_later_change_writes_only_what_it_changes() -> None:
 
 
 async def test_the_digests_outlast_a_first_pass_that_fails() -> None:
+    """The recorded Component is at revision 2, and no new revision starts."""
     async with observing_saps_component() as (cluster, user):
         await user.delete("Secret", "values")
         await leave_observe_mode(cluster)
         await user.until_status("Pending")
         await user.apply(secret("values", values="text: hello"))
-        await user.until_ready(2)
+        await user.until_ready(revision=2)
         assert written_names(cluster) == set()
 
 
@@ -125,13 +126,13 @@ async def test_a_change_during_the_switch_is_forecast_and_not_lost() -> None:
         await user.patch(
             "Blueprint", "app", {"spec": {"files": {"templates/texts.yaml": config_map("shown", text="b")}}}
         )
-        await asyncio.sleep(330)
+        await asyncio.sleep(330)  # until the next forecast
         (text,) = (forecast for forecast in await sap.forecasts(user) if "start revision 3" in forecast)
         assert "; run the hooks Job default/pre-upgrade, Job default/post-upgrade; delete ConfigMap default/fix" in text
         assert "; update ConfigMap default/shown" in text
         assert (await sap.dependents(user), await user.status(), await cluster.list(BLUEPRINT_VERSION)) == before
         await leave_observe_mode(cluster)
-        await until_text(user, "b")
+        await until_rendered_text(user, "b")
 
 
 async def test_the_forecast_names_an_object_that_differs_and_leaves_it() -> None:
@@ -151,7 +152,7 @@ async def test_a_rollout_in_progress_with_the_older_status_values_of_saps_operat
 
     async with observing_saps_component(edit) as (cluster, user):
         await leave_observe_mode(cluster)
-        await user.until_ready(2)
+        await user.until_ready(revision=2)
         assert written_names(cluster) == {"shown"}
 
 
@@ -189,7 +190,7 @@ async def test_a_deletion_is_left_to_saps_operator_until_the_switch(before_switc
             assert await cluster.list(BLUEPRINT_VERSION)
             await leave_observe_mode(cluster)
             # It has no Lease, so nothing shows whether it was deleted with `--cascade=orphan`.
-            await confirm(user, await user.until_state("Deleting/DeletionBlocked", "app", "cannot tell"))
+            await confirm_as_advised(user, await user.until_state("Deleting/DeletionBlocked", "app", "cannot tell"))
             await user.until_gone("Component", "app")
         for name, kind in (*sap.DEPENDENTS.items(), ("app", "Component"), ("app", "Blueprint")):
             assert (await user.get(kind, name) is None) == (name != "post-upgrade")
@@ -213,7 +214,7 @@ async def test_a_component_that_saps_operator_never_takes_back_is_still_reconcil
     assert await hand_back(cluster) == 0
     assert SAP_OPERATOR_NAME in (await user.live(*APP))["metadata"]["finalizers"]
     await user.patch(*APP, {"spec": {"name": "other"}})
-    await until_text(user, "Helm 2")
+    await until_rendered_text(user, "Helm 2")
 
 
 async def test_removing_the_finalizers_also_removes_the_finalizer_of_saps_operator() -> None:
@@ -245,14 +246,15 @@ async def test_the_same_file_behind_a_redirect_is_no_change() -> None:
         server, archive = ArtifactServer(cluster.net), pack(sap.recorded("Blueprint", "app")["spec"]["files"])
         server.put("/a", archive, etag="1")
         await leave_observe_mode(cluster)
-        await user.until_ready(2)
+        await user.until_ready(revision=2)
         assert written_names(cluster) == set()
         server.put("/a", archive, etag="2")
-        await user.until_ready(3)
+        await user.until_ready(revision=3)
 
 
 def test_a_source_of_flux_has_the_digest_that_saps_operator_gives_it() -> None:
     ready = {"type": "Ready", "status": "True", "observedGeneration": 1}
     status = {"conditions": [ready], "artifact": {"url": "a", "digest": "b", "revision": "c"}}
+    # The digest covers UID, generation, annotations, and URL, digest and revision of the artifact.
     found = read_version(FluxSource("", "", ""), {"metadata": {"uid": "u", "generation": 1}, "status": status})
     assert found.digest == checksum(b'["u",1,null,"a","b","c"]')

@@ -19,7 +19,7 @@ from tests.support.rendering import chart
 FILES = chart(
     conf=config_map("conf", text="{{ .Values.result }}"),
     input=with_helm_annotations(config_map("input"), hook="test", hook_weight=-1, hook_delete_policy="hook-succeeded"),
-    first=hook_job("first", "test-success", "hook-succeeded"),
+    first=hook_job("first", "test-success", policy="hook-succeeded"),
     second=hook_job("second", "test", takes="{{ .Values.result }}"),
 )
 
@@ -54,7 +54,7 @@ async def test_the_objects_of_the_tests_are_kept_while_the_request_annotation_ex
     await user.annotate("Component", "app", {TEST_AT: "1"})
     await user.until_live("Component", "app", lambda live: "result" in live["status"].get("tests", {}))
     await user.restart_hooks()
-    await user.clock.sleep(700)
+    await user.clock.sleep(700)  # longer than the default requeue interval
     assert await user.get("Job", "first")
     await user.install_files(FILES, as_revision=2, values={"result": "1s"})
     assert runs.take_started() == ["first", "second"]

@@ -11,10 +11,10 @@ from cryptography import x509
 
 from hooks.component.model.names import APPLY_ORDER
 from tests.support.component.app import deployment, job
-from tests.support.component.rollbacks import claim, text_of
+from tests.support.component.rollbacks import claim, config_map_text
 from tests.support.component.running import HOOKS
 from tests.support.component.runs import wave_patch, with_helm_annotations
-from tests.support.component.scenarios_rendering import capabilities, until_text
+from tests.support.component.scenarios_rendering import capabilities, until_rendered_text
 from tests.support.component.user import config_map, secret
 from tests.support.rendering import chart, config_map_template
 
@@ -23,10 +23,10 @@ from tests.support.rendering import chart, config_map_template
 async def test_only_a_folder_with_chart_yaml_is_a_chart(user) -> None:
     files = chart(a=config_map_template('hasKey . "Release"'))
     await user.deploy_files(files)
-    await until_text(user, "true")
+    await until_rendered_text(user, "true")
     del files["Chart.yaml"]
     await user.deploy_files(files)
-    await until_text(user, "false")
+    await until_rendered_text(user, "false")
 
 
 @pytest.mark.quick
@@ -36,7 +36,7 @@ async def test_values_are_merged_in_their_order(user) -> None:
     await user.apply(secret("a", values="m: {b: 1, c: 1, d: 1, l: [1, 1]}"))
     await user.apply(secret("b", values="m: {c: 2, d: 2, l: [2]}"))
     await user.deploy_files(files, valuesFrom=[{"name": "a"}, {"name": "b"}], values={"m": {"d": 3}})
-    await until_text(user, "map[a:0 b:1 c:2 d:3 l:[2]]")
+    await until_rendered_text(user, "map[a:0 b:1 c:2 d:3 l:[2]]")
 
 
 @pytest.mark.component_scenario(24, 25)
@@ -48,8 +48,8 @@ async def test_the_first_default_key_of_a_values_secret_counts_and_a_change_is_r
     for key in ("values.yml", "values.yaml", "values"):
         data[key] = f"key: {key}"
         await user.apply(secret("a", **data))
-        await until_text(user, key, within=35)
-    await user.until_ready(3)
+        await until_rendered_text(user, key, within=35)
+    await user.until_ready(revision=3)
 
 
 @pytest.mark.component_scenario(26)
@@ -59,9 +59,9 @@ async def test_the_release_follows_the_revision(user) -> None:
     )
     await user.deploy_files(files)
     await asyncio.sleep(3600)
-    await until_text(user, "app 1 true false 8")  # the virtual clock starts at 08:00
+    await until_rendered_text(user, "app 1 true false 8")  # the virtual clock starts at 08:00
     await user.deploy_files(files, name="shop")
-    await until_text(user, "shop 2 false true 9")
+    await until_rendered_text(user, "shop 2 false true 9")
 
 
 @pytest.mark.component_scenario(27)
@@ -73,7 +73,7 @@ async def test_capabilities_are_those_of_the_cluster(user) -> None:
 async def test_only_a_patch_may_add_annotations_of_the_operator(user) -> None:
     await user.deploy_files(chart(a=config_map("a", apply_order=3)))
     await user.until_status("Error", f"ConfigMap a: a chart must not set the annotation {APPLY_ORDER}")
-    await user.deploy_files(chart(a=config_map("a")), postBuild={"patches": [wave_patch(3, kind="ConfigMap")]})
+    await user.deploy_files(chart(a=config_map("a")), postBuild={"patches": [wave_patch(wave=3, kind="ConfigMap")]})
     await user.until_status("Ready")
     assert (await user.inventory_entry("a"))["applyOrder"] == 3
 
@@ -92,6 +92,7 @@ async def test_a_post_install_hook_runs_once(cluster, user) -> None:
     await user.until_live("Job", "hook")
     await user.until_ready()
     item = await user.inventory_entry("hook")
+    # Post-install hooks start at wave 101, plus the weight 5.
     assert (item["phase"], item["applyOrder"], await user.get("Job", "hook")) == ("Completed", 106, None)
     cluster.requests.clear()
     await user.install_files(files, as_revision=2, values={"new": True})
@@ -109,7 +110,7 @@ async def test_tests_and_unknown_hooks_are_left_out(user) -> None:
 async def test_a_pre_upgrade_hook_runs_before_each_upgrade(user) -> None:
     files = chart(
         hook=with_helm_annotations(job("hook", ready_after="5s"), hook="pre-upgrade"),
-        a=config_map_template(".Release.Revision"),
+        a=config_map_template(".Release.Revision"),  # renders the ConfigMap `shown` with this expression as its text
     )
     await user.install_files(files)
     assert await user.get("Job", "hook") is None
@@ -117,7 +118,7 @@ async def test_a_pre_upgrade_hook_runs_before_each_upgrade(user) -> None:
     for revision in (2, 3):
         await user.deploy_files(files, values={"revision": revision})
         await user.until_live("Job", "hook", lambda live: live["metadata"]["uid"] not in earlier_uids)
-        await until_text(user, str(revision - 1), within=0)
+        await until_rendered_text(user, str(revision - 1), within=0)
         await user.until_ready(revision)
         earlier_uids.add((await user.live("Job", "hook"))["metadata"]["uid"])
 
@@ -176,7 +177,7 @@ async def test_generated_certificates_agree_across_waves_replicas_and_revisions(
     await asyncio.sleep(1)
     cluster.requests.clear()
     await asyncio.sleep(120)
-    assert sum(path.endswith("/components/app") for _, path in cluster.requests) >= 10
+    assert sum(path.endswith("/components/app") for _, path in cluster.requests) >= 10  # one pass every ten seconds
     assert {method for method, _ in cluster.requests} == {"GET"}
     assert b"component_renders_total 2.0" in second.telemetry.metrics.render(), (
         "the second render has another random seed"
@@ -194,6 +195,6 @@ async def test_another_component_gets_other_passwords(user) -> None:
     passwords = set()
     for _ in range(2):
         await user.install_files(chart(a=config_map_template("randAlphaNum 16")))
-        passwords.add(await text_of(user, "shown"))
+        passwords.add(await config_map_text(user, "shown"))
         await user.remove()
     assert len(passwords) == 2

@@ -70,6 +70,7 @@ def test_each_mistake_of_the_shop_is_found_also_as_windows_saves_it(run, encodin
     for path in Path().rglob("*.yaml"):
         path.write_text(path.read_text(), encoding, newline="\r\n")
     errors, _ = run({})
+    # The text of the error, by line number.
     expected = {17: "VPC shop-prod/shpo does not exist", 33: "70000", 48: "postgres-16", 83: "invalid hour"}
     for line, text in expected.items():
         assert any(error.startswith(f"{CLOUD_FILE}:{line}: ") and text in error for error in errors), errors
@@ -139,7 +140,7 @@ def test_each_file_counts_once_whether_it_is_applied_built_or_rendered(run):
         ".gitignore": "build/",
     }
     errors, (*skipped,) = run(files)
-    assert (errors, len(skipped)) == ([], 2)
+    assert (errors, len(skipped)) == ([], 2)  # two entries under "not checked"
     (error,), _ = run({"copy.yaml": VPC})
     assert "it is also defined by copy.yaml" in error
 

@@ -16,7 +16,7 @@ from hooks.component.model.names import CONFIRM, DELETE_ORDER, DELETE_POLICY, DR
 from tests.support import rbac
 from tests.support.component.app import advised_confirmation, deployment, manifest
 from tests.support.component.cloud_objects import (
-    BOOT,
+    BOOT_DISK,
     KEEP,
     KINDS,
     NETWORK,
@@ -29,7 +29,7 @@ from tests.support.component.cloud_objects import (
     disk,
     password,
     rule,
-    running_both,
+    running_both_operators,
     schedule,
     server,
 )
@@ -39,6 +39,7 @@ from tests.support.rendering import chart
 
 ARUBA = "arubacloud.com/"
 HISTORY = {"rollback": {"history": 5, "automatic": False}}
+"""Fields of a Component's spec that allow rollbacks, but only on request."""
 DATABASE_KINDS = ["DBaaS", "DBaaSDatabase", "Project", "SecurityGroup", "SecurityRule", "Subnet", "VPC"]
 """The cloud resources of a database with its server and network."""
 ORPHANED = {f"{ARUBA}delete-policy": "orphan"}
@@ -76,7 +77,7 @@ async def test_no_update_removes_an_annotation_of_the_cloud_operator_that_the_ma
         return PROJECT, group, manifest("Namespace", "team")
 
     by_hand = {f"{ARUBA}drift-policy": "report", "example.com/note": "by hand"}
-    async with running_both() as platform:
+    async with running_both_operators() as platform:
         spec = {} if policy == "drift" else {"updatePolicy": policy}
         await platform.deploy(*manifests("first", {f"{ARUBA}timeout": "1h"}), **spec)
         await platform.annotate("Component", "app", {DRIFT: "correct" if policy == "drift" else None})
@@ -93,7 +94,7 @@ async def test_no_update_removes_an_annotation_of_the_cloud_operator_that_the_ma
 
 async def test_a_kind_description_that_was_set_by_hand_outlasts_a_reapply_of_its_crd() -> None:
     crd = ("CustomResourceDefinition", "widgets.things.example")
-    async with running_both(kinds=ONLY_DISKS) as platform:
+    async with running_both_operators(kinds=ONLY_DISKS) as platform:
         await platform.deploy(crd_manifest("things.example"))
         await platform.annotate(*crd, {KIND_DESCRIPTION: "{}"})
         await platform.reapply()
@@ -101,7 +102,7 @@ async def test_a_kind_description_that_was_set_by_hand_outlasts_a_reapply_of_its
 
 
 async def test_protection_counts_also_if_the_crds_have_no_kind_description() -> None:
-    async with running_both(kinds=ONLY_DISKS) as platform:
+    async with running_both_operators(kinds=ONLY_DISKS) as platform:
         for plural in ("projects", "blockstorages"):
             await platform.annotate("CustomResourceDefinition", f"{plural}.arubacloud.com", {KIND_DESCRIPTION: None})
         await platform.deploy(PROJECT, disk())
@@ -111,7 +112,7 @@ async def test_protection_counts_also_if_the_crds_have_no_kind_description() -> 
 
 
 async def test_an_invalid_kind_description_blocks_a_deletion_until_it_is_corrected() -> None:
-    async with running_both(kinds=ONLY_DISKS) as platform:
+    async with running_both_operators(kinds=ONLY_DISKS) as platform:
         await platform.deploy(PROJECT, disk())
         await platform.annotate(*DISK_CRD, {KIND_DESCRIPTION: '{"date": true}'})
         assert "date: Extra inputs are not permitted" in await platform.blocked_deletion()
@@ -140,14 +141,14 @@ async def test_an_invalid_kind_description_blocks_a_deletion_until_it_is_correct
 async def test_a_kept_object_keeps_the_objects_that_it_needs_and_contains(
     manifests: tuple[str, ...], remaining: list[str]
 ) -> None:
-    async with running_both() as platform:
+    async with running_both_operators() as platform:
         await platform.deploy(*manifests)
         await platform.remove()
         await platform.assert_untouched(remaining)
 
 
 async def test_a_database_in_the_server_of_another_component_is_deleted_with_that_server() -> None:
-    async with running_both() as platform:
+    async with running_both_operators() as platform:
         await platform.deploy(*NETWORK, rule(), dbaas(), name="base")
         second = cloud_manifest("DBaaSDatabase", "test", {DELETE_POLICY: "delete"}, dbaasReference="shop", name="test")
         await platform.deploy(database(), second)
@@ -160,7 +161,7 @@ async def test_a_database_in_the_server_of_another_component_is_deleted_with_tha
 
 
 async def test_an_object_that_waits_for_a_confirmation_keeps_the_objects_that_it_needs() -> None:
-    async with running_both() as platform:
+    async with running_both_operators() as platform:
         await platform.deploy(*NETWORK, rule(), dbaas(), database())
         await platform.annotate("Component", "app", {PRUNE: "confirm-data"})
         await platform.deploy(PROJECT)
@@ -177,7 +178,7 @@ async def test_a_deletion_that_cannot_finish_stops_before_its_first_write(where:
     environ = {"ARUBA_DELETION_PROTECTION": "true"} if where == "setting" else {}
     annotations = PROTECTED if where in ("object", "hook", "child") else {}
     manifests = (*NETWORK[:2], config_map("first"), disk("data", annotations))
-    async with running_both(environ=environ, kinds=("VPC", "BlockStorage")) as platform:
+    async with running_both_operators(environ=environ, kinds=("VPC", "BlockStorage")) as platform:
         if where == "hook":
             await platform.user.deploy_files(chart(all="---\n".join(manifests), hook=hook_job("cleanup", "pre-delete")))
             await platform.user.until_status("Ready", within=600)
@@ -195,7 +196,7 @@ async def test_a_deletion_that_cannot_finish_stops_before_its_first_write(where:
 
 
 async def test_a_parent_deletes_the_cloud_objects_of_its_child_together_with_another_component() -> None:
-    async with running_both(kinds=ONLY_DISKS) as platform:
+    async with running_both_operators(kinds=ONLY_DISKS) as platform:
         child = blueprint("child", disk()), component("child")
         await platform.deploy(PROJECT, *map(yaml.safe_dump, child))
         await platform.deploy(disk("other"), name="second")
@@ -205,7 +206,7 @@ async def test_a_parent_deletes_the_cloud_objects_of_its_child_together_with_ano
 
 @pytest.mark.parametrize("between", ["snapshot", "key", "copy"])
 async def test_two_components_that_need_each_other_are_blocked_together_and_deleted_together(between: str) -> None:
-    """The first has the Project, the second a part of it, and that part is needed by an object in the Project."""
+    """`app` has the Project. `second` has a disk or KMS in that Project, which a snapshot, key or backup needs."""
     first, second = {
         "snapshot": ((cloud_manifest("Snapshot", volumeReference="data"),), (disk(),)),
         "key": (
@@ -215,12 +216,14 @@ async def test_two_components_that_need_each_other_are_blocked_together_and_dele
         "copy": ((), (disk(), schedule())),
     }[between]
     kind = "KMS" if between == "key" else "BlockStorage"
-    async with running_both(kinds={"key": ("KMSKey",), "snapshot": ("Snapshot",), "copy": KINDS}[between]) as platform:
+    async with running_both_operators(
+        kinds={"key": ("KMSKey",), "snapshot": ("Snapshot",), "copy": KINDS}[between]
+    ) as platform:
         await platform.deploy(PROJECT)
         await platform.deploy(*second, name="second")
         await platform.deploy(PROJECT, *first)
         if between == "copy":
-            await make_backups(platform, 1)
+            await make_backups(platform, count=1)
         await platform.annotate(kind, "data", PROTECTED)
         await platform.blocked_deletion("second")
         await platform.blocked_deletion()
@@ -231,7 +234,7 @@ async def test_two_components_that_need_each_other_are_blocked_together_and_dele
 
 
 async def test_an_orphaned_project_does_not_wait_for_another_component() -> None:
-    async with running_both(kinds=ONLY_DISKS) as platform:
+    async with running_both_operators(kinds=ONLY_DISKS) as platform:
         await platform.deploy(ORPHANED_PROJECT, disk())
         await platform.deploy(disk("other"), config_map("slow", delete_order=-1), name="second")
         await platform.user.patch("ConfigMap", "slow", {"metadata": {"finalizers": ["example.com/slow"]}})
@@ -242,7 +245,7 @@ async def test_an_orphaned_project_does_not_wait_for_another_component() -> None
 
 
 async def test_a_suspended_object_stops_a_deletion_also_if_it_was_adopted() -> None:
-    async with running_both(kinds=ONLY_DISKS) as platform:
+    async with running_both_operators(kinds=ONLY_DISKS) as platform:
         await platform.deploy(PROJECT)
         project = (await platform.system.status("Project", "shop"))["resourceID"]
         body = {"kind": "BlockStorage", "name": "data", "projectId": project, "properties": {"dataCenter": "ITBG-1"}}
@@ -253,7 +256,7 @@ async def test_a_suspended_object_stops_a_deletion_also_if_it_was_adopted() -> N
 
 
 async def test_what_an_orphaned_disk_needs_is_recorded_before_the_disk_is_deleted(monkeypatch) -> None:
-    async with running_both(kinds=ONLY_DISKS) as platform:
+    async with running_both_operators(kinds=ONLY_DISKS) as platform:
         await platform.deploy(PROJECT, disk("data", {f"{ARUBA}delete-policy": "orphan"}))
         store, recorded = platform.system.kubernetes._store, []
 
@@ -269,14 +272,14 @@ async def test_what_an_orphaned_disk_needs_is_recorded_before_the_disk_is_delete
 
 
 async def test_an_orphaned_project_that_is_kept_keeps_its_other_disks() -> None:
-    async with running_both(kinds=ONLY_DISKS) as platform:
+    async with running_both_operators(kinds=ONLY_DISKS) as platform:
         await platform.deploy(ORPHANED_PROJECT, disk("data", KEEP), disk("other"))
         await platform.remove()
         await platform.assert_untouched(["BlockStorage", "BlockStorage", "Project"])
 
 
 async def test_a_blocked_pruning_deletes_nothing_and_a_revert_cancels_it() -> None:
-    async with running_both() as platform:
+    async with running_both_operators() as platform:
         everything = (*NETWORK, rule(), dbaas(PROTECTED), database())
         await platform.deploy(*everything)
         for remaining, cause in (
@@ -290,7 +293,7 @@ async def test_a_blocked_pruning_deletes_nothing_and_a_revert_cancels_it() -> No
 
 
 async def test_a_moved_disk_keeps_the_project_of_its_former_component() -> None:
-    async with running_both(kinds=ONLY_DISKS) as platform:
+    async with running_both_operators(kinds=ONLY_DISKS) as platform:
         await platform.deploy(PROJECT, disk(), disk("other"))
         await platform.deploy(PROJECT, disk("data", {MOVED: "true"}), disk("other"))
         await platform.deploy(disk(), name="second")
@@ -301,9 +304,9 @@ async def test_a_moved_disk_keeps_the_project_of_its_former_component() -> None:
 
 
 async def test_copies_block_the_deletion_of_their_source_but_not_that_of_the_project() -> None:
-    async with running_both() as platform:
+    async with running_both_operators() as platform:
         await platform.deploy(PROJECT, disk(), schedule())
-        await make_backups(platform, 1)
+        await make_backups(platform, count=1)
         assert "which belongs to no Component, still needs BlockStorage" in await platform.deploy(
             PROJECT, state="Error"
         )
@@ -313,7 +316,7 @@ async def test_copies_block_the_deletion_of_their_source_but_not_that_of_the_pro
 
 
 async def test_a_reference_from_another_namespace_blocks_only_with_the_id_of_its_target() -> None:
-    async with running_both(environ={"ARUBA_REFERENCE_POLICY": "granted"}) as platform:
+    async with running_both_operators(environ={"ARUBA_REFERENCE_POLICY": "granted"}) as platform:
         await platform.deploy(PROJECT)
         foreign_disk = disk_in_other_namespace(PROTECTED)
         await platform.user.apply(manifest("Namespace", "other"), foreign_disk)
@@ -328,7 +331,7 @@ async def allow_team(platform: PlatformTeam, resources: str) -> None:
 
 @pytest.mark.parametrize("how", ["deletion", "pruning"])
 async def test_a_database_stays_in_a_server_that_its_account_cannot_see(how: str) -> None:
-    async with running_both() as platform:
+    async with running_both_operators() as platform:
         await allow_team(platform, "dbaasdatabases")
         await platform.deploy(*NETWORK, rule(), dbaas(), name="base")
         other = cloud_manifest("DBaaSDatabase", "test", {DELETE_POLICY: "delete"}, dbaasReference="shop", name="test")
@@ -339,7 +342,7 @@ async def test_a_database_stays_in_a_server_that_its_account_cannot_see(how: str
 
 @pytest.mark.parametrize("has_id_field", [True, False])
 async def test_a_project_stays_for_a_disk_in_a_namespace_that_its_account_cannot_see(has_id_field: bool) -> None:
-    async with running_both() as platform:
+    async with running_both_operators() as platform:
         await allow_team(platform, "projects")
         await platform.deploy(PROJECT, serviceAccountName="team")
         foreign_disk = disk_in_other_namespace(KEEP)
@@ -354,7 +357,7 @@ async def test_a_project_stays_for_a_disk_in_a_namespace_that_its_account_cannot
 
 
 async def test_a_blocking_object_in_another_namespace_is_not_named_without_the_id_of_its_target() -> None:
-    async with running_both(kinds=ONLY_DISKS) as platform:
+    async with running_both_operators(kinds=ONLY_DISKS) as platform:
         await platform.deploy(PROJECT)
         described = json.dumps({"uses": [{"field": "spec.projectReference", "kind": "Project"}]})
         await platform.annotate(*DISK_CRD, {KIND_DESCRIPTION: described})
@@ -374,7 +377,7 @@ async def test_a_blocking_object_in_another_namespace_is_not_named_without_the_i
     ids=["parts", "parent"],
 )
 async def test_related_objects_that_cannot_be_read_block_a_deletion(dropped: str, resources: str, cause: str) -> None:
-    async with running_both() as platform:
+    async with running_both_operators() as platform:
         await allow_team(platform, resources)
         await platform.deploy(*NETWORK, dbaas(), name="base")
         await platform.deploy(dropped, serviceAccountName="team")
@@ -384,7 +387,7 @@ async def test_related_objects_that_cannot_be_read_block_a_deletion(dropped: str
 
 
 async def test_a_namespace_with_a_protected_object_is_kept() -> None:
-    async with running_both(kinds=ONLY_DISKS) as platform:
+    async with running_both_operators(kinds=ONLY_DISKS) as platform:
         await platform.deploy(manifest("Namespace", "team"))
         by_hand = yaml.safe_load(cloud_manifest("Project", "shop", PROTECTED))
         by_hand["metadata"]["namespace"] = "team"
@@ -394,17 +397,17 @@ async def test_a_namespace_with_a_protected_object_is_kept() -> None:
 
 
 async def test_a_used_object_is_updated_instead_of_being_re_created() -> None:
-    async with running_both() as platform:
-        await platform.deploy(*NETWORK, BOOT, server(), updatePolicy="Recreate")
+    async with running_both_operators() as platform:
+        await platform.deploy(*NETWORK, BOOT_DISK, server(), updatePolicy="Recreate")
         tagged = cloud_manifest("SecurityGroup", vpcReference="shop", tags=["tagged"])
-        await platform.deploy(*NETWORK[:-1], tagged, BOOT, server(), updatePolicy="Recreate")
+        await platform.deploy(*NETWORK[:-1], tagged, BOOT_DISK, server(), updatePolicy="Recreate")
         assert await platform.system.calls(method="DELETE") == []
 
 
 async def test_the_message_names_a_dropped_server_that_keeps_its_successor_waiting() -> None:
-    async with running_both() as platform:
-        await platform.deploy(*NETWORK, BOOT, server())
-        await platform.deploy(*NETWORK, BOOT, server("renamed"), state="Processing")
+    async with running_both_operators() as platform:
+        await platform.deploy(*NETWORK, BOOT_DISK, server())
+        await platform.deploy(*NETWORK, BOOT_DISK, server("renamed"), state="Processing")
         await platform.user.until_status("Processing", f"annotation {ARUBA}moved-from=shop")
 
 
@@ -412,25 +415,32 @@ async def test_the_message_names_a_dropped_server_that_keeps_its_successor_waiti
 
 
 async def test_a_rollback_destroys_and_replaces_nothing() -> None:
-    async with running_both() as platform:
-        await platform.deploy(*NETWORK, rule(80), BOOT, server(), disk(), schedule(1), **HISTORY)
+    async with running_both_operators() as platform:
+        await platform.deploy(*NETWORK, rule(port=80), BOOT_DISK, server(), disk(), schedule(keep=1), **HISTORY)
         attached = {"dataVolumeReferences": [{"name": "data"}], "flavorName": "CSO4A8", "resizePolicy": "Replace"}
         added = cloud_manifest("SecurityGroup", "second", vpcReference="shop")
-        later = (rule(443), BOOT, server(**attached), disk("data", PROTECTED, sizeGB=40), schedule(14), added)
+        later = (
+            rule(port=443),
+            BOOT_DISK,
+            server(**attached),
+            disk("data", PROTECTED, sizeGB=40),
+            schedule(keep=14),
+            added,
+        )
         await platform.deploy(*NETWORK, *later, **HISTORY)
-        await make_backups(platform, 3)
+        await make_backups(platform, count=3)
         since = len(await platform.system.calls())
         message = await platform.roll_back()
         assert "BackupSchedule default/nightly keeps spec.keep (14)" in message
         assert "before they are pruned: SecurityGroup default/second" in message
-        await platform.reapply("Pending")
+        await platform.reapply(state="Pending")
         assert await platform.system.writes(since) == []
         assert PROTECTED.items() <= (await platform.annotations("BlockStorage", "data")).items()
 
 
 @pytest.mark.parametrize("names", ["ab", "abc"])
 async def test_a_rollback_keeps_the_new_name_of_a_renamed_object(names: str) -> None:
-    async with running_both() as platform:
+    async with running_both_operators() as platform:
         for old, new in zip(("", *names), names, strict=False):
             annotations = PROTECTED | ({f"{ARUBA}moved-from": f"disk-{old}"} if old else {})
             snapshot = cloud_manifest("Snapshot", volumeReference=f"disk-{new}")
@@ -441,7 +451,7 @@ async def test_a_rollback_keeps_the_new_name_of_a_renamed_object(names: str) -> 
 
 
 async def test_a_rollback_prunes_the_old_object_of_a_rename_also_if_it_was_adopted() -> None:
-    async with running_both(kinds=ONLY_DISKS) as platform:
+    async with running_both_operators(kinds=ONLY_DISKS) as platform:
         await platform.user.apply(PROJECT, disk())
         await platform.deploy(PROJECT, disk(), **HISTORY)
         renamed = disk("new", {f"{ARUBA}moved-from": "data"})
@@ -451,7 +461,7 @@ async def test_a_rollback_prunes_the_old_object_of_a_rename_also_if_it_was_adopt
 
 
 async def test_a_rollback_keeps_the_object_that_has_the_cloud_name_of_an_older_one() -> None:
-    async with running_both(kinds=ONLY_DISKS) as platform:
+    async with running_both_operators(kinds=ONLY_DISKS) as platform:
         await platform.deploy(PROJECT, disk(), **HISTORY)
         await platform.deploy(PROJECT, **HISTORY)
         await platform.deploy(PROJECT, disk("other", {f"{ARUBA}resource-name": "data"}), **HISTORY)
@@ -460,17 +470,18 @@ async def test_a_rollback_keeps_the_object_that_has_the_cloud_name_of_an_older_o
 
 async def test_an_automatic_rollback_undoes_what_has_failed_and_keeps_what_has_not() -> None:
     spec = {"rollback": {"history": 5}, "timeout": "2m"}
-    async with running_both() as platform:
-        await platform.deploy(*NETWORK, rule(80), disk("older"), **spec)
+    async with running_both_operators() as platform:
+        await platform.deploy(*NETWORK, rule(port=80), disk("older"), **spec)
         renamed = disk("newer", {f"{ARUBA}moved-from": "older"}, sizeGB=40)
-        await platform.deploy(*NETWORK, rule(70000), renamed, state="Error/RolledBack", **spec)
+        # The port is invalid.
+        await platform.deploy(*NETWORK, rule(port=70000), renamed, state="Error/RolledBack", **spec)
         await platform.assert_untouched(["BlockStorage", "Project", "SecurityGroup", "SecurityRule", "Subnet", "VPC"])
         assert [obj["spec"]["sizeGB"] for obj in await platform.system.list("BlockStorage")] == [40]
         assert str((await platform.user.live("SecurityRule", "shop"))["spec"]["port"]) == "80"
 
 
 async def test_a_rollback_keeps_a_password_that_the_cloud_has_also_in_the_secret_of_the_application() -> None:
-    async with running_both() as platform:
+    async with running_both_operators() as platform:
         for value in ("Old-example-12!", "New-example-34!"):
             await platform.deploy(*NETWORK, dbaas(), *password(value), **HISTORY)
         await asyncio.sleep(120)
@@ -485,7 +496,7 @@ async def test_a_rollback_keeps_a_password_that_the_cloud_has_also_in_the_secret
 
 @pytest.mark.parametrize("where", ["manifest", "BlockStorage", "Namespace"])
 async def test_a_rollback_adopts_the_resource_that_the_upgrade_has_orphaned(where: str) -> None:
-    async with running_both(kinds=ONLY_DISKS) as platform:
+    async with running_both_operators(kinds=ONLY_DISKS) as platform:
         await platform.deploy(PROJECT, disk("data", ORPHANED if where == "manifest" else {}), **HISTORY)
         if where != "manifest":
             await platform.annotate(where, "default" if where == "Namespace" else "data", ORPHANED)
@@ -498,7 +509,7 @@ async def test_a_rollback_adopts_the_resource_that_the_upgrade_has_orphaned(wher
 
 @pytest.mark.parametrize("how", ["rename", "adoption"])
 async def test_a_rollback_skips_an_object_whose_resource_another_component_has(how: str) -> None:
-    async with running_both(kinds=ONLY_DISKS) as platform:
+    async with running_both_operators(kinds=ONLY_DISKS) as platform:
         await platform.deploy(PROJECT, disk("data", ORPHANED if how == "adoption" else {}), **HISTORY)
         resource_id = (await platform.system.status("BlockStorage", "data"))["resourceID"]
         if how == "rename":
@@ -511,33 +522,33 @@ async def test_a_rollback_skips_an_object_whose_resource_another_component_has(h
 
 
 async def test_a_rollback_does_not_repeat_a_restore() -> None:
-    async with running_both() as platform:
+    async with running_both_operators() as platform:
         backup = cloud_manifest("Backup", volumeReference="data")
         await platform.deploy(PROJECT, disk(), backup, **HISTORY)
         restore = cloud_manifest("VolumeRestore", "again", backupReference="shop", volumeReference="data")
         await platform.deploy(PROJECT, disk("data", {f"{ARUBA}allow-restore": "again"}), backup, restore, **HISTORY)
         await platform.deploy(PROJECT, disk(), backup, **HISTORY)
         since = len(await platform.system.calls())
-        assert "VolumeRestore default/again is not created again" in await platform.roll_back(2)
+        assert "VolumeRestore default/again is not created again" in await platform.roll_back(revision=2)
         assert await platform.system.writes(since) == []
         assert f"{ARUBA}allow-restore" not in await platform.annotations("BlockStorage", "data")
 
 
 async def test_a_rollback_does_not_bring_back_a_schedule_that_would_delete_copies() -> None:
-    async with running_both() as platform:
-        await platform.deploy(PROJECT, disk(), schedule(1), **HISTORY)
-        await platform.deploy(PROJECT, disk(), schedule(14), **HISTORY)
-        await make_backups(platform, 2)
+    async with running_both_operators() as platform:
+        await platform.deploy(PROJECT, disk(), schedule(keep=1), **HISTORY)
+        await platform.deploy(PROJECT, disk(), schedule(keep=14), **HISTORY)
+        await make_backups(platform, count=2)
         await platform.deploy(PROJECT, disk(), **HISTORY)
         assert "BackupSchedule default/nightly is not created again" in await platform.roll_back()
         await platform.assert_untouched(["Backup", "Backup", "BlockStorage", "Project"])
 
 
 async def test_a_failed_backup_blocks_no_upgrade() -> None:
-    async with running_both() as platform:
+    async with running_both_operators() as platform:
         await platform.deploy(PROJECT, disk(), schedule())
         await platform.system.set_quirks(copyFails=True)
-        await make_backups(platform, 1)
+        await make_backups(platform, count=1)
         assert "has failed" in (await platform.system.status("BackupSchedule", "nightly"))["message"]
         await platform.deploy(PROJECT, disk(), schedule(), config_map("settings"))
 
@@ -547,9 +558,9 @@ async def test_a_rollback_keeps_the_new_name_of_a_schedule(is_pruned: bool) -> N
     renamed = yaml.safe_load(schedule())
     renamed["metadata"] = {"name": "daily", "annotations": {f"{ARUBA}moved-from": "nightly"}}
     unready = cloud_manifest("VPC", projectReference="missing")
-    async with running_both() as platform:
+    async with running_both_operators() as platform:
         await platform.deploy(PROJECT, disk(), schedule(), **HISTORY)
-        await make_backups(platform, 1)
+        await make_backups(platform, count=1)
         others = () if is_pruned else (unready,)
         state = "Ready" if is_pruned else "Processing"
         await platform.deploy(PROJECT, disk(), json.dumps(renamed), *others, state=state, **HISTORY)
@@ -559,17 +570,17 @@ async def test_a_rollback_keeps_the_new_name_of_a_schedule(is_pruned: bool) -> N
 
 
 async def test_a_rollback_skips_a_job_whose_time_has_passed() -> None:
-    async with running_both(kinds=("ScheduledJob", "CloudServer")) as platform:
+    async with running_both_operators(kinds=("ScheduledJob", "CloudServer")) as platform:
         at = format_time(platform.user.clock.now() + timedelta(minutes=20))
         once = cloud_manifest("ScheduledJob", serverReference="shop", action="PowerOff", at=at)
-        await platform.deploy(*NETWORK, BOOT, server(), once, **HISTORY)
-        await platform.deploy(*NETWORK, BOOT, server(), **HISTORY)
+        await platform.deploy(*NETWORK, BOOT_DISK, server(), once, **HISTORY)
+        await platform.deploy(*NETWORK, BOOT_DISK, server(), **HISTORY)
         await asyncio.sleep(1200)
         assert "is not created again, because the time in spec.at has passed" in await platform.roll_back()
 
 
 async def test_a_reapply_keeps_a_disk_that_was_grown_by_hand() -> None:
-    async with running_both(kinds=ONLY_DISKS) as platform:
+    async with running_both_operators(kinds=ONLY_DISKS) as platform:
         await platform.deploy(PROJECT, disk())
         await platform.user.patch("BlockStorage", "data", {"spec": {"sizeGB": 40}})
         await asyncio.sleep(30)

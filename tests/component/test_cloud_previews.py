@@ -30,7 +30,7 @@ from tests.support.component.cloud_objects import (
     dbaas,
     disk,
     rule,
-    running_both,
+    running_both_operators,
     schedule,
 )
 from tests.support.component.commands import Commands
@@ -43,7 +43,7 @@ pytestmark = pytest.mark.sweep
 @asynccontextmanager
 async def with_credentials(monkeypatch: pytest.MonkeyPatch, secret: bool = True) -> AsyncIterator[PlatformTeam]:
     """Starts both operators, and lets the commands reach the cloud. Without `secret`, they cannot log in."""
-    async with running_both() as platform:
+    async with running_both_operators() as platform:
         for name, value in platform.system.environ.items():
             if secret or "CLIENT" not in name:
                 monkeypatch.setenv(name, value)
@@ -65,7 +65,8 @@ async def plan_both(platform: PlatformTeam, *manifests: str) -> tuple[PlanOutput
 async def test_a_plan_finds_the_mistakes_in_cloud_objects(
     monkeypatch: pytest.MonkeyPatch, has_credentials: bool
 ) -> None:
-    mistakes = (cloud_manifest("Subnet", "other", vpcReference="shpo", cidr="10.20.2.0/24"), rule(70000))
+    # A misspelt reference and an invalid port; below, a schedule with the hour 25.
+    mistakes = (cloud_manifest("Subnet", "other", vpcReference="shpo", cidr="10.20.2.0/24"), rule(port=70000))
     async with with_credentials(monkeypatch, has_credentials) as platform:
         _, succeeds, text = await plan_both(platform, *NETWORK, *mistakes, disk(), schedule().replace("0 3", "0 25"))
         assert not succeeds
@@ -73,7 +74,7 @@ async def test_a_plan_finds_the_mistakes_in_cloud_objects(
             word for word in ("VPC default/shpo", "70000", "BackupSchedule default/nightly") if word not in text
         ] == []
         assert ("not fully checked" in text) != has_credentials
-        assert (await plan_both(platform, *NETWORK, disk()))[1]
+        assert (await plan_both(platform, *NETWORK, disk()))[1]  # the plan succeeds without the mistakes
 
 
 async def test_a_plan_says_what_happens_to_data(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -135,10 +136,10 @@ async def test_a_user_who_sees_less_than_the_operator_is_not_stopped(monkeypatch
 async def test_the_preview_of_a_rollback_says_what_it_leaves(monkeypatch: pytest.MonkeyPatch) -> None:
     history = {"rollback": {"history": 5}}
     async with with_credentials(monkeypatch) as platform:
-        await platform.deploy(PROJECT, disk("older", tags=["first"]), disk(), schedule(1), **history)
+        await platform.deploy(PROJECT, disk("older", tags=["first"]), disk(), schedule(keep=1), **history)
         renamed = disk("newer", {"arubacloud.com/moved-from": "older"}, tags=["second"])
         added = cloud_manifest("VPC", projectReference="shop")
-        await platform.deploy(PROJECT, renamed, disk("data", PROTECTED), schedule(14), added, **history)
+        await platform.deploy(PROJECT, renamed, disk("data", PROTECTED), schedule(keep=14), added, **history)
         text = " ".join((await Commands(platform.user)("component rollback app --dry-run")).split())
         for line in (
             "keep VPC default/shop: it is deleted only after you confirm that",

@@ -22,15 +22,15 @@ from tests.component.test_incidents import add_pod
 from tests.support.component import pod_states
 from tests.support.component.app import deployment
 from tests.support.component.commands import Commands
-from tests.support.component.remote import REMOTE, add_cluster, kubeconfig
-from tests.support.component.rollbacks import deploy_versions, text_of, until_rolled_back, version
+from tests.support.component.remote import KUBECONFIG_REF, add_cluster, kubeconfig
+from tests.support.component.rollbacks import config_map_text, deploy_versions, until_rolled_back, version_manifests
 from tests.support.component.running import HOOKS
 from tests.support.component.runs import hook_job
 from tests.support.component.user import blueprint, component, config_map, secret
 from tests.support.manifests import cloud_object, project, vpc
 from tests.support.rendering import chart
 
-CLOUD_MANIFESTS = [yaml.safe_dump(project()), yaml.safe_dump(vpc(tenant="ARU-000009"))]
+CLOUD_MANIFESTS = [yaml.safe_dump(project()), yaml.safe_dump(vpc(tenant="ARU-000009"))]  # the VPC has the wrong tenant
 
 
 @pytest.fixture(autouse=True)
@@ -47,12 +47,12 @@ async def test_reconcile_repairs_drift_and_runs_no_hook(user, runs) -> None:
     for _ in range(2):
         await user.patch("ConfigMap", "a", {"data": {"text": "edited"}})
         assert (await kubectl("component reconcile app")).startswith("Component default/app is Ready\n")
-        assert await text_of(user, "a") == "hello"
+        assert await config_map_text(user, "a") == "hello"
     assert runs.take_started() == ["migrate"]
     assert not any(item.get("due") for item in (await user.status())["inventory"])
     await user.patch("ConfigMap", "a", {"data": {"text": "edited"}})
-    await asyncio.sleep(700)
-    assert await text_of(user, "a") == "edited"
+    await asyncio.sleep(700)  # longer than the default requeue interval
+    assert await config_map_text(user, "a") == "edited"
 
 
 async def test_a_reconcile_request_outlasts_the_wait_for_an_earlier_wave(user) -> None:
@@ -68,7 +68,7 @@ async def test_a_reconcile_request_outlasts_the_wait_for_an_earlier_wave(user) -
     assert "Deployment default/web is not ready" in await Commands(user)("component reconcile app")
     await user.run_deployment("web")
     await user.until_status("Ready")
-    assert [await text_of(user, name) for name in "ab"] == ["hello", "edited"]
+    assert [await config_map_text(user, name) for name in "ab"] == ["hello", "edited"]
     assert not any(item.get("due") for item in (await user.status())["inventory"])
 
 
@@ -76,7 +76,7 @@ async def test_why_finds_the_pod_of_a_failed_hook_and_reconcile_runs_it_again(us
     kubectl = Commands(user)
     await user.deploy_files(chart(hook=hook_job("migrate", "pre-install", takes="failed"), a=config_map("a")))
     await user.until_status("Error", " failed")
-    status = pod_states.scheduled_pod("Failed", pod_states.container(pod_states.terminated(3)))
+    status = pod_states.scheduled_pod("Failed", pod_states.container(pod_states.terminated(code=3)))
     await add_pod(user, await user.live("Job", "migrate"), status)
     assert (
         "  because Job default/migrate is Failed (BackoffLimitExceeded)\n"
@@ -98,13 +98,13 @@ async def test_a_suspension_lasts_although_another_component_has_the_object(clus
     await user.install(inner)
     assert await kubectl("aruba suspend inner") == "Component default/inner is Pending (Suspended)\n"
     await user.patch("ConfigMap", "a", {"data": {"text": "edited"}})
-    assert "kubectl component resume inner -n default" in await kubectl("component reconcile --all", 1)
+    assert "kubectl component resume inner -n default" in await kubectl("component reconcile --all", code=1)
     assert (await user.live("Component", "inner"))["spec"]["suspend"] is True
     assert list(await kubectl.root_causes("component why app")) == ["Component/inner"]
     assert "\n   └─ ConfigMap/a " in await kubectl("component tree inner app")
-    assert await text_of(user, "a") == "edited"
+    assert await config_map_text(user, "a") == "edited"
     await kubectl("component resume components inner")
-    assert await text_of(user, "a") == "hello"
+    assert await config_map_text(user, "a") == "hello"
     cluster.net.cut(HOOKS)
     with pytest.raises(CommandError, match=r"within 5s\. To check the operator, run `kubectl component doctor"):
         await kubectl("component reconcile app --timeout 5s")
@@ -112,21 +112,21 @@ async def test_a_suspension_lasts_although_another_component_has_the_object(clus
 
 async def test_reconcile_tries_a_failed_upgrade_again_and_resume_does_not(user) -> None:
     kubectl = Commands(user)
-    await deploy_versions(user, 1)
-    await user.set_manifests(*version("2", takes="never"))
+    await deploy_versions(user, count=1)
+    await user.set_manifests(*version_manifests("2", takes="never"))
     await until_rolled_back(user)
     assert "reconcile" not in await kubectl("component why app")
     await kubectl("component suspend app")
     assert "(RolledBack)" in await kubectl("component resume app")
     await kubectl("component reconcile app")
-    assert await text_of(user, "a") == "2"
+    assert await config_map_text(user, "a") == "2"
 
 
 async def test_why_follows_sources_dependencies_cycles_and_deletions(user) -> None:
-    kubectl, same = Commands(user), {"sourceRef": {"blueprint": {"name": "app"}}}
+    kubectl, same_source = Commands(user), {"sourceRef": {"blueprint": {"name": "app"}}}
     await user.deploy(config_map("{{ name }}"), dependencies=[{"name": "bass"}, {"name": "base"}])
     await user.apply(component("base", sourceRef={"blueprint": {"name": "ap"}}))
-    await user.apply(*(component(a, dependencies=[{"name": b}], **same) for a, b in ("xy", "yx")))
+    await user.apply(*(component(a, dependencies=[{"name": b}], **same_source) for a, b in ("xy", "yx")))
     await asyncio.sleep(5)
     roots = await kubectl.root_causes("component why app")
     assert [(name, cause["advice"].partition("Did you mean ")[2]) for name, cause in roots.items()] == [
@@ -153,7 +153,7 @@ async def test_objects_in_another_cluster_are_not_looked_up_here(cluster, user) 
     kubectl = Commands(user)
     add_cluster(cluster)
     await user.apply(secret("far", value=kubeconfig()))
-    await user.deploy(deployment("web"), kubeConfig=REMOTE)
+    await user.deploy(deployment("web"), kubeConfig=KUBECONFIG_REF)
     await user.until_status("Processing", "web")
     found = (await kubectl.root_causes("component why app"))["Deployment/web"]
     assert (found["cluster"], found["phase"]) == ("http://far.test", "Creating")
@@ -201,7 +201,7 @@ async def test_what_cannot_be_read_is_not_taken_for_absent() -> None:
         assert "VPC/net-a" in await kubectl("component tree")
         assert (await kubectl.root_causes("aruba why app"))["VPC/net-a"]["phase"] == "Unreadable"
         kubectl.forbidden = ("/subnets",)
-        assert "cannot list Subnet" in await kubectl("aruba tree", 1)
+        assert "cannot list Subnet" in await kubectl("aruba tree", code=1)
         with pytest.raises(CommandError, match="to list Subnet"):
             await kubectl("aruba suspend net-a")
         kubectl.forbidden = ("v1alpha1/vpcs",)

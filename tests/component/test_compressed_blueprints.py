@@ -20,7 +20,7 @@ from hooks.component.sources.blueprint_archive import GUARD_PATH, STILL_UNPACKIN
 from hooks.component.sources.unpacker import Unpacker
 from tests.support.artifacts import pack
 from tests.support.component.commands import Commands
-from tests.support.component.rollbacks import text_of
+from tests.support.component.rollbacks import config_map_text
 from tests.support.component.running import running_user
 from tests.support.component.user import config_map
 from tests.support.time import LoopClock
@@ -30,6 +30,7 @@ LARGE = {"large.txt": b"<" * 250_000}
 
 
 def bundle(text, more=LARGE, secret_paths=()):
+    """Returns what `deploy` would apply for the ConfigMap `a` with this text, and for the files in `more`."""
     files = {"a.yaml": config_map("a", text=text).encode(), **more}
     return build_bundle(
         "app", PackedFiles("files", files, literal=True), {}, {"rollback": {"history": 3}}, secret_paths
@@ -39,9 +40,11 @@ def bundle(text, more=LARGE, secret_paths=()):
 async def deploy(user, built):
     """Applies a bundle as the command `deploy` does, and returns the text of the ConfigMap `a`."""
     cluster = ApiClient(user.client, user.clock)
-    sent = await apply_bundle(built, await read_live(built, "default", cluster, False, print), cluster, print)
-    assert (await wait_for_component(sent, cluster, timedelta(seconds=30)))[0] == 0
-    return await text_of(user, "a")
+    sent = await apply_bundle(
+        built, await read_live(built, "default", cluster, templates_chosen=False, notify=print), cluster, print
+    )
+    assert (await wait_for_component(sent, cluster, timedelta(seconds=30)))[0] == 0  # the exit code
+    return await config_map_text(user, "a")
 
 
 async def read_files(spec):
@@ -58,7 +61,7 @@ async def test_files_change_between_both_forms_and_can_be_rolled_back(user):
     assert await deploy(user, bundle("small again", {})) == "small again"
     assert list((await user.live("Blueprint", "app"))["spec"]) == ["files"]
     await Commands(user)("component rollback app")
-    assert await text_of(user, "a") == "large"
+    assert await config_map_text(user, "a") == "large"
 
 
 async def test_an_archive_is_unpacked_once_for_all_passes_and_components(monkeypatch):
@@ -79,7 +82,7 @@ async def test_an_archive_is_unpacked_once_for_all_passes_and_components(monkeyp
         blueprint, component = built.objects("default")
         components = [component | {"metadata": {"name": name}} for name in "abc"]
         await user.apply(yaml.safe_dump_all([blueprint, *components]))
-        await asyncio.sleep(700)
+        await asyncio.sleep(700)  # longer than the default requeue interval
         for name in "abc":
             assert await user.get("ConfigMap", name)
     assert len(unpacked) == 1
@@ -115,7 +118,7 @@ def test_the_digest_depends_only_on_the_files():
         (pack({"a": ""}), {}, "needs the empty entry"),
         (pack({"a": ""}), {GUARD_PATH: "", "a": ""}, "'a' is in spec.files and in spec.archive"),
         (pack({"a/b": ""}), {GUARD_PATH: "", "a": ""}, "is a file and the folder of"),
-        (pack({"a": ""})[:-9], {GUARD_PATH: ""}, "spec.archive: the archive is damaged"),
+        (pack({"a": ""})[:-9], {GUARD_PATH: ""}, "spec.archive: the archive is damaged"),  # truncated
         (pack({"a": bytes(33 << 20)}), {GUARD_PATH: ""}, "larger than 32 MiB when it is unpacked"),
     ],
     ids=lambda value: value if isinstance(value, str) else "",

@@ -18,9 +18,9 @@ from tests.support.rendering import chart
 
 SKIP_HOOKS_ADVICE = """-p '{"spec":{"skipHooks":true}}'`"""
 """The end of the command with which a message advises to delete without hooks."""
-FILES = chart(
+DELETE_HOOKS_CHART = chart(
     a=config_map("a"),
-    before=hook_job("before", "pre-delete", "hook-succeeded", takes="2s"),
+    before=hook_job("before", "pre-delete", policy="hook-succeeded", takes="2s"),
     after=hook_job("after", "post-delete", takes="2s"),
 )
 
@@ -33,7 +33,7 @@ async def skip_hooks(user: AppUser) -> None:
 @pytest.mark.quick
 async def test_delete_hooks_run_around_the_deletion_when_the_source_is_gone(cluster, user, runs) -> None:
     cluster.net.hosts["files.test"] = server = ArtifactServer()
-    server.put("/a", pack(FILES), etag="1")
+    server.put("/a", pack(DELETE_HOOKS_CHART), etag="1")
     await user.apply(component("app", sourceRef={"httpRepository": {"url": "http://files.test/a"}}))
     await user.until_ready()
     assert runs.take_started() == []
@@ -53,6 +53,7 @@ async def test_the_delete_hooks_of_the_last_upgrade_run(user, runs) -> None:
     files = chart(hook=hook_job("hook-{{ .Values.n }}", "pre-delete"))
     for revision in (1, 2, 3):
         await user.install_files(files, as_revision=revision, values={"n": revision})
+    # One Secret stores the hooks of the last two revisions.
     assert [len(secret["data"]) for secret in await user.list_secrets()] == [2]
     await user.patch("Component", "app", {"spec": {"namespace": "other", "suspend": True}})
     await user.remove()
@@ -76,7 +77,7 @@ async def test_a_failed_delete_hook_blocks_the_deletion_and_the_message_says_how
 
 @pytest.mark.parametrize("damage", ["deleted", "changed"])
 async def test_only_the_stored_manifests_run(user, runs, damage) -> None:
-    await user.install_files(FILES)
+    await user.install_files(DELETE_HOOKS_CHART)
     ((name, (key,)),) = ((secret["metadata"]["name"], secret["data"]) for secret in await user.list_secrets())
     forged = b64encode(helm_hooks.pack_hooks([])).decode()
     await (user.delete("Secret", name) if damage == "deleted" else user.patch("Secret", name, {"data": {key: forged}}))
@@ -89,7 +90,7 @@ async def test_only_the_stored_manifests_run(user, runs, damage) -> None:
 
 
 async def test_a_lost_secret_with_the_delete_hooks_is_created_again(user, runs) -> None:
-    await user.install_files(FILES, requeueInterval="10s")
+    await user.install_files(DELETE_HOOKS_CHART, requeueInterval="10s")
     await user.delete("Secret", (await user.list_secrets())[0]["metadata"]["name"])
     await asyncio.sleep(20)
     await user.remove()
@@ -99,7 +100,7 @@ async def test_a_lost_secret_with_the_delete_hooks_is_created_again(user, runs) 
 @pytest.mark.quick
 @pytest.mark.parametrize("how", ["spec", "cascade"])
 async def test_no_delete_hook_runs_if_the_objects_are_orphaned(user, runs, how) -> None:
-    await user.install_files(FILES, **({"deletePolicy": "Orphan"} if how == "spec" else {}))
+    await user.install_files(DELETE_HOOKS_CHART, **({"deletePolicy": "Orphan"} if how == "spec" else {}))
     options = {"propagationPolicy": "Orphan" if how == "cascade" else "Background"}
     await user.client.request("DELETE", f"/apis/{API_VERSION}/namespaces/default/components/app", json=options)
     await user.until_gone("Component", "app")
@@ -109,7 +110,7 @@ async def test_no_delete_hook_runs_if_the_objects_are_orphaned(user, runs, how) 
 
 async def test_delete_hooks_do_not_block_the_deletion_of_their_namespace(user, runs) -> None:
     await user.apply(manifest("Namespace", "team"))
-    await user.install_files(FILES, namespace="team")
+    await user.install_files(DELETE_HOOKS_CHART, namespace="team")
     await user.delete("Namespace", "team")
     await user.remove()
     await user.until_gone("Namespace", "team")

@@ -56,12 +56,12 @@ async def test_objects_are_deleted_wave_by_wave(user) -> None:
 @pytest.mark.component_scenario(70)
 async def test_a_namespace_is_deleted_after_its_contents(user) -> None:
     namespace = "{apiVersion: v1, kind: Namespace, metadata: {name: shop}}"
-    await user.install(namespace, config_map("inside", "shop"))
-    await user.patch("ConfigMap", "inside", ADD_FINALIZER, "shop")
+    await user.install(namespace, config_map("inside", namespace="shop"))
+    await user.patch("ConfigMap", "inside", ADD_FINALIZER, namespace="shop")
     await user.delete("Component", "app")
     await user.until_state("Deleting/DeletionProcessing", "app", "ConfigMap shop/inside")
     assert "deletionTimestamp" not in (await user.live("Namespace", "shop"))["metadata"]
-    await user.patch("ConfigMap", "inside", REMOVE_FINALIZERS, "shop")
+    await user.patch("ConfigMap", "inside", REMOVE_FINALIZERS, namespace="shop")
     await user.until_gone("Component", "app")
     await user.until_gone("Namespace", "shop")
 
@@ -158,25 +158,25 @@ def component_in_shop(*manifests: str) -> list[Object]:
 async def test_the_namespace_of_the_component_is_not_pruned_but_is_deleted_with_it(user) -> None:
     namespace = manifest("Namespace", "shop", delete_policy="delete")  # it is older than the Component
     await user.apply(*component_in_shop(namespace, config_map("inside")))
-    await user.until(lambda: user.get("ConfigMap", "inside", "shop"))
+    await user.until(lambda: user.get("ConfigMap", "inside", namespace="shop"))
     await user.clock.sleep(5)
     await user.apply(*component_in_shop(config_map("inside")))
     await user.clock.sleep(5)
-    (condition,) = (await user.live("Component", "app", "shop"))["status"]["conditions"]
+    (condition,) = (await user.live("Component", "app", namespace="shop"))["status"]["conditions"]
     assert condition["message"].startswith("Namespace shop is no longer in the manifests, but this Component is in")
     assert "deletionTimestamp" not in (await user.live("Namespace", "shop"))["metadata"]
-    await user.delete_and_wait("Component", "app", "shop")
+    await user.delete_and_wait("Component", "app", namespace="shop")
     await user.until_gone("Namespace", "shop")
 
 
 async def test_a_namespace_that_is_deleted_by_hand_takes_its_component_along_or_is_created_again(user) -> None:
-    await user.apply(*component_in_shop(config_map("inside"), config_map("outside", "other")))
-    await user.until(lambda: user.get("ConfigMap", "outside", "other"))
-    await user.install(config_map("two", "other"), requeueInterval="10s")
+    await user.apply(*component_in_shop(config_map("inside"), config_map("outside", namespace="other")))
+    await user.until(lambda: user.get("ConfigMap", "outside", namespace="other"))
+    await user.install(config_map("two", namespace="other"), requeueInterval="10s")
     await user.delete("Namespace", "other")
     await user.delete_and_wait("Namespace", "shop")
-    await user.until(lambda: user.get("ConfigMap", "two", "other"))
-    assert await user.get("ConfigMap", "outside", "other") is None
+    await user.until(lambda: user.get("ConfigMap", "two", namespace="other"))
+    assert await user.get("ConfigMap", "outside", namespace="other") is None
 
 
 @pytest.mark.quick
@@ -196,10 +196,10 @@ async def test_an_edited_inventory_neither_loses_an_object_nor_deletes_a_foreign
 async def test_the_namespace_and_the_crd_of_a_kept_object_are_kept_too(user) -> None:
     namespace = "{apiVersion: v1, kind: Namespace, metadata: {name: shop}}"
     kept = config_map("data", "shop", delete_policy="orphan"), custom_object(GROUP, "kept", delete_policy="orphan")
-    await user.install(namespace, crd_manifest(GROUP), *kept, config_map("other", "shop"))
+    await user.install(namespace, crd_manifest(GROUP), *kept, config_map("other", namespace="shop"))
     await user.delete_and_wait("Component", "app")
     await user.clock.sleep(5)
-    assert await user.get("ConfigMap", "data", "shop")
-    assert await user.get("ConfigMap", "other", "shop") is None
+    assert await user.get("ConfigMap", "data", namespace="shop")
+    assert await user.get("ConfigMap", "other", namespace="shop") is None
     assert await user.get("Widget", "kept")
     await user.delete_and_wait(*CRD)

@@ -9,8 +9,8 @@ import pytest
 
 from hooks.component.controllers import dependencies
 from tests.support.component.app import deployment
-from tests.support.component.rollbacks import text_of
-from tests.support.component.scenarios_watching import a_chain_and_a_cycle, depending
+from tests.support.component.rollbacks import config_map_text
+from tests.support.component.scenarios_watching import a_chain_and_a_cycle, component_depending_on
 from tests.support.component.user import blueprint, component, config_map
 
 
@@ -20,11 +20,11 @@ async def test_a_chain_is_applied_in_order_and_a_cycle_is_reported(user) -> None
 
 @pytest.mark.component_scenario(79)
 async def test_a_ready_dependency_wakes_its_depender(user) -> None:
-    await user.apply(*depending("web", "app"))
+    await user.apply(*component_depending_on("web", "app"))
     await user.until_state("Pending/Retrying", "web", "default/app is not found")
     await user.deploy(deployment("db"))
     await user.until_state("Pending/Retrying", "web", "default/app is not ready", within=1)
-    await asyncio.sleep(203)
+    await asyncio.sleep(203)  # long enough for the polls to become slow
     assert await user.get("ConfigMap", "web") is None
     await user.run_deployment("db")
     await user.until_state("Ready", "web", within=1)
@@ -42,7 +42,7 @@ async def test_a_dependency_with_the_same_source_is_upgraded_first(user) -> None
     await user.patch("Component", "a", {"spec": {"suspend": True}})
     await user.apply(source("new"))
     await user.until_state("Pending/Retrying", "b", "default/a is not synced")
-    assert await text_of(user, "b") == "old"
+    assert await config_map_text(user, "b") == "old"
     await user.patch("Component", "a", {"spec": {"suspend": False}})
     await user.until_live("ConfigMap", "b", lambda live: live["data"]["text"] == "new", within=1)
 
@@ -51,7 +51,7 @@ async def test_a_dependency_with_the_same_source_is_upgraded_first(user) -> None
 @pytest.mark.parametrize("way", ["deleted", "edited"])
 @pytest.mark.component_scenario(81)
 async def test_a_dependency_is_deleted_after_its_depender(cluster, user, way) -> None:
-    await user.apply(*depending("db"), *depending("web", "db"))
+    await user.apply(*component_depending_on("db"), *component_depending_on("web", "db"))
     await user.until_state("Ready", "web")
     await user.delete("Component", "db")
     await user.until_state("DeletionPending/DeletionRetrying", "db", "default/web")
@@ -69,11 +69,11 @@ async def test_a_dependency_is_deleted_after_its_depender(cluster, user, way) ->
 
 
 async def test_a_depender_that_comes_during_the_deletion_is_polled(user) -> None:
-    await user.apply(*depending("db"), *depending("web", "db"))
+    await user.apply(*component_depending_on("db"), *component_depending_on("web", "db"))
     await user.until_state("Ready", "web")
     await user.delete("Component", "db")
     await user.until_state("DeletionPending", "db")
-    await user.apply(*depending("late", "db"))
+    await user.apply(*component_depending_on("late", "db"))
     await user.delete("Component", "web")
     await asyncio.sleep(100)
     assert await user.get("ConfigMap", "db")
@@ -84,18 +84,22 @@ async def test_a_depender_that_comes_during_the_deletion_is_polled(user) -> None
 @pytest.mark.parametrize("max_single_reads", [30, 0])
 async def test_a_cycle_among_ready_components_is_found_and_can_be_broken(user, max_single_reads, monkeypatch) -> None:
     monkeypatch.setattr(dependencies, "MAX_SINGLE_READS", max_single_reads)
-    await user.apply(*depending("a"), *depending("b", "a"), *depending("c", "b"))
+    await user.apply(*component_depending_on("a"), *component_depending_on("b", "a"), *component_depending_on("c", "b"))
     await user.until_state("Ready", "c")
-    await user.apply(*depending("a", "c"))
+    await user.apply(*component_depending_on("a", "c"))
     for name in "abc":
         await user.until_state("Error", name, "cycle", within=1)
     await asyncio.sleep(400)
-    await user.apply(*depending("a"))
+    await user.apply(*component_depending_on("a"))
     await user.until_state("Ready", "c", within=1)
 
 
 async def test_a_cycle_stays_while_another_component_needs_one_member(user) -> None:
-    await user.apply(*depending("a", "b"), *depending("b", "a", "b"), *depending("outside", "a"))
+    await user.apply(
+        *component_depending_on("a", "b"),
+        *component_depending_on("b", "a", "b"),
+        *component_depending_on("outside", "a"),
+    )
     await user.until_state("Pending", "outside", "default/a is not ready")
     for name in "ab":
         await user.delete("Component", name)
@@ -113,12 +117,12 @@ async def test_a_dependency_in_another_namespace_counts_only_if_the_setting_allo
     cluster.operator = cluster.start_hooks(cross_namespace_dependencies=allowed)
     metadata = {"name": "app", "namespace": "infra"}
     await user.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "infra"}})
-    await user.apply(*(item | {"metadata": metadata} for item in depending("app")))
+    await user.apply(*(item | {"metadata": metadata} for item in component_depending_on("app")))
     await user.deploy(config_map("other"), dependencies=[metadata])
     await user.until_status(*(("Ready",) if allowed else ("Error", "cross-namespace-dependencies is false")))
-    await user.delete("Component", "app", "infra")
+    await user.delete("Component", "app", namespace="infra")
     await asyncio.sleep(10)
-    assert bool(await user.get("Component", "app", "infra")) is allowed
+    assert bool(await user.get("Component", "app", namespace="infra")) is allowed
 
 
 @pytest.mark.parametrize(
@@ -126,15 +130,15 @@ async def test_a_dependency_in_another_namespace_counts_only_if_the_setting_allo
     [([""], "not a valid"), (["../x"], "not a valid"), ([f"c{n}" for n in range(101)], "at most 100")],
 )
 async def test_invalid_dependencies_are_an_error_and_do_not_block_the_deletion(user, names, text) -> None:
-    await user.apply(*depending("app", *names))
+    await user.apply(*component_depending_on("app", *names))
     await user.until_status("Error", text)
     await user.remove()
 
 
 async def test_the_edit_that_closes_a_cycle_finds_it_while_the_others_are_still_ready(cluster, user) -> None:
-    await user.apply(*depending("a"), *depending("b", "a"))
+    await user.apply(*component_depending_on("a"), *component_depending_on("b", "a"))
     await user.until_state("Ready", "b")
-    await user.apply(*depending("a", "b"))
+    await user.apply(*component_depending_on("a", "b"))
     await user.until_state("Error", "a", "cycle")
     assert (await cluster.status("a"))["revision"] == 1, "it has not begun to apply the new spec"
 

@@ -17,7 +17,7 @@ from hooks.component.model.names import ROLLBACK
 from tests.support.component.app import deployment
 from tests.support.component.cluster import KUBE
 from tests.support.component.faults import refuse
-from tests.support.component.rollbacks import text_of
+from tests.support.component.rollbacks import config_map_text
 from tests.support.component.user import blueprint, component, config_map
 from tests.support.faults import inject, query, respond_with_status
 
@@ -56,7 +56,7 @@ async def test_a_second_run_removes_files_and_values_of_anybody_and_keeps_the_ot
     )
     spec = (await user.live("Component", "app"))["spec"]
     assert (spec["values"], spec["timeout"]) == ({"new": "x", "none": None}, "1h")
-    assert (await text_of(user, "b"), await user.get("ConfigMap", "old")) == ("x", None)
+    assert (await config_map_text(user, "b"), await user.get("ConfigMap", "old")) == ("x", None)
     message = " ".join(capsys.readouterr().out.split())
     assert "wave 1 Ready ConfigMap default/b wave 2 Ready ConfigMap default/a" in message
     assert message.endswith("Removed ConfigMap default/old")
@@ -73,12 +73,12 @@ async def test_files_are_never_rendered_with_the_values_of_another_run(cluster, 
 
     async def slowly(app, *request):
         await asyncio.sleep(10)
-        seen.add(await text_of(user, "a"))
+        seen.add(await config_map_text(user, "a"))
         await app(*request)
 
     inject(cluster.net, KUBE, slowly, is_deploy_write)
     assert (await deploy(user, new, values={"age": "new"}))[0] == 0
-    assert (seen, await text_of(user, "a")) == ({"old files, old values"}, "new files, new values")
+    assert (seen, await config_map_text(user, "a")) == ({"old files, old values"}, "new files, new values")
 
 
 async def test_if_the_files_are_refused_the_component_is_as_before(cluster, user):
@@ -98,7 +98,7 @@ async def test_the_exit_code_is_about_this_run(user, capsys):
     assert (code, message.endswith("on purpose")) == (1, True)
     await user.patch("Component", "app", {"spec": {"dependencies": [{"name": "absent"}]}})
     code, message = await deploy(user, config_map("a"))
-    assert (code, "default/absent" in message) == (3, True)
+    assert (code, "default/absent" in message) == (3, True)  # exit code 3: still waiting at the timeout
     assert capsys.readouterr().out.count("default/absent") == 1, "it says early, and once, what it waits for"
     await user.patch("Component", "app", {"spec": {"suspend": True}})
     resume = "To continue, run `kubectl component resume app -n default`"
@@ -134,7 +134,7 @@ async def test_templates_become_plain_text_only_on_request(user):
     with pytest.raises(DeployError, match="--no-templates"):
         await deploy(user, password, literal=True)
     await deploy(user, password, literal=True, is_mode_explicit=True)
-    assert await text_of(user, "a") == "{{ randAlpha 8 }}"
+    assert await config_map_text(user, "a") == "{{ randAlpha 8 }}"
 
 
 async def test_deploy_does_not_wait_for_a_version_that_somebody_has_rolled_back(user):
@@ -158,13 +158,14 @@ def refuse_ingresses(cluster, seconds):
 
 
 async def test_deploy_follows_the_retries_and_the_rollback_and_keeps_the_other_fields(user, capsys):
-    await deploy(user, web("0s"), rollback={"history": 1})
+    await deploy(user, web(starts="0s"), rollback={"history": 1})
     other_fields = {"timeout": "2m", "dependencies": [], "ignoreFields": [{"paths": ["/spec/replicas"]}]}
     await user.patch("Component", "app", {"spec": other_fields | {"rollback": {"retries": 1}}})
-    code, message = await deploy(user, web("never"), timeout=None, rollback={"history": 3})
+    code, message = await deploy(user, web(starts="never"), timeout=None, rollback={"history": 3})
     assert code == 1
     assert message.startswith("Error: The upgrade failed")
     assert "Rolled back to revision" in message
+    # The first word of each line of progress, except those about waves.
     steps = [line.split()[0] for line in capsys.readouterr().out.splitlines() if not line.startswith("  wa")]
     assert steps == ["error", "trying", "error", "rolling"]
     code, message = await deploy(user, '{{ fail "on purpose" }}', timeout=timedelta(seconds=20))
@@ -174,18 +175,18 @@ async def test_deploy_follows_the_retries_and_the_rollback_and_keeps_the_other_f
 
 
 async def test_the_failure_that_causes_a_rollback_is_printed_once(user, capsys):
-    await deploy(user, web("0s"), rollback={"history": 1})
+    await deploy(user, web(starts="0s"), rollback={"history": 1})
     await user.patch("Component", "app", {"spec": {"timeout": "5s"}})
-    _, message = await deploy(user, web("never"))
+    _, message = await deploy(user, web(starts="never"))
     progress = capsys.readouterr().out
     assert "error (Timeout): a rollback follows" in progress
     assert (progress.count("Not finished within 5s"), message.count("Not finished within 5s")) == (0, 1)
 
 
 async def test_deploy_does_not_wait_for_a_rollback_that_cannot_come(cluster, user):
-    await deploy(user, web("0s"), rollback={"history": 0})
+    await deploy(user, web(starts="0s"), rollback={"history": 0})
     await user.patch("Component", "app", {"spec": {"timeout": "5s"}})
-    code, message = await deploy(user, web("never"), rollback={"history": 1})
+    code, message = await deploy(user, web(starts="never"), rollback={"history": 1})
     assert (code, message.startswith("Error: "), "no earlier revision is stored" in message) == (1, True, True)
     await deploy(user, config_map("a"))
     await user.apply(blueprint("other", config_map("b")), component("other"))
@@ -196,31 +197,32 @@ async def test_deploy_does_not_wait_for_a_rollback_that_cannot_come(cluster, use
 
 @pytest.mark.parametrize(("manifest", "failed"), [('{{ fail "on purpose" }}', True), (INGRESS, False)])
 async def test_the_exit_code_does_not_depend_on_the_wording_of_the_message(cluster, user, manifest, failed):
-    refuse_ingresses(cluster, 1000)
+    refuse_ingresses(cluster, seconds=1000)
     await deploy(user, manifest)
     live = await user.live("Component", "app")
-    for message in ("Altre parole", "Cannot render the manifests. No rollback is possible: none"):
+    for message in ("Altre parole", "Cannot render the manifests. No rollback is possible: none"):  # any other wording
         live["status"]["conditions"][0]["message"] = message
         assert has_failed(live, timedelta(0)) is failed
 
 
 async def test_an_earlier_rollback_is_not_the_result_of_new_files(user):
-    await deploy(user, web("0s"), rollback={"history": 1})
+    await deploy(user, web(starts="0s"), rollback={"history": 1})
     await user.patch("Component", "app", {"spec": {"timeout": "5s"}})
-    await deploy(user, web("never"))
-    bundle = build_bundle("app", PackedFiles("files", {"a.yaml": web("1s").encode()}), {})
+    await deploy(user, web(starts="never"))
+    bundle = build_bundle("app", PackedFiles("files", {"a.yaml": web(starts="1s").encode()}), {})
     await user.patch("Component", "app", {"spec": {"digest": bundle.component["digest"]}})
     await user.until_status("Error/RolledBack", "The current version cannot be applied")
     assert not has_failed(await user.live("Component", "app"), timedelta(0))
 
 
 @pytest.mark.parametrize(
-    ("refused", "others", "code"), [(10, (), 0), (80, (web("80s"),), 0), (1000, (), 1), (1000, (web("80s"),), 1)]
+    ("refused_seconds", "others", "code"),
+    [(10, (), 0), (80, (web(starts="80s"),), 0), (1000, (), 1), (1000, (web("80s"),), 1)],
 )
 async def test_an_error_is_a_failure_when_it_lasts_and_nothing_starts_any_more(
-    cluster, user, refused, others, code, capsys
+    cluster, user, refused_seconds, others, code, capsys
 ):
-    refuse_ingresses(cluster, refused)
+    refuse_ingresses(cluster, refused_seconds)
     exit_code, message = await deploy(user, *others, INGRESS, timeout=None)
     assert (exit_code, message.split(":")[0]) == (code, "Error" if code else "Ready")
     assert capsys.readouterr().out.count("the webhook says no") == 1

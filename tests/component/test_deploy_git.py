@@ -9,11 +9,11 @@ from hooks.cli.deploy.apply import FETCH_REQUEST
 from tests.support.artifacts import ArtifactServer, FakeSourceController, Repository, pack
 from tests.support.component.commands import Commands
 from tests.support.component.deploying import deploy, deploy_git, manifests
-from tests.support.component.rollbacks import text_of
+from tests.support.component.rollbacks import config_map_text
 from tests.support.component.running import running_components
 from tests.support.component.user import component, config_map, crd_manifest
 
-URL, SOURCE = "https://git.test/app.git", Repository("app")
+URL, GIT_SOURCE = "https://git.test/app.git", Repository("app")
 KUSTOMIZATION = """
 {apiVersion: kustomize.toolkit.fluxcd.io/v1, kind: Kustomization, metadata: {name: theirs},
  spec: {sourceRef: {kind: GitRepository, name: app}}}
@@ -22,7 +22,7 @@ KUSTOMIZATION = """
 
 @asynccontextmanager
 async def fetching_flux():
-    """Yields a Flux that takes five seconds for each request to fetch."""
+    """Yields a fake source controller that handles each request to fetch within five seconds."""
     async with running_components() as cluster:
         user = cluster.user()
         flux = await FakeSourceController(user, ArtifactServer(cluster.net)).install()
@@ -33,12 +33,12 @@ async def fetching_flux():
                 live = await user.get("GitRepository", "app") or {"metadata": {}}
                 request = live["metadata"].get("annotations", {}).get(FETCH_REQUEST)
                 if request != live.get("status", {}).get("lastHandledReconcileAt"):
-                    flux._tags[SOURCE] = live["spec"]["ref"].get("tag")
-                    await flux.fetch(SOURCE)
+                    flux._tags[GIT_SOURCE] = live["spec"]["ref"].get("tag")
+                    await flux.fetch(GIT_SOURCE)
                     await flux.set_status("app", "GitRepository", "default", lastHandledReconcileAt=request)
 
         task = asyncio.create_task(fetch_on_request())
-        await flux.release(SOURCE, "v1", pack({"prod/a.yaml": config_map("a", text="{{ one }}")}))
+        await flux.release(GIT_SOURCE, "v1", pack({"prod/a.yaml": config_map("a", text="{{ one }}")}))
         try:
             yield flux
         finally:
@@ -49,15 +49,15 @@ async def test_each_run_waits_for_the_files_that_flux_fetches_for_it(capsys):
     async with fetching_flux() as flux:
         user = flux.user
         assert await deploy_git(user, URL, "--branch", "main", "--path", "prod", "--git-secret", "login") == 0
-        assert await text_of(user) == "{{ one }}"
-        await flux.release(SOURCE, "v2", pack({"prod/a.yaml": config_map("a", text="two")}))
+        assert await config_map_text(user) == "{{ one }}"
+        await flux.release(GIT_SOURCE, "v2", pack({"prod/a.yaml": config_map("a", text="two")}))
         assert await deploy_git(user, URL, "--branch", "main", "--path", "prod") == 0
-        assert await text_of(user) == "two"
+        assert await config_map_text(user) == "two"
         assert (await user.live("GitRepository", "app"))["spec"]["secretRef"] == {"name": "login"}
         assert await deploy_git(user, "https://other.test/app", "--tag", "v9", "--path", "prod") == 1
         assert "Flux cannot fetch GitRepository default/app" in capsys.readouterr().err
         spec = (await user.live("GitRepository", "app"))["spec"]
-        assert (spec["ref"], "secretRef" in spec, await text_of(user)) == ({"tag": "v9"}, False, "two")
+        assert (spec["ref"], "secretRef" in spec, await config_map_text(user)) == ({"tag": "v9"}, False, "two")
 
 
 async def test_a_component_changes_its_source_and_remove_deletes_both_unless_flux_needs_one():
@@ -78,8 +78,8 @@ async def test_a_component_changes_its_source_and_remove_deletes_both_unless_flu
 
 async def test_a_source_of_somebody_else_is_not_replaced(capsys):
     async with fetching_flux() as flux:
-        await flux.select(SOURCE)
-        await flux.user.apply(component("app", sourceRef=SOURCE.ref, path="prod", skipTemplates=True))
+        await flux.select(GIT_SOURCE)
+        await flux.user.apply(component("app", sourceRef=GIT_SOURCE.ref, path="prod", skipTemplates=True))
         assert await deploy_git(flux.user, URL, "--tag", "v1") == 1
         assert await deploy(flux.user, manifests(config_map("b"))) == 1
         printed = capsys.readouterr().err

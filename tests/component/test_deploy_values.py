@@ -6,7 +6,7 @@ import pytest
 import yaml
 
 from hooks.cli.deploy.bundle import PackedFiles
-from tests.component.test_deploy_git import SOURCE, URL, fetching_flux
+from tests.component.test_deploy_git import GIT_SOURCE, URL, fetching_flux
 from tests.support.artifacts import pack
 from tests.support.component.deploying import deploy, deploy_git
 from tests.support.component.rollbacks import claim
@@ -68,14 +68,14 @@ async def test_values_may_be_dropped_if_no_data_is_lost_and_a_value_may_remove_d
 
 
 async def test_reused_values_are_merged_and_a_new_default_deletes_no_data(user, capsysbinary):
-    assert await deploy(user, chart("true"), "--reuse-values", "--set", "a.b=1,a.c=1,d={1,2},e=1") == 0
+    assert await deploy(user, chart(enabled="true"), "--reuse-values", "--set", "a.b=1,a.c=1,d={1,2},e=1") == 0
     flags, merged = ("--reuse-values", "--set", "a.b=2,d[0]=3,e=null"), {"a": {"b": 2, "c": 1}, "d": [3]}
     capsysbinary.readouterr()
-    assert await deploy(user, chart("true"), *flags, "-o", "yaml") == 0
+    assert await deploy(user, chart(enabled="true"), *flags, "-o", "yaml") == 0
     assert list(yaml.safe_load_all(capsysbinary.readouterr().out))[1]["spec"]["values"] == merged
-    assert await deploy(user, chart("true"), *flags) == 0
+    assert await deploy(user, chart(enabled="true"), *flags) == 0
     assert (await stored_specs(user))[0]["values"] == merged
-    assert (await deploy(user, chart("false"), "--reuse-values"), await has_claim(user)) == (1, True)
+    assert (await deploy(user, chart(enabled="false"), "--reuse-values"), await has_claim(user)) == (1, True)
 
 
 async def test_fewer_replicas_count_if_their_volumes_are_deleted(user):
@@ -102,7 +102,7 @@ async def test_a_run_that_cannot_be_rendered_does_not_let_the_next_run_delete_da
 
 async def test_with_git_the_operator_waits_for_a_confirmation(capsys):
     async with fetching_flux() as flux:
-        await flux.release(SOURCE, "v2", pack(dict(chart().files)))
+        await flux.release(GIT_SOURCE, "v2", pack(dict(chart().files)))
         assert await deploy_git(flux.user, URL, "--tag", "v2", *WITH_DISK) == 0
         assert (await deploy_git(flux.user, URL, "--tag", "v2"), await has_claim(flux.user)) == (0, True)
         printed = capsys.readouterr()

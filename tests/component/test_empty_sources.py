@@ -7,12 +7,13 @@ import re
 import pytest
 
 from hooks.component.model.names import CONFIRM
-from tests.support.component.app import confirm
+from tests.support.component.app import confirm_as_advised
 from tests.support.component.plans import plan
 from tests.support.component.user import blueprint, component, config_map, crd_manifest
 from tests.support.rendering import build_render_job, chart, in_folder, run_render_job
 
 OPTIONAL = "{{ if .Values.on }}\n" + config_map("data") + "{{ end }}\n"
+"""A template that renders the ConfigMap `data` only if the value `on` is true."""
 BLANK = {
     "no files": {},
     "a README": {"README.md": "Use {{ .this }}"},
@@ -52,7 +53,7 @@ def test_templates_that_are_switched_off_are_not_blank(name: str) -> None:
 async def test_an_emptied_source_needs_a_confirmation_each_time(user) -> None:
     for _ in range(2):
         await user.deploy(config_map("data"))
-        await user.until_status("Ready", "(1)")
+        await user.until_status("Ready", "(1)")  # the number of objects
         output = await plan(user, blueprint("app", ""))
         await user.set_manifests("")
         message = await user.until_status("Error", "The source has no manifest, so ConfigMap default/data would")
@@ -60,7 +61,7 @@ async def test_an_emptied_source_needs_a_confirmation_each_time(user) -> None:
         await user.clock.sleep(60)
         assert await user.get("ConfigMap", "data")
         assert re.search(rf"{CONFIRM}=empty:\w{{12}}`$", message)
-        await confirm(user, message)
+        await confirm_as_advised(user, message)
         await user.until_status("Ready", "no objects")
         assert await user.get("ConfigMap", "data") is None
 

@@ -43,7 +43,7 @@ async def test_a_component_is_ready_after_its_cloud_resources_and_deletes_them_i
             assert (state, application) == ("Processing", None)
             return False
 
-        assert await system.seconds_until(active, within=600, every=1) > 10
+        assert await system.seconds_until(active, within=600, every=1) > 10  # the cloud is not instant
         await user.until_state("Ready", "shop")
         assert len(await system.resources()) == RESOURCE_COUNT
         (container,) = (await user.live("Deployment", "shop"))["spec"]["template"]["spec"]["containers"]

@@ -11,7 +11,7 @@ from hooks.component.model.names import DISABLE_EVENTS
 from tests.support.component.app import deployment, manifest
 from tests.support.component.faults import refuse
 from tests.support.component.monitoring import EventReceiver, events, metric_values, reasons, scrape
-from tests.support.component.remote import REMOTE, add_cluster, kubeconfig
+from tests.support.component.remote import KUBECONFIG_REF, add_cluster, kubeconfig
 from tests.support.component.running import HOOKS, running_components
 from tests.support.component.user import blueprint, component, config_map, secret
 from tests.support.faults import KUBE_FOR_HOOKS
@@ -30,7 +30,7 @@ async def test_events_report_what_happened_and_only_an_error_is_repeated_after_f
         "core.cs.sap.com/revision": "generation:1",
         "core.cs.sap.com/token": f"{live['metadata']['uid']}:{live['status']['processingDigest']}",
     }
-    await asyncio.sleep(700)
+    await asyncio.sleep(700)  # longer than the default requeue interval
     assert await events(user, "Component") == recorded
 
     await user.set_manifests("{{ broken")
@@ -38,7 +38,7 @@ async def test_events_report_what_happened_and_only_an_error_is_repeated_after_f
     assert (await events(user, "Component"))[-1]["type"] == "Warning"
     await user.restart_hooks()
     for count in (1, 2):
-        await asyncio.sleep(295)
+        await asyncio.sleep(295)  # just under five minutes
         assert (await reasons(user, "Component")).count("Error") == count
 
 
@@ -74,7 +74,7 @@ async def test_an_object_gets_an_event_for_each_write_and_one_for_all_equal_refu
         await user.set_manifests(config_map("a"), reader)
         await asyncio.sleep(5)
         refused_update.remove()
-        await user.until_ready(3)
+        await user.until_ready(revision=3)
         await user.delete("Component", "app")
         await asyncio.sleep(5)
         refused.remove()
@@ -87,6 +87,7 @@ async def test_an_object_gets_an_event_for_each_write_and_one_for_all_equal_refu
         assert {item["involvedObject"]["uid"] for item in recorded} == {uid}
         assert all((item["type"] == "Warning") == ("not now" in item["message"]) for item in recorded)
         assert await reasons(user, "ClusterRole") == ["Created", "Deleted"]
+        # Six of the ConfigMap, two of the ClusterRole.
         assert metric_values(await scrape(cluster), "events_total", to="dependent") == [8]
 
 
@@ -109,7 +110,7 @@ async def test_steps_and_writes_get_events_only_on_request(setting: dict, of_com
         await user.set_manifests(config_map("a", text="new"))
         await user.until_status("Error")
         refused.remove()
-        await user.until_ready(2)
+        await user.until_ready(revision=2)
         await user.remove()
         assert [reason for reason, _ in groupby(await reasons(user, "Component"))] == of_component.split()
         assert await reasons(user, "ConfigMap") == of_object.split()
@@ -131,7 +132,7 @@ async def test_an_account_that_may_not_write_events_costs_one_request_in_five_mi
     async with running_components(events="all") as cluster:
         user, forbidding_receiver = cluster.user(), EventReceiver(cluster, KUBE_FOR_HOOKS, 403, only="/closed")
         await user.apply(role("deployer", "", rule("*", "*", "*")), binding("deployer", "", "deployer"))
-        manifests = [*(config_map(name, "closed") for name in "abc"), config_map("open", apply_order=1)]
+        manifests = [*(config_map(name, namespace="closed") for name in "abc"), config_map("open", apply_order=1)]
         await user.install(*manifests, serviceAccountName="deployer")
         assert await reasons(user, "ConfigMap") == ["Created"]
         await asyncio.sleep(301)
@@ -147,16 +148,17 @@ async def test_a_cluster_that_hangs_gets_one_event_for_each_component_and_delays
         await user.apply(secret("far", value=kubeconfig()), blueprint("two", config_map("a"), config_map("b")))
         for name in "vwxyz":
             await user.apply(
-                component(name, sourceRef={"blueprint": {"name": "two"}}, namespace=name, kubeConfig=REMOTE)
+                component(name, sourceRef={"blueprint": {"name": "two"}}, namespace=name, kubeConfig=KUBECONFIG_REF)
             )
         await user.until_state("Ready", "z", within=2)
         await user.deploy(config_map("near"))
         await user.until_ready(within=2)
         assert [event["involvedObject"]["name"] for event in await events(user, "ConfigMap")] == ["near"]
-        assert (await reasons(user, "Component")).count("Ready") == 6
+        assert (await reasons(user, "Component")).count("Ready") == 6  # five remote Components and `app`
         await asyncio.sleep(60)
+        # One for each remote Component.
         assert [body["involvedObject"]["kind"] for body in remote_receiver.bodies] == ["ConfigMap"] * 5
-        assert metric_values(await scrape(cluster), "clients_total") == [1, 1]
+        assert metric_values(await scrape(cluster), "clients_total") == [1, 1]  # one client was created, and is open
 
 
 @pytest.mark.parametrize("count", [110, pytest.param(1000, marks=pytest.mark.sample(0))])

@@ -49,7 +49,7 @@ async def test_a_pass_without_changes_writes_nothing(cluster, user) -> None:
     before = await user.live("Component", "app")
     cluster.requests.clear()
     await asyncio.sleep(600)
-    assert cluster.requests.count(("GET", f"{COMPONENTS}/app")) >= 9
+    assert cluster.requests.count(("GET", f"{COMPONENTS}/app")) >= 9  # about one pass a minute
     assert {method for method, _ in cluster.requests} == {"GET"}
     assert await user.live("Component", "app") == before
 

@@ -10,10 +10,10 @@ from hooks.cli.shared.cluster import ApiClient
 from hooks.component.importing.switch import import_flux
 from hooks.component.model.names import OWNER_ID
 from tests.support.artifacts import ArtifactServer, FakeSourceController, pack
-from tests.support.component.app import confirm
+from tests.support.component.app import confirm_as_advised
 from tests.support.component.flux_objects import GROUPS, flux_object, installed_by_flux
 from tests.support.component.helm_releases import HELM_CHART, INSTALLED_CONFIG_MAP, apply_as_helm, release_secret
-from tests.support.component.scenarios_rendering import until_text
+from tests.support.component.scenarios_rendering import until_rendered_text
 from tests.support.component.user import blueprint, component, config_map, crd_manifest, secret
 from tests.support.rbac import bare_object, binding, role, rule
 from tests.support.rendering import chart, config_map_template
@@ -39,6 +39,7 @@ def team_permissions(group: str) -> list[dict]:
     ],
 )
 async def test_a_protecting_setting_needs_its_counterpart(user, setting, text, counterpart) -> None:
+    """`setting` is in Flux's Kustomization, and `counterpart` is its equivalent in the Component's spec."""
     target_namespace = setting.get("targetNamespace", "default")
     await user.apply(bare_object("Namespace", "shop"), secret("keys"), *team_permissions(""))
     await installed_by_flux(user, "Kustomization", config_map("a", target_namespace), **setting)
@@ -66,7 +67,7 @@ async def test_the_labels_lead_to_a_kustomization_with_another_name_and_a_confir
     applied = config_map("a"), config_map("b"), ROLE
     await installed_by_flux(user, "Kustomization", *applied, name="apps", namespace="other", **setting)
     await user.deploy(config_map("a"), ROLE, serviceAccountName="team")
-    await confirm(user, await user.until_status(BLOCKED, text))
+    await confirm_as_advised(user, await user.until_status(BLOCKED, text))
     await user.until_status("Ready")
     assert await user.get("ConfigMap", "b")
 
@@ -97,16 +98,16 @@ async def test_a_component_that_has_objects_is_not_compared_again(user) -> None:
     await user.install(config_map("a"))
     await installed_by_flux(user, "Kustomization", config_map("b"), prune=False)
     await user.set_manifests(config_map("a"), config_map("b"))
-    await user.until_ready(2)
+    await user.until_ready(revision=2)
 
 
 async def test_a_helm_release_of_flux_must_be_the_same_release_and_a_confirmation_runs_no_hook(user, runs) -> None:
     await installed_by_flux(user, "HelmRelease", INSTALLED_CONFIG_MAP, config_map("extra"))
-    await apply_as_helm(user, INSTALLED_CONFIG_MAP, release_secret(1, "deployed"))
+    await apply_as_helm(user, INSTALLED_CONFIG_MAP, release_secret(revision=1, state="deployed"))
     await user.deploy_files(HELM_CHART, values={"n": 1}, name="other")
     await user.until_status(BLOCKED, "install another release than app of HelmRelease default/app")
     await user.deploy_files(HELM_CHART, values={"n": 1})
-    await confirm(user, await user.until_status(BLOCKED, "would leave out ConfigMap default/extra"))
+    await confirm_as_advised(user, await user.until_status(BLOCKED, "would leave out ConfigMap default/extra"))
     await user.until_status("Ready")
     assert runs.take_started() == []
 
@@ -149,9 +150,9 @@ async def test_a_chart_keeps_the_digest_that_flux_has_appended_to_its_version(
     await user.until_ready()
     assert not (await user.status())["operation"]["takeover"].get("otherChart")
     await deploy("v1.2.0", "a", 2)
-    await until_text(user, f"{installed} 2")
+    await until_rendered_text(user, f"{installed} 2")
     await deploy("v1.3.0", "b", 2)
-    await until_text(user, later)
+    await until_rendered_text(user, later)
 
 
 async def test_a_target_path_sets_one_value_that_overrides_all_others_and_stays_hidden(user) -> None:
@@ -161,7 +162,7 @@ async def test_a_target_path_sets_one_value_that_overrides_all_others_and_stays_
     spec = {"valuesFrom": refs, "values": {"users": [{"plain": "", "name": "a"}]}}
     await user.deploy_files(chart(a=config_map_template("toJson .Values")), **spec)
     user_values = '{"list":["a","b"],"name":"a","number":7,"plain":"example,other=1","quoted":"007"}'
-    await until_text(user, f'{{"users":[{user_values}]}}')
+    await until_rendered_text(user, f'{{"users":[{user_values}]}}')
     await user.deploy_files(chart(a="{{ fail (first .Values.users).plain }}"), **spec)
     assert "example" not in await user.until_status("Error", "(hidden)")
     await user.deploy_files(HELM_CHART, valuesFrom=[refs[0] | {"targetPath": "a=b"}])

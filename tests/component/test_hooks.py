@@ -32,6 +32,7 @@ KEY_HOOK = (
 )
 """A Secret that is a hook for the events in `%s`."""
 UNLESS_KEY_EXISTS = '{{ if not (lookup "v1" "Secret" .Release.Namespace "key") }}\n%s\n{{ end }}'
+"""A template that renders `%s` only if the Secret `key` does not exist."""
 
 
 @pytest.mark.sample(2)
@@ -140,7 +141,7 @@ async def test_an_object_that_becomes_a_hook_is_not_pruned(user) -> None:
     await user.install_files(chart(claim=CLAIM, a=config_map("a")))
     before = await uid(user, "PersistentVolumeClaim", "data")
     await user.deploy_files(chart(claim=with_helm_annotations(CLAIM, hook=INSTALL_AND_UPGRADE), a=config_map("a")))
-    await user.until_ready(2)
+    await user.until_ready(revision=2)
     assert await uid(user, "PersistentVolumeClaim", "data") == before
 
 
@@ -178,7 +179,7 @@ async def test_a_failed_hook_runs_again_after_a_correction(cluster, user, runs, 
     message = await user.until_status("Error", "The pre-install hook Job default/init failed (")
     assert "backoff limit" in message
     assert "kubectl component reconcile" in message
-    await asyncio.sleep(320)
+    await asyncio.sleep(320)  # several retries, none of which runs the hook again
     assert runs.take_started() == ["early", "init"]
     assert bool(await user.get("Job", "init")) == (not policy)
     assert await user.get("ServiceAccount", "account") is await user.get("ConfigMap", "shown") is None
@@ -215,7 +216,7 @@ async def test_a_change_lets_a_working_hook_finish(user, runs) -> None:
     await user.until_live("Job", "migrate")
     await user.deploy_files(files, values={"takes": "1s"})
     await user.until_status("Processing", "of an earlier operation is still running")
-    await user.until_ready(2)
+    await user.until_ready(revision=2)
     assert (runs.take_started(), runs.killed, runs.overlaps) == (["migrate", "migrate"], [], [])
 
 
@@ -227,7 +228,7 @@ async def test_a_hanging_hook_is_replaced_by_its_correction(user, runs, starts) 
     if not starts:
         await user.set_status("Job", "migrate", ready=0)
     await user.deploy_files(files, values={"takes": "1s"}, timeout="1m")
-    await user.until_ready(2, within=90 if starts else 10)
+    await user.until_ready(revision=2, within=90 if starts else 10)
     assert runs.killed == ["migrate"]
 
 
@@ -263,13 +264,13 @@ async def test_the_status_names_a_hook_that_is_held_back_and_a_patch_releases_it
     await user.deploy_files(files)
     message = await user.until_status("Processing", "post-install hooks: Secret default/key")
     assert f"annotate that hook with {APPLY_ORDER}=0" in message
-    await user.deploy_files(files, postBuild={"patches": [wave_patch(0, name="key")]})
+    await user.deploy_files(files, postBuild={"patches": [wave_patch(wave=0, name="key")]})
     await user.until_live("Secret", "key")
 
 
 async def test_waves_beyond_those_of_the_hooks_come_before_and_after_the_hooks(user, runs) -> None:
     files = chart(hook=hook_job("hook", "pre-install,post-install"), **{name: job(name) for name in "abc"})
-    await user.install_files(files, postBuild={"patches": [wave_patch(-102, name="c"), wave_patch(102, name="a")]})
+    await user.install_files(files, postBuild={"patches": [wave_patch(wave=-102, name="c"), wave_patch(102, name="a")]})
     assert runs.take_started() == ["c", "hook", "b", "hook", "a"]
 
 
@@ -301,7 +302,7 @@ async def test_a_plain_job_with_a_time_to_live_runs_once_for_each_manifest(user,
         once = with_ttl(job("once", image, ready_after="2s"), ttl)
         await user.deploy(once, config_map("a", text=str(revision)), requeueInterval="10s", reapplyInterval="10s")
         await user.until_ready(revision)
-        await asyncio.sleep(40 * (revision != 2))
+        await asyncio.sleep(40 * (revision != 2))  # revision 2 has the same Job as revision 1
     assert runs.take_started() == ["once", "once"]
     assert ((await user.inventory_entry("once"))["phase"], await user.get("Job", "once")) == ("Completed", None)
 
@@ -315,13 +316,13 @@ async def test_a_failed_plain_job_with_a_time_to_live_waits_for_a_change(user, r
     await asyncio.sleep(15)
     assert runs.take_started() == ["once", "once"]
     await user.set_manifests(with_ttl(job("once", "mended"), ttl))
-    await user.until_ready(3)
+    await user.until_ready(revision=3)
 
 
 async def test_a_deletion_leaves_no_running_job_and_no_finalizer(user, runs) -> None:
     for files in (
         chart(a=hook_job("a", "pre-install", takes="never")),
-        chart(a=with_ttl(job("a", ready_after="never"), 0)),
+        chart(a=with_ttl(job("a", ready_after="never"), seconds=0)),
     ):
         await user.deploy_files(files)
         await user.until_live("Job", "a", lambda live: live["metadata"]["finalizers"] == [RESULT_FINALIZER])
@@ -337,21 +338,21 @@ async def test_lost_replies_and_restarts_of_the_operator_repeat_and_skip_no_hook
     """Loses the reply of each second or third pass, or kills the webhooks after such a write."""
     events = "pre-install,post-install,pre-upgrade,post-upgrade,pre-delete,post-delete"
     files = chart(
-        a=hook_job("a", events, "hook-succeeded", ttl=0, takes="0s"),
+        a=hook_job("a", events, policy="hook-succeeded", ttl=0, takes="0s"),
         b=with_helm_annotations(config_map("b"), hook=events, hook_delete_policy="hook-succeeded"),
         c=hook_job("c", events, ttl=0),
-        plain=with_ttl(job("plain"), 0),
+        plain=with_ttl(job("plain"), seconds=0),
     )
     count = iter(range(1, 10**6))
 
     async def lose_reply(app, scope, receive, send) -> None:
-        async def sent(message) -> None:
+        async def send_or_corrupt(message) -> None:
             body = message.get("body") or b"{}"
             if b'"observedGeneration"' in body and next(count) % every == 0:
                 message = {**message, "body": json.dumps("lost").encode().ljust(len(body))}
             await send(message)
 
-        await app(scope, receive, sent)
+        await app(scope, receive, send_or_corrupt)
 
     if lost == "reply":
         inject(cluster.net, HOOKS, lose_reply)
@@ -362,8 +363,8 @@ async def test_lost_replies_and_restarts_of_the_operator_repeat_and_skip_no_hook
         await user.until_ready(revision, within=3000)
     await user.delete("Component", "app")
     await user.until_gone("Component", "app", within=3000)
-    assert runs.take_started() == [*"ac", "plain", *"ac" * 5]
-    assert next(count) > 10 * every
+    assert runs.take_started() == [*"ac", "plain", *"ac" * 5]  # the Jobs `a` and `c` run for each of the six events
+    assert next(count) > 10 * every  # more than ten losses have happened
     assert runs.killed == runs.overlaps == []
     for plural in ("api/v1/secrets", "apis/batch/v1/jobs"):
         assert (await user.client.get(f"/{plural}")).json()["items"] == []

@@ -7,10 +7,10 @@ import asyncio
 import pytest
 
 from hooks.component.model.names import API_VERSION, CLUSTER
-from tests.component.test_delete_hooks import FILES
+from tests.component.test_delete_hooks import DELETE_HOOKS_CHART
 from tests.support.component.app import AppUser, deployment, job, manifest
-from tests.support.component.remote import REMOTE, add_cluster, kubeconfig
-from tests.support.component.runs import hook_job, running_with_recorder, touch_component, with_ttl
+from tests.support.component.remote import KUBECONFIG_REF, add_cluster, kubeconfig
+from tests.support.component.runs import hook_job, running_operator_and_job_recorder, touch_component, with_ttl
 from tests.support.component.user import blueprint, component, config_map, secret
 from tests.support.rbac import binding, role, rule
 from tests.support.rendering import chart
@@ -48,7 +48,7 @@ async def test_no_delete_hook_runs_for_the_release_of_another_component(user, ru
 
 async def test_the_namespace_of_a_component_can_be_deleted_although_the_stored_hooks_are_in_it(user, runs) -> None:
     await user.apply(manifest("Namespace", "team"))
-    await deploy_in_team_namespace(user, FILES, namespace="default")
+    await deploy_in_team_namespace(user, DELETE_HOOKS_CHART, namespace="default")
     await user.until_live("ConfigMap", "a")
     await user.delete_and_wait("Namespace", "team")
     assert (runs.take_started(), await user.get("ConfigMap", "a")) == ([], None)
@@ -56,17 +56,17 @@ async def test_the_namespace_of_a_component_can_be_deleted_although_the_stored_h
 
 @pytest.mark.parametrize(
     "endless",
-    [hook_job("job", "pre-install", takes="never"), with_ttl(job("job", ready_after="never"), 5)],
+    [hook_job("job", "pre-install", takes="never"), with_ttl(job("job", ready_after="never"), seconds=5)],
     ids=["hook", "plain"],
 )
 async def test_no_finalizer_blocks_the_deletion_of_a_namespace_that_contains_the_permissions(endless: str) -> None:
-    async with running_with_recorder() as (user, _):
+    async with running_operator_and_job_recorder() as (user, _):
         own = {"subjects": [{"kind": "ServiceAccount", "name": "team", "namespace": "team"}]}
         await user.apply(
             manifest("Namespace", "team"), role("team", "team", rule("*", group="*")), binding("team", "team") | own
         )
         await deploy_in_team_namespace(user, chart(job=endless), serviceAccountName="team")
-        await user.until(lambda: user.get("Job", "job", "team"))
+        await user.until(lambda: user.get("Job", "job", namespace="team"))
         await user.delete_and_wait("Namespace", "team")
 
 
@@ -86,9 +86,9 @@ async def test_a_finished_hook_needs_no_permissions(user, runs) -> None:
 
 @pytest.mark.parametrize("method", ["finalizer", "annotation"])
 async def test_the_stored_hooks_are_deleted_with_a_component_that_abandons_its_cluster(cluster, user, method) -> None:
-    remote, _ = add_cluster(cluster), add_cluster(cluster, "next.test", 3)
+    remote, _ = add_cluster(cluster), add_cluster(cluster, "next.test", seed=3)
     await user.apply(secret("far", value=kubeconfig()))
-    await user.install_files(FILES, kubeConfig=REMOTE)
+    await user.install_files(DELETE_HOOKS_CHART, kubeConfig=KUBECONFIG_REF)
     if method == "finalizer":
         await user.delete("Secret", "far")
         await user.delete("Component", "app")
@@ -96,7 +96,7 @@ async def test_the_stored_hooks_are_deleted_with_a_component_that_abandons_its_c
         await user.patch("Component", "app", {"metadata": {"finalizers": None}})
     else:
         await user.apply(secret("far", value=kubeconfig("next.test")))
-        await user.deploy_files(chart(a=config_map("a")), kubeConfig=REMOTE)
+        await user.deploy_files(chart(a=config_map("a")), kubeConfig=KUBECONFIG_REF)
         await user.until_status("Error", CLUSTER)
         await user.annotate("Component", "app", {CLUSTER: "http://next.test"})
         await user.until_status("Ready")
@@ -108,7 +108,7 @@ async def test_the_stored_hooks_are_deleted_with_a_component_that_abandons_its_c
 async def test_delete_hooks_run_in_the_remote_cluster_and_in_the_foreground(cluster, user, runs) -> None:
     remote = add_cluster(cluster)
     await user.apply(secret("far", value=kubeconfig()))
-    await user.install_files(FILES, kubeConfig=REMOTE)
+    await user.install_files(DELETE_HOOKS_CHART, kubeConfig=KUBECONFIG_REF)
     path = f"/apis/{API_VERSION}/namespaces/default/components/app"
     await user.client.request("DELETE", path, json={"propagationPolicy": "Foreground"})
     await user.until_gone("Component", "app")
@@ -140,7 +140,7 @@ async def test_an_interruption_repeats_no_hook(user, runs, stage, edit) -> None:
     files = chart(
         pre=hook_job("pre", "pre-install", ttl=0, takes="3s"),
         web=deployment("web", ready_after="3s"),
-        post=hook_job("post", "post-install", "hook-succeeded", ttl=0, takes="3s"),
+        post=hook_job("post", "post-install", policy="hook-succeeded", ttl=0, takes="3s"),
     )
     await user.deploy_files(files)
     await user.until_status("Processing", stage)

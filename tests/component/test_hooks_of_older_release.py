@@ -59,7 +59,7 @@ async def unblock(user: AppUser, state: str) -> None:
 
 @pytest.mark.sample(2)
 @pytest.mark.parametrize(
-    ("state", "due"),
+    ("state", "due"),  # the recorded state, and the Jobs that still have to run
     [
         ("installed", []),
         ("upgraded", []),
@@ -109,7 +109,7 @@ async def test_only_due_hooks_run_and_the_next_operations_are_right(user, runs, 
 async def test_an_edit_during_the_suspension_is_an_upgrade(user, runs) -> None:
     restore_objects(runs, recorded_objects("suspended"))
     await user.patch("Component", "app", {"spec": {"suspend": False, "values": {"n": 9}}})
-    await user.until_ready(4, within=200)
+    await user.until_ready(revision=4, within=200)  # the recording is at revision 3
     assert runs.take_started() == UPGRADE_HOOKS
 
 

@@ -21,7 +21,7 @@ from hooks.fakes.loopback import Loopback
 from hooks.kube.config import untrusted_client
 from hooks.kube.events import EventContent, build_event
 from hooks.kube.kubeconfig import KubeconfigError, RestConfig, parse_untrusted
-from tests.support.component.remote import REMOTE, add_cluster, kubeconfig
+from tests.support.component.remote import KUBECONFIG_REF, add_cluster, kubeconfig
 from tests.support.component.user import blueprint, component, config_map, secret
 from tests.support.faults import inject, matching, respond_with
 from tests.support.rendering import config_map_template
@@ -38,6 +38,7 @@ REFUSED = {
     "query": (kubeconfig("metadata.test/credentials?"), "query"),
     "fragment": (kubeconfig("metadata.test/credentials#"), "fragment"),
 }
+"""Kubeconfigs that are costly to parse or would redirect a request, with a pattern of each error message."""
 
 
 @pytest.mark.parametrize("case", REFUSED)
@@ -67,13 +68,14 @@ async def test_an_endless_list_cannot_fill_the_memory() -> None:
         aclosing(RemoteCluster(client, clock, "red", lambda _: None)) as remote,
     ):
         deadline = Deadline(clock.monotonic() + 60)
-        assert "too large" in str(await remote.new_client(500_000).list(NAMESPACES, deadline))
-        assert isinstance(await remote.new_client(500_000).list(NAMESPACES, deadline, limit=1), list)
+        assert "too large" in str(await remote.new_client(memory=500_000).list(NAMESPACES, deadline))
+        assert isinstance(await remote.new_client(memory=500_000).list(NAMESPACES, deadline, limit=1), list)
         assert (len((await client.get("/")).headers), len(client.cookies)) == (0, 0)
 
 
 async def test_a_queued_event_is_small() -> None:
     involved = {"kind": "ConfigMap", "metadata": {"name": "a", "uid": "u" * 100_000}}
+    # The long UID is cut.
     assert len(str(build_event(involved, EventContent(False, "Created", ""), "test", LoopClock().now()))) < 2000
 
 
@@ -85,7 +87,7 @@ async def test_a_malformed_response_is_shown_and_is_no_internal_error(cluster, u
     malformed = JSONResponse({"kind": "Status", "details": 1, "items": [1]}, status)
     inject(cluster.net, "far.test", respond_with(malformed), matching(path=f"{ending}$"))
     await user.apply(secret("far", value=kubeconfig()))
-    spec = {"kubeConfig": REMOTE} if remote else {"values": {"far": kubeconfig()}}
+    spec = {"kubeConfig": KUBECONFIG_REF} if remote else {"values": {"far": kubeconfig()}}
     await user.deploy(config_map("a") if remote else LOOKUP, **spec)
     await user.until_status("Error", "does not answer like a Kubernetes API")
     assert '"ERROR"' not in cluster.log.getvalue()
@@ -95,6 +97,7 @@ async def test_lookups_in_a_cluster_that_hangs_delay_no_other_component(cluster,
     spec = {"values": {"far": kubeconfig()}, "sourceRef": {"blueprint": {"name": "slow"}}}
     add_cluster(cluster)
     inject(cluster.net, "far.test", lambda *_: asyncio.sleep(25), matching(path="/api$"))
+    # More Components than Metacontroller has workers.
     await user.apply(blueprint("slow", LOOKUP), *(component(f"c{number}", **spec) for number in range(22)))
     await asyncio.sleep(3)
     await user.deploy(config_map("a"))

@@ -77,7 +77,7 @@ async def test_a_release_with_large_numbers_is_taken_over_without_a_hook(user, r
     code, _, stderr = await run_import(user, "--output", str(tmp_path))
     assert (code, "may hold passwords" in stderr, await user.get("Component", "app")) == (0, True, None)
     file = tmp_path / "default_app.yaml"
-    assert file.stat().st_mode & 0o077 == 0
+    assert file.stat().st_mode & 0o077 == 0  # only the owner can read it
     await user.apply(*yaml.safe_load_all(file.read_text()))
     await user.until_ready()
     assert runs.take_started() == []
@@ -102,7 +102,7 @@ async def test_import_warns_that_the_crds_of_a_chart_will_be_updated(user, folde
 
 
 async def test_a_takeover_that_would_change_something_is_suspended(user):
-    await apply_as_helm(user, config_map("shown", text="edited"), release_secret(1, "deployed"))
+    await apply_as_helm(user, config_map("shown", text="edited"), release_secret(revision=1, state="deployed"))
     code, objects, stderr = await run_import(user)
     assert (code, objects[-1]["spec"]["suspend"], "default/shown in data.text" in stderr) == (1, True, True)
 
@@ -111,11 +111,12 @@ async def test_a_takeover_that_would_change_something_is_suspended(user):
     ("existing", "code", "reason"),
     [
         ([release_secret(1, "deployed"), release_secret(2, "pending-upgrade")], 1, "has the status pending-upgrade"),
-        ([release_secret(1, "uninstalled")], 0, "it is uninstalled"),
-        ([release_secret(1, "deployed") | {"data": {"release": "AAAA"}}], 1, "is not a valid record"),
+        ([release_secret(revision=1, state="uninstalled")], 0, "it is uninstalled"),
+        # A damaged record.
+        ([release_secret(revision=1, state="deployed") | {"data": {"release": "AAAA"}}], 1, "is not a valid record"),
         ([release_secret(1, "deployed", HELM_CHART | chart(a='{{ include "of.library" . }}'))], 1, "--chart CHART"),
         (
-            [release_secret(1, "deployed"), blueprint("app", INSTALLED_CONFIG_MAP)],
+            [release_secret(revision=1, state="deployed"), blueprint("app", INSTALLED_CONFIG_MAP)],
             1,
             "would overwrite Blueprint default/app",
         ),

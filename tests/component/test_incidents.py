@@ -17,7 +17,7 @@ from tests.support.component import pod_states
 from tests.support.component.app import AppUser, deployment, job, manifest
 from tests.support.component.commands import Commands
 from tests.support.component.faults import refuse
-from tests.support.component.rollbacks import claim, history_secrets, version
+from tests.support.component.rollbacks import claim, history_secrets, version_manifests
 from tests.support.component.runs import hook_job
 from tests.support.component.user import component, config_map, secret
 from tests.support.rendering import chart
@@ -82,7 +82,7 @@ async def test_a_rollback_first_says_what_it_will_do(user) -> None:
         "  run      Job undo: pre-rollback hook",
     ]
     kubectl.forbidden = ("/secrets",)
-    assert "cannot be shown" in await kubectl("component rollback app --dry-run", 1)
+    assert "cannot be shown" in await kubectl("component rollback app --dry-run", code=1)
     assert ROLLBACK not in (await user.live("Component", "app"))["metadata"].get("annotations", {})
     kubectl.forbidden = ()
     assert (await kubectl("component rollback app")).splitlines()[: len(preview) - 1] == preview[:-1]
@@ -99,8 +99,8 @@ async def test_a_rollback_first_says_what_it_will_do(user) -> None:
     ],
 )
 async def test_why_ends_with_advice_on_how_to_leave_a_stuck_rollout(user, history, advice) -> None:
-    await user.install(*version("1"), **history)
-    await user.set_manifests(*version("2", takes="never"))
+    await user.install(*version_manifests("1"), **history)
+    await user.set_manifests(*version_manifests("2", takes="never"))
     await user.until_status("Processing", "web is not ready")
     assert unwrapped(await Commands(user)("component why app")).endswith(advice)
 

@@ -12,8 +12,8 @@ from hooks.component.render.job import RenderContext
 from hooks.fakes.kubernetes import kubeconfig
 from tests.support.component import remote
 from tests.support.component.app import deployment
-from tests.support.component.rollbacks import text_of
-from tests.support.component.scenarios_rendering import lookups, until_text
+from tests.support.component.rollbacks import config_map_text
+from tests.support.component.scenarios_rendering import lookups, until_rendered_text
 from tests.support.component.user import config_map, secret
 from tests.support.rendering import config_map_template, in_folder
 from tests.support.sops import age_key, encrypted
@@ -31,7 +31,7 @@ async def test_an_ignored_file_can_only_be_read(user, path) -> None:
         "a.yaml": config_map_template('readFile "data/a.yaml"'),
     }
     await user.deploy_files(in_folder(path, files) if path else files, path=path)
-    await until_text(user, "{{ broken")
+    await until_rendered_text(user, "{{ broken")
 
 
 @pytest.mark.component_scenario(35)
@@ -39,7 +39,7 @@ async def test_templates_can_use_other_delimiters(user) -> None:
     config = "{leftTemplateDelimiter: '{%', rightTemplateDelimiter: '%}'}"
     text = "{{ x }} {% name %} {% tpl `{{ y }}` . %} {% tpl `{{% name %}}` . %}"
     await user.deploy_files({CONFIG: config, "a.yaml": config_map("shown", text=text)})
-    await until_text(user, "{{ x }} app {{ y }} {app}")
+    await until_rendered_text(user, "{{ x }} app {{ y }} {app}")
 
 
 @pytest.mark.component_scenario(36)
@@ -47,7 +47,7 @@ async def test_a_base_is_included_and_a_cycle_is_named(user) -> None:
     top = {CONFIG: "includedKustomizations: [../base]", "kustomization.yaml": "{resources: [../base], namePrefix: sh}"}
     files = in_folder("top", top) | {"base/a.yaml": config_map_template(".text", "own")}
     await user.deploy_files(files, path="top", values={"text": "from the base"})
-    await until_text(user, "from the base")
+    await until_rendered_text(user, "from the base")
     await user.deploy_files(files | {f"base/{CONFIG}": "includedKustomizations: [../top]"}, path="top")
     await user.until_status("Error", f'base/{CONFIG}: "../top" in includedKustomizations overlaps with "top"')
 
@@ -55,9 +55,9 @@ async def test_a_base_is_included_and_a_cycle_is_named(user) -> None:
 @pytest.mark.component_scenario(37)
 async def test_templates_see_the_name_and_the_namespace(user) -> None:
     await user.deploy(config_map_template("cat namespace name"))
-    await until_text(user, "default app")
+    await until_rendered_text(user, "default app")
     await user.install(config_map_template("cat namespace name"), as_revision=2, namespace="team", name="shop")
-    assert (await user.live("ConfigMap", "shown", "team"))["data"]["text"] == "team shop"
+    assert (await user.live("ConfigMap", "shown", namespace="team"))["data"]["text"] == "team shop"
 
 
 @pytest.mark.component_scenario(38)
@@ -83,12 +83,12 @@ async def test_variables_are_replaced(user) -> None:
     text = "${A} ${B} ${B:=d} $${A} ${C}"
     manifests = config_map("shown", text=text), config_map("script", text=text, disableSubstitution="true")
     await user.deploy(*manifests)
-    await until_text(user, text)
+    await until_rendered_text(user, text)
     await user.apply(secret("more", A="loses", C="c"))
     await user.deploy(*manifests, postBuild={"substitute": {"A": "x"}, "substituteFrom": [{"name": "more"}]})
-    await until_text(user, "x  d ${A} c")
-    await user.until_ready(2)
-    assert await text_of(user, "script") == text
+    await until_rendered_text(user, "x  d ${A} c")
+    await user.until_ready(revision=2)
+    assert await config_map_text(user, "script") == text
 
 
 @pytest.mark.quick
@@ -122,7 +122,7 @@ async def test_encrypted_files_are_applied_only_with_the_right_key(user) -> None
     await user.deploy_files(files, path="app", decryption={"secretRef": {"name": "keys"}})
     await user.until_status("Error", "app/a.yaml")
     await user.apply(secret("keys", **{"a.agekey": key.private.decode()}))
-    await until_text(user, "binary envelope")
+    await until_rendered_text(user, "binary envelope")
     await user.until_live("ConfigMap", "a", lambda live: live["data"] == {"text": "hidden"})
 
 
@@ -134,4 +134,4 @@ async def test_each_function_has_an_example_with_the_right_result(cluster, user)
     await user.apply(secret("db") | {"metadata": {"name": "db", "labels": {"team": "shop"}}})
     await user.install_files(files | {"notes/a.txt": "hello"}, values={"kubeconfig": kubeconfig(url)})
     for number, (example, result) in enumerate(examples.items()):
-        assert await text_of(user, f"n{number}") == result, example
+        assert await config_map_text(user, f"n{number}") == result, example

@@ -53,6 +53,7 @@ async def test_a_blueprint_has_the_limits_of_an_archive(user) -> None:
         BlueprintSpec(files=dict.fromkeys(map(str, range(MAX_ENTRIES + 1)), ""))
     )
     await user.deploy_files({"a/" * 600 + "x.yaml": config_map("a")})
+    # The message shortens the path.
     assert len(await user.until_status("Error/Error", "has more than 1024 characters")) < 200
 
 
@@ -73,7 +74,7 @@ async def test_no_record_is_larger_than_its_estimate(user, monkeypatch) -> None:
         limits, "_estimate_record", lambda dependent: estimates.append(record(dependent)) or estimates[-1]
     )
     await user.install(config_map("a"))
-    assert 0 <= len(json.dumps(estimates[0])) - len(json.dumps(await user.inventory_entry("a"))) < 20
+    assert 0 <= len(json.dumps(estimates[0])) - len(json.dumps(await user.inventory_entry("a"))) < 20  # bytes
 
 
 @pytest.mark.parametrize("levels", [300, 5000])
@@ -81,6 +82,7 @@ async def test_no_record_is_larger_than_its_estimate(user, monkeypatch) -> None:
 async def test_a_call_about_a_very_deep_component_is_answered(cluster, user, levels, padding) -> None:
     await user.install(config_map("a"))
     parent = await user.live("Component", "app")
+    # "HERE" is a placeholder, replaced in the JSON text.
     parent["spec"]["values"] = {"deep": "HERE", "padding": "x" * padding}
     call = json.dumps({"parent": parent}).replace('"HERE"', "[" * levels + "]" * levels)
     for hook in ("sync", "customize"):
@@ -91,7 +93,7 @@ async def test_a_call_about_a_very_deep_component_is_answered(cluster, user, lev
 @pytest.mark.quick
 @pytest.mark.parametrize("malformed", ["[" * 5000 + "]" * 5000, '"no object"'], ids=["deep", "wrong type"])
 async def test_an_unreadable_component_fails_no_list_and_still_counts(cluster, user, malformed) -> None:
-    source = {"blueprint": {"name": "app"}, "httpRepository": "HERE"}
+    source = {"blueprint": {"name": "app"}, "httpRepository": "HERE"}  # "HERE" is replaced in the JSON text
     other = component("other", sourceRef=source, dependencies=[{"name": "app"}])
     other["metadata"]["namespace"] = "default"
     listed = Response(json.dumps({"items": [other]}).replace('"HERE"', malformed))

@@ -14,7 +14,7 @@ from hooks.component.model.names import DRIFT
 from tests.support.component.app import AppUser, deployment
 from tests.support.component.commands import Commands
 from tests.support.component.plans import plan
-from tests.support.component.rollbacks import deploy_versions, text_of, until_rolled_back, version
+from tests.support.component.rollbacks import config_map_text, deploy_versions, until_rolled_back, version_manifests
 from tests.support.component.upgrades import autoscaler, changed_database, database
 from tests.support.component.user import User, blueprint, config_map, secret
 from tests.support.types import Object
@@ -62,8 +62,10 @@ async def test_every_command_shows_the_edits_and_no_value(user) -> None:
     await user.install(deployment("web", ready_after="1s"), login, **HISTORY)
     assert await live_edits(kubectl) == {"edits": [], "unknown": [], "advice": [], "remedies": []}
     await set_image(user)
-    typed = b64encode(b"typed-password").decode()
-    await as_manager(user, "kubectl-edit").patch("Secret", "login", {"data": {"password": typed, "user": None}})
+    edited_password = b64encode(b"typed-password").decode()
+    await as_manager(user, "kubectl-edit").patch(
+        "Secret", "login", {"data": {"password": edited_password, "user": None}}
+    )
     planned = await plan(user, await user.live("Component", "app"))
     assert json.loads(planned.json)["hasChanges"]
     outputs = [planned.text, await kubectl("component why app"), await kubectl("component tree")]
@@ -76,12 +78,13 @@ async def test_every_command_shows_the_edits_and_no_value(user) -> None:
         assert "No action is needed" not in text
     assert "Deployment/web Ready True Edited" in unwrapped(outputs[2])
     outputs += [planned.json, await kubectl("component reconcile app"), *await repair_events(user)]
+    # The output of `reconcile`; the Events follow.
     assert f"Reverted in Deployment default/web: kubectl-set changed {IMAGE_FIELD}" in outputs[4]
     assert [text.removeprefix("Applied the manifest of ") for text in outputs[5:]] == [
         f"Deployment default/web over these edits: kubectl-set changed {IMAGE_FIELD}",
         "Secret default/login over these edits: kubectl-edit changed data.password; somebody removed data.user",
     ]
-    assert not [word for word in ("-password", typed, "hotfix") if word in "".join(outputs)]
+    assert not [word for word in ("-password", edited_password, "hotfix") if word in "".join(outputs)]
     assert "No action is needed" in await kubectl("component why app")
 
 
@@ -99,8 +102,8 @@ async def test_the_prediction_is_what_the_next_reapply_does(user, policy) -> Non
     await as_manager(user, "ca-injector").patch("ConfigMap", "controlled", {"data": {"text": "filled in"}})
     predicted = await will_be_reverted(kubectl)
     assert sorted(name.split()[0] for name in predicted) == ["added", "changed", "ignored", "once", "other-tool"]
-    await asyncio.sleep(3500)
-    assert await text_of(user, "changed") == "edited"
+    await asyncio.sleep(3500)  # just under the reapply interval of one hour
+    assert await config_map_text(user, "changed") == "edited"
     await asyncio.sleep(800)
     for field, reverted in predicted.items():
         data = (await user.live("ConfigMap", field.split()[0]))["data"]
@@ -147,8 +150,8 @@ async def test_an_edit_that_a_program_repeats_causes_one_event(user) -> None:
 
 
 async def test_after_an_automatic_rollback_no_advice_deploys_the_failed_version(user) -> None:
-    await deploy_versions(user, 1)
-    await user.set_manifests(*version("2", takes="never"))
+    await deploy_versions(user, count=1)
+    await user.set_manifests(*version_manifests("2", takes="never"))
     await until_rolled_back(user)
     assert await repair_events(user) == []
     await set_image(user)

@@ -49,7 +49,7 @@ async def test_failures_come_first_and_a_component_has_only_its_own_objects_and_
             (0, "Component", "app"),
             (1, "ConfigMap", "a"),
         ]
-        for name, count in (("web", 3), ("app", 2)):
+        for name, count in (("web", 3), ("app", 2)):  # the Component and its objects
             state = await read("state", f"default/{name}")
             assert (state["found"], {event["name"] for event in state["events"]}) == (count, {name})
         assert "keeps no history" in (await read("details", "default/app"))["history"]["note"]
@@ -57,11 +57,11 @@ async def test_failures_come_first_and_a_component_has_only_its_own_objects_and_
 
 async def test_the_details_have_the_history_and_the_live_edits_without_values() -> None:
     async with running_user() as user, live_page(user) as read:
-        await deploy_versions(user, 1)
+        await deploy_versions(user, count=1)
         await user.deploy(
             config_map("a"), yaml.safe_dump(secret("login", password="example-1")), rollback={"history": 3}
         )
-        await user.until_ready(2)
+        await user.until_ready(revision=2)
         details = await read("details", "default/app")
         assert [(item["revision"], item["inUse"]) for item in details["history"]["items"]] == [(2, True), (1, False)]
         assert details["edits"] == {"items": [], "note": "Nobody has edited the objects.", "advice": []}
@@ -73,7 +73,7 @@ async def test_the_details_have_the_history_and_the_live_edits_without_values() 
         assert (edit["object"], edit["change"]) == ("Secret default/login", "kubectl-edit changed data.password")
         assert "will be reverted" in edit["fate"]
         assert "example-" not in str(details)
-        assert "ZXhhbXBsZS0" not in str(details)
+        assert "ZXhhbXBsZS0" not in str(details)  # "example-" in base64
 
         # The page reads nothing outside its namespace, whatever its address says.
         async with live_page(user, "other") as read_other:

@@ -27,9 +27,9 @@ async def test_many_config_maps_in_ten_waves_need_few_passes_and_requests(cluste
     passes, requests = take_counts(cluster)
     assert passes <= 4, "one to see it, one to store the inventory, one for all waves, perhaps one for a late event"
     assert requests["PATCH"] == count + 1, "one for each object, and one for the version of the Blueprint"
-    assert requests["GET"] <= 10 * passes
+    assert requests["GET"] <= 10 * passes  # independent of the number of objects
 
-    await asyncio.sleep(1300)
+    await asyncio.sleep(1300)  # two requeue intervals
     passes, requests = take_counts(cluster)
     assert passes >= 2
     assert requests.keys() == {"GET"}
@@ -38,4 +38,4 @@ async def test_many_config_maps_in_ten_waves_need_few_passes_and_requests(cluste
     await user.remove()
     passes, requests = take_counts(cluster)
     assert passes == 1, "the objects have existed for long, so nothing is left to wait for"
-    assert requests["DELETE"] == count + 1
+    assert requests["DELETE"] == count + 1  # the objects and the version of the Blueprint

@@ -27,11 +27,12 @@ async def test_a_replica_without_passes_shows_the_same_components_and_none_that_
     await user.until_status("Processing", "Deployment")
     for host in (HOOKS, "idle.test"):
         page = await scrape(cluster, host)
+        # One series for each state.
         assert sorted(metric_values(page, "component_state", name="app")) == [0, 0, 0, 0, 0, 1]
         assert metric_values(page, "component_state", name="app", namespace="default", state="Processing") == [1]
         assert metric_values(page, "runtime_dependents_total", name="app") == [2]
         assert metric_values(page, "unready_dependents_total", name="app") == [1]
-        assert metric_values(page, "component_suspended") == [0, 1]
+        assert metric_values(page, "component_suspended") == [0, 1]  # `app` and `paused`
     await user.remove()
     await asyncio.sleep(LISTING_TTL)
     for host in ("idle.test", HOOKS):
@@ -45,7 +46,7 @@ async def test_a_replica_without_passes_shows_the_same_components_and_none_that_
 async def test_scrapes_share_one_list_and_show_no_old_state_if_it_fails(cluster, user) -> None:
     await user.apply(component("app", suspend=True))
     await asyncio.sleep(1)
-    before, cluster.net.latency = len(cluster.requests), 0.01
+    before, cluster.net.latency = len(cluster.requests), 0.01  # the latency makes the scrapes overlap
     for page in await asyncio.gather(*(scrape(cluster) for _ in range(3))):
         assert metric_values(page, "listing_success") == [1]
         assert sum(metric_values(page, "runtime_requests_total")) == len(cluster.requests) == before + 1

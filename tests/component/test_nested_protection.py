@@ -15,6 +15,7 @@ DESCRIPTION = json.dumps({"data": True, "protectedBy": [{"annotation": f"{GROUP}
 
 
 async def confirm(user, name: str) -> None:
+    """Gives a Component the confirmation that its status advises."""
     await user.annotate(
         "Component", name, {CONFIRM: advised_confirmation((await user.live("Component", name))["status"])}
     )

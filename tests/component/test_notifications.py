@@ -13,7 +13,14 @@ import yaml
 from tests.support.component.app import deployment
 from tests.support.component.cluster import KUBE
 from tests.support.component.faults import refuse
-from tests.support.component.monitoring import ADDRESS, enable_notifications, events, metric_values, reasons, scrape
+from tests.support.component.monitoring import (
+    NOTIFICATION_URL,
+    enable_notifications,
+    events,
+    metric_values,
+    reasons,
+    scrape,
+)
 from tests.support.component.user import component, config_map, crd_manifest
 from tests.support.pages import steps
 
@@ -22,12 +29,13 @@ from tests.support.pages import steps
 async def test_each_event_is_posted_once_with_revision_and_token(cluster, user) -> None:
     """Without a revision and a token, Flux shows no revision, and takes the next rollout for a duplicate."""
     receiver, forwarded = enable_notifications(cluster), {"event.toolkit.fluxcd.io/env": "prod"}
+    # Of these annotations, `big` is too large and `private` lacks Flux's prefix.
     annotations = {"event.toolkit.fluxcd.io/big": "x" * 5000, "private": "yes", **forwarded}
     await user.set_manifests(config_map("a"))
     await user.apply(component("app") | {"metadata": {"name": "app", "annotations": annotations}})
     await user.until_ready()
     await user.patch("Component", "app", {"spec": {"values": {"a": 1}}})
-    await user.until_ready(2)
+    await user.until_ready(revision=2)
     await user.set_manifests("{{ broken")
     await user.until_status("Error")
 
@@ -41,7 +49,7 @@ async def test_each_event_is_posted_once_with_revision_and_token(cluster, user) 
             "reportingInstance": socket.gethostname(),
         }
     assert {(str(request.url), request.headers["Content-Type"]) for request in receiver.requests} == {
-        (ADDRESS, "application/json")
+        (NOTIFICATION_URL, "application/json")
     }
     first, second = (body["metadata"] for body in receiver.bodies if body["reason"] == "Ready")
     assert first["core.cs.sap.com/revision"] == second["core.cs.sap.com/revision"] == "generation:1"
@@ -80,7 +88,7 @@ async def test_a_receiver_delays_nothing(cluster, user, status, delay, attempts)
 async def test_a_new_replica_repeats_an_error_only_after_five_minutes(cluster, user) -> None:
     await user.deploy(deployment("web"), timeout="2s")
     await user.until_status("Error/Timeout")
-    for seconds, repeats in ((290, 0), (200, 1), (290, 1)):
+    for seconds, repeats in ((290, 0), (200, 1), (290, 1)):  # each round starts a new replica
         receiver = enable_notifications(cluster)
         await asyncio.sleep(seconds)
         assert len(receiver.bodies) == repeats
@@ -92,7 +100,7 @@ async def test_a_status_that_cannot_be_stored_is_posted_once(cluster, user) -> N
     refuse(cluster, "", "/status$", 500, host=KUBE)
     await user.apply(component("app"))
     await asyncio.sleep(1)
-    assert metric_values(await scrape(cluster), "reconcile_total")[0] > 2
+    assert metric_values(await scrape(cluster), "reconcile_total")[0] > 2  # several passes have run
     assert [body["reason"] for body in receiver.bodies] == ["Retrying"]
 
 
@@ -100,7 +108,7 @@ async def test_a_status_that_cannot_be_stored_is_posted_once(cluster, user) -> N
 async def test_a_replica_that_stops_sends_for_two_more_seconds(cluster, user, delay, last) -> None:
     receiver = enable_notifications(cluster, delay=delay)
     await user.install(config_map("a"))
-    async with asyncio.timeout(2.1):
+    async with asyncio.timeout(2.1):  # `closing` has the operator's shutdown steps
         await asyncio.gather(*(close(cluster.deadline()) for close in cluster.operator.closing))
     assert receiver.bodies[-1]["reason"] == last
 

@@ -7,13 +7,14 @@ import asyncio
 import pytest
 
 from tests.support.component.app import deployment
-from tests.support.component.rollbacks import text_of
+from tests.support.component.rollbacks import config_map_text
 from tests.support.component.runs import hook_job, touch_component
-from tests.support.component.scenarios_rendering import until_text
+from tests.support.component.scenarios_rendering import until_rendered_text
 from tests.support.component.user import config_map, secret
 from tests.support.rendering import chart, config_map_template
 
 RELEASE = config_map_template("cat .Release.Revision .Release.IsInstall .Release.IsUpgrade")
+"""The ConfigMap `shown`, whose text is "REVISION IS_INSTALL IS_UPGRADE"."""
 DATABASE = """
 {{- if and .Release.IsUpgrade (not (lookup "v1" "Secret" .Release.Namespace "db")) }}{{ fail "no password" }}{{ end }}
 apiVersion: v1
@@ -29,11 +30,11 @@ async def test_each_operation_is_an_installation_until_one_has_succeeded(user) -
     await user.deploy_files(files)
     await user.until_status("Error", "size is needed")
     await user.deploy_files(files, values={"size": 1, "takes": "never"})
-    await until_text(user, "1 true false")
+    await until_rendered_text(user, "1 true false")
     await user.install_files(files, as_revision=3, values={"size": 1, "takes": "0s"})
-    await until_text(user, "1 true false", within=0)
+    await until_rendered_text(user, "1 true false", within=0)
     await user.install_files(files, as_revision=4, values={"size": 2, "takes": "0s"})
-    await until_text(user, "4 false true", within=0)
+    await until_rendered_text(user, "4 false true", within=0)
     operation = (await user.status())["operation"]
     assert (operation["type"], operation["stage"], operation["revision"]) == ("Upgrade", "Done", 4)
 
@@ -53,7 +54,7 @@ async def test_only_other_values_or_files_start_an_upgrade(user, runs, is_chart)
         await asyncio.sleep(60)
         await change
         await user.until_ready(revision + 1)
-        return await text_of(user, "shown"), runs.take_started()
+        return await config_map_text(user, "shown"), runs.take_started()
 
     async def suspend_and_resume() -> None:
         await user.patch("Component", "app", {"spec": {"suspend": True}})

@@ -11,19 +11,19 @@ from hooks.component.clusters.remotes import IDLE_SECONDS, MAX_KUBECONFIGS, Remo
 from hooks.component.model.names import CLUSTER
 from hooks.fakes.lean_client import LeanClient
 from hooks.fakes.loopback import Loopback
-from tests.support.component.remote import REMOTE, add_cluster, kubeconfig
+from tests.support.component.remote import KUBECONFIG_REF, add_cluster, kubeconfig
 from tests.support.component.user import blueprint, component, config_map, secret
 from tests.support.faults import inject
 from tests.support.time import LoopClock
 
-GOES_WITH_SECRET = REMOTE | {"clusterGoesWithSecret": True}
+GOES_WITH_SECRET = KUBECONFIG_REF | {"clusterGoesWithSecret": True}
 
 
 @pytest.mark.component_scenario(77)
 async def test_a_deletion_needs_only_the_secret_with_the_kubeconfig(cluster, user) -> None:
     remote = add_cluster(cluster)
     await user.apply(secret("far", value=kubeconfig()), secret("values", values="a: 1"))
-    await user.install(config_map("a"), kubeConfig=REMOTE, valuesFrom=[{"name": "values"}])
+    await user.install(config_map("a"), kubeConfig=KUBECONFIG_REF, valuesFrom=[{"name": "values"}])
     for kind, name in (("Secret", "far"), ("Secret", "values"), ("Component", "app")):
         await user.delete(kind, name)
     await user.until_status("DeletionPending/DeletionRetrying", "Secret default/far does not exist")
@@ -45,7 +45,7 @@ async def test_with_cluster_goes_with_secret_only_a_deleted_secret_means_a_delet
     await user.until_status("DeletionPending/DeletionRetrying", "has no key value")
     await user.patch("Component", "app", {"spec": {"kubeConfig": {"secretRef": {"name": "typo"}}}})
     await user.until_status("DeletionPending/DeletionRetrying", "Secret default/typo does not exist")
-    await user.patch("Component", "app", {"spec": {"kubeConfig": REMOTE}})
+    await user.patch("Component", "app", {"spec": {"kubeConfig": KUBECONFIG_REF}})
     await user.delete("Secret", "far")
     await user.until_gone("Component", "app", within=30)
 
@@ -53,12 +53,12 @@ async def test_with_cluster_goes_with_secret_only_a_deleted_secret_means_a_delet
 async def test_with_cluster_goes_with_secret_only_a_new_secret_of_the_same_name_leads_to_a_new_cluster(
     cluster, user
 ) -> None:
-    _, second = add_cluster(cluster), add_cluster(cluster, "near.test", 3)
+    _, second = add_cluster(cluster), add_cluster(cluster, "near.test", seed=3)
     await user.apply(secret("far", value=kubeconfig()), secret("near", value=kubeconfig("near.test")))
     await user.install(config_map("a"), kubeConfig=GOES_WITH_SECRET, requeueInterval="10s")
     await user.patch("Component", "app", {"spec": {"kubeConfig": {"secretRef": {"name": "near"}}}})
     await user.until_status("Error", "the spec now points to cluster")
-    await user.patch("Component", "app", {"spec": {"kubeConfig": REMOTE}})
+    await user.patch("Component", "app", {"spec": {"kubeConfig": KUBECONFIG_REF}})
     await user.until_status("Ready")
     await user.apply(secret("far", value=kubeconfig("near.test")))
     await user.until_status("Error", "the spec now points to cluster")
@@ -82,7 +82,7 @@ async def test_with_cluster_goes_with_secret_only_a_new_secret_of_the_same_name_
 async def test_a_refused_kubeconfig_is_an_error_and_nothing_is_applied(cluster, user, text, allowed, message) -> None:
     cluster.operator = cluster.start_hooks(remote_clusters=allowed)
     await user.apply(secret("far", value=text))
-    await user.deploy(config_map("a"), kubeConfig=REMOTE)
+    await user.deploy(config_map("a"), kubeConfig=KUBECONFIG_REF)
     await user.until_status("Error", message)
     assert await user.get("ConfigMap", "a") is None
     await user.remove()
@@ -101,11 +101,13 @@ async def test_a_cluster_that_hangs_delays_no_other_component(cluster, user, wor
         lambda scope: not scope["path"].endswith(working_path),
     )
     await user.apply(secret("far", value=kubeconfig()), blueprint("none"))
-    await user.apply(*(component(item, kubeConfig=REMOTE, sourceRef={"blueprint": {"name": "none"}}) for item in names))
+    await user.apply(
+        *(component(item, kubeConfig=KUBECONFIG_REF, sourceRef={"blueprint": {"name": "none"}}) for item in names)
+    )
     await asyncio.sleep(3)
     await user.deploy(config_map("a"))
     await user.until_ready(within=1)
-    await user.until_state("Error", "c0", "luster http://far.test", within=30)
+    await user.until_state("Error", "c0", "luster http://far.test", within=30)  # matches "Cluster" and "cluster"
     hanging.remove()
     for name in names:
         await user.until_state("Ready", name)
@@ -115,7 +117,7 @@ async def test_a_cluster_that_hangs_delays_no_other_component(cluster, user, wor
 async def test_a_move_to_another_cluster_must_be_confirmed(cluster, user) -> None:
     remote = add_cluster(cluster)
     await user.apply(secret("far", value=kubeconfig()))
-    await user.install(config_map("a"), kubeConfig=REMOTE, requeueInterval="20s")
+    await user.install(config_map("a"), kubeConfig=KUBECONFIG_REF, requeueInterval="20s")
     add_cluster(cluster, seed=3)  # rebuilt
     await remote.until(lambda: remote.get("ConfigMap", "a"))
     cluster.net.hosts["alias.test"] = cluster.net.hosts["far.test"]

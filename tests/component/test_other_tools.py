@@ -6,10 +6,10 @@ import pytest
 import yaml
 
 from hooks.component.model.names import OWNER_ID
-from tests.support.component.app import confirm, deployment, job
+from tests.support.component.app import confirm_as_advised, deployment, job
 from tests.support.component.helm_releases import HELM_CHART, INSTALLED_CONFIG_MAP, apply_as_helm, release_secret
 from tests.support.component.plans import plan
-from tests.support.component.rollbacks import claim, text_of
+from tests.support.component.rollbacks import claim, config_map_text
 from tests.support.component.runs import with_ttl
 from tests.support.component.scenarios_protection import change_manifests, deploy, remove, uid
 from tests.support.component.scenarios_transitions import PVC, apply_as_flux, reapply, with_metadata
@@ -36,7 +36,7 @@ async def test_objects_outlast_the_pruning_and_the_deletion_as_the_annotations_o
     }
     pruned, deleted = (
         [with_directive(claim(f"{name}-{end}"), directive, part) for name, (directive, part, *_) in cases.items()]
-        for end in "ab"
+        for end in "ab"  # the PVCs that end in `a` are pruned, and those in `b` are deleted with the Component
     )
     await apply_as_flux(user, *pruned, *deleted)
     await deploy(user, "app", *pruned, *deleted)
@@ -52,7 +52,7 @@ async def test_a_protection_that_kubectl_has_added_outlasts_updates(user, policy
     await user.patch("ConfigMap", "a", {"metadata": {"labels": {f"{FLUX}/prune": "disabled"}}})
     await change_manifests(user, "app", config_map("a", text="new"))
     await remove(user, "app")
-    assert await text_of(user, "a") == "new"
+    assert await config_map_text(user, "a") == "new"
 
 
 async def test_objects_that_argo_deletes_only_after_a_confirmation_need_a_confirmation_here_too(user) -> None:
@@ -60,10 +60,10 @@ async def test_objects_that_argo_deletes_only_after_a_confirmation_need_a_confir
         with_directive(config_map(name), f"{ARGO}/sync-options: Prune=confirm,Delete=confirm") for name in "ab"
     )
     await deploy(user, "app", first, second)
-    await confirm(user, await change_manifests(user, "app", second, text="ConfigMap/default/a@"))
+    await confirm_as_advised(user, await change_manifests(user, "app", second, text="ConfigMap/default/a@"))
     await user.until_gone("ConfigMap", "a")
     await user.delete("Component", "app")
-    await confirm(user, await user.until_status("Deleting/DeletionBlocked", "ConfigMap/default/b@"))
+    await confirm_as_advised(user, await user.until_status("Deleting/DeletionBlocked", "ConfigMap/default/b@"))
     await user.until_gone("Component", "app")
     assert not await uid(user, "ConfigMap", "b")
 
@@ -89,10 +89,10 @@ async def test_objects_are_skipped_created_once_or_left_to_drift_as_their_annota
     for name in cases:
         await user.patch("ConfigMap", name, {"data": {"text": "edited"}})
     await reapply(user, "app")
-    reapplied = {name: await text_of(user, name) for name in cases}
+    reapplied = {name: await config_map_text(user, name) for name in cases}
     await change_manifests(user, "app", *version("two"))
     for name, (_, *texts) in cases.items():
-        assert [reapplied[name], await text_of(user, name)] == texts, name
+        assert [reapplied[name], await config_map_text(user, name)] == texts, name
     assert not any([await uid(user, "ConfigMap", f"skipped-{number}") for number in range(len(skipped))])
 
 
@@ -101,7 +101,7 @@ async def test_an_object_that_flux_only_creates_is_adopted_with_its_live_content
     await apply_as_flux(user, manifest)
     await user.patch("ConfigMap", "a", {"data": {"text": "filled in"}})
     await deploy(user, "app", manifest)
-    assert await text_of(user, "a") == "filled in"
+    assert await config_map_text(user, "a") == "filled in"
     assert OWNER_ID in (await user.live("ConfigMap", "a"))["metadata"]["labels"]
 
 
@@ -113,11 +113,11 @@ async def test_a_live_object_can_be_paused_and_merge_keeps_the_fields_of_kubectl
     await user.patch("ConfigMap", "paused", {"metadata": {"annotations": {f"{FLUX}/reconcile": "disabled"}}})
     await user.patch("ConfigMap", "merged", {"data": {"added": "by hand"}})
     await change_manifests(user, "app", *version("two"))
-    assert await text_of(user, "paused") == "one"
+    assert await config_map_text(user, "paused") == "one"
     assert (await user.live("ConfigMap", "merged"))["data"] == {"text": "two", "added": "by hand"}
     await user.patch("ConfigMap", "paused", {"metadata": {"annotations": {f"{FLUX}/reconcile": None}}})
     await reapply(user, "app")
-    assert await text_of(user, "paused") == "two"
+    assert await config_map_text(user, "paused") == "two"
 
 
 @pytest.mark.parametrize(("event", "equivalent"), [("PreSync", "apply-order"), ("PostDelete", "helm.sh/hook")])
@@ -138,7 +138,7 @@ async def test_a_reapply_resets_no_field_that_a_controller_has_filled_in(user, p
 
 
 async def test_a_takeover_keeps_the_replicas_of_an_autoscaler_and_runs_no_finished_job_again(user, runs) -> None:
-    web, finished = deployment("web", ready_after="0s"), with_ttl(job("migrate"), 10)
+    web, finished = deployment("web", ready_after="0s"), with_ttl(job("migrate"), seconds=10)
     files = HELM_CHART | chart(web=web, migrate=finished)
     await apply_as_helm(user, web, INSTALLED_CONFIG_MAP, release_secret(1, "deployed", files))
     autoscaler = User(user.client, user.clock, manager="kube-controller-manager")
@@ -160,7 +160,7 @@ async def test_a_large_number_that_helm_got_as_an_integer_stops_the_takeover_and
     await user.apply(*objects)
     message = await user.until_status("Error/TakeoverBlocked")
     assert output.says(message.split()[-1].rstrip("`"))
-    assert await text_of(user, "a") == "21600000"
+    assert await config_map_text(user, "a") == "21600000"
 
 
 async def test_a_removed_field_and_a_new_object_are_differences_and_a_correction_needs_no_confirmation(user) -> None:
@@ -169,7 +169,7 @@ async def test_a_removed_field_and_a_new_object_are_differences_and_a_correction
     await user.deploy(config_map("a"), job("new"))
     message = await user.until_status("Error/TakeoverBlocked", "in metadata.labels.team; create Job default/new")
     await user.patch("ConfigMap", "a", {"data": {"text": "edited meanwhile"}})
-    await confirm(user, message)
+    await confirm_as_advised(user, message)
     await user.until_status("Error/TakeoverBlocked", "data.text")
     await user.set_manifests(with_metadata(config_map("a", text="edited meanwhile"), "labels", team="shop"))
     await user.until_status("Ready")
@@ -183,4 +183,4 @@ async def test_an_object_of_flux_is_also_checked_when_a_later_version_adds_it(us
     await change_manifests(
         user, "app", config_map("a"), config_map("b"), config_map("c"), state="Error/TakeoverBlocked"
     )
-    assert [await text_of(user, name) for name in "bc"] == ["of Flux", "hello"]
+    assert [await config_map_text(user, name) for name in "bc"] == ["of Flux", "hello"]

@@ -12,7 +12,7 @@ from hooks.component.planning.ports import NoPlanError, PlannedKube
 from tests.component.test_changeover import observing_saps_component
 from tests.support.component.app import deployment
 from tests.support.component.plans import GROUP, check_plans_of_a_lifecycle, plan
-from tests.support.component.remote import REMOTE, add_cluster, kubeconfig
+from tests.support.component.remote import KUBECONFIG_REF, add_cluster, kubeconfig
 from tests.support.component.runs import hook_job
 from tests.support.component.user import User, blueprint, component, config_map, crd_manifest, custom_object, secret
 from tests.support.rendering import chart
@@ -50,12 +50,13 @@ async def test_nothing_is_written_and_generated_values_stay(user) -> None:
 
 async def test_hooks_run_again_only_in_a_new_revision(user) -> None:
     files = chart(
-        a=hook_job("stays", "pre-install,pre-upgrade", "before-hook-creation"),
-        b=hook_job("goes", "pre-install,pre-upgrade", "hook-succeeded"),
+        a=hook_job("stays", "pre-install,pre-upgrade", policy="before-hook-creation"),
+        b=hook_job("goes", "pre-install,pre-upgrade", policy="hook-succeeded"),
     )
     await user.install_files(files)
     assert not (await plan(user, component("app"))).changes
     output = await plan(user, component("app", values={"a": 1}))
+    # The wave of pre-upgrade hooks.
     assert output.says("Wave -101 create Job default/goes (is deleted after it completes) re-create Job")
     assert output.code == 0
 
@@ -88,6 +89,7 @@ async def test_a_long_chain_is_searched_for_cycles_in_one_list(user, monkeypatch
     source = {"blueprint": {"name": "app"}}
     chain = [component(f"c{n}", sourceRef=source, dependencies=[{"name": f"c{n - 1}"}][:n]) for n in range(6)]
     output = await plan(user, blueprint("app", config_map("NAME").replace("NAME", "{{ name }}")), *chain)
+    # Exit code, one ConfigMap for each Component, one list.
     assert (output.code, len(output.changes), len(lists)) == (0, 6, 1)
 
 
@@ -109,7 +111,7 @@ async def test_a_plan_reads_a_remote_cluster_and_writes_nothing_there(cluster, u
     objects = (
         secret("far", value=kubeconfig()),
         blueprint("app", config_map("a")),
-        component("app", kubeConfig=REMOTE),
+        component("app", kubeConfig=KUBECONFIG_REF),
     )
     output = await plan(user, *objects, net=cluster.net)
     assert output.says("in cluster http://far.test Wave 0 adopt ConfigMap default/a ~ data.text: there → hello")

@@ -36,6 +36,7 @@ async def test_a_new_password_reaches_the_application_which_is_deleted_before_it
         await assert_no_leftovers(system)
 
 
+# What is deleted first: the Project object, or the cluster in the cloud's console.
 @pytest.mark.parametrize("first", [pytest.param("Project", marks=pytest.mark.sample(0)), "console"])
 async def test_the_deletion_ends_if_somebody_deletes_the_cluster_first(first: str) -> None:
     async with running_platform() as platform:
@@ -44,7 +45,7 @@ async def test_the_deletion_ends_if_somebody_deletes_the_cluster_first(first: st
         await platform.until_ready()
         cluster.net.cut("kaas.test")
         await (delete_in_console(system, "KaaS") if first == "console" else user.delete(first, "shop"))
-        assert await platform.remove() < 900
+        assert await platform.remove() < 900  # seconds
         await assert_no_leftovers(system)
 
 

@@ -103,8 +103,8 @@ async def test_a_namespace_with_another_component_stays(user) -> None:
 
 async def test_copies_of_the_labels_do_not_keep_a_namespace(user) -> None:
     """Controllers copy the labels and annotations of an object to the objects that they derive from it."""
-    await deploy(user, "app", namespace("shop"), config_map("data", "shop"))
-    meta = (await user.live("ConfigMap", "data", "shop"))["metadata"]
+    await deploy(user, "app", namespace("shop"), config_map("data", namespace="shop"))
+    meta = (await user.live("ConfigMap", "data", namespace="shop"))["metadata"]
     owner = {"apiVersion": "v1", "kind": "Pod", "name": "other", "uid": "1", "controller": True}
     copied = {name: meta[name] for name in ("namespace", "labels", "annotations")}
     await user.apply(
@@ -147,6 +147,7 @@ async def test_a_plan_shows_what_waits_for_consent_and_what_stays(user) -> None:
     await deploy(user, "app", *objects, annotations={"prune": "confirm-data"})
     output = await plan(user, blueprint("app", manifest("ConfigMap", "goes", moved="true")))
     assert output.verbs == {"plain": "delete", "goes": "orphan"}
+    # A confirmation names an object with the last eight characters of its UID.
     assert output.says(f"PersistentVolumeClaim/default/data@{(await uid(user, 'PersistentVolumeClaim', 'data'))[-8:]}")
 
 

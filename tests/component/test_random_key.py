@@ -8,7 +8,7 @@ import pytest
 
 from hooks.component.model.names import CONFIRM
 from hooks.component.names import KEY_SECRET, NAMESPACE
-from tests.support.component.app import AppUser, confirm
+from tests.support.component.app import AppUser, confirm_as_advised
 from tests.support.component.cluster import KUBE
 from tests.support.component.faults import refuse
 from tests.support.component.plans import plan
@@ -28,7 +28,7 @@ async def deploy_password(user: AppUser) -> str:
 
 
 async def set_key(user: AppUser, key: str | None) -> str | None:
-    """Replaces or deletes the key, and returns the previous one."""
+    """Replaces or deletes the operator's key, from which it derives random values. Returns the previous key."""
     if old := await user.get("Secret", KEY_SECRET, NAMESPACE):
         await user.delete("Secret", KEY_SECRET, NAMESPACE)
     if key is not None:
@@ -59,7 +59,7 @@ async def test_a_lost_key_stops_the_component_until_it_is_restored(user, key, te
 async def test_a_confirmation_is_for_one_new_key(user, key) -> None:
     before = await deploy_password(user)
     await set_key(user, key)
-    await confirm(user, await user.until_status("Error", f"{CONFIRM}=new-key:"))
+    await confirm_as_advised(user, await user.until_status("Error", f"{CONFIRM}=new-key:"))
     await user.until_status("Ready")
     assert (second := await password(user)) != before
     await set_key(user, None)
@@ -79,7 +79,7 @@ async def test_only_a_component_with_random_functions_has_a_fingerprint(user) ->
     await user.install(PASSWORD.replace("{{ randAlphaNum 20 }}", "fixed"))
     assert "keyFingerprint" not in await user.status()
     await user.set_manifests(PASSWORD)
-    await user.until_ready(2)
+    await user.until_ready(revision=2)
     assert "keyFingerprint" in await user.status()
 
 
@@ -109,7 +109,7 @@ async def test_a_new_component_does_not_overwrite_a_password_that_it_finds(user)
     await user.deploy(PASSWORD, config_map("plain"))
     message = await user.until_status("Error", "would overwrite those in Secret default/db. ")
     assert await password(user) == before
-    await confirm(user, message)
+    await confirm_as_advised(user, message)
     await user.until_status("Ready")
     assert await password(user) != before
 
@@ -120,7 +120,7 @@ async def test_the_fingerprint_of_another_component_gives_no_password(user) -> N
     other["metadata"]["annotations"] = {CONFIRM: f"restored:{(await user.status())['keyFingerprint']}"}
     await user.apply(blueprint("other", PASSWORD.replace("db", "copy")), other)
     message = await user.until_state("Error", "other", "does not contain the random key")
-    await confirm(user, message, "other")  # it keeps the other token
+    await confirm_as_advised(user, message, "other")  # the advised value still has the token `restored:...`
     await user.until_state("Ready", "other")
     assert await password(user, "copy") != before
 
@@ -138,7 +138,7 @@ async def test_a_component_that_is_restored_with_its_status_keeps_its_passwords(
     """Its UID is new, and its generation begins at 1 again."""
     await deploy_password(user)
     await user.apply(component("app", deletePolicy="Orphan"))
-    await user.until_ready(2)
+    await user.until_ready(revision=2)
     before, status = await password(user), await user.status()
     await user.delete_and_wait("Component", "app")
     await user.apply(component("app", suspend=True))

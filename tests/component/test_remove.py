@@ -17,6 +17,7 @@ from tests.support.component.user import blueprint, component, config_map, opera
 
 
 async def existing(user, *keys):
+    """Returns those of the keys, such as `ConfigMap/a`, whose object exists."""
     return [key for key in keys if await user.get(*key.split("/"))]
 
 

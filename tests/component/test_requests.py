@@ -21,7 +21,7 @@ from hooks.component.model.status import Item
 from tests.support.component.app import GATES, deployment, gate, manifest
 from tests.support.component.cluster import KUBE
 from tests.support.component.running import ComponentSystem
-from tests.support.component.scenarios_watching import depending
+from tests.support.component.scenarios_watching import component_depending_on
 from tests.support.component.user import config_map, crd_manifest
 from tests.support.faults import KUBE_FOR_HOOKS, inject, matching, query, record_requests
 from tests.unit.component.engine.manifests import valid_dependents
@@ -79,7 +79,7 @@ async def test_a_wait_for_a_workload_is_not_polled(cluster, user) -> None:
     await asyncio.sleep(1)
     take_request_counts(cluster)
     await asyncio.sleep(25)
-    assert take_request_counts(cluster)["LIST configmaps"] <= 3
+    assert take_request_counts(cluster)["LIST configmaps"] <= 3  # polling would list every second
     await user.run_deployment("web")
     await user.until_ready(within=0.5)
 
@@ -90,7 +90,7 @@ async def test_a_wait_for_a_workload_and_for_an_unwatched_object_is_polled(clust
     await user.until_status("Processing", "is not ready")
     take_request_counts(cluster)
     await asyncio.sleep(5)
-    assert take_request_counts(cluster)["GET components"] >= 5
+    assert take_request_counts(cluster)["GET components"] >= 5  # at least one pass a second
 
 
 async def test_a_wait_for_a_workload_and_for_the_end_of_a_deletion_is_polled(user) -> None:
@@ -119,7 +119,9 @@ async def test_a_definition_is_read_whole_only_when_it_has_changed(cluster, user
 
 
 @pytest.mark.parametrize(
-    ("count", "expected"), [(MAX_LISTS_BY_NAME, (MAX_LISTS_BY_NAME,) * 2), (MAX_LISTS_BY_NAME + 1, (1, 0))]
+    # `expected` has the number of all lists, and of those that select by name.
+    ("count", "expected"),
+    [(MAX_LISTS_BY_NAME, (MAX_LISTS_BY_NAME,) * 2), (MAX_LISTS_BY_NAME + 1, (1, 0))],
 )
 async def test_a_few_objects_are_read_without_a_search_of_their_namespace(cluster, user, count, expected) -> None:
 
@@ -143,7 +145,7 @@ async def test_a_name_with_the_signs_of_a_selector_is_found(user) -> None:
 async def test_the_deletion_of_a_new_chain_waits_only_once_for_late_creates(cluster, user) -> None:
     names = [f"link-{number}" for number in range(6)]
     for number, name in enumerate(names):
-        await user.apply(*depending(name, *names[:number][-1:]))
+        await user.apply(*component_depending_on(name, *names[:number][-1:]))  # each depends on the one before
     await user.until_state("Ready", names[-1])
     for name in names:
         await user.delete("Component", name)
@@ -152,8 +154,8 @@ async def test_the_deletion_of_a_new_chain_waits_only_once_for_late_creates(clus
 
 
 async def test_a_waiting_component_searches_for_a_cycle_once(cluster, user) -> None:
-    await user.apply(*depending("b", "missing"))
-    blueprint, last = depending("c", "b")
+    await user.apply(*component_depending_on("b", "missing"))
+    blueprint, last = component_depending_on("c", "b")
     last["spec"]["retryInterval"] = "1s"
     await user.apply(blueprint, last)
     await user.until_state("Pending", "c", "is not ready")
@@ -161,13 +163,13 @@ async def test_a_waiting_component_searches_for_a_cycle_once(cluster, user) -> N
     cluster.requests.clear()
     await asyncio.sleep(20)
     reads = Counter(path.rpartition("/components/")[2] for _, path in cluster.requests)
-    assert (reads["b"] > 10, reads["missing"]) == (True, 0)
+    assert (reads["b"] > 10, reads["missing"]) == (True, 0)  # `b` is polled, but its dependency is not read again
 
 
 async def test_a_wave_of_deletions_lists_all_components_once(cluster, user) -> None:
     names = [f"app-{number}" for number in range(30)]
     for name in names:
-        await user.apply(*depending(name))
+        await user.apply(*component_depending_on(name))
     for name in names:
         await user.until_state("Ready", name)
     cluster.requests.clear()
@@ -179,11 +181,11 @@ async def test_a_wave_of_deletions_lists_all_components_once(cluster, user) -> N
 
 
 async def test_a_list_from_before_the_deletion_does_not_count(user) -> None:
-    await user.apply(*depending("other"), *depending("db"))
+    await user.apply(*component_depending_on("other"), *component_depending_on("db"))
     await user.until_state("Ready", "db")
     await user.delete("Component", "other")
     await user.until_state("Deleting", "other")
-    await user.apply(*depending("web", "db"))
+    await user.apply(*component_depending_on("web", "db"))
     await user.until_state("Ready", "web", within=1)
     await user.delete("Component", "db")
     await user.until_state("DeletionPending", "db", "default/web", within=1)
@@ -191,13 +193,13 @@ async def test_a_list_from_before_the_deletion_does_not_count(user) -> None:
 
 
 async def test_a_blocked_deletion_sees_a_new_depender_at_once(user) -> None:
-    await user.apply(*depending("db"))
+    await user.apply(*component_depending_on("db"))
     await user.until_state("Ready", "db")
     finalizers = (await user.live("Component", "db"))["metadata"]["finalizers"]
     await user.patch("Component", "db", {"metadata": {"finalizers": [*finalizers, "example.org/x"]}})
     await user.delete("Component", "db")
     await user.until_state("Deleting/DeletionBlocked", "db")
-    await user.apply(*depending("web", "db"))
+    await user.apply(*component_depending_on("web", "db"))
     await user.until_state("DeletionPending", "db", "default/web", within=DELETION_LISTING_TTL / 3)
 
 
@@ -261,9 +263,9 @@ async def test_a_chain_at_rest_is_deleted_without_a_wait_and_with_one_listing(cl
         return DependencyGraph(*arguments)
 
     for number, name in enumerate(names):
-        await user.apply(*depending(name, *names[:number][-1:]))
+        await user.apply(*component_depending_on(name, *names[:number][-1:]))
     await asyncio.sleep(60)
     monkeypatch.setattr(search, "DependencyGraph", record_listing)
     await asyncio.gather(*(user.delete("Component", name) for name in names))
-    assert await cluster.until_gone(names[0]) < 1
+    assert await cluster.until_gone(names[0]) < 1  # seconds
     assert len(listed_at) == 1

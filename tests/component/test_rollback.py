@@ -13,21 +13,21 @@ from hooks.cli.shared.object_client import CommandError
 from hooks.component.controllers.stores import revisions
 from hooks.component.controllers.stores.revisions import SECRET_TYPE
 from hooks.component.model.names import CONFIRM, DIGEST, PRUNE, ROLLBACK
-from tests.support.component.app import AppUser, confirm, deployment, manifest
+from tests.support.component.app import AppUser, confirm_as_advised, deployment, manifest
 from tests.support.component.commands import Commands
 from tests.support.component.faults import is_write, refuse, restart_operator_after
 from tests.support.component.plans import plan
-from tests.support.component.remote import REMOTE, add_cluster, kubeconfig
+from tests.support.component.remote import KUBECONFIG_REF, add_cluster, kubeconfig
 from tests.support.component.rollbacks import (
     ROLLBACK_TIMEOUT,
     WITH_HISTORY,
     claim,
+    config_map_text,
     deploy_versions,
     history_secrets,
     request_rollback,
-    text_of,
     until_rolled_back,
-    version,
+    version_manifests,
 )
 from tests.support.component.runs import RunRecorder, hook_job, touch_component
 from tests.support.component.scenarios_secrets import assert_secrets_are_hidden
@@ -43,31 +43,31 @@ async def stored_revisions(user: AppUser) -> list[int]:
 
 @pytest.mark.quick
 async def test_an_upgrade_that_times_out_is_undone_until_the_next_change(user) -> None:
-    await deploy_versions(user, 1)
-    await user.set_manifests(*version("2", takes="never"))
+    await deploy_versions(user, count=1)
+    await user.set_manifests(*version_manifests("2", takes="never"))
     message = await until_rolled_back(user)
     assert (message.startswith("The upgrade failed: "), "reconcile" in message) == (True, False)
     assert "Not finished within 20s. Deployment default/web is not ready" in message
-    assert (await text_of(user), await user.get("ConfigMap", "only-2")) == ("1", None)
+    assert (await config_map_text(user), await user.get("ConfigMap", "only-2")) == ("1", None)
     await user.delete("ConfigMap", "only-1")
     await user.until_live("ConfigMap", "only-1", within=700)
     await user.until_status("Error/RolledBack", within=1)
-    await user.set_manifests(*version("3"))
-    await user.until_ready(3)
-    assert (await text_of(user), await stored_revisions(user)) == ("3", [1, 3])
+    await user.set_manifests(*version_manifests("3"))
+    await user.until_ready(revision=3)
+    assert (await config_map_text(user), await stored_revisions(user)) == ("3", [1, 3])
     await user.remove()
     assert await history_secrets(user) == []
 
 
 async def test_only_a_real_change_or_an_annotation_tries_again(user) -> None:
     def files(text: str, takes: str, readme: str = "") -> Object:
-        return {"app/all.yaml": "---\n".join(version(text, takes)), "readme.txt": readme}
+        return {"app/all.yaml": "---\n".join(version_manifests(text, takes)), "readme.txt": readme}
 
-    await user.install_files(files("1", "1s"), path="app", **WITH_HISTORY)
-    await user.deploy_files(files("2", "never"), path="app", **WITH_HISTORY)
+    await user.install_files(files("1", takes="1s"), path="app", **WITH_HISTORY)
+    await user.deploy_files(files("2", takes="never"), path="app", **WITH_HISTORY)
     await until_rolled_back(user)
     written = (await user.live("ConfigMap", "a"))["metadata"]["resourceVersion"]
-    await user.deploy_files(files("2", "never", "another commit"), path="app", **WITH_HISTORY)
+    await user.deploy_files(files("2", takes="never", readme="another commit"), path="app", **WITH_HISTORY)
     for suspend in (True, False):
         await asyncio.sleep(5)
         await user.patch("Component", "app", {"spec": {"suspend": suspend}})
@@ -91,65 +91,67 @@ async def test_a_failed_hook_is_tried_again_and_the_old_chart_runs_its_rollback_
     await user.install_files(files("1"), rollback={"history": 3, "retries": 2})
     await user.deploy_files(files("2"), rollback={"history": 3, "retries": 2})
     assert "the post-upgrade hook Job default/check failed" in (await until_rolled_back(user)).replace("The", "the")
-    assert (runs.take_started(), await text_of(user)) == (["check"] * 3 + ["before-1", "after-1"], "1")
+    # The first attempt and two retries.
+    assert (runs.take_started(), await config_map_text(user)) == (["check"] * 3 + ["before-1", "after-1"], "1")
     await user.remove()
     assert runs.take_started() == ["end-1"]
 
 
 async def test_a_refusal_that_ends_soon_is_no_failure(user) -> None:
     await user.install(config_map("a"), rollback={"history": 3}, missingNamespacesPolicy="DoNotCreate")
-    await user.set_manifests(config_map("a"), config_map("b", "later"))
+    await user.set_manifests(config_map("a"), config_map("b", namespace="later"))
     await user.until_status("Error", "Namespace later does not exist")
     await asyncio.sleep(10)
     await user.apply(manifest("Namespace", "later"))
-    await user.until_ready(2)
+    await user.until_ready(revision=2)
 
 
 async def test_an_outage_of_the_operator_is_no_failure(cluster, user) -> None:
-    await deploy_versions(user, 1, timeout="60s")
+    await deploy_versions(user, count=1, timeout="60s")
     await user.set_manifests(deployment("new", ready_after="10s"), deployment("next", ready_after="50s", apply_order=1))
     await user.until_status("Processing", "Deployment default/new is not ready")
     outage = refuse(cluster, "GET", "/components/app", 503)
     await asyncio.sleep(600)
     assert await user.get("Deployment", "next") is None
     outage.remove()
-    await user.until_ready(2, within=600)
+    await user.until_ready(revision=2, within=600)
 
 
 async def test_a_broken_version_after_an_unfinished_one_is_rolled_back_too(user) -> None:
-    await deploy_versions(user, 1, timeout="1h")
-    await user.set_manifests(*version("2", takes="never"))
+    await deploy_versions(user, count=1, timeout="1h")
+    await user.set_manifests(*version_manifests("2", takes="never"))
     await user.until_live("ConfigMap", "only-2")
     await user.set_manifests("{{ fail 'x' ")
     assert "The current version cannot be applied" in await until_rolled_back(user)
-    assert await text_of(user) == "1"
+    assert await config_map_text(user) == "1"
 
 
 @pytest.mark.parametrize("spec", [{"rollback": {"history": 3, "automatic": False}}, {}])
 async def test_nothing_is_rolled_back_without_history_or_with_automatic_false(user, spec) -> None:
-    await user.install(*version("1"), timeout="20s", **spec)
-    await user.set_manifests(*version("2", takes="never"))
+    await user.install(*version_manifests("1"), timeout="20s", **spec)
+    await user.set_manifests(*version_manifests("2", takes="never"))
     await asyncio.sleep(ROLLBACK_TIMEOUT)
     await user.until_status("Error/Timeout", within=0)
-    assert (await text_of(user), len(await history_secrets(user))) == ("2", len(spec))
+    # A history Secret exists only with `rollback` in the spec.
+    assert (await config_map_text(user), len(await history_secrets(user))) == ("2", len(spec))
 
 
 async def test_a_rollback_obeys_the_guards_and_leaves_what_was_there_before(user) -> None:
     await user.apply(claim("theirs"))
-    await user.set_manifests(*version("1"), claim("grown"))
+    await user.set_manifests(*version_manifests("1"), claim("grown"))
     await user.apply(
         component("app", **WITH_HISTORY) | {"metadata": {"name": "app", "annotations": {PRUNE: "confirm-data"}}}
     )
     await user.until_ready()
     added = claim("theirs"), claim("new"), claim("grown", "2Gi"), config_map("kept", delete_policy="orphan")
-    await user.set_manifests(*version("2", takes="never"), *added)
+    await user.set_manifests(*version_manifests("2", takes="never"), *added)
     message = await until_rolled_back(user)
     assert "PersistentVolumeClaim/default/new@" in message
     assert "theirs" not in message
-    await confirm(user, message)
+    await confirm_as_advised(user, message)
     await user.until_gone("PersistentVolumeClaim", "new")
     await until_rolled_back(user)
-    assert await text_of(user) == "1"
+    assert await config_map_text(user) == "1"
     assert await user.get("PersistentVolumeClaim", "theirs")
     assert await user.get("ConfigMap", "kept")
     assert (await user.live("PersistentVolumeClaim", "grown"))["spec"]["resources"]["requests"]["storage"] == "2Gi"
@@ -167,33 +169,33 @@ async def test_a_crd_is_not_rolled_back(user, path) -> None:
 
 @pytest.mark.quick
 async def test_a_requested_rollback_needs_no_source_and_lasts_until_it_is_withdrawn(user) -> None:
-    await deploy_versions(user, 3, rollback={"history": 2})
+    await deploy_versions(user, count=3, rollback={"history": 2})
     await asyncio.sleep(1)
     assert (await stored_revisions(user), len(await history_secrets(user))) == ([2, 3], 2)
-    await request_rollback(user, "1")
+    await request_rollback(user, value="1")
     await user.until_status("Error", "status.history: the stored revisions are 2, 3")
     await user.patch("Component", "app", {"spec": {"valuesFrom": [{"name": "gone"}]}})
-    await request_rollback(user, "2@now")
-    assert "Secret default/gone does not exist" in await until_rolled_back(user, 2, "Pending")
-    assert (await text_of(user), await user.get("ConfigMap", "only-3")) == ("2", None)
+    await request_rollback(user, value="2@now")
+    assert "Secret default/gone does not exist" in await until_rolled_back(user, to=2, state="Pending")
+    assert (await config_map_text(user), await user.get("ConfigMap", "only-3")) == ("2", None)
     await user.apply(secret("gone", values="{}"))
     await touch_component(user)
     await asyncio.sleep(60)
-    await until_rolled_back(user, 2, "Pending")
-    await request_rollback(user, None)
+    await until_rolled_back(user, to=2, state="Pending")
+    await request_rollback(user, value=None)
     await user.until_status("Ready")
-    assert await text_of(user) == "3"
+    assert await config_map_text(user) == "3"
 
 
 async def test_a_failed_upgrade_goes_back_to_what_was_in_use_and_an_old_request_is_not_repeated(user) -> None:
-    await deploy_versions(user, 2)
-    await request_rollback(user, "1")
-    await until_rolled_back(user, 1, "Pending")
-    await user.set_manifests(*version("3", takes="never"))
-    await until_rolled_back(user, 1)
-    await user.set_manifests(*version("4"))
+    await deploy_versions(user, count=2)
+    await request_rollback(user, value="1")
+    await until_rolled_back(user, to=1, state="Pending")
+    await user.set_manifests(*version_manifests("3", takes="never"))
+    await until_rolled_back(user, to=1)
+    await user.set_manifests(*version_manifests("4"))
     await user.until_status("Ready")
-    assert await text_of(user) == "4"
+    assert await config_map_text(user) == "4"
 
 
 @pytest.mark.parametrize("source", ["app", "gone"])
@@ -203,15 +205,15 @@ async def test_each_request_runs_the_hooks_also_without_a_source(user, runs, sou
     for token in "ab":
         await request_rollback(user, f"1@{token}")
         await asyncio.sleep(30)
-        await until_rolled_back(user, 1, "Pending")
+        await until_rolled_back(user, to=1, state="Pending")
         assert runs.take_started() == ["hook"]
 
 
 async def test_a_rollback_request_on_a_new_component_is_ignored(user) -> None:
-    await user.set_manifests(*version("1"))
+    await user.set_manifests(*version_manifests("1"))
     await user.apply(component("app", **WITH_HISTORY) | {"metadata": {"name": "app", "annotations": {ROLLBACK: "1"}}})
     await user.until_ready()
-    await asyncio.sleep(700)
+    await asyncio.sleep(700)  # longer than the default requeue interval
     await user.until_ready(within=0)
 
 
@@ -220,15 +222,15 @@ async def test_a_changed_secret_is_never_applied_and_is_written_again(user) -> N
         name = (await user.status())["history"][-1]["secret"]
         await user.patch("Secret", name, {"data": {"manifests": b64encode(b"other").decode()}})
 
-    await deploy_versions(user, 1)
+    await deploy_versions(user, count=1)
     await corrupt_history()
     await asyncio.sleep(700)
     [item] = await history_secrets(user)
-    assert len(item["data"]["manifests"]) > 100
+    assert len(item["data"]["manifests"]) > 100  # the manifests are back
     await corrupt_history()
-    await user.set_manifests(*version("2", takes="never"))
+    await user.set_manifests(*version_manifests("2", takes="never"))
     await user.until_status("Error/Timeout", "of revision 1 is missing or changed", within=ROLLBACK_TIMEOUT)
-    await request_rollback(user, "1")
+    await request_rollback(user, value="1")
     await user.until_status("Error", "restore it. To cancel the rollback")
 
 
@@ -240,35 +242,36 @@ async def test_what_a_lookup_changes_within_a_revision_is_stored(user) -> None:
     await asyncio.sleep(700)
     await user.deploy_files(chart(a=config_map("a"), web=deployment("web")), **WITH_HISTORY)
     await until_rolled_back(user)
-    assert await text_of(user) == "second"
+    assert await config_map_text(user) == "second"
     assert await stored_revisions(user) == [1]
     assert len(await history_secrets(user)) == 1
 
 
 async def test_no_rollback_goes_past_a_revision_that_is_too_large(user, monkeypatch) -> None:
     monkeypatch.setattr(revisions, "MAX_PACKED_BYTES", 2000)
-    await deploy_versions(user, 1)
+    await deploy_versions(user, count=1)
     await user.set_manifests(config_map("large", text=b64encode(shake_128(b"noise").digest(2000)).decode()))
     await user.until_status("Ready", "This revision cannot be stored for a rollback: its manifests take")
-    await user.set_manifests(*version("3", takes="never"))
+    await user.set_manifests(*version_manifests("3", takes="never"))
     await user.until_status("Error/Timeout", "was not stored: its manifests take", within=ROLLBACK_TIMEOUT)
 
 
 async def test_the_history_is_deleted_when_it_is_switched_off_and_with_an_orphaning_deletion(user) -> None:
-    await deploy_versions(user, 2)
+    await deploy_versions(user, count=2)
     await user.apply(component("app"))
-    await user.until_ready(3)
+    await user.until_ready(revision=3)
     assert (await history_secrets(user), await stored_revisions(user)) == ([], [])
     await user.apply(component("app", **WITH_HISTORY))
-    await user.until_ready(4)
+    await user.until_ready(revision=4)
     assert await stored_revisions(user) == [2]
     path = "/apis/core.cs.sap.com/v1alpha1/namespaces/default/components/app"
     await user.client.request("DELETE", path, json={"propagationPolicy": "Orphan"})
     await user.until_gone("Component", "app")
-    assert (await history_secrets(user), await text_of(user)) == ([], "2")
+    assert (await history_secrets(user), await config_map_text(user)) == ([], "2")
 
 
 PASSWORD = "apiVersion: v1\nkind: Secret\nmetadata: {name: db}\nstringData: {word: '{{ randAlphaNum %d }}'}\n"
+"""A Secret with a generated password of the length `%d`."""
 
 
 @pytest.mark.parametrize("is_chart", [True, False])
@@ -276,7 +279,7 @@ async def test_the_old_objects_and_passwords_return_although_the_operator_restar
     cluster, user, is_chart
 ) -> None:
     def files(text: str, takes: str, length: int) -> Object:
-        parts = {"all": "---\n".join(version(text, takes)), "db": PASSWORD % length}
+        parts = {"all": "---\n".join(version_manifests(text, takes)), "db": PASSWORD % length}
         if is_chart:
             return chart(**parts, up=hook_job("up", "pre-upgrade"), down=hook_job("down", "pre-rollback"))
         return {f"{name}.yaml": item for name, item in parts.items()} | {
@@ -292,23 +295,24 @@ async def test_the_old_objects_and_passwords_return_although_the_operator_restar
         return is_new
 
     restart_operator_after(cluster, is_another_write)
-    await user.deploy_files(files("1", "1s", 8), **WITH_HISTORY)
+    await user.deploy_files(files("1", takes="1s", length=8), **WITH_HISTORY)
     await user.until_ready(within=ROLLBACK_TIMEOUT)
     password = (await user.live("Secret", "db"))["data"]
-    await user.apply(blueprint("app") | {"spec": {"files": files("2", "never", 9)}})
+    await user.apply(blueprint("app") | {"spec": {"files": files("2", takes="never", length=9)}})
     await user.until_live("Secret", "db", lambda item: item["data"] != password, within=ROLLBACK_TIMEOUT)
     await until_rolled_back(user)
-    assert (await text_of(user), await user.get("ConfigMap", "only-2")) == ("1", None)
+    assert (await config_map_text(user), await user.get("ConfigMap", "only-2")) == ("1", None)
     assert ((await user.live("Secret", "db"))["data"], len(await history_secrets(user))) == (password, 1)
+    # The operator has restarted after each of these writes.
     assert (runs.take_started(), len(writes) > 8) == (["up", "down"] * is_chart, True)
 
 
 async def test_the_commands_list_the_revisions_and_go_back_step_by_step(user) -> None:
-    await deploy_versions(user, 3)
+    await deploy_versions(user, count=3)
     kubectl = Commands(user)
     for text in "21":
         printed = await kubectl("component rollback app")
-        assert await text_of(user) == text
+        assert await config_map_text(user) == text
     assert "Rolled back to revision 1, as requested" in printed
     rows = [line.split() for line in (await kubectl("component history component/app")).splitlines()[1:4]]
     changes = "changed: ConfigMap/a, Deployment/web; added: ConfigMap/only-{}; removed: ConfigMap/only-{}"
@@ -321,18 +325,18 @@ async def test_the_commands_list_the_revisions_and_go_back_step_by_step(user) ->
         await Commands(user)("component rollback app")
     for flags, text in (("--to-revision 2", "2"), ("--undo", "3")):
         await kubectl(f"component rollback app {flags}")
-        assert await text_of(user) == text
+        assert await config_map_text(user) == text
     history = json.loads(await kubectl("component history app -o json"))
     assert [item["inUse"] for item in history["revisions"]] == [False, False, True]
 
 
 async def test_the_command_ends_an_upgrade_that_hangs_and_says_what_it_cannot_do(user) -> None:
-    await deploy_versions(user, 2, timeout="1h")
-    await user.set_manifests(*version("3", takes="never"))
+    await deploy_versions(user, count=2, timeout="1h")
+    await user.set_manifests(*version_manifests("3", takes="never"))
     await user.until_live("ConfigMap", "only-3")
     with pytest.raises(CommandError, match="not finished within 1 s"):
         await Commands(user)("component rollback app --timeout 1s")
-    await until_rolled_back(user, 2, "Pending")
+    await until_rolled_back(user, to=2, state="Pending")
     await user.patch("Component", "app", {"spec": {"suspend": True}})
     with pytest.raises(CommandError, match="is suspended"):
         await Commands(user)("component rollback app")
@@ -344,28 +348,28 @@ async def test_the_command_ends_an_upgrade_that_hangs_and_says_what_it_cannot_do
 
 
 async def test_the_command_rolls_back_to_the_revision_in_use_and_not_to_an_abandoned_one(user) -> None:
-    await deploy_versions(user, 2)
+    await deploy_versions(user, count=2)
     await Commands(user)("component rollback app")
-    await user.set_manifests(*version("3"))
+    await user.set_manifests(*version_manifests("3"))
     await user.until_status("Ready")
     await Commands(user)("component rollback app")
-    assert await text_of(user) == "1"
+    assert await config_map_text(user) == "1"
 
 
 async def test_an_upgrade_that_has_changed_nothing_goes_on_when_its_conflict_ends(user) -> None:
     await user.apply(blueprint("other", config_map("theirs")), component("other"))
     gone = config_map("gone", moved="true")
-    await user.install(*version("1"), gone, **WITH_HISTORY)
-    await user.set_manifests(*version("2"), gone, config_map("theirs"))
+    await user.install(*version_manifests("1"), gone, **WITH_HISTORY)
+    await user.set_manifests(*version_manifests("2"), gone, config_map("theirs"))
     await asyncio.sleep(100)
     await user.until_status("Error/Error", "theirs", within=0)
     await user.delete("Component", "other")
-    await user.until_ready(2, within=ROLLBACK_TIMEOUT)
+    await user.until_ready(revision=2, within=ROLLBACK_TIMEOUT)
 
 
 async def test_a_consent_or_a_pause_by_kubectl_apply_is_no_new_attempt(user) -> None:
-    await deploy_versions(user, 1)
-    await user.set_manifests(*version("2", takes="never"))
+    await deploy_versions(user, count=1)
+    await user.set_manifests(*version_manifests("2", takes="never"))
     await until_rolled_back(user)
     written = (await user.live("ConfigMap", "a"))["metadata"]["resourceVersion"]
     for suspend in (True, False):
@@ -379,15 +383,17 @@ async def test_a_consent_or_a_pause_by_kubectl_apply_is_no_new_attempt(user) -> 
 
 async def test_a_rollback_hook_that_fails_says_how_to_go_on(user, runs) -> None:
     def files(text: str, takes: str) -> Object:
-        return chart(all="---\n".join(version(text, takes)), hook=hook_job("down", "pre-rollback", takes="failed"))
+        return chart(
+            all="---\n".join(version_manifests(text, takes)), hook=hook_job("down", "pre-rollback", takes="failed")
+        )
 
-    await user.install_files(files("1", "1s"), **WITH_HISTORY)
-    await user.deploy_files(files("2", "never"), **WITH_HISTORY)
+    await user.install_files(files("1", takes="1s"), **WITH_HISTORY)
+    await user.deploy_files(files("2", takes="never"), **WITH_HISTORY)
     await user.until_status("Error", "To roll back without hooks", within=ROLLBACK_TIMEOUT)
     await user.patch("Component", "app", {"spec": {"skipHooks": True}})
-    await until_rolled_back(user, 1)
-    assert (await text_of(user), runs.take_started()) == ("1", ["down"])
-    assert (await plan(user, blueprint("app") | {"spec": {"files": files("2", "never")}})).says("Rolled back to")
+    await until_rolled_back(user, to=1)
+    assert (await config_map_text(user), runs.take_started()) == ("1", ["down"])
+    assert (await plan(user, blueprint("app") | {"spec": {"files": files("2", takes="never")}})).says("Rolled back to")
     assert (await plan(user, blueprint("app") | {"spec": {"files": files("3", "1s")}})).verbs["only-3"] == "create"
 
 
@@ -405,14 +411,14 @@ async def test_a_refusal_shows_no_password_of_the_old_revision(cluster, user, re
     await user.until_live("ConfigMap", "a", lambda live: live["data"]["text"] == "2")
     await asyncio.sleep(30)
     refuse(cluster, "PATCH", "/configmaps", message=f"no {old} here")
-    await request_rollback(user, "1")
+    await request_rollback(user, value="1")
     await user.until_status("Error", "no (hidden) here")
     await assert_secrets_are_hidden(user, old)
 
 
 async def test_a_secret_that_cannot_be_written_or_deleted_is_tried_again(cluster, user) -> None:
     deleting, writing = (refuse(cluster, verb, "/default/secrets") for verb in ("DELETE", "POST"))
-    await deploy_versions(user, 1, rollback={"history": 1})
+    await deploy_versions(user, count=1, rollback={"history": 1})
     with pytest.raises(CommandError, match="revision 1 was not stored"):
         await Commands(user)("component rollback app --to-revision 1")
     [before] = (await user.status())["history"]
@@ -421,8 +427,8 @@ async def test_a_secret_that_cannot_be_written_or_deleted_is_tried_again(cluster
     await asyncio.sleep(30)
     [entry], [item] = (await user.status())["history"], await history_secrets(user)
     assert (entry["readyAt"], item["metadata"]["ownerReferences"][0]["name"]) == (before["readyAt"], "app")
-    await user.set_manifests(*version("2"))
-    await user.until_ready(2)
+    await user.set_manifests(*version_manifests("2"))
+    await user.until_ready(revision=2)
     await asyncio.sleep(30)
     assert await stored_revisions(user) == [1, 2]
     deleting.remove()
@@ -431,22 +437,23 @@ async def test_a_secret_that_cannot_be_written_or_deleted_is_tried_again(cluster
 
 
 async def test_a_deletion_removes_an_unlisted_history_secret_and_keeps_a_secret_of_another_type(user) -> None:
-    await deploy_versions(user, 1)
+    await deploy_versions(user, count=1)
     await user.patch("Component", "app", {"spec": {"suspend": True}})
     name = (await history_secrets(user))[0]["metadata"]["name"]
     await user.delete("Secret", name)
+    # The first Secret has an ordinary type; the second is named like the history of revision 2.
     await user.apply(secret(name), secret(f"{name[:-1]}2") | {"type": SECRET_TYPE})
     await user.remove()
     assert (await history_secrets(user), bool(await user.get("Secret", name))) == ([], True)
 
 
 async def test_no_rollback_follows_a_first_installation_a_later_outage_or_an_upgrade_without_history(user) -> None:
-    await user.deploy(*version("1", takes="never"), rollback={"history": 3, "retries": 1}, timeout="5s")
+    await user.deploy(*version_manifests("1", takes="never"), rollback={"history": 3, "retries": 1}, timeout="5s")
     await asyncio.sleep(60)
     assert "rollback" not in await user.until_status("Error/Timeout", within=0)
-    await user.deploy(*version("2"), timeout="5s")
+    await user.deploy(*version_manifests("2"), timeout="5s")
     await user.until_status("Ready")
-    await user.deploy(*version("3", takes="never"), **WITH_HISTORY)
+    await user.deploy(*version_manifests("3", takes="never"), **WITH_HISTORY)
     await user.until_status("Error/Timeout", "deploy or commit the previous files", within=ROLLBACK_TIMEOUT)
     await user.run_deployment("web")
     await user.until_status("Ready")
@@ -457,14 +464,14 @@ async def test_no_rollback_follows_a_first_installation_a_later_outage_or_an_upg
 
 
 async def test_an_upgrade_whose_permissions_are_corrected_gets_its_full_timeout(cluster, user) -> None:
-    await deploy_versions(user, 1, timeout="1h")
-    await user.set_manifests(*version("2", takes="400s"))
+    await deploy_versions(user, count=1, timeout="1h")
+    await user.set_manifests(*version_manifests("2", takes="400s"))
     await user.until_live("ConfigMap", "only-2")
     forbidden = refuse(cluster, "GET", "/deployments", 403)
     await user.until_status("Error", "403")
     await asyncio.sleep(60)
     forbidden.remove()
-    await user.until_ready(2, within=600)
+    await user.until_ready(revision=2, within=600)
 
 
 async def test_an_upgrade_in_which_only_a_hook_has_run_is_undone(user, runs) -> None:
@@ -483,8 +490,8 @@ async def test_an_upgrade_in_which_only_a_hook_has_run_is_undone(user, runs) -> 
 async def test_a_rollback_in_another_cluster_returns_to_the_old_namespace(cluster, user) -> None:
     far = add_cluster(cluster)
     await user.apply(secret("far", value=kubeconfig()))
-    await user.install(config_map("a"), kubeConfig=REMOTE, namespace="old", **WITH_HISTORY)
-    await user.deploy(config_map("a"), deployment("web"), kubeConfig=REMOTE, namespace="new", **WITH_HISTORY)
+    await user.install(config_map("a"), kubeConfig=KUBECONFIG_REF, namespace="old", **WITH_HISTORY)
+    await user.deploy(config_map("a"), deployment("web"), kubeConfig=KUBECONFIG_REF, namespace="new", **WITH_HISTORY)
     await until_rolled_back(user)
     assert [bool(await far.get("ConfigMap", "a", item)) for item in ("old", "new")] == [True, False]
     assert len(await history_secrets(user)) == 1
@@ -493,18 +500,18 @@ async def test_a_rollback_in_another_cluster_returns_to_the_old_namespace(cluste
 async def test_a_rollback_without_a_source_outlasts_the_end_of_the_history_and_ends_when_the_source_returns(
     user,
 ) -> None:
-    await deploy_versions(user, 2)
-    await request_rollback(user, "1")
-    await until_rolled_back(user, 1, "Pending")
+    await deploy_versions(user, count=2)
+    await request_rollback(user, value="1")
+    await until_rolled_back(user, to=1, state="Pending")
     for suspend in (True, False):
-        await user.deploy(*version("2"), valuesFrom=[{"name": "gone"}], suspend=suspend)
+        await user.deploy(*version_manifests("2"), valuesFrom=[{"name": "gone"}], suspend=suspend)
         await asyncio.sleep(5)
     await asyncio.sleep(60)
-    assert "default/gone" in await until_rolled_back(user, 1, "Pending")
+    assert "default/gone" in await until_rolled_back(user, to=1, state="Pending")
     assert await stored_revisions(user) == [1]
     await user.apply(secret("gone", values="{}"))
     await user.until_status("Ready", within=30)
-    assert (await text_of(user), await history_secrets(user)) == ("2", [])
+    assert (await config_map_text(user), await history_secrets(user)) == ("2", [])
 
 
 async def test_a_request_abandons_a_version_that_has_not_begun_and_an_edit_ends_the_rollback_at_any_stage(user) -> None:
@@ -522,7 +529,7 @@ async def test_a_request_abandons_a_version_that_has_not_begun_and_an_edit_ends_
 
 
 async def test_the_command_refuses_what_the_operator_would_not_do(user) -> None:
-    await deploy_versions(user, 2)
+    await deploy_versions(user, count=2)
     with pytest.raises(CommandError, match="no manual rollback"):
         await Commands(user)("component rollback app --undo")
     await user.patch("Component", "app", {"spec": {"ignoreFields": [{"paths": ["wrong"]}]}})
@@ -545,8 +552,8 @@ async def test_an_old_revision_is_deleted_at_once_unless_a_rollback_begins_with_
     once = inject(cluster.net, KUBE_FOR_HOOKS, error, lambda scope: scope["method"] == "DELETE" and not once.requests)
     change = {"metadata": {"annotations": {ROLLBACK: "2"}}, "spec": {"rollback": {"history": 1}}}
     await user.patch("Component", "app", change)
-    await until_rolled_back(user, 2, "Pending")
-    assert await text_of(user) == "2"
+    await until_rolled_back(user, to=2, state="Pending")
+    assert await config_map_text(user) == "2"
 
 
 async def test_what_a_lookup_has_left_unready_is_not_stored(user) -> None:
@@ -561,13 +568,13 @@ async def test_what_a_lookup_has_left_unready_is_not_stored(user) -> None:
 
 
 async def test_a_request_abandons_a_version_that_waits_for_a_dependency(user) -> None:
-    await user.install(*version("1", takes="5s"), rollback={"history": 3, "automatic": False}, timeout="20s")
-    await user.set_manifests(*version("2", takes="never"))
+    await user.install(*version_manifests("1", takes="5s"), rollback={"history": 3, "automatic": False}, timeout="20s")
+    await user.set_manifests(*version_manifests("2", takes="never"))
     await user.until_status("Error/Timeout")
     await user.patch("Component", "app", {"spec": {"dependencies": [{"name": "absent"}]}})
-    await user.set_manifests(*version("3"))
+    await user.set_manifests(*version_manifests("3"))
     await user.until_status("Pending", "default/absent is not found")
-    await request_rollback(user, "1")
+    await request_rollback(user, value="1")
     await user.until_status("Processing/RollingBack", "Deployment default/web is not ready")
-    await until_rolled_back(user, 1, "Pending")
-    assert await text_of(user) == "1"
+    await until_rolled_back(user, to=1, state="Pending")
+    assert await config_map_text(user) == "1"

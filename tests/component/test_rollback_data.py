@@ -9,7 +9,7 @@ import yaml
 
 from hooks.component.model.names import PARENT_ROLLBACK
 from tests.component.test_stateful_sets import db, spec_of
-from tests.support.component.app import AppUser, confirm
+from tests.support.component.app import AppUser, confirm_as_advised
 from tests.support.component.commands import Commands
 from tests.support.component.rollbacks import ROLLBACK_TIMEOUT, WITH_HISTORY, claim, request_rollback, until_rolled_back
 from tests.support.component.upgrades import PVC, size_of
@@ -37,9 +37,9 @@ def in_grandchild(*manifests: str) -> list[str]:
 
 
 VERSIONS = (
-    (db(2), claim("grown"), claim("old"), config_map("a", text="0")),
-    (db(4), claim("grown", "2Gi"), claim("new"), config_map("a", text="1")),
-    (db(3), claim("grown", "3Gi"), config_map("a", text="2")),
+    (db(replicas=2), claim("grown"), claim("old"), config_map("a", text="0")),
+    (db(replicas=4), claim("grown", "2Gi"), claim("new"), config_map("a", text="1")),
+    (db(replicas=3), claim("grown", "3Gi"), config_map("a", text="2")),
 )
 
 
@@ -59,19 +59,20 @@ async def test_the_rollback_of_a_parent_has_the_same_guards_in_its_children(user
     added = (await user.live(PVC, "new"))["metadata"]["uid"]
     preview = await Commands(user)("component rollback app --no-wait")
     assert ("its data is kept" if wrap is in_spec else "keep their data") in preview
-    await until_applied(user, 0)
+    await until_applied(user, version=0)
     await until_rolled_back(user, state="Pending")
     assert ((await spec_of(user))["replicas"], size_of(await user.live(PVC, "grown"))) == (4, "2Gi")
+    # The message asks for a confirmation to delete this PVC.
     await user.until_state("Ready", "db", "PersistentVolumeClaim/default/new@")
 
     await request_rollback(user, None)
-    await until_applied(user, 1)
+    await until_applied(user, version=1)
     assert (await user.live(PVC, "new"))["metadata"]["uid"] == added
     await user.until_state("Ready", "db", "PersistentVolumeClaim/default/old@")
     assert PARENT_ROLLBACK not in (await user.live("Component", "db"))["metadata"]["labels"]
 
     await user.set_manifests(*wrap(*VERSIONS[2]))
-    await until_applied(user, 2)
+    await until_applied(user, version=2)
     assert ((await spec_of(user))["replicas"], size_of(await user.live(PVC, "grown"))) == (3, "3Gi")
     assert await user.get(PVC, "new") is None
 
@@ -81,13 +82,13 @@ async def test_a_change_that_reaches_a_child_in_parts_prunes_nothing_that_the_ro
         await user.deploy(*in_spec(*VERSIONS[version]), rollback={"history": 3}, skipTemplates=True)
         await until_applied(user, version)
     await request_rollback(user, "1")
-    await until_applied(user, 0)
+    await until_applied(user, version=0)
     entries = (await user.live("Component", "db"))["metadata"]["managedFields"]
     assert any(entry["operation"] == "Apply" and PARENT_ROLLBACK in str(entry) for entry in entries), (
         "the write that restores the spec must itself have the label"
     )
     await user.set_manifests(*in_spec(*VERSIONS[2]))
-    await until_applied(user, 2)
+    await until_applied(user, version=2)
     await user.until_state("Ready", "db", "PersistentVolumeClaim/default/new@")
 
 
@@ -99,5 +100,5 @@ async def test_data_that_only_a_rollback_has_brought_back_waits_for_confirmation
     await request_rollback(user, None)
     message = await user.until_status("Ready", "PersistentVolumeClaim/default/files@")
     assert await user.get("ConfigMap", "old") is None
-    await confirm(user, message)
+    await confirm_as_advised(user, message)
     await user.until_gone(PVC, "files")

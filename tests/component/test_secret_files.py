@@ -21,6 +21,7 @@ LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 
 
 def source(password, **more):
+    """Returns the files to deploy: a ConfigMap, and the Secret `db` with this password."""
     manifest = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "db"}, "stringData": {"password": password}}
     texts = {"a.yaml": config_map("a"), "db.yaml": yaml.safe_dump(manifest), **more}
     return PackedFiles("files", {name: text.encode() for name, text in texts.items()})
@@ -60,7 +61,7 @@ async def test_without_the_right_secret_nothing_is_pruned(user):
     await deploy(user, source("made-up"), "--secret-files")
     await user.patch("Component", "app", {"spec": {"digest": None, "requeueInterval": "5s"}})
     kept = await user.live("Secret", FILES_SECRET)
-    await user.patch("Secret", FILES_SECRET, {"data": {"files": "e30="}})
+    await user.patch("Secret", FILES_SECRET, {"data": {"files": "e30="}})  # `{}` in base64
     await user.until_status("Pending", "does not match spec.secretFilesDigest")
     await user.delete("Secret", FILES_SECRET)
     await user.until_status(
@@ -84,10 +85,10 @@ async def test_another_namespace_cannot_use_the_secret_and_it_is_deleted_with_th
     other["metadata"]["namespace"] = "blue"
     await user.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "blue"}}, other)
     await asyncio.sleep(5)
-    status = (await user.live("Component", "other", "blue"))["status"]
+    status = (await user.live("Component", "other", namespace="blue"))["status"]
     assert "only Components in its Namespace may use" in status["conditions"][0]["message"]
-    assert await user.get("Secret", "db", "blue") is None
-    await user.delete("Component", "other", "blue")
+    assert await user.get("Secret", "db", namespace="blue") is None
+    await user.delete("Component", "other", namespace="blue")
     await user.remove()
     await user.until_gone("Secret", FILES_SECRET)
 

@@ -16,7 +16,7 @@ from hooks.component.render.pool import WorkerPool
 from tests.support.component import scenarios_secrets as scenarios
 from tests.support.component.faults import refuse
 from tests.support.component.monitoring import enable_notifications, events
-from tests.support.component.remote import REMOTE, kubeconfig
+from tests.support.component.remote import KUBECONFIG_REF, kubeconfig
 from tests.support.component.scenarios_secrets import SECRET_PARTS, VALUES_FROM, assert_secrets_are_hidden
 from tests.support.component.user import config_map, secret
 from tests.support.rendering import InProcessWorker, build_render_job
@@ -24,6 +24,7 @@ from tests.support.sops import age_key, encrypted
 
 PASSWORD = "Tok3n/of the day"
 LABEL_TEMPLATE = "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: a\n  labels:\n    a: {}\n"
+"""A ConfigMap with a label. The API server refuses the invalid value, and quotes it in its error."""
 
 
 @pytest.mark.quick
@@ -40,7 +41,7 @@ async def test_errors_about_values_show_no_secret(cluster, user, name) -> None:
 async def test_a_token_that_a_server_repeats_is_hidden(cluster, user) -> None:
     cluster.net.hosts["far.test"] = JSONResponse({"message": f"bad credentials Bearer {PASSWORD[:9]}"}, 401)
     await user.apply(secret("far", value=kubeconfig(token=PASSWORD[:9])))
-    await user.deploy(config_map("a"), kubeConfig=REMOTE)
+    await user.deploy(config_map("a"), kubeConfig=KUBECONFIG_REF)
     message = await user.until_status("Error", "bad credentials Bearer (hidden)")
     assert "http://far.test" in message
     await assert_secrets_are_hidden(user, "Tok3n")
@@ -58,6 +59,7 @@ async def test_a_secret_of_any_origin_is_hidden(user, origin) -> None:
         files["b.yaml"] = json.dumps(secret("made", A=PASSWORD))
     else:
         spec = {"decryption": {"secretRef": {"name": "keys"}}}
+        # The end of the private key.
         hidden = hidden if origin == "decrypted" else key.private.decode().split()[-1][-30:]
         sealed = encrypted("a.yaml", files["a.yaml"], key).decode()
         files = {"a.yaml": sealed if origin == "decrypted" else LABEL_TEMPLATE.format(f"{hidden}!")}
@@ -113,7 +115,7 @@ async def test_a_failing_deletion_hides_secrets_in_the_status_and_the_log(cluste
 
 
 async def test_a_bug_shows_no_secret_in_the_log(cluster, user, monkeypatch) -> None:
-    monkeypatch.setattr(passes, "render_desired", lambda *_: int(PASSWORD))
+    monkeypatch.setattr(passes, "render_desired", lambda *_: int(PASSWORD))  # its ValueError quotes the password
     await user.apply(secret("values", values=f"a: {PASSWORD}"))
     await user.deploy(config_map("a"), valuesFrom=VALUES_FROM)
     await asyncio.sleep(5)

@@ -131,7 +131,7 @@ async def test_flux_is_installed_later_and_polled_until_it_is_watched() -> None:
     async with running_flux(installed=False) as flux:
         await scenarios.flux_comes_later(flux)
         await flux.publish("cs13", config_map_archive("cs13", "two"), "v2")
-        await until_applied(flux, "cs13", "two", 2, within=31)
+        await until_applied(flux, "cs13", text="two", revision=2, within=31)
 
 
 @pytest.mark.component_scenario(13)
@@ -167,7 +167,7 @@ async def test_a_setting_forbids_other_namespaces(cluster, user) -> None:
     ):
         await user.apply(component("app", sourceRef=ref))
         await user.until_status("Error/Error", "cross-namespace-sources is false")
-    await user.delete_and_wait("Blueprint", "app", "kube-system")
+    await user.delete_and_wait("Blueprint", "app", namespace="kube-system")
 
 
 @pytest.mark.component_scenario(84)
@@ -182,7 +182,7 @@ async def test_a_sticky_component_finishes_its_version_of_a_flux_source() -> Non
         await user.clock.sleep(3)
         assert (await user.status())["lastAttemptedRevision"] == "v1"
         await user.run_deployment("slow")
-        await until_applied(flux, "app", "two", 2, within=15)
+        await until_applied(flux, "app", text="two", revision=2, within=15)
 
 
 @pytest.mark.component_scenario(24)

@@ -77,7 +77,7 @@ REPLACEMENTS = {
     "lowered in the manifest": (db(3), db(2), range(3), range(3), range(2)),
     "lowered, but scaled up unseen": (db(3), db(2), range(4), range(4), range(4)),
     "a PVC of an earlier scale-down": (db(2), db(2), (0, 1, 7), range(2), range(2)),
-    "a gap and a copy": (db(1), db(1), (0, 3, 2024), (), range(4)),
+    "a gap and a copy": (db(1), db(1), (0, 3, 2024), (), range(4)),  # data-db-2024 is a manual copy, not a replica
     "replicas removed from the manifest": (db(3), database(**DELETE_WHEN_SCALED), range(3), range(3), range(3)),
     "replaced by an older operator": (database(replicas=1), database(replicas=1), (), (), range(3)),
     "another first ordinal": (db(2, start=5), db(2, start=5), range(5, 8), (), range(5, 8)),
@@ -104,7 +104,7 @@ async def test_a_new_stateful_set_has_the_ordinals_that_are_in_use(user, case) -
         await forget_record(user, carried={"replicas": 3})
     if case == "no status":
         await user.patch("Component", "app", {"spec": {"deletePolicy": "Orphan"}})
-        await delete_with(user, "app", "Orphan")
+        await delete_with(user, "app", propagation="Orphan")
         await user.until_gone("Component", "app")
         await user.deploy(after, suspend=True)
     await delete_and_resume(user)
@@ -116,7 +116,7 @@ async def test_a_new_stateful_set_has_the_ordinals_that_are_in_use(user, case) -
 
 async def test_a_scale_down_that_no_pass_has_seen_is_not_undone(user) -> None:
     await deploy(user, "app", db(1))
-    await scale(user, "statefulsets", "db", 4)
+    await scale(user, "statefulsets", "db", replicas=4)
     await reapply(user, "app")
     await suspend(user)
     await create_claims_and_pods(user, range(4), range(2))
@@ -141,16 +141,16 @@ async def test_nothing_is_created_while_a_listing_fails(cluster, user) -> None:
 
 async def test_kept_replicas_are_no_drift(user) -> None:
     await deploy(user, "app", database(**DELETE_WHEN_SCALED), annotations={"drift": "correct"})
-    await scale(user, "statefulsets", "db", 3)
+    await scale(user, "statefulsets", "db", replicas=3)
     before = (await user.inventory_entry("db"))["lastAppliedAt"]
-    await user.clock.sleep(700)
+    await user.clock.sleep(700)  # longer than the default requeue interval
     assert (await user.inventory_entry("db"))["lastAppliedAt"] == before
 
 
 async def test_an_autoscaler_outside_the_manifests_keeps_the_recorded_replicas_of_a_replacement(user) -> None:
     await deploy(user, "app", database(replicas=1))
     await user.apply(autoscaler("db", "StatefulSet"))
-    await scale(user, "statefulsets", "db", 3)
+    await scale(user, "statefulsets", "db", replicas=3)
     await reapply(user, "app")
     await suspend(user)
     await delete_and_resume(user)
@@ -163,7 +163,7 @@ async def test_without_the_permission_to_list_the_claims_are_retained_until_surp
 
     await user.apply(role("narrow", "default", rule("statefulsets", group="apps")), binding("narrow", "default"))
     await deploy(user, "app", db(1), serviceAccountName="narrow")
-    await scale(user, "statefulsets", "db", 3)
+    await scale(user, "statefulsets", "db", replicas=3)
     await reapply(user, "app")
     assert await when_scaled() == "Delete"
     await suspend(user)
@@ -190,11 +190,11 @@ async def test_no_update_policy_resets_replicas_that_the_manifest_lacks(user, po
 async def test_the_end_of_an_autoscaler_or_of_a_rollback_is_no_scale_down(user) -> None:
     await deploy(user, "app", db(2), **WITH_HISTORY)
     await change_manifests(user, "app", db(3), autoscaler("db", "StatefulSet"))
-    await scale(user, "statefulsets", "db", 5)
+    await scale(user, "statefulsets", "db", replicas=5)
     await change_manifests(user, "app", db(3, minReadySeconds=1), autoscaler("db", "StatefulSet"))
     await change_manifests(user, "app", db(3, minReadySeconds=2), text="keeps its 5 replicas")
     await change_manifests(user, "app", db(4), text="keeps its 5 replicas")
-    await roll_back(user, 4)
+    await roll_back(user, revision=4)
     await change_manifests(user, "app", db(3, minReadySeconds=3), text="keeps its 5 replicas")
     await change_manifests(user, "app", db(2))
     assert await ordinals(user) == range(2)
@@ -261,4 +261,4 @@ async def test_what_a_rollback_has_kept_does_not_fail_at_the_next_reapply(user) 
     before = await uid(user, "StatefulSet", "db")
     await reapply(user, "app")
     assert (size_of(await user.live(PVC, "logs")), await uid(user, "StatefulSet", "db")) == ("2Gi", before)
-    assert len((await user.live("CustomResourceDefinition", f"widgets.{GROUP}", ""))["spec"]["versions"]) == 2
+    assert len((await user.live("CustomResourceDefinition", f"widgets.{GROUP}", namespace=""))["spec"]["versions"]) == 2

@@ -68,13 +68,13 @@ async def test_a_status_that_is_older_than_the_spec_is_not_ready(user) -> None:
 
 
 async def test_a_status_that_changes_all_the_time_does_not_start_a_pass_each_time(cluster, user) -> None:
-    """Each pass reads all objects, so the operator does not look each time that a message changes."""
+    """Each pass reads all objects, so a changed message alone must not start a pass."""
     await user.deploy(crd_manifest(GROUP), widget("one", status_hint="has-ready-condition"))
     await user.until_live("Widget", "one")
     cluster.requests.clear()
     for number in range(100):
         await user.set_status("Widget", "one", conditions=[_condition("Ready", "False", message=f"step {number}")])
         await asyncio.sleep(0.3)
-    assert cluster.requests.count(("GET", f"{COMPONENTS}/app")) < 90
+    assert cluster.requests.count(("GET", f"{COMPONENTS}/app")) < 90  # fewer passes than the 100 changes
     await user.set_status("Widget", "one", conditions=[_condition("Ready")])
     await user.until_ready(within=1.5)

@@ -6,11 +6,11 @@ import pytest
 import yaml
 
 from hooks.component.model.names import OWNER_ID
-from tests.support.component.app import confirm, deployment
+from tests.support.component.app import confirm_as_advised, deployment
 from tests.support.component.flux_objects import installed_by_flux
 from tests.support.component.helm_releases import HELM_CHART, INSTALLED_CONFIG_MAP, apply_as_helm, release_secret
 from tests.support.component.runs import with_helm_annotations
-from tests.support.component.scenarios_rendering import until_text
+from tests.support.component.scenarios_rendering import until_rendered_text
 from tests.support.component.user import config_map, secret
 from tests.support.rendering import chart
 
@@ -23,11 +23,13 @@ stringData: {password: {{ $password }}, url: "db:{{ $password }}"}
 
 
 @pytest.mark.parametrize(
+    # Helm's records, the Component's value `n`, whether the takeover needs a confirmation,
+    # the rendered "REVISION IS_INSTALL N", and the hook Jobs that run
     ("records", "n", "needs_confirmation", "text", "hooks"),
     [
         pytest.param([release_secret(1, "deployed")], 1, False, "1 false 1", [], marks=pytest.mark.quick),
-        ([release_secret(9, "superseded"), release_secret(10, "deployed")], 1, False, "10 false 1", []),
-        ([release_secret(3, "deployed")], 2, True, "4 false 2", ["upgrade"]),
+        ([release_secret(revision=9, state="superseded"), release_secret(10, "deployed")], 1, False, "10 false 1", []),
+        ([release_secret(revision=3, state="deployed")], 2, True, "4 false 2", ["upgrade"]),
         ([release_secret(3, "deployed")], 1, True, "4 false 1", ["upgrade"]),  # somebody has edited the live object
         ([release_secret(3, "deployed", HELM_CHART | {"templates/a.yaml": ""})], 1, False, "4 false 1", ["upgrade"]),
         (
@@ -39,11 +41,12 @@ stringData: {password: {{ $password }}, url: "db:{{ $password }}"}
         ),
         ([release_secret(3, "deployed", HELM_CHART | {"values.yaml": "tag: 1"})], 1, False, "4 false 1", ["upgrade"]),
         ([release_secret(3, "deployed"), release_secret(4, "failed")], 1, True, "5 false 1", ["upgrade"]),
+        # A damaged record.
         ([release_secret(3, "deployed") | {"data": {"release": "AAAA"}}], 1, True, "4 false 1", ["upgrade"]),
         ([], 1, True, "2 false 1", ["upgrade"]),
-        ([release_secret(1, "failed")], 1, True, "1 true 1", ["install", "install"]),
+        ([release_secret(revision=1, state="failed")], 1, True, "1 true 1", ["install", "install"]),
         (
-            [release_secret(1, "superseded"), release_secret(2, "uninstalled")],
+            [release_secret(revision=1, state="superseded"), release_secret(revision=2, state="uninstalled")],
             1,
             True,
             "1 true 1",
@@ -59,19 +62,19 @@ async def test_the_first_operation_continues_the_release(
     if needs_confirmation:
         message = await user.until_status("Error/TakeoverBlocked", "change ConfigMap default/shown in data.text")
         assert (runs.take_started(), (await user.live("ConfigMap", "shown"))["data"]) == ([], {"text": "before"})
-        await confirm(user, message)
+        await confirm_as_advised(user, message)
     await user.until_ready(1 + needs_confirmation)
-    await until_text(user, text, within=0)
+    await until_rendered_text(user, text, within=0)
     assert runs.take_started() == hooks
     await user.deploy_files(HELM_CHART, values={"n": 7})
-    following = 3 if "install" in hooks else int(text.partition(" ")[0]) + 1  # the confirmation was revision 2
-    await until_text(user, f"{following} false 7")
+    next_revision = 3 if "install" in hooks else int(text.partition(" ")[0]) + 1  # the confirmation was revision 2
+    await until_rendered_text(user, f"{next_revision} false 7")
     assert runs.take_started() == ["upgrade"]
 
 
 async def test_a_release_for_another_namespace_and_kept_objects_do_not_count(user, runs) -> None:
     kept = with_helm_annotations(config_map("kept"), resource_policy="keep")
-    await apply_as_helm(user, kept, release_secret(1, "deployed", namespace="other"))
+    await apply_as_helm(user, kept, release_secret(revision=1, state="deployed", namespace="other"))
     await user.install_files(HELM_CHART | chart(kept=kept), values={"n": 1})
     assert runs.take_started() == ["install", "install"]
 
@@ -141,7 +144,7 @@ async def test_objects_restored_from_another_cluster_make_the_first_operation_an
 
 async def test_the_records_are_found_in_the_storage_namespace_of_the_helm_release(user, runs):
     await user.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "records"}})
-    stored = release_secret(1, "deployed")
+    stored = release_secret(revision=1, state="deployed")
     stored["metadata"]["namespace"] = "records"
     await apply_as_helm(user, INSTALLED_CONFIG_MAP, stored)
     await installed_by_flux(user, "HelmRelease", storageNamespace="records")

@@ -25,7 +25,7 @@ from tests.support.component.app import deployment
 from tests.support.component.running import ComponentSystem, running_components, with_flux
 from tests.support.component.runs import hook_job
 from tests.support.component.scenarios_sources import config_map_archive, deploy_from_git, until_applied
-from tests.support.component.scenarios_watching import depending
+from tests.support.component.scenarios_watching import component_depending_on
 from tests.support.component.user import blueprint, component, config_map
 from tests.support.faults import KUBE_FOR_HOOKS, inject, matching
 from tests.support.rbac import bare_object, binding, username
@@ -72,7 +72,7 @@ async def test_a_refused_reference_neither_learns_nor_changes_nor_blocks_anythin
         cluster.requests.clear()
         await user.install(config_map("a"))
         assert HAS_DEPENDERS not in await labels(cluster, "app")
-        await user.apply(*depending("own", "app"))
+        await user.apply(*component_depending_on("own", "app"))
         await user.set_manifests(config_map("b"))
         await user.until_ready(revision=2)
         await user.delete("Component", "own")
@@ -105,7 +105,7 @@ async def test_a_label_without_the_dependency_has_no_effect_with_any_settings() 
 async def test_a_forged_label_does_not_wake_a_deletion_of_another_team() -> None:
     async with two_teams(**NO_CROSS_NAMESPACE) as cluster:
         user = cluster.user()
-        await user.apply(*depending("app"), *depending("own", "app"))
+        await user.apply(*component_depending_on("app"), *component_depending_on("own", "app"))
         await user.until_state("Ready", "own")
         await user.delete("Component", "app")
         await user.until_status("DeletionPending")
@@ -157,7 +157,7 @@ async def test_a_conflict_reveals_a_missing_owner_only_if_a_dependency_could_rev
         await user.apply(await with_forged_owner(cluster, config_map("a"), "missing"))
         await user.apply(of_team_a(blueprint("probe", config_map("a"))), of_team_a(component("probe")))
         await asyncio.sleep(5)
-        (ready,) = (await user.live("Component", "probe", "team-a"))["status"]["conditions"]
+        (ready,) = (await user.live("Component", "probe", namespace="team-a"))["status"]["conditions"]
         assert "is owned by Component default/missing" in ready["message"]
         assert ("no longer exists" in ready["message"]) == (not settings)
 
@@ -186,7 +186,7 @@ async def test_the_restricted_role_allows_the_whole_lifecycle_of_a_component() -
         await user.apply(binding("deployer", "default", "edit"))
         refused, spec = use_own_account(cluster), {"rollback": {"history": 2}, "dependencies": [{"name": "db"}]}
         files = {"web": deployment("web", ready_after="0s"), "bye": hook_job("bye", "pre-delete")}
-        await user.apply(*depending("db"))
+        await user.apply(*component_depending_on("db"))
         await user.install_files(chart(**files), **spec)
         await user.delete("Deployment", "web")
         await user.until_live("Deployment", "web", within=1)
@@ -205,7 +205,7 @@ async def test_the_restricted_role_allows_the_whole_lifecycle_of_a_component() -
 @pytest.mark.parametrize(
     "path",
     [
-        "{theirs}",
+        "{theirs}",  # `theirs` is the path of the other team's artifact, and `own` the folder of the own source
         "{own}/../../..{theirs}",
         "{own}/..%2F..%2F..{theirs}",
         "{theirs}?{own}/a.tar.gz",

@@ -16,7 +16,7 @@ from tests.support.component.app import AppUser
 from tests.support.component.commands import Commands
 from tests.support.component.faults import refuse
 from tests.support.component.monitoring import events
-from tests.support.component.remote import REMOTE, add_cluster, kubeconfig
+from tests.support.component.remote import KUBECONFIG_REF, add_cluster, kubeconfig
 from tests.support.component.running import ComponentSystem, running_components
 from tests.support.component.user import component, config_map, secret
 from tests.support.faults import KUBE_FOR_HOOKS, Injection
@@ -53,7 +53,7 @@ async def test_a_429_is_waited_for_and_is_no_error(cluster, user, host, method, 
         lookup = config_map_template('lookupWithKubeConfig "v1" "Secret" "default" "a" .far')
         await user.deploy(lookup, values={"far": kubeconfig()})
     else:
-        await user.deploy(config_map("a"), **({} if host == KUBE_FOR_HOOKS else {"kubeConfig": REMOTE}))
+        await user.deploy(config_map("a"), **({} if host == KUBE_FOR_HOOKS else {"kubeConfig": KUBECONFIG_REF}))
     if method == "DELETE":
         await user.until_ready()
         await user.delete("Component", "app")
@@ -62,7 +62,7 @@ async def test_a_429_is_waited_for_and_is_no_error(cluster, user, host, method, 
         await user.patch("Component", "app", {"metadata": {"labels": {"edit": str(number)}}})
     gaps = gaps_between(throttled)
     assert len(gaps) >= 2
-    assert all(21.9 < gap <= 28 for gap in gaps), gaps
+    assert all(21.9 < gap <= 28 for gap in gaps), gaps  # the 22 seconds of Retry-After, plus jitter
     throttled.remove()
     await (
         user.until_gone("Component", "app", within=30) if method == "DELETE" else user.until_status("Ready", within=30)
@@ -77,7 +77,7 @@ async def test_a_429_of_a_source_is_waited_for(cluster, user, method) -> None:
     throttled = throttle(cluster, "artifacts.test", method, "/a")
     await user.apply(component("app", sourceRef={"httpRepository": {"url": url}}))
     await asyncio.sleep(70)
-    assert min(gaps_between(throttled)[-2:]) > 21.9
+    assert min(gaps_between(throttled)[-2:]) > 21.9  # the 22 seconds of Retry-After
     assert [event for event in await events(user, "Component") if event["type"] == "Warning"] == []
 
 
@@ -106,12 +106,13 @@ async def test_the_retry_after_of_a_source_is_shown_and_delays_no_edit_rollback_
     throttled = throttle(cluster, "artifacts.test", method, "/a", status, wait="3600")
     message = await user.until_status("Ready", f"answered {status} and asked the operator to wait", within=35)
     until = (await user.status())["sourceWait"]["until"]
+    # About the hour of Retry-After.
     assert 3590 < (datetime.fromisoformat(until) - cluster.clock.now()).total_seconds() <= 3601
     assert f"the next attempt is at {until}" in message
     assert until in await Commands(user)("component why app")
-    await deploy_from_url(user, url, 2, rollback={"history": 3})
+    await deploy_from_url(user, url, number=2, rollback={"history": 3})
     await until_text(user, "v2")
-    await user.until_ready(2)
+    await user.until_ready(revision=2)
     await user.annotate("Component", "app", {ROLLBACK: "1"})
     await until_text(user, "v1")
     await user.delete("Component", "app")
@@ -128,7 +129,7 @@ async def test_the_retry_after_of_a_source_delays_neither_another_url_nor_anothe
     neighbour = component("app", sourceRef={"httpRepository": {"url": url}})
     neighbour["metadata"]["namespace"] = "blue"
     await user.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "blue"}}, neighbour)
-    await user.until(lambda: user.get("ConfigMap", "a", "blue"), within=10)
+    await user.until(lambda: user.get("ConfigMap", "a", namespace="blue"), within=10)
     await user.until_status("Pending/Retrying", within=0)
     await deploy_from_url(user, f"{url}?token=another")
     await user.until_status("Ready", within=10)
@@ -167,10 +168,10 @@ async def test_a_long_retry_after_of_a_cluster_is_shown_at_once_and_delays_no_ed
 ) -> None:
     add_cluster(cluster)
     await user.apply(secret("far", value=kubeconfig()))
-    spec = {} if host == KUBE_FOR_HOOKS else {"kubeConfig": REMOTE}
+    spec = {} if host == KUBE_FOR_HOOKS else {"kubeConfig": KUBECONFIG_REF}
 
     async def shows_wait() -> bool:
-        return "The operator tries again at 20" in await user.message()
+        return "The operator tries again at 20" in await user.message()  # the start of a year
 
     async def upgrade_throttled(name: str) -> None:
         with throttle(cluster, host, method, "/configmaps", wait="3600"):

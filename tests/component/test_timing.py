@@ -13,7 +13,7 @@ from tests.support.component.running import ComponentSystem
 from tests.support.component.user import config_map, crd_manifest, secret
 from tests.support.reports import parse_log
 
-VALUES = [{"name": "values"}]
+VALUES_FROM = [{"name": "values"}]
 
 
 def gaps(cluster: ComponentSystem) -> list[float]:
@@ -32,14 +32,14 @@ def gaps(cluster: ComponentSystem) -> list[float]:
         ({"requeueInterval": "1ms"}, 1),
         ({"dependencies": [{"name": "missing"}], "requeueInterval": "2m"}, 120),
         ({"dependencies": [{"name": "missing"}], "retryInterval": "45s"}, 45),
-        ({"valuesFrom": VALUES, "retryInterval": "45s"}, 10),
+        ({"valuesFrom": VALUES_FROM, "retryInterval": "45s"}, 10),
     ],
 )
 @pytest.mark.promise("CO-57")
 async def test_the_time_between_passes_follows_the_intervals_in_the_spec(cluster, user, spec, seconds) -> None:
     await user.deploy(config_map("a"), **spec)
-    await asyncio.sleep(2.3 * seconds)
-    assert all(seconds <= gap <= 1.051 * seconds for gap in gaps(cluster)[-2:])
+    await asyncio.sleep(2.3 * seconds)  # time for two more passes
+    assert all(seconds <= gap <= 1.051 * seconds for gap in gaps(cluster)[-2:])  # up to 5% of jitter
 
 
 async def test_polls_become_slower_also_with_a_new_replica(cluster, user) -> None:
@@ -51,19 +51,19 @@ async def test_polls_become_slower_also_with_a_new_replica(cluster, user) -> Non
     rounded = [int(gap) for gap in gaps(cluster)]
     assert rounded == sorted(rounded)
     assert set(rounded) == {0, 1, 2, 10}, "the steps of the polling interval, in seconds"
-    assert len(rounded) < 65
+    assert len(rounded) < 65  # passes in two minutes
     assert (await user.status())["revision"] == 1
 
 
 @pytest.mark.component_scenario(82)
 async def test_the_timeout_starts_with_the_first_objects(user) -> None:
     """Waiting for a Secret does not count."""
-    await user.deploy(deployment("web"), valuesFrom=VALUES, timeout="5m")
-    await asyncio.sleep(540)
+    await user.deploy(deployment("web"), valuesFrom=VALUES_FROM, timeout="5m")
+    await asyncio.sleep(540)  # longer than the timeout
     await user.until_status("Pending/Retrying", within=0)
     await user.apply(secret("values", values="a: 1"))
     await user.until_status("Processing/Processing", "not ready")
-    await asyncio.sleep(298)
+    await asyncio.sleep(298)  # two seconds before the timeout
     await user.restart_hooks()
     await user.until_status("Processing", within=0)
     await user.until_status("Error/Timeout", "Deployment default/web", within=2.2)
@@ -77,7 +77,7 @@ async def test_the_timeout_starts_with_the_first_objects(user) -> None:
 @pytest.mark.component_scenario(83)
 async def test_each_change_resets_the_timeout(user) -> None:
     await user.apply(secret("values", values="a: 1"))
-    await user.deploy(deployment("web"), valuesFrom=VALUES, timeout="10s")
+    await user.deploy(deployment("web"), valuesFrom=VALUES_FROM, timeout="10s")
     for change in (
         lambda: user.set_manifests(deployment("web"), config_map("a")),
         lambda: user.apply(secret("values", values="a: 2")),

@@ -8,7 +8,7 @@ import pytest
 
 from hooks.component.model.names import CONFIRM, OWNER_ID
 from tests.component.test_hooks_of_older_release import fingerprints, recorded_objects, restore_objects
-from tests.support.component.app import GROUP, confirm, widget
+from tests.support.component.app import GROUP, confirm_as_advised, widget
 from tests.support.component.rollbacks import WITH_HISTORY, claim, roll_back
 from tests.support.component.runs import hook_job, touch_component, with_helm_annotations
 from tests.support.component.scenarios_protection import change_manifests, deploy, uid
@@ -59,7 +59,7 @@ async def test_confirm_data_also_counts_for_a_recreation_and_for_an_owner(user) 
     message = await change_manifests(user, "app", with_metadata(first, "labels", tier="gold"))
     assert "ConfigMap default/owner owns PersistentVolumeClaim default/owned" in message
     assert await uid(user, PVC, "data") == before
-    await confirm(user, message)
+    await confirm_as_advised(user, message)
     await user.until_gone(PVC, "owned")
 
 
@@ -104,7 +104,7 @@ async def test_data_that_leaves_the_manifests_without_an_edit_waits_for_consent(
     await user.until_gone("ConfigMap", "extra")
     await user.install_files(files | chart(c=config_map("c", text="an upgrade is no consent")), as_revision=2)
     assert await uid(user, PVC, "data")
-    await confirm(user, await user.until_status("Ready", "although no values or files changed"))
+    await confirm_as_advised(user, await user.until_status("Ready", "although no values or files changed"))
     await user.until_gone(PVC, "data")
 
 
@@ -119,7 +119,7 @@ async def test_a_rollback_deletes_no_newer_data_without_consent(user) -> None:
     assert await uid(user, PVC, "uploads")
     assert (await user.live("StatefulSet", "db"))["spec"]["replicas"] == 3
     assert "StatefulSet default/db keeps its 3 replicas" in message
-    await confirm(user, message)
+    await confirm_as_advised(user, message)
     await user.until_gone(PVC, "uploads")
 
 
@@ -141,15 +141,15 @@ async def test_only_an_edit_of_replicas_scales_down_a_stateful_set_that_deletes_
 
 @pytest.mark.quick
 async def test_data_is_pruned_only_after_the_upgrade_has_succeeded(user) -> None:
-    def version(name: str, hook: str) -> dict:
-        return chart(data=claim(name), check=hook_job("check", "post-upgrade", takes=hook))
+    def version(name: str, hook_takes: str) -> dict:
+        return chart(data=claim(name), check=hook_job("check", "post-upgrade", takes=hook_takes))
 
-    await user.install_files(version("one", "1s"), **WITH_HISTORY)
+    await user.install_files(version("one", hook_takes="1s"), **WITH_HISTORY)
     before = await uid(user, PVC, "one")
-    await user.deploy_files(version("two", "failed"), **WITH_HISTORY)
+    await user.deploy_files(version("two", hook_takes="failed"), **WITH_HISTORY)
     await user.until_status("Error/RolledBack", within=300)
     assert await uid(user, PVC, "one") == before
-    await user.deploy_files(version("two", "1s"), **WITH_HISTORY)
+    await user.deploy_files(version("two", hook_takes="1s"), **WITH_HISTORY)
     await user.until_gone(PVC, "one")
 
 
@@ -181,13 +181,13 @@ async def test_a_deletion_without_a_lease_waits_for_a_confirmation_that_names_th
     await deploy(user, "app", claim("data"), config_map("settings"))
     await user.restart_hooks(mode="observe")
     await lose_lease(user, "app")
-    await delete_with(user, "app", "Orphan")
+    await delete_with(user, "app", propagation="Orphan")
     await asyncio.sleep(1)
     await user.restart_hooks()
     message = await user.until_status("Deleting/DeletionBlocked", "delete PersistentVolumeClaim default/data")
     assert await uid(user, "ConfigMap", "settings")
     assert f"{CONFIRM}=delete:" in message
-    await confirm(user, message)
+    await confirm_as_advised(user, message)
     await user.until_gone("Component", "app")
     assert not await uid(user, PVC, "data")
 
@@ -228,7 +228,7 @@ async def test_a_lease_that_is_created_during_an_orphaning_deletion_proves_nothi
     await asyncio.sleep(5)
     lease = await user.live("Lease", f"component-{await uid(user, 'Component', 'app')}")
     await lose_lease(user, "app")
-    await delete_with(user, "app", "Orphan")
+    await delete_with(user, "app", propagation="Orphan")
     await asyncio.sleep(0.5)
     late = {name: lease["metadata"][name] for name in ("name", "namespace", "ownerReferences")}
     await user.apply(lease | {"metadata": late})

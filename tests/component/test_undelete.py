@@ -14,9 +14,9 @@ from hooks.cli.shared.object_client import CommandError
 from hooks.component.model.names import OWNER_ID, RESULT_FINALIZER, UNDELETE
 from tests.component.test_environment import both_operators
 from tests.support.component.app import job, manifest
-from tests.support.component.cloud_objects import PROJECT, PROTECTED, disk, running_both
+from tests.support.component.cloud_objects import PROJECT, PROTECTED, disk, running_both_operators
 from tests.support.component.commands import Commands
-from tests.support.component.runs import RunRecorder, hook_job, running_with_recorder, with_ttl
+from tests.support.component.runs import RunRecorder, hook_job, running_operator_and_job_recorder, with_ttl
 from tests.support.component.upgrades import PVC, claim_spec
 from tests.support.component.user import User, blueprint, component, config_map
 from tests.support.manifests import project, vpc
@@ -32,7 +32,7 @@ stringData:
 """
 TEMPLATES = (
     GENERATED,
-    with_ttl(job("migrate"), 1),
+    with_ttl(job("migrate"), seconds=1),
     hook_job("setup", "pre-install,pre-upgrade,pre-rollback"),
     hook_job("cleanup", "pre-delete"),
 )
@@ -41,6 +41,7 @@ ADD_FINALIZER = {"metadata": {"finalizers": ["example.com/slow"]}}
 
 @pytest.fixture(autouse=True)
 def _journal(tmp_path, monkeypatch):
+    """Gives `undelete` a temporary folder for the journal from which it continues after an interruption."""
     monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
 
 
@@ -53,7 +54,7 @@ def chart(*templates: str) -> dict:
 @asynccontextmanager
 async def component_with_depender() -> AsyncIterator[tuple[User, RunRecorder, Commands]]:
     """Installs the Component `app`, and the Component `user`, which depends on it and so blocks its deletion."""
-    async with running_with_recorder() as (user, runs):
+    async with running_operator_and_job_recorder() as (user, runs):
         await user.apply(chart(*TEMPLATES), component("app", rollback={"history": 3}))
         await user.apply(blueprint("user", config_map("b")), component("user", dependencies=[{"name": "app"}]))
         await user.until_state("Ready", "user")
@@ -119,8 +120,8 @@ async def test_each_run_continues_an_interrupted_one(tmp_path) -> None:
             await asyncio.sleep(5)
             await kubectl("component undelete app")
             await assert_unchanged(user, runs, secret)
-        assert step > 8
-        assert not list(tmp_path.rglob("*.json"))
+        assert step > 8  # the command makes that many writes, and each has been interrupted
+        assert not list(tmp_path.rglob("*.json"))  # no journal file is left
         await assert_deletable(user, runs)
 
 
@@ -139,7 +140,7 @@ async def test_a_component_that_a_tool_creates_first_gets_the_status() -> None:
 
 
 async def test_a_deletion_that_an_older_operator_began_is_cancelled_too(user, runs) -> None:
-    await user.apply(chart(GENERATED, TEMPLATES[2], config_map("a")), component("app"))
+    await user.apply(chart(GENERATED, TEMPLATES[2], config_map("a")), component("app"))  # the hook `setup`
     await user.until_state("Ready", "app")
     await user.patch("ConfigMap", "a", ADD_FINALIZER)
     secret = await user.live("Secret", "generated")
@@ -162,7 +163,7 @@ async def test_undelete_names_what_is_lost_and_creates_it_again(user) -> None:
     await user.delete("Component", "app")
     await user.delete("Blueprint", "app")
     await asyncio.sleep(10)
-    lines = (await Commands(user)("component undelete app", 1)).splitlines()
+    lines = (await Commands(user)("component undelete app", code=1)).splitlines()
     above = {line.strip(): lines[index - 1] for index, line in enumerate(lines)}
     assert "WITHOUT THEIR DATA" in above[f"{PVC} default/gone"]
     assert "COPY THEIR DATA" in above[f"{PVC} default/used"]
@@ -256,7 +257,7 @@ async def test_an_object_that_its_component_prunes_needs_its_manifest_first() ->
 
 
 async def test_a_deletion_that_protection_blocks_is_cancelled_without_a_write() -> None:
-    async with running_both() as platform:
+    async with running_both_operators() as platform:
         await platform.deploy(PROJECT, disk("data", PROTECTED))
         before = [obj["metadata"] for obj in await platform.system.objects()]
         message = await platform.blocked_deletion()

@@ -38,6 +38,7 @@ async def test_an_object_can_have_its_own_reapply_interval(cluster, user) -> Non
     cluster.requests.clear()
     await asyncio.sleep(550)
     assert count_writes(cluster, "seldom") == 0
+    # Every 60 seconds, or up to one pass of 30 seconds later.
     assert 550 / 95 <= count_writes(cluster, "often") <= 550 / 60
     await asyncio.sleep(100)
     assert count_writes(cluster, "seldom") == 1

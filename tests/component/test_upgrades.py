@@ -1,4 +1,4 @@
-"""Upgrades that need more than an apply. tests/e2e/test_component_upgrades.py plays them beside the real Helm."""
+"""Upgrades that need more than an apply. tests/e2e/test_component_upgrades.py compares them with the real Helm."""
 
 from __future__ import annotations
 
@@ -58,13 +58,14 @@ async def test_random_triggers_change_with_each_upgrade_and_passwords_do_not(use
         await user.install_files(CHART_WITH_RANDOM_VALUES, as_revision=number, values={"n": number}, **WITH_HISTORY)
         templates.append(str(await pod_template(user)))
         passwords.append(str((await user.live("Secret", "key"))["data"]))
+    # Distinct Pod templates, passwords and Job names.
     assert (len(set(templates)), len(set(passwords)), len(set(runs.take_started()))) == (3, 1, 3)
 
     await user.restart_hooks()
     await touch_component(user)
-    await user.until_ready(4)
+    await user.until_ready(revision=4)
     assert (str(await pod_template(user)), runs.take_started()) == (templates[-1], [])
-    await roll_back(user, 2)
+    await roll_back(user, revision=2)
     assert str(await pod_template(user)) == templates[1]
 
 
@@ -78,7 +79,7 @@ async def test_an_upgrade_that_an_older_operator_began_keeps_its_random_values(u
     await user.until_status("Processing", "Job default/slow has not finished")
     await forget_rules_version(user)
     await user.restart_hooks()
-    await user.until_ready(2)
+    await user.until_ready(revision=2)
     assert await pod_template(user) == before
 
 
@@ -132,14 +133,14 @@ async def test_an_autoscaler_owns_the_replicas_from_its_first_upgrade_to_its_las
     await deploy(user, "app", workload("web", spec={"replicas": 4}))
     await change_manifests(user, "app", workload("web"), autoscaler("web"))
     assert (await spec_of(user))["replicas"] == 4
-    await scale(user, "deployments", "web", 6)
+    await scale(user, "deployments", "web", replicas=6)
     await change_manifests(user, "app", workload("web", pod_using(image="2"), spec={"replicas": 2}), autoscaler("web"))
     await reapply(user, "app")
     assert (await spec_of(user))["replicas"] == 6
     await change_manifests(user, "app", workload("web", spec={"replicas": 0}), autoscaler("web"))
     assert (await spec_of(user))["replicas"] == 0
     await change_manifests(user, "app", workload("web", spec={"replicas": 2}), autoscaler("web"))
-    await scale(user, "deployments", "web", 6)
+    await scale(user, "deployments", "web", replicas=6)
     await change_manifests(user, "app", workload("web", spec={"replicas": 3}))
     assert (await spec_of(user))["replicas"] == 3
 
@@ -147,7 +148,7 @@ async def test_an_autoscaler_owns_the_replicas_from_its_first_upgrade_to_its_las
 async def test_an_autoscaler_outside_the_manifests_counts_as_long_as_it_exists(user) -> None:
     await deploy(user, "app", workload("web", spec={"replicas": 2}), **WITH_HISTORY)
     await user.apply(autoscaler("web"))
-    await scale(user, "deployments", "web", 6)
+    await scale(user, "deployments", "web", replicas=6)
     await change_manifests(user, "app", workload("web", pod_using(image="2"), spec={"replicas": 2}))
     await roll_back(user)
     assert (await spec_of(user))["replicas"] == 6
@@ -159,7 +160,7 @@ async def test_an_autoscaler_outside_the_manifests_counts_as_long_as_it_exists(u
 async def deploy_scaled_database(user: AppUser, **spec: object) -> None:
     """Deploys a StatefulSet that deletes its PVCs, and that somebody has scaled and restarted."""
     await deploy(user, "app", database(**DELETES_CLAIMS), config_map("conf"), **spec)
-    await scale(user, "statefulsets", "db", 2)
+    await scale(user, "statefulsets", "db", replicas=2)
     path = "/apis/apps/v1/namespaces/default/statefulsets/db?fieldManager=reloader"
     restart = {"spec": {"template": {"metadata": {"annotations": {"restartedAt": "noon"}}}}}
     await user.client.patch(path, json=restart, headers=MERGE_PATCH_HEADERS)
@@ -168,6 +169,7 @@ async def deploy_scaled_database(user: AppUser, **spec: object) -> None:
 
 
 async def claim_sizes(user: AppUser) -> list[str]:
+    """Returns the sizes of the PVCs. `data-db-other` has no ordinal, so it is not of the StatefulSet."""
     return [size_of(await user.live(PVC, f"data-db-{name}")) for name in (0, 1, 7, "other")]
 
 
@@ -249,6 +251,7 @@ async def test_the_predecessor_serves_while_the_new_pods_can_start_beside_it(use
     await deploy(user, "app", workload("old"), timeout="5s")
     await user.set_manifests(workload("new", ready_after="never"))
     await user.until_status("Error/Timeout", "Still running until then: Deployment default/old")
+    # As if a ResourceQuota refused the new Pods.
     quota = {"type": "ReplicaFailure", "status": "True", "reason": "FailedCreate"}
     await user.set_status("Deployment", "new", conditions=[quota])
     await user.until_gone("Deployment", "old")
@@ -286,7 +289,7 @@ async def test_a_claim_that_waits_for_its_first_pod_does_not_hold_its_wave(user,
 
 
 async def test_a_namespace_of_a_chart_is_deleted_although_a_hook_ran_in_it(user) -> None:
-    files = chart(space=manifest("Namespace", "shop"), hook=hook_job("first", "pre-install", "hook-succeeded"))
+    files = chart(space=manifest("Namespace", "shop"), hook=hook_job("first", "pre-install", policy="hook-succeeded"))
     await user.install_files(files, namespace="shop")
     await user.remove()
     await user.until_gone("Namespace", "shop")

@@ -10,7 +10,7 @@ import yaml
 from hooks.component.engine.observe.readiness import assess_readiness
 from hooks.component.model.names import SAP_OPERATOR_NAME
 from tests.support.component.app import GROUP, manifest
-from tests.support.component.scenarios_rendering import until_text
+from tests.support.component.scenarios_rendering import until_rendered_text
 from tests.support.component.user import config_map, crd_manifest, custom_object
 from tests.support.rendering import chart, config_map_template, in_folder, render_objects
 from tests.support.time import EPOCH
@@ -36,7 +36,7 @@ async def test_an_update_keeps_all_finalizers_and_orphaning_keeps_the_foreign_on
     await user.install(crd_manifest(GROUP), updatePolicy="SsaMerge")
     await user.patch(*CRD, {"metadata": {"finalizers": [SAP_OPERATOR_NAME, FOREIGN_FINALIZER]}})
     await user.set_manifests(crd_manifest(GROUP, delete_policy="orphan"))
-    await user.until_ready(2)
+    await user.until_ready(revision=2)
     assert set((await user.live(*CRD))["metadata"]["finalizers"]) == {SAP_OPERATOR_NAME, FOREIGN_FINALIZER}
     await user.remove()
     assert (await user.live(*CRD))["metadata"]["finalizers"] == [FOREIGN_FINALIZER]
@@ -45,7 +45,7 @@ async def test_an_update_keeps_all_finalizers_and_orphaning_keeps_the_foreign_on
 async def test_a_field_that_was_written_with_put_is_removed_by_an_apply(user) -> None:
     await user.install(config_map("one", update_policy="replace"))
     await user.set_manifests(manifest("ConfigMap", "one", update_policy="ssa-merge"))
-    await user.until_ready(2)
+    await user.until_ready(revision=2)
     assert not (await user.live("ConfigMap", "one")).get("data")
 
 
@@ -83,7 +83,7 @@ async def test_lookup_works_inside_include_and_tpl(user, as_chart) -> None:
     text = '{{ define "h" }}' + call + "{{ end }}" + config_map_template(f'cat (include "h" .) (tpl `{call}` .)')
     await user.apply(config_map("other", text="found"))
     await user.deploy_files(chart(a=text) if as_chart else {"a.yaml": text})
-    await until_text(user, "found found")
+    await until_rendered_text(user, "found found")
 
 
 def test_a_missing_value_is_an_empty_text() -> None:

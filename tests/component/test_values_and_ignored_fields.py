@@ -21,7 +21,7 @@ from tests.support.component.plans import plan
 from tests.support.component.runs import hook_job
 from tests.support.component.scenarios_daily import SCENARIOS
 from tests.support.component.scenarios_edits import to_yaml_texts, workload
-from tests.support.component.scenarios_rendering import until_text
+from tests.support.component.scenarios_rendering import until_rendered_text
 from tests.support.component.user import User, blueprint, component, config_map, crd_manifest, secret
 from tests.support.rendering import chart, config_map_template, in_folder
 from tests.support.sops import age_key, encrypted
@@ -89,13 +89,13 @@ async def test_values_come_from_files_then_from_objects_then_from_the_spec(user,
     await user.deploy_files(files, **spec)
     await user.until_status("Pending", "ConfigMap default/same does not exist: create it")
     await user.apply(config_map_with("same", values="{c: 3, d: 3}"))
-    await until_text(user, "1 2 3 4 5")
+    await until_rendered_text(user, "1 2 3 4 5")
     await user.deploy_files(files | {"env/live.yaml": "b: 9"}, **spec)
-    await until_text(user, "1 9 3 4 5")
+    await until_rendered_text(user, "1 9 3 4 5")
     assert (await plan(user, config_map_with("same", values="c: 7"))).verbs == {"shown": "change"}
     binary = {"data": None, "binaryData": {"values": b64encode("c: 8".encode("utf-16")).decode()}}
     await user.patch("ConfigMap", "same", binary)
-    await until_text(user, "1 9 8 4 5", within=700)
+    await until_rendered_text(user, "1 9 8 4 5", within=700)
 
 
 @pytest.mark.parametrize(
@@ -116,7 +116,7 @@ async def test_a_values_file_is_decrypted(user) -> None:
     await user.deploy_files(files, path="app", valuesFiles=["../v.yaml"])
     await user.until_status("Error", "spec.decryption")
     await user.deploy_files(files, path="app", valuesFiles=["../v.yaml"], decryption={"secretRef": {"name": "keys"}})
-    await until_text(user, "hidden")
+    await until_rendered_text(user, "hidden")
 
 
 async def test_variables_come_from_a_watched_config_map(user) -> None:
@@ -124,10 +124,10 @@ async def test_variables_come_from_a_watched_config_map(user) -> None:
     await user.apply(config_map_with("variables", word="first"))
     spec = {"postBuild": {"substituteFrom": [{"kind": "ConfigMap", "name": "variables"}]}}
     await user.deploy(config_map("shown", text="${word}"), **spec)
-    await until_text(user, "first")
+    await until_rendered_text(user, "first")
     await user.until_status("Ready")
     await user.apply(config_map_with("variables", word="second"))
-    await until_text(user, "second", within=5)
+    await until_rendered_text(user, "second", within=5)
 
 
 async def test_a_wrong_expression_is_refused_before_any_hook(user, runs) -> None:
@@ -152,10 +152,10 @@ async def test_the_result_of_a_health_expression_decides_the_state(user, express
 
 async def test_an_expression_does_not_end_a_hook_and_a_plan_uses_it(user) -> None:
     files = chart(a=config_map("a"), hook=hook_job("hook", "pre-install", takes="never"))
-    await user.deploy_files(files, **health_check("true", "Job", "batch/v1"), timeout="40s")
+    await user.deploy_files(files, **health_check(current="true", kind="Job", version="batch/v1"), timeout="40s")
     await asyncio.sleep(30)
     assert await user.get("ConfigMap", "a") is None
-    await user.deploy_files(chart(a=config_map("a")), **health_check("false"), timeout="40s")
+    await user.deploy_files(chart(a=config_map("a")), **health_check(current="false"), timeout="40s")
     await user.until_status("Processing", "current is false")
     assert (await plan(user, blueprint("app") | {"spec": {"files": chart(a=config_map("a"))}})).says("current is false")
 
@@ -167,7 +167,7 @@ async def test_a_secret_keeps_an_ignored_value_without_correction_of_drift(user,
 
     await user.install(version("first"), ignoreFields=[{"kind": "Secret", "paths": [path]}])
     await user.set_manifests(version("second"))
-    await user.until_ready(2)
+    await user.until_ready(revision=2)
     assert (await user.live("Secret", "a"))["data"] == {"word": b64encode(b"first").decode()}
 
 
@@ -180,13 +180,13 @@ async def test_items_with_one_name_keep_their_own_values(user) -> None:
         version(1), ignoreFields=[{"paths": ["/spec/template/spec/containers/0/volumeMounts/*/subPath"]}]
     )
     await user.set_manifests(version(2))
-    await user.until_ready(2)
+    await user.until_ready(revision=2)
     [main] = (await user.live("Deployment", "web"))["spec"]["template"]["spec"]["containers"]
     assert [mount["subPath"] for mount in main["volumeMounts"]] == ["a1", "b1"]
 
 
 async def test_an_expression_sees_the_content_of_a_config_map_in_each_pass(user) -> None:
-    await user.deploy(config_map("a"), **health_check("data.text == 'filled'"))
+    await user.deploy(config_map("a"), **health_check(current="data.text == 'filled'"))
     await user.until_status("Processing")
     await user.patch("ConfigMap", "a", {"data": {"text": "filled"}})
     await user.until_ready()
@@ -194,7 +194,7 @@ async def test_an_expression_sees_the_content_of_a_config_map_in_each_pass(user)
 
 @pytest.mark.parametrize(("observed_generation", "state"), [("1", "Ready"), (0, "Processing")])
 async def test_only_a_number_as_observed_generation_overrules_an_expression(user, observed_generation, state) -> None:
-    """Argo Rollouts writes a text."""
+    """Argo Rollouts writes `observedGeneration` as a string."""
     await user.install_crd(crd_manifest(GROUP))
     await user.deploy(widget("a"), **health_check("status.phase == 'Healthy'", "Widget", f"{GROUP}/v1"))
     await user.until_status("Processing", "has no field phase")
@@ -215,7 +215,7 @@ async def test_an_ignored_value_of_another_field_manager_outlasts_a_replace_or_a
     await user.install(config_map("a"), ignoreFields=[{"paths": ["/data/text"]}], updatePolicy=policy)
     await User(user.client, user.clock, manager=manager).apply(config_map_with("a", text="theirs"))
     await user.set_manifests(config_map("a", text="new"))
-    await user.until_ready(2)
+    await user.until_ready(revision=2)
     assert (await user.live("ConfigMap", "a"))["data"] == {"text": "theirs"}
 
 
@@ -262,7 +262,7 @@ async def test_an_expression_that_has_stopped_a_worker_does_not_run_again_at_onc
 
     health = HealthChecker(SimpleNamespace(run=time_out), LoopClock())
     parsed = read_component(
-        {"metadata": {"namespace": "a", "uid": "b"}, "spec": {"sourceRef": {}} | health_check("true")}
+        {"metadata": {"namespace": "a", "uid": "b"}, "spec": {"sourceRef": {}} | health_check(current="true")}
     )
     messages = [(await health.build_check(parsed, Deadline(1e9), {})).text for _ in range(2)]
     assert (messages, len(jobs)) == ([TOO_COSTLY] * 2, 1)

@@ -19,7 +19,7 @@ from tests.support.artifacts import ArtifactServer, FakeSourceController
 from tests.support.component import scenarios_watching as scenarios
 from tests.support.component.app import deployment
 from tests.support.component.faults import refuse
-from tests.support.component.rollbacks import text_of
+from tests.support.component.rollbacks import config_map_text
 from tests.support.component.running import (
     HOOKS,
     KUBE_FOR_HOOKS,
@@ -29,7 +29,7 @@ from tests.support.component.running import (
 )
 from tests.support.component.runs import hook_job
 from tests.support.component.scenarios_sources import config_map_archive, deploy_from_git, until_applied
-from tests.support.component.scenarios_watching import depending
+from tests.support.component.scenarios_watching import component_depending_on
 from tests.support.component.user import blueprint, component, config_map, operator_annotations
 from tests.support.faults import Injection, inject, matching, query, respond_with, respond_with_status
 from tests.support.rendering import chart
@@ -96,7 +96,7 @@ async def test_a_deleted_workload_is_noticed_in_any_namespace(user) -> None:
 async def test_the_customize_hook_asks_for_no_related_resources() -> None:
     async with running_components(controllers=with_flux) as cluster:
         user, flux = cluster.user(), await FakeSourceController(cluster.user(), ArtifactServer(cluster.net)).install()
-        await user.apply(*depending("db"), *depending("web", "db"))
+        await user.apply(*component_depending_on("db"), *component_depending_on("web", "db"))
         await deploy_from_git(flux, "app")
         controller = with_flux(cluster.names)[0]
         for name in ("web", "app"):
@@ -180,32 +180,32 @@ async def test_nothing_is_written_at_rest_although_metacontroller_reports_all_ob
         user, flux = cluster.user(), await FakeSourceController(cluster.user(), ArtifactServer(cluster.net)).install()
         await deploy_ready_workload(cluster)
         await deploy_from_git(flux, "from-git")
-        await user.apply(*depending("web", "app", "from-git"))
+        await user.apply(*component_depending_on("web", "app", "from-git"))
         await user.until_state("Ready", "web")
         await asyncio.sleep(QUIET_AFTER)
         await user.restart_hooks()
         cluster.requests.clear()
-        await asyncio.sleep(1900)
+        await asyncio.sleep(1900)  # longer than Metacontroller's resync of all objects
         assert any(path.endswith("/components") for _, path in cluster.requests)
         assert {method for method, _ in cluster.requests} == {"GET"}
 
 
 async def test_templates_do_not_see_the_wake_up_labels(user) -> None:
     copy = config_map("copy", text="{{ component.Labels | default dict | len }}")
-    await user.apply(*depending("db"))
+    await user.apply(*component_depending_on("db"))
     await user.set_manifests(deployment("web"), copy)
     await user.apply(component("app", dependencies=[{"name": "db"}]))
     await user.until_status("Processing", "Deployment default/web")
     await asyncio.sleep(1)
     await user.run_deployment("web")
     await user.until_ready()
-    assert len((await user.live("Component", "app"))["metadata"]["labels"]) == 2
-    assert await text_of(user, "copy") == "0"
+    assert len((await user.live("Component", "app"))["metadata"]["labels"]) == 2  # the operator's own labels
+    assert await config_map_text(user, "copy") == "0"
 
 
 async def test_a_dependency_that_was_replaced_without_its_labels_still_wakes(user) -> None:
     await user.deploy(deployment("web"))
-    await user.apply(*depending("later", "app"))
+    await user.apply(*component_depending_on("later", "app"))
     await user.until_state("Pending", "later", "is not ready")
     await asyncio.sleep(QUIET_AFTER)
     await user.patch("Component", "app", {"metadata": {"labels": {HAS_DEPENDERS: None}}})
@@ -214,14 +214,14 @@ async def test_a_dependency_that_was_replaced_without_its_labels_still_wakes(use
 
 
 async def test_a_new_dependency_wakes_those_that_waited_for_it(user) -> None:
-    await user.apply(*depending("later", "app"))
+    await user.apply(*component_depending_on("later", "app"))
     await asyncio.sleep(QUIET_AFTER)
     await user.deploy(deployment("web"))
     await user.until_state("Pending", "later", "is not ready", within=0.5)
 
 
 async def test_a_dependency_that_fails_reaches_its_dependers(cluster, user) -> None:
-    await user.apply(*depending("later", "app"))
+    await user.apply(*component_depending_on("later", "app"))
     await deploy_ready_workload(cluster)
     await user.until_state("Ready", "later", within=0)
     await user.set_status("Deployment", "web", availableReplicas=0, readyReplicas=0)
@@ -231,7 +231,7 @@ async def test_a_dependency_that_fails_reaches_its_dependers(cluster, user) -> N
 async def test_dependencies_are_polled_if_the_labels_are_refused(cluster, user) -> None:
     refuse(cluster, "PATCH", "/components/")
     await user.deploy(deployment("web"))
-    await user.apply(*depending("later", "app"))
+    await user.apply(*component_depending_on("later", "app"))
     await asyncio.sleep(QUIET_AFTER)
     await user.run_deployment("web")
     await user.until_state("Ready", "later", within=25)
@@ -242,13 +242,13 @@ async def test_a_blueprint_wakes_only_its_own_components(cluster, user, selectab
     if not selectable:  # older API servers cannot select by a field of the spec
         error = respond_with_status(400, "BadRequest")
         inject(cluster.net, KUBE_FOR_HOOKS, error, lambda scope: b"fieldSelector=s" in scope["query_string"])
-    await user.apply(*depending("a"), *depending("b"))
+    await user.apply(*component_depending_on("a"), *component_depending_on("b"))
     await asyncio.sleep(QUIET_AFTER)
     before = count_passes(cluster)
     await user.apply(blueprint("a", config_map("a", text="new")))
     await user.until_live("ConfigMap", "a", lambda live: live["data"]["text"] == "new", within=0.2)
     await asyncio.sleep(QUIET_AFTER)
-    assert count_passes(cluster) == before + 2
+    assert count_passes(cluster) == before + 2  # the passes of the one woken Component
 
 
 async def test_the_search_for_users_reads_none_of_a_source_with_the_same_name_elsewhere(user) -> None:
@@ -393,7 +393,7 @@ async def test_a_refused_lease_is_reported_and_tried_again(cluster, user, refusa
     refused = refuse(cluster, "POST", "/leases$", message=refusal)
     await deploy_ready_workload(cluster)
     messages = await user.event_messages(reason="NoLease")
-    assert [cause in message for message in messages] == [True, True]
+    assert [cause in message for message in messages] == [True, True]  # the Component's Lease and the workload's
     assert "Deployment default/web" in "".join(messages)
     refused.remove()
     await cluster.until(lambda: list_watch_leases(cluster), within=QUIET_AFTER)
@@ -439,7 +439,7 @@ async def test_copied_labels_wake_nobody(cluster, user) -> None:
         await user.apply({"apiVersion": "coordination.k8s.io/v1", "kind": "Lease", "metadata": meta})
     await asyncio.sleep(QUIET_AFTER)
     assert count_passes(cluster) == before
-    assert await user.get("Lease", "invalid", "kube-system") is None
+    assert await user.get("Lease", "invalid", namespace="kube-system") is None
 
 
 async def test_the_mode_observe_writes_nothing(cluster, user) -> None:

@@ -40,7 +40,7 @@ async def test_a_program_that_changes_it_back_causes_few_writes(cluster, user) -
     for _ in range(45):
         await User(user.client, user.clock, manager="script").patch("ConfigMap", "a", CHANGE)
         await asyncio.sleep(0.2)
-    assert cluster.requests.count(("PATCH", "/api/v1/namespaces/default/configmaps/a")) <= 5
+    assert cluster.requests.count(("PATCH", "/api/v1/namespaces/default/configmaps/a")) <= 5  # for 45 edits
     await user.until_live("ConfigMap", "a", lambda live: live["data"]["text"] == "hello", within=4)
 
 

@@ -24,9 +24,9 @@ async def test_a_wave_starts_when_the_one_before_is_ready(user) -> None:
         await asyncio.sleep(20)
         exist = [other for other in waves if await user.get("Deployment", other)]
         assert exist == list(waves)[:position]
-        held = [f"Held back until wave {waves[name]} is ready: Deployment default/{wave}" for wave in waves]
+        held_back = [f"Held back until wave {waves[name]} is ready: Deployment default/{wave}" for wave in waves]
         unready = f"Deployment default/{name} is not ready: 0 of 1 replicas are available"
-        assert await user.message() == ". ".join([unready, *held[position : position + 1]])
+        assert await user.message() == ". ".join([unready, *held_back[position : position + 1]])
         await user.run_deployment(name)
     await user.until_ready()
 
@@ -99,7 +99,7 @@ async def test_an_order_that_contradicts_a_prerequisite_is_an_error(user, case) 
     assert await user.get("ConfigMap", "innocent") is None
 
 
-@pytest.mark.parametrize("order", ["40000", "abc"])
+@pytest.mark.parametrize("order", ["40000", "abc"])  # out of range, and no number
 @pytest.mark.component_scenario(52)
 async def test_an_order_that_is_no_valid_number_is_an_error(user, order) -> None:
     await user.deploy(config_map("hello", apply_order=order), config_map("innocent"))

@@ -1,4 +1,4 @@
-"""A mutating webhook that undoes what the operator writes."""
+"""Tests what the operator does about a mutating webhook that undoes its writes."""
 
 from __future__ import annotations
 

@@ -476,8 +476,8 @@ async def removal_with_cloud_data(_tool: Tool) -> AsyncIterator[ScriptedProblem]
 
 @asynccontextmanager
 async def renamed_server(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
-    async with owned.running_both() as platform:
-        user, base = platform.user, (*owned.NETWORK, owned.BOOT)
+    async with owned.running_both_operators() as platform:
+        user, base = platform.user, (*owned.NETWORK, owned.BOOT_DISK)
         await platform.deploy(*base, owned.server())
         await platform.deploy(*base, owned.server("renamed"), state="Processing")
 

@@ -34,7 +34,7 @@ from tests.advice.scripted import ScriptedProblem, read_printed
 from tests.advice.shell import run_line
 from tests.advice.sources import ManifestSource, apply_as_tool
 from tests.behaviour.commands.test_probe import ProbedCloud
-from tests.support.component.runs import hook_job, running_with_recorder
+from tests.support.component.runs import hook_job, running_operator_and_job_recorder
 from tests.support.component.user import config_map
 from tests.support.releases import extract_release
 from tests.unit.cli.test_release import system_without_operator, vpc_with_traces
@@ -98,7 +98,7 @@ async def upgraded_chart(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
     with TemporaryDirectory() as folder:
         # This release runs hooks as waves.
         older = _read_older_crds(str(extract_release("166ccbf", Path(folder), "component-operator/crds")))
-    async with running_with_recorder() as (user, _):
+    async with running_operator_and_job_recorder() as (user, _):
         await user.deploy_files(CHART | {"templates/migrate.yaml": hook_job("migrate", "pre-upgrade")})
         await user.until_ready()
         await user.patch("Component", "app", {"spec": {"values": {"tag": "2"}}})
@@ -113,7 +113,7 @@ async def upgraded_chart(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
 
 @asynccontextmanager
 async def stuck_component(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
-    async with running_with_recorder() as (user, _):
+    async with running_operator_and_job_recorder() as (user, _):
         await user.deploy_files({"a.yaml": config_map("a").replace("ConfigMap", "ConfigMop")})
         cluster = ApiClient(user.client, user.clock)
 

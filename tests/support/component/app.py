@@ -17,7 +17,7 @@ GROUP = "things.example"
 """API group of the kind Widget."""
 GATES = "gates.example"
 """API group of the kind Gate: a custom object that is not ready, and so holds its wave, until the test opens it."""
-STATUS = {
+STATUS_PATHS = {
     "Deployment": "/apis/apps/v1/namespaces/default/deployments/{}/status",
     "Gate": f"/apis/{GATES}/v1/namespaces/default/gates/{{}}/status",
     "Component": f"/apis/{API_VERSION}/namespaces/default/components/{{}}/status",
@@ -27,10 +27,11 @@ STATUS = {
     "DaemonSet": "/apis/apps/v1/namespaces/default/daemonsets/{}/status",
     "Widget": f"/apis/{GROUP}/v1/namespaces/default/widgets/{{}}/status",
 }
+"""The path of the status subresource by kind, with a placeholder for the name."""
 
 
 class AppUser(User):
-    """The Component and its Blueprint have the name `app`."""
+    """A user with shortcuts for one Component and its Blueprint, which both have the name `app`."""
 
     def __init__(
         self,
@@ -108,11 +109,11 @@ class AppUser(User):
     async def set_status(self, kind: str, name: str, **status: Any) -> None:
         """Writes fields of the status, as a controller does."""
         headers = MERGE_PATCH_HEADERS
-        response = await self.client.patch(STATUS[kind].format(name), json={"status": status}, headers=headers)
+        response = await self.client.patch(STATUS_PATHS[kind].format(name), json={"status": status}, headers=headers)
         assert response.is_success, response.text
 
     async def run_deployment(self, name: str) -> None:
-        """Reports one replica that is available."""
+        """Writes the status of a Deployment whose one replica is available, as its controller would."""
         generation = (await self.live("Deployment", name))["metadata"]["generation"]
         counts = dict.fromkeys(("replicas", "updatedReplicas", "readyReplicas", "availableReplicas"), 1)
         reasons = {"Available": "MinimumReplicasAvailable", "Progressing": "NewReplicaSetAvailable"}
@@ -184,7 +185,7 @@ def advised_confirmation(status: Object) -> str:
     return next((word.partition("=")[2] for word in words if word.startswith(f"{CONFIRM}=")), "")
 
 
-async def confirm(user: User, message: str, name: str = "app") -> None:
-    """Sets the annotation that the last command of a message sets."""
+async def confirm_as_advised(user: User, message: str, name: str = "app") -> None:
+    """Gives the confirmation that a status message advises: sets the annotation of its last `kubectl annotate`."""
     annotation, _, value = message.rsplit(maxsplit=1)[-1].strip("`'").partition("=")
     await user.patch("Component", name, {"metadata": {"annotations": {annotation: value}}})

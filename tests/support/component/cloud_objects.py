@@ -23,7 +23,7 @@ PROTECTED = {"arubacloud.com/deletion-protection": "true"}
 
 
 def cloud_manifest(kind: str, name: str = "shop", annotations: dict[str, str] | None = None, /, **spec: Any) -> str:
-    """Returns a manifest. A text for a reference is the name of its target."""
+    """Returns the manifest of a cloud object. `vpcReference="shop"` is short for `vpcReference: {name: shop}`."""
     spec = {field: {"name": value} if field.endswith("Reference") else value for field, value in spec.items()}
     metadata = {"name": name, "annotations": annotations or {}}
     return yaml.safe_dump({"apiVersion": "arubacloud.com/v1alpha1", "kind": kind, "metadata": metadata, "spec": spec})
@@ -80,7 +80,7 @@ NETWORK = (
     cloud_manifest("Subnet", vpcReference="shop", cidr="10.20.1.0/24"),
     cloud_manifest("SecurityGroup", vpcReference="shop"),
 )
-BOOT = disk("boot", bootable=True, image="LU22-001")
+BOOT_DISK = disk("boot", bootable=True, image="LU22-001")
 
 
 class PlatformTeam:
@@ -91,7 +91,7 @@ class PlatformTeam:
         self._versions = count(1)
 
     async def deploy(self, *manifests: str, name: str = "app", state: str = "Ready", **spec: Any) -> str:
-        """Returns the message in that state."""
+        """Gives the Component a new Blueprint with these manifests, waits for `state`, and returns the message."""
         source = f"{name}-{next(self._versions)}"
         await self.user.apply(
             blueprint(source, *manifests), component(name, sourceRef={"blueprint": {"name": source}}, **spec)
@@ -147,6 +147,7 @@ class PlatformTeam:
         return message
 
     async def assert_untouched(self, before: list[str]) -> None:
+        """Checks that the cloud still has resources of exactly these kinds, and that no object is being deleted."""
         await asyncio.sleep(30)
         assert await self.cloud_kinds() == before
         assert [obj["kind"] for obj in await self.system.objects() if "deletionTimestamp" in obj["metadata"]] == []
@@ -156,7 +157,7 @@ class PlatformTeam:
 
 
 @asynccontextmanager
-async def running_both(**options: Any) -> AsyncIterator[PlatformTeam]:
+async def running_both_operators(**options: Any) -> AsyncIterator[PlatformTeam]:
     """Starts both operators in one cluster."""
     environ = {"ARUBA_KIND_GROUPS": "databases,keys,operations", **options.pop("environ", {})}
     async with (

@@ -18,7 +18,7 @@ from tests.support.component.user import User
 
 
 class Commands:
-    """The API server refuses each request whose path has one of the texts in `forbidden`."""
+    """Runs command lines as a user. A request gets a 403 if its path contains one of the texts in `forbidden`."""
 
     def __init__(self, user: User) -> None:
         self._user = user
@@ -29,7 +29,7 @@ class Commands:
         """Sees the method and the arguments of each write."""
 
     async def __call__(self, line: str, code: int = 0) -> str:
-        """Runs a line such as `component why app`, and returns all that it prints."""
+        """Runs a line such as `component why app`, checks its exit code, and returns all that it prints."""
         outer = self
 
         class InterceptingClient(ApiClient):

@@ -20,8 +20,9 @@ def manifests(*texts: str) -> PackedFiles:
 
 
 async def deploy(user: User, packed: PackedFiles, *words: str) -> int:
+    """Runs `deploy app` with these files and further command-line words, and returns the exit code."""
     args = _parse(".", *words)
-    found = find_secrets(packed.files, True)
+    found = find_secrets(packed.files, templates=True)
     build = partial(build_bundle, "app", packed, merge_values([], args.set, [], []), command._spec_fields(args))
     inputs = command.DeployInputs(build(found if args.secret_files else ()), found, partial(build, found))
     return await command.deploy_inputs(inputs, args, ApiClient(user.client, user.clock), InProcessWorker)

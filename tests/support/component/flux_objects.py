@@ -32,6 +32,7 @@ async def installed_by_flux(
     for obj in map(yaml.safe_load, manifests):
         obj["metadata"]["labels"] = {f"{group}/name": name, f"{group}/namespace": namespace}
         meta = (await controller.apply(obj))["metadata"]
+        # An ID in Flux's inventory is NAMESPACE_NAME_GROUP_KIND.
         parts = meta.get("namespace", ""), meta["name"].replace(":", "__"), obj["apiVersion"].rpartition("/")[0]
         entries.append({"id": "_".join((*parts, obj["kind"])), "v": "v1"})
     await user.install_crd(crd_manifest(group, kind))

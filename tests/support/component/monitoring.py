@@ -15,11 +15,11 @@ from tests.support.component.running import HOOKS, ComponentSystem
 from tests.support.component.user import User
 from tests.support.types import Object
 
-ADDRESS = "http://flux.test/events/"
+NOTIFICATION_URL = "http://flux.test/events/"
 
 
 class EventReceiver:
-    """Notes POSTs to paths with `/events`, and answers with `status` after `delay`. All else goes to the host's app."""
+    """Records POSTs to `{only}/events`, and responds with `status` after `delay`. The host's app gets the rest."""
 
     def __init__(self, cluster: ComponentSystem, host: str, status: int, delay: float = 0, only: str = "") -> None:
         self.status, self.delay = status, delay
@@ -43,7 +43,7 @@ def enable_notifications(
     cluster: ComponentSystem, status: int = 202, delay: float = 0, event_level: str = "all"
 ) -> EventReceiver:
     """Starts the hooks again with an address for notifications, and returns what listens there."""
-    cluster.operator = cluster.start_hooks(events_address=ADDRESS, events=event_level)
+    cluster.operator = cluster.start_hooks(events_address=NOTIFICATION_URL, events=event_level)
     return EventReceiver(cluster, "flux.test", status, delay)
 
 

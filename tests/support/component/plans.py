@@ -46,15 +46,17 @@ class PlanOutput(NamedTuple):
 
     @property
     def verbs(self) -> dict[str, str]:
+        """Returns the planned action, such as `create`, by the name of each object."""
         return {change.key.name: change.verb for change in self.changes}
 
     def says(self, words: str) -> bool:
-        """Ignores the punctuation around advice, which a plan prints in lines of its own."""
+        """Whether the plan's text has these words, ignoring line breaks and the punctuation around advice."""
         printed, wanted = (re.sub(r"`|[.:](?=\s|$)", "", text) for text in (self.text, words))
         return wanted in " ".join(printed.split())
 
 
 async def plan(user: AppUser, *objects: Object, net: Any = None, files: Any = None, **settings: Any) -> PlanOutput:
+    """Returns what the command `plan` shows for these objects. `files` replaces their source, as `--files` does."""
     net = net or Loopback({})
     planner = ComponentPlanner(
         Settings(**settings),
@@ -138,7 +140,7 @@ def _immutable_config_map(name: str, text: str, **annotations: Any) -> str:
 
 
 async def check_plans_of_a_lifecycle(user: AppUser, real: bool = False) -> None:
-    """A first rollout, an update with all kinds of changes, a refused one, and the removal of everything."""
+    """Checks the plans of a rollout, an update, a refused update and a pruning. `real` means a real API server."""
     by_hand = await user.client.post(
         "/api/v1/namespaces/default/services?fieldManager=kubectl-create", json=yaml.safe_load(_service(80, 81))
     )
@@ -151,7 +153,7 @@ async def check_plans_of_a_lifecycle(user: AppUser, real: bool = False) -> None:
     first = [config_map("p-old"), config_map("p-kept", delete_policy="orphan", delete_order=2), config_map("p-text")]
     first += [config_map("p-put", update_policy="replace"), config_map("p-once", reconcile_policy="once")]
     output = await assert_plan_matches_apply(
-        user, [*same, *first, _immutable_config_map("p-frozen", "a", update_policy="recreate")], 1
+        user, [*same, *first, _immutable_config_map("p-frozen", "a", update_policy="recreate")], revision=1
     )
     assert output.says("Gadget default/p-gadget (not checked: its kind does not exist yet)")
     assert output.says("ConfigMap planned/p-far (not checked: Namespace planned does not exist yet)")
@@ -163,7 +165,7 @@ async def check_plans_of_a_lifecycle(user: AppUser, real: bool = False) -> None:
         config_map("p-once", text="b", reconcile_policy="once"),
     ]
     output = await assert_plan_matches_apply(
-        user, [*same, _immutable_config_map("p-frozen", "b", update_policy="recreate")], 2
+        user, [*same, _immutable_config_map("p-frozen", "b", update_policy="recreate")], revision=2
     )
     assert set(output.verbs.values()) == {"create", "change", "re-create", "adopt", "delete", "orphan"}
     assert output.says("- spec.ports[n81].port: 81")
@@ -175,4 +177,4 @@ async def check_plans_of_a_lifecycle(user: AppUser, real: bool = False) -> None:
     )  # the small API has no immutable ConfigMaps
     output = await assert_plan_matches_apply(user, [*same, *around, refused], 3, fails="immutable" if real else "422")
     assert output.verbs == {"p-early": "create"}
-    await assert_plan_matches_apply(user, [config_map("p-new")], 4)
+    await assert_plan_matches_apply(user, [config_map("p-new")], revision=4)

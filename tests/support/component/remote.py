@@ -11,7 +11,7 @@ from hooks.fakes.lean_client import LeanClient
 from tests.support.component.running import ComponentSystem
 from tests.support.component.user import User
 
-REMOTE = {"secretRef": {"name": "far"}}
+KUBECONFIG_REF = {"secretRef": {"name": "far"}}
 """A `spec.kubeConfig` that names the Secret `far`."""
 
 

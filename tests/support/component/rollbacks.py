@@ -16,7 +16,7 @@ ROLLBACK_TIMEOUT = 300
 """Seconds within which an upgrade fails and its rollback ends."""
 
 
-def version(text: str, takes: str = "1s") -> list[str]:
+def version_manifests(text: str, takes: str = "1s") -> list[str]:
     """Returns the manifests of one version. Its Deployment becomes ready after `takes`, which can be `never`."""
     web = deployment("web", ready_after=takes).replace("app:1", f"app:{text}")
     return [config_map("a", text=text), config_map(f"only-{text}"), web]
@@ -28,7 +28,7 @@ def claim(name: str, size: str = "1Gi", **annotations: object) -> str:
     return manifest("PersistentVolumeClaim", name, spec=spec, **annotations)
 
 
-async def text_of(user: AppUser, name: str = "a") -> str:
+async def config_map_text(user: AppUser, name: str = "a") -> str:
     """Returns the value of the key `text` of a ConfigMap."""
     return (await user.live("ConfigMap", name))["data"]["text"]
 
@@ -54,7 +54,7 @@ async def until_rolled_back(user: AppUser, to: int = 1, state: str = "Error") ->
 async def deploy_versions(user: AppUser, count: int, **spec: object) -> None:
     """Deploys the versions 1 to `count`, and waits until each is Ready."""
     for number in range(1, count + 1):
-        await user.deploy(*version(str(number)), **WITH_HISTORY | spec)
+        await user.deploy(*version_manifests(str(number)), **WITH_HISTORY | spec)
         await user.until_ready(number)
 
 

@@ -77,7 +77,7 @@ class ComponentSystem(FakeCluster, Waiting):
         """Starts a new replica of the webhooks under a host name."""
         operator = assemble(
             Settings(**settings),
-            kube=self._client(KUBE_FOR_HOOKS, self._note),
+            kube=self._client(KUBE_FOR_HOOKS, self._record_request),
             http=AsyncClient(transport=self.net),
             clock=self.clock,
             rng=seeded_random(1),
@@ -100,7 +100,7 @@ class ComponentSystem(FakeCluster, Waiting):
         hooks = {"request": list(observers)}
         return LeanClient(transport=self.net, base_url=f"http://{host}", timeout=30, event_hooks=hooks)
 
-    async def _note(self, request: Request) -> None:
+    async def _record_request(self, request: Request) -> None:
         self.requests.append((request.method, request.url.path))
 
     async def status(self, name: str = "app") -> Object:

@@ -1,4 +1,4 @@
-"""Records the runs of Jobs and Pods in the small Kubernetes API, and ends their time to live as Kubernetes does."""
+"""Records the runs of Jobs and Pods in the small Kubernetes API, and deletes Jobs after their TTL."""
 
 from __future__ import annotations
 
@@ -22,13 +22,13 @@ class RunRecorder:
         self.cluster = cluster
         self.started: list[str] = []
         self.overlaps: list[str] = []
-        self.killed: list[str] = []
+        self.killed: list[str] = []  # deleted while they were running
         self._running: set[str] = set()
         self._timers: set[asyncio.Task[None]] = set()
         cluster.api._store.observers.insert(0, self._observe)
 
     def take_started(self) -> list[str]:
-        """Returns the runs since the last call."""
+        """Returns the names of the Jobs and Pods that have started since the last call."""
         started, self.started = self.started, []
         return started
 
@@ -63,7 +63,7 @@ class RunRecorder:
 
 
 @asynccontextmanager
-async def running_with_recorder() -> AsyncIterator[tuple[AppUser, RunRecorder]]:
+async def running_operator_and_job_recorder() -> AsyncIterator[tuple[AppUser, RunRecorder]]:
     async with running_components() as cluster:
         runs = RunRecorder(cluster)
         try:
@@ -89,7 +89,7 @@ def with_ttl(text: str, seconds: int | None) -> str:
 def hook_job(
     name: str, events: str, policy: str = "", ttl: int | None = None, takes: str = "500ms", **more: Any
 ) -> str:
-    """`takes` can also be `failed`, `never`, or a template."""
+    """Returns a Job that is a Helm hook for these events. `takes` is its duration, `failed`, `never` or a template."""
     more |= {"hook_delete_policy": policy} if policy else {}
     return with_helm_annotations(with_ttl(job(name, ready_after=takes), ttl), hook=events, **more)
 

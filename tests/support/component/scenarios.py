@@ -34,15 +34,15 @@ async def _uninstall(user: AppUser, *definitions: str) -> None:
 
 
 async def one_config_map(user: AppUser) -> None:
-    """The marks of a dependent, and the status of a Component that is Ready."""
+    """The label and annotations of a dependent, and the status of a Component that is Ready."""
     await user.deploy(config_map("hello"))
     await user.until_ready()
     live, cluster = await user.live("ConfigMap", "hello"), await user.live("Namespace", "kube-system")
     label, annotations = live["metadata"]["labels"][OWNER_ID], live["metadata"]["annotations"]
-    assert len(label) == 52
+    assert len(label) == 52  # a SHA-256 in base32
     assert set(label) <= set("abcdefghijklmnopqrstuvwxyz234567")
     assert annotations[OWNER_ID] == f"{cluster['metadata']['uid']}/default/app"
-    assert len(bytes.fromhex(annotations[DIGEST])) == 32
+    assert len(bytes.fromhex(annotations[DIGEST])) == 32  # a SHA-256
     assert list(managers(live)) == [(SAP_OPERATOR_NAME, "Apply")]
 
     component = await user.live("Component", "app")

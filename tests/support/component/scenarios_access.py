@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 from hooks.component.names import KEY_SECRET, NAMESPACE
 from tests.support.component.app import AppUser, manifest
-from tests.support.component.scenarios_rendering import until_text
+from tests.support.component.scenarios_rendering import until_rendered_text
 from tests.support.component.user import User, config_map, crd_manifest, custom_object, secret
 from tests.support.rbac import binding, role, rule, username
 from tests.support.rendering import chart, config_map_template
@@ -84,7 +84,7 @@ def _refusal(account: str, what: str = "") -> str:
 
 
 async def permissions_are_granted_and_revoked(audited: AuditedUser) -> None:
-    """A deletion needs the rights too."""
+    """Both the rollout and the deletion wait until the ServiceAccount has the permissions."""
     user = audited.user
     await user.deploy(config_map("cs85"), serviceAccountName="cs85")
     await user.until_status("Error/Error", _refusal("cs85"))
@@ -103,7 +103,7 @@ async def permissions_are_granted_and_revoked(audited: AuditedUser) -> None:
 
 
 async def only_config_maps(audited: AuditedUser) -> None:
-    """Later the account may read everything, so that the operator gets as far as its writes."""
+    """An account for ConfigMaps writes nothing else. In the second half it may read all, so only writes fail."""
     user, own = audited.user, config_map_template("len uuidv4")
     await _allow_config_maps(user, "narrow")
     await user.deploy(own, serviceAccountName="narrow")
@@ -119,15 +119,15 @@ async def only_config_maps(audited: AuditedUser) -> None:
     await user.apply(role("narrow", "", rule("*", "get list", "*")), binding("narrow", "", "narrow"))
     for more, refused in (
         (manifest("Secret", "narrow"), 'patch resource "secrets"'),
-        (config_map("narrow", "kube-system"), 'patch resource "configmaps"'),
-        (config_map("narrow", "narrow"), 'create resource "namespaces"'),
+        (config_map("narrow", namespace="kube-system"), 'patch resource "configmaps"'),
+        (config_map("narrow", namespace="narrow"), 'create resource "namespaces"'),
         (manifest("Namespace", "narrow"), 'patch resource "namespaces"'),
         (crd_manifest("narrow.example"), 'patch resource "customresourcedefinitions"'),
     ):
         await user.set_manifests(own, more)
         await user.until_status("Error", _refusal("narrow", refused))
     await user.set_manifests(config_map_template('"changed"'))
-    await until_text(user, "changed")
+    await until_rendered_text(user, "changed")
     await user.remove()
     assert await user.get("Namespace", "narrow") is None
 
@@ -139,6 +139,7 @@ async def only_config_maps(audited: AuditedUser) -> None:
 
 def _check_audit(requests: list[AuditEntry]) -> None:
     assert {request.impersonated for request in requests} == {"", username("narrow")}
+    # Verb, resource, namespace and name.
     done = {request[1:5] for request in requests if request.impersonated and request.writes and request.status < 300}
     assert done == {(verb, "configmaps", "default", "shown") for verb in ("patch", "delete")}, done
     written = {
@@ -152,7 +153,7 @@ def _check_audit(requests: list[AuditEntry]) -> None:
 
 
 async def default_account(audited: AuditedUser) -> None:
-    """An empty name does not lead back to the rights of the operator."""
+    """The default ServiceAccount applies if `serviceAccountName` is missing or empty."""
     user = audited.user
     await user.restart_hooks(default_service_account="nobody")
     await _allow_config_maps(user, "cs86")
@@ -166,7 +167,7 @@ async def default_account(audited: AuditedUser) -> None:
 
 
 async def objects_in_a_remote_cluster(audited: AuditedUser, remote: User, kubeconfig: str) -> None:
-    """Neither account has rights in any cluster, and only the own cluster has the source."""
+    """The kubeconfig's identity is used, not a ServiceAccount. The source and values come from the local cluster."""
     user, group = audited.user, "cs87.example"
     await user.restart_hooks(default_service_account="nobody")
     await user.install_crd(crd_manifest(group, "Far"))
@@ -175,7 +176,7 @@ async def objects_in_a_remote_cluster(audited: AuditedUser, remote: User, kubeco
         secret("remote", value=kubeconfig), secret("cs87", values="of: home"), custom_object(group, "a", "Far")
     )
     await remote.apply(secret("cs87", values="of: remote"))
-    manifests = config_map_template(".of"), config_map("cs87", "cs87"), crd_manifest(group, "Far")
+    manifests = config_map_template(".of"), config_map("cs87", namespace="cs87"), crd_manifest(group, "Far")
     await user.deploy(*manifests, kubeConfig=REMOTE, valuesFrom=[{"name": "cs87"}], serviceAccountName="neither")
     await user.until_ready()
     assert (await remote.live("ConfigMap", "shown"))["data"] == {"text": "home"}
@@ -211,7 +212,7 @@ async def lookups_in_two_clusters(audited: AuditedUser, remote: User, kubeconfig
     await user.until_ready()
     assert (await remote.live("ConfigMap", "shown"))["data"] == {"text": "remote home"}
     await user.deploy_files(chart(a=config_map_template(text.format("lookup"))), **spec)
-    await user.until_ready(2)
+    await user.until_ready(revision=2)
     assert (await remote.live("ConfigMap", "shown"))["data"] == {"text": "remote"}
     await user.remove()
     await user.delete("Secret", "remote")

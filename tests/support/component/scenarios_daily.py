@@ -16,7 +16,7 @@ from tests.support.component.user import blueprint, component, crd_manifest, cus
 from tests.support.rendering import chart
 from tests.support.types import MERGE_PATCH_HEADERS, Object
 
-LONG = 240.0
+ROLLBACK_TIMEOUT = 240.0
 """Seconds to wait for a rollback on a real API server."""
 
 
@@ -25,7 +25,7 @@ async def deploy_files(user: AppUser, name: str, files: Object, **spec: object) 
 
 
 async def an_image_that_never_starts(user: AppUser, name: str, is_chart: bool) -> None:
-    """The upgrade also changes the generated password, and adds an object."""
+    """An upgrade that never gets ready is rolled back, with its changed password and its added object."""
 
     def files(version: int, takes: str) -> Object:
         web = deployment(name, ready_after="0s").replace("app:1", f"app:{version}")
@@ -39,18 +39,18 @@ async def an_image_that_never_starts(user: AppUser, name: str, is_chart: bool) -
         return listed | {"kustomization.yaml": yaml.safe_dump({"resources": list(listed)})}
 
     await deploy_files(user, name, files(1, "0s"), rollback={"history": 3, "retries": 1}, timeout="3s")
-    await user.until_state("Ready", name, within=LONG)
+    await user.until_state("Ready", name, within=ROLLBACK_TIMEOUT)
     password = (await user.live("Secret", name))["data"]
     await deploy_files(user, name, files(2, "never"), rollback={"history": 3}, timeout="3s")
-    await user.until_live("Secret", name, lambda live: live["data"] != password, LONG)
-    await user.until_state("Error/RolledBack", name, f"Deployment default/{name} is not ready", LONG)
+    await user.until_live("Secret", name, lambda live: live["data"] != password, ROLLBACK_TIMEOUT)
+    await user.until_state("Error/RolledBack", name, f"Deployment default/{name} is not ready", ROLLBACK_TIMEOUT)
     pod = (await user.live("Deployment", name))["spec"]["template"]["spec"]
     assert (pod["containers"][0]["image"], (await user.live("Secret", name))["data"]) == ("example.org/app:1", password)
     assert [bool(await user.get("ConfigMap", f"{name}-{version}")) for version in (1, 2)] == [True, False]
     assert [bool(await user.get("Job", f"{name}-back-{version}")) for version in (1, 2)] == [is_chart, False]
     [entry] = (await user.live("Component", name))["status"]["history"]
     await user.delete("Component", name)
-    await user.until_gone("Component", name, within=LONG)
+    await user.until_gone("Component", name, within=ROLLBACK_TIMEOUT)
     assert await user.get("Secret", entry["secret"]) is None
 
 
@@ -62,22 +62,24 @@ async def fields_of_others_stay(user: AppUser, name: str, policy: str) -> None:
         rules = [{"apiGroups": [group], "apiVersions": ["v1"], "operations": ["CREATE"], "resources": ["nothings"]}]
         common = {"sideEffects": "None", "admissionReviewVersions": ["v1"], "rules": rules, "timeoutSeconds": version}
         config = {"url": "https://hook.example/", "caBundle": ours}
+        # Version 1 has the webhook b, and version 2 puts a in front of it.
         hooks = [{"name": f"{item}.{group}", "clientConfig": config, **common} for item in ["b", "a"][:version][::-1]]
         head = {"apiVersion": "admissionregistration.k8s.io/v1", "kind": "ValidatingWebhookConfiguration"}
         web = workload(name, main={"image": f"example.org/app:{version}"}, paused=False)
         return {"all.yaml": "---\n".join(to_yaml_texts(head | {"metadata": {"name": name}, "webhooks": hooks}, web))}
 
-    async def seen() -> tuple[object, ...]:
+    async def live_fields() -> tuple[object, ...]:
+        """Returns the replicas, the image's tag, and the caBundle by the first letter of each webhook."""
         web, hooks = await user.live("Deployment", name), await user.live("ValidatingWebhookConfiguration", name)
         bundles = {webhook["name"][0]: webhook["clientConfig"]["caBundle"] for webhook in hooks["webhooks"]}
         return web["spec"]["replicas"], web["spec"]["template"]["spec"]["containers"][0]["image"][-1], bundles
 
     ignored = [{"kind": "Deployment", "paths": ["/spec/replicas"]}, {"paths": ["/webhooks/*/clientConfig/caBundle"]}]
-    never = [{"apiVersion": "apps/v1", "kind": "Deployment", "current": "true"}]
-    spec = {"ignoreFields": ignored, "updatePolicy": policy, "healthCheckExprs": never}
+    always_ready = [{"apiVersion": "apps/v1", "kind": "Deployment", "current": "true"}]
+    spec = {"ignoreFields": ignored, "updatePolicy": policy, "healthCheckExprs": always_ready}
     await deploy_files(user, name, objects(1), **spec)
     await user.until_state("Ready", name)
-    assert await seen() == (0, "1", {"b": ours})
+    assert await live_fields() == (0, "1", {"b": ours})
     [hook] = (await user.live("ValidatingWebhookConfiguration", name))["webhooks"]
     hook["clientConfig"]["caBundle"] = theirs
     await another_manager(user).patch("ValidatingWebhookConfiguration", name, {"webhooks": [hook]})
@@ -90,7 +92,7 @@ async def fields_of_others_stay(user: AppUser, name: str, policy: str) -> None:
         return (status["state"], status.get("lastAppliedRevision")) == ("Ready", "generation:2")
 
     await user.until(upgraded)
-    assert await seen() == (1, "2", {"a": ours, "b": theirs})
+    assert await live_fields() == (1, "2", {"a": ours, "b": theirs})
     await remove(user, name)
 
 
@@ -117,7 +119,7 @@ async def others_can_go_on_applying(user: AppUser, name: str) -> None:
     ready = [{"apiVersion": "apps/v1", "kind": "Deployment", "current": "true"}]
     await deploy_files(user, name, objects(1), ignoreFields=[{"paths": paths}], healthCheckExprs=ready)
     await user.until_state("Ready", name)
-    await inject(7, force=True)
+    await inject(7, force=True)  # another tool sets minReadySeconds to 7
     merge = MERGE_PATCH_HEADERS
     scaled = await user.client.patch(f"{path}/scale?fieldManager=hpa", json={"spec": {"replicas": 1}}, headers=merge)
     if scaled.status_code == 501:  # local mode has no such subresource
@@ -152,8 +154,8 @@ async def an_expression_says_when_it_is_ready(user: AppUser, name: str) -> None:
 
 
 SCENARIOS: dict[str, Callable[[AppUser, str], Awaitable[None]]] = {
-    "chart-back": lambda user, name: an_image_that_never_starts(user, name, True),
-    "kustomization-back": lambda user, name: an_image_that_never_starts(user, name, False),
+    "chart-back": lambda user, name: an_image_that_never_starts(user, name, is_chart=True),
+    "kustomization-back": lambda user, name: an_image_that_never_starts(user, name, is_chart=False),
     "ignored-apply": lambda user, name: fields_of_others_stay(user, name, "SsaOverride"),
     "ignored-replace": lambda user, name: fields_of_others_stay(user, name, "Replace"),
     "ignored-shared": others_can_go_on_applying,

@@ -48,6 +48,7 @@ def another_manager(user: User) -> User:
 
 @SCENARIOS.add
 async def removed_versions(user: AppUser, name: str) -> None:
+    """An object stays editable after its CRD has lost the versions in which its fields were written."""
     group = f"{name}.example"
     crd = yaml.safe_load(crd_manifest(group, "Relic"))
     (stored,) = crd["spec"]["versions"]
@@ -81,6 +82,7 @@ async def removed_versions(user: AppUser, name: str) -> None:
 
 @SCENARIOS.add
 async def defaults_give_way(user: AppUser, name: str) -> None:
+    """An edit removes the API server's defaults that contradict it, such as `rollingUpdate` for `Recreate`."""
     before = (
         workload(name, pod={"volumes": [{"name": "data"}]}),
         workload(name, "StatefulSet"),
@@ -109,7 +111,7 @@ async def defaults_give_way(user: AppUser, name: str) -> None:
 
 @SCENARIOS.add
 async def fields_of_others_give_way(user: AppUser, name: str) -> None:
-    """Another tool has applied the objects before. Of its fields, only those go that the manifest excludes."""
+    """Another tool has applied the objects before. Only its fields that conflict with the manifest are removed."""
 
     def budget(**spec) -> Object:
         return yaml.safe_load(manifest("PodDisruptionBudget", name, "policy/v1", spec))
@@ -132,6 +134,7 @@ async def fields_of_others_give_way(user: AppUser, name: str) -> None:
 
 @SCENARIOS.add
 async def service_types(user: AppUser, name: str) -> None:
+    """A Service can change its type, but cannot become headless."""
     await deploy(user, name, service(name, type="NodePort", sessionAffinity="ClientIP"))
     for spec in ({"type": "ClusterIP"}, {"type": "ExternalName", "externalName": "example.org"}, {"type": "NodePort"}):
         await change_manifests(user, name, service(name, **spec))
@@ -143,6 +146,7 @@ async def service_types(user: AppUser, name: str) -> None:
 
 @SCENARIOS.add
 async def duplicate_entries(user: AppUser, name: str) -> None:
+    """A list with a duplicate key cannot be applied, and the advised policy `replace` helps."""
     env = [{"name": "MODE", "value": "a"}, {"name": "MODE", "value": "b"}]
     ports = [{"containerPort": 80, "name": "web"}, {"containerPort": 80, "name": "metrics"}]
     await deploy(user, name, *to_yaml_texts(workload(name)))
@@ -161,7 +165,7 @@ async def duplicate_entries(user: AppUser, name: str) -> None:
 
 @SCENARIOS.add
 async def renamed_services(user: AppUser, name: str) -> None:
-    """The API server hands out such low ports and addresses last."""
+    """The message names the Service that has a fixed port or address. Values this low are not allocated by chance."""
     fixed = {
         "the node port 30011": {"port": {"nodePort": 30011}, "type": "NodePort"},
         "the cluster IP 10.0.0.11": {"clusterIP": "10.0.0.11"},
@@ -184,6 +188,7 @@ async def renamed_services(user: AppUser, name: str) -> None:
 
 @SCENARIOS.add
 async def refused_updates(user: AppUser, name: str) -> None:
+    """The message advises another update policy only if that would help."""
     await user.apply(blueprint(name, job(name)), component(name))
     await user.until_live("Job", name)
     message = await change_manifests(
@@ -204,7 +209,7 @@ async def refused_updates(user: AppUser, name: str) -> None:
 
 @SCENARIOS.add
 async def kept_with_kubectl(user: AppUser, name: str) -> None:
-    """The annotation outlasts an update, and the chart that drops the object."""
+    """A `resource-policy: keep` set by hand outlasts an update, and keeps the object when the chart drops it."""
 
     async def release(revision: int, *manifests: str) -> None:
         files = {

@@ -13,11 +13,14 @@ from tests.support.component.user import blueprint, component, config_map, secre
 from tests.support.rendering import config_map_template
 
 COMPONENTS = f"/apis/{API_VERSION}/namespaces/default/components"
-MANY = "{{ range until 200 }}\n---\n" + config_map("N").replace("name: N", "name: map-{{ . }}") + "{{ end }}"
+MANY_CONFIG_MAPS = (
+    "{{ range until 200 }}\n---\n" + config_map("N").replace("name: N", "name: map-{{ . }}") + "{{ end }}"
+)
+"""A template for 200 ConfigMaps."""
 
 
 def deep_component(levels: int, padding: int = 0) -> str:
-    """Returns JSON, which Python could not write from an object."""
+    """Returns a Component with deeply nested values, as JSON text because `json.dumps` would recurse too deeply."""
     plain = component("deep", values={"padding": "x" * padding, "deep": "HERE"}, dependencies=[{"name": "app"}])
     return json.dumps(plain).replace('"HERE"', "[" * levels + "]" * levels)
 
@@ -39,21 +42,21 @@ async def deep_values(user: AppUser, levels: int = 210, padding: int = 0) -> Non
 
 
 async def _too_large(user: AppUser, padding: int) -> str:
-    await user.deploy(MANY, values={"padding": "x" * padding})
+    await user.deploy(MANY_CONFIG_MAPS, values={"padding": "x" * padding})
     message = await user.until_status("Error/Error", "The list of 200 objects needs")
     assert await user.get("ConfigMap", "map-0") is None
     return message
 
 
 async def large_status(user: AppUser) -> None:
-    """The status shares etcd's limit with the spec."""
-    await _too_large(user, 1_510_000)
+    """A spec of almost etcd's 1.5 MiB leaves no room for the inventory, which is an error."""
+    await _too_large(user, padding=1_510_000)
     await user.remove()
 
 
 async def largest_status(user: AppUser) -> None:
-    """What is just below the limit becomes Ready, and can be deleted."""
-    records, rest = map(int, re.findall(r"(\d+) KiB", await _too_large(user, 1_510_000))[:2])
+    """A Component just below etcd's limit becomes Ready, and can be deleted."""
+    records, rest = map(int, re.findall(r"(\d+) KiB", await _too_large(user, padding=1_510_000))[:2])
     excess = (records + rest + 2) * 1024 + RESERVED_BYTES - ETCD_MAX_BYTES
     await user.apply(component("app", values={"padding": "x" * (1_510_000 - excess)}))
     await user.until_status("Ready", within=120)

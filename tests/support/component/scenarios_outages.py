@@ -67,18 +67,21 @@ def _only_if(condition: str) -> str:
 
 
 async def capabilities(user: AppUser, outage: Outage) -> None:
+    """An object that depends on `.Capabilities` of the group is kept."""
     async with _installed(user):
         files = chart(a=_only_if(f'.Capabilities.APIVersions.Has "{GROUP}/v1/Meter"'))
         await _assert_kept_during_outage(user, outage, files, "is down, so the answer is unknown")
 
 
 async def whole_list(user: AppUser, outage: Outage) -> None:
+    """An object that depends on the list of all API resources is kept."""
     async with _installed(user):
         files = {"a.yaml": _only_if(f'contains "{GROUP}" (toJson apiResources)')}
         await _assert_kept_during_outage(user, outage, files, "would remove or change ConfigMap default/optional")
 
 
 async def lookup(user: AppUser, outage: Outage) -> None:
+    """An object that depends on a lookup in the group is kept."""
     async with _installed(user):
         await user.apply(custom_object(GROUP, "one", "Meter"))
         files = chart(a=_only_if(f'lookup "{GROUP}/v1" "Meter" "default" "one"'))
@@ -92,7 +95,7 @@ async def unrelated(user: AppUser, outage: Outage) -> None:
         await user.deploy_files(chart(a=shown, b=config_map("old")))
         await user.until_ready()
         await user.deploy_files(chart(a=shown))
-        await user.until_ready(2)
+        await user.until_ready(revision=2)
         assert await user.get("ConfigMap", "old") is None
 
 
@@ -105,7 +108,7 @@ async def own_object(user: AppUser, outage: Outage) -> None:
             await user.set_manifests(config_map("other"))
             await user.clock.sleep(8)
             assert len((await user.status())["inventory"]) == 2
-        await user.until_ready(2)
+        await user.until_ready(revision=2)
         assert await user.get("Meter", "one") is None
 
 

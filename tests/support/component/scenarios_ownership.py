@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Awaitable, Callable
 
 from hooks.component.model.names import OWNER_ID, SAP_OPERATOR_NAME
-from tests.support.component.app import confirm
+from tests.support.component.app import confirm_as_advised
 from tests.support.component.user import User, blueprint, component, config_map, crd_manifest, custom_object
 
 Scenario = Callable[[User], Awaitable[None]]
@@ -26,18 +26,18 @@ async def _remove(user: User, *names: str) -> None:
 
 async def missing_namespace(user: User) -> None:
     """The operator creates a missing Namespace, which then belongs to nobody. `DoNotCreate` is an error instead."""
-    await user.apply(blueprint("cs-64", config_map("hello", "cs-64-new")), component("cs-64"))
+    await user.apply(blueprint("cs-64", config_map("hello", namespace="cs-64-new")), component("cs-64"))
     await user.until_state("Ready", "cs-64")
     namespace = await user.live("Namespace", "cs-64-new")
     assert OWNER_ID not in namespace["metadata"].get("labels", {})
     inventory = (await user.live("Component", "cs-64"))["status"]["inventory"]
     assert [item["kind"] for item in inventory] == ["ConfigMap"]
     await _remove(user, "cs-64")
-    assert await user.get("ConfigMap", "hello", "cs-64-new") is None
+    assert await user.get("ConfigMap", "hello", namespace="cs-64-new") is None
     assert "deletionTimestamp" not in (await user.live("Namespace", "cs-64-new"))["metadata"]
     await user.delete("Namespace", "cs-64-new")
 
-    await user.apply(blueprint("cs-64", config_map("hello", "cs-64-none")))
+    await user.apply(blueprint("cs-64", config_map("hello", namespace="cs-64-none")))
     await user.apply(component("cs-64", missingNamespacesPolicy="DoNotCreate"))
     message = await user.until_state("Error", "cs-64", "ConfigMap cs-64-none/hello")
     assert "Namespace cs-64-none does not exist" in message
@@ -60,7 +60,7 @@ async def scopes(user: User) -> None:
     await user.until_state("Ready", "cs-65")
     assert "namespace" not in (await user.live("ClusterRole", "cs-65"))["metadata"]
     assert await user.get("Namespace", "wrong") is None
-    await user.live("ConfigMap", "hello", "cs-65-apps")
+    await user.live("ConfigMap", "hello", namespace="cs-65-apps")
     assert await user.get("ConfigMap", "hello") is None
     await _remove(user, "cs-65")
     assert await user.get("ClusterRole", "cs-65") is None
@@ -104,7 +104,7 @@ async def object_of_another_component(user: User) -> None:
     assert after["metadata"]["labels"][OWNER_ID] != before["metadata"]["labels"][OWNER_ID]
 
     await user.apply(blueprint("cs-67-old"))
-    await confirm(user, await user.until_state("Error", "cs-67-old", "has no manifest"), "cs-67-old")
+    await confirm_as_advised(user, await user.until_state("Error", "cs-67-old", "has no manifest"), "cs-67-old")
     await user.until_state("Ready", "cs-67-old", "no objects")
     await _remove(user, "cs-67-old")
     assert (await user.live("ConfigMap", "cs-67"))["metadata"]["uid"] == before["metadata"]["uid"]
@@ -124,7 +124,7 @@ async def secret_as_text(user: User) -> None:
     await user.apply(blueprint("cs-61", secret), component("cs-61"))
     await user.until_state("Ready", "cs-61")
     before = await user.live("Secret", "cs-61")
-    assert before["data"] == {"user": "YWRtaW4=", "password": "czNjcmV0"}
+    assert before["data"] == {"user": "YWRtaW4=", "password": "czNjcmV0"}  # "admin" and "s3cret" in base64
     await user.apply(component("cs-61", timeout="5m"))
     await user.until_state("Ready", "cs-61")
     assert await user.live("Secret", "cs-61") == before, "the object was not written again"

@@ -66,12 +66,12 @@ async def annotate(user: User, kind: str, name: str, annotations: Object) -> Non
     )
 
 
-async def patch_component(user: User, name: str, change_manifests: Object) -> None:
+async def patch_component(user: User, name: str, patch: Object) -> None:
     path, headers = (
         f"/apis/{API_VERSION}/namespaces/default/components/{name}",
         MERGE_PATCH_HEADERS,
     )
-    assert (await user.client.patch(path, json=change_manifests, headers=headers)).is_success
+    assert (await user.client.patch(path, json=patch, headers=headers)).is_success
 
 
 def namespace(name: str, label: str = "a", **annotations) -> str:
@@ -82,7 +82,7 @@ def namespace(name: str, label: str = "a", **annotations) -> str:
 
 @SCENARIOS.add
 async def orphan_while_suspended(user: User, name: str) -> None:
-    """The spec counts although no pass has rendered it. An object's own `delete` still holds."""
+    """`deletePolicy: Orphan` counts although the Component is suspended. An object's own policy overrides it."""
     await deploy(user, name, config_map(name), config_map(f"{name}-own", delete_policy="delete"))
     await patch_component(user, name, {"spec": {"deletePolicy": "Orphan", "suspend": True}})
     await remove(user, name)
@@ -92,6 +92,7 @@ async def orphan_while_suspended(user: User, name: str) -> None:
 
 @SCENARIOS.add
 async def orphan_with_another_path(user: User, name: str) -> None:
+    """`deletePolicy: Orphan` also keeps the objects that the same edit drops."""
     files = {"a/x.yaml": config_map(f"{name}-a"), "b/x.yaml": config_map(f"{name}-b")}
     await user.apply(blueprint(name) | {"spec": {"files": files}}, component(name, path="a"))
     await user.until_state("Ready", name)
@@ -103,7 +104,7 @@ async def orphan_with_another_path(user: User, name: str) -> None:
 
 @SCENARIOS.add
 async def live_annotations(user: User, name: str) -> None:
-    """Also a misspelt policy keeps an object."""
+    """An annotation that was set on the live object keeps it, even if the policy is misspelt."""
     annotations_by_suffix = {
         "helm": KEEP,
         "ours": {DELETE_POLICY: "orphan"},
@@ -151,6 +152,7 @@ async def kept_is_not_purged(user: User, name: str) -> None:
 
 @SCENARIOS.add
 async def cascade_orphan(user: User, name: str) -> None:
+    """`kubectl delete --cascade=orphan` keeps even an object whose own policy is `delete`."""
     await deploy(user, name, config_map(name, delete_policy="delete"))
     lease = f"component-{await uid(user, 'Component', name)}"
     path = f"/apis/{API_VERSION}/namespaces/default/components/{name}"
@@ -163,6 +165,7 @@ async def cascade_orphan(user: User, name: str) -> None:
 
 @SCENARIOS.add
 async def namespace_with_others(user: User, name: str) -> None:
+    """A Namespace is kept while it contains an object of another Component."""
     await deploy(user, name, namespace(name))
     await deploy(user, f"{name}-guest", config_map("data", name))
     await remove(user, name)
@@ -180,7 +183,7 @@ async def namespace_with_others(user: User, name: str) -> None:
 
 @SCENARIOS.add
 async def namespace_with_kept(user: User, name: str) -> None:
-    """The objects left the inventory long before their Namespaces. One was kept only by the spec of that time."""
+    """A Namespace is kept for an object in it that was orphaned earlier, or that has a keep annotation."""
     spaces = namespace(name), namespace(f"{name}-b")
     await deploy(user, name, *spaces, config_map("data", f"{name}-b"), deletePolicy="Orphan")
     await change_manifests(user, name, *spaces)
@@ -196,7 +199,7 @@ async def namespace_with_kept(user: User, name: str) -> None:
 
 @SCENARIOS.add
 async def namespace_from_before(user: User, name: str) -> None:
-    """It is younger than the Component here, but older than its manifest."""
+    """A Namespace that existed before its manifest is kept, unless the manifest has the policy `delete`."""
     await deploy(user, name, config_map(name))
     await user.apply(namespace(name), namespace(f"{name}-given"))
     await change_manifests(
@@ -208,6 +211,7 @@ async def namespace_from_before(user: User, name: str) -> None:
 
 @SCENARIOS.add
 async def unserved_definition(user: User, name: str) -> None:
+    """A CRD that serves no version is not deleted, because its instances cannot be listed."""
     group, kind = f"{name}.example", "Relic"
     await deploy(user, name, crd_manifest(group, kind))
     await user.until_served(kind)
@@ -254,6 +258,7 @@ async def recreate_spares(user: User, name: str) -> None:
 
 @SCENARIOS.add
 async def recreate_a_namespace(user: User, name: str) -> None:
+    """A Namespace with objects in it is not re-created, even if its own annotation asks for that."""
     await deploy(user, name, namespace(name, update_policy="recreate"), config_map("data", name))
     before = await uid(user, "ConfigMap", "data", name)
     changed = namespace(name, "b", update_policy="recreate")
@@ -279,39 +284,40 @@ async def misspelt_field(user: User, name: str) -> None:
 
 async def _move(user: User, name: str, first: int) -> None:
     """Moves a ConfigMap to another Component. The old owner is edited first if `first` is 0, else the new one."""
-    sides = f"{name}-from", f"{name}-to"
-    await deploy(user, sides[0], config_map(name), config_map(sides[0]))
-    await deploy(user, sides[1], config_map(sides[1]))
+    owners = f"{name}-from", f"{name}-to"
+    await deploy(user, owners[0], config_map(name), config_map(owners[0]))
+    await deploy(user, owners[1], config_map(owners[1]))
     before = await uid(user, "ConfigMap", name)
     stub = manifest("ConfigMap", name, moved="true")
     if first == 0:
-        await change_manifests(user, sides[0], stub, config_map(sides[0]))
+        await change_manifests(user, owners[0], stub, config_map(owners[0]))
         assert (await user.live("ConfigMap", name))["data"] == {"text": "hello"}
-        await change_manifests(user, sides[1], config_map(name), config_map(sides[1]))
+        await change_manifests(user, owners[1], config_map(name), config_map(owners[1]))
     else:
-        await change_manifests(user, sides[1], config_map(name), config_map(sides[1]), state="Error", text="/moved")
-        await change_manifests(user, sides[0], stub, config_map(sides[0]))
-        await user.until_state("Ready", sides[1])
-    await change_manifests(user, sides[0], config_map(sides[0]))
-    await remove(user, sides[0])
+        await change_manifests(user, owners[1], config_map(name), config_map(owners[1]), state="Error", text="/moved")
+        await change_manifests(user, owners[0], stub, config_map(owners[0]))
+        await user.until_state("Ready", owners[1])
+    await change_manifests(user, owners[0], config_map(owners[0]))
+    await remove(user, owners[0])
     meta = (await user.live("ConfigMap", name))["metadata"]
-    assert (meta["uid"], meta["annotations"][OWNER_ID].rpartition("/")[2]) == (before, sides[1])
-    await remove(user, sides[1])
+    assert (meta["uid"], meta["annotations"][OWNER_ID].rpartition("/")[2]) == (before, owners[1])
+    await remove(user, owners[1])
     assert await user.get("ConfigMap", name) is None
 
 
 @SCENARIOS.add
 async def move_old_first(user: User, name: str) -> None:
-    await _move(user, name, 0)
+    await _move(user, name, first=0)
 
 
 @SCENARIOS.add
 async def move_new_first(user: User, name: str) -> None:
-    await _move(user, name, 1)
+    await _move(user, name, first=1)
 
 
 @SCENARIOS.add
 async def owner_is_gone(user: User, name: str) -> None:
+    """The message about an orphaned object says that its owner no longer exists."""
     await deploy(user, f"{name}-old", config_map(name), deletePolicy="Orphan")
     await remove(user, f"{name}-old")
     await user.apply(blueprint(name, config_map(name)), component(name))
@@ -321,16 +327,18 @@ async def owner_is_gone(user: User, name: str) -> None:
 
 @SCENARIOS.add
 async def consent(user: User, name: str) -> None:
-    """The other objects are applied and pruned meanwhile. A confirmed Namespace waits for the objects in it."""
+    """With `prune: confirm-data`, a Namespace and a CRD wait for a confirmation, while other objects are pruned."""
     group = f"{name}.example"
-    held = [namespace(name), crd_manifest(group, "Treasure")]
-    await deploy(user, name, config_map(name), config_map("plain", name), *held, annotations={"prune": "confirm-data"})
+    guarded = [namespace(name), crd_manifest(group, "Treasure")]
+    await deploy(
+        user, name, config_map(name), config_map("plain", name), *guarded, annotations={"prune": "confirm-data"}
+    )
     message = await change_manifests(user, name, config_map(name, text="new"), text="need your confirmation")
     assert await user.get("ConfigMap", "plain", name) is None
     assert (await user.live("ConfigMap", name))["data"] == {"text": "new"}
-    words = sorted((await user.live("Component", name))["status"]["unconfirmed"])
-    assert all(suffix in message for suffix in words)
-    assert [suffix.partition("@")[0] for suffix in words] == [
+    tokens = sorted((await user.live("Component", name))["status"]["unconfirmed"])
+    assert all(token in message for token in tokens)
+    assert [token.partition("@")[0] for token in tokens] == [
         f"CustomResourceDefinition/treasures.{group}",
         f"Namespace/{name}",
     ]
@@ -340,9 +348,10 @@ async def consent(user: User, name: str) -> None:
         await patch_component(user, name, {"metadata": {"annotations": {CONFIRM: ",".join(given)}}})
         return await until_next_revision(user, name, before)
 
-    assert f"={words[1]},{words[0]}`" in await confirm(words[1], words[0].partition("@")[0] + "@12345678")
+    # The token of the CRD has a wrong UID, so only the Namespace is confirmed.
+    assert f"={tokens[1]},{tokens[0]}`" in await confirm(tokens[1], tokens[0].partition("@")[0] + "@12345678")
     assert await uid(user, "Namespace", name)
-    assert await confirm(*words) == "All objects are ready (1)"
+    assert await confirm(*tokens) == "All objects are ready (1)"
     assert not await uid(user, "Namespace", name)
     assert not await uid(user, "CustomResourceDefinition", f"treasures.{group}")
     await remove(user, name)

@@ -63,7 +63,7 @@ async def fixed_fields(user: AppUser) -> None:
         message = await user.until_status("Error/Error", f"Cannot update {kind}")
         assert "a field cannot be changed" in message
     await user.set_manifests(*_with_immutable_field(2, update_policy="recreate").values())
-    await user.until_ready(revision=5)
+    await user.until_ready(revision=5)  # after the three refused revisions
     assert (await user.live("PriorityClass", "fixed"))["value"] == 2
     await user.set_manifests(job("fixed"))
     await user.until_live("Job", "fixed")

@@ -56,7 +56,7 @@ async def source_comes_later(flux: FakeSourceController) -> None:
         await flux.user.apply(component(name, sourceRef={field: {"name": name}}, path=name))
         await flux.user.until_state("Pending/Retrying", name, f"{kind} default/{name} does not exist")
         await flux.publish(name, release(Repository(name, kind), "v1"), kind=kind)
-        await until_applied(flux, name, "v1")
+        await until_applied(flux, name, text="v1")
 
 
 async def ready_for_an_older_spec(flux: FakeSourceController) -> None:
@@ -105,7 +105,7 @@ async def pinned_revision(flux: FakeSourceController) -> None:
     text = f"spec.revision is {wanted}, but the source has {flux.revision(source, 'v1')}"
     await flux.user.until_state("Pending/Retrying", "cs15", text)
     await flux.select(source, "v2")
-    await until_applied(flux, "cs15", "v2")
+    await until_applied(flux, "cs15", text="v2")
 
 
 async def deleted_while_pinned(flux: FakeSourceController) -> None:
@@ -120,7 +120,7 @@ async def deleted_while_pinned(flux: FakeSourceController) -> None:
 async def new_version(flux: FakeSourceController, within: float = 60.0) -> None:
     await deploy_from_git(flux, "cs17")
     await flux.publish("cs17", config_map_archive("cs17", "two"), "v2")
-    status = await until_applied(flux, "cs17", "two", 2, within)
+    status = await until_applied(flux, "cs17", text="two", revision=2, within=within)
     assert status["lastAppliedRevision"] == flux.revision(Repository("cs17"), "v2")
 
 
@@ -135,22 +135,22 @@ async def other_namespace(flux: FakeSourceController) -> None:
     await flux.user.apply(component("cs19", sourceRef=ref))
     await until_applied(flux, "cs19")
     await flux.publish("cs19", config_map_archive("cs19", "two"), "v2", namespace="kube-system")
-    await until_applied(flux, "cs19", "two", 2)
+    await until_applied(flux, "cs19", text="two", revision=2)
 
 
 async def file_behind_a_url(flux: FakeSourceController, interval: str = "1s", within: float = 60.0) -> None:
-    """With the short `spec.requeueInterval`, a run in real time does not wait for the 30 seconds."""
+    """With the short `spec.requeueInterval`, a run in real time does not wait for the poll of URLs every 30 s."""
     user, artifacts = flux.user, flux.artifacts
     url = artifacts.put("/cs20", config_map_archive("cs20"), etag='"1"')
     await user.apply(component("cs20", sourceRef={"httpRepository": {"url": url}}, requeueInterval=interval))
     await until_applied(flux, "cs20")
     artifacts.put("/cs20", config_map_archive("cs20", "two"), etag='"2"')
-    assert (await until_applied(flux, "cs20", "two", 2, within))["lastAppliedRevision"] == '"2"'
+    assert (await until_applied(flux, "cs20", text="two", revision=2, within=within))["lastAppliedRevision"] == '"2"'
     del artifacts.answers["/cs20"]
     await user.until_state("Error/Error", "cs20", "the server answered 404")
     artifacts.put("/cs20", config_map_archive("cs20"))
     await user.until_state("Error/Error", "cs20", "no header ETag")
-    assert artifacts.downloads.count("/cs20") == 2
+    assert artifacts.downloads.count("/cs20") == 2  # once for each ETag
 
 
 async def dangerous_paths(flux: FakeSourceController) -> None:
@@ -169,7 +169,7 @@ async def deploy_tag(flux: FakeSourceController, source: Repository, **spec: obj
     await flux.release(source, "v1", release(source, "v1"))
     await flux.select(source, "v1")
     await flux.user.apply(component(source.name, sourceRef=source.ref, path=source.name, **spec))
-    await until_applied(flux, source.name, "v1")
+    await until_applied(flux, source.name, text="v1")
 
 
 async def until_repaired(flux: FakeSourceController, name: str, text: str = "v1") -> None:
@@ -182,6 +182,7 @@ async def statuses_of_flux(flux: FakeSourceController) -> None:
     """What the operator relies on: the generations in the status of a source, and which artifact it keeps."""
 
     async def read_status(source: Repository) -> tuple[object, ...]:
+        """Returns Ready, the observed generations of Ready, ArtifactInStorage and the status, and the revision."""
         status = (await flux.user.live(source.kind, source.name))["status"]
         ready, stored = (conditions_by_type(status["conditions"])[name] for name in ("Ready", "ArtifactInStorage"))
         if source.kind == "HelmChart" and ready["status"] == "True":
@@ -208,7 +209,7 @@ async def statuses_of_flux(flux: FakeSourceController) -> None:
 
 
 async def one_revision_for_a_tag(flux: FakeSourceController) -> None:
-    """Flux says that it is ready before it names the new artifact."""
+    """A new tag starts only one revision, although Flux reports Ready before it names the new artifact."""
     for kind in TAGGED:
         source = Repository(f"tag-{kind.lower()}", kind)
         await deploy_tag(flux, source)
@@ -220,7 +221,7 @@ async def one_revision_for_a_tag(flux: FakeSourceController) -> None:
 
 
 async def tag_comes_later(flux: FakeSourceController) -> None:
-    """The old files repair drift, but are not taken for the new ones, and get no values that are meant for those."""
+    """While the selected tag is missing, the old files still repair drift, but are not rendered with new values."""
     for kind in ("GitRepository", "HelmChart"):
         source, user = Repository(f"late-{kind.lower()}", kind), flux.user
         await deploy_tag(flux, source, requeueInterval="1s")
@@ -233,11 +234,11 @@ async def tag_comes_later(flux: FakeSourceController) -> None:
         await flux.release(source, "v2", release(source, "v2"))
         text = "its artifact is still 1.0.0" if kind == "HelmChart" else "its status is for 1"
         await flux.fetch(source, partial(user.until_state, "Pending", source.name, text))
-        await until_applied(flux, source.name, "v2", 2)
+        await until_applied(flux, source.name, text="v2", revision=2)
 
 
 async def server_is_down(flux: FakeSourceController) -> None:
-    """Drift is repaired, also behind a dependency. The outage itself is no revision, and edits go through."""
+    """While the Git server is down, drift is repaired and edits are applied. The outage starts no revision."""
     source, user = Repository("down"), flux.user
     await flux.release(
         source, "v1", pack({f"{name}/map.yaml": config_map(name, text="v1") for name in ("down", "down-2")})
@@ -245,7 +246,7 @@ async def server_is_down(flux: FakeSourceController) -> None:
     await flux.select(source)
     for name, needs in (("down", []), ("down-2", [{"name": "down"}])):
         await user.apply(component(name, sourceRef=source.ref, path=name, dependencies=needs, requeueInterval="1s"))
-        await until_applied(flux, name, "v1")
+        await until_applied(flux, name, text="v1")
 
     async def outage() -> None:
         flux.down.add(source)
@@ -259,15 +260,15 @@ async def server_is_down(flux: FakeSourceController) -> None:
         flux.down.remove(source)
         await flux.fetch(source)
         await user.until_live("Component", "down", lambda live: "stale" not in str(live["status"]["conditions"]))
-        await until_applied(flux, "down", "v1", revision)
+        await until_applied(flux, "down", text="v1", revision=revision)
 
     await outage()
-    await recovery(1)
+    await recovery(revision=1)
     await outage()
     await user.patch(source.kind, "down", {"metadata": {"annotations": {"reconcile.fluxcd.io/requestedAt": "now"}}})
     await user.patch("Component", "down", {"spec": {"values": {"urgent": True}}})
-    await until_applied(flux, "down", "v1", 2)
-    await recovery(3)  # the annotation of the source counts now
+    await until_applied(flux, "down", text="v1", revision=2)
+    await recovery(revision=3)  # the annotation of the source counts now
 
 
 async def url_is_down(flux: FakeSourceController) -> None:
@@ -279,7 +280,7 @@ async def url_is_down(flux: FakeSourceController) -> None:
     assert "stale" in await user.until_state("Ready", "url-down", "the server answered 503")
     await until_repaired(flux, "url-down", "one")
     artifacts.put("/url-down", config_map_archive("url-down", "two"), etag='"2"')
-    await until_applied(flux, "url-down", "two", 2)
+    await until_applied(flux, "url-down", text="two", revision=2)
 
 
 TAGGED = ("GitRepository", "OCIRepository", "HelmChart")

@@ -5,7 +5,7 @@ from __future__ import annotations
 import yaml
 
 from hooks.component.model.names import API_VERSION, RECONCILE_AT
-from tests.support.component.app import confirm, deployment, job, manifest
+from tests.support.component.app import confirm_as_advised, deployment, job, manifest
 from tests.support.component.registry import Scenarios
 from tests.support.component.scenarios_protection import change_manifests, deploy, remove, uid, until_next_revision
 from tests.support.component.user import User, blueprint, component, config_map, crd_manifest
@@ -63,6 +63,7 @@ async def delete_with(user: User, name: str, propagation: str) -> None:
 
 
 async def lose_lease(user: User, name: str) -> None:
+    """Deletes the Lease by whose owner reference the operator recognizes `--cascade=orphan`."""
     await user.delete("Lease", f"component-{await uid(user, 'Component', name)}")
 
 
@@ -77,7 +78,7 @@ async def recreate_spares_a_stateful_set_that_owns_claims(user: User, name: str)
     message = await change_manifests(user, name, stateful_set(name, "db:2", "2Gi", whenDeleted="Delete"), state="Error")
     assert f"kubectl delete statefulset.apps/{name} -n default --cascade=orphan" in message
     assert await uid(user, PVC, name)
-    await confirm(user, message, name)
+    await confirm_as_advised(user, message, name)
     await user.until_state("Ready", name)
     assert await uid(user, "StatefulSet", name) != before["metadata"]["uid"]
     await remove(user, name)
@@ -87,7 +88,7 @@ async def recreate_spares_a_stateful_set_that_owns_claims(user: User, name: str)
 async def orphaning_deletion_without_a_lease(user: User, name: str) -> None:
     await deploy(user, name, stateful_set(name, whenDeleted="Delete"), config_map(name))
     await lose_lease(user, name)
-    await delete_with(user, name, "Orphan")
+    await delete_with(user, name, propagation="Orphan")
 
     async def has_decided() -> bool:  # a pass may still see the finalizer `orphan`, or create the Lease in time
         live = await user.get("Component", name)
@@ -144,7 +145,7 @@ async def a_changed_script_stops_the_takeover(user: User, name: str) -> None:
     assert [await user.live("ConfigMap", each) for each in (name, f"{name}-same")] == before
     assert "CACHE_DIR" not in message
 
-    await confirm(user, message, name)
+    await confirm_as_advised(user, message, name)
     await user.until_state("Ready", name)
     assert (await user.live("ConfigMap", name))["data"] == {"text": 'rm -rf "/"*'}
     await remove(user, name)
@@ -163,7 +164,7 @@ async def a_restart_by_kubectl_outlasts_the_takeover(user: User, name: str) -> N
 
 
 async def nulls_in_a_custom_object(user: User, name: str) -> None:
-    """Only a real API server refuses them in an apply. A create, as by Helm 3, drops them."""
+    """Null values are dropped, as in a create by Helm 3. Only a real API server would refuse them in an apply."""
     crd = yaml.safe_load(crd_manifest(f"{name}.example", "Note"))
     fields = {"type": "object", "properties": {"size": {"type": "integer"}, "note": {"type": "string"}}}
     crd["spec"]["versions"][0]["schema"] = {"openAPIV3Schema": {"type": "object", "properties": {"spec": fields}}}

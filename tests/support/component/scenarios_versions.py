@@ -24,7 +24,7 @@ INVALID_IN_NEW_VERSION = "which the cluster no longer serves, and is not valid i
 
 
 class Gadgets:
-    """A kind of its own for one Component. Only the old version has the field `legacy`."""
+    """Manages one Component and a custom kind named after it. Only the kind's old version has the field `legacy`."""
 
     def __init__(self, user: AppUser, name: str) -> None:
         self.user, self.name, self.group = user, name, f"{name}.example"
@@ -67,6 +67,8 @@ class Gadgets:
         return {"all": "---\n".join((config_map(self.name), *manifests))}
 
     async def deploy(self, revision: int, *manifests: str, **spec: object) -> None:
+        """Sets the manifests, and waits until the Component is Ready with this revision."""
+
         async def ready() -> bool:
             status = (await self.user.live("Component", self.name)).get("status", {})
             return (status.get("state"), status.get("revision")) == ("Ready", revision)
@@ -85,6 +87,7 @@ class Gadgets:
 
 @SCENARIOS.add
 async def pruned(user: AppUser, name: str) -> None:
+    """Objects that were applied in the removed version can be pruned and released."""
     gadgets = Gadgets(user, name)
     await gadgets.install()
     await gadgets.deploy(1, gadgets.manifest(OLD, "dropped"), gadgets.manifest(OLD, "kept"))
@@ -116,6 +119,7 @@ async def deleted_with_hooks(user: AppUser, name: str) -> None:
 
 @SCENARIOS.add
 async def adopted(user: AppUser, name: str) -> None:
+    """An object that somebody applied in the removed version can be adopted."""
     gadgets = Gadgets(user, name)
     await gadgets.install()
     await user.apply(gadgets.manifest(OLD, "a"))

@@ -20,19 +20,21 @@ WEB = deployment("web", ready_after="0s").replace("replicas: 1", "replicas: 0")
 """It becomes ready also in a cluster without nodes."""
 
 
-def depending(name: str, *others: str) -> tuple[Object, Object]:
-    """Returns Blueprint and Component with one ConfigMap, all with this name."""
+def component_depending_on(name: str, *others: str) -> tuple[Object, Object]:
+    """Returns a Blueprint and a Component with one ConfigMap, all with this name. It depends on `others`."""
     return blueprint(name, config_map(name)), component(name, dependencies=[{"name": other} for other in others])
 
 
 async def a_chain_and_a_cycle(user: AppUser, within: float = 60.0) -> None:
     chain, ring = ("db", "api", "web"), ("p", "q", "r")
-    await user.apply(*depending("web", "api"), *depending("api", "db"))
-    await user.apply(*depending("p", "q"), *depending("q", "r"), *depending("r", "p"))
+    await user.apply(*component_depending_on("web", "api"), *component_depending_on("api", "db"))
+    await user.apply(
+        *component_depending_on("p", "q"), *component_depending_on("q", "r"), *component_depending_on("r", "p")
+    )
     for at, name in enumerate(ring):
         path = " -> ".join(f"default/{item}" for item in (*ring[at:], *ring[: at + 1]))
         await user.until_state("Error", name, f"cycle, {path}", within)
-    await user.apply(*depending("db"))
+    await user.apply(*component_depending_on("db"))
     await user.until_state("Ready", "web", within=within)
     versions = [int((await user.live("ConfigMap", name))["metadata"]["resourceVersion"]) for name in chain]
     assert versions == sorted(versions)
@@ -115,9 +117,14 @@ async def workloads_are_watched_in_any_namespace(user: AppUser, within: float = 
 
 async def only_the_users_of_a_source_are_read(user: AppUser) -> None:
     """Each search must be selective, because many Namespaces can have a source of the same name."""
-    places = {"implicit": ("default", ""), "explicit": ("default", "default"), "across": ("kube-system", "default")}
+    # For each Component, its Namespace and the Namespace in its `sourceRef`.
+    source_users = {
+        "implicit": ("default", ""),
+        "explicit": ("default", "default"),
+        "across": ("kube-system", "default"),
+    }
     others = {"elsewhere": ("kube-system", ""), "outwards": ("default", "kube-system")}
-    for name, (namespace, theirs) in (places | others).items():
+    for name, (namespace, theirs) in (source_users | others).items():
         ref = {"blueprint": {"name": "shared"} | ({"namespace": theirs} if theirs else {})}
         last = await user.apply(component(name, sourceRef=ref) | {"metadata": {"name": name, "namespace": namespace}})
     read = []
@@ -131,8 +138,8 @@ async def only_the_users_of_a_source_are_read(user: AppUser) -> None:
     client, deadline = Recording(user.client, user.clock, "test"), Deadline(user.clock.monotonic() + 60)
     search = ComponentSearch(client, KubeClient(user.client, user.clock, GROUP, VERSION, "test"), Settings)
     users = await search.find_source_users(SourceName("blueprint", "default", "shared"), deadline)
-    assert sorted(raw["metadata"]["name"] for raw in users) == sorted(read) == sorted(places)
-    for name, (namespace, _) in (places | others).items():
+    assert sorted(raw["metadata"]["name"] for raw in users) == sorted(read) == sorted(source_users)
+    for name, (namespace, _) in (source_users | others).items():
         await user.delete("Component", name, namespace)
 
 

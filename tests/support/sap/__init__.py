@@ -42,7 +42,7 @@ async def create_recorded_objects(user: User, edit: Callable[[Object], object] =
     text = RECORDED_FILE.read_text().replace(old["labels"][OWNER_ID], owner.label)
     text = text.replace(old["annotations"][OWNER_ID], owner.text)
     for item in map(json.loads, re.sub(r"[\d-]{10}T[\d:]{8}Z", format_time(user.clock.now()), text).splitlines()):
-        if item["metadata"]["name"] == "odd":
+        if item["metadata"]["name"] == "odd":  # a Component with all fields, which only the test of the digest reads
             continue
         if item["kind"] == "Job":  # the API server derives these from the UID
             del item["spec"]["selector"], item["spec"]["template"]["metadata"]["labels"]
@@ -55,15 +55,15 @@ async def _create(user: User, item: Object) -> None:
     place = "namespaces/default/" if "namespace" in meta else ""
     path = f"/{'apis' if '/' in version else 'api'}/{version}/{place}{item['kind'].lower()}s"
     given = {name: meta[name] for name in ("name", "labels", "annotations", "finalizers") if name in meta}
-    answers = [
+    responses = [
         await user.client.post(path, json=item | {"metadata": given}, params={"fieldManager": SAP_OPERATOR_NAME})
     ]
     path = f"{path}/{meta['name']}"
     if item["kind"] in ("Component", "Job"):
-        answers.append(await user.client.patch(f"{path}/status", json={"status": item["status"]}, headers=headers))
+        responses.append(await user.client.patch(f"{path}/status", json={"status": item["status"]}, headers=headers))
     fields = {"metadata": {"managedFields": meta["managedFields"]}}
-    answers.append(await user.client.patch(path, json=fields, headers=headers))
-    assert all(response.is_success for response in answers), [response.text for response in answers]
+    responses.append(await user.client.patch(path, json=fields, headers=headers))
+    assert all(response.is_success for response in responses), [response.text for response in responses]
 
 
 async def dependents(user: User) -> dict[str, Object]:
@@ -76,5 +76,6 @@ async def dependents(user: User) -> dict[str, Object]:
 
 
 async def forecasts(user: User) -> list[str]:
+    """Returns the messages in which the mode `observe` says what the operator would do."""
     events = await user.events()
     return [event["message"] for event in events if event["reason"] == "Observing"]

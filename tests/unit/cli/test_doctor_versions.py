@@ -16,7 +16,7 @@ from hooks.cli.shared.cluster import ApiClient
 from hooks.common.http import AsyncClient
 from hooks.component.manifests import crds as component_crds
 from tests.component.test_hooks_of_older_release import recorded_objects, restore_objects
-from tests.support.component.runs import hook_job, running_with_recorder, touch_component
+from tests.support.component.runs import hook_job, running_operator_and_job_recorder, touch_component
 from tests.support.component.user import config_map
 from tests.support.pages import TOP
 from tests.support.releases import extract_release
@@ -102,7 +102,7 @@ async def component_downgrade_findings(user, older) -> str:
 async def test_components_whose_hooks_the_older_version_would_run_are_named(checkout) -> None:
     older = _read_older_crds(str(checkout))
     plain = {"Chart.yaml": "name: a\nversion: 1.0.0\n", "templates/a.yaml": config_map("a")}
-    async with running_with_recorder() as (user, _):
+    async with running_operator_and_job_recorder() as (user, _):
         await user.deploy_files(plain | {"templates/migrate.yaml": hook_job("migrate", "pre-upgrade")})
         await user.until_ready()
         assert (await component_downgrade_findings(user, older)).startswith("ok")
@@ -128,7 +128,7 @@ async def test_components_whose_hooks_the_older_version_would_run_are_named(chec
 
 async def test_hooks_that_the_older_version_has_run_count_only_after_a_change(checkout) -> None:
     older = _read_older_crds(str(checkout))
-    async with running_with_recorder() as (user, runs):
+    async with running_operator_and_job_recorder() as (user, runs):
         restore_objects(runs, recorded_objects("upgraded"))
         await user.clock.sleep(30)
         assert "operation" in await user.status()
