@@ -137,7 +137,7 @@ def _live(listed: Listed) -> Live:
 
 
 def _rule(spec: int) -> dict[str, Any]:
-    return {"protocol": "TCP", "port": str(80 + spec)}
+    return {"protocol": "TCP", "port": str(80 + spec)}  # each edit of the spec is another port
 
 
 def _parent(obj: Version) -> Parent:
@@ -213,7 +213,7 @@ def engine_decision(obj: Version, now: int, listed: frozenset[Listed], listed_at
     ctx = build_context(RULE if obj.spec else VPC, CATALOG, call, EngineSettings(), at_tick(now))
     ctx = replace(ctx, metadata_patch=MetadataPatch({}, {}))
     cloud = OneListing(listed, listed_at)
-    observed = run_without_loop(observe(ctx, cloud, Deadline(1e9)))
+    observed = run_without_loop(observe(ctx, cloud, Deadline(1e9)))  # a deadline that never comes
     diff = with_replacement(ctx, compute_diff(ctx, observed.ready), observed.ready) if obj.spec else Diff()
     is_recorded = obj.resource_id is not None and not ctx.previous.is_replaced(str(obj.resource_id))
     decision = Decision(

@@ -212,11 +212,11 @@ def _start(component: Component, objects: Objects) -> Pass:
 
 
 @cache
-def _note_existing(inventory_entry: Existing, seen: tuple[ReadObject, ...]) -> Existing:
+def _note_existing(existing: Existing, seen: tuple[ReadObject, ...]) -> Existing:
     """Returns `status.existingObjects` at the end of a pass that knows these objects."""
     replaced = any(item.changed for item in seen if item.ours)
-    is_same = not (replaced or inventory_entry.replaced) and inventory_entry.names == _owned(seen)
-    return inventory_entry if is_same else Existing(_owned(seen), 0 if _owned(seen) else MAX_AGE, replaced)
+    is_same = not (replaced or existing.replaced) and existing.names == _owned(seen)
+    return existing if is_same else Existing(_owned(seen), 0 if _owned(seen) else MAX_AGE, replaced)
 
 
 def operator_steps(state: State, rules: Rules) -> Iterator[State]:
@@ -241,6 +241,7 @@ def disturbances(state: State, rules: Rules) -> Iterator[State]:
     """
     current = state.component
     if current is not None and current.generation != DELETED and state.running is None:
+        # 3 is the last generation in `WANTED`.
         for generation in {DELETED, min(current.generation + 1, 3)} - {current.generation}:
             yield _store(state, current._replace(generation=generation), rules)
     if state.running is not None:
@@ -351,6 +352,7 @@ def _change(state: State, name: str, ours: bool | None, rules: Rules) -> State:
 
 
 def _store(state: State, component: Component, rules: Rules) -> State:
+    # The cache has the last two versions.
     cache = () if rules.reads_component_first else (*state.cache, state.component)[-2:]
     return state._replace(component=component, cache=cache)
 

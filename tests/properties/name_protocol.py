@@ -37,6 +37,7 @@ SPECS = {"DBaaSDatabase": {"name": "shop"}, "DBaaSUser": {"username": "shop", **
 AT_REQUEST = ("kill", "person creates", "person replaces")
 DISTURBANCES = {
     "GET": AT_REQUEST,
+    # There is no resource yet that a person could replace.
     "POST": (*AT_REQUEST[:2], "fails without effect", "response lost"),
     "PUT": ("kill",),
     "DELETE": ("kill", "response lost"),
@@ -89,7 +90,7 @@ class SimulatedRun(CloudWithoutLimits):
         self.keys = [
             self.kube.apply(
                 cloud_object(scenario.kind, f"object-{age}", {"dbaasReference": ref(service), **SPECS[scenario.kind]}),
-                format_time(START - timedelta(seconds=9 - age)),
+                format_time(START - timedelta(seconds=9 - age)),  # the first object is the oldest
             )
             for age, service in enumerate(scenario.services)
         ]
@@ -125,14 +126,16 @@ class SimulatedRun(CloudWithoutLimits):
                 with suppress(KilledError):
                     await self._pass(key)
             quiet = quiet + 1 if before == [self.kube.get(key) for key in self.keys] and not self.killed else 0
+            # 130 s are more than the create window.
             self.time, self.killed = self.time + timedelta(seconds=130 if quiet else 2), False
 
     async def _pass(self, key: tuple[str, str, str]) -> None:
         if (item := self.kube.get(key)) is None:
             return
-        parent, self.actor = Parent.model_validate(item), key[2]
+        parent, self.actor = Parent.model_validate(item), key[2]  # the key ends with the object's name
         related = self.kube.watch_related(key, parent)
         call = SyncCall(parent=parent, related=related, finalizing=key in self.kube.deleted)
+        # A deadline that never comes.
         reply = await reconcile(self.kind, CATALOG, call, Ports(self, self.kube, self), SETTINGS, Deadline(1e12))
         if isinstance(reply, FinalizeReply) and reply.finalized:
             self.kube.remove(key)
@@ -191,7 +194,7 @@ class SimulatedRun(CloudWithoutLimits):
         return Reading(live if live and wanted in (live.id, live.name) else None, self.time)
 
     async def write(self, _tenant: str, call: Any, *_: object) -> Live | Failure:
-        path = "/".join(strip_id_suffix(call.path).split("/")[:8])
+        path = "/".join(strip_id_suffix(call.path).split("/")[:8])  # the path of the collection
         disturbance, row = self.reach_point(call.method, path), self.resources.get(path)
         unknown = Failure(Cause.TECHNICAL, "no response")
         if disturbance == "fails without effect":

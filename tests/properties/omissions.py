@@ -70,7 +70,8 @@ class ObjectLifecycle:
         self.system, self.kind, self.name = system, kind, f"item-{number}"
         self.stops: list[str] = []
         self._known = {resource.id for resource in system.simulator.world.store}
-        self._since = 0
+        self._since = 0  # the number of the last cloud call before the create
+        # The number of creates; an action, such as a restore, has none in its collection.
         self._expected = 0 if kinds.KINDS[kind].invocation else 1
 
     async def run(self, omitted: list[Object], *, lose_response: bool = False) -> None:

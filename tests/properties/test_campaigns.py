@@ -73,7 +73,7 @@ def test_every_planted_fault_has_its_target_and_every_deletion_guard_has_a_plant
 
 
 @pytest.mark.sample(6)
-@pytest.mark.parametrize("seed", [*range(1, 19), 21, 24, 27])
+@pytest.mark.parametrize("seed", [*range(1, 19), 21, 24, 27])  # 21, 24 and 27 run `transitions`
 def test_components_survive_faults(seed):
     assert_passes("component", seed)
 
@@ -109,7 +109,7 @@ def test_objects_survive_all_kinds_of_faults_at_once(variant, objects, seed, lef
 
 
 def test_another_api_key_proves_no_absence_after_reply_and_annotations_were_lost():
-    plan = draw_plan(36377)
+    plan = draw_plan(36377)  # a seed that found this case
     assert {"wrong_key", "replace", "delete"} <= {*plan.faults, *plan.extras}, "the seed has another plan now"
     assert_passes("aruba", 36377)
 
@@ -126,7 +126,7 @@ def test_a_seed_has_the_same_trace_in_another_process_and_after_other_seeds(vari
     """Cut connections and the many references of a server are where the order of a set would show."""
     arguments = [sys.executable, "-m", "tests.properties.campaign", "--operator", variant, "--seed", str(seed)]
     output = subprocess.check_output(arguments, cwd=ROOT, env=os.environ | {"PYTHONHASHSEED": "1"}, text=True)
-    assert run(variant, 5).digest not in output
+    assert run(variant, 5).digest not in output  # any other seed, which runs first in this process
     assert output.splitlines()[-1] == str(run(variant, seed))
 
 
@@ -142,8 +142,10 @@ def test_the_seeds_of_the_ci_contain_every_fault_and_all_frequent_stacks_and_epi
         line = f"make campaign OPERATOR={name} SEEDS={len(seeds)}\n".replace("OPERATOR=aruba ", "")
         assert line in (ROOT / ".ci/run").read_text()
     words = {word for plan in map(draw_plan, in_ci["aruba"]) for word in (plan.objects, *plan.faults, *plan.extras)}
+    # The shares are per 1,000 seeds, so these stacks are expected at least once.
     assert words >= {*(name for name, share in STACKS.items() if share * len(in_ci["aruba"]) >= 1000), *FAULTS, *EXTRAS}
     episodes = {name for seed in filterfalse(data.runs_copies, in_ci["data"]) for name in data.draw_plan(seed).extras}
+    # An episode with a weight above 5 counts as frequent.
     assert episodes | dict(RARE_DATA_EPISODES).keys() >= {name for name, weight in data.EPISODES.items() if weight > 5}
     episodes = {name for seed in in_ci["together"] for name in together.draw_plan(seed).extras}
     assert episodes >= {name for name, weight in together.EPISODES.items() if weight > 5}

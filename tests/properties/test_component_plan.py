@@ -64,7 +64,7 @@ def situations(draw: st.DrawFn) -> tuple[tuple[Item, ...], Snapshot]:
     wanted = {item.key: item for item in draw(st.one_of(dependent_sets(), st.just(())))}
     inventory, live = [], {}
     for key, dependent in (wanted | before).items():
-        if key in before and draw(st.integers(0, 5)):
+        if key in before and draw(st.integers(0, 5)):  # most earlier objects have a record
             seconds = draw(st.sampled_from((None, None, 0, 2, 10)))
             changes = {
                 "phase": draw(

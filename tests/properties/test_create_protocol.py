@@ -90,7 +90,7 @@ def _uncached_decisions() -> Iterator[None]:
 def test_the_engine_never_duplicates_loses_or_takes_a_resource(start: str) -> None:
     states, violation = search(start, decide_by_engine, Rules())
     assert violation is None
-    assert states > {"new": 100_000, "copied in the console": 400}.get(start, 1000)
+    assert states > {"new": 100_000, "copied in the console": 400}.get(start, 1000)  # the search did not end early
 
 
 @pytest.mark.parametrize("rule", Rules._fields)

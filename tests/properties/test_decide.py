@@ -39,6 +39,7 @@ def test_every_situation_has_a_step_and_every_step_a_situation(by_step: Situatio
 def test_a_replaced_resource_is_deleted_after_its_successor_is_ready_and_before_the_object(
     by_step: SituationsByStep,
 ) -> None:
+    # A sample, to save time.
     for case in (case._replace(replacement=Replacement.LEFT_OVER) for cases in by_step.values() for case in cases[::7]):
         step = decide(case)
         assert step is not Step.DONE

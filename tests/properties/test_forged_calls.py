@@ -34,7 +34,7 @@ async def test_forged_calls_cause_no_5xx_and_no_write(kind: str, count: int) -> 
             assert code in (200, 400, 429), system.log.getvalue()[-4000:]
             codes[code] += 1
         assert await system.writes() == writes
-        assert min(codes[200], codes[400]) > count / 10
+        assert min(codes[200], codes[400]) > count / 10  # the forgeries are neither all valid nor all invalid
 
 
 @pytest.mark.parametrize("count", [500, only_exhaustive(1500)])

@@ -32,7 +32,7 @@ def test_in_the_first_states_nothing_is_outside_the_inventory_or_foreign() -> No
 def test_nothing_is_outside_the_inventory_or_foreign_and_everything_settles(others_change_objects: bool) -> None:
     found = search(Rules(), others_change_objects)
     assert found.violation is None, format_path(found.earlier, found.violation)
-    assert len(found.earlier) > 50_000
+    assert len(found.earlier) > 50_000  # the search did not end early
     passes = (state.running for state in found.earlier if state.running)
     assert any(running.settled for running in passes if running.component.generation == DELETED)
     assert (unsettled := found.find_unsettled()) is None, format_path(found.earlier, unsettled)

@@ -13,7 +13,7 @@ from tests.properties.exploration import only_exhaustive
 from tests.properties.name_protocol import Scenario, search
 
 DATABASE, USER = Scenario(), Scenario("DBaaSUser")
-SKIP = AsyncMock(return_value=None)
+SKIP = AsyncMock(return_value=None)  # replaces a check, which then never objects
 SAME_SERVICE, TWO_SERVICES = Scenario(services=("one", "one"), depth=1), Scenario(services=("one", "two"), depth=1)
 SCENARIOS = [DATABASE, USER, SAME_SERVICE, SAME_SERVICE._replace(kind="DBaaSUser"), TWO_SERVICES]
 AT_ANY_DISTANCE = [DATABASE._replace(max_distance=None), USER._replace(max_distance=None)]
@@ -23,7 +23,7 @@ AT_ANY_DISTANCE = [DATABASE._replace(max_distance=None), USER._replace(max_dista
 async def test_nothing_of_a_person_is_touched_and_nothing_is_left(scenario: Scenario) -> None:
     runs, violation = await search(scenario)
     assert violation is None
-    assert runs > 50
+    assert runs > 50  # the search did not end early
 
 
 def id_without(part: str):

@@ -70,6 +70,7 @@ async def test_a_lost_response_and_a_missing_member_never_give_two_resources(
     """Tags, name and creation time are needed only here. A missing property is named by its field in the spec."""
     async with running_system() as system:
         members = (await members_by_kind(system, kind))[kind]
+        # Only the members of the first two levels.
         for number, member in enumerate((path for path in members if path.count(".") <= 1), 1):
             lifecycle = ObjectLifecycle(system, kind, number)
             await lifecycle.run([{"kind": kind, "member": member}], lose_response=True)

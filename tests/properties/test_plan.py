@@ -1,8 +1,8 @@
 """The output of `plan` matches what then happens: the same calls in the same order per object, and the same results.
 
 Random sets of manifests are applied to random initial states: nothing exists, everything exists, or resources of others
-exist. Calls that the cloud rejects for a short time, such as a group in a VPC
-that is being changed, are repeated, so only accepted calls are compared.
+exist. Calls that the cloud rejects for a short time, such as a group in a VPC that is being changed, are repeated, so
+only accepted calls are compared.
 """
 
 from __future__ import annotations
@@ -160,7 +160,7 @@ async def test_a_plan_matches_the_calls_and_results_that_follow(seed: int) -> No
         plan = await make_plan(system, deepcopy(manifests))
         assert await system.writes(since) == []
         await _apply(system, manifests)
-        await asyncio.sleep(400)
+        await asyncio.sleep(400)  # enough for all objects to settle
         real = {(i["kind"], namespaced_name(i)): i["status"].get("resourceID", "") for i in await system.objects()}
         accepted = [row for row in await system.writes(since) if row["status"] < 300]
         actual = [(row["method"], row["path"], row["requestBody"]) for row in accepted]
@@ -179,7 +179,7 @@ async def test_a_plan_follows_short_references_and_hides_user_data() -> None:
     async with running_system() as system:
         plan = await make_plan(system, items)
     assert [end.phase for end in plan.final_statuses] == ["Active"] * len(items), plan.final_statuses
-    assert "nginx" in str(items)
+    assert "nginx" in str(items)  # a word from the server's user data
     assert "nginx" not in plan.report()
 
 
@@ -199,13 +199,13 @@ async def test_a_plan_matches_the_changes_of_a_cluster_and_a_database_server() -
         await system.until(system.all_active)
         cluster = (await system.status("KaaS", "shop"))["resourceID"]
         await system.admin("POST", f"resources/{cluster}/pools", {"name": "theirs"})
-        items[-2]["spec"] |= {"sizeGB": 60, "autoscaling": {"enabled": True, "freeGB": 2, "stepGB": 9}}
-        items[-1]["spec"] |= {"nodePools": [MAIN_POOL | {"nodes": 3}], "kubernetesVersion": "1.33.2"}
+        items[-2]["spec"] |= {"sizeGB": 60, "autoscaling": {"enabled": True, "freeGB": 2, "stepGB": 9}}  # the DBaaS
+        items[-1]["spec"] |= {"nodePools": [MAIN_POOL | {"nodes": 3}], "kubernetesVersion": "1.33.2"}  # the KaaS
         plan, since = await make_plan(system, deepcopy(items)), await last_call_number(system)
         await _apply(system, items)
         await asyncio.sleep(60)
         actual = [(row["method"], row["path"], row["requestBody"]) for row in await system.writes(since)]
-    assert (_group_by_resource(actual, {}), len(actual)) == (planned_calls(plan, {}), 2)
+    assert (_group_by_resource(actual, {}), len(actual)) == (planned_calls(plan, {}), 2)  # one write for each
     assert "nodePools[main].nodes" in plan.report()
     assert "nodePools[jobs]" in plan.report()
     assert "nodePools[theirs]" not in plan.report()

@@ -49,7 +49,7 @@ def test_every_time_and_duration_that_is_read_can_be_used(text: str) -> None:
     with suppress(ValueError):
         assert timedelta() <= parse_duration(text) <= year
     if at := parse_time(text):
-        assert format_time(at - year) < "9999" > format_time(at + year)
+        assert format_time(at - year) < "9999" > format_time(at + year)  # neither time overflows
 
 
 @pytest.mark.parametrize("key", [annotations.CREATED_ID, annotations.RESOURCE_PATH, annotations.OWNER_TAG])
@@ -87,16 +87,17 @@ async def write_random_texts(system: System, rng: Random, keys: list[str]) -> No
 async def test_no_text_raises_an_exception(seed: int) -> None:
     """Six seeds cover all annotations. Those that pause an object come last, because they hide the others."""
     rng = seeded_random(seed)
-    keys = seeded_random(seed // 6).sample(KEYS, len(KEYS))[seed % 6 :: 6]
+    keys = seeded_random(seed // 6).sample(KEYS, len(KEYS))[seed % 6 :: 6]  # each seed takes another sixth of the keys
     pausing = (annotations.SUSPEND, annotations.MODE, annotations.INSTALLATION)
     async with running_system(environ=STRICT_POLICIES if seed >= 6 else {}) as system:
         await kinds.create_subject(system, "VPC")
         await asyncio.sleep(61)  # beyond the create window
         await system.apply(kinds.subject("Subnet"))
-        for round_number in range(6):
+        for round_number in range(6):  # the last two rounds run during the deletion
             if round_number == 4:
                 await system.delete("Project", "shop")
             await write_random_texts(system, rng, [key for key in keys if round_number == 5 or key not in pausing])
             for item in await system.objects():
+                # The status does not repeat a long text.
                 assert len(json.dumps(item.get("status"), ensure_ascii=False)) < 16_000
         assert [line for line in system.log.getvalue().splitlines() if '"level": "ERROR"' in line] == []

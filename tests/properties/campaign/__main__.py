@@ -36,6 +36,7 @@ def run_many(args: argparse.Namespace) -> int:
                 print(f"{done} of {count} seeds, {failed} failed, {time.monotonic() - began:.0f} s", flush=True)
     print(
         f"campaign: {count} seeds of the {args.operator} operator from {args.first}, {failed} failed, "
+        # User and system time, with that of the workers.
         f"{time.monotonic() - began:.0f} s, {sum(os.times()[:4]):.0f} s of CPU, trace {traces.hexdigest()[:12]}"
     )
     return failed

@@ -106,11 +106,11 @@ class Chaos:
         quirks: Object = {
             "listLag": self._rng.uniform(0.0, MAX_LIST_LAG) if lags and self._rng.random() < 0.8 else 0.0,
             "readLag": self._rng.choice((0.0, 3.0)) if lags else 0.0,
-            "thinCreate": self._rng.choice(INCOMPLETE_CREATE_RESPONSES),
-            "errorShape": self._rng.choice((None, 1, 2, 3, 4)),
+            "thinCreate": self._rng.choice(INCOMPLETE_CREATE_RESPONSES),  # what the response to a create lacks
+            "errorShape": self._rng.choice((None, 1, 2, 3, 4)),  # the simulator's formats of an error body
             "uriCasing": self._rng.random() < 0.3,
             "networkFilter": self._rng.random() < 0.5,
-            "secondDelete": self._rng.choice((None, 202, 400, 404)),
+            "secondDelete": self._rng.choice((None, 202, 400, 404)),  # the status of a repeated DELETE
         }
         self._lag = max(quirks["listLag"], quirks["readLag"])
         self._log(f"quirks {quirks}")
@@ -147,10 +147,14 @@ class Chaos:
         await self._fault({"status": status} | text, self._rng.randint(1, 4), self._method(), self._path_pattern())
 
     async def _done_but_refused(self) -> None:
-        """The API's own refusal counts if a later listing agrees, so that listing must be able to show the resource."""
+        """Creates the resource, but responds with an error.
+
+        The operator believes an error in the API's own format if a later listing agrees, so listings may not lag long.
+        """
         status = self._rng.choice((400, 401, 403, 409, 422, 500, 502, 504))
         own = self._rng.random() < 0.7 and self._lag <= LAG_AFTER_REFUSAL
         text: Object = {"body": {"title": "No", "status": status}} if own else {"text": HTML}
+        # With `work`, the cloud still carries out the request.
         await self._fault({"status": status, "work": True} | text, method="POST", path=f"{self._path_pattern()}$")
 
     async def _throttled(self) -> None:
@@ -225,7 +229,7 @@ class Chaos:
         """Moves a resource to another project, and back after up to 40 s."""
         if row := await self._choose_resource(lambda row: row["kind"] != "Project" and row["projectId"]):
             self._log(f"{row['kind']} {row['id']} moved to another project in the console")
-            await self._show_in_project(row["id"], "a" * 24)
+            await self._show_in_project(row["id"], "a" * 24)  # the ID of another project
             await asyncio.sleep(self._rng.uniform(1.0, 40.0))
             if row["id"] in {resource["id"] for resource in await self._system.resources()}:
                 await self._show_in_project(row["id"], row["projectId"])

@@ -69,7 +69,7 @@ REFUSAL_STATUSES = (401, 403, 429)
 
 
 def draw_plan(seed: int) -> Plan:
-    rng = seeded_random(seed + 2**35)
+    rng = seeded_random(seed + 2**35)  # the offset gives this variant its own random numbers
     faults, extras = draw_faults(rng, FAULTS), draw_extras(rng, EXTRAS)
     subjects = rng.choices(list(SUBJECTS), list(SUBJECTS.values()), k=rng.choice((1, 1, 1, 2)))
     return Plan("+".join(dict.fromkeys(subjects)), faults, extras)
@@ -104,6 +104,7 @@ class ConsentingUser(User):
                 self.allowed |= {(item["kind"], status["resourceID"])}
                 await self._annotate(item, {ON_EXTERNAL_DELETE: "recreate"})
             elif reason == "ConsentMissing" and not await restore_requests(self._system, item["kind"]):
+                # The value in the advised command `kubectl annotate ... KEY=VALUE`.
                 advised = status["details"]["advice"][-1]["command"][-1].partition("=")[2]
                 consent = {"annotations": {ALLOW_RESTORE: advised}}
                 target = kinds.KINDS[item["kind"]].overwrites
@@ -127,6 +128,7 @@ class ConsentingUser(User):
         """Gives jobs another time, which replaces them, and other objects new tags."""
         for item in [entry for entry in self.wanted if entry["kind"] in kinds.TAGGED and entry["kind"] in SUBJECTS]:
             await self._harness.pause_until_write(seconds / 2)
+            # The job runs only on 29 February.
             field, value = ("cron", "1 20 29 2 *") if item["kind"] == JOB else ("tags", ["edited"])
             item["spec"][field] = value
             self._log(f"{item['kind']} gets {value} for {field}")
@@ -146,8 +148,10 @@ async def _scenario(harness: ArubaHarness) -> None:
     await set_password(system, valid_password())
     subjects = plan.objects.split("+")
     items = _manifests(subjects, with_consent="no_consent" not in plan.extras)
-    is_cold = "cold_start" in plan.extras and "DBaaS" not in plan.objects  # `managed` creates databases during faults
-    ready = [] if is_cold else [item for item in items if item["kind"] not in SUBJECTS]
+    is_cold_start = (
+        "cold_start" in plan.extras and "DBaaS" not in plan.objects
+    )  # `managed` creates databases during faults
+    ready = [] if is_cold_start else [item for item in items if item["kind"] not in SUBJECTS]
     if ready:
         await system.apply(*ready)
         await system.until(system.all_active, within=600, every=2.0)
@@ -155,7 +159,7 @@ async def _scenario(harness: ArubaHarness) -> None:
     edited = [item for item in items if item not in ready or ALLOW_RESTORE in item["metadata"].get("annotations", ())]
     chaos = harness.chaos = RecordedRemovalChaos(harness, leaves)
     user = harness.user = ConsentingUser(harness, edited, leaves)
-    person, has_foreign = managed.ConsoleUser(harness), "foreign" in plan.extras and not is_cold
+    person, has_foreign = managed.ConsoleUser(harness), "foreign" in plan.extras and not is_cold_start
     await _create_all(harness, person, [kind for kind in subjects if kind in FOREIGN_KINDS and has_foreign])
     foreign = set(chaos.foreign)
     if "no_consent" in plan.extras:

@@ -36,6 +36,7 @@ class ArubaHarness:
         self.system, self.delivery, self.plan, self.result = system, delivery, plan, result
         self.log, self.problems = result.log, result.problems
         self.rng = seeded_random(system.seed)
+        # The offset gives the replicas their own random numbers.
         self.replicas = Replicas(system, seeded_random(system.seed + 2))
         self.traffic = Traffic(system.net)
 

@@ -58,7 +58,7 @@ LASTING_QUIRKS: dict[str, tuple[object, ...]] = {
 
 
 def draw_plan(seed: int) -> Plan:
-    rng = seeded_random(seed + 2**34)
+    rng = seeded_random(seed + 2**34)  # the offset gives this variant its own random numbers
     faults, extras = draw_faults(rng, FAULTS), draw_extras(rng, EXTRAS)
     return Plan("cluster" if rng.random() < CLUSTER_SHARE else "databases", faults, extras)
 
@@ -112,6 +112,7 @@ class DatabaseOwner(User):
             await self._annotate(item, {DELETE_POLICY: "orphan"})
             await self._delete(item)
         else:
+            # The ID of a database, user or grant: its name and a hash.
             await self._adopt(item, re.findall(r"shop~[0-9a-f]{12}", item["status"]["message"])[0])
 
     async def _adopt(self, item: Object, resource: str) -> None:
@@ -122,7 +123,7 @@ class DatabaseOwner(User):
 
     async def scale(self, cluster: Object, seconds: float) -> None:
         """Changes the size of one pool, and adds and removes another."""
-        for nodes in range(3, self._rng.randint(4, 7)):
+        for nodes in range(3, self._rng.randint(4, 7)):  # one to four edits
             await self._harness.pause_until_write(seconds / 2)
             cluster["spec"]["nodePools"] = [MAIN_POOL | {"nodes": nodes}, *[JOBS_POOL] * self._rng.randint(0, 1)]
             self._log(f"the cluster gets {cluster['spec']['nodePools']}")
@@ -160,7 +161,7 @@ async def _scenario(harness: ArubaHarness) -> None:
 
 async def _cluster_scenario(harness: ArubaHarness) -> None:
     system, owner = harness.system, harness.user
-    cluster, foreign_pools = owner.wanted[-1], {}
+    cluster, foreign_pools = owner.wanted[-1], {}  # the KaaS is the last manifest
     for row in await system.resources("KaaS"):
         foreign_pools = {"theirs": 3}
         await system.admin("POST", f"resources/{row['id']}/pools", {"name": "theirs", "nodes": 3})
@@ -243,7 +244,7 @@ async def _is_gone_or_asks_for_consent(system: System, owner: User, replaced: bo
 async def _created_twice(system: System) -> list[str]:
     """Nobody deletes a service, a database or a user before the end, so each can have existed only once."""
     ever = await system.resources(everything=True)
-    times = Counter(
+    times = Counter(  # of the child kinds, the first two are databases and users
         (row["kind"], row["name"]) for row in ever if row["kind"] in (*DBAAS_CHILD_KINDS[:2], "DBaaS", "KaaS")
     )
     repeated = [f"{kind} {name} was created {number} times" for (kind, name), number in times.items() if number > 1]

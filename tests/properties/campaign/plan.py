@@ -57,7 +57,7 @@ EXTRAS = {
     "edit_rule": 0.8,
     "edit_server": 0.8,
 }
-"""What else a seed may contain, with its probability: a cloud that shows changes late, and actions of the user."""
+"""What else a seed may contain, with its probability. `lag` delays the cloud's reads; the rest are user actions."""
 LASTING_QUIRKS: dict[str, tuple[object, ...]] = {
     "serverInterfaces": ("withSubnet", "empty", "noSubnet"),
     "serverLinks": ("noGroups", "noVolumes", "noAddress", "empty", "null"),

@@ -44,7 +44,7 @@ class ResizingUser(User):
     async def resize(self, seconds: float) -> None:
         """Resizes the server. Then edits or replaces its manifest again, often at a write of the operator."""
         rng, traffic = self._rng, self._harness.traffic
-        await self.set_flavor(rng.choice(FLAVORS[1:]))
+        await self.set_flavor(rng.choice(FLAVORS[1:]))  # any flavor but the original
         for _ in range(rng.choice((0, 1, 2, 4))):
             pause = rng.uniform(0.0, seconds / 2)
             await (traffic.wait_for(rng.choice(MOMENTS), pause) if rng.random() < 0.7 else asyncio.sleep(pause))
@@ -54,7 +54,7 @@ class ResizingUser(User):
                 await self.set_flavor(rng.choice(FLAVORS))
 
     async def _request_reconcile(self, item: Object) -> None:
-        """A job with this name may exist although the request created nothing: the job that is being replaced."""
+        """Does not look for a resource with the object's name: the job that is being replaced has that name too."""
         await self._annotate(item, {RECONCILE_AT: item["status"].get("nextAttemptTime", "now")})
 
     async def follow_advice(self) -> None:

@@ -32,7 +32,7 @@ LEAD_SECONDS = 5
 
 def scheduled_time(day: date) -> datetime:
     """Returns 02:30 in Rome: the first one if there are two, and 03:00 if there is none."""
-    hour, minute = (3, 0) if day == DST_CHANGES[1] else (2, 30)
+    hour, minute = (3, 0) if day == DST_CHANGES[1] else (2, 30)  # in spring, the clocks skip 02:30
     return datetime(day.year, day.month, day.day, hour, minute, tzinfo=ROME).astimezone(UTC)
 
 
@@ -72,6 +72,7 @@ class NightlyScheduleHarness:
         await self._set_faults(faults)
         await self._skip_to(due - timedelta(seconds=LEAD_SECONDS))
         await self._expire()
+        # The next fault comes just before or after the scheduled time.
         await asyncio.sleep(LEAD_SECONDS + self.rng.choice((-0.1, 0.01, 0.02, 0.05, 0.3, 1, 6)))
         if "kill" in faults and "operator_down" not in faults:
             await self.replicas.restart(at_once=self.rng.random() < 0.5, downtime=self.rng.uniform(0, 20))
@@ -81,7 +82,7 @@ class NightlyScheduleHarness:
             await system.apply(self.manifest)
         await self._check_retention(self.rng.choice((20, 20, 20, 150)) if faults else 20)
         if not faults:
-            name = f"nightly-{due:%Y%m%d-%H%M}"
+            name = f"nightly-{due:%Y%m%d-%H%M}"  # the name of this night's backup
             await self._check_retention(3 * RESYNC, lambda: name in self.complete)  # the backoff of earlier faults
             if name not in self.complete:
                 self.result.problems.append(f"no copy for {due}\n{await system.describe()}")
@@ -155,6 +156,7 @@ class NightlyScheduleHarness:
         problems, ever = self.result.problems, await self.system.resources("Backup", everything=True)
         allowed = {f"nightly-{scheduled_time(day):%Y%m%d-%H%M}" for day in self.days}
         counts = Counter(row["name"] for row in ever)
+        # Each night may have one backup, and other names none.
         problems += [f"{count} copies {name}" for name, count in counts.items() if count > (name in allowed)]
         if surplus := self._surplus():
             problems.append(f"still billed: {surplus}\n{await self.system.describe()}")

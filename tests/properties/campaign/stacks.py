@@ -31,6 +31,7 @@ async def _scenario(harness: ArubaHarness) -> None:
     system, extras, problems = harness.system, harness.plan.extras, harness.problems
     wanted = [_with_recreation(item) for item in stack_of(harness.plan.objects)]
     if "edit_server" in extras and wanted[-1]["kind"] == "CloudServer":
+        # Inserted before the server, which stays last.
         wanted[-1:-1] = map(_with_recreation, spare_objects("CloudServer", *SWAPPED_FIELDS))
     await harness.set_lasting_quirks({})
     leaf_kinds = _leaf_kinds(wanted)
@@ -57,7 +58,7 @@ async def _scenario(harness: ArubaHarness) -> None:
 
 
 def _with_recreation(item: Object) -> Object:
-    """Sets the policy that a resource removed in the console is created again, whatever the default of its kind."""
+    """Asks the operator to create a resource again after its removal in the console, whatever the kind's default."""
     item["metadata"]["annotations"] = {"arubacloud.com/on-external-delete": "recreate"}
     return item
 

@@ -110,7 +110,7 @@ class User:
 
     async def _resolve_ambiguity(self, item: Object) -> None:
         """Removes a copy, or confirms the object's own resource. If it is gone, the operator must notice that."""
-        resource = re.findall(r"\b[0-9a-f]{24}\b", item["status"]["message"])[0]
+        resource = re.findall(r"\b[0-9a-f]{24}\b", item["status"]["message"])[0]  # the first ID in the message
         if resource in self._foreign:
             self._log(f"the copy {resource} removed in the console")
             self._foreign.remove(resource)
@@ -144,7 +144,7 @@ class User:
         """Deletes the Project, and protects it a moment later, until the end of the block."""
         project = next(item for item in self.wanted if item["kind"] == "Project")
         await self._delete(project)
-        await asyncio.sleep(0.005)
+        await asyncio.sleep(0.005)  # the first pass of the deletion has begun, but has not yet written
         await self._annotate(project, {PROTECTION: "true"})
         yield
         if await self._system.get("Project", name_of(project)):

@@ -13,13 +13,13 @@ from hooks.component.names import KEY_SECRET, NAMESPACE
 from tests.properties.component_campaign.chaos import OTHER_OWNER
 from tests.properties.component_campaign.inventory_observer import KEEP_ANNOTATIONS, owner_of
 from tests.properties.component_campaign.manifests import core_object, draw_manifests, key_of, path_of, without_shared
-from tests.properties.component_campaign.sources import DAMAGES, Source
+from tests.properties.component_campaign.sources import DAMAGES, SourceFiles
 from tests.properties.component_campaign.user import User
 from tests.support.component.user import blueprint, component, secret
 from tests.support.types import MERGE_PATCH_HEADERS, Object
 
 MOVING_PVC = Key("", "PersistentVolumeClaim", "default", "data")
-RIGHT_KEY = "k" * 32
+RIGHT_KEY = "k" * 32  # the key from which the operator derives the random values of templates
 MAIN_ACTIONS = ("damage", "policy", "keep", "foreign objects", "move", "key", "api", "separator")
 """Each seed begins with one of these actions, and repeats it more often than the others."""
 
@@ -31,9 +31,9 @@ class CarelessUser(User):
         super().__init__(*args)
         rng = self._rng
         needs_chart = main_action == "api"
-        self._sources = {name: Source(name, rng, needs_chart or rng.random() < 0.3) for name in self._names}
+        self._sources = {name: SourceFiles(name, rng, needs_chart or rng.random() < 0.3) for name in self._names}
         self._specs: dict[str, Object] = {name: {} for name in self._names}
-        self._drawn: dict[str, list[Object]] = {}
+        self._drawn: dict[str, list[Object]] = {}  # the last random manifests of each Component
         self._pvc_owner = self._names[0]
         self._pvc_manifests = {self._pvc_owner: _pvc_manifest()}
         self._key: str | None = None
@@ -47,7 +47,7 @@ class CarelessUser(User):
             self._move,
             self._change_key,
             self._toggle_api_group,
-            partial(self._damage, damages=("a lost ---",)),
+            partial(self._damage, damages=("a lost ---",)),  # two YAML documents without their separator
         )
         self._main_action = actions[MAIN_ACTIONS.index(main_action)]
         self._actions = (self._write_manifests, *actions, *[self._main_action] * 4)
@@ -132,7 +132,7 @@ class CarelessUser(User):
         await self._store(name, damage)
 
     async def _change_policy(self, name: str) -> None:
-        """Changes the spec, so that the operator may never render with it, or together with the manifests."""
+        """Changes the policies in the spec: alone, with new manifests, or while the source cannot be rendered."""
         orphan, recreate = {"deletePolicy": "Orphan"}, {"updatePolicy": "Recreate"}
         spec = self._rng.choice((orphan, orphan | {"suspend": True}, orphan | recreate, recreate, recreate, {}))
         next_action = self._rng.choice((self._write_manifests, self._write_manifests, self._damage, self._apply_spec))

@@ -41,7 +41,10 @@ _OPERATOR_PATHS = re.compile(
     r"|/leases$|/leases/component-watch-"
     rf"|/secrets/{KEY_SECRET}$|/secrets/component-history-"
 )
-"""Requests for the operator's own data. All other requests are about the objects of a Component."""
+"""Requests for the operator's own data, such as the Secret `far` with the remote cluster's kubeconfig.
+
+All other requests are about the objects of a Component.
+"""
 
 
 class ObservedReplicas(Replicas):
@@ -85,9 +88,9 @@ class ComponentChaos(RestartableOperator):
             self._delete_by_hand,
             self._give_to_other_owner,
         )
-        if not clusters.is_simple:
+        if not clusters.has_no_dependencies:
             self._faults += (self._change_remote_cluster, self._change_permissions) * 3 + (self._change_kubeconfig,)
-        if clusters.has_careless_user:
+        if clusters.damages_sources:
             self._faults += (self._change_permissions,)
 
     async def inject_faults(self, seconds: float, count: int) -> None:
@@ -153,7 +156,7 @@ class ComponentChaos(RestartableOperator):
                 self._requests_until_kill = None
                 self._log(f"hooks killed at {scope['method']} {scope['path']}")
                 asyncio.get_running_loop().create_task(self._kill_hooks())
-        if roll < 0.02:
+        if roll < 0.02:  # 2% of the requests fail, and 13% are slow
             await UNAVAILABLE(scope, receive, send)
             return
         await asyncio.sleep(self._rng.uniform(0.0, MAX_WRITE_DELAY if roll < 0.15 else 0.02))

@@ -14,20 +14,24 @@ from tests.support.types import Object
 
 REMOTE = "far.test"
 ACCOUNT = "deployer"
+# As the operator, as a ServiceAccount, or in the remote cluster, whose kubeconfig is in the Secret `far`.
 _ACCESS: tuple[Object, ...] = ({}, {"serviceAccountName": ACCOUNT}, {"kubeConfig": {"secretRef": {"name": "far"}}})
 
 
 class Clusters:
-    """`access` has the part of each Component's spec that chooses its cluster and its ServiceAccount."""
+    """`access` has the part of each Component's spec that chooses its cluster and its ServiceAccount.
 
-    def __init__(self, cluster: ComponentSystem, rng: Random, has_careless_user: bool, has_upgrades: bool) -> None:
-        self.has_careless_user, self.has_upgrades = has_careless_user, has_upgrades
-        self.is_simple = has_careless_user or has_upgrades or rng.random() < 0.25
-        """A simple seed has two Components, one cluster and no dependencies."""
-        names = ("one", "two") if self.is_simple else ("one", "two", "three")
-        self.access = {name: {} if self.is_simple else rng.choice(_ACCESS) for name in names}
-        if has_careless_user or has_upgrades:
-            self.access = {name: rng.choice(_ACCESS[:2]) for name in names}
+    With `damages_sources`, the seed runs `CarelessUser`. With `has_upgrades`, it runs `UpgradingUser`.
+    """
+
+    def __init__(self, cluster: ComponentSystem, rng: Random, damages_sources: bool, has_upgrades: bool) -> None:
+        self.damages_sources, self.has_upgrades = damages_sources, has_upgrades
+        self.has_no_dependencies = damages_sources or has_upgrades or rng.random() < 0.25
+        """Such a seed also has only two Components and one cluster."""
+        names = ("one", "two") if self.has_no_dependencies else ("one", "two", "three")
+        self.access = {name: {} if self.has_no_dependencies else rng.choice(_ACCESS) for name in names}
+        if damages_sources or has_upgrades:
+            self.access = {name: rng.choice(_ACCESS[:2]) for name in names}  # never the remote cluster
         self.remote_api = KubernetesApi(cluster.clock, seeded_random(2))
         self.local = InventoryObserver(cluster.api._store, cluster.api._store)
         self.remote = InventoryObserver(cluster.api._store, self.remote_api._store)
@@ -57,10 +61,11 @@ class Clusters:
             observer.problems.append(f"{name} with {self.access[name]} sent {request} as {impersonated!r}")
 
     async def grant(self, verbs: str = WRITE) -> None:
+        # Without a Namespace: for the whole cluster.
         await self._admin.apply(role(ACCOUNT, "", rule("*", verbs, "*")), binding(ACCOUNT, "", ACCOUNT))
 
     async def renew_kubeconfig(self) -> None:
-        self._tokens += 1
+        self._tokens += 1  # a comment with this number makes each kubeconfig differ
         await self._admin.apply(secret("far", value=f"# {self._tokens}\n{kubeconfig(f'http://{REMOTE}')}"))
 
     async def lose_kubeconfig(self) -> None:

@@ -64,6 +64,7 @@ class RequestFaults(RestartableOperator):
 
     async def _serve(self, scope: Any, receive: Any, send: Any) -> None:
         app = self._cluster.api.app
+        # The share of the reads, and of the writes, that get a fault.
         if not self._remaining or self._rng.random() > (0.02 if scope["method"] == "GET" else 0.15):
             await app(scope, receive, send)
             return

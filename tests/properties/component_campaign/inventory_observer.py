@@ -97,6 +97,7 @@ class InventoryObserver:
             self._released.discard(key)
             return
         self.objects[key] = change.new
+        # The name of a stored revision ends with the number of its slot.
         if change.new.get("type") == SECRET_TYPE and int(key.name.rpartition("-")[2]) > MAX_REVISIONS:
             self.problems.append(f"{key} is one stored revision too many")
         for container in filter(None, map(self.objects.get, containers_of(key))):

@@ -1,4 +1,4 @@
-"""Random manifests for the Components of a seed. Each set is valid, and only `shared` can be in two of them."""
+"""Random manifests for the Components of a seed. Each set is valid. Only the ConfigMap `shared` can be in two."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ def draw_manifests(owner: str, rng: Random, namespace_share: float = 0.4) -> lis
     found.append(_object("v1", "Secret", owner, rng, stringData=_data(rng)))
     found.append(_object("apps/v1", "Deployment", owner, rng, spec=deployment_spec(owner)))
     found.append(_object("v1", "ConfigMap", SHARED, rng, data={"of": owner}))
-    always = rng.choice(found[:3])  # an empty source is refused
+    always = rng.choice(found[:3])  # one of the ConfigMaps, because an empty source is refused
     found = [item for item in found if item is always or rng.random() < 0.55]
     for item in found:
         if item["metadata"]["name"] != SHARED and rng.random() < 0.1:

@@ -1,4 +1,4 @@
-"""Checks that objects are applied after a Component's dependencies are Ready, and deleted after its dependers."""
+"""Checks that objects are applied after a Component's dependencies are Ready, and deleted after what depends on it."""
 
 from __future__ import annotations
 

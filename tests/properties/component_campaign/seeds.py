@@ -25,12 +25,12 @@ async def run_seed(seed: int) -> Result:
         return await transitions.run_seed(seed)
     result, rng = Result(seed), seeded_random(seed)
     async with component_system(result) as (cluster, delivery):
-        clusters = Clusters(cluster, rng, has_careless_user=seed % 2 == 0, has_upgrades=seed % 4 == 3)
+        clusters = Clusters(cluster, rng, damages_sources=seed % 2 == 0, has_upgrades=seed % 4 == 3)
         result.log(f"Components: {clusters.access}")
         await clusters.grant()
         await clusters.renew_kubeconfig()
         chaos = ComponentChaos(cluster, clusters, delivery, rng, result.log)
-        if clusters.has_careless_user:  # own random numbers, so that a change of the operator changes few actions
+        if clusters.damages_sources:  # own random numbers, so that a change of the operator changes few actions
             action = MAIN_ACTIONS[seed // 2 % len(MAIN_ACTIONS)]
             user = CarelessUser(cluster, clusters, seeded_random(seed + 10**9), result.log, chaos, main_action=action)
         else:

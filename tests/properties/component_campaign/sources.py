@@ -17,7 +17,7 @@ OPTIONAL_API = "networking.k8s.io/v1"
 DAMAGES = ("no files", "only a README", "zero bytes", "a lost ---", "a file that is cut off")
 
 
-class Source:
+class SourceFiles:
     """A chart or a plain folder, in JSON or in block style. `fixed` are the objects that each version has."""
 
     def __init__(self, owner: str, rng: Random, chart: bool) -> None:
@@ -30,7 +30,7 @@ class Source:
         self.fixed = [password, *([core_object("ConfigMap", f"{owner}-optional", {})] if self._chart else [])]
 
     def adapt(self, manifest: Object) -> None:
-        """Removes the operator's annotations, which a chart must not set, and keeps an object in Helm's way."""
+        """Removes the operator's annotations, which a chart must not set, and sets Helm's own to keep an object."""
         if self._chart:
             own = {name: value for name, value in manifest["metadata"]["annotations"].items() if PREFIX not in name}
             manifest["metadata"]["annotations"] = own | ({RESOURCE_POLICY: "keep"} if is_kept(manifest) else {})
@@ -40,7 +40,7 @@ class Source:
         documents = [json.dumps(manifest) + "\n" if self._json else yaml.safe_dump(manifest) for manifest in manifests]
         split_at = self._rng.randint(1, len(documents) - 1)
         head, tail = "---\n".join(documents[:split_at]), "---\n".join(documents[split_at:])
-        # After an opening quote, the rest is invalid. What is still valid cannot be told from an edit.
+        # The file ends inside a string. A cut that leaves valid YAML could not be told from an edit.
         cut = tail[: tail.index('"') + 3] if self._json else "apiVersion: 'v"
         damaged = {"a lost ---": head + tail, "a file that is cut off": f"{head}---\n{cut}"}
         files = {"all.yaml": damaged.get(damage, f"{head}---\n{tail}"), "password.yaml": json.dumps(self.fixed[0])}

@@ -52,6 +52,7 @@ class UpgradingUser(User):
             if status["conditions"][0]["reason"] not in ("Ready", "RolledBack"):
                 return False
             await self._confirm(name, status)
+            # Generations count from 1; without a rollback, the index is -1, the last version.
             manifests = self._versions[name][(generation_in_use(live) or 0) - 1]
             recorded = {(item["kind"], item["name"]) for item in status["inventory"]}
             if self._differences(name, manifests) or recorded != {

@@ -49,7 +49,7 @@ class User:
 
     async def delete(self, seconds: float) -> None:
         """Deletes the Components, perhaps in the middle of a change, or as a cycle."""
-        names, as_cycle = list(self._wanted), not self._clusters.is_simple and self._rng.random() < 0.25
+        names, as_cycle = list(self._wanted), not self._clusters.has_no_dependencies and self._rng.random() < 0.25
         if as_cycle:
             self._log("all Components form a cycle")
             for index, name in enumerate(names):
@@ -114,7 +114,7 @@ class User:
 
     def _draw_dependencies(self, name: str, final: bool) -> list[str]:
         """A final dependency has a later name, because the first Component may wait until the others drop `shared`."""
-        if self._clusters.is_simple:
+        if self._clusters.has_no_dependencies:
             return []
         if final:
             later = self._names[self._names.index(name) + 1 :]

@@ -30,7 +30,7 @@ USER_ANNOTATIONS = ("moved-from", "resource-name", "resource-id", "delete-policy
 class DataCluster:
     def __init__(self, harness: ArubaHarness) -> None:
         system = self.system = harness.system
-        self.rng = harness.rng = seeded_random(system.seed + 3)
+        self.rng = harness.rng = seeded_random(system.seed + 3)  # the offset gives the faults their own random numbers
         self.log, self.replicas, self.chaos = harness.log, harness.replicas, Chaos(harness)
         system.net.hosts[USERS_API] = system.kubernetes.app
         system.kube = LeanClient(transport=system.net, base_url=f"http://{USERS_API}", timeout=30)

@@ -22,7 +22,7 @@ async def run_once(harness: DataHarness) -> None:
         harness.observer.allowed_restores = 1
         async with harness.cluster.with_faults(8.0):
             await harness.annotate(harness.git.entries["database"], {"allow-restore": NAME})
-        await _until_reason(harness, FINAL_REASONS[:2])
+        await _until_reason(harness, FINAL_REASONS[:2])  # no longer ConsentMissing
     harness.observer.allowed_restores = harness.observer.restores()
     if not harness.observer.allowed_restores:  # a kill before the request: the user gives up
         await harness.annotate(harness.git.entries["database"], {"allow-restore": None})

@@ -121,7 +121,7 @@ class DataHarness:
 
     async def send(self, changes: list[Change], within: float = 0.0) -> None:
         """Sends the requests in this order. The last request follows the first after at most `within` seconds."""
-        weights = [self.rng.choice((0.01, 1, 1, 5)) for _ in changes[1:]]
+        weights = [self.rng.choice((0.01, 1, 1, 5)) for _ in changes[1:]]  # the relative lengths of the pauses
         for change, weight in zip(changes, [0, *weights], strict=False):
             await asyncio.sleep(within * weight / (sum(weights) or 1))
             await self.cluster.send(change)

@@ -33,7 +33,7 @@ async def move_and_back(harness: DataHarness) -> None:
     await _move(harness, names)
 
 
-async def move_namespace(harness: DataHarness, deletes_namespace: float = 0.4) -> None:
+async def move_namespace(harness: DataHarness, namespace_deletion_share: float = 0.4) -> None:
     """Moves all objects to a new Namespace. The old objects agree by `moved-to`, or by being deleted."""
     await prune_old_objects(harness)
     git, since = harness.git, harness.observer.call_count()
@@ -51,7 +51,7 @@ async def move_namespace(harness: DataHarness, deletes_namespace: float = 0.4) -
             await harness.cluster.annotate(old, {"moved-to": f"{git.namespace}/{entry.name}"})
     changes = git.changes_since(before)
     async with harness.cluster.with_faults(12.0):
-        if harness.sometimes(deletes_namespace):
+        if harness.sometimes(namespace_deletion_share):
             await harness.send(harness.shuffled([change for change in changes if change.after]), COMMIT_SECONDS)
             await harness.cluster.delete_namespace(old_namespace)
         else:

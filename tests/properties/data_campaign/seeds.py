@@ -26,10 +26,10 @@ EPISODES = {
 
 def draw_plan(seed: int) -> Plan:
     """Returns a plan whose `extras` are the episodes, in their order."""
-    rng = seeded_random(seed + 2**35)
+    rng = seeded_random(seed + 2**35)  # the offset gives the plan its own random numbers
     [stack] = rng.choices(list(STACKS), list(STACKS.values()))
     faults = rng.choices(list(FAULTS), list(FAULTS.values()), k=rng.choice((1, 2, 3)))
-    [count] = rng.choices((0, 1, 2, 3), (35, 45, 16, 4))
+    [count] = rng.choices((0, 1, 2, 3), weights=(35, 45, 16, 4))
     return Plan(stack, tuple(faults), tuple(rng.choices(list(EPISODES), list(EPISODES.values()), k=count)))
 
 

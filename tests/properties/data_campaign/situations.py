@@ -40,7 +40,7 @@ class Prune(NamedTuple):
 
 async def prepare(harness: DataHarness) -> Prune:
     git = harness.git
-    situations = {_random_situation: 4, _guarded_owner_with_its_tree: 2}
+    situations = {_random_situation: 4, _guarded_owner_with_its_tree: 2}  # with their weights
     if len(git.entries) > 2:
         situations[_owner_with_an_obstacle] = 4
     if any(entry.kind in CONTAINER_KINDS for entry in git):
@@ -113,7 +113,7 @@ async def _inside_a_guarded_container(harness: DataHarness) -> Prune:
     """Deletes databases, users, grants or keys, but not their protected or orphaned DBaaS or KMS."""
     container = harness.rng.choice([entry for entry in harness.git if entry.kind in CONTAINER_KINDS])
     await harness.annotate(container, harness.rng.choice((PROTECT, ORPHAN)))
-    inside = harness.git.subtree(container)[1:]
+    inside = harness.git.subtree(container)[1:]  # without the container itself
     access = [entry for entry in inside if entry.kind in ACCESS_KINDS]
     return _in_any_order(harness, harness.rng.choice((inside, access, [harness.rng.choice(inside)])) or inside)
 
@@ -168,4 +168,4 @@ async def _annotate_contents(harness: DataHarness, deleted: list[Entry]) -> None
     for entry in (entry for entry in deleted if entry.kind in CONTENT_KINDS):
         if harness.sometimes(0.4) and not harness.git.policy(entry, "delete-policy"):
             choices = ({"allow-delete": entry.name}, {"allow-delete": "another-name"}, {"delete-policy": "delete"})
-            await harness.annotate(entry, harness.rng.choices(choices, (3, 1, 2))[0])
+            await harness.annotate(entry, harness.rng.choices(choices, weights=(3, 1, 2))[0])

@@ -49,7 +49,7 @@ ROLES = {
     "grant": Role("DBaaSGrant", "database", ("user",), _connection("login")),
     "dump": Role("DBaaSBackup", "project", ("database", "server")),
     "second-dump": Role("DBaaSBackup", "project", ("database", "server")),
-    "cluster": Role("KaaS", "project", NETWORK[:2], _connection("kubeconfig")),
+    "cluster": Role("KaaS", "project", NETWORK[:2], _connection("kubeconfig")),  # needs no security group
     "registry": Role("ContainerRegistry", "project", (*NETWORK, "address", "volume"), needs=("https", "egress")),
 }
 """Each role comes after those that it needs."""

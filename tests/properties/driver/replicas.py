@@ -38,7 +38,7 @@ class Replicas:
     def __init__(self, system: Any, rng: Random) -> None:
         self.responses: Counter[int] = Counter()
         self.busy_loops = 0
-        self._second = (0, 0)
+        self._second = (0, 0)  # the present second, and its number of calls
         self._system = system
         self._rng = rng
         self._killed: list[OperatorApp] = []

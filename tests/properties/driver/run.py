@@ -75,7 +75,7 @@ def run_with_nonsense(variant: str, seed: int) -> Result:
 def run_from_flags(args: Namespace, seed: int) -> Result:
     """Runs a seed for the command. It is here because a spawned worker cannot import from `__main__`."""
     logging.getLogger("hooks.fakes").setLevel(logging.ERROR)  # Metacontroller reports each lost watch
-    gc.set_threshold(50_000)
+    gc.set_threshold(50_000)  # fewer collections make a seed faster
     fault = args.plant and VARIANTS[args.operator].planted_faults()[args.plant]
     with plant(fault.target, fault.replace) if fault else nullcontext():
         return (run_with_nonsense if args.nonsense else run)(args.operator, seed)

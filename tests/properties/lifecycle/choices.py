@@ -96,7 +96,7 @@ FAULTS: dict[str, Object] = {
     "no such page": {"status": 404, "text": "<html>not here</html>", "headers": {"Content-Type": "text/html"}},
     "throttled": {"status": 429, "headers": {"Retry-After": "3"}},
     "away": {"status": 503, "text": "<html>502</html>"},
-    "broken": {"status": 500, "work": True},
+    "broken": {"status": 500, "work": True},  # with `work`, the cloud still carries out the request
     "cut before": {"drop": "before"},
     "cut after": {"drop": "after"},
     "slow": {"delay": 8.0},
@@ -112,10 +112,10 @@ QUIRKS: dict[str, tuple[Any, ...]] = {
     "secondDelete": (None, 202, 400, 404),
     "thinCreate": (None, "noUri", "noStatus", "noBody", "204"),
     "uriCasing": (False, True),
-    "errorShape": (None, 2, 4),
+    "errorShape": (None, 2, 4),  # the simulator's formats of an error body
     "neverSettle": (None, "VPC", "BlockStorage", "CloudServer"),
 }
-NO_QUIRKS: Object = {name: values[0] for name, values in QUIRKS.items()}
+NO_QUIRKS: Object = {name: values[0] for name, values in QUIRKS.items()}  # the first value of each quirk turns it off
 CONSOLE_EDITS: dict[str, Object] = {
     "BlockStorage": {"sizeGb": 70},
     "ElasticIP": {"billingPlan": {"billingPeriod": "Month"}},

@@ -12,7 +12,7 @@ from tests.support.manifests import TARGETS
 from tests.support.types import Object
 
 ReferencedIds = Callable[[str, Any], set[str]]
-"""Returns the IDs of the objects in a reference field with this value."""
+"""Gets the name and the value of a reference field, and returns the IDs of the resources that it names."""
 MUTABLE_TAGS = ("Project", "VPC", "Subnet", "SecurityGroup", "SecurityRule", "ElasticIP", "BlockStorage")
 """The kinds whose tags the cloud can change."""
 LINKED_KINDS = {

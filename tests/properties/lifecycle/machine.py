@@ -252,7 +252,7 @@ class LifecycleMachine(RuleBasedStateMachine):
     async def wait(self, seconds: float) -> None:
         await asyncio.sleep(seconds)
 
-    @precondition(lambda self: self._long_waits < 3)
+    @precondition(lambda self: self._long_waits < 3)  # long waits are expensive
     @rule()
     def wait_long(self) -> None:
         """Waits longer than the timeout of a phase."""
@@ -268,7 +268,7 @@ class LifecycleMachine(RuleBasedStateMachine):
 
     def teardown(self) -> None:
         try:
-            if not self.has_failed and self._revocations < STEPS:
+            if not self.has_failed and self._revocations < STEPS:  # see `revoke_tokens`
                 self.runner.run(self._check_settles())
                 self.runner.run(self._check_deletion())
         finally:

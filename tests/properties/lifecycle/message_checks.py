@@ -112,7 +112,7 @@ def _check_change_refused(observed: ObservedObject) -> Iterator[str]:
 
 
 def _check_drifted(observed: ObservedObject) -> Iterator[str]:
-    if observed.annotation("drift-policy") not in ("report", "perhaps"):
+    if observed.annotation("drift-policy") not in ("report", "perhaps"):  # an invalid value counts as `report`
         yield "its policy asks to correct drift"
     yield from _check_differences(observed)
 
@@ -217,6 +217,7 @@ def _check_deleting(observed: ObservedObject) -> Iterator[str]:
 def _check_timeout(observed: ObservedObject) -> Iterator[str]:
     """Checks that the phase took longer than the timeout and is not finished."""
     text = observed.annotation("timeout")
+    # 3m is the only valid timeout that the machine sets; 10 minutes are the default.
     limit = parse_duration(text) if text == "3m" else timedelta(minutes=10)
     began = observed.status.get("lastProgressTime") or observed.status.get("phaseStartTime")
     if not began or observed.now - datetime.fromisoformat(began) <= limit:

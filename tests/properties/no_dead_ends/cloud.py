@@ -16,7 +16,7 @@ from hooks.aruba.model.live import Live, last_segment
 from hooks.aruba.model.wire import Call, Listing, ProjectVisibility, Reading
 from hooks.common.deadline import Deadline
 from tests.properties.exploration import CloudWithoutLimits
-from tests.properties.no_dead_ends.state import State, live_of, row_of
+from tests.properties.no_dead_ends.state import State, as_api_resource, new_resource
 from tests.support.time import EPOCH
 from tests.support.types import Object
 
@@ -86,7 +86,7 @@ class FakeCloud(Port, CloudWithoutLimits):
         if failure := FAILURES.get(self._result("read")):
             return failure
         is_hidden = path != "/projects" and self._visibility() is not ProjectVisibility.PROJECT_EXISTS
-        rows = () if is_hidden else tuple(live_of(row) for row in self._resources_at(path))
+        rows = () if is_hidden else tuple(as_api_resource(row) for row in self._resources_at(path))
         return Listing(rows, self._results.read != "incomplete", self.now())
 
     async def get_resource(
@@ -95,7 +95,7 @@ class FakeCloud(Port, CloudWithoutLimits):
         if failure := FAILURES.get(self._result("read")):
             return failure
         rows = self._resources_at(path) if self._visibility() is ProjectVisibility.PROJECT_EXISTS else []
-        found = next((live_of(row) for row in rows if row["id"] == resource_id.lower()), None)
+        found = next((as_api_resource(row) for row in rows if row["id"] == resource_id.lower()), None)
         return Reading(found, self.now())
 
     async def project_visibility(self, *_: object) -> ProjectVisibility | Failure:
@@ -112,7 +112,7 @@ class FakeCloud(Port, CloudWithoutLimits):
             return FAILURES[result]
         if call_type == "delete" and row is None:
             return FAILURES["not found"]
-        return Live({}) if result == "empty body" or row is None else live_of(row)
+        return Live({}) if result == "empty body" or row is None else as_api_resource(row)
 
     def _handler(self, call: Call) -> tuple[str, Any]:
         if call.method == "DELETE":
@@ -139,7 +139,9 @@ class FakeCloud(Port, CloudWithoutLimits):
         state, metadata = self._state, call.body["metadata"]
         visible_at = state.now + (READ_LAG if result == "lost and lagging" else 0.0)
         properties = _response_properties(state.kind, call.body["properties"])
-        row = row_of(state.kind, call.path, state.new_id(), metadata["name"], metadata["tags"], properties, visible_at)
+        row = new_resource(
+            state.kind, call.path, state.new_id(), metadata["name"], metadata["tags"], properties, visible_at
+        )
         if state.kind != "Project":
             row["state"] = "InCreation"
         state.resources.append(row)
@@ -182,6 +184,7 @@ def _is_refused(state: State, call_type: str, call: Call) -> bool:
         copied = (row["properties"]["volume"]["uri"] for row in state.resources if "volume" in row["properties"])
         return inside or last_segment(call.path) in map(last_segment, copied)
     in_use = (row["id"] for row in state.resources if row["properties"].get("linkedResources"))
+    # The IDs `of-NAME` belong to the resources of related objects.
     return any(f'/{item}"' in json.dumps(call.body) for item in in_use if item.startswith("of-"))
 
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from copy import deepcopy
 
-from tests.properties.no_dead_ends.state import FOREIGN_TAG, OWN_TAG, State, row_of, stable_state
+from tests.properties.no_dead_ends.state import FOREIGN_TAG, OWN_TAG, State, new_resource, stable_state
 from tests.support.types import Object
 
 
@@ -83,6 +83,7 @@ def duplicate_resource(state: State) -> bool:
 def add_unmanaged_content(state: State) -> bool:
     """Somebody creates a resource in the subject's resource, or a snapshot of it, without an object."""
     row = state.current_resource()
+    # `inside` marks what this event has created.
     if row is None or any(entry.get("inside") for entry in state.resources):
         return False
     item = f"{row['path']}/{row['id']}"
@@ -94,13 +95,14 @@ def add_unmanaged_content(state: State) -> bool:
     else:
         return False
     state.resources.append(
-        row_of("Other", path, state.new_id(), "left-here", [], properties, state.now) | {"inside": True}
+        new_resource("Other", path, state.new_id(), "left-here", [], properties, state.now) | {"inside": True}
     )
     return True
 
 
 def attach_to_other_server(state: State) -> bool:
     """Another server uses the address and the data volume."""
+    # `of-NAME` is the ID of the resource of the object NAME.
     rows = [row for row in state.resources if row["id"] in ("of-eip-a", "of-data-a")]
     if state.kind != "CloudServer" or any(row["properties"].get("linkedResources") for row in rows):
         return False

@@ -28,7 +28,7 @@ from tests.support.types import Object
 def _active_resource_json(kind: str) -> str:
     """Returns the resource that an Active object of the kind has."""
     state = new_state(kind)
-    for _ in range(12):
+    for _ in range(12):  # enough passes to become Active
         run_pass(state)
         finish_operations(state)
         state.skip_to_next_pass()
@@ -46,7 +46,7 @@ def add_foreign(state: State, tags: tuple[str, ...] = ()) -> bool:
         return False
     row: Object = json.loads(_active_resource_json(state.kind))
     own = [tag for tag in row["tags"] if tag != OWN_TAG]
-    name = state.annotations.get(RESOURCE_NAME) or "unit-a"
+    name = state.annotations.get(RESOURCE_NAME) or "unit-a"  # the subject's name
     row |= {"id": state.new_id(), "path": collection_path(state.kind), "name": name, "tags": [*own, *tags]}
     state.resources.append({**row, "visible_at": state.now, "foreign": True})
     return True

@@ -117,7 +117,7 @@ def run_pass(state: State, results: CallResults = NO_FAULTS) -> set[str]:
         state.bump_version()
     call = SyncCall(parent=Parent.model_validate(subject), related=_related(state), finalizing=state.deleting)
     ports = Ports(FakeCloud(state, results, used), FakeKubernetes(state, results, used), Port(state, results, used))
-    deadline = Deadline(state.now + 28.0)
+    deadline = Deadline(state.now + 28.0)  # seconds for one hook call
     reply = run_without_loop(reconcile(CATALOG[state.kind], CATALOG, call, ports, EngineSettings(), deadline))
     state.next_pass = state.now + 1.0
     if results.reply == "ok":

@@ -41,7 +41,7 @@ def _remove_obstacles(state: State) -> None:
     for row in state.resources:
         if row["state"] == "Rebalancing":
             row["state"] = stable_state(row["kind"])
-        if row["id"].startswith("of-") and row["properties"].get("linkedResources"):
+        if row["id"].startswith("of-") and row["properties"].get("linkedResources"):  # the resource of a related object
             row["properties"] = {}
     spec = json.dumps(state.subject and state.spec)
     for name in REFERENCED_OBJECTS:
@@ -185,7 +185,7 @@ FIXES: dict[str, Callable[[State], None]] = {
     "arubacloud.com/installation=this": partial(_annotate, INSTALLATION, THIS),
     "The deletion is blocked": _lift_block,
     # The search runs no pass for the owner, so the owner's deletion never begins.
-    "It was deleted together with": partial(_annotate, ALLOW_DELETE, "unit-a"),
+    "It was deleted together with": partial(_annotate, ALLOW_DELETE, "unit-a"),  # the subject's name
     "arubacloud.com/deletion-protection=false": _lift_protection,
     "Refer to another object in spec.dataVolumeReferences": _remove_deleting_volumes,
 }

@@ -51,6 +51,7 @@ def state_key(state: State) -> str:
     def numbered(match: re.Match[str]) -> str:
         return names.setdefault(match[0], f"#{len(names)}")
 
+    # The IDs `of-NAME` belong to the resources of related objects.
     rows = [row | {"visible_at": state.is_visible(row)} for row in state.resources if not row["id"].startswith("of-")]
     related = [row["properties"] for row in state.resources if row["id"].startswith("of-")]
     whole = [_subject_key(state), [_related_key(item) for item in state.others.values()], rows, related]

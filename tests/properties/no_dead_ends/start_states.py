@@ -58,7 +58,7 @@ def _states_before_passes(state: State, label: str, max_passes: int) -> Iterator
 def _slow_creation(kind: str) -> Iterator[StartState]:
     """The cloud takes a long time to create the resource."""
     state = new_state(kind)
-    for _ in range(8):
+    for _ in range(8):  # passes in which the cloud finishes nothing
         run_pass(state)
         state.skip_to_next_pass()
     yield "being created", state

@@ -176,7 +176,7 @@ def referenced_object(state: State, name: str) -> Object:
     ids = {ref.id_field: f"of-{ref.to.kind.lower()}" for ref in CATALOG[kind].references if ref.to is not None}
     ids |= {field: value for field, value in (("projectID", "of-prj-a"), ("vpcID", "of-net-a")) if field in ids}
     if not any(row["id"] == f"of-{name}" for row in state.resources):
-        state.resources.append(row_of(kind, collection_path(kind), f"of-{name}", name, ["k8s-relative"], {}, 0.0))
+        state.resources.append(new_resource(kind, collection_path(kind), f"of-{name}", name, ["k8s-relative"], {}, 0.0))
     return {
         "apiVersion": "arubacloud.com/v1alpha1",
         "kind": kind,
@@ -190,7 +190,7 @@ def collection_path(kind: str) -> str:
     return CATALOG[kind].collection.at({"project": "of-prj-a", "vpc": "of-net-a"})
 
 
-def row_of(
+def new_resource(
     kind: str, path: str, resource_id: str, name: str, tags: list[str], properties: Object, visible_at: float
 ) -> Object:
     """Returns a resource in a stable state. Reads show it from the time `visible_at`."""
@@ -207,7 +207,7 @@ def row_of(
     }
 
 
-def live_of(row: Object) -> Live:
+def as_api_resource(row: Object) -> Live:
     """Returns a resource as the API shows it."""
     metadata = {"id": row["id"], "name": row["name"], "tags": row["tags"], "location": {"value": row["region"]}}
     if row["kind"] != "Project":

@@ -65,8 +65,8 @@ def toggle_reference(field: str, state: State) -> bool:
 def toggle_invalid_spec(state: State) -> bool:
     """Makes the spec violate a rule, or corrects it."""
     if state.kind == "Project":
-        return toggle_annotation("resource-name", "a", state)
-    return toggle_field("tenant", "t-100", "t-200", state)
+        return toggle_annotation("resource-name", "a", state)  # too short for a name
+    return toggle_field("tenant", "t-100", "t-200", state)  # the project has the tenant t-100
 
 
 def toggle_annotation(name: str, value: str, state: State) -> bool:
@@ -207,6 +207,6 @@ def remove_dependent(state: State) -> bool:
 
 
 def schedule_pass(state: State) -> bool:
-    """Schedules a pass, since Metacontroller reconciles the objects that refer to a changed one."""
+    """Schedules a pass, since Metacontroller reconciles the objects that refer to a changed object."""
     state.next_pass = state.now
     return True

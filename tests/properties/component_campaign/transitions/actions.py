@@ -39,7 +39,7 @@ class UserActions:
         await install_or_take_over(self._harness)
         steps = [self._upgrade] * 4 + [self._change_update_policy, self._harness.confirm, self._harness.lose_lease]
         steps += [self._keep_by_hand, self._scale_by_hand, self._create_lookup_target, self._move, self._restore]
-        steps += [self._roll_back] * 3 * ("rollback" in self._harness.spec)
+        steps += [self._roll_back] * 3 * ("rollback" in self._harness.spec)  # only if the Component keeps a history
         for step in (self._upgrade, *self._rng.choices(steps, k=self._rng.randint(2, 4))):
             self._arm_faults()
             await step()

@@ -113,6 +113,7 @@ class VolumeObserver:
             confirmed = any(word.startswith("delete:") for word in self.confirmed)
             return "--cascade=orphan keeps it" if request.deletion == "Orphan" and not confirmed else ""
         uids = self._owners[claim["metadata"]["uid"]]
+        # A confirmation names an object by the end of its UID.
         if any(word.endswith(f"@{uid[-8:]}") for word in self.confirmed for uid in uids):
             return ""
         return "the user only asked for a rollback" if request.rolls_back else self._objection_of_source(claim, request)
@@ -125,6 +126,7 @@ class VolumeObserver:
             return "" if succeeded or not request.keeps_history else "the upgrade has not succeeded"
         if volume.hidden_by:
             return "only a lookup has removed it from the render"
+        # The name of a PVC ends with the ordinal of its Pod.
         if volume.kind == "StatefulSet" and int(meta["name"].rpartition("-")[2]) >= volume.replicas:
             owner_exists = (volume.kind, volume.name) in self.objects
             return "" if owner_exists and volume.name in request.scaled else "the user has not scaled it down"

@@ -27,7 +27,7 @@ _ARGO = "argocd.argoproj.io/sync-options"
 _ALWAYS_KEEP = ((DELETE_POLICY, "orphan"), (RESOURCE_POLICY, "keep"), ("kustomize.toolkit.fluxcd.io/prune", "disabled"))
 KEEP_IN_PRUNING = (*_ALWAYS_KEEP, (_ARGO, "Prune=false"))
 KEEP_IN_DELETION = (*_ALWAYS_KEEP, (_ARGO, "Delete=false"))
-KEEP_ANNOTATIONS = (*KEEP_IN_PRUNING, KEEP_IN_DELETION[-1])
+KEEP_ANNOTATIONS = (*KEEP_IN_PRUNING, KEEP_IN_DELETION[-1])  # those of both cases
 
 
 class Volume(NamedTuple):
@@ -121,7 +121,7 @@ def draw_volume(name: str, is_chart: bool, rng: Random) -> Volume:
 
 
 def volume_of(claim: Object) -> str:
-    """Returns the name of the volume to which a PVC belongs. Controllers name their PVCs `data-PART-ORDINAL`."""
+    """Returns the name of the volume to which a PVC belongs. Controllers name their PVCs `data-VOLUME-ORDINAL`."""
     return claim["metadata"]["name"].removeprefix("data-").partition("-")[0]
 
 

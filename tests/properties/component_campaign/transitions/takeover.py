@@ -32,6 +32,7 @@ async def _take_over(harness: TransitionHarness) -> None:
     await _install(harness, manager, other_chart=difference == "chart")
     if difference == "chart":
         await harness.write_spec()
+        # 1 is the first version of the source.
         await harness.expect(lambda: 1 in harness.observer.hook_succeeded, "another chart runs its upgrade hook")
         return
     if difference == "values":

@@ -132,6 +132,7 @@ class ComponentRemoval:
 
     def _deleter(self, entry: Entry) -> str | None:
         """Returns the Component that deletes the entry. The data in a server is deleted with that server."""
+        # The slice has the direct owner of a database or key, and is empty for other kinds.
         affected = [*self.git.owners(entry)[: entry.kind in CONTENT_KINDS], entry]
         return next((self.git.placement(item).component for item in affected if item in self.leaving), None)
 

@@ -46,10 +46,10 @@ EPISODES = {
 
 def draw_plan(seed: int) -> Plan:
     """Returns a plan whose `extras` are the episodes, in their order."""
-    rng = seeded_random(seed + 2**36)
+    rng = seeded_random(seed + 2**36)  # the offset gives this variant its own random numbers
     [stack] = rng.choices(list(STACKS), list(STACKS.values()))
     faults = rng.choices(list(FAULTS), list(FAULTS.values()), k=rng.choice((1, 2)))
-    [count] = rng.choices((1, 2, 3), (64, 30, 6))
+    [count] = rng.choices((1, 2, 3), weights=(64, 30, 6))
     episodes = rng.choices(list(EPISODES), list(EPISODES.values()), k=count)
     if rng.random() < 0.35:
         episodes.insert(0, "guard")

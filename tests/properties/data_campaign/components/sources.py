@@ -13,7 +13,7 @@ from tests.support.component.app import deployment
 from tests.support.component.user import operator_annotations
 from tests.support.types import Object
 
-FIRST, SECOND = "base", "data"
+FIRST, SECOND = "base", "data"  # the names of the Components
 KEEP_ANNOTATIONS = (operator_annotations({"delete-policy": "orphan"}), {"helm.sh/resource-policy": "keep"})
 """The annotations with which a Component keeps an object."""
 NEVER_READY = yaml.safe_load(deployment("broken"))

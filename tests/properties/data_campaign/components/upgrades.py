@@ -54,6 +54,7 @@ async def guard(harness: ComponentsHarness) -> None:
         await harness.annotate_namespace(harness.rng.choice((PROTECT, ORPHAN)))
         return
     entries = harness.git.managed()
+    # Other kinds have the weight 4 if they hold data, else 0.
     weights = [GUARD_WEIGHTS.get(item.kind, 4 * (item.kind in DATA_KINDS)) for item in entries]
     [entry] = harness.rng.choices(entries, weights)
     instruction, by_hand = harness.rng.choice(GUARDS), harness.sometimes(0.5)
@@ -169,11 +170,11 @@ def _rename(harness: ComponentsHarness, entry: Entry) -> None:
     renames.rename(entry, renames.unused_name(harness, entry), update_references=harness.sometimes(0.6))
 
 
-def _protect(_scene: ComponentsHarness, entry: Entry) -> None:
+def _protect(_harness: ComponentsHarness, entry: Entry) -> None:
     entry.annotations |= PROTECT
 
 
-def _grow(_scene: ComponentsHarness, entry: Entry) -> None:
+def _grow(_harness: ComponentsHarness, entry: Entry) -> None:
     entry.spec["sizeGB"] += 10
 
 

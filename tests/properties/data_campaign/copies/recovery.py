@@ -47,6 +47,7 @@ async def give_up_source(harness: CopiesHarness) -> None:
 
 async def _adopt(harness: CopiesHarness, copy: Copy) -> Object:
     git = harness.git
+    # The source has no object any more.
     references = {"projectReference": git.entries["project"].name, git.source_field: "gone"}
     spec = {field: ref(name, git.namespace) for field, name in references.items()}
     annotations = {"resource-id": copy.resource.id, "adoption-policy": "always"}

@@ -19,7 +19,7 @@ from tests.support.cloud_commands import run_command
 
 
 async def protect_source(harness: CopiesHarness) -> None:
-    """Retention must continue."""
+    """The schedules must still delete old copies of a protected source."""
     await harness.annotate(_source_or_server(harness), PROTECT)
     await runs.run_nights(harness, 2)
 

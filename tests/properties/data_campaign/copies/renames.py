@@ -24,7 +24,7 @@ async def move_namespace(harness: CopiesHarness) -> None:
     for schedule in harness.git.schedules:
         schedule.moved_from = None
     old_namespace = harness.git.namespace
-    await renames.move_namespace(harness, deletes_namespace=1.0)
+    await renames.move_namespace(harness, namespace_deletion_share=1.0)
     await removals.orphan_what_waits(harness, old_namespace)
     await harness.settle()
     await _recover_copies(harness)

@@ -41,7 +41,7 @@ async def repeat_request(harness: CopiesHarness) -> None:
 
 
 async def fail_run(harness: CopiesHarness) -> None:
-    """The cloud fails to make the copies of one or two nights. That is a condition of its own."""
+    """The cloud fails to make the copies of one or two nights. The condition LastRunFailed must report that."""
     await harness.cluster.system.set_quirks(createFails=harness.git.kind)
     for _ in range(harness.rng.choice((1, 2))):
         earlier_count = len(harness.observer.copies)
@@ -63,7 +63,7 @@ async def _skip_to_next_run(harness: CopiesHarness) -> None:
     """Timers do not notice the new date, so an edit of each schedule starts the pass that its timer would start."""
     now, system = harness.clock.now(), harness.cluster.system
     due = now.replace(hour=2, minute=30, second=0, microsecond=0)
-    due += timedelta(days=due <= now)
+    due += timedelta(days=due <= now)  # tomorrow, if today's time has passed
     harness.log(f"the night of {due:%d %B}")
     harness.clock.skipped += due - now
     system.clock.skipped = harness.clock.skipped

@@ -10,7 +10,7 @@ from tests.properties.data_campaign.copies.harness import CopiesHarness
 from tests.properties.data_campaign.copies.repository import Schedule
 from tests.properties.driver.result import Result
 
-KINDS = {"Backup": 50, "Snapshot": 15, "DBaaSBackup": 35}
+KINDS = {"Backup": 50, "Snapshot": 15, "DBaaSBackup": 35}  # the kinds of the copies, with their weights
 EPISODES = {
     "repeat_request": 5,
     "fail_run": 7,
@@ -33,10 +33,10 @@ EPISODES = {
 
 def draw_plan(seed: int) -> Plan:
     """Returns a plan whose `objects` is the kind of the copies, and whose `extras` are the episodes."""
-    rng = seeded_random(seed + 2**37)
+    rng = seeded_random(seed + 2**37)  # the offset gives this variant its own random numbers
     [kind] = rng.choices(list(KINDS), list(KINDS.values()))
     faults = rng.choices(list(FAULTS), list(FAULTS.values()), k=rng.choice((1, 2)))
-    [count] = rng.choices((1, 2, 3, 4), (15, 45, 30, 10))
+    [count] = rng.choices((1, 2, 3, 4), weights=(15, 45, 30, 10))
     episodes = rng.choices(list(EPISODES), list(EPISODES.values()), k=count)
     if rng.random() < 0.05:  # no other episode expects adopted resources
         episodes[-1] = "delete_adopted_project"
