@@ -15,7 +15,7 @@ from tests.support.manifests import vpc
 
 HOST = "127.0.0.1"
 TOKEN = "bench-" * 8
-IDLE = 2.0
+MAX_IDLE_SECONDS = 2.0
 """Seconds after which a connection is not used again, because the server may be closing it."""
 PROBE_INTERVAL = 0.25
 
@@ -64,12 +64,12 @@ class Caller(AsyncBaseTransport):
 
     async def aclose(self) -> None:
         while self._idle:
-            self._idle.pop()[1].close()
+            self._idle.pop()[1].close()  # the writer
 
     async def _connection(self) -> tuple[asyncio.StreamReader, asyncio.StreamWriter]:
         while self._idle:
             reader, writer, since = self._idle.pop()
-            if time.monotonic() - since < IDLE and not reader.at_eof():
+            if time.monotonic() - since < MAX_IDLE_SECONDS and not reader.at_eof():
                 return reader, writer
             writer.close()
         return await asyncio.open_connection(HOST, self._port)
@@ -82,7 +82,7 @@ async def _read(reader: asyncio.StreamReader) -> Reply:
     more = headers.get("transfer-encoding") == "chunked"
     while more:
         size = int(await reader.readline(), 16)
-        body += (await reader.readexactly(size + 2))[:size]
+        body += (await reader.readexactly(size + 2))[:size]  # each chunk ends with CRLF
         more = size > 0
     return Reply(int(first.split()[1]), headers, body)
 

@@ -44,7 +44,7 @@ from hooks.__main__ import main
 atexit.register(lambda: print(open("/proc/self/status").read(), file=sys.stderr))
 sys.exit(main())
 """
-"""The peak memory that the kernel reports to a parent is at least that of the parent."""
+"""The command prints its own peak memory, because the figure that its parent gets includes the parent's memory."""
 NOISE = 0.3, 5.0
 """CPU seconds and MB that cannot be told from the start of a process."""
 CHANGES = 20
@@ -83,13 +83,14 @@ async def commands(size: int) -> list[Figure]:
         for shape in SHAPES:
             small, large = [await costs(env, shape(env, stack, item)) for item in (size // 10, size)]
             for name, cost in large.items():
-                start = await run(env.folder, "", name.partition("_")[0])
+                start = await run(env.folder, arguments="", only_import=name.partition("_")[0])
+                # The CPU time and the memory.
                 growth = [(cost[n] - start[n]) / max(small[name][n] - start[n], NOISE[n]) / 10 for n in (0, 1)]
                 found = [
                     Figure("cpu", cost.cpu, "seconds"),
-                    Figure("cpu_growth", growth[0], "times", 1.5),
+                    Figure("cpu_growth", growth[0], "times", limit=1.5),
                     Figure("memory", cost.memory, "MB"),
-                    Figure("memory_growth", growth[1], "times", 1.5),
+                    Figure("memory_growth", growth[1], "times", limit=1.5),
                     *cost.more,
                 ]
                 figures += [item._replace(name=f"{shape.__name__}_{name}_{item.name}") for item in found]
@@ -141,10 +142,10 @@ async def run(folder: Path, arguments: str, only_import: str = "") -> Cost:
         if only_import
         else MEASURING_SCRIPT
     )
-    before = sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2])
+    before = sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2])  # the time in user and in kernel mode
     child = await _start(folder, arguments, DEVNULL, script)
     errors, _, status = (await child.communicate())[1].decode().rpartition("Name:")
-    expected = int(arguments == "doctor")  # it misses Metacontroller
+    expected = int(arguments == "doctor")  # `doctor` exits with 1, because the cluster has no Metacontroller
     assert (child.returncode, errors) == (expected, ""), f"{arguments} ended with {child.returncode}: {errors}"
     cpu = sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2]) - before
     return Cost(cpu, int(status.partition("VmHWM:")[2].split()[0]) * 1024 / 1e6, [])
@@ -173,7 +174,7 @@ async def measure_dashboard(folder: Path, cluster: CountingApi, objects: list[Ob
                 update = await until_page_shows(text)
         more = [
             Figure("cpu_per_change", 1000 * (cpu_seconds(child.pid) - loaded) / CHANGES, "ms"),
-            Figure("update", len(update) / 1000, "kB", 200),
+            Figure("update", len(update) / 1000, "kB", limit=200),
         ]
         return Cost(loaded, peak_memory(child.pid), more)
     finally:

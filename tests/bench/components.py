@@ -17,7 +17,7 @@ from tests.support.rbac import bare_object, binding
 from tests.support.types import Object
 
 PER_NAMESPACE = 10
-DEPENDENTS, KINDS = 10, 5
+DEPENDENTS, KINDS = 10, 5  # the objects of each Component, and the number of their kinds
 WINDOW = 1.06 * RESYNC_PERIOD
 """Seconds in which each Blueprint and each Component has a pass. The operator adds up to 5 % to an interval."""
 
@@ -31,12 +31,12 @@ async def many_components(count: int) -> list[Figure]:
         resting = await _at_rest(hooks, count)
         began = time.monotonic()
         await user.apply(_blueprint("app-0", "second"))
-        await until_revision_ready(user, "app-0", "default", 2)
+        await until_revision_ready(user, "app-0", "default", revision=2)
         return [
             Figure("objects", count, "components"),
             *resting,
-            Figure("change_to_ready", time.monotonic() - began, "seconds", 2),
-            Figure("hooks_memory", peak_memory(hooks.child.pid), "megabytes", 200),
+            Figure("change_to_ready", time.monotonic() - began, "seconds", limit=2),
+            Figure("hooks_memory", peak_memory(hooks.child.pid), "megabytes", limit=200),
             Figure("workers_memory", sum(map(peak_memory, children(hooks.child.pid))), "megabytes"),
         ]
 
@@ -52,7 +52,7 @@ def _blueprint(name: str, text: str) -> Object:
 
 
 async def _fill(user: User, namespace: str, count: int) -> None:
-    """Creates the Components of a Namespace, and waits until they are Ready."""
+    """Creates `count` Components in a Namespace, and waits until they are Ready."""
     rights = binding(f"system:serviceaccounts:{namespace}", namespace, "edit", "Group")
     await user.apply(bare_object("Namespace", namespace), rights)
     names = [f"app-{number}" for number in range(count)]
@@ -63,7 +63,7 @@ async def _fill(user: User, namespace: str, count: int) -> None:
         )
         await user.apply(*(item | {"metadata": {"name": name, "namespace": namespace}} for item in both))
     for name in names:
-        await until_revision_ready(user, name, namespace, 1)
+        await until_revision_ready(user, name, namespace, revision=1)
 
 
 async def _at_rest(hooks: Process, count: int) -> list[Figure]:
@@ -72,7 +72,7 @@ async def _at_rest(hooks: Process, count: int) -> list[Figure]:
     requests = await _requests(hooks) - before
     assert requests["GET"] >= count * KINDS, f"not all Components had a pass: {requests}"
     return [
-        Figure("requests_at_rest", requests.total() / count / WINDOW, "per-component-and-second", 0.1),
+        Figure("requests_at_rest", requests.total() / count / WINDOW, "per-component-and-second", limit=0.1),
         Figure("writes_at_rest", requests.total() - requests["GET"], "requests"),
         Figure("cpu_at_rest", 1000 * (hooks.cpu() - cpu) / WINDOW, "millicores"),
     ]

@@ -22,7 +22,7 @@ async def delete_all(size: int, real: bool = False) -> list[Figure]:
 async def delete_project(children: int, real: bool = False) -> list[Figure]:
     """Deletes only the Project. The operator deletes its children."""
     async with bench_environment(real) as env:
-        families = await create_families(env, 1)
+        families = await create_families(env, count=1)
         return await _delete(env, [families[0].project], await store_copies(env, families, 1 + children))
 
 
@@ -46,6 +46,7 @@ async def _until_idle(hooks: Hooks, objects: int) -> None:
 
     async def is_idle() -> bool:
         passes.append((await hooks.work()).passes)
+        # Nearly idle: at most 1% of the objects had a pass in the last second.
         return passes[-1] >= objects and passes[-1] - passes[-2] <= objects / 100
 
     await until(is_idle, describe=lambda: f"{objects} objects are not at rest after {passes[-1]:.0f} passes", every=1.0)

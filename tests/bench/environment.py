@@ -106,7 +106,7 @@ class Hooks(NamedTuple):
             Figure("passes", work.passes / objects, "per-object"),
             Figure("passes_with_429", 100 * work.busy / work.passes, "percent"),
             Figure("cloud_calls", work.cloud_calls, "calls"),
-            Figure("slowest_customize", max(seconds), "seconds", 1),
+            Figure("slowest_customize", max(seconds), "seconds", limit=1),
             Figure("bench_cpu", work.bench_cpu, "seconds"),
         ]
 

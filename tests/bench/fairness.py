@@ -37,7 +37,7 @@ async def fairness() -> list[Figure]:
         Figure("fairness_failing_objects", FAILING, "objects"),
         Figure("fairness_usual_to_active", usual, "seconds"),
         Figure("fairness_slowest_to_active", max(times), "seconds"),
-        Figure("fairness_ratio", max(times) / usual, "of-usual-time", 2),
+        Figure("fairness_ratio", max(times) / usual, "of-usual-time", limit=2),
         Figure("fairness_rate_used", rate / Settings().rate_limit, "of-rate-limit"),
     ]
 
@@ -65,14 +65,14 @@ async def noisy_neighbour(size: int, real: bool = False) -> list[Figure]:
             (await kube.post(path, json=item, timeout=None)).raise_for_status()
 
         await for_each(range(size), create)
-        behind = await _time_to_active(env, "behind", after=0)
+        behind = await _time_to_active(env, "behind", after=0)  # it arrives behind all failing addresses in the queue
         later = [await _time_to_active(env, f"later-{number}", after=10) for number in range(LATER)]
     return [
         Figure("objects", size, "objects"),
         Figure("usual_to_active", usual, "seconds"),
         Figure("behind_to_active", behind, "seconds"),
         Figure("later_to_active", max(later), "seconds"),
-        Figure("later_ratio", max(later) / usual, "of-usual-time", 2),
+        Figure("later_ratio", max(later) / usual, "of-usual-time", limit=2),
     ]
 
 

@@ -40,7 +40,7 @@ def members(families: list[Family]) -> list[Object]:
 
 def missing_copies(families: list[Family], total: int) -> list[tuple[Object, str]]:
     """Returns the original and the name of each copy that is needed for `total` objects."""
-    numbers = range(2 * len(families), total)
+    numbers = range(2 * len(families), total)  # each family already has two objects
     return [(families[number % len(families)].address, f"address-{number}") for number in numbers]
 
 

@@ -8,7 +8,7 @@ from typing import NamedTuple
 from hooks.fakes.aruba_cloud import token_path
 from tests.support.types import Object
 
-ACTIONS = "attachDetachDataVolumes"
+ATTACH_ACTION = "attachDetachDataVolumes"
 
 
 class Figure(NamedTuple):
@@ -39,8 +39,8 @@ def collection(path: str) -> str:
     """Returns the name of the collection in a path. Actions count for their resource."""
     if path == token_path():
         return "token"
-    arguments = [word for word in path.split("/") if word and not _is_id(word) and word != ACTIONS]
-    return arguments[-1]
+    segments = [word for word in path.split("/") if word and not _is_id(word) and word != ATTACH_ACTION]
+    return segments[-1]
 
 
 def _is_id(word: str) -> bool:
@@ -61,7 +61,7 @@ def _purpose(call: Object, later: list[Object], deleting: bool) -> str:
     if path == token_path():
         return "token"
     if method != "GET":
-        return {"DELETE": "delete"}.get(method, "attach" if path.endswith(ACTIONS) else "create")
+        return {"DELETE": "delete"}.get(method, "attach" if path.endswith(ATTACH_ACTION) else "create")
     if deleting:
         return "proof" if call["status"] == 404 or path == "/projects" else "poll"
     following = next((c["method"] for c in later if c["path"].rstrip("/") == path), "")

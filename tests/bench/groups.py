@@ -16,7 +16,7 @@ from tests.support.system import CLOUD, KUBE, running_system
 
 SEEDS = range(2)
 IDLE_SECONDS = 5700.0
-"""Whole periods of the resync, 300 s, and of the lookups, 285 s. So it does not matter when the rest begins."""
+"""Whole periods of the resync, 300 s, and of the lookups, 285 s. So the start of the idle time does not matter."""
 HOSTS = {KUBE: "kubernetes", CLOUD: "cloud"}
 
 
@@ -27,6 +27,7 @@ async def groups() -> list[Figure]:
         figures += [
             Figure(f"{key}_without", off[key] / len(SEEDS), "requests"),
             Figure(f"{key}_with_all", on[key] / len(SEEDS), "requests"),
+            # The groups may add a quarter to a creation and deletion, and nothing at rest.
             Figure(f"{key}_ratio", on[key] / off[key], "times", 1.25 if key.startswith("life") else 1),
         ]
     return figures
@@ -52,7 +53,7 @@ async def _count_for_one_stack(names: list[str], seed: int) -> Counter[str]:
             return await pass_on(request)
 
         await asyncio.sleep(30)
-        system.kube.headers["x-user"] = "yes"
+        system.kube.headers["x-user"] = "yes"  # marks the test's own requests, which do not count
         system.net.handle_async_request = counted
         phase = "life"
         await system.apply(*items)

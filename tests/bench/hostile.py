@@ -59,6 +59,7 @@ async def hostile() -> list[Figure]:
         urls = [str(target.client.base_url), f"http://127.0.0.1:{target.serve.metrics_port}"]
         async with asyncio.TaskGroup() as group:
             slow = [
+                # Both ports get each kind of incomplete request.
                 group.create_task(_send_slowly(urls[n % 2], INCOMPLETE_REQUESTS[n % 3]))
                 for n in range(SLOW_CONNECTIONS)
             ]
@@ -72,13 +73,17 @@ async def hostile() -> list[Figure]:
         return [
             Figure("hostile_bodies", codes.total(), "calls"),
             Figure("hostile_refused", codes[400], "calls"),
-            Figure("hostile_5xx", sum(count for code, count in codes.items() if code >= 500), "calls", 0),
-            Figure("hostile_cloud_writes", len(await target.system.writes()) - writes, "calls", 0),
+            Figure("hostile_5xx", sum(count for code, count in codes.items() if code >= 500), "calls", limit=0),
+            Figure("hostile_cloud_writes", len(await target.system.writes()) - writes, "calls", limit=0),
             Figure("hostile_rss_before", before, "MB"),
             Figure("hostile_rss_after", after, "MB"),
-            Figure("hostile_rss_ratio", after / before, "of-before", 1.2),
-            *await _measure_large_body(target, "annotated_children", 240, {f"k{n}": "v" for n in range(17_000)}),
-            *await _measure_large_body(target, "5000_children", 5000, {"last-applied": "x" * 1000}),
+            Figure("hostile_rss_ratio", after / before, "of-before", limit=1.2),
+            *await _measure_large_body(
+                target, "annotated_children", children=240, annotations={f"k{n}": "v" for n in range(17_000)}
+            ),
+            *await _measure_large_body(
+                target, "5000_children", children=5000, annotations={"last-applied": "x" * 1000}
+            ),
         ]
 
 

@@ -53,7 +53,7 @@ async def _compare(make: Callable[[int], tuple[str, Object]], count: int) -> lis
         async with install_environment(Path(folder)) as env:
             env.write("shop.yaml", yaml.safe_dump_all([blueprint("shop", config_map("shop")), component("shop")]))
             figures = await _restart(env, "empty")
-            for start in range(0, count, 20):
+            for start in range(0, count, 20):  # 20 requests at a time
                 batch = map(make, range(start, min(start + 20, count)))
                 for response in await asyncio.gather(*(env.kube.post(path, json=item) for path, item in batch)):
                     response.raise_for_status()

@@ -19,13 +19,13 @@ async def lookups() -> list[Figure]:
     figures = []
     async with aclosing(WorkerPool([worker := WorkerProcess()])) as pool:
         await pool.run(
-            build_render_job(chained_lookups("chart", 1)), answer_chained_lookup
+            build_render_job(chained_lookups("chart", count=1)), answer_chained_lookup
         )  # the start of the process does not count
         for kind in CHAINS:
             few, many = [await _cpu(pool, worker, kind, count) for count in (MAX_LOOKUPS // 10, MAX_LOOKUPS)]
             figures += [
                 Figure(f"lookups_{kind}_{MAX_LOOKUPS}_cpu", many, "seconds", RENDER_TIMEOUT),
-                Figure(f"lookups_{kind}_{MAX_LOOKUPS}_to_{MAX_LOOKUPS // 10}", many / few, "times", 15),
+                Figure(f"lookups_{kind}_{MAX_LOOKUPS}_to_{MAX_LOOKUPS // 10}", many / few, "times", limit=15),
             ]
     return figures
 

@@ -17,9 +17,9 @@ from tests.support.rbac import bare_object
 from tests.support.types import Object
 
 ENDLESS = "{{ range until 100000 }}{{ range until 100000 }}{{ end }}{{ end }}"
-NOISY = 8
+NOISY = 8  # the number of Components with the endless template
 CHANGES = 15
-BETWEEN = 2.0
+CHANGE_INTERVAL = 2.0
 """Seconds between two changes, so that they meet all stages of an endless render, which takes 13 s."""
 
 
@@ -29,18 +29,18 @@ async def neighbours() -> list[Figure]:
         await user.apply(blueprint("app", config_map("a")), component("app"))
         await user.until_state("Ready", "app", within=TIMEOUT)
         refusals = [await _refusal(user, hooks, name, *case) for name, case in _inputs_beyond_limits().items()]
-        baseline = median([await _change(user, 0.3) for _ in range(CHANGES)])
+        baseline = median([await _change(user, pause=0.3) for _ in range(CHANGES)])
         source = {"blueprint": {"name": "endless"}}
         noisy = blueprint("endless", ENDLESS), *(component(f"endless-{n}", sourceRef=source) for n in range(NOISY))
         for item in noisy:
             item["metadata"]["namespace"] = "noisy"
         await user.apply(bare_object("Namespace", "noisy"), *noisy)
-        beside = [await _change(user, BETWEEN) for _ in range(CHANGES)]
+        beside = [await _change(user, CHANGE_INTERVAL) for _ in range(CHANGES)]
         statuses = [(await user.live("Component", f"endless-{n}", "noisy")).get("status") for n in range(NOISY)]
         assert "rendering took longer" in json.dumps(statuses), statuses
         return [
             Figure("neighbours_usual_change", baseline, "seconds"),
-            Figure("neighbours_change_beside_endless", median(beside) / baseline, "times-usual", 2),
+            Figure("neighbours_change_beside_endless", median(beside) / baseline, "times-usual", limit=2),
             Figure("neighbours_slowest_change_beside_endless", max(beside) / baseline, "times-usual"),
             *refusals,
         ]
@@ -66,10 +66,11 @@ def _inputs_beyond_limits() -> dict[str, tuple[Object, Object, str]]:
     return {
         "long_path": ({"a/" * 60_000 + "x.yaml": ""}, {}, "more than 1024 characters"),
         "many_files": (dict.fromkeys(map(str, range(MAX_ENTRIES + 1)), ""), {}, "more than 50000 files"),
-        # The small Kubernetes API stores no deeper ones.
+        # The small Kubernetes API stores no values that are nested more deeply.
         "deep_values": ({}, {"values": {"a": json.loads("[" * 220 + "]" * 220)}}, "more than 200 levels"),
         "deep_manifest": ({"a.yaml": "a: " + "[" * 9000 + "]" * 9000}, {}, "more than 200 levels"),
-        "many_objects": (maps(3501, "a"), {}, "have 3501 objects"),
+        "many_objects": (maps(3501, "a"), {}, "have 3501 objects"),  # one more than the limit
+        # Few enough objects, but their long names overfill the inventory.
         "large_status": (maps(3300, "a" * 150), {}, "KiB in the status"),
     }
 
@@ -86,4 +87,4 @@ async def _refusal(user: User, hooks: Process, case: str, files: Object, spec: O
     for kind in ("Component", "Blueprint"):
         await user.delete(kind, name)
         await user.until_gone(kind, name)
-    return Figure(f"neighbours_refusal_{case}", spent, "cpu-seconds", 1)
+    return Figure(f"neighbours_refusal_{case}", spent, "cpu-seconds", limit=1)

@@ -61,7 +61,7 @@ class SmallPlane:
         controllers, caller = composite_controllers(operator_names(discover())), Caller(port)
 
         async def report() -> list[Figure]:
-            return [Figure("failed_calls", caller.failed, "calls", 0)]
+            return [Figure("failed_calls", caller.failed, "calls", limit=0)]
 
         async with LeanClient(transport=caller) as hooks, asyncio.TaskGroup() as group:
             engine = Metacontroller(controllers, kube=self.kube, hooks=hooks, clock=SystemClock(), workers=WORKERS)
@@ -127,8 +127,8 @@ async def _report(process: Process, began: float) -> list[Figure]:
         errors = [line for line in log if "failed to sync" in line]
     failed = sum(bool(FAILED_CALL.search(line)) for line in errors)
     return [
-        Figure("failed_calls", failed, "calls", 0),
-        Figure("customize_beyond_1s", calls - metrics.total(f"{customize}_bucket", le="1 1.0"), "calls", 0),
+        Figure("failed_calls", failed, "calls", limit=0),
+        Figure("customize_beyond_1s", calls - metrics.total(f"{customize}_bucket", le="1 1.0"), "calls", limit=0),
         Figure("metacontroller_other_errors", len(errors) - failed, "lines"),
         Figure("metacontroller_requests", metrics.total("rest_client_requests_total"), "calls"),
         Figure("metacontroller_cpu", cpu, "seconds"),

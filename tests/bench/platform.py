@@ -14,20 +14,20 @@ from tests.support.databases import valid_password
 from tests.support.platform import running_platform
 
 CHANGES = 12
-"""Two polls lie on the way of a password, so its time depends on the moment of the change."""
+"""The number of new passwords. Two operators poll for each, so its time depends on the moment of the change."""
 DELAY = Settings().deletion_delay.total_seconds()
 LIMITS = {"apply_to_ready_ratio": 1.1, "delete_to_gone_ratio": 1.1, "password_slowest": PROPAGATION_TIMEOUT}
 
 
 async def platform() -> list[Figure]:
     async with running_platform(timings=REALISTIC) as running:
-        system, there = running.system, await running.new_cluster()
+        system, managed_cluster = running.system, await running.new_cluster()
         await running.user.apply(MANIFESTS.read_text())
         up = await running.until_ready()
         items, arrivals = await system.objects(), []
         for number in range(CHANGES):
-            await asyncio.sleep(7 * number)
-            arrivals.append(await running.change_password(there, valid_password(number)))
+            await asyncio.sleep(7 * number)  # each change meets another moment of the polls
+            arrivals.append(await running.change_password(managed_cluster, valid_password(number)))
         down = await running.remove()
         figures = [
             Figure("apply_to_ready", up, "seconds"),

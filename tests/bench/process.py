@@ -57,7 +57,7 @@ def children(pid: int) -> list[int]:
 def _times(pid: int) -> list[float]:
     """Returns the seconds in user and in kernel mode, and the same for the children that have ended."""
     fields = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()
-    return [int(ticks) / os.sysconf("SC_CLK_TCK") for ticks in fields[11:15]]
+    return [int(ticks) / os.sysconf("SC_CLK_TCK") for ticks in fields[11:15]]  # utime, stime, cutime and cstime
 
 
 class Process(NamedTuple):

@@ -1,4 +1,4 @@
-"""Renders in a real worker process, in real time. Each time is a median, and includes all rounds of questions."""
+"""Renders in a real worker process, in real time. Each time is a median, and includes all rounds of lookups."""
 
 from __future__ import annotations
 
@@ -39,11 +39,11 @@ async def rendering() -> list[Figure]:
     worker = WorkerProcess()
     async with aclosing(WorkerPool([worker])) as pool:
         return [
-            await _timed("render_worker_start", pool, {"one.yaml": PLAIN.format(0)}, 1, cold=True),
+            await _timed("render_worker_start", pool, {"one.yaml": PLAIN.format(0)}, objects=1, cold=True),
             Figure("render_worker_memory", worker.resident_bytes() / 1e6, "megabytes"),
-            await _timed("render_small_chart", pool, small, 6),
-            await _timed("render_100_templates", pool, large, 200),
-            await _timed("render_1000_documents", pool, plain, 1000),
+            await _timed("render_small_chart", pool, small, objects=6),
+            await _timed("render_100_templates", pool, large, objects=200),
+            await _timed("render_1000_documents", pool, plain, objects=1000),
             Figure("render_worker_memory_afterwards", worker.resident_bytes() / 1e6, "megabytes"),
             await _at_rest(pool, small),
         ]

@@ -23,12 +23,12 @@ from tests.support.manifests import name_of
 from tests.support.types import Object
 
 LIMITS = {10_000: {"hooks_memory": 100, "first_wave_cloud_calls": 222}}
-"""The calls are a ninth more than the 200 pages of 50 resources."""
+"""By the number of objects. Listing 10,000 resources takes 200 pages, and the limit allows 11% more calls."""
 PASSES = 2_000
 """The passes after the first wave. Few would not do: the kernel reports CPU time in steps of 10 ms."""
 BURST = 20
 """The cloud accepts the default `rate-limit`, and this many calls at once. The real one documents no limit."""
-ATTEMPTS = 30
+ATTEMPTS = 30  # for each call that gets a 429
 
 
 class Call(NamedTuple):
@@ -54,7 +54,7 @@ async def restart(size: int) -> list[Figure]:
                 Figure("first_wave_cpu", first.cpu, "seconds"),
                 Figure("first_wave_cloud_calls", first.cloud_calls, "calls"),
                 Figure("first_wave_kubernetes_calls", first.reads + first.writes, "calls"),
-                Figure("cloud_429", env.cloud.throttled, "calls", 0),
+                Figure("cloud_429", env.cloud.throttled, "calls", limit=0),
                 Figure("cpu_per_pass", 1000 * later.cpu / later.passes, "ms"),
                 Figure("pass_rate", later.passes / seconds, "per-second"),
                 Figure("hooks_memory_at_start", empty, "MB"),
@@ -64,7 +64,7 @@ async def restart(size: int) -> list[Figure]:
 
 
 async def _calls(env: BenchEnvironment, size: int) -> list[Call]:
-    """Returns one call for each object. The copies are not in the cluster, because a pass at rest does not look."""
+    """Returns one call for each object. The copies are not in the cluster, since an idle pass does not read it."""
     families = await create_families(env, PROJECTS)
     projects = {name_of(family.project): family.project for family in families}
     namespace = (await env.plane.kube.get("/api/v1/namespaces/default")).json()

@@ -19,7 +19,7 @@ from tests.support.manifests import name_of
 from tests.support.stacks import stack_of
 from tests.support.types import Object
 
-INVENTORY = 10
+INVENTORY = 10  # the number of objects in each Component's inventory
 RECORD = {"adoptionPolicy": "IfUnowned", "reconcilePolicy": "OnObjectChange", "updatePolicy": "SsaOverride"} | {
     "deletePolicy": "Delete",
     "applyOrder": 0,
@@ -59,14 +59,14 @@ def failing(env: BenchEnvironment, stack: list[Object], size: int) -> Shape:
     _report(owner, "Failed", "CloudFailed", "The cloud reports a failure.")
     for number, entry in enumerate(addresses):
         wanted = entry["spec"]["projectReference"]
-        wanted["name"] += f"-{number}" * (number % 2)
+        wanted["name"] += f"-{number}" * (number % 2)  # every second address names a missing Project
         _report(entry, "Pending", "WaitingForReferences", f"Waiting: Project {wanted['namespace']}/{wanted['name']}")
     holder = _component("shop", [], [owner, *addresses])
     return Shape([holder, owner, *addresses], {}, {"why": "why shop", "why_json": "why shop -o json"})
 
 
 def components(env: BenchEnvironment, stack: list[Object], size: int) -> Shape:
-    """A fifth as many Components, which all wait. Half form one chain, and the others need the first of it."""
+    """A fifth as many Components, which all wait. Half form one chain, and the others need its first."""
     objects = []
     for number in range(count := size // 5):
         needed = [f"app-{number - 1 if number < count // 2 else 0}"] * bool(number)
@@ -90,11 +90,11 @@ def _copy(env: BenchEnvironment, stack: list[Object], name: str) -> list[Object]
     old = [world.store.find(item["status"]["resourceID"]) for item in stack]
     ids = {item.id: world.ids.resource() for item in old}
     uids = {item["metadata"]["uid"]: _uid(ids[item["status"]["resourceID"]]) for item in stack}
-    arguments = ids | uids | {mark(a): mark(b) for a, b in uids.items() for mark in (owner_tag, user_label)}
-    pattern = re.compile("|".join(arguments))
+    replacements = ids | uids | {mark(a): mark(b) for a, b in uids.items() for mark in (owner_tag, user_label)}
+    pattern = re.compile("|".join(replacements))
 
     def renamed(value: object) -> Object:
-        return json.loads(pattern.sub(lambda found: arguments[found[0]], json.dumps(value)))
+        return json.loads(pattern.sub(lambda found: replacements[found[0]], json.dumps(value)))
 
     new: dict[str, Resource] = {}
     for entry in old:

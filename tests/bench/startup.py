@@ -32,6 +32,7 @@ async def startup() -> list[Figure]:
     figures = []
     async with (
         bench_environment() as env,
+        # The shape `stacks`, with 100 objects.
         filled_cluster(env, SHAPES[0](env, await env.create_active(stack_of("full")), 100)) as cluster,
     ):
         baseline = await _least_cpu(env.folder, "-c", "import argparse, asyncio, ssl")
@@ -54,7 +55,7 @@ async def _check(folder: Path, baseline: float) -> list[Figure]:
             file.with_stem(f"{file.stem}{number}").write_text(text)
     once = await _least_cpu(folder, "-m", "hooks", "check", str(ROOT / "examples/shop"))
     tenfold = await _least_cpu(folder, "-m", "hooks", "check", str(larger))
-    return [Figure("check", once / baseline, "times"), Figure("check_tenfold", tenfold / once, "times", 10)]
+    return [Figure("check", once / baseline, "times"), Figure("check_tenfold", tenfold / once, "times", limit=10)]
 
 
 async def _least_cpu(folder: Path, *arguments: str) -> float:

@@ -21,7 +21,7 @@ def running_registry(folder: Path, login: tuple[str, str] | None = None) -> Iter
     storage = {"filesystem": {"rootdirectory": str(folder / "registry")}}
     settings = {"version": "0.1", "storage": storage, "http": {"addr": "127.0.0.1:0"}}
     if login:
-        users.write_text(f"{login[0]}:{bcrypt.hashpw(login[1].encode(), bcrypt.gensalt(4)).decode()}\n")
+        users.write_text(f"{login[0]}:{bcrypt.hashpw(login[1].encode(), bcrypt.gensalt(rounds=4)).decode()}\n")
         settings["auth"] = {"htpasswd": {"realm": "tests", "path": str(users)}}
     config.write_text(json.dumps(settings))
     with background_process(["docker-registry", "serve", config], log):

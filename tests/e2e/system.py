@@ -53,7 +53,7 @@ class RealSystem(RealTimeSystem):
 
     async def until_no_writes(self) -> dict[str, tuple[str, int]]:
         """Waits until no object was written for four seconds. Returns the versions."""
-        return await until_stable(self.versions, 4.0)
+        return await until_stable(self.versions, interval=4.0)
 
     async def assert_idle(self) -> None:
         """Checks for ten seconds that no object is written, and that none is reconciled in a loop."""

@@ -39,6 +39,7 @@ async def type_into_helm(line: str, user: str = "") -> None:
     keyboard, terminal = pty.openpty()
     process = await asyncio.create_subprocess_exec(binary("helm"), *shlex.split(line)[1:], stdin=terminal)
     os.write(keyboard, user.encode())
+    # Index 3 has the terminal's local modes.
     await until(lambda: process.returncode is not None or not termios.tcgetattr(terminal)[3] & termios.ECHO)
     os.write(keyboard, f"{PASSWORD}\n".encode())
     assert await process.wait() == 0
@@ -57,7 +58,7 @@ async def failed_download(remedy: Remedy, _tool: Tool) -> AsyncIterator[Scripted
                 monkeypatch.setattr(remote, "PULL_TIMEOUT", 0)
             else:
                 store_wrong_passwords(shell)
-            printed = [await shell.run_ours(f"deploy web {source} -o yaml", 2)]
+            printed = [await shell.run_ours(f"deploy web {source} -o yaml", code=2)]
 
             async def message() -> Message:
                 return read_printed(printed[0], [remedy])

@@ -163,6 +163,7 @@ aruba-hooks reconcile component/shop --no-wait
 """
 """Metacontroller keeps sending the old token."""
 LITTLE_MEMORY = "metacontroller.memoryLimit=32Mi,metacontroller.memoryRequest=16Mi"
+# `install` must refuse to overwrite an edit by hand.
 CONFLICT = "(aruba-hooks install 2>&1 || true) | grep 'add --force-conflicts'"
 RESTART = "kubectl -n ops rollout restart statefulset/metacontroller"
 START_SAP_OPERATOR = "kubectl create deployment old --image=sap/component-operator:v1"

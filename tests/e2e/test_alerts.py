@@ -38,6 +38,7 @@ HEALTHY = {
         ({READY: NO}, "ArubaObjectStuck"),
         ({READY: NO, f"aruba_object_suspended{{{VPC}}}": YES}, None),
         ({f"aruba_schedule_last_run_failed{{{VPC}}}": YES}, "ArubaObjectStuck"),
+        # The metric is the time at which the backup is overdue; the test runs at 4140 s.
         ({OVERDUE: "600x70"}, "ArubaBackupOverdue"),
         ({OVERDUE: "9000x70"}, None),
         ({OVERDUE: NO}, None),

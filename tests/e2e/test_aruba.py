@@ -34,6 +34,7 @@ async def test_a_schedule_runs_at_its_time_and_deletes_the_older_copy(cluster: C
     async with real_system(cluster, tmp_path) as system:
         for wrong in (schedule(schedule="* * * * *"), schedule(keep=0), schedule("a.b"), schedule(kind="Other")):
             assert (await system.kube.post(system.path(wrong), json=wrong)).status_code == 422
+        # Only on 29 February, so the first run comes from the annotation.
         item = schedule(keep=1, schedule="0 0 29 2 *")
         item["metadata"]["annotations"] = {"arubacloud.com/run-at": "first"}
         await system.apply(*kinds.prerequisites("Backup"), item)
@@ -63,13 +64,13 @@ def project(tenant="ARU-1", **metadata):
 
 
 async def test_plan_reports_the_results_of_dry_runs(cluster, tmp_path, capsys, monkeypatch):
-    async def plan(code, items, *more):
+    async def plan(exit_code_wanted, items, *more):  # 0: no changes, 1: an error, 2: changes
         file = tmp_path / "plan.json"
         file.write_text(json.dumps({"kind": "List", "items": items}))
         arguments = ["plan", "-f", str(file), "--kubeconfig", str(cluster.admin), "--detailed-exitcode", *more]
         exit_code = await asyncio.to_thread(main, arguments)
         output = " ".join("".join(capsys.readouterr()).split())
-        assert exit_code == code, output
+        assert exit_code == exit_code_wanted, output
         return output
 
     async with real_system(cluster, tmp_path) as system:
@@ -83,7 +84,7 @@ async def test_plan_reports_the_results_of_dry_runs(cluster, tmp_path, capsys, m
         await system.until(system.all_active)
         assert "No changes" in await plan(0, [project()])
         assert "immutable" in await plan(1, [project("ARU-2")])
-        output = await plan(1, [project(lables={"a": "b"})])
+        output = await plan(1, [project(lables={"a": "b"})])  # a deliberate typo
         assert ("metadata.lables" in output, "ARU-1" in output) == (True, False)
         assert "1 to destroy" in await plan(2, [project()], "--delete")
         assert "deletionTimestamp" not in (await system.get("Project", "planned"))["metadata"]

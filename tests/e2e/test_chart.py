@@ -43,6 +43,7 @@ REFUSED = [
 
 
 async def test_all_objects_are_accepted_and_the_policies_are_enforced(cluster: ControlPlane) -> None:
+    # ON enables the chart's optional objects.
     items = [item for item in render(merge_values(BASE, ON)) if item["kind"] not in WITHOUT_CRD]
     async with cluster.client() as kube:
         await install(kube)
@@ -73,7 +74,7 @@ async def test_the_objects_of_every_way_to_install_are_accepted(cluster: Control
                 if item["kind"] not in WITHOUT_CRD and text not in seen:
                     await apply(kube, _collection_of(item), item, "helm", dry=True)
                 seen.add(text)
-        assert len(seen) > 60
+        assert len(seen) > 60  # the modes really differ
 
 
 def _collection_of(item: Object) -> str:

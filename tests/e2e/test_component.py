@@ -64,8 +64,8 @@ async def test_the_scenario_passes(name: str, cluster: ControlPlane, tmp_path: P
 async def test_values_that_python_cannot_parse_are_refused(cluster: ControlPlane, tmp_path: Path) -> None:
     """The small Metacontroller cannot parse them either."""
     async with real_components(cluster, tmp_path) as user:
-        await scenarios_limits.deep_values(user, 1200)
-        await scenarios_limits.deep_values(user, 3000, padding=200_000)
+        await scenarios_limits.deep_values(user, levels=1200)
+        await scenarios_limits.deep_values(user, levels=3000, padding=200_000)
 
 
 async def test_the_largest_status_that_is_accepted_can_be_stored(cluster: ControlPlane, tmp_path: Path) -> None:
@@ -149,7 +149,7 @@ async def test_rollbacks_and_ignored_fields_work_while_webhooks_are_killed(
     async with real_components(cluster, tmp_path, router.with_default) as user, kubelet(cluster):
         async with router.killing("default", seed=1) as killed:
             await run_concurrently(user, scenarios_daily.SCENARIOS)
-    assert killed.kills > 10
+    assert killed.kills > 10  # the kills really happened
 
 
 async def test_the_events_of_a_component_and_its_objects_are_accepted(cluster: ControlPlane, tmp_path: Path) -> None:

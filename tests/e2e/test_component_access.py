@@ -44,6 +44,7 @@ async def test_objects_are_applied_in_a_remote_cluster_with_a_token(
 ) -> None:
     async with audited_components(cluster, tmp_path) as audited, remote_cluster.client() as admin:
         remote = User(admin, SystemClock())
+        # Without a Namespace: a ClusterRoleBinding.
         await remote.apply(bare_object("ServiceAccount", "guest"), binding("guest", "", "cluster-admin"))
         kubeconfig = await remote_cluster.account_kubeconfig("default", "guest")
         await scenarios.objects_in_a_remote_cluster(audited, remote, kubeconfig.read_text())

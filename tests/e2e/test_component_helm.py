@@ -163,11 +163,13 @@ async def _take_over_and_give_back(shop: ShopRelease, flags: str, server: Artifa
     await shop.sh(f"kubectl component deploy shop {url} --reuse-values --set debug=false")
     assert await shop.variables() == {"MODE", "TRACE"}
     assert list((await shop.live("Secret", "generated"))["data"]) == ["password"]
+    # Helm made the revisions 1 and 2.
     assert {pod["metadata"]["annotations"]["revision"] for pod in await shop.pod_templates()} == {"3"}
     assert await shop.passwords() == before[0]
 
     shop.write("values.yaml", {"debug": False})
     await walk(shop, PAGE, ["Undo"], {"charts.example": lambda command: shop.sh(with_local_url(command))})
+    # Only the password that `lookup` finds survives an upgrade by Helm.
     assert (await shop.passwords())[0] == before[0][0]
     await shop.sh(f"helm upgrade shop {url} --set debug=false,trace=false")
     assert await shop.variables() == {"MODE"}
@@ -193,7 +195,7 @@ async def test_a_webhook_and_a_token_come_after_what_they_need(cluster: ControlP
     )
     async with real_components(cluster, tmp_path) as user, kubelet(cluster):
         await user.deploy_files(files, namespace="ordered")
-        await user.until_ready(1, REAL_TIMEOUT)
+        await user.until_ready(revision=1, within=REAL_TIMEOUT)
 
         async def have_tokens() -> bool:
             return all(["token" in (await user.live("Secret", name, "ordered")).get("data", {}) for name in accounts])

@@ -42,6 +42,7 @@ async def test_the_guides_install_restrict_upgrade_and_uninstall(tmp_path: Path)
         password = await env.sh(GET_PASSWORD)
 
         refusal = await env.sh(f"helm uninstall {RELEASE}", fails=True)
+        # The page quotes the message.
         assert (TOP / UNINSTALL).read_text().split("```text\n")[1].split("```")[0].strip() in refusal
         await walk(env, UNINSTALL, ["If Helm refuses to uninstall"])
         await upgrade_with_helm(env, skipped="aruba")

@@ -36,7 +36,7 @@ DELETE = "kubectl delete component/{0} blueprint/{0} --timeout=60s"
 
 async def test_the_migration_and_its_undo_change_no_object(tmp_path: Path) -> None:
     async with install_environment(tmp_path) as env:
-        user = AppUser(env.kube, SystemClock(), env.read_logs, None)
+        user = AppUser(env.kube, SystemClock(), env.read_logs, restart_hooks=None)
         await _install_sap_crds(env)
         with _running_sap_operator(env):
             await (_roll_out(env, user) if BINARY else sap.create_recorded_objects(user, _disable_job_controller))
@@ -62,7 +62,7 @@ async def test_the_migration_and_its_undo_change_no_object(tmp_path: Path) -> No
 
         await walk(env, PAGE, ["Undo"])
         finalizers = await env.sh("kubectl get components,blueprints -o jsonpath='{.items[*].metadata.finalizers[*]}'")
-        assert finalizers.split() == [SAP_OPERATOR_NAME] * 4
+        assert finalizers.split() == [SAP_OPERATOR_NAME] * 4  # two Components and their Blueprints
         with _running_sap_operator(env):
             if BINARY:
                 await user.until_status("Ready", "successfully reconciled", REAL_TIMEOUT)
@@ -89,7 +89,7 @@ async def _reapply(env: InstallEnvironment, user: AppUser) -> None:
     await env.sh(f"kubectl patch component app --subresource=status --type=json -p '{json.dumps(change)}'")
     await env.sh("kubectl label component app example.org/wake=1")
     await user.until_live("Component", "app", lambda live: old not in str(live["status"]), REAL_TIMEOUT)
-    await user.until_ready(2, REAL_TIMEOUT)
+    await user.until_ready(revision=2, within=REAL_TIMEOUT)
 
 
 async def _snapshot(user: AppUser) -> Object:
@@ -138,11 +138,11 @@ def _disable_job_controller(item: Object) -> None:
 async def _roll_out(env: InstallEnvironment, user: AppUser) -> None:
     await user.apply(sap.SOURCE_FILE.read_text())
     await _complete_job(env, "pre-install")
-    await user.until_ready(1, REAL_TIMEOUT)
+    await user.until_ready(revision=1, within=REAL_TIMEOUT)
     await user.patch("Component", "app", {"metadata": {"annotations": {"example.org/upgrade": "1"}}})
     await _complete_job(env, "pre-upgrade")
     await _complete_job(env, "post-upgrade")
-    await user.until_ready(2, REAL_TIMEOUT)
+    await user.until_ready(revision=2, within=REAL_TIMEOUT)
     if os.environ.get("WRITE"):
         version = f"app--{(await user.status())['lastAppliedDigest']}"
         sources = ("values", "Secret"), ("app", "Blueprint"), (version, "BlueprintVersion")

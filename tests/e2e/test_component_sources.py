@@ -52,4 +52,4 @@ async def test_components_follow_flux_and_http_sources(
         deleted = await user.client.delete("/apis/core.cs.sap.com/v1alpha1/namespaces/default/components")
         for item in deleted.json()["items"]:
             await user.until_gone("Component", item["metadata"]["name"])
-        assert await user.get("ConfigMap", "cs17") is None
+        assert await user.get("ConfigMap", "cs17") is None  # an object of one of the scenarios

@@ -88,7 +88,7 @@ class Release:
         meta, files = {"name": "app", "namespace": self.namespace}, self._next_chart(manifests)
         return await self.user.apply(blueprint("app") | {"metadata": meta, "spec": {"files": files}})
 
-    async def suspend(self, suspend: bool) -> None:
+    async def set_suspended(self, suspend: bool) -> None:
         async def is_reported() -> bool:
             return ((await self.get("Component", "app"))["status"]["conditions"][0]["reason"] == "Suspended") == suspend
 
@@ -145,12 +145,14 @@ async def new_config(release: Release) -> object:
 
 
 async def renamed_under_a_quota(release: Release) -> object:
+    """Returns the errors and the number of Deployments after a rename, with a quota of one Pod."""
     quota = manifest("ResourceQuota", "one", spec={"hard": {"pods": "1"}})
     errors = [await release.deploy(quota, workload(name)) for name in ("old", "new")]
     return errors, len(await release.uids("deployments", "/apis/apps/v1"))
 
 
 async def new_autoscaler(release: Release) -> object:
+    """Returns the replicas after an autoscaler has replaced the manifest's fixed number."""
     assert not await release.deploy(workload("web", spec={"replicas": 3}))
     assert not await release.deploy(workload("web"), autoscaler("web"))
     return (await release.get("Deployment", "web"))["spec"]["replicas"]
@@ -161,8 +163,8 @@ async def _deploy_database(release: Release, class_name: str) -> Callable[[str],
         return release.deploy(database(size, class_name, **DELETES_CLAIMS), config_map("conf", text=size))
 
     assert not await deploy("2Gi")
-    await scale(release.user, "statefulsets", "db", 2, release.namespace)
-    await _bind_claims(release, 2)
+    await scale(release.user, "statefulsets", "db", replicas=2, namespace=release.namespace)
+    await _bind_claims(release, count=2)
     return deploy
 
 
@@ -202,6 +204,7 @@ async def rollouts_that_wait_for_a_person(release: Release) -> object:
 
 
 async def chart_tests(release: Release) -> object:
+    """Returns whether the chart's test passes."""
     pod = manifest("Pod", "check", spec={"containers": [{"name": "main", "image": "a"}], "restartPolicy": "Never"})
     assert not await release.deploy(config_map("conf"), with_helm_annotations(pod, hook="test"))
     if release.is_helm:
@@ -236,12 +239,12 @@ async def advised_replacement(release: Release) -> None:
     user, namespace = release.user, release.namespace
     assert not await release.deploy(database(replicas=1, **DELETES_CLAIMS))
     assert "--cascade=orphan" in await release.deploy(database(replicas=1, serviceName="other", **DELETES_CLAIMS))
-    await release.suspend(True)
-    await scale(user, "statefulsets", "db", 3, namespace)
-    before, old = await _bind_claims(release, 3), await release.get("StatefulSet", "db")
+    await release.set_suspended(True)
+    await scale(user, "statefulsets", "db", replicas=3, namespace=namespace)
+    before, old = await _bind_claims(release, count=3), await release.get("StatefulSet", "db")
     path = f"/apis/apps/v1/namespaces/{namespace}/statefulsets/db"
     (await user.client.request("DELETE", path, json={"propagationPolicy": "Orphan"})).raise_for_status()
-    await release.suspend(False)
+    await release.set_suspended(False)
     claims = await _claims_of_successor(release, old["metadata"]["uid"])
     assert (claims, (await release.get("StatefulSet", "db"))["spec"]["replicas"]) == (before, 3)
 
@@ -250,10 +253,10 @@ async def advised_replacement_with_pods(release: Release) -> None:
     """The volumes grow, and the selector no longer matches the Pods."""
     small, large = (database(size, "expands", replicas=2, **DELETES_CLAIMS) for size in ("1Gi", "2Gi"))
     assert not await release.deploy(small)
-    before, old = await _bind_claims(release, 2), await release.get("StatefulSet", "db")
+    before, old = await _bind_claims(release, count=2), await release.get("StatefulSet", "db")
     message = await release.deploy(changed_database(large, {"tier": "data"}))
     assert "changed: spec.selector, the size of data in spec.volumeClaimTemplates;" in message
-    await release.shell().sh(message.split("`")[-2])
+    await release.shell().sh(message.split("`")[-2])  # the last command of the message
     assert await _claims_of_successor(release, old["metadata"]["uid"]) == before
     assert size_of(await release.get(PVC, "data-db-1")) == "2Gi"
 
@@ -264,7 +267,7 @@ async def rollback_during_a_growth(release: Release) -> None:
     release.spec = {"rollback": {"history": 5, "automatic": False}}
     for replicas in (2, 4):
         assert not await release.deploy(database("1Gi", "expands", replicas=replicas, **DELETES_CLAIMS))
-    before, old = await _bind_claims(release, 4), await release.get("StatefulSet", "db")
+    before, old = await _bind_claims(release, count=4), await release.get("StatefulSet", "db")
     first = (await release.get("Component", "app"))["status"]["history"][0]["revision"]
     await user.patch("StatefulSet", "db", {"metadata": {"finalizers": ["example.org/hold"]}}, namespace)
     await release.set_manifests(database("2Gi", "expands", replicas=4, **DELETES_CLAIMS))
@@ -274,10 +277,10 @@ async def rollback_during_a_growth(release: Release) -> None:
         return "deletionTimestamp" in meta and "orphan" not in meta["finalizers"]
 
     await until(is_orphaned)
-    await release.suspend(True)
+    await release.set_suspended(True)
     await user.patch("StatefulSet", "db", {"metadata": {"finalizers": None}}, namespace)
     await user.patch("Component", "app", {"metadata": {"annotations": {ROLLBACK: str(first)}}}, namespace)
-    await release.suspend(False)
+    await release.set_suspended(False)
     claims = await _claims_of_successor(release, old["metadata"]["uid"])
     spec = (await release.get("StatefulSet", "db"))["spec"]
     assert (claims, spec["replicas"], size_of(spec["volumeClaimTemplates"][0])) == (before, 4, "2Gi")

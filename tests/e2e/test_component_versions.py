@@ -35,7 +35,7 @@ async def test_a_removed_api_version_blocks_nothing(cluster: ControlPlane, tmp_p
         await gadgets.install()
         await install(name, chart(old=gadgets.manifest(OLD, "a")), "", {})
         await gadgets.remove_old_version()
-        await gadgets.deploy(1, gadgets.manifest(NEW, "a", {"extra": 2}))
+        await gadgets.deploy(1, gadgets.manifest(NEW, "a", {"extra": 2}))  # as revision 1
         assert await gadgets.spec("a") == {"extra": 2, "mode": "auto"}
 
     scenarios = SCENARIOS | {

@@ -48,7 +48,9 @@ def test_the_kinds_of_flux_get_a_decorator_only_if_they_are_served(tmp_path: Pat
 async def test_the_search_for_the_components_of_a_source_ignores_other_namespaces(cluster: ControlPlane) -> None:
     async with cluster.client() as kube:
         await install_components(kube)
-        await scenarios_watching.only_the_users_of_a_source_are_read(AppUser(kube, SystemClock(), str, None))
+        await scenarios_watching.only_the_users_of_a_source_are_read(
+            AppUser(kube, SystemClock(), read_log=str, restart_hooks=None)
+        )
 
 
 @pytest.mark.parametrize("policy", ["ssa-override", "replace"])
@@ -65,7 +67,7 @@ async def test_an_update_that_arrives_after_the_deletion_creates_nothing(policy:
             client, served, owner_id("cluster", "default", "app"), False, clock, deadline, Advisor(), default_kinds()
         )
         create = Step(WriteAction.CREATE, build_record(role), (), role)
-        live, kind = (await writer.apply([create])).live[role.key], served.find(*role.key[:2])
+        live, kind = (await writer.apply([create])).live[role.key], served.find(*role.key[:2])  # by group and kind
         assert not isinstance(await client.delete(kind, live, deadline), Stale)
         result = await writer.apply([create._replace(action=WriteAction.UPDATE, live=live)])
         assert (result.faults, await client.get(kind, "default", policy, deadline)) == ([], None)

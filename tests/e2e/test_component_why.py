@@ -79,6 +79,7 @@ async def test_why_reaches_each_root_cause(cluster: ControlPlane, tmp_path: Path
         await user.deploy(*manifests, namespace="why")
 
         async def has_all_pods() -> bool:
+            # Three of `image`, and one of each other workload that is not refused.
             return len((await user.client.get(PODS)).json()["items"]) == 7
 
         async def is_explained() -> bool:

@@ -28,7 +28,7 @@ pytestmark = pytest.mark.real_time
 GROUP = "whole-status.example"
 """No other test of the shared cluster uses these kinds."""
 ATOMIC_STATUS: Object = {"f:status": {}}
-KINDS = [
+KINDS = [  # the file of a CRD, a valid spec, and a text field of the status
     ("crds/projects.yaml", {"tenant": "ARU-000001"}, "resourceID"),
     ("component-operator/crds/components.yaml", {"sourceRef": {"blueprint": {"name": "shop"}}}, "lastAppliedDigest"),
 ]

@@ -45,7 +45,7 @@ kubectl patch blueprint hello --type=merge -p "spec: {files: {secret.yaml: '$sec
 """
 EDIT = """kubectl patch secret hello --field-manager='<img src=x onerror=alert(1)>' --type=merge \\
   -p '{"data": {"password": "ZXhhbXBsZS0y"}}'"""
-ENTER = "\ue007"
+ENTER = "\ue007"  # WebDriver's code for the key
 OVERFLOWS = "[...document.querySelectorAll('html, ul, section')].some((one) => one.scrollWidth > one.clientWidth)"
 
 
@@ -57,7 +57,7 @@ def second_reader(checkout):
 
 
 def page_url(reader: GuideReader) -> str:
-    return re.findall(r"ive page.* (http://127.0.0.1:\d+)", reader.output)[0]
+    return re.findall(r"ive page.* (http://127.0.0.1:\d+)", reader.output)[0]  # matches "Live page" and "live page"
 
 
 def fail_in_the_cloud(reader: GuideReader, name: str, reason: str) -> None:
@@ -93,6 +93,7 @@ async def test_the_page_follows_a_stack_from_apply_to_deletion(new_reader, secon
         assert await page.post("se/log", type="browser") == []
 
         second_reader.start(f"source ~/{STATE}/env\naruba-hooks dashboard")
+        # The page must refuse another host name, as in DNS rebinding.
         await page.post("url", url=page_url(second_reader).replace("127.0.0.1", "rebound.example") + "/state")
         await page.until_text("body", "^Open this page at")
         await page.post("url", url=page_url(second_reader))
@@ -115,7 +116,8 @@ async def test_a_component_has_its_own_view_with_an_address(new_reader, tmp_path
         await page.until_text("#note", "^There is no Component default/nothing")
         await page.click("#back")
         await page.until_text("#objects", "^Component zebra Error .* Component hello Ready")
-        await page.screenshot(tmp_path / "all.png", 1400, 900)
+        await page.screenshot(tmp_path / "all.png", width=1400, height=900)
+        # Pixels: a Ready Component takes one line.
         assert await page.evaluate("document.querySelector('#objects .good').offsetHeight") < 30
 
         await page.type("#filter", "hello")
@@ -134,6 +136,7 @@ async def test_a_component_has_its_own_view_with_an_address(new_reader, tmp_path
         await page.until_text("#edits", "^Secret default/hello <img src=x .* changed data.password It will be reverted")
         await page.until_text("#edits-advice code", "^kubectl component suspend hello -n default")
         assert await page.evaluate("document.querySelectorAll('main img').length") == 0
+        # The passwords, also in Base64.
         assert not re.search("example-[12]|ZXhhbXBsZS0", await page.evaluate("document.body.innerHTML"))
         for name, *window in (("one-phone", 390, 1400), ("one", 1400, 900, "dark")):
             await page.screenshot(tmp_path / f"{name}.png", *window)

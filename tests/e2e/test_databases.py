@@ -43,6 +43,7 @@ async def test_groups_are_enabled_one_at_a_time_on_a_release_that_has_the_list(t
     async with install_environment(tmp_path) as env:
         values = tmp_path / "base.json"
         values.write_text(json.dumps(BASE | {"compositeControllers": {"enabled": False}}))
+        # A commit whose chart lacks `enableGroups`.
         chart = extract_release("dc96a66", tmp_path / "released", folder) / folder
         await env.sh(
             f"helm install aruba {chart} -n aruba-system --create-namespace -f {values} --set 'kindGroups={{keys}}'"
@@ -88,6 +89,7 @@ async def test_a_database_works_until_its_group_is_disabled(tmp_path: Path) -> N
 
 PEERING = ["1. Describe the second VPC", "2. Add a peering and a route", "Check the result"]
 VPN = ["1. Create the pre-shared key", "2. Create the tunnel"]
+# Adds localCIDR to the route, and renames the objects.
 WITH_BOTH_FIELDS = "sed 's|  remoteCIDR|  localCIDR: 10.20.1.0/24\\n&|; s/^metadata: {name: /&new-/' office.yaml"
 
 

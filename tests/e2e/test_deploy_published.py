@@ -92,7 +92,7 @@ async def published_charts(shell: ChartClient) -> AsyncIterator[None]:
                 await (server.answers[f"/public/{name}"] if allowed else Response(None, 401))(scope, receive, send)
 
             server.answers[f"/private/{file.name}"] = private
-        server.put("/huge.tgz", chart("3.0.0", bytes(40 << 20)))
+        server.put("/huge.tgz", chart("3.0.0", bytes(40 << 20)))  # 40 MiB when it is unpacked
         with running_registry(shell.folder, (USER, PASSWORD)) as shell.registry:
             shell.repository = server.url
             await shell.helm(f"registry login {shell.registry} --plain-http -u {USER} --password-stdin", PASSWORD)
@@ -131,9 +131,9 @@ async def test_each_kind_of_address_works_or_says_why_not(shell: ChartClient) ->
         async def check(source: str, expected: str, code: int = 2) -> None:
             assert expected in await shell.run_ours(f"deploy web {source} -o yaml", code)
 
-        await check(f"web --repo {url}/public --version 1.0.0", "version: 1.0.0", 0)
-        await check(f"{url}/private/web-1.0.0.tgz", "version: 1.0.0", 0)
-        await check("ours/My.web", "name: My.web", 0)
+        await check(f"web --repo {url}/public --version 1.0.0", "version: 1.0.0", code=0)
+        await check(f"{url}/private/web-1.0.0.tgz", "version: 1.0.0", code=0)
+        await check("ours/My.web", "name: My.web", code=0)
         await check(f"{oci}/web --version 9.0.0 --plain-http", "Check the chart's name and version")
         await check("ours/absent", "Check the chart's name and version")
         await check("theirs/web", "Helm has no repository theirs")
@@ -157,7 +157,7 @@ async def test_a_version_is_chosen_as_helm_does_if_the_index_points_to_a_registr
                 f"deploy web mixed/web --plain-http {arguments} -o yaml"
             )
         await shell.helm(f"registry logout {shell.registry}")
-        assert "helm registry login" in await shell.run_ours("deploy web mixed/web --plain-http -o yaml", 2)
+        assert "helm registry login" in await shell.run_ours("deploy web mixed/web --plain-http -o yaml", code=2)
 
 
 async def test_a_login_is_not_sent_to_the_server_of_an_archive(shell: ChartClient) -> None:

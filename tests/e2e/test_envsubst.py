@@ -38,43 +38,48 @@ def test_generated_texts_expand_as_in_the_library() -> None:
             found = None
         assert found == (expected if outcome == "text" else None), (text, variables)
     outcomes = Counter(outcome for outcome, _ in outputs)
+    # The generated texts have a useful mix of outcomes.
     assert outcomes["text"] > TEXTS / 2 > outcomes["error"] > outcomes["panic"] > 0
 
 
-def _random_string(rng: random.Random, parts: tuple[str, ...], most: int) -> str:
-    return "".join(rng.choices(parts, k=rng.randint(0, most)))
+def _random_string(rng: random.Random, parts: tuple[str, ...], max_parts: int) -> str:
+    return "".join(rng.choices(parts, k=rng.randint(0, max_parts)))
 
 
 def random_variables(rng: random.Random) -> dict[str, str]:
     return {
-        "a": _random_string(rng, tuple("aabB./"), 8),
-        "B_1": _random_string(rng, SYMBOLS, 6),
+        "a": _random_string(rng, tuple("aabB./"), max_parts=8),
+        "B_1": _random_string(rng, SYMBOLS, max_parts=6),
         "n": rng.choice(NUMBERS),
     }
 
 
 def random_text(rng: random.Random) -> str:
-    text = _random_string(rng, SYMBOLS, 2) + _expression(rng) + _random_string(rng, (*SYMBOLS, _expression(rng)), 3)
+    text = (
+        _random_string(rng, SYMBOLS, max_parts=2)
+        + _expression(rng)
+        + _random_string(rng, (*SYMBOLS, _expression(rng)), max_parts=3)
+    )
     if rng.random() < 0.2:
         at = rng.randrange(len(text))
-        text = text[:at] + _random_string(rng, SYMBOLS, 1) + text[at + rng.randint(0, 1) :]
+        text = text[:at] + _random_string(rng, SYMBOLS, max_parts=1) + text[at + rng.randint(0, 1) :]
     return rng.choice(("", "é", "$😀")) + text
 
 
 def _expression(rng: random.Random) -> str:
     def word(parts: tuple[str, ...] = SYMBOLS) -> str:
-        return _expression(rng) if rng.random() < 0.15 else rng.choice(parts) + _random_string(rng, parts, 1)
+        return _expression(rng) if rng.random() < 0.15 else rng.choice(parts) + _random_string(rng, parts, max_parts=1)
 
     body = rng.choice(NAMES)
     match rng.randrange(7):
         case 0:
             body = rng.choice(("", "#")) + body
         case 1:
-            body += _random_string(rng, ("^", ","), 2)
+            body += _random_string(rng, ("^", ","), max_parts=2)
         case 2:
             body += "".join(f":{number}" for number in rng.choices(NUMBERS, k=rng.randint(1, 2)))
         case 3:
-            body += rng.choice(("=", ":=", ":-", ":?", ":+", "-")) + _random_string(rng, (word(), word()), 3)
+            body += rng.choice(("=", ":=", ":-", ":?", ":+", "-")) + _random_string(rng, (word(), word()), max_parts=3)
         case 4:
             body += rng.choice(("/", "//", "/#", "/%")) + word() + "/" + rng.choice(("", word()))
         case _:
@@ -102,7 +107,7 @@ def test_generated_objects_are_substituted_as_in_flux() -> None:
         except BadInput:
             found = None
         assert found == expected, (obj, variables)
-    assert OBJECTS / 2 > outputs.count(None) > OBJECTS / 20
+    assert OBJECTS / 2 > outputs.count(None) > OBJECTS / 20  # some objects are refused, but not most
 
 
 def _flux_variables(rng: random.Random) -> dict[str, str]:

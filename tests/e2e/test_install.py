@@ -80,6 +80,7 @@ async def test_an_upgrade_a_rotation_and_a_reinstallation_lose_nothing(tmp_path:
         assert await env.cloud_writes() == calls
         await env.sh(HELM_INSTALL)
         await env.sh("kubectl wait --for=delete -f tree.yaml --timeout=90s")
+        # The three objects of tree.yaml.
         assert [call.split()[0] for call in (await env.cloud_writes())[len(calls) :]] == ["DELETE"] * 3
         await create_objects_and_wait(env)
         await walk(env, UNINSTALL, ["Aruba operator: delete the cloud resources"])

@@ -105,15 +105,15 @@ async def test_install_can_be_repeated_and_a_reinstallation_keeps_everything(tmp
         assert "-system" not in (await env.sh("kubectl get namespaces -o name")).replace("kube-system", "")
 
         build, command = (step for step in steps(GUIDE) if step.section in ("1. Build the images", "2. Install"))
-        assert len(f"{build.text}\n{command.text}".splitlines()) == 2
+        assert len(f"{build.text}\n{command.text}".splitlines()) == 2  # the guide needs only two commands
         databases = "--databases-in shop --databases-in default"
         check_output(command, output := await env.sh(f"{command.text} {databases} --values settings.yaml {KEY_FLAGS}"))
         await env.sh("aruba-hooks install --restrict-to default")
         assert "aruba-local-secret" not in output + await env.sh("helm get all aruba -n aruba-system")
         await env.sh(f"kubectl apply -f objects.yaml && {WAIT_UNTIL_READY}")
-        admin = "kubectl auth can-i create clusterroles --as=system:serviceaccount:"
+        can_create_roles = "kubectl auth can-i create clusterroles --as=system:serviceaccount:"
         for account in ("default:deployer", "component-system:component-operator-hooks"):
-            await env.sh(admin + account, fails=True)
+            await env.sh(can_create_roles + account, fails=True)
         await assert_teams_are_separated(env)
         await env.sh(BREAK_TEAMS)
         refusal = await env.sh("aruba-hooks install --operator component", fails=True)
@@ -153,7 +153,7 @@ async def test_install_can_be_repeated_and_a_reinstallation_keeps_everything(tmp
 @pytest.mark.sample(0)
 async def test_install_upgrades_the_charts_of_an_earlier_release(tmp_path: Path) -> None:
     """Helm has installed them with other names, another Secret for the key, and a Metacontroller of its own."""
-    old = extract_release("dc96a66", tmp_path / "old", "helm") / "helm"
+    old = extract_release("dc96a66", tmp_path / "old", "helm") / "helm"  # a commit from before the command `install`
     async with packaged_environment(tmp_path) as env:
         env.write("cloud.yaml", env.with_simulator_url("{config: {existingSecret: key}, settings: {rate-limit: 7}}"))
         await install_metacontroller(env)
@@ -181,7 +181,7 @@ async def test_install_upgrades_the_charts_of_an_earlier_release(tmp_path: Path)
 
         await env.sh("aruba-hooks uninstall")
         await env.sh(f"{WAIT_UNTIL_READY} && kubectl -n metacontroller rollout status statefulset/metacontroller")
-        assert (await secrets(env), await env.cloud_writes()) == before[1:]
+        assert (await secrets(env), await env.cloud_writes()) == before[1:]  # without the Helm values
 
 
 @pytest.mark.sample(0)
@@ -208,7 +208,7 @@ async def test_each_problem_has_a_message_and_the_same_command_finishes_later(tm
             """)
             assert ("interrupted" in await env.sh("cat log")) == (signal == "INT")
         assert "is running, or was killed" in await env.sh(INSTALL, fails=True)
-        await env.sh(_AGE_THE_RELEASE)
+        await env.sh(_AGE_THE_RELEASE)  # `install` then takes the pending upgrade for a killed one
 
         broken = await env.sh(f"{INSTALL} --set aruba.image.repository=missing --timeout 10s", fails=True)
         assert "missing:" in broken

@@ -67,7 +67,7 @@ async def test_workloads_end_as_their_annotations_say(cluster: ControlPlane) -> 
         await user.delete("Job", "endless", NAMESPACE)
         await until(have_all_ended)
         assert sorted((run.owner, run.code, run.killed) for run in node.finite_runs(NAMESPACE)) == [
-            ("Job/again", 143, True),
+            ("Job/again", 143, True),  # 143 is the exit code after SIGTERM
             ("Job/bad", 3, False),
             ("Job/brief", 0, False),
             ("Job/endless", 143, True),

@@ -37,6 +37,7 @@ async def test_the_guide_installs_upgrades_and_uninstalls_without_helm(tmp_path:
         assert await env.cloud_writes() == []
         _leave_observe_mode(env)
         await _add_groups(env)
+        # Only the installation of the operator, again.
         await walk(env, PAGE, STEPS[1:2], edit=lambda name, _: (env.folder / name).read_text())
         assert (await env.sh("aruba-hooks doctor")).count("ok    the group") == len(GROUPS)
         await create_objects_and_wait(env)
@@ -64,8 +65,8 @@ async def _install(env: InstallEnvironment) -> None:
         ["1. Install the Aruba operator"],
         {"helm install": skip_command, "rollout status": skip_command},
     )
-    sections = {"kubectl apply -k engine": replace_manifests}
-    printed = await walk(env, PAGE, STEPS, sections, lambda name, text: _with_cloud(env, name, text))
+    instead = {"kubectl apply -k engine": replace_manifests}
+    printed = await walk(env, PAGE, STEPS, instead, lambda name, text: _with_cloud(env, name, text))
     assert "fail" not in printed.partition("aruba-hooks doctor")[2]
 
 

@@ -49,6 +49,7 @@ def count_warnings(response: Response, old: Any = None) -> int:
 
 
 async def test_other_names_tags_and_impossible_values_cause_a_warning_and_stay_valid(cluster: ControlPlane) -> None:
+    # The name is too short for the cloud, and one tag has a space.
     wrong = cloud_object("Project", "db", {"tags": ["fine", "a b"]})
     async with cluster.client() as kube:
         await install(kube)
@@ -64,6 +65,7 @@ async def test_other_names_tags_and_impossible_values_cause_a_warning_and_stay_v
             assert count_warnings(await kube.post(PROJECTS, json=item, params=DRY_RUN)) == count
         response = await kube.post(PROJECTS, json=wrong)
         assert count_warnings(response) == 2
+        # Only a new invalid tag warns; "web" is too short.
         for tags, count in ((["a b", "more"], 0), (None, 0), (["web"], 1)):
             old = response.json()
             response = await merge_patch(kube, f"{PROJECTS}/db", {"spec": {"tags": tags}})

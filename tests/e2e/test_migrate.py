@@ -63,10 +63,13 @@ async def _are_all_claimed(env: InstallEnvironment) -> bool:
 async def _are_all_observed(baseline: Baseline) -> bool:
     """Checks that each object was reconciled and shows what the operator would do."""
     now = await read_states(baseline.env)
-    return {name: text[:2] for name, text in now.items()} == {
-        kind_and_name(entry.item): EXPECTED_STATES.get(kind_and_name(entry.item), AT_REST)[:2]
-        for entry in baseline.go_objects
-    }
+    return (
+        {name: state[:2] for name, state in now.items()}
+        == {  # the phase and the reason
+            kind_and_name(entry.item): EXPECTED_STATES.get(kind_and_name(entry.item), AT_REST)[:2]
+            for entry in baseline.go_objects
+        }
+    )
 
 
 def check_report(report: str) -> None:
@@ -109,16 +112,16 @@ async def leave_observe_mode(baseline: Baseline) -> None:
     env = baseline.env
 
     async def after_the_first_namespace(command: str) -> str:
-        await env.until(lambda: _are_all_active(env, len(baseline.go_objects) - 1))
+        await env.until(lambda: _are_all_active(env, len(baseline.go_objects) - 1))  # the object in deletion disappears
         return await env.sh(command)
 
     await walk(
         env, PAGE, ["5. Let the operator manage the resources"], {"helm upgrade aruba": after_the_first_namespace}
     )
-    await baseline.assert_unchanged(gone=True)
+    await baseline.assert_unchanged(gone=True)  # objects that were in deletion are gone now
     now = {kind_and_name(item): item for item in await objects(env)}
     for entry in baseline.go_objects:
-        if entry.state.there and not entry.is_deleting:
+        if entry.state.has_resource and not entry.is_deleting:
             status = now[kind_and_name(entry.item)]["status"]
             assert (status["resourceID"], status["origin"]) == (baseline.ids[kind_and_name(entry.item)], "TakenOver")
     path = f"/projects/{baseline.ids['Project', 'shop']}/providers/Aruba.Network/elasticIps"
@@ -157,7 +160,7 @@ async def test_the_migration_from_a_helm_release_and_its_undo_lose_nothing(tmp_p
         await env.sh(f"{UPGRADE_GO} --reuse-values --set controller.replicas=0 && {INSTALL_OURS}")
         await env.until(lambda: _are_all_claimed(env))
         await walk(env, PAGE, ["6. Remove the Go operator"])
-        await baseline.assert_unchanged(gone=True)
+        await baseline.assert_unchanged(gone=True)  # objects that were in deletion are gone now
         assert await env.sh("helm list -A --short") == "aruba\n"
         assert len(await env.cloud_writes()) == 3, "one create, one deletion and the edit"
         await env.sh("kubectl delete project shop --timeout=90s")
@@ -174,7 +177,7 @@ async def undo_migration(baseline: Baseline, section: str) -> None:
     printed = await walk(env, PAGE, ["Undo", section])
     assert "Not released" not in printed
     await env.sh(WAIT_FOR_DEPLOYMENTS)
-    await baseline.assert_unchanged(gone=True)
+    await baseline.assert_unchanged(gone=True)  # objects that were in deletion are gone now
     for item in await objects(env):
         assert item["status"]["phase"] == "Active"
         assert not item["metadata"].get("finalizers"), item["metadata"]
@@ -187,17 +190,17 @@ async def undo_migration(baseline: Baseline, section: str) -> None:
 async def check_separate_crd_release(env: InstallEnvironment) -> None:
     """If the CRDs are a separate release, Helm forgets the release and the CRDs stay."""
     await env.sh("helm uninstall aruba --namespace aruba-system")
-    baseline = await crd_uids(env)
+    uids_before = await crd_uids(env)
     await env.sh(f"helm install its-kinds {CHART}-crd --namespace aruba-system --take-ownership")
     await env.sh("kubectl -n aruba-system delete secret --selector owner=helm,name=its-kinds")
     assert await env.sh("helm list -A --short") == ""
-    assert await crd_uids(env) == baseline
+    assert await crd_uids(env) == uids_before
 
 
 async def check_uninstall_without_the_guide(env: InstallEnvironment) -> None:
     """Without the steps, uninstalling the Go operator deletes the CRDs and all objects, despite the annotation."""
     await env.sh(f"{INSTALL_GO} --take-ownership")
-    await create_objects(env, sample_objects()[:1], {("Project", "shop"): "any"})
+    await create_objects(env, sample_objects()[:1], {("Project", "shop"): "any"})  # only the Project
     await objects(env)  # wait until every kind is served again, since deleting a CRD takes long otherwise
     await env.sh(f"kubectl annotate crd {' '.join(KINDS)} helm.sh/resource-policy=keep --overwrite")
     await env.sh("helm uninstall arubacloud-operator --namespace aruba-system")
@@ -227,12 +230,12 @@ async def test_the_migration_from_a_kustomization_and_its_undo_lose_nothing(tmp_
         await leave_observe_mode(baseline)
         await undo_migration(baseline, "With kustomize: restart the Go operator")
         await walk(env, PAGE, ["With kustomize: remove the Go operator"])
-        await baseline.assert_unchanged(gone=True)
+        await baseline.assert_unchanged(gone=True)  # objects that were in deletion are gone now
         remaining = await env.sh(f"kubectl get -k gooperator --ignore-not-found -o name | grep -v {GROUP}")
         assert remaining == "namespace/aruba-system\n"
         await env.sh("kubectl -n aruba-system get secret aruba-operator-secret aruba-hook-token")
         await env.sh(f"kubectl apply -k gooperator && {WAIT_FOR_DEPLOYMENTS}")
-        await baseline.assert_unchanged(gone=True)
+        await baseline.assert_unchanged(gone=True)  # objects that were in deletion are gone now
 
 
 def write_go_values(env: InstallEnvironment) -> None:

@@ -99,7 +99,7 @@ async def test_both_operators_are_installed_from_the_wheel(tmp_path: Path) -> No
         assert len(await env.cloud_resources()) == 1
 
         await env.sh(CREATE_CHART)
-        env.write("app/large", "x" * (MAX_BLUEPRINT_BYTES - 40_000))
+        env.write("app/large", "x" * (MAX_BLUEPRINT_BYTES - 40_000))  # the chart just fits into a Blueprint
         assert "Deployment default/app-sub" in await env.sh(f"aruba-hooks deploy app app {VALUES}")
         text = await env.sh("kubectl get configmap values -o jsonpath={.data.text}")
         assert f'"{text}"' in await env.sh(f"helm template app app {VALUES}")

@@ -47,7 +47,7 @@ async def test_the_demo_leaves_nothing_and_shows_no_password(
                 await platform.run_scenario(endpoints, tmp_path, platform.new_view(clock), clock, timeout=WAIT_TIMEOUT)
     output = " ".join(capsys.readouterr().out.split())
     assert "duplicates 0 leftovers 0" in output
-    assert "aA1!" not in output + (tmp_path / "local.log").read_text()
+    assert "aA1!" not in output + (tmp_path / "local.log").read_text()  # a part of each password of the demo
 
 
 LOSE_THE_CLUSTER = """

@@ -107,6 +107,7 @@ async def test_a_published_release_has_images_that_serve_and_charts_that_name_th
     checkout = Checkout(tmp_path / "home", location := f"{registry}/owner/project")
     checkout.make("release", builds_images=True)
     built, published = checkout.folder / f"dist/release-{__version__}", checkout.folder / "dist/publish"
+    # All files but the checksum file itself.
     assert run("sha256sum", "--check", CHECKSUM_FILE, cwd=built).count(": OK") == len(list(built.iterdir())) - 1 == 10
     assert "run `make release-images` on an amd64 machine" in checkout.make("release-charts", code=2)
     checkout.make("release-check", "release-images", f"ARCHIVES={built}")
@@ -199,7 +200,7 @@ async def check_image_serves(container: str, operator: str, mounts: Path) -> Non
     process = await asyncio.create_subprocess_exec(*arguments, stdin=subprocess.DEVNULL, stdout=pipe, stderr=pipe)
     pid, user = map(int, (await process.stdout.readline()).split())  # chroot isolation shares the process IDs
     try:
-        assert user == 65532
+        assert user == 65532  # the image's user, which is not root
         async with AsyncClient(base_url=await read_url(process), timeout=REAL_TIMEOUT) as client:
             assert (await client.get("/readyz")).status_code == 200
             plural = "projects" if operator == "aruba" else "components"

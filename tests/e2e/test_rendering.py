@@ -142,7 +142,7 @@ def test_a_packaged_chart_has_the_objects_of_helm_template(operator, helm, tmp_p
     package_chart(
         helm, write_files(tmp_path / "db", chart("db", secrets=config_map_template("2", "db"))), shop / "charts"
     )
-    check_archive(operator, helm, package_chart(helm, shop, tmp_path), "shop", 2)
+    check_archive(operator, helm, package_chart(helm, shop, tmp_path), "shop", count=2)
 
 
 @pytest.mark.parametrize("is_edited", [False, True], ids=["identical", "edited after the update"])
@@ -158,13 +158,13 @@ def test_helm_packages_a_subchart_twice_if_its_folder_is_its_repository(is_edite
     archive = package_chart(helm, write_files(shop, subchart(1 + is_edited)), tmp_path)
     with tarfile.open(archive) as entries:
         assert entries.getnames().count("My.shop/charts/my.db/values.yaml") == 2
-    check_archive(operator, helm, archive, "My.shop", 2)
+    check_archive(operator, helm, archive, "My.shop", count=2)
 
 
 SMALL = chart(a=config_map_template('.Files.Glob "**" | toJson')) | {"d/file": "1"}
 SUBCHART = chart("db", a=config_map_template("2", "db"))
 WITH_BOM = {name: f"\ufeff{text}" for name, text in (SMALL | {"values.yaml": "a: 1"}).items()}
-OTHER_PACKERS = {
+OTHER_PACKERS = {  # each archive, with the path of its chart and the number of its objects
     "from inside the folder": (pack(in_folder(".", SMALL | {"charts/db.tgz": pack(in_folder(".", SUBCHART))})), "", 2),
     "backslashes": (pack({name.replace("/", "\\"): text for name, text in in_folder("a", SMALL).items()}), "a", 1),
     "byte order marks": (

@@ -19,7 +19,7 @@ pytestmark = [pytest.mark.real_time, pytest.mark.sample(0)]
 
 HOOK = "http://aruba-cloud-operator-hooks.aruba-system.svc:8080/v2/vpcs/customize"
 CALLERS = 12
-PROJECTS = 24
+PROJECTS = 24  # created during the rollout
 IDLE = 1.0
 """Seconds for which a stopping replica answers on open connections."""
 
@@ -34,6 +34,7 @@ class LoadGenerator:
         self._stopped = asyncio.Event()
 
     async def run(self) -> None:
+        # Every third caller opens a new connection for each call.
         await asyncio.gather(*(self._calls(keep_alive=number % 3 != 0) for number in range(CALLERS)))
 
     def end(self) -> None:

@@ -116,6 +116,7 @@ async def test_objects_stored_before_the_installation_work_or_report_why_not(
         await delete_all(system, seeded_random(113))
         created = {f"{row['kind']} {row['name']}" for row in await system.resources(everything=True)}
         assert created == {f"{item['kind']} {name_of(item)}" for item in good}
+        # Without the call that attaches the data volume.
         posts = [call for call in await system.calls(method="POST") if not call["path"].endswith("Volumes")]
         assert len(posts) == len(good), "nothing was tried for the others"
 
@@ -173,12 +174,12 @@ async def loosen(kube: AsyncClient) -> None:
     definitions = deepcopy(crds(discover()))
     for item in definitions:
         item["spec"]["versions"][0]["schema"]["openAPIV3Schema"] = LOOSE
-    await _install(kube, definitions, 201)
+    await _install(kube, definitions, probe_status=201)
 
 
 async def tighten(kube: AsyncClient) -> None:
     """Installs the real CRDs over the existing ones."""
-    await _install(kube, crds(discover()), 422)
+    await _install(kube, crds(discover()), probe_status=422)
 
 
 async def _install(kube: AsyncClient, definitions: list[Object], probe_status: int) -> None:
@@ -224,20 +225,20 @@ async def _have_expected_statuses(system: RealSystem) -> bool:
 def _reports(item: Object, expected: str) -> bool:
     """Says whether the status shows `expected`, which has the form `Reason: part of the message`."""
     ready, message = condition(item, "Ready"), item.get("status", {}).get("message", "")
-    reason, _, arguments = expected.partition(": ")
+    reason, _, text = expected.partition(": ")
     stalled = "False" if reason == "WaitingForReferences" else "True"
     return (
         is_current(item)
         and (ready.get("status"), ready.get("reason")) == ("False", reason)
-        and arguments in message
-        and arguments in ready["message"]
+        and text in message
+        and text in ready["message"]
         and condition(item, "Stalled")["status"] == stalled
     )
 
 
-async def _all_report(system: RealSystem, arguments: str) -> bool:
+async def _all_report(system: RealSystem, text: str) -> bool:
     items = await system.objects()
-    return all(is_current(item) and arguments in condition(item, "Ready")["message"] for item in items)
+    return all(is_current(item) and text in condition(item, "Ready")["message"] for item in items)
 
 
 async def _label_all(system: RealSystem) -> None:

@@ -47,4 +47,5 @@ async def _check_unauthenticated_calls(env: InstallEnvironment) -> None:
     with_certificate = f"{call} --cert client.crt --key client.key -d '{{}}' {url}"
     assert await env.sh(with_certificate) == "401", "the token is still required"
     token = await read_hook_token(env)
+    # Authenticated, and only the empty body is refused.
     assert await env.sh(f'{with_certificate} -H "Authorization: Bearer {token}"') == "400"

@@ -31,6 +31,7 @@ async def test_an_undeleted_project_keeps_its_resources_and_can_be_deleted_later
         writes = await env.cloud_writes()
         await env.sh("aruba-hooks suspend --all -n shop && kubectl delete -f tree.yaml --wait=false")
         await env.sh("kubectl annotate -f tree.yaml arubacloud.com/deletion-protection=true arubacloud.com/suspend-")
+        # The Project and its two children.
         assert (await env.sh(f"{UNDELETE} project/shop -n shop && {WAIT_UNTIL_READY}")).count("Undeleted") == 3
         assert await env.cloud_writes() == writes
         env.write("edited.yaml", tree.replace("first", "second"))

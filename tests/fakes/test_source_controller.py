@@ -20,7 +20,7 @@ async def test_only_settled_and_readable_files_become_the_artifact():
     clock, seen = SystemClock(), []
     api = KubernetesApi(clock, seeded_random(0))
     net = Loopback({"kubernetes": api.app})
-    reads = [FIRST, FIRST, {}, FIRST, None, SECOND, SECOND]
+    reads = [FIRST, FIRST, {}, FIRST, None, SECOND, SECOND]  # {}: the folder is being rewritten; None: unreadable
 
     def read_files():
         if (files := reads.pop(0)) is None:

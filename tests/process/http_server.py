@@ -37,7 +37,7 @@ class Server(ThreadingHTTPServer):
     @contextmanager
     def running(self) -> Iterator[Self]:
         with self:
-            Thread(target=self.serve_forever, args=(0.005,), daemon=True).start()
+            Thread(target=self.serve_forever, kwargs={"poll_interval": 0.005}, daemon=True).start()
             try:
                 yield self
             finally:

@@ -254,8 +254,8 @@ def disturbances(state: State, rules: Rules) -> Iterator[State]:
     if not state.changed_by_others:
         for name, ours in state.objects:
             if ours:
-                yield _change(state, name, None, rules)._replace(changed_by_others=True)
-                yield _change(state, name, False, rules)._replace(changed_by_others=True)
+                yield _change(state, name, ours=None, rules=rules)._replace(changed_by_others=True)
+                yield _change(state, name, ours=False, rules=rules)._replace(changed_by_others=True)
 
 
 def wait_for_dependers(state: State, rules: Rules) -> Iterator[State]:
@@ -307,13 +307,13 @@ def _handle(state: State, write: Write, rules: Rules) -> tuple[State, bool]:
     """Returns the state after the API server has handled a write, and whether it was accepted."""
     ours = dict(state.objects).get(write.name)
     if write.action is WriteAction.CREATE or (ours is None and _may_create(write, rules)):
-        return (state, False) if ours is not None else (_change(state, write.name, True, rules), True)
+        return (state, False) if ours is not None else (_change(state, write.name, ours=True, rules=rules), True)
     if ours is None or (rules.writes_are_conditional and (write.seen is None or write.seen.changed)):
         return state, False
     if write.action is WriteAction.DELETE:
         violation = "" if ours else f"{write.name} is deleted, and belongs to somebody else"
-        return _change(state, write.name, None, rules)._replace(violation=violation), True
-    return _change(state, write.name, True, rules), True
+        return _change(state, write.name, ours=None, rules=rules)._replace(violation=violation), True
+    return _change(state, write.name, ours=True, rules=rules), True
 
 
 def _may_create(write: Write, rules: Rules) -> bool:

@@ -111,7 +111,7 @@ def test_objects_survive_all_kinds_of_faults_at_once(variant, objects, seed, lef
 def test_another_api_key_proves_no_absence_after_reply_and_annotations_were_lost():
     plan = draw_plan(36377)  # a seed that found this case
     assert {"wrong_key", "replace", "delete"} <= {*plan.faults, *plan.extras}, "the seed has another plan now"
-    assert_passes("aruba", 36377)
+    assert_passes("aruba", seed=36377)
 
 
 @pytest.mark.parametrize(

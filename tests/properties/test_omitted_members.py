@@ -18,7 +18,7 @@ WITH_RESPONSES = [name for name, kind in kinds.KINDS.items() if not kind.invocat
 async def members_by_kind(system: System, kind: str) -> dict[str, list[str]]:
     """Prepares the system, and returns the members of the subject and of everything that it refers to."""
     await prepare(system, kind)
-    lifecycle = ObjectLifecycle(system, kind, 0)
+    lifecycle = ObjectLifecycle(system, kind, number=0)
     await lifecycle.create()
     members = {name: await response_members(system, name) for name in system.plurals}
     await lifecycle.delete()
@@ -36,7 +36,7 @@ async def test_the_members_in_the_table_of_needs_are_enough(kind: str) -> None:
     async with running_system() as system:  # the objects that the subject refers to never see these members either
         await system.set_quirks(omitted=omitted)
         await prepare(system, kind)
-        lifecycle = ObjectLifecycle(system, kind, 1)
+        lifecycle = ObjectLifecycle(system, kind, number=1)
         await lifecycle.run(omitted)
         assert lifecycle.stops == []
         if kind in ("VPCPeeringRoute", "VPNRoute"):  # a Project needs a name or a link to recognise a mirror or a part

@@ -1,4 +1,4 @@
-"""The control plane that all sides of a scenario use in turn, with its audit log and Flux's sources."""
+"""The control plane that all compared tools (sides) use in turn, with its audit log and Flux's sources."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ from tests.support.waiting import REAL_TIMEOUT, until
 
 CHART = "component-operator"
 WORKERS = workers(CHART)
-"""Each side works on as many things at a time."""
+"""The number of parallel workers that each compared tool gets."""
 CONTROLLERS = ("garbage-collector-controller", "clusterrole-aggregation-controller")
 AUDIT = """
 apiVersion: audit.k8s.io/v1
@@ -53,13 +53,13 @@ class Admin(AppUser):
     """The cluster's administrator, who sends as few requests as possible."""
 
     def __init__(self, client: AsyncClient) -> None:
-        super().__init__(client, SystemClock(), str, None)
+        super().__init__(client, SystemClock(), read_log=str, restart_hooks=None)
         self._known: dict[str, ApiResource] = {}
 
     async def _find(self, kind: str) -> ApiResource | None:
         """Remembers all kinds permanently. A new discovery would add to the cost of a phase."""
         if kind not in self._known:
-            found = await self._objects.resources(self._deadline(), True)
+            found = await self._objects.resources(self._deadline(), fresh=True)
             assert isinstance(found, ApiResources), found
             self._known = {item.kind: item for item in reversed(list(found))}
         return self._known.get(kind)
@@ -114,7 +114,7 @@ class BenchCluster:
             artifact = (item or {}).get("status", {}).get("artifact")
             return bool(artifact) and artifact["revision"] == self.flux.revision(source, version)
 
-        path = f"/apis/{GROUP}/v1/namespaces/{NAMESPACE}/{KINDS[source.kind][1]}"
+        path = f"/apis/{GROUP}/v1/namespaces/{NAMESPACE}/{KINDS[source.kind][1]}"  # the kind's plural
         async with watching(self.admin.client, path) as sources, asyncio.TaskGroup() as group:
             group.create_task(self.flux.select(source, version))
             await asyncio.sleep(0)  # the revision depends on the tag that the task selects

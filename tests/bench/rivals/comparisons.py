@@ -1,4 +1,4 @@
-"""The scenarios. Each figure, and each ratio within a run, is the median of RUNS runs."""
+"""The scenarios that compare tools (sides) on the same load. Each figure and each ratio is the median of RUNS runs."""
 
 from __future__ import annotations
 
@@ -29,9 +29,9 @@ START_TIME = 20
 """Seconds that a workload needs to become ready in the scenarios that are not only about overhead."""
 SLOW_LIMITS = {"apply": 1, "change": 1}
 SLOW_WORKERS = 100
-"""Flux's workers there. With 200, it once made no progress for five minutes."""
-FEW = 200
-SINGLE_CHANGES = 21
+"""Flux's workers in those scenarios. With 200, Flux can stall for minutes."""
+FEW = 200  # the number of Components with which `one_change` compares
+SINGLE_CHANGES = 21  # how many Components `one_change` changes, one at a time
 
 
 class Run(dict[str, Figure]):
@@ -59,7 +59,7 @@ async def chart() -> list[Figure]:
             run = await _compare_sides(
                 measurement, {"ours": ours, "helm": helm, **flux_for(load)}, FLUX_LIMITS | DELETE_LIMIT
             )
-            run.ratio("apply_to_helm", ["ours_apply"], ["helm_apply"], 1)
+            run.ratio("apply_to_helm", ["ours_apply"], ["helm_apply"], limit=1)
             run.ratio("change_to_helm", ["ours_change"], ["helm_change"])
             return run
 
@@ -113,7 +113,10 @@ async def small(count: int) -> list[Figure]:
             run.ratio("plane_cpu_to_plain", *cpu)
             if "flux_memory_flux" in run:
                 run.ratio(
-                    "memory_to_flux", ["ours_memory_hooks", "ours_memory_metacontroller"], ["flux_memory_flux"], 1.3
+                    "memory_to_flux",
+                    ["ours_memory_hooks", "ours_memory_metacontroller"],
+                    ["flux_memory_flux"],
+                    limit=1.3,
                 )
             return run
 
@@ -142,7 +145,7 @@ async def growth(count: int) -> list[Figure]:
             return run.total(*(f"{name}_{phase}_cpu_{part}" for phase in PHASES)) / sizes[name]
 
         for part in ("metacontroller", "hooks", "plane"):
-            run.note(f"{part}_cpu_each_to_tenth", each("all", part) / each("tenth", part), "times", 1.3)
+            run.note(f"{part}_cpu_each_to_tenth", each("all", part) / each("tenth", part), "times", limit=1.3)
         return run
 
     return await medians(once)
@@ -159,12 +162,12 @@ async def one_change(count: int) -> list[Figure]:
                 run.add(name, await measurement.apply(side))
                 for folder in [folder for folder in load.folders if folder.own_source][:SINGLE_CHANGES]:
                     began = time.monotonic()
-                    await side.roll_out(load._replace(folders=[folder]), loads.SECOND, "")
+                    await side.roll_out(load._replace(folders=[folder]), loads.SECOND, revision="")
                     seconds.append(time.monotonic() - began)
                     await asyncio.sleep(1)  # its depending Component follows
                 run.add(name, [Figure(f"memory_{part}", peak, "MB") for part, peak in side.memory().items()])
         run.note(f"{name}_change", median(seconds), "seconds")
-    run.ratio("many_to_few", ["many_change"], ["few_change"], 1.5)
+    run.ratio("many_to_few", ["many_change"], ["few_change"], limit=1.5)
     return list(run.values())
 
 
@@ -181,9 +184,9 @@ async def replicas(count: int) -> list[Figure]:
                     results.append(await _results(bench))
                     run.add(name, await measurement.delete(side))
                     calls = await side.calls()
-            run.note("calls_of_busier_replica", 100 * max(calls) / sum(calls), "percent", 75)
+            run.note("calls_of_busier_replica", 100 * max(calls) / sum(calls), "percent", limit=75)
             differing = sum(one != two for one, two in zip(*results, strict=True))
-            run.note("different_results", differing, "components", 0)
+            run.note("different_results", differing, "components", limit=0)
             for what in ("reads", "writes"):
                 one, two = (run.total(*(f"{name}_{phase}_{what}" for phase in PHASES)) for name in ("one", "two"))
                 run.note(f"extra_{what}", (two - one) / count, "per-component")

@@ -1,4 +1,4 @@
-"""Flux's kustomize and helm controllers as sides, set up for speed. Ready means that the objects are ready."""
+"""Runs Flux's kustomize and helm controllers for the comparison, tuned for speed. Both wait for ready objects."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from tests.bench.rivals.watches import watching
 from tests.support.types import Object
 
 INTERVAL = "10m"
-"""The default of a Component."""
+"""The same interval as a Component has by default."""
 IN_MEMORY = "/dev/shm"  # noqa: S108 - it gets a private folder with a random name
 """Flux unpacks the whole source for each reconciliation, which is faster in memory."""
 REQUEUE_OF_CHAIN, REQUEUE_OF_WAVES = "--requeue-dependency=100ms", "--requeue-dependency=250ms"
@@ -51,7 +51,7 @@ class HelmReleases(Operator):
 
 
 def flux_for(load: Load, *flags: str) -> dict[str, Start]:
-    """Returns the side `flux`, if a variable names the controller for this load."""
+    """Returns the function that starts Flux, under the key `flux`, if a variable names the controller for this load."""
     side = HelmReleases if isinstance(load, Chart) else Kustomizations
     program = os.environ.get(side.VARIABLE)
 

@@ -1,6 +1,6 @@
 """Creates and deletes several stacks with Aruba's Go operator of December 2025, and with our operator.
 
-Each side gets a new control plane and a new simulated cloud.
+Each operator gets a new control plane and a new simulated cloud.
 """
 
 from __future__ import annotations
@@ -39,7 +39,7 @@ async def compare(count: int) -> list[Figure]:
         run.add("go", await _stacks(count))
         run.ratio("time_to_go", ["ours_to_active", "ours_to_gone"], ["go_to_active", "go_to_gone"])
         run.ratio("cpu_to_go", ["ours_hooks_cpu", "ours_metacontroller_cpu"], ["go_cpu"])
-        run.ratio("plane_cpu_to_go", ["ours_plane_cpu"], ["go_plane_cpu"], 3)
+        run.ratio("plane_cpu_to_go", ["ours_plane_cpu"], ["go_plane_cpu"], limit=3)
         return run
 
     return await medians(once)

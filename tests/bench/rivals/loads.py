@@ -1,4 +1,4 @@
-"""What each side installs, in two versions: folders of manifests, or a chart."""
+"""What each compared tool installs, in two versions: folders of manifests, or a chart."""
 
 from __future__ import annotations
 

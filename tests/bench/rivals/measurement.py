@@ -1,4 +1,4 @@
-"""One side applies a load, changes it and deletes it. After each phase, the objects in the cluster must prove that."""
+"""One of the compared tools (a side) applies, changes and deletes a load. Each phase is checked in the cluster."""
 
 from __future__ import annotations
 
@@ -48,8 +48,8 @@ class Measurement:
         return figures
 
     async def change(self, side: Side) -> list[Figure]:
-        stays = nullcontext(self._bench.flux.revision(self._load.source, FIRST))
-        source = stays if isinstance(self._load, Chart) else self._bench.publishing(self._load, SECOND)
+        same_revision = nullcontext(self._bench.flux.revision(self._load.source, FIRST))
+        source = same_revision if isinstance(self._load, Chart) else self._bench.publishing(self._load, SECOND)
         async with self._cost(side, "change") as figures, source as revision:
             began = time.monotonic()
             await side.roll_out(self._load, SECOND, revision)

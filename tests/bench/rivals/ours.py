@@ -1,4 +1,4 @@
-"""The Component operator as a side: replicas of the webhooks with default settings, and a real Metacontroller."""
+"""Runs the Component operator for the comparison: its webhooks with default settings, and a real Metacontroller."""
 
 from __future__ import annotations
 
@@ -122,8 +122,8 @@ async def _service(ports: list[int]) -> AsyncIterator[int]:
                 await writer.drain()
 
     async def connect(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
-        answers, calls = await asyncio.open_connection(HOST, next(turns))
-        await asyncio.gather(copy(reader, calls), copy(answers, writer))
+        from_replica, to_replica = await asyncio.open_connection(HOST, next(turns))
+        await asyncio.gather(copy(reader, to_replica), copy(from_replica, writer))
 
     with closing(await asyncio.start_server(connect, HOST, 0)) as server:
         yield server.sockets[0].getsockname()[1]

@@ -1,4 +1,4 @@
-"""What all sides have in common, and the two without an operator: a plain client, and Helm."""
+"""The interface of a compared tool (a side), and the two tools without an operator: a plain client, and Helm."""
 
 from __future__ import annotations
 

@@ -1,6 +1,6 @@
 """Reports each workload as ready, in place of Kubernetes' controllers and a kubelet.
 
-Their Pods would add the same CPU time to each side, and so make every ratio look better.
+Their Pods would add the same CPU time to each compared tool, and so make every ratio look better.
 """
 
 from __future__ import annotations

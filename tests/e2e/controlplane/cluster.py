@@ -46,7 +46,7 @@ CONTROLLERS = (
     "endpointslice-controller",
     "validatingadmissionpolicy-status-controller",
 )
-TOKEN_LIFE = 24 * 3600
+TOKEN_LIFE = 24 * 3600  # in seconds
 EGRESS = """
 apiVersion: apiserver.k8s.io/v1beta1
 kind: EgressSelectorConfiguration
@@ -95,7 +95,7 @@ class ControlPlane:
 
     def _start(self) -> None:
         """Returns when the API server is ready. Fails with the logs."""
-        etcd, api = free_ports(2), free_ports(1)[0]
+        etcd, api = free_ports(2), free_ports(1)[0]  # etcd has a port for clients and one for peers
         self._write("egress.yaml", EGRESS.replace("SOCKET", str(self.egress)).encode())
         self._write("audit.yaml", AUDIT.encode())
         self.url = f"https://{HOST}:{api}"

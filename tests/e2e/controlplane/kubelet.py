@@ -118,7 +118,7 @@ class Kubelet:
     async def _run_forever(self, run: Run, annotations: Object, since: str, deleted: asyncio.Event) -> None:
         setting = annotations.get(READY_AFTER, "0s")
         if setting == FAILED:
-            await self._write_status(run.pod, pod_status.crashed(run.pod, since, since, 1, 1))
+            await self._write_status(run.pod, pod_status.crashed(run.pod, since, since, code=1, restarts=1))
             return
         if seconds := parse_delay(setting):
             await self._write_status(run.pod, pod_status.running(run.pod, since, ready=False))
@@ -192,7 +192,7 @@ async def remove_pod(kube: AsyncClient, pod: Object) -> None:
 
 async def _pause(seconds: float, deleted: asyncio.Event) -> None:
     try:
-        async with asyncio.timeout(min(seconds, 1e9)):
+        async with asyncio.timeout(min(seconds, 1e9)):  # `never` is infinite, which a timeout cannot take
             await deleted.wait()
     except TimeoutError:
         return

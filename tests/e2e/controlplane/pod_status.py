@@ -46,8 +46,9 @@ def _status(pod: Object, since: str, phase: str, container: Object) -> Object:
     return {
         "phase": phase,
         "startTime": since,
+        # An address that follows from the UID.
         "podIP": "10.244.{}.{}".format(*bytes.fromhex(pod["metadata"]["uid"][:4])),
         "conditions": [condition | {"lastTransitionTime": since} for condition in conditions],
-        "initContainerStatuses": states("initContainers", {"state": _terminated(since, since, 0), "ready": True}),
+        "initContainerStatuses": states("initContainers", {"state": _terminated(since, since, code=0), "ready": True}),
         "containerStatuses": states("containers", container),
     }

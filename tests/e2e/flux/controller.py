@@ -75,6 +75,7 @@ class RealFlux(FakeSourceController):
                 return False
             if tag and status.get("artifact", {}).get("revision") != self.revision(source, tag):
                 return False
+            # Flux does not update it while it retries a failed fetch.
             return status["observedGeneration"] == generation or not (tag or "Stalled" in conditions)
 
         await until(is_fetched, describe=lambda: self.user.live(source.kind, source.name, source.namespace))

@@ -1,6 +1,6 @@
 """`make compare-imports`: compares the render of each imported Kustomization with `flux build`.
 
-Flux alone finds the nested Kustomizations. A variable of a ConfigMap or a Secret has a made-up value on both sides.
+Flux alone finds the nested Kustomizations. A variable of a ConfigMap or a Secret has a made-up value in both renders.
 """
 
 from __future__ import annotations

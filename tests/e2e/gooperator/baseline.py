@@ -39,7 +39,7 @@ class Baseline:
         }
         for entry in remaining:
             resource_id = now[kind_and_name(entry.item)]["status"].get("resourceID")
-            assert resource_id == self.ids.get(kind_and_name(entry.item)) or not entry.state.known, now[
+            assert resource_id == self.ids.get(kind_and_name(entry.item)) or not entry.state.has_id, now[
                 kind_and_name(entry.item)
             ]["status"]
 

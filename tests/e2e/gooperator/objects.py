@@ -47,7 +47,7 @@ def sample_objects() -> list[GoObject]:
         GoObject(
             named("ElasticIP", "going"),
             GoState((*CREATED_PHASES, ("Active", "Synchronized"), ("Deleting", "Synchronizing"))),
-            True,
+            is_deleting=True,
         ),
     ]
 
@@ -64,7 +64,7 @@ async def make_resources(env: InstallEnvironment, go_objects: list[GoObject]) ->
     uris: dict[Key, str] = {}
     ids: dict[Key, str] = {}
     for entry in go_objects:
-        if not entry.state.there:
+        if not entry.state.has_resource:
             continue
         owner = owner_of(entry.item)
         resource = {

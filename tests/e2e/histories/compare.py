@@ -25,7 +25,7 @@ from tests.e2e.metacontroller import PATHS, until_found
 from tests.support.types import Object
 from tests.support.waiting import REAL_TIMEOUT, until
 
-QUIET = 90.0
+QUIET_SECONDS = 90.0
 """Seconds without any change after which a Component that differs is taken to have ended its step."""
 
 
@@ -132,8 +132,7 @@ class Comparison:
         )
 
     async def _run_and_compare(self, title: str, *actions: Awaitable[None]) -> list[str]:
-        """Runs the actions, and waits until the Component has reached Helm's state. Returns the difference if it does
-        not.
+        """Runs the actions, and waits until the Component has reached Helm's state, or returns the difference.
 
         Anything that the Component does too late shows in the next step.
         """
@@ -148,14 +147,14 @@ class Comparison:
             if state != last_state:
                 last_state, last_change = state, time.monotonic()
             has_extra_run = len(self._runs(self._ours)) > len(self._runs(self._helm))
-            is_final = has_extra_run or time.monotonic() > last_change + QUIET
+            is_final = has_extra_run or time.monotonic() > last_change + QUIET_SECONDS
             if not is_final and self._ours.outcome != self._helm.outcome:
                 return False
             views = await self._view(self._helm), await self._view(self._ours)
             lines = list(unified_diff(*views, "Helm", "Component", n=100, lineterm=""))
             return is_final or not lines
 
-        await until(is_decided, 2 * REAL_TIMEOUT, 0.3, lambda: self._report(lines))
+        await until(is_decided, within=2 * REAL_TIMEOUT, every=0.3, describe=lambda: self._report(lines))
         return lines
 
     def _runs(self, side: Deployer) -> list[str]:
@@ -184,7 +183,7 @@ class Comparison:
         return lines
 
     def _report(self, lines: list[str]) -> str:
-        files = files_of(self._history, self._ours.namespace, 0)
+        files = files_of(self._history, self._ours.namespace, number=0)
         return "\n".join(
             [
                 f"Seed {self._history.seed}{', with kills,' if self._history.kills else ''} differs. The chart:",

@@ -9,11 +9,11 @@ from dataclasses import dataclass, replace
 from random import Random
 
 EVENTS = tuple(f"{when}-{what}" for what in ("install", "upgrade", "delete") for when in ("pre", "post"))
-IGNORED = ("test", "pre-rollback")
+IGNORED = ("test", "pre-rollback")  # events that no history causes
 BEFORE, SUCCEEDED, FAILED = "before-hook-creation", "hook-succeeded", "hook-failed"
 HOOK_KINDS = {"Job": 8, "Pod": 4, "ConfigMap": 2, "Secret": 2, "ServiceAccount": 1, "PersistentVolumeClaim": 1}
 """The kinds of hooks, each with its relative frequency."""
-RUNNING = ("Job", "Pod")
+RUNNING = ("Job", "Pod")  # the kinds of hooks that run a container
 ALWAYS, MISSING = "true", "missing"
 """Conditions of an object. With MISSING, `lookup` must not find it."""
 STEP, CONSTANT, FIRST = "$step", '"constant"', "first"
@@ -110,6 +110,7 @@ def _hook(rng: Random, name: str, common_event: str, numbers: range) -> ChartObj
     hook = ChartObject(
         kind,
         name,
+        # A Job or Pod never gets MISSING.
         when=rng.choice(conditions[: 3 if kind in RUNNING else 4]) if rng.random() < 0.35 else ALWAYS,
         text=rng.choice((STEP, CONSTANT, OPERATION, LOOKED_UP)),
         keep=rng.random() < 0.1,

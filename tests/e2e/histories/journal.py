@@ -107,6 +107,7 @@ def text_of(item: Object) -> str:
 
 def is_lasting(item: Object) -> bool:
     """Says whether an object is certain to remain. A deleted object or an expiring Job disappears at a random time."""
+    # The generated values are 0, 1 and 600.
     expires_soon = item.get("spec", {}).get("ttlSecondsAfterFinished", 60) < 60 and progress(item) != "running"
     return not expires_soon and "deletionTimestamp" not in item["metadata"]
 

@@ -18,7 +18,7 @@ from tests.e2e.components import Replica
 from tests.e2e.controlplane.cluster import ControlPlane
 
 AFTER_A_WRITE, BEFORE_THE_REPLY = 0.1, 0.15
-"""The chances of a kill."""
+"""The probability of a kill at each of these moments."""
 
 
 class KilledReplica:

@@ -51,7 +51,7 @@ class ChartChecker:
         self._files = {f"chart/{file.relative_to(chart)}": file.read_bytes() for file in found}
         self._objects: list[Object] = []
         self._created: dict[str, Object] = {}
-        self._counted = 0
+        self._counted = 0  # how many of the kubelet's runs belong to earlier operations
 
     async def install(self) -> list[str]:
         await self._user.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": self._name}})
@@ -71,7 +71,7 @@ class ChartChecker:
 
     async def delete(self) -> list[str]:
         await self._user.delete("Component", self._name, self._name)
-        await self._until("delete", "")
+        await self._until("delete", state="")
         # By UID, because Kubernetes can create an aggregated ClusterRole again while its parts are deleted.
         remaining = [item for uid, item in (await self._existing()).items() if uid in self._created]
         leftovers = [expected.key(item) for item in remaining if not expected.is_kept(item)]

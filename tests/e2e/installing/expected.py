@@ -14,7 +14,7 @@ from tests.e2e.controlplane.processes import run_helm
 from tests.support.offline import write_files
 from tests.support.types import Object
 
-RUNNING = ("Job", "Pod")
+RUNNING = ("Job", "Pod")  # the kinds of hooks that run a container
 
 
 class Loader(yaml.CSafeLoader):

@@ -61,7 +61,7 @@ class EmptyApi:
             context.sni_callback = self._select_certificate
             await writer.start_tls(context)
             path = (await reader.readuntil(b"\r\n\r\n")).split()[1].decode().partition("?")[0]
-            found = path.startswith("/apis/") and path.count("/") == 3
+            found = path.startswith("/apis/") and path.count("/") == 3  # /apis/GROUP/VERSION
             kinds = {"kind": "APIResourceList", "groupVersion": path.removeprefix("/apis/"), "resources": []}
             head = f"HTTP/1.0 {'200 OK' if found else '404 Not Found'}\r\nContent-Type: application/json\r\n\r\n"
             writer.write((head + json.dumps(kinds if found else {})).encode())

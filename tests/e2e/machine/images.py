@@ -56,7 +56,7 @@ def metacontroller(container: Container) -> Process:
     return Process([*simulated, f"--kubeconfig={container.kubeconfig}", health], proxy_variables)
 
 
-def idle(_given: Container) -> Process:
+def idle(_container: Container) -> Process:
     """Returns a process that does nothing, in place of another operator or an application."""
     return Process([sys.executable, "-c", "import signal; signal.pause()"])
 

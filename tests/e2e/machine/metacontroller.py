@@ -50,8 +50,8 @@ async def main(arguments: list[str]) -> None:
 
 
 async def list_controllers(kube: AsyncClient) -> list[Object]:
-    answers = [await kube.get(path) for path in CONTROLLERS]
-    return [item for response in answers if response.status_code == 200 for item in response.json().get("items", ())]
+    responses = [await kube.get(path) for path in CONTROLLERS]
+    return [item for response in responses if response.status_code == 200 for item in response.json().get("items", ())]
 
 
 async def run(kube: AsyncClient, controllers: list[Object]) -> None:

@@ -1,5 +1,4 @@
-"""Makes Services reachable by name and Pods by address, both through proxies, since the tests have no network
-interface.
+"""Makes Services reachable by name and Pods by address, through proxies, since the tests have no network interface.
 
 Connections are balanced, not requests, as with kube-proxy, and the list of endpoints is slightly outdated.
 """
@@ -104,13 +103,13 @@ class Network:
     async def _endpoint(self, namespace: str, name: str, port: int) -> Target | None:
         """Returns a ready endpoint, or one that is still serving if none is ready (KEP-1669)."""
         slices, service = await self._read_endpoints(namespace, name)
-        called = next((p.get("name") for p in service.get("spec", {}).get("ports", ()) if p["port"] == port), None)
+        port_name = next((p.get("name") for p in service.get("spec", {}).get("ports", ()) if p["port"] == port), None)
         found = [
             (endpoint["conditions"], Target(self._pods[endpoint["addresses"][0]], at["port"]))
             for item in slices
             for at in item.get("ports") or ()
             for endpoint in item.get("endpoints") or ()
-            if at.get("name") == called and endpoint["addresses"][0] in self._pods
+            if at.get("name") == port_name and endpoint["addresses"][0] in self._pods
         ]
         ready = [target for conditions, target in found if conditions.get("ready")]
         usable = ready or [target for conditions, target in found if conditions.get("serving")]

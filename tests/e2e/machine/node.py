@@ -66,7 +66,7 @@ class Node:
         for task in self._tasks.values():
             task.cancel()
         await asyncio.gather(*self._tasks.values(), return_exceptions=True)
-        await asyncio.gather(*(pod.kill(5) for pod in self.pods.values()))
+        await asyncio.gather(*(pod.kill(grace=5) for pod in self.pods.values()))
 
     def logs(self, name: str) -> str:
         """Returns the output of all Pods whose name starts like this."""
@@ -88,7 +88,7 @@ class Node:
     def _address(self) -> Address:
         """Returns a loopback address that only this test process uses."""
         self._address_count += 1
-        at, pid = divmod(self._address_count, 200), os.getpid()
+        at, pid = divmod(self._address_count, 200), os.getpid()  # the process ID keeps parallel test processes apart
         address = Address(
             f"10.244.{at[0]}.{at[1] + 2}", f"127.{pid // 250 % 250 + 1}.{pid % 250 + 1}.{self._address_count % 250 + 2}"
         )

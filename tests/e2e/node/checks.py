@@ -30,7 +30,7 @@ MIB = 2**20
 def check_probes(shell: NodeShell) -> str:
     """The Events also cover the Pods that have been replaced."""
     pods, startups = operator_pods(shell), []
-    assert len(pods) == 3, [pod["metadata"]["name"] for pod in pods]
+    assert len(pods) == 3, [pod["metadata"]["name"] for pod in pods]  # both operators and Metacontroller
     for pod in pods:
         (container,) = pod["status"]["containerStatuses"]
         assert container["ready"], container
@@ -69,7 +69,7 @@ def check_authentication(shell: NodeShell) -> str:
         accepted, denied = count_calls(shell, chart, "ok"), count_calls(shell, chart, "denied")
         assert accepted > 0, f"the {chart.title} has accepted no call"
         assert denied == 0, f"the {chart.title} has denied {denied} calls"
-        assert call_webhook(shell, chart, "") == 401, f"the {chart.title} does not ask for a token"
+        assert call_webhook(shell, chart, token="") == 401, f"the {chart.title} does not ask for a token"
         calls.append(f"{accepted} calls to the {chart.title}")
     return f"{', '.join(calls)}; without a token, 401"
 
@@ -101,6 +101,7 @@ def check_rotation(shell: NodeShell) -> str:
             shell.run(_rotation_commands(chart))
             wait_for("the old Pod is deleted", lambda: "Terminating" not in shell.run("kubectl get pods -A"))
             assert call_webhook(shell, chart, old) == 401, f"the {chart.title} still accepts the old token"
+            # 400: the token is valid, and the empty body is not.
             assert call_webhook(shell, chart, stored_token(shell, chart)) == 400, "the new token is not accepted"
     denied = [event["message"] for event in _events(shell, "SyncError") if re.search(r"\b401\b", event["message"])]
     assert not denied, denied
@@ -115,7 +116,7 @@ def check_memory(shell: NodeShell) -> str:
         assert limit != "max", f"{pod} has no memory limit"
         assert reached == "0", f"{pod} has reached its limit of {int(limit) // MIB} MiB"
         peaks[_workload(pod)] = max(peaks.get(_workload(pod), (0, 0)), (int(peak), int(limit)))
-    assert len(peaks) == 3, peaks
+    assert len(peaks) == 3, peaks  # both operators and Metacontroller
     return ", ".join(f"{name} {peak // MIB} of {limit // MIB} MiB" for name, (peak, limit) in peaks.items())
 
 
@@ -148,6 +149,7 @@ def _losing_nothing(shell: NodeShell) -> Iterator[None]:
             "application": [item["metadata"]["uid"] for item in shell.items("deployments,jobs,pods")],
         }
 
+    # The shop's Pod and that of its hook.
     wait_for("the failing Pods are deleted", lambda: len(shell.items("pods")) == 2)
     before = snapshot()
     check_probes(shell)

@@ -35,20 +35,8 @@ def cached(name: str, inputs: Iterable[bytes], make: Callable[[Path], None]) -> 
 
 def write_disk(content: Path, disk: Path, size: str) -> None:
     """Writes a sparse file with an ext4 file system that holds the content of a folder."""
-    arguments = [
-        "mke2fs",
-        "-q",
-        "-t",
-        "ext4",
-        "-O",
-        "^has_journal",
-        "-E",
-        "lazy_itable_init=0",
-        "-d",
-        content,
-        disk,
-        size,
-    ]
+    arguments = ["mke2fs", "-q", "-t", "ext4", "-O", "^has_journal", "-E", "lazy_itable_init=0"]
+    arguments += ["-d", content, disk, size]
     subprocess.run(arguments, check=True, stdout=subprocess.DEVNULL)
 
 

@@ -60,4 +60,4 @@ class NodeShell:
 
 def wait_for(what: str, condition: Callable[[], Any]) -> Any:
     """Waits with the timeout of the emulated node, and returns the result of the condition."""
-    return until_blocking(condition, TIMEOUT, 3, lambda: what)
+    return until_blocking(condition, TIMEOUT, every=3, describe=lambda: what)

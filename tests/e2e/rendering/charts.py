@@ -118,7 +118,7 @@ CHARTS = {
         '"v1" | $.Capabilities.APIVersions.Has',
         files=chart(meta={"kubeVersion": ">=1.30.0-0"}),
     ),
-    "hooks of an install": Case(_WITH_HOOKS, 4),
+    "hooks of an install": Case(_WITH_HOOKS, 4),  # each operation gets the four hooks of install and upgrade
     "hooks of an upgrade": Case(_WITH_HOOKS, 4, revision=2),
     "files": _case_showing(
         '.Files.Get "conf/a.txt"',

@@ -19,7 +19,7 @@ from tests.e2e.switching.environment import CONTROLLERS, takeover_environment
 from tests.e2e.switching.generated import generated_case
 from tests.e2e.switching.switch import Result, Switch, Verdict
 
-AT_ONCE = 4
+AT_ONCE = 4  # cases that run at the same time
 API_SERVER_FLAGS = (WITHOUT_WEBHOOKS, "--audit-log-maxsize=100000")
 
 

@@ -104,7 +104,7 @@ class TakeoverEnvironment(NamedTuple):
             return False
 
         try:
-            await until(is_done, REAL_TIMEOUT / 2, 0.5)
+            await until(is_done, REAL_TIMEOUT / 2, every=0.5)
         except AssertionError:
             ready = condition(live, "Ready")
             raise StepFailed(f"gave up on {path}: {ready.get('reason')}: {ready.get('message', '')[:800]}") from None
@@ -161,7 +161,7 @@ async def takeover_environment(cluster: ControlPlane) -> AsyncIterator[TakeoverE
         admin = Admin(kube)
         flux = await stack.enter_async_context(_sources(admin, cluster))
         environ = {"KUBECONFIG": str(cluster.admin), "HOME": str(cluster.folder), "TMPDIR": str(cluster.folder)}
-        for side, flags in CONTROLLERS.items():
+        for side, flags in CONTROLLERS.items():  # the classes that describe Flux's controllers
             if program := os.environ.get(side.VARIABLE):
                 await admin.apply(*(definitions(f"{side.VARIABLE}_CRDS") or flux_definitions(side.KIND)))
                 await admin.until_served(side.KIND)

@@ -71,10 +71,11 @@ class _Generator:
         values, provided = self._values()
         with_crd = not is_narrow
         if with_crd and settings.get("install", {}).get("crds") == "Skip":
-            provided.append(widget_definition(home, 1))
+            provided.append(widget_definition(home, version=1))
         applied = [helm_release(APP, home, CHART, from_oci=self._pick("source", False, True), **settings, **values)]
         applied += [helm_release(_DEPENDENCY, home, _DEPENDENCY)] * ("dependsOn" in settings)
         base = {_DEPENDENCY: small_chart(_DEPENDENCY)} if "dependsOn" in settings else {}
+        # With a narrow ServiceAccount, a third version removes the ClusterRole.
         charts = (self._chart(version, with_crd) for version in range(1, 3 + is_narrow))
         commits = [Commit({}, {CHART: chart} | base) for chart in charts]
         return self._flux_case(cases.HELM_CONTROLLER, commits, applied, provided)

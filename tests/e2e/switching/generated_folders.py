@@ -182,6 +182,7 @@ class Folder:
 
     def _namespace(self, name: str = "") -> str:
         """Flux has no default Namespace. Its target replaces the one that some manifests name."""
+        # An arbitrary half of the objects.
         return "" if "targetNamespace" in self.settings and len(name) % 2 else self.home
 
     def _set_flux_option(self, obj: Object, name: str, value: str) -> None:

@@ -62,9 +62,10 @@ class Scope:
         return Key(group, kind, (meta.get("namespace") or self._case.target) if namespaced else "", meta["name"])
 
     def path(self, key: Key) -> str:
-        return self._kinds[key[:2]].path(key.namespace, key.name)
+        return self._kinds[key[:2]].path(key.namespace, key.name)  # by group and kind
 
     async def set_manifests(self) -> None:
+        """Creates the namespaces and objects that the case needs before its installation."""
         for name in self._namespaces - {key.name for key in self._keys if key.kind == "Namespace"}:
             await self._env.admin.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}})
         await self._env.admin.apply(*self._case.provided)

@@ -114,7 +114,7 @@ class Switch:
         """Does what `import` has printed. Returns the message of a Component that stops, or nothing."""
         for number, commands in enumerate(imported.steps, 1):
             self._step = f"step {number} of the switch"
-            for _, *arguments in commands:
+            for _, *arguments in commands:  # the first word is `kubectl`
                 if "wait" in arguments and (stop := await self._find_stop(imported)):
                     return stop  # kubectl would wait for its whole timeout
                 await self._tool.run_kubectl(*arguments)

@@ -72,7 +72,7 @@ class CloudClient:
 
 
 async def logged_in_client(timings: Timings = FAST, **options: Any) -> CloudClient:
-    """Returns a session with a token of client `one`."""
+    """Returns a client of a new fake cloud, logged in with the client ID `one`."""
     cloud = CloudClient(timings, **options)
     await cloud.login("one", "secret-1")
     return cloud

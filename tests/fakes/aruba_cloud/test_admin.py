@@ -165,7 +165,7 @@ async def test_the_admin_api_creates_foreign_resources() -> None:
     [
         ("POST", "/resources", {"kind": "Castle", "name": "x"}, 404, "Castle"),
         ("POST", "/resources", {"kind": "VPC", "name": "x", "projectId": "none"}, 404, "none"),
-        ("POST", "/resources", {"kind": "Project", "name": "x", "tags": ["a"]}, 400, "Tag"),
+        ("POST", "/resources", {"kind": "Project", "name": "x", "tags": ["a"]}, 400, "Tag"),  # the tag is too short
         ("POST", "/resources/none", {"state": "Failed"}, 404, "none"),
         ("DELETE", "/resources/none", None, 404, "none"),
         ("POST", "/quirks", {"listLagg": 1}, 400, "listLagg"),

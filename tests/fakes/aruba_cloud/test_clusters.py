@@ -76,9 +76,9 @@ async def test_the_version_can_only_increase_and_is_shown_after_the_update() -> 
     assert await put_status(cloud, kaas, nodePools=None) == 500
     assert await put_status(cloud, kaas, "1.32.3") == 400
     assert await put_status(cloud, kaas, "1.34.1") == 200
-    for resource in (("Updating", "1.33.2"), ("Active", "1.34.1")):
+    for expected in (("Updating", "1.33.2"), ("Active", "1.34.1")):
         body = await cloud.get(kaas)
-        assert (body["status"]["state"], body["properties"]["kubernetesVersion"]["value"]) == resource
+        assert (body["status"]["state"], body["properties"]["kubernetesVersion"]["value"]) == expected
         await asyncio.sleep(1)
     assert await download_kubeconfig(cloud, kaas) != first
 

@@ -72,7 +72,7 @@ async def test_a_new_server_uses_its_boot_volume_and_address_at_once() -> None:
         ({"dataCenter": "ITBG-9"}, {"DataCenter"}),
         ({"vpc": None, "bootVolume": None}, {"Vpc", "BootVolume"}),
         ({"subnets": [], "securityGroups": None}, {"Subnets", "SecurityGroups"}),
-        ({"dataCenter": "ITBG-2"}, {"BootVolume"}),
+        ({"dataCenter": "ITBG-2"}, {"BootVolume"}),  # another zone
     ],
 )
 async def test_an_invalid_server_is_refused_with_field_errors(changes: dict[str, Any], fields: set[str]) -> None:

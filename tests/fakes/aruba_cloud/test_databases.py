@@ -43,7 +43,7 @@ async def test_a_dbaas_blocks_the_deletion_of_its_network_and_is_deleted_with_it
     listed = [value["metadata"]["uri"] for value in (await cloud.get(f"{project.uri}/resources"))["values"]]
     assert [uri for uri in listed if "Aruba.Database" in uri] == [dbaas]
     assert (await cloud.get(dbaas))["properties"]["privateIpAddress"].startswith("10.0.1.")
-    for status in (400, 202):
+    for status in (400, 202):  # before and after the DBaaS is deleted
         assert {(await cloud.call("DELETE", project[name])).status_code for name in ("subnet", "group", "ip")} == {
             status
         }
@@ -58,7 +58,7 @@ async def test_a_dbaas_blocks_the_deletion_of_its_network_and_is_deleted_with_it
         ({}, {}, 200),
         ({}, {"engine": None}, 400),
         ({}, {"dataCenter": None}, 400),
-        ({}, {"storage": {"sizeGb": 19}}, 400),
+        ({}, {"storage": {"sizeGb": 19}}, 400),  # the storage cannot shrink
         ({}, {"flavor": {"name": "DBO4A8"}}, 400),
         ({"flavorChange": "works"}, {"flavor": {"name": "DBO4A8"}}, 200),
         ({}, {"storage": None}, 400),
@@ -88,9 +88,9 @@ async def test_a_put_must_be_complete_and_valid(quirks: dict[str, Any], changes:
         ({"grantsGoAlong": True}, "DELETE", "users/shop", None, 204),
         ({}, "PUT", "users/shop/password", {"password": STRONG_PASSWORD}, 400),
         ({}, "PUT", "users/shop/password", {"password": base64_text("Zz9#" * 4)}, 204),
-        ({}, "PUT", "users/shop/password", {"password": base64_text("Zz9#" * 6)}, 400),
+        ({}, "PUT", "users/shop/password", {"password": base64_text("Zz9#" * 6)}, 400),  # too long
         ({}, "PUT", "users/shop/password", {"password": base64_text("Zz9#" * 8)}, 400),
-        ({}, "PUT", "users/shop/password", {"password": base64_text("Zz9z" * 3)}, 400),
+        ({}, "PUT", "users/shop/password", {"password": base64_text("Zz9z" * 3)}, 400),  # no special character
         ({"longestPassword": 32}, "PUT", "users/shop/password", {"password": base64_text("Zz9#" * 8)}, 204),
         ({"plainPasswords": True}, "PUT", "users/shop/password", {"password": STRONG_PASSWORD}, 204),
         ({"noPasswordCall": 405}, "PUT", "users/shop/password", USER, 405),

@@ -32,7 +32,7 @@ async def test_a_fault_returns_its_response_and_the_request_is_not_processed() -
     assert (response.status_code, response.json(), response.headers["retry-after"]) == (429, {"slow": "down"}, "7")
     assert await count_resources(cloud) == 1
     assert (await cloud.call("POST", "/projects", PROJECT | {"metadata": {"name": "other"}})).status_code == 201
-    assert (await cloud.admin("GET", "/faults"))[0]["struck"] == 1
+    assert (await cloud.admin("GET", "/faults"))[0]["struck"] == 1  # how often the fault has fired
 
 
 async def test_a_fault_can_let_the_request_be_processed() -> None:

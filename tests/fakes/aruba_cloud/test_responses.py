@@ -46,7 +46,7 @@ def names(body: Any) -> list[str]:
 async def test_errors_in_four_shapes(shape: int | None, errors: Any) -> None:
     cloud = await logged_in_client()
     await cloud.set_quirks(errorShape=shape)
-    response = await cloud.call("POST", "/projects", {"metadata": {"name": "demo", "tags": ["abc"]}})
+    response = await cloud.call("POST", "/projects", {"metadata": {"name": "demo", "tags": ["abc"]}})  # tag too short
     body = response.json()
     assert (response.status_code, body["status"], body["instance"]) == (400, 400, "projects")
     assert body["title"] == "One or more validation errors occurred."
@@ -74,7 +74,7 @@ async def test_wrong_metadata_is_refused(metadata: Any, error: tuple[str, str]) 
 
 async def test_pages_and_their_links() -> None:
     cloud = await logged_in_client()
-    project = await project_with_volumes(cloud, 5)
+    project = await project_with_volumes(cloud, count=5)
     path = f"{project.storage}/blockStorages"
     page = await cloud.get(path, offset=2, limit=2)
     assert (page["total"], names(page)) == (5, ["disk-2", "disk-3"])
@@ -104,7 +104,7 @@ async def test_pages_and_their_links() -> None:
 )
 async def test_filters(text: str, found: list[str]) -> None:
     cloud = await logged_in_client()
-    project = await project_with_volumes(cloud, 3)
+    project = await project_with_volumes(cloud, count=3)
     response = await cloud.get(f"{project.storage}/blockStorages", filter=text)
     assert (names(response), response["total"]) == (found, len(found))
 
@@ -124,7 +124,7 @@ async def test_network_lists_ignore_filters_by_default() -> None:
 
 async def test_routing_ignores_case_and_refuses_unknown_paths_and_methods() -> None:
     cloud = await logged_in_client()
-    project = await project_with_volumes(cloud, 1)
+    project = await project_with_volumes(cloud, count=1)
     upper = f"/PROJECTS/{id_of(project.uri)}/PROVIDERS/aruba.STORAGE/BLOCKSTORAGES"
     assert (await cloud.get(upper))["total"] == 1
     for path in ("/nothing", "/projects/", f"{project.uri}/providers/Aruba.Storage/castles", f"/projects/{UNKNOWN_ID}"):
@@ -149,13 +149,13 @@ async def test_names_are_unique_unless_the_quirk_is_off() -> None:
 
 async def test_a_resource_that_is_changing_or_failed_cannot_be_updated() -> None:
     cloud = await logged_in_client()
-    project = await project_with_volumes(cloud, 1)
+    project = await project_with_volumes(cloud, count=1)
     uri = (await cloud.get(f"{project.storage}/blockStorages"))["values"][0]["metadata"]["uri"]
-    for state, deletable in (("Creating", 400), ("Updating", 400), ("Failed", 202)):
+    for state, delete_status in (("Creating", 400), ("Updating", 400), ("Failed", 202)):
         await cloud.admin("POST", f"/resources/{id_of(uri)}", {"state": state})
         put = await cloud.call("PUT", uri, {"metadata": {"name": "x"}, "properties": {}})
         assert put.json()["errors"] == [{"fieldName": "Status", "errorMessage": "Invalid status"}]
-        assert (await cloud.call("DELETE", uri)).status_code == deletable
+        assert (await cloud.call("DELETE", uri)).status_code == delete_status
 
 
 async def test_a_new_resource_is_invisible_during_the_lag() -> None:
@@ -247,7 +247,7 @@ async def test_an_empty_list_may_be_404() -> None:
 async def test_a_kind_may_never_become_ready() -> None:
     cloud = await logged_in_client()
     await cloud.set_quirks(neverSettle="BlockStorage")
-    project = await project_with_volumes(cloud, 1)
+    project = await project_with_volumes(cloud, count=1)
     await asyncio.sleep(100)
     [disk] = (await cloud.get(f"{project.storage}/blockStorages"))["values"]
     assert disk["status"]["state"] == "InCreation"
@@ -301,7 +301,7 @@ async def test_a_callback_can_choose_the_final_state_of_a_resource() -> None:
         return "Failed" if kind == "BlockStorage" else None
 
     cloud = await logged_in_client(spontaneous=fail_volumes)
-    project = await project_with_volumes(cloud, 1)
+    project = await project_with_volumes(cloud, count=1)
     [disk] = (await cloud.get(f"{project.storage}/blockStorages"))["values"]
     assert disk["status"]["state"] == "Failed"
 

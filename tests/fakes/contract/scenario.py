@@ -88,7 +88,7 @@ async def add_services(cloud: CloudClient, uris: dict[str, str]) -> dict[str, st
 
 async def _use_services(cloud: CloudClient, uris: dict[str, str]) -> None:
     await use_job_and_backup(cloud, uris)
-    dbaas, kaas, expected_text = uris["dbaas"], uris["kaas"], {"metadata": {"name": "other-name"}}
+    dbaas, kaas, renamed = uris["dbaas"], uris["kaas"], {"metadata": {"name": "other-name"}}
     database, user, grant = (f"{dbaas}/{path}/shop" for path in ("databases", "users", "databases/shop/grants"))
     for uri in (dbaas, kaas, database, user, grant, f"{user}/grants/shop"):
         await cloud.call("GET", uri)
@@ -102,12 +102,12 @@ async def _use_services(cloud: CloudClient, uris: dict[str, str]) -> None:
         (f"{user}/password", {"password": STRONG_PASSWORD}),
         (
             dbaas,
-            expected_text
+            renamed
             | {"properties": dbaas_properties(uris, autoscaling={"enabled": True, "availableSpace": 2, "stepSize": 5})},
         ),
-        (dbaas, expected_text),
-        (kaas, expected_text | {"properties": {"kubernetesVersion": {"value": "1.34.1"}, "nodePools": [NODE_POOL]}}),
-        (kaas, expected_text),
+        (dbaas, renamed),
+        (kaas, renamed | {"properties": {"kubernetesVersion": {"value": "1.34.1"}, "nodePools": [NODE_POOL]}}),
+        (kaas, renamed),
         (f"{kaas}/nodePools/main", {"properties": {"nodes": 3}}),
     ):
         await cloud.call("PUT", uri, body)
@@ -129,11 +129,11 @@ async def add_keys_and_registry(cloud: CloudClient, uris: dict[str, str]) -> dic
         "blockStorage": await cloud.create(f"{providers}/Aruba.Storage/blockStorages", "images", VOLUME),
     }
     properties = {name: {"uri": uri} for name, uri in uses.items()} | {"adminUser": {"username": "keeper"}}
-    actual = await cloud.create(f"{providers}/Aruba.Container/registries", "images", properties)
-    await cloud.admin("POST", f"/resources/{id_of(actual)}", {"state": "Active"})  # its group lacks the rules
-    assert (await cloud.call("GET", actual)).status_code == 404
-    cloud.responses.pop()
-    return added | {"registry": actual.replace("/containerRegistries/", "/registries/")}
+    registry = await cloud.create(f"{providers}/Aruba.Container/registries", "images", properties)
+    await cloud.admin("POST", f"/resources/{id_of(registry)}", {"state": "Active"})  # its group lacks the rules
+    assert (await cloud.call("GET", registry)).status_code == 404
+    cloud.responses.pop()  # keeps this 404 out of the recorded responses
+    return added | {"registry": registry.replace("/containerRegistries/", "/registries/")}
 
 
 async def _use_keys_and_registry(cloud: CloudClient, added: dict[str, str]) -> None:
@@ -228,7 +228,7 @@ async def _send_invalid_requests(cloud: CloudClient, uris: dict[str, str]) -> No
     for shape in (1, 2, 3, 4):
         await cloud.set_quirks(errorShape=shape)
         for uri in uris.values():
-            await cloud.call("POST", _collection(uri), {"metadata": {"tags": ["no"]}})
+            await cloud.call("POST", _collection(uri), {"metadata": {"tags": ["no"]}})  # refused: the tag is too short
     await cloud.set_quirks(errorShape=None)
     for name, uri in uris.items():
         await cloud.call("PUT", uri, {"metadata": {"tags": ["no"]}})

@@ -53,7 +53,7 @@ def test_every_response_is_declared_or_a_known_difference(shard: int, operations
 
 
 def test_all_implemented_operations_are_fuzzed(operations: list[Any]) -> None:
-    assert len(operations) == 119
+    assert len(operations) == 119  # the operations of the OpenAPI documents that the fake implements
 
 
 def _fuzz(operation: Any) -> None:
@@ -68,7 +68,7 @@ def _fuzz(operation: Any) -> None:
             phases=[Phase.generate],
             suppress_health_check=list(HealthCheck),
         )
-        @given(case=operation.as_strategy(), real=st.booleans())
+        @given(case=operation.as_strategy(), use_existing_ids=st.booleans())
         def fuzz(case: Any, use_existing_ids: bool) -> None:
             response = runner.run(_send(cloud, case, _ids(operation.path, uris) if use_existing_ids else {}))
             found = find_violations(

@@ -31,7 +31,7 @@ async def test_the_scenario_covers_many_statuses_and_paths() -> None:
     cloud = await run_scenario()
     statuses = Counter(response.status_code for response in cloud.responses)
     assert set(statuses) == {200, 201, 202, 204, 400, 401, 403, 404, 405, 409, 500}
-    assert statuses[200] > 90
+    assert statuses[200] > 90  # these counts show that the whole scenario has run
     assert statuses[201] == 35
     request_shapes = {(item.request.method, item.request.url.path.count("/")) for item in cloud.responses}
     assert len(request_shapes) > 20
@@ -42,4 +42,4 @@ def test_invalid_responses_are_reported() -> None:
     assert {violation.problem for violation in bad} == {"metadata/id: type", "metadata: additionalProperties"}
     assert [violation.problem for violation in find_violations("GET", "/projects/1", 418, b"")] == ["undeclared status"]
     assert [violation.problem for violation in find_violations("PATCH", "/projects/1", 200, b"")] == ["undeclared call"]
-    assert len(operations()) == 183
+    assert len(operations()) == 183  # all that the OpenAPI documents declare

@@ -140,9 +140,9 @@ async def test_typed_clients_send_protobuf():
         assert created.status_code == 201, created.text
         assert (created.json()["data"], created.json()["immutable"]) == ({"k": "v"}, True)
         assert created.json()["metadata"]["labels"] == {"x": "y", "z": ""}
-        other = body.replace(b"ConfigMap", b"ReplicaSe")
+        other = body.replace(b"ConfigMap", b"ReplicaSe")  # same length, so the protobuf stays valid
         refused = await client.post(f"{CORE}/configmaps", content=other, headers=headers)
         assert refused.status_code == 501
         assert (await client.post(f"{CORE}/configmaps", content=b"{}", headers=headers)).status_code == 400
-        broken = await client.post(f"{CORE}/configmaps", content=body[:-12], headers=headers)
+        broken = await client.post(f"{CORE}/configmaps", content=body[:-12], headers=headers)  # truncated
         assert broken.status_code in (400, 422)

@@ -175,8 +175,8 @@ async def test_lists_are_sorted_selected_and_paged():
 
 async def test_a_watch_that_is_over_takes_no_more_changes():
     store = Store()
-    decoded = {resource.plural: resource for resource in builtin_kinds()}
-    request = parse_request(decoded["configmaps"], "", "", {"timeoutSeconds": "5"}, seeded_random(7))
+    by_plural = {resource.plural: resource for resource in builtin_kinds()}
+    request = parse_request(by_plural["configmaps"], "", "", {"timeoutSeconds": "5"}, seeded_random(7))
     assert [event async for event in Watch(store, request).events()] == []
     store.put("configmaps", {"metadata": {"name": "late", "namespace": "default"}})
     assert store.count_watches("configmaps") == 0
@@ -189,7 +189,7 @@ async def test_closing_the_api_ends_its_watches():
         await asyncio.sleep(1)
         assert not running.done()
         await api.aclose()
-        assert (await running).text.count('"ADDED"') == 2
+        assert (await running).text.count('"ADDED"') == 2  # the namespaces default and kube-system
         later = await client.get("/api/v1/namespaces", params={"watch": "1"})
         assert later.text.count('"ADDED"') == 2
     assert asyncio.get_running_loop().time() < 2

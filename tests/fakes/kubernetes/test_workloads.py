@@ -113,7 +113,7 @@ async def test_a_deployment_that_is_never_ready_becomes_ready_without_the_annota
             {"readyReplicas": 1, "fullyLabeledReplicas": 1},
             {"replicas": 1},
         ),
-        ("Job", {"template": POD_TEMPLATE}, {"active": 1}, {"succeeded": 1}, {"failed": 7}),
+        ("Job", {"template": POD_TEMPLATE}, {"active": 1}, {"succeeded": 1}, {"failed": 7}),  # default backoffLimit + 1
         ("Pod", POD_TEMPLATE["spec"], {"phase": "Pending"}, {"phase": "Running"}, {"phase": "Running"}),
         ("PersistentVolumeClaim", CLAIM, {"phase": "Pending"}, {"phase": "Bound"}, {"phase": "Pending"}),
     ],

@@ -133,7 +133,7 @@ async def test_a_failing_hook_shows_as_one_counted_event():
             await asyncio.sleep(0.5)
         (event,) = (await api.call("GET", "/api/v1/namespaces/a/events"))["items"]
         assert event["reason"] == "SyncError"
-        assert event["count"] == 7
+        assert event["count"] == 7  # the attempts that the backoff allows in 0.5 s
         assert event["involvedObject"]["name"] == "one"
 
 

@@ -18,7 +18,7 @@ async def test_the_finalizer_is_stored_before_the_first_hook_call():
     first = harness.sync_requests()[0]
     assert first["parent"]["metadata"]["finalizers"] == [FINALIZER]
     assert harness.puts()[0] == "/apis/net.example.com/v1/namespaces/a/vpcs/one"
-    assert first["parent"]["metadata"]["resourceVersion"] == "102"
+    assert first["parent"]["metadata"]["resourceVersion"] == "102"  # versions start at 100, and each write adds 1
 
 
 async def test_the_request_has_exactly_the_five_fields():
@@ -49,7 +49,7 @@ class DelayedDelivery:
 
 async def test_the_second_call_of_a_new_object_sees_no_status():
     """The event of the finalizer queues the parent again before the status write is in the cache."""
-    harness = MetacontrollerHarness(delivery=DelayedDelivery(0.05))
+    harness = MetacontrollerHarness(delivery=DelayedDelivery(seconds=0.05))
     harness.net.latency = 0.02
     async with harness.running():
         await harness.kube.put("vpcs", vpc())

@@ -209,7 +209,7 @@ async def test_nobody_listening_is_a_failure_like_any_other():
     harness.net.hosts.pop("hooks")
     async with harness.running():
         await asyncio.sleep(0.5)
-    assert harness.events()[0]["count"] == 7
+    assert harness.events()[0]["count"] == 7  # the attempts that the backoff allows in 0.5 s
     assert "status" not in harness.stored()
 
 

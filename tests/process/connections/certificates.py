@@ -41,11 +41,11 @@ def issue(
     """Returns a certificate without keyUsage, as from MicroK8s, and without key identifiers, as from older EKS."""
     key = rsa.generate_private_key(65537, 2048) if with_rsa else ec.generate_private_key(ec.SECP256R1())
     subject = x509.Name([x509.NameAttribute(x509.NameOID.COMMON_NAME, name)])
-    issuer = issuer or Certificate(subject, key, "")
+    issuer = issuer or Certificate(subject, key, pem="")
     validity = (datetime(year, 1, 1, tzinfo=UTC) for year in years)
     builder = x509.CertificateBuilder(issuer.name, subject, key.public_key(), x509.random_serial_number(), *validity)
     if ca:
-        builder = builder.add_extension(x509.BasicConstraints(True, None), critical=False)
+        builder = builder.add_extension(x509.BasicConstraints(ca=True, path_length=None), critical=False)
     if hosts:
         names = [x509.IPAddress(ip_address(host)) if host[0].isdigit() else x509.DNSName(host) for host in hosts]
         builder = builder.add_extension(x509.SubjectAlternativeName(names), critical=False)
@@ -56,6 +56,7 @@ def issue(
 
 def _as_version_1(certificate: x509.Certificate, issuer: Certificate) -> bytes:
     """Signs the certificate again without its version field. The library writes only version 3."""
+    # 0x30 is the ASN.1 tag SEQUENCE and 3 is BIT STRING. a003020102 is the version field.
     signed = _der(0x30, certificate.tbs_certificate_bytes.partition(bytes.fromhex("a003020102"))[2])
     signature = issuer.private.sign(signed, ec.ECDSA(hashes.SHA256()))
     return _der(0x30, signed + ECDSA_WITH_SHA256 + _der(3, b"\0" + signature))

@@ -58,7 +58,7 @@ class Api(Handler):
         headers = (f"{name.lower()}: {value}" for name, value in self.headers.items())
         caller = Caller(
             self.headers.get("Authorization", ""),
-            peer["subject"][0][0][1] if peer else "",
+            peer["subject"][0][0][1] if peer else "",  # the common name
             tuple(sorted(line.removeprefix("impersonate-") for line in headers if line.startswith("impersonate-"))),
             path.partition("/api")[0].removesuffix("/version"),
             self.server.tunnels.get(self.client_address[1], ""),

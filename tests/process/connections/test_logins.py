@@ -90,6 +90,7 @@ async def test_a_plugin_that_does_not_help_runs_only_now_and_then(tmp_path) -> N
             (tmp_path / "fail").unlink()
             clock.seconds += RETRY_DELAY
             await client.get("/version")
+        # A token is the number of the plugin's run; run 3 failed.
         assert sorted(set(tokens(station))) == ["1", "2", "4"]
 
 

@@ -42,7 +42,7 @@ class LocalModeProcess:
         self.endpoints = json.loads(self.ready.read_text()) if self.ready.exists() else {}
 
     def kubectl(self, *arguments: str, text: str = "", fails: bool = False) -> str:
-        """Runs kubectl. Returns its output, or its error message if it should fail."""
+        """Runs kubectl with `text` as stdin. Returns its output, or its error message if it should fail."""
         result = subprocess.run(
             [KUBECTL, *arguments],
             input=text,

@@ -70,8 +70,9 @@ def test_the_guide_about_other_operators_can_be_followed(reader: GuideReader) ->
 def test_the_guide_to_the_environment_can_be_followed(reader: GuideReader) -> None:
     page = "docs/together/environment.md"
     reader.walk(page, "1.", "2.", "Check")
-    assert reader.run("kubectl get aruba").count(" Active ") == 9
-    reader.run("kubectl delete component shop --cascade=orphan --dry-run=server")  # refused only for Aruba's kinds
+    assert reader.run("kubectl get aruba").count(" Active ") == 9  # all cloud objects of the page
+    # This must succeed: the admission policy refuses --cascade=orphan only for the kinds of the Aruba operator.
+    reader.run("kubectl delete component shop --cascade=orphan --dry-run=server")
     reader.walk(page, "Undo")
     assert reader.run(LIST_ALL_OBJECTS) == ""
 

@@ -60,7 +60,7 @@ def apply_diffs(page: str, file: Path) -> None:
     ],
 )
 def test_the_tutorial_can_be_followed(reader: GuideReader) -> None:
-    printed = follow_tutorial(reader, "")
+    printed = follow_tutorial(reader, "")  # "" matches every section
     assert "Warning" not in printed
     assert re.search(r"deploy@\d+\.\d+\.\d+\.\d+", printed)
     assert reader.resource_ids() == set()

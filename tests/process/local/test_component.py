@@ -17,7 +17,7 @@ pytestmark = pytest.mark.real_time
 
 def _is_running(pid: int) -> bool:
     stat = Path(f"/proc/{pid}/stat")
-    return stat.exists() and stat.read_text().rpartition(")")[2].split()[0] != "Z"
+    return stat.exists() and stat.read_text().rpartition(")")[2].split()[0] != "Z"  # Z is a zombie process
 
 
 def test_the_printed_commands_work_and_no_process_outlives_a_kill(tmp_path: Path) -> None:

@@ -63,7 +63,7 @@ def test_the_printed_commands_work_with_components(laptop, operator):
     assert "Traceback" not in laptop.output
 
 
-def test_an_error_at_the_start_is_on_the_terminal(laptop):
+def test_an_error_at_the_start_is_on_the_terminal(laptop):  # "fastest" is not a valid value of TIMINGS
     assert re.search("^local: .*fastest", laptop.run("! make local TIMINGS=fastest 2>&1"), re.MULTILINE)
 
 

@@ -43,7 +43,7 @@ def test_every_object_is_active_and_has_one_resource(metacontroller: RealMetacon
         assert item["status"]["observedGeneration"] == item["metadata"]["generation"] == 1
     ids = {item["status"]["resourceID"] for item in objects.values()}
     assert {row["id"] for row in metacontroller.cloud_resources()} == ids
-    assert len(ids) == len(objects) == 11
+    assert len(ids) == len(objects) == 11  # the objects of the demo
     assert metacontroller.logged_errors() == []
 
 

@@ -66,8 +66,10 @@ def test_each_file_gives_its_result_or_the_cause(run, arguments, code, output):
 def test_a_lost_separator_is_named(run, tmp_path):
     text = (INPUTS / "lost-separator.yaml").read_text()
     write_files(tmp_path, {"inner.yaml": text.replace("      ---\n", ""), "outer.yaml": text.replace("\n---\n", "\n")})
-    assert "disks.yaml, document 1, near line 5: the key apiVersion is" in run(f"render -f {tmp_path}/inner.yaml", 1)
-    assert "the key apiVersion is repeated" in run(f"plan -f {tmp_path}/outer.yaml", 1)
+    assert "disks.yaml, document 1, near line 5: the key apiVersion is" in run(
+        f"render -f {tmp_path}/inner.yaml", code=1
+    )
+    assert "the key apiVersion is repeated" in run(f"plan -f {tmp_path}/outer.yaml", code=1)
 
 
 @pytest.mark.usefixtures("inputs")
@@ -77,7 +79,7 @@ def test_a_refused_volume_fails_the_plan(run, local):
     assert "spec.image 'ubuntu-24.04' is not in the catalog" in run("plan -f plan-refused-image.yaml")
     local.kubectl("apply", "-f", "plan-refused-image.yaml")
     local.kubectl("wait", "--for=condition=Stalled", "blockstorage/boot", "--timeout=100s")
-    assert "! BlockStorage default/boot would be Failed" in run("plan -f plan-refused-image.yaml", 1)
+    assert "! BlockStorage default/boot would be Failed" in run("plan -f plan-refused-image.yaml", code=1)
 
 
 def test_an_impossible_value_gets_a_warning(local):
@@ -92,11 +94,11 @@ def test_nothing_in_a_folder_is_left_out_in_silence(run, tmp_path, monkeypatch):
     output = run("plan -f .")
     assert re.search(r"12:30 .*left out: inner. Pass them with -f, or add -R.*left out: TWO.YAML.* 1 to add", output)
     assert "2 to add" in run("plan -R -f .")
-    assert "folders are left out: inner/deep" in run("plan -f inner", 1)
-    assert "unable to find one of 'kustomization.yaml'" in run("plan -k inner", 1)
-    assert "with -f or -k" in run("plan", 1)
+    assert "folders are left out: inner/deep" in run("plan -f inner", code=1)
+    assert "unable to find one of 'kustomization.yaml'" in run("plan -k inner", code=1)
+    assert "with -f or -k" in run("plan", code=1)
     write_files(tmp_path, {"a.yaml": "a:\n\tb: 1", "b.json": "{"})
-    assert re.search(r"a.yaml.* line 2: .* a tab.*b.json", run("plan -f .", 1))
+    assert re.search(r"a.yaml.* line 2: .* a tab.*b.json", run("plan -f .", code=1))
 
 
 @pytest.mark.usefixtures("run")

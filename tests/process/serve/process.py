@@ -110,7 +110,7 @@ class ServeProcess:
             with refusal:
                 return Reply(refusal.code, refusal.read().decode())
         except OSError as lost:
-            return Reply(0, str(lost))
+            return Reply(status=0, body=str(lost))
 
     def readiness(self) -> Reply:
         return self.request("/readyz", METRICS_SERVER)

@@ -39,7 +39,7 @@ def test_tls_certificates_rotate_without_a_restart(tmp_path, start_serve):
     first_ca, second_ca = trustme.CA(), trustme.CA()
     serve = start_serve("--tls-dir", str(tmp_path / "tls"))
     assert serve.wait_until_serving()["url"].startswith("https://")
-    assert serve.request("/healthz", tls=trusting(first_ca)).status == 0
+    assert serve.request("/healthz", tls=trusting(first_ca)).status == 0  # 0: the TLS handshake failed
     assert serve.readiness().status == 503
     assert serve.readiness().json["reasons"][0].startswith("TLS files missing: tls.crt, tls.key")
     assert serve.request("/healthz", METRICS_SERVER).status == 200
@@ -74,7 +74,7 @@ def test_client_certificates_are_required(tmp_path, start_serve, tls_version):
         context.maximum_version = tls_version
         return serve.request(SYNC, tls=context, token=token).status
 
-    assert status(None) == 0
+    assert status(None) == 0  # 0: the TLS handshake failed
     assert status(other_ca) == 0
     assert status(caller_ca) not in (0, 401)
     (serve.secret / "hook-token").write_text(FIRST_TOKEN)

@@ -103,7 +103,7 @@ def running_tls_server(home: Path, certificate: Path, key: Path, ca: Path) -> It
     )
     process = _start_process(home, ["server", f"-config={file}"])
     try:
-        bao = OpenBao(f"https://127.0.0.1:{port}", "", "", str(ca), process)
+        bao = OpenBao(f"https://127.0.0.1:{port}", token="", key="", ca=str(ca), process=process)
         until_blocking(bao.is_up, every=0.02)
         created = bao.call("PUT", "sys/init", {"secret_shares": 1, "secret_threshold": 1})
         bao.token, bao.key = created["root_token"], created["keys"][0]
@@ -130,7 +130,7 @@ def _kill(process: subprocess.Popen[bytes]) -> None:
 def _start_dev_server(home: Path, port: int) -> OpenBao:
     arguments = ["-dev", "-dev-no-store-token", f"-dev-root-token-id={ROOT}", f"-dev-listen-address=127.0.0.1:{port}"]
     process = _start_process(home, ["server", *arguments])
-    bao = OpenBao(f"http://127.0.0.1:{port}", ROOT, "", "", process)
+    bao = OpenBao(f"http://127.0.0.1:{port}", ROOT, key="", ca="", process=process)
     until_blocking(bao.is_up, every=0.02)
     bao.key = until_blocking(lambda: re.search(r"Unseal Key: (\S+)\s", (home / "bao.log").read_text()), every=0.02)[1]
     return bao

@@ -141,13 +141,13 @@ def _create_token(mounts: VaultMounts) -> str:
     return str(created["auth"]["client_token"])
 
 
-@pytest.mark.parametrize(("content", "arguments"), [(None, "cannot read {}"), ("", "{} is empty")])
+@pytest.mark.parametrize(("content", "message"), [(None, "cannot read {}"), ("", "{} is empty")])
 def test_an_unusable_token_file_is_reported(
-    mounts: VaultMounts, tmp_path: Path, content: str | None, arguments: str
+    mounts: VaultMounts, tmp_path: Path, content: str | None, message: str
 ) -> None:
     file = tmp_path / "token"
     if content is not None:
         file.write_text(content)
     lookup = reader_for(VaultConfig(mounts.bao.url, auth="token", token_file=str(file))).look_up("t-100")
     assert lookup.outcome is LookupOutcome.REFUSED
-    assert f"vault-token-file: {arguments.format(file)}" in lookup.text
+    assert f"vault-token-file: {message.format(file)}" in lookup.text

@@ -43,7 +43,7 @@ def test_reads_fail_while_vault_is_sealed_and_work_afterwards(private_bao: OpenB
     assert lookup.outcome is LookupOutcome.DOWN
     assert lookup.text == f"Vault at {private_bao.url} cannot be used: Vault is sealed"
     private_bao.unseal()
-    clock.offset += 3
+    clock.offset += 3  # past the delay after a failure
     assert reader.look_up("t-100").credential == CREDENTIAL
     private_bao.seal()
     assert reader.look_up("t-100").outcome is LookupOutcome.DOWN
@@ -131,7 +131,11 @@ async def test_cached_credentials_are_used_for_a_limited_time(private_bao: OpenB
     clock, outcomes = AdjustableClock(), []
     look_up = reader_for(config, clock).look_up
     tenants = TenantCredentialCache(
-        look_up, lambda: CacheAges(10, 100), clock, ThreadedRunner(), lambda *report: outcomes.append(report[0])
+        look_up,
+        lambda: CacheAges(refresh_after=10, expire_after=100),
+        clock,
+        ThreadedRunner(),
+        lambda *report: outcomes.append(report[0]),
     )
     assert await tenants.get_credential("t-100") == CREDENTIAL
     private_bao.seal()

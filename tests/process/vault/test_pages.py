@@ -77,7 +77,7 @@ async def test_the_pages_for_setup_and_rotation_work(private_bao: OpenBao, tmp_p
     shell.run(ROTATION)
     private_bao.call("GET", "kv/data/aruba/ARU-000001?version=2")
     current = settings(private_bao, role_id=role, role_secret=shell.read("role-secret.new"))
-    clock.offset = 301
+    clock.offset = 301  # the cached credential is no longer fresh
     result = await source.get_credential("ARU-000001")
     assert isinstance(result, Credential)
     fresh = credential_source(lambda: current, AdjustableClock())
@@ -122,9 +122,9 @@ def test_every_message_of_the_table_exists_in_the_code() -> None:
     )
     first_cells = [line.split(" | ")[0] for line in table.splitlines() if line.startswith("| `")]
     messages = [message for first in first_cells for message in re.findall(r"`(.+?)`", first)]
-    assert len(messages) > 12
+    assert len(messages) > 12  # the table was found
     for piece in (piece for message in messages for piece in message.split("…")):
-        arguments = piece.removeprefix("cannot be used: ").removeprefix("vault-token-file: ")
+        own_text = piece.removeprefix("cannot be used: ").removeprefix("vault-token-file: ")
         for message in messages_of_vault:
-            arguments = arguments.replace(message, "")
-        assert arguments.strip(" :") in code, piece
+            own_text = own_text.replace(message, "")
+        assert own_text.strip(" :") in code, piece

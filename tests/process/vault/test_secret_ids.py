@@ -25,7 +25,7 @@ def mounted_settings(
 ) -> SettingsWatcher:
     """Returns settings as in a pod: the secret_id from a file, the rest from the environment."""
     (folder / key).write_text(secret_id)
-    environ = {**mounts.environ(address, ""), "ARUBA_CREDENTIALS_AGE": "10s"}
+    environ = {**mounts.environ(address, secret_id=""), "ARUBA_CREDENTIALS_AGE": "10s"}
     watcher = SettingsWatcher(Settings, None, folder, environ)
     assert watcher.current is not None, watcher.faults
     return watcher
@@ -95,7 +95,7 @@ def test_rejected_logins_are_repeated_at_growing_intervals(mounts: VaultMounts, 
         assert reader.look_up("t-100").outcome is LookupOutcome.REFUSED
         clock.offset += 2
     least, most = REFUSED_BACKOFF
-    assert 3600 / most <= proxy.logins <= 3600 / most + 6
+    assert 3600 / most <= proxy.logins <= 3600 / most + 6  # 6 allows for the first, shorter delays
     assert least < most
 
 
@@ -104,7 +104,10 @@ async def test_cached_credentials_are_used_while_the_login_is_rejected(mounts: V
     clock, secret_id = AdjustableClock(), mounts.new_secret_id()
     config = mounts.config(proxy.url, secret_id)
     tenants = TenantCredentialCache(
-        reader_for(config, clock).look_up, lambda: CacheAges(10, 100), clock, ThreadedRunner()
+        reader_for(config, clock).look_up,
+        lambda: CacheAges(refresh_after=10, expire_after=100),
+        clock,
+        ThreadedRunner(),
     )
     assert await tenants.get_credential("t-100") == CREDENTIAL
     mounts.revoke(secret_id)

@@ -38,7 +38,7 @@ def test_a_deleted_secret_is_reported_and_works_again_after_undelete(mounts: Vau
     assert lookup.outcome is LookupOutcome.MISSING
     assert f"the latest version of {mounts.mount}/t-100 is deleted" in lookup.text
     assert other_tenant_works(reader)
-    mounts.undelete("t-100", 1)
+    mounts.undelete("t-100", 1)  # version 1
     assert reader.look_up("t-100").outcome is LookupOutcome.OK
 
 
@@ -70,7 +70,7 @@ def test_missing_and_empty_keys_are_named(mounts: VaultMounts, values: dict[str,
 def test_a_destroyed_or_missing_secret_is_reported(mounts: VaultMounts, tenant: str, text: str) -> None:
     """An older version does not replace a destroyed version."""
     mounts.put("t-100", "id-101", "secret-101")
-    mounts.destroy("t-100", 2)
+    mounts.destroy("t-100", 2)  # version 2
     lookup = (reader := mounts.reader()).look_up(tenant)
     assert (lookup.outcome, lookup.credential) == (LookupOutcome.MISSING, None)
     assert text in lookup.text
@@ -156,7 +156,10 @@ async def test_cached_credentials_of_a_deleted_secret_are_dropped(mounts: VaultM
     """This differs from an outage: Vault itself says that the secret is gone."""
     clock = AdjustableClock()
     tenants = TenantCredentialCache(
-        mounts.reader(clock=clock).look_up, lambda: CacheAges(10, 1000), clock, ThreadedRunner()
+        mounts.reader(clock=clock).look_up,
+        lambda: CacheAges(refresh_after=10, expire_after=1000),
+        clock,
+        ThreadedRunner(),
     )
     assert isinstance(await tenants.get_credential("t-100"), Credential)
     mounts.delete("t-100")

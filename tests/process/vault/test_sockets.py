@@ -102,4 +102,4 @@ async def test_a_missing_answer_of_vault_blocks_only_one_tenant(
             probing.cancel()
             [slowest] = await asyncio.gather(probing)
             assert slowest < 6, "a read that blocks the event loop takes 8 s"
-    assert len([path for path in proxy.arrived if path.endswith("/t-100")]) <= 3
+    assert len([path for path in proxy.arrived if path.endswith("/t-100")]) <= 3  # the 50 Projects share their reads

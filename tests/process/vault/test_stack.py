@@ -200,8 +200,8 @@ async def test_deletions_wait_for_missing_credentials(mounts: VaultMounts) -> No
         assert "arubacloud.com/delete-policy=orphan" in message
         assert "secret-100" not in message
         assert await system.calls(since) == []
-        assert await count_lookups(system, "missing") < 60
-        mounts.undelete("t-100", 1)
+        assert await count_lookups(system, "missing") < 60  # a missing secret is not read on every pass
+        mounts.undelete("t-100", 1)  # version 1
         await system.until(system.all_gone, within=300)
         assert await system.resources() == []
 

@@ -32,7 +32,7 @@ async def outcomes_during(reader: VaultReader, seconds: float, every: float = 0.
 async def test_a_token_is_replaced_at_the_end_of_its_life(mounts: VaultMounts, proxy: Proxy) -> None:
     """Tokens are valid for 2 s and can be renewed up to 3 s. The test lasts longer than that."""
     mounts.configure_role(token_ttl="2s", token_max_ttl="3s")
-    assert await outcomes_during(mounts.reader(proxy.url), 5) == {LookupOutcome.OK}
+    assert await outcomes_during(mounts.reader(proxy.url), seconds=5) == {LookupOutcome.OK}
     assert proxy.count_responses(403) <= 1
     assert 2 <= proxy.logins <= 4
     assert len(proxy.paths("renew-self")) <= 5
@@ -41,7 +41,7 @@ async def test_a_token_is_replaced_at_the_end_of_its_life(mounts: VaultMounts, p
 @pytest.mark.field_case(72)
 async def test_a_token_is_renewed(mounts: VaultMounts, proxy: Proxy) -> None:
     mounts.configure_role(token_ttl="2s", token_max_ttl="1h")
-    assert await outcomes_during(mounts.reader(proxy.url), 3.2) == {LookupOutcome.OK}
+    assert await outcomes_during(mounts.reader(proxy.url), seconds=3.2) == {LookupOutcome.OK}
     assert proxy.logins == 1
     assert 1 <= len(proxy.paths("renew-self")) <= 3
     assert proxy.count_responses(403) == 0
@@ -51,7 +51,7 @@ async def test_a_token_is_renewed(mounts: VaultMounts, proxy: Proxy) -> None:
 async def test_a_token_that_cannot_be_renewed_is_replaced(mounts: VaultMounts, proxy: Proxy) -> None:
     """Vault counts the life of a batch token in whole seconds, so it can be one second shorter. Four are enough."""
     mounts.configure_role(token_type="batch", token_ttl="4s")
-    assert await outcomes_during(mounts.reader(proxy.url), 3.5) == {LookupOutcome.OK}
+    assert await outcomes_during(mounts.reader(proxy.url), seconds=3.5) == {LookupOutcome.OK}
     assert proxy.count_responses(403) == 0
     assert proxy.logins == 2
     assert proxy.paths("renew-self") == []
@@ -90,8 +90,8 @@ def test_parallel_reads_with_a_revoked_token_share_one_login(mounts: VaultMounts
 async def test_parallel_calls_read_each_secret_once(mounts: VaultMounts, proxy: Proxy) -> None:
     clock = AdjustableClock()
     tenants = TenantCredentialCache(mounts.reader(proxy.url, clock).look_up, CacheAges, clock, ThreadedRunner())
-    pairs = await asyncio.gather(*(tenants.get_credential(f"t-{number % 2 + 1}00") for number in range(50)))
-    assert {pair.client_id for pair in pairs} == {"id-100", "id-200"}
+    credentials = await asyncio.gather(*(tenants.get_credential(f"t-{number % 2 + 1}00") for number in range(50)))
+    assert {credential.client_id for credential in credentials} == {"id-100", "id-200"}
     assert (proxy.logins, len(proxy.paths("/data/"))) == (1, 2)
 
 

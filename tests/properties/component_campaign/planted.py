@@ -22,89 +22,101 @@ def _propagation_from_finalizer(_result: Any, _self: Any, component: Any, *_: An
 
 FAULTS = {
     "every object may be deleted": PlantedFault(
-        "component.engine.decide.protection:may_delete", always(Verdict.YES), 4, "deleted .*, which .*(is kept|keeps)"
+        "component.engine.decide.protection:may_delete",
+        always(Verdict.YES),
+        seed=4,
+        finding="deleted .*, which .*(is kept|keeps)",
     ),
     "only the stored policy counts, not the live spec": PlantedFault(
         "component.engine.decide.protection:delete_policies",
         wrong_result(lambda policies, *_: policies._replace(orphan=False)),
-        2,
-        "spec.deletePolicy keeps",
+        seed=2,
+        finding="spec.deletePolicy keeps",
     ),
     "nobody looks into a Namespace": PlantedFault(
-        "component.engine.act.deletion_guards:check_namespace", always(None), 118, "deleted Namespace .* and with it"
+        "component.engine.act.deletion_guards:check_namespace",
+        always(None),
+        seed=118,
+        finding="deleted Namespace .* and with it",
     ),
     "the Lease of the cascade is not read": PlantedFault(
         "component.controllers.stores.cascade:CascadeDetector.read_propagation",
         wrong_result(_propagation_from_finalizer),
-        8,
-        "--cascade=orphan keeps",
+        seed=8,
+        finding="--cascade=orphan keeps",
     ),
     "an empty source is believed": PlantedFault(
         "component.controllers.desired.render_guards:check_complete",
         wrong_result(lambda fault, _, rendered, *__: None if rendered.blank else fault),
-        80,
-        STILL_WANTED,
+        seed=80,
+        finding=STILL_WANTED,
     ),
     "two objects in one document count as one": PlantedFault(
-        "common.parsing.missing_separator:find_missing_separator", always(None), 190, STILL_WANTED
+        "common.parsing.missing_separator:find_missing_separator", always(None), seed=190, finding=STILL_WANTED
     ),
     "an API group that is down counts as absent": PlantedFault(
-        "component.render.helm.functions:unavailable_groups", always([]), 44, "-optional, which is still wanted"
+        "component.render.helm.functions:unavailable_groups",
+        always([]),
+        seed=44,
+        finding="-optional, which is still wanted",
     ),
     "the fingerprint fits every key": PlantedFault(
         "component.controllers.desired.random_seed:RandomSeed._sign",
         wrong_result(lambda _, seed, key, uid: f"{uid}.0"),
-        170,
-        "the password .* has changed",
+        seed=170,
+        finding="the password .* has changed",
     ),
     "a move is ignored": PlantedFault(
-        "component.engine.read.helm_hooks:read_objects", wrong_result(_without_moved), 8, "which has moved"
+        "component.engine.read.helm_hooks:read_objects", wrong_result(_without_moved), seed=8, finding="which has moved"
     ),
 }
 TRANSITION_FAULTS = {
     "the data rule allows every deletion": PlantedFault(
         "component.engine.decide.protection:_passes_data_rule",
         always(True),
-        27,
-        "still in the source|only asked for a rollback",
+        seed=27,
+        finding="still in the source|only asked for a rollback",
     ),
     "a take-over is not checked": PlantedFault(
         "component.controllers.takeover.check:check_takeover",
         wrong_result(lambda _, component, *__: component),
-        39,
-        "the take-over has changed",
+        seed=39,
+        finding="the take-over has changed",
     ),
     "an object that its own lookup finds is pruned": PlantedFault(
         "component.controllers.desired.created_once:with_created_once",
         wrong_result(lambda _, __, rendered, *___: rendered),
-        105,
-        "only a lookup has removed it",
+        seed=105,
+        finding="only a lookup has removed it",
     ),
     "a missing Lease counts as an ordinary deletion": PlantedFault(
-        "component.controllers.deletion.finalize:_await_confirmation", always(None), 24, "--cascade=orphan keeps it"
+        "component.controllers.deletion.finalize:_await_confirmation",
+        always(None),
+        seed=24,
+        finding="--cascade=orphan keeps it",
     ),
     "every manifest may scale a StatefulSet down": PlantedFault(
         "component.engine.decide.stateful_sets:find_protected_fields",
         always(()),
-        48,
-        "PVC data-.*(has not scaled it down|only asked for a rollback)",
+        seed=48,
+        finding="PVC data-.*(has not scaled it down|only asked for a rollback)",
     ),
     "a new StatefulSet ignores the PVCs that remain": PlantedFault(
         "component.engine.observe.remains:find_remains",
         wrong_result(lambda remains, *_: remains._replace(claims=frozenset())),
-        72,
-        "PVC data-.*has not scaled it down",
+        seed=72,
+        finding="PVC data-.*has not scaled it down",
     ),
     "a reapply sends a size that a rollback has kept": PlantedFault(
         "component.engine.decide.kept_fields:_with_grown_fields",
         wrong_result(lambda _, wanted, *__: wanted),
-        102,
-        "was Ready, but is Error after a reapply",
+        seed=102,
+        finding="was Ready, but is Error after a reapply",
     ),
     "data is pruned before the upgrade has succeeded": PlantedFault(
         "component.engine.decide.protection:may_delete",
         wrong_result(lambda verdict, *_: Verdict.YES if verdict is Verdict.AFTER_UPGRADE else verdict),
-        21,
-        "the upgrade has not succeeded",
+        seed=21,
+        finding="the upgrade has not succeeded",
     ),
 }

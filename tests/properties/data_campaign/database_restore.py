@@ -31,17 +31,17 @@ async def run_once(harness: DataHarness) -> None:
 async def apply_again(harness: DataHarness) -> None:
     """Lets the deployment tool bring the manifest back, while the database's manifest still has the consent."""
     async with _applied(harness):
-        await harness.wait_and_check(5.0)
+        await harness.wait_and_check(seconds=5.0)
 
 
 @asynccontextmanager
 async def _applied(harness: DataHarness) -> AsyncIterator[None]:
     manifest = _manifest(harness)
     async with harness.cluster.with_faults(4.0):
-        await harness.cluster.send(Change(None, manifest))
+        await harness.cluster.send(Change(before=None, after=manifest))
     await _until_reason(harness, FINAL_REASONS)
     yield
-    await harness.cluster.send(Change(manifest, None))
+    await harness.cluster.send(Change(manifest, after=None))
     await harness.until(harness.find_difference)
 
 

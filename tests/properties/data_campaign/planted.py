@@ -47,38 +47,47 @@ SCHEDULE_FAULTS = {
     "a copy of any source counts": PlantedFault(
         "aruba.engine.read.other_object:OtherObject.is_copy_of",
         stub(lambda *_: True),
-        212,
-        "^wrong status: the lastCompleteCopy",
+        seed=212,
+        finding="^wrong status: the lastCompleteCopy",
     ),
     "no copy is recovered": PlantedFault(
-        "aruba.schedules.controller:recovered_objects", stub(lambda *_: iter(())), 558, "^forgotten: .* has no object"
+        "aruba.schedules.controller:recovered_objects",
+        stub(lambda *_: iter(())),
+        seed=558,
+        finding="^forgotten: .* has no object",
     ),
 }
 _PLANNER = "component.engine.decide.removal:_RemovalPlanner"
 _ROLLBACK, _UNCHANGED = "component.engine.decide.irreversible", stub(lambda dependent, *_, **__: dependent)
 COMPONENT_FAULTS = {
     "no annotation is an instruction": PlantedFault(
-        "component.model.descriptions:Kinds.instructions", lambda _: (), 11, "^lost .* which was set by hand"
+        "component.model.descriptions:Kinds.instructions",
+        lambda _: (),
+        seed=11,
+        finding="^lost .* which was set by hand",
     ),
     "what a kept object needs is deleted": PlantedFault(
-        f"{_PLANNER}._keep_marked_objects", stub(lambda _: None), 2, "^destroyed .* it is kept with"
+        f"{_PLANNER}._keep_marked_objects", stub(lambda _: None), seed=2, finding="^destroyed .* it is kept with"
     ),
     "the data of a kept parent is deleted": PlantedFault(
         f"{_PLANNER}._keep_contents_of_staying_parents",
         stub(lambda _: frozenset()),
-        829,
-        "^destroyed .* it is the data of",
+        seed=829,
+        finding="^destroyed .* it is the data of",
     ),
     "users do not block a deletion": PlantedFault(
-        f"{_PLANNER}._find_users", stub(lambda *_: ()), 45, "^destroyed .* stays and needs"
+        f"{_PLANNER}._find_users", stub(lambda *_: ()), seed=45, finding="^destroyed .* stays and needs"
     ),
     "a protection does not block a deletion": PlantedFault(
-        f"{_PLANNER}._check_switches", stub(lambda *_: None), 10, "^deleted the object .* is protected or suspended"
+        f"{_PLANNER}._check_switches",
+        stub(lambda *_: None),
+        seed=10,
+        finding="^deleted the object .* is protected or suspended",
     ),
     "a rollback reverts everything": PlantedFault(
-        f"{_ROLLBACK}:keep_irreversible", _UNCHANGED, 69, "^destroyed .*nightly"
+        f"{_ROLLBACK}:keep_irreversible", _UNCHANGED, seed=69, finding="^destroyed .*nightly"
     ),
     "a rollback removes protections": PlantedFault(
-        f"{_ROLLBACK}:_keep_instructions", _UNCHANGED, 24, "^a rollback removed"
+        f"{_ROLLBACK}:_keep_instructions", _UNCHANGED, seed=24, finding="^a rollback removed"
     ),
 }

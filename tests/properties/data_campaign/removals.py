@@ -33,7 +33,7 @@ async def remove(harness: DataHarness) -> None:
         if prune.with_namespace:
             await harness.cluster.delete_namespace(git.namespace)
         else:
-            await harness.send([Change(git.manifest(entry), None) for entry in prune.objects], prune.seconds)
+            await harness.send([Change(git.manifest(entry), after=None) for entry in prune.objects], prune.seconds)
         if removal.forced:
             await asyncio.sleep(harness.rng.choice((1.0, 10.0)))
             await harness.cluster.remove_finalizers(git.manifest(removal.forced))
@@ -71,7 +71,7 @@ async def _await_result(harness: DataHarness, removal: Removal) -> None:
     if not all(map(removal.must_be_deleted, removal.deleted)):
         await harness.wait_and_check()
     await harness.until(find_problem)
-    await harness.wait_and_check(6.0)
+    await harness.wait_and_check(seconds=6.0)
     if "user" in git.entries and harness.password_in_cloud() != valid_password():
         raise ViolationError("the password of the application has changed")
 
@@ -130,7 +130,7 @@ async def _delete_the_rest(harness: DataHarness, removal: Removal) -> None:
             await harness.annotate(entry, ORPHAN)
         elif entry in released:
             await harness.annotate(entry, {"delete-policy": "delete"})
-    await harness.send(harness.shuffled([Change(git.manifest(entry), None) for entry in remaining]))
+    await harness.send(harness.shuffled([Change(git.manifest(entry), after=None) for entry in remaining]))
 
     async def find_problem() -> str | None:
         objects = await harness.cluster.objects()

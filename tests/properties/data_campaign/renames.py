@@ -93,7 +93,7 @@ async def forget_annotation(harness: DataHarness) -> None:
         harness.observer.expect_creation(subject)
         await harness.cluster.annotate(old[subject], {"allow-delete": old[subject]["metadata"]["name"]})
         if harness.prunes_last:
-            await harness.cluster.send(Change(old[subject], None))
+            await harness.cluster.send(Change(old[subject], after=None))
         await harness.until(harness.find_difference)
         return
     for entry in reversed(renamed):
@@ -142,7 +142,7 @@ async def replace(harness: DataHarness) -> None:
     if is_kept:
         await harness.wait_and_check()
         harness.observer.release(old_resource)
-        await harness.cluster.send(Change(old, None))
+        await harness.cluster.send(Change(old, after=None))
 
     async def find_problem() -> str | None:
         return await harness.find_difference() or (old_resource.alive and f"not deleted: the old resource of {entry}")
@@ -153,7 +153,7 @@ async def replace(harness: DataHarness) -> None:
 async def prune_old_objects(harness: DataHarness) -> None:
     """Deletes the objects that an earlier move has left in the cluster."""
     if harness.git.unpruned:
-        since, changes = harness.observer.call_count(), [Change(old, None) for old in harness.git.unpruned]
+        since, changes = harness.observer.call_count(), [Change(old, after=None) for old in harness.git.unpruned]
         harness.git.unpruned = []
         await harness.send(harness.shuffled(changes), COMMIT_SECONDS)
         await _finish_hand_over(harness, since)
@@ -191,7 +191,7 @@ async def _commit(harness: DataHarness, changes: list[Change]) -> None:
 
 async def _finish_hand_over(harness: DataHarness, since: int) -> None:
     await harness.until(harness.find_difference)
-    await harness.wait_and_check(6.0)
+    await harness.wait_and_check(seconds=6.0)
     await harness.until(harness.find_difference)
     harness.observer.check_no_writes(since)
 

@@ -55,7 +55,7 @@ async def restore_from(harness: DataHarness, backup: Backup, source: str) -> Non
     await forbid_adoption(harness)
     if source == "Git" and policy == "always":
         await _count_as_adopted(harness)
-    await harness.wait_and_check(6.0)
+    await harness.wait_and_check(seconds=6.0)
     await harness.until(harness.find_difference)
 
 

@@ -19,7 +19,7 @@ POLICIES = (("drift-policy", "report"), ("on-external-delete", "recreate"), ("on
 def start_states(kind: str) -> Iterator[StartState]:
     yield "new", new_state(kind)
     active = new_state(kind)
-    yield from _states_before_passes(active, "created", 12)
+    yield from _states_before_passes(active, "created", max_passes=12)
     yield from _slow_creation(kind)
     dropped = active.copy()
     if user_events.protect_referenced("eip-a", dropped) and user_events.toggle_reference("elasticIPReference", dropped):
@@ -38,10 +38,10 @@ def start_states(kind: str) -> Iterator[StartState]:
     field, value = ("elasticIPReference", None) if kind == "CloudServer" else ("tags", ["green"])
     user_events.toggle_field(field, SPECS[kind][field], value, active)
     yield from _refused_change(active.copy())
-    yield from _states_before_passes(active, "changed", 8)
+    yield from _states_before_passes(active, "changed", max_passes=8)
     user_events.delete_object(active)
     yield from _failed_deletion(active.copy())
-    yield from _states_before_passes(active, "gone", 8)
+    yield from _states_before_passes(active, "gone", max_passes=8)
 
 
 def _states_before_passes(state: State, label: str, max_passes: int) -> Iterator[StartState]:
@@ -115,10 +115,10 @@ def _adoptions(kind: str) -> Iterator[StartState]:
         state = new_state(kind)
         name_conflicts.add_foreign(state)
         adopt(state)
-        yield from _states_before_passes(state, f"adopted {label}", 8)
+        yield from _states_before_passes(state, f"adopted {label}", max_passes=8)
         contested = state.copy()
         user_events.delete_object(state)
-        yield from _states_before_passes(state, f"adopted {label}, deleted", 4)
+        yield from _states_before_passes(state, f"adopted {label}, deleted", max_passes=4)
         contested.subject = new_state(kind).subject
         name_conflicts.add_competing_object(contested)
         adopt(contested)

@@ -176,7 +176,9 @@ def referenced_object(state: State, name: str) -> Object:
     ids = {ref.id_field: f"of-{ref.to.kind.lower()}" for ref in CATALOG[kind].references if ref.to is not None}
     ids |= {field: value for field, value in (("projectID", "of-prj-a"), ("vpcID", "of-net-a")) if field in ids}
     if not any(row["id"] == f"of-{name}" for row in state.resources):
-        state.resources.append(new_resource(kind, collection_path(kind), f"of-{name}", name, ["k8s-relative"], {}, 0.0))
+        state.resources.append(
+            new_resource(kind, collection_path(kind), f"of-{name}", name, ["k8s-relative"], {}, visible_at=0.0)
+        )
     return {
         "apiVersion": "arubacloud.com/v1alpha1",
         "kind": kind,

@@ -36,7 +36,9 @@ class TransitionHarness:
         if rng.random() < 0.4:
             self.spec["updatePolicy"] = "Recreate"
         volumes = {volume.name: volume for volume in (self.new_volume() for _ in range(rng.randint(2, 3)))}
-        self.observer.record(Request(Version(1, volumes, self.is_chart), "rollback" in self.spec))
+        self.observer.record(
+            Request(Version(number=1, volumes=volumes, is_chart=self.is_chart), "rollback" in self.spec)
+        )
         log(f"a {'chart' if self.is_chart else 'folder'} with {self.spec}")
 
     @property

@@ -225,7 +225,7 @@ class ComponentsHarness(DataHarness):
         for item in (await self.cluster.objects()).values():
             is_kept = any(keep.items() <= item["metadata"].get("annotations", {}).items() for keep in KEEP_ANNOTATIONS)
             if is_kept and condition(item, "Ready").get("reason") == "Moved":
-                await self.cluster.send(Change(item, None))
+                await self.cluster.send(Change(item, after=None))
 
     def find_unapplied(self, name: str) -> str | None:
         version = self.versions[name]
@@ -247,7 +247,7 @@ class ComponentsHarness(DataHarness):
     def check_instructions(self) -> None:
         """Checks that each instruction, an annotation for the Aruba operator, is kept if the user set it by hand."""
         wanted = {PREFIX + name: value for name, value in self.git.namespace_annotations.items()}
-        _check_annotations(self._stored("namespaces", self.git.namespace, ""), wanted)
+        _check_annotations(self._stored("namespaces", self.git.namespace, namespace=""), wanted)
         for entry in self.git:
             if by_hand := self.git.placement(entry).by_hand:
                 instructions = self.git.instructions(entry).items()

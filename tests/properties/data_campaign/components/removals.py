@@ -79,7 +79,7 @@ async def _undelete(harness: ComponentsHarness, names: list[str]) -> None:
             await Commands(harness.kubectl)(f"component undelete {name}")
 
     await harness.until(lambda: next(filter(None, map(harness.find_unapplied, names)), None))
-    await harness.wait_and_check(6.0)
+    await harness.wait_and_check(seconds=6.0)
     for name in names:
         _check_intact(harness, name)
     harness.observer.check_no_writes(since)
@@ -107,7 +107,7 @@ async def _add_obstacles(harness: ComponentsHarness, name: str) -> None:
     ):
         entry = upgrades.add_sibling(harness, harness.rng.choice(originals))
         entry.has_manifest, git.placement(entry).component = False, None
-        await harness.cluster.send(Change(None, git.manifest(entry)))
+        await harness.cluster.send(Change(before=None, after=git.manifest(entry)))
         await harness.until_ready(git.manifest(entry))
     if harness.sometimes(0.05) and "stay_rolled_back" not in harness.plan.extras:
         git.specs[name]["deletePolicy"] = "Orphan"

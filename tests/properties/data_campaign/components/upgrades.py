@@ -34,7 +34,7 @@ async def reapply(harness: ComponentsHarness) -> None:
         await harness.annotate_by_hand(entry, {PREFIX + name: value for name, value in instruction.items()})
     for name in harness.git.specs:
         await _reconcile(harness, name)
-    await harness.wait_and_check(6.0)
+    await harness.wait_and_check(seconds=6.0)
     if instruction in PAUSING_INSTRUCTIONS:
         await harness.annotate_by_hand(entry, {PREFIX + name: None for name in instruction})
     await harness.settle()

@@ -73,7 +73,7 @@ class CopiesHarness(DataHarness):
 
     async def settle(self) -> None:
         await self.until(self.find_unsettled)
-        await self.wait_and_check(3.0)
+        await self.wait_and_check(seconds=3.0)
         await self.until(self.find_unsettled)
 
     def expected(self) -> list[Entry]:

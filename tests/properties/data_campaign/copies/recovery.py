@@ -36,7 +36,7 @@ async def give_up_source(harness: CopiesHarness) -> None:
     git, before = harness.git, harness.git.manifests()
     git.schedules = []
     await harness.send(git.changes_since(before))
-    await harness.wait_and_check(3.0)
+    await harness.wait_and_check(seconds=3.0)
     copies = [item for item in await harness.cluster.system.objects() if item["kind"] == git.kind]
     for item in copies:
         await harness.cluster.annotate(item, ORPHAN)
@@ -53,7 +53,7 @@ async def _adopt(harness: CopiesHarness, copy: Copy) -> Object:
     annotations = {"resource-id": copy.resource.id, "adoption-policy": "always"}
     item = cloud_object(git.kind, f"found-{next(harness.numbers)}", spec, git.namespace, **annotations)
     await harness.cluster.annotate_namespace(git.namespace, {"allow-adoption-in": "*"})
-    await harness.cluster.send(Change(None, item))
+    await harness.cluster.send(Change(before=None, after=item))
     return item
 
 
@@ -65,7 +65,7 @@ async def _restore_volume(harness: CopiesHarness, copy: Copy, item: Object) -> N
     volume = cloud_object("BlockStorage", name, spec, git.namespace, adoption_policy="never")
     entry = Entry(name, "BlockStorage", name, name)
     harness.observer.expect_creation(entry)
-    await harness.cluster.send(Change(None, volume))
+    await harness.cluster.send(Change(before=None, after=volume))
     await harness.until_ready(volume, f"not usable: the volume from {copy}")
     harness.observer.check()
     harness.observer.allow_deletion(entry)
@@ -73,7 +73,7 @@ async def _restore_volume(harness: CopiesHarness, copy: Copy, item: Object) -> N
 
 
 async def _delete(harness: CopiesHarness, items: list[Object]) -> None:
-    await harness.send([Change(item, None) for item in items])
+    await harness.send([Change(item, after=None) for item in items])
 
     async def find_problem() -> str | None:
         left = sorted((await harness.cluster.objects()).keys() & set(map(identity, items)))

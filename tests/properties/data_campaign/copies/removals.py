@@ -21,7 +21,7 @@ from tests.support.cloud_commands import run_command
 async def protect_source(harness: CopiesHarness) -> None:
     """The schedules must still delete old copies of a protected source."""
     await harness.annotate(_source_or_server(harness), PROTECT)
-    await runs.run_nights(harness, 2)
+    await runs.run_nights(harness, count=2)
 
 
 async def delete_source(harness: CopiesHarness) -> None:
@@ -32,10 +32,10 @@ async def delete_source(harness: CopiesHarness) -> None:
     schedules = list(map(git.schedule_manifest, git.schedules)) if harness.sometimes(0.5) else []
     pruned = [*map(git.manifest, git.subtree(entry)), *schedules]
     async with harness.with_faults():
-        await harness.send(harness.shuffled([Change(item, None) for item in pruned]), COMMIT_SECONDS)
+        await harness.send(harness.shuffled([Change(item, after=None) for item in pruned]), COMMIT_SECONDS)
     await harness.wait_and_check()
     await _undelete(harness, entry)
-    await harness.send([Change(None, item) for item in schedules])
+    await harness.send([Change(before=None, after=item) for item in schedules])
 
 
 async def delete_schedule(harness: CopiesHarness) -> None:
@@ -43,7 +43,7 @@ async def delete_schedule(harness: CopiesHarness) -> None:
     git, before = harness.git, harness.git.manifests()
     schedules, git.schedules = git.schedules, []
     await harness.send(git.changes_since(before))
-    await harness.wait_and_check(12.0)
+    await harness.wait_and_check(seconds=12.0)
     await runs.run_nights(harness, harness.rng.choice((0, 1)))
     before, git.schedules = git.manifests(), schedules
     await harness.send(git.changes_since(before))
@@ -60,7 +60,7 @@ async def delete_copy(harness: CopiesHarness) -> None:
     if _is_protected(harness):
         await harness.cluster.annotate(objects[copy.resource.id], {"deletion-protection": "false"})
     async with harness.with_faults():
-        await harness.cluster.send(Change(objects[copy.resource.id], None))
+        await harness.cluster.send(Change(objects[copy.resource.id], after=None))
 
     await harness.until(lambda: f"not deleted: {copy}" if copy.resource.alive else None)
 
@@ -102,8 +102,8 @@ async def delete_adopted_project(harness: CopiesHarness) -> None:
         entry.adopted = True
     await harness.settle()
     await restores.forbid_adoption(harness)
-    await runs.run_nights(harness, 1)
-    await harness.cluster.send(Change(git.manifest(git.entries["project"]), None))
+    await runs.run_nights(harness, count=1)
+    await harness.cluster.send(Change(git.manifest(git.entries["project"]), after=None))
     await harness.wait_and_check()
     await _undelete(harness, git.entries["project"])
 
@@ -125,7 +125,7 @@ async def delete_everything(harness: CopiesHarness) -> None:
         if harness.sometimes(0.5):
             await harness.cluster.delete_namespace(git.namespace)
         else:
-            await harness.cluster.send(Change(git.manifest(git.entries["project"]), None))
+            await harness.cluster.send(Change(git.manifest(git.entries["project"]), after=None))
 
     async def find_problem() -> str | None:
         billed = [*(copy for copy in observer.copies if copy.resource.alive), *filter(observer.exists, git)]

@@ -54,7 +54,7 @@ async def reuse_name(harness: CopiesHarness) -> None:
     git.schedules.append(Schedule(name, schedule.keep + 2))
     await harness.send(git.changes_since(before))
     await harness.settle()
-    await runs.run_nights(harness, 2)
+    await runs.run_nights(harness, count=2)
 
 
 async def _rename(harness: CopiesHarness, schedule: Schedule, name: str) -> None:
@@ -62,7 +62,7 @@ async def _rename(harness: CopiesHarness, schedule: Schedule, name: str) -> None
     git = harness.git
     old = git.schedule_manifest(schedule)
     schedule.name, schedule.moved_from = name, schedule.name
-    create, prune = Change(None, git.schedule_manifest(schedule)), Change(old, None)
+    create, prune = Change(before=None, after=git.schedule_manifest(schedule)), Change(old, after=None)
     prunes_late = harness.sometimes(0.3)
     async with harness.with_faults():
         changes = [create] if prunes_late else harness.shuffled([create, prune])
@@ -74,7 +74,7 @@ async def _rename(harness: CopiesHarness, schedule: Schedule, name: str) -> None
 
     if prunes_late:
         await harness.until(find_problem)
-        await runs.run_nights(harness, 1)
+        await runs.run_nights(harness, count=1)
         await harness.send([prune])
     await harness.settle()
 

@@ -20,7 +20,7 @@ async def run_nights(harness: CopiesHarness, count: int) -> None:
         async with harness.with_faults():
             await _skip_to_next_run(harness)
         if harness.lost or not harness.git.schedules:
-            await harness.wait_and_check(12.0)
+            await harness.wait_and_check(seconds=12.0)
             continue
         for schedule in harness.git.schedules:
             await _await_copy(harness, schedule, earlier_count, lambda copy: copy.is_good)
