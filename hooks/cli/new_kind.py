@@ -87,7 +87,7 @@ DATA = KindData(
     drift=(CONSOLE_TAGS, "PUT"),
     recreated=True,
     put=lambda spec: {"size": spec.get("size")},
-    unset={"size": {"properties": {"size": 7}}},
+    non_default_values={"size": {"properties": {"size": 7}}},
     columns=(("Address", ".status.address", 0),),
 )
 """)

@@ -22,7 +22,6 @@ from tests.support.component.faults import refuse
 from tests.support.component.rollbacks import config_map_text
 from tests.support.component.running import (
     HOOKS,
-    KUBE_FOR_HOOKS,
     ComponentSystem,
     running_components,
     with_flux,
@@ -31,7 +30,7 @@ from tests.support.component.runs import hook_job
 from tests.support.component.scenarios_sources import config_map_archive, deploy_from_git, until_applied
 from tests.support.component.scenarios_watching import component_depending_on
 from tests.support.component.user import blueprint, component, config_map, operator_annotations
-from tests.support.faults import Injection, inject, matching, query, respond_with, respond_with_status
+from tests.support.faults import KUBE_FOR_HOOKS, Injection, inject, matching, query, respond_with, respond_with_status
 from tests.support.rendering import chart
 
 QUIET_AFTER = 40

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import pytest
 import yaml
 
 from hooks.cli import generate
@@ -54,6 +55,7 @@ TOY = Kind(
 '''
 
 
+@pytest.mark.sweep
 def test_one_file_adds_a_kind(tmp_path, monkeypatch):
     root = checkout(tmp_path / "top")
     folder = tmp_path / "more"

@@ -14,6 +14,7 @@ from hooks.manifests.yaml_writer import is_generated
 from tests.manifests.commands import checkout, run
 from tests.support import kinds
 
+pytestmark = pytest.mark.sweep  # `make check` compares the committed files too
 TOP = Path(__file__).parents[2]
 
 

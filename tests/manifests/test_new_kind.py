@@ -24,6 +24,7 @@ def root(tmp_path):
     return checkout(tmp_path)
 
 
+@pytest.mark.sweep
 def test_the_new_file_can_be_imported_and_generates_manifests(root, monkeypatch, capsys):
     assert run(new_kind, "LoadBalancer", "--root", str(root)) == 0
     path = root / "hooks" / "aruba" / "kinds" / "loadbalancer.py"

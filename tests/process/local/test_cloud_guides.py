@@ -55,7 +55,7 @@ def apply_diffs(page: str, file: Path) -> None:
 @pytest.mark.parametrize(
     "reader_type",
     [
-        pytest.param(GuideReader, id="kubectl", marks=pytest.mark.quick),
+        pytest.param(GuideReader, id="kubectl"),
         pytest.param(ComponentReader, id="component", marks=pytest.mark.sample(0)),
     ],
 )
