@@ -283,7 +283,7 @@ async def test_a_new_project_may_contain_a_preset_vpc() -> None:
     assert (await cloud.call("DELETE", project.uri)).status_code == 400
 
 
-async def test_a_deleted_rule_may_be_server_for_a_while() -> None:
+async def test_a_deleted_rule_may_be_shown_for_a_while() -> None:
     cloud, project = await project_with_prerequisites()
     await cloud.set_quirks(deletedRuleLag=60)
     rule = {"direction": "Egress", "protocol": "ANY", "target": {"kind": "Ip", "value": "0.0.0.0/0"}}
