@@ -221,27 +221,27 @@ SLOW_ATTACH = Timings(
 GROUPS_FIELD = "spec.securityGroupReferences"
 PROXY_ERROR, NO_PROJECTS = reads_fail(*EMPTY_TENANT["html"]), reads_fail(*EMPTY_TENANT["problem"])
 CHANGES = [
-    Situation("The cloud is applying a change", "Updating", edited(), "spec.tags"),
+    Situation("The cloud is applying a change", "Updating", edited(), must_name="spec.tags"),
     Situation(
         "The operator corrects drift", "Updating", drift_being_corrected, "spec.sizeGB", "spec", options=FAST_POLLING
     ),
-    Situation("The new value breaks a rule", "IntentionValidationFailed", wrong_tag, "spec.tags"),
+    Situation("The new value breaks a rule", "IntentionValidationFailed", wrong_tag, must_name="spec.tags"),
     Situation(
         "The cloud rejects the request as invalid", "ValidationFailed", edited(VALIDATION_ERROR), "Name: is not liked"
     ),
     Situation("The resource or a dependency is not ready", "DependencyNotReady", edited(NOT_READY_ERROR), "bootVolume"),
-    Situation("The credentials lack the permission", "Forbidden", edited(FORBIDDEN_ERROR), "HTTP 403"),
+    Situation("The credentials lack the permission", "Forbidden", edited(FORBIDDEN_ERROR), must_name="HTTP 403"),
     Situation("The account or its billing has a problem", "AccountOrBilling", edited(BILLING_ERROR), "Ecommerce.Order"),
-    Situation("The API limits the request rate", "Throttled", edited(THROTTLED_ERROR), "HTTP 429"),
-    Situation("The API has an internal error", "ApiUnreachable", edited({"status": 503}), "HTTP 503"),
+    Situation("The API limits the request rate", "Throttled", edited(THROTTLED_ERROR), must_name="HTTP 429"),
+    Situation("The API has an internal error", "ApiUnreachable", edited({"status": 503}), must_name="HTTP 503"),
     Situation(
         "The API cannot change this field",
         "ChangeRefused",
         flavor_changed_in_cloud,
-        "spec.flavorName",
+        must_name="spec.flavorName",
         options=FAST_POLLING,
     ),
-    Situation("A check prevents a resize", "ResizeBlocked", resized("CSO4A9"), "spec.flavorName"),
+    Situation("A check prevents a resize", "ResizeBlocked", resized("CSO4A9"), must_name="spec.flavorName"),
     Situation(
         "A resize deletes the server", "Resizing", resized("CSO2A4", neverSettle="CloudServer"), must_contain="deleted"
     ),
@@ -249,7 +249,7 @@ CHANGES = [
         "The key pair was replaced",
         "ChangeRefused",
         key_pair_replaced,
-        "KeyPair default/shop",
+        must_name="KeyPair default/shop",
         within=120,
         options=FAST_POLLING,
     ),
@@ -278,7 +278,7 @@ ACTIVE_RESOURCES = [
     Situation(
         "There is no kubeconfig yet", "WaitingForSecret", download_fails, must_contain="download", options=CLUSTER
     ),
-    Situation("Drift is only reported", "Drifted", drifted("report"), "spec.sizeGB", options=FAST_POLLING),
+    Situation("Drift is only reported", "Drifted", drifted("report"), must_name="spec.sizeGB", options=FAST_POLLING),
     Situation(
         "Drift, and the drift policy is invalid", "Drifted", drifted("repotr"), "spec.sizeGB", options=FAST_POLLING
     ),
@@ -287,29 +287,29 @@ ACTIVE_RESOURCES = [
         "Available",
         group_attached_in_cloud,
         GROUPS_FIELD,
-        "also has",
+        must_contain="also has",
         options=FAST_POLLING,
     ),
     Situation(
         "Annotations have invalid values",
         "Available",
         invalid_annotations,
-        "delete-policy",
-        "invalid value",
+        must_name="delete-policy",
+        must_contain="invalid value",
         options=FAST_POLLING,
     ),
     Situation(
         "The cloud shows it in another project",
         "PostValidationFailed",
         moved_to_other_project,
-        "spec.projectReference",
+        must_name="spec.projectReference",
         options=FAST_POLLING,
     ),
     Situation(
         "The cloud resource is gone",
         "ExternallyDeleted",
         deleted_in_cloud("BlockStorage"),
-        "<id>",
+        must_name="<id>",
         options=FAST_POLLING,
     ),
     Situation(
@@ -328,7 +328,7 @@ ACTIVE_RESOURCES = [
         "The cloud reports a failure",
         "CloudFailed",
         in_state("Failed", failureReason="bad disk"),
-        "bad",
+        must_name="bad",
         options=FAST_POLLING,
     ),
     Situation("The API is unreachable", "ApiUnreachable", api_unreachable, "cloud.test", options=FAST_POLLING),
@@ -338,7 +338,7 @@ ACTIVE_RESOURCES = [
         "The credentials may not read",
         "Forbidden",
         reads_fail(read_fault(FORBIDDEN_ERROR)),
-        "HTTP 403",
+        must_name="HTTP 403",
         options=FAST_POLLING,
     ),
     Situation(
@@ -346,10 +346,10 @@ ACTIVE_RESOURCES = [
     ),
 ]
 TIMEOUTS = [
-    Situation("Timeout in Creating", "Timeout", create_timeout, "1m0s", within=120),
-    Situation("Timeout in Provisioning", "Timeout", provisioning_timeout, "1m0s", within=120),
+    Situation("Timeout in Creating", "Timeout", create_timeout, must_name="1m0s", within=120),
+    Situation("Timeout in Provisioning", "Timeout", provisioning_timeout, must_name="1m0s", within=120),
     Situation(
         "Timeout in WaitingCondition", "Timeout", attach_timeout, "1m0s", within=150, options={"timings": SLOW_ATTACH}
     ),
-    Situation("Timeout in Updating", "Timeout", update_timeout, "1m0s", within=120),
+    Situation("Timeout in Updating", "Timeout", update_timeout, must_name="1m0s", within=120),
 ]

@@ -106,7 +106,7 @@ async def unknown_id(system: System) -> str:
 
 async def adopted_is_deleting(system: System) -> str:
     await kinds.create_prerequisites(system, "VPC")
-    resource = await create_foreign_vpc(system, "old-network")
+    resource = await create_foreign_vpc(system, name="old-network")
     await system.admin("POST", f"resources/{resource}", {"state": "Deleting"})
     await system.apply(with_resource_id(kinds.subject("VPC"), resource))
     return "VPC"
@@ -114,7 +114,7 @@ async def adopted_is_deleting(system: System) -> str:
 
 async def annotation_names_other_id(system: System) -> str:
     await kinds.create_subject(system, "VPC")
-    other = await create_foreign_vpc(system, "old-network")
+    other = await create_foreign_vpc(system, name="old-network")
     await system.annotate("VPC", "shop", resource_id=other)
     return "VPC"
 
@@ -140,7 +140,7 @@ async def differs_at_takeover(system: System) -> str:
 
 async def only_a_copy_is_left(system: System) -> str:
     original = await kinds.create_subject(system, "VPC")
-    await create_foreign_vpc(system, "shop", (await stored_resource(system, "VPC", "shop"))["tags"])
+    await create_foreign_vpc(system, name="shop", tags=(await stored_resource(system, "VPC", "shop"))["tags"])
     await system.admin("DELETE", f"resources/{original}")
     await system.annotate("VPC", "shop", reconcile_at="1")
     return "VPC"
@@ -160,7 +160,7 @@ async def tags_and_response_lost(system: System) -> str:
 async def restored(system: System) -> str:
     """A backup of the manifest, with the records of the object that created the resource."""
     await kinds.create_prerequisites(system, "VPC")
-    resource = await create_foreign_vpc(system, "shop", [owner_tag("earlier")])
+    resource = await create_foreign_vpc(system, name="shop", tags=[owner_tag("earlier")])
     await system.apply(annotated("VPC", created_id=f"{resource} earlier"))
     return "VPC"
 
@@ -175,7 +175,7 @@ ADOPTION = [
         "The Namespace may not adopt",
         "AdoptionNotAllowed",
         FOREIGN_BY_ID,
-        "allow-adoption-in",
+        must_name="allow-adoption-in",
         options={"environ": {"ARUBA_ADOPTION_SCOPE": "namespace"}},
     ),
     Situation("The named resource belongs to another object", "AlreadyExists", id_owned_by_other_object, OWNER),
@@ -190,13 +190,13 @@ ADOPTION = [
         POLICY,
         TAGGED,
     ),
-    Situation("The named resource does not exist", "IntentionValidationFailed", unknown_id, "'<id>'"),
+    Situation("The named resource does not exist", "IntentionValidationFailed", unknown_id, must_name="'<id>'"),
     Situation(
         "Several resources have this name",
         "Ambiguous",
-        existing_vpcs([], 2, adoption_policy="always"),
-        "<id>, <id>",
-        "Several",
+        existing_vpcs(tags=[], count=2, adoption_policy="always"),
+        must_name="<id>, <id>",
+        must_contain="Several",
     ),
     Situation("Only a copy of the object's resource is left", "Ambiguous", only_a_copy_is_left, "resource-id=<id>"),
     Situation(
@@ -206,22 +206,22 @@ ADOPTION = [
         "A new object has taken over the resource", "Moved", renamed_from("shop", "shop"), "default/files", "has taken"
     ),
     Situation("The old object of a rename does not exist", "CannotMove", renamed_from("shpo", "files"), "default/shpo"),
-    Situation("A restore finds no resource", "NotRestored", nothing_to_restore, "resource-name"),
-    Situation("The object was restored from a backup", "AlreadyExists", restored, "adoption-policy=restore"),
+    Situation("A restore finds no resource", "NotRestored", nothing_to_restore, must_name="resource-name"),
+    Situation("The object was restored from a backup", "AlreadyExists", restored, must_name="adoption-policy=restore"),
     Situation("The named resource is being deleted", "NameTaken", adopted_is_deleting),
     Situation(
         "The annotation names another resource than the object's",
         "Available",
         annotation_names_other_id,
-        "resource-id",
-        "is <id>",
+        must_name="resource-id",
+        must_contain="is <id>",
     ),
     Situation("The adopted resource has an immutable difference", "ChangeRefused", adopted_is_larger, "spec.sizeGB"),
     Situation(
         "The resource differed when the Go operator's object was taken over",
         "Drifted",
         differs_at_takeover,
-        "spec.tags",
+        must_name="spec.tags",
     ),
 ]
 
@@ -283,14 +283,14 @@ async def with_a_child(system: System) -> str:
     return "VPC"
 
 
-BY_NAME = existing_vpcs([], mode="observe", adoption_policy="if-unowned")
+BY_NAME = existing_vpcs(tags=[], mode="observe", adoption_policy="if-unowned")
 SUSPENDED = [
     Situation("Suspended while Active", "Available", suspended, "arubacloud.com/suspend", "Suspended"),
     Situation(
         "Another installation manages the object",
         "ManagedElsewhere",
         annotated_when_active(installation="prod other-cluster {uid}"),
-        "arubacloud.com/installation=this",
+        must_name="arubacloud.com/installation=this",
     ),
     Situation("Suspended before its creation", "Suspended", created_with(suspend="true"), "arubacloud.com/suspend"),
     Situation("Suspended, and the object is deleted", "Suspended", deleted(suspend="true"), "delete-policy=orphan"),
@@ -298,7 +298,7 @@ SUSPENDED = [
         "Observed: the operator would create it", "Observing", created_with(mode="observe"), "POST /projects/<id>/"
     ),
     Situation("Observed: the operator would adopt it by its name", "Observing", BY_NAME, "<id>", "adopt"),
-    Situation("Observed: the operator would change it", "Observing", edited, "spec.tags", "PUT"),
+    Situation("Observed: the operator would change it", "Observing", edited, must_name="spec.tags", must_contain="PUT"),
     Situation("Observed: the operator would delete it", "Observing", deleted(mode="observe"), "DELETE /projects/<id>/"),
     Situation(
         "Observed: the operator would delete its dependents first", "Observing", with_a_child, "Subnet default/shop"
@@ -345,14 +345,14 @@ async def protected_address(system: System) -> str:
 SUBNET = "Subnet default/shop"
 BLOCKED_DELETIONS = [
     Situation("The deletion has just been requested", "DeletionDelayed", deleted()),
-    Situation("An owner is protected", "DeletionBlocked", owner_is_protected, "VPC default/shop"),
+    Situation("An owner is protected", "DeletionBlocked", owner_is_protected, must_name="VPC default/shop"),
     Situation(
         "Another object asks for its data", "DeletionBlocked", wanted_by_other_object, "BlockStorage default/files"
     ),
-    Situation("The object is protected", "DeletionBlocked", deleted(**PROTECTED), "deletion-protection"),
+    Situation("The object is protected", "DeletionBlocked", deleted(**PROTECTED), must_name="deletion-protection"),
     Situation("A dependent is protected", "DeletionBlocked", child_annotated(**PROTECTED), SUBNET),
     Situation("A dependent has the policy orphan", "DeletionBlocked", child_annotated(delete_policy="orphan"), SUBNET),
     Situation("A dependent was adopted", "DeletionBlocked", child_was_adopted, SUBNET),
-    Situation("A server outside the deletion uses it", "InUse", used_by_server, "CloudServer default/shop"),
+    Situation("A server outside the deletion uses it", "InUse", used_by_server, must_name="CloudServer default/shop"),
     Situation("The spec drops a protected address", "DetachBlocked", protected_address, "ElasticIP default/shop"),
 ]

@@ -64,8 +64,8 @@ WAITING = [
         "The data volume of a new server does not exist",
         WAITING_REASON,
         volume_missing,
-        "BlockStorage default/shop-data",
-        "data",
+        must_name="BlockStorage default/shop-data",
+        must_contain="data",
     ),
     Situation(
         "A new subnet of an Active server does not exist", WAITING_REASON, added_subnet_missing, "Subnet default/next"
@@ -214,32 +214,32 @@ TENANCY = [
     Situation(
         "The Namespace does not allow the tenant", NOT_ALLOWED, not_allowed, "'ARU-000001'", options=BY_NAMESPACE
     ),
-    Situation("The Namespace allows no tenant", NOT_ALLOWED, just_a_project, "default", options=BY_NAMESPACE),
-    Situation("The reference is not granted", DENIED, not_granted, "Project team-blue/shop", options=GRANTED),
+    Situation("The Namespace allows no tenant", NOT_ALLOWED, just_a_project, must_name="default", options=BY_NAMESPACE),
+    Situation("The reference is not granted", DENIED, not_granted, must_name="Project team-blue/shop", options=GRANTED),
     Situation(
         "The reference leads to another tenant", DENIED, of_another_tenant, "Project default/shop", options=SAME_TENANT
     ),
-    Situation("A Project has no tenant, with Vault", INVALID, no_tenant, "TenantRequired", options=vault()),
+    Situation("A Project has no tenant, with Vault", INVALID, no_tenant, must_name="TenantRequired", options=vault()),
     Situation("Vault has no secret for the tenant", NO_CREDENTIALS, just_a_project, "kv/ARU-000001", options=vault()),
     Situation(
         "Vault denies access to the secret",
         NO_CREDENTIALS,
         just_a_project,
-        "policy",
+        must_name="policy",
         options=vault(denied={"ARU-000001"}),
     ),
     Situation(
         "Vault rejects the login",
         NO_CREDENTIALS,
         just_a_project,
-        "http://vault.test:8200",
+        must_name="http://vault.test:8200",
         options=vault(refuses=LOGIN),
     ),
     Situation(
         "Vault does not respond",
         NO_CREDENTIALS,
         just_a_project,
-        "http://vault.test:8200",
+        must_name="http://vault.test:8200",
         options=vault(down=CONNECTION_REFUSED),
     ),
 ]

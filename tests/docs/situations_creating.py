@@ -104,7 +104,7 @@ async def pages_shift(system: System) -> str:
     for number in range(10):
         await create_foreign_vpc(system, f"other-{number}")
     await system.set_quirks(pageLimit=10, skipOnPaging=True)
-    await create_foreign_vpc(system, "other-last")
+    await create_foreign_vpc(system, name="other-last")
     await system.apply(item)
     return "VPC"
 
@@ -117,7 +117,7 @@ async def two_with_its_tag(system: System) -> str:
     await system.apply(item)
     await system.until(lambda: kinds.resources_ever_created(system, "VPC"))
     [created] = await kinds.resources_ever_created(system, "VPC")
-    await create_foreign_vpc(system, "shop", [tag for tag in created["tags"] if OWNER_TAG.fullmatch(tag)])
+    await create_foreign_vpc(system, name="shop", tags=[tag for tag in created["tags"] if OWNER_TAG.fullmatch(tag)])
     return "VPC"
 
 
@@ -165,16 +165,16 @@ async def kubernetes_refuses(system: System) -> str:
 
 
 BILLING_ERROR = field_error("Ecommerce.Order", "payment method expired")
-NOT_FOUND_ERROR = problem(404, "Not Found", "subnet not found")
-NOT_READY_ERROR = problem(400, "CloudServer.Create.InvalidStatus", "bootVolume not in valid status")
+NOT_FOUND_ERROR = problem(404, "Not Found", detail="subnet not found")
+NOT_READY_ERROR = problem(400, "CloudServer.Create.InvalidStatus", detail="bootVolume not in valid status")
 THROTTLED_ERROR = {**problem(429, "Too Many Requests"), "headers": {"retry-after": "30"}}
-FORBIDDEN_ERROR = problem(403, "Forbidden", "User is not authorized to perform the operation on the resource.")
+FORBIDDEN_ERROR = problem(403, "Forbidden", detail="User is not authorized to perform the operation on the resource.")
 VALIDATION_ERROR = field_error("Name", "is not liked")
 CREATING = [
     Situation("The operator is about to create it", "Creating", just_applied),
     Situation("The cloud has just accepted the request", "Created", in_state("InCreation")),
-    Situation("The cloud is creating it", "Provisioning", in_state("InCreation"), "InCreation"),
-    Situation("The cloud reports an unknown state", "UnknownState", in_state("Quarantined"), "'Quarantined'"),
+    Situation("The cloud is creating it", "Provisioning", in_state("InCreation"), must_name="InCreation"),
+    Situation("The cloud reports an unknown state", "UnknownState", in_state("Quarantined"), must_name="'Quarantined'"),
     Situation(
         "The cloud reports a failure", "CloudFailed", in_state("Failed", failureReason="no capacity"), "no capacity"
     ),
@@ -183,7 +183,7 @@ CREATING = [
         "The cloud rejects the request as invalid",
         "ValidationFailed",
         responds_with(VALIDATION_ERROR),
-        "Name: is not liked",
+        must_name="Name: is not liked",
     ),
     Situation(
         "The resource or a dependency is not ready", "DependencyNotReady", responds_with(NOT_READY_ERROR), "bootVolume"
@@ -196,10 +196,10 @@ CREATING = [
     Situation(
         "The account or its billing has a problem", "AccountOrBilling", responds_with(BILLING_ERROR), "Ecommerce.Order"
     ),
-    Situation("The API limits the request rate", "Throttled", responds_with(THROTTLED_ERROR), "HTTP 429"),
-    Situation("The credentials lack the permission", "Forbidden", responds_with(FORBIDDEN_ERROR), "HTTP 403"),
-    Situation("The client secret is wrong", "CredentialsUnavailable", secret_is_wrong, "client-secret"),
-    Situation("The API is unreachable", "ApiUnreachable", api_unreachable, "cloud.test"),
+    Situation("The API limits the request rate", "Throttled", responds_with(THROTTLED_ERROR), must_name="HTTP 429"),
+    Situation("The credentials lack the permission", "Forbidden", responds_with(FORBIDDEN_ERROR), must_name="HTTP 403"),
+    Situation("The client secret is wrong", "CredentialsUnavailable", secret_is_wrong, must_name="client-secret"),
+    Situation("The API is unreachable", "ApiUnreachable", api_unreachable, must_name="cloud.test"),
     Situation("A proxy responds instead of the API", "ApiUnreachable", responds_with(HTML, method="GET"), "HTTP 404"),
     Situation(
         "The result of the request is unknown", "CreateOutcomeUnknown", responds_with({"status": 503}), "HTTP 503"
@@ -210,10 +210,10 @@ CREATING = [
         "A resource with this name exists",
         "AlreadyExists",
         name_exists,
-        "'shop' already exists in the cloud with ID <id>",
+        must_name="'shop' already exists in the cloud with ID <id>",
     ),
     Situation("The resource with this name is being deleted", "NameTaken", name_being_deleted),
-    Situation("Two resources have the object's tag", "Ambiguous", two_with_its_tag, "<id>"),
+    Situation("Two resources have the object's tag", "Ambiguous", two_with_its_tag, must_name="<id>"),
     Situation(
         "The resource has another object's tag", "AlreadyExists", foreign_owner_tag, "<id>", "tag", options=FAST_POLLING
     ),
@@ -223,9 +223,9 @@ CREATING = [
         "The result of a restore is unknown",
         "MayHaveRun",
         responds_with({"status": 503}, "VolumeRestore"),
-        "BlockStorage default/scratch",
+        must_name="BlockStorage default/scratch",
         within=300,
         options=RESTORES,
     ),
-    Situation("Kubernetes refuses a request", "KubernetesRefused", kubernetes_refuses, "403: may not"),
+    Situation("Kubernetes refuses a request", "KubernetesRefused", kubernetes_refuses, must_name="403: may not"),
 ]

@@ -168,39 +168,39 @@ async def lists_are_refused(system: System) -> str:
     return "VPC"
 
 
-DEFAULT_VPC_ERROR = problem(400, "Bad Request", "cannot delete default VPC")
+DEFAULT_VPC_ERROR = problem(400, "Bad Request", detail="cannot delete default VPC")
 DELETING = [
-    Situation("Dependents are deleted first", "ChildrenExist", has_children, "Subnet default/shop"),
-    Situation("Its owner must wait", "WaitingForOwner", is_deleted_with_its_owner, "VPC default/shop"),
+    Situation("Dependents are deleted first", "ChildrenExist", has_children, must_name="Subnet default/shop"),
+    Situation("Its owner must wait", "WaitingForOwner", is_deleted_with_its_owner, must_name="VPC default/shop"),
     Situation("Its source must wait", "WaitingForSource", is_deleted_with_its_source, "BlockStorage default/"),
-    Situation("Another object uses it", "InUse", is_used, "CloudServer default/shop"),
-    Situation("It has snapshots", "SnapshotsExist", has_snapshots, "'before-upgrade' (<id>)"),
+    Situation("Another object uses it", "InUse", is_used, must_name="CloudServer default/shop"),
+    Situation("It has snapshots", "SnapshotsExist", has_snapshots, must_name="'before-upgrade' (<id>)"),
     Situation(
         "It contains a resource without an object",
         "DeleteRefused",
         has_foreign_contents,
-        "SecurityGroup 'left-group' (<id>)",
+        must_name="SecurityGroup 'left-group' (<id>)",
     ),
     Situation("The cloud refuses the request", "DeleteRefused", delete_refused(DEFAULT_VPC_ERROR), "default VPC"),
     Situation(
         "The cloud rejects the request as invalid",
         "DeleteRefused",
         delete_refused(VALIDATION_ERROR),
-        "Name: is not liked",
+        must_name="Name: is not liked",
     ),
     Situation("The cloud reports a conflict", "DeleteRefused", delete_refused(problem(409, "Conflict")), "HTTP 409"),
     Situation("The credentials lack the permission", "Forbidden", delete_refused(FORBIDDEN_ERROR), "HTTP 403"),
     Situation(
         "The account or its billing has a problem", "AccountOrBilling", delete_refused(BILLING_ERROR), "Ecommerce.Order"
     ),
-    Situation("The API limits the request rate", "Throttled", delete_refused(THROTTLED_ERROR), "HTTP 429"),
-    Situation("The API has an internal error", "ApiUnreachable", delete_refused({"status": 503}), "HTTP 503"),
+    Situation("The API limits the request rate", "Throttled", delete_refused(THROTTLED_ERROR), must_name="HTTP 429"),
+    Situation("The API has an internal error", "ApiUnreachable", delete_refused({"status": 503}), must_name="HTTP 503"),
     Situation("The cloud is deleting it", "Deleting", deletion_in_progress, must_contain="has deleted the resource"),
-    Situation("The cloud could not delete it", "CloudFailed", deletion_fails, "bad disk"),
+    Situation("The cloud could not delete it", "CloudFailed", deletion_fails, must_name="bad disk"),
     Situation("The cloud reports that it is busy", "Deleting", is_busy, "Updating", "can be deleted"),
     Situation("An earlier create request may still succeed", "CreateOutcomeUnknown", create_outcome_unknown),
     Situation("The API is unreachable", "ApiUnreachable", api_unreachable, "cloud.test", options=FAST_POLLING),
-    Situation("The client secret is wrong", "CredentialsUnavailable", secret_is_wrong, "client-secret"),
+    Situation("The client secret is wrong", "CredentialsUnavailable", secret_is_wrong, must_name="client-secret"),
     Situation(
         "The API shows an empty tenant", "TenantUnreadable", no_projects_listed, "project <id>", options=FAST_POLLING
     ),
@@ -208,9 +208,9 @@ DELETING = [
         "The API shows other projects, but not this one",
         "TenantUnreadable",
         project_is_missing,
-        "project <id>",
+        must_name="project <id>",
         options=FAST_POLLING,
     ),
-    Situation("Kubernetes refuses a request", "KubernetesRefused", lists_are_refused, "403: may not"),
-    Situation("Deletion takes too long", "Timeout", takes_too_long, "1m0s", within=120),
+    Situation("Kubernetes refuses a request", "KubernetesRefused", lists_are_refused, must_name="403: may not"),
+    Situation("Deletion takes too long", "Timeout", takes_too_long, must_name="1m0s", within=120),
 ]

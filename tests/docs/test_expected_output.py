@@ -6,7 +6,7 @@ import pytest
 
 from tests.support.pages import Step, check_output, steps
 
-SHOWN = Step("", "kubectl get", output="NAME READY AGE\nweb 2/2 20s\nReady: … (3)\n")
+SHOWN = Step(section="", text="kubectl get", output="NAME READY AGE\nweb 2/2 20s\nReady: … (3)\n")
 
 
 def test_a_text_block_belongs_to_the_command_before_it():

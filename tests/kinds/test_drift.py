@@ -65,7 +65,7 @@ async def test_another_spelling_is_no_drift(kind: str) -> None:
 
         change, reaction = kind_data(kind).drift
         await system.admin("POST", f"resources/{resource_id}", change)
-        status = await sync_repeatedly(caller, 3)
+        status = await sync_repeatedly(caller, times=3)
         writes = [call["method"] for call in await system.writes(since)]
         if reaction == "PUT":
             assert writes == ["PUT"]

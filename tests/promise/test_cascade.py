@@ -148,19 +148,19 @@ async def test_deleting_the_project_empties_the_namespace() -> None:
     async with running_system() as system:
         spec = {"tenant": "t-100", "projectReference": ref("prj-a", "shop")}
         group = cloud_object(
-            "SecurityGroup", "sg-pending", {**spec, "vpcReference": ref("net-refused", "shop")}, "shop"
+            "SecurityGroup", "sg-pending", {**spec, "vpcReference": ref("net-refused", "shop")}, namespace="shop"
         )
         await system.apply(
             project(namespace="shop"),
-            vpc("net-active", "shop", **spec),
-            vpc("net-refused", "shop", **spec, tags=["abc"]),
-            vpc("net-conflict", "shop", **{**spec, "tenant": "t-200"}),
+            vpc("net-active", namespace="shop", **spec),
+            vpc("net-refused", namespace="shop", **spec, tags=["abc"]),
+            vpc("net-conflict", namespace="shop", **{**spec, "tenant": "t-200"}),
             group,
         )
         for name, phase in {"active": "Active", "refused": "Failed", "conflict": "Failed"}.items():
-            await until_phase(system, "VPC", f"net-{name}", phase, "shop")
-        assert await has_phase(system, "SecurityGroup", "sg-pending", "Pending", "shop")
-        await system.delete("Project", "prj-a", "shop")
+            await until_phase(system, "VPC", f"net-{name}", phase, namespace="shop")
+        assert await has_phase(system, "SecurityGroup", "sg-pending", "Pending", namespace="shop")
+        await system.delete("Project", "prj-a", namespace="shop")
         await system.until(system.all_gone)
         assert await system.resources() == []
         assert (await system.kube.delete("/api/v1/namespaces/shop")).status_code == 200
@@ -178,7 +178,7 @@ async def test_everything_beneath_the_project_is_deleted() -> None:
         namespaces = ["blue", "green", "red"]
         await system.apply(
             *spread_over_namespaces(stack_of("network"), namespaces),
-            *spread_over_namespaces(stack_of("network", "other"), namespaces),
+            *spread_over_namespaces(stack_of("network", stem="other"), namespaces),
         )
         await system.until(system.all_active)
         namespace = next(
@@ -187,7 +187,7 @@ async def test_everything_beneath_the_project_is_deleted() -> None:
         await system.delete("Project", "shop", namespace)
         await system.until(lambda: _is_only_other_stack_left(system))
         left = {(o["kind"], o["metadata"]["name"]) for o in await system.objects()}
-        assert left == {(o["kind"], o["metadata"]["name"]) for o in stack_of("network", "other")}
+        assert left == {(o["kind"], o["metadata"]["name"]) for o in stack_of("network", stem="other")}
         assert {o["status"]["phase"] for o in await system.objects()} == {"Active"}
         assert len(await system.resources()) == len(left)
 

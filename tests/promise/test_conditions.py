@@ -172,7 +172,7 @@ async def test_validation_failed_means_the_api_refused_the_request() -> None:
         await system.inject_faults({"match": match, "times": None, "then": {"status": 400, "body": body}})
         await system.apply(vpc("net-b"))
         await until_phase(system, "VPC", "net-b", "Creating")
-        await system.until(lambda: _has_create_attempts(system, 2), within=60)
+        await system.until(lambda: _has_create_attempts(system, times=2), within=60)
         assert await has_phase(system, "VPC", "net-b", "Creating")
 
 

@@ -29,9 +29,9 @@ class Table(NamedTuple):
 
 
 TABLES = {
-    "EN": Table("aruba-operator.en.txt", "aruba-operator.md", "English", 29),
-    "IT": Table("aruba-operator.it.txt", "aruba-operator.md", "Italian", 32),
-    "CO": Table("component-operator.en.txt", "component-operator.md", "English", 230),
+    "EN": Table("aruba-operator.en.txt", "aruba-operator.md", "English", other_words=29),
+    "IT": Table("aruba-operator.it.txt", "aruba-operator.md", "Italian", other_words=32),
+    "CO": Table("component-operator.en.txt", "component-operator.md", "English", other_words=230),
 }
 """The tables by the prefix of their row numbers."""
 NAMED_TEST = re.compile(r"`(tests/[\w/]+\.py)::(\w+)`")
@@ -170,7 +170,7 @@ def test_every_promise_test_is_named_in_the_row_of_its_marker() -> None:
     ],
 )
 def test_a_row_that_does_not_hold_is_found(proof: str, reason: str | None) -> None:
-    found = problem(Row("EN-99", "It flies.", proof, ""))
+    found = problem(Row("EN-99", "It flies.", proof, source=""))
     assert found is None if reason is None else found is not None and reason in found
 
 

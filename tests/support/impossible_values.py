@@ -54,7 +54,7 @@ CASES = [
     *_dhcp_cases(
         "routes",
         [[{"address": a, "gateway": g}] for a, g in (("1.0.0.0/40", "1.1.1.1"), ("1.0.0.0/8", "1.1.1.999"))],
-        [],
+        right=[],
     ),
     *_field_cases(
         "SecurityRule",
@@ -79,7 +79,7 @@ CASES = [
     *_field_cases(
         "CloudServer", "dataVolumeReferences", [[_ref("shop-web1-boot")], [_ref("a")] * 2], [[_ref("a"), _ref("b")]]
     ),
-    *_field_cases("CloudServer", "elasticIPReference", [], [_ref("")]),
+    *_field_cases("CloudServer", "elasticIPReference", wrong=[], right=[_ref(name="")]),
     *_field_cases(
         "DBaaS", "autoscaling", [{}, {"freeGB": 2}, {"enabled": True}], [{"enabled": False}, {"freeGB": 2, "stepGB": 5}]
     ),
@@ -106,10 +106,10 @@ CASES = [
     *_field_cases("VPNTunnel", "peerAddress", ["vpn.example.com", "203.0.113.1/32", "203.0.113.256"], ["198.51.100.7"]),
     *_field_cases("VPNTunnel", "ike", [{"encryption": "AES-256"}, {"hash": "sha2"}, {"dhGroup": "dh-group14"}], [{}]),
     *_field_cases("VPNTunnel", "esp", [{"encryption": "aes"}, {"hash": "SHA256"}, {"pfs": "14"}], [{"pfs": "disable"}]),
-    *_field_cases("VPNTunnel", "psk", [{"cloudSite": "a", "onPremSite": "b"}], []),
+    *_field_cases("VPNTunnel", "psk", [{"cloudSite": "a", "onPremSite": "b"}], right=[]),
     *_field_cases("DBaaSDatabase", "name", ["shop-db", "Shop", "1st"], ["app", "app_db"]),
     *_field_cases("DBaaSUser", "username", ["shop-db", "Shop"], ["app_1"]),
-    *_field_cases("VPC", "projectReference", [_ref("")], []),
+    *_field_cases("VPC", "projectReference", [_ref(name="")], right=[]),
     *_field_cases(
         "KeyPair", "value", ["~/.ssh/id_rsa.pub", "AAAAC3Nz", "-----BEGIN"], ["ecdsa-sha2-nistp256 AAAAE2Vj\n"]
     ),

@@ -61,7 +61,7 @@ async def check_rbac_responses(user: User) -> None:
         return not await ask("GET", f"{core}/secrets/one") and not await ask("GET", f"{core}/services")
 
     rules = rule("configmaps", "patch"), rule("secrets", "get") | {"resourceNames": ["one"]}, rule("*", "create", GROUP)
-    viewers = binding("system:serviceaccounts:default", "rbac", "view", "Group")
+    viewers = binding("system:serviceaccounts:default", "rbac", cluster_role="view", kind="Group")
     await user.apply(
         bare_object("Namespace", "rbac"), bare_object("ConfigMap", "one", "rbac"), bare_object("Secret", "one", "rbac")
     )
@@ -72,7 +72,7 @@ async def check_rbac_responses(user: User) -> None:
     assert not await ask("GET", core)
     assert not await ask("PATCH", f"{core}/configmaps/one", bare_object("ConfigMap", "one"))
     assert not await ask("POST", f"{roles}/roles", role("less", "rbac", rules[0]))
-    assert not await ask("POST", f"{roles}/rolebindings", binding("friend", "rbac", "view"))
+    assert not await ask("POST", f"{roles}/rolebindings", binding("friend", "rbac", cluster_role="view"))
     everywhere = "at the cluster scope"
     answers = [
         await ask("GET", f"{core}/secrets/two"),
@@ -83,7 +83,7 @@ async def check_rbac_responses(user: User) -> None:
         await ask("DELETE", f"{core}/configmaps"),
         await ask("PUT", "/apis/apps/v1/namespaces/rbac/deployments/a/status"),
         await ask("PATCH", f"{core}/configmaps/two", bare_object("ConfigMap", "two")),
-        await ask("POST", f"{roles}/rolebindings", binding("me", "rbac", "missing")),
+        await ask("POST", f"{roles}/rolebindings", binding("me", "rbac", cluster_role="missing")),
         await ask("POST", f"{roles}/roles", role("more", "rbac", rule("secrets configmaps", "get list"))),
     ]
     expected = [

@@ -32,15 +32,15 @@ _STATEFUL_SET = {
     "updateRevision": "web-1",
 }
 READY = {
-    "ConfigMap": _object("v1", "ConfigMap", {}, {}),
-    "Secret": _object("v1", "Secret", {}, {}),
-    "Service": _object("v1", "Service", {"type": "LoadBalancer", "clusterIP": "10.0.0.1"}, {}),
-    "PersistentVolumeClaim": _object("v1", "PersistentVolumeClaim", {}, {"phase": "Bound"}),
+    "ConfigMap": _object("v1", "ConfigMap", spec={}, status={}),
+    "Secret": _object("v1", "Secret", spec={}, status={}),
+    "Service": _object("v1", "Service", {"type": "LoadBalancer", "clusterIP": "10.0.0.1"}, status={}),
+    "PersistentVolumeClaim": _object("v1", "PersistentVolumeClaim", spec={}, status={"phase": "Bound"}),
     "Pod": _object(
         "v1",
         "Pod",
-        {},
-        {
+        spec={},
+        status={
             "phase": "Running",
             "containerStatuses": [{"name": "app", "state": {"waiting": {"reason": "ContainerCreating"}}}],
             **_conditions(PodScheduled="True", Ready="True"),
@@ -85,8 +85,8 @@ READY = {
     "DaemonSet": _object(
         "apps/v1",
         "DaemonSet",
-        {},
-        {
+        spec={},
+        status={
             "desiredNumberScheduled": 3,
             "currentNumberScheduled": 3,
             "updatedNumberScheduled": 3,
@@ -100,17 +100,17 @@ READY = {
         {"suspend": False},
         {"startTime": "2026-07-01T08:00:00Z", **_conditions(Failed="False", Complete="True")},
     ),
-    "CronJob": _object("batch/v1", "CronJob", {}, {}),
-    "PodDisruptionBudget": _object("policy/v1", "PodDisruptionBudget", {}, {}),
+    "CronJob": _object("batch/v1", "CronJob", spec={}, status={}),
+    "PodDisruptionBudget": _object("policy/v1", "PodDisruptionBudget", spec={}, status={}),
     "CustomResourceDefinition": _object(
         "apiextensions.k8s.io/v1",
         "CustomResourceDefinition",
-        {},
-        _conditions(NamesAccepted="True", Established="True"),
+        spec={},
+        status=_conditions(NamesAccepted="True", Established="True"),
     ),
-    "APIService": _object("apiregistration.k8s.io/v1", "APIService", {}, _conditions(Available="True")),
-    "Certificate": _object("cert-manager.io/v1", "Certificate", {}, _conditions(Ready="True")),
-    "Ingress": _object("networking.k8s.io/v1", "Ingress", {}, {}),
+    "APIService": _object("apiregistration.k8s.io/v1", "APIService", spec={}, status=_conditions(Available="True")),
+    "Certificate": _object("cert-manager.io/v1", "Certificate", spec={}, status=_conditions(Ready="True")),
+    "Ingress": _object("networking.k8s.io/v1", "Ingress", spec={}, status={}),
 }
 
 

@@ -72,7 +72,7 @@ async def create_and_delete_shuffled(system: System, items: list[Object], seed: 
 def acceptance_test(name: str) -> list[Object]:
     """Returns the manifests of one of the Go operator's end-to-end tests, in the Namespace that the test uses."""
     namespace = "default" if name in ("07-Compute", "08-ComputeWithDataVolumes") else "aruba-system"
-    return samples(sample_sets("e2e")[name], "aruba-test", namespace)
+    return samples(sample_sets("e2e")[name], stem="aruba-test", namespace=namespace)
 
 
 async def apply_one_by_one(system: System, items: list[Object]) -> None:
@@ -112,11 +112,11 @@ async def _is_gone(system: System, item: Object) -> bool:
 
 
 async def full_stack(system: System) -> None:
-    await create_and_delete_shuffled(system, stack_of("full"), 10)
+    await create_and_delete_shuffled(system, stack_of("full"), seed=10)
 
 
 async def three_namespaces(system: System) -> None:
-    await create_and_delete_shuffled(system, spread_over_namespaces(stack_of("full"), ["net", "apps", "keys"]), 4)
+    await create_and_delete_shuffled(system, spread_over_namespaces(stack_of("full"), ["net", "apps", "keys"]), seed=4)
 
 
 async def delete_only_the_project(system: System) -> None:

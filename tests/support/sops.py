@@ -39,7 +39,7 @@ def encrypted(name: str, content: str | bytes, key: Key | None, *options: str, c
 
 def decrypted(name: str, content: bytes, key: Key) -> bytes:
     """Decrypts with an age key."""
-    return _sops(["--decrypt"], name, content, key, "")
+    return _sops(["--decrypt"], name, content, key, config="")
 
 
 def _sops(words: list[str], name: str, content: str | bytes, key: Key | None, config: str) -> bytes:

@@ -67,7 +67,7 @@ def has_resources(kind: str, count: int, then=is_ready):
 
 
 def is_deleted(kind: str):
-    return has_resources(kind, 0, is_gone)
+    return has_resources(kind, count=0, then=is_gone)
 
 
 async def has_no_message(problem: CloudProblem) -> bool:
@@ -172,7 +172,7 @@ async def protected_by_namespace(system):
 
 async def database_without_object(system):
     await shop.apply_and_wait(system, *shop.network(), shop.database_server()[0])
-    await databases.create_in_console(system, "DBaaSDatabase", "legacy")
+    await databases.create_in_console(system, "DBaaSDatabase", name="legacy")
     await system.delete("DBaaS", "shop")
     return "DBaaS"
 
@@ -208,7 +208,7 @@ async def copy_of_deleted_volume(system):
 
 async def rule_without_tags(system):
     rule = await kinds.create_prerequisites(system, "SecurityRule")
-    await create_foreign_resource(system, "SecurityRule", [])
+    await create_foreign_resource(system, "SecurityRule", tags=[])
     await system.apply(rule)
     return "SecurityRule"
 
@@ -241,7 +241,7 @@ def seen_from_new_object(produce):
 
 async def old_volume_still_waits(problem: CloudProblem) -> bool:
     await asyncio.sleep(400)
-    return await has_resources("BlockStorage", 2)(problem)
+    return await has_resources("BlockStorage", count=2)(problem)
 
 
 async def lost_server_with_deleted_volume(system):
@@ -262,7 +262,7 @@ async def can_get_new_server(problem: CloudProblem) -> bool:
 
 async def move_to_other_namespace(system):
     await kinds.create_subject(system, "BlockStorage")
-    await system.apply(renamed(kinds.subject("BlockStorage"), "files", "other", moved_from="default/shop"))
+    await system.apply(renamed(kinds.subject("BlockStorage"), "files", namespace="other", moved_from="default/shop"))
     return "BlockStorage", "files", "other"
 
 
@@ -271,7 +271,7 @@ async def successor_is_gone(system):
     await system.until_reason("BlockStorage", "files", "Available")
     await system.annotate("BlockStorage", "files", delete_policy="orphan")
     await system.delete("BlockStorage", "files")
-    await shop.until_gone(system, "BlockStorage", "files")
+    await shop.until_gone(system, "BlockStorage", name="files")
     return "BlockStorage"
 
 
@@ -318,7 +318,7 @@ def server_with(flavor: str = resizing.NEW_FLAVOR, **annotations: str):
 
 async def server_name_is_taken(system):
     await shop.apply_and_wait(system, *resizing.stack())
-    await create_foreign_resource(system, "CloudServer", [])
+    await create_foreign_resource(system, "CloudServer", tags=[])
     await resizing.resize(system)
     return resizing.SERVER
 
@@ -332,7 +332,7 @@ async def edited_adopted_rule(system):
 async def replaced_without_proof(system):
     """Somebody has written the path of another rule into the annotation."""
     await kinds.create_subject(system, "SecurityRule")
-    other = await create_foreign_resource(system, "SecurityRule", [])
+    other = await create_foreign_resource(system, "SecurityRule", tags=[])
     await system.admin("POST", f"resources/{other}", {"metadata": {"name": "of-somebody"}})
     meta = (await kinds.live_subject(system, "SecurityRule"))["metadata"]
     path = meta["annotations"]["arubacloud.com/resource-path"].split()[0]
@@ -398,12 +398,12 @@ async def keeps_other_tenant(problem: CloudProblem) -> bool:
 
 
 async def may_not_adopt(system):
-    return await adopting.existing_vpcs([], by_id=True)(system)
+    return await adopting.existing_vpcs(tags=[], by_id=True)(system)
 
 
 async def reference_is_not_granted(system):
     await system.apply(
-        cloud_object("Project", "shop", {}, "team-blue"),
+        cloud_object("Project", "shop", {}, namespace="team-blue"),
         cloud_object("VPC", "shop", {"projectReference": ref("shop", "team-blue")}),
     )
     return "VPC"
@@ -514,33 +514,33 @@ ROWS = [
     CloudCase(remedies.DELETE_OBJECT, "moved", adopting.renamed_from("shop", "shop"), is_gone),
     CloudCase(remedies.DELETE_OBJECT, "restore", creating.no_consent, is_gone, kinds=RESTORE_KINDS),
     CloudCase(remedies.REMOVE_MANIFEST, "moved", adopting.renamed_from("shop", "shop"), is_gone, remove_manifest),
-    CloudCase(remedies.ADOPT, "same name", creating.name_exists, has_resources("VPC", 1)),
+    CloudCase(remedies.ADOPT, "same name", creating.name_exists, has_resources("VPC", count=1)),
     CloudCase(
         remedies.ADOPT, "several", adopting.existing_vpcs([], 2, adoption_policy="always"), has_resources("VPC", 2)
     ),
-    CloudCase(remedies.ADOPT, "lost tags", adopting.tags_and_response_lost, has_resources("VPC", 1)),
+    CloudCase(remedies.ADOPT, "lost tags", adopting.tags_and_response_lost, has_resources("VPC", count=1)),
     CloudCase(remedies.ADOPT_AS_OWN, "rule", rule_without_tags, is_deleted_with_its_object),
-    CloudCase(remedies.ADOPT_ABANDONED, "by name", adopting.FOREIGN_BY_NAME, has_resources("VPC", 1)),
-    CloudCase(remedies.ADOPT_ABANDONED, "by ID", adopting.FOREIGN_BY_ID, has_resources("VPC", 1)),
+    CloudCase(remedies.ADOPT_ABANDONED, "by name", adopting.FOREIGN_BY_NAME, has_resources("VPC", count=1)),
+    CloudCase(remedies.ADOPT_ABANDONED, "by ID", adopting.FOREIGN_BY_ID, has_resources("VPC", count=1)),
     CloudCase(remedies.ADOPT_UNTAGGED, "refused tag", tags_are_refused, is_ready, create_by_hand),
-    CloudCase(remedies.RESTORE_NAMESPACE, "backup", adopting.restored, has_resources("VPC", 1)),
-    CloudCase(remedies.RESTORE_NAMESPACE, "Git", adopting.FOREIGN_BY_NAME, has_resources("VPC", 1)),
+    CloudCase(remedies.RESTORE_NAMESPACE, "backup", adopting.restored, has_resources("VPC", count=1)),
+    CloudCase(remedies.RESTORE_NAMESPACE, "Git", adopting.FOREIGN_BY_NAME, has_resources("VPC", count=1)),
     CloudCase(
         remedies.NAME_RESOURCE,
         "other name",
         restored_under_other_name,
-        has_resources("BlockStorage", 1),
+        has_resources("BlockStorage", count=1),
         annotates(resource_name="shop"),
     ),
     CloudCase(
-        remedies.NEW_RESOURCE, "ID of another object", adopting.id_owned_by_other_object, has_resources("VPC", 2)
+        remedies.NEW_RESOURCE, "ID of another object", adopting.id_owned_by_other_object, has_resources("VPC", count=2)
     ),
-    CloudCase(remedies.NEW_RESOURCE, "same name", creating.name_exists, has_resources("VPC", 2)),
+    CloudCase(remedies.NEW_RESOURCE, "same name", creating.name_exists, has_resources("VPC", count=2)),
     CloudCase(
         remedies.NEW_RESOURCE, "name of another object", adopting.name_owned_by_other_object, has_resources("VPC", 2)
     ),
-    CloudCase(remedies.NEW_RESOURCE, "backup", adopting.restored, has_resources("VPC", 2)),
-    CloudCase(remedies.NEW_RESOURCE, "unknown ID", adopting.unknown_id, has_resources("VPC", 1)),
+    CloudCase(remedies.NEW_RESOURCE, "backup", adopting.restored, has_resources("VPC", count=2)),
+    CloudCase(remedies.NEW_RESOURCE, "unknown ID", adopting.unknown_id, has_resources("VPC", count=1)),
     CloudCase(remedies.NEW_RESOURCE, "invalid name", invalid_name, is_ready),
     CloudCase(
         remedies.NEW_RESOURCE, "misspelt move", adopting.renamed_from("shpo", "files"), has_resources("BlockStorage", 2)
@@ -557,13 +557,13 @@ ROWS = [
     CloudCase(remedies.CORRECT_ID, "other resource", adopting.annotation_names_other_id, has_no_message),
     CloudCase(remedies.TAKE_OVER, "asked for by name", adopting.wanted_by_other_object, new_object_has_the_volume),
     CloudCase(remedies.TAKE_OVER, "misspelt move", misspelt_move, new_object_has_the_volume),
-    CloudCase(remedies.TAKE_OVER, "same ID", adopting.id_owned_by_other_object, has_resources("VPC", 1)),
+    CloudCase(remedies.TAKE_OVER, "same ID", adopting.id_owned_by_other_object, has_resources("VPC", count=1)),
     CloudCase(
         remedies.NAME_OLD_OBJECT, "same range", renamed_subnet, has_resources("Subnet", 1), annotates(moved_from="shop")
     ),
-    CloudCase(remedies.ALLOW_MOVE, "other Namespace", move_to_other_namespace, has_resources("BlockStorage", 1)),
+    CloudCase(remedies.ALLOW_MOVE, "other Namespace", move_to_other_namespace, has_resources("BlockStorage", count=1)),
     CloudCase(remedies.REPEAT_MOVE, "late", late_move, has_volume_when_applied_again, loses=VOLUME_KINDS),
-    CloudCase(remedies.TAKE_BACK, "successor is gone", successor_is_gone, has_resources("BlockStorage", 1)),
+    CloudCase(remedies.TAKE_BACK, "successor is gone", successor_is_gone, has_resources("BlockStorage", count=1)),
     CloudCase(
         remedies.MANAGE_HERE,
         "other cluster",
@@ -574,17 +574,17 @@ ROWS = [
         remedies.RECREATE,
         "volume",
         active.deleted_in_cloud("BlockStorage"),
-        has_resources("BlockStorage", 1),
+        has_resources("BlockStorage", count=1),
         environ=FAST_POLLING,
     ),
     CloudCase(remedies.CORRECT_DRIFT, "size", active.drifted("report"), has_no_message, environ=FAST_POLLING),
-    CloudCase(remedies.ALLOW_REPLACEMENT, "rule", edited_adopted_rule, has_resources("SecurityRule", 1)),
+    CloudCase(remedies.ALLOW_REPLACEMENT, "rule", edited_adopted_rule, has_resources("SecurityRule", count=1)),
     CloudCase(remedies.ALLOW_REPLACEMENT, "resize", server_with(delete_policy="orphan"), is_resized),
     CloudCase(remedies.UNPROTECT, "address", adopting.protected_address, is_ready),
     CloudCase(remedies.UNPROTECT, "resize", server_with(**PROTECTED), is_resized),
     CloudCase(remedies.ALLOW_FLAVOR, "new flavor", server_with(UNLISTED_FLAVOR), is_resized),
     CloudCase(remedies.RENAME_SERVER, "same name", server_name_is_taken, is_resized),
-    CloudCase(remedies.FORGET_REPLACED, "forged", replaced_without_proof, has_resources("SecurityRule", 2)),
+    CloudCase(remedies.FORGET_REPLACED, "forged", replaced_without_proof, has_resources("SecurityRule", count=2)),
     CloudCase(remedies.ALLOW_RESTORE, "volume", creating.no_consent, is_ready, kinds=RESTORE_KINDS),
     CloudCase(
         remedies.DOWNLOAD_BACKUP,
@@ -617,7 +617,7 @@ ROWS = [
     CloudCase(
         remedies.GRANT, "tenant", tenant_is_not_listed, keeps_other_tenant, environ={"ARUBA_TENANT_POLICY": "namespace"}
     ),
-    CloudCase(remedies.GRANT, "adoption", may_not_adopt, has_resources("VPC", 1), environ=BY_NAMESPACE),
+    CloudCase(remedies.GRANT, "adoption", may_not_adopt, has_resources("VPC", count=1), environ=BY_NAMESPACE),
     CloudCase(
         remedies.GRANT_REFERENCES,
         "Project",

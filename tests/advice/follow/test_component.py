@@ -148,13 +148,13 @@ async def install_cloud_kind(problem: Problem) -> None:
 
 async def shrinking_cloud_disk(problem: Problem) -> None:
     await install_cloud_kind(problem)
-    await problem.deploy(disk(30))
+    await problem.deploy(disk(size=30))
     await problem.user.until_live("BlockStorage", "data")
     path = "/apis/arubacloud.com/v1alpha1/namespaces/default/blockstorages/data/status"
     await problem.user.client.patch(
         path, json={"status": {"resourceID": "1", "sizeGB": 30}}, headers=MERGE_PATCH_HEADERS
     )
-    await problem.set_manifests(disk(20))
+    await problem.set_manifests(disk(size=20))
     await problem.user.until_status("Error")
     assert [advice.name for advice in (await problem.message()).advice] == [remedies.KEEP_LIVE_VALUE.name]
 
@@ -215,7 +215,7 @@ def is_replaced(size: str, keeps_pods: bool):
     async def solved(problem: Problem) -> bool:
         sizes = {size_of(await problem.user.live(PVC, f"data-db-{number}")) for number in range(3)}
         pods = {bool(await problem.user.get("Pod", f"db-{number}")) for number in range(2)}
-        return (sizes, pods) == ({size}, {keeps_pods}) and await has_replicas(3)(problem)
+        return (sizes, pods) == ({size}, {keeps_pods}) and await has_replicas(count=3)(problem)
 
     return solved
 
@@ -261,7 +261,7 @@ async def missing_namespace(problem: Problem) -> None:
 
 async def object_before_its_namespace(problem: Problem) -> None:
     objects = namespace("shop"), config_map("a", "shop"), config_map("b", "shop")
-    await problem.deploy(*objects, postBuild=with_wave("Namespace", 2))
+    await problem.deploy(*objects, postBuild=with_wave("Namespace", order=2))
 
 
 async def argo_hook(problem: Problem) -> None:
@@ -337,7 +337,7 @@ async def server_that_needs_a_hook(problem: Problem, timeout: str = "1h") -> Non
 
 
 async def overdue_server_that_needs_a_hook(problem: Problem) -> None:
-    await server_that_needs_a_hook(problem, "5s")
+    await server_that_needs_a_hook(problem, timeout="5s")
 
 
 async def server_that_needs_a_widget(problem: Problem) -> None:
@@ -606,10 +606,10 @@ CASES = as_cases(
         Row(remedies.SET_UPDATE_POLICY, recreated_namespace),
         Row(remedies.REPLACE_OBJECT, changed_selector_in_another_cluster),
         Row(remedies.REPLACE_OBJECT, job_with_the_name_of_a_hook),
-        Row(remedies.KEEP_LIVE_VALUE, shrinking_cloud_disk, provides(disk(30)), has_cloud_disk),
+        Row(remedies.KEEP_LIVE_VALUE, shrinking_cloud_disk, provides(disk(size=30)), has_cloud_disk),
         Row(remedies.KEEP_LIVE_VALUE, kept_replicas, provides(database(**DELETES_CLAIMS, replicas=3)), has_replicas(3)),
-        Row(remedies.SCALE_DOWN, kept_replicas, solved=has_replicas(1)),
-        Row(remedies.REPLACE_STATEFUL_SET, changed_service_name, solved=has_replicas(3)),
+        Row(remedies.SCALE_DOWN, kept_replicas, solved=has_replicas(count=1)),
+        Row(remedies.REPLACE_STATEFUL_SET, changed_service_name, solved=has_replicas(count=3)),
         Row(remedies.REPLACE_WITH_PODS, longer_selector, solved=is_replaced("1Gi", keeps_pods=False)),
         Row(remedies.REPLACE_WITH_PODS, added_claim, solved=is_replaced("1Gi", keeps_pods=False)),
         Row(remedies.EXPAND_AND_REPLACE, larger_annotated_claim, solved=is_replaced("2Gi", keeps_pods=True)),
@@ -627,7 +627,7 @@ CASES = as_cases(
         Row(
             remedies.CHANGE_WAVE,
             server_that_needs_a_hook,
-            lambda problem: problem.edit({"spec": {"postBuild": with_wave("ConfigMap", 0)}}),
+            lambda problem: problem.edit({"spec": {"postBuild": with_wave("ConfigMap", order=0)}}),
             server_starts,
         ),
         Row(remedies.INSTALL_CRD, unknown_kind, lambda problem: problem.user.install_crd(crd_manifest(GROUP))),

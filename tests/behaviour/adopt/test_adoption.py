@@ -158,7 +158,7 @@ async def test_two_resources_of_the_same_name_are_ambiguous(kind: str) -> None:
     """Even with the policy `always`, the operator adopts neither of them. The message names both; an ID decides."""
     async with running_system() as system:
         ids = await adopt_prerequisites(system, kind)
-        duplicate = await create_foreign_resource(system, kind, [])
+        duplicate = await create_foreign_resource(system, kind, tags=[])
         since = await last_call_number(system)
         await system.apply(with_annotations(kinds.subject(kind), adoption_policy="always"))
         await system.until(lambda: is_stalled(system, kind, "Ambiguous"))
@@ -197,7 +197,7 @@ async def test_two_objects_of_one_name_that_are_created_at_the_same_time_keep_th
         assert len(set(ids)) == 2
         for own_status, duplicate, namespace in zip(status, reversed(ids), ("team-b", "default"), strict=True):
             assert f"{duplicate} ({kind} {namespace}/{kinds.name(kind)}) with the same name" in own_status["message"]
-        await delete_subject(system, kind, "team-b")
+        await delete_subject(system, kind, namespace="team-b")
         await asyncio.sleep(60)
         item = await live_subject(system, kind)
         assert (item["status"]["resourceID"], item["status"].get("message")) == (ids[0], None)

@@ -403,7 +403,7 @@ async def test_an_id_to_adopt_that_is_set_during_a_create_is_reported_and_not_ad
         await system.apply(item)
         await system.until(lambda: kinds.create_requests(system, kind), every=0.05)
         await asyncio.sleep(seconds)
-        other = "0" * 24 if kind in ("Project", "CloudServer") else await create_foreign_resource(system, kind, [])
+        other = "0" * 24 if kind in ("Project", "CloudServer") else await create_foreign_resource(system, kind, tags=[])
         await annotate_subject(system, kind, resource_id=other)
         await until_ready_reason(system, kind, "Available", within=300)
         assert len(await kinds.create_requests(system, kind)) == 1
@@ -469,12 +469,12 @@ async def test_a_copied_object_does_not_take_the_resource(kind: str, origin: str
         since, live = await last_call_number(system), await live_subject(system, kind)
         copied = {part: live["metadata"].get(part, {}) for part in ("name", "annotations", "labels")}
         await system.apply({**kinds.subject(kind), "metadata": {**copied, "namespace": "team-b"}})
-        copy = await until_ready_reason(system, kind, "AlreadyExists", "team-b")
+        copy = await until_ready_reason(system, kind, "AlreadyExists", namespace="team-b")
         assert condition(copy, "Stalled")["status"] == "True"
         owner = f"belongs to {kind} default/{kinds.name(kind)}"
         start = f"The resource {resource}" if origin == "adopted" else f"with ID {resource} and"
         assert f"{start} {owner}" in copy["status"]["message"]
-        await delete_subject(system, kind, "team-b")
+        await delete_subject(system, kind, namespace="team-b")
         assert await system.writes(since) == []
         status = await subject_status(system, kind)
         assert (status["phase"], status["resourceID"]) == ("Active", resource)
@@ -585,12 +585,12 @@ async def test_deleting_a_namespace_deletes_created_resources_and_keeps_adopted_
     """Created resources are deleted, adopted ones stay. The Namespace is gone afterwards."""
     async with running_system() as system:
         ids = await adopt_prerequisites(system, "BlockStorage")
-        new_volume = renamed(kinds.subject("BlockStorage"), "mine", "team-b")
+        new_volume = renamed(kinds.subject("BlockStorage"), "mine", namespace="team-b")
         adopted_volume = in_namespace(
             with_resource_id(kinds.subject("BlockStorage"), ids["BlockStorage", kinds.name("BlockStorage")]), "team-b"
         )
         await system.apply_until_active(new_volume, adopted_volume)
-        created = (await system.status("BlockStorage", "mine", "team-b"))["resourceID"]
+        created = (await system.status("BlockStorage", "mine", namespace="team-b"))["resourceID"]
         since = await last_call_number(system)
         assert (await system.kube.delete("/api/v1/namespaces/team-b")).status_code in (200, 202)
         await system.until(lambda: is_namespace_gone(system, "team-b"))

@@ -59,7 +59,7 @@ async def test_a_copy_with_another_name_replaces_nothing(kind: str) -> None:
     """The original is deleted in the console. The object does not take the copy, and does not delete it."""
     async with running_system() as system:
         original = await kinds.create_subject(system, kind)
-        copy = await copy_in_console(system, kind, "made-by-hand")
+        copy = await copy_in_console(system, kind, name="made-by-hand")
         await system.admin("DELETE", f"resources/{original}")
         await annotate_subject(system, kind, reconcile_at="1")
         await system.until(lambda: has_noticed_loss(system, kind, original))
@@ -194,10 +194,10 @@ async def test_copied_annotations_give_another_object_no_control_over_the_resour
 async def test_copied_annotations_in_another_namespace_do_not_block_the_deletion_of_an_adopted_resource() -> None:
     async with running_system() as system:
         resource = await adopt_subject(system, "VPC")
-        await system.apply(cloud_object("VPC", "other", kinds.subject("VPC")["spec"], "evil", suspend="true"))
+        await system.apply(cloud_object("VPC", "other", kinds.subject("VPC")["spec"], namespace="evil", suspend="true"))
         await asyncio.sleep(5)
-        uid = (await system.get("VPC", "other", "evil") or {})["metadata"]["uid"]
-        await system.annotate("VPC", "other", "evil", resource_id=resource, resource_path=f"/x {uid}")
+        uid = (await system.get("VPC", "other", namespace="evil") or {})["metadata"]["uid"]
+        await system.annotate("VPC", "other", namespace="evil", resource_id=resource, resource_path=f"/x {uid}")
         await annotate_subject(system, "VPC", delete_policy="delete")
         await delete_subject(system, "VPC", within=30)
         assert resource not in await resource_ids(system)

@@ -181,7 +181,7 @@ async def test_a_restore_creates_no_empty_volume_for_a_manifest_that_has_lost_th
         async with second_cluster(first) as second:
             await second.annotate("Namespace", "default", adoption_policy="restore")
             await second.apply(PROJECT, renamed(VOLUME, "files"))
-            assert "resource-name" in await until_reason(second, "BlockStorage", "NotRestored", "files")
+            assert "resource-name" in await until_reason(second, "BlockStorage", "NotRestored", name="files")
             await second.annotate("BlockStorage", "files", resource_name="shop")
             await until_ready(second)
         assert await first.writes(since) == []
@@ -192,7 +192,7 @@ async def test_a_backup_from_between_a_rename_and_its_prune_is_restored_without_
     async with running_system() as first:
         await apply_and_wait(first, PROJECT, *volume())
         await first.apply(renamed(VOLUME, "files", moved_from="shop"))
-        await until_reason(first, "BlockStorage", "Available", "files")
+        await until_reason(first, "BlockStorage", "Available", name="files")
         saved, since = await lose_cluster(first), await last_call_number(first)
         late = [
             item

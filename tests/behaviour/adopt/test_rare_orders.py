@@ -79,11 +79,11 @@ async def test_a_rejected_object_adopts_nothing_when_it_is_deleted() -> None:
             renamed(kinds.subject("VPC"), "shop", "team-b", adoption_policy="if-unowned", delete_policy="delete")
         )
         await asyncio.sleep(10)
-        assert (await subject_status(system, "VPC", "team-b")).get("resourceID") is None
+        assert (await subject_status(system, "VPC", namespace="team-b")).get("resourceID") is None
         since = await last_call_number(system)
         await system.delete("VPC", kinds.name("VPC"))
         await system.until(lambda: is_subject_gone(system, "VPC"), every=0.05)
-        await delete_subject(system, "VPC", "team-b")
+        await delete_subject(system, "VPC", namespace="team-b")
         assert await system.writes(since) == []
         assert resource in await resource_ids(system)
 
@@ -140,7 +140,7 @@ async def test_a_younger_object_that_names_the_resource_does_not_block_the_owner
         await system.apply(other)
         await asyncio.sleep(10)
         if state == "another resource":
-            await system.annotate("VPC", kinds.name("VPC"), "team-b", resource_id=resource)
+            await system.annotate("VPC", kinds.name("VPC"), namespace="team-b", resource_id=resource)
             await asyncio.sleep(5)
         await annotate_subject(system, "VPC", suspend=None)
         await asyncio.sleep(400)
@@ -153,11 +153,11 @@ async def test_the_owner_keeps_its_resource_when_its_status_is_lost() -> None:
     async with running_system() as system:
         ids = await adopt_prerequisites(system, "VPC")
         resource = ids["VPC", kinds.name("VPC")]
-        await system.apply(renamed(kinds.subject("VPC"), "shop", "team-b", suspend="true"))
+        await system.apply(renamed(kinds.subject("VPC"), "shop", namespace="team-b", suspend="true"))
         await asyncio.sleep(5)
         await system.apply(with_resource_id(kinds.subject("VPC"), resource))
         await asyncio.sleep(40)
-        await system.annotate("VPC", kinds.name("VPC"), "team-b", suspend=None, resource_id=resource)
+        await system.annotate("VPC", kinds.name("VPC"), namespace="team-b", suspend=None, resource_id=resource)
         await asyncio.sleep(40)
         assert (await subject_status(system, "VPC"))["resourceID"] == resource
         await erase_status(system, "VPC")
@@ -170,12 +170,12 @@ async def test_a_rejected_object_creates_its_own_resource_later() -> None:
     """When the resource of the same name is gone, the object creates its own."""
     async with running_system() as system:
         await adopt_subject(system, "VPC")
-        await system.apply(renamed(kinds.subject("VPC"), "shop", "team-b", adoption_policy="if-unowned"))
+        await system.apply(renamed(kinds.subject("VPC"), "shop", namespace="team-b", adoption_policy="if-unowned"))
         await asyncio.sleep(10)
         await annotate_subject(system, "VPC", delete_policy="delete")
         await delete_subject(system, "VPC")
         await asyncio.sleep(100)
-        assert (await subject_status(system, "VPC", "team-b"))["phase"] == "Active", await system.describe()
+        assert (await subject_status(system, "VPC", namespace="team-b"))["phase"] == "Active", await system.describe()
 
 
 async def test_a_resource_of_the_go_operator_is_found_without_status_and_name() -> None:
@@ -220,7 +220,7 @@ async def test_a_lost_adopted_resource_is_replaced_by_another_id() -> None:
     async with running_system() as system:
         resource = await adopt_subject(system, "BlockStorage")
         await system.admin("DELETE", f"resources/{resource}")
-        new = await create_foreign_resource(system, "BlockStorage", [])
+        new = await create_foreign_resource(system, "BlockStorage", tags=[])
         await annotate_subject(system, "BlockStorage", resource_id=new)
         await asyncio.sleep(400)
         status = await subject_status(system, "BlockStorage")

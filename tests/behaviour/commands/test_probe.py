@@ -217,7 +217,7 @@ async def test_a_quirk_contradicts_its_assumption_and_no_other(tmp_path, option,
 
 
 async def test_all_plausible_quirks_together_stop_no_check_and_leave_nothing(tmp_path):
-    cloud = await cloud_with_quirks(tmp_path, plausible_quirks(20.0))
+    cloud = await cloud_with_quirks(tmp_path, plausible_quirks(lag=20.0))
     assert await cloud.probe("--billable") == 1
     assert cloud.assumptions_with("not tried").keys() == MANAGED_ASSUMPTIONS | TRIAL_ASSUMPTIONS
     assert "default-vpc" in cloud.assumptions_with("contradicted")

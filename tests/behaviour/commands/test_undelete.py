@@ -51,7 +51,7 @@ async def assert_undeleted(system: System, writes: list) -> None:
         }
         await system.annotate(item["kind"], item["metadata"]["name"], deletion_protection=None)
     await system.delete("Project", (await system.list("Project"))[0]["metadata"]["name"])
-    await until_all_deleted(system, 300)
+    await until_all_deleted(system, within=300)
 
 
 async def test_everything_that_a_running_server_uses_can_be_undeleted_twice():
@@ -70,7 +70,7 @@ async def test_everything_that_a_running_server_uses_can_be_undeleted_twice():
         for kind, name in used:
             await system.delete(kind, name)
             assert await run_command(system, f"undelete {kind} {name}") == 0
-        await start_blocked_deletion(system, "CloudServer", "shop")
+        await start_blocked_deletion(system, "CloudServer", name="shop")
         for kind, name in used:
             await system.delete(kind, name)
         assert await run_command(system, "undelete cs/shop") == 0
@@ -83,7 +83,7 @@ async def test_a_second_run_finishes_an_interrupted_one(step, tmp_path):
     async with running_with_vpc() as system:
         writes, counter = await system.writes(), count()
         await start_blocked_deletion(system)
-        await start_blocked_deletion(system, "Project", "prj-a")
+        await start_blocked_deletion(system, "Project", name="prj-a")
 
         async def interrupt(_method, _request):
             if next(counter) == step:
@@ -164,7 +164,7 @@ async def test_the_object_stays_if_it_cannot_be_replaced():
 async def test_a_dependent_is_refused_while_its_owner_is_being_deleted():
     async with running_with_vpc() as system:
         await start_blocked_deletion(system)
-        await start_blocked_deletion(system, "Project", "prj-a")
+        await start_blocked_deletion(system, "Project", name="prj-a")
         with pytest.raises(CommandError, match=r"undelete project\.arubacloud\.com/prj-a -n default"):
             await run_command(system, "undelete net-a")
 
@@ -189,7 +189,7 @@ async def test_an_adopted_resource_stays_adopted():
         await system.apply_until_active(
             with_annotations(project("theirs"), adoption_policy="if-unowned", delete_policy="delete")
         )
-        await start_blocked_deletion(system, "Project", "theirs")
+        await start_blocked_deletion(system, "Project", name="theirs")
         assert await run_command(system, "undelete theirs") == 0
         await system.until(system.all_active)
         assert (await system.status("Project", "theirs"))["origin"] == "Adopted"

@@ -90,7 +90,7 @@ async def test_two_peered_projects_are_deleted_without_leftovers_in_either_order
         ]
         subnet = cloud_object("Subnet", "remote", {"vpcReference": ref("remote"), "cidr": "10.30.1.0/24"})
         await system.apply_until_active(
-            *others, cloud_object("Project", "other", {"tenant": "ARU-000001"}), vpc("remote", "other"), subnet
+            *others, cloud_object("Project", "other", {"tenant": "ARU-000001"}), vpc("remote", project="other"), subnet
         )
         await system.set_quirks(thinCreate="noBody")
         await system.apply_until_active(kinds.subject(ROUTE))

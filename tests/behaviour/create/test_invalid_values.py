@@ -135,7 +135,7 @@ async def test_invalid_tags_are_never_sent_to_an_existing_resource(kind: str) ->
         since = await last_call_number(system)
         await system.patch(kind, kinds.name(kind), {"spec": {"tags": ["env"]}})
         await until_ready_reason(system, kind, "IntentionValidationFailed", within=5)
-        assert TAG_RULE.format("env") in await rejection_message(system, kind, kinds.name(kind), "Active")
+        assert TAG_RULE.format("env") in await rejection_message(system, kind, kinds.name(kind), phase="Active")
         assert (await subject_status(system, kind))["resourceID"] == resource
         await asyncio.sleep(40)
         assert await system.writes(since) == []

@@ -198,7 +198,7 @@ async def test_a_copy_of_the_object_does_not_run_on_a_new_volume():
         copy["metadata"]["name"], copy["spec"]["volumeReference"] = "again", ref("second")
         await system.apply(cloud_object(VOLUME, "second", {"projectReference": ref("shop")}, allow_restore="again"))
         await apply_backup([copy], system)
-        await until_reason(system, "ConsentMissing", "again")
+        await until_reason(system, "ConsentMissing", name="again")
         assert len(await restore_requests(system)) == 1
 
 

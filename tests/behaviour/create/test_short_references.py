@@ -36,16 +36,16 @@ async def test_a_stack_with_short_references_has_the_tenant_of_its_project_and_i
     async with two_tenants(ARUBA_TENANT_POLICY="namespace", ARUBA_REFERENCE_POLICY="same-tenant") as system:
         await system.annotate("Namespace", "team", tenants=OWN_TENANT)
         await system.apply(in_namespace(in_short_form(kinds.subject("CloudServer")), "team"))
-        await until_ready_reason(system, "CloudServer", "WaitingForReferences", "team")
+        await until_ready_reason(system, "CloudServer", "WaitingForReferences", namespace="team")
         await system.apply_until_active(
             *(in_namespace(in_short_form(item), "team") for item in kinds.prerequisites("CloudServer"))
         )
         (server,) = await system.list("CloudServer")
         assert "projectReference" not in server["spec"]
         assert server["status"]["projectReference"] == {"name": "shop", "namespace": "team"}
-        await system.delete("KeyPair", kinds.name("KeyPair"), "team")
-        await until_ready_reason(system, "KeyPair", "InUse", "team")
-        await system.delete("Project", "shop", "team")
+        await system.delete("KeyPair", kinds.name("KeyPair"), namespace="team")
+        await until_ready_reason(system, "KeyPair", "InUse", namespace="team")
+        await system.delete("Project", "shop", namespace="team")
         await until_all_deleted(system, within=300)
         await assert_no_rejected_writes(system)
         assert [event["message"] for event in await system.events() if "validation" in event["message"]] == []
@@ -63,7 +63,7 @@ async def test_an_inherited_project_needs_the_same_permissions(tenant: str, gran
         await system.apply_until_active(kinds.subject("Project"), in_namespace(kinds.subject("VPC"), "net"))
         subnet = kinds.subject("Subnet", vpcReference={"name": "shop", "namespace": "net"})
         await system.apply(in_namespace(in_short_form(subnet), "app"))
-        assert "projectReference" not in (await until_ready_reason(system, "Subnet", reason, "app"))["status"]
+        assert "projectReference" not in (await until_ready_reason(system, "Subnet", reason, namespace="app"))["status"]
         assert await kinds.create_requests(system, "Subnet") == []
         await system.annotate("Namespace", "app", tenants=OWN_TENANT)
         await system.annotate("Namespace", "default", allow_references_from="*")

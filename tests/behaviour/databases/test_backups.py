@@ -60,7 +60,7 @@ async def test_without_tags_a_lost_response_makes_the_object_ambiguous_and_cause
     async with running_system() as system:
         await system.set_quirks(databaseBackupDropsTags=True)
         await create_dbaas(system, database(), kinds.subject(BACKUP) | {"metadata": {"name": "first"}})
-        await create_in_console(system, "DBaaSDatabase", "blog")
+        await create_in_console(system, "DBaaSDatabase", name="blog")
         await asyncio.sleep(70)
         await create_foreign_backup(system, "blog")
         await system.inject_faults(LOST_RESPONSE)
@@ -115,7 +115,7 @@ async def test_the_deletion_of_an_original_waits_for_its_backup(source: str) -> 
 async def test_a_project_keeps_its_backups_while_their_dbaas_cannot_be_deleted(remedy: str) -> None:
     async with running_system() as system:
         await create_dbaas(system, database(), backup())
-        blog = await create_in_console(system, "DBaaSDatabase", "blog")
+        blog = await create_in_console(system, "DBaaSDatabase", name="blog")
         await system.delete("Project", "shop")
         await asyncio.sleep(20)
         message = (await system.status("Project", "shop"))["message"]

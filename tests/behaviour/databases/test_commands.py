@@ -36,7 +36,7 @@ pytestmark = pytest.mark.kinds(*DBAAS_CHILD_KINDS)
 async def test_databases_users_and_grants_are_imported_without_a_write() -> None:
     async with running_system() as system:
         await create_dbaas(system, database(), dbaas_user(), grant())
-        await create_in_console(system, "DBaaSDatabase", "Other")
+        await create_in_console(system, "DBaaSDatabase", name="Other")
         await system.annotate("Project", "shop", delete_policy="orphan")
         await system.delete("Project", "shop")
         await system.until(system.all_gone)
@@ -66,7 +66,7 @@ async def test_a_plan_foresees_creation_deletion_and_a_database_that_blocks_the_
         marked = [before.split()[1] for before, line in pairwise(map(str, report.lines)) if "cannot be undone" in line]
         assert marked == [change["kind"] for change in report.data["changes"] if change.get("irreversible")]
         assert marked == ["DBaaSDatabase", "DBaaS"]
-        await create_in_console(system, "DBaaSDatabase", "theirs")
+        await create_in_console(system, "DBaaSDatabase", name="theirs")
         report = await plan(system, *items, delete=True)
         text_of_plan = " ".join(" ".join(map(str, report.lines)).split())
         assert (exit_codes(report)[0], "'theirs'" in text_of_plan, valid_password() in text_of_plan) == (1, True, False)
@@ -110,11 +110,11 @@ async def test_a_plan_knows_that_a_new_password_ends_a_refusal() -> None:
 async def test_a_plan_without_the_permission_to_read_secrets_says_what_it_cannot_know() -> None:
     async with running_system() as system:
         await create_dbaas(system, dbaas_user())
-        await create_in_console(system, "DBaaSUser", "theirs")
+        await create_in_console(system, "DBaaSUser", name="theirs")
         await allow_any_adoption(system)
         await system.apply(with_resource_id(dbaas_user("theirs", username="theirs", passwordFrom=None), "theirs"))
-        await create_in_console(system, "DBaaSUser", "third")
-        await until_reason(system, "DBaaSUser", "Available", "theirs")
+        await create_in_console(system, "DBaaSUser", name="third")
+        await until_reason(system, "DBaaSUser", "Available", name="theirs")
 
         FaultyKubernetes(system)  # gives the plan another host name than the operator
         inject(system.net, DIRECT_KUBE, respond_with_status(403, "Forbidden"), matching(path="/secrets"))

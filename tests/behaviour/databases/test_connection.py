@@ -110,7 +110,7 @@ async def test_a_grant_writes_the_login_and_only_passwords_that_the_cloud_has() 
         await until_reason(system, GRANT, "Available")
         await assert_not_reported(system, valid_password(), valid_password(2))
         await system.delete(GRANT, "shop")
-        await until_secret_value(system, "host", None, within=120)
+        await until_secret_value(system, "host", text=None, within=120)
 
 
 @with_database_kinds
@@ -121,7 +121,7 @@ async def test_the_secret_is_restored_renamed_and_removed() -> None:
         await system.kube.patch(
             secret_url(), json={"data": {"password": "eA==", "more": "eA==", "host": None}}, headers=MERGE_PATCH_HEADERS
         )
-        await until_secret_value(system, "more", None)
+        await until_secret_value(system, "more", text=None)
         assert await secret_values(system) == expected
         await system.kube.delete(secret_url())
         await until_secret_value(system, "password", valid_password())
@@ -131,10 +131,10 @@ async def test_the_secret_is_restored_renamed_and_removed() -> None:
         assert ((await system.kube.get(secret_url())).json(), await system.get(GRANT, "shop")) == before
 
         await system.patch(GRANT, "shop", {"spec": {"connectionSecret": {"name": "new"}}})
-        await until_secret_value(system, "host", None)
-        assert await secret_values(system, "new") == expected
+        await until_secret_value(system, "host", text=None)
+        assert await secret_values(system, name="new") == expected
         await system.patch(GRANT, "shop", {"spec": {"connectionSecret": None}})
-        await until_secret_value(system, "host", None, "new")
+        await until_secret_value(system, "host", text=None, name="new")
         await until_reason(system, GRANT, "Available")
         assert "connection" not in await system.status(GRANT, "shop")
 
@@ -156,8 +156,8 @@ async def test_a_secret_of_another_type_or_object_is_never_touched() -> None:
                 "the old Secret stays until there is a new one"
             )
         await system.patch(GRANT, "shop", {"spec": {"connectionSecret": None}})
-        await until_secret_value(system, "host", None)
-        assert await secret_values(system, "opaque") == await secret_values(system, "foreign") == {"own": "x"}
+        await until_secret_value(system, "host", text=None)
+        assert await secret_values(system, name="opaque") == await secret_values(system, name="foreign") == {"own": "x"}
 
 
 @with_database_kinds
@@ -166,7 +166,7 @@ async def test_the_password_of_another_namespace_is_left_out() -> None:
         await create_dbaas(system, database(), dbaas_user())
         await system.ensure_namespace("other")
         await system.annotate("Namespace", "default", allow_references_from="other")
-        await set_password(system, valid_password(3), "other")
+        await set_password(system, valid_password(3), namespace="other")
         await system.apply(in_namespace(grant(**WITH_SECRET), "other"))
         assert "another Namespace" in await until_reason(system, GRANT, "Available", namespace="other")
         assert {"host", "password"} & (await secret_values(system, namespace="other")).keys() == {"host"}
@@ -192,7 +192,7 @@ async def test_a_reference_to_another_user_does_not_change_the_login() -> None:
     async with running_system() as system:
         await create_grant(system)
         await system.apply(dbaas_user("second", username="second"))
-        await until_reason(system, "DBaaSUser", "Available", "second")
+        await until_reason(system, "DBaaSUser", "Available", name="second")
         no_rules = [{"op": "remove", "path": "/spec/versions/0/schema/openAPIV3Schema/x-kubernetes-validations"}]
         crd = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/dbaasgrants.arubacloud.com"
         await system.kube.patch(crd, json=no_rules, headers={"Content-Type": "application/json-patch+json"})
@@ -238,7 +238,7 @@ async def test_the_kubeconfig_is_deleted_only_with_the_proof_that_its_cluster_is
         assert await secret_values(system), "a gateway that finds nothing proves nothing"
         await system.admin("DELETE", "faults")
         await system.admin("DELETE", f"resources/{cluster_id}")
-        await until_secret_value(system, "value", None, within=900)
+        await until_secret_value(system, "value", text=None, within=900)
         await asyncio.sleep(5)
         before = await system.get(KAAS, "shop")
         await asyncio.sleep(600)
@@ -249,7 +249,7 @@ async def test_the_kubeconfig_is_deleted_only_with_the_proof_that_its_cluster_is
 async def test_the_kubeconfig_is_renewed_daily() -> None:
     async with running_system() as system:
         cluster_id = await create_cluster(system, **WITH_SECRET)
-        second = await kubeconfig(system, cluster_id, "POST")
+        second = await kubeconfig(system, cluster_id, method="POST")
         await asyncio.sleep(60)
         assert await secret_values(system) != {"value": second}
         last_year = {"connection": {"time": f"{system.clock.now().year - 1}-01-01T00:00:00Z"}}
@@ -316,16 +316,16 @@ async def test_another_namespace_gets_no_kubeconfig_without_a_grant_to_adopt(may
             item = kinds.subject(KAAS, connectionSecret={"name": name})
             item["metadata"] = {"name": name, "namespace": "other", "annotations": own_annotations}
             await system.apply(item)
-        uid = (await system.get(KAAS, "forged", "other") or {})["metadata"]["uid"]
+        uid = (await system.get(KAAS, "forged", namespace="other") or {})["metadata"]["uid"]
         forged = {key: text.replace(old["metadata"]["uid"], uid) for key, text in attempts["forged"].items()}
-        await system.patch(KAAS, "forged", {"metadata": {"annotations": forged}}, "other")
+        await system.patch(KAAS, "forged", {"metadata": {"annotations": forged}}, namespace="other")
         await asyncio.sleep(200)
         assert not await system.calls(path=f"{cluster_id}/download")
-        assert [name for name in attempts if await secret_values(system, name, "other")] == []
+        assert [name for name in attempts if await secret_values(system, name, namespace="other")] == []
 
         if may_refer:
             for name in attempts.keys() - {"by-id"}:
                 await system.patch(KAAS, name, {"metadata": {"annotations": {annotations.SUSPEND: "true"}}}, "other")
             await system.annotate("Namespace", "other", allow_adoption_in=old["status"]["projectID"])
-            await until_reason(system, KAAS, "Available", "by-id", "other")
+            await until_reason(system, KAAS, "Available", name="by-id", namespace="other")
             assert await secret_values(system, "by-id", "other") == {"value": await kubeconfig(system, cluster_id)}

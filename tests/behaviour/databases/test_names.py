@@ -65,8 +65,8 @@ async def test_of_two_objects_with_one_name_the_older_gets_it() -> None:
         await system.apply(database("older"))
         await asyncio.sleep(2)
         await system.apply(database("a-younger"), *kinds.prerequisites("DBaaS"), kinds.subject("DBaaS"))
-        await until_reason(system, "DBaaSDatabase", "Available", "older")
-        message = await until_reason(system, "DBaaSDatabase", "AlreadyExists", "a-younger")
+        await until_reason(system, "DBaaSDatabase", "Available", name="older")
+        message = await until_reason(system, "DBaaSDatabase", "AlreadyExists", name="a-younger")
         assert "belongs to DBaaSDatabase default/older. Nothing was changed" in message
         assert all(text in message for text in ("moved-from=older", "change spec.name"))
         await system.delete_and_wait("DBaaSDatabase", "a-younger")
@@ -90,7 +90,7 @@ async def test_a_database_that_a_person_has_created_again_is_kept(noticed: bool)
 async def test_a_name_in_another_case_is_another_database() -> None:
     async with running_system() as system:
         await create_dbaas(system)
-        await create_in_console(system, "DBaaSDatabase", "Shop")
+        await create_in_console(system, "DBaaSDatabase", name="Shop")
         await system.apply(database())
         await until_reason(system, "DBaaSDatabase", "Available")
         await system.delete_and_wait("DBaaSDatabase", "shop", within=600)
@@ -152,7 +152,7 @@ async def test_a_database_whose_object_has_lost_its_annotations_is_deleted_only_
 async def test_a_dbaas_with_an_unmanaged_database_is_deleted_only_with_consent() -> None:
     async with running_system() as system:
         await create_dbaas(system, database())
-        await create_in_console(system, "DBaaSDatabase", "theirs")
+        await create_in_console(system, "DBaaSDatabase", name="theirs")
         await system.delete("DBaaS", "shop")
         message = await until_reason(system, "DBaaS", "DatabasesExist")
         assert "databases that no object manages ('theirs')" in message
@@ -179,14 +179,14 @@ async def test_another_namespace_needs_a_grant_whatever_the_settings_are() -> No
         await until_reason(system, "DBaaSUser", "ReferenceNotPermitted", namespace="team")
 
         owner = await system.get("DBaaSDatabase", "shop")
-        await system.apply(database("thief", "team"))
-        uid = (await system.get("DBaaSDatabase", "thief", "team"))["metadata"]["uid"]
+        await system.apply(database("thief", namespace="team"))
+        uid = (await system.get("DBaaSDatabase", "thief", namespace="team"))["metadata"]["uid"]
         records = owner["metadata"]["annotations"].items()
         forged = {name: text.replace(owner["metadata"]["uid"], uid) for name, text in records}
         await system.annotate("DBaaSDatabase", "shop", delete_policy="orphan")
         await system.delete_and_wait("DBaaSDatabase", "shop", within=600)
-        await system.patch("DBaaSDatabase", "thief", {"metadata": {"annotations": forged}}, "team")
+        await system.patch("DBaaSDatabase", "thief", {"metadata": {"annotations": forged}}, namespace="team")
         await asyncio.sleep(5)
-        await system.delete("DBaaSDatabase", "thief", "team")
+        await system.delete("DBaaSDatabase", "thief", namespace="team")
         await asyncio.sleep(600)
         assert (await cloud_names(system), await cloud_names(system, "DBaaSUser")) == (["shop"], [])

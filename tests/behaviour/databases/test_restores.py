@@ -86,9 +86,9 @@ async def test_a_restore_without_consent_blocks_the_deletion_of_its_backup_too()
     async with running_system() as system:
         await create_stack(system)
         await system.apply(restore("v1.2"))  # the cloud's rules for names do not apply
-        await until_reason(system, "ConsentMissing", "v1.2")
+        await until_reason(system, "ConsentMissing", name="v1.2")
         await system.delete(BACKUP, "shop")
-        await until_reason(system, "InUse", "shop", BACKUP)
+        await until_reason(system, "InUse", name="shop", kind=BACKUP)
         await system.delete(KIND, "v1.2")
         await system.until_gone(BACKUP, "shop", within=19)
 
@@ -201,7 +201,7 @@ async def test_a_database_that_was_lost_and_created_again_gets_its_data_back():
         await create_stack(system, allow_restore="undo")
         [lost] = await system.resources(DATABASE)
         await system.admin("DELETE", f"resources/{lost['id']}")
-        await until_reason(system, "ExternallyDeleted", "shop", DATABASE)
+        await until_reason(system, "ExternallyDeleted", name="shop", kind=DATABASE)
         await system.apply(restore())
         await until_reason(system, "DependencyFailed")
         await system.annotate(DATABASE, "shop", on_external_delete="recreate")
@@ -232,10 +232,10 @@ async def test_a_rename_does_not_repeat_the_restore_although_the_consent_is_rena
             await system.delete_and_wait(KIND, "undo")
         await system.annotate(DATABASE, "shop", allow_restore="renamed")
         await system.apply(restore("renamed", moved_from="undo"))
-        await until_reason(system, reason, "renamed")
+        await until_reason(system, reason, name="renamed")
         if not pruned_first:
             await system.delete_and_wait(KIND, "undo")
-            await until_reason(system, reason, "renamed")
+            await until_reason(system, reason, name="renamed")
         assert len(await restore_requests(system)) == 1
 
 

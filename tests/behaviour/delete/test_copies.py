@@ -190,7 +190,7 @@ async def test_a_copy_of_another_volume_is_not_adopted_by_its_name() -> None:
 
 async def test_a_copy_in_another_namespace_blocks_the_deletion_of_its_project() -> None:
     async with running_system() as system:
-        backup = cloud_object("Backup", "vault", sample("Backup")["spec"], "safe")
+        backup = cloud_object("Backup", "vault", sample("Backup")["spec"], namespace="safe")
         await system.apply(*sample_with_dependencies("BlockStorage", name=VOLUME[1]), backup)
         await system.until(lambda: all_settled(system))
         await system.delete(*PROJECT)
@@ -198,7 +198,7 @@ async def test_a_copy_in_another_namespace_blocks_the_deletion_of_its_project() 
         assert "Backup safe/vault is a copy in another Namespace" in message
         await asyncio.sleep(60)
         assert await kinds.deleted_paths(system) == []
-        await system.delete("Backup", "vault", "safe")
+        await system.delete("Backup", "vault", namespace="safe")
         await system.until(system.all_gone)
 
 

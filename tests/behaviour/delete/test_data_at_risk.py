@@ -75,7 +75,7 @@ async def test_a_backup_waits_for_the_later_increments_of_its_chain() -> None:
             await system.apply_until_active(backup(name, name.partition("-")[0].capitalize()))
             await asyncio.sleep(1)
         await delete(system, *(("Backup", name) for name in ("full-1", "incremental-1", "full-3")))
-        message = await until_reason(system, "Backup", "BackupsExist", "full-1")
+        message = await until_reason(system, "Backup", "BackupsExist", name="full-1")
         assert ("'incremental-2'" in message, "'incremental-3'" in message) == (True, False)
         await asyncio.sleep(45)
         expected = ["full-1", "full-2", "incremental-1", "incremental-2", "incremental-3"]
@@ -89,7 +89,7 @@ async def test_a_schedule_keeps_the_backup_before_an_incremental_one() -> None:
     async with running_system() as system:
         await schedules.create_schedule(system, schedules.schedule(keep=1))
         await schedules.run_nights(system, 2)
-        await system.apply_until_active(backup("changes", "Incremental"))
+        await system.apply_until_active(backup("changes", type_="Incremental"))
         await schedules.run_nights(system, 3, 4)
         expected = ["changes", *schedules.copy_names_of_days(2, 4)]
         assert await schedules.copy_names(system) == await backup_names_in_cloud(system) == expected

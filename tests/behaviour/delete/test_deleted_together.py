@@ -56,7 +56,7 @@ async def test_a_group_in_use_keeps_its_rules(order: int) -> None:
         await system.apply_until_active(*stack_of("server"))
         await delete(system, *(GROUP, *RULES)[::order], pause=2)
         await assert_nothing_is_deleted(system)
-        message = await until_reason(system, "SecurityRule", "WaitingForOwner", "egress-shop")
+        message = await until_reason(system, "SecurityRule", "WaitingForOwner", name="egress-shop")
         assert message.startswith("It was deleted together with SecurityGroup default/shop")
         await asyncio.sleep(100)
         await delete(system, SERVER)
@@ -142,7 +142,7 @@ async def test_groups_that_name_each_other_wait_together_and_finish_together(wit
 @pytest.mark.kinds("VPCPeering", "Subnet")
 async def test_projects_that_are_peered_with_each_other_wait_together_and_finish_together() -> None:
     async with running_system() as system:
-        networks = (*stack_of("subnet"), *stack_of("subnet", "tools"), vpc("spare"))
+        networks = (*stack_of("subnet"), *stack_of("subnet", stem="tools"), vpc("spare"))
         await system.apply_until_active(*networks, peering("there", "shop", "tools"), peering("back", "tools", "spare"))
         await system.annotate("Subnet", "tools", suspend="true")
         await delete(system, *((item["kind"], item["metadata"]["name"]) for item in await system.objects()))

@@ -80,7 +80,7 @@ async def test_a_deleted_namespace_leaves_a_project_with_such_a_policy_whole(pol
                 name: {"name": "shop"} if name.endswith("Reference") else value for name, value in item["spec"].items()
             }
         await apply_and_wait(system, *items)
-        await system.annotate("Project", "shop", "team", **policy)
+        await system.annotate("Project", "shop", namespace="team", **policy)
         since = await last_call_number(system)
         (await system.kube.delete("/api/v1/namespaces/team")).raise_for_status()
         await (system.until(system.all_gone) if policy is ORPHAN else asyncio.sleep(45))

@@ -34,7 +34,7 @@ async def import_project_with_presets(system: System) -> list[dict[str, Any]]:
 async def test_an_imported_project_can_be_deleted() -> None:
     async with running_system() as system:
         await import_project_with_presets(system)
-        await system.delete("Project", "shop", "adopted")
+        await system.delete("Project", "shop", namespace="adopted")
         await system.until(system.all_gone, within=300)
         assert await system.resources() == []
 
@@ -43,9 +43,9 @@ async def test_the_deletion_of_only_a_preset_rule_advises_the_policy_orphan() ->
     async with running_system() as system:
         rules = [item for item in await import_project_with_presets(system) if item["kind"] == "SecurityRule"]
         [name] = [item["metadata"]["name"] for item in rules if item["spec"]["direction"] == "Egress"]
-        await system.delete("SecurityRule", name, "adopted")
+        await system.delete("SecurityRule", name, namespace="adopted")
         await asyncio.sleep(60)
-        message = condition(await system.get("SecurityRule", name, "adopted"), "Ready")["message"]
+        message = condition(await system.get("SecurityRule", name, namespace="adopted"), "Ready")["message"]
         assert "only together with its SecurityGroup" in message
         assert f"{DELETE_POLICY}=orphan" in message
         assert await kinds.deleted_paths(system) == []

@@ -68,7 +68,7 @@ async def test_a_database_without_an_object_keeps_the_backups_of_its_server(dele
     async with running_system() as system:
         manifests, project = [*shop.database_server(), database_backup()], await adopted_project(system)
         await shop.apply_and_wait(system, project, *shop.network()[1:], *manifests)
-        await databases.create_in_console(system, "DBaaSDatabase", "console")
+        await databases.create_in_console(system, "DBaaSDatabase", name="console")
         await shop.delete_objects(system, manifests if deleted == "all manifests" else [project])
         await assert_nothing_is_deleted(system)
         await until_reason(system, "DBaaS" if deleted == "all manifests" else "Project", "DatabasesExist")
@@ -146,14 +146,14 @@ async def test_an_adopted_project_checks_for_a_database_that_must_be_kept() -> N
 async def test_a_namespace_that_is_deleted_after_its_blocked_project_destroys_nothing() -> None:
     async with running_system() as system:
         await system.ensure_namespace("team")
-        project, spec = cloud_object("Project", "shop", {}, "team"), {"projectReference": ref("shop", "team")}
-        kept = cloud_object("BlockStorage", "kept", spec, "team", deletion_protection="true")
-        await shop.apply_and_wait(system, project, kept, cloud_object("BlockStorage", "shop", spec, "team"))
-        await system.delete("Project", "shop", "team")
+        project, spec = cloud_object("Project", "shop", {}, namespace="team"), {"projectReference": ref("shop", "team")}
+        kept = cloud_object("BlockStorage", "kept", spec, namespace="team", deletion_protection="true")
+        await shop.apply_and_wait(system, project, kept, cloud_object("BlockStorage", "shop", spec, namespace="team"))
+        await system.delete("Project", "shop", namespace="team")
         await asyncio.sleep(60)
         (await system.kube.delete("/api/v1/namespaces/team")).raise_for_status()
         await assert_nothing_is_deleted(system)
-        await until_reason(system, "BlockStorage", "WaitingForOwner", "shop", "team")
+        await until_reason(system, "BlockStorage", "WaitingForOwner", name="shop", namespace="team")
 
 
 async def test_a_project_deletes_the_snapshot_of_a_registry_before_the_registry() -> None:

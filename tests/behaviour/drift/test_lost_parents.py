@@ -79,7 +79,7 @@ async def test_a_child_that_notices_the_loss_first_does_not_wait_for_its_backoff
 @pytest.mark.kinds("DBaaSGrant")
 async def test_nothing_inside_a_lost_server_stays_ready() -> None:
     async with running_system() as system:
-        await create_with_parents(system, "DBaaSGrant", {})
+        await create_with_parents(system, "DBaaSGrant", annotations={})
         await delete_in_console(system, "DBaaS", noticed_by="DBaaS")
         await asyncio.sleep(5)
         for kind in ("DBaaSDatabase", "DBaaSUser", "DBaaSGrant"):
@@ -89,7 +89,7 @@ async def test_nothing_inside_a_lost_server_stays_ready() -> None:
 @pytest.mark.kinds("SecurityRule")
 async def test_young_children_are_not_ready_while_their_absence_is_no_proof_yet() -> None:
     async with running_system() as system:
-        await create_with_parents(system, "VPC", {})
+        await create_with_parents(system, "VPC", annotations={})
         await system.apply_until_active(kinds.subject("SecurityGroup"), kinds.subject("SecurityRule"))
         old_id = (await kinds.live_subject(system, "SecurityRule"))["status"]["resourceID"]
         await delete_in_console(system, "VPC", noticed_by="VPC")
@@ -109,4 +109,4 @@ async def test_a_create_that_was_refused_as_invalid_is_repeated_for_a_new_parent
         await system.until(lambda: kinds.has_ready_reason(system, "Subnet", "ValidationFailed"))
         await asyncio.sleep(60)
         await delete_in_console(system, "VPC", noticed_by="VPC")
-        await until_recreated(system, "Subnet", "", within=30)
+        await until_recreated(system, "Subnet", old_id="", within=30)

@@ -38,7 +38,7 @@ async def test_the_spec_follows_a_new_flavor_and_is_immutable_again_afterwards()
 
 async def test_the_spec_follows_a_volume_that_has_grown() -> None:
     async with running_system() as system:
-        await change_in_console_and_spec(system, "BlockStorage", "sizeGB", "sizeGb", 70)
+        await change_in_console_and_spec(system, "BlockStorage", "sizeGB", "sizeGb", value=70)
 
 
 @pytest.mark.kinds("ScheduledJob")

@@ -41,8 +41,8 @@ def body_with_keys(field: str = "field", message: str = "message") -> bytes:
 MANY_ERRORS = [{"field": f"Field{n}", "message": "x" * 500} for n in range(5000)]
 BODIES: dict[str, tuple[int, str, bytes]] = {
     "list": (400, "application/problem+json", body_with_keys()),
-    "other keys": (400, "application/json", body_with_keys("fieldName", "errorMessage")),
-    "third keys": (400, "text/json", body_with_keys("propertyName", "errorMessage")),
+    "other keys": (400, "application/json", body_with_keys("fieldName", message="errorMessage")),
+    "third keys": (400, "text/json", body_with_keys("propertyName", message="errorMessage")),
     "dictionary": (400, "application/json", problem_body({FIELD: [MESSAGE]})),
     "text in dictionary": (400, "application/json", problem_body({FIELD: MESSAGE})),
     "wrapped": (400, "application/json", b'{"error": ' + body_with_keys() + b"}"),

@@ -96,9 +96,9 @@ async def assert_objects_match_resources(system: System) -> None:
 async def assert_finishes(system: System, moment: str) -> None:
     """Checks that everything finishes as without the failure."""
     if moment == "delete":
-        await until_all_deleted(system, 400)
+        await until_all_deleted(system, within=400)
         return
-    await system.until(lambda: all_settled(system), 400)
+    await system.until(lambda: all_settled(system), within=400)
     await assert_no_duplicates(system)
     await assert_objects_match_resources(system)
 
@@ -226,10 +226,10 @@ async def test_an_incomplete_list_of_children_blocks_a_deletion(failure: str, mo
         assert not [item for item in await system.list("ElasticIP") if "deletionTimestamp" in item["metadata"]]
         assert [request for request in api.requests if request.is_later_page], "no listing had a second page"
         api.end()
-        await system.until(lambda: is_blocked_by(system, names[-1]), 60)
+        await system.until(lambda: is_blocked_by(system, names[-1]), within=60)
         assert await system.writes(since) == []
         await system.annotate("ElasticIP", names[-1], deletion_protection=None)
-        await until_all_deleted(system, 120)
+        await until_all_deleted(system, within=120)
 
 
 async def is_blocked_by(system: System, name: str) -> bool:

@@ -30,7 +30,7 @@ async def test_two_resources_with_the_name_of_an_object_are_left_alone(kind: str
     """A name proves no ownership (W10). The operator names a resource, changes neither and creates no third."""
     async with running_system() as system:
         item = await kinds.create_prerequisites(system, kind)
-        ids = [await create_foreign_resource(system, kind, []) for _ in range(2)]
+        ids = [await create_foreign_resource(system, kind, tags=[]) for _ in range(2)]
         since = await last_call_number(system)
         await system.apply(item)
         await until_phase(system, kind, "Failed/IntentionValidationFailed")

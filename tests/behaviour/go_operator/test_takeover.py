@@ -166,7 +166,7 @@ async def test_an_object_without_an_id_fails_if_two_resources_have_its_name(kind
     async with left_by_go(kind, WITHOUT_ID["creating, Synchronizing"]) as (system, resource, since):
         start_webhooks(system)
         system.net.cut(HOOKS)
-        duplicate = await create_foreign_resource(system, kind, [])
+        duplicate = await create_foreign_resource(system, kind, tags=[])
         start_webhooks(system)
         await asyncio.sleep(60)
         status = (await live_subject(system, kind))["status"]
@@ -269,12 +269,12 @@ async def test_only_one_of_two_objects_keeps_a_resource_that_they_shared() -> No
         assert (await system.kube.put(f"{url}/status", json={**live, "status": status})).status_code == 200
         start_webhooks(system)
         await asyncio.sleep(60)
-        status = await system.status("VPC", kinds.name("VPC"), "team-b")
+        status = await system.status("VPC", kinds.name("VPC"), namespace="team-b")
         assert status["phase"] == "Failed"
         assert f"The resource {resource} belongs to VPC default/{kinds.name('VPC')}" in status["message"]
-        await system.delete("VPC", kinds.name("VPC"), "team-b")
+        await system.delete("VPC", kinds.name("VPC"), namespace="team-b")
         await asyncio.sleep(120)
-        assert await system.get("VPC", kinds.name("VPC"), "team-b") is None
+        assert await system.get("VPC", kinds.name("VPC"), namespace="team-b") is None
         assert (await system.status("VPC", kinds.name("VPC")))["resourceID"] == resource
         assert await system.writes(since) == []
 

@@ -62,7 +62,7 @@ async def test_a_foreign_key_with_the_same_name_is_never_adopted_after_a_lost_re
 async def test_a_key_is_adopted_without_a_write() -> None:
     async with running_system() as system:
         item = await kinds.create_prerequisites(system, "KMSKey")
-        foreign, writes = await create_in_console(system, "KMSKey", "Old key"), await system.writes()
+        foreign, writes = await create_in_console(system, "KMSKey", name="Old key"), await system.writes()
         await allow_adoption(system, "KMSKey")
         await system.apply_until_active(with_resource_id(item, foreign["id"]))
         await delete_subject(system, "KMSKey")
@@ -74,7 +74,7 @@ async def test_a_key_without_an_object_blocks_the_deletion_of_its_kms_whatever_t
     async with running_system() as system:
         await system.set_quirks(deletedListed=True)
         await system.apply_until_active(*kms_with_key_and_kmip())
-        foreign = await create_in_console(system, "KMSKey", "theirs")
+        foreign = await create_in_console(system, "KMSKey", name="theirs")
         await system.annotate("KMS", "shop", delete_policy="delete")
         await system.delete("Project", "shop")
         assert "'theirs'" in await until_reason(system, "Project", "KeysExist")
@@ -165,7 +165,7 @@ async def test_certificate_and_key_come_from_one_download() -> None:
         await system.kube.delete(secret_url())
         await until_secret_value(system, "tls.key", secret["tls.key"], within=400)
         await system.admin("DELETE", f"resources/{(await system.status('KMIP', 'shop'))['resourceID']}")
-        await until_secret_value(system, "tls.key", None, within=400)
+        await until_secret_value(system, "tls.key", text=None, within=400)
         await until_reason(system, "KMIP", "ExternallyDeleted")
 
 
@@ -188,7 +188,7 @@ async def test_plan_and_import_cover_key_stores_and_registries() -> None:
         assert exit_codes(result) == (0, 2), result.lines
         assert irreversible >= {"KMS", "KMSKey", "KMIP", "ContainerRegistry"}
 
-        await create_in_console(system, "KMSKey", "Old key", algorithm="Rsa")
+        await create_in_console(system, "KMSKey", name="Old key", algorithm="Rsa")
         await system.annotate("Project", "shop", delete_policy="orphan")
         await system.delete("Project", "shop")
         await system.until(system.all_gone)

@@ -103,8 +103,8 @@ async def test_a_registry_waits_for_the_rules_of_its_group_however_long_they_tak
 async def test_rules_from_the_console_count_too(rule: dict[str, str], state: str, allows_https: bool) -> None:
     async with running_system() as system:
         await system.apply_until_active(*prerequisites_without_rules())
-        await create_in_console(system, "SecurityRule", "rule-out", direction="Egress")
-        row = await create_in_console(system, "SecurityRule", "rule-in", **rule)
+        await create_in_console(system, "SecurityRule", name="rule-out", direction="Egress")
+        row = await create_in_console(system, "SecurityRule", name="rule-in", **rule)
         await system.admin("POST", f"resources/{row['id']}", {"state": state})
         await system.apply(kinds.subject(REGISTRY))
         await until_reason(system, REGISTRY, "Available" if allows_https else "DependencyNotReady")

@@ -49,8 +49,8 @@ async def test_a_failed_list_is_repeated() -> None:
     async with running_system() as system:
         await kinds.create_subject(system, "Project")
         injection = forbid(system, lists_projects)
-        await system.apply(project("shop", "team-a"))
-        await until_ready_reason(system, "Project", "AlreadyExists", "team-a")
+        await system.apply(project("shop", namespace="team-a"))
+        await until_ready_reason(system, "Project", "AlreadyExists", namespace="team-a")
         injection.remove()
         await asyncio.sleep(35)
         assert "belongs to Project default/shop" in (await system.status("Project", "shop", "team-a"))["message"]

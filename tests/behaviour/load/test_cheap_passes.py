@@ -72,7 +72,7 @@ async def create_and_count_lookups(system: System, name: str) -> tuple[int, floa
     await system.apply(vpc(name))
     took = await system.seconds_until(system.all_active, every=0.1)
     sent = (await system.calls(method="POST"))[-1]["n"]
-    return len(await system.calls(sent, "GET", "vpcs")), took
+    return len(await system.calls(sent, method="GET", path="vpcs")), took
 
 
 async def test_lookups_follow_the_speed_of_the_cloud_in_both_directions() -> None:

@@ -107,7 +107,7 @@ async def test_creates_and_deletes_have_priority_over_periodic_reads() -> None:
         await system.apply(kinds.subject("VPC"))
         await system.delete("VPC", "net-00")
         assert await system.seconds_until(lambda: was_sent(system, "DELETE"), within=40) < 40
-        assert await system.seconds_until(lambda: was_sent(system, "POST", "shop"), within=40) < 40
+        assert await system.seconds_until(lambda: was_sent(system, "POST", name="shop"), within=40) < 40
         assert all(
             condition(item, "Ready")["status"] == "True"
             for item in await system.list("VPC")

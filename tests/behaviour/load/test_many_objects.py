@@ -68,9 +68,9 @@ async def create_projects_and_hang_one(system: System) -> None:
 async def create_edit_and_delete_a_vpc(system: System, name: str) -> None:
     """Creates, edits and deletes a VPC in the other project. Each step normally takes two or three seconds."""
     await system.apply(vpc(name, projectReference=ref("prj-two")))
-    await system.until(lambda: has_ready_status(system, name, "True", 1), within=READY_WITHIN)
+    await system.until(lambda: has_ready_status(system, name, "True", generation=1), within=READY_WITHIN)
     await system.patch("VPC", name, {"spec": {"tags": ["edited"]}})
-    await system.until(lambda: has_ready_status(system, name, "True", 2), within=READY_WITHIN)
+    await system.until(lambda: has_ready_status(system, name, "True", generation=2), within=READY_WITHIN)
     await system.delete_and_wait("VPC", name, within=READY_WITHIN)
 
 

@@ -111,7 +111,7 @@ async def test_the_data_comes_back_after_the_loss_of_volume_database_server_and_
             assert await copy_names(second) == copy_names_of_days(3, 4, 6, 7)
             assert await copy_names(second, "DBaaSBackup") == copy_names_of_days(3, 4, 6, 7, stem="dumps")
             assert backups | dumps < await resource_ids(first, "Backup") | await resource_ids(first, "DBaaSBackup")
-            assert "of an earlier source" in (await reason_and_message(second, "dumps"))[1]
+            assert "of an earlier source" in (await reason_and_message(second, name="dumps"))[1]
             assert "deletes the first of these copies at 2026-08-05" in (await reason_and_message(second))[1]
 
 
@@ -185,7 +185,7 @@ async def test_copies_without_the_tags_of_a_schedule_are_found_by_name_or_mentio
             await restore(second, *sources, schedule(), schedule("dumps", "DBaaSBackup"))
             assert (await second.status(SCHEDULE, "nightly"))["lastCompleteCopy"] == copy_name(2)
             [dump] = await resource_ids(first, "DBaaSBackup")
-            assert dump in (await reason_and_message(second, "dumps"))[1]
+            assert dump in (await reason_and_message(second, name="dumps"))[1]
             assert await copy_names(second, "DBaaSBackup") == []
 
 
@@ -199,12 +199,12 @@ async def test_an_orphaned_copy_is_mentioned_but_not_taken_back_and_other_teams_
         await run_nights(system, 2)
         await system.annotate("Backup", copy_name(2), delete_policy="orphan")
         await system.delete("Backup", copy_name(2))
-        await system.apply(cloud_object(SCHEDULE, "nightly", schedule(schedule="0 9 1 1 *")["spec"], "other"))
+        await system.apply(cloud_object(SCHEDULE, "nightly", schedule(schedule="0 9 1 1 *")["spec"], namespace="other"))
         await system.annotate("Namespace", "other", adoption_policy="restore")
         await run_nights(system, 3)
         assert (await copy_names(system), len(await resource_ids(system, "Backup"))) == (copy_names_of_days(3), 2)
         assert f"have no object, and they are billed: {copy_name(2)}" in (await reason_and_message(system))[1]
-        assert "message" not in await system.status(SCHEDULE, "nightly", "other")
+        assert "message" not in await system.status(SCHEDULE, "nightly", namespace="other")
         await system.patch(SCHEDULE, "nightly", {"spec": {"template": {"kind": "Snapshot"}}})
         await asyncio.sleep(30)
         _, message = await reason_and_message(system)
@@ -294,14 +294,14 @@ async def test_deleting_a_namespace_deletes_the_copies_only_together_with_their_
         volume = cloud_object("BlockStorage", "shop", {"projectReference": ref("shop", project_namespace)}, "team")
         await system.apply(cloud_object("Project", "shop", {}, project_namespace), volume)
         await until_ready(system)
-        await system.apply(cloud_object(SCHEDULE, "nightly", schedule()["spec"], "team"))
+        await system.apply(cloud_object(SCHEDULE, "nightly", schedule()["spec"], namespace="team"))
         await run_nights(system, 2)
         await system.kube.delete("/api/v1/namespaces/team")
         if project_namespace == "default":
             await asyncio.sleep(RESYNC)
             assert len(await resource_ids(system, "Backup")) == 1
             assert len(await resource_ids(system, "BlockStorage")) == 1
-            await system.annotate("BlockStorage", "shop", "team", allow_delete="shop")
+            await system.annotate("BlockStorage", "shop", namespace="team", allow_delete="shop")
         await system.until(lambda: has_no_resources(system, "BlockStorage"), within=900)
 
 
@@ -357,7 +357,7 @@ async def test_an_existing_volume_needs_no_backup(way):
         spec = kinds.subject("BlockStorage", backupReference=ref("expired"))["spec"]
         if way == "rename":
             await first.apply(cloud_object("BlockStorage", "data", spec, moved_from="shop"))
-            await databases.until_reason(first, "BlockStorage", "Available", "data")
+            await databases.until_reason(first, "BlockStorage", "Available", name="data")
             return
         await lose_cluster(first)
         async with new_cluster(first) as second:
@@ -396,7 +396,7 @@ async def test_a_rename_hands_the_copies_over_once():
         await run_nights(system, 7)
         assert await copy_names(system) == copy_names_of_days(6, 7, stem="daily") + copy_names_of_days(4, 5, 6)
         assert f"of the deleted schedule nightly, and are kept until you delete them: {copy_name(4)}" in str(
-            await reason_and_message(system, "daily")
+            await reason_and_message(system, name="daily")
         )
 
         await system.delete(SCHEDULE, "daily")
@@ -411,9 +411,9 @@ async def test_a_newer_schedule_is_no_predecessor_and_an_old_one_runs_again_with
         await system.apply(schedule("weekly"))
         await system.annotate(SCHEDULE, "nightly", moved_from="weekly")
         await asyncio.sleep(30)
-        assert (await reason_and_message(system, "weekly"))[0] == "Available"
+        assert (await reason_and_message(system, name="weekly"))[0] == "Available"
         await rename_schedule(system, "weekly", "sunday")
-        assert (await reason_and_message(system, "weekly"))[0] == "Moved"
+        assert (await reason_and_message(system, name="weekly"))[0] == "Moved"
         await system.delete(SCHEDULE, "sunday")
         await run_nights(system, 2)
         assert await copy_names(system) == copy_names_of_days(2) + copy_names_of_days(2, stem="weekly")

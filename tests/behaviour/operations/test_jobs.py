@@ -61,10 +61,10 @@ async def test_a_paused_job_is_ready_and_does_not_run() -> None:
         await system.apply(*kinds.prerequisites(JOB), kinds.subject(JOB, cron="0 9 * * *", enabled=False))
         await system.until(lambda: all_settled(system))
         assert (await system.status(JOB, "shop"))["cloudState"] == "Disabled"
-        assert await server_state_after(system, 2) == "Active"
+        assert await server_state_after(system, hours=2) == "Active"
         await edit(system, JOB, "enabled", True)
         await system.until(lambda: is_up_to_date(system, JOB))
-        assert await server_state_after(system, 24) == "Stopped"
+        assert await server_state_after(system, hours=24) == "Stopped"
 
 
 async def test_a_job_that_the_cloud_has_disabled_says_so() -> None:
@@ -83,7 +83,7 @@ async def test_a_job_that_has_run_once_stays_ready_and_is_neither_enabled_nor_cr
         await until_message(system, JOB, "time has passed", within=400)
         await asyncio.sleep(40)
         [row] = await system.resources(JOB)
-        assert (row["state"], await server_state_after(system, 0)) == ("Disabled", "Stopped")
+        assert (row["state"], await server_state_after(system, hours=0)) == ("Disabled", "Stopped")
         await system.admin("DELETE", f"resources/{row['id']}")
         await asyncio.sleep(120)
         assert is_settled(await kinds.live_subject(system, JOB))
@@ -142,7 +142,7 @@ async def test_a_power_state_of_the_server_is_reported_before_and_after_the_crea
 async def test_another_namespace_needs_a_grant_to_switch_a_server() -> None:
     async with running_system() as system:
         await kinds.create_prerequisites(system, JOB)
-        await system.apply(one_time_job("2027-01-01T00:00:00Z", "other"))
+        await system.apply(one_time_job("2027-01-01T00:00:00Z", namespace="other"))
         assert "allow-references-from" in await until_reason(system, JOB, "ReferenceNotPermitted", namespace="other")
         assert not await kinds.was_create_sent(system, JOB)
 
@@ -150,7 +150,7 @@ async def test_another_namespace_needs_a_grant_to_switch_a_server() -> None:
 async def test_an_import_at_night_does_not_keep_the_server_off() -> None:
     async with running_system() as system:
         ids = await create_orphaned_resources(system, *kinds.prerequisites(JOB), kinds.subject(JOB, cron="0 9 * * *"))
-        assert await server_state_after(system, 2) == "Stopped"
+        assert await server_state_after(system, hours=2) == "Stopped"
         result, items = await run_import(system, ids["Project", "shop"])
         assert (result.skipped, [item for item in items if "powerState" in item["spec"]]) == ((), [])
         await check_adoption(system, items)

@@ -106,7 +106,7 @@ async def test_a_backup_still_blocks_the_deletion_of_its_renamed_volume():
         assert "BlockStorage default/files" in await until_reason(system, "BlockStorage", "Moved")
         await system.delete_and_wait("BlockStorage", "shop")
         await system.delete("BlockStorage", "files")
-        assert "Backup default/shop" in await until_reason(system, "BlockStorage", "InUse", "files")
+        assert "Backup default/shop" in await until_reason(system, "BlockStorage", "InUse", name="files")
         assert len(await system.resources("BlockStorage")) == 1
 
 
@@ -198,7 +198,7 @@ async def test_an_annotation_that_comes_too_late_still_keeps_the_old_data():
 async def test_the_old_object_never_deletes_what_the_new_one_has_orphaned():
     async with running_with_volume() as system:
         await system.apply(renamed(VOLUME, "files", moved_from="shop", **ORPHAN))
-        await until_reason(system, "BlockStorage", "Available", "files")
+        await until_reason(system, "BlockStorage", "Available", name="files")
         await system.delete_and_wait("BlockStorage", "files")
         await system.delete_and_wait("BlockStorage", "shop")
         assert len(await system.resources("BlockStorage")) == 1
@@ -207,7 +207,7 @@ async def test_the_old_object_never_deletes_what_the_new_one_has_orphaned():
 async def test_a_replace_of_the_old_object_does_not_give_it_the_resource_back():
     async with running_with_volume() as system:
         await system.apply(renamed(VOLUME, "files", moved_from="shop"))
-        await until_reason(system, "BlockStorage", "Available", "files")
+        await until_reason(system, "BlockStorage", "Available", name="files")
         await until_reason(system, "BlockStorage", "Moved")
         assert await system.replace(VOLUME) == 200
         await asyncio.sleep(10)
@@ -224,7 +224,7 @@ async def test_a_reverted_rename_keeps_the_data():
         await until_ready(system)
         await system.apply(VOLUME)
         await system.delete("BlockStorage", "files")
-        assert "moved-from=files" in await until_reason(system, "BlockStorage", "DeletionBlocked", "files")
+        assert "moved-from=files" in await until_reason(system, "BlockStorage", "DeletionBlocked", name="files")
         await system.annotate("BlockStorage", "shop", moved_from="files")
         await until_ready(system)
         assert await system.writes(since) == []
@@ -260,7 +260,7 @@ async def test_an_adopted_resource_stays_adopted():
 @pytest.mark.parametrize("consent", ["deleted", "moved-to"])
 async def test_another_namespace_needs_the_consent_of_the_old_object(consent):
     async with running_with_volume() as system:
-        await system.apply(renamed(VOLUME, "files", "team", moved_from="default/shop"))
+        await system.apply(renamed(VOLUME, "files", namespace="team", moved_from="default/shop"))
         assert "does not allow the move" in await until_reason(system, "BlockStorage", "CannotMove", "files", "team")
         assert await until_reason(system, "BlockStorage", "Available") == ""
         if consent == "moved-to":
@@ -275,8 +275,8 @@ async def test_another_namespace_needs_the_permission_to_adopt():
     async with running_system(environ={"ARUBA_ADOPTION_SCOPE": "namespace"}) as system:
         await apply_and_wait(system, PROJECT, VOLUME)
         await system.annotate("BlockStorage", "shop", moved_to="team/files")
-        await system.apply(renamed(VOLUME, "files", "team", moved_from="default/shop"))
-        await until_reason(system, "BlockStorage", "AdoptionNotAllowed", "files", "team")
+        await system.apply(renamed(VOLUME, "files", namespace="team", moved_from="default/shop"))
+        await until_reason(system, "BlockStorage", "AdoptionNotAllowed", name="files", namespace="team")
         await system.delete("BlockStorage", "shop")
         await until_reason(system, "BlockStorage", "DeletionBlocked")
         await system.annotate("Namespace", "team", allow_adoption_in="*")
@@ -288,7 +288,7 @@ async def test_a_protected_object_is_not_taken_by_another_namespace_while_its_de
     async with running_system() as system:
         await apply_and_wait(system, PROJECT, renamed(VOLUME, "shop", **PROTECTED))
         await system.delete("BlockStorage", "shop")
-        await system.apply(renamed(VOLUME, "files", "team", moved_from="default/shop"))
+        await system.apply(renamed(VOLUME, "files", namespace="team", moved_from="default/shop"))
         await asyncio.sleep(90)
         assert "does not allow the move" in await until_reason(system, "BlockStorage", "CannotMove", "files", "team")
 
@@ -297,11 +297,11 @@ async def test_a_rename_that_is_reverted_before_its_prune_keeps_the_data():
     async with running_with_volume() as system:
         since = await last_call_number(system)
         await system.apply(renamed(VOLUME, "files", moved_from="shop"))
-        await until_reason(system, "BlockStorage", "Available", "files")
+        await until_reason(system, "BlockStorage", "Available", name="files")
         await system.delete("BlockStorage", "files")
-        assert "still exists" in await until_reason(system, "BlockStorage", "DeletionBlocked", "files")
+        assert "still exists" in await until_reason(system, "BlockStorage", "DeletionBlocked", name="files")
         await system.annotate("BlockStorage", "files", **ORPHAN)
-        await until_gone(system, "BlockStorage", "files")
+        await until_gone(system, "BlockStorage", name="files")
         await asyncio.sleep(60)
         assert "arubacloud.com/handed-over-" in await until_reason(system, "BlockStorage", "Moved")
         await system.annotate("BlockStorage", "shop", handed_over=None)
@@ -311,8 +311,8 @@ async def test_a_rename_that_is_reverted_before_its_prune_keeps_the_data():
 
 async def test_an_object_in_another_namespace_cannot_capture_a_reference():
     async with running_system() as system:
-        await apply_and_wait(system, PROJECT, renamed(VOLUME, "bait", "team"))
-        await system.annotate("BlockStorage", "bait", "team", moved_from="default/shop")
+        await apply_and_wait(system, PROJECT, renamed(VOLUME, "bait", namespace="team"))
+        await system.annotate("BlockStorage", "bait", namespace="team", moved_from="default/shop")
         await system.apply(BACKUP)
         await asyncio.sleep(90)
         assert "BlockStorage default/shop does not exist" in await until_reason(

@@ -128,7 +128,7 @@ async def test_a_replacement_is_handed_over_only_once() -> None:
         await asyncio.sleep(10)
         await system.apply(successor(RULE, **EDITS[RULE]))
         await asyncio.sleep(10)
-        await system.apply(successor(RULE, "third", port=444))
+        await system.apply(successor(RULE, name="third", port=444))
         await asyncio.sleep(10)
         assert "belongs to SecurityRule default/second" in (await system.status(RULE, "third"))["message"]
         await system.admin("DELETE", "faults")

@@ -157,7 +157,7 @@ async def test_a_list_that_changes_between_its_pages_proves_no_absence() -> None
     """The resource moves to another page while the operator reads. It sends no second POST until two reads agree."""
     async with running_system() as system:
         await kinds.create_prerequisites(system, "VPC")
-        await create_other_resources(system, "VPC", 10)
+        await create_other_resources(system, "VPC", number=10)
         await system.set_quirks(pageLimit=10, skipOnPaging=True)
         await kill_operator_during_create(system, "VPC")
         restart_operator(system)

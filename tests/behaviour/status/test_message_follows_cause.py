@@ -51,7 +51,7 @@ async def test_the_message_of_an_outage_follows_its_cause() -> None:
         await asyncio.sleep(10)
         outage = inject(system.net, CLOUD, respond_unavailable("The gateway is closed"), matching("GET"))
         await until_message(system, "VPC", "The gateway is closed", within=20)
-        assert len(await distinct_messages(system, 60)) == 1
+        assert len(await distinct_messages(system, seconds=60)) == 1
         outage.remove()
         inject(system.net, CLOUD, respond_unavailable("The certificate has expired"), matching("GET"))
         await until_message(system, "VPC", "The certificate has expired", within=135)
@@ -69,4 +69,4 @@ async def test_an_outage_with_changing_causes_does_not_write_a_status_for_each()
             matching("GET"),
         )
         await until_message(system, "VPC", "Cannot read the cloud", within=20)
-        assert len(await distinct_messages(system, 480)) <= 5
+        assert len(await distinct_messages(system, seconds=480)) <= 5

@@ -19,7 +19,7 @@ async def minutes_to_timeout(system: System) -> int:
     async def failed() -> bool:
         return bool((await system.status("DBaaS", "shop")).get("phase") == "Failed")
 
-    return round(await system.seconds_until(failed, 60 * MINUTE, 15) / MINUTE)
+    return round(await system.seconds_until(failed, 60 * MINUTE, every=15) / MINUTE)
 
 
 async def test_nothing_fails_during_a_slow_creation_or_deletion() -> None:

@@ -67,7 +67,7 @@ async def test_a_namespace_adopts_only_in_its_projects_and_keeps_what_it_adopted
         await system.annotate("Namespace", "default", allow_adoption_in="another")
         item = await kinds.create_prerequisites(system, "VPC")
         await system.apply(
-            with_resource_id(item, await create_foreign_resource(system, "VPC", []), delete_policy="delete")
+            with_resource_id(item, await create_foreign_resource(system, "VPC", tags=[]), delete_policy="delete")
         )
         await until_ready_reason(system, "VPC", DENIED)
         project_id = (await system.status("Project", "shop"))["resourceID"]
@@ -97,7 +97,7 @@ async def test_a_forged_path_does_not_lead_out_of_the_allowed_project() -> None:
 async def test_the_setting_none_overrides_the_namespace() -> None:
     async with running_system(environ=NO_ADOPTION) as system:
         await system.annotate("Namespace", "default", allow_adoption_in="*")
-        await system.apply(with_resource_id(project("shop"), await create_foreign_resource(system, "Project", [])))
+        await system.apply(with_resource_id(project("shop"), await create_foreign_resource(system, "Project", tags=[])))
         assert "adoption-scope" in (await until_ready_reason(system, "Project", DENIED))["status"]["message"]
 
 

@@ -67,7 +67,7 @@ async def test_a_namespace_may_use_only_its_tenants(kind: str) -> None:
         assert f"'{OWN_TENANT}' is not allowed in Namespace default" in item["status"]["message"]
         assert "arubacloud.com/tenants" in item["status"]["message"]
         assert system.vault.all_calls == []
-        assert await requests_since(system, 0) == []
+        assert await requests_since(system, n=0) == []
         await system.annotate("Namespace", "default", tenants=f"t-100, {OWN_TENANT}")
         await system.until(system.all_active, within=60)
         assert set(system.vault.reads) == {OWN_TENANT}
@@ -86,7 +86,7 @@ async def test_a_child_cannot_use_another_tenant_through_its_parent(kind: str, t
         await kinds.create_prerequisites(system, kind)
         since, reads = await last_request_number(system), len(system.vault.all_calls)
         await system.apply(in_namespace(kinds.subject(kind, tenant=tenant), "team-blue"))
-        assert_refused(await until_ready_reason(system, kind, NOT_ALLOWED, "team-blue"), NOT_ALLOWED)
+        assert_refused(await until_ready_reason(system, kind, NOT_ALLOWED, namespace="team-blue"), NOT_ALLOWED)
         await asyncio.sleep(60)
         assert [row["path"] for row in await system.writes(since)] == []
         assert len(system.vault.all_calls) == reads
@@ -227,7 +227,7 @@ async def test_an_invalid_tenant_that_bypassed_the_schema_is_not_used(kind: str,
         await system.delete(kind, kinds.name(kind))
         await system.until(system.all_gone)
         assert system.vault.all_calls == []
-        assert await requests_since(system, 0) == []
+        assert await requests_since(system, n=0) == []
 
 
 @pytest.mark.field_case(3)
@@ -341,7 +341,7 @@ async def test_a_project_needs_a_tenant_in_vault_mode() -> None:
         await asyncio.sleep(60)
         assert (await system.status("VPC", "shop"))["phase"] == "Pending"
         assert system.vault.all_calls == []
-        assert await requests_since(system, 0) == []
+        assert await requests_since(system, n=0) == []
         await system.delete("Project", "shop")
         await system.delete("VPC", "shop")
         await system.until(system.all_gone)

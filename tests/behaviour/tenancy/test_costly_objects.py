@@ -73,7 +73,7 @@ async def test_large_objects_that_wait_do_not_take_the_memory_of_other_calls() -
             item["metadata"] |= {"name": f"large-{number}", "annotations": {"ballast": "{" * 100_000}}
             await system.apply(item)
         await asyncio.sleep(3)
-        assert (await system.status("Subnet", "large-0", "evil"))["phase"] == "Pending"
-        await system.patch("VPC", "shop", {"metadata": {"annotations": {"edit": "1"}}}, "evil")
+        assert (await system.status("Subnet", "large-0", namespace="evil"))["phase"] == "Pending"
+        await system.patch("VPC", "shop", {"metadata": {"annotations": {"edit": "1"}}}, namespace="evil")
         await asyncio.sleep(0.1)
         assert await neighbor.time_to_active() <= 2 * usual_seconds

@@ -276,7 +276,7 @@ async def forger_during_deletion(kind: str, **annotations: str) -> AsyncIterator
     async with running_system() as system:
         await kinds.create_subject(system, kind)
         await system.apply_until_active(cloud_object("Project", "victim", {"tenant": OWN_TENANT}))
-        foreign_id = await create_foreign_resource(system, kind, [])
+        foreign_id = await create_foreign_resource(system, kind, tags=[])
         await annotate_subject(system, kind, **annotations)
         await asyncio.sleep(70)
         system.net.cut(HOOKS)

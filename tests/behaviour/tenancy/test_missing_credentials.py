@@ -137,7 +137,7 @@ async def test_an_empty_key_in_vault_is_reported(kind: str, credentials: tuple[s
         project = await until_ready_reason(system, "Project", UNAVAILABLE)
         assert key in project["status"]["message"]
         await asyncio.sleep(120)
-        assert await requests_since(system, 0) == []
+        assert await requests_since(system, n=0) == []
         system.vault.secrets[OWN_TENANT] = ("one", "s1")
         await system.until(system.all_active, within=400)
 

@@ -68,7 +68,7 @@ async def assert_unused(system: System) -> None:
 @pytest.mark.parametrize("policy", ["granted", "same-tenant"])
 async def test_a_real_server_does_not_use_an_address_that_it_may_not_name(policy: str) -> None:
     async with running_system(environ={"ARUBA_REFERENCE_POLICY": policy}) as system:
-        await system.apply(*stack_of("full", "theirs", UNTRUSTED, OTHER_TENANT))
+        await system.apply(*stack_of("full", stem="theirs", namespace=UNTRUSTED, tenant=OTHER_TENANT))
         await kinds.create_subject(system, "ElasticIP")
         patch: dict[str, Any] = {"metadata": {"labels": await forged_labels(system, "ElasticIP")}}
         await system.patch("CloudServer", "theirs", patch | {"spec": {"elasticIPReference": ref("shop")}}, UNTRUSTED)
@@ -81,7 +81,7 @@ async def test_a_resource_keeps_its_protection_after_the_grant_and_an_invalid_va
         await system.annotate("Namespace", "default", allow_references_from="guest")
         await system.apply_until_active(in_namespace(await kinds.create_prerequisites(system, "VPC"), "guest"))
         await system.annotate("Namespace", "default", allow_references_from=None)
-        await system.annotate("VPC", "shop", "guest", deletion_protection="nope")
+        await system.annotate("VPC", "shop", namespace="guest", deletion_protection="nope")
         await system.delete("Project", "shop")
         message = (await until_ready_reason(system, "Project", "DeletionBlocked"))["status"]["message"]
         assert "VPC guest/shop is protected" in message
@@ -154,7 +154,7 @@ async def test_untrusted_objects_do_not_push_the_real_user_of_an_address_out_of_
             ballast = annotations_patch(suspend="true", ballast="x" * size)["metadata"]
             await system.apply({**item, "metadata": item["metadata"] | ballast | named})
         await system.apply(in_namespace(kinds.subject("CloudServer"), "team"))
-        await until_ready_reason(system, "CloudServer", "Available", "team")
+        await until_ready_reason(system, "CloudServer", "Available", namespace="team")
         await asyncio.sleep(5)
         address = await system.get("ElasticIP", "shop")
         assert address["metadata"]["annotations"].get("arubacloud.com/used-by") == "CloudServer team/shop"

@@ -196,7 +196,7 @@ async def test_a_failed_change_is_reported(kind: str, field: str) -> None:
             await system.until(lambda: is_applied(system, kind, resource_id, field, first_value), within=90)
         calls = await system.writes(since)
         assert [call["status"] // 100 for call in calls] == [5, 5, 2]
-        assert min(ready_times(history, kind, 2)) > datetime.fromisoformat(calls[-1]["time"])
+        assert min(ready_times(history, kind, generation=2)) > datetime.fromisoformat(calls[-1]["time"])
 
         await edit(system, kind, field, second_value)
         await until_ready_reason(system, kind, "ValidationFailed", within=5)

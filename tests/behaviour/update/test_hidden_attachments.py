@@ -233,7 +233,7 @@ async def test_without_a_record_the_status_counts_and_nothing_is_sent(record: st
 )
 async def test_actions_that_never_settle_block_no_other(fault: Object) -> None:
     async with running_system() as system:
-        await create_stack(system, {})
+        await create_stack(system, quirks={})
         await system.inject_faults({"match": {"path": "Disassociate(Subnets|SecurityGroups)"}, "then": fault})
         await edit(system, **EDIT)
         await asyncio.sleep(900)

@@ -175,7 +175,7 @@ DEFAULTS = {"type": "Standard"}
 @pytest.mark.field_case(69)
 async def test_a_smaller_size_that_bypasses_the_schema_is_reported() -> None:
     """It is reported like an immutable field. The tags of the same edit are sent with the real size."""
-    async with system_without_transition_rules("BlockStorage", []) as (system, resource_id):
+    async with system_without_transition_rules("BlockStorage", fields=[]) as (system, resource_id):
         since = await last_call_number(system)
         await system.patch("BlockStorage", "shop", {"spec": {"sizeGB": 39, "tags": ["smaller-one"]}})
         await system.until(lambda: has_status(system, "BlockStorage", REFUSED), within=20)
@@ -215,7 +215,7 @@ async def test_a_server_changes_only_through_actions() -> None:
 @pytest.mark.field_case(23)
 async def test_a_security_rule_changes_only_its_metadata() -> None:
     """New tags are one PUT with name, tags and the unchanged properties. The rule keeps its ID."""
-    async with system_without_transition_rules("SecurityRule", []) as (system, resource_id):
+    async with system_without_transition_rules("SecurityRule", fields=[]) as (system, resource_id):
         since = await last_call_number(system)
         await edit(system, "SecurityRule", "tags", ["web-front"])
         await system.until(lambda: is_up_to_date(system, "SecurityRule"), within=20)

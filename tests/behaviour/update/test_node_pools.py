@@ -56,12 +56,12 @@ async def test_neither_the_autoscaler_nor_a_person_is_undone() -> None:
     async with running_system() as system:
         resource_id = await create_for_edits(system, KAAS)
         await edit_and_wait(system, "nodePools", [SCALING, JOBS_POOL])
-        await set_pool_in_console(system, resource_id, "main", 5)
-        await set_pool_in_console(system, resource_id, "theirs", 3)
+        await set_pool_in_console(system, resource_id, "main", nodes=5)
+        await set_pool_in_console(system, resource_id, "theirs", nodes=3)
         await edit_and_wait(system, "nodePools", [SCALING])
         assert await node_counts(system, resource_id) == {"main": 5, "theirs": 3}
         await until_message(system, KAAS, "also has theirs at spec.nodePools, which the operator did not create")
-        await set_pool_in_console(system, resource_id, "main", 6)
+        await set_pool_in_console(system, resource_id, "main", nodes=6)
         await edit_and_wait(system, "tags", ["other-tag"])
         await edit_and_wait(system, "kubernetesVersion", "1.33.2")
         assert await node_counts(system, resource_id) == {"main": 6, "theirs": 3}
@@ -74,7 +74,7 @@ async def test_the_count_of_a_scaling_pool_is_no_difference_and_follows_new_boun
         resource_id = await create_for_edits(system, KAAS)
         await edit_and_wait(system, "nodePools", [SCALING])
         since = await last_call_number(system)
-        await set_pool_in_console(system, resource_id, "main", 6)
+        await set_pool_in_console(system, resource_id, "main", nodes=6)
         await edit_and_wait(system, "nodePools", [SCALING | {"nodes": 3}])
         await asyncio.sleep(60)
         assert await system.writes(since) == []
@@ -92,7 +92,7 @@ async def test_no_put_for_what_somebody_has_done_meanwhile() -> None:
         resource_id = await create_for_edits(system, KAAS)
         await asyncio.sleep(30)
         since = await last_call_number(system)
-        await set_pool_in_console(system, resource_id, "main", 3)
+        await set_pool_in_console(system, resource_id, "main", nodes=3)
         await edit_and_wait(system, "nodePools", [MAIN_POOL | {"nodes": 3}])
         assert await system.writes(since) == []
 
@@ -180,7 +180,7 @@ async def test_the_operator_owns_the_pools_of_a_confirmed_create_without_tags_an
     async with running_system() as system:
         await hide_members(system, "metadata.tags", "metadata.creationDate", "properties.nodePools.creationDate")
         resource_id = await create_for_edits(system, KAAS)
-        await set_pool_in_console(system, resource_id, "theirs", 3)
+        await set_pool_in_console(system, resource_id, "theirs", nodes=3)
         await edit_and_wait(system, "nodePools", [JOBS_POOL])
         assert await node_counts(system, resource_id) == {"theirs": 3, "jobs": 1}
 
@@ -234,7 +234,7 @@ async def test_no_put_clears_a_hidden_allow_list_that_the_spec_has() -> None:
     async with running_system(environ=SHORT_LISTING_AGE) as system:
         await hide_members(system, "properties.apiServerAccessProfile.authorizedIpRanges")
         resource_id = await create_for_edits(system, KAAS)
-        await set_pool_in_console(system, resource_id, "main", 4)
+        await set_pool_in_console(system, resource_id, "main", nodes=4)
         await system.until(lambda: system.calls(method="PUT"))
         await edit_and_wait(system, "tags", ["other-tag"])
         bodies = [call["requestBody"]["properties"] for call in await system.calls(method="PUT")]
@@ -303,7 +303,7 @@ async def test_drift_names_the_pool_and_the_field() -> None:
     async with running_system(environ=SHORT_LISTING_AGE) as system:
         resource_id = await create_for_edits(system, KAAS)
         await system.annotate(KAAS, "shop", drift_policy="report")
-        await set_pool_in_console(system, resource_id, "main", 4)
+        await set_pool_in_console(system, resource_id, "main", nodes=4)
         await until_message(system, KAAS, "Drift: spec.nodePools[main].nodes is 2, the cloud has 4. ")
 
 

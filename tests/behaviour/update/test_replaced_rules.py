@@ -217,7 +217,7 @@ async def test_the_old_rule_is_deleted_first_if_it_has_the_port(then: Object | N
 
 async def test_without_a_rule_the_create_is_repeated_every_minute_and_a_revert_brings_it_back() -> None:
     async with running_rule(deleted_first=1, oneRulePerPort=True) as (system, old_id):
-        await system.inject_faults({"match": RULE_CREATES, "then": refusal(400, "Unknown")})
+        await system.inject_faults({"match": RULE_CREATES, "then": refusal(400, field="Unknown")})
         await edit(system, target=NARROW_TARGET)
         await asyncio.sleep(900)
         assert await system.replace(kinds.subject("SecurityRule", target={"type": "Ip"} | NARROW_TARGET)) == 200
@@ -236,11 +236,11 @@ async def test_without_a_rule_the_create_is_repeated_every_minute_and_a_revert_b
 @pytest.mark.parametrize(
     ("spec", "then"),
     [
-        ({"target": NARROW_TARGET}, refusal(400, "Ecommerce.Order")),
-        ({"target": NARROW_TARGET}, refusal(400, "Status")),
+        ({"target": NARROW_TARGET}, refusal(400, field="Ecommerce.Order")),
+        ({"target": NARROW_TARGET}, refusal(400, field="Status")),
         ({"target": NARROW_TARGET}, refusal(403)),
-        ({"target": NARROW_TARGET}, refusal(400, "Target.Value")),
-        ({"port": 443}, refusal(400, "Port")),
+        ({"target": NARROW_TARGET}, refusal(400, field="Target.Value")),
+        ({"port": 443}, refusal(400, field="Port")),
     ],
     ids=["billing", "busy", "forbidden", "invalid target", "another port"],
 )

@@ -43,12 +43,12 @@ async def test_the_new_server_gets_the_volumes_the_address_the_power_state_and_t
         job = {"serverReference": ref("shop"), "action": "PowerOn", "at": "2035-01-01T00:00:00Z"}
         await system.apply(cloud_object("ScheduledJob", "shop", job))
         await until_ready(system)
-        await call(system, "POST", f"{(await stored_resource(system, *SERVER))['uri']}/poweroff", {})
+        await call(system, "POST", f"{(await stored_resource(system, *SERVER))['uri']}/poweroff", body={})
         address = (await system.status(*SERVER))["publicIP"]
         await resize(system)
         await until_ready(system, within=30)
         status = await system.status(*SERVER)
-        assert check_server(system, NEW_FLAVOR, "Stopped") == status["resourceID"] != old_id
+        assert check_server(system, NEW_FLAVOR, state="Stopped") == status["resourceID"] != old_id
         assert (status["publicIP"], status["flavorName"]) == (address, NEW_FLAVOR)
         assert not status.keys() & {"resize", "message"}
         assert RESIZING not in (await system.get(*SERVER))["metadata"]["annotations"]
@@ -59,10 +59,10 @@ async def test_the_new_server_gets_the_volumes_the_address_the_power_state_and_t
 
 async def test_after_a_resize_the_power_state_is_left_alone_and_a_lost_server_is_only_reported() -> None:
     async with running_server(SHORT_LISTING_AGE) as (system, _):
-        await call(system, "POST", f"{(await stored_resource(system, *SERVER))['uri']}/poweroff", {})
+        await call(system, "POST", f"{(await stored_resource(system, *SERVER))['uri']}/poweroff", body={})
         await resize(system)
         await until_reason(system)
-        await call(system, "POST", f"{(await stored_resource(system, *SERVER))['uri']}/poweron", {})
+        await call(system, "POST", f"{(await stored_resource(system, *SERVER))['uri']}/poweron", body={})
         await asyncio.sleep(60)
         check_server(system, NEW_FLAVOR)
         await system.admin("DELETE", f"resources/{servers(system)[0].id}")
@@ -151,7 +151,7 @@ async def test_an_edit_during_a_create_that_was_refused_but_done_resizes_again()
         await system.inject_faults({"match": SERVER_CREATES, "times": 1, "then": refusal})
         await resize(system)
         await until_reason(system, "Forbidden")
-        await resize(system, "CSO2A4")
+        await resize(system, flavor="CSO2A4")
         await until_reason(system)
         check_server(system, "CSO2A4")
 
@@ -237,7 +237,7 @@ async def continue_after_kill(system: System, then: str) -> None:
         await asyncio.sleep(150)
         [server] = servers(system)
         flavor = server.properties["flavorName"]
-        status = await until_reason(system, "Available" if flavor == NEW_FLAVOR else "ChangeRefused", "store")
+        status = await until_reason(system, "Available" if flavor == NEW_FLAVOR else "ChangeRefused", name="store")
         assert check_server(system, flavor) == status["resourceID"]
     else:
         await until_reason(system)

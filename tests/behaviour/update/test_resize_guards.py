@@ -100,7 +100,7 @@ async def test_a_flavor_outside_the_catalog_needs_a_confirmation() -> None:
         for flavor, text in (("CSO4A9", "not in the catalog, which has CSO4A8"), ("cso4a8", "spells")):
             await resize(system, flavor)
             assert (await until_reason(system, "ResizeBlocked", text=text))["resourceID"] == old_id
-        await resize(system, "CSO4A9")
+        await resize(system, flavor="CSO4A9")
         await system.annotate(*SERVER, allow_flavor="CSO4A9")
         await until_reason(system, "ValidationFailed", text=f"set spec.flavorName to {OLD_FLAVOR}")
 
@@ -115,10 +115,10 @@ async def test_windows_and_user_data_are_checked_first() -> None:
             secrets, json={"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "init"}, **secret}
         )
         old_id = (await until_reason(system))["resourceID"]
-        await resize(system, "CSO1A2")
+        await resize(system, flavor="CSO1A2")
         await until_reason(system, "ResizeBlocked", text="CSO1A2 is only for Linux")
         await system.kube.delete(f"{secrets}/init")
-        await resize(system, "CSO2A4")
+        await resize(system, flavor="CSO2A4")
         await until_reason(system, "ResizeBlocked", text="Secret")
         assert check_server(system, NEW_FLAVOR) == old_id
 
@@ -189,7 +189,7 @@ async def test_a_rename_with_another_flavor_replaces_nothing() -> None:
         await system.delete(*SERVER)
         await until_gone(system, "CloudServer")
         assert (
-            (await until_reason(system, "ChangeRefused", "store"))["resourceID"]
+            (await until_reason(system, "ChangeRefused", name="store"))["resourceID"]
             == check_server(system, OLD_FLAVOR)
             == old_id
         )

@@ -66,7 +66,7 @@ async def test_a_group_stays_on_while_it_has_objects() -> None:
         assert "containers remains enabled" in system.operator.health.notes()[0]
         await delete_subject(system, "KaaS")
         assert await restart(system) == set()
-        assert await restart(system, "containers") == {"containerregistries", "kaases"}
+        assert await restart(system, groups="containers") == {"containerregistries", "kaases"}
 
 
 @pytest.mark.kinds("Subnet")

@@ -23,9 +23,9 @@ DATA = KindData(
     immutable={
         "region": ImmutableValues(rejected_by_rule("ITBG-Other", "RegionMustMatchVolume")),
         "projectReference": ImmutableValues(OTHER_TENANT),
-        "volumeReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchVolume"), SECOND),
+        "volumeReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchVolume"), valid=SECOND),
         "type": ImmutableValues(valid="Incremental"),
-        "retentionDays": ImmutableValues(rejected_by_cloud(9999, "days are expected"), 14),
+        "retentionDays": ImmutableValues(rejected_by_cloud(value=9999, message="days are expected"), valid=14),
     },
     edits={"tags": TAGS},
     other_spelling={"properties": {"type": "full"}},

@@ -24,11 +24,11 @@ DATA = KindData(
     },
     immutable={
         "region": UNKNOWN_REGION,
-        "projectReference": ImmutableValues(OTHER_TENANT, SECOND),
-        "zone": ImmutableValues(rejected_by_cloud("ITBG-9", "'ITBG-9' is not one of"), "ITBG-2"),
+        "projectReference": ImmutableValues(OTHER_TENANT, valid=SECOND),
+        "zone": ImmutableValues(rejected_by_cloud("ITBG-9", "'ITBG-9' is not one of"), valid="ITBG-2"),
         "type": ImmutableValues(valid="Performance"),
-        "bootable": ImmutableValues(rejected_by_rule(False, "ImageWhenBootable")),
-        "image": ImmutableValues(rejected_by_cloud("XX99-001", "image 'XX99-001' not found"), "LU24-001"),
+        "bootable": ImmutableValues(rejected_by_rule(value=False, rule="ImageWhenBootable")),
+        "image": ImmutableValues(rejected_by_cloud("XX99-001", "image 'XX99-001' not found"), valid="LU24-001"),
     },
     edits={"billingPeriod": (), "sizeGB": (50, 60), "tags": TAGS},
     other_spelling={

@@ -49,15 +49,15 @@ DATA = KindData(
         "region": ImmutableValues(rejected_by_rule("ITBG-Other", "RegionMustMatchVPC")),
         "projectReference": ImmutableValues(OTHER_TENANT),
         "engine": ImmutableValues(
-            rejected_by_cloud("oracle-1", "does not offer spec.engine oracle-1"), "mssql-2022-web"
+            rejected_by_cloud("oracle-1", "does not offer spec.engine oracle-1"), valid="mssql-2022-web"
         ),
         "flavorName": ImmutableValues(rejected_by_cloud("DBO9A9", "does not offer spec.flavorName DBO9A9"), "DBO4A8"),
-        "zone": ImmutableValues(rejected_by_cloud("ITBG-9", "'ITBG-9' is not one of"), "ITBG-2"),
+        "zone": ImmutableValues(rejected_by_cloud("ITBG-9", "'ITBG-9' is not one of"), valid="ITBG-2"),
         "billingPeriod": ImmutableValues(valid="Month"),
         "vpcReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "VPCMustMatchSubnet")),
-        "subnetReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchSubnet"), SECOND),
+        "subnetReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchSubnet"), valid=SECOND),
         "securityGroupReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchSecurityGroup"), SECOND),
-        "elasticIPReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchElasticIP"), SECOND),
+        "elasticIPReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchElasticIP"), valid=SECOND),
     },
     edits={
         "tags": TAGS,

@@ -13,11 +13,11 @@ DATA = KindData(
     plural="dbaasbackups",
     spec={**IN_PROJECT, "tags": ["nightly"], "databaseReference": SHOP, "dbaasReference": SHOP, "zone": "ITBG-1"},
     immutable={
-        "tags": ImmutableValues(rejected_by_rule(["no"], "TagsFit"), ["weekly"]),
+        "tags": ImmutableValues(rejected_by_rule(["no"], "TagsFit"), valid=["weekly"]),
         "region": ImmutableValues(rejected_by_rule("ITBG-Other", "RegionMustMatchDbaas")),
         "projectReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchDatabase")),
         "dbaasReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchDbaas")),
-        "databaseReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchDatabase"), SECOND),
+        "databaseReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchDatabase"), valid=SECOND),
         "zone": ImmutableValues(rejected_by_rule("ITBG-2", "ZoneMustMatchDbaas")),
     },
     other_spelling={"properties": {"dataCenter": "itbg-1"}, **LOWER_CASE_REGION},

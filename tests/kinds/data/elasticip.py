@@ -4,7 +4,7 @@ MONTHLY = {"properties": {"billingPlan": {"billingPeriod": "Month"}}}
 DATA = KindData(
     plural="elasticips",
     spec={**IN_PROJECT, "tags": ["public", "front-end"], "billingPeriod": "Hour"},
-    immutable={"region": UNKNOWN_REGION, "projectReference": ImmutableValues(OTHER_TENANT, SECOND)},
+    immutable={"region": UNKNOWN_REGION, "projectReference": ImmutableValues(OTHER_TENANT, valid=SECOND)},
     edits={"billingPeriod": ("Month", "Hour"), "tags": TAGS},
     other_spelling={"properties": {"billingPlan": {"billingPeriod": "hourly"}}},
     drift=(MONTHLY, "PUT"),

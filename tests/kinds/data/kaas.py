@@ -57,9 +57,9 @@ DATA = KindData(
         "region": ImmutableValues(rejected_by_rule("ITBG-Other", "RegionMustMatchVPC")),
         "projectReference": ImmutableValues(OTHER_TENANT),
         "vpcReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "VPCMustMatchSubnet")),
-        "subnetReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchSubnet"), SECOND),
+        "subnetReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchSubnet"), valid=SECOND),
         "nodeCIDR": ImmutableValues(
-            rejected_by_cloud("192.168.0.0/16", "Set spec.nodeCIDR to a private range"), "172.17.0.0/24"
+            rejected_by_cloud("192.168.0.0/16", "Set spec.nodeCIDR to a private range"), valid="172.17.0.0/24"
         ),
         "podCIDR": ImmutableValues(valid="10.201.0.0/16"),
     },

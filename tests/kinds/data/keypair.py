@@ -16,9 +16,9 @@ DATA = KindData(
     spec={**IN_PROJECT, "tags": ["admins"], "value": KEY},
     immutable={
         "region": UNKNOWN_REGION,
-        "projectReference": ImmutableValues(OTHER_TENANT, SECOND),
-        "tags": ImmutableValues(rejected_by_rule(["abc"], "TagsFit"), ["other-tag"]),
-        "value": ImmutableValues(rejected_by_cloud("not a key", "an OpenSSH public key is expected"), OTHER_KEY),
+        "projectReference": ImmutableValues(OTHER_TENANT, valid=SECOND),
+        "tags": ImmutableValues(rejected_by_rule(["abc"], "TagsFit"), valid=["other-tag"]),
+        "value": ImmutableValues(rejected_by_cloud("not a key", "an OpenSSH public key is expected"), valid=OTHER_KEY),
     },
     other_spelling={"metadata": {"location": {"value": "ITBG-BERGAMO"}}},
     drift=({"properties": {"value": "ssh-ed25519 AAAAother"}}, "spec.value"),

@@ -5,7 +5,7 @@ DATA = KindData(
     spec={"tenant": "ARU-000001", "projectReference": SHOP, "kmsReference": SHOP},
     immutable={
         "projectReference": ImmutableValues(OTHER_TENANT),
-        "kmsReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchKms"), SECOND),
+        "kmsReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchKms"), valid=SECOND),
     },
     drift=({"state": "Failed"}, "Failed"),
     recreated=False,

@@ -15,7 +15,7 @@ DATA = KindData(
     spec={**IN_PROJECT, "tags": ["keys"], "billingPeriod": "Hour"},
     immutable={
         "region": UNKNOWN_REGION,
-        "projectReference": ImmutableValues(OTHER_TENANT, SECOND),
+        "projectReference": ImmutableValues(OTHER_TENANT, valid=SECOND),
     },
     edits={"tags": TAGS, "billingPeriod": ("Month", "Year")},
     other_spelling=LOWER_CASE_REGION,

@@ -18,7 +18,7 @@ DATA = KindData(
     immutable={
         "region": ImmutableValues(rejected_by_rule("ITBG-Other", "RegionMustMatchVolume")),
         "projectReference": ImmutableValues(OTHER_TENANT),
-        "volumeReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchVolume"), SECOND),
+        "volumeReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchVolume"), valid=SECOND),
     },
     edits={"tags": TAGS},
     other_spelling=LOWER_CASE_REGION,

@@ -28,9 +28,9 @@ DATA = KindData(
     immutable={
         "region": ImmutableValues(rejected_by_rule("ITBG-Other", "RegionMustMatchVPC")),
         "projectReference": ImmutableValues(OTHER_TENANT),
-        "vpcReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchVPC"), SECOND),
+        "vpcReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchVPC"), valid=SECOND),
         "type": ImmutableValues(valid="Basic"),
-        "cidr": ImmutableValues(rejected_by_rule("8.8.8.0/24", "CidrMustBeValid"), "192.168.7.0/24"),
+        "cidr": ImmutableValues(rejected_by_rule("8.8.8.0/24", "CidrMustBeValid"), valid="192.168.7.0/24"),
         **dict.fromkeys(("dhcp.range.start", "dhcp.range.count", "dhcp.routes", "dhcp.dns"), ImmutableValues()),
     },
     edits={"dhcp.enabled": (False, True), "tags": TAGS},

@@ -18,7 +18,7 @@ DATA = KindData(
     immutable={
         "region": ImmutableValues(rejected_by_rule("ITBG-Other", "RegionMustMatchBackup")),
         "projectReference": ImmutableValues(OTHER_TENANT),
-        "backupReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchBackup"), SECOND),
+        "backupReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchBackup"), valid=SECOND),
         "volumeReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchVolume")),
     },
     edits={"tags": TAGS},

@@ -13,7 +13,7 @@ from tests.kinds.data import (
 DATA = KindData(
     plural="vpcs",
     spec={**IN_PROJECT, "tags": ["network", "backbone"]},
-    immutable={"region": UNKNOWN_REGION, "projectReference": ImmutableValues(OTHER_TENANT, SECOND)},
+    immutable={"region": UNKNOWN_REGION, "projectReference": ImmutableValues(OTHER_TENANT, valid=SECOND)},
     edits={"tags": TAGS},
     other_spelling=LOWER_CASE_REGION,
     drift=(CONSOLE_TAGS, "PUT"),

@@ -46,9 +46,9 @@ DATA = KindData(
     immutable={
         "region": ImmutableValues(rejected_by_rule("ITBG-Other", "RegionMustMatchVPC")),
         "projectReference": ImmutableValues(OTHER_TENANT),
-        "vpcReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchVPC"), SECOND),
-        "elasticIPReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchElasticIP"), SECOND),
-        "cidr": ImmutableValues(rejected_by_rule("8.8.8.0/24", "CidrMustBeValid"), "10.98.0.0/24"),
+        "vpcReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchVPC"), valid=SECOND),
+        "elasticIPReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchElasticIP"), valid=SECOND),
+        "cidr": ImmutableValues(rejected_by_rule("8.8.8.0/24", "CidrMustBeValid"), valid="10.98.0.0/24"),
         "billingPeriod": ImmutableValues(valid="Month"),
     },
     edits={
