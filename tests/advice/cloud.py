@@ -26,7 +26,7 @@ TOOL_METADATA = {
     Tool.ARGO_CD: {"annotations": {"argocd.argoproj.io/tracking-id": "shop:arubacloud.com/VPC:default/shop"}},
 }
 """The metadata that each tool adds to its objects."""
-UNDOES_KUBECTL = (Tool.COMPONENT, Tool.FLUX)
+UNDOES_KUBECTL = (Tool.COMPONENT, Tool.FLUX)  # these tools remove annotations that kubectl has set
 REPLACEABLE = ("CloudServer", "SecurityRule")
 """Kinds that advice may replace without a warning, because they have no data."""
 

@@ -26,7 +26,7 @@ from tests.support.component.running import ComponentSystem, running_components
 from tests.support.component.user import User, blueprint, component, secret
 from tests.support.types import Object
 
-OTHER_CLUSTER = "far.test"
+OTHER_CLUSTER = "far.test"  # its kubeconfig is in the Secret `far`
 TOOL_METADATA = {
     Tool.HAND: {"annotations": {"kubectl.kubernetes.io/last-applied-configuration": "{}"}},
     Tool.HELM: {"annotations": {"meta.helm.sh/release-name": "shop", "meta.helm.sh/release-namespace": "default"}},
@@ -34,7 +34,7 @@ TOOL_METADATA = {
     Tool.FLUX: {"labels": {"kustomize.toolkit.fluxcd.io/name": "shop"}},
     Tool.ARGO_CD: {"annotations": {"argocd.argoproj.io/tracking-id": "shop:core.cs.sap.com/Component:default/app"}},
 }
-DATA_PATHS = (
+DATA_PATHS = (  # the collections whose objects count as data
     "/api/v1/persistentvolumeclaims",
     "/apis/things.example/v1/widgets",
     "/api/v1/configmaps",

@@ -14,6 +14,7 @@ import pytest
 
 from hooks.common.advice import Advice, Message, ObjectName, Remedy, Tool
 
+# `_SET` and `_REMOVE` find the edits of manifests that a sentence of advice asks for.
 _SET = re.compile(r"give (?P<kind>\w+) (?P<path>\S+) the annotation (?P<key>[^=\s]+)=(?P<value>\S*) in the ")
 _REMOVE = re.compile(r"remove (?P<key>\S+) of (?P<kind>\w+) (?P<path>\S+) from the ")
 

@@ -42,7 +42,7 @@ _KUBECTL = f"""kubectl() {{
 }}"""
 """kubectl itself must not wait for a controller, because no time passes."""
 OUR_COMMAND = f"env PYTHONPATH={Path(__file__).parents[2]} {sys.executable} -m hooks"
-_OURS = f'aruba-hooks() {{ {OUR_COMMAND} "$@"; }}'
+_OURS = f'aruba-hooks() {{ {OUR_COMMAND} "$@"; }}'  # a shell function that runs this checkout
 _FORWARDED_HEADERS = ("Accept", "Content-Type", "User-Agent")
 
 

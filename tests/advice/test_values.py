@@ -12,7 +12,7 @@ FLUX = {"kustomize.toolkit.fluxcd.io/name": "apps", "kustomize.toolkit.fluxcd.io
 HELM = {"meta.helm.sh/release-name": "shop", "meta.helm.sh/release-namespace": "team"}
 SAFE, UNSAFE = (
     Advice("safe", "To keep it, run", ("keep", "a b")),
-    Advice("unsafe", "To delete data, run", ("rm",), True),
+    Advice("unsafe", "To delete data, run", ("rm",), destroys_data=True),
 )
 
 

@@ -18,4 +18,5 @@ async def test_a_scenario_has_its_recorded_result(name: str) -> None:
 
 def test_every_scenario_has_a_result_without_leftovers() -> None:
     assert [*expected()] == [*SCENARIOS]
+    # No refused write, and no resource left.
     assert {(found["refused"], *found["left"]) for found in expected().values()} == {(0,)}

@@ -48,7 +48,7 @@ class Situation(NamedTuple):
     must_contain: str = ""
     """A part of the message, to wait for if the reason alone does not identify the situation."""
     within: float = 60.0
-    options: Mapping[str, Any] = MappingProxyType({})
+    options: Mapping[str, Any] = MappingProxyType({})  # for `running_system`
 
 
 class Report(NamedTuple):

@@ -34,7 +34,7 @@ def edited(then: Object | None = None, kind: str = "VPC") -> Setup:
     async def setup(system: System) -> str:
         resource = await kinds.create_subject(system, kind)
         if then is None:
-            await system.set_quirks(neverSettle=kind)
+            await system.set_quirks(neverSettle=kind)  # its operations never finish
         else:
             await system.inject_faults({"match": {"method": "PUT", "path": f"/{resource}$"}, "then": then})
         await system.patch(kind, kinds.name(kind), {"spec": {"tags": ["from-owner"]}})
@@ -45,7 +45,7 @@ def edited(then: Object | None = None, kind: str = "VPC") -> Setup:
 
 async def wrong_tag(system: System) -> str:
     await kinds.create_subject(system, "VPC")
-    await system.patch("VPC", "shop", {"spec": {"tags": ["web"]}})
+    await system.patch("VPC", "shop", {"spec": {"tags": ["web"]}})  # a tag that is too short
     return "VPC"
 
 
@@ -220,7 +220,7 @@ SLOW_ATTACH = Timings(
 )
 GROUPS_FIELD = "spec.securityGroupReferences"
 PROXY_ERROR, NO_PROJECTS = reads_fail(*EMPTY_TENANT["html"]), reads_fail(*EMPTY_TENANT["problem"])
-CHANGES = [
+CHANGES = [  # each situation: title, reason of Ready, setup, and what the message must name
     Situation("The cloud is applying a change", "Updating", edited(), must_name="spec.tags"),
     Situation(
         "The operator corrects drift", "Updating", drift_being_corrected, "spec.sizeGB", "spec", options=FAST_POLLING

@@ -19,7 +19,7 @@ async def vpc_missing(system: System) -> str:
 
 
 async def vpc_not_ready(system: System) -> str:
-    await system.set_quirks(neverSettle="VPC")
+    await system.set_quirks(neverSettle="VPC")  # its operations never finish
     await system.apply(*kinds.prerequisites("Subnet"), kinds.subject("Subnet"))
     return "Subnet"
 
@@ -133,7 +133,7 @@ GROUP = {"type": "SecurityGroup", "value": "shop"}
 INVALID_TARGET = {"type": "Ip", "value": "nowhere"}
 RULES: list[tuple[str, str, Setup]] = [
     ("The name is invalid in the cloud", "'net.a'", bad_name),
-    ("A tag is invalid in the cloud", "spec.tags", invalid_spec("VPC", tags=["env"])),
+    ("A tag is invalid in the cloud", "spec.tags", invalid_spec("VPC", tags=["env"])),  # a tag that is too short
     (
         "An object is twice in a list",
         "spec.subnetReferences",

@@ -146,7 +146,7 @@ def in_state(state: str, **more: Any) -> Setup:
 
     async def setup(system: System) -> str:
         item = await kinds.create_prerequisites(system, "VPC")
-        await system.set_quirks(neverSettle="VPC")
+        await system.set_quirks(neverSettle="VPC")  # its operations never finish
         await system.apply(item)
         await system.until(lambda: kinds.resources_ever_created(system, "VPC"), every=0.05)
         [created] = await kinds.resources_ever_created(system, "VPC")

@@ -37,7 +37,7 @@ def delete_refused(then: Object, kind: str = "VPC") -> Setup:
 
 async def has_children(system: System) -> str:
     await kinds.create_subject(system, "Subnet")
-    await system.set_quirks(neverSettle="Subnet")
+    await system.set_quirks(neverSettle="Subnet")  # its operations never finish
     await system.delete("VPC", "shop")
     return "VPC"
 

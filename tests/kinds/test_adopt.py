@@ -30,7 +30,7 @@ from tests.support.manifests import TARGETS, ref
 from tests.support.system import System, running_system
 from tests.support.types import Object
 
-FAST_POLLING = {"ARUBA_LISTING_AGE": "10s"}
+FAST_POLLING = {"ARUBA_LISTING_AGE": "10s"}  # how often the operator reads the cloud
 OPTIONAL_FIELDS = [
     (kind, field.name)
     for kind in kinds.ALL

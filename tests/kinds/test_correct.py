@@ -54,7 +54,7 @@ def test_the_test_data_has_a_value_for_every_immutable_field() -> None:
 
 
 class SubjectEditor:
-    """Edits the subject and counts the creates that the cloud must have rejected."""
+    """Edits one field of the subject. `refused` counts the creates that the cloud must have rejected."""
 
     def __init__(self, system: System, kind: str, field: str) -> None:
         self.system, self.kind, self.field = system, kind, field

@@ -13,7 +13,7 @@ from tests.support.checks import assert_no_duplicates, assert_no_rejected_writes
 from tests.support.manifests import name_of
 from tests.support.system import System, running_system
 
-FAST_POLLING = {"ARUBA_LISTING_AGE": "30s"}
+FAST_POLLING = {"ARUBA_LISTING_AGE": "30s"}  # how often the operator reads the cloud
 """Each object is read again within this time plus a tenth."""
 POLICY = "arubacloud.com/on-external-delete"
 SERVER = "CloudServer default/shop"

@@ -16,9 +16,9 @@ from tests.support.manual_calls import HookCaller, manual_calls
 from tests.support.system import running_system
 from tests.support.types import Object
 
-FAST_POLLING = {"ARUBA_LISTING_AGE": "10s"}
+FAST_POLLING = {"ARUBA_LISTING_AGE": "10s"}  # how often the operator reads the cloud
 WITH_PUT = [kind for kind in kinds.ALL if kind_data(kind).put is not None]
-SYNCS = 100
+SYNCS = 100  # passes, each with a read of the cloud
 
 
 async def resource_id_of(caller: HookCaller) -> str:

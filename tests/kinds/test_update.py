@@ -31,7 +31,7 @@ from tests.support.kinds import live_subject
 from tests.support.system import System, running_system
 from tests.support.types import Object
 
-FAST_POLLING = {"ARUBA_LISTING_AGE": "10s"}
+FAST_POLLING = {"ARUBA_LISTING_AGE": "10s"}  # how often the operator reads the cloud
 BERGAMO = {"value": "ITBG-Bergamo"}
 NAME_FROM_CONSOLE = "named-at-console"
 
@@ -109,7 +109,7 @@ async def test_an_edit_sends_one_request_with_the_right_body(kind: str, subtests
 async def check_edit(kind: str, field: str) -> None:
     """A PUT keeps the values that somebody set in the console. An action has only the difference."""
     async with running_system() as system:
-        await system.set_quirks(dropsTags={})
+        await system.set_quirks(dropsTags={})  # the cloud shows the tags of all kinds
         resource_id = await create_for_edits(system, kind, field)
         await change_in_console(system, kind, resource_id)
         await asyncio.sleep(1)
@@ -215,6 +215,7 @@ async def test_the_api_server_rejects_an_edit_of_an_immutable_field(kind: str) -
             (f, None) for f, _ in edits if kinds.KINDS[kind].by_name[f].optional and initial_value(kind, f) is not None
         ]
         edits = [(f, value) for f, value in edits if refused_by_schema(kind, f, value)]
+        # A volume cannot shrink from 40.
         edits += {"Project": [("tenant", "ARU-000002")], "BlockStorage": [("sizeGB", 39)]}.get(kind, [])
         for field, value in edits:
             if value is None and initial_value(kind, field) == kinds.KINDS[kind].by_name[field].default:

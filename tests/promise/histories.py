@@ -43,7 +43,7 @@ async def stuck_and_recovered() -> History:
     every POST of an elastic IP and to every DELETE of a key pair.
     """
     async with running_system() as system, recording(system) as history:
-        await system.set_quirks(neverSettle="VPC")
+        await system.set_quirks(neverSettle="VPC")  # its operations never finish
         await system.inject_faults(server_error("POST", "elasticIps$"), server_error("DELETE", "keyPairs/"))
         await system.apply(project(), vpc(), vpc("net-b"), address(), key())
         await system.until(lambda: has_phase(system, "KeyPair", "key-a", "Active"))

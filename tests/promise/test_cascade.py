@@ -41,7 +41,7 @@ def delete_request_time(lifecycle: History, kind: str, name: str = "shop") -> da
 
 
 @pytest.mark.promise("EN-41")
-def test_deleting_a_parent_deletes_its_direct_children(lifecycle: History) -> None:
+def test_deleting_a_parent_deletes_its_direct_children(lifecycle: History) -> None:  # fixtures: see histories.py
     for parent, kinds in PARENTS_WITH_CHILDREN:
         began = deletion_time(lifecycle, parent, "shop")
         for kind, name in children(lifecycle, kinds):
@@ -74,7 +74,7 @@ def test_the_parent_is_then_deleted_in_the_cloud(lifecycle: History) -> None:
         assert {version.verb for version in objects} == {"DELETED"}
         last = max(version.at for version in objects)
         assert last < delete_request_time(lifecycle, parent) < last + timedelta(seconds=2)
-    (call,) = [c for c in lifecycle.sent("DELETE") if c["path"].count("/") == 2]
+    (call,) = [c for c in lifecycle.sent("DELETE") if c["path"].count("/") == 2]  # /projects/<id>
     assert call["status"] == 204
     assert lifecycle.sent("DELETE")[-1] == call
 
@@ -130,7 +130,7 @@ async def test_a_deep_hierarchy_may_take_minutes_and_still_ends(tmp_path: Path) 
         await system.delete("Project", "shop")
         seen: set[str] = set()
         took = await system.seconds_until(lambda: _record_phases_until_gone(system, seen), within=840, every=5)
-        assert took > 720
+        assert took > 720  # three deletions of 240 s
         assert seen <= {"Active", "Deleting", "Deleted"}
         assert await system.resources() == []
         await assert_no_rejected_writes(system)
@@ -153,7 +153,7 @@ async def test_deleting_the_project_empties_the_namespace() -> None:
         await system.apply(
             project(namespace="shop"),
             vpc("net-active", namespace="shop", **spec),
-            vpc("net-refused", namespace="shop", **spec, tags=["abc"]),
+            vpc("net-refused", namespace="shop", **spec, tags=["abc"]),  # a tag that is too short
             vpc("net-conflict", namespace="shop", **{**spec, "tenant": "t-200"}),
             group,
         )

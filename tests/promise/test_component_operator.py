@@ -71,7 +71,7 @@ async def test_delete_policies() -> None:
 async def test_the_delete_order_does_not_follow_the_apply_order() -> None:
     async with running_components() as cluster:
         user = cluster.user()
-        orders = {"a": (1, 3), "b": (2, 1), "c": (3, 2)}
+        orders = {"a": (1, 3), "b": (2, 1), "c": (3, 2)}  # apply order and delete order
         await user.deploy(*(config_map(name, apply_order=n, delete_order=m) for name, (n, m) in orders.items()))
         await user.until_ready()
         await user.remove()
@@ -87,6 +87,7 @@ async def test_errors_are_retried_less_and_less_often() -> None:
         await user.until_status("Error/Error")
 
         async def count_passes(seconds: float) -> int:
+            """Returns how often the operator reads the Component in this time."""
             cluster.requests.clear()
             await asyncio.sleep(seconds)
             return cluster.requests.count(("GET", f"{COMPONENTS}/app"))

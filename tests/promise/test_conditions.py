@@ -33,7 +33,7 @@ def versions_with_status(*histories: History) -> list[ObjectVersion]:
 
 
 @pytest.mark.promise("EN-18")
-def test_conditions_are_kubernetes_conditions(lifecycle: History, stuck: History) -> None:
+def test_conditions_are_kubernetes_conditions(lifecycle: History, stuck: History) -> None:  # fixtures: see histories.py
     for version in versions_with_status(lifecycle, stuck):
         conditions = version.status["conditions"]
         assert len({c["type"] for c in conditions}) == len(conditions)
@@ -103,7 +103,7 @@ def test_shall_synchronize_means_recorded_and_not_yet_sent(lifecycle: History) -
         intent = first_in_phase(versions, "Creating", "ShallSynchronize")
         assert intent.meta["annotations"]["arubacloud.com/create-pending"] == f"none {intent.meta['uid']}"
         recorded += 1
-    assert recorded == 11
+    assert recorded == 11  # the objects of the stack
 
 
 @pytest.mark.promise("EN-21")

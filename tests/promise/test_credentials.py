@@ -46,7 +46,7 @@ async def test_direct_mode_uses_one_set_of_credentials() -> None:
             await system.apply(vpc(f"net-{tenant.lower()}", tenant=tenant, projectReference=ref(own)))
         await system.until(system.all_active)
         calls = await system.calls()
-        assert len(await system.writes()) == 6
+        assert len(await system.writes()) == 6  # a project and a VPC for each tenant
         assert {call["clientId"] for call in calls} == {"aruba-local"}
         assert len(await _token_calls(system)) == 1
 
@@ -57,7 +57,7 @@ async def _token_calls(system: System) -> list[Object]:
 
 
 @pytest.mark.promise("EN-51")
-def test_tenant_may_be_given_on_each_resource(lifecycle: History) -> None:
+def test_tenant_may_be_given_on_each_resource(lifecycle: History) -> None:  # fixtures: see histories.py
     """Every object keeps its tenant. An annotation records the tenant whose credentials created the resource."""
     for versions in lifecycle.objects().values():
         version = first_in_phase(versions, "Active")
@@ -118,6 +118,7 @@ async def test_tenant_can_be_changed_except_on_a_project() -> None:
 
 
 async def _with_resource(system: System, item: Object) -> None:
+    """Writes a status with a resource ID, since no operator runs."""
     url = f"{API}/namespaces/default/{PLURALS[item['kind']]}/{name_of(item)}/status"
     patch = {"status": {"resourceID": "5da7", "phase": "Active"}}
     response = await system.kube.patch(url, json=patch, headers=MERGE_PATCH_HEADERS)

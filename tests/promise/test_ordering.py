@@ -34,12 +34,12 @@ def dependencies_of(item: Object) -> list[tuple[str, str]]:
 
 
 @pytest.mark.promise("EN-34")
-def test_creation_follows_dependency_order(lifecycle: History) -> None:
+def test_creation_follows_dependency_order(lifecycle: History) -> None:  # fixtures: see histories.py
     """The objects are applied in reverse order. Their resources are still created in order of dependency."""
     for (kind, name), versions in lifecycle.objects().items():
         for other in dependencies_of(versions[0].object):
             assert active_time(lifecycle, *other) < create_time(lifecycle, kind, name), f"{kind} {name} before {other}"
-    assert [c["status"] for c in lifecycle.sent("POST")] == [201] * 11 + [202]
+    assert [c["status"] for c in lifecycle.sent("POST")] == [201] * 11 + [202]  # eleven creates and one attach
 
 
 @pytest.mark.promise("EN-35")

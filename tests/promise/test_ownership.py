@@ -61,7 +61,7 @@ def schemas() -> dict[str, dict[str, dict[str, object]]]:
 
 
 @pytest.mark.promise("EN-03")
-def test_kinds_form_one_hierarchy(lifecycle: History) -> None:
+def test_kinds_form_one_hierarchy(lifecycle: History) -> None:  # fixtures: see histories.py
     owners = {version.kind: named["kind"] for version in last_active_versions(lifecycle) if (named := owner(version))}
     assert owners == OWNERS
     for kind in OWNERS:
@@ -90,7 +90,7 @@ def test_cascade_delete_removes_children_before_the_parent(lifecycle: History) -
     ids = {(version.kind, version.name): version.status["resourceID"] for version in last_active_versions(lifecycle)}
     position = {key: next(i for i, path in enumerate(deleted) if path.endswith(ids[key])) for key in ids}
     deleted_at = {row["id"]: row["deletedAt"] for row in lifecycle.resources}
-    assert len(deleted) == len(ids) == 11
+    assert len(deleted) == len(ids) == 11  # the objects of the stack
     for version in last_active_versions(lifecycle):
         named = owner(version)
         if named is not None:

@@ -39,7 +39,7 @@ FAILED_VPC_MESSAGE = "Waiting: VPC default/net-a has failed. See the message of 
 
 
 @pytest.mark.promise("EN-10")
-def test_every_kind_goes_through_the_phases_in_order(lifecycle: History) -> None:
+def test_every_kind_goes_through_the_phases_in_order(lifecycle: History) -> None:  # fixtures: see histories.py
     assert {kind for kind, _ in lifecycle.objects()} == set(PHASES_BY_KIND)
     assert {key: phase_sequence(versions) for key, versions in lifecycle.objects().items()} == {
         (kind, name): PHASES_BY_KIND[kind] for kind, name in lifecycle.objects()
@@ -126,7 +126,7 @@ def test_provisioning_and_waiting_condition_are_shown(lifecycle: History) -> Non
 def test_the_pipeline_advances_without_the_user(lifecycle: History) -> None:
     """The spec stays at its first generation until the object is Active."""
     provisioned = [versions for versions in lifecycle.objects().values() if "Provisioning" in phase_sequence(versions)]
-    assert len(provisioned) == 6
+    assert len(provisioned) == 6  # VPC, subnet, address, two volumes and server
     for versions in provisioned:
         active = first_in_phase(versions, "Active")
         before = [version for version in versions if version.at <= active.at]
@@ -153,7 +153,7 @@ async def test_failed_is_recoverable(stuck: History) -> None:
             < within
         )
     async with running_system() as system:
-        await system.set_quirks(neverSettle="VPC")
+        await system.set_quirks(neverSettle="VPC")  # its operations never finish
         await system.apply(project(), vpc())
         await until_phase(system, "VPC", "net-a", "Provisioning")
         await set_state(system, "VPC", "net-a", "Failed", failureReason="no capacity")

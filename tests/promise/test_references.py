@@ -76,7 +76,7 @@ async def test_name_and_namespace_identify_the_object() -> None:
 
 
 @pytest.mark.promise("EN-29")
-def test_the_referenced_resource_id_goes_into_the_call(lifecycle: History) -> None:
+def test_the_referenced_resource_id_goes_into_the_call(lifecycle: History) -> None:  # fixtures: see histories.py
     """All IDs in the path and body of a create request are the status.resourceID of referenced objects."""
     ids = {
         key: first_in_phase(versions, "Active").status["resourceID"] for key, versions in lifecycle.objects().items()
@@ -93,7 +93,7 @@ def test_the_referenced_resource_id_goes_into_the_call(lifecycle: History) -> No
         used = {key for key, resource_id in ids.items() if resource_id in text}
         assert used == wanted, f"{kind} {name}"
         checked += 1
-    assert checked == 11
+    assert checked == 11  # the objects of the stack
 
 
 @pytest.mark.promise("EN-30")
@@ -107,7 +107,7 @@ async def test_references_and_ownership_cross_namespaces() -> None:
             for _, reference in references(item)
             if reference["namespace"] != _namespace_of(item)
         ]
-        assert len(crossing) >= 8
+        assert len(crossing) >= 8  # most references cross a Namespace
         await system.apply(*reversed(items))
         await system.until(system.all_active)
         for item in await system.objects():

@@ -41,7 +41,7 @@ async def create_orphaned_resources(system: System, *items: Object, keep_tags: b
 
 
 async def allow_adoption(system: System, *adopting: str, namespace: str = "default") -> None:
-    """Gives the Namespace the grant for all projects, if one of these kinds needs it whatever the settings say."""
+    """Lets the Namespace adopt in all projects, if one of the kinds `adopting` always needs that permission."""
     if any(kinds.KINDS[kind].privileged for kind in adopting):
         await system.ensure_namespace(namespace)
         projects = ",".join(row["id"] for row in await system.resources("Project"))
@@ -87,7 +87,7 @@ async def set_tunnel_key(system: System, kind: str) -> None:
 
 
 def _server_properties(rows: list[Object], boot: Object) -> Object:
-    """Returns the properties of a server in the set's network, with its own boot volume."""
+    """Returns the properties of a server in the existing network, with its own boot volume."""
 
     def of(kind: str) -> Object:
         return {"uri": next(row["uri"] for row in rows if row["kind"] == kind)}
@@ -97,7 +97,7 @@ def _server_properties(rows: list[Object], boot: Object) -> Object:
 
 
 async def _tunnel_properties(system: System) -> Object:
-    """Returns the properties of a tunnel in the set's VPC, with its own address and range."""
+    """Returns the properties of a tunnel in the existing VPC, with its own address and range."""
     rows = await system.resources()
     [vpc] = [row for row in rows if row["kind"] == "VPC"]
     new = {"kind": "ElasticIP", "projectId": vpc["projectId"], "name": "other-address"}

@@ -24,7 +24,7 @@ def queries(folder: Path) -> list[tuple[str, list[str]]]:
 
 
 def check_names(query: str, shown: list[str], served: dict[str, set[str]]) -> None:
-    """Checks that a query uses only these metrics and their labels, and keeps the labels that are shown."""
+    """Checks that a query uses only the `served` metrics and their labels, and keeps the labels in `shown`."""
     words = set(re.findall(r"[a-z_]+", re.sub(r'".*?"|\[.*?\]', "", query))) - PROMQL
     labels = {label for name in words & served.keys() for label in served[name]}
     assert set(shown) <= words - served.keys() <= labels, query

@@ -1,4 +1,4 @@
-"""Archives, a server for them, and what the source controller of Flux does. On any API server."""
+"""Archives, a server for them, and a fake of Flux's source controller that works on any API server."""
 
 from __future__ import annotations
 
@@ -59,7 +59,7 @@ class ArtifactServer:
 
     def __init__(self, net: Loopback | None = None) -> None:
         self.url = "http://artifacts.test"
-        self.answers: dict[str, App] = {}
+        self.answers: dict[str, App] = {}  # the response for each path
         self.downloads: list[str] = []
         """The path of each GET."""
         if net:
@@ -125,7 +125,7 @@ Meanwhile = Callable[[], Awaitable[Any]] | None
 
 
 class FakeSourceController:
-    """Plays the source controller and the servers behind it. Without `definitions`, it has minimal ones.
+    """Simulates the source controller and the servers behind it. Without `definitions`, it installs minimal CRDs.
 
     `scenarios_sources.statuses_of_flux` holds for this class and for the real controller.
     """
@@ -137,7 +137,7 @@ class FakeSourceController:
         self.artifacts = artifacts
         self.releases: dict[Repository, dict[str, bytes]] = defaultdict(dict)
         self.down: set[Repository] = set()
-        """Their servers answer with an error."""
+        """The sources whose servers respond with an error."""
         self._definitions = list(definitions or map(minimal_crd, KINDS))
         self._tags: dict[Repository, str | None] = {}
 

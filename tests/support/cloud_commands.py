@@ -17,7 +17,7 @@ from tests.support.system import System
 
 BeforeWrite = Callable[[str, dict[str, Any]], Awaitable[Response | None]]
 
-ENTRY_POINTS = {
+ENTRY_POINTS = {  # for each command, its function in the module hooks.cli.<command>
     "test": "run_tests",
     "graph": "print_graph",
     "history": "print_history",

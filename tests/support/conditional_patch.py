@@ -1,4 +1,4 @@
-"""What the operator expects of a patch that compares its object, from the small API server and from the real one."""
+"""Checks that a patch applies only to an unchanged object, on the simulated API server and on the real one."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ FORGED_METADATA = (
 
 
 async def check_conditional_patch(client: AsyncClient, clock: Clock) -> None:
-    """Only the true object is patched, and that takes one request."""
+    """Checks that a patch based on a forged object fails, and that one based on the live object takes one request."""
     verbs: list[str] = []
     kube = KubeClient(client, clock, GROUP, VERSION, "test", lambda verb, *_: verbs.append(verb))
     item, path = vpc(), f"/apis/{API_VERSION}/namespaces/default/vpcs"

@@ -17,7 +17,7 @@ TOKEN_FORM = {"grant_type": "client_credentials", "client_id": "aruba-local", "c
 
 
 async def call(system: System, method: str, path: str, body: Object) -> None:
-    """Sends one request as the console does. It must succeed."""
+    """Sends one request to the cloud API as the console does. It must succeed."""
     token = (await system.cloud.post(token_path(), data=TOKEN_FORM)).json()["access_token"]
     headers = {"authorization": f"Bearer {token}"}
     response = await system.cloud.request(method, path, json=body, headers=headers, params={"api-version": "1.0"})

@@ -17,7 +17,7 @@ DBAAS_CHILD_KINDS = ("DBaaSDatabase", "DBaaSUser", "DBaaSGrant")
 
 
 def valid_password(number: int = 1) -> str:
-    """Returns a password that the cloud accepts: 13 to 16 characters of all four classes."""
+    """Returns a password that the cloud accepts. Each `number` gives another one."""
     return f"Canary-{number}-word"
 
 
@@ -36,6 +36,7 @@ def grant(name: str = "shop", **spec: Any) -> Object:
 
 
 async def set_password(system: System, text: str, namespace: str = "default", kind: str = PASSWORD) -> None:
+    """Stores `text` in the Secret `password`, whose type is `kind`."""
     path, data = f"/api/v1/namespaces/{namespace}/secrets", {"password": b64encode(text.encode()).decode()}
     body = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "password"}, "type": kind, "data": data}
     response = await system.kube.put(f"{path}/password", json=body)

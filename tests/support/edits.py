@@ -16,7 +16,7 @@ from tests.support.types import MERGE_PATCH_HEADERS, Object
 MUTABLE_FIELDS = [(kind, field) for kind in kinds.ALL for field in sorted(kinds.KINDS[kind].mutable)]
 """Every field of every kind that a request can change."""
 EDITABLE_FIELDS = [(kind, field) for kind, field in MUTABLE_FIELDS if kind_data(kind).edits.get(field) != ()]
-"""Those that have more than one valid value."""
+"""The mutable fields that have more than one valid value."""
 
 
 def edit_values(kind: str, field: str) -> tuple[Any, ...]:

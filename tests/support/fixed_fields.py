@@ -59,7 +59,9 @@ def other_value(kind: str, field: str) -> Any:
 
 
 def extra_objects(kind: str, field: str, name: str) -> list[Object]:
-    """Returns the objects that a reference to `elsewhere`, `second` or `plain` needs, in the order to apply them."""
+    """Returns the objects that a reference to `name` needs. `second` is a copy of the subject, `elsewhere` is in
+    another tenant, and `plain` is a volume that is not bootable.
+    """
     if field not in TARGETS:
         return []
     return _subject_copy_with_needs(TARGETS[field], name)

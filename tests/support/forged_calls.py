@@ -10,7 +10,7 @@ from typing import Any, NamedTuple
 from hooks.common.http import Request
 from hooks.fakes.loopback import Loopback
 
-VALUES: tuple[Any, ...] = (
+VALUES: tuple[Any, ...] = (  # what a mutation puts in the place of a real value
     *(None, True, False, 0, -1, 7, 1.5, 1e308, 10**30),
     *("", " ", "x", "True", "Active", "Deleting", "../..", "a/b?c#d", "\x00\n", "é😀", "\ud800", "x" * 5000),
     *("0001-01-01T00:00:00Z", "9999-12-31T23:59:59Z", "2026-07-01T08:00:00", "2026-07-01T08:00:00Z"),
@@ -53,7 +53,7 @@ def mutated_calls(real: Sequence[HookCall], count: int, seed: int = 0) -> Iterat
         for _ in range(rng.choice((1, 1, 2, 3))):
             _mutate(body, rng)
         text = json.dumps(body).encode()
-        match rng.randrange(30):
+        match rng.randrange(30):  # one call in six is cut, corrupted, misdirected or padded
             case 0:
                 text = text[: rng.randrange(len(text))]
             case 1:
@@ -73,7 +73,7 @@ def _mutate(body: dict[str, Any], rng: Random) -> None:
         return
     holder, key = rng.choice(places)
     other, other_key = rng.choice(places)
-    match rng.randrange(8):
+    match rng.randrange(8):  # delete it, copy another value, take one of the same type, or take any
         case 0:
             del holder[key]
         case 1:
@@ -86,6 +86,7 @@ def _mutate(body: dict[str, Any], rng: Random) -> None:
 
 
 def _places(value: Any) -> Iterator[tuple[Any, Any]]:
+    """Yields each container in a JSON value with each of its keys or indexes."""
     if isinstance(value, dict | list):
         for key in value if isinstance(value, dict) else range(len(value)):
             yield value, key

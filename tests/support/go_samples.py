@@ -25,6 +25,7 @@ def samples(names: list[str], stem: str = "shop", namespace: str = "default") ->
 
 
 def _filled(name: str, stem: str, namespace: str) -> list[Object]:
+    """Returns the objects of one sample file. `stem` becomes their name."""
     text = shared(f"samples/{PREFIX}{name}.yaml").read_text()
     places = {
         "__NAMESPACE__": namespace,

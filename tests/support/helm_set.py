@@ -1,8 +1,8 @@
 """Arguments of `--set` with what Helm makes of them. tests/e2e/test_helm_set.py asks the real Helm."""
 
 VALUES = "{map: {a: 1}, list: [1, {a: 2}], text: t}"
-"""The values file below each argument."""
-READ = {
+"""The values file that each argument overrides."""
+READ = {  # each argument with the values that it sets
     "a=1,b=-07,c=007,d=0,e=1.5,f=1e3,g=9223372036854775808": {
         "a": 1, "b": -7, "c": "007", "d": 0, "e": "1.5", "f": "1e3", "g": "9223372036854775808",
     },
@@ -14,7 +14,7 @@ READ = {
     },
     "map=1,list[0].a=b,a=1,a=2": {"map": 1, "list": [{"a": "b"}, {"a": 2}], "a": 2},
 }  # fmt: skip
-OTHER_OPTIONS = {
+OTHER_OPTIONS = {  # the same for --set-json, --set-literal and --set-string
     ('--set-json=a={"b": [1, null]} ,map={"c":1.5},list[1].a="x,y",d=,e=',): {
         "a": {"b": [1, None]}, "map": {"c": 1.5}, "list": [1, {"a": "x,y"}], "d": None, "e": None,
     },
@@ -22,7 +22,7 @@ OTHER_OPTIONS = {
     (r"--set-literal=a,b\.c[1]={x},y=\z",): {"a,b\\": {"c": [None, r"{x},y=\z"]}},
     ("--set-literal=a=1", "--set-string=a=2,b=2", "--set=b=3,c=3", "--set-json=c=4"): {"a": "1", "b": "2", "c": 3},
 }  # fmt: skip
-REFUSED = {
+REFUSED = {  # each invalid argument with a part of the error message
     "a": "KEY=VALUE at character 1",
     "a=one,two": "KEY=VALUE at character 7",
     "a={1,2": "the list for a is not closed",

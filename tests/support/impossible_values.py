@@ -8,12 +8,13 @@ CATALOG = discover()
 
 
 def changed_sample(kind, change):
+    """Returns the kind's sample with these fields replaced. None removes a field."""
     spec = {name: value for name, value in {**CATALOG[kind].sample, **change}.items() if value is not None}
     return {"apiVersion": "arubacloud.com/v1alpha1", "kind": kind, "metadata": {"name": "sample"}, "spec": spec}
 
 
 def _field_cases(kind, field, wrong, right, change=None):
-    """Returns cases for wrong and right values of a field. `change` builds the change of the spec from a value."""
+    """Returns cases for the `wrong` and the `right` values of a field. `change` builds the spec for a value."""
     change = change or (lambda value: {field: value})
     return [(kind, change(item), field) for item in wrong] + [(kind, change(item), "") for item in right]
 

@@ -24,7 +24,7 @@ ALL = sorted(name for name, kind in KINDS.items() if name not in BY_NAME and not
 """Kinds with a resource that has an ID."""
 CORE_KINDS = sorted(name for name, kind in KINDS.items() if not kind.group)
 """The kinds of an installation without groups."""
-CHILDREN = [name for name in ALL if name != "Project"]
+CHILDREN = [name for name in ALL if name != "Project"]  # kinds that are inside a project
 STATEFUL = [name for name in ALL if kind_data(name).ready_state is not None]
 """Kinds whose resources report a state. The others are ready as soon as they exist."""
 TAGGED = [name for name in ALL if "tags" in kind_data(name).edits]
@@ -143,7 +143,7 @@ async def delete_subject(system: System, kind: str, namespace: str = "default", 
 
 
 async def fail_creates(system: System, kind: str, then: Object, times: int | None = None) -> None:
-    """Makes the simulated cloud treat creates of this kind as the fault rule `then` says, by default all of them."""
+    """Applies the fault rule `then`, such as a delay or an error, to `times` creates of this kind, or to all."""
     match = {"method": "POST", "path": collection_pattern(kind)}
     await system.inject_faults({"match": match, "times": times, "then": then})
 

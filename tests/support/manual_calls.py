@@ -15,7 +15,7 @@ from tests.support import kinds
 from tests.support.system import API, HOOKS, PLURALS, System, running_system
 from tests.support.types import Object
 
-MANUAL_HOOKS = "hand.test"
+MANUAL_HOOKS = "hand.test"  # the host of the replica that only the test calls
 
 
 class HookResponse(NamedTuple):

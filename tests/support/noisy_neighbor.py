@@ -26,7 +26,7 @@ class NoisyNeighbor:
         self.requests = 0
         self._delay = delay
         self._projects: list[str] = []
-        self._timed = 0
+        self._timed = 0  # how many addresses `time_to_active` has applied
         system.net.hosts[CLOUD] = self
 
     async def __call__(self, scope: Any, receive: Any, send: Any) -> None:
@@ -38,10 +38,10 @@ class NoisyNeighbor:
             await send({"type": "http.response.body", "body": json.dumps({"title": "Unavailable"}).encode()})
             return
 
-        async def again() -> Any:
+        async def receive_again() -> Any:
             return inbox.pop() if inbox else await receive()
 
-        await self.system.simulator.app(scope, again, send)
+        await self.system.simulator.app(scope, receive_again, send)
 
     async def prepare(self, projects: int = 1) -> float:
         """Creates `prj-other`, and `prj-0`, `prj-1`, … for the noisy Namespace. Returns the usual time to Active."""

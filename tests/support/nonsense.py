@@ -1,4 +1,4 @@
-"""Shows that messages are no state: the operators get nonsense in place of every message that they have stored.
+"""Shows that no decision depends on a message: the operators read nonsense in place of each stored message.
 
 The messages are replaced in all that an operator reads, and restored in what it replies. The stored objects, and with
 them the timing of a seeded run, thus stay as they are without it.
@@ -27,6 +27,8 @@ _WORD = re.compile(r"Xq(\d+)qX~*")
 
 
 class _Cipher:
+    """Replaces each message by a numbered word of nonsense, and restores it."""
+
     def __init__(self) -> None:
         self._numbers: dict[str, int] = {}
 
@@ -44,7 +46,7 @@ class _Cipher:
         }
 
     def _word(self, text: str) -> str:
-        """It has the length of the text, because the size of a request decides in how many steps it is read."""
+        """Returns nonsense as long as the text, because the size of a request decides in how many steps it is read."""
         return f"Xq{self._numbers.setdefault(text, len(self._numbers))}qX".ljust(len(text.encode()), "~")
 
     def build_reply(self, *args: Any) -> Any:

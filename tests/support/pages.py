@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 TOP = Path(__file__).parents[2]
 _BLOCK = re.compile(r"^```(\w+)\n(.*?)^```", re.DOTALL | re.MULTILINE)
-_VARIABLE = re.compile(
+_VARIABLE = re.compile(  # what differs from run to run
     r"\d{4}-\d\d-\d\dT[\d:]+Z"  # a time
     r"|\b(\d+[smhd])+\b"  # an age
     r"|\b[0-9a-f]{8,}\b"  # an ID or a digest

@@ -23,7 +23,7 @@ class ManagedPlatform(NamedTuple):
     system: System
 
     async def new_cluster(self, host: str = "kaas.test") -> User:
-        """Starts the API server that a KaaS leads to from now on."""
+        """Starts a new API server, which the kubeconfig of each KaaS names from now on."""
         net, clock = self.cluster.net, self.cluster.clock
         net.hosts[host] = KubernetesApi(clock, seeded_random(len(net.hosts) + 1)).app
         await self.system.admin("POST", "kubeconfig", {"content": kubeconfig(f"http://{host}")})
@@ -43,7 +43,7 @@ class ManagedPlatform(NamedTuple):
         return await self.system.seconds_until(gone, within=3600, every=1)
 
     async def change_password(self, remote: User, password: str) -> float:
-        """Returns the seconds until the second cluster has it."""
+        """Changes the password, and returns the seconds until the second cluster has the new one."""
 
         async def arrived() -> bool:
             return await value_of(remote, "database", "password") == password

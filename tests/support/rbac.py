@@ -46,6 +46,7 @@ async def check_rbac_responses(user: User) -> None:
     me, core, roles = username("probe"), "/api/v1/namespaces/rbac", f"/apis/{GROUP}/v1/namespaces/rbac"
 
     async def ask(method: str, path: str, body: Object | None = None) -> str:
+        """Sends a dry run as the ServiceAccount. Returns the error, or an empty text if it is allowed."""
         media = "application/apply-patch+yaml" if method == "PATCH" else "application/json"
         headers, query = {"Impersonate-User": me, "Content-Type": media}, {"dryRun": "All", "fieldManager": "probe"}
         response = await user.client.request(

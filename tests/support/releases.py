@@ -11,7 +11,7 @@ import pytest
 
 from tests.support.pages import TOP
 
-RELEASES = ("d35a473", "166ccbf")
+RELEASES = ("d35a473", "166ccbf")  # the commits of the releases
 
 
 def extract_release(commit: str, folder: Path, *paths: str) -> Path:

@@ -34,6 +34,7 @@ ANSWERS = {
 
 @cache
 def engine() -> HelmEngine:
+    """Returns the Helm engine that all tests of a process share."""
     gateway = Gateway()
     gateway.start()
     return HelmEngine(gateway)
@@ -83,6 +84,7 @@ def run_render_job(job: RenderJob, files: Files | None = None) -> RenderResult:
 
 
 def _found(files: Files, subject: str, *paths: str) -> Any:
+    """Answers a query about the source's files. Any other query finds nothing."""
     return (
         select_path(files, *paths) if subject == "files" else select_files(files, paths) if subject == "named" else []
     )
@@ -129,4 +131,4 @@ def chained_lookups(kind: str, count: int) -> dict[str, str]:
 
 async def answer_chained_lookup(question: Query) -> Answer:
     """Answers a query of `chained_lookups`: the Secret with the name N refers to N + 1."""
-    return ANSWERS.get(question) or ({"data": {"next": str(int(question[4]) + 1)}}, "")
+    return ANSWERS.get(question) or ({"data": {"next": str(int(question[4]) + 1)}}, "")  # the name of the Secret

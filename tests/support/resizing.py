@@ -13,8 +13,9 @@ from tests.support.types import Object
 
 SERVER = ("CloudServer", "shop")
 OLD_FLAVOR, NEW_FLAVOR = "CSO1A2", "CSO4A8"
+# What the server uses, by kind.
 ATTACHED = {"Subnet": {"shop"}, "SecurityGroup": {"shop"}, "ElasticIP": {"shop"}, "BlockStorage": {"shop", "shop-data"}}
-SERVER_DELETES = {"method": "DELETE", "path": "cloudServers"}
+SERVER_DELETES = {"method": "DELETE", "path": "cloudServers"}  # the `match` of a fault rule, like the next constant
 SERVER_CREATES = {"method": "POST", "path": "cloudServers$"}
 
 

@@ -47,7 +47,7 @@ async def result(system: System, name: str) -> Object:
     rows, writes = await system.resources(everything=True), await system.writes()
     return {
         "writes": dict(sorted(Counter(word for call in writes if (word := _write_name(call))).items())),
-        "refused": sum(1 for call in writes if (call["status"] or 599) >= 400),
+        "refused": sum(1 for call in writes if (call["status"] or 599) >= 400),  # a call without a response counts too
         "resources": sorted(f"{row['kind']} {row['name']}" for row in rows),
         "left": sorted(f"{row['kind']} {row['name']}" for row in rows if not row["deletedAt"]),
         "objects": _phase_sequences(events),

@@ -18,6 +18,7 @@ RESYNC = 330
 
 
 def schedule(name: str = "nightly", kind: str = "Backup", copy: Object | None = None, **spec) -> Object:
+    """Returns a BackupSchedule that makes copies of this `kind`. `copy` has more fields for their spec."""
     source = "databaseReference" if kind == "DBaaSBackup" else "volumeReference"
     template = {"kind": kind, "spec": {source: {"name": "shop"}} | (copy or {})}
     return cloud_object(SCHEDULE, name, {"schedule": "30 2 * * *", "keep": 2, "template": template} | spec)
@@ -45,6 +46,7 @@ async def run_nights(system: System, *days: int) -> None:
 
 
 async def copy_names(system: System, kind: str = "Backup") -> list[str]:
+    """Returns the names of all objects of this kind."""
     return sorted(map(name_of, await system.list(kind)))
 
 

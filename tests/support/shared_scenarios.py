@@ -40,7 +40,7 @@ TOGETHER = ("05-StorageMulti", "07-Compute", "08-ComputeWithDataVolumes")
 
 
 async def assert_status_ids(system: System) -> None:
-    """Checks that each status has the IDs that the Go operator shows, and that they are those of the references."""
+    """Checks that each status has the IDs that the Go operator shows, and that they match the references."""
     items = await system.objects()
     known = {(i["kind"], i["metadata"]["namespace"], name_of(i)): i["status"]["resourceID"] for i in items}
     for item in items:

@@ -14,12 +14,13 @@ from tests.support.system import System
 from tests.support.types import Object
 
 KINDS = ("DBaaSGrant", "KMSKey", "Backup", "Snapshot")
-"""With the kinds that these refer to, all that `shop` has."""
+"""The kinds to start for `shop()`. A system adds the kinds that they refer to."""
 DATA_KINDS = ("DBaaS", "DBaaSDatabase", "KMS", "KMSKey", "BlockStorage", "Backup")
-PROTECTED, ORPHAN = {"deletion_protection": "true"}, {"delete_policy": "orphan"}
+PROTECTED, ORPHAN = {"deletion_protection": "true"}, {"delete_policy": "orphan"}  # annotations
 
 
 def network() -> list[Object]:
+    """Returns a Project, followed by its VPC, Subnet and SecurityGroup."""
     return [
         cloud_object("Project", "shop", {}),
         cloud_object("VPC", "shop", {"projectReference": ref("shop")}),
@@ -36,11 +37,13 @@ def database_server(**annotations: str) -> list[Object]:
 
 
 def key_store(**annotations: str) -> list[Object]:
+    """Returns a KMS with these annotations, and its key."""
     own = cloud_object("KMS", "shop", {"projectReference": ref("shop")}, **annotations)
     return [own, cloud_object("KMSKey", "shop", {"kmsReference": ref("shop"), "algorithm": "Aes"})]
 
 
 def volume() -> list[Object]:
+    """Returns a volume and its Backup."""
     own = cloud_object("BlockStorage", "shop", {"projectReference": ref("shop")})
     return [own, cloud_object("Backup", "shop", {"volumeReference": ref("shop")})]
 

@@ -14,6 +14,7 @@ Key = tuple[str, str, str]
 
 
 def seconds(timings: Timings, kind: str, operation: str) -> float:
+    """Returns how long the simulated cloud takes for an operation."""
     pace = timings.duration(kind, operation)
     return pace.seconds if isinstance(pace, AfterSeconds) else 0.0
 

@@ -106,12 +106,12 @@ class ObjectPerResponse:
         await self.system.apply(*(numbered_subject(self.kind, number) for number in range(len(self.names))))
 
     async def start_responding(self, by_id: bool) -> None:
-        """Starts to send each object its response."""
+        """Starts to send each object its response. An existing resource is found `by_id`, a new one by its name."""
         for case, name in self.names.items():
             self.cloud_stub.responses[await self.id(case) if by_id else name] = self.responses[case]
 
     async def edit(self, case: str, text: str = "first") -> None:
-        """Changes the spec in a way that the cloud would accept. For a server that is an action."""
+        """Makes a change that the cloud would accept: `text` becomes the tag, or a server gets another subnet."""
         refs = kinds.subject("CloudServer")["spec"]["subnetReferences"]
         more = [*refs, {**refs[0], "name": "shop-two"}] if text == "first" else refs
         spec = {"subnetReferences": more} if self.kind == "CloudServer" else {"tags": [text]}
@@ -147,7 +147,7 @@ def numbered_subject(kind: str, number: int) -> Object:
 
 
 def addresses(kind: str, count: int) -> list[Object]:
-    """Returns the addresses of so many objects from `numbered_subject`."""
+    """Returns the ElasticIPs that `count` tunnels from `numbered_subject` need, and none for other kinds."""
     names = [f"address-{number:02}" for number in range(count if kind == "VPNTunnel" else 0)]
     return [cloud_object("ElasticIP", name, kinds.subject("ElasticIP")["spec"]) for name in names]
 
@@ -159,7 +159,7 @@ def boot_volume(number: int) -> Object:
 
 
 def registry_prerequisites(kind: str, count: int) -> list[Object]:
-    """Returns the addresses and volumes of so many registries from `numbered_subject`."""
+    """Returns the addresses and volumes of `count` registries from `numbered_subject`."""
     own = [need for need in kinds.prerequisites(kind) if need["metadata"]["name"] == "registry"]
     return [item | {"metadata": item["metadata"] | {"name": f"registry-{n:02}"}} for item in own for n in range(count)]
 

@@ -15,7 +15,7 @@ _TAG = re.compile(r"k8s-[a-z2-7]{16}")
 
 def split_off_tag(named: Object) -> Object:
     """Returns a row or a request body with the tag taken out of its name."""
-    name, tag = named["name"][:-21], named["name"][-20:]
+    name, tag = named["name"][:-21], named["name"][-20:]  # a tag has 20 characters, after a hyphen
     return named | ({"name": name, "tags": [tag]} if _TAG.fullmatch(tag) else {"tags": []})
 
 

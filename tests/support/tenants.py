@@ -15,7 +15,7 @@ from tests.support.vault import FakeVault, vault_options
 
 OWN_TENANT, OTHER_TENANT = "ARU-000001", "t-200"
 """The tenant of the subjects in `kinds`, and another one."""
-CLIENTS = {OWN_TENANT: "one", OTHER_TENANT: "two"}
+CLIENTS = {OWN_TENANT: "one", OTHER_TENANT: "two"}  # the client ID of each tenant
 TENANTS_ANNOTATION, REFERENCE_GRANT_ANNOTATION = "arubacloud.com/tenants", "arubacloud.com/allow-references-from"
 
 

@@ -29,20 +29,20 @@ class FakeVault:
 
     def __init__(self, **secrets: tuple[str, str]) -> None:
         self.secrets = {name.replace("_", "-"): pair for name, pair in secrets.items()}
-        self.denied: set[str] = set()
-        self.down = ""
-        self.refuses = ""
+        self.denied: set[str] = set()  # tenants whose secret may not be read
+        self.down = ""  # if set, each call fails with this text
+        self.refuses = ""  # if set, each login is refused with this text
         self.all_calls: list[str] = []
         """All calls: `login`, `renew`, `valid`, or the tenant whose secret was read."""
         self.ended: set[str] = set()
         """Tokens that are no longer valid."""
-        self.lease = 3600.0
+        self.lease = 3600.0  # seconds for which a token is valid
 
     def login(self, config: VaultConfig) -> VaultLease:
         self._call("login")
         if self.refuses:
             raise LoginRefusedError(self.refuses)
-        return VaultLease(f"token-{self.all_calls.count('login')}", self.lease, True)
+        return VaultLease(f"token-{self.all_calls.count('login')}", self.lease, renewable=True)
 
     def renew(self, config: VaultConfig, lease: VaultLease) -> VaultLease | None:
         self._call("renew")

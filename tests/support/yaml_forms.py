@@ -31,9 +31,9 @@ BODIES = {
     "tabs": "a:\t1\t# comment\nb: x\tz\t\n",
     "comments": "# one\na: 1 # two\n  # three\n",
 }
-"""The members of a map."""
+"""YAML texts that follow `HEAD` in a manifest, by what they test."""
 
-_TWO = f"{HEAD}a: caffè 😀\nb: |\n  x\n  z\n---\n{HEAD}"
+_TWO = f"{HEAD}a: caffè 😀\nb: |\n  x\n  z\n---\n{HEAD}"  # two documents
 _ODD = THING | {"a": ["è😀/\x7f\x85\u2028\t", "12:30", 1.0, 1e-7, 2**62, None, True], "y": {"": {}}}
 MANIFESTS = {
     **{name: (HEAD + body).encode() for name, body in BODIES.items()},

@@ -34,11 +34,11 @@ from tests.support.importing import run_import
 from tests.support.manifests import cloud_object, ref
 from tests.support.shop import PROTECTED, renamed
 
-FAST_POLLING = creating.FAST_POLLING["environ"]
+FAST_POLLING = creating.FAST_POLLING["environ"]  # the operator reads the cloud often
 BY_NAMESPACE = {"ARUBA_ADOPTION_SCOPE": "namespace"}
 RESTORE_KINDS, DATABASE_KINDS, BACKUP_KINDS = ("VolumeRestore",), ("DBaaSGrant",), ("Backup",)
 
-UNLISTED_FLAVOR = "CSO4A9"
+UNLISTED_FLAVOR = "CSO4A9"  # the cloud accepts it, but the operator's catalog lacks it
 
 
 @pytest.fixture(autouse=True)
@@ -60,6 +60,8 @@ async def is_gone(problem: CloudProblem) -> bool:
 
 
 def has_resources(kind: str, count: int, then=is_ready):
+    """Returns a check that `then` is true and that the cloud has `count` resources of this kind."""
+
     async def solved(problem: CloudProblem) -> bool:
         return await then(problem) and len(await problem.system.resources(kind)) == count
 
@@ -307,6 +309,8 @@ async def invalid_name(system):
 
 
 def server_with(flavor: str = resizing.NEW_FLAVOR, **annotations: str):
+    """Returns a problem: a server with these annotations is resized to the flavor."""
+
     async def produce(system):
         await shop.apply_and_wait(system, *resizing.stack())
         await system.annotate(*resizing.SERVER, **annotations)
@@ -336,6 +340,7 @@ async def replaced_without_proof(system):
     await system.admin("POST", f"resources/{other}", {"metadata": {"name": "of-somebody"}})
     meta = (await kinds.live_subject(system, "SecurityRule"))["metadata"]
     path = meta["annotations"]["arubacloud.com/resource-path"].split()[0]
+    # The operator's records end with the object's UID.
     await system.annotate("SecurityRule", meta["name"], replaced=f"{path}/{other} {meta['uid']}")
     return "SecurityRule"
 
@@ -351,7 +356,7 @@ async def failed_copy(system):
 
 async def scheduled_copy(system) -> str:
     await schedules.create_schedule(system)
-    await schedules.run_nights(system, 2)
+    await schedules.run_nights(system, 2)  # days of July 2026
     return schedules.copy_names_of_days(2)[0]
 
 
@@ -461,7 +466,7 @@ VOLUME_KINDS = ("BlockStorage",)
 NETWORK_KINDS = ("VPC", "Subnet")
 DATABASE_SERVER_KINDS = ("DBaaS", "DBaaSDatabase", "DBaaSUser", "DBaaSGrant")
 KEEP, DELETE = remedies.KEEP_RESOURCE, remedies.DELETE_ON_PURPOSE
-ROWS = [
+ROWS = [  # remedy, title, what produces the problem, what shows that it is solved, and perhaps a further step
     CloudCase(KEEP, "protected", adopting.deleted(**PROTECTED), is_gone),
     CloudCase(KEEP, "protected child", adopting.child_annotated(**PROTECTED), is_gone),
     CloudCase(KEEP, "protected owner", adopting.owner_is_protected, is_gone),

@@ -207,6 +207,8 @@ def is_absent(kind: str, name: str):
 
 
 def finalizer_of(kind: str, name: str):
+    """Returns a problem: the Component is deleted while this object has a foreign finalizer."""
+
     async def foreign_finalizer(problem: Problem) -> None:
         await problem.install(OLD)
         finalizers = (await problem.user.live(kind, name))["metadata"].get("finalizers", [])
@@ -282,7 +284,7 @@ async def removal_with_one_namespace(problem: Problem) -> None:
     problem.kubectl.forbidden = ("v1alpha1/components",)
 
 
-ROWS = [
+ROWS = [  # remedy, what produces the problem, and perhaps a further step and what shows that it is solved
     Row(shared.RESUME, suspended_by_command, solved=has_text("new")),
     Row(shared.RESUME_APPLIED, suspended_in_manifest, lambda problem: problem.edit({"spec": {"suspend": None}})),
     Row(shared.KEEP_EDIT, edited_config_map, solved=has_text("edited"), run=keep_edit),

@@ -36,6 +36,7 @@ from tests.support.component.user import User, blueprint, component, config_map,
 from tests.support.types import MERGE_PATCH_HEADERS
 
 Problem = ComponentProblem
+# A Secret whose value comes from a template expression.
 PASSWORD = "{apiVersion: v1, kind: Secret, metadata: {name: data}, stringData: {word: 'a{{ %s }}'}}"
 GENERATED = PASSWORD % '.Values.word | default (randAlphaNum 20) | trimPrefix "a"'
 VOLUME = manifest(PVC, "files", spec=claim_spec())
@@ -46,10 +47,13 @@ OLD, NEW = config_map("a", text="old"), config_map("a", text="new")
 
 
 def provides(*manifests: str):
+    """Returns a step that publishes these manifests as the source."""
     return lambda problem: problem.set_manifests(*manifests)
 
 
 def has_text(text: str):
+    """Returns a check that the Component is ready and that the ConfigMap `a` has this text."""
+
     async def solved(problem: Problem) -> bool:
         return await problem.is_ready() and (await problem.target.live("ConfigMap", "a"))["data"]["text"] == text
 
@@ -69,6 +73,7 @@ async def has_no_advice(problem: Problem) -> bool:
 
 
 def with_wave(kind: str, order: int):
+    """Returns a `postBuild` that puts all objects of this kind into the wave `order`."""
     patch = {"kind": kind, "metadata": {"name": "any", "annotations": {APPLY_ORDER: str(order)}}}
     return {"patches": [{"target": {"kind": kind}, "patch": yaml.safe_dump(patch)}]}
 
@@ -160,7 +165,7 @@ async def shrinking_cloud_disk(problem: Problem) -> None:
 
 
 async def has_cloud_disk(problem: Problem) -> bool:
-    """No operator makes it ready."""
+    """Whether the volume exists and the error has ended. No operator runs that would make the volume ready."""
     return await problem.user.get("BlockStorage", "data") and (await problem.user.status())["state"] != "Error"
 
 
@@ -177,7 +182,7 @@ async def changed_service_name(problem: Problem) -> None:
 
 
 async def refused_database(problem: Problem, text: str, changed: str) -> list[str]:
-    """Returns the names of the advice."""
+    """Publishes `changed`, waits for an error with `text`, and returns the names of the advice."""
     await scaled_database(problem)
     pod = {"containers": [{"name": "main", "image": "db:1"}]}
     await problem.user.apply(*(manifest("Pod", f"db-{number}", spec=pod) for number in range(2)))
@@ -210,7 +215,7 @@ async def larger_claim_and_longer_selector(problem: Problem) -> None:
 
 
 def is_replaced(size: str, keeps_pods: bool):
-    """No controller creates the deleted Pods again."""
+    """Returns a check that the PVCs have this size and that the Pods are kept or gone. No controller recreates them."""
 
     async def solved(problem: Problem) -> bool:
         sizes = {size_of(await problem.user.live(PVC, f"data-db-{number}")) for number in range(3)}
@@ -235,6 +240,7 @@ async def kept_replicas(problem: Problem) -> None:
 
 
 def with_versions(*names: str) -> str:
+    """Returns the CRD of Widgets with these versions. The last one is the storage version."""
     crd = yaml.safe_load(crd_manifest(GROUP))
     (version,) = crd["spec"]["versions"]
     crd["spec"]["versions"] = [version | {"name": name, "storage": name == names[-1]} for name in names]
@@ -351,6 +357,7 @@ async def server_starts(problem: Problem) -> bool:
     return await problem.is_ready()
 
 
+# A hook fails until the ConfigMap `fixed` exists.
 FAILING = '{{ if lookup "v1" "ConfigMap" "default" "fixed" }}1s{{ else }}failed{{ end }}'
 
 
@@ -597,7 +604,7 @@ async def lost_kubeconfig(problem: Problem) -> None:
 
 
 GONE = Problem.is_gone
-CASES = as_cases(
+CASES = as_cases(  # each row: remedy, what produces the problem, and perhaps a further step and a check
     [
         Row(remedies.SET_UPDATE_POLICY, changed_job),
         Row(remedies.SET_UPDATE_POLICY, changed_job_after_deploy, solved=is_deployed_again),

@@ -55,7 +55,7 @@ async def managed_object(tool: Tool) -> AsyncIterator[ScriptedProblem]:
         source.extra = composite_controllers(operator_names(discover(())))
         await apply_as_tool(system.kube, *metacontroller_crds(ARUBA))
         await source.apply_again()
-        await system.apply(vpc_with_traces())
+        await system.apply(vpc_with_traces())  # it has the operator's finalizers, annotations and labels
         usage_of("release").add_arguments(parser := ArgumentParser())
         args, catalog = parser.parse_args(["vpc", "net-a", "--yes"]), discover()
 
@@ -102,7 +102,7 @@ async def upgraded_chart(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
         await user.deploy_files(CHART | {"templates/migrate.yaml": hook_job("migrate", "pre-upgrade")})
         await user.until_ready()
         await user.patch("Component", "app", {"spec": {"values": {"tag": "2"}}})
-        await user.until_ready(2)
+        await user.until_ready(revision=2)
 
         async def message() -> Message:
             found = check_downgrade(ApiClient(user.client, user.clock), crds(), older)

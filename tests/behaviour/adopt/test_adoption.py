@@ -118,7 +118,7 @@ async def test_an_id_to_adopt_that_does_not_exist_is_reported_and_nothing_is_cre
     async with running_system() as system:
         ids = await adopt_prerequisites(system, kind)
         since = await last_call_number(system)
-        await system.apply(with_resource_id(kinds.subject(kind), "0" * 24))
+        await system.apply(with_resource_id(kinds.subject(kind), "0" * 24))  # an ID that no resource has
         if kind == "Project":
             await system.admin("POST", "resources", {"kind": "Project", "name": "another-one"})
         await system.until(lambda: is_stalled(system, kind, "IntentionValidationFailed"))
@@ -195,6 +195,7 @@ async def test_two_objects_of_one_name_that_are_created_at_the_same_time_keep_th
             assert len(ids) == 1
             return
         assert len(set(ids)) == 2
+        # Each status names the other object.
         for own_status, duplicate, namespace in zip(status, reversed(ids), ("team-b", "default"), strict=True):
             assert f"{duplicate} ({kind} {namespace}/{kinds.name(kind)}) with the same name" in own_status["message"]
         await delete_subject(system, kind, namespace="team-b")

@@ -81,6 +81,7 @@ async def erase_metadata_and_status(system: System, kind: str) -> None:
     restart_operator(system)
 
 
+# The ways in which an object loses the operator's records.
 LOSSES: dict[str, Callable[[System, str], Awaitable[None]]] = {
     "metadata": erase_metadata,
     "status": erase_status,
@@ -176,7 +177,7 @@ async def test_an_object_keeps_its_resource_if_the_annotation_names_another_id_l
     async with running_system() as system:
         resource = await adopt_subject(system, kind)
         since = await last_call_number(system)
-        await annotate_subject(system, kind, resource_id="0" * 24)
+        await annotate_subject(system, kind, resource_id="0" * 24)  # an ID that no resource has
         await until_message(system, kind, f"{'0' * 24}, but the resource is {resource}", within=400)
         await delete_subject(system, kind)
         assert await system.writes(since) == []
@@ -355,7 +356,7 @@ async def test_an_active_object_finds_its_resource_without_its_metadata_or_its_s
 async def test_an_active_object_without_metadata_and_status_asks_whether_the_resource_is_its_own(kind: str) -> None:
     """Nothing is left that proves whose the tagged resource is. The message names the annotation that settles it."""
     async with running_system() as system:
-        await system.set_quirks(dropsTags={})
+        await system.set_quirks(dropsTags={})  # the cloud shows the tags of all kinds
         resource = await kinds.create_subject(system, kind)
         await asyncio.sleep(90)
         since = await last_call_number(system)
@@ -398,7 +399,7 @@ async def test_an_id_to_adopt_that_is_set_during_a_create_is_reported_and_not_ad
     """
     async with running_system() as system:
         item = await kinds.create_prerequisites(system, kind)
-        await fail_creates(system, kind, {"drop": "after"}, times=1)
+        await fail_creates(system, kind, {"drop": "after"}, times=1)  # the response is lost
         await system.set_quirks(listLag=40.0)
         await system.apply(item)
         await system.until(lambda: kinds.create_requests(system, kind), every=0.05)
@@ -506,7 +507,7 @@ async def test_orphan_releases_an_object_whose_delete_was_already_sent(kind: str
     """The object is released at once, without another DELETE. No Event says that the resource is kept."""
     async with running_system() as system:
         await kinds.create_subject(system, kind)
-        await system.set_quirks(neverSettle=kind)
+        await system.set_quirks(neverSettle=kind)  # its operations never finish
         await system.delete(kind, kinds.name(kind))
         await system.until(lambda: kinds.deleted_paths(system, kind), every=0.05)
         await asyncio.sleep(1)

@@ -176,6 +176,7 @@ async def test_copied_annotations_give_another_object_no_control_over_the_resour
         await system.apply(other)
         uid = (await system.get(kind, "other") or {})["metadata"]["uid"]
         since = await last_call_number(system)
+        # The operator's records end with the object's UID.
         records = annotations_patch(suspend=None, created_id=f"{resource} {uid}", owner_tag=f"{tag} {uid}")
         await system.patch(kind, "other", records)
         await asyncio.sleep(30)

@@ -106,7 +106,7 @@ async def test_the_application_can_log_in_and_its_access_can_be_revoked(source, 
             await set_password(second, valid_password())
             await restore(second, source, manifests, saved, policy)
             assert await can_log_in(second, first)
-            await delete_objects(second, manifests[-2:])
+            await delete_objects(second, manifests[-2:])  # the user and the grant
             await until_gone(second, "DBaaSUser")
         adopted = (source, policy) == ("git", "always")  # an adopted resource is kept when its object is deleted
         assert len(await resource_ids(first, "DBaaSUser", "DBaaSGrant")) == (2 if adopted else 0)
@@ -157,7 +157,7 @@ async def test_a_resource_without_an_owner_tag_stays_adopted_after_a_restore():
 @pytest.mark.sample(1)
 async def test_each_message_first_names_the_advice_that_keeps_the_data(source):
     async with running_system() as first:
-        manifests = [*network(), *database_server()[:1]]
+        manifests = [*network(), *database_server()[:1]]  # the DBaaS without its contents
         await apply_and_wait(first, *manifests)
         saved = await lose_cluster(first)
         async with second_cluster(first) as second:

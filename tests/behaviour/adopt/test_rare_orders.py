@@ -252,7 +252,7 @@ async def test_protection_during_a_deletion_is_reported() -> None:
     """The children are already being deleted. Only the deletion of the object itself waits."""
     async with running_system() as system:
         await system.apply_until_active(*kinds.prerequisites("VPC"), kinds.subject("VPC"))
-        await system.set_quirks(neverSettle="VPC")
+        await system.set_quirks(neverSettle="VPC")  # its operations never finish
         await system.delete("Project", "shop")
         await system.until(lambda: kinds.deleted_paths(system, "VPC"))
         await system.annotate("Project", "shop", deletion_protection="true")

@@ -100,7 +100,7 @@ async def test_a_cluster_that_is_restored_under_its_name_continues_at_once() -> 
 
 
 async def test_a_backup_of_manifests_adopts_all_resources_after_one_annotation_of_the_namespace() -> None:
-    """One annotation on the Namespace is the way back. What the operator created is then deleted with its object."""
+    """One annotation on the Namespace adopts them all. What the operator created is then deleted with its object."""
     async with running_system() as first:
         await first.apply_until_active(*stack_of("full"))
         since = await last_call_number(first)

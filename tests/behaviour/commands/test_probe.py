@@ -198,7 +198,7 @@ async def test_the_probe_only_reads_by_default_and_a_trial_leaves_other_projects
     assert await cloud.probe() == 0
     assert {"missing", "interfaces", "server-links", "back-links"} <= cloud.assumptions_with("confirmed").keys()
     assert ("put-tags" in cloud.assumptions_with("not tried"), len(cloud.writes)) == (True, sent)
-    assert await cloud.probe("--project", "0" * 24) == 2
+    assert await cloud.probe("--project", "0" * 24) == 2  # an ID that no resource has
     assert cloud.assumptions_with("confirmed"), "a probe that saw nothing keeps the earlier report"
     assert await cloud.probe("--network") == 0
     assert [row["id"] for row in await cloud.resources()] == [row["id"] for row in before]
@@ -248,7 +248,7 @@ async def test_a_cleanup_after_a_kill_at_any_write_leaves_nothing(tmp_path, firs
             break
         assert await cloud.probe("--cleanup", str(cloud.journal)) == 0, kill_at
         assert (await cloud.resources(), cloud.journal.exists()) == ([], False), kill_at
-    assert 40 < kill_at < 190
+    assert 40 < kill_at < 190  # a whole run has about this many writes
 
 
 async def test_a_cleanup_deletes_the_server_although_another_list_fails(tmp_path):
@@ -269,7 +269,7 @@ async def test_a_cleanup_deletes_the_server_although_another_list_fails(tmp_path
     ("change", "message"), [({"project": "shop"}, "not a journal"), ({"account": "x"}, "another API")]
 )
 async def test_a_cleanup_deletes_nothing_for_a_foreign_journal(tmp_path, capsys, change, message):
-    cloud = ProbedCloud(tmp_path, kill_at=1)
+    cloud = ProbedCloud(tmp_path, kill_at=1)  # killed, so that its journal stays
     await cloud.probe("--network")
     cloud.journal.write_text(json.dumps(json.loads(cloud.journal.read_text()) | change))
     assert await cloud.probe("--cleanup", str(cloud.journal)) == 2

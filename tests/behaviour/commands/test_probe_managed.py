@@ -73,7 +73,7 @@ async def test_all_assumptions_are_confirmed_in_time_and_no_output_shows_a_passw
     assert cloud.assumptions_with("confirmed").keys() >= MANAGED_ASSUMPTIONS
     assert (await cloud.resources(), cloud.journal.exists()) == ([], False)
     assert not re.search(r"\d+\.\d+\.\d+\.\d+|[0-9a-f]{14}|probe|kaas\.test|ARU-", cloud.report.read_text())
-    assert not re.search(r"aA1!|x\.eyJ", "".join(capsys.readouterr()))
+    assert not re.search(r"aA1!|x\.eyJ", "".join(capsys.readouterr()))  # parts of a password and of the token
     assert not [
         write for write in cloud.writes if write.method == "POST" and re.search("Storage|cloudS", write.url.path)
     ]
@@ -113,7 +113,7 @@ async def test_shifted_dates_a_short_login_and_an_unreachable_database_are_found
 
 
 async def test_a_pod_that_fails_for_another_reason_proves_nothing(tmp_path):
-    cloud = CloudWithCluster(tmp_path, exit_code=127)
+    cloud = CloudWithCluster(tmp_path, exit_code=127)  # command not found
     await cloud.set_kubeconfig()
     assert (await cloud.probe("--managed"), "pods-reach" in cloud.assumptions_with("not tried")) == (0, True)
 
@@ -124,6 +124,7 @@ async def test_a_cleanup_after_a_kill_at_later_writes_leaves_nothing(tmp_path, s
     first = ProbedCloud(tmp_path)
     await first.probe("--managed")
     paths = [write.url.path for write in first.writes]
+    # Every 16th write to a database or a cluster.
     for kill_at in [number for number, path in enumerate(paths, 1) if re.search("/dbaas|/kaas", path)][start::16]:
         cloud = ProbedCloud(tmp_path, kill_at)
         assert await cloud.probe("--managed") is None

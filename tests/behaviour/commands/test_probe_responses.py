@@ -25,6 +25,7 @@ UNDELETABLE = {
 
 
 async def omit(cloud: ProbedCloud, *members: tuple[str, str], **more: list[str]) -> None:
+    """Makes the cloud omit members, each given as its kind and its path."""
     await cloud.set_quirks({"omitted": [{"kind": kind, "member": member, **more} for kind, member in members]})
 
 

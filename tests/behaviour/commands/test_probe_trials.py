@@ -40,7 +40,7 @@ async def test_each_trial_ends_within_the_default_limit_at_realistic_timings(tmp
 @pytest.mark.sample(5)
 async def test_a_quirk_contradicts_its_assumption_and_no_other(tmp_path, trial, key, quirk):
     cloud = await cloud_with_quirks(tmp_path, quirk)
-    assert await cloud.probe("--trial", trial) == (2 if key == "database-lag" else 1)
+    assert await cloud.probe("--trial", trial) == (2 if key == "database-lag" else 1)  # 2: an error, 1: a contradiction
     assert list(cloud.assumptions_with("contradicted")) == [key]
     assert {row["kind"] for row in await cloud.resources()} <= {"ScheduledJob"}
     assert not cloud.journal.exists()

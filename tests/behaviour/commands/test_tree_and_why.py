@@ -65,7 +65,7 @@ async def test_tree_and_why_respect_namespaces_and_explain_wrong_names(output_of
 async def test_why_follows_a_deletion(output_of):
     async with running_system() as system:
         await system.apply_until_active(project(), vpc())
-        await system.set_quirks(neverSettle="VPC")
+        await system.set_quirks(neverSettle="VPC")  # its operations never finish
         await system.delete("Project", "prj-a")
         await system.until(lambda: system.calls(method="DELETE"))
         await system.annotate("VPC", "net-a", suspend="true")
@@ -116,4 +116,4 @@ async def test_reconcile_does_not_wait_for_a_key_that_is_refused(output_of):
         started = system.clock.monotonic()
         with pytest.raises(CommandError, match=r"cannot read Project default/prj-a: .*401"):
             await run_command(system, "reconcile prj-a")
-        assert system.clock.monotonic() - started < 10
+        assert system.clock.monotonic() - started < 10  # seconds: it does not wait for its timeout

@@ -77,7 +77,7 @@ async def test_everything_that_a_running_server_uses_can_be_undeleted_twice():
         await assert_undeleted(system, writes)
 
 
-@pytest.mark.parametrize("step", range(12))
+@pytest.mark.parametrize("step", range(12))  # the number of the write that is interrupted
 @pytest.mark.sample(4)
 async def test_a_second_run_finishes_an_interrupted_one(step, tmp_path):
     async with running_with_vpc() as system:

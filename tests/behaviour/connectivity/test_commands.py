@@ -36,7 +36,7 @@ async def test_a_plan_foresees_the_creation_and_deletion_of_peerings_and_tunnels
     async with running_system() as system:
         items = all_manifests()
         report = await plan(system, *items)
-        assert exit_codes(report) == (0, 2), report.lines
+        assert exit_codes(report) == (0, 2), report.lines  # without and with --detailed-exitcode
         assert report.summary.startswith(f"Plan: {len(items)} to add"), report.lines
         await system.apply_until_active(*items)
         assert exit_codes(await plan(system, *items)) == (0, 0)

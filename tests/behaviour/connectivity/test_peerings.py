@@ -33,7 +33,7 @@ def vpc(name: str, project: str = "shop") -> Object:
     return cloud_object("VPC", name, {"projectReference": ref(project)})
 
 
-async def create_foreign_mirror(system: System) -> Object:
+async def create_foreign_mirror(system: System) -> Object:  # returns the mirror
     """Lets a person peer the VPC `remote` with `shop`, under the name of the subject."""
     [project], vpcs = await system.resources("Project"), {row["name"]: row for row in await system.resources("VPC")}
     place = {"projectId": project["id"], "parentId": vpcs["remote"]["id"]}

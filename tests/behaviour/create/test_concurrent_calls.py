@@ -44,7 +44,7 @@ async def test_one_resource_is_created_if_the_post_takes_longer_than_the_webhook
         await system.until(system.all_active)
         await assert_created_once(system, kind)
         durations_ms = [record.get("ms", 0) for record in parse_log(system.log)]
-        assert 15_000 < max(durations_ms) < 1000 * WEBHOOK_TIMEOUT
+        assert 15_000 < max(durations_ms) < 1000 * WEBHOOK_TIMEOUT  # a call waited long, but ended in time
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
@@ -73,7 +73,7 @@ async def test_one_resource_is_created_if_metacontroller_drops_the_response_with
 async def test_a_second_call_during_the_post_gets_a_429(kind: str) -> None:
     """A 200 without the ID could overwrite the status that the first call returns (create-protocol.md §6)."""
     async with manual_calls(kind) as caller:
-        await caller.sync_until_create_pending("none")
+        await caller.sync_until_create_pending("none")  # the next call sends the POST
         await fail_creates(caller.system, kind, {"delay": 15})
         parent = await caller.parent()
         first = asyncio.ensure_future(caller.call("sync", parent))

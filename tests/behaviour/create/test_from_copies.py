@@ -20,7 +20,7 @@ from tests.support.pages import steps
 from tests.support.system import System, running_system
 
 pytestmark = pytest.mark.kinds("Snapshot", "Backup")
-RESTORED = ("BlockStorage", "restored")
+RESTORED = ("BlockStorage", "restored")  # kind and name, like SNAPSHOT, BACKUP and PROJECT
 
 
 def restored_volume(copy: tuple[str, str], **more):
@@ -90,7 +90,7 @@ async def test_a_bootable_volume_needs_no_image_beside_its_copy() -> None:
 async def test_the_deletion_of_a_copy_waits_while_a_volume_is_created_from_it() -> None:
     async with running_system() as system:
         await create_volume_with_copies(system)
-        await system.set_quirks(neverSettle="BlockStorage")
+        await system.set_quirks(neverSettle="BlockStorage")  # its operations never finish
         await system.apply(restored_volume(SNAPSHOT))
         await system.until(lambda: sources_in_creates(system))
         await system.delete(*SNAPSHOT)

@@ -39,7 +39,7 @@ async def calls_to_collection(system: System, kind: str, since: int = 0) -> list
 def one_object_per_value(kind: str) -> dict[str, Object]:
     """Returns one object for each name and each list of tags."""
     items = [numbered_subject(kind, number) for number in range(len(BAD_NAMES) + len(BAD_TAGS) + len(GOOD_TAGS) + 1)]
-    for item, name in zip(items, [*BAD_NAMES, "a--b"], strict=False):
+    for item, name in zip(items, [*BAD_NAMES, "a--b"], strict=False):  # the last name is valid
         item["metadata"]["name"] = name
     for item, tags in zip(items[len(BAD_NAMES) + 1 :], [*BAD_TAGS, *GOOD_TAGS], strict=True):
         item["spec"]["tags"] = tags
@@ -133,7 +133,7 @@ async def test_invalid_tags_are_never_sent_to_an_existing_resource(kind: str) ->
     async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:
         resource = await kinds.create_subject(system, kind)
         since = await last_call_number(system)
-        await system.patch(kind, kinds.name(kind), {"spec": {"tags": ["env"]}})
+        await system.patch(kind, kinds.name(kind), {"spec": {"tags": ["env"]}})  # a tag that is too short
         await until_ready_reason(system, kind, "IntentionValidationFailed", within=5)
         assert TAG_RULE.format("env") in await rejection_message(system, kind, kinds.name(kind), phase="Active")
         assert (await subject_status(system, kind))["resourceID"] == resource
@@ -187,7 +187,7 @@ async def test_old_spellings_of_the_period_are_no_drift(kind: str) -> None:
         for period in ("hourly", "Hourly", "HOUR"):
             await system.admin("POST", f"resources/{resource}", {"properties": PERIOD_PROPERTIES[kind](period)})
             await asyncio.sleep(30)
-        assert len(await calls_to_collection(system, kind, since)) >= 6
+        assert len(await calls_to_collection(system, kind, since)) >= 6  # the operator has read each spelling
         assert await system.writes(since) == []
         assert await system.all_active()
         await system.admin("POST", f"resources/{resource}", {"properties": PERIOD_PROPERTIES[kind]("monthly")})

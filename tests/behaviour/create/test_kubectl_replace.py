@@ -36,6 +36,7 @@ class Replacer:
         system.kubernetes._store.observers.append(self._on_write)
 
     def watch(self, item: Object, *after: int) -> None:
+        """Replaces the object after each write whose number is in `after`."""
         self.pending[item["kind"], name_of(item)] = (item, set(after))
 
     def _on_write(self, table: str, change: StoreEvent) -> None:

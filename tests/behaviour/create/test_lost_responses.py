@@ -40,7 +40,7 @@ pytestmark = pytest.mark.every_kind
 async def test_the_resource_is_found_by_its_tag_if_the_response_to_the_post_is_lost(kind: str) -> None:
     """The operator finds the resource by its owner tag within seconds and sends no second POST."""
     async with running_system() as system:
-        await apply_with_create_fault(system, kind, {"delay": 0.5, "drop": "after"})
+        await apply_with_create_fault(system, kind, {"delay": 0.5, "drop": "after"})  # the response is lost
         await system.until(system.all_active, within=20)
         await assert_created_once(system, kind)
 
@@ -74,7 +74,7 @@ async def test_the_resource_is_found_by_its_tag_after_half_a_response_to_the_pos
 async def test_a_post_that_never_arrives_is_repeated_after_the_propagation_window(kind: str, with_crash: bool) -> None:
     """Nothing was created. The operator searches for the whole propagation window before it sends one more POST."""
     async with running_system() as system:
-        await apply_with_create_fault(system, kind, {"delay": 0.5, "drop": "before"}, times=1)
+        await apply_with_create_fault(system, kind, {"delay": 0.5, "drop": "before"}, times=1)  # the request is lost
         if with_crash:
             await system.until(lambda: kinds.was_create_sent(system, kind))
             kill_operator(system)
@@ -82,7 +82,7 @@ async def test_a_post_that_never_arrives_is_repeated_after_the_propagation_windo
             restart_operator(system)
         await system.until(system.all_active, within=120)
         first, second = (datetime.fromisoformat(row["time"]) for row in await kinds.create_requests(system, kind))
-        assert 60 <= (second - first).total_seconds() < (100 if with_crash else 80)
+        assert 60 <= (second - first).total_seconds() < (100 if with_crash else 80)  # the window is 60 s
         lookups = await system.calls((await kinds.create_requests(system, kind))[0]["n"], method="GET")
         assert len([row for row in lookups if datetime.fromisoformat(row["time"]) < second]) >= 3
         assert len(await kinds.resources_ever_created(system, kind)) == 1
@@ -119,7 +119,7 @@ async def test_a_refused_connection_is_retried_without_the_propagation_window(ki
         assert HookCaller.create_pending(await live_subject(system, kind)).startswith("none ")
         assert (await until_ready_reason(system, kind, "ApiUnreachable", within=0))["status"]["phase"] == "Creating"
         await system.until(system.all_active, within=40)
-        assert system.clock.monotonic() - began < 45
+        assert system.clock.monotonic() - began < 45  # seconds, less than the window
         assert refusals.remaining == 0
         assert [row["status"] for row in await kinds.create_requests(system, kind)] == [201]
 
@@ -219,6 +219,7 @@ async def test_an_older_create_pending_annotation_causes_no_second_create(kind: 
         await system.until(lambda: kinds.was_create_sent(system, kind), within=60)
         await until_ready_reason(system, kind, "CreateOutcomeUnknown", within=60)
         uid = (await live_subject(system, kind))["metadata"]["uid"]
+        # The operator's records end with the object's UID.
         await annotate_subject(system, kind, create_pending=f"none {uid}")
         await system.until(system.all_active, within=200)
         assert len(await kinds.resources_ever_created(system, kind)) == 1

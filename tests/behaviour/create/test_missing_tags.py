@@ -93,7 +93,7 @@ async def test_a_rule_of_somebody_else_is_not_taken_after_a_lost_request(delay: 
     async with running_system() as system:
         await lose_request(system, "before")
         await system.annotate(RULE, NAME, suspend="true")
-        await asyncio.sleep(delay)
+        await asyncio.sleep(delay)  # after 70 s, the rule comes too late to be the result of the request
         foreign_id = await create_rule_in_console(system, **properties)
         await system.annotate(RULE, NAME, suspend=None)
         await system.until(lambda: kinds.has_ready_reason(system, RULE, "Ambiguous"))
@@ -117,6 +117,7 @@ async def test_a_rule_that_a_person_confirms_is_deleted_with_its_object() -> Non
 @pytest.mark.parametrize("metadata", [{"name": "another-rule"}, {"name": NAME, "tags": ["k8s-aaaaaaaaaaaaaaaa"]}])
 async def test_a_response_that_names_another_resource_is_not_believed(metadata: dict) -> None:
     async with running_system() as system:
+        # `work`: the cloud performs the request anyway.
         wrong = {"status": 201, "body": {"metadata": {"id": "0" * 24, **metadata}}, "work": True}
         await apply_with_create_fault(system, RULE, wrong, times=1)
         await system.until(system.all_active)
@@ -132,6 +133,7 @@ async def test_a_forged_record_does_not_give_an_older_rule_to_a_namespace_that_m
         await system.apply(item)
         await system.until(lambda: kinds.has_ready_reason(system, RULE, "AdoptionNotAllowed"))
         uid = (await kinds.live_subject(system, RULE))["metadata"]["uid"]
+        # The operator's records end with the object's UID.
         await system.annotate(RULE, NAME, created_id=f"{foreign_id} {uid}")
         await asyncio.sleep(60)
         await delete_subject(system, RULE)

@@ -132,7 +132,7 @@ async def test_only_changes_in_the_referenced_namespace_trigger_a_reconcile(kind
         )
         await asyncio.sleep(1)
         assert await subject_status(system, kind) == before
-        await system.set_quirks(neverSettle="VPC")
+        await system.set_quirks(neverSettle="VPC")  # its operations never finish
         project = next(item for item in prerequisites_in_other_namespace(kind) if item["kind"] == "Project")
         project["spec"]["tags"] = ["not fit"]
         await system.apply(project)

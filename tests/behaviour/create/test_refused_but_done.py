@@ -99,6 +99,7 @@ async def test_a_resource_of_somebody_else_in_the_response_is_not_taken(kind: st
     """The object does not take it: only the owner tag in a reply proves which resource the request created."""
     async with running_system() as system:
         item = await kinds.create_prerequisites(system, kind)
+        # The ID of somebody else's resource.
         foreign = {"metadata": {"id": "f" * 24, "name": "made-by-hand", "tags": []}, "status": {"state": "Active"}}
         await fail_creates(system, kind, {"status": 200, "body": foreign, "work": True}, times=1)
         since = await last_call_number(system)
@@ -135,7 +136,7 @@ async def test_the_operator_waits_for_a_new_resource_that_is_invisible_for_80_se
 async def test_the_object_is_ambiguous_if_the_response_and_the_tags_are_lost(kind: str) -> None:
     """The untagged resource may be the object's, so the operator asks and sends no second request."""
     async with running_system() as system:
-        await apply_with_create_fault(system, kind, {"drop": "after"}, times=1)
+        await apply_with_create_fault(system, kind, {"drop": "after"}, times=1)  # the response is lost
         await system.until(lambda: kinds.resources_ever_created(system, kind), within=20, every=0.1)
         [resource] = await kinds.resources_ever_created(system, kind)
         await system.admin("POST", f"resources/{resource['id']}", {"metadata": {"tags": []}})

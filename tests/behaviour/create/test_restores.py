@@ -20,7 +20,7 @@ from tests.unit.cli.test_plan_report import exit_codes, plan
 
 KIND, VOLUME = "VolumeRestore", "BlockStorage"
 RESTORE_REQUESTS = {"method": "POST", "path": "/restores$"}
-FREQUENT_READS = {"ARUBA_LISTING_AGE": "30s"}
+FREQUENT_READS = {"ARUBA_LISTING_AGE": "30s"}  # how often the operator reads the cloud
 LONG_WAIT = 400
 """Seconds that are more than a create window and every backoff."""
 
@@ -125,7 +125,7 @@ async def test_an_unclear_request_is_not_repeated_if_the_volume_is_replaced_and_
         await system.apply(restore())
         await until_reason(system, "CreateOutcomeUnknown")
         uid = (await system.get(KIND, "undo"))["metadata"]["uid"]
-        assert await system.replace(stack(allow_restore=uid)[-1]) == 200
+        assert await system.replace(stack(allow_restore=uid)[-1]) == 200  # the volume
         await until_reason(system, "MayHaveRun")
         assert len(await restore_requests(system)) == 1
 
@@ -165,7 +165,7 @@ async def test_a_finished_restore_stays_ready_without_its_record_in_the_cloud():
 async def test_a_record_that_disappears_before_the_end_is_no_success():
     async with running_system() as system:
         await create_stack(system, allow_restore="undo")
-        await system.set_quirks(neverSettle=KIND)
+        await system.set_quirks(neverSettle=KIND)  # its operations never finish
         await system.apply(restore())
         await until_reason(system, "Provisioning")
         await delete_record_in_cloud(system)
@@ -260,6 +260,7 @@ async def test_a_plan_marks_the_overwrite_and_foresees_a_missing_consent():
     async with running_system() as system:
         await create_stack(system)
         report = await plan(system, restore())
+        # Without and with --detailed-exitcode.
         assert (exit_codes(report)[0], "does not allow this restore" in " ".join(map(str, report.lines))) == (1, True)
         report = await plan(system, *stack(allow_restore="undo"), restore())
         assert report.lines[:2] == [

@@ -41,7 +41,7 @@ async def test_the_go_operators_sets_are_created_and_deleted(first: int, subtest
     assert len(sets) == 14
     for name, members in list(sets.items())[first::4]:
         with subtests.test(name):
-            await create_and_delete(samples(members), crc32(name.encode()))
+            await create_and_delete(samples(members), crc32(name.encode()))  # the seed
 
 
 async def test_a_stack_with_a_missing_boot_volume_can_be_deleted() -> None:
@@ -59,7 +59,7 @@ async def test_a_stack_with_a_missing_boot_volume_can_be_deleted() -> None:
         assert (status["phase"], status.get("resourceID")) == ("Pending", None)
         assert not await system.calls(method="POST", path="cloudServers")
         since = await last_call_number(system)
-        await delete_subject(system, "CloudServer", within=4.5)
+        await delete_subject(system, "CloudServer", within=4.5)  # less than the setting deletion-delay
         assert await system.writes(since) == []
         await delete_all(system, seeded_rng(11))
         await assert_no_rejected_writes(system)

@@ -85,7 +85,7 @@ async def test_no_server_starts_with_an_empty_secret_or_without_a_named_volume()
         sent = record_user_data(system)
         await create_secret(system, "default", USER_DATA)
         path, headers = "/api/v1/namespaces/default/secrets/init", MERGE_PATCH_HEADERS
-        await system.kube.patch(path, json={"data": {"text": "Cg=="}}, headers=headers)
+        await system.kube.patch(path, json={"data": {"text": "Cg=="}}, headers=headers)  # only a line break
         spec = {
             "userDataFrom": {"secretKeyRef": {"name": "init", "key": "text"}},
             "dataVolumeReferences": [{"name": "no"}],

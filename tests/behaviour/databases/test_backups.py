@@ -52,7 +52,7 @@ async def test_a_backup_waits_without_failing_until_the_service_knows_its_databa
         status = await system.status(BACKUP, "shop")
         assert status["cloudName"].startswith("mysql_shop_2026")
         assert status["databaseID"] == (await system.status("DBaaSDatabase", "shop"))["resourceID"]
-        assert len(await kinds.create_requests(system, BACKUP)) < 50
+        assert len(await kinds.create_requests(system, BACKUP)) < 50  # the retries have pauses
 
 
 @pytest.mark.quick
@@ -81,6 +81,7 @@ async def test_without_tags_a_refused_request_that_had_an_effect_makes_the_objec
         await system.set_quirks(databaseBackupDropsTags=True)
         await allow_any_adoption(system)
         await create_dbaas(system, database())
+        # `work`: the cloud performs the request anyway.
         await system.inject_faults(LOST_RESPONSE | {"then": {"status": 403, "work": True}})
         await system.apply(backup())
         await until_reason(system, BACKUP, "Ambiguous")

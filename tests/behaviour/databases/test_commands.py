@@ -57,7 +57,7 @@ async def test_a_plan_foresees_creation_deletion_and_a_database_that_blocks_the_
     async with running_system() as system:
         items = [*kinds.prerequisites("DBaaS"), kinds.subject("DBaaS"), database(), dbaas_user(), grant()]
         report = await plan(system, *items)
-        assert exit_codes(report) == (0, 2), report.lines
+        assert exit_codes(report) == (0, 2), report.lines  # without and with --detailed-exitcode
         assert report.summary.startswith(f"Plan: {len(items)} to add"), report.lines
         await create_dbaas(system, *items[-3:])
         assert exit_codes(await plan(system, *items)) == (0, 0)

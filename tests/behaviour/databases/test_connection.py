@@ -119,7 +119,10 @@ async def test_the_secret_is_restored_renamed_and_removed() -> None:
         await create_grant(system)
         expected = await secret_values(system)
         await system.kube.patch(
-            secret_url(), json={"data": {"password": "eA==", "more": "eA==", "host": None}}, headers=MERGE_PATCH_HEADERS
+            # "x" in base64.
+            secret_url(),
+            json={"data": {"password": "eA==", "more": "eA==", "host": None}},
+            headers=MERGE_PATCH_HEADERS,
         )
         await until_secret_value(system, "more", text=None)
         assert await secret_values(system) == expected
@@ -211,13 +214,13 @@ async def test_the_kubeconfig_is_renewed_after_an_upgrade_and_survives_a_failed_
         await asyncio.sleep(100)
         assert (await secret_values(system), await count_downloads(system)) == ({"value": first}, 1)
 
-        for then in ({"status": 500}, {"status": 200, "body": {"content": "PGh0bWw+"}}):
+        for then in ({"status": 500}, {"status": 200, "body": {"content": "PGh0bWw+"}}):  # "<html>" in base64
             await system.admin("DELETE", "faults")
             await system.inject_faults({"match": {"path": ".*/download"}, "then": then})
             await system.patch(KAAS, "shop", {"spec": {"kubernetesVersion": "1.33.2"}})
             before = await count_downloads(system)
             await asyncio.sleep(100)
-            assert 0 < await count_downloads(system) - before < 20
+            assert 0 < await count_downloads(system) - before < 20  # the retries have pauses
             assert "keeps its last value" in await until_reason(system, KAAS, "Available")
             assert await secret_values(system) == {"value": first}
         await system.admin("DELETE", "faults")

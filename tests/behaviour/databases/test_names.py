@@ -115,6 +115,7 @@ async def test_a_lost_database_is_created_again_only_with_an_annotation_on_its_o
 async def test_a_database_that_is_found_after_a_lost_response_is_deleted_only_with_its_dbaas(alone: bool) -> None:
     async with running_system() as system:
         await create_dbaas(system)
+        # `work`: the cloud performs the request anyway.
         await fail_creates(system, "DBaaSDatabase", {"status": 500, "work": True})
         await system.apply(database())
         assert "somebody else may have created" in await until_reason(system, "DBaaSDatabase", "Available")

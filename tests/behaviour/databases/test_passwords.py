@@ -207,6 +207,7 @@ async def test_a_status_without_a_digest_sends_nothing_and_gets_one(origin: str)
 async def test_the_old_password_is_sent_again_if_the_reply_to_a_new_one_was_lost() -> None:
     async with running_system() as system:
         await create_dbaas(system, dbaas_user())
+        # `work`: the cloud performs the request anyway.
         await system.inject_faults({"match": {"method": "PUT"}, "times": 1, "then": {"status": 504, "work": True}})
         await set_password(system, valid_password(2))
         await system.until(lambda: cloud_has_password(system, valid_password(2)), within=25, every=0.01)
@@ -242,6 +243,7 @@ async def test_a_password_with_a_final_line_break_is_not_sent(exists: bool, end:
         assert await cloud_has_password(system, valid_password(2))
 
 
+# Too short, too long, or without a sign.
 @pytest.mark.parametrize("password", ["aaaa", "Zz9#" * 6, "Zz9#" * 8, "Zz9z" * 3])
 @pytest.mark.sample(1)
 async def test_a_bad_password_is_reported_at_once_on_a_new_server(password: str) -> None:

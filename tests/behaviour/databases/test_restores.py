@@ -90,7 +90,7 @@ async def test_a_restore_without_consent_blocks_the_deletion_of_its_backup_too()
         await system.delete(BACKUP, "shop")
         await until_reason(system, "InUse", name="shop", kind=BACKUP)
         await system.delete(KIND, "v1.2")
-        await system.until_gone(BACKUP, "shop", within=19)
+        await system.until_gone(BACKUP, "shop", within=19)  # the deletion continues at once
 
 
 @pytest.mark.quick
@@ -120,6 +120,7 @@ async def test_the_consent_of_a_database_of_the_same_name_on_another_server_does
 
 @pytest.mark.parametrize(
     "fault",
+    # `work`: the cloud performs the request anyway.
     [{"drop": "after"}, pytest.param({"status": 429, "work": True}, marks=pytest.mark.quick), {"status": 403}],
 )
 async def test_a_request_without_an_acceptance_is_never_repeated(fault):
@@ -144,6 +145,7 @@ async def test_a_request_is_not_repeated_if_a_saved_manifest_says_that_it_was_ne
         await system.apply(restore())
         await until_reason(system, "MayHaveRun")
         meta = (await system.get(KIND, "undo"))["metadata"]
+        # The operator's records end with the object's UID.
         not_sent_yet = f"none {meta['creationTimestamp']} {meta['uid']}"
         await system.annotate(KIND, "undo", create_pending=not_sent_yet)
         await asyncio.sleep(LONG_WAIT)
@@ -280,6 +282,7 @@ async def test_a_plan_marks_the_overwrite_and_foresees_a_missing_consent():
     async with running_system() as system:
         await create_stack(system)
         report = await plan(system, restore())
+        # Without and with --detailed-exitcode.
         assert (exit_codes(report)[0], "does not allow this restore" in " ".join(map(str, report.lines))) == (1, True)
         report = await plan(system, *stack(allow_restore="undo"), restore())
         assert report.lines[:2] == [

@@ -20,7 +20,7 @@ pytestmark = pytest.mark.kinds("Snapshot", "Backup")
 
 PAGE = "docs/cloud/volume-backups.md"
 PROJECT, VOLUME = ("Project", "shop-prod"), ("BlockStorage", "shop-web1-data")
-"""The kind and name of an object, as in the following constants."""
+"""Each of these constants, and of the next two, is the kind and name of an object."""
 SNAPSHOT, BACKUP = ("Snapshot", "before-upgrade"), ("Backup", "year-end")
 RECREATE_BY_DEFAULT = {"ARUBA_LISTING_AGE": "30s", "ARUBA_ON_EXTERNAL_DELETE": "recreate"}
 

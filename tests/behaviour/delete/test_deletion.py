@@ -40,7 +40,7 @@ async def test_the_object_stays_until_its_resource_is_gone(kind: str) -> None:
         await delete_subject(system, kind, within=300)
         assert [row["deletedAt"] is None for row in await kinds.resources_ever_created(system, kind)] == [False]
         assert len(await kinds.deleted_paths(system, kind)) == 1
-        assert len(await system.events()) - before <= 5
+        assert len(await system.events()) - before <= 5  # the reads cause no Events
 
 
 PROBLEM = {"title": "Not Found", "status": 404, "type": "https://tools.ietf.org/html/rfc7231#section-6.5.4"}
@@ -89,6 +89,7 @@ async def delete_with_responses(
     body = {"metadata": {"id": resource, "name": kinds.name(kind), "tags": []}, "properties": {}}
     item = {"path": f"/{resource}$"}
     await system.inject_faults(
+        # `work`: the cloud performs the request anyway.
         {"match": {"method": "DELETE", **item}, "then": {**DELETE_RESPONSES[delete_response], "work": True}},
         {"match": {"method": "GET", **item}, "then": GONE_RESPONSES[get_response](body)},
     )
@@ -110,7 +111,7 @@ INVALID_IDS = ["", ".", "..", "a/b", "../x", "a b", "%2e%2e", "a?b", "a#b", "\n"
 @pytest.mark.field_case(9)
 async def test_an_invalid_id_in_the_status_causes_no_wrong_delete(kind: str) -> None:
     """The status has an ID that cannot name a resource. Finalize must not send a DELETE to another path."""
-    async with manual_calls(kind, settled=True) as caller:
+    async with manual_calls(kind, settled=True) as caller:  # settled: the subject is Active
         parent = await caller.parent()
         await caller.system.delete(kind, kinds.name(kind))
         deleting = await caller.parent()
@@ -187,7 +188,7 @@ async def is_waiting_for_children(system: System) -> bool:
         return False
     message = project["status"]["message"]
     assert project["status"]["phase"] == "Deleting"
-    assert 1 <= message.count("/") <= 5
+    assert 1 <= message.count("/") <= 5  # it names up to five objects
     return "CloudServer team-green/shop" in message
 
 

@@ -23,7 +23,7 @@ from tests.support.system import System, running_system
 
 pytestmark = [pytest.mark.every_kind, pytest.mark.field_case(14)]
 
-SHORT_LISTING_AGE = {"ARUBA_LISTING_AGE": "20s"}
+SHORT_LISTING_AGE = {"ARUBA_LISTING_AGE": "20s"}  # how often the operator reads the cloud
 
 
 async def deleted_ids(system: System, since: int) -> list[str]:
@@ -46,7 +46,7 @@ async def test_a_deletion_waits_while_the_whole_tenant_looks_empty(kind: str, va
         since = await last_call_number(system)
         await system.inject_faults(*EMPTY_TENANT[variant])
         await system.delete(kind, kinds.name(kind))
-        await asyncio.sleep(115)
+        await asyncio.sleep(115)  # just under two windows
         await assert_deletion_waits(system, kind)
         assert "the operator creates and deletes nothing" in (await system.status(kind, kinds.name(kind)))["message"]
         await system.admin("DELETE", "faults")
@@ -63,7 +63,7 @@ async def test_an_empty_tenant_is_believed_after_two_windows(kind: str) -> None:
         await system.inject_faults(*EMPTY_TENANT["problem"])
         await system.delete(kind, kinds.name(kind))
         seconds = await system.seconds_until(lambda: is_subject_gone(system, kind), within=200)
-        assert 120 <= seconds <= 160
+        assert 120 <= seconds <= 160  # two windows, and the next retry
 
 
 @pytest.mark.sample(1)

@@ -35,7 +35,7 @@ async def test_a_deletion_that_fails_is_stalled_and_repeated_slowly(kind: str) -
     """The pauses grow from one minute to about five. The deletion finishes when the provider has repaired the cause."""
     async with running_system() as system:
         resource = await kinds.create_subject(system, kind)
-        await system.set_quirks(neverSettle=kind)
+        await system.set_quirks(neverSettle=kind)  # its operations never finish
         failing = asyncio.ensure_future(keep_failing_deletion(system, resource))
         await system.delete(kind, kinds.name(kind))
         await system.until(lambda: is_stalled(system, kind), within=15)
@@ -47,7 +47,7 @@ async def test_a_deletion_that_fails_is_stalled_and_repeated_slowly(kind: str) -
         times = times_of(await system.calls(method="DELETE"))
         pauses = [later - earlier for earlier, later in pairwise(times)]
         assert min(pauses) >= 60
-        assert 240 <= max(pauses) <= 430
+        assert 240 <= max(pauses) <= 430  # five minutes, with jitter
         failing.cancel()
         await system.set_quirks(neverSettle=None)
         await system.until(lambda: is_subject_gone(system, kind), within=400, every=2)

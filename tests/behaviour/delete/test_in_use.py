@@ -212,7 +212,7 @@ async def test_used_objects_and_their_users_do_not_trigger_each_other_endlessly(
         calls = system.metacontroller.calls.total()
         await system.patch("CloudServer", "shop", {"metadata": {"labels": {"team": "shop"}}})
         await asyncio.sleep(20)
-        assert system.metacontroller.calls.total() - calls < 40
+        assert system.metacontroller.calls.total() - calls < 40  # a few calls for each object
 
 
 async def test_the_deletion_of_a_volume_in_use_can_be_taken_back() -> None:

@@ -78,7 +78,7 @@ async def test_another_finalizer_keeps_the_object_for_an_hour(kind: str) -> None
                 labels = {"touched": str(minute)}
                 await system.patch(kind, kinds.name(kind), {"metadata": {"labels": labels}})
         calls = finalize_log_records(system, kind)
-        assert len(calls) >= 6
+        assert len(calls) >= 6  # one for each edit
         assert await system.writes(since) == []
         assert len([row for row in await system.calls(since) if is_call_for_kind(row, kind)]) <= len(calls)
         await assert_new_replica_finalizes(system, kind)

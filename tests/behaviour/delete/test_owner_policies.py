@@ -89,7 +89,7 @@ async def test_a_deleted_namespace_leaves_a_project_with_such_a_policy_whole(pol
 
 async def test_the_policy_delete_on_a_database_does_not_outweigh_its_server():
     async with running_system() as system:
-        await apply_and_wait(system, *network(), *database_server(**ORPHAN)[:2])
+        await apply_and_wait(system, *network(), *database_server(**ORPHAN)[:2])  # the DBaaS and its database
         await system.annotate("DBaaSDatabase", "shop", delete_policy="delete", deletion_protection="false")
         await system.delete("DBaaSDatabase", "shop")
         await until_gone(system, "DBaaSDatabase")
@@ -119,7 +119,7 @@ async def test_removing_only_a_grant_and_a_user_revokes_the_access(policy):
     async with running_system() as system:
         items = database_server(**policy)
         await apply_and_wait(system, *network(), *items)
-        await delete_objects(system, items[2:])
+        await delete_objects(system, items[2:])  # the user and the grant
         await until_gone(system, "DBaaSUser")
         assert await resource_ids(system, "DBaaSUser", "DBaaSGrant") == set()
         assert len(await system.resources("DBaaSDatabase")) == 1

@@ -112,7 +112,7 @@ async def test_children_inherit_delete_policy_orphan(parent: str) -> None:
         await delete_subject(system, parent, within=120)
         assert await system.writes(since) == []
         assert await resource_ids(system) == resources
-        assert objects - len(await system.objects()) >= removed_objects - 1
+        assert objects - len(await system.objects()) >= removed_objects - 1  # the parent and its descendants
 
 
 @pytest.mark.sample(1)

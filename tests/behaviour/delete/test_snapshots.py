@@ -24,7 +24,7 @@ LIST_FAILURES: dict[str, Object] = {
     "429": {"status": 429, "headers": {"retry-after": "20"}},
     "not JSON": {"status": 200, "text": "yes"},
     "empty page, another total": {"status": 200, "body": {"total": 3, "values": []}},
-    "cut": {"drop": "before"},
+    "cut": {"drop": "before"},  # the request is lost
     "slow": {"delay": 40},
 }
 """Ways in which the list of snapshots can fail."""
@@ -65,8 +65,8 @@ async def test_snapshots_on_a_later_page_block_the_deletion() -> None:
         item = await system.get("BlockStorage", "shop") or {}
         assert item["status"]["message"].partition(RETRY)[0] == first["message"].partition(RETRY)[0]
         assert (item["status"]["phase"], item["status"]["resourceID"]) == ("Deleting", volume)
-        assert condition(item, "Ready")["reason"] == ("SnapshotsExist")
-        assert condition(item, "Stalled")["status"] == ("True")
+        assert condition(item, "Ready")["reason"] == "SnapshotsExist"
+        assert condition(item, "Stalled")["status"] == "True"
         named = ", ".join(f"{name!r} ({snapshot_ids[name]})" for name in sorted(snapshot_ids, reverse=True))
         assert f"it still has snapshots: {named}. Delete these first" in first["message"]
         events = await system.events(reason="SnapshotsExist")

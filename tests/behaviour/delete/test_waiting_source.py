@@ -32,7 +32,7 @@ async def adopted_project(system: System) -> dict[str, Any]:
 @pytest.mark.quick
 async def test_a_protected_volume_keeps_its_backup_until_the_protection_ends() -> None:
     async with running_system() as system:
-        await shop.apply_and_wait(system, shop.network()[0], *shop.volume())
+        await shop.apply_and_wait(system, shop.network()[0], *shop.volume())  # a Project, a volume and its Backup
         await system.annotate(*VOLUME, deletion_protection="true")
         await delete(system, BACKUP, VOLUME)
         await assert_nothing_is_deleted(system)

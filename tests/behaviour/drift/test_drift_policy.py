@@ -25,7 +25,7 @@ from tests.support.tenants import until_ready_reason
 
 pytestmark = pytest.mark.every_kind
 
-SHORT_LISTING_AGE = {"ARUBA_LISTING_AGE": "10s"}
+SHORT_LISTING_AGE = {"ARUBA_LISTING_AGE": "10s"}  # how often the operator reads the cloud
 POLICY = "arubacloud.com/drift-policy"
 KINDS_WITH_OWN_TESTS = ("CloudServer", "DBaaS", "KaaS")
 """tests/behaviour/update covers their attachments, their node pools, and the values that the cloud raises."""
@@ -74,7 +74,7 @@ async def event_reasons(system: System, kind: str) -> list[str]:
 
 async def writes_since(system: System, since: int) -> list[tuple[str, int]]:
     """Returns the method and the first digit of the HTTP status of each write to the cloud."""
-    return [(row["method"], row["status"] // 100) for row in await system.writes(since)]
+    return [(row["method"], row["status"] // 100) for row in await system.writes(since)]  # the class of the HTTP status
 
 
 @pytest.mark.sample(3)

@@ -41,6 +41,7 @@ async def create_with_parents(system: System, child: str, annotations: dict[str,
 async def delete_in_console(system: System, kind: str, noticed_by: str) -> None:
     """Deletes the resource of a kind's subject, and triggers a reconcile of the subject of `noticed_by`."""
     resource_id = (await kinds.live_subject(system, kind))["status"]["resourceID"]
+    # Without the suffix that follows a name.
     [row] = [row for row in await system.resources(kind) if resource_id.partition("~")[0] in (row["id"], row["name"])]
     await system.admin("DELETE", f"resources/{row['id']}")
     await system.annotate(noticed_by, kinds.name(noticed_by), reconcile_at="now")

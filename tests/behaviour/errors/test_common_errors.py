@@ -63,7 +63,7 @@ async def test_revoked_tokens_do_not_disturb_creates_and_deletes() -> None:
         calls = await system.admin("GET", "calls")
         tokens = [call for call in calls if call["path"] == token_path()]
         refused = [call for call in calls if call["status"] == 401]
-        assert len(refused) >= 5
+        assert len(refused) >= 5  # the revocations have hit several calls
         assert len(tokens) <= len(refused) + 1
         for call in refused:
             assert any(is_repetition(call, later) for later in calls if later["n"] > call["n"]), "it was not repeated"
@@ -163,7 +163,7 @@ async def test_an_exception_causes_one_warning_without_its_text(monkeypatch: pyt
     async def fail(*_: object) -> None:
         raise OverflowError("confidential")
 
-    async with manual_calls("Project", settled=True) as caller:
+    async with manual_calls("Project", settled=True) as caller:  # settled: the subject is Active
         monkeypatch.setattr(controllers, "reconcile", fail)
         assert [(await caller.sync()).code for _ in range(3)] == [500] * 3
         await asyncio.sleep(1)

@@ -108,7 +108,7 @@ async def assert_events_and_log_are_clean(system: System) -> None:
     assert all(isinstance(record, dict) for record in parse_log(system.log))
 
 
-WRITES = [("VPC", "create"), ("BlockStorage", "change"), ("ElasticIP", "delete")]
+WRITES = [("VPC", "create"), ("BlockStorage", "change"), ("ElasticIP", "delete")]  # a kind for each sort of write
 
 
 @pytest.mark.sample(2)
@@ -192,10 +192,11 @@ async def test_a_create_waits_while_the_account_has_a_billing_problem(kind: str)
         await asyncio.sleep(2500)
         await assert_billing_error_without_stall(objects)
         pauses = [later - earlier for earlier, later in pairwise(await objects.attempt_times("billing"))]
-        assert 10 <= len(pauses) <= 30
+        assert 10 <= len(pauses) <= 30  # in 50 minutes
         long_pauses = [pause for pause in pauses if pause > 10]
+        # No pause shrinks, except by jitter.
         assert [pair for pair in pairwise(long_pauses) if pair[1] < 0.6 * pair[0]] == []
-        assert 230 <= pauses[-1] <= 370
+        assert 230 <= pauses[-1] <= 370  # five minutes, with jitter
         objects.cloud_stub.responses.clear()
         await system.until(lambda: has_recovered(objects), within=370, every=5)
 

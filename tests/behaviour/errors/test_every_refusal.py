@@ -46,7 +46,7 @@ RESPONSES: dict[str, Object] = {
     "500": {"status": 500, "body": {"title": "Internal Server Error"}},
     "html 502": {"status": 502, **HTML},
     "503": {"status": 503, "headers": {"retry-after": "3"}},
-    "cut": {"drop": "before"},
+    "cut": {"drop": "before"},  # the request is lost
 }
 """All responses except for 429, which pauses the collection and has its own test."""
 MESSAGE_PARTS = {"invalid": "Name: is not liked", "busy": "Status: is Updating", "in use": "BootVolume in use"}
@@ -127,7 +127,7 @@ class ErrorResponseHarness(ObjectPerResponse):
         for case, expected in self.expected.items():
             tries = await self.attempt_times(case)
             pauses = [later - earlier for earlier, later in pairwise(tries)]
-            assert 1 <= len(pauses) <= 14, case
+            assert 1 <= len(pauses) <= 14, case  # the most retries within FAULT_SECONDS
             if expected is INVALID:
                 assert len(tries) in (3, 4), case
                 assert_invalid_request_backoff(tries, attempts=len(tries))
@@ -175,7 +175,7 @@ async def test_every_error_response_to_a_create_is_shown_and_retried(kind: str) 
         await harness.assert_reasons(has_resource=False)
         await harness.assert_retries_are_paced()
         first, second = (await harness.attempt_times("503"))[:2]
-        assert second - first >= 60
+        assert second - first >= 60  # seconds for which lists may lag
         await harness.assert_recovery("first")
         assert await kinds.deleted_paths(system) == []
 

@@ -24,7 +24,7 @@ from tests.support.tenants import until_ready_reason
 
 pytestmark = [pytest.mark.every_kind, pytest.mark.field_case(14)]
 
-SHORT_LISTING_AGE = {"ARUBA_LISTING_AGE": "20s"}
+SHORT_LISTING_AGE = {"ARUBA_LISTING_AGE": "20s"}  # how often the operator reads the cloud
 FAULT_SECONDS = 150.0
 """More than twice the minute for which reads of the cloud may lag behind its writes."""
 READY = ("Active", "True", "Available", "False")

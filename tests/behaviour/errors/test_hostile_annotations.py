@@ -50,9 +50,10 @@ async def was_reconciled(system: System) -> bool:
 async def test_a_pending_create_with_a_time_in_the_future_counts_as_lost() -> None:
     """The clock was an hour ahead and was corrected. The object waits for a minute, not for an hour."""
     async with running_system() as system:
-        await kinds.apply_with_create_fault(system, "VPC", {"drop": "before"}, times=1)
+        await kinds.apply_with_create_fault(system, "VPC", {"drop": "before"}, times=1)  # the request is lost
         await system.until(lambda: kinds.was_create_sent(system, "VPC"), within=20)
         uid = (await live_subject(system, "VPC"))["metadata"]["uid"]
+        # The operator's records end with the object's UID.
         await system.annotate("VPC", "shop", create_pending=f"2026-07-01T09:00:10Z {uid}")
         await system.until(system.all_active, within=200)
         assert len(await kinds.resources_ever_created(system, "VPC")) == 1

@@ -179,9 +179,9 @@ async def test_nothing_is_written_while_only_the_webhooks_cannot_reach_the_kuber
         since = await last_call_number(system)
         await asyncio.sleep(FAILURE_SECONDS - IN_FLIGHT_SECONDS)
         assert await system.writes(since) == []
-        assert api.peak_requests(began) <= len(items) * 40
+        assert api.peak_requests(began) <= len(items) * 40  # requests in a minute
         if failure == "too many requests":
-            assert _shortest_wait(api, began + IN_FLIGHT_SECONDS) >= 3
+            assert _shortest_wait(api, began + IN_FLIGHT_SECONDS) >= 3  # the seconds of Retry-After
         status_ids = [item["status"].get("resourceID") for item in await system.objects() if "status" in item]
         existing = {row["id"] for row in await system.resources(everything=True)}
         assert {status_id for status_id in status_ids if status_id} <= existing

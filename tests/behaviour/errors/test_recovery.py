@@ -71,7 +71,7 @@ async def test_an_object_that_timed_out_is_deleted(kind: str) -> None:
     """The resource was created but never became ready. The deletion sends a DELETE."""
     async with running_system() as system:
         item = await kinds.create_prerequisites(system, kind)
-        await system.set_quirks(neverSettle=kind)
+        await system.set_quirks(neverSettle=kind)  # its operations never finish
         await system.apply(item)
         await asyncio.sleep(TIMEOUT + kinds.KINDS[kind].max_job_duration.total_seconds())
         assert await phase_reason_and_stalled(system, kind) == ("Failed", "Timeout", "False")
@@ -87,7 +87,7 @@ async def test_an_object_that_timed_out_is_deleted(kind: str) -> None:
 async def test_a_failed_object_without_a_resource_is_deleted(kind: str) -> None:
     """The operator searches the cloud for the owner tag, finds nothing, and sends no DELETE."""
     async with running_system() as system:
-        await fail_creates_until_timeout(system, kind, {"drop": "before"})
+        await fail_creates_until_timeout(system, kind, {"drop": "before"})  # the request is lost
         since = await last_call_number(system)
         await delete_subject(system, kind, within=100)
         reads = await system.calls(since, method="GET")
@@ -102,8 +102,9 @@ async def test_a_failed_object_with_an_unknown_resource_is_deleted(kind: str) ->
     async with running_system() as system:
         await kinds.create_prerequisites(system, kind)
         lists = {"method": "GET", "path": kinds.collection_pattern(kind)}
+        # The first list, before the create, succeeds.
         await system.inject_faults({"match": lists, "after": 1, "then": {"status": 500, "body": {}}})
-        await kinds.fail_creates(system, kind, {"drop": "after"})
+        await kinds.fail_creates(system, kind, {"drop": "after"})  # the response is lost
         await system.apply(kinds.subject(kind))
         await asyncio.sleep(TIMEOUT)
         assert (await live_subject(system, kind))["status"]["phase"] == "Failed"

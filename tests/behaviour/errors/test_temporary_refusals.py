@@ -34,7 +34,7 @@ def would_kubectl_wait_return(item: Object) -> bool:
     return current and found.get("status") == "True"
 
 
-FAILURES = {
+FAILURES = {  # a response for each reason of Ready
     "ValidationFailed": {"status": 400, "body": field_errors(NAME_ERROR)},
     "Forbidden": {"status": 403, "body": {"title": "Forbidden"}},
     "DependencyNotReady": {"status": 400, "body": {"title": "Bad Request", "detail": "BootVolume in use"}},
@@ -62,9 +62,9 @@ async def test_ready_is_false_while_an_update_fails(kind: str, reason: str) -> N
         assert len(history.samples) >= 2
         assert [would_kubectl_wait_return(sample.item) for sample in history.samples] == [False] * len(history.samples)
         ready = await ready_condition(system, kind)
-        assert ready["status"] == ("False")
-        assert ready["reason"] == (reason)
-        assert ready["observedGeneration"] == (2)
+        assert ready["status"] == "False"
+        assert ready["reason"] == reason
+        assert ready["observedGeneration"] == 2
         await system.admin("DELETE", "faults")
         if reason == "ValidationFailed":
             await system.annotate(kind, kinds.name(kind), reconcile_at="1")
@@ -106,8 +106,9 @@ async def test_a_429_does_not_change_ready(kind: str, where: str) -> None:
         restart_operator(system)
         await asyncio.sleep(70)
         limited = [row for row in await system.admin("GET", f"calls?since={since}") if row["status"] == 429]
+        # Calls within one second count once.
         tries = Counter(path for path, _ in {(row["path"], row["time"][:19]) for row in limited})
-        assert 2 <= max(tries.values()) <= 8
+        assert 2 <= max(tries.values()) <= 8  # 140 s, with pauses of 25 s and a restart
         assert await system.writes(since) == []
         for item in (await live_subject(system, kind), *(sample.item for sample in history.samples)):
             now = condition(item, "Ready")
@@ -146,7 +147,7 @@ async def test_a_429_pauses_an_update_or_a_delete(kind: str) -> None:
         await system.until(lambda: has_ready_reason(system, kind, "Throttled"), within=15)
         assert condition(await live_subject(system, kind), "Stalled")["status"] == "False"
         await system.until(lambda: has_ready_reason(system, kind, "Available"), within=45)
-        assert 20 <= await pause_after_429(system, since) < 40
+        assert 20 <= await pause_after_429(system, since) < 40  # Retry-After is 20 s
         since = await last_call_number(system)
         await system.delete(kind, kinds.name(kind))
         await system.until(lambda: has_ready_reason(system, kind, "Throttled"), within=15)

@@ -91,7 +91,7 @@ async def test_a_create_that_is_rejected_with_field_errors_fails_the_object(kind
         assert condition(item, "Failed")["message"] == f"Failed ValidationFailed - ERROR [semantic]: {expected}"
         assert condition(item, "Ready")["reason"] == "ValidationFailed"
         assert condition(item, "Stalled")["status"] == "True"
-        await asyncio.sleep(8000)
+        await asyncio.sleep(8000)  # long enough for the pause to reach an hour
         await system.admin("DELETE", "faults")
         await system.until(system.all_active, within=1000, every=5)
         assert_invalid_request_backoff(times_of(await kinds.create_requests(system, kind)), attempts=14)
@@ -158,7 +158,7 @@ async def test_a_create_that_gets_a_503_is_retried_after_a_search(kind: str) -> 
     assert f"Creating Synchronizing - {suffix}" in messages
     assert "Failed" not in {version.phase for version in versions}
     once, again = [arrival_time(call) for call in history.calls if is_create_of(call, kind)]
-    assert 60 <= (again - once).total_seconds() < 75
+    assert 60 <= (again - once).total_seconds() < 75  # lists may lag for 60 s
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
@@ -172,7 +172,7 @@ async def test_a_create_times_out_after_ten_minutes(kind: str) -> None:
     async with running_system() as system:
         await kinds.apply_with_create_fault(system, kind, {"status": 503})
         await until_phase(system, kind, "Creating/Synchronizing")
-        await asyncio.sleep(590)
+        await asyncio.sleep(590)  # just under ten minutes
         assert await phase_and_reason(system, kind) == "Creating/Synchronizing"
         await until_phase(system, kind, "Failed/Failed")
         item = await live_subject(system, kind)

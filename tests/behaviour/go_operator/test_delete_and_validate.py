@@ -54,12 +54,13 @@ async def test_an_object_is_deleted_while_pending(kind: str) -> None:
 async def test_an_object_is_deleted_while_active(kind: str) -> None:
     """The operator sends one DELETE and removes the object when a read shows that the resource is gone.
 
-    A 404 to the DELETE does not prove it, for a new resource least of all.
+    A 404 to the DELETE is no proof, because the cloud may not know a new resource everywhere yet.
     """
     async with running_system(timings=REALISTIC) as system:
         await system.apply(*kinds.prerequisites(kind), kinds.subject(kind))
         await system.until(system.all_active, within=3000, every=2)
         resource_id = (await system.status(kind, kinds.name(kind)))["resourceID"]
+        # `work`: the cloud performs the request anyway.
         response = {"status": 404, "work": True, "body": {"title": "Not Found", "status": 404}}
         await system.inject_faults({"match": match_item(kind, "DELETE"), "times": 1, "then": response})
         async with recording(system) as history:
@@ -144,7 +145,7 @@ async def test_all_mistakes_are_listed_once(kind: str) -> None:
     """They are separated by `; `. The wrong tenant is one mistake, although it differs from every reference's."""
     async with running_system() as system:
         await kinds.create_prerequisites(system, kind)
-        await system.apply(kinds.subject(kind, tenant=OTHER_TENANT, tags=["abc"]))
+        await system.apply(kinds.subject(kind, tenant=OTHER_TENANT, tags=["abc"]))  # a tag that is too short
         await until_phase(system, kind, "Failed/IntentionValidationFailed")
         message = await subject_message(system, kind)
         assert message.startswith("validation failed: [")

@@ -48,7 +48,7 @@ async def test_two_resources_with_the_name_of_an_object_are_left_alone(kind: str
 async def test_two_resources_with_the_owner_tag_of_an_object_are_ambiguous(kind: str) -> None:
     """The operator reports `Ambiguous` and chooses neither. When one of them is gone, the object gets the other."""
     async with running_system() as system:
-        await kinds.apply_with_create_fault(system, kind, {"drop": "before"}, times=1)
+        await kinds.apply_with_create_fault(system, kind, {"drop": "before"}, times=1)  # the request is lost
         await system.until(lambda: kinds.create_requests(system, kind))
         [attempted] = await kinds.create_requests(system, kind)
         tags = metadata(attempted["requestBody"])["tags"]
@@ -75,7 +75,7 @@ async def is_active_with(system: System, kind: str, resource_id: str) -> bool:
 async def test_a_server_waits_until_its_boot_volume_is_ready() -> None:
     """The operator sends the server's POST soon after the volume is ready, and not before."""
     async with running_system() as system:
-        await system.set_quirks(neverSettle="BlockStorage")
+        await system.set_quirks(neverSettle="BlockStorage")  # its operations never finish
         await system.apply(*kinds.prerequisites("CloudServer"), kinds.subject("CloudServer"))
         await asyncio.sleep(90)
         assert await phase_and_reason(system, "CloudServer") == "Pending/Synchronized"

@@ -57,7 +57,7 @@ WITH_ID = {
     "strict about an empty tenant": GoState((*CREATED_PHASES, ("Failed", "PostValidationFailed"))),
     "refused an update": GoState((*CREATED_PHASES, ("Active", "Synchronized"), ("Failed", "ValidationFailed"))),
 }
-"""Objects with an ID."""
+"""The states of objects whose status has the ID of their resource."""
 WITHOUT_ID = {
     f"creating, {reason}": GoState((("Pending", "Synchronized"), ("Creating", reason)), has_id=False)
     for reason in ("ShallSynchronize", "Synchronizing", "Synchronized")
@@ -109,13 +109,13 @@ def go_operator_finalizer(kind: str) -> str:
 
 @asynccontextmanager
 async def left_by_go(kind: str, go_state: GoState, **spec: Any) -> AsyncIterator[tuple[System, str, int]]:
-    """Creates the subject as it was left, and everything it needs as Active.
+    """Creates the subject as the Go operator left it, and everything it needs as Active.
 
-    Yields the system, the ID of the resource and the number of calls so far. The webhooks are not running yet.
+    Yields the system, the ID of the resource and the number of the last call. The webhooks are not running yet.
     """
     async with running_system() as system:
         if "tags" in spec:  # other tags are drift only if the cloud shows tags
-            await system.set_quirks(dropsTags={})
+            await system.set_quirks(dropsTags={})  # the cloud shows the tags of all kinds
         items = [*kinds.prerequisites(kind), kinds.subject(kind)]
         ids = await create_orphaned_resources(system, *items)
         if not go_state.has_resource:
@@ -287,6 +287,7 @@ async def test_a_deletion_waits_for_another_object_that_is_adopting_the_resource
         younger["metadata"] = {"name": "younger", "namespace": "default"}
         await system.apply(with_annotations(younger, suspend="true"))
         uid = (await system.get("VPC", "younger") or {})["metadata"]["uid"]
+        # The operator's records end with the object's UID.
         await system.annotate("VPC", "younger", adopting=f"{resource} {uid}")
         await system.delete("VPC", kinds.name("VPC"))
         start_webhooks(system)

@@ -92,7 +92,7 @@ async def test_a_project_deletes_its_keys_last() -> None:
         assert "KMSKey default/shop is protected" in await until_reason(system, "Project", "DeletionBlocked")
         assert await kinds.deleted_paths(system) == []
 
-        await system.set_quirks(neverSettle="BlockStorage")
+        await system.set_quirks(neverSettle="BlockStorage")  # its operations never finish
         await system.annotate("KMSKey", "shop", deletion_protection="false")
         await system.until(lambda: kinds.deleted_paths(system))
         await system.clock.sleep(60)
@@ -108,6 +108,7 @@ async def test_deletions_finish_although_they_seem_to_fail_or_must_be_repeated()
         await system.delete("Project", "shop")
         await system.until(system.all_gone, within=600, every=1)
         assert await system.resources() == []
+        # The cloud ignores two DELETEs of the KMS.
         assert [len(await kinds.deleted_paths(system, kind)) for kind in ("KMSKey", "KMIP", "KMS")] == [1, 1, 3]
 
 
@@ -194,7 +195,7 @@ async def test_plan_and_import_cover_key_stores_and_registries() -> None:
         await system.until(system.all_gone)
         [project], writes = await system.resources("Project"), await system.writes()
         imported, found = await run_import(system, project["id"], take_over=True)
-        assert (imported.skipped, len(found)) == ((), len(items) + 1)
+        assert (imported.skipped, len(found)) == ((), len(items) + 1)  # with the key from the console
         await system.annotate("Namespace", "adopted", allow_adoption_in=project["id"])
         await system.apply_until_active(*reversed(found))
         await system.clock.sleep(100)

@@ -127,4 +127,4 @@ async def test_a_plan_reports_that_a_registry_would_wait_for_rules() -> None:
         assert exit_codes(result)[0] == 1, result.lines
         assert "has no SecurityRule for incoming HTTPS" in " ".join(map(str, result.lines))
         result = await plan(system, kinds.subject(REGISTRY), *kinds.prerequisites(REGISTRY))
-        assert exit_codes(result) == (0, 2), result.lines
+        assert exit_codes(result) == (0, 2), result.lines  # without and with --detailed-exitcode

@@ -37,7 +37,7 @@ async def test_waiting_objects_list_nothing(by_id: bool, has_object: bool) -> No
             await system.apply(with_resource_id(project("shop", team), resource_id) if by_id else project("shop", team))
         before = [await until_ready_reason(system, "Project", "AlreadyExists", team) for team in TEAMS]
         scopes: list[Any] = []
-        record_requests(system.net, KUBE, scopes.append)
+        record_requests(system.net, KUBE, scopes.append)  # collects the ASGI scope of each request
         await asyncio.sleep(125)
         assert sum(map(lists_projects, scopes)) == 0
         # Five passes of four reads: the webhook reads object, owner and Namespace, and Metacontroller the object.

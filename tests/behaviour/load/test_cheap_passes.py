@@ -33,7 +33,7 @@ def count_kubernetes_reads(system: System) -> float:
 async def test_a_quick_stack_needs_few_seconds_passes_and_reads() -> None:
     rng, items = seeded_rng(1), stack_of("full")
     async with running_system() as system:
-        assert await apply_all(system, items, rng) <= 3.5
+        assert await apply_all(system, items, rng) <= 3.5  # seconds
         assert await delete_all(system, rng) <= 5 + 3.25  # with the setting deletion-delay
         passes = sum(count for (_, hook), count in system.metacontroller.calls.items() if hook != "customize")
         assert passes <= 22 * len(items)
@@ -57,7 +57,7 @@ async def test_waiting_objects_are_written_once_and_a_phase_starts_once() -> Non
 
 async def test_a_long_wait_names_only_what_is_left_and_reads_nothing() -> None:
     async with running_system() as system:
-        await system.set_quirks(neverSettle="Subnet")
+        await system.set_quirks(neverSettle="Subnet")  # its operations never finish
         await system.apply(*stack_of("full"))
         await asyncio.sleep(MESSAGE_HOLD_TIME.total_seconds() + 35)
         message = (await system.status("CloudServer", "shop"))["message"]
@@ -79,11 +79,11 @@ async def test_lookups_follow_the_speed_of_the_cloud_in_both_directions() -> Non
     async with running_system(timings=REALISTIC) as system:
         await system.apply(project())
         slow = [await create_and_count_lookups(system, f"slow-{number}") for number in range(6)]
-        assert slow[0][0] == 5
+        assert slow[0][0] == 5  # lookups for the first VPC, before the speed is known
         assert all(count <= 2 and took < 6 for count, took in slow[1:]), slow
         system.simulator.world.timings = FAST
         quick = [await create_and_count_lookups(system, f"quick-{number}") for number in range(14)]
-        assert quick[-1][1] < 1.1, quick
+        assert quick[-1][1] < 1.1, quick  # seconds for the last VPC
 
 
 async def test_more_children_than_one_pass_can_delete_are_reported_and_deleted() -> None:

@@ -38,12 +38,12 @@ async def test_many_objects_of_one_user_do_not_delay_another_user(
 async def test_failing_objects_leave_half_of_the_rate_and_recover() -> None:
     async with running_system(environ={"ARUBA_RATE_LIMIT": "2"}) as system:
         neighbor = NoisyNeighbor(system)
-        await neighbor.prepare(12)
-        await neighbor.apply_addresses(24)
+        await neighbor.prepare(projects=12)
+        await neighbor.apply_addresses(number=24)
         await asyncio.sleep(40)
         before = neighbor.requests
         await asyncio.sleep(60)
-        assert 10 <= neighbor.requests - before <= 60
+        assert 10 <= neighbor.requests - before <= 60  # half of two requests a second, for a minute
         neighbor.failing = False
         await system.until(system.all_active, within=300)
         await assert_no_duplicates(system)

@@ -136,7 +136,7 @@ async def test_tokens_with_a_short_lifetime_are_replaced_in_time(lifetime: int) 
         assert lifetime < 5 or [row for row in await system.calls() if row["status"] == 401] == []
         assert all(condition(item, "Ready")["status"] == "True" for item in await system.objects())
         seconds = system.clock.monotonic() - began
-        assert len(await token_calls(system)) <= seconds / max(lifetime / 2, 1) + 10
+        assert len(await token_calls(system)) <= seconds / max(lifetime / 2, 1) + 10  # one for each half of a lifetime
 
 
 @pytest.mark.field_case(77)
@@ -169,7 +169,7 @@ async def test_retries_are_limited_if_the_cloud_refuses_every_token(kind: str) -
         await asyncio.sleep(600)
         item = await live_subject(system, kind)
         assert condition(item, "Ready")["reason"] == "CredentialsUnavailable"
-        assert len(await token_calls(system, since)) <= 25
+        assert len(await token_calls(system, since)) <= 25  # in ten minutes
         assert len(await system.calls(since)) <= 40 + 40 * len(await system.objects())  # with the reads of the owner
 
 
@@ -298,8 +298,8 @@ async def test_a_list_with_thousands_of_resources_needs_little_time_and_memory()
             _, peak = tracemalloc.get_traced_memory()
         finally:
             tracemalloc.stop()
-        assert took < 20
-        assert peak < 64 * 2**20
+        assert took < 20  # seconds
+        assert peak < 64 * 2**20  # 64 MiB
         pages = [row["query"] for row in await system.calls(method="GET", path="/vpcs") if "limit" in row["query"]]
         assert pages
         assert all(int(query["limit"]) <= 200 for query in pages)

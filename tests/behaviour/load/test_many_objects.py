@@ -159,9 +159,9 @@ async def restart_and_check_calls(system: System) -> None:
     rows = await system.calls(since)
     assert await system.writes(since) == []
     reads = Counter(row["path"].rpartition("/")[2] for row in rows)
-    assert len(reads) == len(SPECS) + 1
+    assert len(reads) == len(SPECS) + 1  # with the projects
     assert set(reads.values()) <= {2, 3}, reads
-    assert max(Counter(row["time"][:19] for row in rows).values()) <= len(reads)
+    assert max(Counter(row["time"][:19] for row in rows).values()) <= len(reads)  # calls in one second
 
 
 REFUSALS = {"with errors": ("invalid", 4), "without": ("not ready", 3)}
@@ -191,6 +191,7 @@ async def test_the_pauses_grow_while_the_cloud_rejects_every_create_for_an_hour(
         for times in attempts.values() if refusal == "without" else ():
             assert 15 <= len(times) <= 30
             pauses = [pause for pause in (later - earlier for earlier, later in pairwise(times)) if pause > 10]
+            # No pause shrinks, except by jitter.
             assert [pair for pair in pairwise(pauses) if pair[1] < 0.6 * pair[0]] == []
             assert all(200 <= pause <= 400 for pause in pauses[-4:])
         # Between two attempts: a listing after the refusal, and the proof that nothing exists.
@@ -205,6 +206,7 @@ async def test_the_pauses_grow_while_the_cloud_rejects_every_create_for_an_hour(
 async def test_an_edit_resets_the_pause(refusal: str, moment: str) -> None:
     """The spec is edited after twenty minutes of errors. The operator sends it at once and uses short pauses again."""
     async with running_system(kinds=["VPC"]) as system:
+        # One object, whose case is named "it".
         stub = ObjectPerResponse(system, "VPC", {"it": RESPONSES[REFUSALS[refusal][0]]})
         if moment == "create":
             await stub.start_responding(by_id=False)

@@ -23,7 +23,7 @@ from tests.support.system import System, running_system
 from tests.support.types import Object
 
 JOB, HOUR = "ScheduledJob", 3600
-FREQUENT_READS = {"ARUBA_LISTING_AGE": "30s"}
+FREQUENT_READS = {"ARUBA_LISTING_AGE": "30s"}  # how often the operator reads the cloud
 pytestmark = pytest.mark.kinds(JOB)
 
 
@@ -51,6 +51,7 @@ async def test_the_recipe_stops_a_server_at_night_and_over_the_weekend() -> None
         await system.until(lambda: all_settled(system))
         runs = [(await system.status(JOB, job["metadata"]["name"]))["nextExecution"] for job in jobs]
         assert runs == ["2026-07-01T20:00:00Z", "2026-07-02T06:00:00Z"]
+        # Wednesday 19:00 and 21:00, Thursday 5:00 and 7:00, then Saturday to Monday at 7:00.
         states = [await server_state_after(system, hours) for hours in (11, 2, 8, 2, 48, 24, 24)]
         assert states == ["Active", "Stopped", "Stopped", "Active", "Stopped", "Stopped", "Active"]
         assert await system.calls(path="/power") == []

@@ -58,6 +58,7 @@ async def test_each_night_makes_one_copy_and_the_oldest_is_deleted(kind):
         assert len(await system.resources(kind)) == 2
         assert (await system.get(kind, copy_name(4)))["metadata"]["creationTimestamp"] < "2026-07-04T02:30:03Z"
         status = await system.status(SCHEDULE, "nightly")
+        # Month, day and time.
         times = [status[f"{name}Time"][5:16] for name in ("lastSuccess", "nextSchedule", "overdue")]
         assert (status["copies"], times) == (2, ["07-04T02:30", "07-05T02:30", "07-05T04:30"])
 
@@ -254,6 +255,7 @@ async def test_an_outage_is_followed_by_one_run_and_a_deleted_copy_is_not_made_a
 async def test_an_annotation_runs_the_schedule_now_and_once():
     async with running_system() as system:
         await create_schedule(system, schedule(keep=9))
+        # The number of copies after each value of the annotation.
         for count, value in ((1, "a"), (1, "a"), (2, "b"), (3, "a"), (4, "b"), (4, None), (5, "b"), (6, "$(b) / é")):
             await system.annotate(SCHEDULE, "nightly", run_at=value)
             await asyncio.sleep(60)
@@ -268,6 +270,7 @@ async def test_copies_that_the_cloud_lets_expire_do_not_count():
     async with running_system() as system:
         await create_schedule(system)
         await run_nights(system, 2)
+        # The default for two daily copies.
         assert (await system.get("Backup", copy_name(2)))["spec"]["retentionDays"] == 33
         await edit_and_wait(system, template={"spec": {"retentionDays": 1}})
         reason, message = await reason_and_message(system)
@@ -293,7 +296,7 @@ async def test_a_suspended_schedule_is_overdue_before_its_copies_expire():
 async def test_a_copy_from_a_wrong_clock_is_not_the_newest():
     async with running_system() as system:
         await create_schedule(system)
-        await run_nights(system, 20, 2)
+        await run_nights(system, 20, 2)  # the clock is set back
         status = await system.status(SCHEDULE, "nightly")
         assert [status["lastCopy"], status["lastCompleteCopy"]] == copy_names_of_days(2, 2)
 

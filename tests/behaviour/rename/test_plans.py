@@ -50,7 +50,7 @@ async def test_another_volume_or_a_selector_that_spares_the_old_one_gets_no_warn
 async def test_a_rename_that_keeps_the_cloud_name_would_wait():
     async with running_with_volume() as system:
         report = await plan(system, PROJECT, renamed(VOLUME, "files", resource_name="shop"), prune="")
-        assert (report.data["changes"], exit_codes(report)) == ([], (1, 1))
+        assert (report.data["changes"], exit_codes(report)) == ([], (1, 1))  # without and with --detailed-exitcode
         assert all("moved-from=shop" in problem["message"] for problem in report.data["problems"])
 
 
@@ -58,6 +58,7 @@ async def test_a_rename_that_keeps_the_cloud_name_would_wait():
 def test_the_plan_of_a_component_warns_too(annotations, warnings):
     new = renamed(VOLUME, "files", **annotations)
     changes = [
+        # The first wave that applies, then the first that deletes.
         ObjectChange(Wave(False, 0), ChangeVerb.CREATE, Key.of(new), after=new),
         ObjectChange(Wave(True, 0), ChangeVerb.DELETE, Key.of(VOLUME), VOLUME),
     ]

@@ -160,7 +160,7 @@ async def test_a_hand_over_whose_reply_is_lost_is_repeated() -> None:
 async def test_the_new_object_finds_the_result_of_a_lost_response(kind: str) -> None:
     async with running_with_subject(kind, scope="any") as (system, old):
         await system.set_quirks(uniqueNames=False)
-        lost = {"match": CREATES, "times": 1, "then": {"delay": 2, "drop": "after"}}
+        lost = {"match": CREATES, "times": 1, "then": {"delay": 2, "drop": "after"}}  # the response is lost
         await system.inject_faults(lost)
         await edit_to_replace(system, kind)
         await asyncio.sleep(1.8)
@@ -181,7 +181,7 @@ async def test_a_resize_ends_while_the_old_object_exists() -> None:
 
 
 @pytest.mark.parametrize("rename_first", [False, True])
-@pytest.mark.parametrize("write", range(1, 9))
+@pytest.mark.parametrize("write", range(1, 9))  # the write after which the webhooks are killed
 @pytest.mark.sample(6)
 async def test_a_rule_is_replaced_once_after_a_kill_at_any_write(write: int, rename_first: bool) -> None:
     """The writes are those of the replacement, or those of the hand-over of a refused replacement."""

@@ -112,7 +112,7 @@ async def test_a_create_is_retried_while_a_new_volume_is_not_visible_to_another_
         assert condition(live, "Stalled")["status"] == "False"
         assert body["detail"] in live["status"]["message"]
         attempts = await kinds.create_requests(system, "CloudServer")
-        assert 4 <= len(attempts) <= 15
+        assert 4 <= len(attempts) <= 15  # in 90 s
         await system.admin("DELETE", "faults")
         await system.until(system.all_active, within=60)
         assert len(await kinds.resources_ever_created(system, "CloudServer")) == 1
@@ -148,8 +148,8 @@ async def test_a_resource_on_the_last_page_of_the_list_is_found(number: int, lim
         await system.until(system.all_active)
         assert len(await kinds.create_requests(system, "VPC")) == 1
         offsets = [int(row["query"]["offset"]) for row in await system.calls(since, method="GET", path="/vpcs")]
-        assert max(offsets) == number // limit * limit
-        assert len(offsets) <= 4 * (number // limit + 1)
+        assert max(offsets) == number // limit * limit  # the last page
+        assert len(offsets) <= 4 * (number // limit + 1)  # each page at most four times
 
 
 @pytest.mark.field_case(39)
@@ -330,7 +330,7 @@ async def test_a_child_waits_for_a_parent_that_is_not_ready(kind: str) -> None:
     """The child stays Pending and continues when the parent is Active. If the parent fails, the child says so."""
     parent = PARENTS[kind]
     async with running_system() as system:
-        await system.set_quirks(neverSettle=parent)
+        await system.set_quirks(neverSettle=parent)  # its operations never finish
         await system.apply(*kinds.prerequisites(kind), kinds.subject(kind))
         await asyncio.sleep(60)
         assert await kinds.create_requests(system, kind) == []

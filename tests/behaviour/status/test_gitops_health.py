@@ -21,7 +21,7 @@ from tests.support.types import Object
 
 pytestmark = [pytest.mark.every_kind, pytest.mark.field_case(99)]
 
-FREQUENT_READS = {"ARUBA_LISTING_AGE": "10s"}
+FREQUENT_READS = {"ARUBA_LISTING_AGE": "10s"}  # how often the operator reads the cloud
 ARGO_HEALTH = {"InProgress": "Progressing", "Failed": "Degraded", "Current": "Healthy", "Terminating": "Progressing"}
 """Argo CD's health for each result of kstatus."""
 INVALID_REQUEST_BODY = {"title": "Bad Request", "status": 400, "errors": [{"field": "Name", "message": "is not liked"}]}
@@ -134,7 +134,7 @@ async def cause_reported_drift(system: System) -> None:
 
 async def exceed_timeout(system: System) -> None:
     await kinds.create_prerequisites(system, "SecurityGroup")
-    await system.set_quirks(neverSettle="SecurityGroup")
+    await system.set_quirks(neverSettle="SecurityGroup")  # its operations never finish
     await system.apply(kinds.subject("SecurityGroup"))
 
 

@@ -46,7 +46,7 @@ async def distinct_messages(system: System, seconds: int) -> list[str]:
 async def test_the_message_of_an_outage_follows_its_cause() -> None:
     """New trace IDs do not change it. Another cause does, after two minutes at the latest."""
     async with running_system() as system:
-        await system.set_quirks(neverSettle="VPC")
+        await system.set_quirks(neverSettle="VPC")  # its operations never finish
         await system.apply(*kinds.prerequisites("VPC"), kinds.subject("VPC"))
         await asyncio.sleep(10)
         outage = inject(system.net, CLOUD, respond_unavailable("The gateway is closed"), matching("GET"))
@@ -69,4 +69,4 @@ async def test_an_outage_with_changing_causes_does_not_write_a_status_for_each()
             matching("GET"),
         )
         await until_message(system, "VPC", "Cannot read the cloud", within=20)
-        assert len(await distinct_messages(system, seconds=480)) <= 5
+        assert len(await distinct_messages(system, seconds=480)) <= 5  # one every two minutes

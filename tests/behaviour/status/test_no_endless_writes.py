@@ -45,7 +45,7 @@ async def test_a_throttled_create_causes_few_calls() -> None:
         await fail_creates(system, "Project", {"status": 429})
         await system.apply(project())
         await asyncio.sleep(30)
-        assert len(calls) < 40
+        assert len(calls) < 40  # an endless loop would reach 300
 
 
 async def test_a_parent_that_waits_for_its_children_causes_few_calls() -> None:
@@ -91,7 +91,7 @@ async def test_a_hundred_passes_change_nothing(kind: str) -> None:
 @pytest.mark.field_case(17)
 async def test_two_ready_statuses_do_not_replace_each_other_without_end() -> None:
     """Two replicas have each reported Active, with other times. Each call shows the version before the last write."""
-    async with manual_calls("VPC", settled=True) as caller:
+    async with manual_calls("VPC", settled=True) as caller:  # settled: the subject is Active
         cached = await caller.parent()
         conditions = [
             condition | {"lastTransitionTime": "2026-07-01T07:00:00Z"} for condition in cached["status"]["conditions"]

@@ -36,6 +36,7 @@ async def test_a_new_value_triggers_one_read(kind: str) -> None:
             await asyncio.sleep(1)
             reads = [row["method"] for row in await system.calls(since)]
             assert reads == ["GET"]
+            # The status shortens it.
             assert await subject_status(system, kind) == {**before, "lastHandledReconcileAt": text[:128]}
             await system.patch(kind, kinds.name(kind), {"metadata": {"annotations": {"other": text[:20]}}})
             await asyncio.sleep(30)
@@ -67,7 +68,7 @@ async def test_a_rejected_request_is_repeated_at_once(kind: str) -> None:
     async with running_system() as system:
         await apply_with_create_fault(system, kind, {"status": 400, "body": INVALID})
         await asyncio.sleep(700)
-        assert len(await kinds.create_requests(system, kind)) == 10
+        assert len(await kinds.create_requests(system, kind)) == 10  # the attempts of the backoff in 700 s
         await annotate_subject(system, kind, reconcile_at="try-again")
         await asyncio.sleep(300)
         assert len(await kinds.create_requests(system, kind)) == 11

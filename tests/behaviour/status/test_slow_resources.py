@@ -31,10 +31,11 @@ async def test_nothing_fails_during_a_slow_creation_or_deletion() -> None:
         await system.delete("Project", "shop")
         await system.until(system.all_gone, within=14 * MINUTE, every=15)
         assert [item["kind"] for item in items if "Failed" in phase_sequence(history.of(item["kind"], "shop"))] == []
-        assert len(history.of("KaaS", "shop")) < 25
+        assert len(history.of("KaaS", "shop")) < 25  # few writes of the object, although it waits long
         assert await system.resources() == []
 
 
+# A DBaaS has 45 minutes by default. `minutes` are the accepted times until the timeout.
 @pytest.mark.parametrize(("annotations", "minutes"), [({}, range(46, 56)), ({"arubacloud.com/timeout": "12m"}, [12])])
 @pytest.mark.sample(1)
 async def test_a_slow_create_times_out_at_its_limit_and_the_object_recovers(
@@ -43,7 +44,7 @@ async def test_a_slow_create_times_out_at_its_limit_and_the_object_recovers(
     async with running_system() as system:
         item = await kinds.create_prerequisites(system, "DBaaS")
         item["metadata"]["annotations"] = annotations
-        await system.set_quirks(neverSettle="DBaaS")
+        await system.set_quirks(neverSettle="DBaaS")  # its operations never finish
         await system.apply(item)
         assert await minutes_to_timeout(system) in minutes
         await system.set_quirks(neverSettle=None)
@@ -62,4 +63,4 @@ async def test_only_a_reading_that_shows_work_is_progress(trouble: str) -> None:
         else:
             [row] = await system.resources("DBaaS")
             await system.admin("POST", f"resources/{row['id']}", {"state": "Odd"})
-        assert await minutes_to_timeout(system) == 10
+        assert await minutes_to_timeout(system) == 10  # the usual timeout of a phase

@@ -42,11 +42,11 @@ FAULTS: dict[str, Object] = {
     "503": {"status": 503, "headers": {"retry-after": "3"}},
     "not JSON": {"status": 200, "text": "yes"},
     "other JSON": {"status": 200, "body": []},
-    "cut before": {"drop": "before"},
-    "cut after": {"drop": "after"},
+    "cut before": {"drop": "before"},  # the request is lost
+    "cut after": {"drop": "after"},  # the response is lost
     "slow": {"delay": 40},
 }
-FAULT_TARGETS: dict[str, list[Object]] = {
+FAULT_TARGETS: dict[str, list[Object]] = {  # the `match` of the fault rules for each group of requests
     "everything": [{}],
     "reads": [{"method": "GET"}],
     "writes": [{"method": method} for method in ("PUT", "POST", "DELETE")],
@@ -97,7 +97,7 @@ async def _start_fault(caller: HookCaller, where: str, then: Object) -> None:
 @pytest.mark.sample(2)
 async def test_no_error_erases_an_id_from_the_status(kind: str, finalizing: bool) -> None:
     """After every kind of fault at every place, the response is no 200, or it contains all IDs."""
-    async with manual_calls(kind, settled=True) as caller:
+    async with manual_calls(kind, settled=True) as caller:  # settled: the subject is Active
         status = (await caller.parent())["status"]
         await caller.system.patch(kind, kinds.name(kind), {"spec": SPEC_EDITS.get(kind, {})})
         if kind == "CloudServer":
@@ -117,7 +117,7 @@ async def test_no_error_erases_an_id_from_the_status(kind: str, finalizing: bool
                 if not keeps_ids(response, before):
                     lost.append((where, fault, moment, response))
         assert lost == []
-        assert successes > len(FAULTS)
+        assert successes > len(FAULTS)  # enough responses had a status to check
 
 
 def keeps_ids(response: HookResponse, before: Object) -> bool:
@@ -132,7 +132,7 @@ def keeps_ids(response: HookResponse, before: Object) -> bool:
 async def test_calls_with_an_outdated_object_after_a_create_keep_the_id(kind: str) -> None:
     """There is no second POST. No response is a 200 with a status without the ID (create-protocol.md §6)."""
     async with manual_calls(kind) as caller:
-        await caller.sync_until_create_pending("none")
+        await caller.sync_until_create_pending("none")  # the next call sends the POST
         before = await caller.parent()
         resource_id = (await caller.sync()).status["resourceID"]
         stale = {**await caller.parent(), "status": {}}
@@ -192,7 +192,7 @@ async def test_each_state_of_an_active_resource_gives_the_right_phase_and_condit
         assert actual == wanted
         assert await caller.system.writes(since) == []
         if kind != "Project":
-            assert {resync[state] for state in UNKNOWN_STATES} == {15.0}
+            assert {resync[state] for state in UNKNOWN_STATES} == {15.0}  # seconds until the next pass
 
 
 def summarize(response: HookResponse) -> Summary:
@@ -230,7 +230,7 @@ async def test_the_older_reading_does_not_end_the_phase_active(monkeypatch: pyte
     async with manual_calls("VPC") as caller:
         caller.system.start_hooks("other.test")
         await caller.sync_until_create_pending("none")
-        await asyncio.sleep(1 - caller.system.clock.monotonic() % 1)
+        await asyncio.sleep(1 - caller.system.clock.monotonic() % 1)  # until the next whole second
         await caller.write_status((await caller.sync()).status)
         await asyncio.sleep(0.31)
         assert (await caller.sync("other.test")).status["phase"] == "Creating"

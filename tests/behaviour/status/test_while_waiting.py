@@ -52,6 +52,7 @@ class SubjectRecorder:
         self.samples: list[Sample] = []
 
     async def deliver(self, resource: Resource, event: Object) -> None:
+        """Receives each watch event on its way to Metacontroller. Recording starts when `system` is set."""
         item = event["object"]
         if resource.plural == PLURALS[self.kind] and self.system is not None:
             self.samples.append(Sample(item, self._settled(item)))
@@ -178,14 +179,14 @@ async def test_the_message_names_all_missing_references(kind: str) -> None:
         assert await system.calls() == []
         await system.apply(*kinds.prerequisites(kind))
         took = await system.seconds_until(system.all_active, within=60)
-        assert took < 25
+        assert took < 25  # seconds, so it did not wait for a periodic pass
 
 
 @pytest.mark.field_case(100)
 async def test_the_message_names_references_that_are_not_active() -> None:
     """It shows them next to references that do not exist."""
     async with running_system() as system:
-        await system.set_quirks(neverSettle="VPC")
+        await system.set_quirks(neverSettle="VPC")  # its operations never finish
         await system.apply(
             kinds.subject("Subnet"), *(item for item in kinds.prerequisites("Subnet") if item["kind"] == "VPC")
         )

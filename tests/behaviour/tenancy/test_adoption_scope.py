@@ -23,7 +23,7 @@ EARLIER_OWNER_TAG = owner_tag("earlier")
 CLAIMS = {
     "name": {},
     "id": {"resource_id": "{id}", "allow_adoption_in": "*"},
-    "unknown id": {"resource_id": "0" * 24},
+    "unknown id": {"resource_id": "0" * 24},  # an ID that no resource has
     "policy": {"adoption_policy": "always"},
     "observe by name": {"mode": "observe", "adoption_policy": "always"},
     "observe by id": {"mode": "observe", "resource_id": "{id}"},
@@ -88,6 +88,7 @@ async def test_a_forged_path_does_not_lead_out_of_the_allowed_project() -> None:
         other = await system.admin("POST", "resources", {"kind": "Project", "name": "payments"})
         foreign = await system.admin("POST", "resources", {"kind": "VPC", "name": "shop", "projectId": other["id"]})
         uid, path = (await kinds.live_subject(system, "VPC"))["metadata"]["uid"], foreign["uri"].rpartition("/")[0]
+        # The operator's records end with the object's UID.
         await annotate_subject(system, "VPC", created_id=f"{foreign['id']} {uid}", resource_path=f"{path} {uid}")
         await until_ready_reason(system, "VPC", DENIED)
         await delete_subject(system, "VPC")
@@ -103,7 +104,7 @@ async def test_the_setting_none_overrides_the_namespace() -> None:
 
 async def test_an_object_finds_its_own_resource_after_a_lost_response_and_reveals_no_other_of_its_name() -> None:
     async with running_system(environ=NO_ADOPTION) as system:
-        await kinds.fail_creates(system, "Project", {"drop": "after"}, times=1)
+        await kinds.fail_creates(system, "Project", {"drop": "after"}, times=1)  # the response is lost
         await system.apply_until_active(project("shop"))
         assert len(await system.resources()) == 1
         foreign = await system.admin(

@@ -204,7 +204,7 @@ async def test_forged_annotations_have_no_effect(kind: str) -> None:
         uid, foreign_id = parent["metadata"]["uid"], "0123456789abcdef01234567"
         for forged in (
             {"resource_id": foreign_id, "adoption_policy": "always"},
-            {"resource_path": f"/projects/{foreign_id} {uid}"},
+            {"resource_path": f"/projects/{foreign_id} {uid}"},  # the operator's records end with the object's UID
             {"resource_tenant": f"{OTHER_TENANT} {uid}"},
             {"create_pending": f"none {uid}"},
             {"create_pending": f"2020-01-01T00:00:00Z {uid}"},

@@ -59,10 +59,10 @@ async def test_a_deletion_waits_while_the_credentials_are_missing(kind: str) -> 
         assert f"tenant {OWN_TENANT}" in message
         assert f"kv/{OWN_TENANT}" in message
         assert "delete-policy=orphan" in message
-        assert credentials[1] not in str(item)
+        assert credentials[1] not in str(item)  # the client secret
         await asyncio.sleep(600)
         assert await ready_reason(system, kind) == UNAVAILABLE
-        assert len(system.vault.reads) - reads <= 25
+        assert len(system.vault.reads) - reads <= 25  # in ten minutes
         system.vault.secrets[OWN_TENANT] = credentials
         await system.until(lambda: has_only_foreign_finalizer(system, kind), within=120)
         assert resource_id not in await resource_ids(system)

@@ -152,7 +152,7 @@ def values_with_secrets() -> list[object]:
         Settings.load({}, files, ENVIRON).settings,
         Credential("id", SECRET),
         VaultConfig("http://vault", role_id=ROLE, role_secret=ROLE_SECRET),
-        VaultLease(VAULT_TOKEN, 1.0, True),
+        VaultLease(VAULT_TOKEN, seconds=1.0, renewable=True),
         Token(VAULT_TOKEN, 0, 0),
         sent,
     ]

@@ -78,7 +78,7 @@ async def test_the_message_reveals_nothing_about_the_other_object(kind: str) -> 
         await system.apply(*kinds.prerequisites(kind))
         await asyncio.sleep(60)
         assert await system.status(kind, kinds.name(kind), GUEST_NAMESPACE) == before
-        await system.set_quirks(neverSettle="Project")
+        await system.set_quirks(neverSettle="Project")  # its operations never finish
         await system.delete("Project", "shop")
         await asyncio.sleep(60)
         assert await system.status(kind, kinds.name(kind), GUEST_NAMESPACE) == before
@@ -171,7 +171,7 @@ async def test_a_withdrawn_permission_stops_updates(kind: str) -> None:
 async def test_a_restored_permission_resumes_updates(kind: str) -> None:
     """An edit from the time in between is sent now."""
     async with running_system(environ=GRANTED) as system:
-        await system.set_quirks(dropsTags={})
+        await system.set_quirks(dropsTags={})  # the cloud shows the tags of all kinds
         resource_id = await create_with_permission(system, kind)
         await system.annotate("Namespace", HOST_NAMESPACE, allow_references_from=None)
         await until_ready_reason(system, kind, DENIED, GUEST_NAMESPACE)
@@ -234,6 +234,7 @@ async def test_the_policy_same_tenant_uses_the_recorded_tenant() -> None:
     async with two_tenants(**SAME_TENANT) as system:
         await system.apply_until_active(kinds.subject("Project"), kinds.subject("VPC", tenant=""))
         uid = (await system.get("VPC", "shop") or {})["metadata"]["uid"]
+        # The operator's records end with the object's UID.
         await annotate_subject(system, "VPC", resource_tenant=f"{OTHER_TENANT} {uid}")
         await system.apply(kinds.subject("Subnet", tenant=""))
         found = await until_ready_reason(system, "Subnet", DENIED)

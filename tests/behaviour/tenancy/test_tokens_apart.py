@@ -33,7 +33,7 @@ class Barrier:
     """Holds each call between "token fetched" and "request sent" until a call with another token is there too."""
 
     def __init__(self) -> None:
-        self.arrivals = 0
+        self.arrivals = 0  # how often calls with different tokens have met
         self._waiting: dict[str, set[asyncio.Event]] = {}
 
     async def __call__(self, token: str) -> None:
@@ -112,7 +112,7 @@ async def parallel_calls(seed: int) -> AsyncIterator[ParallelCalls]:
     caller = ParallelCalls(system)
     try:
         await system.apply(project("prj-own", tenant=OWN_TENANT), project("prj-other", tenant=OTHER_TENANT))
-        await caller.until_active("Project", 6)
+        await caller.until_active("Project", rounds=6)
         for number in range(VPCS_PER_TENANT):
             await system.apply(*(tenant_vpc(tenant, number) for tenant in (OWN_TENANT, OTHER_TENANT)))
         system.operator = system.start_hooks()  # a new replica without a token
@@ -197,7 +197,7 @@ async def test_every_call_carries_the_token_of_its_own_tenant(barrier: Barrier, 
             for name, tenant in (("prj-own", OWN_TENANT), ("prj-other", OTHER_TENANT))
         }
         since, barrier.arrivals = await last_request_number(system), 0
-        await caller.until_active("VPC", 40, 4.8 if fault is expire_tokens else 3.0, fault)
+        await caller.until_active("VPC", rounds=40, gap=4.8 if fault is expire_tokens else 3.0, fault=fault)
         assert_sent_tokens(caller.recorder, projects)
         assert_cloud_calls(await requests_since(system, since), projects, barrier, fault)
         vpcs = await system.resources("VPC")

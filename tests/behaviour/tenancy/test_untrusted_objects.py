@@ -34,6 +34,7 @@ async def apply_forged_dependent(system: System, kind: str, target_kind: str, **
     item["metadata"] |= {"labels": await forged_labels(system, target_kind), "finalizers": ["example.com/stay"]}
     await system.apply(item)
     uid = (await until_ready_reason(system, kind, "Suspended", UNTRUSTED))["metadata"]["uid"]
+    # The operator's records end with the object's UID.
     forged = annotations_patch(create_pending=f"{format_time(system.clock.now())} {uid}", created_id=f"abc {uid}")
     await system.patch(kind, kinds.name(kind), forged, UNTRUSTED)
     await asyncio.sleep(2)
@@ -149,6 +150,7 @@ async def test_untrusted_objects_do_not_push_the_real_user_of_an_address_out_of_
     async with running_system() as system:
         await kinds.create_prerequisites(system, "CloudServer")
         item, labels = in_namespace(kinds.subject("CloudServer"), UNTRUSTED), await forged_labels(system, "ElasticIP")
+        # Sizes of the annotations, which fill a call to its limit.
         for number, size in enumerate((120_000, 120_000, 8000, 4000, 2000, *[0] * 20)):
             named = {"name": f"fat-{number}", "labels": labels}
             ballast = annotations_patch(suspend="true", ballast="x" * size)["metadata"]
@@ -183,7 +185,7 @@ async def test_annotations_without_a_status_count_only_if_their_author_may_adopt
 async def test_a_label_does_not_keep_an_old_copy_of_a_schedule() -> None:
     async with running_system() as system:
         await schedules.create_schedule(system, schedules.schedule(kind="Snapshot", keep=1))
-        await schedules.run_nights(system, 2)
+        await schedules.run_nights(system, 2)  # days of July 2026
         [old] = await system.list("Snapshot")
         untrusted_volume = with_annotations(in_namespace(kinds.subject("BlockStorage"), UNTRUSTED), suspend="true")
         untrusted_volume["metadata"]["labels"] = {user_label(old["metadata"]["uid"]): "true"}

@@ -77,7 +77,7 @@ async def test_an_edit_waits_while_the_cloud_is_busy(kind: str, field: str) -> N
 async def write_methods(system: System, kind: str, resource_id: str) -> list[str]:
     """Returns the methods of the accepted writes for the subject's resource, including its create."""
     calls = [call for call in await system.writes() if is_create_of(call, kind) or f"/{resource_id}" in call["path"]]
-    assert {call["status"] // 100 for call in calls} == {2}
+    assert {call["status"] // 100 for call in calls} == {2}  # the class of the HTTP status
     return [call["method"] for call in calls]
 
 
@@ -98,7 +98,7 @@ async def test_an_edit_during_the_create_is_sent_afterwards(kind: str, field: st
         item = await prepare_for_edits(system, kind, field)
         await kinds.fail_creates(system, kind, {"delay": 2})
         if kind != "Project":
-            await system.set_quirks(neverSettle=kind)
+            await system.set_quirks(neverSettle=kind)  # its operations never finish
         await system.apply(item)
         await system.until(lambda: was_create_sent(system, kind))
         await edit(system, kind, field, last if kind == "Project" else first)

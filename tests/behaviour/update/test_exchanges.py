@@ -47,7 +47,7 @@ async def running_with_servers(layout: Layout, **quirks: Any) -> AsyncIterator[S
     """Starts a system with three addresses, three data volumes, and the servers of the layout."""
     async with running_system() as system:
         await system.set_quirks(**quirks)
-        data = stack_of("full")[-2]
+        data = stack_of("full")[-2]  # the data volume
         await system.apply(
             *(item for item in kinds.prerequisites(SERVER) if item["kind"] not in ("BlockStorage", "ElasticIP"))
         )

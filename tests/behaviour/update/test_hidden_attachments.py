@@ -159,6 +159,7 @@ async def test_import_finds_what_the_server_does_not_show(quirks: Object) -> Non
         imported, items = await run_import(system, (await system.resources("Project"))[0]["id"], take_over=True)
         assert imported.skipped == ()
         [spec] = [item["spec"] for item in items if item["kind"] == SERVER]
+        # Plural fields are lists.
         names = [item["name"] for field in EDIT for item in (spec[field] if field[-1] == "s" else [spec[field]])]
         assert names == ["shop", "shop", "shop", "shop-data"]
         await check_adoption(system, items)
@@ -177,7 +178,10 @@ async def test_a_server_with_hidden_links_is_imported_if_its_vpc_leaves_no_choic
 
 @pytest.mark.parametrize("is_reverted", [False, pytest.param(True, marks=pytest.mark.sample(1))])
 @pytest.mark.parametrize(
-    "fault", [{"drop": "before"}, {"drop": "after"}, {"status": 400, "body": {"title": "No"}, "work": True}], ids=str
+    # `work`: the cloud performs the request anyway.
+    "fault",
+    [{"drop": "before"}, {"drop": "after"}, {"status": 400, "body": {"title": "No"}, "work": True}],
+    ids=str,
 )
 async def test_a_lost_request_or_reply_neither_loses_an_edit_nor_repeats_it_for_ever(
     fault: Object, is_reverted: bool
@@ -213,6 +217,7 @@ async def test_without_a_record_the_status_counts_and_nothing_is_sent(record: st
     async with running_system() as system:
         await create_stack(system, HIDDEN_LINKS)
         since, uid = await last_call_number(system), (await live_subject(system, SERVER))["metadata"]["uid"]
+        # The operator's records end with the object's UID.
         await system.patch(SERVER, "shop", {"metadata": {"annotations": {ATTACHMENTS: record and f"{record} {uid}"}}})
         await asyncio.sleep(60)
         assert (is_settled(await live_subject(system, SERVER)), await writes_since(system, since)) == (True, [])
@@ -239,6 +244,7 @@ async def test_actions_that_never_settle_block_no_other(fault: Object) -> None:
         await asyncio.sleep(900)
         assert attached(system) == EDITED_ATTACHMENTS | {"Subnet": {"shop"}, "SecurityGroup": {"shop"}}
         assert condition(await live_subject(system, SERVER), "Ready")["status"] == "False"
+        # Retries in 15 minutes.
         assert len(await system.calls(path=GROUP_ACTION)) <= (45 if fault["status"] == 503 else 10)
         await system.admin("DELETE", "faults")
         await system.until(lambda: all_settled(system), within=7500, every=10)

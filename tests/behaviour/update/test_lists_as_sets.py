@@ -18,7 +18,7 @@ from tests.support.types import Object
 
 pytestmark = pytest.mark.field_case(68)
 
-SHORT_LISTING_AGE = {"ARUBA_LISTING_AGE": "10s"}
+SHORT_LISTING_AGE = {"ARUBA_LISTING_AGE": "10s"}  # how often the operator reads the cloud
 LISTS = ["dataVolumeReferences", "securityGroupReferences", "subnetReferences"]
 SERVER = kinds.name("CloudServer")
 

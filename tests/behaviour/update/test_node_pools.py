@@ -23,8 +23,8 @@ from tests.unit.cli.test_plan_report import plan
 pytestmark = pytest.mark.kinds("KaaS")
 
 KAAS = "KaaS"
-SHORT_LISTING_AGE = {"ARUBA_LISTING_AGE": "10s"}
-SCALING = MAIN_POOL | {"autoscaling": {"min": 1, "max": 6}}
+SHORT_LISTING_AGE = {"ARUBA_LISTING_AGE": "10s"}  # how often the operator reads the cloud
+SCALING = MAIN_POOL | {"autoscaling": {"min": 1, "max": 6}}  # the main pool with autoscaling
 REFUSAL = {"status": 400, "body": {"title": "Bad Request", "errors": [{"field": "Quota", "message": "exceeded"}]}}
 
 
@@ -101,7 +101,7 @@ async def test_no_put_for_what_somebody_has_done_meanwhile() -> None:
 async def test_the_operator_owns_a_pool_although_the_response_was_lost(killed: bool) -> None:
     async with running_system() as system:
         resource_id = await create_for_edits(system, KAAS)
-        await system.set_quirks(neverSettle=KAAS)
+        await system.set_quirks(neverSettle=KAAS)  # its operations never finish
         await system.inject_faults({"match": {"method": "PUT"}, "times": 1, "then": {"drop": "after", "delay": 1}})
         await edit(system, KAAS, "nodePools", [MAIN_POOL, JOBS_POOL])
         await system.until(lambda: system.calls(method="PUT"), every=0.01)
@@ -122,7 +122,7 @@ async def test_the_operator_owns_a_pool_although_the_response_was_lost(killed: b
 async def test_the_operator_owns_a_pool_of_the_create_although_the_spec_dropped_it_at_once() -> None:
     async with running_system() as system:
         await prepare_for_edits(system, KAAS)
-        await kinds.fail_creates(system, KAAS, {"drop": "after"}, times=1)
+        await kinds.fail_creates(system, KAAS, {"drop": "after"}, times=1)  # the response is lost
         await system.apply(kinds.subject(KAAS, nodePools=[MAIN_POOL, JOBS_POOL]))
         await system.until(lambda: kinds.was_create_sent(system, KAAS), every=0.01)
         await edit_and_wait(system, "nodePools", [MAIN_POOL])
@@ -195,6 +195,7 @@ async def test_a_forged_created_id_gives_the_operator_no_pool_of_an_older_cluste
         await system.annotate(KAAS, "shop", resource_id=resource_id, adoption_policy="always")
         await system.until(lambda: is_up_to_date(system, KAAS))
         uid = "copied" if evidence == "uid" else (await system.get(KAAS, "shop"))["metadata"]["uid"]
+        # The operator's records end with the object's UID.
         await system.annotate(KAAS, "shop", created_id=f"{resource_id} {uid}")
         await edit_and_wait(system, "nodePools", [MAIN_POOL | {"nodes": 3}])
         assert await node_counts(system, resource_id) == {"main": 3, "jobs": 1}
@@ -224,7 +225,7 @@ async def test_a_cluster_is_ready_without_the_autoscaling_of_a_pool_and_an_edit_
         await edit(system, KAAS, "nodePools", [MAIN_POOL])
         await until_message(system, KAAS, f"(properties.nodePools.{member} missing)")
         assert (status["nodes"], await sent_pools(system)) == (3, [])
-        await hide_members(system)
+        await hide_members(system)  # hides nothing any more
         await system.until(lambda: is_up_to_date(system, KAAS), within=400)
         cloud_pools = await system.admin("GET", f"resources/{status['resourceID']}/pools")
         assert {pool["name"]: pool["autoscaling"] for pool in cloud_pools} == {"main": False, "theirs": True}
@@ -352,7 +353,7 @@ async def test_the_addresses_of_load_balancers_are_deleted_only_on_request(is_re
         await edit_and_wait(system, "deleteLoadBalancerIPs", is_requested)
         await delete_subject(system, KAAS)
         assert len(await system.resources("ElasticIP")) == (0 if is_requested else 1)
-        assert await system.calls(method="PUT") == ([])
+        assert await system.calls(method="PUT") == []
 
 
 async def test_an_edit_keeps_an_upgrade_that_was_scheduled_in_the_console() -> None:

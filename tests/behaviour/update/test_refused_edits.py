@@ -15,10 +15,10 @@ from tests.support.types import Object
 pytestmark = pytest.mark.every_kind
 
 INVALID_EDITS: dict[str, Object] = {
-    "IntentionValidationFailed": {"tags": ["web"]},
+    "IntentionValidationFailed": {"tags": ["web"]},  # a tag that is too short
     "TenantMismatch": {"tenant": "ARU-000009"},
 }
-"""A tag that is too short, and a tenant that differs from the Project's: each with the reason of Ready."""
+"""For each reason of Ready, an edit: a tag that is too short, and a tenant that differs from the Project's."""
 WRONG_TENANT = {"spec": {"tenant": "ARU-000009"}}
 
 

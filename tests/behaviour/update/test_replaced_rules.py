@@ -23,7 +23,7 @@ from tests.support.types import MERGE_PATCH_HEADERS, Object
 from tests.unit.cli.test_plan_report import plan
 
 RULE = ("SecurityRule", "egress-shop")
-RULE_CREATES = {"method": "POST", "path": "securityRules"}
+RULE_CREATES = {"method": "POST", "path": "securityRules"}  # the `match` of a fault rule, like the next two
 RULE_DELETES = {"method": "DELETE", "path": "securityRules"}
 RULE_UPDATES = {"method": "PUT", "path": "securityRules"}
 
@@ -141,7 +141,7 @@ async def test_the_last_of_several_quick_edits_wins(quirks: Object) -> None:
 
 
 @pytest.mark.parametrize("match", [RULE_CREATES, RULE_DELETES], ids=["POST", "DELETE"])
-@pytest.mark.parametrize("side", ["before", "after"])
+@pytest.mark.parametrize("side", ["before", "after"])  # the connection breaks before or after the request is performed
 async def test_a_lost_request_or_response_causes_no_second_replacement(match: Object, side: str) -> None:
     async with running_rule() as (system, _):
         await system.inject_faults({"match": match, "times": 1, "then": {"delay": 0.5, "drop": side}})
@@ -285,7 +285,7 @@ async def test_a_revert_before_the_deletion_keeps_the_old_rule(scope: str) -> No
         await edit(system, target={"value": "0.0.0.0/0"})
         await asyncio.sleep(300)
         status = await until_reason(system)
-        assert status["resourceID"] == (old_id)
+        assert status["resourceID"] == old_id
         assert "replaces" not in status
         assert "DELETE" not in await write_methods(system)
         await edit(system, port=443)
@@ -399,7 +399,9 @@ async def test_the_annotation_cannot_delete_the_rule_of_somebody_else() -> None:
         await system.delete("SecurityRule", "ingress-shop")
         await asyncio.sleep(5)
         await system.patch(
-            *RULE, {"metadata": {"annotations": {REPLACED: f"{path}/{other_rule['status']['resourceID']} {uid}"}}}
+            # The operator's records end with the object's UID.
+            *RULE,
+            {"metadata": {"annotations": {REPLACED: f"{path}/{other_rule['status']['resourceID']} {uid}"}}},
         )
         assert "If it does, delete it in the console" in (await until_reason(system, "Ambiguous"))["message"]
         await system.patch(*RULE, {"metadata": {"annotations": {REPLACED: None}}})

@@ -33,7 +33,7 @@ from tests.support.shop import ORPHAN, PROTECTED, renamed, until_gone, until_rea
 from tests.support.system import CLOUD, HOOKS, KUBE, System
 from tests.support.types import Object
 
-SHORT_LISTING_AGE = {"ARUBA_LISTING_AGE": "20s"}
+SHORT_LISTING_AGE = {"ARUBA_LISTING_AGE": "20s"}  # how often the operator reads the cloud
 
 
 @pytest.mark.quick
@@ -110,7 +110,7 @@ async def test_a_revert_replaces_a_new_server_that_has_failed() -> None:
 
 async def test_a_revert_after_a_delete_that_never_arrived_keeps_the_server() -> None:
     async with running_server(SHORT_LISTING_AGE) as (system, old_id):
-        await system.inject_faults({"match": SERVER_DELETES, "then": {"drop": "before"}})
+        await system.inject_faults({"match": SERVER_DELETES, "then": {"drop": "before"}})  # the request is lost
         await resize(system)
         await system.until(lambda: system.calls(method="DELETE"))
         await resize(system, OLD_FLAVOR, resizePolicy=None)
@@ -140,13 +140,14 @@ async def test_a_revert_by_kubectl_replace_just_after_the_delete_brings_the_serv
 
         await system.until(has_resizing_annotation, every=0.05)
         system.net.cut(HOOKS)
-        assert await system.replace(stack()[-1]) == 200
+        assert await system.replace(stack()[-1]) == 200  # the original server
         system.operator = system.start_hooks()
         assert (await until_reason(system))["resourceID"] == check_server(system, OLD_FLAVOR) != old_id
 
 
 async def test_an_edit_during_a_create_that_was_refused_but_done_resizes_again() -> None:
     async with running_server() as (system, _):
+        # `work`: the cloud performs the request anyway.
         refusal = {"status": 403, "body": {"title": "No", "status": 403}, "work": True}
         await system.inject_faults({"match": SERVER_CREATES, "times": 1, "then": refusal})
         await resize(system)
@@ -168,7 +169,7 @@ async def test_a_refused_delete_is_reported_and_repeated() -> None:
 
 @pytest.mark.sample(2)
 @pytest.mark.parametrize("match", [SERVER_DELETES, SERVER_CREATES], ids=["DELETE", "POST"])
-@pytest.mark.parametrize("side", ["before", "after"])
+@pytest.mark.parametrize("side", ["before", "after"])  # the connection breaks before or after the request is performed
 async def test_a_resize_survives_a_lost_request_or_response_with_two_replicas(match: Object, side: str) -> None:
     async with running_server() as (system, _):
         add_second_replica(system)

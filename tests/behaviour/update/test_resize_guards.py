@@ -31,7 +31,7 @@ from tests.support.shop import renamed, until_gone, until_ready
 from tests.support.system import HOOKS, System, running_system
 from tests.unit.cli.test_plan_report import exit_codes, plan
 
-SHORT_LISTING_AGE = {"ARUBA_LISTING_AGE": "20s"}
+SHORT_LISTING_AGE = {"ARUBA_LISTING_AGE": "20s"}  # how often the operator reads the cloud
 Prepare = Callable[[System], Awaitable[object]]
 
 
@@ -47,7 +47,7 @@ async def attach_unnamed(system: System) -> None:
 
 
 async def attach_hidden(system: System) -> None:
-    """Is `attach_unnamed` on a cloud that does not show a server's volumes."""
+    """Attaches such a volume on a cloud that does not show a server's volumes."""
     await system.set_quirks(serverLinks="null")
     await attach_unnamed(system)
 
@@ -260,6 +260,7 @@ async def test_plan_shows_the_replacement_and_the_command_why_shows_an_obstacle(
             f"    flavorName: {OLD_FLAVOR} → {NEW_FLAVOR}",
             "+ CloudServer default/shop",
         ]
+        # Without and with --detailed-exitcode.
         assert (result.data["problems"], exit_codes(result), check_server(system, OLD_FLAVOR)) == ([], (0, 2), old_id)
         await system.set_quirks(serverLinks="null", backLinks="null")
         assert (await plan(system, *items)).data["problems"] == []

@@ -27,7 +27,7 @@ from tests.support.types import Object
 
 pytestmark = [pytest.mark.every_kind, pytest.mark.field_case(64)]
 
-SHORT_LISTING_AGE = {"ARUBA_LISTING_AGE": "10s"}
+SHORT_LISTING_AGE = {"ARUBA_LISTING_AGE": "10s"}  # how often the operator reads the cloud
 SERVER = "CloudServer"
 ATTACHMENT_FIELDS = sorted(ACTIONS)
 POLICY = "arubacloud.com/drift-policy"

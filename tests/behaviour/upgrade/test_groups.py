@@ -95,6 +95,7 @@ async def test_an_import_continues_if_the_service_of_a_group_refuses(status: int
             )
             contents = await read_project(catalog, root, cloud.list_resources, cloud.get_resource)
         assert isinstance(contents, ProjectContents), contents
+        # Two collections of the service.
         assert (len(contents.warnings), len(contents.refused)) == ((2, 0) if status == 500 else (0, 2))
         text = format_stream(
             build_import(catalog, contents.found, ImportTarget("shop", take_over=True)), contents, project["id"]

@@ -19,7 +19,7 @@ SHOP = ref("shop")
 SECOND, ELSEWHERE = ref("second"), ref("elsewhere")
 """Copies of that subject, which tests create when a value names them. `elsewhere` belongs to another tenant."""
 IN_PROJECT = {"tenant": "ARU-000001", "region": "ITBG-Bergamo", "projectReference": SHOP}
-TAGS = (["blue-tag", "green-tag"], ["green-tag"])
+TAGS = (["blue-tag", "green-tag"], ["green-tag"])  # two new values for an edit of the tags
 LOWER_CASE_REGION = {"metadata": {"location": {"value": "itbg-bergamo"}}}
 CONSOLE_TAGS = {"metadata": {"tags": ["console"]}}
 

@@ -11,7 +11,7 @@ from tests.kinds.data import (
     rejected_by_rule,
 )
 
-DATA = KindData(
+DATA = KindData(  # the class explains each field
     plural="backups",
     spec={
         **IN_PROJECT,
@@ -29,7 +29,7 @@ DATA = KindData(
     },
     edits={"tags": TAGS},
     other_spelling={"properties": {"type": "full"}},
-    drift=({"properties": {"type": "Incremental"}}, "spec.type"),
+    drift=({"properties": {"type": "Incremental"}}, "spec.type"),  # a change, and a part of the message
     recreated=False,
     put=lambda _: {"billingPeriod": "Hour"},
     put_has_region=True,

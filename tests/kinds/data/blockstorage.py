@@ -10,7 +10,7 @@ from tests.kinds.data import (
     rejected_by_rule,
 )
 
-DATA = KindData(
+DATA = KindData(  # the class explains each field
     plural="blockstorages",
     spec={
         **IN_PROJECT,
@@ -34,7 +34,7 @@ DATA = KindData(
     other_spelling={
         "properties": {"billingPeriod": "hourly", "type": "STANDARD", "dataCenter": "itbg-1", "image": "lu20-001"}
     },
-    drift=({"properties": {"type": "Performance"}}, "spec.type"),
+    drift=({"properties": {"type": "Performance"}}, "spec.type"),  # a change, and a part of the message
     recreated=False,
     put=lambda spec: {"sizeGb": spec.get("sizeGB"), "billingPeriod": spec.get("billingPeriod"), "dataCenter": "ITBG-1"},
     put_has_region=True,
@@ -48,5 +48,5 @@ DATA = KindData(
     },
     flags=("bootable",),
     ready_state="NotUsed",
-    columns=(("Size", ".status.sizeGB", 0), ("Used By", ".status.usedBy", 1)),
+    columns=(("Size", ".status.sizeGB", 0), ("Used By", ".status.usedBy", 1)),  # name, JSONPath, priority
 )

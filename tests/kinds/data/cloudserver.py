@@ -13,7 +13,7 @@ from tests.kinds.data import (
 from tests.support.manifests import ref
 
 NEXT, THIRD = ref("next"), ref("third")
-DATA = KindData(
+DATA = KindData(  # the class explains each field
     plural="cloudservers",
     spec={
         **IN_PROJECT,
@@ -47,11 +47,11 @@ DATA = KindData(
         "powerState": ("Off", "On"),
     },
     other_spelling={"properties": {"dataCenter": "itbg-1"}, **LOWER_CASE_REGION},
-    drift=({"properties": {"dataCenter": "ITBG-2"}}, "spec.zone"),
+    drift=({"properties": {"dataCenter": "ITBG-2"}}, "spec.zone"),  # a change, and a part of the message
     recreated=False,
     non_default_values={"zone": {"properties": {"dataCenter": "ITBG-3"}}, "powerState": {"state": "Stopped"}},
     read_properties=("dataCenter", "flavor", "vpc", "keyPair", "bootVolume", "networkInterfaces", "linkedResources"),
-    columns=(
+    columns=(  # name, JSONPath, priority
         ("Flavor", ".spec.flavorName", 0),
         ("Addresses", ".status.addresses", 1),
         ("Public IP", ".status.publicIP", 0),

@@ -19,7 +19,7 @@ RULE = {
     "vpcReference": ref("shop"),
 }
 
-DATA = KindData(
+DATA = KindData(  # the class explains each field
     plural="containerregistries",
     spec={
         **IN_PROJECT,
@@ -51,7 +51,7 @@ DATA = KindData(
     },
     edits={"tags": TAGS, "billingPeriod": ("Month", "Year")},
     other_spelling={"properties": {"size": "small"}, **LOWER_CASE_REGION},
-    drift=({"properties": {"billingPlan": {"billingPeriod": "Year"}}}, "PUT"),
+    drift=({"properties": {"billingPlan": {"billingPeriod": "Year"}}}, "PUT"),  # a change, and the reaction
     recreated=False,
     put=lambda spec: {"billingPlan": {"billingPeriod": spec.get("billingPeriod", "Hour")}},
     put_has_region=True,
@@ -60,5 +60,5 @@ DATA = KindData(
         "size": {"properties": {"size": "Medium"}},
         "billingPeriod": {"properties": {"billingPlan": {"billingPeriod": "Month"}}},
     },
-    columns=(("Size", ".spec.size", 0), ("URL", ".status.url", 0)),
+    columns=(("Size", ".spec.size", 0), ("URL", ".status.url", 0)),  # name, JSONPath, priority
 )

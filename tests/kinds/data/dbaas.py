@@ -30,7 +30,7 @@ def put(spec: Object) -> Object:
     }
 
 
-DATA = KindData(
+DATA = KindData(  # the class explains each field
     plural="dbaases",
     spec={
         **IN_PROJECT,
@@ -67,7 +67,7 @@ DATA = KindData(
         "autoscaling.stepGB": (10, 20),
     },
     other_spelling={"properties": {"dataCenter": "itbg-1", "storage": {"sizeGb": 45}}, **LOWER_CASE_REGION},
-    drift=({"properties": {"autoscaling": {"status": "Disabled"}}}, "PUT"),
+    drift=({"properties": {"autoscaling": {"status": "Disabled"}}}, "PUT"),  # a change, and the reaction
     recreated=False,
     put=put,
     put_has_region=True,
@@ -78,7 +78,7 @@ DATA = KindData(
         "sizeGB": {"properties": {"storage": {"sizeGb": 7}}},
         "billingPeriod": {"properties": {"billingPlan": {"billingPeriod": "Month"}}},
     },
-    columns=(
+    columns=(  # name, JSONPath, priority
         ("Engine", ".spec.engine", 0),
         ("Flavor", ".spec.flavorName", 1),
         ("Size", ".status.sizeGB", 0),

@@ -9,7 +9,7 @@ from tests.kinds.data import (
     rejected_by_rule,
 )
 
-DATA = KindData(
+DATA = KindData(  # the class explains each field
     plural="dbaasbackups",
     spec={**IN_PROJECT, "tags": ["nightly"], "databaseReference": SHOP, "dbaasReference": SHOP, "zone": "ITBG-1"},
     immutable={
@@ -21,11 +21,11 @@ DATA = KindData(
         "zone": ImmutableValues(rejected_by_rule("ITBG-2", "ZoneMustMatchDbaas")),
     },
     other_spelling={"properties": {"dataCenter": "itbg-1"}, **LOWER_CASE_REGION},
-    drift=({"properties": {"dataCenter": "ITBG-2"}}, "spec.zone"),
+    drift=({"properties": {"dataCenter": "ITBG-2"}}, "spec.zone"),  # a change, and a part of the message
     recreated=False,
     read_properties=("dataCenter", "dbaas", "database", "storage"),
     non_default_values={"zone": {"properties": {"dataCenter": "ITBG-3"}}},
-    columns=(
+    columns=(  # name, JSONPath, priority
         ("Database", ".spec.databaseReference.name", 0),
         ("Cloud name", ".status.cloudName", 0),
         ("Bytes", ".status.sizeBytes", 0),

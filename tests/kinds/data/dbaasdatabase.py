@@ -1,6 +1,6 @@
 from tests.kinds.data import SECOND, SHOP, ImmutableValues, KindData
 
-DATA = KindData(
+DATA = KindData(  # the class explains each field
     plural="dbaasdatabases",
     spec={"tenant": "ARU-000001", "projectReference": SHOP, "dbaasReference": SHOP, "name": "shop"},
     immutable={
@@ -11,5 +11,5 @@ DATA = KindData(
     recreated=False,
     ready_state=None,
     in_path=("projectReference", "dbaasReference"),
-    columns=(("DBaaS", ".spec.dbaasReference.name", 0), ("Database", ".spec.name", 0)),
+    columns=(("DBaaS", ".spec.dbaasReference.name", 0), ("Database", ".spec.name", 0)),  # name, JSONPath, priority
 )

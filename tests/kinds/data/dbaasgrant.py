@@ -1,6 +1,6 @@
 from tests.kinds.data import SECOND, SHOP, ImmutableValues, KindData
 
-DATA = KindData(
+DATA = KindData(  # the class explains each field
     plural="dbaasgrants",
     spec={
         "tenant": "ARU-000001",
@@ -20,7 +20,7 @@ DATA = KindData(
     recreated=True,
     ready_state=None,
     in_path=("projectReference", "dbaasReference", "databaseReference"),
-    columns=(
+    columns=(  # name, JSONPath, priority
         ("Database", ".spec.databaseReference.name", 0),
         ("User", ".spec.userReference.name", 0),
         ("Role", ".spec.role", 0),

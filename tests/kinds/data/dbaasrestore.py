@@ -1,6 +1,6 @@
 from tests.kinds.data import SECOND, SHOP, ImmutableValues, KindData
 
-DATA = KindData(
+DATA = KindData(  # the class explains each field
     plural="dbaasrestores",
     spec={
         "tenant": "ARU-000001",

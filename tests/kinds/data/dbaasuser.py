@@ -1,6 +1,6 @@
 from tests.kinds.data import SECOND, SHOP, ImmutableValues, KindData
 
-DATA = KindData(
+DATA = KindData(  # the class explains each field
     plural="dbaasusers",
     spec={
         "tenant": "ARU-000001",
@@ -18,5 +18,5 @@ DATA = KindData(
     recreated=True,
     ready_state=None,
     in_path=("projectReference", "dbaasReference"),
-    columns=(("DBaaS", ".spec.dbaasReference.name", 0), ("User", ".spec.username", 0)),
+    columns=(("DBaaS", ".spec.dbaasReference.name", 0), ("User", ".spec.username", 0)),  # name, JSONPath, priority
 )

@@ -32,6 +32,7 @@ SPEC = {
 
 
 def put_properties(given: Object) -> Object:
+    """Returns the properties of the PUT for `SPEC` with the `given` fields."""
     spec = SPEC | given
     return {
         "kubernetesVersion": {"value": spec["kubernetesVersion"]},
@@ -50,7 +51,7 @@ def put_properties(given: Object) -> Object:
     }
 
 
-DATA = KindData(
+DATA = KindData(  # the class explains each field
     plural="kaases",
     spec=SPEC,
     immutable={
@@ -86,7 +87,7 @@ DATA = KindData(
         "billingPeriod": {"properties": {"billingPlan": {"billingPeriod": "Month"}}},
     },
     extra_resources=2,
-    columns=(
+    columns=(  # name, JSONPath, priority
         ("Version", ".status.kubernetesVersion", 0),
         ("Nodes", ".status.nodes", 0),
         ("Management IP", ".status.managementIP", 1),

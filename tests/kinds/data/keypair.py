@@ -11,7 +11,7 @@ from tests.kinds.data import (
 
 KEY = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIEXAMPLEEXAMPLEEXAMPLEEXAMPLEEXAMPLEEXAMPLE0"
 OTHER_KEY = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIOTHEROTHEROTHEROTHEROTHEROTHEROTHEROTHER other"
-DATA = KindData(
+DATA = KindData(  # the class explains each field
     plural="keypairs",
     spec={**IN_PROJECT, "tags": ["admins"], "value": KEY},
     immutable={
@@ -21,7 +21,7 @@ DATA = KindData(
         "value": ImmutableValues(rejected_by_cloud("not a key", "an OpenSSH public key is expected"), valid=OTHER_KEY),
     },
     other_spelling={"metadata": {"location": {"value": "ITBG-BERGAMO"}}},
-    drift=({"properties": {"value": "ssh-ed25519 AAAAother"}}, "spec.value"),
+    drift=({"properties": {"value": "ssh-ed25519 AAAAother"}}, "spec.value"),  # a change, and a part of the message
     recreated=True,
     read_properties=("value",),
     ready_state=None,

@@ -1,6 +1,6 @@
 from tests.kinds.data import ELSEWHERE, OTHER_TENANT, SECOND, SHOP, ImmutableValues, KindData, rejected_by_rule
 
-DATA = KindData(
+DATA = KindData(  # the class explains each field
     plural="kmskeys",
     spec={"tenant": "ARU-000001", "projectReference": SHOP, "kmsReference": SHOP, "algorithm": "Aes"},
     immutable={
@@ -9,9 +9,9 @@ DATA = KindData(
         "algorithm": ImmutableValues(valid="Rsa"),
     },
     other_spelling={"properties": {"algorithm": "AES"}},
-    drift=({"properties": {"algorithm": "Rsa"}}, "algorithm"),
+    drift=({"properties": {"algorithm": "Rsa"}}, "algorithm"),  # a change, and a part of the message
     recreated=False,
     read_properties=("algorithm",),
     in_path=("projectReference", "kmsReference"),
-    columns=(("KMS", ".spec.kmsReference.name", 0), ("Algorithm", ".spec.algorithm", 0)),
+    columns=(("KMS", ".spec.kmsReference.name", 0), ("Algorithm", ".spec.algorithm", 0)),  # name, JSONPath, priority
 )

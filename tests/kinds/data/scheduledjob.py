@@ -12,7 +12,7 @@ from tests.kinds.data import (
 
 UNTIL = "2099-12-31T00:00:00Z"
 
-DATA = KindData(
+DATA = KindData(  # the class explains each field
     plural="scheduledjobs",
     spec={
         **IN_PROJECT,
@@ -33,7 +33,7 @@ DATA = KindData(
     },
     edits={"tags": TAGS, "enabled": (False, True)},
     other_spelling={"properties": {"executeUntil": "2099-12-31T01:00:00.000+01:00"}},
-    drift=({"properties": {"enabled": False}}, "PUT"),
+    drift=({"properties": {"enabled": False}}, "PUT"),  # a change, and the reaction
     recreated=True,
     put=lambda spec: {
         "enabled": spec.get("enabled", True),
@@ -46,7 +46,7 @@ DATA = KindData(
     flags=("enabled",),
     paired=("cron", "until", "at"),
     non_default_values={"enabled": {"state": "Disabled", "properties": {"enabled": False}}},
-    columns=(
+    columns=(  # name, JSONPath, priority
         ("Server", ".spec.serverReference.name", 0),
         ("Action", ".spec.action", 0),
         ("Cron", ".spec.cron", 0),

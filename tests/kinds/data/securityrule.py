@@ -10,7 +10,7 @@ from tests.kinds.data import (
     rejected_by_rule,
 )
 
-DATA = KindData(
+DATA = KindData(  # the class explains each field
     plural="securityrules",
     name="egress-shop",
     spec={
@@ -45,14 +45,14 @@ DATA = KindData(
             "target": {"kind": "IP", "value": "0.0.0.0/0"},
         }
     },
-    drift=({"properties": {"protocol": "UDP"}}, "spec.protocol"),
+    drift=({"properties": {"protocol": "UDP"}}, "spec.protocol"),  # a change, and a part of the message
     recreated=True,
     put=lambda _: {"target": {"kind": "IP", "value": "0.0.0.0/0"}},
     put_repeats=("direction", "protocol", "port"),
     never_hidden=("target",),
     non_default_values={"port": {"properties": {"port": "8000-8100"}}},
     in_path=("projectReference", "vpcReference", "securityGroupReference"),
-    columns=(
+    columns=(  # name, JSONPath, priority
         ("Protocol", ".spec.protocol", 1),
         ("Port", ".spec.port", 0),
         ("Direction", ".spec.direction", 1),

@@ -12,7 +12,7 @@ from tests.kinds.data import (
     rejected_by_rule,
 )
 
-DATA = KindData(
+DATA = KindData(  # the class explains each field
     plural="snapshots",
     spec={**IN_PROJECT, "tags": ["nightly", "of-the-shop"], "volumeReference": SHOP},
     immutable={
@@ -22,9 +22,9 @@ DATA = KindData(
     },
     edits={"tags": TAGS},
     other_spelling=LOWER_CASE_REGION,
-    drift=(CONSOLE_TAGS, "PUT"),
+    drift=(CONSOLE_TAGS, "PUT"),  # a change, and the reaction
     recreated=False,
     put=lambda _: {"billingPeriod": "Hour"},
     put_has_region=True,
-    columns=(("Volume", ".status.volumeName", 0), ("Size", ".status.sizeGB", 0)),
+    columns=(("Volume", ".status.volumeName", 0), ("Size", ".status.sizeGB", 0)),  # name, JSONPath, priority
 )

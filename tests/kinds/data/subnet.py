@@ -15,7 +15,7 @@ DHCP = {
     "routes": [{"address": "192.168.1.0/28", "gateway": "192.168.1.1"}],
     "dns": ["192.168.1.53"],
 }
-DATA = KindData(
+DATA = KindData(  # the class explains each field
     plural="subnets",
     spec={
         **IN_PROJECT,
@@ -35,7 +35,7 @@ DATA = KindData(
     },
     edits={"dhcp.enabled": (False, True), "tags": TAGS},
     other_spelling={"properties": {"type": "advanced"}},
-    drift=({"properties": {"type": "Basic"}}, "spec.type"),
+    drift=({"properties": {"type": "Basic"}}, "spec.type"),  # a change, and a part of the message
     recreated=True,
     put=lambda spec: {
         "type": "Advanced",
@@ -49,5 +49,5 @@ DATA = KindData(
         "cidr": {"properties": {"network": {"address": "192.168.0.0/23"}}},
     },
     in_path=("projectReference", "vpcReference"),
-    columns=(("CIDR", ".status.cidr", 0), ("Gateway", ".status.gateway", 1)),
+    columns=(("CIDR", ".status.cidr", 0), ("Gateway", ".status.gateway", 1)),  # name, JSONPath, priority
 )

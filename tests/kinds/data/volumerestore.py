@@ -11,7 +11,7 @@ from tests.kinds.data import (
 )
 from tests.support.manifests import ref
 
-DATA = KindData(
+DATA = KindData(  # the class explains each field
     plural="volumerestores",
     spec={**IN_PROJECT, "tags": ["undo", "of-the-shop"], "backupReference": SHOP, "volumeReference": ref("scratch")},
     separate_objects={"volumeReference": {"bootable": None, "image": None}},
@@ -23,7 +23,7 @@ DATA = KindData(
     },
     edits={"tags": TAGS},
     other_spelling={"metadata": {"location": {"value": "itbg-bergamo"}}},
-    drift=({"metadata": {"tags": ["console"]}}, "PUT"),
+    drift=({"metadata": {"tags": ["console"]}}, "PUT"),  # a change, and the reaction
     recreated=False,
     put=lambda _: {},
     put_has_region=True,

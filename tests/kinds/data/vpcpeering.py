@@ -12,7 +12,7 @@ from tests.kinds.data import (
 )
 from tests.support.manifests import ref
 
-DATA = KindData(
+DATA = KindData(  # the class explains each field
     plural="vpcpeerings",
     spec={**IN_PROJECT, "tags": ["backbone"], "vpcReference": SHOP, "remoteVpcReference": ref("remote")},
     separate_objects={"remoteVpcReference": {}},
@@ -23,7 +23,7 @@ DATA = KindData(
         "remoteVpcReference": ImmutableValues(valid=SECOND),
     },
     edits={"tags": TAGS},
-    drift=(CONSOLE_TAGS, "PUT"),
+    drift=(CONSOLE_TAGS, "PUT"),  # a change, and the reaction
     recreated=True,
     put=lambda _: {},
     extra_resources=1,

@@ -11,7 +11,7 @@ from tests.kinds.data import (
 )
 from tests.support.manifests import ref
 
-DATA = KindData(
+DATA = KindData(  # the class explains each field
     plural="vpcpeeringroutes",
     spec={
         **IN_PROJECT,
@@ -41,7 +41,7 @@ DATA = KindData(
     non_default_values={"billingPeriod": {"properties": {"billingPlan": {"billingPeriod": "Month"}}}},
     extra_resources=1,
     in_path=("projectReference", "vpcReference", "peeringReference"),
-    columns=(
+    columns=(  # name, JSONPath, priority
         ("Peering", ".spec.peeringReference.name", 0),
         ("Local", ".status.localCIDR", 0),
         ("Remote", ".status.remoteCIDR", 0),

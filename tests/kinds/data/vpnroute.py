@@ -10,7 +10,7 @@ from tests.kinds.data import (
     rejected_by_rule,
 )
 
-DATA = KindData(
+DATA = KindData(  # the class explains each field
     plural="vpnroutes",
     spec={
         **IN_PROJECT,
@@ -33,7 +33,7 @@ DATA = KindData(
     put=lambda _: {},
     put_has_region=True,
     in_path=("projectReference", "tunnelReference"),
-    columns=(
+    columns=(  # name, JSONPath, priority
         ("Tunnel", ".spec.tunnelReference.name", 0),
         ("Remote", ".spec.remoteCIDR", 0),
         ("Local", ".status.localCIDR", 0),

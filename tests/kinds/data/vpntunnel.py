@@ -33,13 +33,14 @@ SPEC = {
 
 
 def put_properties(given: Object) -> Object:
+    """Returns the properties of the PUT for `SPEC` with the `given` fields."""
     spec = SPEC | given
     psk = {name: spec["psk"][name] for name in SITES} | {"secret": "***"}  # as the log of calls has it
     settings = {"peerClientPublicIp": spec["peerAddress"], "ike": spec["ike"], "esp": spec["esp"], "psk": psk}
     return {"vpnType": "Site-To-Site", "vpnClientProtocol": "ikev2", "vpnClientSettings": settings}
 
 
-DATA = KindData(
+DATA = KindData(  # the class explains each field
     plural="vpntunnels",
     spec=SPEC,
     separate_objects={"elasticIPReference": {}},
@@ -59,11 +60,11 @@ DATA = KindData(
         **dict.fromkeys(("psk.cloudSite", "psk.onPremSite", "psk.secretFrom.secretKeyRef"), ()),
     },
     other_spelling=LOWER_CASE_REGION,
-    drift=(CONSOLE_TAGS, "PUT"),
+    drift=(CONSOLE_TAGS, "PUT"),  # a change, and the reaction
     recreated=True,
     put=put_properties,
     put_has_region=True,
     non_default_values={"billingPeriod": {"properties": {"billingPlan": {"billingPeriod": "Month"}}}},
     extra_resources=1,
-    columns=(("Peer", ".spec.peerAddress", 0), ("Public IP", ".status.publicIP", 0)),
+    columns=(("Peer", ".spec.peerAddress", 0), ("Public IP", ".status.publicIP", 0)),  # name, JSONPath, priority
 )
