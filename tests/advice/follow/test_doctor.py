@@ -64,7 +64,7 @@ async def damaged_installation(
         await (run_line(damage or "true", kube) if isinstance(damage, str) else damage(source))
 
         async def message() -> Message:
-            found = doctor._check_operator(operator, ApiClient(kube, LoopClock()), webhook_client, "")
+            found = doctor._import_checks(operator).check_operator(ApiClient(kube, LoopClock()), webhook_client)
             return Message.join([item.message async for item in found if re.search(symptom, item.what)])
 
         async def run(line: str) -> None:
