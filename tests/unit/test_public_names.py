@@ -35,9 +35,10 @@ def test_every_class_of_the_declaration_modules_is_exported():
 
 
 def test_every_released_import_path_into_the_model_still_works(tmp_path):
+    # The release whose import paths are promised.
     files = sorted((extract_release("dc96a66", tmp_path, "hooks/aruba/model") / "hooks/aruba/model").glob("[a-z]*.py"))
     paths = [(f"hooks.aruba.model.{file.stem}", name) for file in files for name in importable(file)]
-    assert len(paths) > 300
+    assert len(paths) > 300  # the search has found the modules
     assert [path for path in paths if not hasattr(import_module(path[0]), path[1])] == []
 
 

@@ -74,6 +74,7 @@ COMPLETE = {
     "until closed": (OK + b"\r\n{}" + CLOSE, False),
     "one too many": (PLAIN + b"HTTP/1.1 408 Timeout\r\n", False),
 }
+"""Complete responses, and whether the connection can be used again after each."""
 
 
 @pytest.mark.parametrize(("response", "kept"), COMPLETE.values(), ids=COMPLETE)
@@ -147,7 +148,7 @@ async def test_an_impossible_address_is_a_failure_and_nothing_is_sent(url: str) 
 
 
 async def create_at(url: object) -> RawResponse | Failure:
-    """Sends a request to the cloud as `serve` does."""
+    """Sends a create request to the cloud at this URL, as `serve` does."""
     async with outbound_client() as http:
         message, clock = CloudRequest("POST", f"{url}/projects", "projects", {}), SystemClock()
         return await CloudTransport(http, clock, "test").exchange(message, Deadline(clock.monotonic() + 60))

@@ -37,7 +37,7 @@ from tests.behaviour.commands.test_probe import ProbedCloud
 from tests.support.component.runs import hook_job, running_operator_and_job_recorder
 from tests.support.component.user import config_map
 from tests.support.releases import extract_release
-from tests.unit.cli.test_release import system_without_operator, vpc_with_traces
+from tests.unit.cli.test_release import system_without_operator, vpc_with_operator_metadata
 
 CHART = {"Chart.yaml": "name: a\nversion: 1.0.0\n", "templates/a.yaml": config_map("a")}
 
@@ -55,7 +55,7 @@ async def managed_object(tool: Tool) -> AsyncIterator[ScriptedProblem]:
         source.extra = composite_controllers(operator_names(discover(())))
         await apply_as_tool(system.kube, *metacontroller_crds(ARUBA))
         await source.apply_again()
-        await system.apply(vpc_with_traces())  # it has the operator's finalizers, annotations and labels
+        await system.apply(vpc_with_operator_metadata())
         usage_of("release").add_arguments(parser := ArgumentParser())
         args, catalog = parser.parse_args(["vpc", "net-a", "--yes"]), discover()
 

@@ -41,6 +41,7 @@ def test_the_name_of_an_object_is_free_if_the_spec_names_the_resource():
 
 
 def test_only_the_write_that_makes_it_wrong_is_warned_and_no_adoption():
+    # A bootable volume needs an image.
     right, wrong = stored_object("BlockStorage", {}), stored_object("BlockStorage", {"bootable": True})
     assert list(admission_warnings(RULES, wrong, right))
     assert not list(admission_warnings(RULES, stored_object("BlockStorage", {"bootable": True, "sizeGB": 99}), wrong))

@@ -8,7 +8,7 @@ from tests.process.vault.clock import AdjustableClock
 
 
 class LaggingVault:
-    """Knows a token two seconds after its login, until `revoked`."""
+    """Accepts a token from two seconds after its login. Tokens are numbered; those up to `revoked` are revoked."""
 
     def __init__(self, clock: AdjustableClock) -> None:
         self.clock = clock
@@ -17,7 +17,7 @@ class LaggingVault:
 
     def login(self, access: VaultConfig) -> VaultLease:
         self.logins.append(self.clock.monotonic())
-        return VaultLease(str(len(self.logins)), 3600, renewable=False)
+        return VaultLease(str(len(self.logins)), seconds=3600, renewable=False)
 
     def is_token_valid(self, access: VaultConfig, token: str) -> bool:
         return int(token) > self.revoked and self.clock.monotonic() - self.logins[int(token) - 1] >= 2

@@ -11,7 +11,7 @@ parse_time = datetime.fromisoformat
 
 
 @pytest.mark.parametrize(
-    ("expression", "start", "expected"),
+    ("expression", "start", "expected"),  # `expected` has the next three times as "DAY HH:MM" in UTC
     [
         ("30 2 * * *", "2027-03-27T00:00Z", "27 01:30, 28 01:00, 29 00:30"),  # 02:30 does not exist on the 28th
         ("30 2 * * *", "2026-10-24T00:00Z", "24 00:30, 25 00:30, 26 01:30"),  # 02:30 exists twice on the 25th
@@ -48,7 +48,7 @@ def test_a_rare_schedule_with_many_copies_has_a_span():
 
 
 @pytest.mark.parametrize(
-    ("expression", "days"),
+    ("expression", "days"),  # the days of the month of the first three runs in 2027
     [
         ("0 2 ? * MON", [4, 11, 18]),
         ("0 2 */2 * 1", [1, 3, 4]),

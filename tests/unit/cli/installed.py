@@ -88,7 +88,7 @@ def _paths(groups: tuple[str, ...]) -> dict[str, Any]:
             "data": {"api-gateway": GATEWAY, "keycloak-url": "https://login.test/auth", "realm-api": "cmp"},
         },
         SECRET: secret(**{"client-id": "me", "client-secret": "hush"}),
-        REVIEWS: True,
+        REVIEWS: True,  # True: `is_allowed` decides
         **{f"{KINDS}/{kind.names.plural}": {"items": []} for kind in kinds},
     }
 
@@ -138,7 +138,7 @@ def readiness(**peers: Object) -> Object:
     return {"ready": True, "reasons": [], "notes": [], "peers": {**healthy, **peers}}
 
 
-def custom_object(plural_kind: str, name: str, finalizers: tuple[str, ...] = (), **conditions: Object) -> Object:
+def custom_object(object_kind: str, name: str, finalizers: tuple[str, ...] = (), **conditions: Object) -> Object:
     listed = [{"type": kind, **fields} for kind, fields in conditions.items()]
     metadata = {"name": name, "namespace": "default", "finalizers": list(finalizers)}
-    return {"kind": plural_kind, "metadata": metadata, "status": {"conditions": listed}}
+    return {"kind": object_kind, "metadata": metadata, "status": {"conditions": listed}}

@@ -43,7 +43,7 @@ def complete(capfd, monkeypatch):
         ("aruba-hooks __complete g", "graph"),
         ("aruba-hooks __complete plan --de", "--delete --detailed-exitcode"),
         ("aruba-hooks __complete plan --output=m", "--output=markdown"),
-        ("kubectl_complete-aruba plan --output=m", "markdown :4"),
+        ("kubectl_complete-aruba plan --output=m", "markdown :4"),  # kubectl's directives: :4 no files, :0 files
         ("kubectl_complete-aruba plan -o ", "text json markdown :4"),
         ("kubectl_complete-aruba plan -f ", ":0"),
         ("kubectl_complete-aruba deploy web ", ":0"),
@@ -63,12 +63,12 @@ def test_commands_options_and_choices(line, offered, complete):
         ("aruba -n ", NameQuery("NAMESPACE")),
         ("aruba install --context=prod --restrict-to s", NameQuery("NAMESPACE", context="prod")),
         ("aruba why --kubeconfig ~root --context ", NameQuery("CONTEXT", kubeconfig=os.path.expanduser("~root"))),  # noqa: PTH111
-        ("aruba -nshop why -o json vpc s", NameQuery("OBJECT", "s", first="vpc", namespace="shop")),
-        ("component why -A s", NameQuery("OBJECT", "s", "component", all_namespaces=True)),
-        ("aruba history --local s", NameQuery("OBJECT", "s", "component", local=True)),
-        ("aruba download s", NameQuery("OBJECT", "s", "dbaasbackup")),
+        ("aruba -nshop why -o json vpc s", NameQuery("OBJECT", word="s", first="vpc", namespace="shop")),
+        ("component why -A s", NameQuery("OBJECT", word="s", kind="component", all_namespaces=True)),
+        ("aruba history --local s", NameQuery("OBJECT", word="s", kind="component", local=True)),
+        ("aruba download s", NameQuery("OBJECT", word="s", kind="dbaasbackup")),
         ("aruba finalizers s", NameQuery("KIND")),
-        ("aruba finalizers vpc s", NameQuery("OBJECT", "s", "vpc")),
+        ("aruba finalizers vpc s", NameQuery("OBJECT", word="s", kind="vpc")),
     ],
 )
 def test_names_are_looked_up_where_the_options_say(line, query, complete, monkeypatch):

@@ -52,7 +52,7 @@ async def running_board(forbidden: str = "nothing", requests: list | None = None
     await api.aclose()
 
 
-async def install(user):
+async def install_project_crd(user):
     await user.post(CRDS, json=next(crd for crd in crds(discover()) if crd["spec"]["names"]["kind"] == "Project"))
     await asyncio.sleep(REFUSED_RETRY_DELAY)
 
@@ -60,10 +60,10 @@ async def install(user):
 async def test_the_board_follows_an_installation_changes_and_an_outage():
     async with running_board() as (board, net, user):
         assert board.build_state()["problems"] == [NO_CRDS_MESSAGE]
-        await install(user)
+        await install_project_crd(user)
         await user.post(PROJECTS, json=project("shop") | {"spec": {"tenant": "t-100", "description": "private\u0085"}})
         await asyncio.sleep(0.1)
-        assert board.rows() == [BoardRow(0, "Project", "default", "shop", "Pending", False, "")]
+        assert board.rows() == [BoardRow(0, "Project", "default", "shop", "Pending", ready=False, message="")]
         assert "private" not in str(board.build_state())
 
         server = net.hosts.pop("k8s")
@@ -98,10 +98,12 @@ async def test_a_large_cluster_is_listed_once_in_pages_and_the_page_gets_only_wh
         await asyncio.sleep(5)
         assert await page_state("PENDING -4") == ([], 0, {"idle": 4})
         watches = [b"watch" in query for path, query in requests if path.endswith("/projects")]
+        # Three pages of one list, and then only watches.
         assert (watches.count(False), watches.count(True) > 1) == (3, True)
 
 
 def deleted(kind: str, reason: str, message: str, **status) -> dict:
+    """Returns an object that is being deleted, with this reason and message in its condition Ready."""
     metadata = {"name": "shop", "namespace": "default", "deletionTimestamp": "2026-01-01T00:00:00Z"}
     ready = {"type": "Ready", "status": "False", "reason": reason, "message": message}
     return {"kind": kind, "metadata": metadata, "status": {"conditions": [ready], "message": message, **status}}
@@ -154,7 +156,7 @@ async def test_a_watch_that_has_expired_is_followed_by_a_list():
 @pytest.mark.parametrize(("forbidden", "reported"), [("components", 0), ("vpcs", 1), ("events", 1), ("/apis", 1)])
 async def test_missing_permissions_are_reported_unless_they_are_for_the_other_operator(forbidden, reported):
     async with running_board(forbidden) as (board, _, user):
-        await install(user)
+        await install_project_crd(user)
         assert board.build_state()["problems"] == ["the Kubernetes API answered 403: no"] * reported
 
 
@@ -218,6 +220,6 @@ def test_an_invalid_option_is_named(words, tmp_path, capsys):
 
 
 async def test_missing_permissions_for_a_group_without_crds_are_not_reported():
-    async with running_board("dbaas") as (board, _, user):
-        await install(user)
+    async with running_board(forbidden="dbaas") as (board, _, user):
+        await install_project_crd(user)
         assert board.build_state()["problems"] == []

@@ -20,6 +20,7 @@ from tests.support.helm_set import OTHER_OPTIONS, READ, REFUSED, VALUES
 
 CHART = {"app/Chart.yaml": "{apiVersion: v2, name: app, version: 1.0.0}", "app/templates/a.yaml": config_map("a")}
 LARGE_SUBCHARTS = dict.fromkeys(["app/charts/a.tgz", "app/charts/b.tgz"], pack(CHART | {"app/big": bytes(17 << 20)}))
+"""Two packed subcharts of 17 MiB each, which together exceed the limit of 32 MiB."""
 
 
 @pytest.fixture
@@ -97,7 +98,7 @@ def test_abbreviations_keep_their_meaning_beside_the_options_of_helm(deploy, cap
 
 def test_objects_for_another_namespace_get_a_warning(deploy):
     files = {"app/kustomization.yaml": "{namespace: b, resources: [a.yaml]}", "app/a.yaml": config_map("a")}
-    assert "into the namespace b. -n a applies only" in deploy(files, "-n", "a")[2]
+    assert "into the namespace b. -n a applies only" in deploy(files, "-n", "a")[2]  # index 2 is stderr
     assert deploy(files, "-n", "b")[2] == deploy(files)[2] == ""
 
 
@@ -183,6 +184,7 @@ def test_a_file_that_cannot_be_read_is_not_taken_for_removed(deploy, files):
     Path("app").mkdir()
     os.mkfifo("app/pipe.yaml")
     output = deploy(files | {"app/gone.yaml": Path("nowhere"), "app/loop": Path()}, code=2)
+    # The path in each message.
     assert [line.split()[3] for line in output.splitlines()] == ["app/gone.yaml:", "app/loop:", "app/pipe.yaml:"]
 
 
@@ -237,7 +239,7 @@ def test_a_kustomization_brings_its_bases_and_nothing_else(deploy):
         (CHART, ".", "app has a Chart.yaml: deploy"),
         (CHART, "app/Chart.yaml", "its folder, app"),
         ({"a.tgz": pack({"a.yaml": ""})}, "a.tgz", "is not a chart archive"),
-        ({"a.tgz": pack(CHART)[:-9]}, "a.tgz", "the archive is damaged"),
+        ({"a.tgz": pack(CHART)[:-9]}, "a.tgz", "the archive is damaged"),  # truncated
         ({"a.tgz": pack(CHART | {"db/Chart.yaml": ""})}, "a.tgz", "is not a chart archive"),
         (CHART | LARGE_SUBCHARTS, "app", "app: charts/b.tgz: together with its packed subcharts"),
         ({"a.tgz": pack(CHART | LARGE_SUBCHARTS)}, "a.tgz", "the chart has more than 32 MiB"),

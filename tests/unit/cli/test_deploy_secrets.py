@@ -163,7 +163,7 @@ def test_deploy_warns_and_the_flag_moves_the_files_without_changing_the_render(
 
     plain, stderr = deploy(files)
     *warnings, advice = stderr.splitlines()
-    assert [line.split()[2] for line in warnings] == named
+    assert [line.split()[2] for line in warnings] == named  # the file in each warning
     assert all(word in advice for word in ("--secret-files", "SOPS", ignore_file))
     assert next(yaml.safe_load_all(plain))["spec"]["files"] == files
     hidden, note = deploy(files, "--secret-files")

@@ -165,10 +165,10 @@ async def test_a_controller_that_calls_another_address() -> None:
 async def test_a_webhook_can_be_given_as_a_service() -> None:
     installation = InstalledCluster()
     for item in installation.paths[installed.COMPOSITES]["items"]:
-        for hook, output in item["spec"]["hooks"].items():
+        for hook, config in item["spec"]["hooks"].items():
             service = {"name": installed.NAME, "namespace": installed.NAMESPACE, "port": 8080}
             path = f"/v2/{item['spec']['parentResource']['resource']}/{hook}"
-            output["webhook"] = {"service": service, "path": path, "timeout": "30s"}
+            config["webhook"] = {"service": service, "path": path, "timeout": "30s"}
     assert problems(await installation.run_doctor()) == []
 
 
@@ -268,8 +268,8 @@ async def test_peers_that_the_hooks_cannot_reach() -> None:
 async def test_hooks_outside_the_cluster_are_called_directly() -> None:
     installation = InstalledCluster()
     for item in installation.paths[installed.COMPOSITES]["items"]:
-        for output in item["spec"]["hooks"].values():
-            webhook = output["webhook"]
+        for config in item["spec"]["hooks"].values():
+            webhook = config["webhook"]
             webhook["url"] = webhook["url"].replace("http://aruba-cloud-operator-hooks.aruba-system.svc", "http://here")
     installation.urls["http://here:8080/readyz"] = (200, installed.readiness())
     text = "\n".join(map(str, await installation.run_doctor()))
@@ -295,7 +295,7 @@ async def test_permissions_to_a_subresource_are_checked_separately() -> None:
     installation.is_allowed = lambda spec: spec["resourceAttributes"]["subresource"] != "status"
     found = await only_problem(installation)
     assert "metacontroller/mc of Metacontroller lacks permissions: update" in found.what
-    assert f"{KIND_COUNT - 5} more" in found.what
+    assert f"{KIND_COUNT - 5} more" in found.what  # the message names five
 
 
 def test_permissions_to_named_objects_are_checked_one_by_one() -> None:
@@ -320,6 +320,7 @@ async def test_without_access_reviews_the_permissions_are_a_warning() -> None:
     installation.paths[installed.REVIEWS] = status(403, "no reviews")
     ours, of_metacontroller = problems(await installation.run_doctor())
     assert ours.level is of_metacontroller.level is Level.WARN
+    # One refused review for each of the two accounts.
     assert sum(request.startswith("POST") for request in installation.requests) == 2
 
 
@@ -373,7 +374,7 @@ async def test_missing_and_invalid_settings_are_named_without_secrets() -> None:
     installation.urls[installed.ISSUER.replace("cmp", "cmp-new-apikey")] = (200, {})
     findings = problems(await installation.run_doctor())
     text = "\n".join(map(str, findings))
-    assert [finding.level for finding in findings].count(Level.FAIL) == 2
+    assert [finding.level for finding in findings].count(Level.FAIL) == 2  # phase-timeout and client-secret
     for words in (
         "phase-timeout: 'banana'",
         "client-secret: missing",

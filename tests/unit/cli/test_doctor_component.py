@@ -57,6 +57,7 @@ class ComponentInstallation(installed.InstalledCluster):
         }
         self.paths |= {f"{installed.CRDS}/{crd['metadata']['name']}": installed.established(crd) for crd in crds()}
         self.paths |= {
+            # The first two are CompositeControllers.
             installed.COMPOSITES: {"items": all_controllers(operator_names())[:2]},
             DECORATORS: {"items": all_controllers(operator_names())[2:]},
             installed.DEPLOYMENTS: {"items": [hooks]},

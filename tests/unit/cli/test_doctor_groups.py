@@ -19,24 +19,24 @@ def installation_with(controllers: str, setting: str) -> InstalledCluster:
 
 
 async def test_a_group_is_checked_like_the_other_kinds() -> None:
-    installation = installation_with("containers", "containers")
+    installation = installation_with(controllers="containers", setting="containers")
     assert problems(await installation.run_doctor()) == []
     installation.is_allowed = lambda spec: (
         "hooks" not in spec["user"] or spec["resourceAttributes"]["resource"] != "kaases"
     )
     assert "kaases" in (await only_problem(installation)).what
-    installation = installation_with("containers", "containers")
+    installation = installation_with(controllers="containers", setting="containers")
     del installation.paths[f"{CRDS}/kaases.arubacloud.com"]
     assert "--kind-groups containers" in str(await only_problem(installation))
 
 
 async def test_controllers_and_setting_must_agree() -> None:
-    assert "does not serve it" in (await only_problem(installation_with("containers", ""))).what
+    assert "does not serve it" in (await only_problem(installation_with(controllers="containers", setting=""))).what
     assert "has no CompositeControllers" in (await only_problem(installation_with("", "containers"))).what
 
 
 async def test_the_crds_of_a_group_that_is_off_matter_only_with_objects() -> None:
-    installation = installation_with("", "")
+    installation = installation_with(controllers="", setting="")
     installation.paths[KINDS] = {"resources": [{"kind": str(kind)} for kind in discover(["containers"])]}
     installation.paths[f"{KINDS}/kaases"] = {"items": []}
     assert problems(await installation.run_doctor()) == []
@@ -45,13 +45,13 @@ async def test_the_crds_of_a_group_that_is_off_matter_only_with_objects() -> Non
 
 
 async def test_the_admission_policy_must_be_bound() -> None:
-    installation = installation_with("containers", "containers")
+    installation = installation_with(controllers="containers", setting="containers")
     del installation.paths["/apis/{1}/{2}".format(*SECRET_ACCESS_OBJECTS[-1])]
     assert "binding" in (await only_problem(installation)).what
 
 
 async def test_doctor_says_what_the_default_reference_policy_allows() -> None:
-    installation = installation_with("", "")
+    installation = installation_with(controllers="", setting="")
     [finding] = [finding for finding in await installation.run_doctor() if "reference-policy" in finding.what]
     assert (finding.level, "peer with their VPCs" in str(finding)) == ("ok", True)
     granted = [{"name": "ARUBA_REFERENCE_POLICY", "value": "granted"}]

@@ -61,6 +61,6 @@ async def test_no_secret_is_read_without_a_reference_to_one_or_without_a_limit(c
 
 async def test_secrets_that_cannot_be_read_do_not_count_as_empty():
     finding = await check_memory(
-        ClusterWithSecrets(failure=KubeFailure("forbidden")), metacontroller("2Gi"), OperatorSetup(ARUBA)
+        ClusterWithSecrets(failure=KubeFailure("forbidden")), metacontroller(limit="2Gi"), OperatorSetup(ARUBA)
     )
     assert (finding.level, finding.what) == ("warn", "Metacontroller's memory not checked: forbidden")

@@ -40,29 +40,30 @@ def rate_flags(qps: float, burst: int) -> tuple[str, ...]:
         (WORKERS, 1503, Level.FAIL, "(its default), but the resync of 1503 objects needs 5.0: it never catches up"),
         (rate_flags(10, 20), 30, Level.WARN, "10 requests per second to the Kubernetes API: everything is slower"),
         (
-            rate_flags(15, 30),
+            rate_flags(qps=15, burst=30),
             4998,
             Level.FAIL,
             "at most 15 requests per second to the Kubernetes API, but the resync of 4998 objects needs 16.7",
         ),
         (
-            rate_flags(30, 60),
+            rate_flags(qps=30, burst=60),
             4998,
             Level.WARN,
             "at most 30 requests per second to the Kubernetes API; the resync of 4998 objects needs 16.7",
         ),
-        (rate_flags(100, 10), 4998, Level.WARN, "burst of 10 requests is below its 100 requests per second"),
+        (rate_flags(qps=100, burst=10), 4998, Level.WARN, "burst of 10 requests is below its 100 requests per second"),
         (
-            rate_flags(100, 200),
+            rate_flags(qps=100, burst=200),
             4998,
             Level.OK,
             "20 workers per kind and 100 requests per second, of which 4998 objects need 33.3",
         ),
         (rate_flags(-1, 1), 30000, Level.WARN, "20 workers have 0.30 s for each reconcile of the 10000 VPC objects"),
-        (rate_flags(-1, 1), 4998, Level.OK, "any number of requests per second"),
-        (rate_flags(0, 0), 1503, Level.FAIL, "at most 5 requests per second"),
-        (rate_flags(100, 200)[:2], 6000, Level.WARN, "5 workers have 0.38 s for each reconcile of the 2000"),
-        (rate_flags(100, 200)[:2], 300, Level.OK, "5 workers per kind"),
+        # -1 is no limit, 0 the default.
+        (rate_flags(qps=-1, burst=1), 4998, Level.OK, "any number of requests per second"),
+        (rate_flags(qps=0, burst=0), 1503, Level.FAIL, "at most 5 requests per second"),
+        (rate_flags(qps=100, burst=200)[:2], 6000, Level.WARN, "5 workers have 0.38 s for each reconcile of the 2000"),
+        (rate_flags(qps=100, burst=200)[:2], 300, Level.OK, "5 workers per kind"),  # without --workers
     ],
 )
 def test_flags_are_compared_with_the_number_of_objects(
@@ -78,8 +79,8 @@ def test_flags_are_compared_with_the_number_of_objects(
     [
         ((), 30, "--client-go-qps=500 --client-go-burst=1000"),
         ((), 4998, "--client-go-qps=500 --client-go-burst=1000"),
-        (rate_flags(20, 40), 42000, "--client-go-qps=600 --client-go-burst=1200"),
-        (rate_flags(400, 800), 36000, "--workers=80"),
+        (rate_flags(qps=20, burst=40), 42000, "--client-go-qps=600 --client-go-burst=1200"),
+        (rate_flags(qps=400, burst=800), 36000, "--workers=80"),
     ],
 )
 def test_the_recommended_flags_are_sufficient(args: tuple[str, ...], objects: int, flags: str) -> None:
@@ -91,15 +92,16 @@ def test_the_recommended_flags_are_sufficient(args: tuple[str, ...], objects: in
 
 
 def test_without_a_resync_period_the_cache_flush_interval_counts() -> None:
-    assert check(WORKERS, 9030, None)[0].level is Level.FAIL
-    assert check(WORKERS, 8400, None)[0].level is Level.WARN
-    assert check(("--cache-flush-interval=1m", *WORKERS), 330)[0].level is Level.FAIL
+    # 5 requests per second are enough for 9000 objects in the default 30 minutes.
+    assert check(WORKERS, objects=9030, period=None)[0].level is Level.FAIL
+    assert check(WORKERS, objects=8400, period=None)[0].level is Level.WARN
+    assert check(("--cache-flush-interval=1m", *WORKERS), objects=330)[0].level is Level.FAIL
     assert check(("--cache-flush-interval=0", *WORKERS), 90000, None)[0].what.endswith("slower than necessary")
 
 
 @pytest.mark.parametrize("flag", ["--client-go-qps=many", "--client-go-burst=1.5", "--workers=", "--client-go-qps=nan"])
 def test_an_invalid_flag_is_named(flag: str) -> None:
-    (found,) = check((flag,), 9)
+    (found,) = check((flag,), objects=9)
     assert found.level is Level.FAIL
     assert flag in found.what
 
@@ -151,7 +153,10 @@ async def test_readiness_is_read_from_the_metrics_port_if_there_is_one() -> None
     assert [f for f in findings if f.level is not Level.OK] == []
     assert any(f"{installed.NAMESPACE}/{installed.NAME}-metrics are ready" in f.what for f in findings)
     assert not [
-        request for request in installation.requests[-40:] if request.endswith(f"{installed.NAME}:8080/proxy/readyz")
+        # The requests of the second run.
+        request
+        for request in installation.requests[-40:]
+        if request.endswith(f"{installed.NAME}:8080/proxy/readyz")
     ]
 
 

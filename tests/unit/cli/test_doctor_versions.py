@@ -29,7 +29,7 @@ async def test_a_name_that_another_group_has_too() -> None:
     installation = InstalledCluster()
     groups = [f"{name}/v1" for name in ("velero.io", "silent.example", "arubacloud.com")]
     installation.paths["/apis"] = {
-        "groups": [{"name": group[:-3], "preferredVersion": {"groupVersion": group}} for group in groups]
+        "groups": [{"name": group.removesuffix("/v1"), "preferredVersion": {"groupVersion": group}} for group in groups]
     }
     installation.paths["/apis/velero.io/v1"] = installation.paths["/apis/arubacloud.com/v1"] = {
         "resources": [{"name": "backups"}]
@@ -44,7 +44,7 @@ async def downgrade_findings(installation: InstalledCluster, older) -> list[str]
 
 
 async def test_objects_that_the_older_version_cannot_read_are_named(tmp_path) -> None:
-    folder = extract_release("d35a473", tmp_path, "crds") / "crds"
+    folder = extract_release("d35a473", tmp_path, "crds") / "crds"  # a release without the kind Backup
     older = _read_older_crds(str(folder))
     installation = InstalledCluster()
     assert await downgrade_findings(installation, older) == ["ok    the older version can read all objects"]
@@ -66,7 +66,7 @@ async def test_objects_that_the_older_version_cannot_read_are_named(tmp_path) ->
 
 @pytest.fixture(scope="module")
 def checkout(tmp_path_factory):
-    """The release that runs hooks as waves."""
+    """The files of an older release, which ran Helm hooks as ordinary waves."""
     return extract_release("166ccbf", tmp_path_factory.mktemp("older"), "crds", "component-operator/crds", "helm")
 
 
@@ -107,12 +107,12 @@ async def test_components_whose_hooks_the_older_version_would_run_are_named(chec
         await user.until_ready()
         assert (await component_downgrade_findings(user, older)).startswith("ok")
         await touch_component(user)
-        await user.until_ready(2)
+        await user.until_ready(revision=2)
         assert (await component_downgrade_findings(user, older)).startswith(
             "warn  Component default/app: if its source"
         )
         await user.patch("Component", "app", {"spec": {"values": {"tag": "2"}}})
-        await user.until_ready(3)
+        await user.until_ready(revision=3)
         output = await component_downgrade_findings(user, older)
         assert output.startswith(
             "fail  Component default/app: the older version would run its upgrade hooks again: Job "
@@ -122,7 +122,7 @@ async def test_components_whose_hooks_the_older_version_would_run_are_named(chec
         await user.deploy_files(plain)
         await user.until_ready()
         await touch_component(user)
-        await user.until_ready(2)
+        await user.until_ready(revision=2)
         assert (await component_downgrade_findings(user, older)).startswith("ok"), "the Blueprint has no hooks"
 
 

@@ -100,6 +100,7 @@ class Account:
         return code, printed
 
     def save(self, *words):
+        """Downloads the backup to shop.sql, and returns the exit code and the output."""
         return self.run("--backup", self.backup, "--output", "shop.sql", *words)
 
 
@@ -215,13 +216,13 @@ def test_a_signal_or_a_silent_server_leaves_no_file(account, monkeypatch, tmp_pa
     code, _ = account.save()
     signal.signal(signal.SIGINT, previous)
     ended.set()
-    assert (code, files(tmp_path)) == (130 if stop else 1, {})
+    assert (code, files(tmp_path)) == (130 if stop else 1, {})  # 130 is the exit code after an interrupt
 
 
 def test_a_full_disk_leaves_no_file(account, tmp_path):
     account.serve(OK + b"\r\n" + b"x" * 999)
     limits = resource.getrlimit(resource.RLIMIT_FSIZE)
-    resource.setrlimit(resource.RLIMIT_FSIZE, (10, limits[1]))
+    resource.setrlimit(resource.RLIMIT_FSIZE, (10, limits[1]))  # files of at most ten bytes
     try:
         code, printed = account.save()
     finally:

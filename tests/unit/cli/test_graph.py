@@ -41,7 +41,8 @@ def installation_with(*items: Object) -> InstalledCluster:
     return installation
 
 
-async def draw(installation: InstalledCluster, namespace: str = "") -> ObjectGraph:
+async def read_graph(installation: InstalledCluster, namespace: str = "") -> ObjectGraph:
+    """Returns the graph of the objects in the cluster."""
     async with AsyncClient(transport=installation, base_url="http://kube.test") as client:
         return await build_graph(CachedReader(ObjectClient(ApiClient(client, LoopClock()), discover(), 0)), namespace)
 
@@ -51,7 +52,7 @@ def with_phase(item: Object, phase: str) -> Object:
 
 
 async def test_all_nine_kinds_with_every_reference() -> None:
-    graph = await draw(installation_with(*SUBJECTS.values()))
+    graph = await read_graph(installation_with(*SUBJECTS.values()))
     named = {
         ObjectKey(kind, item["metadata"]["namespace"], item["metadata"]["name"]) for kind, item in SUBJECTS.items()
     }
@@ -71,7 +72,7 @@ async def test_all_nine_kinds_with_every_reference() -> None:
 
 
 async def test_lines_that_follow_from_others_are_left_out() -> None:
-    whole = await draw(installation_with(*kinds.prerequisites("CloudServer"), SUBJECTS["CloudServer"]))
+    whole = await read_graph(installation_with(*kinds.prerequisites("CloudServer"), SUBJECTS["CloudServer"]))
     edges = remove_transitive_edges(whole, {"BlockStorage", "ElasticIP"}).edges
     assert {(edge.start.kind, edge.end.kind) for edge in edges} == {
         ("Project", "KeyPair"), ("Project", "VPC"), ("VPC", "Subnet"), ("VPC", "SecurityGroup"),
@@ -82,9 +83,9 @@ async def test_lines_that_follow_from_others_are_left_out() -> None:
 
 async def test_missing_objects_differ_from_those_that_cannot_be_read() -> None:
     installation = installation_with(with_phase(vpc(), "Pending"))
-    assert (await draw(installation)).nodes[ObjectKey("Project", "default", "prj-a")] == MISSING
+    assert (await read_graph(installation)).nodes[ObjectKey("Project", "default", "prj-a")] == MISSING
     installation.paths[f"{KINDS}/projects"] = status(403, "not you")
-    graph = await draw(installation)
+    graph = await read_graph(installation)
     assert graph.nodes[ObjectKey("Project", "default", "prj-a")] == UNREADABLE
     assert graph.problems == ["Project: the Kubernetes API answered 403: not you"]
 
@@ -92,7 +93,7 @@ async def test_missing_objects_differ_from_those_that_cannot_be_read() -> None:
 async def test_a_kind_that_is_not_served_has_no_objects() -> None:
     installation = installation_with(vpc())
     del installation.paths[f"{KINDS}/projects"]
-    graph = await draw(installation)
+    graph = await read_graph(installation)
     assert graph.problems == []
     assert graph.nodes[ObjectKey("Project", "default", "prj-a")] == MISSING
 
@@ -106,7 +107,7 @@ async def test_one_namespace_with_the_objects_that_it_uses_from_others() -> None
         listed = [inside, lost, odd] if kind.names.kind == "VPC" else []
         installation.paths[f"{KINDS}/namespaces/shop/{kind.names.plural}"] = {"items": listed}
     installation.paths[f"{KINDS}/namespaces/base/projects/prj-a"] = with_phase(project("prj-a", "base"), "Active")
-    nodes = (await draw(installation, "shop")).nodes
+    nodes = (await read_graph(installation, "shop")).nodes
     assert {key.name: phase for key, phase in nodes.items() if key.kind == "Project"} == {
         "prj-a": "Active", "prj-b": MISSING, "../x": MISSING,
     }  # fmt: skip

@@ -27,17 +27,21 @@ from hooks.cli.shared.setup import OperatorSetup
 from hooks.cli.shared.workloads import Workload
 from hooks.common.kube_types.results import KubeFailure, Patched
 
-OPERATOR = {"kind": "ServiceAccount", "name": "aruba-cloud-operator-hooks", "namespace": "aruba-system"}
+OPERATOR_SUBJECT = {"kind": "ServiceAccount", "name": "aruba-cloud-operator-hooks", "namespace": "aruba-system"}
 EXPORT = ["install", "--export", "--registry", "registry.example/team"]
-HOOKS = {"apiVersion": "v1", "kind": "Service", "metadata": {"labels": {"app.kubernetes.io/component": "hooks"}}}
-RELEASE = Release(ARUBA.name, "0.1.0", 1, "deployed", {}, [HOOKS])
+HOOKS_SERVICE = {
+    "apiVersion": "v1",
+    "kind": "Service",
+    "metadata": {"labels": {"app.kubernetes.io/component": "hooks"}},
+}
+HELM_RELEASE = Release(ARUBA.name, "0.1.0", revision=1, status="deployed", values={}, objects=[HOOKS_SERVICE])
 OWNED_BY_HELM = {
     "metadata": {"annotations": {"meta.helm.sh/release-name": "cloud", "meta.helm.sh/release-namespace": "ops"}}
 }
 
 
 class FakeCluster:
-    """Answers each path by its end. `allowed` are the users for whom an access review succeeds."""
+    """Returns the entry of `objects` whose key ends the path. Access reviews succeed for `allowed` users."""
 
     server = "https://cluster.example"
 
@@ -76,7 +80,7 @@ def test_an_upgrade_changes_no_value():
 
 def test_a_new_registry_drops_the_digest_of_the_old_image():
     previous = {"image": {"repository": "own", "digest": "sha256:0", "pullPolicy": "Always"}}
-    image = choose_values(ARUBA, previous, Choices({}, "r.example/a/"), installed=True)["image"]
+    image = choose_values(ARUBA, previous, Choices({}, registry="r.example/a/"), installed=True)["image"]
     assert (image["repository"], image["digest"], image["pullPolicy"]) == (f"r.example/a/{ARUBA.name}", "", "Always")
 
 
@@ -100,9 +104,9 @@ def test_a_further_namespace_is_added_to_the_restriction():
     ("aruba", "component", "chosen"),
     [
         ({}, {}, [ARUBA, COMPONENT]),
-        ({"release": RELEASE}, {}, [ARUBA]),
-        ({"release": RELEASE}, {"saved_values": {}}, [ARUBA]),
-        ({"release": RELEASE}, {"saved_values": {}, "unfinished": True}, [ARUBA, COMPONENT]),
+        ({"release": HELM_RELEASE}, {}, [ARUBA]),
+        ({"release": HELM_RELEASE}, {"saved_values": {}}, [ARUBA]),
+        ({"release": HELM_RELEASE}, {"saved_values": {}, "unfinished": True}, [ARUBA, COMPONENT]),
         ({}, {"saved_values": {}}, [COMPONENT]),
     ],
     ids=["empty", "upgrade", "one was uninstalled", "interrupted", "reinstall"],
@@ -115,15 +119,15 @@ def test_the_default_adds_no_operator_to_an_existing_installation(aruba, compone
 @pytest.mark.parametrize(
     ("controller", "release", "cause"),
     [
-        (None, RELEASE._replace(chart="arubacloud-resource-operator"), "from-go-operator.md"),
-        (None, RELEASE._replace(objects=[]), "of another chart"),
+        (None, HELM_RELEASE._replace(chart="arubacloud-resource-operator"), "from-go-operator.md"),
+        (None, HELM_RELEASE._replace(objects=[]), "of another chart"),
         ({"metadata": {}}, None, "without a Helm release"),
         (
             {"metadata": OWNED_BY_HELM["metadata"] | {"labels": {"helm.toolkit.fluxcd.io/name": "a"}}},
-            RELEASE,
+            HELM_RELEASE,
             "Flux manages",
         ),
-        (OWNED_BY_HELM, RELEASE, ""),
+        (OWNED_BY_HELM, HELM_RELEASE, ""),
     ],
 )
 async def test_an_installation_of_another_tool_is_left_alone(controller, release, cause):
@@ -144,9 +148,9 @@ async def test_what_cannot_be_read_does_not_count_as_missing():
 @pytest.mark.parametrize(
     ("state", "namespace", "cause"),
     [
-        ({"release": RELEASE._replace(version="0.10.0")}, "", "newer than this command"),
+        ({"release": HELM_RELEASE._replace(version="0.10.0")}, "", "newer than this command"),
         ({"saved_values": {}, "saved_version": "0.10.0"}, "", "newer than this command"),
-        ({"release": RELEASE}, "elsewhere", "cannot be moved"),
+        ({"release": HELM_RELEASE}, "elsewhere", "cannot be moved"),
         ({"has_crds": True}, "", "set crds.enabled=false"),
     ],
 )
@@ -181,7 +185,7 @@ SEPARATING_OPTIONS = {"crossNamespaceSources": False, "crossNamespaceDependencie
 
 
 async def plan_restricted_options(cluster, helm, **options):
-    request = Request((COMPONENT,), Choices({"options": options}, "registry.example", ("shop",)), "", None, 0)
+    request = Request((COMPONENT,), Choices({"options": options}, "registry.example", ("shop",)), "", None, timeout=0)
     [target] = await Installer(cluster, helm, request, print)._plan()
     return target.values["options"]
 
@@ -193,7 +197,7 @@ async def test_a_new_restricted_installation_closes_what_the_user_has_not_chosen
 
 @pytest.mark.parametrize("status", ["deployed", "uninstalled"])
 async def test_a_restriction_keeps_the_options_of_an_earlier_installation(status):
-    release = RELEASE._replace(chart=COMPONENT.name, status=status, values={"hookAuth": {"mode": "none"}})
+    release = HELM_RELEASE._replace(chart=COMPONENT.name, status=status, values={"hookAuth": {"mode": "none"}})
     options = await plan_restricted_options(
         FakeCluster({**NO_WORKLOADS, f"/{COMPONENT.main_kind}": OWNED_BY_HELM}), FakeHelm(release)
     )
@@ -314,7 +318,7 @@ async def test_uninstall_deletes_no_object_that_stands_for_data():
     project = {"apiVersion": "arubacloud.com/v1alpha1", "kind": "Project", "metadata": {"name": "shop"}}
     with pytest.raises(CommandError, match="would also delete Project shop"):
         await uninstall._check_safe(
-            FakeCluster(), [ChartInstallation(ARUBA, "a", "a", RELEASE._replace(objects=[project]))]
+            FakeCluster(), [ChartInstallation(ARUBA, "a", "a", HELM_RELEASE._replace(objects=[project]))]
         )
 
 
@@ -335,7 +339,7 @@ def test_uninstall_asks_only_on_a_terminal(monkeypatch, capsys, options, answer,
     removed = []
 
     async def find(cluster, args):
-        return [ChartInstallation(ARUBA, "a", "a", RELEASE)]
+        return [ChartInstallation(ARUBA, "a", "a", HELM_RELEASE)]
 
     async def remove(cluster, args):
         removed.append(True)
@@ -354,14 +358,14 @@ def test_uninstall_asks_only_on_a_terminal(monkeypatch, capsys, options, answer,
 async def test_databases_are_refused_in_the_namespace_of_an_operator_and_without_the_aruba_operator():
     with pytest.raises(CommandError, match="could read the credentials"):
         await plan_installation(FakeCluster(NO_WORKLOADS), FakeHelm(), Choices({}, databases_in=("aruba-system",)))
-    release = RELEASE._replace(chart=COMPONENT.name, values={"hookAuth": {"mode": "none"}})
+    release = HELM_RELEASE._replace(chart=COMPONENT.name, values={"hookAuth": {"mode": "none"}})
     cluster = FakeCluster({**NO_WORKLOADS, f"/{COMPONENT.main_kind}": OWNED_BY_HELM})
     with pytest.raises(CommandError, match="add --operator aruba"):
         await plan_installation(cluster, FakeHelm(release), Choices({}, databases_in=("shop",)))
 
 
 async def test_the_operator_is_added_to_the_rolebinding_of_an_earlier_installation():
-    live = {"subjects": [earlier := OPERATOR | {"namespace": "ops"}]}
+    live = {"subjects": [earlier := OPERATOR_SUBJECT | {"namespace": "ops"}]}
 
     class PatchableCluster(FakeCluster):
         async def patch(self, path, change, manager):
@@ -373,7 +377,7 @@ async def test_the_operator_is_added_to_the_rolebinding_of_an_earlier_installati
     _, binding = secret_access.access_objects(["shop"], ARUBA.namespace, rendered)
     for is_added in (True, False):
         assert await secret_access.add_missing_subject(PatchableCluster({SECRETS_ROLE: live}), binding) == is_added
-    assert live["subjects"] == [earlier, OPERATOR]
+    assert live["subjects"] == [earlier, OPERATOR_SUBJECT]
 
 
 def test_the_export_has_one_metacontroller_and_no_secret(capsys):
@@ -388,8 +392,8 @@ def test_the_export_has_one_metacontroller_and_no_secret(capsys):
     names = {item["metadata"]["name"] for item in objects}
     assert {"dbaases.arubacloud.com", "backupschedules.arubacloud.com", "deployer"} <= names
     [binding] = (item for item in objects if item["kind"] == "RoleBinding" and item["roleRef"]["name"] == SECRETS_ROLE)
-    assert (binding["metadata"]["namespace"], binding["subjects"]) == ("shop", [OPERATOR])
-    assert printed.count("create secret generic") == 3
+    assert (binding["metadata"]["namespace"], binding["subjects"]) == ("shop", [OPERATOR_SUBJECT])
+    assert printed.count("create secret generic") == 3  # commands in place of the Secrets
     for item in objects:
         if item["kind"] in ("Namespace", "CustomResourceDefinition"):
             assert item["metadata"]["annotations"]["kustomize.toolkit.fluxcd.io/prune"] == "disabled"
@@ -424,7 +428,7 @@ def test_the_export_has_only_the_metacontroller_that_the_values_choose(capsys):
 
 
 async def plan_installation(cluster, helm, choices):
-    request = Request((), choices._replace(registry="registry.example"), "", None, 0)
+    request = Request((), choices._replace(registry="registry.example"), namespace="", api_key=None, timeout=0)
     return await Installer(cluster, helm, request, print)._plan()
 
 
@@ -443,5 +447,7 @@ async def test_a_restriction_is_not_ignored_in_a_cluster_that_has_only_the_aruba
     cluster = FakeCluster({"/deployments": [], "/statefulsets": [], f"/{ARUBA.main_kind}": OWNED_BY_HELM})
     with pytest.raises(CommandError, match="add --operator component"):
         await plan_installation(
-            cluster, FakeHelm(RELEASE._replace(values={"hookAuth": {"mode": "none"}})), Choices({}, "", ("shop",))
+            cluster,
+            FakeHelm(HELM_RELEASE._replace(values={"hookAuth": {"mode": "none"}})),
+            Choices({}, registry="", restrict_to=("shop",)),
         )

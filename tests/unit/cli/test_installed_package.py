@@ -62,6 +62,7 @@ GIT = {"url": "file:///a.git", "vcs_info": {"vcs": "git", "commit_id": "abc"}}
 
 
 @pytest.mark.parametrize(
+    # The file that shows the installer, pip's direct_url.json, and the advised command.
     ("marker", "record", "command"),
     [
         ("", {"url": "file://TOP/my%20checkout"}, "TOP/bin/python -m pip install 'TOP/my checkout[x]'"),

@@ -43,7 +43,7 @@ print(*set(sys.modules) - before)
         *("hooks", "hooks.__main__", "hooks.cli", "hooks.common", "hooks.common.times"),
         *("hooks.component", "hooks.component.model", "hooks.component.model.names"),
     }
-    assert len(others) < 80, others
+    assert len(others) < 80, others  # modules; all of them load on every start
 
 
 def test_the_help_offers_the_operators_and_trials_that_exist():
@@ -119,7 +119,7 @@ def test_the_plugin_for_components_has_their_commands_and_their_operator(capsys,
     assert "usage: kubectl component probe" in output.out
     assert "aruba-hooks" not in output.out
     monkeypatch.setattr("hooks.cli.controllers.run", lambda args: args.operator == "component")
-    assert main(["controllers", "--base-url", "https://hooks.example"]) == 1
+    assert main(["controllers", "--base-url", "https://hooks.example"]) == 1  # the replaced `run` returns True
 
 
 def test_the_plugin_prints_the_version_of_the_package(capsys, monkeypatch, pytestconfig):

@@ -63,7 +63,7 @@ def reader_for(api):
     ("kind", "refused", "requests"),
     [
         ("ConfigMap", "", cached_reader.MAX_NAMESPACED_REQUESTS + 2),
-        ("ConfigMap", "/api/v1/configmaps", 101),
+        ("ConfigMap", "/api/v1/configmaps", 101),  # the refused list, and one for each of 100 Namespaces
         ("Secret", "", 100),
     ],
 )
@@ -103,12 +103,12 @@ async def test_why_follows_a_chain_that_is_longer_than_the_stack_of_python():
     assert "Component default/app-1100 does not exist" in "\n".join(
         output.as_text([first], findings, lambda advice: advice)
     )
-    assert len(api.requests) == 2
+    assert len(api.requests) == 2  # the list, and the missing dependency
 
 
 class EmptyCloud:
     async def list_resources(self, path):
-        return Listing((), True, LoopClock().now())
+        return Listing((), complete=True, started=LoopClock().now())
 
 
 async def test_a_plan_needs_the_same_passes_and_looks_at_the_same_rows_for_each_child_of_a_project(monkeypatch):
@@ -138,4 +138,4 @@ async def test_a_plan_needs_the_same_passes_and_looks_at_the_same_rows_for_each_
 
     few, more, most = [await cost(children) for children in (2, 6, 10)]
     assert most - more == more - few
-    assert (most - more)["passes"] <= 4 * 14
+    assert (most - more)["passes"] <= 4 * 14  # four more children, with at most 14 passes each

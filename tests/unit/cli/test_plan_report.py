@@ -62,7 +62,7 @@ async def test_plans_for_the_creation_change_and_deletion_of_a_stack():
 
         await system.apply(*items)
         await system.until(system.all_active, every=2)
-        since = (await system.calls())[-1]["n"]
+        since = (await system.calls())[-1]["n"]  # the number of the last cloud call
         report = await plan(system, *items)
         assert (as_text(report).startswith("No changes."), exit_codes(report)) == (True, (0, 0))
 
@@ -134,7 +134,7 @@ def test_user_data_is_hidden():
 
 
 def test_no_value_escapes_from_markdown():
-    report = PlanReport(["+ a\n```\x1b"], "Plan", {}, True, True)
+    report = PlanReport(["+ a\n```\x1b"], "Plan", data={}, has_changes=True, succeeds=True)
     assert as_markdown(report) == "**Plan**\n\n````diff\n+ a\\n```\\x1b\n````"
 
 

@@ -1,4 +1,4 @@
-"""`release` removes all traces of the operator from an object, or none, and makes no cloud calls."""
+"""`release` removes all metadata of the operator from an object, or none of it, and makes no cloud calls."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ from tests.support.system import KUBE, System
 from tests.support.types import Object
 from tests.unit.cli.installed import DEPLOYMENTS, InstalledCluster, go_operator, status
 
-COMMANDS = Path(__file__).parents[3] / "docs" / "reference" / "commands" / "finalizers.md"
+REFERENCE_PAGE = Path(__file__).parents[3] / "docs" / "reference" / "commands" / "finalizers.md"
 KINDS = discover()
 VPC = KINDS["VPC"]
 PATH = f"{ARUBA_API}/namespaces/default/vpcs/net-a"
@@ -41,7 +41,7 @@ async def system_without_operator() -> AsyncIterator[System]:
     await system.kubernetes.aclose()
 
 
-def vpc_with_traces(*more: str) -> Object:
+def vpc_with_operator_metadata(*more: str) -> Object:
     """Returns a VPC with everything that operators write, and with metadata of the user and of others."""
     item = vpc()
     item["metadata"] |= {
@@ -69,10 +69,10 @@ async def release(system: System, *operators: ActiveOperator, act: bool = True) 
 
 async def test_all_traces_of_the_operators_are_removed_and_nothing_else() -> None:
     async with system_without_operator() as system:
-        await system.apply(vpc_with_traces("other.io/keep"))
+        await system.apply(vpc_with_operator_metadata("other.io/keep"))
         report = await release(system)
         assert report.succeeded
-        assert len(report.lines) == 8
+        assert len(report.lines) == 8  # two finalizers, four annotations and two labels
         metadata = (await system.get("VPC", "net-a"))["metadata"]
         assert metadata["finalizers"] == ["other.io/keep"]
         assert metadata["annotations"] == {"arubacloud.com/resource-name": "mine", "team": "shop"}
@@ -82,7 +82,7 @@ async def test_all_traces_of_the_operators_are_removed_and_nothing_else() -> Non
 
 async def test_without_yes_the_changes_are_only_shown() -> None:
     async with system_without_operator() as system:
-        await system.apply(vpc_with_traces())
+        await system.apply(vpc_with_operator_metadata())
         before = await system.get("VPC", "net-a")
         report = await release(system, act=False)
         assert report.succeeded
@@ -93,7 +93,7 @@ async def test_without_yes_the_changes_are_only_shown() -> None:
 
 async def test_an_object_in_deletion_is_released_even_if_an_operator_runs() -> None:
     async with system_without_operator() as system:
-        await system.apply(vpc_with_traces())
+        await system.apply(vpc_with_operator_metadata())
         await system.delete("VPC", "net-a")
         report = await release(system, CONTROLLER)
         assert report.succeeded
@@ -106,7 +106,7 @@ async def test_an_object_in_deletion_is_released_even_if_an_operator_runs() -> N
 async def test_an_object_that_remains_is_not_released_while_an_operator_runs(deleted: bool) -> None:
     """An object in deletion with other finalizers remains too, and the operator would call finalize again."""
     async with system_without_operator() as system:
-        await system.apply(vpc_with_traces("other.io/keep"))
+        await system.apply(vpc_with_operator_metadata("other.io/keep"))
         if deleted:
             await system.delete("VPC", "net-a")
         before = await system.get("VPC", "net-a")
@@ -153,26 +153,26 @@ async def release_with_concurrent_writes(
 
 async def test_after_a_conflict_the_object_is_read_again() -> None:
     async with system_without_operator() as system:
-        await system.apply(vpc_with_traces())
+        await system.apply(vpc_with_operator_metadata())
 
         async def add_a_finalizer() -> None:
             await system.patch(
                 "VPC", "net-a", {"metadata": {"finalizers": [METACONTROLLER_FINALIZER, GO_FINALIZER, "new.io/one"]}}
             )
 
-        assert (await release_with_concurrent_writes(system, 1, add_a_finalizer)).succeeded
+        assert (await release_with_concurrent_writes(system, times=1, act=add_a_finalizer)).succeeded
         assert (await system.get("VPC", "net-a"))["metadata"]["finalizers"] == ["new.io/one"]
 
 
 async def test_a_second_conflict_ends_the_command() -> None:
     async with system_without_operator() as system:
-        await system.apply(vpc_with_traces())
+        await system.apply(vpc_with_operator_metadata())
         numbers = iter(range(9))
 
         async def touch() -> None:
             await system.patch("VPC", "net-a", {"metadata": {"labels": {"n": str(next(numbers))}}})
 
-        report = await release_with_concurrent_writes(system, 2, touch)
+        report = await release_with_concurrent_writes(system, times=2, act=touch)
         assert not report.succeeded
         assert "changed twice in the meantime" in report.text
         assert METACONTROLLER_FINALIZER in (await system.get("VPC", "net-a"))["metadata"]["finalizers"]
@@ -180,7 +180,7 @@ async def test_a_second_conflict_ends_the_command() -> None:
 
 async def test_an_object_deleted_in_the_meantime_counts_as_released() -> None:
     async with system_without_operator() as system:
-        await system.apply(vpc_with_traces())
+        await system.apply(vpc_with_operator_metadata())
 
         async def delete() -> None:
             await system.patch("VPC", "net-a", {"metadata": {"finalizers": []}})
@@ -191,14 +191,14 @@ async def test_an_object_deleted_in_the_meantime_counts_as_released() -> None:
 
 async def test_a_new_object_with_the_same_name_is_not_changed() -> None:
     async with system_without_operator() as system:
-        await system.apply(vpc_with_traces())
+        await system.apply(vpc_with_operator_metadata())
 
         async def replace() -> None:
             await system.patch("VPC", "net-a", {"metadata": {"finalizers": []}})
             await system.delete("VPC", "net-a")
-            await system.apply(vpc_with_traces())
+            await system.apply(vpc_with_operator_metadata())
 
-        report = await release_with_concurrent_writes(system, 1, replace)
+        report = await release_with_concurrent_writes(system, times=1, act=replace)
         assert report.succeeded
         assert "the new object of the same name is not changed" in report.text
         assert METACONTROLLER_FINALIZER in (await system.get("VPC", "net-a"))["metadata"]["finalizers"]
@@ -281,11 +281,11 @@ def test_invalid_arguments_end_with_2_and_one_line(
 
 
 def test_the_page_of_commands_lists_every_annotation_that_release_removes() -> None:
-    section = COMMANDS.read_text().split("## Cloud objects\n")[1]
+    section = REFERENCE_PAGE.read_text().split("## Cloud objects\n")[1]
     assert [name for name in OPERATOR_ANNOTATIONS if f"`{name.partition('/')[2]}`" not in section] == []
 
 
 def test_a_released_volume_names_no_user_any_more() -> None:
     """Otherwise the admission policy would refuse its deletion for ever."""
-    active_operator_names = read_metadata(KINDS["BlockStorage"], {"metadata": {"annotations": {USED_BY: "shop/web"}}})
-    assert active_operator_names.annotations == (USED_BY,)
+    operator_metadata = read_metadata(KINDS["BlockStorage"], {"metadata": {"annotations": {USED_BY: "shop/web"}}})
+    assert operator_metadata.annotations == (USED_BY,)

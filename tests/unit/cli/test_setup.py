@@ -1,4 +1,4 @@
-"""The steps suit the way of installing, and `doctor` names each cause once. tests/advice follows the steps."""
+"""The advised steps suit the way in which the operator was installed, and `doctor` names each cause once."""
 
 import gzip
 import json
@@ -23,6 +23,7 @@ RELEASE = {"meta.helm.sh/release-name": "cloud", "meta.helm.sh/release-namespace
 
 
 def with_release(chart=ARUBA.name, version=__version__, labels=(), **record):
+    """Returns a cluster whose operator belongs to a Helm release. `record` goes into Helm's record of it."""
     installation = installed.InstalledCluster()
     own = {"app.kubernetes.io/part-of": ARUBA.name, "app.kubernetes.io/version": version, "helm.sh/chart": "a"}
     for item in installation.paths[installed.COMPOSITES]["items"]:
@@ -34,6 +35,7 @@ def with_release(chart=ARUBA.name, version=__version__, labels=(), **record):
 
 
 async def group_steps(installation):
+    """Returns the advised steps to enable the group of kinds `keys`."""
     async with AsyncClient(transport=installation, base_url="http://kube.test") as client:
         return ". ".join(map(str, (await find_setup(ApiClient(client, LoopClock()), ARUBA)).enable_group("keys")))
 

@@ -20,18 +20,18 @@ SPEC = {"nodeName": "one", "initContainers": [{"name": "proxy", "restartPolicy":
         (states.CREATING, "ContainerCreating", "has not been created yet"),
         (states.unschedulable("3 Insufficient cpu"), "Unschedulable", "3 Insufficient cpu.$"),
         (
-            scheduled_pod("Running", container(RUNNING, "first"), crashing(3)),
+            scheduled_pod("Running", container(RUNNING, "first"), crashing(code=3)),
             "CrashLoopBackOff",
             "exit code 3. Restarts: 4",
         ),
         (scheduled_pod("Running", crashing(137, "OOMKilled")), "CrashLoopBackOff", "exit code 137 (OOMKilled)"),
         (
-            scheduled_pod("Running", container(RUNNING, lastState=terminated(2))),
+            scheduled_pod("Running", container(RUNNING, lastState=terminated(code=2))),
             "NotReady",
             "last run ended with exit code 2",
         ),
         (
-            scheduled_pod("Pending", INITIALIZING, init=(crashing(1, name="setup"),)),
+            scheduled_pod("Pending", INITIALIZING, init=(crashing(code=1, name="setup"),)),
             "CrashLoopBackOff",
             "init container setup",
         ),
@@ -41,7 +41,7 @@ SPEC = {"nodeName": "one", "initContainers": [{"name": "proxy", "restartPolicy":
             "setup has not finished yet",
         ),
         (
-            scheduled_pod("Failed", container(terminated(7)), init=(container(terminated(143), "proxy"),)),
+            scheduled_pod("Failed", container(terminated(code=7)), init=(container(terminated(code=143), "proxy"),)),
             "Error",
             "exit code 7",
         ),
@@ -52,11 +52,11 @@ SPEC = {"nodeName": "one", "initContainers": [{"name": "proxy", "restartPolicy":
 def test_the_problem_of_a_pod_is_named(status, reason, text):
     found = find_problem({"spec": SPEC, "status": status})
     assert found.reason == reason
-    assert text in f"{found.text}$"
+    assert text in f"{found.text}$"  # a "$" in `text` marks the end
 
 
 def test_only_a_job_waits_for_a_pod_that_has_failed():
-    pod = {"status": scheduled_pod("Failed", container(terminated(1)))}
+    pod = {"status": scheduled_pod("Failed", container(terminated(code=1)))}
     assert (blocks_workload(pod, job=True), blocks_workload(pod, job=False)) == (True, False)
 
 

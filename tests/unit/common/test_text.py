@@ -1,3 +1,5 @@
+"""Tests the capitalization of messages."""
+
 from __future__ import annotations
 
 import pytest

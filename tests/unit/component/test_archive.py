@@ -14,10 +14,11 @@ from hooks.component.archive import MIB, unpack
 from hooks.component.chart_archives import MAX_SUBCHART_DEPTH, unpack_subcharts
 from tests.support.artifacts import pack, tar_entry
 
-GOOD = pack({"a": "1", "b": "2"})
-PLAIN = gzip.decompress(GOOD)
+VALID_ARCHIVE = pack({"a": "1", "b": "2"})
+UNCOMPRESSED = gzip.decompress(VALID_ARCHIVE)
 CHART = {"c/Chart.yaml": "name: c"}
 ZEROS = gzip.compress(bytes(MIB)) * 400
+"""400 MiB of zeros, compressed."""
 
 
 def header(content=b"", **fields):
@@ -47,22 +48,23 @@ HOSTILE = {
     "link as values": (pack(CHART, tar_entry("c/prod.yaml", type=tarfile.LNKTYPE)), "is a link"),
     "link beside a chart": (pack(CHART, tar_entry("d/a", type=tarfile.SYMTYPE)), "is a link"),
     "dotted on Windows": (pack(CHART | {"c\\..\\a": ""}), "not a valid path"),
-    "no end": (gzip.compress(PLAIN[:1024]), "damaged"),
+    "no end": (gzip.compress(UNCOMPRESSED[:1024]), "damaged"),
     "file and folder": (pack({"a/b/c": "", "a.b": "", "a": ""}), "a file and a folder"),
     "bomb": (header(size=399 * MIB) + ZEROS, "larger than 300 MiB"),
     "huge pax header": (header(type=tarfile.XHDTYPE, size=200 * MIB) + ZEROS, "has a header of"),
     "huge name": (header(type=tarfile.GNUTYPE_LONGNAME, size=200 * MIB) + ZEROS, "has a header of"),
-    "chain of headers": (header(type=tarfile.XHDTYPE) * 10 + GOOD, "damaged"),
-    "pax line without length": (header(b"0 a=b\n", type=tarfile.XHDTYPE) + GOOD, "damaged"),
-    "negative size": (header(size=-512) + GOOD, "damaged"),
+    "chain of headers": (header(type=tarfile.XHDTYPE) * 10 + VALID_ARCHIVE, "damaged"),
+    "pax line without length": (header(b"0 a=b\n", type=tarfile.XHDTYPE) + VALID_ARCHIVE, "damaged"),
+    "negative size": (header(size=-512) + VALID_ARCHIVE, "damaged"),
     "only zeros": (ZEROS, "no entries"),
-    "zeros at the end": (gzip.compress(PLAIN + bytes(2 * MIB)), "damaged"),
-    "entries behind the end": (gzip.compress(PLAIN * 2), "damaged"),
-    "damaged second header": (gzip.compress(PLAIN[:1024] + b"c" + PLAIN[1025:]), "damaged"),
-    "cut off": (GOOD[:-20], "damaged"),
-    "wrong checksum": (GOOD[:-8] + bytes(4) + GOOD[-4:], "damaged"),
-    "no gzip": (PLAIN, "not a gzipped tar"),
+    "zeros at the end": (gzip.compress(UNCOMPRESSED + bytes(2 * MIB)), "damaged"),
+    "entries behind the end": (gzip.compress(UNCOMPRESSED * 2), "damaged"),
+    "damaged second header": (gzip.compress(UNCOMPRESSED[:1024] + b"c" + UNCOMPRESSED[1025:]), "damaged"),
+    "cut off": (VALID_ARCHIVE[:-20], "damaged"),
+    "wrong checksum": (VALID_ARCHIVE[:-8] + bytes(4) + VALID_ARCHIVE[-4:], "damaged"),
+    "no gzip": (UNCOMPRESSED, "not a gzipped tar"),
 }
+"""Archives, each with a part of the message that refuses it."""
 
 
 @pytest.mark.parametrize("form", [tarfile.USTAR_FORMAT, tarfile.GNU_FORMAT, tarfile.PAX_FORMAT])
@@ -73,7 +75,11 @@ def test_all_formats(form):
 
 
 def test_the_global_header_of_git_and_several_gzip_members():
-    data = header(b"13 comment=a\n", type=tarfile.XGLTYPE) + gzip.compress(PLAIN[:700]) + gzip.compress(PLAIN[700:])
+    data = (
+        header(b"13 comment=a\n", type=tarfile.XGLTYPE)
+        + gzip.compress(UNCOMPRESSED[:700])
+        + gzip.compress(UNCOMPRESSED[700:])
+    )
     assert unpack(data) == {"a": b"1", "b": b"2"}
 
 
@@ -109,10 +115,12 @@ def test_a_hostile_archive_is_refused_with_little_memory(name):
 
 
 @pytest.mark.parametrize(
-    ("limit", "enough"), [("MAX_ENTRIES", 2), ("MAX_PACKED_BYTES", len(GOOD)), ("MAX_UNPACKED_BYTES", 5 * 512)]
+    # Five tar blocks.
+    ("limit", "enough"),
+    [("MAX_ENTRIES", 2), ("MAX_PACKED_BYTES", len(VALID_ARCHIVE)), ("MAX_UNPACKED_BYTES", 5 * 512)],
 )
 def test_limits(limit, enough, monkeypatch):
     monkeypatch.setattr(archive, limit, enough)
-    assert isinstance(unpack(GOOD), dict)
+    assert isinstance(unpack(VALID_ARCHIVE), dict)
     monkeypatch.setattr(archive, limit, enough - 1)
-    assert "leave files out" in unpack(GOOD)
+    assert "leave files out" in unpack(VALID_ARCHIVE)

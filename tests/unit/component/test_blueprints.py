@@ -83,7 +83,7 @@ async def test_a_version_is_deleted_when_no_component_uses_it():
         await asyncio.sleep(1000)
         assert await cluster.versions() == ["1", "2", "other"]  # component two still has the first one
         await cluster.run_component("two")
-        await asyncio.sleep(601)
+        await asyncio.sleep(601)  # until the next regular search for unused versions
         assert await cluster.versions() == ["2", "other"]
 
 

@@ -12,7 +12,8 @@ from hooks.component.render.process import RenderResult
 from tests.support.rendering import build_render_job
 from tests.unit.component.render.test_renderer import ScriptedWorker
 
-OTHER = build_render_job({})._replace(component_namespace="blue")
+QUICK_JOB = build_render_job({})._replace(component_namespace="blue")
+"""A quick job of the Namespace `blue`."""
 
 
 @pytest.mark.parametrize(("seconds", "used"), [(START_AFTER / 2, 1), (START_AFTER * 1.5, 2)])
@@ -26,7 +27,7 @@ async def test_a_second_worker_starts_only_behind_a_slow_job(seconds, used):
             return await asyncio.sleep(seconds, RenderResult([]))
 
     pool = WorkerPool([Loading(), Loading()])
-    await asyncio.gather(*(pool.run(OTHER) for _ in range(8)))
+    await asyncio.gather(*(pool.run(QUICK_JOB) for _ in range(8)))
     assert pool.running == used
 
 
@@ -60,7 +61,7 @@ async def test_endless_templates_of_one_namespace_leave_a_worker_to_others(after
     endless = asyncio.gather(*(pool.run(job) for job in jobs), return_exceptions=True)
     await asyncio.sleep(after)
     assert after < BORROW_SECONDS or any(worker.running for worker in pool.workers)
-    await pool.run(OTHER)
+    await pool.run(QUICK_JOB)
     assert clock() == max(after, BORROW_SECONDS) + 0.5
     first, *others = await endless
     assert first.fault.startswith("rendering took longer than 10 s")
@@ -69,7 +70,7 @@ async def test_endless_templates_of_one_namespace_leave_a_worker_to_others(after
 
 async def test_a_free_worker_starts_during_a_slow_job():
     pool = WorkerPool([ScriptedWorker(), ScriptedWorker()])
-    await pool.run(OTHER)
+    await pool.run(QUICK_JOB)
     assert pool.running == 0  # these count as running only after `start`
     await pool.run(build_render_job({}, name="endless"))
     assert pool.running == 1
@@ -77,5 +78,5 @@ async def test_a_free_worker_starts_during_a_slow_job():
 
 async def test_quick_jobs_of_one_namespace_use_all_workers():
     pool = WorkerPool([ScriptedWorker(), ScriptedWorker()])
-    await asyncio.gather(*(pool.run(OTHER) for _ in range(8)))
-    assert (asyncio.get_running_loop().time(), pool.restarts) == (2, 0)
+    await asyncio.gather(*(pool.run(QUICK_JOB) for _ in range(8)))
+    assert (asyncio.get_running_loop().time(), pool.restarts) == (2, 0)  # eight jobs of half a second on two workers

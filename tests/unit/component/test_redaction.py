@@ -38,7 +38,7 @@ def filtered(text: str, *secrets: str) -> str:
         ("hunter-2", capitalize("hunter-2")),
         ("swordfish", "SWORDFISH"),
         ("pin: 84736251", "8.4736251e+07"),
-        ("pin: 0123456", "42798"),
+        ("pin: 0123456", "42798"),  # read as an octal number
         ("x9!", "x9!"),
         ("url: postgres://app:secret-example@db/app", "secret-example"),
         ("file: |\n  inner: swordfish\n", "swordfish"),
@@ -53,6 +53,7 @@ def test_forms(secret: str, quoted: str) -> None:
 @pytest.mark.parametrize("place", range(2, len(LONG_SECRET)))
 def test_no_cut_leaves_a_part(place: int) -> None:
     assert filtered(one_line(f"is {LONG_SECRET} ok", place + 4), LONG_SECRET) == "is (hidden)…"
+    # A long message keeps 450 characters at each end.
     message = f"{'#' * (450 - place)}{LONG_SECRET}{'#' * 500}{LONG_SECRET}{'#' * (450 - place)}"
     redacted = filtered(to_failure(Response(422, json={"message": message})).text, LONG_SECRET)
     assert redacted.replace("#", "").endswith(": (hidden) ... (hidden)")

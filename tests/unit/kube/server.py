@@ -34,6 +34,7 @@ class FakeApi:
 
     def __init__(self, clock):
         self.objects, self.requests, self.responses = {}, [], []
+        # `skew` shifts the Date header, and `page` overrides the page size.
         self.clock, self.skew, self.page = clock, None, None
         self.app = Starlette(routes=[Route("/{path:path}", self.serve, methods=["GET", "POST", "PATCH", "DELETE"])])
 

@@ -48,7 +48,7 @@ async def test_finalizers_are_replaced_with_the_same_preconditions():
     harness = KubeClientHarness()
     harness.api.put(PATH, vpc())
     assert isinstance(await replace_finalizers(harness, ["metacontroller.io/x"]), Patched)
-    assert harness.api.requests[0][3] == {
+    assert harness.api.requests[0][3] == {  # the body
         "metadata": {"uid": "u-1", "resourceVersion": "41", "finalizers": ["metacontroller.io/x"]}
     }
     assert isinstance(await replace_finalizers(harness, [], version="40"), Stale)
@@ -85,7 +85,7 @@ async def test_without_a_selector_all_objects_are_listed():
     harness = KubeClientHarness()
     harness.api.responses = [JSONResponse({"kind": "List", "metadata": {}, "items": [vpc()]})]
     assert await harness.kube.list_objects("vpcs", "", harness.deadline()) == [vpc()]
-    assert harness.api.requests[0][2] == {"limit": "100"}
+    assert harness.api.requests[0][2] == {"limit": "100"}  # the query
 
 
 async def test_a_patch_contains_only_the_given_fields():
@@ -117,7 +117,7 @@ async def test_another_422_is_a_failure_with_the_servers_message():
 
 
 def failure(code, text, reason="", **fields):
-    """Without a `reason`, the response is no Status, and so has no message."""
+    """Returns the expected failure. Without a `reason`, the response was no Status object and had no message."""
     whole = f"the Kubernetes API answered {code}: {text}"
     return KubeFailure(whole, code=code, reason=reason, server_message=text if reason else "", **fields)
 
@@ -203,9 +203,9 @@ async def test_the_wait_for_a_small_page_ends_at_the_deadline():
 
     large = {"items": [vpc(annotations={"a": "x" * 10**5})], "metadata": {"continue": "t"}}
     harness.api.responses = [JSONResponse(large), silence, JSONResponse(large)]
-    slow = asyncio.ensure_future(harness.kube.list_objects("vpcs", "", harness.deadline(20)))
+    slow = asyncio.ensure_future(harness.kube.list_objects("vpcs", "", harness.deadline(seconds=20)))
     await asyncio.sleep(1)
-    assert isinstance(await harness.kube.list_objects("vpcs", "a=b", harness.deadline(0.2)), KubeFailure)
+    assert isinstance(await harness.kube.list_objects("vpcs", "a=b", harness.deadline(seconds=0.2)), KubeFailure)
     assert (len(harness.api.requests), slow.done()) == (3, False)
     await slow
 
@@ -227,14 +227,14 @@ async def test_a_missing_response_is_a_failure_at_the_deadline():
         await asyncio.sleep(3600)
 
     harness.api.responses = [silence]
-    result = await annotate(harness, {"a": "1"}, deadline=harness.deadline(3))
+    result = await annotate(harness, {"a": "1"}, deadline=harness.deadline(seconds=3))
     assert result == KubeFailure("the Kubernetes API did not answer within 3 s")
     assert harness.clock.monotonic() == pytest.approx(3, abs=0.1)
 
 
 async def test_nothing_is_sent_after_the_deadline():
     harness = KubeClientHarness()
-    assert isinstance(await annotate(harness, {"a": "1"}, deadline=harness.deadline(-1)), KubeFailure)
+    assert isinstance(await annotate(harness, {"a": "1"}, deadline=harness.deadline(seconds=-1)), KubeFailure)
     assert not harness.api.requests
 
 

@@ -84,5 +84,5 @@ async def test_without_a_list_there_is_a_failure(result, text):
 
 async def test_without_time_nothing_is_asked():
     harness = DynamicClientHarness()
-    assert isinstance(await harness.objects.resources(harness.deadline(0)), KubeFailure)
+    assert isinstance(await harness.objects.resources(harness.deadline(seconds=0)), KubeFailure)
     assert harness.observed == []

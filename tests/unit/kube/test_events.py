@@ -18,6 +18,7 @@ def _stored_events(harness):
 
 async def test_an_event_names_the_object_and_its_source():
     harness = KubeClientHarness()
+    # True makes it a Warning.
     harness.kube.record_event(vpc(), "VPC", True, "ChangeRefused", "spec.cidr\ncannot\x1b change")
     await harness.kube.drain(harness.deadline())
     (event,) = _stored_events(harness)
@@ -45,8 +46,8 @@ async def test_recording_an_event_does_not_wait_for_the_server():
     harness.api.responses = [silence]
     harness.kube.record_event(vpc(), "VPC", False, "Created", "x")
     assert harness.clock.monotonic() < 0.1
-    await harness.kube.drain(harness.deadline(60))
-    assert harness.clock.monotonic() == pytest.approx(5, abs=0.2)
+    await harness.kube.drain(harness.deadline(seconds=60))
+    assert harness.clock.monotonic() == pytest.approx(5, abs=0.2)  # the timeout for one Event
 
 
 async def test_an_equal_event_within_ten_minutes_is_sent_once():
@@ -88,9 +89,9 @@ async def test_a_full_queue_drops_the_oldest_events():
     harness = KubeClientHarness()
     for n in range(1500):
         harness.kube.record_event(vpc(), "VPC", False, "Created", f"message {n}")
-    await harness.kube.drain(harness.deadline(60))
+    await harness.kube.drain(harness.deadline(seconds=60))
     kept = {event["message"] for event in _stored_events(harness)}
-    assert len(kept) == 1000
+    assert len(kept) == 1000  # the length of the queue
     assert "message 1499" in kept
     assert "message 499" not in kept
 
@@ -101,7 +102,7 @@ async def test_a_flood_in_one_namespace_neither_drops_nor_delays_the_events_of_a
         harness.kube.record_event(vpc(namespace="noisy"), "VPC", True, "Failed", f"message {n}")
         if n in (0, 1400):
             harness.kube.record_event(vpc(), "VPC", False, "Created", f"message {n}")
-    await harness.kube.drain(harness.deadline(60))
+    await harness.kube.drain(harness.deadline(seconds=60))
     first = [raw["message"] for raw in list(harness.api.objects.values())[:10] if raw["kind"] == "Event"]
     assert [event["message"] for event in _stored_events(harness)] == ["message 0", "message 1400"]
     assert "message 1400" in first
@@ -118,6 +119,7 @@ async def test_events_are_dropped_while_the_server_is_unreachable():
 
 async def test_long_messages_and_names_are_shortened():
     harness = KubeClientHarness()
+    # The cut falls just after the dot.
     harness.kube.record_event(vpc(name="n" * 229 + "." + "n" * 23), "VPC", False, "Created", "m" * 5000)
     await harness.kube.drain(harness.deadline())
     (event,) = _stored_events(harness)
@@ -135,6 +137,6 @@ async def test_draining_ends_at_the_deadline():
     harness.api.responses = [silence] * 3
     for n in range(3):
         harness.kube.record_event(vpc(), "VPC", False, "Created", str(n))
-    await harness.kube.drain(harness.deadline(2))
+    await harness.kube.drain(harness.deadline(seconds=2))
     assert harness.clock.monotonic() == pytest.approx(2, abs=0.1)
     assert PATH not in harness.api.objects

@@ -11,11 +11,11 @@ from hooks.kube import dynamic as client
 from hooks.kube.dynamic import ABSENT_VERSION
 from tests.unit.kube.dynamic_harness import DynamicClientHarness
 
-CONFIG_MAPS = ApiResource("", "v1", "ConfigMap", "configmaps", True)
-SERVICE_ACCOUNTS = ApiResource("", "v1", "ServiceAccount", "serviceaccounts", True)
-NAMESPACES = ApiResource("", "v1", "Namespace", "namespaces", False)
-LEASES = ApiResource("coordination.k8s.io", "v1", "Lease", "leases", True)
-TOYS = ApiResource("toys.example.com", "v1", "Toy", "toys", True)
+CONFIG_MAPS = ApiResource("", "v1", "ConfigMap", "configmaps", namespaced=True)
+SERVICE_ACCOUNTS = ApiResource("", "v1", "ServiceAccount", "serviceaccounts", namespaced=True)
+NAMESPACES = ApiResource("", "v1", "Namespace", "namespaces", namespaced=False)
+LEASES = ApiResource("coordination.k8s.io", "v1", "Lease", "leases", namespaced=True)
+TOYS = ApiResource("toys.example.com", "v1", "Toy", "toys", namespaced=True)
 
 
 def config_map(name="one", data=None, **metadata):
@@ -245,9 +245,9 @@ async def test_named_groups_have_their_own_path():
 async def test_a_server_that_does_not_answer_in_time_is_a_failure():
     harness = DynamicClientHarness()
     for call in (
-        harness.objects.get(CONFIG_MAPS, "default", "one", harness.deadline(0)),
-        harness.objects.list(CONFIG_MAPS, harness.deadline(0)),
-        harness.objects.apply(CONFIG_MAPS, config_map(), harness.deadline(0)),
-        harness.objects.delete(CONFIG_MAPS, config_map(uid="u", resourceVersion="2"), harness.deadline(0)),
+        harness.objects.get(CONFIG_MAPS, "default", "one", harness.deadline(seconds=0)),
+        harness.objects.list(CONFIG_MAPS, harness.deadline(seconds=0)),
+        harness.objects.apply(CONFIG_MAPS, config_map(), harness.deadline(seconds=0)),
+        harness.objects.delete(CONFIG_MAPS, config_map(uid="u", resourceVersion="2"), harness.deadline(seconds=0)),
     ):
         assert "no time was left" in (await call).text

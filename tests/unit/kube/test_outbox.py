@@ -18,7 +18,8 @@ def slow_queue(length: int) -> tuple[SendQueue[int], list[int]]:
 
 
 async def test_a_sender_with_many_messages_loses_only_its_own_and_lets_others_pass() -> None:
-    outbox, sent = slow_queue(3)
+    outbox, sent = slow_queue(length=3)
+    # False means that the oldest message was dropped.
     assert [outbox.put(number, "loud") for number in range(5)] == [True, True, True, False, False]
     assert outbox.put(9, "quiet")
     await outbox.drain(60)

@@ -161,7 +161,7 @@ async def test_readers_gather_behind_a_running_request():
         await kube.get_shared("vpcs", "team-blue", "net-a", deadline)
 
     await asyncio.gather(*map(read, (0, 0.1, 0.2, 0.3, 1)))
-    assert len(urls) == 3
+    assert len(urls) == 3  # five readers share three requests
 
 
 async def test_only_the_true_object_is_patched():

@@ -17,6 +17,7 @@ from tests.unit.server.test_calls import INVALID_BODIES
 SUBNETS = f"Subnet.{API}"
 OWN_ANNOTATIONS = {"arubacloud.com/mode": "observe"}
 NAMESPACE = {"Namespace.v1": {"team-blue": {"metadata": {"annotations": OWN_ANNOTATIONS}}}}
+# A padded body is large enough for the streaming parser.
 both_parsers = pytest.mark.parametrize("padding", [0, SMALL_BODY])
 
 
@@ -29,7 +30,7 @@ def related_subnets(count, annotations):
 
 
 class LoopIterations:
-    """Counts the rounds of the event loop."""
+    """Counts the iterations of the event loop."""
 
     def __enter__(self):
         self.count = 0
@@ -159,7 +160,7 @@ async def test_customize_and_probes_overtake_a_wave_of_passes():
     for _ in range(2):
         before = len(harness.engine.calls)
         await asyncio.gather(harness.post("customize"), harness.client.get("/healthz"))
-        assert len(harness.engine.calls) - before < 10
+        assert len(harness.engine.calls) - before < 10  # few of the 200 passes ran first
     assert {response.status_code for response in await asyncio.gather(*wave)} == {200}
 
 
@@ -209,4 +210,4 @@ async def test_objects_of_other_namespaces_cannot_use_up_the_memory_of_a_call():
 
     received = (await streaming_json.StreamingParser(parts(), "arubacloud.com", 2**20, False, proofs).read())["related"]
     assert {"a/s-0", "a/s-399", own_key} < received[SUBNETS].keys()
-    assert len(received[SUBNETS]) < 30
+    assert len(received[SUBNETS]) < 30  # of 401

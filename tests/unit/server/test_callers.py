@@ -40,7 +40,7 @@ async def test_requests_without_the_right_token_are_rejected(hook):
         assert response.status_code == 401, sent
         assert response.headers["www-authenticate"] == "Bearer"
         assert FIRST_TOKEN[:8] not in response.text
-        assert "wr" not in response.json()["error"]
+        assert "wr" not in response.json()["error"]  # the start of "wróng"
     assert harness.engine.calls == []
     assert FIRST_TOKEN[:8] not in harness.lines.getvalue()
     assert (await post_with_headers(harness, hook, authorization=f"Bearer {FIRST_TOKEN}")).status_code == 200

@@ -89,6 +89,7 @@ def _without(parent, *path):
 
 
 def _deep(levels):
+    """Returns a call whose spec is nested this many levels deep."""
     return (
         b'{"parent": '
         + json.dumps(vpc()).encode()[:-1]
@@ -156,7 +157,7 @@ async def test_moderate_nesting_is_accepted():
     assert (await harness.post("sync", _deep(50))).status_code == 200
 
 
-@pytest.mark.parametrize("declared", [True, False])
+@pytest.mark.parametrize("declared", [True, False])  # whether the request has a Content-Length
 async def test_a_body_over_the_limit_gets_a_413(declared):
     harness = WebhookHarness(ServerLimits(body=2000))
     body = json.dumps(hook_call(vpc(spec={"x": "y" * 2000}))).encode()

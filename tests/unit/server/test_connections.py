@@ -1,4 +1,4 @@
-"""The limits of a port, on real sockets. Only tests of a time limit have a short one."""
+"""The limits of a port, on real sockets. Timeouts are long, except in the tests of a timeout."""
 
 from __future__ import annotations
 
@@ -93,7 +93,7 @@ async def test_too_many_bytes_close_the_connection(name):
 async def test_bodies_and_earlier_requests_do_not_count_as_headers():
     async with listening_port(header_bytes=200) as connect:
         connection = await connect()
-        chunks = b"".join(b"1\r\n%c\r\n" % byte for byte in CALL) + b"100000\r\n" + b" " * 2**20
+        chunks = b"".join(b"1\r\n%c\r\n" % byte for byte in CALL) + b"100000\r\n" + b" " * 2**20  # a chunk of 1 MiB
         assert await connection.request_status(CHUNKED + chunks + b"\r\n0\r\n\r\n") == 200
         assert {await connection.request_status(SYNC) for _ in range(10)} == {200}
 
@@ -113,7 +113,7 @@ async def test_slow_callers_are_dropped():
     async with listening_port(header_time=0.1, body_time=0.1) as connect:
         await (await connect(POST + unfinished)).closed()
     async with listening_port(tls=tls_contexts()[0], header_time=0.1) as connect:
-        await (await connect(b"\x16\x03\x01")).closed()
+        await (await connect(b"\x16\x03\x01")).closed()  # the start of a TLS handshake
 
 
 @pytest.mark.parametrize("encrypted", [False, True])
@@ -123,7 +123,7 @@ async def test_unauthenticated_connections_displace_only_each_other(encrypted):
         metacontroller, denied = await connect(SYNC, trust), await connect(UNAUTHENTICATED_POST + b"\r\n", trust)
         assert (await metacontroller.request_status(), await denied.request_status()) == (200, 401)
         silent = [await connect() for _ in range(10)]
-        for connection in (denied, *silent[:7]):
+        for connection in (denied, *silent[:7]):  # only the newest three are kept
             await connection.closed()
         assert await metacontroller.request_status(SYNC) == 200
         assert await (await connect(PROBE, trust)).request_status() == 200

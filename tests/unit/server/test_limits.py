@@ -28,7 +28,7 @@ async def test_over_the_limit_sync_and_finalize_get_a_429_but_not_customize():
     harness = WebhookHarness(ServerLimits(in_flight=2))
     proceed = _block_passes(harness)
     running = [asyncio.ensure_future(harness.post("sync", hook_call(vpc(f"u-{n}")))) for n in range(2)]
-    await _assert_started(harness, 2)
+    await _assert_started(harness, count=2)
     for hook in ("sync", "finalize"):
         response = await harness.post(hook, hook_call(vpc("u-9")))
         assert (response.status_code, response.headers["retry-after"]) == (429, "1")
@@ -42,7 +42,7 @@ async def test_the_limit_applies_to_calls_that_arrive_together():
     harness = WebhookHarness(ServerLimits(in_flight=3))
     proceed = _block_passes(harness)
     calls = [asyncio.ensure_future(harness.post("sync", hook_call(vpc(f"u-{n}")))) for n in range(10)]
-    await _assert_started(harness, 3)
+    await _assert_started(harness, count=3)
     await asyncio.sleep(1)
     proceed.set()
     assert sorted(response.status_code for response in await asyncio.gather(*calls)) == [200] * 3 + [429] * 7
@@ -85,7 +85,7 @@ async def test_a_pass_continues_after_its_connection_was_cut():
 
     harness.engine.before_reply = slow
     caller = asyncio.ensure_future(harness.post("sync"))
-    await _assert_started(harness, 1)
+    await _assert_started(harness, count=1)
     harness.net.cut("hooks")
     await asyncio.gather(caller, return_exceptions=True)
     await asyncio.sleep(10)
@@ -109,7 +109,7 @@ async def test_a_pass_that_exceeds_its_deadline_is_cancelled():
     proceed = _block_passes(harness)
     response = await harness.post("sync", timeout=60)
     assert response.status_code == 500
-    assert harness.clock.monotonic() == pytest.approx(15, abs=0.5)
+    assert harness.clock.monotonic() == pytest.approx(15, abs=0.5)  # the budget, and ten seconds of grace
     proceed.set()
     assert (await harness.post("sync")).status_code == 200
 
@@ -147,7 +147,7 @@ async def test_draining_waits_for_running_passes():
     harness = WebhookHarness()
     harness.engine.before_reply = lambda: asyncio.sleep(2)
     running = asyncio.ensure_future(harness.post("sync"))
-    await _assert_started(harness, 1)
+    await _assert_started(harness, count=1)
     await harness.limiter.drain(10)
     assert harness.clock.monotonic() == pytest.approx(2, abs=0.2)
     assert (await running).status_code == 200
@@ -157,7 +157,7 @@ async def test_draining_cancels_passes_that_take_too_long():
     harness = WebhookHarness()
     _block_passes(harness)
     running = asyncio.ensure_future(harness.post("sync"))
-    await _assert_started(harness, 1)
+    await _assert_started(harness, count=1)
     await harness.limiter.drain(3)
     assert harness.clock.monotonic() == pytest.approx(3, abs=0.2)
     assert (await running).status_code == 503

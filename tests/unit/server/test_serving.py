@@ -49,7 +49,7 @@ def test_an_explicit_local_address_needs_no_authentication(tmp_path, host):
 def test_client_certificates_allow_all_addresses(tmp_path):
     security = listener_security(tmp_path, client_ca=tmp_path / "ca.pem", tls=True)
     assert security.host == ALL_ADDRESSES
-    assert security.authorise({}) is None, "the handshake has judged already"
+    assert security.authorise({}) is None, "the TLS handshake has checked the caller"
 
 
 def test_an_unencrypted_token_is_reported_but_accepted(tmp_path):

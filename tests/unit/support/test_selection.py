@@ -43,6 +43,7 @@ def test_one_operator_leaves_out_only_the_tests_of_the_other():
 
 @cache
 def collected(*options):
+    """Returns the IDs of the tests that pytest selects with these options."""
     words = [sys.executable, "-m", "pytest", "--collect-only", "--verbosity=-1", *options]
     return {line for line in subprocess.check_output(words, cwd=TOP, text=True).split("\n") if "::" in line}
 
@@ -53,7 +54,7 @@ def test_a_further_kind_has_fewer_than_30_cases_and_all_kinds_has_the_rest():
     cases = [case for case in collected() if not case.startswith("tests/behaviour/rename/test_moved_from.py")]
     for kind in set(ALL) - set(SERVER_KINDS):
         own = [case for case in cases if re.search(rf"\[{kind}\b|kinds/{kind.lower()}\.md", case)]
-        assert 5 < len(own) < 30, "\n".join(own)
+        assert 5 < len(own) < 30, "\n".join(own)  # the lower bound shows that the pattern still matches
     product = collected("--kind=all", "tests/behaviour/delete/test_deletion.py")
     assert sum("the_object_stays_until_its_resource_is_gone" in case for case in product - collected()) > 3
 
@@ -62,5 +63,5 @@ def test_a_further_kind_has_fewer_than_30_cases_and_all_kinds_has_the_rest():
 def test_the_sweep_runs_a_sample_of_many_slow_cases_and_exhaustive_has_the_rest():
     test = "tests/properties/test_campaigns.py::test_a_rare_episode_loses_no_data"
     some = {case for case in collected() if case.startswith(test)}
-    assert len(some) == 2
+    assert len(some) == 2  # the size of its sample
     assert some < collected("--exhaustive", test)

@@ -124,7 +124,7 @@ class FakeKeycloak:
 def _client(request: ReceivedRequest) -> tuple[str, str, str]:
     header = request.headers.get("authorization", "")
     if header.startswith("Basic "):
-        client, _, secret = base64.b64decode(header[6:]).decode().partition(":")
+        client, _, secret = base64.b64decode(header[len("Basic ") :]).decode().partition(":")
         return "basic", unquote_plus(client), unquote_plus(secret)
     form = {name: values[0] for name, values in parse_qs(request.body.decode()).items()}
     return "body", form.get("client_id", ""), form.get("client_secret", "")
@@ -152,7 +152,7 @@ class CloudHarness:
         self.net = Loopback({"cloud": self.api, "login": self.login})
         self.http = AsyncClient(transport=self.net)
         self.credentials = ("id-1", "secret-1")
-        self.observed: list[tuple[str, str, int, float]] = []
+        self.observed: list[tuple[str, str, int, float]] = []  # method, collection, status and seconds of each request
         self.limits = ClientLimits(rate, max_in_flight, page)
         self.cloud = self.new_client(StaticCredentials(lambda: self.credentials))
 
@@ -181,7 +181,7 @@ class CloudHarness:
     async def send(self, call: Call = CREATE, seconds: float = 8.0, leave_within: float | None = None) -> Any:
         """Sends a write. `seconds` is its deadline, and it must not be sent later than `leave_within` seconds."""
         leave_by = None if leave_within is None else self.clock.monotonic() + leave_within
-        return await self.cloud.write("t", call, self.deadline(seconds), leave_by)
+        return await self.cloud.write("t", call, self.deadline(seconds), leave_by)  # "t" is the tenant
 
     async def list(self, since: datetime, *, proof: bool = False, path: str = VPCS, seconds: float = 8.0) -> Any:
         """Lists a collection. With `proof`, the listing must be good enough to prove that a resource is absent."""

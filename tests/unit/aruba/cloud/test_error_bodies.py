@@ -50,6 +50,7 @@ SHAPES = {
     ),
     "4": ({"Tag": ["length must be at least 4"]}, Cause.SEMANTIC, "Tag: length must be at least 4"),
 }
+"""By the number of the recorded shape: the member `errors`, the expected cause, and the expected text."""
 
 
 @pytest.mark.parametrize("shape", SHAPES)
@@ -91,6 +92,7 @@ EXAMPLES = {
         True,
     ),
 }
+"""By status: the body, the expected cause and text, and whether the request may have had an effect."""
 
 
 @pytest.mark.parametrize("example", EXAMPLES)

@@ -192,17 +192,17 @@ def test_control_characters_and_line_breaks_are_removed():
     assert failure.detail.startswith('inred {"level":"error"} %s {0} endxxx')
     assert len(failure.detail) == 1024
     assert failure.text.isprintable()
-    failure.text.encode()
+    failure.text.encode()  # would raise for a lone surrogate
 
 
 @pytest.mark.parametrize(
-    ("value", "more", "seconds"),
+    ("value", "headers", "seconds"),
     [
         ("7", {}, 7.0),
         ("0", {}, 0.0),
-        ("100000", {}, 600.0),
+        ("100000", {}, 600.0),  # at most ten minutes
         ("9" * 5000, {}, 600.0),
-        ("Wed, 01 Jul 2026 08:00:30 GMT", {}, 30.0),
+        ("Wed, 01 Jul 2026 08:00:30 GMT", {}, 30.0),  # `EPOCH` is 08:00:00
         ("Wed, 01 Jul 2026 07:00:00 GMT", {}, 0.0),
         ("Wed, 01 Jul 2026 08:00:30 GMT", {"Date": "Wed, 01 Jul 2026 08:00:20 GMT"}, 10.0),
         ("Wed, 01 Jul 2099 08:00:30 GMT", {}, 600.0),
@@ -213,8 +213,8 @@ def test_control_characters_and_line_breaks_are_removed():
     ],
 )
 @pytest.mark.field_case(89)
-def test_every_form_of_retry_after_is_read(value, more, seconds):
-    assert classify_response(429, {"Retry-After": value} | more, b"", EPOCH).retry_after == seconds
+def test_every_form_of_retry_after_is_read(value, headers, seconds):
+    assert classify_response(429, {"Retry-After": value} | headers, b"", EPOCH).retry_after == seconds
 
 
 @pytest.mark.parametrize(

@@ -35,7 +35,7 @@ def routes(**responses):
 async def test_many_reads_from_one_collection_share_one_listing():
     harness = CloudHarness(vpc_collection(VPC_IDS[:80]))
     harness.net.latency = 0.2
-    since = harness.ago(1)
+    since = harness.ago(seconds=1)
     readings = await asyncio.gather(*(harness.get(name, since) for name in VPC_IDS[:80]))
     assert [reading.live for reading in readings] == [Live(resource_json(name)) for name in VPC_IDS[:80]]
     assert (harness.api.count(), harness.api.count("GET", VPCS)) == (1, 1)
@@ -79,7 +79,7 @@ async def test_a_few_reads_from_a_long_collection_use_a_get_for_each_id():
     assert harness.api.count("GET", VPCS) == 6  # for the third ID, a listing of three pages is no longer more expensive
     for name in VPC_IDS:
         await harness.get(name, since)
-    assert harness.api.count() == 8
+    assert harness.api.count() == 8  # two listings of three pages, and two GETs by ID
 
 
 async def test_later_callers_reuse_a_recent_get():
@@ -127,7 +127,7 @@ async def test_a_clock_set_forward_does_not_make_a_cached_read_older():
     await harness.get("v1", harness.ago(), proof=True)
     await asyncio.sleep(20)
     harness.clock.offset = timedelta(minutes=10)
-    assert (await harness.get("v1", harness.ago(30), proof=True)).started == harness.ago(20)
+    assert (await harness.get("v1", harness.ago(seconds=30), proof=True)).started == harness.ago(seconds=20)
     assert harness.api.count() == 1
 
 
@@ -141,7 +141,7 @@ async def test_ids_are_compared_without_regard_to_case():
 
 @pytest.mark.parametrize("response", [NOT_FOUND_REPLY, Reply(404, None, {})])
 async def test_a_404_from_the_api_proves_absence_with_one_request(response):
-    """The check of the project is a separate call."""
+    """The caller checks in a separate call whether the project is still visible."""
     harness = CloudHarness(routes(item=response))
     assert await harness.get("v1", harness.ago(), proof=True) == Reading(None, harness.clock.now())
     assert [request.path for request in harness.api.requests] == [f"{VPCS}/v1"]
@@ -208,6 +208,6 @@ async def test_a_project_is_read_from_the_list_of_projects():
 
 
 async def test_a_reading_names_the_account() -> None:
-    """A new secret of the same API key keeps it."""
+    """The account depends on the client ID, and not on the secret."""
     key, renewed, other = Credential("key", "one"), Credential("key", "two"), Credential("other", "one")
     assert key.account == renewed.account != other.account

@@ -31,9 +31,9 @@ async def test_a_create_is_not_repeated_after_a_401():
 @pytest.mark.parametrize("meanwhile", ["no token", "no connection", "another key", "no key"])
 @pytest.mark.parametrize("body", [{}, b"<html>"], ids=["API", "gateway"])
 async def test_no_later_failure_hides_that_a_create_got_a_401(meanwhile, body):
-    """The engine would take the request for one that never left, and send the next one without waiting."""
+    """Otherwise the engine would think that the request was never sent, and send the next one without waiting."""
 
-    def refuse(_asked):
+    def refuse(_request):
         if meanwhile == "no token":
             harness.keycloak.override = Reply(503)
         elif meanwhile == "no connection":
@@ -127,7 +127,7 @@ class ConnectTimeoutTransport(AsyncBaseTransport):
 
     def __init__(self, inner):
         self.inner = inner
-        self.timeouts = []
+        self.timeouts = []  # the pool and connect timeouts of each attempt
 
     async def handle_async_request(self, request):
         if request.url.host != "cloud":
@@ -150,7 +150,7 @@ async def test_connect_timeouts_end_before_leave_by():
     harness, transport = harness_without_connections()
     failure = await harness.send(seconds=20.0, leave_within=3.0)
     assert (failure.cause, failure.sent) == (Cause.TECHNICAL, False)
-    assert transport.timeouts == [(1.0, 1.0), pytest.approx((2 / 3, 2 / 3))]
+    assert transport.timeouts == [(1.0, 1.0), pytest.approx((2 / 3, 2 / 3))]  # each is a third of the time left
 
 
 async def test_without_leave_by_the_connect_timeouts_are_the_default_ones():

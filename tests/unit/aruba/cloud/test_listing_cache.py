@@ -56,10 +56,10 @@ async def test_several_pages_prove_absence_only_if_two_reads_are_equal():
     harness.net.latency = 0.1
     once = await harness.list(harness.ago())
     assert (once.complete, harness.api.count()) == (False, 3)
-    request = harness.ago()
-    twice = await harness.list(request, proof=True)
-    assert (twice.complete, harness.api.count()) == (True, 9)
-    assert twice.started == request  # absence from both reads is proven from the start of the first
+    since = harness.ago()
+    twice = await harness.list(since, proof=True)
+    assert (twice.complete, harness.api.count()) == (True, 9)  # two more reads of three pages
+    assert twice.started == since  # absence from both reads is proven from the start of the first
 
 
 async def test_if_the_second_read_differs_there_is_a_third():
@@ -69,7 +69,7 @@ async def test_if_the_second_read_differs_there_is_a_third():
     def handler(request):
         nonlocal calls
         calls += 1
-        return vpc_collection(reads[(calls - 1) // 3])(request)
+        return vpc_collection(reads[(calls - 1) // 3])(request)  # each read has three pages
 
     harness = CloudHarness(handler)
     listing = await harness.list(harness.ago(), proof=True)
@@ -106,7 +106,7 @@ async def test_a_row_that_moves_between_pages_is_detected():
     listing = await harness.list(harness.ago(), proof=True)
     assert not listing.complete
     assert "v100" not in ids(listing)
-    assert len(listing.rows) == 248
+    assert len(listing.rows) == 248  # the first rows of pages 2 and 3 are missed
 
 
 async def test_a_total_that_changes_between_pages_does_not_prove_absence():
@@ -139,7 +139,7 @@ async def test_endless_pages_are_read_only_up_to_a_limit():
 
     harness = CloudHarness(handler, rate=100_000.0)
     listing = await harness.list(harness.ago())
-    assert (len(ids(listing)), listing.complete) == (500, False)
+    assert (len(ids(listing)), listing.complete) == (500, False)  # the limit of pages
     assert harness.api.count() == 500
 
 
@@ -197,7 +197,7 @@ async def test_without_a_total_short_pages_are_read_until_an_empty_one():
 async def test_without_a_total_several_pages_need_two_equal_reads():
     harness = CloudHarness(without_total(VPC_IDS))
     once = await harness.list(harness.ago())
-    assert (ids(once), once.complete, harness.api.count()) == (VPC_IDS, False, 4)
+    assert (ids(once), once.complete, harness.api.count()) == (VPC_IDS, False, 4)  # three pages and an empty one
     twice = await harness.list(harness.ago(), proof=True)
     assert (ids(twice), twice.complete, harness.api.count()) == (VPC_IDS, True, 12)
 
@@ -234,7 +234,7 @@ async def test_without_a_total_invalid_rows_prevent_a_proof():
 )
 async def test_every_form_of_an_empty_collection_is_recognised(reply):
     harness = CloudHarness(lambda request: reply)
-    assert await harness.list(harness.ago(), proof=True) == Listing((), True, harness.clock.now())
+    assert await harness.list(harness.ago(), proof=True) == Listing((), complete=True, started=harness.clock.now())
     assert [request.path for request in harness.api.requests] == [VPCS]
 
 
@@ -280,7 +280,7 @@ async def test_if_a_later_page_fails_the_listing_fails():
 async def test_callers_that_accept_the_same_age_share_one_request():
     harness = CloudHarness(vpc_collection(["v1", "v2"]))
     harness.net.latency = 0.2
-    since = harness.ago(1)
+    since = harness.ago(seconds=1)
     listings = await asyncio.gather(*(harness.list(since) for _ in range(50)))
     assert len({listing.started for listing in listings}) == 1
     assert harness.api.count("GET", VPCS) == 1
@@ -302,10 +302,10 @@ async def test_a_caller_that_needs_newer_data_does_not_join_an_older_listing():
 
 async def test_a_caller_that_needs_proof_does_not_get_an_incomplete_listing():
     harness = CloudHarness(vpc_collection(VPC_IDS))
-    await harness.list(harness.ago(5))
-    assert (await harness.list(harness.ago(5), proof=True)).complete
+    await harness.list(harness.ago(seconds=5))
+    assert (await harness.list(harness.ago(seconds=5), proof=True)).complete
     assert harness.api.count() == 9
-    assert (await harness.list(harness.ago(5))).complete
+    assert (await harness.list(harness.ago(seconds=5))).complete
     assert harness.api.count() == 9
 
 
@@ -330,7 +330,7 @@ async def test_a_cancelled_caller_does_not_end_the_listing_for_the_others():
     harness = CloudHarness(lambda request: Reply(200, {"total": 0, "values": []}, delay=2.0))
     first = asyncio.create_task(harness.list(harness.ago()))
     await asyncio.sleep(0.5)
-    second = asyncio.create_task(harness.list(harness.ago(5)))
+    second = asyncio.create_task(harness.list(harness.ago(seconds=5)))
     await asyncio.sleep(0.5)
     first.cancel()
     assert (await second).complete
@@ -355,7 +355,7 @@ async def test_a_page_that_hangs_is_abandoned_and_requested_again():
     harness = CloudHarness(lambda request: Reply(200, {"total": 0, "values": []}, delay=delays.pop(0)))
     since = harness.ago()
     assert isinstance(await harness.list(since, seconds=2), Failure)
-    await asyncio.sleep(14)
+    await asyncio.sleep(14)  # until the hanging request is abandoned
     assert (await harness.list(since, seconds=2)).complete
     assert harness.api.count() == 2
 
@@ -385,8 +385,8 @@ async def test_a_clock_set_forward_does_not_make_a_cached_listing_older():
     await harness.list(harness.ago())
     await asyncio.sleep(20)
     harness.clock.offset = timedelta(minutes=10)
-    listing = await harness.list(harness.ago(30))
-    assert (listing.started, harness.api.count()) == (harness.ago(20), 1)
+    listing = await harness.list(harness.ago(seconds=30))
+    assert (listing.started, harness.api.count()) == (harness.ago(seconds=20), 1)
 
 
 async def test_after_a_clock_is_set_back_no_caller_joins_an_older_listing():
@@ -425,7 +425,7 @@ async def test_the_cache_is_limited(monkeypatch):
         await harness.list(since, path=f"/projects/{project}/providers/Aruba.Network/vpcs")
     (connection,) = harness.cloud._connections.values()
     assert connection.listings.last_listing(VPCS) is None
-    await asyncio.sleep(901)
+    await asyncio.sleep(901)  # unused entries expire after 15 minutes
     assert connection.listings.last_listing("/projects/p3/providers/Aruba.Network/vpcs") is None
 
 
@@ -434,5 +434,5 @@ async def test_ten_thousand_rows_are_read_in_pages():
     names = [f"v{n}" for n in range(10_000)]
     harness = CloudHarness(vpc_collection(names), rate=100_000.0)
     assert (await harness.list(harness.ago(), proof=True, seconds=30)).complete
-    assert harness.api.count() == 200
+    assert harness.api.count() == 200  # two reads of 100 pages
     assert PROJECT_PATH not in {request.path for request in harness.api.requests}

@@ -50,6 +50,7 @@ def harness_with(project: Reply = NOT_FOUND_REPLY, projects: Reply = EMPTY_LIST,
 
 
 async def visibility(harness: CloudHarness, path: str = VPCS, name: str = "v1", age: float = 0.0) -> Any:
+    """Checks the project after a 404 for the resource `name`. `age` is the accepted age of a cached result."""
     return await harness.cloud.project_visibility("t", path, name, harness.ago(age), harness.deadline())
 
 
@@ -260,7 +261,7 @@ NO_SIGNS_OF_USE = {
     "the creation of a project": (_create_project, {"POST": Reply(201, resource_json("p1"))}),
     "a resource that is not found": (_get_missing_resource, {}),
 }
-"""Requests that do not show that, with the replies for them."""
+"""Requests that do not show that the project contains something, with the replies for them."""
 
 
 @pytest.mark.parametrize("case_name", NO_SIGNS_OF_USE)
@@ -341,5 +342,5 @@ async def test_failures_are_not_cached() -> None:
 
 async def test_a_caller_with_little_time_gets_a_failure() -> None:
     harness = harness_with(Reply(200, resource_json("p1"), delay=5.0))
-    result = await harness.cloud.project_visibility("t", VPCS, "v1", harness.ago(), harness.deadline(2))
+    result = await harness.cloud.project_visibility("t", VPCS, "v1", harness.ago(), harness.deadline(seconds=2))
     assert comparable(result) == (Cause.TECHNICAL, f"the Aruba API did not answer GET {PROJECT_PATH} within 2 s")

@@ -15,7 +15,7 @@ from tests.unit.aruba.cloud.harness import CREATE, CloudHarness, CredentialsByTe
 
 async def test_the_rate_allows_a_small_burst_and_then_a_steady_pace():
     rate = RateLimiter(LoopClock(), 50.0)
-    waits = [rate.take_slot(2.0) for _ in range(60)]
+    waits = [rate.take_slot(2.0) for _ in range(60)]  # the argument is the longest wait, and the result the actual one
     assert waits[:10] == [0.0] * 10
     assert waits[10] == pytest.approx(0.02)
     assert waits[59] == pytest.approx(1.0)
@@ -35,7 +35,7 @@ async def test_requests_are_sent_at_the_configured_rate():
     responses = await asyncio.gather(*(harness.send() for _ in range(20)))
     assert responses == [Live({})] * 20
     assert times[1] - times[0] == 0
-    assert times[-1] - times[0] == pytest.approx(1.8)
+    assert times[-1] - times[0] == pytest.approx(1.8)  # a burst of two, and then 18 requests at ten per second
 
 
 async def test_requests_far_over_the_limit_fail_at_once_as_busy():
@@ -43,7 +43,7 @@ async def test_requests_far_over_the_limit_fail_at_once_as_busy():
     before = harness.clock.monotonic()
     responses = await asyncio.gather(*(harness.send() for _ in range(10)))
     refused = [response for response in responses if isinstance(response, Failure)]
-    assert len(refused) == 10 - 5
+    assert len(refused) == 10 - 5  # one at once, and four within the longest wait of two seconds
     assert {(item.cause, item.sent) for item in refused} == {(Cause.BUSY, False)}
     assert refused[0].retry_after == pytest.approx(2.5)
     assert harness.clock.monotonic() - before == pytest.approx(2.0)
@@ -85,7 +85,7 @@ async def test_reserve_returns_the_reason_of_a_failure():
     harness.credentials = ("id-1", "secret-1")
     await harness.cloud.reserve("t", harness.deadline())
     await harness.cloud.reserve("t", harness.deadline())
-    assert (await harness.cloud.reserve("t", harness.deadline(1.0))).cause is Cause.BUSY
+    assert (await harness.cloud.reserve("t", harness.deadline(seconds=1.0))).cause is Cause.BUSY
 
 
 @pytest.mark.parametrize(

@@ -40,7 +40,7 @@ async def test_passes_without_a_turn_return_at_once_and_are_spread_at_the_rate()
     responses, waiting = await start_passes(harness, ["p1"] * 60)
     assert len(waiting) == MAX_QUEUED_PER_COLLECTION
     returning = Counter(ceil(response.retry_after) for response in responses if isinstance(response, Failure))
-    assert all(9 <= returning[second] <= 11 for second in (1, 2, 3, 4))
+    assert all(9 <= returning[second] <= 11 for second in (1, 2, 3, 4))  # about ten retries in each second
     assert await run_pass(harness, "b", "p1") == Live({})
     assert harness.clock.monotonic() < 0.1
     assert await asyncio.gather(*waiting) == [Live({})] * len(waiting)
@@ -49,7 +49,7 @@ async def test_passes_without_a_turn_return_at_once_and_are_spread_at_the_rate()
 async def test_many_projects_give_a_namespace_no_larger_share():
     harness = CloudHarness(rate=10.0)
     _, waiting = await start_passes(harness, [f"p{number}" for number in range(30)])
-    assert harness.api.count() <= 11
+    assert harness.api.count() <= 11  # about one second of the rate
     assert len(await asyncio.gather(*waiting)) == 3, "a third of the rate"
 
 
@@ -64,7 +64,7 @@ async def test_failing_objects_of_many_namespaces_stay_within_one_share():
     harness = CloudHarness(rate=50.0)
     for number in range(60):
         await run_pass(harness, f"n{number}", "p1", Activity.FAILING)
-    assert harness.api.count() == 20
+    assert harness.api.count() == 20  # the share of failing objects at this rate
 
 
 @pytest.mark.field_case(91)
@@ -73,7 +73,7 @@ async def test_objects_at_rest_read_at_an_even_pace():
     for number in range(22):
         harness.cloud.begin_pass(Requester("a", post(number).path, Activity.AT_REST))
         assert (await harness.list(harness.ago(), path=post(number).path)).complete
-    assert harness.clock.monotonic() >= 1.99
+    assert harness.clock.monotonic() >= 1.99  # after a burst of two, ten reads per second
 
 
 @pytest.mark.field_case(89)

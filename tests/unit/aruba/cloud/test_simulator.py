@@ -84,7 +84,7 @@ async def test_a_vpc_is_created_read_and_deleted():
     assert (await project.get_with_proof("/projects", project.project)).live is None
 
 
-@pytest.mark.parametrize("shape", [1, 2, 3, 4])
+@pytest.mark.parametrize("shape", [1, 2, 3, 4])  # the recorded forms of the member `errors`
 @pytest.mark.field_case(35)
 async def test_validation_errors_in_every_shape(shape):
     project = await create_project()

@@ -80,7 +80,7 @@ async def test_a_token_is_renewed_in_the_background_before_it_expires():
     harness = CloudHarness()
     await harness.send()
     harness.keycloak.delay = 3
-    await asyncio.sleep(3600 - 50)
+    await asyncio.sleep(3600 - 50)  # shortly before the token expires
     before = harness.clock.monotonic()
     await harness.send()
     assert harness.clock.monotonic() - before < 0.1
@@ -119,11 +119,11 @@ async def test_a_permanent_401_ends_in_a_failure_without_more_tokens():
     assert {response.sent for response in responses} == {False}
     assert responses[0].text == "the access token was rejected: Unknown API error (HTTP 401)"
     assert harness.login.count() == 2
-    assert harness.api.count() == 200
+    assert harness.api.count() == 200  # each call is repeated once
     for _ in range(10):
         assert (await harness.send()).cause is Cause.CREDENTIALS
     assert (harness.login.count(), harness.api.count()) == (2, 210)
-    await asyncio.sleep(31)
+    await asyncio.sleep(31)  # until a new token may be requested
     harness.api.handler = accepting("token-3")
     assert await harness.send() == Live({})
 

@@ -103,7 +103,7 @@ async def test_a_write_is_not_repeated_if_it_may_have_arrived():
 
 @pytest.fixture
 def scripted(httpx2_mock):
-    """Returns a world without servers. The test scripts each response; a request without one fails the test."""
+    """Returns a harness without servers. The test scripts each response; a request without one fails the test."""
     httpx2_mock.add_response(url="http://login/token", json={"access_token": "token-1"})
     harness = CloudHarness()
     harness.http = AsyncClient()
@@ -290,7 +290,7 @@ async def test_every_request_is_reported_to_the_observer():
         ("POST", "token", 200),
         ("GET", "vpcs", 200),
         ("GET", "vpcs", 404),
-        ("POST", "vpcs", 0),
+        ("POST", "vpcs", 0),  # no response; the failed connection is tried twice
         ("POST", "vpcs", 0),
     ]
 

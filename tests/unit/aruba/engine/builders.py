@@ -81,7 +81,7 @@ class ObjectUnderTest:
         meta: Object = {"name": self.name, "namespace": "default", "uid": UID, "generation": 1, "resourceVersion": "1"}
         meta["annotations"] = {PREFIX + key.replace("_", "-"): value for key, value in self.annotations.items()}
         if self.deleting:
-            meta["deletionTimestamp"] = time_ago(30)
+            meta["deletionTimestamp"] = time_ago(seconds=30)
         head = {"apiVersion": "arubacloud.com/v1alpha1", "kind": str(self.kind), "metadata": meta}
         return Parent.model_validate(head | {"spec": self.spec, "status": self.status})
 
@@ -159,7 +159,7 @@ class FakeCloud:
     ) -> Listing | Failure:
         self.calls.append(("listing", path, NOW - since, proof))
         found = self.listings[path]
-        return found if isinstance(found, Failure) else Listing(tuple(found), True, NOW)
+        return found if isinstance(found, Failure) else Listing(tuple(found), complete=True, started=NOW)
 
     async def account(self, tenant: str, deadline: Deadline) -> str:
         return "account"

@@ -41,7 +41,7 @@ async def test_only_a_few_unchanged_replies_wait_for_changing_objects(related: s
     reply, pauses = SyncReply(status={"phase": replied}, resyncAfterSeconds=30), ReplyDelayer(asyncio.sleep, replicas=2)
     for _ in range(2):
         calls = [asyncio.ensure_future(delayed_reply(pauses, call, reply)) for _ in range(30)]
-        assert len((await asyncio.wait(calls, timeout=0.01))[1]) == delayed
+        assert len((await asyncio.wait(calls, timeout=0.01))[1]) == delayed  # the calls that are still pending
         await asyncio.gather(*calls)
 
 

@@ -52,7 +52,7 @@ def _write(body):
     return {**body, "size": API_SIZES[body["size"]]}
 
 
-def _plain(values):
+def _to_api_values(values):
     code = values.get("code")
     return {**values, "size": API_SIZES.get(values.get("size"), values.get("size")), "code": code and f"<{code}>"}
 
@@ -68,7 +68,7 @@ TOY = Kind(
     spec=ToySpec,
     status=CommonStatus,
     collection=Collection("/projects/{project}/providers/Aruba.Toys/vpcs/{vpc}/toys"),
-    translation=Translation(_write, _read, _plain),
+    translation=Translation(_write, _read, _to_api_values),
     sample={},
 )
 CATALOG = Catalog([*discover(), TOY])

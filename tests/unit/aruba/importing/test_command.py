@@ -27,7 +27,7 @@ class CloudWithProject:
 
     def __init__(self):
         self.simulator = Simulator(SystemClock())
-        self.foreign = asyncio.run(self._create_project())
+        self.foreign = asyncio.run(self._create_project())  # a project that was made without the operator
         self.project = self.foreign.project
 
     def client(self):
@@ -73,7 +73,7 @@ def test_manifests_go_to_stdout_and_the_api_is_only_read(cloud, capsys):
     code, out, err = run_import(capsys, "--project", cloud.project, "--namespace", "shop", "--tenant", "ARU-1")
     documents = [item for item in yaml.safe_load_all(out) if item]
     assert (code, err) == (0, "")
-    assert len(documents) == len(cloud.admin("GET", "state")["resources"]) == 19
+    assert len(documents) == len(cloud.admin("GET", "state")["resources"]) == 19  # all resources of the project
     assert documents[0]["kind"] == "Project"
     assert {document["metadata"]["namespace"] for document in documents} == {"shop"}
     assert {document["spec"]["tenant"] for document in documents} == {"ARU-1"}
@@ -212,10 +212,11 @@ def test_new_manifests_refer_to_the_objects_of_the_cluster_and_overwrite_none(cl
     assert created["metadata"]["name"].startswith("spare-ip-")
     code, out, _ = run_import(capsys, "--project", cloud.project, "-n", "other", "--context", "c")
     references = [entry["spec"]["projectReference"] for entry in yaml.safe_load_all(out)]
-    assert (code, references) == (0, [{"name": "mine", "namespace": "team"}] * 18)
+    assert (code, references) == (0, [{"name": "mine", "namespace": "team"}] * 18)  # all resources but the project
 
 
-def with_database_server(cloud):
+def add_database_server(cloud):
+    """Adds a DBaaS to the project."""
     rows = {row["kind"]: row for row in reversed(cloud.admin("GET", "state")["resources"])}
     vpc = rows["VPC"]["uri"]
     inside = {row["kind"]: row["uri"] for row in cloud.admin("GET", "state")["resources"] if row["uri"].startswith(vpc)}
@@ -231,7 +232,7 @@ def printed_commands(err):
 @pytest.mark.parametrize("output", ["-", "imp"])
 def test_the_steps_allow_the_adoption_of_a_database_before_they_apply(cloud, capsys, monkeypatch, tmp_path, output):
     monkeypatch.chdir(tmp_path)
-    with_database_server(cloud)
+    add_database_server(cloud)
     code, _, err = run_import(capsys, "--project", cloud.project, "-n", "shop", "--output", output)
     assert (code, "--set enableGroups.databases=true" in err) == (0, True)
     assert printed_commands(err)[:3] == [
@@ -245,7 +246,7 @@ def test_the_steps_allow_the_adoption_of_a_database_before_they_apply(cloud, cap
     ("present", "value"), [("", "{id}"), ("aaa, bbb", "aaa,bbb,{id} --overwrite"), ("*", None), ("aaa,{id}", None)]
 )
 def test_the_steps_keep_what_the_namespaces_allow_already(cloud, capsys, monkeypatch, present, value):
-    with_database_server(cloud)
+    add_database_server(cloud)
     cluster = InstalledCluster(("databases",))
     cluster.paths[KINDS] = {"resources": [{"kind": "DBaaS"}]}
     project = {"metadata": {"name": "mine", "namespace": "team", "uid": "1"}, "spec": {}}

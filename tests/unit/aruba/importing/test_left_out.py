@@ -41,7 +41,7 @@ def test_the_reason_for_a_failed_resource_comes_from_the_cloud(state):
     rows = shop() | {"v1": found_resource("VPC", "v1", state=state, failure_reason="PaymentRequired")}
     reasons = skip_reasons(import_resources(rows))
     assert reasons.pop("v1") == f"the cloud reports {state}: PaymentRequired"
-    assert set(reasons) == {"s1", "g1", "r1", "c1"}
+    assert set(reasons) == {"s1", "g1", "r1", "c1"}  # the subnet, group, rule and server in the VPC
     assert all("which is left out" in why for why in reasons.values())
 
 

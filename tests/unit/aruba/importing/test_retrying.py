@@ -23,7 +23,7 @@ def cloud(httpx2_mock):
 
 
 async def listing():
-    """Returns the answer and the messages printed while the command waited for it."""
+    """Lists the VPCs. Returns the result and the messages printed while the command waited for it."""
     settings = Settings(
         api_gateway="http://cloud", keycloak_url="http://login", client_id="id-1", client_secret="secret-1"
     )
@@ -53,7 +53,7 @@ async def test_an_unreachable_cloud_ends_the_command_after_some_attempts(cloud):
     cloud.add_exception(ConnectError("refused"), is_reusable=True)
     result, messages = await listing()
     assert isinstance(result, Failure)
-    assert len(messages) == 3
+    assert len(messages) == 3  # one for each retry
 
 
 async def test_a_forbidden_request_is_not_retried(cloud):

@@ -27,7 +27,7 @@ def test_any_text_can_request_a_reconcile(value: str, expected: str) -> None:
     [
         (owner_tag("a"), True),
         ("k8s-abcdefghijklmnop", True),
-        ("k8s-abcdefghijklmno", False),
+        ("k8s-abcdefghijklmno", False),  # an owner tag has 16 characters of lower-case base32
         ("k8s-abcdefghijklmnopq", False),
         ("k8s-abcdefghijklmno1", False),
         ("k8s-ABCDEFGHIJKLMNOP", False),

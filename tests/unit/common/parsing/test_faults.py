@@ -52,7 +52,7 @@ def read_errors(files, *more, **options):
         (HEAD.encode(), "line 10: the key apiVersion is repeated"),
     ],
 )
-def test_the_cause_is_named(body, message, parse):
+def test_the_cause_is_named(body, message, parse):  # the body begins at line 10
     (fault,) = read_errors({"a.yaml": f"{HEAD}---\n{HEAD}".encode() + body}, parse=parse)
     assert fault.startswith("a.yaml, ")
     assert message in fault

@@ -18,11 +18,12 @@ END_MARKER = {"apiVersion": "example.com/v1", "kind": "End", "metadata": {"name"
 
 @pytest.fixture(scope="module")
 def kubectl_results(tmp_path_factory):
-    """One run for all forms. A file of its own marks the end of each."""
+    """Returns the objects that kubectl reads from each manifest. It runs once, so `END_MARKER` separates them."""
     folder = tmp_path_factory.mktemp("forms")
     for number, content in enumerate(MANIFESTS.values()):
         (folder / f"{number:03}-a.yaml").write_bytes(content)
         (folder / f"{number:03}-b.yaml").write_text(json.dumps(END_MARKER))
+    # Removing an absent annotation only prints the objects.
     words = [kubectl_path(), "annotate", "--local", "-f", str(folder), "none-", "-o", "jsonpath={@}{'\\n'}"]
     done = subprocess.run(words, capture_output=True, env={"KUBERC": "off"}, check=False)
     assert (done.returncode, done.stderr) == (0, b"")

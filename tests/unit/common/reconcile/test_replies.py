@@ -18,30 +18,30 @@ def parent_in_call(version: str, phase: str) -> Parent:
 
 def test_only_the_replied_status_is_current() -> None:
     replies = ReplyCache(lambda: 0.0)
-    assert replies.classify(parent_in_call("1", "Pending")) is CallFreshness.UNKNOWN
-    replies.record(parent_in_call("1", "Pending"), CREATING)
-    assert replies.classify(parent_in_call("2", "Creating")) is CallFreshness.CURRENT
-    assert replies.classify(parent_in_call("3", "Active")) is CallFreshness.UNKNOWN
+    assert replies.classify(parent_in_call(version="1", phase="Pending")) is CallFreshness.UNKNOWN
+    replies.record(parent_in_call(version="1", phase="Pending"), CREATING)
+    assert replies.classify(parent_in_call(version="2", phase="Creating")) is CallFreshness.CURRENT
+    assert replies.classify(parent_in_call(version="3", phase="Active")) is CallFreshness.UNKNOWN
 
 
 def test_a_lost_reply_costs_one_call_at_most() -> None:
     now = 0.0
     replies = ReplyCache(lambda: now)
-    replies.record(parent_in_call("1", "Pending"), CREATING)
-    assert [replies.classify(parent_in_call("1", "Pending")) for _ in range(2)] == [
+    replies.record(parent_in_call(version="1", phase="Pending"), CREATING)
+    assert [replies.classify(parent_in_call(version="1", phase="Pending")) for _ in range(2)] == [
         CallFreshness.BEHIND,
         CallFreshness.UNKNOWN,
     ]
-    replies.record(parent_in_call("1", "Pending"), CREATING)
+    replies.record(parent_in_call(version="1", phase="Pending"), CREATING)
     now += MIN_LAG + 1
-    assert replies.classify(parent_in_call("1", "Pending")) is CallFreshness.UNKNOWN
+    assert replies.classify(parent_in_call(version="1", phase="Pending")) is CallFreshness.UNKNOWN
 
 
 def test_the_same_status_in_another_version_may_have_overwritten_a_newer_one() -> None:
     replies = ReplyCache(lambda: 0.0)
-    replies.record(parent_in_call("2", "Creating"), CREATING)
-    assert replies.classify(parent_in_call("2", "Creating")) is CallFreshness.CURRENT
-    assert replies.classify(parent_in_call("4", "Creating")) is CallFreshness.UNKNOWN
+    replies.record(parent_in_call(version="2", phase="Creating"), CREATING)
+    assert replies.classify(parent_in_call(version="2", phase="Creating")) is CallFreshness.CURRENT
+    assert replies.classify(parent_in_call(version="4", phase="Creating")) is CallFreshness.UNKNOWN
 
 
 @pytest.mark.parametrize(
@@ -55,4 +55,4 @@ def test_a_slow_cache_needs_no_read_unless_the_call_may_be_the_requeue(
     replies = ReplyCache(lambda: now)
     replies.record(parent_in_call("1", "Pending"), SyncReply(status={"phase": "Creating"}, resyncAfterSeconds=requeue))
     now += lag
-    assert replies.classify(parent_in_call("1", "Pending")) is freshness
+    assert replies.classify(parent_in_call(version="1", phase="Pending")) is freshness

@@ -48,7 +48,7 @@ def test_special_characters_stay_within_their_field():
     log.info("x", text='a\n{"level": "ERROR", "message": "fake"}\x1b[31m %s {}', big="é" * 100_000)
     (line,) = lines()
     assert line["text"].startswith('a\n{"level"')
-    assert len(line["big"]) == MAX_FIELD_LENGTH + 1
+    assert len(line["big"]) == MAX_FIELD_LENGTH + 1  # with the ellipsis
 
 
 @pytest.mark.parametrize(

@@ -15,6 +15,7 @@ def test_metric_names_have_the_prefix_and_the_documented_labels():
     metrics = Metrics("aruba")
     metrics.record_webhook("VPC", "sync", "ok", 0.2)
     metrics.record_kube_request("PATCH", "vpcs", 200, 0.01)
+    # Phase and reason before and after, success, seconds.
     metrics.record_pass("VPC", ("", ""), ("Creating", "ShallSynchronize"), True, 0.5)
     assert value(metrics, "aruba_hook_duration_seconds_sum", kind="VPC", hook="sync", outcome="ok") == 0.2
     assert value(metrics, "aruba_phase_transitions_total", kind="VPC", **{"from": "", "to": "Creating"}) == 1

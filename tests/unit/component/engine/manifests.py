@@ -15,13 +15,13 @@ from hooks.component.model.spec import ComponentSpec
 from hooks.component.model.status import Item
 
 SERVED = (
-    ApiResource("", "v1", "ConfigMap", "configmaps", True),
-    ApiResource("", "v1", "Secret", "secrets", True),
-    ApiResource("", "v1", "Namespace", "namespaces", False),
-    ApiResource("apps", "v1", "Deployment", "deployments", True),
-    ApiResource("rbac.authorization.k8s.io", "v1", "ClusterRole", "clusterroles", False),
+    ApiResource("", "v1", "ConfigMap", "configmaps", namespaced=True),
+    ApiResource("", "v1", "Secret", "secrets", namespaced=True),
+    ApiResource("", "v1", "Namespace", "namespaces", namespaced=False),
+    ApiResource("apps", "v1", "Deployment", "deployments", namespaced=True),
+    ApiResource("rbac.authorization.k8s.io", "v1", "ClusterRole", "clusterroles", namespaced=False),
     ApiResource("apiextensions.k8s.io", "v1", "CustomResourceDefinition", "customresourcedefinitions", False),
-    ApiResource("apiregistration.k8s.io", "v1", "APIService", "apiservices", False),
+    ApiResource("apiregistration.k8s.io", "v1", "APIService", "apiservices", namespaced=False),
 )
 CLUSTER = ApiResources(SERVED)
 

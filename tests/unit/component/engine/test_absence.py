@@ -1,4 +1,4 @@
-"""What proves to a pass that an object does not exist."""
+"""Tests what counts as proof for a pass that an object does not exist."""
 
 from __future__ import annotations
 

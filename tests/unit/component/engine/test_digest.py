@@ -1,4 +1,4 @@
-"""Digests decide about writes: a change without reason would write all objects of all clusters again."""
+"""An object is written when its digest changes, so a needless change would rewrite all objects in all clusters."""
 
 from __future__ import annotations
 

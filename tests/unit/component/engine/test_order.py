@@ -22,11 +22,11 @@ from tests.unit.component.engine.manifests import (
 
 RBAC = "rbac.authorization.k8s.io"
 OTHERS = [
-    ApiResource("admissionregistration.k8s.io", "v1", "MutatingWebhookConfiguration", "x", False),
-    ApiResource("storage.k8s.io", "v1", "StorageClass", "storageclasses", False),
-    ApiResource("", "v1", "Service", "services", True),
-    ApiResource("", "v1", "Pod", "pods", True),
-    ApiResource(RBAC, "v1", "RoleBinding", "rolebindings", True),
+    ApiResource("admissionregistration.k8s.io", "v1", "MutatingWebhookConfiguration", "x", namespaced=False),
+    ApiResource("storage.k8s.io", "v1", "StorageClass", "storageclasses", namespaced=False),
+    ApiResource("", "v1", "Service", "services", namespaced=True),
+    ApiResource("", "v1", "Pod", "pods", namespaced=True),
+    ApiResource(RBAC, "v1", "RoleBinding", "rolebindings", namespaced=True),
 ]
 OBJECTS = (
     widget(),

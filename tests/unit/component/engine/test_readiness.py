@@ -129,6 +129,7 @@ def test_invalid_hints_are_a_fault_that_names_the_annotation(text: str) -> None:
     assert check_hints(text) == fault.text
 
 
+# Paths into the first and second condition of a sample.
 STATUS_0, STATUS_1 = "status.conditions.0.status", "status.conditions.1.status"
 REASON_0, REASON_1 = "status.conditions.0.reason", "status.conditions.1.reason"
 PHASE = "status.phase"

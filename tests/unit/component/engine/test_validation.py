@@ -145,7 +145,7 @@ def test_invalid_orders(order, name):
     (text,) = validation_fault(config_map(**{name.replace("-", "_"): order})).details
     assert text.startswith(f'ConfigMap a: the annotation {PREFIX}{name} is "{order[:50]}')
     assert text.endswith(": expected an integer from -32768 to 32767")
-    assert len(text) < 250
+    assert len(text) < 250  # a long value is shortened
 
 
 @pytest.mark.parametrize(
@@ -185,6 +185,7 @@ def test_the_reconcile_policy_decides_about_the_digest():
         config_map("b", reconcile_policy="once"),
         config_map("c", reconcile_policy="on-object-or-component-change"),
     )
+    # C0ffee is the digest of the Component.
     assert (len(plain.digest), once.digest, both.digest[64:]) == (64, "__once__", "@c0ffee")
 
 
@@ -193,7 +194,7 @@ def test_the_reconcile_policy_decides_about_the_digest():
 
 @pytest.mark.component_scenario(63)
 def test_duplicate_objects():
-    # The second one has no Namespace, and the third one another version.
+    # The second ConfigMap has no Namespace, so it gets the Component's.
     found = validation_fault(config_map(namespace="home"), config_map(), crd(), crd())
     assert found.details == (
         "ConfigMap home/a is a duplicate object, 2 times in the manifests: remove or rename all but one",
@@ -205,7 +206,7 @@ def test_duplicate_objects():
 
 
 def test_one_object_in_two_versions_is_a_duplicate():
-    cluster = ApiResources([*SERVED, ApiResource("apps", "v2", "Deployment", "deployments", True)])
+    cluster = ApiResources([*SERVED, ApiResource("apps", "v2", "Deployment", "deployments", namespaced=True)])
     deployments = [manifest("Deployment", "d", f"apps/{version}") for version in ("v1", "v2")]
     assert "duplicate object" in str(validation_fault(*deployments, cluster=cluster))
 
@@ -270,7 +271,7 @@ def test_too_many_objects():
 
 def test_all_faults_come_together_and_the_status_names_the_first_ones():
     found = validation_fault(*[config_map(f"a{number}", apply_order="x", delete_order="y") for number in range(4)])
-    assert len(found.details) == 8
+    assert len(found.details) == 8  # two for each of four objects
     assert found.text.count("expected an integer") == 5
     assert found.text.startswith("ConfigMap a0: the annotation")
     assert found.text.endswith(". 3 more faults")
@@ -365,6 +366,6 @@ def test_string_data_of_a_secret_is_folded_into_data():
 
 
 def test_string_data_of_other_kinds_stays():
-    known = ApiResources([*SERVED, ApiResource("x.io", "v1", "Secret", "secrets", True)])
+    known = ApiResources([*SERVED, ApiResource("x.io", "v1", "Secret", "secrets", namespaced=True)])
     (found,) = valid_dependents(manifest("Secret", "s", "x.io/v1", stringData={"a": 1}), cluster=known)
     assert found.body["stringData"] == {"a": 1}

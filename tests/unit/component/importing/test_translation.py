@@ -39,7 +39,7 @@ def depending(name: str, *dependencies: str, kind: str = KUSTOMIZATION, **spec):
 
 
 @pytest.mark.parametrize(
-    ("kind", "spec", "expected", "note"),
+    ("kind", "spec", "expected", "note"),  # Flux's kind and spec, fields of the Component's spec, and part of a note
     [
         (KUSTOMIZATION, {"path": "./a/", "wait": True, "force": False}, {"path": "a", "deletePolicy": None}, ""),
         (KUSTOMIZATION, {"prune": False}, {"deletePolicy": "Orphan"}, ""),
@@ -67,6 +67,7 @@ def depending(name: str, *dependencies: str, kind: str = KUSTOMIZATION, **spec):
         ),
         (HELM_RELEASE, {}, {"sourceRef": {"fluxOciRepository": {"name": "chart"}}, "path": "web", "name": None}, ""),
         (HELM_RELEASE, {"targetNamespace": "shop"}, {"name": "shop-app", "namespace": "shop", "timeout": "5m"}, ""),
+        # Flux shortens a long name with a hash.
         (HELM_RELEASE, {"releaseName": "a" * 54}, {"name": "a" * 40 + "-a3f01b693925"}, ""),
         (HELM_RELEASE, {"storageNamespace": "other"}, {}, ""),
         (HELM_RELEASE, {"values": {"a": None, "b": [{}]}}, {"values": {"a": None, "b": [{}]}}, ""),
@@ -217,7 +218,7 @@ def test_an_optional_reference_is_left_out_only_if_it_is_known_to_be_absent():
         "app"
     ]
     assert [ref["name"] for ref in result.component["spec"]["valuesFrom"]] == ["there"]
-    assert len(result.notes) == 2
+    assert len(result.notes) == 2  # one for each reference
 
 
 def test_the_component_keeps_what_protects_the_object_from_its_parent():

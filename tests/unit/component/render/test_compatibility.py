@@ -22,6 +22,7 @@ OVERLAY = {f"app/{CONFIG}": "includedKustomizations: [../base]", "app/kustomizat
 
 
 def texts(files: Files, **spec: object) -> list[str]:
+    """Renders the files, and returns `data.text` of each object."""
     return [obj["data"]["text"] for obj in render_objects(files, **spec)]
 
 
@@ -103,7 +104,7 @@ def test_the_version_of_kubernetes_is_printed_as_text():
 
 
 def test_the_notes_can_refuse_values_but_not_an_upgrade():
-    """SAP's operator does not read them. Helm renders a.yaml before them, and B.yaml after them."""
+    """SAP's operator does not read NOTES.txt. Helm renders a.yaml before NOTES.txt, and B.yaml after it."""
     notes = '{{ if or .Release.IsUpgrade .Values.bad }}{{ fail "give the password" }}{{ end -}}'
     files = chart(a=config_map_template(".Release.IsUpgrade"), B=config_map_template(".Release.IsUpgrade", "b")) | {
         "templates/NOTES.txt": notes

@@ -1,4 +1,4 @@
-"""The documented grammar. tests/e2e/test_envsubst.py compares the rest with the Go library."""
+"""The documented grammar of `${VARIABLE}`. tests/e2e/test_envsubst.py compares the rest with the Go library."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ VARIABLES = {"v": "web.eu.web", "U": "ABC", "wide": "größe", "odd": "${v}$$\\\
 
 def test_the_examples_of_the_reference_page():
     rows = dict(re.findall(r"(?m)^\| `([^`]+)` \| `([^`]+)` \|", PAGE.read_text("utf-8")))
-    assert len(rows) > 25
+    assert len(rows) > 25  # the pattern still finds the table
     assert {text: expand(text, VARIABLES) for text in rows} == rows
 
 

@@ -32,14 +32,14 @@ def texts(files, **post_build):
 @pytest.mark.parametrize(
     ("text", "value", "expected"),
     [
-        ("${q}${V}${q}", "012345", "012345"),
+        ("${q}${V}${q}", "012345", "012345"),  # the variable q is a double quote
         ("${V}", "8080", 8080),
         ("${V}", "a\nb\n", "ab"),
         ("${V}", "a # b", "a"),
         ("${#V} ${V:2}", "éa", "3 a"),
         ("${UNSET:=default} $${V} $V", "", "default ${V} $V"),
         ('{"path": "C:\\\\${V}\\/"}\n\n', "tmp", '{"path": "C:\\\\tmp\\/"}\n\n'),
-        ("${V}", "9007199254740993", 9007199254740992),
+        ("${V}", "9007199254740993", 9007199254740992),  # Flux rounds it to a float64
     ],
 )
 def test_the_yaml_text_is_substituted(text, value, expected):

@@ -205,17 +205,17 @@ DELETE = {"patch": "{apiVersion: v1, kind: Pod, metadata: {name: c}, $patch: del
     ids=["in batches", "renamed"],
 )
 def test_many_objects_are_patched_as_few_are(monkeypatch, patches, sizes):
-    def counted(objects, changes):
+    def patch_and_count(objects, changes):
         seen.append(len(objects))
-        return changed(objects, changes)
+        return patch_objects(objects, changes)
 
     files = {"a.yaml": "\n---\n".join([config_map(), *map(pod, "edcba")])}
     changes = {"patches": patches, "images": [{"name": "old", "newName": "new"}]}
-    whole, changed, seen = render_objects(files, postBuild=changes), kustomize._patch_objects, []
+    whole, patch_objects, seen = render_objects(files, postBuild=changes), kustomize._patch_objects, []
     monkeypatch.setattr(kustomize, "BATCH_SIZE", 2)
-    monkeypatch.setattr(kustomize, "_patch_objects", counted)
+    monkeypatch.setattr(kustomize, "_patch_objects", patch_and_count)
     assert render_objects(files, postBuild=changes) == whole
-    assert seen == sizes
+    assert seen == sizes  # the objects in each call of kustomize
 
 
 async def test_a_slow_kustomization_names_the_limit(monkeypatch, tmp_path):

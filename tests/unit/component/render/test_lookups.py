@@ -1,4 +1,4 @@
-"""A worker gets its answers while it renders, and gives way to other jobs when the cluster is slow."""
+"""A render worker gets lookup results while it renders, and yields to other jobs when the cluster is slow."""
 
 from __future__ import annotations
 
@@ -135,7 +135,7 @@ def answering_after(seconds, questions=None):
 
 
 async def test_waiting_for_the_cluster_is_no_render_time():
-    """Also not in the second worker, which a Namespace only borrows."""
+    """The same is true of the second worker, which a Namespace may use only briefly while others need it."""
     pool = WorkerPool(workers := [LookupChainWorker(), LookupChainWorker()])
     results = await asyncio.gather(*(Renderer(pool).render("uid", chain_job(10), answering_after(2)) for _ in workers))
     assert [result.fault for result in results] == ["", ""]
@@ -157,10 +157,10 @@ async def test_a_job_that_waits_for_the_cluster_gives_way(namespace, links, seco
     )
     waiting = asyncio.ensure_future(renderer.render("slow", chain_job(links), answering_after(seconds, questions)))
     await asyncio.sleep(2 * BORROW_SECONDS + 0.001)
-    await renderer.render("other", chain_job(0, namespace=namespace), answering_after(0))
+    await renderer.render("other", chain_job(links=0, namespace=namespace), answering_after(seconds=0))
     assert clock() <= 2 * BORROW_SECONDS + 0.001 + ANSWER_WAIT
     assert not (await waiting).fault
-    assert (len(questions), worker.jobs) == (links, 3)
+    assert (len(questions), worker.jobs) == (links, 3)  # the slow job starts twice
 
 
 async def test_quick_answers_do_not_start_a_job_again_while_others_wait():
@@ -173,6 +173,7 @@ async def test_quick_answers_do_not_start_a_job_again_while_others_wait():
 
 async def test_the_lookups_of_the_last_render_do_not_count_against_the_limit():
     async def elsewhere(question):
+        # The name of the object.
         return ({"data": {"next": "1000"}}, "") if question[4] == "0" else await answer_chained_lookup(question)
 
     renderer = Renderer(WorkerPool([LookupChainWorker()]))

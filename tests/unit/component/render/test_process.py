@@ -58,6 +58,7 @@ async def test_the_process_has_limits_and_nothing_of_its_parent(monkeypatch):
         assert not worker.running
     os.close(inherited)
     assert __file__ not in files
+    # The columns of /proc/PID/limits: name and soft limit.
     rows = {row[:25].strip(): row[26:46].strip() for row in limits.splitlines()}
     assert rows["Max address space"] == str(2 * 2**30)
     assert 60 <= int(rows["Max cpu time"]) < 120

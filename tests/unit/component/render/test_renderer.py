@@ -61,16 +61,16 @@ async def test_the_cache_is_bounded():
     caching = Renderer(WorkerPool([InProcessWorker()]), cache_bytes=24_000)  # room for two
     for uid in "12121231":
         await caching.render(uid, job, FINDS_NOTHING)
-    assert caching.renders == 4
+    assert caching.renders == 4  # 1, 2, 3, and 1 again after 3 has displaced it
     for _ in range(2):
         await caching.render(
             "large", build_render_job({"a.yaml": config_map_template('repeat 9000 "x"')}), FINDS_NOTHING
         )
-    assert caching.renders == 6
+    assert caching.renders == 6  # too large to be cached
 
 
 class ScriptedWorker:
-    """Never ends a job with the name `endless`."""
+    """A fake worker that takes half a second for a job, and times out for a job with the name `endless`."""
 
     running = False
 
@@ -94,10 +94,10 @@ async def test_an_endless_template_ends_within_15_seconds_and_delays_nobody():
     endless = asyncio.ensure_future(caching.render("endless", job, FINDS_NOTHING))
     await asyncio.sleep(1)
     await asyncio.gather(*(caching.render(uid, build_render_job({}), FINDS_NOTHING) for uid in "abc"))
-    assert clock() == 2.5
+    assert clock() == 2.5  # one second, and three jobs of half a second
     assert (await endless).fault.startswith("rendering took longer than 10 s, and stopped near a.yaml, line 3")
     await caching.render("endless", job._replace(now=job.now + FAILURE_TTL - 1), FINDS_NOTHING)
-    assert (clock(), caching.refusals) == (13, 1)
+    assert (clock(), caching.refusals) == (13, 1)  # ten seconds, and three more for the run that finds the line
     await caching.render("endless", job._replace(now=job.now + FAILURE_TTL), FINDS_NOTHING)
     assert (caching.refusals, caching.pool.restarts) == (2, 4)
 

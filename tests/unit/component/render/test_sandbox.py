@@ -26,9 +26,11 @@ from tests.support.sops import age_key, encrypted, pgp_key
 
 TOKEN_PATH = "/var/run/secrets/kubernetes.io/serviceaccount/token"
 URL = "http://127.0.0.1:9/a.yaml"
-LOADER = f"apiVersion: builtin\nkind: PatchTransformer\nmetadata: {{name: a}}\npath: {URL}"
-LOCAL_LOADER = LOADER.replace(URL, "a").replace("a}", "a, annotations: {config.kubernetes.io/local-config: 'true'}}")
-REDIRECTED = (
+URL_PLUGIN = f"apiVersion: builtin\nkind: PatchTransformer\nmetadata: {{name: a}}\npath: {URL}"
+LOCAL_PLUGIN = URL_PLUGIN.replace(URL, "a").replace(
+    "a}", "a, annotations: {config.kubernetes.io/local-config: 'true'}}"
+)
+PATH_PATCH = (
     f"resources: [p]\npatches: [{{target: {{name: a}}, patch: '- {{op: add, path: /path, value: {TOKEN_PATH}}}'}}]"
 )
 ALIAS_BOMB = "a0: &a0 [x, x]\n" + "".join(f"a{n + 1}: &a{n + 1} [*a{n}, *a{n}]\n" for n in range(40))
@@ -55,18 +57,18 @@ REFUSED = {
     "URL": (kustomization(f"resources: ['{URL}']"), "is a remote address"),
     "URL in other letters": (kustomization(f"Patches: [{{PATH: '{URL}'}}]"), "is a remote address"),
     "URL in a base": (kustomization("bases: [b]", **{"b/Kustomization": f"crds: ['{URL}']"}), "is a remote address"),
-    "URL in a plugin": (kustomization("transformers: [p]", p=LOADER), "is a remote address"),
-    "URL in an inline plugin": (kustomization(f"transformers: [{json.dumps(LOADER)}]"), "is a remote address"),
+    "URL in a plugin": (kustomization("transformers: [p]", p=URL_PLUGIN), "is a remote address"),
+    "URL in an inline plugin": (kustomization(f"transformers: [{json.dumps(URL_PLUGIN)}]"), "is a remote address"),
     "path in a built plugin": (
-        kustomization("transformers: [b]", **{"b/Kustomization": REDIRECTED, "b/p": LOCAL_LOADER}, a=""),
+        kustomization("transformers: [b]", **{"b/Kustomization": PATH_PATCH, "b/p": LOCAL_PLUGIN}, a=""),
         "is outside the source",
     ),
     "path in a plugin that is local configuration": (
-        kustomization("transformers: [p]", p=LOCAL_LOADER.replace("path: a", f"path: {TOKEN_PATH}")),
+        kustomization("transformers: [p]", p=LOCAL_PLUGIN.replace("path: a", f"path: {TOKEN_PATH}")),
         "is outside the source",
     ),
     "path that only kustomize's parser finds": (
-        kustomization("transformers: [p]", p=f"{LOADER.replace(URL, TOKEN_PATH)}\n<<: {{path: a}}", a=""),
+        kustomization("transformers: [p]", p=f"{URL_PLUGIN.replace(URL, TOKEN_PATH)}\n<<: {{path: a}}", a=""),
         "is outside the source",
     ),
     "path that looks like a patch": (kustomization("patchesStrategicMerge: ['{/../../a']"), "is outside the source"),
@@ -79,10 +81,10 @@ REFUSED = {
     ),
     "helmCharts": (kustomization("helmCharts: [{name: a}]"), "helmCharts is not supported"),
 }
-MEMORY = "rendering exceeded its memory limit, and stopped near templates/a.yaml, line 2"
+MEMORY_ERROR = "rendering exceeded its memory limit, and stopped near templates/a.yaml, line 2"
 STOPPED_BY_LIMITS = {
-    "doubling": (chart(a='{{ $x := "x" }}\n{{ range 99 }}{{ $x = repeat 8 $x }}{{ end }}'), MEMORY),
-    "one huge text": (chart(a='\n{{ repeat 9000000000 "x" }}'), MEMORY),
+    "doubling": (chart(a='{{ $x := "x" }}\n{{ range 99 }}{{ $x = repeat 8 $x }}{{ end }}'), MEMORY_ERROR),
+    "one huge text": (chart(a='\n{{ repeat 9000000000 "x" }}'), MEMORY_ERROR),
     "huge in a function": (chart(a="\n{{ randBytes 9000000000 }}"), "line 2: randBytes: the result is too large"),
     "endless": (
         {"a.yaml": "\n\n{{ range 99999999999 }}{{ end }}"},
@@ -103,7 +105,7 @@ def test_kustomize_runs_a_built_plugin_with_the_path_that_was_checked():
     plugins = {
         "b/Kustomization": f"resources: [p]\nconfigurations: [c]\nvars: [{variable}]",
         "b/c": "varReference: [{path: path}]",
-        "b/p": LOADER.replace(URL, "$(V)/../../patch") + "\nv: a/b",
+        "b/p": URL_PLUGIN.replace(URL, "$(V)/../../patch") + "\nv: a/b",
     }
     thing = "apiVersion: v1\nkind: Thing\nmetadata: {name: a}\n"
     files = kustomization("resources: [a]\ntransformers: [b]", a=thing, patch=thing + "patched: true", **plugins)
@@ -142,6 +144,7 @@ async def test_all_libraries_and_kustomize_work_inside_the_sandbox():
     files |= {"d": '{{ genCAWithKey "ca" 1 (genPrivateKey "ecdsa") }}'}
     async with aclosing(WorkerPool([WorkerProcess()], seconds=120)) as pool:
         result = await pool.run(build_render_job(files)._replace(keys={"a.agekey": age.private, "b.asc": pgp.private}))
+    # A bcrypt hash has 60 characters.
     assert (result.fault, [item["data"] for item in result.objects]) == ("", [{"text": "age pgp 60"}])
 
 
@@ -213,6 +216,6 @@ def test_with_landlock_a_worker_reaches_only_its_folder_and_the_gateway(tmp_path
 
 
 def test_a_missing_landlock_is_reported():
-    assert "no Landlock for files and ports" in sandbox_warning(0)
+    assert "no Landlock for files and ports" in sandbox_warning(0)  # the argument is Landlock's ABI version
     assert "no Landlock for ports" in sandbox_warning(3)
     assert sandbox_warning(4) is None

@@ -29,6 +29,7 @@ SHAPES = {
     '(genCAWithKey "ca" 1 (genPrivateKey "ecdsa")).Cert': "-+BEGIN CERTIFICATE.*",
     '(genSelfSignedCertWithKey "a" nil nil 1 (genPrivateKey "ed25519")).Cert': "-+BEGIN CERTIFICATE.*",
 }
+"""For each template pipeline, a pattern of its result."""
 
 
 def texts(files, seed=b"seed", **changes):
@@ -62,7 +63,7 @@ def test_each_call_has_its_own_result():
         + "{{ end }}\n---\n"
         + config_map_template("randAlpha 9")
     )
-    assert len(set(texts(chart(a=looping, b=looping)))) == 8
+    assert len(set(texts(chart(a=looping, b=looping)))) == 8  # four calls in each of two files
 
 
 def test_other_calls_and_lines_do_not_change_a_password():
@@ -95,8 +96,8 @@ def test_a_certificate_is_renewed_in_time_and_the_old_ca_accepts_it():
     def issued(days):
         return json.loads(texts(files, now=(EPOCH + timedelta(days)).timestamp())[0])
 
-    (old_ca, old), (_, new) = issued(0), issued(20)
-    assert issued(19.9) == [old_ca, old]
+    (old_ca, old), (_, new) = issued(days=0), issued(days=20)  # renewal is due after two thirds of the 30 days
+    assert issued(days=19.9) == [old_ca, old]
     assert new["Key"] == old["Key"]
     assert run_render_job(build_render_job(files)).expires == (EPOCH + timedelta(20)).timestamp()
     ca, renewed = (x509.load_pem_x509_certificate(pair["Cert"].encode()) for pair in (old_ca, new))

@@ -17,7 +17,7 @@ from tests.support.rendering import (
 )
 
 HELPER = '\n{{ define "h" }}\n{{ .a.b }}{{ end }}'
-NIL = "nil pointer evaluating interface {}.b"
+NIL_ERROR = "nil pointer evaluating interface {}.b"
 SCHEMA = json.dumps({"properties": {"db": {"properties": {"port": {"type": "integer"}}}}})
 CONFIG = ".component-config.yaml"
 
@@ -27,10 +27,10 @@ CONFIG = ".component-config.yaml"
     [
         ({"a.yaml": config_map_template("nope")}, 'app/a.yaml, line 5: function "nope" not defined'),
         ({"a.yaml": config_map_template('required "set x" .x')}, "app/a.yaml, line 5: set x"),
-        ({"a.yaml": config_map_template('tpl "{{ .a.b }}" .')}, f"app/a.yaml, line 5: {NIL}"),
+        ({"a.yaml": config_map_template('tpl "{{ .a.b }}" .')}, f"app/a.yaml, line 5: {NIL_ERROR}"),
         (
             {"a": config_map_template('include "h" .'), "b/c": HELPER},
-            f"app/b/c, line 3: {NIL} (called from app/a, line 5)",
+            f"app/b/c, line 3: {NIL_ERROR} (called from app/a, line 5)",
         ),
         ({"a": "{{ name\n| quote }}\n{{ fromYaml `[` }}"}, "app/a, line 3: fromYaml: the string is not valid YAML"),
         ({"a": "{{ name"}, "app/a, line 1: unclosed action"),
@@ -38,7 +38,7 @@ CONFIG = ".component-config.yaml"
         ({CONFIG: "values: [1]"}, f"app/{CONFIG}: values must be an object"),
         (
             chart() | in_folder("charts/db", chart("db", a="\n{{ .a.b }}")),
-            f"app/charts/db/templates/a.yaml, line 2: {NIL}",
+            f"app/charts/db/templates/a.yaml, line 2: {NIL_ERROR}",
         ),
         (chart() | {"values.schema.json": SCHEMA, "values.yaml": "db: {port: x}"}, "at '/db/port': got string"),
         (chart(meta={"kubeVersion": "<1.20"}), "kubeVersion in Chart.yaml is <1.20, but the cluster has v1.36.3"),

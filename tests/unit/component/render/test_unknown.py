@@ -47,6 +47,7 @@ UNSEPARATED_OBJECTS = {
     "lists": (LIST + as_list_item(A) + LIST + as_list_item(B), 8),
     "braces": ("{apiVersion: v1, kind: ConfigMap, metadata: {name: a},\n metadata: {name: b} }", 2),
 }
+"""Two objects without `---` between them, and the line at which that is noticed."""
 SOURCES = {
     "plain": lambda text: {"a.yaml": text},
     "template": lambda text: {"a.yaml": text + "{{ .nothing }}"},

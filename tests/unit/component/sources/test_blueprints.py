@@ -223,8 +223,8 @@ def refusing(app, code, message):
         if scope["method"] == "GET":
             await app(scope, receive, send)
             return
-        expected_cause = JSONResponse({"kind": "Status", "status": "Failure", "message": message, "code": code}, code)
-        await expected_cause(scope, receive, send)
+        response = JSONResponse({"kind": "Status", "status": "Failure", "message": message, "code": code}, code)
+        await response(scope, receive, send)
 
     return run
 
@@ -252,6 +252,7 @@ async def test_without_a_stored_version_no_files_are_handed_out(code, message, e
 
 async def test_long_names_of_blueprints():
     cluster = await FakeCluster().prepare()
+    # From 188 characters on, the name and the digest exceed the limit of 253.
     names = ["a" * 169 + "." + "b" * length for length in (17, 18, 60, 83)]
     for name in names:
         await cluster.blueprint(name, a="1")

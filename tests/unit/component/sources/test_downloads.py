@@ -53,7 +53,7 @@ async def test_a_real_socket_and_a_server_that_calls_the_gzip_an_encoding():
 
 async def test_passes_share_one_download_which_outlasts_them():
     server = ServerWithCache()
-    server.respond_slowly(60)
+    server.respond_slowly(seconds=60)
     for waiting in await asyncio.gather(server.files(), server.files()):
         assert "waiting for the download" in waiting.text
     await asyncio.sleep(60)
@@ -63,7 +63,7 @@ async def test_passes_share_one_download_which_outlasts_them():
 
 async def test_a_download_that_never_ends_is_reported_and_tried_again():
     server = ServerWithCache()
-    server.respond_slowly(1000)
+    server.respond_slowly(seconds=1000)
     await server.files()
     await asyncio.sleep(download.DOWNLOAD_TIMEOUT)
     server.put("/a", DATA)
@@ -75,7 +75,7 @@ async def test_large_downloads_take_turns_and_small_ones_pass(monkeypatch):
     small = pack({"b": ""})
     monkeypatch.setattr(download, "MAX_SMALL_BYTES", len(small))
     server = ServerWithCache()
-    server.respond_slowly(60)
+    server.respond_slowly(seconds=60)
     server.put("/large", DATA)
     server.put("/small", small)
     await server.files()
@@ -90,7 +90,7 @@ async def test_large_downloads_take_turns_and_small_ones_pass(monkeypatch):
 async def test_a_download_ends_at_its_limit(monkeypatch):
     monkeypatch.setattr(archive, "MAX_PACKED_BYTES", 10)
     server = ServerWithCache()
-    server.respond_slowly(1000)
+    server.respond_slowly(seconds=1000)
     assert "the archive is larger than" in (await server.files()).text
 
 
@@ -132,7 +132,7 @@ async def test_bad_redirects(target):
 
 
 async def test_the_cache_drops_the_least_recently_used_and_the_unused():
-    server = ServerWithCache(size=25_000)
+    server = ServerWithCache(size=25_000)  # room for two archives
 
     async def get(name):
         server.put(f"/{name}", data := pack({name: FILES["a"]}))

@@ -16,7 +16,7 @@ from tests.support.artifacts import GROUP, ArtifactServer, FakeSourceController,
 from tests.support.component.app import AppUser
 from tests.support.component.cluster import KUBE, FakeCluster
 
-ONE, TWO = pack({"a": "1"}), pack({"a": "2"})
+ARCHIVE_V1, ARCHIVE_V2 = pack({"a": "1"}), pack({"a": "2"})
 URL = "http://artifacts.test/a"
 
 
@@ -61,7 +61,7 @@ async def test_a_rule_has_the_served_version_and_in_doubt_there_is_none():
 
 async def test_a_source_that_is_not_ready():
     cluster = ClusterWithSources()
-    ref = await (await cluster.flux.install()).publish("a", ONE)
+    ref = await (await cluster.flux.install()).publish("a", ARCHIVE_V1)
     failed = {"type": "Ready", "status": "False", "observedGeneration": 1, "message": "no such branch"}
     for conditions, text in (([failed], "is not ready (no such branch)"), ([], "has no Ready condition")):
         await cluster.flux.set_status("a", conditions=conditions)
@@ -70,12 +70,12 @@ async def test_a_source_that_is_not_ready():
 
 async def test_a_kept_version_yields_to_another_source_and_its_removal_but_not_to_an_outage():
     cluster = ClusterWithSources()
-    ref = await (await cluster.flux.install()).publish("a", ONE)
+    ref = await (await cluster.flux.install()).publish("a", ARCHIVE_V1)
     first = await cluster.resolve_ref(ref)
-    await cluster.flux.publish("a", TWO, "v2")
+    await cluster.flux.publish("a", ARCHIVE_V2, "v2")
     assert await cluster.resolve_ref(ref, first.status) == first
-    cluster.server.put("/a", TWO, etag="2")
-    for other in (await cluster.flux.publish("b", TWO), http_source()):
+    cluster.server.put("/a", ARCHIVE_V2, etag="2")
+    for other in (await cluster.flux.publish("b", ARCHIVE_V2), http_source()):
         assert (await cluster.resolve_ref(other, first.status)).files == {"a": b"2"}
     await cluster.restart()
     cluster.server.answers[cluster.server.downloads[0]] = Response(status_code=503)
@@ -86,9 +86,9 @@ async def test_a_kept_version_yields_to_another_source_and_its_removal_but_not_t
 
 async def test_a_version_behind_a_url_is_kept_as_long_as_it_is_in_memory():
     cluster = ClusterWithSources()
-    cluster.server.put("/a", ONE, etag="1")
+    cluster.server.put("/a", ARCHIVE_V1, etag="1")
     first = await cluster.resolve_ref(http_source())
-    cluster.server.put("/a", TWO, etag="2")
+    cluster.server.put("/a", ARCHIVE_V2, etag="2")
     assert await cluster.resolve_ref(http_source(), first.status) == first
     await cluster.restart()
     assert (await cluster.resolve_ref(http_source(), first.status)).files == {"a": b"2"}
@@ -96,7 +96,7 @@ async def test_a_version_behind_a_url_is_kept_as_long_as_it_is_in_memory():
 
 async def test_redirects_and_other_headers():
     cluster = ClusterWithSources()
-    cluster.server.put("/b", ONE, etag="1", sum="of the store")
+    cluster.server.put("/b", ARCHIVE_V1, etag="1", sum="of the store")
     cluster.server.answers["/a"] = RedirectResponse("/b?signed=1")
     first = await cluster.resolve_ref(http_source())
     cluster.server.answers["/a"] = RedirectResponse("/b?signed=2", headers={"sum": "s", "release": "r"})
@@ -119,7 +119,7 @@ async def test_redirects_and_other_headers():
 )
 async def test_faults_of_a_url(ref, result, text):
     cluster = ClusterWithSources()
-    cluster.server.put("/a", ONE, etag="1", long="a" * 513)
+    cluster.server.put("/a", ARCHIVE_V1, etag="1", long="a" * 513)
     cluster.server.answers["/a/silent"] = never_respond
     fault = await cluster.resolve_ref(ref)
     assert fault.cause is result
@@ -129,7 +129,7 @@ async def test_faults_of_a_url(ref, result, text):
 async def fail_source(cluster):
     """Returns a source whose server has just gone down, and its last version."""
     source = Repository("a")
-    first = await cluster.resolve_ref(await (await cluster.flux.install()).publish("a", ONE))
+    first = await cluster.resolve_ref(await (await cluster.flux.install()).publish("a", ARCHIVE_V1))
     cluster.flux.down.add(source)
     await cluster.flux.fetch(source)
     return source, first
@@ -141,7 +141,7 @@ async def test_a_failing_source_gives_only_its_own_last_version_and_only_if_the_
     await cluster.restart()
     found = await cluster.resolve_ref(source.ref, last=first.status, revision="v1")
     assert found == first._replace(stale=Staleness(ANY, "v1", outdated=False))
-    other = await cluster.resolve_ref(await cluster.flux.publish("b", TWO))
+    other = await cluster.resolve_ref(await cluster.flux.publish("b", ARCHIVE_V2))
     for last, pins in ((None, {}), (other.status, {}), (first.status, {"revision": "v2"})):
         assert "is not ready (failed to fetch" in (await cluster.resolve_ref(source.ref, last=last, **pins)).text
 
@@ -161,7 +161,7 @@ async def test_the_last_version_is_outdated_unless_only_the_fetching_fails():
 
 async def test_a_source_that_does_not_say_which_generation_it_has_observed_is_used():
     cluster = ClusterWithSources()
-    ref = await (await cluster.flux.install()).publish("a", ONE)
+    ref = await (await cluster.flux.install()).publish("a", ARCHIVE_V1)
     for observed in (None, -1):
         await cluster.flux.set_status("a", observedGeneration=observed)
         assert (await cluster.resolve_ref(ref)).files == {"a": b"1"}
@@ -169,9 +169,9 @@ async def test_a_source_that_does_not_say_which_generation_it_has_observed_is_us
 
 async def test_the_last_version_stays_in_use_while_a_new_one_cannot_be_downloaded():
     cluster = ClusterWithSources()
-    ref = await (await cluster.flux.install()).publish("a", ONE)
+    ref = await (await cluster.flux.install()).publish("a", ARCHIVE_V1)
     first = await cluster.resolve_ref(ref)
-    await cluster.flux.publish("a", TWO, "v2")
+    await cluster.flux.publish("a", ARCHIVE_V2, "v2")
     del cluster.net.hosts["artifacts.test"]
     found = await cluster.resolve_ref(ref, last=first.status)
     assert found == first._replace(stale=Staleness(ANY, "v1", outdated=True))
@@ -181,7 +181,7 @@ async def test_the_last_version_stays_in_use_while_a_new_one_cannot_be_downloade
 
 async def test_a_server_that_cannot_be_reached_leaves_the_version_in_memory():
     cluster = ClusterWithSources()
-    cluster.server.put("/a", ONE, etag="1")
+    cluster.server.put("/a", ARCHIVE_V1, etag="1")
     first = await cluster.resolve_ref(http_source())
     del cluster.net.hosts["artifacts.test"]
     assert await cluster.resolve_ref(http_source(), last=first.status) == first._replace(

@@ -13,7 +13,7 @@ from tests.support.time import LoopClock
 
 @pytest.fixture
 def steps(monkeypatch):
-    """Has the archive of each step so far."""
+    """A list that gets the archive of each step of unpacking."""
     taken, original = [], archive.unpack_in_steps
 
     def recorded(data, budget):
@@ -48,7 +48,7 @@ async def test_only_one_archive_at_a_time_grows_beyond_the_shared_size(steps, mo
 
 
 async def test_a_refused_archive_is_not_read_again(steps):
-    shared, damaged = Unpacker(LoopClock()), many_files("a")[:-9]
+    shared, damaged = Unpacker(LoopClock()), many_files("a")[:-9]  # truncated
     assert "damaged" in await shared.unpack(damaged, "red")
     steps.clear()
     assert ("damaged" in await shared.unpack(damaged, "red"), steps) == (True, [])

@@ -28,7 +28,7 @@ from tests.unit.aruba.engine.builders import (
 
 
 class ClockCorrectingKube:
-    """A Kubernetes API, and a clock that is wrong by `error` until the first annotation is written."""
+    """A fake Kubernetes client, with a clock that is wrong by `error` until the first annotation is written."""
 
     def __init__(self, subject: ObjectUnderTest, error: timedelta) -> None:
         self.pending_annotations: list[str | None] = []
@@ -62,11 +62,12 @@ class CountingCloud(FakeCloud):
 
 @pytest.mark.parametrize(("seconds", "sent"), [(-60, 0), (-3, 1), (0, 1), (3, 1), (60, 0)])
 async def test_nothing_is_sent_if_the_fence_shows_that_the_clock_was_wrong(seconds: int, sent: int) -> None:
-    """The mark would have the wrong age, so another replica could send a second request too early."""
+    """The annotation would have the wrong age, so another replica could send a second request too early."""
     subject = object_under_test("VPC", annotations={"create-pending": f"none {UID}"})
     kube, cloud = ClockCorrectingKube(subject, timedelta(seconds=seconds)), CountingCloud()
     outcome = await create(subject.assessment(), Ports(cloud, kube, kube), DEADLINE)  # type: ignore[arg-type]
     assert (cloud.creates, isinstance(outcome, Done if sent else Stale)) == (sent, True)
+    # "none UID" means that no create is pending.
     assert [str(annotation).startswith("none ") for annotation in kube.pending_annotations] == (
         [False] if sent else [False, True]
     )

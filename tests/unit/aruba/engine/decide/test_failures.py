@@ -67,7 +67,7 @@ def test_the_backoff_grows_with_the_elapsed_time_up_to_its_maximum(cause: Cause)
     failure = Failure(cause, "text")
     rule = rule_for(failure, deleting=True)
     waits = [delay(failure, elapsed, Goal.DELETE) for elapsed in (0.0, 10.0, 100_000.0)]
-    assert 1.6 <= waits[0] < 2.4
+    assert 1.6 <= waits[0] < 2.4  # two seconds, with 20% of jitter
     assert min(5.0, rule.max_backoff) * 0.8 <= waits[1] <= min(5.0, rule.max_backoff) * 1.2
     assert rule.max_backoff * 0.8 <= waits[2] <= rule.max_backoff * 1.2
 

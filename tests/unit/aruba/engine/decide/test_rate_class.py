@@ -14,7 +14,7 @@ from tests.unit.aruba.engine.builders import object_under_test, time_ago
         ("CreateOutcomeUnknown", 1, None, Activity.FAILING),
         ("CreateOutcomeUnknown", 0, None, Activity.WORKING),
         ("InUse", 1, None, Activity.WORKING),
-        ("InUse", 1, time_ago(1), Activity.FAILING),
+        ("InUse", 1, time_ago(seconds=1), Activity.FAILING),
     ],
 )
 def test_only_a_failure_of_the_present_generation_counts(reason, generation, next_attempt, expected):

@@ -65,6 +65,7 @@ def situation(
 
 @pytest.mark.parametrize("cloud", ResourceState)
 def test_rules_for_a_creation_apply_only_before_a_creation(cloud: ResourceState) -> None:
+    # The name is too short, and volumes are billed only by the hour.
     new = object_under_test("BlockStorage", name="net", spec={"billingPeriod": "Month"})
     assert violated_rules(new, cloud=cloud) == (
         [] if cloud in (*EXISTING_STATES, ResourceState.ADOPTABLE) else ["NameFits", "HourlyOnly"]
@@ -72,7 +73,7 @@ def test_rules_for_a_creation_apply_only_before_a_creation(cloud: ResourceState)
 
 
 def test_for_an_existing_resource_only_fields_of_the_next_call_are_checked() -> None:
-    item = volume(spec={"billingPeriod": "Month", "tags": ["web"]})
+    item = volume(spec={"billingPeriod": "Month", "tags": ["web"]})  # both are invalid: the tag is too short
     assert violated_rules(item) == []
     assert violated_rules(item, Diff(changes=(RESIZE,))) == []
     assert violated_rules(item, Diff(changes=(RETAG,))) == ["TagsFit"]
@@ -89,7 +90,7 @@ def test_rules_about_references_always_apply() -> None:
 
 
 def test_values_of_reported_drift_are_not_checked() -> None:
-    item = volume(spec={"tags": ["web"]})
+    item = volume(spec={"tags": ["web"]})  # the tag is too short
     assert violated_rules(item, Diff(drift=(RETAG,))) == []
     assert violated_rules(item, Diff(changes=(RETAG,))) == ["TagsFit"]
 
@@ -116,6 +117,7 @@ def test_a_wrong_parent_is_a_violation(
 
 
 @pytest.mark.parametrize(
+    # The last change, seconds since its backoff ended, the pending changes, is due.
     ("last", "until", "calls", "expected"),
     [
         ("digest-a", -30, (RESIZE,), False),
@@ -135,12 +137,13 @@ def test_a_backoff_applies_only_to_the_change_that_caused_it(last: Any, until: A
     assert situation(volume(lastChange=last, nextAttemptTime=until), *calls).retry_due is expected
 
 
+# `lastChange` records the digest, and whether the cloud accepted it.
 @pytest.mark.parametrize(("value", "due"), [("taken", False), ("refused", True)])
 def test_a_new_generation_repeats_a_change_only_if_it_was_rejected(value: str, due: bool) -> None:
-    """An accepted change is not sent again when another field is edited. A rejected one was rejected for the old spec,
-    and other changes wait behind it.
+    """An accepted change is not sent again when another field is edited. A rejected change is, because the rejection
+    concerned the old spec, and other changes wait behind it.
     """
-    item = volume(lastChange=f"digest-a {value}", nextAttemptTime=time_ago(-30))
+    item = volume(lastChange=f"digest-a {value}", nextAttemptTime=time_ago(seconds=-30))
     assert item.status is not None
     item.status["conditions"][0]["observedGeneration"] = 0
     assert item.context().retry_due
@@ -168,13 +171,13 @@ IS_SENT_AGAIN = {
 @pytest.mark.parametrize("reason", IS_SENT_AGAIN)
 def test_an_accepted_change_is_awaited_only_while_the_status_reports_it(reason: str) -> None:
     """With another reason in the status, the user cannot see that the operator waits, so it sends the change again."""
-    item = volume(ready=reason, lastChange="digest-a", nextAttemptTime=time_ago(-30))
+    item = volume(ready=reason, lastChange="digest-a", nextAttemptTime=time_ago(seconds=-30))
     assert situation(item, RESIZE).retry_due is IS_SENT_AGAIN[reason]
 
 
 @pytest.mark.parametrize(("handled", "expected"), [("", True), ("one", True), ("two", False)])
 def test_a_new_reconcile_request_ends_every_backoff(handled: str, expected: bool) -> None:
-    status = {"lastChange": "digest-a", "nextAttemptTime": time_ago(-30), "lastHandledReconcileAt": handled}
+    status = {"lastChange": "digest-a", "nextAttemptTime": time_ago(seconds=-30), "lastHandledReconcileAt": handled}
     assert situation(volume({"reconcile_at": "two"}, **status), RESIZE).retry_due is expected
 
 

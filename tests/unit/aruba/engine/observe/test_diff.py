@@ -89,7 +89,7 @@ def volume(
 
 def cloud_volume(size: int = 20, **properties: Any) -> Live:
     body = {"sizeGb": size, "billingPeriod": "Hour", "dataCenter": "ITBG-1", "type": "Standard", **properties}
-    return cloud_resource(body, location={"value": "ITBG-Bergamo"}, tags=["k8s-aaaaaaaaaaaaaaaa"])
+    return cloud_resource(body, location={"value": "ITBG-Bergamo"}, tags=["k8s-aaaaaaaaaaaaaaaa"])  # an owner tag
 
 
 def test_without_a_resource_or_a_valid_spec_nothing_is_compared() -> None:
@@ -110,7 +110,7 @@ def test_an_up_to_date_resource_needs_no_change() -> None:
 
 
 def test_one_put_covers_all_its_fields() -> None:
-    found = diff_of(volume(30, tags=["shop"]), cloud_volume(billingPeriod="Month"))
+    found = diff_of(volume(size=30, tags=["shop"]), cloud_volume(billingPeriod="Month"))
     (change,) = found.changes
     assert change.fields == ("tags", "sizeGB", "billingPeriod")
     assert found.kind is DiffKind.PENDING
@@ -120,22 +120,22 @@ def test_one_put_covers_all_its_fields() -> None:
 
 def test_the_digest_of_a_put_covers_all_desired_values() -> None:
     """If a read shows half of the change applied, the other half does not count as a new change."""
-    both, half = cloud_volume(), cloud_volume(30)
-    desired = volume(30, tags=["shop"])
+    both, half = cloud_volume(), cloud_volume(size=30)
+    desired = volume(size=30, tags=["shop"])
     first, second = (diff_of(desired, resource).changes[0] for resource in (both, half))
     assert (first.fields, second.fields) == (("tags", "sizeGB"), ("tags",))
     assert first.digest == second.digest
-    assert diff_of(volume(40, tags=["shop"]), both).changes[0].digest != first.digest
+    assert diff_of(volume(size=40, tags=["shop"]), both).changes[0].digest != first.digest
 
 
 def test_a_volume_can_grow_but_not_shrink() -> None:
-    found = diff_of(volume(10), cloud_volume())
+    found = diff_of(volume(size=10), cloud_volume())
     assert (found.changes, found.immutable, found.kind) == ((), (ImmutableField("sizeGB", 10, 20),), DiffKind.IMMUTABLE)
-    assert [change.fields for change in diff_of(volume(21), cloud_volume()).changes] == [("sizeGB",)]
+    assert [change.fields for change in diff_of(volume(size=21), cloud_volume()).changes] == [("sizeGB",)]
 
 
 def test_a_change_of_immutable_fields_is_reported_and_the_rest_is_sent() -> None:
-    found = diff_of(volume(30, zone="ITBG-2", type="Performance"), cloud_volume())
+    found = diff_of(volume(size=30, zone="ITBG-2", type="Performance"), cloud_volume())
     assert [change.fields for change in found.changes] == [("sizeGB",)]
     assert found.immutable == (
         ImmutableField("zone", "ITBG-2", "ITBG-1"),
@@ -163,9 +163,9 @@ def cloud_server(subnets: list[str], *uris: str) -> Live:
     group = f"{NETWORK}/vpcs/net-a-id/securityGroups/shop-web-id"
     links = [{"uri": uri} for uri in (group, *uris)]
     boot = {"uri": f"{STORAGE}/shop-web1-boot-id"}
-    active_object = cloud_resource({"networkInterfaces": interfaces, "linkedResources": links, "bootVolume": boot})
-    unused = (field.name for field in CATALOG["CloudServer"].attachments if field.read(active_object) is None)
-    return active_object._replace(known=dict.fromkeys(unused, frozenset()))  # as the other resources would tell
+    resource = cloud_resource({"networkInterfaces": interfaces, "linkedResources": links, "bootVolume": boot})
+    unused = (field.name for field in CATALOG["CloudServer"].attachments if field.read(resource) is None)
+    return resource._replace(known=dict.fromkeys(unused, frozenset()))  # links that are known to be empty
 
 
 SUBNET_ID = "shop-front-id"
@@ -270,6 +270,7 @@ PARENTS_IN_RESPONSE = [
     ({"vpc": {"uri": f"{NETWORK}/vpcs/net-b"}}, {}, ["VPCMustMatchCloud"]),
     ({"vpc": {"uri": "net-b"}}, {"project": {"id": "prj-b"}}, ["ProjectMustMatchCloud", "VPCMustMatchCloud"]),
 ]
+"""The properties and the metadata of a live security rule, and the rules that they violate."""
 
 
 @pytest.mark.parametrize(("properties", "metadata", "rules"), PARENTS_IN_RESPONSE)
@@ -291,13 +292,13 @@ def test_the_message_about_a_wrong_parent_names_both_and_the_field() -> None:
 
 
 def drifted_volume(policy: str | None, applied: str | None, **more: Any) -> Diff:
-    """Returns the diff of a volume that was resized in the cloud. `applied` is the last digest without a difference."""
+    """Returns the diff of a volume resized in the cloud. `applied` is its `appliedSpec`; "present" is this spec's."""
     item = volume(
         annotations={} if policy is None else {"drift_policy": policy}, status={"resourceID": "thing-id"}, **more
     )
     assert item.status is not None
-    item.status["appliedSpec"] = diff_of(item, cloud_volume(10)).digest if applied == "present" else applied
-    return diff_of(item, cloud_volume(10))
+    item.status["appliedSpec"] = diff_of(item, cloud_volume(size=10)).digest if applied == "present" else applied
+    return diff_of(item, cloud_volume(size=10))
 
 
 @pytest.mark.parametrize("policy", ["correct", "report", "odd", None])
@@ -312,7 +313,7 @@ def test_a_difference_is_drift_if_the_spec_was_applied_before(policy: Any, appli
 
 
 def test_with_an_unresolved_reference_a_difference_counts_as_drift() -> None:
-    assert drifted_volume("report", "older", others=[unready_object("Project", "shop-prod")]).drift
+    assert drifted_volume(policy="report", applied="older", others=[unready_object("Project", "shop-prod")]).drift
 
 
 def test_without_a_difference_there_is_no_drift() -> None:

@@ -46,15 +46,15 @@ def active_vpc() -> ObjectUnderTest:
 
 
 def deleting_vpc(seconds: float | None, reason: str = "ShallSynchronize", **status: Any) -> ObjectUnderTest:
-    """Returns a VPC in deletion that has been missing for `seconds`. None means for the first time."""
+    """Returns a VPC in deletion, missing for `seconds` (None: just now). `Synchronizing` means a DELETE was sent."""
     item = active_vpc()
     item.deleting = True
     assert item.status is not None
     if seconds is None:
-        item.status |= {"phaseStartTime": time_ago(3600)}  # of an earlier phase
+        item.status |= {"phaseStartTime": time_ago(seconds=3600)}  # of an earlier phase
     else:
         conditions = [*item.status["conditions"], condition("Deleting", reason)]
-        times = {"phaseStartTime": time_ago(3600), "missingSince": time_ago(seconds)}
+        times = {"phaseStartTime": time_ago(seconds=3600), "missingSince": time_ago(seconds)}
         item.status |= {"phase": "Deleting", **times, "conditions": conditions, **status}
     return item
 
@@ -76,30 +76,30 @@ VISIBILITY_CASES = {
     "active, the project exists": (active_vpc(), ProjectVisibility.PROJECT_EXISTS, None),
     "active, the Project object has a new project": (active_vpc(), ProjectVisibility.PROJECT_GONE, None),
     "active, nothing is visible": (active_vpc(), ProjectVisibility.NOTHING_VISIBLE, NOTHING_VISIBLE_MESSAGE),
-    "deleting, the project exists": (deleting_vpc(0), ProjectVisibility.PROJECT_EXISTS, None),
+    "deleting, the project exists": (deleting_vpc(seconds=0), ProjectVisibility.PROJECT_EXISTS, None),
     "missing for the first time, the project is gone": (
-        deleting_vpc(None),
+        deleting_vpc(seconds=None),
         ProjectVisibility.PROJECT_GONE,
         PROJECT_GONE_MESSAGE,
     ),
     "missing for the first time, nothing is visible": (
-        deleting_vpc(None),
+        deleting_vpc(seconds=None),
         ProjectVisibility.NOTHING_VISIBLE,
         NOTHING_VISIBLE_MESSAGE,
     ),
     "missing for 119 s, the project is gone": (deleting_vpc(119), ProjectVisibility.PROJECT_GONE, PROJECT_GONE_MESSAGE),
-    "missing for 120 s, the project is gone": (deleting_vpc(120), ProjectVisibility.PROJECT_GONE, None),
+    "missing for 120 s, the project is gone": (deleting_vpc(seconds=120), ProjectVisibility.PROJECT_GONE, None),
     "missing for 60 s, nothing is visible": (
-        deleting_vpc(60),
+        deleting_vpc(seconds=60),
         ProjectVisibility.NOTHING_VISIBLE,
         NOTHING_VISIBLE_MESSAGE,
     ),
     "missing for 119 s, nothing is visible": (
-        deleting_vpc(119),
+        deleting_vpc(seconds=119),
         ProjectVisibility.NOTHING_VISIBLE,
         NOTHING_VISIBLE_MESSAGE,
     ),
-    "missing for 120 s, nothing is visible": (deleting_vpc(120), ProjectVisibility.NOTHING_VISIBLE, None),
+    "missing for 120 s, nothing is visible": (deleting_vpc(seconds=120), ProjectVisibility.NOTHING_VISIBLE, None),
 }
 
 
@@ -113,30 +113,30 @@ async def test_what_is_visible_decides_whether_a_404_is_accepted(case_name: str)
 @pytest.mark.parametrize("visibility", ProjectVisibility)
 async def test_after_an_accepted_delete_a_404_is_expected(visibility: ProjectVisibility) -> None:
     """The cloud accepted the DELETE, so no call is needed to confirm that the resource is gone."""
-    assert await why_404_is_not_accepted(deleting_vpc(5, "Synchronizing"), visibility, calls=0) is None
+    assert await why_404_is_not_accepted(deleting_vpc(seconds=5, reason="Synchronizing"), visibility, calls=0) is None
 
 
 async def test_after_an_accepted_delete_the_404_of_another_account_does_not_count() -> None:
-    """The deletion may have failed since. A new key of the same account still sees the project."""
-    item = deleting_vpc(5, "Synchronizing", account="earlier-key")
+    """The deletion may have failed after it was accepted. A new key of the same account still sees the project."""
+    item = deleting_vpc(seconds=5, reason="Synchronizing", account="earlier-key")
     assert "API key is not the one" in await why_404_is_not_accepted(item, ProjectVisibility.PROJECT_GONE)
     assert await why_404_is_not_accepted(item, ProjectVisibility.PROJECT_EXISTS) is None
 
 
 async def test_after_a_rejected_delete_a_404_is_not_expected() -> None:
-    refused = deleting_vpc(5, "Synchronizing", nextAttemptTime=time_ago(-20))
+    refused = deleting_vpc(seconds=5, reason="Synchronizing", nextAttemptTime=time_ago(seconds=-20))
     assert await why_404_is_not_accepted(refused, ProjectVisibility.NOTHING_VISIBLE) == NOTHING_VISIBLE_MESSAGE
 
 
 async def test_an_old_status_of_a_deletion_does_not_make_a_404_expected() -> None:
     """An object can be restored from a backup together with its status."""
-    item = deleting_vpc(3600, "Synchronizing")
+    item = deleting_vpc(seconds=3600, reason="Synchronizing")
     item.deleting = False
     assert await why_404_is_not_accepted(item, ProjectVisibility.NOTHING_VISIBLE) == NOTHING_VISIBLE_MESSAGE
 
 
 async def test_if_the_visibility_check_fails_the_404_is_not_accepted() -> None:
-    for item in (active_vpc(), deleting_vpc(3600)):
+    for item in (active_vpc(), deleting_vpc(seconds=3600)):
         failure = Failure(Cause.FORBIDDEN, "Forbidden")
         cloud = FakeCloud(visibility=failure)
         assert await confirm_not_found(item.context(), cloud, "thing-id", NOW, DEADLINE) is failure
@@ -197,7 +197,7 @@ async def test_a_subnet_that_overlaps_an_existing_one(cidr: Any, state: str, blo
 
 async def test_neighbours_are_checked_only_before_the_first_attempt() -> None:
     """After an attempt the neighbour may be the object's own resource. An object in deletion creates nothing."""
-    tried, deleting = object_before_create("Subnet", pending=time_ago(300)), object_before_create("Subnet")
+    tried, deleting = object_before_create("Subnet", pending=time_ago(seconds=300)), object_before_create("Subnet")
     deleting.deleting = True
     for item in (tried, deleting):
         found = await check_before_create(

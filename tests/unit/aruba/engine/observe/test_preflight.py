@@ -38,6 +38,7 @@ def server(**status: Any) -> ObjectUnderTest:
 
 
 async def find_user(cloud: FakeCloud, *ids: str, item: ObjectUnderTest | None = None) -> Failure | None:
+    """Returns the failure that names another server which uses one of these resources, or None."""
     return await check_exclusive_use((item or server()).assessment(), ids, ports(cloud), DEADLINE)
 
 
@@ -49,13 +50,14 @@ async def test_free_resources_need_one_lookup_each() -> None:
     cloud = FakeCloud(items={DISK: cloud_resource(), ADDRESS: linked_resource(), BOOT: linked_resource()})
     assert await find_user(cloud, *ALL_ATTACHMENT_IDS) is None
     assert [(what, path, age.total_seconds(), proof) for what, path, age, proof in cloud.calls] == [
-        ("item", path, 15.0, False) for path in (BOOT, DISK, ADDRESS)
+        ("item", path, 15.0, False)
+        for path in (BOOT, DISK, ADDRESS)  # a read of at most 15 seconds ago is enough
     ]
 
 
 async def test_after_a_rejection_the_lookup_must_be_newer_than_it() -> None:
     cloud = FakeCloud(items={DISK: cloud_resource()})
-    assert await find_user(cloud, "disk-a-id", item=server(nextAttemptTime=time_ago(0))) is None
+    assert await find_user(cloud, "disk-a-id", item=server(nextAttemptTime=time_ago(seconds=0))) is None
     assert [age.total_seconds() for _, _, age, _ in cloud.calls] == [1.0]
 
 
@@ -178,7 +180,7 @@ async def test_an_incomplete_listing_blocks_the_deletion() -> None:
 
     class IncompleteListings(FakeCloud):
         async def list_resources(self, *args: Any, **more: Any) -> Listing:
-            return Listing((snapshot("snap-x", volume_id="disk-x"),), False, NOW)
+            return Listing((snapshot("snap-x", volume_id="disk-x"),), complete=False, started=NOW)
 
     failure = await check_delete(volume(), ports(IncompleteListings()), DEADLINE)
     assert failure is not None

@@ -44,7 +44,7 @@ def test_the_name_in_the_annotation_is_checked_if_there_is_one() -> None:
 
 
 def test_the_name_is_not_checked_before_a_change() -> None:
-    item = object_under_test("VPC", name="net", spec={"tags": ["shop"]})
+    item = object_under_test("VPC", name="net", spec={"tags": ["shop"]})  # the name is too short
     assert violated_rules(item, *(f.name for f in item.kind.fields)) == []
 
 
@@ -72,7 +72,7 @@ def test_invalid_tags(tags: list[str], named: str) -> None:
 
 
 def test_a_field_is_checked_only_if_the_call_sends_it() -> None:
-    item = object_under_test("BlockStorage", spec={"tags": ["web"], "billingPeriod": "Month"})
+    item = object_under_test("BlockStorage", spec={"tags": ["web"], "billingPeriod": "Month"})  # the tag is too short
     assert violated_rules(item, "sizeGB") == []
     assert violated_rules(item, "tags") == ["TagsFit"]
     assert violated_rules(item, "billingPeriod") == ["HourlyOnly"]
@@ -105,6 +105,7 @@ def bootable(**spec: Any) -> dict[str, Any]:
     return active_object("BlockStorage", "shop-web1-boot", **({"bootable": True, "image": "LU24-001"} | spec))
 
 
+# `rules` is the number of violations.
 @pytest.mark.parametrize(("volume", "rules"), [({}, 0), ({"bootable": False}, 1), ({"bootable": None}, 1)])
 def test_a_server_needs_a_bootable_boot_volume(volume: dict[str, Any], rules: int) -> None:
     item = object_under_test("CloudServer", others=[bootable(**volume)])

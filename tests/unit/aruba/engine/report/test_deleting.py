@@ -29,7 +29,7 @@ def deleting_vpc(**status: Any) -> ObjectUnderTest:
         for name, value in names.items()
     ]
     ids = {"resourceID": "thing-id", "projectID": "shop-prod-id", "cloudState": "Active"}
-    start = {"phase": "Deleting", "phaseStartTime": time_ago(60), "observedGeneration": 1}
+    start = {"phase": "Deleting", "phaseStartTime": time_ago(seconds=60), "observedGeneration": 1}
     return object_under_test("VPC", deleting=True, status={**ids, **start, "conditions": conditions, **status})
 
 
