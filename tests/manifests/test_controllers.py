@@ -12,7 +12,7 @@ PLURALS = sorted(["backupschedules", *(kind.names.plural for kind in KINDS.value
 def test_each_kind_has_one_controller_with_a_fixed_name(catalog):
     names = [controller["metadata"]["name"] for controller in composite_controllers(operator_names(catalog))]
     assert names == [f"{plural}.arubacloud.com" for plural in PLURALS]
-    assert all(len(name) <= 43 for name in names)
+    assert all(len(name) <= 43 for name in names)  # so the finalizer's name fits in 63 characters
 
 
 def test_the_controller_of_a_kind(catalog):
@@ -36,7 +36,8 @@ def test_the_controller_of_a_kind(catalog):
 
 
 def test_address_and_timeouts_can_be_changed_for_local_mode(catalog):
-    controller = composite_controllers(operator_names(catalog, "http://127.0.0.1:9"), 7, 2, 60)[0]["spec"]
+    names = operator_names(catalog, "http://127.0.0.1:9")
+    controller = composite_controllers(names, webhook_timeout=7, customize_timeout=2, resync_period=60)[0]["spec"]
     sync, customize = controller["hooks"]["sync"]["webhook"], controller["hooks"]["customize"]["webhook"]
     assert sync == {"url": "http://127.0.0.1:9/v2/backups/sync", "timeout": "7s"}
     assert customize["timeout"] == "2s"

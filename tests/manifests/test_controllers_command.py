@@ -38,7 +38,7 @@ def test_every_hook_has_ca_token_and_client_certificate(capsys, ca):
     words = ["--base-url", f"{BASE}/", "--ca-file", str(ca), "--bearer-secret", "aruba-system/hook-token"]
     controllers, _ = run_controllers(capsys, *words, "--client-secret", "aruba-system/hook-client", "--edition", "2 a")
     hooks = [(c, name, hook) for c in controllers for name, hook in c["spec"]["hooks"].items()]
-    assert len(hooks) == 3 * len(kinds.CORE_KINDS)
+    assert len(hooks) == 3 * len(kinds.CORE_KINDS)  # sync, finalize and customize
     for controller, name, hook in hooks:
         plural = controller["spec"]["parentResource"]["resource"]
         webhook = hook["webhook"]

@@ -54,9 +54,9 @@ def test_docs_url_makes_the_links_absolute(chart: str, slash: str) -> None:
 @BOTH_CHARTS
 @pytest.mark.parametrize("page", ["monitor", "proxy", "sizing", "tls"])
 def test_both_charts_accept_the_values_of_a_guide(chart: str, page: str) -> None:
-    render_files = [yaml.safe_load(step.text) for step in steps(f"docs/operate/{page}.md") if step.file]
-    assert render_files
-    for values in render_files:
+    guide_values = [yaml.safe_load(step.text) for step in steps(f"docs/operate/{page}.md") if step.file]
+    assert guide_values
+    for values in guide_values:
         assert rendered(chart, values) != rendered(chart, {})
 
 

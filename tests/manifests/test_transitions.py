@@ -114,11 +114,7 @@ def test_the_rules_refuse_only_edits_of_immutable_fields(crd_of, kind, subtests)
 
 
 def check_immutable_once_created(crd, kind, name):
-    without_status = {
-        top_level_schema: value
-        for top_level_schema, value in active_object(kind).items()
-        if top_level_schema != "status"
-    }
+    without_status = {key: value for key, value in active_object(kind).items() if key != "status"}
     for old in (without_status, active_object(kind), active_object(kind, resourceID="")):
         assert rejected_fields(crd, old, with_field(old, name, other_value(crd, old, name))) == []
     old = active_object(kind, resourceID="abc")

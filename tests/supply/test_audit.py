@@ -18,7 +18,7 @@ from tools.release.pins import IMAGE_ENVIRONMENT
 
 pytestmark = pytest.mark.sweep
 ROOT = Path(__file__).parents[2]
-UNREACHABLE = ("", "Traceback\nConnectionError: could not resolve osv.example\n")
+OUTPUT_WHEN_UNREACHABLE = ("", "Traceback\nConnectionError: could not resolve osv.example\n")
 
 
 @cache
@@ -107,7 +107,7 @@ def test_a_known_vulnerability_is_reported_with_its_fix(capsys):
 
 @pytest.mark.parametrize(("strict", "code"), [("", 0), ("0", 0), ("1", 1)])
 def test_packages_that_were_not_checked_appear_in_the_last_line(capsys, strict, code):
-    got, lines, commands = run_audit(capsys, [UNREACHABLE, UNREACHABLE], AUDIT_STRICT=strict)
+    got, lines, commands = run_audit(capsys, [OUTPUT_WHEN_UNREACHABLE, OUTPUT_WHEN_UNREACHABLE], AUDIT_STRICT=strict)
     assert (got, len(commands)) == (code, 2)
     number = len(scanned_versions())
     assert lines[-1] == (
@@ -118,7 +118,7 @@ def test_packages_that_were_not_checked_appear_in_the_last_line(capsys, strict, 
 
 
 def test_packages_unknown_to_the_service_count_as_not_checked(capsys):
-    code, lines, _ = run_audit(capsys, [pip_audit_output(skipped=set(scanned_versions())), UNREACHABLE])
+    code, lines, _ = run_audit(capsys, [pip_audit_output(skipped=set(scanned_versions())), OUTPUT_WHEN_UNREACHABLE])
     number = len(scanned_versions())
     assert code == 0
     assert f"NOT CHECKED for known vulnerabilities: {number} of {number} distributions (all)" in lines
@@ -134,7 +134,7 @@ def test_a_second_service_checks_the_remaining_packages(capsys):
 
 
 def test_a_package_that_no_service_knows_is_named(capsys):
-    code, lines, _ = run_audit(capsys, [pip_audit_output(skipped={"anyio"}), UNREACHABLE], AUDIT_STRICT="1")
+    code, lines, _ = run_audit(capsys, [pip_audit_output(skipped={"anyio"}), OUTPUT_WHEN_UNREACHABLE], AUDIT_STRICT="1")
     assert code == 1
     assert any(line.endswith("distributions (anyio)") for line in lines)
 
@@ -142,7 +142,7 @@ def test_a_package_that_no_service_knows_is_named(capsys):
 def test_a_package_missing_in_the_answer_counts_as_not_checked(capsys):
     report = json.loads(pip_audit_output()[0])
     report["dependencies"] = [entry for entry in report["dependencies"] if entry["name"] != "uvicorn"]
-    _, lines, _ = run_audit(capsys, [(json.dumps(report), ""), UNREACHABLE])
+    _, lines, _ = run_audit(capsys, [(json.dumps(report), ""), OUTPUT_WHEN_UNREACHABLE])
     assert lines[-1].startswith("audit: pins ok; vulnerabilities NOT checked: 1 of ")
 
 

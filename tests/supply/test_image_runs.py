@@ -25,7 +25,7 @@ from tools.release.pins import read_pins
 pytestmark = pytest.mark.sweep
 
 ROOT = Path(__file__).parents[2]
-RUNTIME = stages((ROOT / "Containerfile").read_text("utf-8"))[1][-1]
+RUNTIME = stages((ROOT / "Containerfile").read_text("utf-8"))[1][-1]  # the last stage
 
 KUBECONFIG = """
 apiVersion: v1
@@ -64,7 +64,7 @@ def read_only(folder: Path) -> Iterator[None]:
     everything = [folder, *(path for path in folder.rglob("*") if not path.is_symlink())]
     modes = {path: path.stat().st_mode for path in everything}
     for path, mode in modes.items():
-        path.chmod(mode & 0o7555)
+        path.chmod(mode & 0o7555)  # removes the write permissions
     try:
         yield
     finally:

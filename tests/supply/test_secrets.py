@@ -78,7 +78,7 @@ def test_a_planted_secret_is_found(text, shape):
     text = f"# Title\n\nSome words before.\n{text}\n"
     found = list(scan("docs/planted.md", text))
     assert shape in {finding.shape for finding in found}
-    assert all(finding.line in {4, 5} for finding in found)
+    assert all(finding.line in {4, 5} for finding in found)  # the planted text starts in line 4
 
 
 @pytest.mark.parametrize("name", ["README.md", "docs/start/local-mode.md", "hooks/cli/demo/__init__.py"])
@@ -119,7 +119,7 @@ def test_random_values_and_names_are_distinguished(value, random):
     assert random_looking(value) is random
 
 
-FOR_NAMESPACES = "aruba-cloud-operator-secrets"
+UNBOUND_SECRETS_ROLE = "aruba-cloud-operator-secrets"
 """No installation binds this role. An administrator does so in each Namespace that wants it."""
 
 
@@ -141,7 +141,7 @@ def test_no_role_grants_secrets_or_wildcards():
         seen.add(role.partition(":")[0])
         core = {"", "*"} & set(rule.get("apiGroups", ()))
         granted = {name.partition("/")[0] for name in rule.get("resources", ())}
-        refused = {"*"} if role == f"rbac.yaml: {FOR_NAMESPACES}" else {"secrets", "*"}
+        refused = {"*"} if role == f"rbac.yaml: {UNBOUND_SECRETS_ROLE}" else {"secrets", "*"}
         assert not (core and granted & refused), f"{role} reaches Secrets: {rule}"
         assert "*" not in rule["verbs"], f"{role} grants every verb: {rule}"
         assert "*" not in rule.get("apiGroups", ()), f"{role} grants every group: {rule}"
@@ -152,5 +152,5 @@ def test_role_bindings_refer_to_the_operators_own_roles():
     for path in sorted(path for path in (ROOT / "metacontroller").rglob("*.yaml") if "overlays" not in path.parts):
         for document in yaml.safe_load_all(path.read_text("utf-8")):
             if document and document.get("kind", "").endswith("RoleBinding"):
-                assert document["roleRef"]["name"] != FOR_NAMESPACES, path.name
+                assert document["roleRef"]["name"] != UNBOUND_SECRETS_ROLE, path.name
                 assert document["roleRef"]["name"].startswith("aruba-cloud-operator-"), path.name

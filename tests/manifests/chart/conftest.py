@@ -13,12 +13,12 @@ def catalog() -> Catalog:
     return discover(())
 
 
-ALWAYS = ("token", "on", "approle", "upstream single")
+ALWAYS_TESTED_MODES = ("token", "on", "approle", "upstream single")
 """Installations that are tested with every change, the others only with `make sweep`."""
 
 
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     for item in items:
         mode = getattr(item, "callspec", None) and item.callspec.params.get("mode")
-        if Path(__file__).parent in item.path.parents and isinstance(mode, str) and mode not in ALWAYS:
+        if Path(__file__).parent in item.path.parents and isinstance(mode, str) and mode not in ALWAYS_TESTED_MODES:
             item.add_marker(pytest.mark.sweep)

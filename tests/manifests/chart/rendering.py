@@ -55,7 +55,7 @@ ROLE_FROM = {
     "roleIdFrom": {"secretKeyRef": {"name": "vault-role", "key": "id"}},
     "roleSecretFrom": {"secretKeyRef": {"name": "vault-secret", "key": "secret"}},
 }
-OFF = {
+OFF = {  # turns the optional objects off
     "crds": {"enabled": False},
     "compositeControllers": {"enabled": False},
     "rbac": {"create": False, "aggregate": False},
@@ -65,7 +65,7 @@ OFF = {
     "kubeStateMetrics": {"enabled": False},
     "admission": {name: {"enabled": False} for name in ("deletionProtection", "inUse", "cascadeOrphan", "names")},
 }
-ON = {
+ON = {  # turns the optional settings on
     "admission": {"tenants": {"enabled": True}, "inUse": {"action": "Deny"}},
     "serviceMonitor": {"enabled": True, "labels": {"release": "prometheus"}},
     "metacontroller": {"serviceAccount": "metacontroller"},

@@ -112,9 +112,9 @@ def test_a_reference_replaces_the_value():
 
 @pytest.mark.field_case(111)
 def test_the_documentation_of_the_values_is_current():
-    render_files = chart_files(discover())
-    assert [path for path, text in render_files.items() if (REPO_ROOT / path).read_text() != text] == []
-    assert [d for d in find_outdated(REPO_ROOT, render_files) if d.path.startswith(FOLDER)] == []
+    files = chart_files(discover())
+    assert [path for path, text in files.items() if (REPO_ROOT / path).read_text() != text] == []
+    assert [d for d in find_outdated(REPO_ROOT, files) if d.path.startswith(FOLDER)] == []
 
 
 @pytest.mark.field_case(111)
@@ -172,7 +172,7 @@ def test_all_controllers_use_hook_version_2_and_the_right_timeout(mode):
         assert hooks.keys() == {"sync", "finalize", "customize"}
         assert {hook["version"] for hook in hooks.values()} == {"v2"}
         assert {hooks[name]["webhook"]["timeout"] for name in ("sync", "finalize")} == {f"{WEBHOOK_TIMEOUT}s"}
-        assert item["spec"]["resyncPeriodSeconds"] < 1800
+        assert item["spec"]["resyncPeriodSeconds"] < 1800  # Metacontroller's cache flush interval
 
 
 @pytest.mark.field_case(112)

@@ -8,13 +8,13 @@ from tests.manifests.chart.rendering import BASE, MODES, merged, only, pod_spec,
 
 VOLUMES = {"configMap", "csi", "downwardAPI", "emptyDir", "ephemeral", "persistentVolumeClaim", "projected", "secret"}
 CAPABILITIES = {"NET_BIND_SERVICE"}
-HOST = ("hostNetwork", "hostPID", "hostIPC")
+HOST_NAMESPACE_FIELDS = ("hostNetwork", "hostPID", "hostIPC")
 
 
 def pod_security_violations(pod: dict) -> list[str]:
     """Returns the violated rules of the level. Settings of a container have priority over those of the Pod."""
     shared = pod.get("securityContext", {})
-    found = [word for word in HOST if pod.get(word)]
+    found = [word for word in HOST_NAMESPACE_FIELDS if pod.get(word)]
     found += [f"volume {v['name']}" for v in pod.get("volumes", []) if not (v.keys() - {"name"}) <= VOLUMES]
     for container in pod["containers"] + pod.get("initContainers", []):
         own = container.get("securityContext", {})

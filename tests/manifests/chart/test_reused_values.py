@@ -19,7 +19,7 @@ TOKEN_HOST = nested("config.auth.idp", "https://mylogin.aruba.it/auth")
 
 @pytest.mark.parametrize(
     ("commit", "chart", "values"),
-    [("d35a473", CHART, BASE), ("166ccbf", CHART, BASE), ("166ccbf", COMPONENT[2], IMAGE | TOKEN)],
+    [("d35a473", CHART, BASE), ("166ccbf", CHART, BASE), ("166ccbf", COMPONENT[2], IMAGE | TOKEN)],  # older releases
 )
 def test_the_values_of_a_release_give_the_same_objects(tmp_path, commit, chart, values):
     file = f"helm/{chart.name}/values.yaml"
@@ -32,9 +32,9 @@ def test_the_values_of_a_release_give_the_same_objects(tmp_path, commit, chart, 
 @pytest.mark.parametrize("chart", [CHART, COMPONENT[2]])
 def test_each_template_fills_in_the_defaults(chart):
     """Helm promises no order of templates."""
-    render_files = (chart / "templates").rglob("[!_]*.*")
+    templates = (chart / "templates").rglob("[!_]*.*")
     assert [
-        file.name for file in render_files if '.defaults" . -}}' not in "".join(file.read_text().splitlines()[:2])
+        file.name for file in templates if '.defaults" . -}}' not in "".join(file.read_text().splitlines()[:2])
     ] == []
     assert "required" not in yaml.safe_load((chart / "values.schema.json").read_text())
 

@@ -14,7 +14,7 @@ from tests.manifests.chart.rendering import BASE, MODES, NAME, PEM, base_with, o
 from tools.charts import NAMESPACE, REPO_ROOT
 
 BEARER = SecretLocation(NAMESPACE, "hook-token", "token")
-CLIENT = SecretLocation(NAMESPACE, "hook-client")
+CLIENT_SECRET = SecretLocation(NAMESPACE, "hook-client")
 HTTP, HTTPS = (f"{scheme}://{NAME}.{NAMESPACE}.svc:{port}" for scheme, port in (("http", 8080), ("https", 8443)))
 
 
@@ -24,8 +24,8 @@ HTTP, HTTPS = (f"{scheme}://{NAME}.{NAMESPACE}.svc:{port}" for scheme, port in (
         ("token", HTTP, WebhookAuth(bearer=BEARER)),
         ("open", HTTP, WebhookAuth()),
         ("tls", HTTPS, WebhookAuth(ca=PEM, bearer=BEARER)),
-        ("client certificate", HTTPS, WebhookAuth(ca=PEM, client=CLIENT)),
-        ("all trust", HTTPS, WebhookAuth(ca=PEM, bearer=BEARER, client=CLIENT, edition="2")),
+        ("client certificate", HTTPS, WebhookAuth(ca=PEM, client=CLIENT_SECRET)),
+        ("all trust", HTTPS, WebhookAuth(ca=PEM, bearer=BEARER, client=CLIENT_SECRET, edition="2")),
         ("upstream single", f"http://{NAME}.{NAMESPACE}.svc.cluster.local:8080", WebhookAuth(bearer=BEARER)),
     ],
 )

@@ -175,13 +175,13 @@ CHANGED = {
     "prometheusRule.labels": (base_with("prometheusRule.enabled", True), {"a": "b"}),
 }
 """For each value: an installation that uses it, and another valid value."""
-FOR_HELM = {"enabled", "metacontroller.global"}
+READ_BY_HELM = {"enabled", "metacontroller.global"}
 ONLY_REFUSED = {"controller.manager.args", "metricsService.ports", "vault", f"{VAULT}.auto", "config.auth.multi.setup"}
 """Values of the Go operator's chart that exist only for a useful error message (test_refusals.py)."""
 
 
 def test_the_table_has_every_value():
-    assert {value.path for value in VALUES} == set(CHANGED) | ONLY_REFUSED | FOR_HELM
+    assert {value.path for value in VALUES} == set(CHANGED) | ONLY_REFUSED | READ_BY_HELM
 
 
 def applied_files(values) -> dict[str, str] | None:
@@ -217,13 +217,13 @@ def process_inputs(found) -> tuple[dict, dict, dict]:
     created = {item["metadata"]["name"]: item["stringData"] for item in found if item["kind"] == "Secret"}
     volumes = {v["name"]: v for v in pod_spec(found)["volumes"]}
     for source in volumes.get("secret", {}).get("projected", {}).get("sources", []):
-        whole = created.get(source["secret"]["name"], EXISTING)
+        whole = created.get(source["secret"]["name"], EXISTING_SECRET_DATA)
         paths = {item["path"]: f"made-up-{item['key']}-0123456789" for item in source["secret"].get("items", [])}
         secret |= paths or whole
     return config, secret, {e["name"]: e["value"] for e in container(found)["env"]}
 
 
-EXISTING = dict.fromkeys(("client-id", "client-secret", "role-id", "role-secret"), "made-up")
+EXISTING_SECRET_DATA = dict.fromkeys(("client-id", "client-secret", "role-id", "role-secret"), "made-up")
 
 
 @pytest.mark.parametrize("mode", MODES)
@@ -301,7 +301,7 @@ def test_every_other_setting_can_be_set(key):
         settings = settings_of(merged(BASE, {"settings": {key: word}}))
         assert getattr(settings, key.replace("-", "_")) is not None
     if "enum" in SETTINGS[key]:
-        assert Settings.load({key: "nonsense", **EXISTING}, {}, {}).faults
+        assert Settings.load({key: "nonsense", **EXISTING_SECRET_DATA}, {}, {}).faults
 
 
 EXAMPLE_VALUES = {

@@ -24,8 +24,8 @@ async def component_api() -> AsyncIterator[AsyncClient]:
     api = KubernetesApi(LoopClock(), seeded_random(7))
     async with AsyncClient(transport=Loopback({"k8s": api.app}), base_url="http://k8s", timeout=30) as client:
         for crd in crds():
-            custom_object = await client.post(CRDS, json=crd)
-            assert custom_object.status_code == 201, custom_object.text
+            response = await client.post(CRDS, json=crd)
+            assert response.status_code == 201, response.text
         yield client
         await api.aclose()
 
