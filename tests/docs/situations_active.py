@@ -28,7 +28,7 @@ from tests.support.types import Object
 SHORT_TIMEOUT = {"arubacloud.com/timeout": "1m"}
 
 
-def edited(then: Object | None = None, kind: str = "VPC") -> Setup:
+def tags_edited(then: Object | None = None, kind: str = "VPC") -> Setup:
     """The tags are edited, and the PUT gets the response `then`. Without one, the update never finishes."""
 
     async def setup(system: System) -> str:
@@ -49,7 +49,7 @@ async def wrong_tag(system: System) -> str:
     return "VPC"
 
 
-async def replaced(system: System) -> str:
+async def recreated_after_loss(system: System) -> str:
     """The operator creates a new resource. Its requests take some time, so that the message can be seen."""
     await deleted_in_cloud("VPC")(system)
     system.net.latency = 0.3
@@ -221,19 +221,26 @@ SLOW_ATTACH = Timings(
 GROUPS_FIELD = "spec.securityGroupReferences"
 PROXY_ERROR, NO_PROJECTS = reads_fail(*EMPTY_TENANT["html"]), reads_fail(*EMPTY_TENANT["problem"])
 CHANGES = [  # each situation: title, reason of Ready, setup, and what the message must name
-    Situation("The cloud is applying a change", "Updating", edited(), must_name="spec.tags"),
+    Situation("The cloud is applying a change", "Updating", tags_edited(), must_name="spec.tags"),
     Situation(
         "The operator corrects drift", "Updating", drift_being_corrected, "spec.sizeGB", "spec", options=FAST_POLLING
     ),
     Situation("The new value breaks a rule", "IntentionValidationFailed", wrong_tag, must_name="spec.tags"),
     Situation(
-        "The cloud rejects the request as invalid", "ValidationFailed", edited(VALIDATION_ERROR), "Name: is not liked"
+        "The cloud rejects the request as invalid",
+        "ValidationFailed",
+        tags_edited(VALIDATION_ERROR),
+        "Name: is not liked",
     ),
-    Situation("The resource or a dependency is not ready", "DependencyNotReady", edited(NOT_READY_ERROR), "bootVolume"),
-    Situation("The credentials lack the permission", "Forbidden", edited(FORBIDDEN_ERROR), must_name="HTTP 403"),
-    Situation("The account or its billing has a problem", "AccountOrBilling", edited(BILLING_ERROR), "Ecommerce.Order"),
-    Situation("The API limits the request rate", "Throttled", edited(THROTTLED_ERROR), must_name="HTTP 429"),
-    Situation("The API has an internal error", "ApiUnreachable", edited({"status": 503}), must_name="HTTP 503"),
+    Situation(
+        "The resource or a dependency is not ready", "DependencyNotReady", tags_edited(NOT_READY_ERROR), "bootVolume"
+    ),
+    Situation("The credentials lack the permission", "Forbidden", tags_edited(FORBIDDEN_ERROR), must_name="HTTP 403"),
+    Situation(
+        "The account or its billing has a problem", "AccountOrBilling", tags_edited(BILLING_ERROR), "Ecommerce.Order"
+    ),
+    Situation("The API limits the request rate", "Throttled", tags_edited(THROTTLED_ERROR), must_name="HTTP 429"),
+    Situation("The API has an internal error", "ApiUnreachable", tags_edited({"status": 503}), must_name="HTTP 503"),
     Situation(
         "The API cannot change this field",
         "ChangeRefused",
@@ -315,7 +322,7 @@ ACTIVE_RESOURCES = [
     Situation(
         "The cloud resource is gone, and the operator creates a new one",
         "Creating",
-        replaced,
+        recreated_after_loss,
         must_contain="creates a new one",
         within=120.0,
         options=FAST_POLLING,

@@ -28,7 +28,7 @@ FOREIGN_TAGS = ["k8s-aaaaaaaaaaaaaaaa"]
 PROTECTED = {"deletion_protection": "true"}
 
 
-def annotated(kind: str, **annotations: str) -> Object:
+def annotated_subject(kind: str, **annotations: str) -> Object:
     """Returns the kind's test object with these annotations."""
     return kinds.subject(kind) | {
         "metadata": kinds.subject(kind)["metadata"] | annotations_patch(**annotations)["metadata"]
@@ -39,6 +39,8 @@ def annotated(kind: str, **annotations: str) -> Object:
 
 
 def renamed_from(old: str, reported_name: str) -> Setup:
+    """The volume `files` has `moved-from: old`. The status of the object `reported_name` is reported."""
+
     async def setup(system: System) -> Subject:
         await kinds.create_subject(system, "BlockStorage")
         await system.apply(renamed(kinds.subject("BlockStorage"), "files", moved_from=old))
@@ -78,7 +80,7 @@ async def id_owned_by_other_object(system: System) -> Subject:
 
 async def name_owned_by_other_object(system: System) -> Subject:
     await adopt_subject(system, "VPC")
-    second = annotated("VPC", adoption_policy="if-unowned", resource_name="shop")
+    second = annotated_subject("VPC", adoption_policy="if-unowned", resource_name="shop")
     second["metadata"]["name"] = "shop-two"
     await system.apply(second)
     return Subject("VPC", "shop-two")
@@ -91,7 +93,7 @@ def existing_vpcs(tags: list[str], count: int = 1, by_id: bool = False, **annota
         await kinds.create_prerequisites(system, "VPC")
         for _ in range(count):
             resource = await create_foreign_vpc(system, tags=tags)
-        item = annotated("VPC", **annotations)
+        item = annotated_subject("VPC", **annotations)
         await system.apply(with_resource_id(item, resource) if by_id else item)
         return "VPC"
 
@@ -100,7 +102,7 @@ def existing_vpcs(tags: list[str], count: int = 1, by_id: bool = False, **annota
 
 async def unknown_id(system: System) -> str:
     await kinds.create_prerequisites(system, "VPC")
-    await system.apply(annotated("VPC", resource_id=UNKNOWN_ID))
+    await system.apply(annotated_subject("VPC", resource_id=UNKNOWN_ID))
     return "VPC"
 
 
@@ -157,20 +159,20 @@ async def tags_and_response_lost(system: System) -> str:
     return "VPC"
 
 
-async def restored(system: System) -> str:
+async def restored_from_backup(system: System) -> str:
     """A backup of the manifest, with the records of the object that created the resource."""
     await kinds.create_prerequisites(system, "VPC")
     resource = await create_foreign_vpc(system, name="shop", tags=[owner_tag("earlier")])
-    await system.apply(annotated("VPC", created_id=f"{resource} earlier"))
+    await system.apply(annotated_subject("VPC", created_id=f"{resource} earlier"))
     return "VPC"
 
 
 OWNER = "VPC default/shop"
 POLICY = "arubacloud.com/adoption-policy=always"
-TAGGED = "tag of an object outside this cluster"
+FOREIGN_TAG_TEXT = "tag of an object outside this cluster"
 FOREIGN_BY_NAME = existing_vpcs(FOREIGN_TAGS)
 FOREIGN_BY_ID = existing_vpcs(FOREIGN_TAGS, by_id=True)
-ADOPTION = [
+ADOPTION = [  # each situation: title, reason of Ready, setup, and what the message must name
     Situation(
         "The Namespace may not adopt",
         "AdoptionNotAllowed",
@@ -188,7 +190,7 @@ ADOPTION = [
         "AlreadyExists",
         FOREIGN_BY_NAME,
         POLICY,
-        TAGGED,
+        FOREIGN_TAG_TEXT,
     ),
     Situation("The named resource does not exist", "IntentionValidationFailed", unknown_id, must_name="'<id>'"),
     Situation(
@@ -207,7 +209,12 @@ ADOPTION = [
     ),
     Situation("The old object of a rename does not exist", "CannotMove", renamed_from("shpo", "files"), "default/shpo"),
     Situation("A restore finds no resource", "NotRestored", nothing_to_restore, must_name="resource-name"),
-    Situation("The object was restored from a backup", "AlreadyExists", restored, must_name="adoption-policy=restore"),
+    Situation(
+        "The object was restored from a backup",
+        "AlreadyExists",
+        restored_from_backup,
+        must_name="adoption-policy=restore",
+    ),
     Situation("The named resource is being deleted", "NameTaken", adopted_is_deleting),
     Situation(
         "The annotation names another resource than the object's",
@@ -229,7 +236,7 @@ ADOPTION = [
 # Suspended, or only observed
 
 
-async def suspended(system: System) -> str:
+async def suspended_vpc(system: System) -> str:
     await kinds.create_subject(system, "VPC")
     await system.annotate("VPC", "shop", suspend="true")
     return "VPC"
@@ -253,13 +260,13 @@ def created_with(**annotations: str) -> Setup:
 
     async def setup(system: System) -> str:
         await kinds.create_prerequisites(system, "VPC")
-        await system.apply(annotated("VPC", **annotations))
+        await system.apply(annotated_subject("VPC", **annotations))
         return "VPC"
 
     return setup
 
 
-def deleted(kind: str = "VPC", **annotations: str) -> Setup:
+def deleted_with(kind: str = "VPC", **annotations: str) -> Setup:
     async def setup(system: System) -> str:
         await kinds.create_subject(system, kind)
         await system.patch(kind, kinds.name(kind), annotations_patch(**annotations))
@@ -269,23 +276,23 @@ def deleted(kind: str = "VPC", **annotations: str) -> Setup:
     return setup
 
 
-async def edited(system: System) -> str:
+async def edited_while_observed(system: System) -> str:
     await kinds.create_subject(system, "VPC")
     await system.annotate("VPC", "shop", mode="observe")
     await system.patch("VPC", "shop", {"spec": {"tags": ["from-owner"]}})
     return "VPC"
 
 
-async def with_a_child(system: System) -> str:
+async def observed_with_child(system: System) -> str:
     await kinds.create_subject(system, "Subnet")
     await system.annotate("VPC", "shop", mode="observe")
     await system.delete("VPC", "shop")
     return "VPC"
 
 
-BY_NAME = existing_vpcs(tags=[], mode="observe", adoption_policy="if-unowned")
+OBSERVED_NAMESAKE = existing_vpcs(tags=[], mode="observe", adoption_policy="if-unowned")
 SUSPENDED = [
-    Situation("Suspended while Active", "Available", suspended, "arubacloud.com/suspend", "Suspended"),
+    Situation("Suspended while Active", "Available", suspended_vpc, "arubacloud.com/suspend", "Suspended"),
     Situation(
         "Another installation manages the object",
         "ManagedElsewhere",
@@ -293,15 +300,28 @@ SUSPENDED = [
         must_name="arubacloud.com/installation=this",
     ),
     Situation("Suspended before its creation", "Suspended", created_with(suspend="true"), "arubacloud.com/suspend"),
-    Situation("Suspended, and the object is deleted", "Suspended", deleted(suspend="true"), "delete-policy=orphan"),
+    Situation(
+        "Suspended, and the object is deleted", "Suspended", deleted_with(suspend="true"), "delete-policy=orphan"
+    ),
     Situation(
         "Observed: the operator would create it", "Observing", created_with(mode="observe"), "POST /projects/<id>/"
     ),
-    Situation("Observed: the operator would adopt it by its name", "Observing", BY_NAME, "<id>", "adopt"),
-    Situation("Observed: the operator would change it", "Observing", edited, must_name="spec.tags", must_contain="PUT"),
-    Situation("Observed: the operator would delete it", "Observing", deleted(mode="observe"), "DELETE /projects/<id>/"),
+    Situation("Observed: the operator would adopt it by its name", "Observing", OBSERVED_NAMESAKE, "<id>", "adopt"),
     Situation(
-        "Observed: the operator would delete its dependents first", "Observing", with_a_child, "Subnet default/shop"
+        "Observed: the operator would change it",
+        "Observing",
+        edited_while_observed,
+        must_name="spec.tags",
+        must_contain="PUT",
+    ),
+    Situation(
+        "Observed: the operator would delete it", "Observing", deleted_with(mode="observe"), "DELETE /projects/<id>/"
+    ),
+    Situation(
+        "Observed: the operator would delete its dependents first",
+        "Observing",
+        observed_with_child,
+        "Subnet default/shop",
     ),
 ]
 
@@ -344,12 +364,12 @@ async def protected_address(system: System) -> str:
 
 SUBNET = "Subnet default/shop"
 BLOCKED_DELETIONS = [
-    Situation("The deletion has just been requested", "DeletionDelayed", deleted()),
+    Situation("The deletion has just been requested", "DeletionDelayed", deleted_with()),
     Situation("An owner is protected", "DeletionBlocked", owner_is_protected, must_name="VPC default/shop"),
     Situation(
         "Another object asks for its data", "DeletionBlocked", wanted_by_other_object, "BlockStorage default/files"
     ),
-    Situation("The object is protected", "DeletionBlocked", deleted(**PROTECTED), must_name="deletion-protection"),
+    Situation("The object is protected", "DeletionBlocked", deleted_with(**PROTECTED), must_name="deletion-protection"),
     Situation("A dependent is protected", "DeletionBlocked", child_annotated(**PROTECTED), SUBNET),
     Situation("A dependent has the policy orphan", "DeletionBlocked", child_annotated(delete_policy="orphan"), SUBNET),
     Situation("A dependent was adopted", "DeletionBlocked", child_was_adopted, SUBNET),

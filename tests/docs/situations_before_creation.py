@@ -55,7 +55,7 @@ async def added_subnet_missing(system: System) -> str:
 
 WAITING_REASON = "WaitingForReferences"
 VPC = "VPC default/shop"
-WAITING = [
+WAITING = [  # each situation: title, reason of Ready, setup, and what the message must name
     Situation("A referenced object does not exist", WAITING_REASON, vpc_missing, VPC),
     Situation("A referenced object is not Active yet", WAITING_REASON, vpc_not_ready, VPC, "Waiting until"),
     Situation("A referenced object has failed", "DependencyFailed", vpc_failed, VPC),
@@ -104,7 +104,7 @@ async def not_bootable(system: System) -> str:
     return "CloudServer"
 
 
-async def overlapping(system: System) -> Subject:
+async def overlapping_subnet(system: System) -> Subject:
     await kinds.create_subject(system, "Subnet")
     item = kinds.subject("Subnet", cidr="192.168.1.128/25")
     item["metadata"]["name"] = "shop-two"
@@ -146,7 +146,7 @@ RULES: list[tuple[str, str, Setup]] = [
     ("The boot volume is also a data volume", "spec.data", invalid_spec("CloudServer", dataVolumeReferences=[SHOP])),
     ("The CIDR is invalid", "spec.cidr", invalid_spec("Subnet", cidr="192.168.1.5/24")),
     ("The CIDR is public", "spec.cidr", invalid_spec("Subnet", cidr="8.8.8.0/24")),
-    ("The CIDR overlaps another subnet", "subnet 'shop' (<id>)", overlapping),
+    ("The CIDR overlaps another subnet", "subnet 'shop' (<id>)", overlapping_subnet),
     ("The protocol has no ports", "spec.port", invalid_spec("SecurityRule", protocol="ICMP", port="80")),
     ("The port is invalid", "spec.port", invalid_spec("SecurityRule", protocol="TCP", port="90-80")),
     ("The target is not a CIDR", "spec.target.value", invalid_spec("SecurityRule", target=INVALID_TARGET)),
@@ -168,7 +168,7 @@ MISMATCHES = ("The tenant differs from the Project's", "Several errors at once")
 """The situations with the reason TenantMismatch."""
 
 
-async def not_allowed(system: System) -> str:
+async def tenant_not_allowed(system: System) -> str:
     await system.annotate("Namespace", "default", tenants="t-200, t-300")
     await system.apply(kinds.subject("Project"))
     return "Project"
@@ -179,7 +179,7 @@ async def just_a_project(system: System) -> str:
     return "Project"
 
 
-async def not_granted(system: System) -> str:
+async def reference_not_granted(system: System) -> str:
     await system.apply(kinds.subject("VPC", projectReference=ref("shop", "team-blue")))
     return "VPC"
 
@@ -195,7 +195,7 @@ async def no_tenant(system: System) -> str:
     return "Project"
 
 
-def vault(**faults: Any) -> Any:
+def empty_vault(**faults: Any) -> Any:
     """Returns the options for a system with an empty Vault that has these faults."""
     created = FakeVault()
     vars(created).update(faults)
@@ -206,41 +206,51 @@ BY_NAMESPACE = {"environ": {"ARUBA_TENANT_POLICY": "namespace"}}
 GRANTED = {"environ": {"ARUBA_REFERENCE_POLICY": "granted"}}
 SAME_TENANT = {"environ": {"ARUBA_REFERENCE_POLICY": "same-tenant"}}
 NOT_ALLOWED, DENIED, NO_CREDENTIALS = "TenantNotAllowed", "ReferenceNotPermitted", "CredentialsUnavailable"
-LOGIN, CONNECTION_REFUSED = (
+LOGIN_REFUSED, CONNECTION_REFUSED = (
     "the login at auth/approle is refused: invalid role or secret ID",
     "the connection was refused",
 )
 TENANCY = [
     Situation(
-        "The Namespace does not allow the tenant", NOT_ALLOWED, not_allowed, "'ARU-000001'", options=BY_NAMESPACE
+        "The Namespace does not allow the tenant", NOT_ALLOWED, tenant_not_allowed, "'ARU-000001'", options=BY_NAMESPACE
     ),
     Situation("The Namespace allows no tenant", NOT_ALLOWED, just_a_project, must_name="default", options=BY_NAMESPACE),
-    Situation("The reference is not granted", DENIED, not_granted, must_name="Project team-blue/shop", options=GRANTED),
+    Situation(
+        "The reference is not granted",
+        DENIED,
+        reference_not_granted,
+        must_name="Project team-blue/shop",
+        options=GRANTED,
+    ),
     Situation(
         "The reference leads to another tenant", DENIED, of_another_tenant, "Project default/shop", options=SAME_TENANT
     ),
-    Situation("A Project has no tenant, with Vault", INVALID, no_tenant, must_name="TenantRequired", options=vault()),
-    Situation("Vault has no secret for the tenant", NO_CREDENTIALS, just_a_project, "kv/ARU-000001", options=vault()),
+    Situation(
+        "A Project has no tenant, with Vault", INVALID, no_tenant, must_name="TenantRequired", options=empty_vault()
+    ),
+    Situation(
+        "Vault has no secret for the tenant", NO_CREDENTIALS, just_a_project, "kv/ARU-000001", options=empty_vault()
+    ),
     Situation(
         "Vault denies access to the secret",
         NO_CREDENTIALS,
         just_a_project,
         must_name="policy",
-        options=vault(denied={"ARU-000001"}),
+        options=empty_vault(denied={"ARU-000001"}),
     ),
     Situation(
         "Vault rejects the login",
         NO_CREDENTIALS,
         just_a_project,
         must_name="http://vault.test:8200",
-        options=vault(refuses=LOGIN),
+        options=empty_vault(refuses=LOGIN_REFUSED),
     ),
     Situation(
         "Vault does not respond",
         NO_CREDENTIALS,
         just_a_project,
         must_name="http://vault.test:8200",
-        options=vault(down=CONNECTION_REFUSED),
+        options=empty_vault(down=CONNECTION_REFUSED),
     ),
 ]
 """Situations about tenants, references across Namespaces, and credentials."""

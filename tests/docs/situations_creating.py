@@ -170,7 +170,7 @@ NOT_READY_ERROR = problem(400, "CloudServer.Create.InvalidStatus", detail="bootV
 THROTTLED_ERROR = {**problem(429, "Too Many Requests"), "headers": {"retry-after": "30"}}
 FORBIDDEN_ERROR = problem(403, "Forbidden", detail="User is not authorized to perform the operation on the resource.")
 VALIDATION_ERROR = field_error("Name", "is not liked")
-CREATING = [
+CREATING = [  # each situation: title, reason of Ready, setup, and what the message must name
     Situation("The operator is about to create it", "Creating", just_applied),
     Situation("The cloud has just accepted the request", "Created", in_state("InCreation")),
     Situation("The cloud is creating it", "Provisioning", in_state("InCreation"), must_name="InCreation"),

@@ -42,7 +42,7 @@ async def has_children(system: System) -> str:
     return "VPC"
 
 
-async def is_used(system: System) -> str:
+async def key_pair_in_use(system: System) -> str:
     await kinds.create_subject(system, "CloudServer")
     await system.delete("KeyPair", "shop")
     return "KeyPair"
@@ -96,7 +96,7 @@ async def deletion_fails(system: System) -> str:
     return "VPC"
 
 
-async def is_busy(system: System) -> str:
+async def busy_vpc(system: System) -> str:
     resource = await kinds.create_subject(system, "VPC")
     await system.admin("POST", f"resources/{resource}", {"state": "Updating"})
     await system.annotate("VPC", "shop", reconcile_at="now")
@@ -169,11 +169,11 @@ async def lists_are_refused(system: System) -> str:
 
 
 DEFAULT_VPC_ERROR = problem(400, "Bad Request", detail="cannot delete default VPC")
-DELETING = [
+DELETING = [  # each situation: title, reason of Ready, setup, and what the message must name
     Situation("Dependents are deleted first", "ChildrenExist", has_children, must_name="Subnet default/shop"),
     Situation("Its owner must wait", "WaitingForOwner", is_deleted_with_its_owner, must_name="VPC default/shop"),
     Situation("Its source must wait", "WaitingForSource", is_deleted_with_its_source, "BlockStorage default/"),
-    Situation("Another object uses it", "InUse", is_used, must_name="CloudServer default/shop"),
+    Situation("Another object uses it", "InUse", key_pair_in_use, must_name="CloudServer default/shop"),
     Situation("It has snapshots", "SnapshotsExist", has_snapshots, must_name="'before-upgrade' (<id>)"),
     Situation(
         "It contains a resource without an object",
@@ -197,7 +197,7 @@ DELETING = [
     Situation("The API has an internal error", "ApiUnreachable", delete_refused({"status": 503}), must_name="HTTP 503"),
     Situation("The cloud is deleting it", "Deleting", deletion_in_progress, must_contain="has deleted the resource"),
     Situation("The cloud could not delete it", "CloudFailed", deletion_fails, must_name="bad disk"),
-    Situation("The cloud reports that it is busy", "Deleting", is_busy, "Updating", "can be deleted"),
+    Situation("The cloud reports that it is busy", "Deleting", busy_vpc, "Updating", "can be deleted"),
     Situation("An earlier create request may still succeed", "CreateOutcomeUnknown", create_outcome_unknown),
     Situation("The API is unreachable", "ApiUnreachable", api_unreachable, "cloud.test", options=FAST_POLLING),
     Situation("The client secret is wrong", "CredentialsUnavailable", secret_is_wrong, must_name="client-secret"),

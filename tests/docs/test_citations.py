@@ -26,8 +26,8 @@ PAGES = {
     "cases": ("../../tests/behaviour/field-cases.md",),
     "CS": ("../../tests/component/scenarios.md",),
 }
-"""The pages of each word, relative to BACKGROUND."""
-WORDS = {(BACKGROUND / page).resolve(): word for word, pages in PAGES.items() for page in pages}
+"""The pages that each short form of a citation stands for, relative to BACKGROUND."""
+WORD_BY_PAGE = {(BACKGROUND / page).resolve(): word for word, pages in PAGES.items() for page in pages}
 SECTION = re.compile(r"\b(api|mc|protocol|inventory|go) §([\d.]*\d)((?:(?:,|,? and| to)\s+§[\d.]*\d)*)")
 FILE_NAME = re.compile(rf"\b({'|'.join(pages[0] for pages in PAGES.values())})(?= §)")
 BARE_SECTION = re.compile(r"§([\d.]*\d)")
@@ -55,7 +55,7 @@ def headings(page: str) -> set[str]:
 
 def citations(text: str, own_word: str = "") -> Iterator[tuple[str, str]]:
     """Each citation as the word of its page and its number."""
-    text = FILE_NAME.sub(lambda name: WORDS[BACKGROUND / name[0]], text)
+    text = FILE_NAME.sub(lambda name: WORD_BY_PAGE[BACKGROUND / name[0]], text)
     for word, first, more in SECTION.findall(text):
         yield from ((word, number) for number in (first, *BARE_SECTION.findall(more)))
     yield from ((own_word, number) for number in BARE_SECTION.findall(SECTION.sub("", text)))
@@ -67,10 +67,10 @@ def citations(text: str, own_word: str = "") -> Iterator[tuple[str, str]]:
 
 def unresolved(path: Path) -> set[str]:
     text = path.read_text(errors="replace")  # some files in tests/inputs are not UTF-8
-    cited = citations(text, WORDS.get(path.resolve(), ""))
+    cited = citations(text, WORD_BY_PAGE.get(path.resolve(), ""))
     missing = {f"{word} {number}" for word, number in cited if number not in HEADINGS.get(word, ())}
     rows = set(PROMISE.findall(text)) - INVENTED - PROMISES
-    rules = set(DESIGN.findall(text)) - RULES
+    rules = set(DESIGN.findall(text)) - DESIGN_ANCHORS
     return missing | rows | rules | set(UNKNOWN_DOCUMENT.findall(text))
 
 
@@ -91,7 +91,7 @@ def test_a_citation_that_leads_nowhere_is_found() -> None:
 
 
 HEADINGS = {word: {number for page in pages for number in headings(page)} for word, pages in PAGES.items()}
-RULES = anchors((ROOT / "docs" / "design.md").read_text())
+DESIGN_ANCHORS = anchors((ROOT / "docs" / "design.md").read_text())
 PROMISES = {row for page in (ROOT / "tests" / "promise").glob("*.md") for row in PROMISE.findall(page.read_text())}
 
 

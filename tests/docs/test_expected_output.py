@@ -6,7 +6,7 @@ import pytest
 
 from tests.support.pages import Step, check_output, steps
 
-SHOWN = Step(section="", text="kubectl get", output="NAME READY AGE\nweb 2/2 20s\nReady: … (3)\n")
+DOCUMENTED_STEP = Step(section="", text="kubectl get", output="NAME READY AGE\nweb 2/2 20s\nReady: … (3)\n")
 
 
 def test_a_text_block_belongs_to_the_command_before_it():
@@ -15,9 +15,9 @@ def test_a_text_block_belongs_to_the_command_before_it():
 
 
 def test_spacing_ages_and_omitted_text_may_differ():
-    check_output(SHOWN, "NAME   READY   AGE\nweb    2/2     1m5s\nReady: All objects\n  are ready (3)\n")
+    check_output(DOCUMENTED_STEP, "NAME   READY   AGE\nweb    2/2     1m5s\nReady: All objects\n  are ready (3)\n")
 
 
 def test_another_value_is_noticed():
     with pytest.raises(AssertionError, match="The page shows:\nweb 2/2 20s\n"):
-        check_output(SHOWN, "NAME READY AGE\nweb 1/2 20s\nReady: All objects are ready (3)\n")
+        check_output(DOCUMENTED_STEP, "NAME READY AGE\nweb 1/2 20s\nReady: All objects are ready (3)\n")

@@ -8,15 +8,17 @@ from hooks.common.advice.subject import Applier, Tool
 from tests.support.pages import TOP, steps
 
 PAGES = ("docs/cloud/*.md", "docs/together/*.md", "docs/operate/*.md", "docs/troubleshooting.md")
-LASTING = ("docs/cloud/from-terraform.md", "docs/operate/teams-cloud.md")
+PAGES_WITH_LASTING_POLICIES = ("docs/cloud/from-terraform.md", "docs/operate/teams-cloud.md")
 """These pages set lasting policies, and say that those belong in the manifests."""
-ANNOTATING = re.compile(r"kubectl .*\bannotate .*(?:arubacloud\.com|cs\.sap\.com)/[\w-]+=.*")
+ANNOTATE_COMMAND = re.compile(r"kubectl .*\bannotate .*(?:arubacloud\.com|cs\.sap\.com)/[\w-]+=.*")
 
 
 def test_temporary_annotations_have_a_field_manager_that_flux_keeps() -> None:
     (flag,) = Applier(Tool.FLUX).kubectl_flags
-    pages = {str(path.relative_to(TOP)) for pattern in PAGES for path in TOP.glob(pattern)} - set(LASTING)
+    pages = {str(path.relative_to(TOP)) for pattern in PAGES for path in TOP.glob(pattern)} - set(
+        PAGES_WITH_LASTING_POLICIES
+    )
     blocks = (step.text.replace("\\\n", "") for page in pages for step in steps(page))
-    commands = [command for block in blocks for command in ANNOTATING.findall(block)]
+    commands = [command for block in blocks for command in ANNOTATE_COMMAND.findall(block)]
     assert commands
     assert [command for command in commands if flag not in command] == []

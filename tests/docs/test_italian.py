@@ -17,7 +17,7 @@ ORIGINALS = {
 }
 
 
-def untranslated(page):
+def language_independent_parts(page):
     text = re.sub("<!--.*?-->", "", prose(page))
     return {
         "code blocks": [block[0] for block in BLOCK.finditer(page.read_text())],
@@ -28,7 +28,7 @@ def untranslated(page):
 
 @pytest.mark.parametrize("name", sorted({*ORIGINALS, *(page.name for page in DOCS.glob("it/*.md"))}))
 def test_a_translation_follows_its_original(name):
-    assert untranslated(DOCS / "it" / name) == untranslated(DOCS / ORIGINALS[name])
+    assert language_independent_parts(DOCS / "it" / name) == language_independent_parts(DOCS / ORIGINALS[name])
 
 
 def test_pictures_and_derived_pages_are_up_to_date():

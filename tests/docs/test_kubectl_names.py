@@ -20,11 +20,11 @@ AMBIGUOUS = {name.lower() for item in NAMES for name in (item.kind, item.plural,
 """Names that another API group could have. The full name and the short name with `aru` are unambiguous."""
 WRITES = frozenset("annotate apply autoscale create delete edit label patch replace rollout scale set taint".split())
 READS = frozenset("describe events explain get wait".split())
-TAKES_VALUE = frozenset(
+FLAGS_WITH_VALUE = frozenset(
     "-n --namespace -f --filename -k --kustomize -l --selector -o --output -p --patch --type --context --kubeconfig"
     " --timeout --grace-period --field-selector --subresource".split()
 )
-INSTALLING = (
+INSTALLATION_PAGES = (
     "docs/operate/install.md",
     "docs/operate/install-with-helm.md",
     "docs/operate/install-without-helm.md",
@@ -41,7 +41,7 @@ def ambiguous_commands(text: str, verbs: frozenset[str]) -> Iterator[str]:
     """Returns the commands with one of these verbs that name a kind without its group."""
     for command in (*COMMAND.findall(text), *(re.sub(r"[\"',]+", " ", call) for call in CALL.findall(text))):
         words = iter(command.replace("\\\n", " ").split())
-        arguments = [word for word in words if not (word in TAKES_VALUE and next(words, "")) and word[0] != "-"]
+        arguments = [word for word in words if not (word in FLAGS_WITH_VALUE and next(words, "")) and word[0] != "-"]
         verb = next((at for at, word in enumerate(arguments) if word in verbs), None)
         named = arguments[verb + 1 : verb + 2] if verb is not None else []
         if any(item.partition("/")[0].lower() in AMBIGUOUS for word in named for item in word.split(",")):
@@ -58,7 +58,7 @@ def test_commands_that_change_objects_name_the_group() -> None:
     assert {path: commands for path, commands in wrong.items() if commands} == {}
 
 
-@pytest.mark.parametrize("page", INSTALLING)
+@pytest.mark.parametrize("page", INSTALLATION_PAGES)
 def test_pages_about_installing_always_name_the_group(page: str) -> None:
     assert list(ambiguous_commands((ROOT / page).read_text(), WRITES | READS)) == []
 

@@ -8,7 +8,7 @@ import pytest
 
 from tests.docs.messages import CHAPTERS, PAGE, group_rows, page, run_one
 
-ALL = [(chapter.title, situation) for chapter in CHAPTERS for situation in chapter.situations]
+ALL_SITUATIONS = [(chapter.title, situation) for chapter in CHAPTERS for situation in chapter.situations]
 ABOUT_OTHERS = (
     "WaitingForReferences",
     "DependencyFailed",
@@ -25,9 +25,9 @@ ABOUT_OTHERS = (
     "SnapshotsExist",
 )
 """Reasons that are always about another object or a field, which the message must name."""
-REQUESTS = "set|choose|delete|remove|correct|check|create|repair|restore|detach|grant|see|refer|add|change|use"
-CONTINUES = "waiting until|waiting for|the operator|no action is needed|next|creating|deletion"
-NEXT_STEP = re.compile(rf"\b({REQUESTS}|{CONTINUES})\b", re.IGNORECASE)
+ADVICE_VERBS = "set|choose|delete|remove|correct|check|create|repair|restore|detach|grant|see|refer|add|change|use"
+PROGRESS_PHRASES = "waiting until|waiting for|the operator|no action is needed|next|creating|deletion"
+NEXT_STEP = re.compile(rf"\b({ADVICE_VERBS}|{PROGRESS_PHRASES})\b", re.IGNORECASE)
 """What a person can do, or what the operator does or waits for."""
 INVALID_FIELD = re.compile(r"validation failed: .*(spec\.\w+| must | is not permitted: )")
 """A validation error that names the field or the requirement needs no further advice."""
@@ -36,8 +36,8 @@ INVALID_FIELD = re.compile(r"validation failed: .*(spec\.\w+| must | is not perm
 @pytest.mark.sweep
 def test_the_page_is_fresh_and_each_message_has_a_next_step() -> None:
     """If this fails after a change of a message: run `python -m tests.docs.messages --write`."""
-    entries = [run_one(chapter, situation) for chapter, situation in ALL]
-    for (_, situation), (_, report) in zip(ALL, entries, strict=True):
+    entries = [run_one(chapter, situation) for chapter, situation in ALL_SITUATIONS]
+    for (_, situation), (_, report) in zip(ALL_SITUATIONS, entries, strict=True):
         assert situation.must_name in report.message, situation.title
         assert report.advice or NEXT_STEP.search(report.message) or INVALID_FIELD.match(report.message), report.message
     assert page(group_rows(entries)) == PAGE.read_text()
@@ -45,5 +45,7 @@ def test_the_page_is_fresh_and_each_message_has_a_next_step() -> None:
 
 def test_messages_about_others_name_them() -> None:
     assert [
-        situation.title for _, situation in ALL if situation.reason in ABOUT_OTHERS and not situation.must_name
+        situation.title
+        for _, situation in ALL_SITUATIONS
+        if situation.reason in ABOUT_OTHERS and not situation.must_name
     ] == []

@@ -1,4 +1,4 @@
-"""Reference pages: complete, and with links that lead somewhere."""
+"""The generated reference pages of the kinds are complete, and their links lead somewhere."""
 
 from __future__ import annotations
 
@@ -77,7 +77,7 @@ def test_every_field_has_its_row(kind):
 
 def test_a_row_shows_type_default_requirement_and_mutability():
     spec = documented_rows("BlockStorage", "Spec")
-    assert spec["sizeGB"][:2] == ["int32, default `20`", "increase only"]
+    assert spec["sizeGB"][:2] == ["int32, default `20`", "increase only"]  # the cells: type, mutability, description
     assert spec["sizeGB"][2].endswith("16384)")
     assert spec["type"][:2] == ["`Standard` or `Performance`", "until created"]
     assert spec["projectReference"][:2] == ["[Project](project.md), required", "rename only"]

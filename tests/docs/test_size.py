@@ -7,18 +7,18 @@ from tests.support.pages import TOP
 GUIDES = ("README.md", "troubleshooting.md", "start/*.md", "cloud/*.md", "apps/*.md", "together/*.md", "operate/*.md")
 
 
-def words(*patterns: str) -> int:
+def count_words(*patterns: str) -> int:
     return sum(len(page.read_text().split()) for pattern in patterns for page in (TOP / "docs").glob(pattern))
 
 
 def test_tutorials_guides_and_explanations():
-    assert 0 < words(*GUIDES) < 32_000
+    assert 0 < count_words(*GUIDES) < 32_000
 
 
 def test_all_pages():
-    assert words("**/*.md") < 105_000
+    assert count_words("**/*.md") < 105_000
 
 
 def test_contributing():
     """Details belong in TESTING.md and RELEASING.md."""
-    assert 0 < words("../CONTRIBUTING.md") <= 2_000
+    assert 0 < count_words("../CONTRIBUTING.md") <= 2_000

@@ -467,10 +467,10 @@ NETWORK_KINDS = ("VPC", "Subnet")
 DATABASE_SERVER_KINDS = ("DBaaS", "DBaaSDatabase", "DBaaSUser", "DBaaSGrant")
 KEEP, DELETE = remedies.KEEP_RESOURCE, remedies.DELETE_ON_PURPOSE
 ROWS = [  # remedy, title, what produces the problem, what shows that it is solved, and perhaps a further step
-    CloudCase(KEEP, "protected", adopting.deleted(**PROTECTED), is_gone),
+    CloudCase(KEEP, "protected", adopting.deleted_with(**PROTECTED), is_gone),
     CloudCase(KEEP, "protected child", adopting.child_annotated(**PROTECTED), is_gone),
     CloudCase(KEEP, "protected owner", adopting.owner_is_protected, is_gone),
-    CloudCase(KEEP, "suspended", adopting.deleted(suspend="true"), is_gone),
+    CloudCase(KEEP, "suspended", adopting.deleted_with(suspend="true"), is_gone),
     CloudCase(KEEP, "managed elsewhere", deleted_elsewhere, is_gone),
     CloudCase(KEEP, "unreachable", deleting.api_unreachable, is_gone),
     CloudCase(KEEP, "snapshots", deleting.has_snapshots, is_gone),
@@ -492,7 +492,7 @@ ROWS = [  # remedy, title, what produces the problem, what shows that it is solv
         DELETE, "database", database_of_protected_server, "DBaaSDatabase", "DBaaSGrant", kinds=DATABASE_KINDS
     ),
     deleting_case(remedies.DELETE_PROTECTED, "child", adopting.child_annotated(**PROTECTED), *NETWORK_KINDS),
-    deleting_case(remedies.DELETE_PROTECTED, "object", adopting.deleted(**PROTECTED), "VPC"),
+    deleting_case(remedies.DELETE_PROTECTED, "object", adopting.deleted_with(**PROTECTED), "VPC"),
     deleting_case(remedies.DELETE_PROTECTED, "Namespace", protected_by_namespace, "BlockStorage"),
     deleting_case(
         remedies.DELETE_KEPT, "orphaned child", adopting.child_annotated(delete_policy="orphan"), *NETWORK_KINDS
@@ -528,7 +528,7 @@ ROWS = [  # remedy, title, what produces the problem, what shows that it is solv
     CloudCase(remedies.ADOPT_ABANDONED, "by name", adopting.FOREIGN_BY_NAME, has_resources("VPC", count=1)),
     CloudCase(remedies.ADOPT_ABANDONED, "by ID", adopting.FOREIGN_BY_ID, has_resources("VPC", count=1)),
     CloudCase(remedies.ADOPT_UNTAGGED, "refused tag", tags_are_refused, is_ready, create_by_hand),
-    CloudCase(remedies.RESTORE_NAMESPACE, "backup", adopting.restored, has_resources("VPC", count=1)),
+    CloudCase(remedies.RESTORE_NAMESPACE, "backup", adopting.restored_from_backup, has_resources("VPC", count=1)),
     CloudCase(remedies.RESTORE_NAMESPACE, "Git", adopting.FOREIGN_BY_NAME, has_resources("VPC", count=1)),
     CloudCase(
         remedies.NAME_RESOURCE,
@@ -544,7 +544,7 @@ ROWS = [  # remedy, title, what produces the problem, what shows that it is solv
     CloudCase(
         remedies.NEW_RESOURCE, "name of another object", adopting.name_owned_by_other_object, has_resources("VPC", 2)
     ),
-    CloudCase(remedies.NEW_RESOURCE, "backup", adopting.restored, has_resources("VPC", count=2)),
+    CloudCase(remedies.NEW_RESOURCE, "backup", adopting.restored_from_backup, has_resources("VPC", count=2)),
     CloudCase(remedies.NEW_RESOURCE, "unknown ID", adopting.unknown_id, has_resources("VPC", count=1)),
     CloudCase(remedies.NEW_RESOURCE, "invalid name", invalid_name, is_ready),
     CloudCase(

@@ -58,9 +58,8 @@ async def test_a_rename_that_keeps_the_cloud_name_would_wait():
 def test_the_plan_of_a_component_warns_too(annotations, warnings):
     new = renamed(VOLUME, "files", **annotations)
     changes = [
-        # The first wave that applies, then the first that deletes.
-        ObjectChange(Wave(False, 0), ChangeVerb.CREATE, Key.of(new), after=new),
-        ObjectChange(Wave(True, 0), ChangeVerb.DELETE, Key.of(VOLUME), VOLUME),
+        ObjectChange(Wave(deletes=False, order=0), ChangeVerb.CREATE, Key.of(new), after=new),
+        ObjectChange(Wave(deletes=True, order=0), ChangeVerb.DELETE, Key.of(VOLUME), VOLUME),
     ]
     planned = SimpleNamespace(name="default/app", acting_as="", changes=changes, obstacles=(), notes=(), possible=True)
     notes = components.build_report([planned], [], redactor=None, edits={}).data["notes"]

@@ -16,8 +16,8 @@ from tests.support.types import Object
 SCALING = {"enabled": True, "freeGB": 2, "stepGB": 5}
 
 
-def put(spec: Object) -> Object:
-    """Without `networking`, which the test adds."""
+def put_properties(spec: Object) -> Object:
+    """Returns the properties of the PUT for a spec, without `networking`, which the test adds."""
     scaling = spec.get("autoscaling", SCALING)
     numbers = {"availableSpace": scaling["freeGB"], "stepSize": scaling["stepGB"]}
     return {
@@ -69,7 +69,7 @@ DATA = KindData(  # the class explains each field
     other_spelling={"properties": {"dataCenter": "itbg-1", "storage": {"sizeGb": 45}}, **LOWER_CASE_REGION},
     drift=({"properties": {"autoscaling": {"status": "Disabled"}}}, "PUT"),  # a change, and the reaction
     recreated=False,
-    put=put,
+    put=put_properties,
     put_has_region=True,
     never_hidden=("billingPlan", "storage"),
     put_repeats=("networking",),
