@@ -133,8 +133,10 @@ class ObjectLifecycle:
 
     async def _replace(self) -> None:
         fixed = kind_data(self.kind).immutable
-        for field in [name for name in kinds.KINDS[self.kind].replace.fields if name in fixed and fixed[name].good][:1]:
-            await self.system.patch(self.kind, self.name, {"spec": nest_value(field, fixed[field].good)})
+        for field in [name for name in kinds.KINDS[self.kind].replace.fields if name in fixed and fixed[name].valid][
+            :1
+        ]:
+            await self.system.patch(self.kind, self.name, {"spec": nest_value(field, fixed[field].valid)})
             await self._wait(self._is_ready)
             self._expected += 1
 

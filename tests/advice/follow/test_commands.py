@@ -604,7 +604,7 @@ async def release_with_subchart(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
             results = [await helm.run_import(user)]
 
             async def message() -> Message:
-                return read_printed(results[0].said, [NAME_CHART])
+                return read_printed(results[0].stderr, [NAME_CHART])
 
             async def run(line: str) -> None:
                 results[0] = await helm.run_import(user, *line.replace("CHART", str(archive)).split()[4:])
