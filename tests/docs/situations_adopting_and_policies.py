@@ -177,7 +177,7 @@ ADOPTION = [  # each situation: title, reason of Ready, setup, and what the mess
         "The Namespace may not adopt",
         "AdoptionNotAllowed",
         FOREIGN_BY_ID,
-        must_name="allow-adoption-in",
+        "allow-adoption-in",
         options={"environ": {"ARUBA_ADOPTION_SCOPE": "namespace"}},
     ),
     Situation("The named resource belongs to another object", "AlreadyExists", id_owned_by_other_object, OWNER),
@@ -197,7 +197,7 @@ ADOPTION = [  # each situation: title, reason of Ready, setup, and what the mess
         "Several resources have this name",
         "Ambiguous",
         existing_vpcs(tags=[], count=2, adoption_policy="always"),
-        must_name="<id>, <id>",
+        "<id>, <id>",
         must_contain="Several",
     ),
     Situation("Only a copy of the object's resource is left", "Ambiguous", only_a_copy_is_left, "resource-id=<id>"),
@@ -210,17 +210,14 @@ ADOPTION = [  # each situation: title, reason of Ready, setup, and what the mess
     Situation("The old object of a rename does not exist", "CannotMove", renamed_from("shpo", "files"), "default/shpo"),
     Situation("A restore finds no resource", "NotRestored", nothing_to_restore, must_name="resource-name"),
     Situation(
-        "The object was restored from a backup",
-        "AlreadyExists",
-        restored_from_backup,
-        must_name="adoption-policy=restore",
+        "The object was restored from a backup", "AlreadyExists", restored_from_backup, "adoption-policy=restore"
     ),
     Situation("The named resource is being deleted", "NameTaken", adopted_is_deleting),
     Situation(
         "The annotation names another resource than the object's",
         "Available",
         annotation_names_other_id,
-        must_name="resource-id",
+        "resource-id",
         must_contain="is <id>",
     ),
     Situation("The adopted resource has an immutable difference", "ChangeRefused", adopted_is_larger, "spec.sizeGB"),
@@ -228,7 +225,7 @@ ADOPTION = [  # each situation: title, reason of Ready, setup, and what the mess
         "The resource differed when the Go operator's object was taken over",
         "Drifted",
         differs_at_takeover,
-        must_name="spec.tags",
+        "spec.tags",
     ),
 ]
 
@@ -297,7 +294,7 @@ SUSPENDED = [
         "Another installation manages the object",
         "ManagedElsewhere",
         annotated_when_active(installation="prod other-cluster {uid}"),
-        must_name="arubacloud.com/installation=this",
+        "arubacloud.com/installation=this",
     ),
     Situation("Suspended before its creation", "Suspended", created_with(suspend="true"), "arubacloud.com/suspend"),
     Situation(
@@ -308,11 +305,7 @@ SUSPENDED = [
     ),
     Situation("Observed: the operator would adopt it by its name", "Observing", OBSERVED_NAMESAKE, "<id>", "adopt"),
     Situation(
-        "Observed: the operator would change it",
-        "Observing",
-        edited_while_observed,
-        must_name="spec.tags",
-        must_contain="PUT",
+        "Observed: the operator would change it", "Observing", edited_while_observed, "spec.tags", must_contain="PUT"
     ),
     Situation(
         "Observed: the operator would delete it", "Observing", deleted_with(mode="observe"), "DELETE /projects/<id>/"

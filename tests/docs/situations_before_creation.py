@@ -64,7 +64,7 @@ WAITING = [  # each situation: title, reason of Ready, setup, and what the messa
         "The data volume of a new server does not exist",
         WAITING_REASON,
         volume_missing,
-        must_name="BlockStorage default/shop-data",
+        "BlockStorage default/shop-data",
         must_contain="data",
     ),
     Situation(
@@ -215,19 +215,11 @@ TENANCY = [
         "The Namespace does not allow the tenant", NOT_ALLOWED, tenant_not_allowed, "'ARU-000001'", options=BY_NAMESPACE
     ),
     Situation("The Namespace allows no tenant", NOT_ALLOWED, just_a_project, must_name="default", options=BY_NAMESPACE),
-    Situation(
-        "The reference is not granted",
-        DENIED,
-        reference_not_granted,
-        must_name="Project team-blue/shop",
-        options=GRANTED,
-    ),
+    Situation("The reference is not granted", DENIED, reference_not_granted, "Project team-blue/shop", options=GRANTED),
     Situation(
         "The reference leads to another tenant", DENIED, of_another_tenant, "Project default/shop", options=SAME_TENANT
     ),
-    Situation(
-        "A Project has no tenant, with Vault", INVALID, no_tenant, must_name="TenantRequired", options=empty_vault()
-    ),
+    Situation("A Project has no tenant, with Vault", INVALID, no_tenant, "TenantRequired", options=empty_vault()),
     Situation(
         "Vault has no secret for the tenant", NO_CREDENTIALS, just_a_project, "kv/ARU-000001", options=empty_vault()
     ),
@@ -235,21 +227,21 @@ TENANCY = [
         "Vault denies access to the secret",
         NO_CREDENTIALS,
         just_a_project,
-        must_name="policy",
+        "policy",
         options=empty_vault(denied={"ARU-000001"}),
     ),
     Situation(
         "Vault rejects the login",
         NO_CREDENTIALS,
         just_a_project,
-        must_name="http://vault.test:8200",
+        "http://vault.test:8200",
         options=empty_vault(refuses=LOGIN_REFUSED),
     ),
     Situation(
         "Vault does not respond",
         NO_CREDENTIALS,
         just_a_project,
-        must_name="http://vault.test:8200",
+        "http://vault.test:8200",
         options=empty_vault(down=CONNECTION_REFUSED),
     ),
 ]

@@ -183,7 +183,7 @@ CREATING = [  # each situation: title, reason of Ready, setup, and what the mess
         "The cloud rejects the request as invalid",
         "ValidationFailed",
         responds_with(VALIDATION_ERROR),
-        must_name="Name: is not liked",
+        "Name: is not liked",
     ),
     Situation(
         "The resource or a dependency is not ready", "DependencyNotReady", responds_with(NOT_READY_ERROR), "bootVolume"
@@ -210,7 +210,7 @@ CREATING = [  # each situation: title, reason of Ready, setup, and what the mess
         "A resource with this name exists",
         "AlreadyExists",
         name_exists,
-        must_name="'shop' already exists in the cloud with ID <id>",
+        "'shop' already exists in the cloud with ID <id>",
     ),
     Situation("The resource with this name is being deleted", "NameTaken", name_being_deleted),
     Situation("Two resources have the object's tag", "Ambiguous", two_with_its_tag, must_name="<id>"),
@@ -223,7 +223,7 @@ CREATING = [  # each situation: title, reason of Ready, setup, and what the mess
         "The result of a restore is unknown",
         "MayHaveRun",
         responds_with({"status": 503}, "VolumeRestore"),
-        must_name="BlockStorage default/scratch",
+        "BlockStorage default/scratch",
         within=300,
         options=RESTORES,
     ),

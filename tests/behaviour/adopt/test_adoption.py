@@ -48,7 +48,6 @@ async def adopt_prerequisites(system: System, kind: str, **options: Any) -> dict
 @pytest.mark.parametrize("kind", kinds.ALL)
 @pytest.mark.field_case(20)
 async def test_an_adopted_resource_is_deleted_only_with_delete_policy_delete(kind: str) -> None:
-    """An adopted resource stays when its object is deleted, unless the object has `delete-policy: delete`."""
     async with running_system() as system:
         resource = await adopt_subject(system, kind)
         await annotate_subject(system, kind, delete_policy="delete")

@@ -377,7 +377,6 @@ async def test_an_active_object_without_metadata_and_status_asks_whether_the_res
 async def test_one_resource_is_created_if_metadata_or_status_is_lost_during_the_create(
     kind: str, moment: float, loss: str
 ) -> None:
-    """Exactly one resource is created."""
     async with running_system() as system:
         item = await kinds.create_prerequisites(system, kind)
         await system.apply(item)

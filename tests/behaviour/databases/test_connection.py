@@ -118,11 +118,9 @@ async def test_the_secret_is_restored_renamed_and_removed() -> None:
     async with running_system() as system:
         await create_grant(system)
         expected = await secret_values(system)
+        # "x" in base64.
         await system.kube.patch(
-            # "x" in base64.
-            secret_url(),
-            json={"data": {"password": "eA==", "more": "eA==", "host": None}},
-            headers=MERGE_PATCH_HEADERS,
+            secret_url(), json={"data": {"password": "eA==", "more": "eA==", "host": None}}, headers=MERGE_PATCH_HEADERS
         )
         await until_secret_value(system, "more", text=None)
         assert await secret_values(system) == expected

@@ -88,8 +88,8 @@ async def delete_with_responses(
     resource = (await system.status(kind, kinds.name(kind)))["resourceID"]
     body = {"metadata": {"id": resource, "name": kinds.name(kind), "tags": []}, "properties": {}}
     item = {"path": f"/{resource}$"}
+    # `work`: the cloud performs the request anyway.
     await system.inject_faults(
-        # `work`: the cloud performs the request anyway.
         {"match": {"method": "DELETE", **item}, "then": {**DELETE_RESPONSES[delete_response], "work": True}},
         {"match": {"method": "GET", **item}, "then": GONE_RESPONSES[get_response](body)},
     )

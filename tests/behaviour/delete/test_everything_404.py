@@ -56,7 +56,6 @@ async def test_a_deletion_waits_while_the_whole_tenant_looks_empty(kind: str, va
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_an_empty_tenant_is_believed_after_two_windows(kind: str) -> None:
-    """After two propagation windows the object is removed."""
     async with running_system(environ=SHORT_LISTING_AGE) as system:
         await system.apply(another_project())
         await kinds.create_subject(system, kind)

@@ -22,7 +22,6 @@ SECRETS = "/api/v1/namespaces/default/secrets"
 
 
 async def create_owned_secret(system: System, kind: str) -> None:
-    """Creates a Secret that the object owns in the sense of Kubernetes."""
     owner = await live_subject(system, kind)
     reference = {
         "apiVersion": owner["apiVersion"],
@@ -104,7 +103,6 @@ def is_call_for_kind(row: Object, kind: str) -> bool:
 
 
 async def assert_new_replica_finalizes(system: System, kind: str) -> None:
-    """Sends finalize calls to a new replica."""
     system.start_hooks(MANUAL_HOOKS)
     caller = HookCaller(system, kind, kinds.name(kind))
     parent = await caller.parent()

@@ -21,7 +21,6 @@ HTML = {"text": "<html><body>Bad gateway</body></html>", "headers": {"content-ty
 
 
 def field_errors(*pairs: tuple[str, str]) -> Object:
-    """Returns an error body with these field errors."""
     errors = [{"fieldName": field, "errorMessage": message} for field, message in pairs]
     return {"title": "Bad Request", "status": 400, "errors": errors}
 

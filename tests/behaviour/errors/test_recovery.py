@@ -21,7 +21,6 @@ TIMEOUT = 640
 
 
 async def phase_reason_and_stalled(system: System, kind: str) -> tuple[str, str, str]:
-    """Returns phase, reason of Ready, and Stalled."""
     item = await live_subject(system, kind)
     return item["status"]["phase"], condition(item, "Ready")["reason"], condition(item, "Stalled")["status"]
 

@@ -41,7 +41,6 @@ def numbered_objects(kind: str, number: int, project_name: str = "prj-a", stem: 
 
 
 async def objects_in_project(system: System, project_name: str) -> list[Object]:
-    """Returns all objects in a project."""
     items = [item for item in await system.objects() if item["kind"] != "Project"]
     return [item for item in items if item["spec"]["projectReference"]["name"] == project_name]
 

@@ -122,12 +122,9 @@ async def test_a_forged_tenant_annotation_gives_no_access(kind: str) -> None:
         uid = (await live_subject(system, kind))["metadata"]["uid"]
         await asyncio.sleep(2)  # volumes and addresses still look at their new user
         since, reads = await last_request_number(system), len(system.vault.all_calls)
+        # The operator's records end with the object's UID.
         await annotate_subject(
-            # The operator's records end with the object's UID.
-            system,
-            kind,
-            resource_tenant=f"{OTHER_TENANT} {uid}",
-            create_pending=f"2020-01-01T00:00:00Z {uid}",
+            system, kind, resource_tenant=f"{OTHER_TENANT} {uid}", create_pending=f"2020-01-01T00:00:00Z {uid}"
         )
         assert_refused(await until_ready_reason(system, kind, NOT_ALLOWED), NOT_ALLOWED)
         await system.delete(kind, kinds.name(kind))

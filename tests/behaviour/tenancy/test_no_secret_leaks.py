@@ -66,7 +66,6 @@ async def all_output(system: System) -> str:
 
 
 def valid_tokens(system: System) -> set[str]:
-    """Returns the valid access tokens."""
     return set(system.simulator.world.tokens._tokens)
 
 

@@ -177,11 +177,9 @@ async def test_a_server_with_hidden_links_is_imported_if_its_vpc_leaves_no_choic
 
 
 @pytest.mark.parametrize("is_reverted", [False, pytest.param(True, marks=pytest.mark.sample(1))])
+# `work`: the cloud performs the request anyway.
 @pytest.mark.parametrize(
-    # `work`: the cloud performs the request anyway.
-    "fault",
-    [{"drop": "before"}, {"drop": "after"}, {"status": 400, "body": {"title": "No"}, "work": True}],
-    ids=str,
+    "fault", [{"drop": "before"}, {"drop": "after"}, {"status": 400, "body": {"title": "No"}, "work": True}], ids=str
 )
 async def test_a_lost_request_or_reply_neither_loses_an_edit_nor_repeats_it_for_ever(
     fault: Object, is_reverted: bool

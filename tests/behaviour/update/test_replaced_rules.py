@@ -398,10 +398,9 @@ async def test_the_annotation_cannot_delete_the_rule_of_somebody_else() -> None:
         await system.annotate("SecurityRule", "ingress-shop", delete_policy="orphan")
         await system.delete("SecurityRule", "ingress-shop")
         await asyncio.sleep(5)
+        # The operator's records end with the object's UID.
         await system.patch(
-            # The operator's records end with the object's UID.
-            *RULE,
-            {"metadata": {"annotations": {REPLACED: f"{path}/{other_rule['status']['resourceID']} {uid}"}}},
+            *RULE, {"metadata": {"annotations": {REPLACED: f"{path}/{other_rule['status']['resourceID']} {uid}"}}}
         )
         assert "If it does, delete it in the console" in (await until_reason(system, "Ambiguous"))["message"]
         await system.patch(*RULE, {"metadata": {"annotations": {REPLACED: None}}})

@@ -117,7 +117,6 @@ async def wanted_and_actual(system: System, server: str, field: str) -> tuple[st
 
 
 def server_without_address() -> Object:
-    """Returns a server without an elastic IP."""
     server = kinds.subject(SERVER)
     server["spec"].pop("elasticIPReference")
     return server

@@ -19,7 +19,6 @@ DEFINITIONS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
 
 
 async def delete_crds(system: System, *names: str) -> None:
-    """Deletes the CRDs of these kinds."""
     for kind in names:
         response = await system.kube.delete(f"{DEFINITIONS}/{PLURALS[kind]}.arubacloud.com")
         assert response.status_code == 200, response.text
