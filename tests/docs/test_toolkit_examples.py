@@ -11,6 +11,6 @@ async def test_the_examples_pass():
     names = {}
     exec(code, names)  # noqa: S102 - our own page
     examples = [function for name, function in names.items() if name.startswith("test_")]
-    assert len(examples) == 2
+    assert len(examples) == 3
     for example in examples:
         await example()
