@@ -45,7 +45,7 @@ async def restore_requests(system):
     return [call for call in await system.calls(method="POST") if call["path"].endswith("/restores")]
 
 
-async def until_reason(system, reason, name="undo", namespace="default"):
+async def until_restore_has_reason(system, reason, name="undo", namespace="default"):
     """Waits until the restore has this reason, and returns its message."""
     return (await system.until_reason(KIND, name, reason, namespace, within=LONG_WAIT))["status"].get("message", "")
 
@@ -53,7 +53,7 @@ async def until_reason(system, reason, name="undo", namespace="default"):
 async def run_restore(system):
     await create_stack(system, allow_restore="undo")
     await system.apply(restore())
-    await until_reason(system, "Available")  # the restore has finished
+    await until_restore_has_reason(system, "Available")  # the restore has finished
 
 
 async def give_consent(system, message):
@@ -75,13 +75,13 @@ async def test_a_restore_waits_until_the_volume_names_it(annotations):
     async with running_system() as system:
         await create_stack(system, **annotations)
         await system.apply(restore())
-        message = await until_reason(system, "ConsentMissing")
+        message = await until_restore_has_reason(system, "ConsentMissing")
         assert message.endswith(
             "blockstorage.arubacloud.com/scratch -n default --overwrite arubacloud.com/allow-restore=undo`"
         )
         assert await restore_requests(system) == []
         await give_consent(system, message)
-        await until_reason(system, "Available")
+        await until_restore_has_reason(system, "Available")
         assert len(await restore_requests(system)) == 1
         assert "usedBy" not in await system.status(VOLUME, "scratch")
         await system.delete("Project", "shop")
@@ -93,10 +93,10 @@ async def test_a_restore_of_the_same_name_in_another_namespace_has_no_consent():
     async with running_system() as system:
         await create_stack(system, allow_restore="undo")
         await system.apply(restore(namespace="team"))
-        message = await until_reason(system, "ConsentMissing", namespace="team")
+        message = await until_restore_has_reason(system, "ConsentMissing", namespace="team")
         assert (await restore_requests(system), message.rpartition("=")[2].rstrip("`")) == ([], "team/undo")
         await give_consent(system, message)
-        await until_reason(system, "Available", namespace="team")
+        await until_restore_has_reason(system, "Available", namespace="team")
 
 
 @pytest.mark.parametrize(
@@ -109,8 +109,8 @@ async def test_a_request_with_an_unclear_result_is_never_repeated(fault):
         await create_stack(system, allow_restore="undo")
         await system.inject_faults({"match": RESTORE_REQUESTS, "times": 1, "then": fault})
         await system.apply(restore())
-        assert "gives up at" in await until_reason(system, "CreateOutcomeUnknown")
-        message = await until_reason(system, "MayHaveRun")
+        assert "gives up at" in await until_restore_has_reason(system, "CreateOutcomeUnknown")
+        message = await until_restore_has_reason(system, "MayHaveRun")
         assert (message.startswith("Create failed: "), "BlockStorage default/scratch" in message) == (True, True)
         await system.annotate(KIND, "undo", reconcile_at="now", on_external_delete="recreate")
         await asyncio.sleep(LONG_WAIT)
@@ -123,10 +123,10 @@ async def test_an_unclear_request_is_not_repeated_if_the_volume_is_replaced_and_
         await create_stack(system, allow_restore="undo")
         await system.inject_faults({"match": RESTORE_REQUESTS, "times": 1, "then": {"drop": "before"}})
         await system.apply(restore())
-        await until_reason(system, "CreateOutcomeUnknown")
+        await until_restore_has_reason(system, "CreateOutcomeUnknown")
         uid = (await system.get(KIND, "undo"))["metadata"]["uid"]
         assert await system.replace(stack(allow_restore=uid)[-1]) == 200  # the volume
-        await until_reason(system, "MayHaveRun")
+        await until_restore_has_reason(system, "MayHaveRun")
         assert len(await restore_requests(system)) == 1
 
 
@@ -136,7 +136,7 @@ async def test_a_request_that_was_clearly_refused_is_repeated(status):
         await create_stack(system, allow_restore="undo")
         await system.inject_faults({"match": RESTORE_REQUESTS, "times": 1, "then": {"status": status}})
         await system.apply(restore())
-        await until_reason(system, "Available")
+        await until_restore_has_reason(system, "Available")
         assert len(await system.resources(KIND, everything=True)) == 1
 
 
@@ -145,9 +145,9 @@ async def test_a_restore_waits_while_a_server_uses_the_volume():
         server = kinds.subject("CloudServer", dataVolumeReferences=[ref("scratch")])
         await system.apply_until_active(*kinds.prerequisites("CloudServer"), server, *stack(allow_restore="undo")[-2:])
         await system.apply(restore())
-        assert "in use by cloudServers 'shop'" in await until_reason(system, "DependencyInUse")
+        assert "in use by cloudServers 'shop'" in await until_restore_has_reason(system, "DependencyInUse")
         await system.patch("CloudServer", "shop", {"spec": {"dataVolumeReferences": []}})
-        await until_reason(system, "Available")
+        await until_restore_has_reason(system, "Available")
         await assert_no_rejected_writes(system)
 
 
@@ -157,7 +157,7 @@ async def test_a_finished_restore_stays_ready_without_its_record_in_the_cloud():
         await system.annotate(KIND, "undo", on_external_delete="recreate")
         await delete_record_in_cloud(system)
         await asyncio.sleep(LONG_WAIT)
-        assert "no longer has a record" in await until_reason(system, "Available")
+        assert "no longer has a record" in await until_restore_has_reason(system, "Available")
         assert len(await restore_requests(system)) == 1
         await system.delete_and_wait(KIND, "undo", within=LONG_WAIT)
 
@@ -167,9 +167,9 @@ async def test_a_record_that_disappears_before_the_end_is_no_success():
         await create_stack(system, allow_restore="undo")
         await system.set_quirks(neverSettle=KIND)  # its operations never finish
         await system.apply(restore())
-        await until_reason(system, "Provisioning")
+        await until_restore_has_reason(system, "Provisioning")
         await delete_record_in_cloud(system)
-        await until_reason(system, "MayHaveRun")
+        await until_restore_has_reason(system, "MayHaveRun")
         assert len(await restore_requests(system)) == 1
 
 
@@ -183,11 +183,11 @@ async def test_the_same_manifest_again_needs_a_new_consent(volume_replaced):
         if volume_replaced:
             assert await system.replace(stack(allow_restore="undo")[-1]) == 200
         await system.apply(restore())
-        message = await until_reason(system, "ConsentMissing")
+        message = await until_restore_has_reason(system, "ConsentMissing")
         assert len(await restore_requests(system)) == 1
         assert message.endswith((await system.get(KIND, "undo"))["metadata"]["uid"] + "`")
         await give_consent(system, message)
-        await until_reason(system, "Available")
+        await until_restore_has_reason(system, "Available")
         assert len(await restore_requests(system)) == 2
 
 
@@ -198,7 +198,7 @@ async def test_a_copy_of_the_object_does_not_run_on_a_new_volume():
         copy["metadata"]["name"], copy["spec"]["volumeReference"] = "again", ref("second")
         await system.apply(cloud_object(VOLUME, "second", {"projectReference": ref("shop")}, allow_restore="again"))
         await apply_backup([copy], system)
-        await until_reason(system, "ConsentMissing", name="again")
+        await until_restore_has_reason(system, "ConsentMissing", name="again")
         assert len(await restore_requests(system)) == 1
 
 
@@ -209,7 +209,7 @@ async def test_an_object_that_loses_status_and_annotations_does_not_run_again():
         live = await system.get(KIND, "undo")
         blank = {**live, "metadata": live["metadata"] | {"annotations": {}}, "status": {}}
         system.kubernetes._store.put("volumerestores.arubacloud.com", blank)
-        await until_reason(system, "MayHaveRun")
+        await until_restore_has_reason(system, "MayHaveRun")
         assert len(await restore_requests(system)) == 1
 
 
@@ -221,13 +221,13 @@ async def test_a_restored_cluster_does_not_repeat_the_restore(source, record):
         await create_stack(first, allow_restore="undo")
         saved = {"git": [*stack(allow_restore="undo"), restore()], "early backup": [*await first.objects(), restore()]}
         await first.apply(restore())
-        await until_reason(first, "Available")
+        await until_restore_has_reason(first, "Available")
         saved["late backup"] = await first.objects()
         if record != "Available":
             await delete_record_in_cloud(first)
         async with second_cluster(first, ARUBA_ADOPTION_POLICY="always") as second:
             await apply_backup(saved[source], second)
-            await until_reason(second, record)
+            await until_restore_has_reason(second, record)
             await asyncio.sleep(LONG_WAIT)
             assert len(await restore_requests(first)) == 1
 
@@ -238,10 +238,10 @@ async def test_a_snapshot_of_etcd_from_before_the_request_finds_the_record():
         await first.apply(restore())
         before = await first.objects()
         assert await restore_requests(first) == []
-        await until_reason(first, "Available")
+        await until_restore_has_reason(first, "Available")
         async with second_cluster(first, ARUBA_CLUSTER_NAME="prod") as second:
             await restore_etcd_snapshot(first, second, before)
-            await until_reason(second, "Ambiguous")
+            await until_restore_has_reason(second, "Ambiguous")
             assert len(await restore_requests(first)) == 1
 
 
@@ -252,7 +252,7 @@ async def test_a_consent_that_was_just_withdrawn_does_not_count():
         cache.is_on = True
         await system.annotate(VOLUME, "scratch", allow_restore=None)
         await system.apply(restore())
-        await until_reason(system, "ConsentMissing")
+        await until_restore_has_reason(system, "ConsentMissing")
         assert await restore_requests(system) == []
 
 

@@ -47,7 +47,7 @@ async def restore_requests(system):
     return [call for call in await system.calls(method="POST") if call["path"].endswith("/restore")]
 
 
-async def until_reason(system, reason, name="undo", kind=KIND):
+async def until_object_has_reason(system, reason, name="undo", kind=KIND):
     """Waits until the restore, or another object, has this reason, and returns its message."""
     return (await system.until_reason(kind, name, reason, within=400))["status"].get("message", "")
 
@@ -55,7 +55,7 @@ async def until_reason(system, reason, name="undo", kind=KIND):
 async def run_restore(system):
     await create_stack(system, allow_restore="undo")
     await system.apply(restore())
-    await until_reason(system, "Available")
+    await until_object_has_reason(system, "Available")
 
 
 @pytest.mark.quick
@@ -63,20 +63,22 @@ async def test_a_restore_waits_for_the_consent_and_blocks_the_deletion_of_its_ba
     async with running_system() as system:
         await create_stack(system, allow_restore="other")
         await system.apply(restore())
-        message = await until_reason(system, "ConsentMissing")
+        message = await until_object_has_reason(system, "ConsentMissing")
         assert message.endswith(
             "dbaasdatabase.arubacloud.com/shop -n default --overwrite arubacloud.com/allow-restore=undo`"
         )
         assert await restore_requests(system) == []
 
         await system.annotate(DATABASE, "shop", allow_restore="undo")
-        assert "check the data" in await until_reason(system, "Available")
+        assert "check the data" in await until_object_has_reason(system, "Available")
         [backup], [call] = await system.resources(BACKUP), await restore_requests(system)
         assert (call["path"].endswith(f"/backups/{backup['id']}/restore"), call["status"]) == (True, 202)
         assert not call["requestBody"]
 
         await system.delete(BACKUP, "shop")
-        assert "Still used by DBaaSRestore default/undo" in await until_reason(system, "InUse", "shop", BACKUP)
+        assert "Still used by DBaaSRestore default/undo" in await until_object_has_reason(
+            system, "InUse", "shop", BACKUP
+        )
         await system.delete("Project", "shop")
         await until_all_deleted(system, within=400)
         await assert_no_rejected_writes(system)
@@ -86,9 +88,9 @@ async def test_a_restore_without_consent_blocks_the_deletion_of_its_backup_too()
     async with running_system() as system:
         await create_stack(system)
         await system.apply(restore("v1.2"))  # the cloud's rules for names do not apply
-        await until_reason(system, "ConsentMissing", name="v1.2")
+        await until_object_has_reason(system, "ConsentMissing", name="v1.2")
         await system.delete(BACKUP, "shop")
-        await until_reason(system, "InUse", name="shop", kind=BACKUP)
+        await until_object_has_reason(system, "InUse", name="shop", kind=BACKUP)
         await system.delete(KIND, "v1.2")
         await system.until_gone(BACKUP, "shop", within=19)  # the deletion continues at once
 
@@ -100,7 +102,7 @@ async def test_the_consent_of_another_database_does_not_count():
         await system.apply(database("other", allow_restore="undo"))
         await create_stack(system)
         await system.apply(restore(database="other"))
-        message = await until_reason(system, "IntentionValidationFailed")
+        message = await until_object_has_reason(system, "IntentionValidationFailed")
         assert "only into its own DBaaSDatabase, which is 'shop' in the cloud" in message
         assert await restore_requests(system) == []
 
@@ -114,7 +116,7 @@ async def test_the_consent_of_a_database_of_the_same_name_on_another_server_does
         await system.apply(server, namesake)
         await create_stack(system)
         await system.apply(restore(database="other"))
-        assert "Dbaas" in await until_reason(system, "IntentionValidationFailed")
+        assert "Dbaas" in await until_object_has_reason(system, "IntentionValidationFailed")
         assert await restore_requests(system) == []
 
 
@@ -128,13 +130,13 @@ async def test_a_request_without_an_acceptance_is_never_repeated(fault):
         await create_stack(system, allow_restore="undo")
         await system.inject_faults({"match": RESTORE_REQUESTS, "times": 1, "then": fault})
         await system.apply(restore())
-        message = await until_reason(system, "MayHaveRun")
+        message = await until_object_has_reason(system, "MayHaveRun")
         assert message.startswith("Create failed: ")
         assert "check the data of DBaaSDatabase default/shop" in message
         await system.annotate(KIND, "undo", reconcile_at="now", on_external_delete="recreate")
         assert await system.replace(restore()) == 200
         await asyncio.sleep(LONG_WAIT)
-        await until_reason(system, "MayHaveRun")
+        await until_object_has_reason(system, "MayHaveRun")
         assert len(await restore_requests(system)) == 1
 
 
@@ -143,7 +145,7 @@ async def test_a_request_is_not_repeated_if_a_saved_manifest_says_that_it_was_ne
         await create_stack(system, allow_restore="undo")
         await system.inject_faults({"match": RESTORE_REQUESTS, "times": 1, "then": {"drop": "after"}})
         await system.apply(restore())
-        await until_reason(system, "MayHaveRun")
+        await until_object_has_reason(system, "MayHaveRun")
         meta = (await system.get(KIND, "undo"))["metadata"]
         # The operator's records end with the object's UID.
         not_sent_yet = f"none {meta['creationTimestamp']} {meta['uid']}"
@@ -161,7 +163,7 @@ async def test_a_restore_sends_nothing_while_the_server_is_busy():
         await asyncio.sleep(10)
         assert await restore_requests(system) == []
         system.simulator.world.store.find(server["id"]).state = "Active"
-        await until_reason(system, "Available")
+        await until_object_has_reason(system, "Available")
         await assert_no_rejected_writes(system)
 
 
@@ -170,7 +172,7 @@ async def test_a_running_restore_is_not_ready_and_its_deletion_waits_and_deletes
         await create_stack(system, allow_restore="undo")
         await system.apply(restore())
         await asyncio.sleep(LONG_WAIT)
-        assert "may still be working" in await until_reason(system, "Provisioning")
+        assert "may still be working" in await until_object_has_reason(system, "Provisioning")
         await system.delete(KIND, "undo")
         await asyncio.sleep(90)
         assert await system.get(KIND, "undo")
@@ -190,10 +192,10 @@ async def test_a_server_that_fails_meanwhile_is_no_success():
     async with running_system(timings=SLOW) as system:
         await create_stack(system, allow_restore="undo")
         await system.apply(restore())
-        await until_reason(system, "Provisioning")
+        await until_object_has_reason(system, "Provisioning")
         [server] = await system.resources("DBaaS")
         system.simulator.world.store.find(server["id"]).state = "Failed"
-        assert "state of the DBaaS" in await until_reason(system, "CloudFailed")
+        assert "state of the DBaaS" in await until_object_has_reason(system, "CloudFailed")
         await system.delete_and_wait(KIND, "undo")
         assert await kinds.deleted_paths(system) == []
 
@@ -203,11 +205,11 @@ async def test_a_database_that_was_lost_and_created_again_gets_its_data_back():
         await create_stack(system, allow_restore="undo")
         [lost] = await system.resources(DATABASE)
         await system.admin("DELETE", f"resources/{lost['id']}")
-        await until_reason(system, "ExternallyDeleted", name="shop", kind=DATABASE)
+        await until_object_has_reason(system, "ExternallyDeleted", name="shop", kind=DATABASE)
         await system.apply(restore())
-        await until_reason(system, "DependencyFailed")
+        await until_object_has_reason(system, "DependencyFailed")
         await system.annotate(DATABASE, "shop", on_external_delete="recreate")
-        await until_reason(system, "Available")
+        await until_object_has_reason(system, "Available")
         assert len(await restore_requests(system)) == 1
 
 
@@ -216,13 +218,13 @@ async def test_neither_a_replace_nor_the_same_manifest_repeats_the_restore():
         await run_restore(system)
         assert await system.replace(restore()) == 200
         await asyncio.sleep(LONG_WAIT)
-        await until_reason(system, "Available")
+        await until_object_has_reason(system, "Available")
         await system.delete_and_wait(KIND, "undo", within=9)
         await system.apply(restore())
-        message = await until_reason(system, "ConsentMissing")
+        message = await until_object_has_reason(system, "ConsentMissing")
         assert len(await restore_requests(system)) == 1
         await system.annotate(DATABASE, "shop", allow_restore=message.rpartition("=")[2].rstrip("`"))
-        await until_reason(system, "Available")
+        await until_object_has_reason(system, "Available")
         assert len(await restore_requests(system)) == 2
 
 
@@ -234,10 +236,10 @@ async def test_a_rename_does_not_repeat_the_restore_although_the_consent_is_rena
             await system.delete_and_wait(KIND, "undo")
         await system.annotate(DATABASE, "shop", allow_restore="renamed")
         await system.apply(restore("renamed", moved_from="undo"))
-        await until_reason(system, reason, name="renamed")
+        await until_object_has_reason(system, reason, name="renamed")
         if not pruned_first:
             await system.delete_and_wait(KIND, "undo")
-            await until_reason(system, reason, name="renamed")
+            await until_object_has_reason(system, reason, name="renamed")
         assert len(await restore_requests(system)) == 1
 
 
@@ -248,7 +250,7 @@ async def test_a_restored_cluster_does_not_repeat_the_restore(source):
         await create_stack(first, allow_restore="undo")
         saved = {"git": [*stack(allow_restore="undo"), restore()], "early backup": [*await first.objects(), restore()]}
         await first.apply(restore())
-        await until_reason(first, "Available")
+        await until_object_has_reason(first, "Available")
         objects = saved.get(source) or await first.objects()
         await asyncio.sleep(5)
         async with second_cluster(first, ARUBA_ADOPTION_POLICY="always") as second:
@@ -256,7 +258,7 @@ async def test_a_restored_cluster_does_not_repeat_the_restore(source):
             await apply_backup(objects, second)
             for item in objects if source == "backup with status" else ():
                 await restore_status(item, second)
-            await until_reason(second, "ConsentMissing")
+            await until_object_has_reason(second, "ConsentMissing")
             await asyncio.sleep(LONG_WAIT)
             assert len(await restore_requests(first)) == 1
 
@@ -270,7 +272,7 @@ async def test_with_the_restore_policy_a_finished_restore_is_ready_again():
         async with second_cluster(first, ARUBA_ADOPTION_POLICY="restore") as second:
             await allow_any_adoption(second)
             await apply_backup(objects, second)
-            await until_reason(second, "Available")
+            await until_object_has_reason(second, "Available")
             await asyncio.sleep(LONG_WAIT)
             await second.delete("DBaaSRestore", "undo")
             await asyncio.sleep(60)
@@ -300,7 +302,7 @@ async def test_a_database_keeps_its_resource_if_a_restore_gives_it_a_new_creatio
         await create_stack(system, allow_restore="undo")
         await asyncio.sleep(LONG_WAIT)
         await system.apply(restore())
-        await until_reason(system, "Available")
+        await until_object_has_reason(system, "Available")
         if not by_restore:  # a person replaces the database much later
             await asyncio.sleep(3700)
             await delete_in_console(system, DATABASE)

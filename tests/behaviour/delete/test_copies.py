@@ -35,7 +35,7 @@ async def create_volume_with_copies(system: System) -> None:
     await system.until(lambda: all_settled(system))
 
 
-async def until_reason(system: System, key: tuple[str, str], reason: str) -> str:
+async def until_object_has_reason(system: System, key: tuple[str, str], reason: str) -> str:
     """Waits until the condition Ready of the object has this reason. Returns the object's message."""
     return str((await system.until_reason(*key, reason, within=400))["status"]["message"])
 
@@ -67,7 +67,7 @@ async def test_a_volume_waits_for_its_copies_and_leaves_an_orphaned_backup_only_
     async with running_system() as system:
         await create_volume_with_copies(system)
         await system.delete(*VOLUME)
-        assert await until_reason(system, VOLUME, "InUse") == (
+        assert await until_object_has_reason(system, VOLUME, "InUse") == (
             "Still used by Backup default/year-end, Snapshot default/before-upgrade. "
             "Delete these first, if you no longer need their data"
         )
@@ -76,7 +76,7 @@ async def test_a_volume_waits_for_its_copies_and_leaves_an_orphaned_backup_only_
         assert len(await kinds.deleted_paths(system)) == 1
         await system.annotate(*BACKUP, delete_policy="orphan")
         await system.delete(*BACKUP)
-        assert "'year-end'" in await until_reason(system, VOLUME, "BackupsExist")
+        assert "'year-end'" in await until_object_has_reason(system, VOLUME, "BackupsExist")
         await asyncio.sleep(60)
         assert len(await kinds.deleted_paths(system)) == 1
         await system.annotate(*VOLUME, allow_delete=VOLUME[1])
@@ -88,7 +88,9 @@ async def test_a_project_deletes_copies_first_and_nothing_while_one_is_protected
     async with running_system() as system:
         await create_volume_with_copies(system)
         await system.delete(*PROJECT)
-        assert "Backup default/year-end is protected" in await until_reason(system, PROJECT, "DeletionBlocked")
+        assert "Backup default/year-end is protected" in await until_object_has_reason(
+            system, PROJECT, "DeletionBlocked"
+        )
         await asyncio.sleep(60)
         assert await kinds.deleted_paths(system) == []
         await system.annotate(*BACKUP, deletion_protection=None)
@@ -102,7 +104,7 @@ async def test_only_its_own_annotation_replaces_a_lost_copy() -> None:
         await create_volume_with_copies(system)
         for key in (SNAPSHOT, BACKUP):
             await delete_in_console(system, key)
-            message = await until_reason(system, key, "ExternallyDeleted")
+            message = await until_object_has_reason(system, key, "ExternallyDeleted")
             assert "it would contain the current data instead of the original data" in message
             assert await system.resources(key[0]) == []
             await system.annotate(*key, on_external_delete="recreate")
@@ -165,7 +167,9 @@ async def test_a_cluster_restore_creates_no_new_copy_under_an_old_name() -> None
             await apply_backup(saved, second)
             await second.annotate("Namespace", "default", adoption_policy="always")
             for key in (SNAPSHOT, BACKUP):
-                assert "it would not have the same data" in await until_reason(second, key, "ExternallyDeleted")
+                assert "it would not have the same data" in await until_object_has_reason(
+                    second, key, "ExternallyDeleted"
+                )
                 assert await first.resources(key[0]) == []
             await second.annotate(*BACKUP, on_external_delete="recreate")
             await second.until(lambda: first.resources("Backup"))
@@ -180,7 +184,7 @@ async def test_a_copy_of_another_volume_is_not_adopted_by_its_name() -> None:
         spec = sample("Backup")["spec"] | {"volumeReference": ref("other")}
         nightly = cloud_object("Backup", "nightly", spec, adoption_policy="if-unowned", delete_policy="delete")
         await system.apply(sample("BlockStorage", name="other"), nightly)
-        message = await until_reason(system, ("Backup", "nightly"), "AlreadyExists")
+        message = await until_object_has_reason(system, ("Backup", "nightly"), "AlreadyExists")
         assert "is not known to be a copy of this volume" in message
         assert "resource-id" not in message
         await system.delete("Backup", "nightly")
@@ -194,7 +198,7 @@ async def test_a_copy_in_another_namespace_blocks_the_deletion_of_its_project() 
         await system.apply(*sample_with_dependencies("BlockStorage", name=VOLUME[1]), backup)
         await system.until(lambda: all_settled(system))
         await system.delete(*PROJECT)
-        message = await until_reason(system, PROJECT, "DeletionBlocked")
+        message = await until_object_has_reason(system, PROJECT, "DeletionBlocked")
         assert "Backup safe/vault is a copy in another Namespace" in message
         await asyncio.sleep(60)
         assert await kinds.deleted_paths(system) == []
@@ -209,7 +213,7 @@ async def test_a_project_keeps_its_copies_while_their_volume_cannot_be_deleted()
         (volume,) = await system.resources("BlockStorage")
         snapshot_id = await create_in_console(system, "Snapshot", "console", volume={"uri": volume["uri"]})
         await system.delete(*PROJECT)
-        message = await until_reason(system, PROJECT, "DeletionBlocked")
+        message = await until_object_has_reason(system, PROJECT, "DeletionBlocked")
         assert f"Snapshot 'console' ({snapshot_id}), which no object manages" in message
         await asyncio.sleep(60)
         assert await kinds.deleted_paths(system) == []
@@ -224,7 +228,7 @@ async def test_copies_are_kept_while_the_list_of_snapshots_is_incomplete() -> No
         incomplete_list = {"status": 200, "body": {"total": 2, "values": []}}
         await system.inject_faults({"match": {"method": "GET", "path": "snapshots$"}, "then": incomplete_list})
         await system.delete(*PROJECT)
-        assert "is incomplete" in await until_reason(system, PROJECT, "DeletionBlocked")
+        assert "is incomplete" in await until_object_has_reason(system, PROJECT, "DeletionBlocked")
         assert await kinds.deleted_paths(system) == []
         await system.admin("DELETE", "faults")
         await system.until(system.all_gone, within=600)
@@ -249,7 +253,9 @@ async def test_a_project_with_a_kept_backup_advises_the_policy_orphan() -> None:
         await system.annotate(*BACKUP, deletion_protection=None)
         for key in (BACKUP, SNAPSHOT, VOLUME, PROJECT):  # as the deletion of their Namespace does
             await system.delete(*key)
-        assert "arubacloud.com/delete-policy=orphan" in await until_reason(system, PROJECT, "DeletionBlocked")
+        assert "arubacloud.com/delete-policy=orphan" in await until_object_has_reason(
+            system, PROJECT, "DeletionBlocked"
+        )
         await asyncio.sleep(60)
         assert await kinds.deleted_paths(system) == []
 
@@ -259,6 +265,6 @@ async def test_a_backup_of_a_volume_in_deletion_says_that_none_is_made() -> None
         await create_volume_with_copies(system)
         await system.delete(*VOLUME)
         await system.apply(cloud_object("Backup", "last", sample("Backup")["spec"]))
-        message = await until_reason(system, ("Backup", "last"), "WaitingForReferences")
+        message = await until_object_has_reason(system, ("Backup", "last"), "WaitingForReferences")
         assert message.startswith("No copy is created")
         assert message.endswith("undelete blockstorage.arubacloud.com/shop-web1-data -n default`")

@@ -7,7 +7,7 @@ import asyncio
 import pytest
 
 from tests.behaviour.databases import test_restores as restores
-from tests.behaviour.delete.test_deleted_together import assert_nothing_is_deleted, delete, until_gone
+from tests.behaviour.delete.test_deleted_together import assert_nothing_is_deleted, delete, until_objects_are_gone
 from tests.support import kinds, schedules
 from tests.support.databases import create_dbaas, database, dbaas_user, grant, until_reason
 from tests.support.manifests import cloud_object, ref
@@ -33,7 +33,7 @@ async def test_a_volume_waits_until_its_backups_are_known() -> None:
         await delete(system, VOLUME)
         await assert_nothing_is_deleted(system)
         await system.admin("DELETE", "faults")
-        await until_gone(system, VOLUME)
+        await until_objects_are_gone(system, VOLUME)
 
 
 @pytest.mark.kinds("Backup")
@@ -62,9 +62,9 @@ async def test_an_orphaned_backup_keeps_its_database_with_the_grants(kind: str) 
         assert row["id"] in await until_reason(system, kind, "BackupsExist")
         await assert_nothing_is_deleted(system)
         await delete(system, ("DBaaSDatabase", "other"))
-        await until_gone(system, ("DBaaSDatabase", "other"))
+        await until_objects_are_gone(system, ("DBaaSDatabase", "other"))
         await system.annotate(kind, "shop", allow_delete="shop")
-        await until_gone(system, (kind, "shop"))
+        await until_objects_are_gone(system, (kind, "shop"))
 
 
 @pytest.mark.kinds("Backup")
@@ -107,7 +107,7 @@ async def test_a_registry_waits_while_its_volume_is_to_be_kept(policy: dict[str,
         assert "BlockStorage default/registry" in await until_reason(system, REGISTRY[0], "DeletionBlocked")
         await assert_nothing_is_deleted(system)
         await system.annotate(*REGISTRY, allow_delete="shop")
-        await until_gone(system, REGISTRY)
+        await until_objects_are_gone(system, REGISTRY)
 
 
 @pytest.mark.kinds("DBaaSRestore")
@@ -117,16 +117,18 @@ async def test_a_restore_names_the_other_databases_and_needs_the_consent_of_a_ke
         await system.apply(restores.database("ledger", **kept), restores.database("scratch"))
         await restores.create_stack(system)
         await system.apply(restores.restore())
-        assert "other databases untouched: 'ledger', 'scratch'" in await restores.until_reason(system, "ConsentMissing")
+        assert "other databases untouched: 'ledger', 'scratch'" in await restores.until_object_has_reason(
+            system, "ConsentMissing"
+        )
         for name in ("shop", "ledger"):
             await system.annotate("DBaaSDatabase", name, allow_restore="undo")
         await asyncio.sleep(45)
-        message = await restores.until_reason(system, "ConsentMissing")
+        message = await restores.until_object_has_reason(system, "ConsentMissing")
         uid = (await system.get("DBaaSRestore", "undo"))["metadata"]["uid"]
         assert message.endswith(f"/ledger -n default --overwrite arubacloud.com/allow-restore={uid}`")
         assert await restores.restore_requests(system) == []
         await system.annotate("DBaaSDatabase", "ledger", allow_restore=uid)
-        await restores.until_reason(system, "Available")
+        await restores.until_object_has_reason(system, "Available")
 
 
 @pytest.mark.kinds("DBaaSRestore")
@@ -144,5 +146,5 @@ async def test_a_restore_needs_the_consent_of_a_database_of_a_protected_server_o
         await system.apply_until_active(ledger)
         await system.annotate("DBaaSDatabase", "shop", allow_restore="undo")
         await system.apply(restores.restore())
-        assert f"/ledger {cause}" in await restores.until_reason(system, "ConsentMissing")
+        assert f"/ledger {cause}" in await restores.until_object_has_reason(system, "ConsentMissing")
         assert await restores.restore_requests(system) == []

@@ -31,7 +31,7 @@ async def assert_nothing_is_deleted(system: System) -> None:
     assert await kinds.deleted_paths(system) == []
 
 
-async def until_gone(system: System, *keys: tuple[str, str], within: float = 60) -> None:
+async def until_objects_are_gone(system: System, *keys: tuple[str, str], within: float = 60) -> None:
     async def are_gone() -> bool:
         return not any([await system.get(*key) for key in keys])
 
@@ -60,8 +60,8 @@ async def test_a_group_in_use_keeps_its_rules(order: int) -> None:
         assert message.startswith("It was deleted together with SecurityGroup default/shop")
         await asyncio.sleep(100)
         await delete(system, SERVER)
-        await until_gone(system, SERVER)
-        await until_gone(system, GROUP, *RULES, within=10)
+        await until_objects_are_gone(system, SERVER)
+        await until_objects_are_gone(system, GROUP, *RULES, within=10)
 
 
 async def test_a_person_can_still_delete_single_children() -> None:
@@ -71,9 +71,9 @@ async def test_a_person_can_still_delete_single_children() -> None:
         await delete(system, GROUP, RULES[0])
         await assert_nothing_is_deleted(system)
         await delete(system, RULES[1])
-        await until_gone(system, RULES[1], within=10)
+        await until_objects_are_gone(system, RULES[1], within=10)
         await system.annotate(*RULES[0], allow_delete=RULES[0][1])
-        await until_gone(system, RULES[0], within=10)
+        await until_objects_are_gone(system, RULES[0], within=10)
 
 
 async def test_a_protected_server_keeps_everything_that_is_deleted_with_its_project() -> None:
@@ -98,7 +98,7 @@ async def test_a_dbaas_that_waits_for_a_backup_keeps_its_contents() -> None:
         await delete(system, *contents, ("DBaaS", "shop"))
         await assert_nothing_is_deleted(system)
         await delete(system, ("DBaaSBackup", "nightly"))
-        await until_gone(system, ("DBaaS", "shop"))
+        await until_objects_are_gone(system, ("DBaaS", "shop"))
 
 
 async def test_an_owner_that_skips_its_check_leaves_the_check_to_its_children() -> None:
@@ -119,7 +119,7 @@ async def test_a_group_that_a_rule_of_another_group_names_keeps_its_rules() -> N
         assert "used by SecurityRule default/from-shop" in await until_reason(system, GROUP[0], "DeletionBlocked")
         await assert_nothing_is_deleted(system)
         await delete(system, ("SecurityRule", "from-shop"))
-        await until_gone(system, GROUP)
+        await until_objects_are_gone(system, GROUP)
 
 
 @pytest.mark.sample(1)
@@ -136,7 +136,7 @@ async def test_groups_that_name_each_other_wait_together_and_finish_together(wit
         await delete(system, *groups, *[("SecurityRule", f"of-{name}") for name in names if with_rules])
         await assert_nothing_is_deleted(system)
         await system.annotate("SecurityRule", "kept", deletion_protection=None)
-        await until_gone(system, *groups, within=90)
+        await until_objects_are_gone(system, *groups, within=90)
 
 
 @pytest.mark.kinds("VPCPeering", "Subnet")
@@ -177,7 +177,7 @@ async def test_a_server_without_an_object_keeps_the_rules_of_its_group(owner: tu
         await system.admin("DELETE", "faults")
         await assert_nothing_is_deleted(system)
         await system.admin("DELETE", f"resources/{server}")
-        await until_gone(system, owner)
+        await until_objects_are_gone(system, owner)
 
 
 @pytest.mark.parametrize("together", [False, True])

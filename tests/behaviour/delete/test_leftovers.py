@@ -11,7 +11,7 @@ import asyncio
 import pytest
 
 from tests.behaviour.connectivity.test_peerings import peering
-from tests.behaviour.delete.test_deleted_together import assert_nothing_is_deleted, delete, until_gone
+from tests.behaviour.delete.test_deleted_together import assert_nothing_is_deleted, delete, until_objects_are_gone
 from tests.support import kinds
 from tests.support.databases import until_reason
 from tests.support.manual_calls import kill_operator, restart_operator
@@ -44,7 +44,7 @@ async def test_parts_and_mirrors_are_deleted_also_after_a_restart_and_a_lost_res
         await system.inject_faults({"match": {"method": "DELETE"}, "times": 1, "then": {"drop": "after"}})
         await asyncio.sleep(10)
         restart_operator(system)
-        await until_gone(system, (kind, "shop"), within=120)
+        await until_objects_are_gone(system, (kind, "shop"), within=120)
         assert (await resource_ids(system), await left_behind_messages(system)) == (before, [])
 
 
@@ -77,7 +77,7 @@ async def test_the_mirror_in_another_project_is_deleted() -> None:
         await system.set_quirks(mirrorStays=True)
         await system.apply_until_active(*stack_of("vpc"), *stack_of("vpc", "tools"), peering("there", "shop", "tools"))
         await delete(system, ("VPCPeering", "there"))
-        await until_gone(system, ("VPCPeering", "there"))
+        await until_objects_are_gone(system, ("VPCPeering", "there"))
         assert {row["kind"] for row in await system.resources()} == {"Project", "VPC"}
 
 
@@ -92,7 +92,7 @@ async def test_a_volume_and_a_part_in_use_are_kept_and_named() -> None:
         [server] = await system.resources("CloudServer")
         await system.admin("POST", f"resources/{server['id']}", {"uses": [group["id"]]})
         await delete(system, ("KaaS", "shop"))
-        await until_gone(system, ("KaaS", "shop"))
+        await until_objects_are_gone(system, ("KaaS", "shop"))
         [volume] = [row for row in await system.resources("BlockStorage") if row["name"].startswith("pvc-")]
         [message] = await left_behind_messages(system)
         named = {resource for resource in await resource_ids(system) if f"({resource})" in message}

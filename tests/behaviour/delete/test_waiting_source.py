@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from tests.behaviour.delete.test_deleted_together import assert_nothing_is_deleted, delete, until_gone
+from tests.behaviour.delete.test_deleted_together import assert_nothing_is_deleted, delete, until_objects_are_gone
 from tests.support import databases, kinds, shop
 from tests.support.databases import until_reason
 from tests.support.manifests import cloud_object, ref
@@ -37,7 +37,7 @@ async def test_a_protected_volume_keeps_its_backup_until_the_protection_ends() -
         await delete(system, BACKUP, VOLUME)
         await assert_nothing_is_deleted(system)
         await system.annotate(*VOLUME, deletion_protection=None)
-        await until_gone(system, BACKUP, VOLUME)
+        await until_objects_are_gone(system, BACKUP, VOLUME)
 
 
 async def test_a_volume_in_use_keeps_its_backup_unless_that_is_deleted_on_purpose() -> None:
@@ -49,7 +49,7 @@ async def test_a_volume_in_use_keeps_its_backup_unless_that_is_deleted_on_purpos
         await assert_nothing_is_deleted(system)
         assert "still used by CloudServer default/shop" in await until_reason(system, "Backup", "WaitingForSource")
         await system.annotate(*BACKUP, allow_delete="shop")
-        await until_gone(system, BACKUP)
+        await until_objects_are_gone(system, BACKUP)
 
 
 async def test_a_protected_backup_keeps_the_others_of_its_source() -> None:
@@ -59,7 +59,7 @@ async def test_a_protected_backup_keeps_the_others_of_its_source() -> None:
         await shop.delete_objects(system, manifests)
         await assert_nothing_is_deleted(system)
         await system.annotate("DBaaSBackup", "year", deletion_protection=None)
-        await until_gone(system, ("DBaaS", "shop"), within=180)
+        await until_objects_are_gone(system, ("DBaaS", "shop"), within=180)
 
 
 @pytest.mark.sample(1)
@@ -85,7 +85,7 @@ async def test_a_copy_without_an_object_keeps_everything_that_was_deleted_with_i
         await shop.apply_and_wait(system, project, *shop.volume(), other)
         await system.annotate(kind, "console", delete_policy="orphan")
         await delete(system, (kind, "console"))
-        await until_gone(system, (kind, "console"))
+        await until_objects_are_gone(system, (kind, "console"))
         await shop.delete_objects(system, shop.volume() if deleted == "all manifests" else [project])
         await assert_nothing_is_deleted(system)
         blocked_kind = "BlockStorage" if deleted == "all manifests" else "Project"
@@ -112,11 +112,11 @@ async def test_the_advice_to_orphan_a_blocked_volume_does_not_delete_its_backup(
         if orphaned == "while it waits":
             await until_reason(system, "Backup", "WaitingForSource")
             await system.annotate(*VOLUME, delete_policy="orphan")
-            await until_gone(system, VOLUME)
+            await until_objects_are_gone(system, VOLUME)
             await asyncio.sleep(2000)
             await assert_nothing_is_deleted(system)
             await system.annotate(*BACKUP, allow_delete="shop")
-        await until_gone(system, BACKUP, VOLUME)
+        await until_objects_are_gone(system, BACKUP, VOLUME)
 
 
 async def test_a_backup_finds_its_source_after_a_finished_rename() -> None:
@@ -124,12 +124,12 @@ async def test_a_backup_finds_its_source_after_a_finished_rename() -> None:
         await shop.apply_and_wait(system, shop.network()[0], *shop.volume())
         await system.apply(cloud_object("BlockStorage", "disk", shop.volume()[0]["spec"], moved_from="shop"))
         await delete(system, VOLUME)
-        await until_gone(system, VOLUME)
+        await until_objects_are_gone(system, VOLUME)
         await system.annotate("BlockStorage", "disk", moved_from=None, resource_name="shop", deletion_protection="true")
         await delete(system, BACKUP, ("BlockStorage", "disk"))
         await assert_nothing_is_deleted(system)
         await system.annotate("BlockStorage", "disk", deletion_protection=None)
-        await until_gone(system, BACKUP, ("BlockStorage", "disk"))
+        await until_objects_are_gone(system, BACKUP, ("BlockStorage", "disk"))
 
 
 async def test_an_adopted_project_checks_for_a_database_that_must_be_kept() -> None:

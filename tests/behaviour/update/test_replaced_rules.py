@@ -68,7 +68,7 @@ async def edit(system: System, **spec: Any) -> None:
     await system.patch(*RULE, {"spec": spec})
 
 
-async def until_reason(system: System, reason: str = "Available", within: float = 600) -> Object:
+async def until_rule_has_reason(system: System, reason: str = "Available", within: float = 600) -> Object:
     """Waits until the rule has this reason for its current spec. Returns its status."""
 
     async def has_reason() -> bool:
@@ -111,7 +111,7 @@ async def write_methods(system: System) -> list[str]:
 async def test_an_edit_replaces_the_rule(spec: Object, expected: Object) -> None:
     async with running_rule() as (system, old_id):
         await edit(system, **spec)
-        status = await until_reason(system)
+        status = await until_rule_has_reason(system)
         [row] = await system.resources("SecurityRule")
         assert row["id"] == status["resourceID"] != old_id
         assert (await rules(system))[0].items() >= expected.items()
@@ -123,7 +123,7 @@ async def test_an_edit_replaces_the_rule(spec: Object, expected: Object) -> None
 async def test_another_spelling_or_other_tags_replace_nothing() -> None:
     async with running_rule() as (system, old_id):
         await edit(system, target={"value": "0.0.0.1/0"}, tags=["other"])
-        assert (await until_reason(system))["resourceID"] == old_id
+        assert (await until_rule_has_reason(system))["resourceID"] == old_id
 
 
 @pytest.mark.parametrize(
@@ -136,7 +136,7 @@ async def test_the_last_of_several_quick_edits_wins(quirks: Object) -> None:
         for port, pause in ((1, 0.3), (2, 1), (3, 3), (4, 0), (5, 20), (6, 0)):
             await edit(system, port=port)
             await asyncio.sleep(pause)
-        await until_reason(system)
+        await until_rule_has_reason(system)
         assert await ports(system) == ["6"]
 
 
@@ -146,7 +146,7 @@ async def test_a_lost_request_or_response_causes_no_second_replacement(match: Ob
     async with running_rule() as (system, _):
         await system.inject_faults({"match": match, "times": 1, "then": {"delay": 0.5, "drop": side}})
         await edit(system, port=443)
-        await until_reason(system)
+        await until_rule_has_reason(system)
         assert await ports(system) == ["443"]
         assert len(await system.resources("SecurityRule", everything=True)) == 2
 
@@ -175,10 +175,10 @@ async def test_a_replacement_survives_a_kill_after_any_write(write: int, then: s
             await system.delete(*RULE)
         system.operator = system.start_hooks()
         if then == "replace" and write in (3, 4, 5):  # nothing shows any more that the new rule is the object's
-            message = (await until_reason(system, "Ambiguous"))["message"]
+            message = (await until_rule_has_reason(system, "Ambiguous"))["message"]
             assert f"has not deleted the replaced resource {old_id}" in message
             await system.annotate(*RULE, resource_id=(await system.resources("SecurityRule"))[-1]["id"])
-        await (system.until_gone(*RULE, within=600) if then == "delete" else until_reason(system))
+        await (system.until_gone(*RULE, within=600) if then == "delete" else until_rule_has_reason(system))
         assert await ports(system) == ([] if then == "delete" else ["443"])
         assert len(await system.resources("SecurityRule", everything=True)) <= 2
 
@@ -187,13 +187,13 @@ async def test_a_replacement_survives_a_kill_after_any_write(write: int, then: s
 async def test_the_old_rule_stays_while_the_new_one_is_refused() -> None:
     async with running_rule() as (system, old_id):
         await edit(system, port="90-80")
-        assert (await until_reason(system, "IntentionValidationFailed"))["resourceID"] == old_id
+        assert (await until_rule_has_reason(system, "IntentionValidationFailed"))["resourceID"] == old_id
         await system.inject_faults({"match": RULE_CREATES, "times": 1, "then": {"status": 422}})
         await edit(system, port=443)
-        assert (await until_reason(system, "ValidationFailed"))["replaces"][0].endswith(old_id)
+        assert (await until_rule_has_reason(system, "ValidationFailed"))["replaces"][0].endswith(old_id)
         assert await ports(system) == ["8080-8090"]
         await edit(system, port=444)
-        await until_reason(system)
+        await until_rule_has_reason(system)
         assert await ports(system) == ["444"]
 
 
@@ -207,11 +207,11 @@ async def test_the_old_rule_is_deleted_first_if_it_has_the_port(then: Object | N
         await system.inject_faults(*[{"match": RULE_CREATES, "then": then}] * bool(then))
         await edit(system, target=NARROW_TARGET)
         await asyncio.sleep(100)
-        message = (await until_reason(system, "DependencyInUse"))["message"]
+        message = (await until_rule_has_reason(system, "DependencyInUse"))["message"]
         assert (f"deletes {old_id} first" in message, await targets(system)) == (True, ["0.0.0.0/0"])
         await system.until(lambda: system.calls(method="DELETE"), within=300, every=1)
         await system.admin("DELETE", "faults")
-        await until_reason(system, within=60)
+        await until_rule_has_reason(system, within=60)
         assert await targets(system) == [NARROW_TARGET["value"]]
 
 
@@ -229,7 +229,7 @@ async def test_without_a_rule_the_create_is_repeated_every_minute_and_a_revert_b
         assert f"{old_id} may be deleted already. To get its values back, revert" in message
         await system.admin("DELETE", "faults")
         await edit(system, target={"value": "0.0.0.0/0"})
-        await until_reason(system, within=60)
+        await until_rule_has_reason(system, within=60)
         assert await targets(system) == ["0.0.0.0/0"]
 
 
@@ -271,7 +271,7 @@ async def test_a_port_that_another_rule_has_too_keeps_the_old_rule() -> None:
         await system.set_quirks(oneRulePerPort=True)
         await edit(system, target=NARROW_TARGET)
         await asyncio.sleep(300)
-        await until_reason(system, "ValidationFailed")
+        await until_rule_has_reason(system, "ValidationFailed")
 
 
 @pytest.mark.parametrize("scope", ["any", "none"])
@@ -284,12 +284,12 @@ async def test_a_revert_before_the_deletion_keeps_the_old_rule(scope: str) -> No
         await asyncio.sleep(60)
         await edit(system, target={"value": "0.0.0.0/0"})
         await asyncio.sleep(300)
-        status = await until_reason(system)
+        status = await until_rule_has_reason(system)
         assert status["resourceID"] == old_id
         assert "replaces" not in status
         assert "DELETE" not in await write_methods(system)
         await edit(system, port=443)
-        await until_reason(system)
+        await until_rule_has_reason(system)
         assert await ports(system) == ["443"]
 
 
@@ -300,7 +300,7 @@ async def test_an_edit_does_not_depend_on_the_rename(then: Object | None) -> Non
     async with running_rule(deleted_first=bool(then), uniqueNames=True, rulePutNeedsProperties=True) as (system, _):
         await system.inject_faults(*[{"match": RULE_UPDATES, "then": then}] * bool(then))
         await edit(system, port=443)
-        await until_reason(system)
+        await until_rule_has_reason(system)
         assert await ports(system) == ["443"]
 
 
@@ -342,7 +342,7 @@ async def test_a_rule_that_waits_for_a_stuck_one_is_not_deleted_first() -> None:
         await asyncio.sleep(60)
         await system.annotate("SecurityRule", "other", suspend="true")
         await asyncio.sleep(300)
-        message = (await until_reason(system, "DependencyInUse"))["message"]
+        message = (await until_rule_has_reason(system, "DependencyInUse"))["message"]
         assert "of SecurityRule default/other has the same" in message
         assert "DELETE" not in await write_methods(system)
 
@@ -351,7 +351,7 @@ async def test_the_old_rule_is_deleted_after_an_outage_although_the_status_has_l
     async with running_rule() as (system, old_id):
         await system.inject_faults({"match": RULE_DELETES, "then": {"status": 503}})
         await edit(system, port=443)
-        message = (await until_reason(system, "ApiUnreachable"))["message"]
+        message = (await until_rule_has_reason(system, "ApiUnreachable"))["message"]
         assert f"cannot delete the replaced resource {old_id}" in message
         await asyncio.sleep(1)
         url, headers = f"{system.path(await system.get(*RULE))}/{RULE[1]}/status", MERGE_PATCH_HEADERS
@@ -359,14 +359,14 @@ async def test_the_old_rule_is_deleted_after_an_outage_although_the_status_has_l
         await asyncio.sleep(10)
         assert "replaces" not in await system.status(*RULE)
         await system.admin("DELETE", "faults")
-        await until_reason(system)
+        await until_rule_has_reason(system)
         assert await ports(system) == ["443"]
 
 
 async def test_a_cloud_that_shows_other_values_causes_no_endless_replacement() -> None:
     async with running_rule() as (system, old_id):
         await system.admin("POST", f"resources/{old_id}", {"properties": {"port": "1-65535"}})
-        assert (await until_reason(system, "ChangeRefused"))["resourceID"] == old_id
+        assert (await until_rule_has_reason(system, "ChangeRefused"))["resourceID"] == old_id
 
 
 async def test_an_adopted_rule_is_replaced_only_if_it_may_be_deleted() -> None:
@@ -378,13 +378,13 @@ async def test_an_adopted_rule_is_replaced_only_if_it_may_be_deleted() -> None:
         item = kinds.subject("SecurityRule")
         item["metadata"]["annotations"] = {RESOURCE_ID: old_id}
         await system.apply(item)
-        await until_reason(system)
+        await until_rule_has_reason(system)
         await edit(system, port=443)
-        assert f"{DELETE_POLICY}=delete" in (await until_reason(system, "ChangeRefused"))["message"]
+        assert f"{DELETE_POLICY}=delete" in (await until_rule_has_reason(system, "ChangeRefused"))["message"]
         await system.annotate(*RULE, delete_policy="delete")
         await system.until(lambda: has_second_rule(system), every=0.05)
         await system.annotate(*RULE, resource_id=old_id)  # as a GitOps tool does
-        assert (await until_reason(system)).get("message") is None
+        assert (await until_rule_has_reason(system)).get("message") is None
         assert await ports(system) == ["443"]
 
 
@@ -402,9 +402,9 @@ async def test_the_annotation_cannot_delete_the_rule_of_somebody_else() -> None:
         await system.patch(
             *RULE, {"metadata": {"annotations": {REPLACED: f"{path}/{other_rule['status']['resourceID']} {uid}"}}}
         )
-        assert "If it does, delete it in the console" in (await until_reason(system, "Ambiguous"))["message"]
+        assert "If it does, delete it in the console" in (await until_rule_has_reason(system, "Ambiguous"))["message"]
         await system.patch(*RULE, {"metadata": {"annotations": {REPLACED: None}}})
-        await until_reason(system)
+        await until_rule_has_reason(system)
         assert "DELETE" not in await write_methods(system)
 
 
@@ -419,7 +419,7 @@ async def test_the_mode_observe_only_reports_the_replacement() -> None:
     async with running_rule() as (system, old_id):
         await system.annotate(*RULE, mode="observe")
         await edit(system, port=443)
-        status = await until_reason(system, "Observing")
+        status = await until_rule_has_reason(system, "Observing")
         assert (status["phase"], status["resourceID"]) == ("Active", old_id)
         assert status["message"].startswith("Would replace the resource to change spec.port")
 
@@ -428,9 +428,9 @@ async def test_the_mode_observe_only_reports_the_replacement() -> None:
 async def test_a_rule_follows_an_elastic_ip_as_its_target_and_blocks_its_deletion() -> None:
     async with running_rule() as (system, old_id):
         await edit(system, target={"value": None, "elasticIPReference": ref("shop")})
-        assert (await until_reason(system, "WaitingForReferences"))["resourceID"] == old_id
+        assert (await until_rule_has_reason(system, "WaitingForReferences"))["resourceID"] == old_id
         await system.apply(kinds.subject("ElasticIP"))
-        await until_reason(system)
+        await until_rule_has_reason(system)
         [rule] = await rules(system)
         assert rule["target"]["value"] == f"{(await system.status('ElasticIP', 'shop'))['address']}/32"
         await system.delete("ElasticIP", "shop")
@@ -445,11 +445,11 @@ async def test_a_rule_needs_to_name_only_its_group() -> None:
         *others, rule, _ = stack_of("rules")
         del rule["spec"]["vpcReference"], rule["spec"]["projectReference"], others[-1]["spec"]["projectReference"]
         await system.apply(rule)
-        await until_reason(system, "WaitingForReferences")
+        await until_rule_has_reason(system, "WaitingForReferences")
         await system.apply(*reversed(others))
-        await until_reason(system)
+        await until_rule_has_reason(system)
         await edit(system, port=443)
-        assert (await until_reason(system))["vpcReference"] == ref("shop")
+        assert (await until_rule_has_reason(system))["vpcReference"] == ref("shop")
         assert await system.event_messages(event_type="Warning") == []
         await delete_subject(system, "VPC")
         assert [row["kind"] for row in await system.resources()] == ["Project"]
