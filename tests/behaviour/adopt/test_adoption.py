@@ -119,6 +119,7 @@ async def test_an_id_to_adopt_that_does_not_exist_is_reported_and_nothing_is_cre
         since = await last_call_number(system)
         await system.apply(with_resource_id(kinds.subject(kind), "0" * 24))  # an ID that no resource has
         if kind == "Project":
+            # A 404 proves a loss only while some project is visible.
             await system.admin("POST", "resources", {"kind": "Project", "name": "another-one"})
         await system.until(lambda: is_stalled(system, kind, "IntentionValidationFailed"))
         message = await subject_message(system, kind)
@@ -211,6 +212,7 @@ async def test_two_objects_of_one_name_that_are_created_at_the_same_time_keep_th
 async def test_a_lost_adopted_resource_is_recreated_only_if_the_policy_allows_it(kind: str) -> None:
     """The operator reports the loss. With `on-external-delete: recreate` it creates a new resource for the object."""
     async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:
+        # A 404 proves a loss only while some project is visible.
         await system.admin("POST", "resources", {"kind": "Project", "name": "another-one"})
         resource = await adopt_subject(system, kind)
         await system.admin("DELETE", f"resources/{resource}")

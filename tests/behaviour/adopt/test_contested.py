@@ -191,7 +191,7 @@ async def test_the_next_replica_completes_an_adoption_after_a_crash_between_clai
     async with running_system() as system:
         ids = await adopt_prerequisites(system, kind)
         resource, since = ids[kind, kinds.name(kind)], await last_call_number(system)
-        system.net.latency = 0.05
+        system.net.latency = 0.05  # so that the kill can fall between claim and status
         await system.apply(with_resource_id(kinds.subject(kind), resource))
         await system.until(lambda: has_claim(system, kind), every=0.01)
         kill_operator(system)
@@ -229,7 +229,7 @@ async def test_a_resource_that_is_not_visible_yet_is_adopted_later(kind: str) ->
     """The operator creates nothing and adopts the resource as soon as it is visible."""
     async with running_system() as system:
         await kinds.create_prerequisites(system, kind)
-        await asyncio.sleep(60)
+        await asyncio.sleep(60)  # the lag below must not hide the prerequisites
         await system.set_quirks(listLag=50.0, readLag=50.0)
         resource = await create_foreign_resource(system, kind, kinds.subject(kind)["spec"].get("tags") or [])
         since = await last_call_number(system)
@@ -303,6 +303,7 @@ async def test_a_single_404_does_not_end_an_adoption(kind: str) -> None:
     """After one 404 and a restart, the resource still counts as adopted and is not deleted with its object."""
     async with running_system() as system:
         resource = await adopt_subject(system, kind)
+        # A 404 proves a loss only while some project is visible.
         await system.admin("POST", "resources", {"kind": "Project", "name": "another-one"})
         since = await last_call_number(system)
         await hide_resource(system, kind, resource)
@@ -535,7 +536,7 @@ async def test_a_deletion_that_was_already_sent_pauses_while_the_object_is_suspe
         assert await system.writes(since) == []
         assert not await is_subject_gone(system, kind)
         await system.admin("POST", "quirks", {"neverSettle": None})
-        await annotate_subject(system, kind, **dict.fromkeys(annotations))
+        await annotate_subject(system, kind, **dict.fromkeys(annotations))  # None removes them
         await system.until(lambda: is_subject_gone(system, kind), within=60)
         assert resource not in await resource_ids(system)
 

@@ -61,7 +61,7 @@ async def test_a_copy_with_another_name_replaces_nothing(kind: str) -> None:
         original = await kinds.create_subject(system, kind)
         copy = await copy_in_console(system, kind, name="made-by-hand")
         await system.admin("DELETE", f"resources/{original}")
-        await annotate_subject(system, kind, reconcile_at="1")
+        await annotate_subject(system, kind, reconcile_at="1")  # any new value makes it read the cloud
         await system.until(lambda: has_noticed_loss(system, kind, original))
         assert (await subject_status(system, kind)).get("resourceID") != copy
         await delete_subject(system, kind, within=60)

@@ -76,12 +76,12 @@ async def test_all_kinds_come_back_and_are_still_deleted_with_their_objects(sour
             await create_sample_secrets(second)
             await restore(second, source, samples, saved)
             await asyncio.sleep(60)
-            await until_ready(second, within=0)
+            await until_ready(second, within=0)  # still Ready
             assert await resource_ids(first) == ids
             assert {row["method"] for row in await first.writes(since)} <= {"PUT"}
             for secret in (await second.kube.get(SECRETS)).json()["items"]:
                 assert secret["data"].keys() == keys.pop(secret["metadata"]["name"]).keys()
-            assert keys.keys() == {"password"}
+            assert keys.keys() == {"password"}  # the only Secret that the second cluster lacks
             await delete_objects(second, await second.list("Project"))
             await second.until(second.all_gone, within=7200, every=1)
         assert await first.resources() == []

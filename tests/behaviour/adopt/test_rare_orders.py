@@ -91,7 +91,7 @@ async def test_a_rejected_object_adopts_nothing_when_it_is_deleted() -> None:
 @pytest.mark.quick
 async def test_a_namespace_that_is_protected_one_second_before_a_deletion_blocks_it() -> None:
     """The cache does not show the protection yet. The operator reads the Namespace again before it deletes anything."""
-    delayed_events = DelayedEvents(5, "namespaces", is_on=False)
+    delayed_events = DelayedEvents(5, "namespaces", is_on=False)  # events come 5 s late
     async with running_system(delivery=delayed_events) as system:
         await kinds.create_subject(system, "VPC")
         since = await last_call_number(system)
@@ -106,7 +106,7 @@ async def test_a_namespace_that_is_protected_one_second_before_a_deletion_blocks
 @pytest.mark.quick
 async def test_a_child_that_is_protected_one_second_before_the_deletion_of_its_parent_blocks_it() -> None:
     """The cache does not show the protection yet. The operator lists all children again before it deletes anything."""
-    delayed_events = DelayedEvents(5, "vpcs", is_on=False)
+    delayed_events = DelayedEvents(5, "vpcs", is_on=False)  # events come 5 s late
     async with running_system(delivery=delayed_events) as system:
         await system.apply_until_active(
             *kinds.prerequisites("VPC"), kinds.subject("VPC"), kinds.subject("BlockStorage")

@@ -228,7 +228,7 @@ async def test_a_cleanup_clears_a_default_flag_that_the_cloud_does_not_show(tmp_
     cloud = await cloud_with_quirks(
         tmp_path, {"firstVpcDefault": True, "omitted": [{"kind": "VPC", "member": "properties.default"}]}, kill_at=2
     )
-    await cloud.probe("--network")
+    await cloud.probe("--network")  # killed, so that its resources stay
     assert (await cloud.probe("--cleanup", str(cloud.journal), "--timeout=2m"), await cloud.resources()) == (0, [])
 
 
@@ -281,7 +281,7 @@ def test_the_probe_asks_before_it_creates_anything_and_keeps_an_old_journal(tmp_
     for name, text in ENVIRON.items():
         monkeypatch.setenv(name, text)
     monkeypatch.chdir(tmp_path)
-    monkeypatch.setattr(probe, "run_probe", None)
+    monkeypatch.setattr(probe, "run_probe", None)  # a call of it would fail the test
     monkeypatch.setattr("sys.stdin", io.StringIO("y\n"))
     for option in ("--billable", "--managed", "--trial=keys", "--all"):
         assert main(["probe", option]) == 2

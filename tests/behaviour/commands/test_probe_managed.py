@@ -135,6 +135,7 @@ async def test_a_cleanup_after_a_kill_at_later_writes_leaves_nothing(tmp_path, s
 async def test_a_probe_that_only_reads_confirms_what_existing_resources_show(tmp_path):
     first = ProbedCloud(tmp_path)
     await first.probe("--managed")
+    # Killed after it has sent the create of the cluster.
     cloud = ProbedCloud(tmp_path, kill_at=[write.url.path.endswith("/kaas") for write in first.writes].index(True) + 1)
     await cloud.probe("--managed")
     await asyncio.sleep(10)

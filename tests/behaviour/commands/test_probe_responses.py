@@ -92,7 +92,7 @@ async def test_a_server_may_show_other_attachments_and_be_refused_at_first(tmp_p
 
 @pytest.mark.parametrize(("kind", "member"), [("VPC", "status.state"), ("Project", "metadata.id")])
 async def test_a_probe_that_only_reads_finds_a_missing_required_member(tmp_path, kind, member):
-    cloud = ProbedCloud(tmp_path, kill_at=2)
+    cloud = ProbedCloud(tmp_path, kill_at=2)  # killed, so that there are resources to read
     await cloud.probe("--network")
     await omit(cloud, (kind, member))
     assert (await cloud.probe(), contradicted_needs(cloud), len(cloud.writes)) == (1, [(kind, member)], 2)

@@ -83,7 +83,7 @@ async def test_the_commands_wait_for_the_operator(output_of):
         assert "is suspended" in await output_of(system, "reconcile prj-a", code=1)
         for line in ("resume prj-a", "reconcile --all -A"):
             assert await output_of(system, line) == "Project default/prj-a is Active (Available)\n"
-            assert calls != (calls := await system.calls())
+            assert calls != (calls := await system.calls())  # each command made the operator call the cloud
         system.net.cut(HOOKS)
         assert "annotated" in await output_of(system, "reconcile prj-a --no-wait")
         with pytest.raises(CommandError, match=r"within 5s\. To check the operator, run `kubectl aruba doctor"):
@@ -96,7 +96,7 @@ async def test_a_refused_backup_is_shown_as_failing(output_of):
         assert "No action is needed" in await output_of(system, "why nightly")
         refusal = {"status": 400, "body": {"title": "The quota is used up"}}
         await system.inject_faults({"match": {"method": "POST", "path": "backups"}, "then": refusal})
-        await system.annotate(schedules.SCHEDULE, "nightly", run_at="1")
+        await system.annotate(schedules.SCHEDULE, "nightly", run_at="1")  # makes a backup now
         await asyncio.sleep(60)
         text = await output_of(system, "why nightly")
         assert ("quota is used up" in text, "No action" in text) == (True, False)

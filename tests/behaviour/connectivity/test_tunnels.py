@@ -55,7 +55,7 @@ async def test_the_key_is_in_every_request_follows_its_secret_and_is_never_shown
         await set_password(system, valid_password(2))
         await asyncio.sleep(60)
         assert "Put another key into the Secret password" in (await system.status(TUNNEL, "shop"))["message"]
-        assert "Canary" not in await all_reports(system)
+        assert "Canary" not in await all_reports(system)  # each valid_password() contains this word
 
 
 @pytest.mark.parametrize(

@@ -73,7 +73,7 @@ async def test_one_resource_is_created_if_metacontroller_drops_the_response_with
 async def test_a_second_call_during_the_post_gets_a_429(kind: str) -> None:
     """A 200 without the ID could overwrite the status that the first call returns (create-protocol.md §6)."""
     async with manual_calls(kind) as caller:
-        await caller.sync_until_create_pending("none")  # the next call sends the POST
+        await caller.sync_until_create_pending("none")  # "none": no POST was sent yet; the next call sends it
         await fail_creates(caller.system, kind, {"delay": 15})
         parent = await caller.parent()
         first = asyncio.ensure_future(caller.call("sync", parent))
@@ -139,7 +139,7 @@ async def test_only_one_of_two_replicas_with_the_same_call_creates_the_resource(
     """Two replicas get the same parent object at the same moment. Only one of them may create."""
     async with manual_calls(kind) as caller:
         caller.system.start_hooks("second.test")
-        await caller.sync_until_create_pending("none")
+        await caller.sync_until_create_pending("none")  # "none": no POST was sent yet; the next call sends it
         parent = await caller.parent()
         responses = await asyncio.gather(*(caller.call("sync", parent, host) for host in (MANUAL_HOOKS, "second.test")))
         assert sorted(response.code for response in responses) == [200, 429]

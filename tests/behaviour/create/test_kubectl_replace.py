@@ -113,7 +113,7 @@ async def test_a_vpc_has_one_resource_after_a_replace_at_any_write_of_its_create
         await system.until(lambda: all_settled(system), within=300)
         await replacer.replace_remaining()
         await assert_one_resource_each(system, vpcs)
-        assert len(await system.calls(method="POST")) == 1 + len(vpcs)
+        assert len(await system.calls(method="POST")) == 1 + len(vpcs)  # with the Project
         await system.delete("Project", "shop")
         await until_all_deleted(system)
 

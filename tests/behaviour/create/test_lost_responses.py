@@ -83,6 +83,7 @@ async def test_a_post_that_never_arrives_is_repeated_after_the_propagation_windo
         await system.until(system.all_active, within=120)
         first, second = (datetime.fromisoformat(row["time"]) for row in await kinds.create_requests(system, kind))
         assert 60 <= (second - first).total_seconds() < (100 if with_crash else 80)  # the window is 60 s
+        # "n" is the number of a call.
         lookups = await system.calls((await kinds.create_requests(system, kind))[0]["n"], method="GET")
         assert len([row for row in lookups if datetime.fromisoformat(row["time"]) < second]) >= 3
         assert len(await kinds.resources_ever_created(system, kind)) == 1
@@ -116,6 +117,7 @@ async def test_a_refused_connection_is_retried_without_the_propagation_window(ki
         await system.apply(item)
         await system.until(lambda: refusals.remaining == 1, within=30)
         await asyncio.sleep(0.5)
+        # "none": no POST counts as sent.
         assert HookCaller.create_pending(await live_subject(system, kind)).startswith("none ")
         assert (await until_ready_reason(system, kind, "ApiUnreachable", within=0))["status"]["phase"] == "Creating"
         await system.until(system.all_active, within=40)
@@ -220,6 +222,6 @@ async def test_an_older_create_pending_annotation_causes_no_second_create(kind: 
         await until_ready_reason(system, kind, "CreateOutcomeUnknown", within=60)
         uid = (await live_subject(system, kind))["metadata"]["uid"]
         # The operator's records end with the object's UID.
-        await annotate_subject(system, kind, create_pending=f"none {uid}")
+        await annotate_subject(system, kind, create_pending=f"none {uid}")  # "none": no POST was sent yet
         await system.until(system.all_active, within=200)
         assert len(await kinds.resources_ever_created(system, kind)) == 1

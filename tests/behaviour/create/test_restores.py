@@ -143,6 +143,7 @@ async def test_a_request_that_was_clearly_refused_is_repeated(status):
 async def test_a_restore_waits_while_a_server_uses_the_volume():
     async with running_system(kinds=[KIND, "CloudServer"]) as system:
         server = kinds.subject("CloudServer", dataVolumeReferences=[ref("scratch")])
+        # The last two of the stack are the Backup and the target volume.
         await system.apply_until_active(*kinds.prerequisites("CloudServer"), server, *stack(allow_restore="undo")[-2:])
         await system.apply(restore())
         assert "in use by cloudServers 'shop'" in await until_restore_has_reason(system, "DependencyInUse")
@@ -181,7 +182,7 @@ async def test_the_same_manifest_again_needs_a_new_consent(volume_replaced):
         await run_restore(system)
         await system.delete_and_wait(KIND, "undo", within=LONG_WAIT)
         if volume_replaced:
-            assert await system.replace(stack(allow_restore="undo")[-1]) == 200
+            assert await system.replace(stack(allow_restore="undo")[-1]) == 200  # the volume
         await system.apply(restore())
         message = await until_restore_has_reason(system, "ConsentMissing")
         assert len(await restore_requests(system)) == 1
@@ -213,6 +214,7 @@ async def test_an_object_that_loses_status_and_annotations_does_not_run_again():
         assert len(await restore_requests(system)) == 1
 
 
+# `record` is the expected reason, which depends on whether the cloud still has its record.
 @pytest.mark.parametrize("record", ["Available", "ConsentMissing"], ids=["with record", "without"])
 @pytest.mark.parametrize("source", ["git", "early backup", "late backup"])
 @pytest.mark.sample(3)

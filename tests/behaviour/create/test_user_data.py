@@ -20,7 +20,7 @@ ENCODED = b64encode(CLOUD_CONFIG.encode()).decode()
 
 
 def record_user_data(system: System, refusal: str = "") -> list[str]:
-    """Collects the user data of the requests, which the simulator's log hides."""
+    """Collects the user data of the requests, which the simulator's log hides. A `refusal` rejects them."""
     sent, pass_on = [], system.net.handle_async_request
 
     async def handle(request: Request) -> Response:
@@ -56,7 +56,7 @@ async def create_secret(system: System, namespace: str, secret_type: str) -> Non
 @pytest.mark.quick
 async def test_inline_data_is_not_shown_even_if_the_cloud_quotes_it() -> None:
     async with running_system(environ={"ARUBA_LOG_LEVEL": "debug"}) as system:
-        sent = record_user_data(system, f"cannot use {ENCODED[:30]}")
+        sent = record_user_data(system, refusal=f"cannot use {ENCODED[:30]}")
         await system.apply(*kinds.prerequisites("CloudServer"), kinds.subject("CloudServer", userData=CLOUD_CONFIG))
         await until_ready_reason(system, "CloudServer", "ValidationFailed")
         assert sent == [ENCODED]

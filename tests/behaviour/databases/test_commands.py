@@ -44,7 +44,7 @@ async def test_databases_users_and_grants_are_imported_without_a_write() -> None
         result, items = await run_import(system, project["id"], take_over=True)
         assert result.skipped == ()
         imported = [item["kind"] for item in items if item["kind"] in DBAAS_CHILD_KINDS]
-        assert imported == ["DBaaSDatabase", *DBAAS_CHILD_KINDS]
+        assert imported == ["DBaaSDatabase", *DBAAS_CHILD_KINDS]  # with the database from the console
         await system.annotate("Namespace", "adopted", allow_adoption_in=project["id"])
         await system.apply_until_active(*reversed(items))
         await asyncio.sleep(400)
@@ -59,7 +59,7 @@ async def test_a_plan_foresees_creation_deletion_and_a_database_that_blocks_the_
         report = await plan(system, *items)
         assert exit_codes(report) == (0, 2), report.lines  # without and with --detailed-exitcode
         assert report.summary.startswith(f"Plan: {len(items)} to add"), report.lines
-        await create_dbaas(system, *items[-3:])
+        await create_dbaas(system, *items[-3:])  # database, user and grant
         assert exit_codes(await plan(system, *items)) == (0, 0)
         report = await plan(system, *items, delete=True)
         assert (exit_codes(report), f"{len(items)} to destroy" in report.summary) == ((0, 2), True), report.lines
@@ -80,7 +80,7 @@ def secret(text: str, **metadata: Any) -> dict[str, Any]:
 def password_changes(report: PlanReport) -> list[str]:
     """Returns the names of the users whose password the plan changes, and checks that it shows no password."""
     text_of_plan = f"{report.lines} {report.data}"
-    assert "Canary" not in text_of_plan
+    assert "Canary" not in text_of_plan  # each valid_password() contains this word
     assert b64encode(b"Canary").decode() not in text_of_plan
     return [change["name"] for change in report.data["changes"] if "passwordFrom.secretKeyRef" in change["fields"]]
 

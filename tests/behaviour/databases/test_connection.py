@@ -196,6 +196,7 @@ async def test_a_reference_to_another_user_does_not_change_the_login() -> None:
         await until_reason(system, "DBaaSUser", "Available", name="second")
         no_rules = [{"op": "remove", "path": "/spec/versions/0/schema/openAPIV3Schema/x-kubernetes-validations"}]
         crd = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/dbaasgrants.arubacloud.com"
+        # So that the API server accepts the edit below.
         await system.kube.patch(crd, json=no_rules, headers={"Content-Type": "application/json-patch+json"})
         await system.patch(GRANT, "shop", {"spec": {"userReference": ref("second")}})
         await asyncio.sleep(60)

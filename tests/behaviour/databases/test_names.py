@@ -101,7 +101,7 @@ async def test_a_lost_database_is_created_again_only_with_an_annotation_on_its_o
     async with running_system(environ={"ARUBA_ON_EXTERNAL_DELETE": "recreate"}) as system:
         await create_dbaas(system, database(), dbaas_user())
         await asyncio.sleep(100)
-        for kind in DBAAS_CHILD_KINDS[:2]:
+        for kind in DBAAS_CHILD_KINDS[:2]:  # the database and the user
             await delete_in_console(system, kind)
         await until_reason(system, "DBaaSDatabase", "ExternallyDeleted")
         await asyncio.sleep(600)

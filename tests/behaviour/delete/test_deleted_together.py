@@ -32,6 +32,8 @@ async def assert_nothing_is_deleted(system: System) -> None:
 
 
 async def until_objects_are_gone(system: System, *keys: tuple[str, str], within: float = 60) -> None:
+    """Waits until none of the objects, given as kind and name, exists."""
+
     async def are_gone() -> bool:
         return not any([await system.get(*key) for key in keys])
 

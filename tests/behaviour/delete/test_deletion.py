@@ -74,10 +74,8 @@ async def test_every_form_in_which_the_cloud_reports_a_deleted_resource_is_under
             await system.apply_until_active(item)
             await asyncio.sleep(70)  # a 404 for a new resource proves nothing
             outcomes[pair] = await delete_with_responses(system, kind, *pair)
-        for pair, (
-            outcome,
-            calls,
-        ) in outcomes.items():  # an unexpected 404 is read again after the project has answered
+        # An unexpected 404 is read again after the project has answered.
+        for pair, (outcome, calls) in outcomes.items():
             assert (outcome, calls) in (("gone", ["DELETE", "GET"]), ("gone", ["DELETE", "GET", "GET"])), pair
 
 

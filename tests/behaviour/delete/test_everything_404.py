@@ -76,7 +76,7 @@ async def test_a_deletion_waits_two_windows_if_only_its_project_is_missing(kind:
         await system.inject_faults(*await faults_hiding_project(system))
         await asyncio.sleep(1)
         await system.delete(kind, kinds.name(kind))
-        await asyncio.sleep(115)
+        await asyncio.sleep(115)  # just under two windows
         await assert_deletion_waits(system, kind)
         await system.until(lambda: is_subject_gone(system, kind), within=45)
         assert await deleted_ids(system, since) == []

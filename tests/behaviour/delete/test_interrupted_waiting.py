@@ -50,7 +50,7 @@ INTERRUPTIONS = {
 @pytest.mark.parametrize("name", [pytest.param("suspension", marks=pytest.mark.quick), *list(INTERRUPTIONS)[1:]])
 async def test_a_volume_keeps_waiting_when_its_protected_project_has_no_object(name):
     async with running_system() as system:
-        items = [network()[0], volume()[0]]
+        items = [network()[0], volume()[0]]  # a Project and a BlockStorage
         await apply_and_wait(system, *items)
         await system.annotate("Project", "shop", **PROTECTED)
         await delete_objects(system, items)

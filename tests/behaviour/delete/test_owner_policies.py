@@ -139,7 +139,7 @@ async def test_a_grant_waits_with_its_database_if_the_deletion_of_the_server_was
 
 async def test_a_volume_that_is_deleted_alone_does_not_need_the_consent_of_a_protected_project():
     async with running_system() as system:
-        await apply_and_wait(system, network()[0], volume()[0])
+        await apply_and_wait(system, network()[0], volume()[0])  # a Project and a BlockStorage
         await system.annotate("Project", "shop", **PROTECTED)
         await system.delete("BlockStorage", "shop")
         await until_gone(system, "BlockStorage")
@@ -158,7 +158,7 @@ async def test_an_object_still_overrides_the_default_of_its_namespace():
 
 async def test_removing_the_finalizer_of_a_protected_server_does_not_release_its_databases():
     async with running_system() as system:
-        items = database_server(**PROTECTED)[:2]
+        items = database_server(**PROTECTED)[:2]  # the DBaaS and its database
         await apply_and_wait(system, *network(), *items)
         await delete_objects(system, items)
         await until_reason(system, "DBaaSDatabase", "DeletionBlocked")

@@ -67,6 +67,7 @@ async def test_a_protected_backup_keeps_the_others_of_its_source() -> None:
 async def test_a_database_without_an_object_keeps_the_backups_of_its_server(deleted: str) -> None:
     async with running_system() as system:
         manifests, project = [*shop.database_server(), database_backup()], await adopted_project(system)
+        # The network without its own Project.
         await shop.apply_and_wait(system, project, *shop.network()[1:], *manifests)
         await databases.create_in_console(system, "DBaaSDatabase", name="console")
         await shop.delete_objects(system, manifests if deleted == "all manifests" else [project])

@@ -74,7 +74,7 @@ async def event_reasons(system: System, kind: str) -> list[str]:
 
 async def writes_since(system: System, since: int) -> list[tuple[str, int]]:
     """Returns the method and the first digit of the HTTP status of each write to the cloud."""
-    return [(row["method"], row["status"] // 100) for row in await system.writes(since)]  # the class of the HTTP status
+    return [(row["method"], row["status"] // 100) for row in await system.writes(since)]
 
 
 @pytest.mark.sample(3)

@@ -43,7 +43,7 @@ async def test_a_429_pauses_the_requests(kind: str) -> None:
         assert (status["phase"], await ready_reason(system, kind)) == ("Creating", "Throttled")
         assert condition({"status": status}, "Stalled")["status"] == "False"
         await system.until(lambda: all_settled(system), within=40)
-        refused_at, *later = times_of([refused, *await system.calls(since=refused["n"])])
+        refused_at, *later = times_of([refused, *await system.calls(since=refused["n"])])  # "n" is the number of a call
         assert RETRY_AFTER <= min(later) - refused_at <= 2 * RETRY_AFTER
         await assert_no_duplicates(system)
 

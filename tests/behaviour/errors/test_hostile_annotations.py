@@ -35,6 +35,7 @@ async def test_any_value_of_an_annotation_leaves_the_object_manageable(name: str
         await system.patch("VPC", "shop", {"metadata": {"annotations": {f"arubacloud.com/{name}": value}}})
         await system.until(lambda: was_reconciled(system), within=60)
         await system.delete("Project", "shop")
+        # "this" hands the object to this installation.
         await system.annotate("VPC", "shop", installation="this", delete_policy="orphan")
         await system.annotate("Project", "shop", delete_policy="orphan")
         await system.until(lambda: is_subject_gone(system, "Project"), within=700, every=2)
@@ -54,6 +55,6 @@ async def test_a_pending_create_with_a_time_in_the_future_counts_as_lost() -> No
         await system.until(lambda: kinds.was_create_sent(system, "VPC"), within=20)
         uid = (await live_subject(system, "VPC"))["metadata"]["uid"]
         # The operator's records end with the object's UID.
-        await system.annotate("VPC", "shop", create_pending=f"2026-07-01T09:00:10Z {uid}")
+        await system.annotate("VPC", "shop", create_pending=f"2026-07-01T09:00:10Z {uid}")  # the clock shows 08:00
         await system.until(system.all_active, within=200)
         assert len(await kinds.resources_ever_created(system, "VPC")) == 1

@@ -62,12 +62,12 @@ SETTLE_SECONDS = 330.0
 """Seconds until every object was read once after it became Active."""
 CACHES = 10
 """The number of Metacontroller's caches, which list and watch again after a failure."""
-PER_OBJECT, PER_CACHE = 50, 12
+REQUESTS_PER_OBJECT, REQUESTS_PER_CACHE = 50, 12
 """Limits for the first minute: fourteen retries per object and six per cache, with a few requests each."""
 
 
 def request_limit(objects: int) -> int:
-    return objects * PER_OBJECT + CACHES * PER_CACHE
+    return objects * REQUESTS_PER_OBJECT + CACHES * REQUESTS_PER_CACHE
 
 
 async def run_until_moment(system: System, moment: str, items: list[Object]) -> None:

@@ -54,7 +54,7 @@ async def test_the_key_of_another_account_never_proves_that_a_resource_is_gone(k
     async with running_system() as system:
         resource = await kinds.create_subject(system, kind)
         await system.admin("POST", "tokens", {"clients": {"other-account": "other-secret"}})
-        await system.admin("POST", "resources", {"kind": "Project", "name": "theirs"})
+        await system.admin("POST", "resources", {"kind": "Project", "name": "theirs"})  # the other account's project
         await system.inject_faults(*await faults_hiding_project(system))
         right_environ = dict(system.environ)
         restart(system, right_environ | OTHER_KEY)

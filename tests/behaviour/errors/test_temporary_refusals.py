@@ -101,7 +101,7 @@ async def test_a_429_does_not_change_ready(kind: str, where: str) -> None:
         )
         if where == "token":
             await system.admin("POST", "tokens", {"revoke": "all"})
-        since = (await system.admin("GET", "calls"))[-1]["n"]
+        since = (await system.admin("GET", "calls"))[-1]["n"]  # the number of the last call
         await asyncio.sleep(70)
         restart_operator(system)
         await asyncio.sleep(70)

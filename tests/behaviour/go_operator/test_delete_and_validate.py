@@ -37,7 +37,7 @@ async def test_an_object_is_deleted_while_pending(kind: str) -> None:
     """A reference is missing, so nothing was created. The object is removed at once without a DELETE."""
     async with running_system() as system:
         item = kinds.subject(kind)
-        if len(kinds.prerequisites(kind)) == 1:
+        if len(kinds.prerequisites(kind)) == 1:  # it needs only the Project, which is applied below
             item["spec"]["projectReference"] = ref("not-yet-made")
         await system.apply_until_active(*(other for other in kinds.prerequisites(kind) if other["kind"] == "Project"))
         await system.apply(item)

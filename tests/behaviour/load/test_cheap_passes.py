@@ -71,7 +71,7 @@ async def create_and_count_lookups(system: System, name: str) -> tuple[int, floa
     """Creates a VPC. Returns the lookups after the request, and the seconds until it was Active."""
     await system.apply(vpc(name))
     took = await system.seconds_until(system.all_active, every=0.1)
-    sent = (await system.calls(method="POST"))[-1]["n"]
+    sent = (await system.calls(method="POST"))[-1]["n"]  # the number of the create among all calls
     return len(await system.calls(sent, method="GET", path="vpcs")), took
 
 

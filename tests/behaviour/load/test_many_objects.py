@@ -80,7 +80,7 @@ async def has_ready_status(system: System, name: str, status: str, generation: i
 
 async def assert_webhooks_responded_in_time(system: System) -> None:
     """Checks that some calls got no response and that no webhook call exceeded Metacontroller's timeout."""
-    assert None in {row["status"] for row in await system.calls()}
+    assert None in {row["status"] for row in await system.calls()}  # a call without a response has no status
     durations_ms = [record.get("ms", 0) for record in parse_log(system.log)]
     assert max(durations_ms) < 1000 * WEBHOOK_TIMEOUT
 

@@ -99,7 +99,7 @@ async def test_a_time_in_the_past_is_refused_and_a_later_one_replaces_the_job() 
         await until_message(system, JOB, "spec.at is in the past: set a later time", within=400)
         for at in ("2026-07-01T09:00:00Z", "2026-07-01T06:00:00Z", "2026-07-02T09:00:00Z"):
             await edit(system, JOB, "at", at)
-            if "T06" in at:
+            if "T06" in at:  # the only one of these times that is in the past
                 await until_message(system, JOB, "spec.at is in the past", within=400)
             else:
                 await system.until(lambda: is_up_to_date(system, JOB))

@@ -90,7 +90,7 @@ async def test_children_and_references_follow_a_rename(kind, edit_references):
         await delete_objects(system, [old])
         await until_ready(system)
         await asyncio.sleep(400)
-        await until_ready(system, within=0)
+        await until_ready(system, within=0)  # still Ready
         assert await system.writes(since) == []
         assert await can_log_in(system)
         assert (await system.kube.get("/api/v1/namespaces/default/secrets/conn")).json()["metadata"]["uid"] == secret
@@ -168,7 +168,7 @@ async def test_an_empty_successor_of_the_same_name_needs_consent():
         assert await resource_ids(system, "BlockStorage") not in (before, set())
 
 
-@pytest.mark.parametrize("value", ["shpo", "Not A Name", "files"])
+@pytest.mark.parametrize("value", ["shpo", "Not A Name", "files"])  # a typo, an invalid name, and its own name
 async def test_a_wrong_old_name_creates_nothing_and_deletes_nothing(value):
     async with running_with_volume() as system:
         since = await last_call_number(system)
@@ -268,7 +268,7 @@ async def test_another_namespace_needs_the_consent_of_the_old_object(consent):
             await until_reason(system, "BlockStorage", "Moved")
         await system.delete("BlockStorage", "shop")
         await until_ready(system)
-        assert [row["method"] for row in await system.writes()] == ["POST", "POST"]
+        assert [row["method"] for row in await system.writes()] == ["POST", "POST"]  # the Project and the volume
 
 
 async def test_another_namespace_needs_the_permission_to_adopt():
@@ -281,7 +281,7 @@ async def test_another_namespace_needs_the_permission_to_adopt():
         await until_reason(system, "BlockStorage", "DeletionBlocked")
         await system.annotate("Namespace", "team", allow_adoption_in="*")
         await until_ready(system)
-        assert [row["method"] for row in await system.writes()] == ["POST", "POST"]
+        assert [row["method"] for row in await system.writes()] == ["POST", "POST"]  # the Project and the volume
 
 
 async def test_a_protected_object_is_not_taken_by_another_namespace_while_its_deletion_waits():

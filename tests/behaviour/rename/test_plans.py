@@ -1,4 +1,7 @@
-"""`plan` shows a rename as a move, and warns about a rename that would delete data."""
+"""`plan` shows a rename as a move, and warns about a rename that would delete data.
+
+`prune` is the label selector of the objects to prune: "" selects all, and None prunes nothing.
+"""
 
 from __future__ import annotations
 

@@ -132,7 +132,7 @@ def keeps_ids(response: HookResponse, before: Object) -> bool:
 async def test_calls_with_an_outdated_object_after_a_create_keep_the_id(kind: str) -> None:
     """There is no second POST. No response is a 200 with a status without the ID (create-protocol.md §6)."""
     async with manual_calls(kind) as caller:
-        await caller.sync_until_create_pending("none")  # the next call sends the POST
+        await caller.sync_until_create_pending("none")  # "none": no POST was sent yet; the next call sends it
         before = await caller.parent()
         resource_id = (await caller.sync()).status["resourceID"]
         stale = {**await caller.parent(), "status": {}}
@@ -229,12 +229,12 @@ async def test_the_older_reading_does_not_end_the_phase_active(monkeypatch: pyte
     monkeypatch.setattr("hooks.aruba.engine.reply_delay.MAX_POLL_WAIT", 0)  # no second lookup within a call
     async with manual_calls("VPC") as caller:
         caller.system.start_hooks("other.test")
-        await caller.sync_until_create_pending("none")
+        await caller.sync_until_create_pending("none")  # "none": no POST was sent yet; the next call sends it
         await asyncio.sleep(1 - caller.system.clock.monotonic() % 1)  # until the next whole second
         await caller.write_status((await caller.sync()).status)
-        await asyncio.sleep(0.31)
+        await asyncio.sleep(0.31)  # the VPC is not ready yet
         assert (await caller.sync("other.test")).status["phase"] == "Creating"
-        await asyncio.sleep(0.2)
+        await asyncio.sleep(0.2)  # it is ready now, still within the same second
         await caller.write_status((await caller.sync()).status)
         assert (await caller.parent())["status"]["phase"] == "Active"
         assert (await caller.sync("other.test")).status["phase"] == "Active"

@@ -246,7 +246,7 @@ async def test_credentials_are_not_read_for_an_invalid_tenant(tenant: str) -> No
 
     def read_secret(name: str) -> VaultLookup:
         requested.append(name)
-        return VaultLookup(LookupOutcome.OK, Credential("one", "s1"))
+        return VaultLookup(LookupOutcome.OK, Credential("one", "s1"))  # client ID and secret
 
     async def call_without_thread(call: Callable[[str], VaultLookup], name: str) -> VaultLookup:
         return call(name)

@@ -176,6 +176,7 @@ async def test_a_call_for_an_object_that_does_not_exist_has_no_effect(kind: str)
             "finalizers": [FINALIZER.format(PLURALS[kind])],
         }
         await forger.repeat("sync", invented)
+        # "none" and the UID record the intention to create.
         announced = with_annotations(invented, create_pending="none 00000000-0000-4000-8000-000000000000")
         await forger.repeat("sync", announced)
         foreign_id = next((row["id"] for row in await forger.system.resources(kind)), "0123456789abcdef01234567")
@@ -206,7 +207,7 @@ async def test_forged_annotations_have_no_effect(kind: str) -> None:
             {"resource_id": foreign_id, "adoption_policy": "always"},
             {"resource_path": f"/projects/{foreign_id} {uid}"},  # the operator's records end with the object's UID
             {"resource_tenant": f"{OTHER_TENANT} {uid}"},
-            {"create_pending": f"none {uid}"},
+            {"create_pending": f"none {uid}"},  # the intention to create; no POST was sent yet
             {"create_pending": f"2020-01-01T00:00:00Z {uid}"},
             {"delete_policy": "delete", "deletion_protection": "false"},
         ):
@@ -239,7 +240,7 @@ async def test_forged_references_create_nothing(kind: str) -> None:
 async def until_about_to_create(caller: Forger) -> None:
     """Calls sync until the operator has recorded its intention to create."""
     for _ in range(10):
-        if caller.create_pending(await caller.parent()).startswith("none"):
+        if caller.create_pending(await caller.parent()).startswith("none"):  # no POST was sent yet
             return
         response = await caller.post("sync", await caller.parent())
         if response.code == 200:

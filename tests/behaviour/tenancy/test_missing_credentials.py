@@ -51,7 +51,7 @@ async def test_a_deletion_waits_while_the_credentials_are_missing(kind: str) -> 
             kind, kinds.name(kind), {"metadata": {"finalizers": [*await finalizers(system, kind), FOREIGN_FINALIZER]}}
         )
         credentials = system.vault.secrets.pop(OWN_TENANT)
-        await asyncio.sleep(5)
+        await asyncio.sleep(5)  # longer than ARUBA_CREDENTIALS_AGE
         reads = len(system.vault.reads)
         await system.delete(kind, kinds.name(kind))
         item = await until_ready_reason(system, kind, UNAVAILABLE)
@@ -138,7 +138,7 @@ async def test_an_empty_key_in_vault_is_reported(kind: str, credentials: tuple[s
         assert key in project["status"]["message"]
         await asyncio.sleep(120)
         assert await requests_since(system, n=0) == []
-        system.vault.secrets[OWN_TENANT] = ("one", "s1")
+        system.vault.secrets[OWN_TENANT] = ("one", "s1")  # the valid client ID and secret
         await system.until(system.all_active, within=400)
 
 

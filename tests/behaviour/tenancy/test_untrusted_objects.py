@@ -213,7 +213,7 @@ async def test_moved_from_shows_nothing_about_a_project_in_which_its_author_may_
         await system.annotate("Namespace", UNTRUSTED, allow_adoption_in=own)
         await system.delete(kind, "shop")
         spec, messages = kinds.subject(kind)["spec"] | {"projectReference": ref("mine", UNTRUSTED)}, set()
-        for name in ("shop", "none"):
+        for name in ("shop", "none"):  # an object that exists, and one that does not
             await system.apply(cloud_object(kind, f"guess-{name}", spec, UNTRUSTED, moved_from=f"default/{name}"))
             await asyncio.sleep(10)
             messages.add((await system.status(kind, f"guess-{name}", UNTRUSTED))["message"].replace(name, "NAME"))

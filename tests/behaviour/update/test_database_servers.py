@@ -21,6 +21,7 @@ async def test_storage_that_autoscaling_has_raised_is_not_shrunk() -> None:
         await system.set_quirks(putResetsOmitted=True)
         resource_id = await create_for_edits(system, DBAAS)
         await system.admin("POST", f"resources/{resource_id}", {"properties": {"storage": {"sizeGb": 55}}})
+        # Each edit, with the size and the total number of PUTs after it.
         for field, value, size, puts in (("sizeGB", 50, 55, 0), ("tags", ["other-tag"], 55, 1), ("sizeGB", 60, 60, 2)):
             await edit(system, DBAAS, field, value)
             await system.until(lambda: is_up_to_date(system, DBAAS))

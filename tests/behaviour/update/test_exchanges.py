@@ -177,5 +177,6 @@ async def test_two_jobs_swap_their_servers() -> None:
         await system.until(system.all_active, within=100)
         for row in await system.resources("ScheduledJob"):
             [step] = system.simulator.world.store.find(row["id"]).properties["steps"]
+            # The last letter of a job's name is its key in the layout.
             wanted = await system.status(SERVER, f"server-{SWAPPED_LAYOUT[row['name'][-1]]}")
             assert step["resourceUri"].endswith(wanted["resourceID"])

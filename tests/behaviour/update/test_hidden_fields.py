@@ -17,13 +17,13 @@ from tests.unit.cli.test_plan_report import plan
 RULE = "SecurityRule", kinds.name("SecurityRule")
 
 
-async def hide_member(system: System, kind: str, member: str) -> None:
+async def hide_response_member(system: System, kind: str, member: str) -> None:
     await system.set_quirks(omitted=[{"kind": kind, "member": member}])
 
 
 async def test_emptying_hidden_tags_is_sent() -> None:
     async with running_system() as system:
-        await hide_member(system, "BlockStorage", "metadata.tags")
+        await hide_response_member(system, "BlockStorage", "metadata.tags")
         await kinds.create_subject(system, "Project")
         await system.apply(cloud_object("BlockStorage", "shop", {"projectReference": ref("shop"), "tags": ["first"]}))
         await system.until(system.all_active)
@@ -35,7 +35,7 @@ async def test_emptying_hidden_tags_is_sent() -> None:
 
 async def test_a_server_without_a_flavor_says_that_it_cannot_be_resized() -> None:
     async with running_system() as system:
-        await hide_member(system, "CloudServer", "properties.flavor")
+        await hide_response_member(system, "CloudServer", "properties.flavor")
         await kinds.create_subject(system, "CloudServer")
         message = (await system.status("CloudServer", "shop"))["message"]
         assert "spec.flavorName has no effect, because the cloud does not show properties.flavor.name" in message
@@ -43,7 +43,7 @@ async def test_a_server_without_a_flavor_says_that_it_cannot_be_resized() -> Non
 
 async def test_only_an_adopted_rule_needs_its_target_to_notice_an_edit() -> None:
     async with running_system() as system:
-        await hide_member(system, "SecurityRule", "properties.target")
+        await hide_response_member(system, "SecurityRule", "properties.target")
         rule_id = await kinds.create_subject(system, "SecurityRule")
         assert "no effect" not in (await system.status(*RULE)).get("message", "")
         await system.annotate(*RULE, delete_policy="orphan")
@@ -59,7 +59,7 @@ async def test_only_an_adopted_rule_needs_its_target_to_notice_an_edit() -> None
 async def test_a_refused_replacement_names_the_member_that_would_explain_it(member: str, edit: dict) -> None:
     async with running_system() as system:
         await system.set_quirks(uniqueNames=True, oneRulePerPort=True)
-        await hide_member(system, "SecurityRule", member)
+        await hide_response_member(system, "SecurityRule", member)
         await kinds.create_subject(system, "SecurityRule")
         await system.patch(*RULE, {"spec": edit})
         await asyncio.sleep(100)

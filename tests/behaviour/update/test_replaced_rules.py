@@ -122,7 +122,7 @@ async def test_an_edit_replaces_the_rule(spec: Object, expected: Object) -> None
 
 async def test_another_spelling_or_other_tags_replace_nothing() -> None:
     async with running_rule() as (system, old_id):
-        await edit(system, target={"value": "0.0.0.1/0"}, tags=["other"])
+        await edit(system, target={"value": "0.0.0.1/0"}, tags=["other"])  # the same range as 0.0.0.0/0
         assert (await until_rule_has_reason(system))["resourceID"] == old_id
 
 
@@ -186,12 +186,12 @@ async def test_a_replacement_survives_a_kill_after_any_write(write: int, then: s
 @pytest.mark.quick
 async def test_the_old_rule_stays_while_the_new_one_is_refused() -> None:
     async with running_rule() as (system, old_id):
-        await edit(system, port="90-80")
+        await edit(system, port="90-80")  # an invalid range
         assert (await until_rule_has_reason(system, "IntentionValidationFailed"))["resourceID"] == old_id
         await system.inject_faults({"match": RULE_CREATES, "times": 1, "then": {"status": 422}})
         await edit(system, port=443)
         assert (await until_rule_has_reason(system, "ValidationFailed"))["replaces"][0].endswith(old_id)
-        assert await ports(system) == ["8080-8090"]
+        assert await ports(system) == ["8080-8090"]  # the old rule
         await edit(system, port=444)
         await until_rule_has_reason(system)
         assert await ports(system) == ["444"]

@@ -108,8 +108,9 @@ async def test_a_flavor_outside_the_catalog_needs_a_confirmation() -> None:
 async def test_windows_and_user_data_are_checked_first() -> None:
     async with running_system() as system:
         items = stack(flavorName=NEW_FLAVOR, userDataFrom={"secretKeyRef": {"name": "init", "key": "text"}})
-        next(item for item in items if item["spec"].get("bootable"))["spec"]["image"] = "WS22-001_W2K22_1_0"
+        next(item for item in items if item["spec"].get("bootable"))["spec"]["image"] = "WS22-001_W2K22_1_0"  # Windows
         await system.apply(*items)
+        # "Iw==" is "#" in base64.
         secrets, secret = "/api/v1/namespaces/default/secrets", {"type": USER_DATA, "data": {"text": "Iw=="}}
         await system.kube.post(
             secrets, json={"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "init"}, **secret}
