@@ -59,7 +59,7 @@ class Caller(AsyncBaseTransport):
         except (OSError, EOFError) as fault:
             raise ReadError(str(fault), request=request) from fault
         finally:
-            self.failed += status not in (200, 429)
+            self.failed += status not in (200, 429)  # 429 only asks Metacontroller to call again later
         return Response(status, headers=headers, content=body)
 
     async def aclose(self) -> None:

@@ -45,9 +45,9 @@ atexit.register(lambda: print(open("/proc/self/status").read(), file=sys.stderr)
 sys.exit(main())
 """
 """The command prints its own peak memory, because the figure that its parent gets includes the parent's memory."""
-NOISE = 0.3, 5.0
+NOISE_FLOOR = 0.3, 5.0
 """CPU seconds and MB that cannot be told from the start of a process."""
-CHANGES = 20
+CHANGES = 20  # status changes that the dashboard must show
 
 
 class Cost(NamedTuple):
@@ -79,13 +79,13 @@ async def commands(size: int) -> list[Figure]:
     figures = []
     async with bench_environment() as env:
         stack = await env.create_active(stack_of("full"))
-        (env.folder / "config/rate-limit").write_text("1000")
+        (env.folder / "config/rate-limit").write_text("1000")  # so that no command waits for the rate limit
         for shape in SHAPES:
             small, large = [await costs(env, shape(env, stack, item)) for item in (size // 10, size)]
             for name, cost in large.items():
                 start = await run(env.folder, arguments="", only_import=name.partition("_")[0])
                 # The CPU time and the memory.
-                growth = [(cost[n] - start[n]) / max(small[name][n] - start[n], NOISE[n]) / 10 for n in (0, 1)]
+                growth = [(cost[n] - start[n]) / max(small[name][n] - start[n], NOISE_FLOOR[n]) / 10 for n in (0, 1)]
                 found = [
                     Figure("cpu", cost.cpu, "seconds"),
                     Figure("cpu_growth", growth[0], "times", limit=1.5),
@@ -136,7 +136,7 @@ async def _start(
 
 
 async def run(folder: Path, arguments: str, only_import: str = "") -> Cost:
-    """With `only_import`, returns the cost of importing that command."""
+    """Runs a command as a process, and returns its cost. With `only_import`, it only imports that command."""
     script = (
         MEASURING_SCRIPT.replace("sys.exit(main())", f"import hooks.cli.{module_name(only_import)}")
         if only_import

@@ -27,7 +27,7 @@ async def many_components(count: int) -> list[Figure]:
     async with AsyncExitStack() as stack:
         user, hooks = await start_component_operator(stack)
         for first in range(0, count, PER_NAMESPACE):
-            await _fill(user, f"team-{first}" if first else "default", min(PER_NAMESPACE, count - first))
+            await _create_components(user, f"team-{first}" if first else "default", min(PER_NAMESPACE, count - first))
         resting = await _at_rest(hooks, count)
         began = time.monotonic()
         await user.apply(_blueprint("app-0", "second"))
@@ -51,7 +51,7 @@ def _blueprint(name: str, text: str) -> Object:
     return blueprint(name, *others, *(config_map(f"{name}-{n}", text=text) for n in range(DEPENDENTS - len(others))))
 
 
-async def _fill(user: User, namespace: str, count: int) -> None:
+async def _create_components(user: User, namespace: str, count: int) -> None:
     """Creates `count` Components in a Namespace, and waits until they are Ready."""
     rights = binding(f"system:serviceaccounts:{namespace}", namespace, "edit", "Group")
     await user.apply(bare_object("Namespace", namespace), rights)

@@ -28,7 +28,7 @@ async def groups() -> list[Figure]:
             Figure(f"{key}_without", off[key] / len(SEEDS), "requests"),
             Figure(f"{key}_with_all", on[key] / len(SEEDS), "requests"),
             # The groups may add a quarter to a creation and deletion, and nothing at rest.
-            Figure(f"{key}_ratio", on[key] / off[key], "times", 1.25 if key.startswith("life") else 1),
+            Figure(f"{key}_ratio", on[key] / off[key], "times", limit=1.25 if key.startswith("life") else 1),
         ]
     return figures
 
@@ -52,7 +52,7 @@ async def _count_for_one_stack(names: list[str], seed: int) -> Counter[str]:
                 counts[f"{phase}_{HOSTS[request.url.host]}"] += 1
             return await pass_on(request)
 
-        await asyncio.sleep(30)
+        await asyncio.sleep(30)  # the requests of the start do not count
         system.kube.headers["x-user"] = "yes"  # marks the test's own requests, which do not count
         system.net.handle_async_request = counted
         phase = "life"

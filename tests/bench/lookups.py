@@ -12,19 +12,18 @@ from tests.bench.figures import Figure
 from tests.bench.process import cpu_seconds
 from tests.support.rendering import CHAINS, answer_chained_lookup, build_render_job, chained_lookups
 
-TIMES = 5
+REPETITIONS = 5
 
 
 async def lookups() -> list[Figure]:
     figures = []
     async with aclosing(WorkerPool([worker := WorkerProcess()])) as pool:
-        await pool.run(
-            build_render_job(chained_lookups("chart", count=1)), answer_chained_lookup
-        )  # the start of the process does not count
+        # The start of the process does not count.
+        await pool.run(build_render_job(chained_lookups("chart", count=1)), answer_chained_lookup)
         for kind in CHAINS:
             few, many = [await _cpu(pool, worker, kind, count) for count in (MAX_LOOKUPS // 10, MAX_LOOKUPS)]
             figures += [
-                Figure(f"lookups_{kind}_{MAX_LOOKUPS}_cpu", many, "seconds", RENDER_TIMEOUT),
+                Figure(f"lookups_{kind}_{MAX_LOOKUPS}_cpu", many, "seconds", limit=RENDER_TIMEOUT),
                 Figure(f"lookups_{kind}_{MAX_LOOKUPS}_to_{MAX_LOOKUPS // 10}", many / few, "times", limit=15),
             ]
     return figures
@@ -35,7 +34,7 @@ async def _cpu(pool: WorkerPool, worker: WorkerProcess, kind: str, count: int) -
     assert worker._process is not None
     pid, job = worker._process.pid, build_render_job(chained_lookups(kind, count))
     began = cpu_seconds(pid) + time.process_time()
-    for _ in range(TIMES):
+    for _ in range(REPETITIONS):
         result = await Renderer(pool).render("uid", job, answer_chained_lookup)
         assert [obj["data"]["text"] for obj in result.objects] == [str(count)], result.fault
-    return (cpu_seconds(pid) + time.process_time() - began) / TIMES
+    return (cpu_seconds(pid) + time.process_time() - began) / REPETITIONS

@@ -35,13 +35,13 @@ async def neighbours() -> list[Figure]:
         for item in noisy:
             item["metadata"]["namespace"] = "noisy"
         await user.apply(bare_object("Namespace", "noisy"), *noisy)
-        beside = [await _change(user, CHANGE_INTERVAL) for _ in range(CHANGES)]
+        beside_endless = [await _change(user, CHANGE_INTERVAL) for _ in range(CHANGES)]
         statuses = [(await user.live("Component", f"endless-{n}", "noisy")).get("status") for n in range(NOISY)]
         assert "rendering took longer" in json.dumps(statuses), statuses
         return [
             Figure("neighbours_usual_change", baseline, "seconds"),
-            Figure("neighbours_change_beside_endless", median(beside) / baseline, "times-usual", limit=2),
-            Figure("neighbours_slowest_change_beside_endless", max(beside) / baseline, "times-usual"),
+            Figure("neighbours_change_beside_endless", median(beside_endless) / baseline, "times-usual", limit=2),
+            Figure("neighbours_slowest_change_beside_endless", max(beside_endless) / baseline, "times-usual"),
             *refusals,
         ]
 

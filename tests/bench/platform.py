@@ -15,7 +15,7 @@ from tests.support.platform import running_platform
 
 CHANGES = 12
 """The number of new passwords. Two operators poll for each, so its time depends on the moment of the change."""
-DELAY = Settings().deletion_delay.total_seconds()
+DELETION_DELAY = Settings().deletion_delay.total_seconds()
 LIMITS = {"apply_to_ready_ratio": 1.1, "delete_to_gone_ratio": 1.1, "password_slowest": PROPAGATION_TIMEOUT}
 
 
@@ -23,21 +23,23 @@ async def platform() -> list[Figure]:
     async with running_platform(timings=REALISTIC) as running:
         system, managed_cluster = running.system, await running.new_cluster()
         await running.user.apply(MANIFESTS.read_text())
-        up = await running.until_ready()
+        to_ready = await running.until_ready()
         items, arrivals = await system.objects(), []
         for number in range(CHANGES):
             await asyncio.sleep(7 * number)  # each change meets another moment of the polls
             arrivals.append(await running.change_password(managed_cluster, valid_password(number)))
-        down = await running.remove()
+        to_gone = await running.remove()
         figures = [
-            Figure("apply_to_ready", up, "seconds"),
-            Figure("apply_to_ready_ratio", up / shortest_time.seconds_to_active(items, REALISTIC), "of-critical-path"),
+            Figure("apply_to_ready", to_ready, "seconds"),
+            Figure(
+                "apply_to_ready_ratio", to_ready / shortest_time.seconds_to_active(items, REALISTIC), "of-critical-path"
+            ),
             Figure("password_mean", sum(arrivals) / CHANGES, "seconds"),
             Figure("password_slowest", max(arrivals), "seconds"),
-            Figure("delete_to_gone", down, "seconds"),
+            Figure("delete_to_gone", to_gone, "seconds"),
             Figure(
                 "delete_to_gone_ratio",
-                down / (DELAY + shortest_time.seconds_to_gone(items, REALISTIC)),
+                to_gone / (DELETION_DELAY + shortest_time.seconds_to_gone(items, REALISTIC)),
                 "of-critical-path",
             ),
             Figure("cloud_calls", len(await system.calls()), "calls"),

@@ -16,7 +16,7 @@ from tests.support.stacks import stack_of
 from tests.support.system import running_system
 
 SEED = 1
-DELAY = Settings().deletion_delay.total_seconds()
+DELETION_DELAY = Settings().deletion_delay.total_seconds()
 LIMITS = {"apply_to_active_ratio": 1.1, "delete_to_gone_ratio": 1.1, "cloud_calls": 120, "cloud_calls_refused": 0}
 
 
@@ -35,7 +35,7 @@ async def realistic_stack() -> list[Figure]:
             Figure("delete_to_gone", gone, "seconds"),
             Figure(
                 "delete_to_gone_ratio",
-                gone / (DELAY + shortest_time.seconds_to_gone(items, REALISTIC)),
+                gone / (DELETION_DELAY + shortest_time.seconds_to_gone(items, REALISTIC)),
                 "of-critical-path",
             ),
             Figure("cloud_calls", len(calls), "calls"),

@@ -17,7 +17,7 @@ from hooks.component.render.renderer import Renderer
 from tests.bench.figures import Figure
 from tests.support.offline import load_component
 
-TIMES = 7
+REPETITIONS = 7
 PLAIN = "---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: config-{0}\ndata:\n  key: value-{0}\n"
 DEPLOYMENT = """---
 apiVersion: apps/v1
@@ -74,7 +74,7 @@ def _apps(objects: int) -> str:
 
 
 async def _timed(
-    name: str, pool: WorkerPool, files: Files, objects: int, cold: bool = False, times: int = TIMES, **spec: Any
+    name: str, pool: WorkerPool, files: Files, objects: int, cold: bool = False, times: int = REPETITIONS, **spec: Any
 ) -> Figure:
     component, seconds = await load_component(files, **spec), []
     for _ in range(times):
@@ -89,6 +89,6 @@ async def _timed(
 
 async def _at_rest(pool: WorkerPool, files: Files) -> Figure:
     component, renderer = await load_component(files), Renderer(pool)
-    for _ in range(1 + TIMES):
+    for _ in range(1 + REPETITIONS):
         await component.render(renderer)
-    return Figure("render_pass_at_rest", (renderer.renders - 1) / TIMES, "renders")
+    return Figure("render_pass_at_rest", (renderer.renders - 1) / REPETITIONS, "renders")  # without the first

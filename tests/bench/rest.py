@@ -15,16 +15,16 @@ from tests.support.system import HOOKS, System, running_system
 Message = MutableMapping[str, Any]
 App = Callable[..., Awaitable[None]]
 OBJECTS = 200
-PERIOD = 300.0
+PERIOD = 300.0  # seconds between two resyncs
 PERIODS = 3
-ROUNDS = 300
+ROUNDS = 300  # calls over which the CPU time is averaged
 KEY = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIEXAMPLEEXAMPLEEXAMPLEEXAMPLEEXAMPLEEXAMPLE0"
 
 
 async def at_rest() -> list[Figure]:
     """Creates one project with key pairs and elastic IPs, and waits until all are idle."""
     async with running_system() as system:
-        await system.apply(project(), *map(_member, range(OBJECTS - 1)))
+        await system.apply(project(), *map(_address_or_key_pair, range(OBJECTS - 1)))
         await system.until(system.all_active, within=600, every=1.0)
         await asyncio.sleep(PERIOD)
         before, hooks = len(await system.admin("GET", "calls")), system.metacontroller.calls.total()
@@ -39,7 +39,7 @@ async def at_rest() -> list[Figure]:
         ]
 
 
-def _member(number: int) -> dict[str, Any]:
+def _address_or_key_pair(number: int) -> dict[str, Any]:
     spec = {"tenant": "t-100", "projectReference": ref("prj-a")}
     if number % 2:
         return cloud_object("ElasticIP", f"ip-{number}", spec)
@@ -57,15 +57,15 @@ async def _idle_pass(system: System) -> list[Figure]:
     began = time.process_time()
     for _ in range(ROUNDS):
         json.loads(body)
-    plain = (time.process_time() - began) / ROUNDS
+    decode_seconds = (time.process_time() - began) / ROUNDS
     return [
         Figure("idle_pass", passes * 1e6, "microseconds"),
-        Figure("idle_pass_ratio", passes / plain, "of-plain-json-decode"),
+        Figure("idle_pass_ratio", passes / decode_seconds, "of-plain-json-decode"),
     ]
 
 
 async def _timed_passes(app: App, path: str, body: bytes) -> float:
-    statuses = [await _post(app, path, body) for _ in range(3)]
+    statuses = [await _post(app, path, body) for _ in range(3)]  # a warm-up, which is not timed
     assert set(statuses) == {200}, statuses
     began = time.process_time()
     for _ in range(ROUNDS):

@@ -29,4 +29,4 @@ async def stacks(count: int, real: bool = False) -> list[Figure]:
             figures.append(Figure("to_active", active - began, "seconds"))
             figures.append(Figure("to_gone", time.monotonic() - active, "seconds"))
         assert not env.resources(), f"{env.resources()} resources are left in the cloud"
-        return limited([*figures, *await report()], passes=20)
+        return limited([*figures, *await report()], passes=20)  # at most 20 passes for each object

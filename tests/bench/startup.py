@@ -63,7 +63,7 @@ async def _least_cpu(folder: Path, *arguments: str) -> float:
     env = os.environ | {"KUBECONFIG": "kubeconfig", "PYTHONPATH": str(ROOT), "PYTHONDONTWRITEBYTECODE": ""}
     seconds = []
     for _ in range(RUNS):
-        before = sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2])
+        before = sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2])  # the time in user and in kernel mode
         child = await asyncio.create_subprocess_exec(PYTHON, *arguments, cwd=folder, env=env, stdout=DEVNULL)
         assert await child.wait() == 0, arguments
         seconds.append(sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2]) - before)

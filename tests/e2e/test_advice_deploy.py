@@ -55,18 +55,18 @@ async def failed_download(remedy: Remedy, _tool: Tool) -> AsyncIterator[Scripted
             source = f"oci://{shell.registry}/charts/web --plain-http" if is_registry else "ours/web --version 1.0.0"
             if remedy is remedies.PULL_CHART:
                 source = f"web --repo {shell.repository}/public --version 1.0.0"
-                monkeypatch.setattr(remote, "PULL_TIMEOUT", 0)
+                monkeypatch.setattr(remote, "PULL_TIMEOUT", 0)  # every download times out
             else:
                 store_wrong_passwords(shell)
-            printed = [await shell.run_ours(f"deploy web {source} -o yaml", code=2)]
+            printed = [await shell.run_cli(f"deploy web {source} -o yaml", code=2)]
 
             async def message() -> Message:
                 return read_printed(printed[0], [remedy])
 
             async def run(line: str) -> None:
                 await type_into_helm(line, f"{USER}\n" * is_registry)
-                again = "web-1.0.0.tgz" if remedy is remedies.PULL_CHART else source
-                printed[0] = await shell.run_ours(f"deploy web {again} -o yaml")
+                next_source = "web-1.0.0.tgz" if remedy is remedies.PULL_CHART else source
+                printed[0] = await shell.run_cli(f"deploy web {next_source} -o yaml")
 
             yield ScriptedProblem(message, run)
 

@@ -37,17 +37,19 @@ HELM = (
 )
 WEBHOOKS = "-n ops deployment/component-operator-hooks"
 SELECTOR = "-n ops -l app.kubernetes.io/component=hooks"
-SHOP = f"""kubectl apply -f - <<'END'
+DEPLOY_SHOP = f"""kubectl apply -f - <<'END'
 {yaml.safe_dump_all([blueprint("shop", config_map("shop")), component("shop")])}END
 kubectl wait --for=condition=Ready component/shop --timeout=90s
 """
-APPLICATION = "kubectl get cm/shop crd/components.core.cs.sap.com --ignore-not-found -o jsonpath='{..metadata.uid} '"
-OTHER_VALUE = "helm get values component-operator -n ops 2>&1 | grep -o 'revisionHistoryLimit: 7' || true"
+GET_APPLICATION_UIDS = (
+    "kubectl get cm/shop crd/components.core.cs.sap.com --ignore-not-found -o jsonpath='{..metadata.uid} '"
+)
+GET_KEPT_VALUE = "helm get values component-operator -n ops 2>&1 | grep -o 'revisionHistoryLimit: 7' || true"
 
 
 async def data_to_keep(env: InstallEnvironment) -> set[str]:
     """Returns the UIDs of the application and its CRD, and a Helm value that every upgrade must keep."""
-    return set((await env.sh(f"{APPLICATION}\n{OTHER_VALUE}")).split())
+    return set((await env.sh(f"{GET_APPLICATION_UIDS}\n{GET_KEPT_VALUE}")).split())
 
 
 @asynccontextmanager
@@ -77,7 +79,7 @@ async def doctor_problem(
         cached.clear()
 
     async def until(condition: Callable) -> None:
-        await env.until(lambda: cached.clear() or condition())
+        await env.until(lambda: cached.clear() or condition())  # each attempt runs `doctor` again
 
     problem = ScriptedProblem(message, run, data=partial(data_to_keep, env))
     problem.until = until
@@ -106,7 +108,7 @@ async def refusal_problem(
         printed.clear()
 
     async def application() -> set[str]:
-        return set((await env.sh(APPLICATION)).split())
+        return set((await env.sh(GET_APPLICATION_UIDS)).split())
 
     yield ScriptedProblem(message, run, data=application)
 
@@ -171,11 +173,13 @@ START_GO_OPERATOR = """kubectl create deployment go --image=arubacloud-resource-
 kubectl label deployment go control-plane=controller-manager"""
 EXTRAS = """echo 'extraObjects: [{apiVersion: v1, kind: Namespace, metadata: {name: extra, annotations: {%s}}}]' \\
   > extra-objects.yaml"""
+"""Writes values that add a Namespace to the release. `%s` stands for its annotations."""
 UNINSTALL = "helm uninstall component-operator -n ops"
 OTHER_CONTEXT = "cp $KUBECONFIG other && kubectl --kubeconfig other config rename-context tests prod"
 UNSERVED_GROUP = """aruba-hooks install --operator aruba --registry registry.example --values cloud.yaml \\
   --client-id-file client-id --client-secret-file client-secret --set enableGroups.keys=true
 kubectl -n aruba-system set env deployment/aruba-cloud-operator-hooks ARUBA_KIND_GROUPS=none"""
+"""Enables the group `keys` in the chart, and then turns all groups off in the webhooks alone."""
 SEQUENCES = {
     "other context": [
         finding(remedies.RUN_HELM, "setting", f"{HELM},options.mode=observe\n{OTHER_CONTEXT}", OBSERVING[1],
@@ -198,16 +202,16 @@ SEQUENCES = {
         Case(shared.START_PROXY, "oidc", auth_provider_problem),
     ],
     "uninstall": [
-        refusal(remedies.KEEP_OPERATOR, "hook", f"{HELM} --wait\n{SHOP}", UNINSTALL, HELM),
+        refusal(remedies.KEEP_OPERATOR, "hook", f"{HELM} --wait\n{DEPLOY_SHOP}", UNINSTALL, HELM),
         refusal(remedies.REMOVE_FINALIZERS, "hook", "", UNINSTALL, "kubectl delete component shop --timeout=90s"),
-        refusal(remedies.DELETE_COMPONENTS, "hook", f"{HELM} --wait\n{SHOP}", UNINSTALL, UNINSTALL),
+        refusal(remedies.DELETE_COMPONENTS, "hook", f"{HELM} --wait\n{DEPLOY_SHOP}", UNINSTALL, UNINSTALL),
         refusal(remedies.KEEP_EXTRA_OBJECTS, "namespace", f"{EXTRAS % ''}\n{INSTALL} --values extra-objects.yaml",
                 "aruba-hooks uninstall", "aruba-hooks uninstall && kubectl -n extra create configmap kept",
                 manual_step=EXTRAS % "helm.sh/resource-policy: keep"),
         finding(remedies.INSTALL, "uninstalled", "", "operators are not installed", flags=""),
     ],
     "install": [
-        finding(remedies.RUN_INSTALL, "setting", f"{INSTALL}\n{SHOP}{OBSERVING[0]}\n{CONFLICT}", OBSERVING[1]),
+        finding(remedies.RUN_INSTALL, "setting", f"{INSTALL}\n{DEPLOY_SHOP}{OBSERVING[0]}\n{CONFLICT}", OBSERVING[1]),
         finding(remedies.RUN_INSTALL, "stopped", *STOPPED),
         finding(remedies.RUN_INSTALL, "metacontroller", "kubectl -n ops delete sts metacontroller", "was not found"),
         finding(remedies.DESCRIBE_PODS, "image", *NO_IMAGE, shows="ImagePull", repair=f"{INSTALL} --force-conflicts"),
@@ -229,4 +233,4 @@ async def test_following_the_advice_ends_the_problem(tmp_path: Path, sequence: s
         empty = await env.sh("aruba-hooks doctor", fails=True)
         assert re.fullmatch(r"fail  the operators are not installed at .* run `aruba-hooks install`\n", empty)
         for case in SEQUENCES[sequence]:
-            await follow(case, Tool.HAND)
+            await follow(case, Tool.HAND)  # no GitOps tool manages the objects

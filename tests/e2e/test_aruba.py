@@ -36,7 +36,7 @@ async def test_a_schedule_runs_at_its_time_and_deletes_the_older_copy(cluster: C
             assert (await system.kube.post(system.path(wrong), json=wrong)).status_code == 422
         # Only on 29 February, so the first run comes from the annotation.
         item = schedule(keep=1, schedule="0 0 29 2 *")
-        item["metadata"]["annotations"] = {"arubacloud.com/run-at": "first"}
+        item["metadata"]["annotations"] = {"arubacloud.com/run-at": "first"}  # any new value starts a run
         await system.apply(*kinds.prerequisites("Backup"), item)
         try:
 

@@ -117,7 +117,7 @@ async def _check_deletion_policies(kube: AsyncClient) -> None:
         response = await _until_refused(kube, "DELETE", url, options)
         assert response.status_code == 403, response.text
         assert message in response.json()["message"]
-        await merge_patch(kube, url, {"metadata": {"annotations": dict.fromkeys(changes)}})
+        await merge_patch(kube, url, {"metadata": {"annotations": dict.fromkeys(changes)}})  # removes them again
     assert (await kube.delete(url)).status_code == 200
 
 

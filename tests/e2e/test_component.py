@@ -62,9 +62,9 @@ async def test_the_scenario_passes(name: str, cluster: ControlPlane, tmp_path: P
 
 @pytest.mark.skipif(not BINARY, reason=skips.NEEDS_METACONTROLLER)
 async def test_values_that_python_cannot_parse_are_refused(cluster: ControlPlane, tmp_path: Path) -> None:
-    """The small Metacontroller cannot parse them either."""
+    """Needs the real Metacontroller, because the simulated one is written in Python too."""
     async with real_components(cluster, tmp_path) as user:
-        await scenarios_limits.deep_values(user, levels=1200)
+        await scenarios_limits.deep_values(user, levels=1200)  # beyond Python's default recursion limit of 1000
         await scenarios_limits.deep_values(user, levels=3000, padding=200_000)
 
 

@@ -45,7 +45,7 @@ async def test_objects_are_applied_in_a_remote_cluster_with_a_token(
     async with audited_components(cluster, tmp_path) as audited, remote_cluster.client() as admin:
         remote = User(admin, SystemClock())
         # Without a Namespace: a ClusterRoleBinding.
-        await remote.apply(bare_object("ServiceAccount", "guest"), binding("guest", "", "cluster-admin"))
+        await remote.apply(bare_object("ServiceAccount", "guest"), binding("guest", "", cluster_role="cluster-admin"))
         kubeconfig = await remote_cluster.account_kubeconfig("default", "guest")
         await scenarios.objects_in_a_remote_cluster(audited, remote, kubeconfig.read_text())
 
@@ -56,7 +56,7 @@ async def test_lookups_reach_a_remote_cluster_with_a_client_certificate(
 ) -> None:
     async with audited_components(cluster, tmp_path) as audited, remote_cluster.client() as admin:
         remote = User(admin, SystemClock())
-        await remote.apply(binding("visitor", "default", "edit", "User"))
+        await remote.apply(binding("visitor", "default", cluster_role="edit", kind="User"))
         await scenarios.lookups_in_two_clusters(audited, remote, remote_cluster.user_kubeconfig("visitor", "visitors"))
 
 

@@ -26,7 +26,7 @@ from tests.support.waiting import REAL_TIMEOUT, until
 pytestmark = pytest.mark.real_time
 
 PAGE = "docs/apps/from-helm.md"
-TAKEOVER = list(dict.fromkeys(step.section for step in steps(PAGE) if step.section[0].isdigit()))
+TAKEOVER_SECTIONS = list(dict.fromkeys(step.section for step in steps(PAGE) if step.section[0].isdigit()))
 SECRETS = """
 {{- $old := lookup "v1" "Secret" .Release.Namespace "found" }}
 apiVersion: v1
@@ -156,7 +156,7 @@ async def _take_over_and_give_back(shop: ShopRelease, flags: str, server: Artifa
     await shop.sh(f"helm install shop {url} {flags} && helm upgrade shop {url} {flags}")
     before = await shop.passwords(), await shop.pod_templates()
 
-    await walk(shop, PAGE, TAKEOVER)
+    await walk(shop, PAGE, TAKEOVER_SECTIONS)
     assert (await shop.passwords(), await shop.pod_templates()) == before
     assert shop.hook_runs() == ["install", "upgrade"]
 
@@ -173,7 +173,7 @@ async def _take_over_and_give_back(shop: ShopRelease, flags: str, server: Artifa
     assert (await shop.passwords())[0] == before[0][0]
     await shop.sh(f"helm upgrade shop {url} --set debug=false,trace=false")
     assert await shop.variables() == {"MODE"}
-    assert shop.hook_runs() == ["install", *["upgrade"] * 4]
+    assert shop.hook_runs() == ["install", *["upgrade"] * 4]  # three upgrades by Helm, and one by the Component
     assert "component-hooks" not in await shop.sh("kubectl get secrets")
     await shop.user.delete("Namespace", shop.namespace)
 

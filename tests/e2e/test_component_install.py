@@ -98,7 +98,7 @@ async def _check_restricted_operator(env: InstallEnvironment) -> None:
         )
         assert response.endswith("no\n"), request
     before = await env.sh(GET_PASSWORD)
-    await env.sh(f"kubectl -n {NAMESPACE} delete secret {KEY_SECRET}")
+    await env.sh(f"kubectl -n {NAMESPACE} delete secret {KEY_SECRET}")  # the key for generated passwords
     await env.sh("kubectl -n shop create secret generic values --from-literal=values='a: b'")
     await env.sh("kubectl -n shop patch component shop --type=merge -p 'spec: {valuesFrom: [{name: values}]}'")
     await env.sh("kubectl -n shop wait --for=jsonpath='{.status.observedGeneration}'=2 component/shop --timeout=60s")
@@ -156,14 +156,14 @@ async def test_the_released_version_is_upgraded_in_place(tmp_path: Path) -> None
         await env.sh("kubectl apply -f chart.yaml")
         await env.sh("kubectl -n shop wait --for=condition=Ready components --all --timeout=120s")
         before = await env.sh(versions)
-        assert await env.sh(operations) == "", "the old webhooks run"
+        assert await env.sh(operations) == "", "the old webhooks run"  # they write no status.operation
 
-        without = "--set-json 'controller.extraEnv=[]'"
-        await env.sh(f"helm upgrade {RELEASE} ./helm/component-operator --reuse-values {without} --wait")
+        without_old_source = "--set-json 'controller.extraEnv=[]'"
+        await env.sh(f"helm upgrade {RELEASE} ./helm/component-operator --reuse-values {without_old_source} --wait")
         wake_and_read = (
             f"kubectl -n shop label components --all --overwrite wake=$RANDOM > /dev/null; sleep 1; {operations}"
         )
-        await env.until_prints(wake_and_read, "Done Done")
+        await env.until_prints(wake_and_read, "Done Done")  # one for each Component
         await env.sh("kubectl -n shop wait --for=condition=Ready components --all --timeout=120s")
         assert await env.sh(versions) == before
         await env.sh("kubectl delete -f chart.yaml -f shop.yaml --timeout=90s")

@@ -57,7 +57,7 @@ async def test_the_migration_and_its_undo_change_no_object(tmp_path: Path) -> No
         await user.until_status("Ready", "All objects are ready", REAL_TIMEOUT)
         assert await _snapshot(user) == before
         await _reapply(env, user)
-        before["records"] = (await _snapshot(user))["records"]
+        before["records"] = (await _snapshot(user))["records"]  # the reapply has changed their times
         await _deploy_component(user, "new")
 
         await walk(env, PAGE, ["Undo"])

@@ -32,7 +32,7 @@ async def test_plan_predicts_changes_and_writes_nothing(
 ) -> None:
     async with real_components(cluster, tmp_path) as user:
         await check_plans_of_a_lifecycle(user, real=True)
-        await user.apply(READER)
+        await user.apply(READER)  # a ServiceAccount that may not write, for the last plan
 
         # The API server adds many defaults to a Job, and refuses to change its template.
         await user.set_manifests(job("p-job", update_policy="recreate"))
@@ -53,5 +53,5 @@ async def test_plan_predicts_changes_and_writes_nothing(
         assert await user.get("ConfigMap", "a", NAMESPACE) is None
         assert await user.get("Component", "app", NAMESPACE) is None
 
-        await user.delete("ConfigMap", "p-kept")
+        await user.delete("ConfigMap", "p-kept")  # left by check_plans_of_a_lifecycle
         await user.delete("Namespace", NAMESPACE)

@@ -172,7 +172,7 @@ async def larger_volumes(release: Release) -> object:
     """Returns whether each upgrade has failed, and the sizes of the PVCs."""
     deploy = await _deploy_database(release, "expands")
     before = await release.uids("pods"), await release.uids("persistentvolumeclaims")
-    errors = [bool(await deploy("3Gi")), bool(await deploy("3072Mi"))]
+    errors = [bool(await deploy("3Gi")), bool(await deploy("3072Mi"))]  # the same size in another unit
     assert (await release.uids("pods"), await release.uids("persistentvolumeclaims")) == before
     assert (await release.get("StatefulSet", "db"))["spec"]["replicas"] == 2
     return errors, [size_of(await release.get(PVC, name)) for name in ("data-db-0", "data-db-1")]
@@ -303,8 +303,8 @@ CASES = {
 
 
 async def test_a_component_upgrades_as_helm_does_or_better(tmp_path: Path) -> None:
-    async def run_case(case: Callable[[Release], Awaitable[object]], side: str) -> object:
-        namespace = f"{side}-{case.__name__.replace('_', '-')}"
+    async def run_case(case: Callable[[Release], Awaitable[object]], deployer: str) -> object:
+        namespace = f"{deployer}-{case.__name__.replace('_', '-')}"
         await user.apply(manifest("Namespace", namespace))
         await until(lambda: user.get("ServiceAccount", "default", namespace))
         return await case(Release(user, cluster, tmp_path, namespace))

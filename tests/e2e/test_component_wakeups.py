@@ -65,7 +65,7 @@ async def test_an_update_that_arrives_after_the_deletion_creates_nothing(policy:
         served = await client.resources(deadline)
         writer = DependentWriter(
             client, served, owner_id("cluster", "default", "app"), False, clock, deadline, Advisor(), default_kinds()
-        )
+        )  # False is `create_namespaces`
         create = Step(WriteAction.CREATE, build_record(role), (), role)
         live, kind = (await writer.apply([create])).live[role.key], served.find(*role.key[:2])  # by group and kind
         assert not isinstance(await client.delete(kind, live, deadline), Stale)

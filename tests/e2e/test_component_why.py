@@ -22,9 +22,9 @@ PODS = "/api/v1/namespaces/why/pods"
 CLAIM = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}, "storageClassName": "none"}
 ON_MISSING_NODE = {"nodeName": "far", "terminationGracePeriodSeconds": 0}
 """No kubelet serves this node, so a deletion must not wait for its confirmation."""
-STATES = {
+POD_STATUSES = {
     "image": states.BAD_IMAGE,
-    "crash": states.scheduled_pod("Running", states.crashing(137, "OOMKilled")),
+    "crash": states.scheduled_pod("Running", states.crashing(137, "OOMKilled")),  # 137: after SIGKILL
     "mount": states.CREATING,
     "disk": states.UNBOUND,
     "run": states.scheduled_pod("Failed", states.container(states.terminated(3))),
@@ -44,7 +44,7 @@ async def write_pod_statuses(user: AppUser) -> None:
     for pod in (await user.client.get(PODS)).json()["items"]:
         meta, app = pod["metadata"], pod["metadata"]["labels"]["app"]
         path = f"{PODS}/{meta['name']}/status"
-        (await merge_patch(user.client, path, {"status": STATES[app]})).raise_for_status()
+        (await merge_patch(user.client, path, {"status": POD_STATUSES[app]})).raise_for_status()
         if app == "image":
             about = {"kind": "Pod", "namespace": "why", "name": meta["name"], "uid": meta["uid"]}
             event = {"type": "Warning", "reason": "Failed", "message": f"Failed to pull image: {states.NO_IMAGE}"}
@@ -91,7 +91,7 @@ async def test_why_reaches_each_root_cause(cluster: ControlPlane, tmp_path: Path
         await write_pod_statuses(user)
         await user.until(is_explained)
 
-        await user.patch("ConfigMap", "text", {"data": {"text": "edited"}}, "why")
+        await user.patch("ConfigMap", "text", {"data": {"text": "edited"}}, "why")  # `reconcile` must revert this
         assert "is Processing" in await kubectl("component reconcile app")
         assert (await user.live("ConfigMap", "text", "why"))["data"] == {"text": "hello"}
         assert "(Suspended)" in await kubectl("component suspend app")

@@ -134,7 +134,7 @@ async def test_a_fixed_field_can_be_edited_only_while_the_cloud_differs(cluster:
             response = await kube.post(
                 "/apis/apiextensions.k8s.io/v1/customresourcedefinitions", json=other, params=dry
             )
-            assert response.status_code in (201, 409), response.text
+            assert response.status_code in (201, 409), response.text  # 409: the CRD exists already
 
 
 async def test_the_advised_command_changes_the_type_of_a_secret_and_keeps_its_value(cluster, tmp_path):

@@ -49,6 +49,7 @@ def random_field(rng: random.Random, values: tuple[object, ...]) -> str:
 def test_the_times_are_those_of_the_library_of_cronjob() -> None:
     rng = random.Random(1)  # noqa: S311 - repeatable test data
     generated = [f"5 {' '.join(random_field(rng, values) for values in VALUES)}" for _ in range(1500)]
+    # Days that some months lack, with each range and step of months.
     ranges = product((30, 31), (2, 4, 6, 9, 11), ("", *(f"-{end}" for end in range(2, 13))), range(1, 14))
     expressions = [*ACCEPTED, *generated, *(f"0 0 {day} {start}{end}/{step} *" for day, start, end, step in ranges)]
     outputs = ask_oracle("cron", expressions)

@@ -15,10 +15,10 @@ from tests.process.local.reader import STATE, GuideReader
 __all__ = ["checkout", "new_reader", "reader_type"]
 pytestmark = pytest.mark.real_time
 
-HTML_INJECTION = "<img src=x onerror=alert(1)><script>alert(2)</script>" + "W" * 120
-SERVER = """kubectl apply -f hooks/cli/first-steps.yaml
+HTML_INJECTION = "<img src=x onerror=alert(1)><script>alert(2)</script>" + "W" * 120  # with one very wide word
+CREATE_SERVER = """kubectl apply -f hooks/cli/first-steps.yaml
 kubectl wait --for=condition=Ready cloudservers.arubacloud.com/shop-web --timeout=10m"""
-SUBNET = """kubectl apply -f - <<'YAML'
+CREATE_FAILING_SUBNET = """kubectl apply -f - <<'YAML'
 apiVersion: arubacloud.com/v1alpha1
 kind: Subnet
 metadata: {name: shop-back}
@@ -31,7 +31,7 @@ spec:
   vpcReference: {name: shop-net, namespace: default}
   projectReference: {name: shop-prod, namespace: default}
 YAML"""
-COMPONENTS = """kubectl apply -f hooks/cli/first-component.yaml
+CREATE_COMPONENTS = """kubectl apply -f hooks/cli/first-component.yaml
 kubectl patch component hello --type=merge -p '{"spec": {"rollback": {"history": 3}}}'
 kubectl apply -f - <<'YAML'
 apiVersion: core.cs.sap.com/v1alpha1
@@ -43,10 +43,12 @@ kubectl wait --for=condition=Ready component/hello --timeout=10m
 secret='{apiVersion: v1, kind: Secret, metadata: {name: hello}, stringData: {password: example-1}}'
 kubectl patch blueprint hello --type=merge -p "spec: {files: {secret.yaml: '$secret'}}"
 """
-EDIT = """kubectl patch secret hello --field-manager='<img src=x onerror=alert(1)>' --type=merge \\
+EDIT_SECRET = """kubectl patch secret hello --field-manager='<img src=x onerror=alert(1)>' --type=merge \\
   -p '{"data": {"password": "ZXhhbXBsZS0y"}}'"""
 ENTER = "\ue007"  # WebDriver's code for the key
-OVERFLOWS = "[...document.querySelectorAll('html, ul, section')].some((one) => one.scrollWidth > one.clientWidth)"
+SCROLLS_SIDEWAYS = (
+    "[...document.querySelectorAll('html, ul, section')].some((one) => one.scrollWidth > one.clientWidth)"
+)
 
 
 @pytest.fixture
@@ -72,12 +74,12 @@ async def test_the_page_follows_a_stack_from_apply_to_deletion(new_reader, secon
     async with chromium(tmp_path) as page:
         await page.post("url", url=page_url(new_reader))
         await page.until_text("#note", "No objects yet")
-        new_reader.run(f"{SERVER}\n{SUBNET}")
+        new_reader.run(f"{CREATE_SERVER}\n{CREATE_FAILING_SUBNET}")
         await page.until_text("#summary", "9 of 10 ready, 1 failed")
         await page.until_text("[aria-level='4']", "SecurityRule allow-https Active")
         await page.until_text("#events", "shop-back.*CloudServer shop-web|CloudServer shop-web.*shop-back")
         assert "GET" not in await page.until_text("#calls", r"POST …/cloudServers 20\d")
-        await page.type("#reads", " ")
+        await page.type("#reads", " ")  # the space bar ticks the checkbox
         await page.until_text("#calls", "GET")
 
         await asyncio.to_thread(fail_in_the_cloud, new_reader, "cloudservers.arubacloud.com/shop-web", HTML_INJECTION)
@@ -86,7 +88,7 @@ async def test_the_page_follows_a_stack_from_apply_to_deletion(new_reader, secon
         assert await page.evaluate("document.querySelectorAll('main img, main script').length") == 0
         for name, *window in (("phone", 390, 1400), ("projector", 1024, 768, "dark")):
             await page.screenshot(tmp_path / f"{name}.png", *window)
-            assert not await page.evaluate(OVERFLOWS), name
+            assert not await page.evaluate(SCROLLS_SIDEWAYS), name
         await page.type("#filter", "failed subnet")
         await page.until_text("#objects", "^Subnet shop-back Failed")
         # A script error or a blocked request to another host would be in the browser's log.
@@ -110,7 +112,7 @@ async def test_the_page_follows_a_stack_from_apply_to_deletion(new_reader, secon
 
 async def test_a_component_has_its_own_view_with_an_address(new_reader, tmp_path):
     new_reader.start_local_mode()
-    new_reader.run(COMPONENTS)
+    new_reader.run(CREATE_COMPONENTS)
     async with chromium(tmp_path) as page:
         await page.post("url", url=f"{page_url(new_reader)}/#component=default/nothing")
         await page.until_text("#note", "^There is no Component default/nothing")
@@ -132,7 +134,7 @@ async def test_a_component_has_its_own_view_with_an_address(new_reader, tmp_path
         assert "zebra" not in await page.until_text("#events", "Component hello")
         await page.until_text("#edits-note", "^Nobody has edited")
 
-        new_reader.run(EDIT)
+        new_reader.run(EDIT_SECRET)
         await page.until_text("#edits", "^Secret default/hello <img src=x .* changed data.password It will be reverted")
         await page.until_text("#edits-advice code", "^kubectl component suspend hello -n default")
         assert await page.evaluate("document.querySelectorAll('main img').length") == 0
@@ -140,7 +142,7 @@ async def test_a_component_has_its_own_view_with_an_address(new_reader, tmp_path
         assert not re.search("example-[12]|ZXhhbXBsZS0", await page.evaluate("document.body.innerHTML"))
         for name, *window in (("one-phone", 390, 1400), ("one", 1400, 900, "dark")):
             await page.screenshot(tmp_path / f"{name}.png", *window)
-            assert not await page.evaluate(OVERFLOWS), name
+            assert not await page.evaluate(SCROLLS_SIDEWAYS), name
 
         await page.post("back")
         await page.until_text("#title", "^Aruba Cloud and")

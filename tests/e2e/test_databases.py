@@ -61,7 +61,7 @@ async def test_groups_are_enabled_one_at_a_time_on_a_release_that_has_the_list(t
 
 
 async def test_a_database_works_until_its_group_is_disabled(tmp_path: Path) -> None:
-    """In the CI, test_shop.py covers databases and the limits of the access to Secrets."""
+    """The CI leaves this test out, because test_shop.py also has a database and checks the access to Secrets."""
     async with install_environment(tmp_path) as env:
         await install_with_network(env)
         assert "dbaas" not in await env.sh("kubectl get crd -o name")
@@ -83,7 +83,7 @@ async def test_a_database_works_until_its_group_is_disabled(tmp_path: Path) -> N
         assert sorted(row["kind"] for row in await env.cloud_resources()) == ["Project", "Subnet", "VPC"]
         await env.sh(DISABLE_DATABASES)
         assert "dbaas" not in await env.sh("kubectl get compositecontrollers -o name")
-        await env.sh(f"{KUBECTL_AS_OPERATOR} get dbaases")
+        await env.sh(f"{KUBECTL_AS_OPERATOR} get dbaases")  # still allowed
         assert "Forbidden" in await env.sh(f"{KUBECTL_AS_OPERATOR} get secret renamed", fails=True)
 
 

@@ -51,13 +51,13 @@ class ChartClient:
         result = await run_program(binary("helm"), *line.split(), stdin=stdin.encode())
         assert result.returncode == 0, result.stderr
 
-    async def run_ours(self, line: str, code: int = 0) -> str:
+    async def run_cli(self, line: str, code: int = 0) -> str:
         """Runs one of our commands in this process. Checks its exit code, and that it prints no password."""
         with redirect_stdout(io.TextIOWrapper(output := io.BytesIO(), write_through=True)) as stream:
             with redirect_stderr(stream):
                 exit_code = await asyncio.to_thread(main, line.split())
             text = output.getvalue().decode()
-        assert (exit_code, "made-up" in text) == (code, False), text
+        assert (exit_code, "made-up" in text) == (code, False), text  # every password of these tests contains it
         return text
 
 
@@ -111,15 +111,15 @@ async def test_a_chart_is_installed_previewed_upgraded_and_removed(
             return str((await user.live("ConfigMap", "published"))["data"]["version"])
 
         first = f"deploy published oci://{shell.registry}/charts/web --plain-http --set password=made-up-1"
-        assert "the chart web 1.0.0" in await shell.run_ours(first)
+        assert "the chart web 1.0.0" in await shell.run_cli(first)
         second = "deploy published ours/web --version 2.x --set password=made-up-2"
-        diff = await shell.run_ours(f"{second} --diff")
+        diff = await shell.run_cli(f"{second} --diff")
         assert ('version: "1.0.0" → "2.0.0"' in diff, "password: (hidden)" in diff) == (True, True), diff
         assert (await user.live("Component", "published"))["metadata"]["generation"] == 1
         assert await version() == "1.0.0"
-        assert "KiB compressed" in await shell.run_ours(second)
+        assert "KiB compressed" in await shell.run_cli(second)
         assert await version() == "2.0.0"
-        await shell.run_ours("remove published")
+        await shell.run_cli("remove published")
         for kind in ("Component", "Blueprint", "ConfigMap", "Secret"):
             assert await user.get(kind, "published") is None
 
@@ -129,7 +129,7 @@ async def test_each_kind_of_address_works_or_says_why_not(shell: ChartClient) ->
         oci, url = f"oci://{shell.registry}/charts", shell.repository
 
         async def check(source: str, expected: str, code: int = 2) -> None:
-            assert expected in await shell.run_ours(f"deploy web {source} -o yaml", code)
+            assert expected in await shell.run_cli(f"deploy web {source} -o yaml", code)
 
         await check(f"web --repo {url}/public --version 1.0.0", "version: 1.0.0", code=0)
         await check(f"{url}/private/web-1.0.0.tgz", "version: 1.0.0", code=0)
@@ -153,11 +153,11 @@ async def test_a_version_is_chosen_as_helm_does_if_the_index_points_to_a_registr
         for arguments, version in (("--version 1.2.x", "1.2.0"), ("", "1.10.0+b1"), ("--devel", "2.0.0-rc.1")):
             await shell.helm(f"pull {oci}/web --plain-http {arguments}")
             assert (shell.folder / f"web-{version}.tgz").exists()
-            assert f"version: {version}}}" in await shell.run_ours(
+            assert f"version: {version}}}" in await shell.run_cli(
                 f"deploy web mixed/web --plain-http {arguments} -o yaml"
             )
         await shell.helm(f"registry logout {shell.registry}")
-        assert "helm registry login" in await shell.run_ours("deploy web mixed/web --plain-http -o yaml", code=2)
+        assert "helm registry login" in await shell.run_cli("deploy web mixed/web --plain-http -o yaml", code=2)
 
 
 async def test_a_login_is_not_sent_to_the_server_of_an_archive(shell: ChartClient) -> None:
@@ -172,5 +172,5 @@ async def test_a_login_is_not_sent_to_the_server_of_an_archive(shell: ChartClien
         entry = {"name": "web", "version": "1.0.0", "urls": [f"{other.url}/web.tgz"]}
         repository.put("/index.yaml", json.dumps({"apiVersion": "v1", "entries": {"web": [entry]}}).encode())
         await shell.helm(f"repo add ours {repository.url} --username {USER} --password-stdin", PASSWORD)
-        await shell.run_ours("deploy web ours/web --version 1.x -o yaml")
+        await shell.run_cli("deploy web ours/web --version 1.x -o yaml")
     assert logins == [None]

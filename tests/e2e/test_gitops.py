@@ -72,7 +72,7 @@ class KubectlUser:
             code, printed = await self.kubectl("diff", *APPLY_FLAGS[self.mode])
             assert (code, printed) == (0, ""), printed
         tree = self.file.read_text()
-        self.file.write_text(tree.replace("\nspec:", "\n  labels: {team: blue}\nspec:", 1))
+        self.file.write_text(tree.replace("\nspec:", "\n  labels: {team: blue}\nspec:", 1))  # labels the first object
         code, printed = await self.kubectl("diff", *APPLY_FLAGS[self.mode])
         self.file.write_text(tree)
         assert code == 1, printed

@@ -75,7 +75,7 @@ async def test_an_upgrade_a_rotation_and_a_reinstallation_lose_nothing(tmp_path:
         await walk(env, UNINSTALL, ["Keep everything"])
         assert await read_uids(env) == before
         assert await env.sh("kubectl get compositecontrollers -o name") == ""
-        await env.until_prints("kubectl -n aruba-system get pods", "No resources found")  # the last Pod still responds
+        await env.until_prints("kubectl -n aruba-system get pods", "No resources found")  # a stopping Pod would respond
         await env.sh(f"kubectl delete -f tree.yaml --wait=false && kubectl get {TREE_KINDS}")
         assert await env.cloud_writes() == calls
         await env.sh(HELM_INSTALL)

@@ -48,6 +48,7 @@ kubectl delete namespace shop --timeout=90s
 kubectl delete rolebinding component-operator-hooks-components
 kubectl create rolebinding component-operator-hooks-components --clusterrole=view --user=somebody
 """
+"""Deletes one restricted Namespace, and replaces the operator's RoleBinding in the other with a foreign one."""
 LIST_RELEASES = "helm list -A -q"
 
 
@@ -136,7 +137,7 @@ async def test_install_can_be_repeated_and_a_reinstallation_keeps_everything(tmp
 
         assert "still need" in await env.sh("aruba-hooks uninstall --operator aruba", fails=True)
         assert "would uninstall" in await env.sh("aruba-hooks uninstall --dry-run")
-        assert len((await env.sh(LIST_RELEASES)).split()) == 2
+        assert len((await env.sh(LIST_RELEASES)).split()) == 2  # one release for each operator
         assert "all cloud resources" in await env.sh("aruba-hooks uninstall")
         assert await env.sh(LIST_RELEASES) == ""
         await env.sh(f"{WAIT_UNTIL_READY} && kubectl wait pods -A --all --for=delete --timeout=90s")
@@ -145,7 +146,7 @@ async def test_install_can_be_repeated_and_a_reinstallation_keeps_everything(tmp
         await env.sh("aruba-hooks reconcile vpc/first component/shop --timeout 5m")
         await env.sh(WAIT_UNTIL_READY)
         assert (await secrets(env), await env.cloud_writes()) == (stored, writes)
-        assert len(await env.cloud_resources()) == 2
+        assert len(await env.cloud_resources()) == 2  # the Project and the VPC
         operator = "--as=system:serviceaccount:aruba-system:aruba-cloud-operator-hooks"
         await env.sh(f"kubectl get secret db {operator} && kubectl get backupschedules,dbaases {operator}")
 

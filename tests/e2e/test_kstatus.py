@@ -32,7 +32,7 @@ VALUES: dict[object, list[Any]] = {
     "clusterIP": ["", "None"],
     "creationTimestamp": ["2001-01-01T00:00:00Z", "2201-01-01T00:00:00Z", "yesterday"],
     "deletionTimestamp": ["2026-07-01T08:00:00Z", ""],
-    "progressDeadlineSeconds": [2**31 - 1],
+    "progressDeadlineSeconds": [2**31 - 1],  # means that there is no deadline
 }
 """Values that the rules know, by field. The creation times are far from now, so the oracle's clock does not matter."""
 ARBITRARY_VALUES: list[Any] = [None, True, "3", "", 2.5, [], [None], ["text"], {}, {"a": 1}, "OnDelete", "ClusterIP"]

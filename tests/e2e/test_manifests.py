@@ -60,11 +60,11 @@ async def test_other_names_tags_and_impossible_values_cause_a_warning_and_stay_v
             return "warning" in (await kube.post(PROJECTS, json=wrong, params=DRY_RUN)).headers
 
         await until(is_enforced, describe=lambda: "the policy is not enforced")
-        for annotation, count in ((RESOURCE_ID, 0), (RESOURCE_NAME, 1)):
+        for annotation, count in ((RESOURCE_ID, 0), (RESOURCE_NAME, 1)):  # with another name, only the tag warns
             item = merge_values(wrong, {"metadata": {"annotations": {annotation: "abcd"}}})
             assert count_warnings(await kube.post(PROJECTS, json=item, params=DRY_RUN)) == count
         response = await kube.post(PROJECTS, json=wrong)
-        assert count_warnings(response) == 2
+        assert count_warnings(response) == 2  # the name and the tag
         # Only a new invalid tag warns; "web" is too short.
         for tags, count in ((["a b", "more"], 0), (None, 0), (["web"], 1)):
             old = response.json()
@@ -125,7 +125,7 @@ async def test_the_schedule_of_a_job_is_checked(cluster: ControlPlane) -> None:
 async def test_the_samples_become_active_once_the_chart_allows_the_secret(
     cluster: ControlPlane, tmp_path: Path
 ) -> None:
-    """The kinds of groups need another permission, which test_databases.py grants."""
+    """Leaves out the kinds of optional groups. They need another permission, which test_databases.py grants."""
     items = [item for kind in discover() if not kind.group for item in stack_samples(discover(), kind).values()]
     server = next(item for item in items if item["kind"] == "CloudServer")
     secret = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "init"}, "type": USER_DATA}
@@ -148,13 +148,13 @@ async def test_the_samples_become_active_once_the_chart_allows_the_secret(
             return "rbac.userDataSecrets" in (await system.status("CloudServer", name_of(server))).get("message", "")
 
         await system.until(forbidden)
-        rights = "/apis/rbac.authorization.k8s.io/v1/namespaces/default"
+        rbac_url = "/apis/rbac.authorization.k8s.io/v1/namespaces/default"
         for item in chart:
-            await apply(system.kube, f"{rights}/{item['kind'].lower()}s", item)
+            await apply(system.kube, f"{rbac_url}/{item['kind'].lower()}s", item)
         await system.until(lambda: all_settled(system))
         await delete_all(system, seeded_random(1))
         for item in chart:
-            await system.kube.delete(f"{rights}/{item['kind'].lower()}s/{name_of(item)}")
+            await system.kube.delete(f"{rbac_url}/{item['kind'].lower()}s/{name_of(item)}")
 
 
 async def test_a_patch_applies_only_if_the_object_matches_the_webhook_call(cluster: ControlPlane) -> None:

@@ -246,6 +246,7 @@ def write_go_values(env: InstallEnvironment) -> None:
 
 def write_go_settings(env: InstallEnvironment) -> None:
     """Writes the two files that users add to the kustomization."""
+    # cmp-new-apikey is the default realm.
     lines = [f"api-gateway={env.cloud}", f"keycloak-url={env.cloud}/auth", "realm-api=cmp-new-apikey"]
     env.write("gooperator/config.env", "\n".join(lines) + "\n")
     env.write("gooperator/secrets.env", "".join(f"{name}={text}\n" for name, text in KEYS.items()))

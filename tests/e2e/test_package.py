@@ -56,7 +56,7 @@ def test_from_a_git_url_three_commands_lead_to_a_ready_component(tmp_path: Path)
     python = install(tmp_path / "venv", f"git+file://{tmp_path}/git")
     (work := tmp_path / "work/hooks").mkdir(parents=True)
     for name in ("__init__.py", "../hooks.py", "../yaml.py", "../json.py"):
-        (work / name).write_text(FAILS_ON_IMPORT)
+        (work / name).write_text(FAILS_ON_IMPORT)  # the user's files have the names of modules that the commands import
     path = [python.parent, Path(sys.executable).parent, binary("helm").parent, os.environ["PATH"]]
     script = """
         kubectl component local > welcome & trap 'kill $!; wait' EXIT
@@ -73,7 +73,7 @@ def test_from_a_git_url_three_commands_lead_to_a_ready_component(tmp_path: Path)
     assert "Deployment default/myapp\nReady: All objects are ready (3)\n" in output
     assert "Removed    ServiceAccount default/myapp" in output
     assert "(3)\nlocal: already running" in output
-    assert "exit code 2" in output
+    assert "exit code 2" in output  # of the second `local`
 
     sh(f"{sys.executable} -m hatchling build --target wheel --directory ../again", tmp_path / "context")
     with zipfile.ZipFile(next(tmp_path.glob("again/*"))) as again, zipfile.ZipFile(build_wheel(tmp_path)) as first:

@@ -204,7 +204,7 @@ async def check_image_serves(container: str, operator: str, mounts: Path) -> Non
         async with AsyncClient(base_url=await read_url(process), timeout=REAL_TIMEOUT) as client:
             assert (await client.get("/readyz")).status_code == 200
             plural = "projects" if operator == "aruba" else "components"
-            assert (await client.post(f"/v2/{plural}/sync", json={})).status_code == 400
+            assert (await client.post(f"/v2/{plural}/sync", json={})).status_code == 400  # served, but empty
     finally:
         with suppress(ProcessLookupError):
             os.kill(pid, signal.SIGTERM)

@@ -59,10 +59,8 @@ def test_a_chart_has_the_objects_of_helm_template(name, operator, helm, tmp_path
     ("template", "verdict"),
     [
         (config_map_template("randAlphaNum 32"), RANDOM),
-        (
-            config_map_template('.Capabilities.APIVersions.Has "extensions/v1beta1"'),
-            DIFFERENT,
-        ),  # no cluster serves it any more
+        # No cluster serves this version any more.
+        (config_map_template('.Capabilities.APIVersions.Has "extensions/v1beta1"'), DIFFERENT),
         (config_map_template('fail "no"'), INVALID),
         (hook("job", "pre-delete"), EQUAL),
         (hook("job", "post-delete"), EQUAL),
@@ -100,9 +98,9 @@ def test_rewritten_templates_render_the_same_bytes(name, trace, tmp_path, monkey
     assert {path: text for path, text in both.rewritten.items() if text or path in both.plain} == both.plain
 
 
-IGNORABLE = ("a.txt", "b.txt", "d/a.txt", "d/e/a.txt", "e/d", "[a]", "#a")
-LISTED = config_map_template('.Files.Glob "**" | toJson', "top")
-WITH_FILES = chart(a=LISTED) | dict.fromkeys(IGNORABLE, "")
+FILES_TO_MATCH = ("a.txt", "b.txt", "d/a.txt", "d/e/a.txt", "e/d", "[a]", "#a")
+LISTS_ALL_FILES = config_map_template('.Files.Glob "**" | toJson', "top")
+WITH_FILES = chart(a=LISTS_ALL_FILES) | dict.fromkeys(FILES_TO_MATCH, "")
 WITH_FILES |= in_folder(
     "charts/db", chart("db", secrets=config_map_template("1", "db"), own=config_map_template("2", "own"))
 )

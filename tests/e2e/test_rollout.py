@@ -20,7 +20,7 @@ pytestmark = [pytest.mark.real_time, pytest.mark.sample(0)]
 HOOK = "http://aruba-cloud-operator-hooks.aruba-system.svc:8080/v2/vpcs/customize"
 CALLERS = 12
 PROJECTS = 24  # created during the rollout
-IDLE = 1.0
+IDLE_SECONDS = 1.0
 """Seconds for which a stopping replica answers on open connections."""
 
 
@@ -54,7 +54,7 @@ class LoadGenerator:
         now, last_used = asyncio.get_running_loop().time, math.inf
         while not self._stopped.is_set():
             began, result = now(), await self._call(client)
-            if result.isdecimal() or now() - last_used < IDLE:
+            if result.isdecimal() or now() - last_used < IDLE_SECONDS:  # a number is an HTTP status
                 self.results[result] += 1
             last_used = began if result.isdecimal() else math.inf
             await asyncio.sleep(0.05)
@@ -96,7 +96,7 @@ async def _create_projects(env: InstallEnvironment, names: list[str]) -> None:
         url = "/apis/arubacloud.com/v1alpha1/namespaces/default/projects"
         response = await env.kube.post(url, json=cloud_object("Project", name, {"tenant": "ARU-000001"}))
         assert response.status_code == 201, response.text
-        await asyncio.sleep(0.6)
+        await asyncio.sleep(0.6)  # spreads them over the rollout
 
 
 async def _are_pods_replaced(env: InstallEnvironment) -> bool:

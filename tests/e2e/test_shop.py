@@ -29,7 +29,7 @@ PAGE = "docs/start/shop.md"
 
 
 async def install(env: InstallEnvironment, stack: AsyncExitStack) -> None:
-    """The fake source controller writes to Flux's real CRD."""
+    """Follows the guide's installation, with Flux's CRD and a fake source controller in place of Flux."""
 
     async def install_flux(_command: str) -> str:
         env.write("flux.yaml", *flux_definitions("GitRepository"))
@@ -90,7 +90,7 @@ async def resources_of(env: InstallEnvironment, project: str) -> dict[str, str]:
 async def lose_and_restore_data(env: InstallEnvironment, project: str) -> None:
     resources = await resources_of(env, project)
     [database] = (item for item in env.simulator.world.store if resources.get(item.id) == "DBaaSDatabase")
-    database.hidden["data"] = "orders"
+    database.hidden["data"] = "orders"  # the simulated content of the database
 
     async def restore_after_a_loss(command: str) -> str:
         database.hidden["data"] = "nothing"
@@ -112,7 +112,7 @@ async def test_the_guide_to_the_shop_works_and_loses_no_data(tmp_path: Path) -> 
         await walk(env, PAGE, ["Promote a version"])
         await wait_for(env, "shop-prod", "shop", "Ready")
         promoted = await pods(env)
-        assert list(promoted.values()) == ["nginx:1.29"] * 2
+        assert list(promoted.values()) == ["nginx:1.29"] * 2  # prod has two replicas
 
         edit_prod(env, image="misspelt:1.30")
         await env.until_prints("kubectl component why shop -n shop-prod", "ImagePullBackOff")
@@ -125,7 +125,7 @@ async def test_the_guide_to_the_shop_works_and_loses_no_data(tmp_path: Path) -> 
         old_password = await env.secret_value("shop-prod", "shop-database", "password")
         await walk(env, PAGE, ["Change the password"])
 
-        await env.sh("mv shop/environments/prod.yaml .")
+        await env.sh("mv shop/environments/prod.yaml .")  # an accidental removal must not delete prod
         await wait_for(env, "default", "environments", "Error")
         await env.sh("mv prod.yaml shop/environments")
         await wait_for(env, "default", "environments", "Ready")

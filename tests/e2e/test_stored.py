@@ -113,7 +113,7 @@ async def test_objects_stored_before_the_installation_work_or_report_why_not(
         await _label_all(system)
         await system.assert_idle()
         assert await _have_expected_statuses(system)
-        await delete_all(system, seeded_random(113))
+        await delete_all(system, seeded_random(113))  # any seed; it chooses the order
         created = {f"{row['kind']} {row['name']}" for row in await system.resources(everything=True)}
         assert created == {f"{item['kind']} {name_of(item)}" for item in good}
         # Without the call that attaches the data volume.

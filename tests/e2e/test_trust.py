@@ -21,7 +21,7 @@ async def test_the_webhooks_require_a_client_certificate_and_a_token(tmp_path: P
     """Everything works with certificates. Calls without one are rejected."""
     async with install_environment(tmp_path) as env:
         write_certificates(env.folder)
-        await install_with_helm(env, "aruba-hooks doctor")
+        await install_with_helm(env, "aruba-hooks doctor")  # without this command of the guide
         await walk(env, "docs/operate/tls.md", ["1. Create the Secrets", "2. Upgrade the release"])
         await create_objects_and_wait(env)
         report = await env.sh("aruba-hooks doctor")

@@ -23,7 +23,7 @@ UNDELETE = "XDG_STATE_HOME=$PWD aruba-hooks undelete"
 
 async def test_an_undeleted_project_keeps_its_resources_and_can_be_deleted_later(tmp_path: Path) -> None:
     async with install_environment(tmp_path) as env:
-        await install_with_helm(env, "doctor")
+        await install_with_helm(env, "doctor")  # without this command of the guide
         await env.sh("kubectl create namespace shop")
         tree = TREE.replace("namespace: default", "namespace: shop").replace("spec: {", "spec: {tags: [first], ")
         env.write("tree.yaml", tree)
@@ -35,14 +35,14 @@ async def test_an_undeleted_project_keeps_its_resources_and_can_be_deleted_later
         assert (await env.sh(f"{UNDELETE} project/shop -n shop && {WAIT_UNTIL_READY}")).count("Undeleted") == 3
         assert await env.cloud_writes() == writes
         env.write("edited.yaml", tree.replace("first", "second"))
-        await env.sh("kubectl apply --server-side --dry-run=server -f edited.yaml")
+        await env.sh("kubectl apply --server-side --dry-run=server -f edited.yaml")  # no conflict of field managers
 
         await env.sh("kubectl annotate -f tree.yaml arubacloud.com/deletion-protection- arubacloud.com/suspend=true")
         await env.sh("kubectl delete -f tree.yaml --wait=false && kubectl delete namespace shop --wait=false")
         await env.until_prints("kubectl create configmap probe -n shop --dry-run=server", "terminated")
         assert "being terminated" in await env.sh(f"! {UNDELETE} project/shop -n shop 2>&1")
         assert await env.cloud_writes() == writes
-        await env.sh("kubectl annotate -f tree.yaml arubacloud.com/mode-")
+        await env.sh("kubectl annotate -f tree.yaml arubacloud.com/mode-")  # ends the hold that `undelete` has set
         await env.sh("kubectl wait --for=delete projects.arubacloud.com/shop -n shop --timeout=90s")
         assert await env.cloud_resources() == []
 
@@ -55,12 +55,12 @@ async def test_a_component_keeps_its_secrets_despite_the_garbage_collector(
         kubectl, manifest = Commands(user), component("app", rollback={"history": 3})
         await user.apply(chart(GENERATED, with_helm_annotations(config_map("farewell"), hook="pre-delete")), manifest)
         await user.until_state("Ready", "app")
-        await user.apply(component("app", rollback={"history": 3}, values={"version": 2}))
+        await user.apply(component("app", rollback={"history": 3}, values={"version": 2}))  # for the rollback below
         await user.apply(blueprint("user", config_map("b")), component("user", dependencies=[{"name": "app"}]))
         await user.until_state("Ready", "app")
         await user.until_state("Ready", "user")
         secret = await user.live("Secret", "generated")
-        await user.delete("Component", "app")
+        await user.delete("Component", "app")  # the deletion waits, because `user` depends on it
         assert "is Ready" in await kubectl("component undelete app")
         assert (await user.live("Secret", "generated"), await user.get("ConfigMap", "farewell")) == (secret, None)
         await kubectl("component rollback app")

@@ -59,7 +59,7 @@ async def test_an_upgrade_keeps_the_stored_objects(tmp_path: Path) -> None:
     async with install_environment(tmp_path) as env:
         (env.folder / "helm").unlink()
         write_older_chart(env.folder / "helm" / "aruba-cloud-operator")
-        await install_with_helm(env, "aruba-hooks doctor")  # it would report the old CRDs
+        await install_with_helm(env, "aruba-hooks doctor")  # without `doctor`, which would report the old CRDs
         await create_objects_and_wait(env)
         env.write("invalid.yaml", f"apiVersion: arubacloud.com/v1alpha1\nkind: ElasticIP\n{INVALID_OBJECT}")
         await env.sh("kubectl apply -f invalid.yaml")
@@ -67,7 +67,7 @@ async def test_an_upgrade_keeps_the_stored_objects(tmp_path: Path) -> None:
         assert await env.sh(f"kubectl get crd vpcs.arubacloud.com -o jsonpath='{TYPE_OF_TAGS}'") == ""
         shutil.rmtree(env.folder / "helm")
         shutil.copytree(CHART.parent, env.folder / "helm")
-        assert await _timeouts(env) == {"25s"}
+        assert await _timeouts(env) == {"25s"}  # as write_older_chart has set them
         await upgrade_with_helm(env)
         assert await _timeouts(env) == {"30s"}
         await env.sh("kubectl -n aruba-system rollout status deployment/aruba-cloud-operator-hooks --timeout=90s")
@@ -93,7 +93,7 @@ async def test_a_released_version_is_upgraded_in_place(tmp_path: Path, commit: s
     old = extract_release(commit, tmp_path / "old", "helm", "hooks", "crds")
     source = [{"name": "PYTHONSAFEPATH", "value": "1"}, {"name": "PYTHONPATH", "value": str(old)}]
     async with install_environment(tmp_path) as env:
-        await install_with_helm(env, "helm install aruba", "rollout status", "aruba-hooks doctor")
+        await install_with_helm(env, "helm install aruba", "rollout status", "aruba-hooks doctor")  # skips these
         env.write("source.yaml", {"controller": {"extraEnv": source}})
         await env.sh(f"helm install aruba {old}/helm/{CHART.name} -n aruba-system -f aruba-values.yaml -f source.yaml")
         env.write("stack.yaml", yaml.safe_dump_all(stack_of("full")))
@@ -143,7 +143,7 @@ async def test_kinds_that_were_applied_are_taken_over_with_their_objects(tmp_pat
     """The CRDs were installed with `kubectl apply -k crds`. The Helm release takes them over and changes no object."""
     async with install_environment(tmp_path) as env:
         await env.sh("kubectl apply -k crds && kubectl wait --for=condition=Established crd --all")
-        await install_with_helm(env, "helm install aruba", "rollout status", "aruba-hooks doctor")
+        await install_with_helm(env, "helm install aruba", "rollout status", "aruba-hooks doctor")  # skips these
         await env.sh(f"kubectl create -f - <<'END'\n{TREE.partition('---')[0]}END")
         before = await read_uids(env)
         refused = await env.sh(

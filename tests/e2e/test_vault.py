@@ -29,7 +29,7 @@ async def test_the_webhooks_log_in_to_vault_with_their_service_account(tmp_path:
     with running_dev_server(tmp_path / "bao") as server:
         async with install_environment(tmp_path) as env:
             env.environ |= {"BAO_ADDR": server.url, "BAO_TOKEN": server.token}
-            await install_with_helm(env, "helm install aruba", "rollout status", "aruba-hooks doctor")
+            await install_with_helm(env, "helm install aruba", "rollout status", "aruba-hooks doctor")  # skips these
             await _configure_vault(env)
             await walk(env, VAULT, ["4. Configure the operator"], edit=lambda _, text: _with_bao(env, server.url, text))
             await env.sh("kubectl annotate namespace default arubacloud.com/tenants=ARU-000001")

@@ -28,7 +28,7 @@ VALUES = "takeover-values.yaml"
 """A chart that needs values has them in this file."""
 TIMEOUT = "120s"
 
-_OUTSIDE = re.compile(r"(?m)^[^#\n]*?(\.\./[\w./+-]*)")
+_PATH_OUTSIDE = re.compile(r"(?m)^[^#\n]*?(\.\./[\w./+-]*)")
 
 
 class Edit(NamedTuple):
@@ -91,18 +91,18 @@ def manifest(api_version: str, kind: str, name: str, namespace: str = "", **fiel
     return {"apiVersion": api_version, "kind": kind, "metadata": metadata, **fields}
 
 
-def kustomization(name: str, home: str, path: str, **spec: object) -> Object:
+def kustomization(name: str, namespace: str, path: str, **spec: object) -> Object:
     source = {"sourceRef": {"kind": "GitRepository", "name": REPOSITORY}, "path": path}
     spec = {"interval": "1h", "timeout": TIMEOUT, "prune": True, **source, **spec}
-    return manifest(Kustomizations.API, Kustomizations.KIND, name, home, spec=spec)
+    return manifest(Kustomizations.API, Kustomizations.KIND, name, namespace, spec=spec)
 
 
-def helm_release(name: str, home: str, chart: str, *, from_oci: bool = False, **spec: object) -> Object:
+def helm_release(name: str, namespace: str, chart: str, *, from_oci: bool = False, **spec: object) -> Object:
     reference = {"chart": chart, "sourceRef": {"kind": "HelmRepository", "name": chart}}
     template = {"chart": {"metadata": {"labels": {LABEL: "true"}}, "spec": reference}}
     source = {"chartRef": {"kind": "OCIRepository", "name": chart}} if from_oci else template
     spec = {"interval": "1h", "timeout": TIMEOUT, **source, **spec}
-    return manifest(HelmReleases.API, HelmReleases.KIND, name, home, spec=spec)
+    return manifest(HelmReleases.API, HelmReleases.KIND, name, namespace, spec=spec)
 
 
 def folder_case(folder: Path, number: int) -> Case:
@@ -114,12 +114,12 @@ def folder_case(folder: Path, number: int) -> Case:
         for file in sorted(path.rglob("*")) if path.is_dir() else [path]:
             if file.is_file() and file not in files and ".git" not in file.parts:
                 files.append(file)
-                named = _OUTSIDE.findall(file.read_text()) if file.name in KUSTOMIZATION_FILES else ()
+                named = _PATH_OUTSIDE.findall(file.read_text()) if file.name in KUSTOMIZATION_FILES else ()
                 pending += [(file.parent / entry).resolve() for entry in named]
-    top, home = Path(os.path.commonpath([folder.resolve(), *files])), f"folder-{number}"
+    top, namespace = Path(os.path.commonpath([folder.resolve(), *files])), f"folder-{number}"
     commit = Commit({str(file.relative_to(top)): file.read_bytes() for file in files}, {})
-    applied = kustomization(APP, home, str(folder.resolve().relative_to(top)), wait=True)
-    return Case(str(folder), KUSTOMIZE, home, (commit,), (applied,), scaled=number % 2 == 0)
+    applied = kustomization(APP, namespace, str(folder.resolve().relative_to(top)), wait=True)
+    return Case(str(folder), KUSTOMIZE, namespace, (commit,), (applied,), scaled=number % 2 == 0)
 
 
 def chart_cases(chart: Path, tools: list[str], number: int) -> list[Case]:
@@ -128,7 +128,7 @@ def chart_cases(chart: Path, tools: list[str], number: int) -> list[Case]:
     name, values = yaml.safe_load(files["Chart.yaml"])["name"], yaml.safe_load(files.get(VALUES, b"")) or {}
     commits, cases = (Commit({}, {name: files}),), []
     for index, tool in enumerate(tools):
-        home, scaled = f"chart-{number}-{index}", (number + index) % 2 == 0
-        applied = (helm_release(APP, home, name, values=values),) * (tool == HELM_CONTROLLER)
-        cases.append(Case(str(chart), tool, home, commits, applied, values=values, scaled=scaled))
+        namespace, scaled = f"chart-{number}-{index}", (number + index) % 2 == 0
+        applied = (helm_release(APP, namespace, name, values=values),) * (tool == HELM_CONTROLLER)
+        cases.append(Case(str(chart), tool, namespace, commits, applied, values=values, scaled=scaled))
     return cases

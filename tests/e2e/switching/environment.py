@@ -50,7 +50,7 @@ class Reservations:
 
     @asynccontextmanager
     async def holding(self, names: Collection[object]) -> AsyncIterator[None]:
-        own = {*names, object()}
+        own = {*names, object()}  # the object makes this entry differ from all others in the queue
 
         def is_free() -> bool:
             earlier = self._queue[: self._queue.index(own)]

@@ -42,7 +42,7 @@ class _Generator:
 
     def __init__(self, seed: int) -> None:
         self._rng = random.Random(seed)  # noqa: S311 - repeatable test data
-        self._seed, self._home = seed, f"seed-{seed}"
+        self._seed, self._home = seed, f"seed-{seed}"  # the Namespace of the case
         self._sequence_number = seed // 5 * 2 + (seed % 5 > 2) if seed % 5 else seed // 5 - 1
         """The number of earlier seeds with the same tool."""
 

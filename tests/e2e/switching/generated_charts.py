@@ -16,12 +16,12 @@ _CHART_LABEL = '{{ .Chart.Name }}-{{ .Chart.Version | replace "+" "_" }}'
 _VALUES = {"greeting": "default", "replicas": 1, "database": {"host": "default", "password": "example-default"}}
 
 
-def widget_definition(home: str, version: int) -> Object:
+def widget_definition(namespace: str, version: int) -> Object:
     """Returns a CRD that no other case has. Each version has one more field."""
     fields = {f"field{number}": {"type": "string"} for number in range(version)}
     schema = {"openAPIV3Schema": {"type": "object", "properties": fields}}
     spec = {
-        "group": f"{home}.example.org",
+        "group": f"{namespace}.example.org",
         "scope": "Namespaced",
         "names": {"kind": "Widget", "plural": "widgets"},
         "versions": [{"name": "v1", "served": True, "storage": True, "schema": schema}],
@@ -29,15 +29,17 @@ def widget_definition(home: str, version: int) -> Object:
     return manifest("apiextensions.k8s.io/v1", "CustomResourceDefinition", f"widgets.{spec['group']}", spec=spec)
 
 
-def cluster_role(home: str) -> Object:
-    return manifest(RBAC, "ClusterRole", f"{home}-added", rules=[{"nonResourceURLs": ["/version"], "verbs": ["get"]}])
+def cluster_role(namespace: str) -> Object:
+    return manifest(
+        RBAC, "ClusterRole", f"{namespace}-added", rules=[{"nonResourceURLs": ["/version"], "verbs": ["get"]}]
+    )
 
 
 def small_chart(name: str) -> Files:
     return _files(name, "1.0.0", [manifest("v1", "ConfigMap", name)])
 
 
-def generated_chart(seed: int, home: str, version: int, *, with_crd: bool, with_role: bool) -> Files:
+def generated_chart(seed: int, namespace: str, version: int, *, with_crd: bool, with_role: bool) -> Files:
     """All versions after the first have the same objects, apart from the ClusterRole."""
     rng = random.Random(f"chart {seed}")  # noqa: S311 - repeatable test data
     own = "only-in-first" if version == 1 else "only-in-second"
@@ -59,8 +61,12 @@ def generated_chart(seed: int, home: str, version: int, *, with_crd: bool, with_
     if rng.random() < 0.5 and version == 1:
         objects.append(kept := _labelled("v1", "PersistentVolumeClaim", "kept", spec=STORAGE))
         kept["metadata"]["annotations"] = {"helm.sh/resource-policy": "keep"}
-    files = _files(CHART, f"{prefix}{version}.0.0", objects + [cluster_role(home)] * with_role)
-    crds = {"crds/widgets.yaml": yaml.safe_dump(widget_definition(home, min(version, 2))).encode()} if with_crd else {}
+    files = _files(CHART, f"{prefix}{version}.0.0", objects + [cluster_role(namespace)] * with_role)
+    crds = (
+        {"crds/widgets.yaml": yaml.safe_dump(widget_definition(namespace, min(version, 2))).encode()}
+        if with_crd
+        else {}
+    )
     return files | crds | {"values.yaml": yaml.safe_dump(_VALUES).encode()}
 
 

@@ -27,7 +27,7 @@ class Folder:
 
     def __init__(self, seed: int, home: str, settings: Object, *, later: bool) -> None:
         self.rng = random.Random(f"folder {seed}")  # noqa: S311 - repeatable test data
-        self.home, self.settings, self.later = home, settings, later
+        self.home, self.settings, self.later = home, settings, later  # `home` is the Namespace of the case
         self.version = "second" if later else "first"
         self.objects: list[Object] = []
         self.files: dict[str, str] = {}

@@ -32,7 +32,7 @@ class Imported(NamedTuple):
 
 async def run_import(tool: Tool) -> Imported:
     folder = tool.folder / "imported"
-    printed = await tool.run_ours("import", tool.IMPORT_OPTION, f"--output={folder}", exit_codes=(0, 1))
+    printed = await tool.run_cli("import", tool.IMPORT_OPTION, f"--output={folder}", exit_codes=(0, 1))
     if not folder.is_dir():
         raise StepFailed(printed)
     manifests = [obj for file in sorted(folder.glob("*.yaml")) for obj in objects_in(file.read_bytes())]

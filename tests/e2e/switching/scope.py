@@ -16,6 +16,7 @@ from tests.support.waiting import until
 
 SYSTEM_NAMESPACES = ("default", "kube-system", "kube-public")
 _DERIVED_KINDS = ("Namespace", "Pod", "ReplicaSet", "ControllerRevision", "PersistentVolumeClaim", "Secret")
+"""Kinds of which a case has objects that its manifests do not describe."""
 _MANAGERS = {"Component": API_VERSION, **{side.KIND: side.API for side in CONTROLLERS}}
 
 
@@ -64,7 +65,7 @@ class Scope:
     def path(self, key: Key) -> str:
         return self._kinds[key[:2]].path(key.namespace, key.name)  # by group and kind
 
-    async def set_manifests(self) -> None:
+    async def create_prerequisites(self) -> None:
         """Creates the namespaces and objects that the case needs before its installation."""
         for name in self._namespaces - {key.name for key in self._keys if key.kind == "Namespace"}:
             await self._env.admin.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}})
@@ -102,7 +103,7 @@ class Scope:
         return [Key(groups.get(kind, "apps"), kind, namespace, name) for namespace, kind, name in owners]
 
     def changes_between(self, before: Checkpoint, after: Checkpoint, *, exact: bool = False) -> list[str]:
-        """Also finds what has come and gone between two snapshots, as a hook does."""
+        """Also finds what came and went between two snapshots, as a hook does. With `exact`, any write counts."""
         found = [difference.text for difference in differences(before.objects, after.objects, exact=exact)]
         found += [f"a Pod of {key} has started" for key in self.started_between(before, after)]
         names = {(group, kind.plural): name for (group, name), kind in self._kinds.items()}
@@ -111,10 +112,14 @@ class Scope:
             group, resource = target.get("apiGroup", ""), target["resource"]
             namespace = "" if resource == "namespaces" else target.get("namespace", "")
             key = Key(group, names.get((group, resource), resource), namespace, target.get("name", ""))
-            is_ours = target.get("namespace") in self._namespaces or key in self._keys
-            is_record = snapshots.is_group_of_tools(group) or resource in ("events", "leases")
+            is_in_scope = target.get("namespace") in self._namespaces or key in self._keys
+            is_bookkeeping = snapshots.is_group_of_tools(group) or resource in ("events", "leases")
             creates_or_deletes = event["verb"] == "delete" or event["responseStatus"]["code"] == 201
-            if is_ours and not (is_record or snapshots.is_record_name(key.name)) and (exact or creates_or_deletes):
+            if (
+                is_in_scope
+                and not (is_bookkeeping or snapshots.is_record_name(key.name))
+                and (exact or creates_or_deletes)
+            ):
                 found.append(f"the operator has sent {event['verb']} for {key}")
         return found
 

@@ -22,7 +22,7 @@ _TOOL_METADATA = (
     *(f"{tool}.toolkit.fluxcd.io/{part}" for tool in ("kustomize", "helm") for part in ("name", "namespace")),
 )
 _MANAGED_BY = "app.kubernetes.io/managed-by"
-_ASSIGNED = re.compile(
+_ASSIGNED_BY_SERVER = re.compile(
     r'[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|10\.0\.0\.\d+|(?<="nodePort": )\d+|(?<="creationTimestamp": ")[^"]+'
 )
 """What the API server chooses anew for each object: UIDs, addresses, ports and the time."""
@@ -87,9 +87,9 @@ async def discover(kube: AsyncClient) -> Kinds:
 
 
 async def take(
-    kube: AsyncClient, kinds: Kinds, home: str, namespaces: Collection[str], described: Collection[Key]
+    kube: AsyncClient, kinds: Kinds, component_namespace: str, namespaces: Collection[str], described: Collection[Key]
 ) -> Snapshot:
-    """Returns all objects in the Namespaces, the described ones, and cluster-scoped ones of the Component in `home`."""
+    """Returns all objects in the Namespaces, the described ones, and the cluster-scoped ones of the Component."""
     snapshot: Snapshot = {}
 
     async def read(group: str, name: str, kind: Kind, namespace: str) -> None:
@@ -103,7 +103,7 @@ async def take(
             return  # the CRD is absent, or another case is creating it
         for obj in response.raise_for_status().json()["items"]:
             key = Key(group, name, namespace, obj["metadata"]["name"])
-            owned = f"/{home}/" in f"/{obj['metadata'].get('annotations', {}).get(OWNER_ID, '')}"
+            owned = f"/{component_namespace}/" in f"/{obj['metadata'].get('annotations', {}).get(OWNER_ID, '')}"
             if key in wanted or (name not in _NOT_COMPARED and (namespace or owned) and not _is_record(obj)):
                 snapshot[key] = obj
 
@@ -153,7 +153,7 @@ def has_all_replicas(workload: Object) -> bool:
 def without_identity(snapshot: Snapshot) -> Snapshot:
     """Returns what two installations of the same manifests have in common. Pods have random names, and are left out."""
     named = {key: obj for key, obj in snapshot.items() if key.kind != "Pod"}
-    return {key: json.loads(_ASSIGNED.sub("0", json.dumps(obj))) for key, obj in named.items()}
+    return {key: json.loads(_ASSIGNED_BY_SERVER.sub("0", json.dumps(obj))) for key, obj in named.items()}
 
 
 def belongs_to(key: Key, owners: Collection[Key], known: Snapshot) -> bool:
@@ -164,7 +164,7 @@ def belongs_to(key: Key, owners: Collection[Key], known: Snapshot) -> bool:
 
 
 def differences(before: Snapshot, after: Snapshot, *, exact: bool = False) -> list[Difference]:
-    """Says how each object differs. Unless `exact`, the metadata of the tools may change."""
+    """Says how each object differs. Only with `exact` do the tools' metadata and the field managers count."""
     found = [Difference(key, Change.LOST, f"{key} is missing") for key in before.keys() - after.keys()]
     found += [Difference(key, Change.ADDED, f"{key} is new") for key in after.keys() - before.keys()]
     for key in before.keys() & after.keys():

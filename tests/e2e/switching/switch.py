@@ -61,9 +61,9 @@ class Switch:
                 finally:
                     await self._scope.clean_up()
         except StepFailed as failure:
-            is_foreign = self._step == "installation" and not self._case.is_generated
+            is_fault_of_tool = self._step == "installation" and not self._case.is_generated
             return Result(
-                self._case, Verdict.NOT_INSTALLED if is_foreign else Verdict.FAULT, f"{self._step}: {failure}"
+                self._case, Verdict.NOT_INSTALLED if is_fault_of_tool else Verdict.FAULT, f"{self._step}: {failure}"
             )
 
     async def _run_control(self) -> list[AfterCommit]:
@@ -79,7 +79,7 @@ class Switch:
 
     async def _install(self) -> None:
         self._step = "installation"
-        await self._scope.set_manifests()
+        await self._scope.create_prerequisites()
         await self._tool.install()
         for edit in self._case.edits:
             key = self._scope.key(manifest(edit.api_version, edit.kind, edit.name))
@@ -211,7 +211,7 @@ class Switch:
             await self._env.delete(path)
 
     async def _scale_back(self) -> None:
-        """Flux and Helm reset the replicas that a manifest has, while a Component keeps them."""
+        """Undoes the scaling: Flux and Helm reset the replicas that a manifest has, while a Component keeps them."""
         await self._scale((obj for obj in self._manifests[0] if "replicas" in (obj.get("spec") or ())), by=-1)
 
     async def _scale(self, manifests: Iterable[Object], by: int) -> None:

@@ -104,7 +104,7 @@ class Tool(ABC):
     async def run_kubectl(self, *arguments: str | Path) -> str:
         return await self._run(kubectl_path(), *arguments)
 
-    async def run_ours(self, *arguments: str | Path, exit_codes: Container[int] = (0,)) -> str:
+    async def run_cli(self, *arguments: str | Path, exit_codes: Container[int] = (0,)) -> str:
         """Runs a command of `kubectl component`, and returns its messages."""
         command = sys.executable, "-m", "hooks", *arguments, f"--namespace={self.case.home}"
         return await self._run(*command, exit_codes=exit_codes, returns_stderr=True)
@@ -163,7 +163,7 @@ class Helm(Tool):
 
     async def upgrade_components(self, commit: int, components: list[Object]) -> None:
         self.commit = commit
-        await self.run_ours("deploy", APP, self._chart_and_values(commit)[0], "--reuse-values", "--delete-data")
+        await self.run_cli("deploy", APP, self._chart_and_values(commit)[0], "--reuse-values", "--delete-data")
 
     async def take_back(self) -> None:
         await self._restore_records()

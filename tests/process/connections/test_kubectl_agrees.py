@@ -181,10 +181,10 @@ async def test_kubectl_agrees(name: str, tmp_path, request) -> None:
         error = station.call_with_kubectl()
         expected = set(station.api.callers)
         assert (bool(error), len(expected)) == ((True, 0) if variant.refusal else (False, 1)), error
-        for lean in (False, True):
+        for lean in (False, True):  # both HTTP clients of the product
             message = await station.call(lean=lean)
             assert (variant.refusal in message) if variant.refusal else not message, message
-            assert "made-up" not in message
+            assert "made-up" not in message  # no message shows a secret
         # For a direct connection, Helm's library would read the proxy variables of this process.
         if not variant.refusal and (ANY_ADDRESS not in variant.config or station.access().config.proxy):
             assert await Helm(station.access()).read("app", "default") is None

@@ -61,7 +61,7 @@ async def test_a_plugin_runs_once_for_all_requests_until_its_token_expires(tmp_p
     clock = ManualClock()
     with with_counting_plugin(tmp_path, expirationTimestamp="2020-01-01T00:0$n:00Z") as station:
         async with station.access(clock).client("test") as client:
-            for clock.seconds in (59, 60):
+            for clock.seconds in (59, 60):  # the token of run 1 expires after one minute
                 await asyncio.gather(client.get("/version"), client.get("/version"))
         assert tokens(station) == ["1", "1", "2", "2"]
 
@@ -102,7 +102,7 @@ async def test_a_new_certificate_gets_a_new_connection(tmp_path) -> None:
     with workstation(tmp_path, files) as station:
         station.api.accepts = lambda caller: caller.certificate == "next"
         async with station.access().client("test") as client:
-            (tmp_path / "next").replace(tmp_path / "login")
+            (tmp_path / "next").replace(tmp_path / "login")  # the plugin's next run prints the accepted certificate
             assert (await client.get("/version")).status_code == 200
 
 
@@ -123,7 +123,7 @@ async def test_helm_renews_an_expired_token_before_it_is_rejected(tmp_path, monk
     (too_long_for_a_socket := tmp_path / ("t" * 100)).mkdir()
     monkeypatch.setattr(tempfile, "tempdir", str(too_long_for_a_socket))
     with with_counting_plugin(tmp_path, expirationTimestamp="2020-01-01T00:00:00Z") as station:
-        station.api.accepts = lambda _: len(set(tokens(station))) == len(tokens(station))
+        station.api.accepts = lambda _: len(set(tokens(station))) == len(tokens(station))  # each token only once
         assert await Helm(station.access()).read("app", "default") is None
         assert len(tokens(station)) > 1
 
@@ -146,7 +146,7 @@ async def test_a_closed_port_is_named(tmp_path) -> None:
         closed.bind(("127.0.0.1", 0))
         config = kubeconfig({"server": f"https://127.0.0.1:{closed.getsockname()[1]}"})
         with workstation(tmp_path, {"config": config}) as station:
-            for lean in (False, True):
+            for lean in (False, True):  # both HTTP clients of the product
                 assert (await station.call(lean=lean)).endswith("could not be reached: the connection was refused")
 
 
@@ -159,7 +159,7 @@ async def test_a_service_account_and_a_secret_get_the_same_certificate_rules(tmp
         for client in (connect(None, "test", station.environ, tmp_path, lean=True), command.client("test"), remote):
             async with client:
                 await client.get("/version")
-        assert (tokens(station), command.namespace) == (["pod", "pod", "t"], "shop")
+        assert (tokens(station), command.namespace) == (["pod", "pod", "t"], "shop")  # "t" is from `remote`
 
 
 async def test_vault_and_other_servers_get_the_same_certificate_rules(tmp_path, monkeypatch) -> None:
@@ -171,7 +171,7 @@ async def test_vault_and_other_servers_get_the_same_certificate_rules(tmp_path, 
         with pytest.raises(VaultDownError, match="not from Vault"):
             vault.is_token_valid(VaultConfig(address=url, ca_file=str(tmp_path / "ca")), "t")
         monkeypatch.setenv("SSL_CERT_FILE", str(tmp_path / "ca"))
-        async with outbound_client(60) as http:
+        async with outbound_client(timeout=60) as http:
             assert (await http.get(url)).is_success
             assert (await http.pool_for(url).exchange("GET", "/version", {}, None, RequestLimits())).is_success
 

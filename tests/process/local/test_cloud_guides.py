@@ -37,6 +37,7 @@ def for_both_readers(sampled: int = 0) -> pytest.MarkDecorator:
 
 
 def follow_tutorial(reader: GuideReader, *sections: str) -> str:
+    """Follows the sections whose titles start with these texts. Sections 1 to 4 end with a running server."""
     return "".join(
         reader.follow(step if step.file else step._replace(text=STUB_COMMANDS + step.text))
         for step in steps(TUTORIAL)

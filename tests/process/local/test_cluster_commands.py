@@ -78,7 +78,7 @@ def test_completion_finds_namespaces_in_its_own_process(monkeypatch: pytest.Monk
 
 
 def test_why_lists_no_other_kinds_if_the_kind_is_given(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("hooks.cli.shared.lookup.list_installed", None)
+    monkeypatch.setattr("hooks.cli.shared.lookup.list_installed", None)  # a call would fail
     assert main(["why", "vpc/net-a"]) == 0
 
 

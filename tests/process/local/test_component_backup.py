@@ -34,23 +34,23 @@ def test_generated_passwords_survive_a_restore(
     new_reader.walk(PAGE, "1.")
     new_reader.interrupt()
 
-    new = GuideReader(checkout)
-    request.addfinalizer(new.close)
-    new.start_local_mode()
-    new.run("kubectl create namespace component-system")  # as the installation does
-    new.walk(PAGE, "2.")
+    second_cluster = GuideReader(checkout)
+    request.addfinalizer(second_cluster.close)
+    second_cluster.start_local_mode()
+    second_cluster.run("kubectl create namespace component-system")  # as the installation does
+    second_cluster.walk(PAGE, "2.")
     (step,) = (step for step in steps(PAGE) if step.section.startswith("3."))
-    create, fingerprints = step.text.split("\n", 1)
-    new.run(f"{create}; {WAIT_UNTIL_ERROR}")
-    assert new.run(GET_PASSWORD) == password
-    new.run(fingerprints)
-    new.walk(PAGE, "4.")
-    assert not set(new.run(GET_UIDS).split()) & set(uids)
-    assert new.run(GET_PASSWORD) == password
+    create, fingerprints = step.text.split("\n", 1)  # the first line, and the loop that restores the fingerprints
+    second_cluster.run(f"{create}; {WAIT_UNTIL_ERROR}")
+    assert second_cluster.run(GET_PASSWORD) == password
+    second_cluster.run(fingerprints)
+    second_cluster.walk(PAGE, "4.")
+    assert not set(second_cluster.run(GET_UIDS).split()) & set(uids)  # it really is another cluster
+    assert second_cluster.run(GET_PASSWORD) == password
 
-    new.walk(PAGE, "If only the key")
-    new.run(
+    second_cluster.walk(PAGE, "If only the key")
+    second_cluster.run(
         "kubectl -n shop delete secret db; kubectl -n shop annotate component db component-operator.cs.sap.com/confirm-"
     )
-    new.run("kubectl -n shop wait --for=create secret/db --timeout=60s")
-    assert new.run(GET_PASSWORD) == password
+    second_cluster.run("kubectl -n shop wait --for=create secret/db --timeout=60s")
+    assert second_cluster.run(GET_PASSWORD) == password

@@ -60,7 +60,7 @@ def test_objects_are_created_edited_and_deleted_with_kubectl(local: LocalModePro
     assert "set arubacloud.com/delete-policy=orphan on it" in refused
     local.kubectl("delete", "project", "shop", "--timeout=90s")
     local.kubectl("wait", "--for=delete", "vpc/net-a", "--timeout=90s")
-    resources = local.get("admin", "/state", all="1").json()["resources"]
+    resources = local.get("admin", "/state", all="1").json()["resources"]  # also the deleted ones
     assert [r["kind"] for r in resources] == ["Project", "VPC"]
     assert all(r["deletedAt"] for r in resources)
 

@@ -49,7 +49,7 @@ def test_every_object_is_active_and_has_one_resource(metacontroller: RealMetacon
 
 def test_idle_objects_do_not_change(metacontroller: RealMetacontroller) -> None:
     versions, calls = metacontroller.wait_until_idle(), metacontroller.hook_calls()
-    pause(5 * LISTING_AGE)
+    pause(5 * LISTING_AGE)  # enough for at least four syncs of each object
     assert metacontroller.versions() == versions
     assert metacontroller.hook_calls()["sync", "ok"] >= calls["sync", "ok"] + 4 * len(versions)
 

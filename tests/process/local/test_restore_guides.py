@@ -17,6 +17,7 @@ LOSE_THE_OBJECTS = """
 kubectl annotate aruba --all arubacloud.com/delete-policy=orphan
 kubectl delete aruba --all
 """
+"""Deletes the objects as the loss of a cluster would: the cloud keeps all resources."""
 TWO_CONTEXTS = """
 for name in old new; do
   kubectl config set-context $name $(kubectl config view --minify \

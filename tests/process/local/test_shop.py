@@ -23,7 +23,7 @@ def test_the_shop_becomes_ready_and_follows_its_files(new_reader: GuideReader) -
     start, apply = (step for step in steps(PAGE) if step.section.startswith("1."))
     new_reader.start(start.text)
     new_reader.follow(apply)
-    new_reader.export(apply.text.splitlines()[0])
+    new_reader.export(apply.text.splitlines()[0])  # later commands need the variables of its first line
     new_reader.walk(PAGE, "Check")
     new_reader.run("sed -i s/1.28/1.29/ shop/environments/prod.yaml")
     new_reader.walk(PAGE, "Promote")

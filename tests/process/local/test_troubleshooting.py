@@ -21,7 +21,7 @@ EOF
 kubectl wait subnet/back --for=jsonpath='{.status.phase}'=Pending --timeout=1m
 """
 DEPLOY = "kubectl component deploy myapp ./myapp --history 3"
-IMAGE = "kubectl get deployment myapp -o jsonpath='{.spec.template.spec.containers[0].image}'"
+GET_IMAGE = "kubectl get deployment myapp -o jsonpath='{.spec.template.spec.containers[0].image}'"
 
 
 def follow_entry(reader: GuideReader, title: str, word: str) -> None:
@@ -57,7 +57,7 @@ def test_the_entries_about_components_work_as_printed(reader: GuideReader) -> No
     reader.walk("docs/apps/tutorial.md", "1.")
     reader.run(f"{DEPLOY}\nkubectl set image deployment/myapp web=nginx:hotfix")
     follow_entry(reader, "Somebody edited a live object", "myapp")
-    assert reader.run(IMAGE) == "nginx:1.28"
+    assert reader.run(GET_IMAGE) == "nginx:1.28"
 
     reader.run("echo '{apiVersion: v1, kind: ConfigMop, metadata: {name: a}}' > myapp/templates/typo.yaml")
     reader.run(f"! {DEPLOY}\nrm myapp/templates/typo.yaml")
@@ -67,11 +67,11 @@ def test_the_entries_about_components_work_as_printed(reader: GuideReader) -> No
     reader.run(f"{DEPLOY} --set image=nginx:typo --timeout 0s")
     until_kubectl_shows(reader, "component/myapp", "Deployment default/myapp is not ready")
     reader.walk(PAGE, "A rollout is stuck")
-    assert reader.run(IMAGE) == "nginx:1.28"
+    assert reader.run(GET_IMAGE) == "nginx:1.28"
 
     reader.run("""kubectl patch deployment myapp -p '{"metadata": {"finalizers": ["example.com/backup"]}}'""")
     reader.run("kubectl delete component myapp --wait=false")
     until_kubectl_shows(reader, "component/myapp", "example.com/backup")
     follow_entry(reader, "A deletion hangs", "myapp")
-    reader.run(reader.run("kubectl component why myapp").splitlines()[-1])
+    reader.run(reader.run("kubectl component why myapp").splitlines()[-1])  # runs the advised command
     reader.run("kubectl wait --for=delete component/myapp --timeout=1m")

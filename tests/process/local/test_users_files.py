@@ -14,7 +14,9 @@ from tests.support.offline import write_files
 from tests.support.pages import TOP
 
 INPUTS = TOP / "tests/inputs/saved-files"
-PROJECT = "apiVersion: arubacloud.com/v1alpha1\nkind: Project\nmetadata: {{name: {}}}\nspec: {{description: {}}}\n"
+PROJECT_TEMPLATE = (
+    "apiVersion: arubacloud.com/v1alpha1\nkind: Project\nmetadata: {{name: {}}}\nspec: {{description: {}}}\n"
+)
 
 
 @pytest.fixture
@@ -74,7 +76,7 @@ def test_a_lost_separator_is_named(run, tmp_path):
 
 @pytest.mark.usefixtures("inputs")
 def test_a_refused_volume_fails_the_plan(run, local):
-    local.kubectl("apply", "-f", "-", text=PROJECT.format("blog", "a"))
+    local.kubectl("apply", "-f", "-", text=PROJECT_TEMPLATE.format("blog", "a"))
     local.kubectl("wait", "--for=condition=Ready", "project/blog", "--timeout=100s")
     assert "spec.image 'ubuntu-24.04' is not in the catalog" in run("plan -f plan-refused-image.yaml")
     local.kubectl("apply", "-f", "plan-refused-image.yaml")
@@ -90,7 +92,9 @@ def test_an_impossible_value_gets_a_warning(local):
 
 def test_nothing_in_a_folder_is_left_out_in_silence(run, tmp_path, monkeypatch):
     files = {"one.yaml": "aaaa", "TWO.YAML": "bbbb", "inner/deep/three.yml": "cccc"}
-    monkeypatch.chdir(write_files(tmp_path, {path: PROJECT.format(name, "12:30") for path, name in files.items()}))
+    monkeypatch.chdir(
+        write_files(tmp_path, {path: PROJECT_TEMPLATE.format(name, "12:30") for path, name in files.items()})
+    )
     output = run("plan -f .")
     assert re.search(r"12:30 .*left out: inner. Pass them with -f, or add -R.*left out: TWO.YAML.* 1 to add", output)
     assert "2 to add" in run("plan -R -f .")
@@ -103,7 +107,7 @@ def test_nothing_in_a_folder_is_left_out_in_silence(run, tmp_path, monkeypatch):
 
 @pytest.mark.usefixtures("run")
 def test_accents_work_in_an_ascii_locale(tmp_path):
-    write_files(tmp_path, {"città/a.yaml": PROJECT.format("accent", "caffè"), "città/però/a.yaml": ""})
+    write_files(tmp_path, {"città/a.yaml": PROJECT_TEMPLATE.format("accent", "caffè"), "città/però/a.yaml": ""})
     ascii_only = {"LC_ALL": "C", "PYTHONUTF8": "0", "PYTHONCOERCECLOCALE": "0", "PYTHONIOENCODING": "ascii"}
     arguments = [sys.executable, "-m", "hooks", "plan", "-f", str(tmp_path / "città")]
     output = subprocess.run(arguments, env=os.environ | ascii_only, capture_output=True, check=True).stdout.decode()

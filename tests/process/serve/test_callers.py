@@ -49,7 +49,7 @@ def test_tls_certificates_rotate_without_a_restart(tmp_path, start_serve):
     write_certificate(second_ca, serve.tls)
     assert serve.request("/healthz", tls=trusting(second_ca)).status == 200
     assert serve.request("/healthz", tls=trusting(first_ca)).status == 0
-    (serve.tls / "tls.key").write_bytes(first_ca.issue_cert("127.0.0.1").private_key_pem.bytes())
+    (serve.tls / "tls.key").write_bytes(first_ca.issue_cert("127.0.0.1").private_key_pem.bytes())  # the wrong key
     assert serve.request("/healthz", tls=trusting(second_ca)).status == 200
     assert any(note.startswith("TLS files cannot be used") for note in serve.readiness().json["notes"])
     (serve.tls / "tls.crt").unlink()
@@ -90,7 +90,7 @@ def test_large_and_deeply_nested_bodies_are_rejected(start_serve):
     serve = start_serve(ARUBA_BODY_LIMIT="2000")
     serve.wait_until_serving()
     deep = b'{"parent": ' + b'{"a":' * 300 + b"1" + b"}" * 301
-    for body, status in ((b"[" * 1500, 400), (deep, 400), (b" " * 2001, 413)):
+    for body, status in ((b"[" * 1500, 400), (deep, 400), (b" " * 2001, 413)):  # only the last is over the limit
         response = serve.request(SYNC, body=body)
         assert response.status == status, response
         assert set(response.json) == {"error", "hint"}

@@ -42,7 +42,7 @@ def test_login_and_read_work_with_every_mount_path_and_namespace(
             f"/v1/{mount}{number}/data/{inside}t-100",
         ]
         assert {seen.namespace for seen in proxy.answered} == {mounts.namespace}
-        missing = mounts.reader(proxy.url).look_up("t-300")
+        missing = mounts.reader(proxy.url).look_up("t-300")  # only t-100 and t-200 have a secret
         assert missing.outcome is LookupOutcome.MISSING
         assert f"there is no secret {mount}{number}/{inside}t-300" in missing.text
         assert f"in namespace {mounts.namespace}" in missing.text or not namespace
@@ -106,12 +106,12 @@ def _jwt(uid: str) -> str:
     claims = {
         "iss": "https://kubernetes.default.svc.cluster.local",
         "sub": "system:serviceaccount:aruba-system:hooks",
-        "iat": 1767225600,
+        "iat": 1767225600,  # the start of 2026
         "nbf": 1767225600,
-        "exp": 4102444800,
+        "exp": 4102444800,  # the start of 2100
         "kubernetes.io": {"namespace": "aruba-system", "serviceaccount": account},
     }
-    return ".".join([_jwt_part({"alg": "RS256", "typ": "JWT"}), _jwt_part(claims), "c2lnbmVk"])
+    return ".".join([_jwt_part({"alg": "RS256", "typ": "JWT"}), _jwt_part(claims), "c2lnbmVk"])  # a made-up signature
 
 
 def _jwt_part(value: dict[str, Any]) -> str:
@@ -130,7 +130,7 @@ def test_a_replaced_token_file_is_read_again(bao: OpenBao, mounts: VaultMounts, 
     assert "the token in vault-token-file is no longer valid" in revoked.text
     file.write_text(other)
     assert reader.look_up("t-100").credential == CREDENTIAL
-    mounts.allow("t-200")
+    mounts.allow("t-200")  # and no longer t-100
     denied = reader.look_up("t-100")
     assert denied.outcome is LookupOutcome.DENIED
     assert "no permission to read" in denied.text

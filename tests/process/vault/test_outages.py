@@ -75,7 +75,7 @@ def test_a_response_that_is_not_from_vault_counts_as_an_outage(mounts: VaultMoun
     proxy.replacement = ("/login$", FOREIGN_RESPONSES[name])
     assert reader.look_up("t-100").outcome is LookupOutcome.DOWN
     proxy.replacement = None
-    clock.offset += 3
+    clock.offset += 3  # past the delay after a failure
     assert reader.look_up("t-100").credential == CREDENTIAL
     proxy.replacement = ("/data/", FOREIGN_RESPONSES[name])
     lookup = reader.look_up("t-100")
@@ -115,7 +115,7 @@ def test_a_token_renewal_without_an_answer_blocks_only_one_call(
 ) -> None:
     monkeypatch.setattr(vault, "REQUEST_TIMEOUT", 3.0)
     reader = mounts.reader(proxy.url, clock := AdjustableClock())
-    reader.look_up("t-100")
+    reader.look_up("t-100")  # logs in
     clock.offset = 0.9 * 32 * 24 * 3600  # near the end of a token's default life of 32 days
     proxy.held_path = "renew-self"
     with ThreadPoolExecutor(8) as pool:
@@ -139,11 +139,11 @@ async def test_cached_credentials_are_used_for_a_limited_time(private_bao: OpenB
     )
     assert await tenants.get_credential("t-100") == CREDENTIAL
     private_bao.seal()
-    for offset in (11, 60, 99):
+    for offset in (11, 60, 99):  # between refresh_after and expire_after
         clock.offset = offset
         assert await tenants.get_credential("t-100") == CREDENTIAL
-        assert isinstance(await tenants.get_credential("t-200"), Failure)
-    clock.offset = 101
+        assert isinstance(await tenants.get_credential("t-200"), Failure)  # it was never cached
+    clock.offset = 101  # just after expire_after
     failure = await tenants.get_credential("t-100")
     assert isinstance(failure, Failure)
     cause = f"Vault at {private_bao.url} cannot be used: Vault is sealed"
@@ -162,7 +162,7 @@ async def test_a_slow_secret_blocks_only_its_tenant(mounts: VaultMounts, proxy: 
     tenants = TenantCredentialCache(mounts.reader(proxy.url, clock).look_up, CacheAges, clock, ThreadedRunner())
     proxy.held_path = "/data/t-100$"
     slow = asyncio.gather(*(tenants.get_credential("t-100") for _ in range(50)))
-    await asyncio.sleep(0)
+    await asyncio.sleep(0)  # lets the slow calls start first
     assert await tenants.get_credential("t-200") == OTHER_CREDENTIAL
     assert not slow.done()
     assert {type(result) for result in await slow} == {Failure}

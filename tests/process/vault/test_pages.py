@@ -75,7 +75,7 @@ async def test_the_pages_for_setup_and_rotation_work(private_bao: OpenBao, tmp_p
     by_file = credential_source(lambda: other, AdjustableClock())
     assert await by_file.get_credential("ARU-000001") == Credential("cmp-5a1b7c", "secret-one")
     shell.run(ROTATION)
-    private_bao.call("GET", "kv/data/aruba/ARU-000001?version=2")
+    private_bao.call("GET", "kv/data/aruba/ARU-000001?version=2")  # fails unless the rotation has written it
     current = settings(private_bao, role_id=role, role_secret=shell.read("role-secret.new"))
     clock.offset = 301  # the cached credential is no longer fresh
     result = await source.get_credential("ARU-000001")

@@ -47,7 +47,7 @@ async def test_the_secret_id_rotates_without_a_restart(
     assert await source.get_credential("t-100") == CREDENTIAL
     (tmp_path / key).write_text(mounts.new_secret_id())
     mounts.revoke(secret_id)
-    mounts.call("POST", "auth/token/revoke", {"token": proxy.answered[-1].token})
+    mounts.call("POST", "auth/token/revoke", {"token": proxy.answered[-1].token})  # forces a new login
     assert await source.get_credential("t-200") == OTHER_CREDENTIAL
     assert set(lookups) == {LookupOutcome.OK}
     assert proxy.logins == 2
@@ -59,10 +59,10 @@ def test_a_new_secret_id_is_used_at_once(mounts: VaultMounts, proxy: Proxy) -> N
     configs = [mounts.config(proxy.url), mounts.config(proxy.url), mounts.config(proxy.url, "mistyped")]
     reader = VaultReader(vault, lambda: configs[0], AdjustableClock())
     assert reader.look_up("t-100").outcome is LookupOutcome.OK
-    del configs[0]
+    del configs[0]  # the next config has another valid secret_id
     assert reader.look_up("t-100").outcome is LookupOutcome.OK
     assert proxy.logins == 2
-    del configs[0]
+    del configs[0]  # the last config has the mistyped secret_id
     assert reader.look_up("t-100").outcome is LookupOutcome.REFUSED
 
 
@@ -81,7 +81,7 @@ async def test_a_revoked_secret_id_is_reported(mounts: VaultMounts, proxy: Proxy
     assert lookups[0][0] is LookupOutcome.REFUSED
     assert proxy.logins == 1
     (tmp_path / "role-secret").write_text(mounts.new_secret_id())
-    clock.offset += 60
+    clock.offset += 60  # past the first delay after a refused login
     assert await source.get_credential("t-100") == CREDENTIAL
 
 
@@ -91,7 +91,7 @@ def test_rejected_logins_are_repeated_at_growing_intervals(mounts: VaultMounts, 
     mounts.revoke(secret_id)
     config = mounts.config(proxy.url, secret_id)
     reader = reader_for(config, clock)
-    for _ in range(1800):
+    for _ in range(1800):  # one hour, in steps of 2 s
         assert reader.look_up("t-100").outcome is LookupOutcome.REFUSED
         clock.offset += 2
     least, most = REFUSED_BACKOFF
@@ -111,13 +111,13 @@ async def test_cached_credentials_are_used_while_the_login_is_rejected(mounts: V
     )
     assert await tenants.get_credential("t-100") == CREDENTIAL
     mounts.revoke(secret_id)
-    mounts.call("POST", "auth/token/revoke", {"token": proxy.answered[-1].token})
-    clock.offset += 50
+    mounts.call("POST", "auth/token/revoke", {"token": proxy.answered[-1].token})  # forces a new login
+    clock.offset += 50  # between refresh_after and expire_after
     assert await tenants.get_credential("t-100") == CREDENTIAL
-    clock.offset += 60
-    ended = await tenants.get_credential("t-100")
-    assert isinstance(ended, Failure)
-    assert "the login at" in ended.text
+    clock.offset += 60  # now past expire_after
+    expired = await tenants.get_credential("t-100")
+    assert isinstance(expired, Failure)
+    assert "the login at" in expired.text
 
 
 @pytest.mark.field_case(73)
@@ -126,5 +126,5 @@ def test_a_secret_id_for_a_single_login_lasts_as_long_as_its_token(mounts: Vault
     config = mounts.config(proxy.url, secret_id)
     reader = reader_for(config)
     assert {reader.look_up(tenant).outcome for tenant in ("t-100", "t-200") * 10} == {LookupOutcome.OK}
-    mounts.call("POST", "auth/token/revoke", {"token": proxy.answered[-1].token})
+    mounts.call("POST", "auth/token/revoke", {"token": proxy.answered[-1].token})  # forces a new login
     assert reader.look_up("t-100").outcome is LookupOutcome.REFUSED

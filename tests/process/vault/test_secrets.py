@@ -22,7 +22,7 @@ def other_tenant_works(reader: VaultReader) -> bool:
 
 @pytest.mark.field_case(75)
 def test_a_missing_permission_is_reported(mounts: VaultMounts) -> None:
-    mounts.allow("t-200")
+    mounts.allow("t-200")  # and no longer t-100
     reader = mounts.reader()
     lookup = reader.look_up("t-100")
     assert lookup.outcome is LookupOutcome.DENIED
@@ -62,7 +62,7 @@ def test_missing_and_empty_keys_are_named(mounts: VaultMounts, values: dict[str,
     lookup = reader.look_up("t-100")
     assert lookup.outcome is LookupOutcome.MISSING
     assert lookup.text == f"Vault at {mounts.bao.url}: the secret {mounts.mount}/t-100 lacks {lacking}"
-    assert "canary" not in repr(lookup)
+    assert "canary" not in repr(lookup)  # the secret's value must not leak
     assert other_tenant_works(reader)
 
 
@@ -163,8 +163,8 @@ async def test_cached_credentials_of_a_deleted_secret_are_dropped(mounts: VaultM
     )
     assert isinstance(await tenants.get_credential("t-100"), Credential)
     mounts.delete("t-100")
-    clock.offset += 11
-    await tenants.get_credential("t-100")
+    clock.offset += 11  # just after refresh_after
+    await tenants.get_credential("t-100")  # still cached, but starts the read in the background
 
     async def find_failure() -> Failure | None:
         result = await tenants.get_credential("t-100")

@@ -20,12 +20,12 @@ from tests.support.types import Object
 CLIENTS = {"id-100": "secret-100", "id-200": "secret-200"}
 
 
-def system_of(mounts: VaultMounts, address: str = "", **environ: str) -> AbstractAsyncContextManager[System]:
+def system_with_vault(mounts: VaultMounts, address: str = "", **environ: str) -> AbstractAsyncContextManager[System]:
     return running_system(vault=vault, environ=mounts.environ(address, **environ))
 
 
 async def register_credentials(system: System, **clients: str) -> None:
-    """Registers the tenants' credentials in the simulated cloud, but not the direct ones."""
+    """Lets the simulated cloud accept these API keys, or else CLIENTS. `id_100` stands for `id-100`."""
     both = {name.replace("_", "-"): secret for name, secret in clients.items()} or CLIENTS
     await system.admin("POST", "tokens", {"clients": both})
 
@@ -53,7 +53,7 @@ async def until_reason(system: System, kind: str, name: str, expected: str, **ti
     await system.until(lambda: has_reason(system, kind, name, expected), **timing)
 
 
-async def peers(system: System) -> tuple[int, dict[str, Any]]:
+async def read_readiness(system: System) -> tuple[int, dict[str, Any]]:
     """Returns the status code of `/readyz`, and what it says about the servers that the operator calls."""
     async with AsyncClient(transport=system.net, base_url=f"http://{HOOKS}") as client:
         assert (await client.get("/healthz")).status_code == 200
@@ -72,16 +72,16 @@ async def token_calls(system: System, since: int = 0) -> list[Object]:
 
 
 async def test_each_tenant_uses_its_own_credentials(mounts: VaultMounts) -> None:
-    async with system_of(mounts) as system:
+    async with system_with_vault(mounts) as system:
         await register_credentials(system)
         await system.apply(project("prj-1", tenant="t-100"), vpc_in_project("net-1", "prj-1", "t-100"))
         await system.apply(project("prj-2", tenant="t-200"), vpc_in_project("net-2", "prj-2", "t-200"))
         await system.until(system.all_active)
         ids = {(await system.status("Project", f"prj-{n}"))["resourceID"]: f"id-{n}00" for n in (1, 2)}
         for call in await system.calls(path="/providers/"):
-            assert call["clientId"] == ids[call["path"].split("/")[2]]
+            assert call["clientId"] == ids[call["path"].split("/")[2]]  # the path starts with /projects/ID
         assert await count_lookups(system, "found") == 2
-        assert (await peers(system))[1]["vault"]["state"] == "ok"
+        assert (await read_readiness(system))[1]["vault"]["state"] == "ok"
 
 
 @pytest.mark.field_case(75)
@@ -96,21 +96,21 @@ async def test_the_operator_starts_while_vault_is_sealed(private_bao: OpenBao) -
         await until_reason(system, "Project", "prj-a", "CredentialsUnavailable")
         message = (await read_state(system, "Project", "prj-a"))[2]
         assert f"tenant t-100: Vault at {private_bao.url} cannot be used: Vault is sealed" in message
-        status, seen = await peers(system)
+        status, seen = await read_readiness(system)
         assert status == 200
         assert (seen["vault"]["state"], "Vault is sealed" in seen["vault"]["detail"]) == ("failing", True)
         assert await count_lookups(system, "unreachable") >= 1
         assert await system.calls() == []
         private_bao.unseal()
         await system.until(system.all_active, within=180)
-        assert (await peers(system))[1]["vault"]["state"] == "ok"
+        assert (await read_readiness(system))[1]["vault"]["state"] == "ok"
 
 
 @pytest.mark.field_case(75)
 async def test_cached_credentials_last_for_a_limited_outage(private_bao: OpenBao) -> None:
     mounts = VaultMounts(private_bao, "kv", "approle").create()
     ages = {"CREDENTIALS_AGE": "1m", "CREDENTIALS_KEPT": "20m", "LISTING_AGE": "30s"}
-    async with system_of(mounts, **ages) as system:
+    async with system_with_vault(mounts, **ages) as system:
         await register_credentials(system)
         await system.apply(project("prj-1", tenant="t-100"), project("prj-2", tenant="t-200"))
         await system.until(system.all_active)
@@ -120,7 +120,7 @@ async def test_cached_credentials_last_for_a_limited_outage(private_bao: OpenBao
         await until_reason(system, "VPC", "net-1", "Available")
         assert await reason(system, "Project", "prj-3") == "CredentialsUnavailable"
         await until_reason(system, "VPC", "net-1", "CredentialsUnavailable", within=1500, every=5)
-        assert 18 * 60 < system.clock.monotonic() - began < 22 * 60
+        assert 18 * 60 < system.clock.monotonic() - began < 22 * 60  # about CREDENTIALS_KEPT
         earlier = await system.calls()
         phase, _, message = await read_state(system, "VPC", "net-1")
         assert (phase, "Vault is sealed" in message) == ("Active", True)
@@ -132,7 +132,7 @@ async def test_cached_credentials_last_for_a_limited_outage(private_bao: OpenBao
 @pytest.mark.field_case(75)
 async def test_a_tenant_without_permission_does_not_delay_others(mounts: VaultMounts) -> None:
     mounts.allow("t-200")
-    async with system_of(mounts) as system:
+    async with system_with_vault(mounts) as system:
         await register_credentials(system)
         await system.apply(*(project(f"bad-{n}", tenant="t-100") for n in range(20)))
         await system.apply(project("good", tenant="t-200"), vpc_in_project("good-net", "good", "t-200"))
@@ -148,7 +148,7 @@ async def test_a_tenant_without_permission_does_not_delay_others(mounts: VaultMo
 @pytest.mark.field_case(79)
 async def test_rotated_credentials_are_read_once(mounts: VaultMounts) -> None:
     """The old secret stops working when the new one is written. No object shows an error."""
-    async with system_of(mounts) as system:
+    async with system_with_vault(mounts) as system:
         await register_credentials(system)
         # Both keys have access to this Project.
         existing = await system.admin("POST", "resources", {"kind": "Project", "name": "prj-a"})
@@ -182,16 +182,16 @@ async def test_rotated_credentials_are_read_once(mounts: VaultMounts) -> None:
 
 @pytest.mark.field_case(10)
 async def test_deletions_wait_for_missing_credentials(mounts: VaultMounts) -> None:
-    async with system_of(mounts, CREDENTIALS_AGE="10s", CREDENTIALS_KEPT="10s") as system:
+    async with system_with_vault(mounts, CREDENTIALS_AGE="10s", CREDENTIALS_KEPT="10s") as system:
         await register_credentials(system)
         await system.apply(project(tenant="t-100"), vpc_in_project("net-a", "prj-a", "t-100"))
         await system.until(system.all_active)
         mounts.delete("t-100")
-        await system.clock.sleep(30)
+        await system.clock.sleep(30)  # the cached credentials expire
         for kind, name in (("VPC", "net-a"), ("Project", "prj-a")):
             await system.delete(kind, name)
         await until_reason(system, "VPC", "net-a", "CredentialsUnavailable")
-        since = (await system.calls())[-1]["n"]
+        since = (await system.calls())[-1]["n"]  # the number of the last call
         await system.clock.sleep(1800)
         phase, ready_reason, message = await read_state(system, "VPC", "net-a")
         assert (phase, ready_reason) in {("Deleting", "CredentialsUnavailable"), ("Failed", "Timeout")}
@@ -208,14 +208,14 @@ async def test_deletions_wait_for_missing_credentials(mounts: VaultMounts) -> No
 
 @pytest.mark.field_case(10)
 async def test_orphan_releases_an_object_without_any_call(mounts: VaultMounts) -> None:
-    """The annotation is `arubacloud.com/delete-policy: orphan`."""
-    async with system_of(mounts, CREDENTIALS_AGE="10s", CREDENTIALS_KEPT="10s") as system:
+    """Without credentials the deletion waits, until the user sets the delete policy `orphan`."""
+    async with system_with_vault(mounts, CREDENTIALS_AGE="10s", CREDENTIALS_KEPT="10s") as system:
         await register_credentials(system)
         await system.apply(project(tenant="t-100"), vpc_in_project("net-a", "prj-a", "t-100"))
         await system.until(system.all_active)
         mounts.delete("t-100")
-        await system.clock.sleep(30)
-        since = (await system.calls())[-1]["n"]
+        await system.clock.sleep(30)  # the cached credentials expire
+        since = (await system.calls())[-1]["n"]  # the number of the last call
         await system.delete("VPC", "net-a")
         await until_reason(system, "VPC", "net-a", "CredentialsUnavailable")
         annotations = {"arubacloud.com/delete-policy": "orphan"}
@@ -235,7 +235,7 @@ async def test_orphan_releases_an_object_without_any_call(mounts: VaultMounts) -
 @pytest.mark.field_case(80)
 async def test_an_empty_client_secret_is_reported(mounts: VaultMounts) -> None:
     mounts.put("t-100", "id-100", "")
-    async with system_of(mounts) as system:
+    async with system_with_vault(mounts) as system:
         await system.apply(project(tenant="t-100"))
         await until_reason(system, "Project", "prj-a", "CredentialsUnavailable")
         message = (await read_state(system, "Project", "prj-a"))[2]
@@ -247,11 +247,11 @@ async def test_objects_stay_available_while_a_proxy_answers_in_place_of_vault(
     mounts: VaultMounts, proxy: Proxy
 ) -> None:
     """Cached credentials stay in use for the twenty minutes of the fault."""
-    async with system_of(mounts, proxy.url, CREDENTIALS_AGE="1m", LISTING_AGE="1m") as system:
+    async with system_with_vault(mounts, proxy.url, CREDENTIALS_AGE="1m", LISTING_AGE="1m") as system:
         await register_credentials(system)
         await system.apply(project(tenant="t-100"), vpc(tenant="t-100"))
         await system.until(system.all_active)
-        proxy.replacement = ("", FakeResponse(404, "<html>404 page not found</html>"))
+        proxy.replacement = ("", FakeResponse(404, "<html>404 page not found</html>"))  # for every path
         await system.clock.sleep(1200)
         assert await reason(system, "VPC", "net-a") == "Available"
-        assert (await peers(system))[1]["vault"]["state"] == "failing"
+        assert (await read_readiness(system))[1]["vault"]["state"] == "failing"

@@ -41,7 +41,7 @@ async def test_a_token_is_replaced_at_the_end_of_its_life(mounts: VaultMounts, p
 @pytest.mark.field_case(72)
 async def test_a_token_is_renewed(mounts: VaultMounts, proxy: Proxy) -> None:
     mounts.configure_role(token_ttl="2s", token_max_ttl="1h")
-    assert await outcomes_during(mounts.reader(proxy.url), seconds=3.2) == {LookupOutcome.OK}
+    assert await outcomes_during(mounts.reader(proxy.url), seconds=3.2) == {LookupOutcome.OK}  # outlasts token_ttl
     assert proxy.logins == 1
     assert 1 <= len(proxy.paths("renew-self")) <= 3
     assert proxy.count_responses(403) == 0
@@ -62,7 +62,7 @@ def test_a_token_with_limited_uses_is_replaced(mounts: VaultMounts, proxy: Proxy
     mounts.configure_role(token_num_uses=4)
     reader = mounts.reader(proxy.url)
     assert {reader.look_up("t-100").outcome for _ in range(12)} == {LookupOutcome.OK}
-    assert proxy.logins <= 4
+    assert proxy.logins <= 4  # 12 reads, with 4 uses for each token
     assert proxy.count_responses(403) <= 2 * proxy.logins
 
 
@@ -78,7 +78,7 @@ def test_parallel_reads_share_one_login(mounts: VaultMounts, proxy: Proxy) -> No
 @pytest.mark.field_case(72)
 def test_parallel_reads_with_a_revoked_token_share_one_login(mounts: VaultMounts, proxy: Proxy) -> None:
     reader = mounts.reader(proxy.url)
-    reader.look_up("t-100")
+    reader.look_up("t-100")  # logs in
     mounts.call("POST", "auth/token/revoke", {"token": proxy.answered[-1].token})
     with ThreadPoolExecutor(16) as pool:
         result = list(pool.map(reader.look_up, ["t-100", "t-200"] * 8))
