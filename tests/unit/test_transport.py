@@ -209,7 +209,7 @@ async def test_a_request_never_waits_beyond_its_bounds(
     with socket.create_server(("127.0.0.1", 0)) as silent:
         url, context = URL(f"http://127.0.0.1:{silent.getsockname()[1]}"), ssl.create_default_context() if tls else None
         with pytest.raises(error):
-            await ConnectionPool(url, context, 1, connections).exchange("POST", "/", {}, None, bounds)
+            await ConnectionPool(url, context, idle=1, connections=connections).exchange("POST", "/", {}, None, bounds)
 
 
 async def test_a_connection_that_was_idle_too_long_is_replaced_and_headers_are_limited() -> None:

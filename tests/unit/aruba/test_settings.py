@@ -36,7 +36,7 @@ def test_the_documented_defaults():
         timedelta(seconds=60),
         timedelta(seconds=300),
     )
-    assert (settings.rate_limit, settings.replicas, settings.body_limit) == (50.0, 1, 67_108_864)
+    assert (settings.rate_limit, settings.replicas, settings.body_limit) == (50.0, 1, 64 * 2**20)
 
 
 def test_every_key_can_be_a_file_or_a_variable_and_the_file_has_priority():
@@ -55,7 +55,7 @@ def test_every_key_can_be_a_file_or_a_variable_and_the_file_has_priority():
     for spec in fields(Settings):
         text = samples.get(spec.name, "name")
         key, variable = spec.name.replace("_", "-"), "ARUBA_" + spec.name.upper()
-        by_file = Settings.load({**API_KEY, key: text}, {}, {variable: "%%% bad %%%"})
+        by_file = Settings.load({**API_KEY, key: text}, {}, {variable: "%%% bad %%%"})  # the file has priority
         by_variable = Settings.load({}, {}, {"ARUBA_CLIENT_ID": "id", "ARUBA_CLIENT_SECRET": "s", variable: text})
         for loaded in (by_file, by_variable):
             assert loaded.faults == loaded.warnings == ()

@@ -7,6 +7,7 @@ import io
 from contextlib import asynccontextmanager
 
 import pytest
+from hooks.cli.dashboard.logged import CallLogReader
 from rich.console import Console
 from starlette.responses import JSONResponse, PlainTextResponse
 
@@ -14,7 +15,6 @@ from hooks.__main__ import main
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crds
 from hooks.cli.dashboard.board import MAX_EVENTS, NO_CRDS_MESSAGE, Board
-from hooks.cli.dashboard.call_log import CallLogReader
 from hooks.cli.dashboard.informer import REFUSED_RETRY_DELAY, RETRY_DELAY, WATCH_TIMEOUT, Informer
 from hooks.cli.dashboard.rows import BoardRow, build_rows
 from hooks.cli.dashboard.server import create_app, run_in_background
@@ -54,7 +54,7 @@ async def running_board(forbidden: str = "nothing", requests: list | None = None
 
 async def install_project_crd(user):
     await user.post(CRDS, json=next(crd for crd in crds(discover()) if crd["spec"]["names"]["kind"] == "Project"))
-    await asyncio.sleep(REFUSED_RETRY_DELAY)
+    await asyncio.sleep(REFUSED_RETRY_DELAY)  # until the board looks for the kind again
 
 
 async def test_the_board_follows_an_installation_changes_and_an_outage():
@@ -93,7 +93,7 @@ async def test_a_large_cluster_is_listed_once_in_pages_and_the_page_gets_only_wh
             return [obj["name"] for obj in state["objects"]], state["found"], state["tones"]
 
         assert await page_state("") == (["shop-0", "shop-1", "shop-2"], 5, {"idle": 5})
-        assert await page_state("PENDING -4") == (["shop-4"], 1, {"idle": 5})
+        assert await page_state("PENDING -4") == (["shop-4"], 1, {"idle": 5})  # two search words: phase and name
         await user.delete(f"{PROJECTS}/shop-4")
         await asyncio.sleep(5)
         assert await page_state("PENDING -4") == ([], 0, {"idle": 4})
@@ -149,7 +149,7 @@ async def test_a_watch_that_has_expired_is_followed_by_a_list():
         AsyncClient(transport=Loopback({"k8s": api}), base_url="http://k8s"), "/all", dict, lambda: None
     )
     async with run_in_background(informer.run(LoopClock())):
-        await asyncio.sleep(1.5 * RETRY_DELAY)
+        await asyncio.sleep(1.5 * RETRY_DELAY)  # time for exactly one more list
     assert (list(informer.items), informer.problem) == (["uid-1"], "")
 
 
@@ -176,26 +176,26 @@ async def test_the_page_answers_only_reads_under_the_names_of_this_machine():
 
 
 async def test_the_call_log_gets_late_responses_keeps_writes_and_is_emptied_by_a_reset():
-    record = []
+    logged = []
 
     def record_call(method, status):
-        record.append({"n": len(record) + 1, "time": "", "method": method, "path": "/", "status": status, "query": {}})
+        logged.append({"n": len(logged) + 1, "time": "", "method": method, "path": "/", "status": status, "query": {}})
 
     async def admin(scope, *rest):
-        await JSONResponse(record[int(scope["query_string"].removeprefix(b"since=")) :])(scope, *rest)
+        await JSONResponse(logged[int(scope["query_string"].removeprefix(b"since=")) :])(scope, *rest)
 
     calls = CallLogReader(AsyncClient(transport=Loopback({"cloud": admin})), "http://cloud")
     record_call("POST", None)
     record_call("GET", 200)
     await calls.fetch_newest()
-    record[0]["status"] = 201
+    logged[0]["status"] = 201
     for _ in range(2 * MAX_EVENTS):
         record_call("GET", 200)
     await calls.fetch_newest()
     assert (await calls.fetch_newest())[MAX_EVENTS:] == [
         {"n": 1, "time": "", "method": "POST", "path": "/", "status": 201}
     ]
-    record.clear()
+    logged.clear()
     assert await calls.fetch_newest() == []
 
 

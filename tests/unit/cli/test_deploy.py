@@ -92,7 +92,7 @@ def test_abbreviations_keep_their_meaning_beside_the_options_of_helm(deploy, cap
     _, component, _ = deploy(CHART, "--hist", "2", "--a", "--ser", "me", "--kube", "file")
     assert (component["rollback"], component["serviceAccountName"]) == ({"history": 2, "automatic": True}, "me")
     with pytest.raises(SystemExit):
-        deploy(CHART, "--d")
+        deploy(CHART, "--d")  # short for --diff
     assert "--diff: not allowed with" in capsys.readouterr().err
 
 

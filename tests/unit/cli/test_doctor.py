@@ -69,12 +69,12 @@ async def test_an_unauthorized_response_ends_the_checks() -> None:
 def changing(change: Any) -> Any:
     """Returns a function that applies `change` to a copy of a CRD."""
 
-    def broken(live: Object) -> Object:
+    def changed_copy(live: Object) -> Object:
         live = deepcopy(live)
         change(live)
         return live
 
-    return broken
+    return changed_copy
 
 
 def _no_region(live: Object) -> None:
@@ -142,9 +142,9 @@ async def test_metacontroller_is_not_installed() -> None:
     installation = InstalledCluster()
     del installation.paths[METACONTROLLER_CRD], installation.paths[installed.COMPOSITES]
     installation.paths[installed.STATEFULSETS] = {"items": []}
-    first, second, third = problems(await installation.run_doctor())
-    assert (first.level, second.level, third.level) == (Level.FAIL, Level.WARN, Level.SKIP)
-    assert "compositecontrollers is missing" in first.what
+    crd, workload, skipped = problems(await installation.run_doctor())
+    assert (crd.level, workload.level, skipped.level) == (Level.FAIL, Level.WARN, Level.SKIP)
+    assert "compositecontrollers is missing" in crd.what
 
 
 async def test_a_controller_without_finalize() -> None:
@@ -371,7 +371,7 @@ async def test_missing_and_invalid_settings_are_named_without_secrets() -> None:
     installation.paths[installed.SECRET] = installed.secret(**{"client-id": "me", "client-secert": "hush"})
     installation.paths[installed.CONFIG]["data"]["phase-timeout"] = "banana"
     del installation.paths[installed.CONFIG]["data"]["realm-api"]
-    installation.urls[installed.ISSUER.replace("cmp", "cmp-new-apikey")] = (200, {})
+    installation.urls[installed.ISSUER.replace("cmp", "cmp-new-apikey")] = (200, {})  # the default realm
     findings = problems(await installation.run_doctor())
     text = "\n".join(map(str, findings))
     assert [finding.level for finding in findings].count(Level.FAIL) == 2  # phase-timeout and client-secret

@@ -133,14 +133,14 @@ async def test_permissions_to_impersonate_and_to_watch():
 async def test_what_the_chart_installs():
     installation, found = ComponentInstallation(), render_chart_objects(EVERYTHING)
     (hooks,), (service,) = of_kind("Deployment", found), of_kind("Service", found, ACCOUNT)
-    home, port = f"/api/v1/namespaces/{NAMESPACE}", service["spec"]["ports"][0]["port"]
+    namespace_path, port = f"/api/v1/namespaces/{NAMESPACE}", service["spec"]["ports"][0]["port"]
     installation.paths |= {
         installed.DEPLOYMENTS: {"items": [hooks | {"status": {"readyReplicas": 9}}]},
         installed.COMPOSITES: {"items": of_kind("CompositeController", found)},
         DECORATORS: {"items": of_kind("DecoratorController", found)},
-        f"{home}/services/{ACCOUNT}": service,
-        f"{home}/configmaps/client-ca": {"data": {"ca.crt": "PEM"}},
-        f"{home}/services/https:{ACCOUNT}:{port}/proxy/readyz": installed.readiness(),
+        f"{namespace_path}/services/{ACCOUNT}": service,
+        f"{namespace_path}/configmaps/client-ca": {"data": {"ca.crt": "PEM"}},
+        f"{namespace_path}/services/https:{ACCOUNT}:{port}/proxy/readyz": installed.readiness(),
     }
     problems = (await installation.problems()).splitlines()
     expected = ("is missing, but Deployment", "Teams are not separated")  # the user's Secrets and choices
@@ -150,10 +150,10 @@ async def test_what_the_chart_installs():
 
 
 async def test_the_finalizer_of_sap_may_stay_after_the_change_over():
-    installation, old = ComponentInstallation(), component(finalizers=[SAP_OPERATOR_NAME])
-    installation.paths[f"/apis/{API_VERSION}/components"] = {"items": [old]}
+    installation, taken_over = ComponentInstallation(), component(finalizers=[SAP_OPERATOR_NAME])
+    installation.paths[f"/apis/{API_VERSION}/components"] = {"items": [taken_over]}
     assert "wrote the current status of shop/app" in await installation.problems()
-    old["status"]["releaseService"] = SAP_OPERATOR_NAME
+    taken_over["status"]["releaseService"] = SAP_OPERATOR_NAME
     assert await installation.problems() == ""
 
 

@@ -23,7 +23,7 @@ class ClusterWithSecrets:
         self.reads += 1
         if path.endswith(f"?limit={SAMPLE_SIZE}"):
             return {"metadata": {"continue": "more"}, "items": [{}] * SAMPLE_SIZE}
-        return self.failure or {"data": {"release": "x" * (80_000 if "/z/" in path else 10)}}
+        return self.failure or {"data": {"release": "x" * (80_000 if "/z/" in path else 10)}}  # 60 kB in base64
 
     async def list_items(self, path, headers=None, slim=False):
         if path.endswith("/secrets"):
@@ -49,7 +49,7 @@ async def test_the_estimate_is_compared_with_the_limit(limit, level, text):
     finding = await check_memory(cluster, metacontroller(limit), OperatorSetup(ARUBA))
     assert "about 1,400 MiB at a start, mostly to cache the cluster's 10,000 secrets" in finding.what
     assert (finding.level, text in finding.what, "to 3Gi" in str(finding.fix)) == (level, True, level == "warn")
-    assert cluster.reads == SAMPLE_SIZE + 1
+    assert cluster.reads == SAMPLE_SIZE + 1  # the first page, and each Secret of the sample
 
 
 @pytest.mark.parametrize(("controller", "limit"), [({"spec": {"parentResource": {}}}, "1Gi"), (WITH_TOKEN, None)])

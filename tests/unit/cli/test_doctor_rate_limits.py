@@ -36,6 +36,7 @@ def rate_flags(qps: float, burst: int) -> tuple[str, ...]:
     ("args", "objects", "level", "words"),
     [
         (WORKERS, 0, Level.WARN, "(its default): everything is slower"),
+        # 1500 objects in a resync period of 300 s need exactly the default of 5 requests per second.
         (WORKERS, 1500, Level.WARN, "(its default); the resync of 1500 objects needs 5.0"),
         (WORKERS, 1503, Level.FAIL, "(its default), but the resync of 1503 objects needs 5.0: it never catches up"),
         (rate_flags(10, 20), 30, Level.WARN, "10 requests per second to the Kubernetes API: everything is slower"),
@@ -87,8 +88,8 @@ def test_the_recommended_flags_are_sufficient(args: tuple[str, ...], objects: in
     fix = str(check(("--zap-log-level", "4", *args), objects)[0].fix)
     advised = fix.partition("metacontroller.args={")[2].partition("}")[0].split(",")
     assert (advised[:2], set(flags.split()) <= set(advised)) == (["--zap-log-level", "4"], True)
-    again = check(tuple(advised), objects)
-    assert [finding.level for finding in again] == [Level.OK], again
+    with_advised_flags = check(tuple(advised), objects)
+    assert [finding.level for finding in with_advised_flags] == [Level.OK], with_advised_flags
 
 
 def test_without_a_resync_period_the_cache_flush_interval_counts() -> None:

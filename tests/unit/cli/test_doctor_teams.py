@@ -32,8 +32,8 @@ def team_findings(objects, cluster_wide=False, **settings):
 
 
 def test_the_summary_has_the_namespaces_and_roles_that_are_bound():
-    key = binding(OPERATOR[0], "hooks-key", "ServiceAccount", "hooks")
-    objects = [key, *team_bindings("a"), *team_bindings("b", "edit"), team_bindings("c")[0]]
+    key_binding = binding(OPERATOR[0], "hooks-key", "ServiceAccount", "hooks")
+    objects = [key_binding, *team_bindings("a"), *team_bindings("b", "edit"), team_bindings("c")[0]]
     assert team_findings(objects)[0].endswith(
         "they run only in a, b, c, by default as the ServiceAccount deployer, "
         "which has the role admin in a; the role edit in b; no role in c"

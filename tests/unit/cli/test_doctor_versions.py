@@ -106,7 +106,7 @@ async def test_components_whose_hooks_the_older_version_would_run_are_named(chec
         await user.deploy_files(plain | {"templates/migrate.yaml": hook_job("migrate", "pre-upgrade")})
         await user.until_ready()
         assert (await component_downgrade_findings(user, older)).startswith("ok")
-        await touch_component(user)
+        await touch_component(user)  # causes an upgrade without a change of the values
         await user.until_ready(revision=2)
         assert (await component_downgrade_findings(user, older)).startswith(
             "warn  Component default/app: if its source"

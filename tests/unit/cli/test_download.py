@@ -153,6 +153,7 @@ def test_only_force_overwrites_and_only_with_a_complete_file(account, tmp_path):
         )
     account.serve(UNFINISHED)
     assert (account.save("--force")[0], files(tmp_path)) == (1, {"shop.sql": b"old"})
+    # No response is prepared, so the simulated cloud serves the complete backup.
     assert (account.save("--force")[0], account.database in target.read_text()) == (0, True)
     (tmp_path / "link").symlink_to(target)
     assert "not a regular file" in account.save("--force", "--output=link")[1]
@@ -172,7 +173,7 @@ def test_a_redirect_gets_no_token_and_the_file_is_saved_as_it_is_sent(account, t
     [
         (UNFINISHED, "ended without a complete"),
         (CHUNKED, "ended without a complete"),
-        (OK + b"\r\ndata", "ended after 4 of"),
+        (OK + b"\r\ndata", "ended after 4 of"),  # without a length, the size that the cloud lists counts
         (OK + b"Content-Length: 0\r\n\r\n", "empty file"),
         (OK + b"Content-Type: text/html\r\nContent-Length: 4\r\n\r\n<h1>", "web page"),
         (COMPLETE.replace(b"200", b"206"), "HTTP 206"),

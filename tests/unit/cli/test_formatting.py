@@ -31,6 +31,7 @@ def printed(text, stream):
 
 
 def table(rows, stream):
+    """Formats a table whose last two columns may move below their row. The first row shows none of what moves."""
     with redirect_stdout(stream):
         return list(format_table([HEADER, *rows], gap=2, movable=2, brief={1}))
 
@@ -84,5 +85,5 @@ def test_a_long_name_is_not_cut_and_does_not_widen_the_other_rows():
 
 def test_a_plan_fits_the_terminal():
     with redirect_stdout(Terminal()):
-        lines = as_text(PlanReport([f"- {CAUSE}"], "1 to delete", {}, True, True)).splitlines()
+        lines = as_text(PlanReport([f"- {CAUSE}"], "1 to delete", {}, has_changes=True, succeeds=True)).splitlines()
     assert lines[1:] == ["    available, and the rollout is stuck", "1 to delete"]

@@ -64,8 +64,8 @@ async def test_all_nine_kinds_with_every_reference() -> None:
     wanted = sum(len(references(item)) for item in SUBJECTS.values())
     assert len(graph.edges) == wanted
     assert {edge.start.kind for edge in graph.edges if not edge.label} >= {"Project", "VPC", "SecurityGroup"}
-    owned = [edge.end.kind for edge in graph.edges if not edge.label]
-    assert sorted(owned) == sorted(kinds.CHILDREN)
+    owned_kinds = [edge.end.kind for edge in graph.edges if not edge.label]  # an edge from an owner has no label
+    assert sorted(owned_kinds) == sorted(kinds.CHILDREN)
     used = {(edge.start.kind, edge.end.kind) for edge in graph.edges if edge.label}
     assert ("CloudServer", "ElasticIP") in used
     assert all(edge.end.kind in TARGETS.values() for edge in graph.edges if edge.label)

@@ -63,7 +63,7 @@ GIT = {"url": "file:///a.git", "vcs_info": {"vcs": "git", "commit_id": "abc"}}
 
 @pytest.mark.parametrize(
     # The file that shows the installer, pip's direct_url.json, and the advised command.
-    ("marker", "record", "command"),
+    ("marker", "direct_url", "command"),
     [
         ("", {"url": "file://TOP/my%20checkout"}, "TOP/bin/python -m pip install 'TOP/my checkout[x]'"),
         ("pyvenv.cfg", {"url": "file://TOP/gone.whl"}, "uv pip install --python TOP/bin/python 'needed>=1'"),
@@ -77,14 +77,14 @@ GIT = {"url": "file:///a.git", "vcs_info": {"vcs": "git", "commit_id": "abc"}}
         ("", None, "TOP/bin/python -m pip install --requirement TOP/requirements/x.txt"),
     ],
 )
-def test_the_hint_fits_the_installation_and_asks_no_index_for_this_package(marker, record, command, tmp_path):
+def test_the_hint_fits_the_installation_and_asks_no_index_for_this_package(marker, direct_url, command, tmp_path):
     top = tmp_path / "tool"
     (top / "my checkout").mkdir(parents=True)
     (top / (marker or "other")).write_text("uv = 1\n")
-    if record is not None:
+    if direct_url is not None:
         (info := top / "aruba_cloud_operator-1.dist-info").mkdir()
         (info / "METADATA").write_text("Requires-Dist: other\nRequires-Dist: needed>=1; extra == 'x'\n")
-        (info / "direct_url.json").write_text(json.dumps(record).replace("TOP", str(top)))
+        (info / "direct_url.json").write_text(json.dumps(direct_url).replace("TOP", str(top)))
     assert install_command("x", top / "hooks", top) == command.replace("TOP", str(top))
 
 
@@ -101,7 +101,7 @@ def test_printed_parts_are_objects(part, kind, capsys):
 
 def test_an_edited_file_is_overwritten_only_with_force(tmp_path, capsys):
     words = ["manifests", "crds", "--to", str(tmp_path)]
-    assert main(words) == main(words) == 0
+    assert main(words) == main(words) == 0  # unchanged files need no --force
     (tmp_path / "crds/vpcs.yaml").write_text("mine")
     assert main(words) == 1
     assert "crds/vpcs.yaml" in capsys.readouterr().err
@@ -112,5 +112,5 @@ def test_an_edited_file_is_overwritten_only_with_force(tmp_path, capsys):
 
 @pytest.mark.parametrize("page", [{}, {"dashboard": "http://127.0.0.1:1"}])
 def test_local_mode_prints_the_live_page_or_how_to_get_it(page, tmp_path):
-    text = _format_welcome("component", {"kubeconfig": "k", **page}, tmp_path, False)
+    text = _format_welcome("component", {"kubeconfig": "k", **page}, tmp_path, is_default_dir=False)
     assert ("--live" in text, "Live page: " in text, "Log: " in text) == (not page, bool(page), bool(page))

@@ -56,7 +56,7 @@ def projects_in_many_namespaces(count):
 
 
 def reader_for(api):
-    return cached_reader.CachedReader(object_client.ObjectClient(api, CATALOG, 0))
+    return cached_reader.CachedReader(object_client.ObjectClient(api, CATALOG, timeout=0))
 
 
 @pytest.mark.parametrize(
@@ -93,6 +93,7 @@ async def test_only_a_slim_list_loses_the_fields_of_the_managers():
 
 
 async def test_why_follows_a_chain_that_is_longer_than_the_stack_of_python():
+    # Python's recursion limit is 1000.
     chain = [component(f"app-{number}", dependencies=[{"name": f"app-{number + 1}"}]) for number in range(1100)]
     for item in chain:
         item["metadata"]["namespace"] = "default"

@@ -96,8 +96,8 @@ def test_files_without_our_objects_are_an_error(tmp_path: Path, capsys: pytest.C
 
 
 def test_apply_merges_the_manifest_and_removes_fields_applied_before() -> None:
-    last = '{"metadata": {"labels": {"old": "1"}}, "spec": {"tags": ["a"], "description": "b"}}'
-    annotations = {"kubectl.kubernetes.io/last-applied-configuration": last, "by": "somebody"}
+    last_applied = '{"metadata": {"labels": {"old": "1"}}, "spec": {"tags": ["a"], "description": "b"}}'
+    annotations = {"kubectl.kubernetes.io/last-applied-configuration": last_applied, "by": "somebody"}
     meta = {"name": "shop", "namespace": "a", "uid": "u", "generation": 3}
     existing = {
         "kind": "Project",
@@ -113,10 +113,10 @@ def test_apply_merges_the_manifest_and_removes_fields_applied_before() -> None:
     assert found["metadata"]["labels"] == {"kept": "2"}
     assert found["metadata"]["annotations"]["by"] == "somebody"
     assert (found["metadata"]["uid"], found["metadata"]["generation"]) == ("u", 4)
-    again = objects.apply(
+    reapplied = objects.apply(
         {"kind": "Project", "metadata": {"name": "shop", "namespace": "a"}, "spec": found["spec"]}, ""
     )
-    assert (objects.get(again) or {})["metadata"]["generation"] == 4
+    assert (objects.get(reapplied) or {})["metadata"]["generation"] == 4
 
 
 def test_invalid_yaml_is_not_quoted(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:

@@ -39,10 +39,10 @@ def project(tenant="ARU-1", **metadata):
 
 async def plan(system, *items, delete=False, prune=None, namespace="default", **environ):
     settings = Settings.load({}, {}, system.environ | environ).settings
-    given = read_objects({"a.yaml": json.dumps({"kind": "List", "items": items})})
+    manifests = read_objects({"a.yaml": json.dumps({"kind": "List", "items": items})})
     async with RetryingCloud(settings, AsyncClient(transport=system.net), system.clock, "", lambda text: None) as cloud:
         return await plan_aruba(
-            given, ApiClient(system.kube, system.clock, namespace), cloud, settings, delete=delete, prune=prune
+            manifests, ApiClient(system.kube, system.clock, namespace), cloud, settings, delete=delete, prune=prune
         )
 
 

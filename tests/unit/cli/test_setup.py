@@ -66,9 +66,9 @@ async def test_a_deployment_that_any_user_could_create_does_not_choose_the_relea
     installation = installed.InstalledCluster()
     installation.paths[SECRETS] = with_release().paths[SECRETS]
     labels = {"app.kubernetes.io/part-of": ARUBA.name}
-    installation.paths[installed.STATEFULSETS]["items"] = [engine := installed.metacontroller("v4.11.0")]
-    engine["metadata"] |= {"annotations": RELEASE, "labels": labels}
-    engine["spec"]["template"]["metadata"]["labels"] |= labels
+    installation.paths[installed.STATEFULSETS]["items"] = [impostor := installed.metacontroller("v4.11.0")]
+    impostor["metadata"] |= {"annotations": RELEASE, "labels": labels}
+    impostor["spec"]["template"]["metadata"]["labels"] |= labels
     assert "helm upgrade" not in str(await only_problem(installation))
 
 

@@ -48,7 +48,7 @@ HOSTILE = {
     "link as values": (pack(CHART, tar_entry("c/prod.yaml", type=tarfile.LNKTYPE)), "is a link"),
     "link beside a chart": (pack(CHART, tar_entry("d/a", type=tarfile.SYMTYPE)), "is a link"),
     "dotted on Windows": (pack(CHART | {"c\\..\\a": ""}), "not a valid path"),
-    "no end": (gzip.compress(UNCOMPRESSED[:1024]), "damaged"),
+    "no end": (gzip.compress(UNCOMPRESSED[:1024]), "damaged"),  # 1024 bytes are the first entry
     "file and folder": (pack({"a/b/c": "", "a.b": "", "a": ""}), "a file and a folder"),
     "bomb": (header(size=399 * MIB) + ZEROS, "larger than 300 MiB"),
     "huge pax header": (header(type=tarfile.XHDTYPE, size=200 * MIB) + ZEROS, "has a header of"),
@@ -115,8 +115,7 @@ def test_a_hostile_archive_is_refused_with_little_memory(name):
 
 
 @pytest.mark.parametrize(
-    # Five tar blocks.
-    ("limit", "enough"),
+    ("limit", "enough"),  # the smallest value that accepts the archive, which unpacks to five tar blocks
     [("MAX_ENTRIES", 2), ("MAX_PACKED_BYTES", len(VALID_ARCHIVE)), ("MAX_UNPACKED_BYTES", 5 * 512)],
 )
 def test_limits(limit, enough, monkeypatch):

@@ -25,7 +25,6 @@ HOOKS = "hooks.test"
 
 
 def composite():
-    """Returns the CompositeController of Blueprints."""
     hooks = {
         hook: {"version": "v2", "webhook": {"url": f"http://{HOOKS}/v2/blueprints/{hook}", "timeout": "30s"}}
         for hook in ("sync", "finalize", "customize")
@@ -92,11 +91,11 @@ async def test_the_old_version_is_deleted_soon_after_an_edit():
         await cluster.blueprint("web", a="1")
         await cluster.component("one", "web")
         await cluster.run_component("one")
-        await asyncio.sleep(700)
+        await asyncio.sleep(700)  # past a regular search for unused versions, which runs every 600 s
         await cluster.blueprint("web", a="2")
         await asyncio.sleep(1)
         await cluster.run_component("one")
-        await asyncio.sleep(61)
+        await asyncio.sleep(61)  # a new version is kept for at least 60 s
         assert await cluster.versions() == ["2"]
 
 
@@ -107,10 +106,10 @@ async def test_a_version_is_kept_until_its_component_has_stored_it():
         live = await cluster.component("slow", "web")
         source = await cluster.resolve(live)
         await cluster.blueprint("web", a="1")  # starts a search for unused versions at once
-        await asyncio.sleep(30)
+        await asyncio.sleep(30)  # within the 60 s for which a new version is kept
         assert await cluster.versions() == ["0"]
         await cluster.store(live, source)
-        await asyncio.sleep(1300)
+        await asyncio.sleep(1300)  # two regular searches
         assert await cluster.versions() == ["0"]
 
 
@@ -154,7 +153,7 @@ async def test_a_blueprint_stays_while_components_use_it():
         )
         assert "default/moved, default/waiting" in event["message"]
         await cluster.run_component("moved")
-        await asyncio.sleep(10)
+        await asyncio.sleep(10)  # a Blueprint in use is checked every 10 s
         assert "source of the Components default/waiting." in await message(cluster)
         assert await cluster.versions() == ["1", "2"]
         await cluster.delete(COMPONENT, "waiting")

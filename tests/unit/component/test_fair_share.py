@@ -13,7 +13,6 @@ from tests.support.rendering import build_render_job
 from tests.unit.component.render.test_renderer import ScriptedWorker
 
 QUICK_JOB = build_render_job({})._replace(component_namespace="blue")
-"""A quick job of the Namespace `blue`."""
 
 
 @pytest.mark.parametrize(("seconds", "used"), [(START_AFTER / 2, 1), (START_AFTER * 1.5, 2)])
@@ -62,7 +61,7 @@ async def test_endless_templates_of_one_namespace_leave_a_worker_to_others(after
     await asyncio.sleep(after)
     assert after < BORROW_SECONDS or any(worker.running for worker in pool.workers)
     await pool.run(QUICK_JOB)
-    assert clock() == max(after, BORROW_SECONDS) + 0.5
+    assert clock() == max(after, BORROW_SECONDS) + 0.5  # the quick job takes half a second
     first, *others = await endless
     assert first.fault.startswith("rendering took longer than 10 s")
     assert all(isinstance(item, NamespaceBusyError) for item in others)

@@ -21,6 +21,7 @@ class DynamicClientHarness:
         self._scripted = []
         self.client = AsyncClient(transport=Loopback({"kube": self.api.app}), base_url="http://kube")
         scripted = AsyncClient(transport=Loopback({"kube": self._serve}), base_url="http://kube")
+        # "maker" is the field manager.
         self.objects = DynamicClient(scripted, self.clock, "maker", lambda *call: self.observed.append(call))
 
     def script(self, *responses):

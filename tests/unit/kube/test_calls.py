@@ -60,10 +60,10 @@ async def test_a_namespace_is_read_from_the_core_group():
     harness.api.put("/api/v1/namespaces/team-blue", raw)
     assert await harness.kube.get_namespace("team-blue", harness.deadline()) == raw
     assert await harness.kube.get_namespace("team-red", harness.deadline()) is None
-    asked = len(harness.api.requests)
+    requests_before = len(harness.api.requests)
     for impossible in ("../secrets", "a" * 254):
         assert await harness.kube.get_namespace(impossible, harness.deadline()) is None
-    assert len(harness.api.requests) == asked
+    assert len(harness.api.requests) == requests_before
     assert [request[1] for request in harness.api.requests] == [
         "/api/v1/namespaces/team-blue",
         "/api/v1/namespaces/team-red",
@@ -145,9 +145,9 @@ async def test_every_other_error_response_is_a_failure(result, expected):
         lambda: harness.kube.is_crd_deleting("vpcs", harness.deadline()),
         lambda: replace_finalizers(harness, []),
     )
-    for ask in calls:
+    for call in calls:
         harness.api.responses = [result()]
-        assert await ask() == expected
+        assert await call() == expected
 
 
 async def test_a_200_without_an_object_is_a_failure():
@@ -201,6 +201,7 @@ async def test_the_wait_for_a_small_page_ends_at_the_deadline():
     async def silence():
         await asyncio.sleep(3600)
 
+    # A page that is too large is read again in small pages, and only one such request runs at a time.
     large = {"items": [vpc(annotations={"a": "x" * 10**5})], "metadata": {"continue": "t"}}
     harness.api.responses = [JSONResponse(large), silence, JSONResponse(large)]
     slow = asyncio.ensure_future(harness.kube.list_objects("vpcs", "", harness.deadline(seconds=20)))

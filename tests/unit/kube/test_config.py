@@ -61,7 +61,7 @@ def test_a_token_file_is_read_again_after_a_change_and_kept_if_it_vanishes(tmp_p
     file.write_text("one\n")
     assert bearer.current() == "one"
     file.write_text("two\n")
-    os.utime(file, ns=(1, 1))
+    os.utime(file, ns=(1, 1))  # another modification time, however fast the test runs
     assert bearer.current() == "two"
     file.unlink()
     assert bearer.current() == "two"

@@ -32,7 +32,7 @@ async def test_the_list_is_read_again_after_a_while_or_when_asked():
     assert (await harness.objects.resources(harness.deadline())).find(GROUP, "Widget") is None
     assert (await harness.objects.resources(harness.deadline(), fresh=True)).find(GROUP, "Widget").plural == "widgets"
     await harness.client.delete(f"{CRDS}/widgets.{GROUP}")
-    await asyncio.sleep(31)
+    await asyncio.sleep(31)  # the list is cached for 30 s
     assert (await harness.objects.resources(harness.deadline())).find(GROUP, "Widget") is None
 
 

@@ -18,8 +18,9 @@ def _stored_events(harness):
 
 async def test_an_event_names_the_object_and_its_source():
     harness = KubeClientHarness()
-    # True makes it a Warning.
-    harness.kube.record_event(vpc(), "VPC", True, "ChangeRefused", "spec.cidr\ncannot\x1b change")
+    harness.kube.record_event(
+        vpc(), "VPC", warning=True, reason="ChangeRefused", message="spec.cidr\ncannot\x1b change"
+    )
     await harness.kube.drain(harness.deadline())
     (event,) = _stored_events(harness)
     assert event["involvedObject"] == {
@@ -44,7 +45,7 @@ async def test_recording_an_event_does_not_wait_for_the_server():
         await asyncio.sleep(3600)
 
     harness.api.responses = [silence]
-    harness.kube.record_event(vpc(), "VPC", False, "Created", "x")
+    harness.kube.record_event(vpc(), "VPC", warning=False, reason="Created", message="x")
     assert harness.clock.monotonic() < 0.1
     await harness.kube.drain(harness.deadline(seconds=60))
     assert harness.clock.monotonic() == pytest.approx(5, abs=0.2)  # the timeout for one Event
@@ -53,10 +54,10 @@ async def test_recording_an_event_does_not_wait_for_the_server():
 async def test_an_equal_event_within_ten_minutes_is_sent_once():
     harness = KubeClientHarness()
     for _ in range(3):
-        harness.kube.record_event(vpc(), "VPC", False, "Created", "x")
+        harness.kube.record_event(vpc(), "VPC", warning=False, reason="Created", message="x")
         await asyncio.sleep(100)
-    harness.kube.record_event(vpc(uid="u-2"), "VPC", False, "Created", "x")
-    harness.kube.record_event(vpc(), "VPC", False, "Created", "y")
+    harness.kube.record_event(vpc(uid="u-2"), "VPC", warning=False, reason="Created", message="x")
+    harness.kube.record_event(vpc(), "VPC", warning=False, reason="Created", message="y")
     await harness.kube.drain(harness.deadline())
     assert len(harness.api.requests) == len(_stored_events(harness)) == 3
 
@@ -64,12 +65,12 @@ async def test_an_equal_event_within_ten_minutes_is_sent_once():
 async def test_later_equal_events_and_those_of_other_replicas_are_counted():
     harness = KubeClientHarness()
     other = KubeClientHarness()
-    other.client._transport = harness.net
-    harness.kube.record_event(vpc(), "VPC", False, "Created", "x")
+    other.client._transport = harness.net  # a second replica with the same API server
+    harness.kube.record_event(vpc(), "VPC", warning=False, reason="Created", message="x")
     await asyncio.sleep(30)
-    other.kube.record_event(vpc(resourceVersion="55"), "VPC", False, "Created", "x")
-    await asyncio.sleep(700)
-    harness.kube.record_event(vpc(), "VPC", False, "Created", "x")
+    other.kube.record_event(vpc(resourceVersion="55"), "VPC", warning=False, reason="Created", message="x")
+    await asyncio.sleep(700)  # more than ten minutes
+    harness.kube.record_event(vpc(), "VPC", warning=False, reason="Created", message="x")
     await harness.kube.drain(harness.deadline())
     (event,) = _stored_events(harness)
     assert event["count"] == 3
@@ -80,7 +81,7 @@ async def test_an_event_that_was_not_accepted_can_be_sent_again():
     harness = KubeClientHarness()
     harness.api.responses = [Response("", 503)]
     for _ in range(2):
-        harness.kube.record_event(vpc(), "VPC", False, "Created", "x")
+        harness.kube.record_event(vpc(), "VPC", warning=False, reason="Created", message="x")
         await asyncio.sleep(1)
     assert len(_stored_events(harness)) == 1
 
@@ -88,7 +89,7 @@ async def test_an_event_that_was_not_accepted_can_be_sent_again():
 async def test_a_full_queue_drops_the_oldest_events():
     harness = KubeClientHarness()
     for n in range(1500):
-        harness.kube.record_event(vpc(), "VPC", False, "Created", f"message {n}")
+        harness.kube.record_event(vpc(), "VPC", warning=False, reason="Created", message=f"message {n}")
     await harness.kube.drain(harness.deadline(seconds=60))
     kept = {event["message"] for event in _stored_events(harness)}
     assert len(kept) == 1000  # the length of the queue
@@ -99,9 +100,9 @@ async def test_a_full_queue_drops_the_oldest_events():
 async def test_a_flood_in_one_namespace_neither_drops_nor_delays_the_events_of_another():
     harness = KubeClientHarness()
     for n in range(1500):
-        harness.kube.record_event(vpc(namespace="noisy"), "VPC", True, "Failed", f"message {n}")
+        harness.kube.record_event(vpc(namespace="noisy"), "VPC", warning=True, reason="Failed", message=f"message {n}")
         if n in (0, 1400):
-            harness.kube.record_event(vpc(), "VPC", False, "Created", f"message {n}")
+            harness.kube.record_event(vpc(), "VPC", warning=False, reason="Created", message=f"message {n}")
     await harness.kube.drain(harness.deadline(seconds=60))
     first = [raw["message"] for raw in list(harness.api.objects.values())[:10] if raw["kind"] == "Event"]
     assert [event["message"] for event in _stored_events(harness)] == ["message 0", "message 1400"]
@@ -111,8 +112,8 @@ async def test_a_flood_in_one_namespace_neither_drops_nor_delays_the_events_of_a
 async def test_events_are_dropped_while_the_server_is_unreachable():
     harness = KubeClientHarness()
     harness.net.cut("kube")
-    harness.kube.record_event(vpc(), "VPC", False, "Created", "x")
-    harness.kube.record_event({}, "VPC", False, "Created", "an object without a name")
+    harness.kube.record_event(vpc(), "VPC", warning=False, reason="Created", message="x")
+    harness.kube.record_event({}, "VPC", warning=False, reason="Created", message="an object without a name")
     await harness.kube.drain(harness.deadline())
     await harness.kube.drain(harness.deadline())
 
@@ -120,7 +121,9 @@ async def test_events_are_dropped_while_the_server_is_unreachable():
 async def test_long_messages_and_names_are_shortened():
     harness = KubeClientHarness()
     # The cut falls just after the dot.
-    harness.kube.record_event(vpc(name="n" * 229 + "." + "n" * 23), "VPC", False, "Created", "m" * 5000)
+    harness.kube.record_event(
+        vpc(name="n" * 229 + "." + "n" * 23), "VPC", warning=False, reason="Created", message="m" * 5000
+    )
     await harness.kube.drain(harness.deadline())
     (event,) = _stored_events(harness)
     assert len(event["message"]) == 1024
@@ -136,7 +139,7 @@ async def test_draining_ends_at_the_deadline():
 
     harness.api.responses = [silence] * 3
     for n in range(3):
-        harness.kube.record_event(vpc(), "VPC", False, "Created", str(n))
+        harness.kube.record_event(vpc(), "VPC", warning=False, reason="Created", message=str(n))
     await harness.kube.drain(harness.deadline(seconds=2))
     assert harness.clock.monotonic() == pytest.approx(2, abs=0.1)
     assert PATH not in harness.api.objects

@@ -41,4 +41,5 @@ async def test_large_objects_are_read_in_small_pages_and_only_their_summaries_st
         kube = KubeClient(client, SystemClock(), "example.com", "v1", "test", summarize=lambda _, raw: raw["metadata"])
         found = await kube.list_objects("toys", "", Deadline(kube.monotonic() + 60))
     assert found == [item["metadata"] for item in items]
+    # The second page is too large, so its objects are read in small pages.
     assert limits == [PAGE, PAGE, SMALL_PAGE, SMALL_PAGE, SMALL_PAGE, PAGE, PAGE]

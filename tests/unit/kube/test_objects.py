@@ -93,11 +93,11 @@ class TestApply:
         created = await harness.objects.apply(
             CONFIG_MAPS, config_map(resourceVersion=ABSENT_VERSION), harness.deadline()
         )
-        assert created["metadata"]["managedFields"][0]["manager"] == "maker"
-        again = await harness.objects.apply(
+        assert created["metadata"]["managedFields"][0]["manager"] == "maker"  # the harness's field manager
+        second_apply = await harness.objects.apply(
             CONFIG_MAPS, config_map(data={"a": "2"}, resourceVersion=ABSENT_VERSION), harness.deadline()
         )
-        assert isinstance(again, Stale)
+        assert isinstance(second_apply, Stale)
         assert await harness.objects.get(CONFIG_MAPS, "default", "one", harness.deadline()) == created
 
     async def test_takes_fields_over_but_only_from_the_version_that_was_read(self):

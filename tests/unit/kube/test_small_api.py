@@ -37,7 +37,7 @@ async def _start_api():
     crds = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
     for path, body in (("/api/v1/namespaces", namespace), (crds, yaml.safe_load(CRD.read_text("utf-8")))):
         assert (await client.post(path, json=body)).status_code == 201
-    await asyncio.sleep(1)
+    await asyncio.sleep(1)  # until the kind is served
     return (
         KubeClient(client, clock, "arubacloud.com", "v1alpha1", "aruba-cloud-operator"),
         client,
@@ -62,8 +62,8 @@ async def test_patch_get_list_and_delete():
     patched = await kube.patch_metadata(target, {"arubacloud.com/x": "1"}, {}, deadline)
     assert isinstance(patched, Patched)
     assert patched.raw["metadata"]["annotations"] == {"arubacloud.com/x": "1"}
-    again = await kube.patch_metadata(target, {"arubacloud.com/x": "2"}, {}, deadline)
-    assert isinstance(again, Stale)
+    second_patch = await kube.patch_metadata(target, {"arubacloud.com/x": "2"}, {}, deadline)
+    assert isinstance(second_patch, Stale)
     assert await kube.get_object("vpcs", "team-blue", "net-a", deadline) == patched.raw
     assert await kube.get_object("vpcs", "team-blue", "net-z", deadline) is None
     found = await kube.list_objects("vpcs", "side=left", deadline)
@@ -89,9 +89,9 @@ async def test_a_kind_that_is_not_served_is_a_failure_and_proves_no_absence():
 async def test_equal_events_are_counted():
     kube, client, _ = await _start_api()
     created = await _create(client, "net-a")
-    kube.record_event(created, "VPC", False, "Created", "VPC 123 was created")
-    await asyncio.sleep(700)
-    kube.record_event(created, "VPC", False, "Created", "VPC 123 was created")
+    kube.record_event(created, "VPC", warning=False, reason="Created", message="VPC 123 was created")
+    await asyncio.sleep(700)  # an equal Event within ten minutes would be dropped
+    kube.record_event(created, "VPC", warning=False, reason="Created", message="VPC 123 was created")
     await kube.drain(Deadline(kube.monotonic() + 10))
     (event,) = (await client.get("/api/v1/namespaces/team-blue/events")).json()["items"]
     assert (event["reason"], event["count"], event["involvedObject"]["uid"]) == (

@@ -25,7 +25,6 @@ def vpc(uid="u-1", **more):
 
 
 def hook_call(parent=None, **more):
-    """Returns the body of a call of Metacontroller."""
     return {"controller": {}, "parent": parent or vpc(), "children": {}, "related": {}, "finalizing": False, **more}
 
 

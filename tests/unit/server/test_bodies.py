@@ -67,14 +67,14 @@ async def test_a_large_body_takes_less_memory_than_its_size_and_lets_others_run(
     body = encode(hook_call(related=related_subnets(400, {f"k{n}": "v" * 60 for n in range(200)})))
     tracemalloc.start()
     try:
-        with LoopIterations() as rounds:
+        with LoopIterations() as large_body_iterations:
             assert (await harness.post("sync", body)).status_code == 200
         assert tracemalloc.get_traced_memory()[1] < len(body)
     finally:
         tracemalloc.stop()
-    with LoopIterations() as usual:
+    with LoopIterations() as small_body_iterations:
         await harness.post("sync")
-    assert rounds.count - usual.count >= len(body) // (3 * streaming_json.CHUNK_SIZE)
+    assert large_body_iterations.count - small_body_iterations.count >= len(body) // (3 * streaming_json.CHUNK_SIZE)
 
 
 @pytest.mark.parametrize("step", [1, 2, 3, 7])

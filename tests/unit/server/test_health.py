@@ -49,9 +49,11 @@ async def test_a_peer_that_responds_again_is_ok_from_then_on():
 async def test_metrics_are_served_with_the_hooks_and_on_a_separate_port():
     harness = WebhookHarness()
     await harness.post("sync")
-    alone = AsyncClient(transport=Loopback({"m": build_metrics_app(harness.telemetry.metrics)}), base_url="http://m")
-    for client in (harness.client, alone):
+    metrics_only = AsyncClient(
+        transport=Loopback({"m": build_metrics_app(harness.telemetry.metrics)}), base_url="http://m"
+    )
+    for client in (harness.client, metrics_only):
         page = await client.get("/metrics")
         assert page.headers["content-type"].startswith("text/plain; version=")
         assert 'aruba_hook_duration_seconds_count{hook="sync",kind="VPC",outcome="ok"} 1.0' in page.text
-    assert (await alone.get("/readyz")).status_code == 404
+    assert (await metrics_only.get("/readyz")).status_code == 404

@@ -55,7 +55,7 @@ async def test_a_delayed_reply_has_neither_a_place_nor_memory():
         delayed.append(asyncio.ensure_future(harness.post("sync", hook_call(vpc(f"u-{number}")))))
         await _assert_started(harness, number + 1)
     assert [response.status_code for response in await asyncio.gather(*delayed)] == [200] * 3
-    assert harness.clock.monotonic() == pytest.approx(3.2, abs=0.1)
+    assert harness.clock.monotonic() == pytest.approx(3.2, abs=0.1)  # the last call began at 0.2 s
 
 
 async def test_a_pass_continues_after_its_caller_timed_out():

@@ -67,7 +67,7 @@ async def test_a_refused_tunnel_counts_as_not_sent_and_names_the_proxy_without_i
         address = f"127.0.0.1:{server.sockets[0].getsockname()[1]}"
         monkeypatch.setenv("https_proxy", f"me:example@{address}")
         monkeypatch.setenv("no_proxy", "other")
-        async with outbound_client(90) as http:
+        async with outbound_client(timeout=90) as http:
             with pytest.raises(ConnectError) as caught:
                 await http.post("https://api.example/projects")
     cause = f"the proxy refused the connection: 403 Forbidden (through the proxy {address} of https_proxy)"
@@ -93,6 +93,6 @@ async def test_a_proxy_that_does_not_use_socks_is_named(monkeypatch, failed_sock
     async with await asyncio.start_server(respond, "127.0.0.1", 0) as server:
         monkeypatch.setenv("https_proxy", f"socks5://127.0.0.1:{server.sockets[0].getsockname()[1]}")
         monkeypatch.setenv("no_proxy", "other")
-        async with outbound_client(90) as http:
+        async with outbound_client(timeout=90) as http:
             with pytest.raises(ConnectError, match=r"does not use SOCKS5 .* of https_proxy"):
                 await http.post("https://api.example/projects")

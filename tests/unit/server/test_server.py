@@ -61,7 +61,7 @@ async def test_a_port_in_use_is_reported_and_an_unstarted_server_can_be_stopped(
     with pytest.raises(CannotListen, match=f"cannot listen on 127.0.0.1 port {first.port}: .*in use"):
         Server(_app(), port=first.port)
     with pytest.raises(CannotListen, match=r"cannot listen on 192\.0\.2\.1 port 0: "):
-        Server(_app(), "192.0.2.1")
+        Server(_app(), "192.0.2.1")  # not an address of this machine
     await first.stop()
 
 

@@ -25,7 +25,7 @@ from tests.support.time import LoopClock
 
 PROJECT_PATH = "/projects/p1"
 VPCS = f"{PROJECT_PATH}/providers/Aruba.Network/vpcs"
-PROBLEM = {"content-type": "application/problem+json"}
+PROBLEM = {"content-type": "application/problem+json"}  # the headers of the API's own errors
 HTML = {"content-type": "text/html; charset=utf-8"}
 NOT_FOUND = {"title": "Not Found", "status": 404, "traceId": "00-4bf9-00f0-00"}
 CREATE = Call("POST", VPCS, {"metadata": {"name": "main"}})
@@ -99,12 +99,12 @@ class FakeKeycloak:
 
     def __init__(self) -> None:
         self.clients = {"id-1": "secret-1"}
-        self.accepts = {"body", "basic"}
+        self.accepts = {"body", "basic"}  # the accepted ways to authenticate
         self.expires_in: Any = 3600
         self.delay = 0.0
-        self.override: Reply | None = None
+        self.override: Reply | None = None  # replaces every response
         self.client_by_token: dict[str, str] = {}
-        self.attempts: Counter[str] = Counter()
+        self.attempts: Counter[str] = Counter()  # by way to authenticate
 
     def __call__(self, request: ReceivedRequest) -> Reply:
         if self.override is not None:

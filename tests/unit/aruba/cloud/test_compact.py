@@ -12,7 +12,7 @@ async def test_a_listing_stores_equal_parts_once():
     place = {"city": "Bergamo", "zones": [], "country": {"code": "IT"}}
     rows = [{"metadata": {"id": f"v{number}", "location": place}} for number in range(3)]
     harness = CloudHarness(lambda request: Reply(200, {"total": 3, "values": rows}))
-    listing = await harness.list(harness.ago())
+    listing = await harness.list(since=harness.ago(seconds=0))
     assert [live.body for live in listing.rows] == rows
     assert len({id(live.meta("location")) for live in listing.rows}) == 1
 
@@ -27,7 +27,7 @@ async def test_a_listing_stores_equal_parts_once():
     ],
 )
 def test_similar_values_stay_different(values):
-    text = json.dumps([None, *({"member": value} for value in values), 7])
+    text = json.dumps([None, *({"member": value} for value in values), 7])  # None and 7 are rows that are not objects
     rows = json.loads(text)
     compact_rows(rows)
     assert json.dumps(rows) == text

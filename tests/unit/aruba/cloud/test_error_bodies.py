@@ -58,12 +58,12 @@ def test_each_recorded_shape_of_errors_gives_the_same_text(shape: str) -> None:
     errors, cause, line = SHAPES[shape]
     assert classify(validation_error_body(errors))._replace(fields=()) == Failure(
         cause,
-        f"{VALIDATION_TITLE[:-1]}: Validation: {line} (HTTP 400, trace {TRACE})",
+        f"{VALIDATION_TITLE[:-1]}: Validation: {line} (HTTP 400, trace {TRACE})",  # without the title's full stop
         status=400,
         title=VALIDATION_TITLE,
         detail=f"Validation: {line}",
         trace=TRACE,
-        sent=False,
+        sent=False,  # the API refused the request, so it had no effect
     )
 
 

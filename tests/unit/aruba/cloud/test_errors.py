@@ -1,4 +1,4 @@
-"""Every error response has one class and a text of one line (aruba-api.md §5.3, §5.5)."""
+"""Every error response has one class and a text of one line. `sent` means that the request may have had an effect."""
 
 import json
 
@@ -117,7 +117,7 @@ SHAPES = [
     ("too short", "too short"),
     ([{"code": 17}], "code: 17"),
     ([{}], "invalid"),
-    ([[[[[[[["too deep"]]]]]]]], "[['too deep']]"),
+    ([[[[[[[["too deep"]]]]]]]], "[['too deep']]"),  # below the depth limit, the rest is printed as it is
 ]
 
 
@@ -159,14 +159,14 @@ def test_plain_text_invalid_utf8_and_arrays():
     assert classify(500, b"out of \xff order", {}).detail == "out of \ufffd order"
     assert classify(400, b'["first", 2]', JSON).detail == '["first", 2]'
     assert classify(500, b"", {}).text == "Unknown API error (HTTP 500)"
-    assert classify(400, b'\xef\xbb\xbf{"title": "Marked"}', JSON).title == "Marked"
+    assert classify(400, b'\xef\xbb\xbf{"title": "Marked"}', JSON).title == "Marked"  # a byte order mark
 
 
 @pytest.mark.field_case(35)
 def test_a_body_of_two_megabytes_keeps_the_field_and_the_trace():
     body = {"title": "T" * 2_000_000, "detail": "d" * 2_000_000, "errors": [BAD_NAME], "traceId": TRACE}
     failure = classify(400, body)
-    assert len(failure.text) <= 1024
+    assert len(failure.text) <= 1024  # the limit of a message
     assert "Name: Location Value: string not found." in failure.text
     assert failure.text.endswith(f"(HTTP 400, trace {TRACE})")
     assert len(classify(500, b"<" * 2_000_000, HTML).text) <= 1024

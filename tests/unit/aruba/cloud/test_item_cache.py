@@ -21,13 +21,13 @@ from tests.unit.aruba.cloud.harness import (
     vpc_collection,
 )
 
-VPC_IDS = [f"v{n}" for n in range(250)]
+VPC_IDS = [f"v{n}" for n in range(250)]  # three pages of up to 100 rows
 NOT_FOUND_REPLY = Reply(404, NOT_FOUND, PROBLEM)
 EMPTY_LIST = Reply(200, {"total": 0, "values": []})
 
 
 def routes(**responses):
-    """Returns a handler with a response for each path; the default is an empty list."""
+    """Returns a handler with responses for `item` (v1), `listing`, `project` and `projects`; else an empty list."""
     paths = {f"{VPCS}/v1": "item", VPCS: "listing", PROJECT_PATH: "project", "/projects": "projects"}
     return lambda request: responses.get(paths.get(request.path, ""), EMPTY_LIST)
 
@@ -44,35 +44,35 @@ async def test_many_reads_from_one_collection_share_one_listing():
 @pytest.mark.parametrize("broken", [Reply(500), Reply(403, {}, PROBLEM), Reply(200, "<html>", HTML)])
 async def test_if_the_collection_cannot_be_listed_the_resource_is_read_by_id(broken):
     harness = CloudHarness(routes(item=Reply(200, resource_json("v1")), listing=broken))
-    assert (await harness.get("v1", harness.ago())).live == Live(resource_json("v1"))
+    assert (await harness.get("v1", since=harness.ago(seconds=0))).live == Live(resource_json("v1"))
 
 
 async def test_if_no_read_works_the_failure_of_the_listing_is_reported():
     harness = CloudHarness(routes(item=Reply(500), listing=Reply(403, {}, PROBLEM)))
-    failure = await harness.get("v1", harness.ago())
+    failure = await harness.get("v1", since=harness.ago(seconds=0))
     assert isinstance(failure, Failure)
     assert failure.cause is Cause.FORBIDDEN
 
 
 async def test_a_throttled_listing_is_not_followed_by_another_request():
     harness = CloudHarness(routes(item=Reply(200, resource_json("v1")), listing=Reply(429)))
-    failure = await harness.get("v1", harness.ago())
+    failure = await harness.get("v1", since=harness.ago(seconds=0))
     assert isinstance(failure, Failure)
     assert harness.api.count("GET", f"{VPCS}/v1") == 0
 
 
 async def test_a_resource_missing_from_a_listing_is_reported_as_not_seen():
     harness = CloudHarness(vpc_collection(["v1"]))
-    assert await harness.get("v2", harness.ago()) == Reading(None, harness.clock.now())
+    assert await harness.get("v2", since=harness.ago(seconds=0)) == Reading(None, harness.clock.now())
     assert harness.api.count() == 1
 
 
 async def test_a_few_reads_from_a_long_collection_use_a_get_for_each_id():
     harness = CloudHarness(vpc_collection(VPC_IDS))
-    assert (await harness.get("v1", harness.ago())).live == Live(resource_json("v1"))
+    assert (await harness.get("v1", since=harness.ago(seconds=0))).live == Live(resource_json("v1"))
     assert harness.api.count() == 3  # the number of pages is not known yet, so it reads a listing
     await asyncio.sleep(60)
-    since = harness.ago()
+    since = harness.ago(seconds=0)
     for name in ("v1", "v1", "v2", "v9"):
         assert (await harness.get(name, since)).live == Live(resource_json(name))
     assert [harness.api.count("GET", f"{VPCS}/{name}") for name in ("v1", "v2", "v9")] == [1, 1, 0]
@@ -84,20 +84,20 @@ async def test_a_few_reads_from_a_long_collection_use_a_get_for_each_id():
 
 async def test_later_callers_reuse_a_recent_get():
     harness = CloudHarness(vpc_collection(["v1"]))
-    since = harness.ago()
+    since = harness.ago(seconds=0)
     await harness.get("v1", since, proof=True)
     assert (await harness.get("v1", since)).live == Live(resource_json("v1"))
     assert (await harness.get("v1", since, proof=True)).live == Live(resource_json("v1"))
     assert harness.api.count() == 1
     await asyncio.sleep(1)
-    await harness.get("v1", harness.ago(), proof=True)
+    await harness.get("v1", since=harness.ago(seconds=0), proof=True)
     assert harness.api.count() == 2
 
 
 async def test_parallel_reads_with_proof_share_one_get():
     harness = CloudHarness(vpc_collection(["v1"]))
     harness.net.latency = 0.2
-    since = harness.ago()
+    since = harness.ago(seconds=0)
     readings = await asyncio.gather(*(harness.get("v1", since, proof=True) for _ in range(20)))
     assert {reading.started for reading in readings} == {since}
     assert harness.api.count() == 1
@@ -105,51 +105,50 @@ async def test_parallel_reads_with_proof_share_one_get():
 
 async def test_a_caller_does_not_join_a_get_that_started_too_early():
     harness = CloudHarness(lambda request: Reply(200, resource_json("v1"), delay=1.0))
-    await harness.cloud.reserve("t", harness.deadline())
-    first = asyncio.create_task(harness.get("v1", harness.ago(), proof=True))
-    await asyncio.sleep(0.5)
-    since = harness.ago()
+    await harness.cloud.reserve(tenant="t", deadline=harness.deadline())  # fetches the token first
+    first = asyncio.create_task(harness.get("v1", since=harness.ago(seconds=0), proof=True))
+    await asyncio.sleep(0.5)  # the first GET is still running
+    since = harness.ago(seconds=0)
     assert (await harness.get("v1", since, proof=True)).started == since > (await first).started
     assert harness.api.count() == 2
 
 
 async def test_a_clock_set_back_does_not_make_a_cached_read_newer():
     harness = CloudHarness(vpc_collection(["v1"]))
-    assert (await harness.get("v1", harness.ago(), proof=True)).live is not None
+    assert (await harness.get("v1", since=harness.ago(seconds=0), proof=True)).live is not None
     harness.clock.offset = timedelta(minutes=-10)
     harness.api.handler = routes(item=NOT_FOUND_REPLY, project=Reply(200, resource_json("p1")))
     await asyncio.sleep(1)
-    assert await harness.get("v1", harness.ago(), proof=True) == Reading(None, harness.clock.now())
+    assert await harness.get("v1", since=harness.ago(seconds=0), proof=True) == Reading(None, harness.clock.now())
 
 
 async def test_a_clock_set_forward_does_not_make_a_cached_read_older():
     harness = CloudHarness(vpc_collection(["v1"]))
-    await harness.get("v1", harness.ago(), proof=True)
+    await harness.get("v1", since=harness.ago(seconds=0), proof=True)
     await asyncio.sleep(20)
     harness.clock.offset = timedelta(minutes=10)
-    assert (await harness.get("v1", harness.ago(seconds=30), proof=True)).started == harness.ago(seconds=20)
+    assert (await harness.get("v1", since=harness.ago(seconds=30), proof=True)).started == harness.ago(seconds=20)
     assert harness.api.count() == 1
 
 
 @pytest.mark.field_case(40)
 async def test_ids_are_compared_without_regard_to_case():
     harness = CloudHarness(vpc_collection(["ABC1"]))
-    assert (await harness.get("abc1", harness.ago())).live == Live(resource_json("ABC1"))
+    assert (await harness.get("abc1", since=harness.ago(seconds=0))).live == Live(resource_json("ABC1"))
     harness.api.handler = lambda request: Reply(200, resource_json("ABC1"))
-    assert (await harness.get("abc1", harness.ago(), proof=True)).live == Live(resource_json("ABC1"))
+    assert (await harness.get("abc1", since=harness.ago(seconds=0), proof=True)).live == Live(resource_json("ABC1"))
 
 
 @pytest.mark.parametrize("response", [NOT_FOUND_REPLY, Reply(404, None, {})])
 async def test_a_404_from_the_api_proves_absence_with_one_request(response):
-    """The caller checks in a separate call whether the project is still visible."""
     harness = CloudHarness(routes(item=response))
-    assert await harness.get("v1", harness.ago(), proof=True) == Reading(None, harness.clock.now())
+    assert await harness.get("v1", since=harness.ago(seconds=0), proof=True) == Reading(None, harness.clock.now())
     assert [request.path for request in harness.api.requests] == [f"{VPCS}/v1"]
 
 
 async def test_a_404_from_the_api_proves_the_absence_of_a_project():
     harness = CloudHarness(routes(project=NOT_FOUND_REPLY))
-    assert await harness.get("p1", harness.ago(), proof=True, path="/projects") == Reading(None, harness.clock.now())
+    assert await harness.get("p1", harness.ago(0), proof=True, path="/projects") == Reading(None, harness.clock.now())
     assert [request.path for request in harness.api.requests] == [PROJECT_PATH]
 
 
@@ -167,7 +166,7 @@ async def test_a_404_from_the_api_proves_the_absence_of_a_project():
 async def test_a_404_that_is_not_from_the_api_does_not_prove_absence(response, cause):
     harness = CloudHarness(lambda request: response)
     for path, name in ((VPCS, "v1"), ("/projects", "p1")):
-        assert (await harness.get(name, harness.ago(), proof=True, path=path)).cause is cause
+        assert (await harness.get(name, since=harness.ago(seconds=0), proof=True, path=path)).cause is cause
 
 
 @pytest.mark.parametrize("proof", [True, False])
@@ -175,13 +174,13 @@ async def test_a_404_that_is_not_from_the_api_does_not_prove_absence(response, c
 async def test_a_resource_in_the_state_deleted_is_gone(proof):
     gone = resource_json("v1") | {"status": {"state": "Deleted"}}
     harness = CloudHarness(lambda request: Reply(200, gone if request.path != VPCS else {"total": 1, "values": [gone]}))
-    assert (await harness.get("v1", harness.ago(), proof=proof)).live is None
+    assert (await harness.get("v1", since=harness.ago(seconds=0), proof=proof)).live is None
 
 
 @pytest.mark.field_case(57)
 async def test_a_resource_in_the_state_deleting_still_exists():
     harness = CloudHarness(routes(item=Reply(200, resource_json("v1") | {"status": {"state": "Deleting"}})))
-    assert (await harness.get("v1", harness.ago(), proof=True)).live.state == "Deleting"
+    assert (await harness.get("v1", since=harness.ago(seconds=0), proof=True)).live.state == "Deleting"
 
 
 @pytest.mark.parametrize(
@@ -190,12 +189,12 @@ async def test_a_resource_in_the_state_deleting_still_exists():
 )
 async def test_a_response_without_the_requested_resource_is_a_failure(reply):
     harness = CloudHarness(routes(item=reply))
-    assert (await harness.get("v1", harness.ago(), proof=True)).cause is Cause.TECHNICAL
+    assert (await harness.get("v1", since=harness.ago(seconds=0), proof=True)).cause is Cause.TECHNICAL
 
 
 async def test_failures_are_not_cached():
     harness = CloudHarness(lambda request: Reply(500))
-    since = harness.ago()
+    since = harness.ago(seconds=0)
     assert isinstance(await harness.get("v1", since, proof=True), Failure)
     harness.api.handler = vpc_collection(["v1"])
     assert (await harness.get("v1", since, proof=True)).live == Live(resource_json("v1"))
@@ -203,7 +202,7 @@ async def test_failures_are_not_cached():
 
 async def test_a_project_is_read_from_the_list_of_projects():
     harness = CloudHarness(routes(projects=Reply(200, {"total": 1, "values": [resource_json("p1")]})))
-    assert (await harness.get("p1", harness.ago(), path="/projects")).live == Live(resource_json("p1"))
+    assert (await harness.get("p1", since=harness.ago(seconds=0), path="/projects")).live == Live(resource_json("p1"))
     assert [request.path for request in harness.api.requests] == ["/projects"]
 
 

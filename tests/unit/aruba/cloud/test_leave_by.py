@@ -21,10 +21,10 @@ def assert_not_sent_in_time(failure):
 async def test_a_create_is_not_repeated_after_a_401():
     """The create may have had an effect. The token is replaced, so that the next pass can try again."""
     harness = CloudHarness(lambda request: Reply(401 if request.bearer_token == "token-1" else 201, {}, delay=1.0))
-    await harness.cloud.reserve("t", harness.deadline())
+    await harness.cloud.reserve(tenant="t", deadline=harness.deadline())  # fetches the token first
     failure = await harness.send(seconds=20.0, leave_within=5.0)
     assert failure.cause is Cause.CREDENTIALS
-    assert (harness.api.count(), harness.login.count()) == (1, 2)
+    assert (harness.api.count(), harness.login.count()) == (1, 2)  # one create; the first token and its replacement
     assert await harness.send(seconds=20.0, leave_within=5.0) == Live({})
 
 
@@ -46,13 +46,16 @@ async def test_no_later_failure_hides_that_a_create_got_a_401(meanwhile, body):
     harness = CloudHarness(refuse)
     failure = await harness.send(leave_within=5.0)
     assert (harness.api.count(), failure.status) == (1, 401)
-    assert failure.sent or failure.unexplained
+    assert failure.sent or failure.unexplained  # either flag makes the engine wait before another create
 
 
-@pytest.mark.parametrize(("entry", "waits"), [({"message": "exists"}, True), ("exists", True), ({"field": "a"}, False)])
-async def test_only_a_faulty_field_explains_a_refusal(entry, waits):
+@pytest.mark.parametrize(
+    ("entry", "is_unexplained"), [({"message": "exists"}, True), ("exists", True), ({"field": "a"}, False)]
+)
+async def test_only_a_faulty_field_explains_a_refusal(entry, is_unexplained):
+    """`unexplained` means that the API named no faulty field, so the create may have succeeded."""
     harness = CloudHarness(lambda request: Reply(409, {"title": "Conflict", "errors": [entry]}))
-    assert (await harness.send(leave_within=5.0)).unexplained is waits
+    assert (await harness.send(leave_within=5.0)).unexplained is is_unexplained
 
 
 async def test_a_refusal_that_is_cut_off_may_be_that_of_a_gateway():
@@ -60,7 +63,7 @@ async def test_a_refusal_that_is_cut_off_may_be_that_of_a_gateway():
     sending = asyncio.create_task(harness.send(leave_within=5.0))
     await asyncio.sleep(1)
     harness.net.cut("cloud")
-    assert (await sending).sent
+    assert (await sending).sent  # the create may have had an effect
 
 
 async def test_a_page_with_an_impossible_character_reference_leaves_the_result_unknown():
@@ -96,10 +99,10 @@ async def test_a_write_is_not_sent_if_its_credential_arrives_too_late():
     class SlowCredentials:
         async def get_credential(self, tenant, seconds):
             await asyncio.sleep(3.0)
-            return await source.get_credential(tenant, seconds)
+            return await real_credentials.get_credential(tenant, seconds)
 
     harness = CloudHarness()
-    source = harness.cloud._credentials
+    real_credentials = harness.cloud._credentials
     harness.cloud = harness.new_client(SlowCredentials())
     assert_not_sent_in_time(await harness.send(leave_within=2.0))
     assert harness.api.count() == 0
@@ -156,10 +159,10 @@ async def test_connect_timeouts_end_before_leave_by():
 async def test_without_leave_by_the_connect_timeouts_are_the_default_ones():
     harness, transport = harness_without_connections()
     await harness.send(seconds=20.0)
-    assert transport.timeouts == [(2.0, 5.0), (2.0, 5.0)]
+    assert transport.timeouts == [(2.0, 5.0), (2.0, 5.0)]  # two attempts
 
 
 async def test_a_failed_connection_is_not_retried_after_leave_by():
     harness, transport = harness_without_connections()
-    assert_not_sent_in_time(await harness.send(seconds=20.0, leave_within=0.05))
+    assert_not_sent_in_time(await harness.send(seconds=20.0, leave_within=0.05))  # a retry waits at least 0.1 s
     assert len(transport.timeouts) == 1

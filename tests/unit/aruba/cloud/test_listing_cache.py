@@ -21,7 +21,7 @@ from tests.unit.aruba.cloud.harness import (
     vpc_collection,
 )
 
-VPC_IDS = [f"v{n}" for n in range(250)]
+VPC_IDS = [f"v{n}" for n in range(250)]  # three pages of up to 100 rows
 
 
 NOT_FOUND_REPLIES = [Reply(404, NOT_FOUND, PROBLEM), Reply(404, None, {})]
@@ -33,7 +33,7 @@ def ids(listing: Listing) -> list[str]:
 
 async def test_one_complete_page_proves_absence():
     harness = CloudHarness(vpc_collection(["v1", "v2"]))
-    listing = await harness.list(harness.ago(), proof=True)
+    listing = await harness.list(since=harness.ago(seconds=0), proof=True)
     assert listing == Listing((Live(resource_json("v1")), Live(resource_json("v2"))), True, harness.clock.now())
     assert harness.api.count() == 1
 
@@ -44,7 +44,7 @@ async def test_all_pages_are_read_and_links_are_not_followed(next_link):
     harness = CloudHarness(vpc_collection(VPC_IDS, next=next_link))
     evil = ScriptedServer(lambda request: Reply(200, {}))
     harness.net.hosts["evil.example"] = evil
-    listing = await harness.list(harness.ago())
+    listing = await harness.list(since=harness.ago(seconds=0))
     assert ids(listing) == VPC_IDS
     assert [request.query["offset"] for request in harness.api.requests] == ["0", "100", "200"]
     assert {request.query["limit"] for request in harness.api.requests} == {"100"}
@@ -54,12 +54,12 @@ async def test_all_pages_are_read_and_links_are_not_followed(next_link):
 async def test_several_pages_prove_absence_only_if_two_reads_are_equal():
     harness = CloudHarness(vpc_collection(VPC_IDS))
     harness.net.latency = 0.1
-    once = await harness.list(harness.ago())
-    assert (once.complete, harness.api.count()) == (False, 3)
-    since = harness.ago()
-    twice = await harness.list(since, proof=True)
-    assert (twice.complete, harness.api.count()) == (True, 9)  # two more reads of three pages
-    assert twice.started == since  # absence from both reads is proven from the start of the first
+    plain = await harness.list(since=harness.ago(seconds=0))
+    assert (plain.complete, harness.api.count()) == (False, 3)
+    since = harness.ago(seconds=0)
+    proven = await harness.list(since, proof=True)
+    assert (proven.complete, harness.api.count()) == (True, 9)  # two more reads of three pages
+    assert proven.started == since  # absence from both reads is proven from the start of the first
 
 
 async def test_if_the_second_read_differs_there_is_a_third():
@@ -72,7 +72,7 @@ async def test_if_the_second_read_differs_there_is_a_third():
         return vpc_collection(reads[(calls - 1) // 3])(request)  # each read has three pages
 
     harness = CloudHarness(handler)
-    listing = await harness.list(harness.ago(), proof=True)
+    listing = await harness.list(since=harness.ago(seconds=0), proof=True)
     assert listing.complete
     assert "w1" in ids(listing)
     assert calls == 9
@@ -87,7 +87,7 @@ async def test_three_different_reads_do_not_prove_absence():
         return vpc_collection([*VPC_IDS[:249], f"w{(calls - 1) // 3}"])(request)
 
     harness = CloudHarness(handler)
-    listing = await harness.list(harness.ago(), proof=True)
+    listing = await harness.list(since=harness.ago(seconds=0), proof=True)
     assert (listing.complete, calls) == (False, 9)
 
 
@@ -103,7 +103,7 @@ async def test_a_row_that_moves_between_pages_is_detected():
         return Reply(200, {"total": 250, "values": page})
 
     harness = CloudHarness(handler)
-    listing = await harness.list(harness.ago(), proof=True)
+    listing = await harness.list(since=harness.ago(seconds=0), proof=True)
     assert not listing.complete
     assert "v100" not in ids(listing)
     assert len(listing.rows) == 248  # the first rows of pages 2 and 3 are missed
@@ -118,7 +118,7 @@ async def test_a_total_that_changes_between_pages_does_not_prove_absence():
         )
 
     harness = CloudHarness(handler)
-    listing = await harness.list(harness.ago(), proof=True)
+    listing = await harness.list(since=harness.ago(seconds=0), proof=True)
     assert (len(listing.rows), listing.complete) == (249, False)
 
 
@@ -128,7 +128,7 @@ async def test_all_pages_are_read_if_the_server_returns_shorter_ones():
         return Reply(200, {"total": 250, "values": [resource_json(name) for name in VPC_IDS[start : start + 25]]})
 
     harness = CloudHarness(handler)
-    assert ids(await harness.list(harness.ago())) == VPC_IDS
+    assert ids(await harness.list(since=harness.ago(seconds=0))) == VPC_IDS
     assert harness.api.count() == 10
 
 
@@ -138,7 +138,7 @@ async def test_endless_pages_are_read_only_up_to_a_limit():
         return Reply(200, {"total": 10**9, "values": [resource_json(f"v{request.query['offset']}")], "next": "x"})
 
     harness = CloudHarness(handler, rate=100_000.0)
-    listing = await harness.list(harness.ago())
+    listing = await harness.list(since=harness.ago(seconds=0))
     assert (len(ids(listing)), listing.complete) == (500, False)  # the limit of pages
     assert harness.api.count() == 500
 
@@ -148,13 +148,12 @@ async def test_a_repeated_page_ends_the_listing():
     harness = CloudHarness(
         lambda request: Reply(200, {"total": 10**9, "values": [resource_json("v1")], "next": "x"}), rate=100_000.0
     )
-    listing = await harness.list(harness.ago())
+    listing = await harness.list(since=harness.ago(seconds=0))
     assert (ids(listing), listing.complete) == (["v1"], False)
     assert harness.api.count() == 2
 
 
 def without_total(names, **more):
-    """Returns the handler for a collection without a `total`."""
 
     def response(request):
         start = int(request.query["offset"])
@@ -166,7 +165,7 @@ def without_total(names, **more):
 @pytest.mark.parametrize(("names", "offsets"), [([], ["0"]), (["v1"], ["0", "1"]), (VPC_IDS[:99], ["0", "99"])])
 async def test_without_a_total_a_single_short_page_proves_absence(names, offsets):
     harness = CloudHarness(without_total(names))
-    listing = await harness.list(harness.ago(), proof=True)
+    listing = await harness.list(since=harness.ago(seconds=0), proof=True)
     assert (ids(listing), listing.complete) == (names, True)
     assert [(request.path, request.query["offset"]) for request in harness.api.requests] == [
         (VPCS, at) for at in offsets
@@ -178,9 +177,9 @@ async def test_without_a_total_a_repeated_page_ends_the_listing_without_proof(na
     harness = CloudHarness(
         lambda request: Reply(200, {"values": [resource_json(name) for name in names], "next": None})
     )
-    listing = await harness.list(harness.ago())
+    listing = await harness.list(since=harness.ago(seconds=0))
     assert (ids(listing)[: len(names)], listing.complete, harness.api.count()) == (names, False, 2)
-    assert not (await harness.list(harness.ago(), proof=True)).complete
+    assert not (await harness.list(since=harness.ago(seconds=0), proof=True)).complete
 
 
 async def test_without_a_total_short_pages_are_read_until_an_empty_one():
@@ -189,35 +188,35 @@ async def test_without_a_total_short_pages_are_read_until_an_empty_one():
         return Reply(200, {"values": [resource_json(name) for name in VPC_IDS[start : min(start + 25, 60)]]})
 
     harness = CloudHarness(handler)
-    once = await harness.list(harness.ago())
-    assert (ids(once), once.complete, harness.api.count()) == (VPC_IDS[:60], False, 4)
-    assert (await harness.list(harness.ago(), proof=True)).complete
+    plain = await harness.list(since=harness.ago(seconds=0))
+    assert (ids(plain), plain.complete, harness.api.count()) == (VPC_IDS[:60], False, 4)  # 25, 25, 10 and 0 rows
+    assert (await harness.list(since=harness.ago(seconds=0), proof=True)).complete
 
 
 async def test_without_a_total_several_pages_need_two_equal_reads():
     harness = CloudHarness(without_total(VPC_IDS))
-    once = await harness.list(harness.ago())
-    assert (ids(once), once.complete, harness.api.count()) == (VPC_IDS, False, 4)  # three pages and an empty one
-    twice = await harness.list(harness.ago(), proof=True)
-    assert (ids(twice), twice.complete, harness.api.count()) == (VPC_IDS, True, 12)
+    plain = await harness.list(since=harness.ago(seconds=0))
+    assert (ids(plain), plain.complete, harness.api.count()) == (VPC_IDS, False, 4)  # three pages and an empty one
+    proven = await harness.list(since=harness.ago(seconds=0), proof=True)
+    assert (ids(proven), proven.complete, harness.api.count()) == (VPC_IDS, True, 12)  # two more reads of four requests
 
 
 async def test_without_a_total_a_full_page_may_not_be_the_last():
     harness = CloudHarness(without_total(VPC_IDS[:100]))
-    listing = await harness.list(harness.ago())
+    listing = await harness.list(since=harness.ago(seconds=0))
     assert (len(listing.rows), listing.complete, harness.api.count()) == (100, False, 2)
 
 
 @pytest.mark.parametrize("names", [[], ["v1"]])
 async def test_without_a_total_a_page_with_a_next_link_is_not_the_last(names):
     harness = CloudHarness(without_total(names, next="x"))
-    listing = await harness.list(harness.ago(), proof=True)
+    listing = await harness.list(since=harness.ago(seconds=0), proof=True)
     assert (ids(listing), listing.complete) == (names, False)
 
 
 async def test_without_a_total_invalid_rows_prevent_a_proof():
     harness = CloudHarness(lambda request: Reply(200, {"values": [resource_json("v1"), "odd"]}))
-    assert not (await harness.list(harness.ago(), proof=True)).complete
+    assert not (await harness.list(since=harness.ago(seconds=0), proof=True)).complete
 
 
 @pytest.mark.parametrize(
@@ -234,13 +233,13 @@ async def test_without_a_total_invalid_rows_prevent_a_proof():
 )
 async def test_every_form_of_an_empty_collection_is_recognised(reply):
     harness = CloudHarness(lambda request: reply)
-    assert await harness.list(harness.ago(), proof=True) == Listing((), complete=True, started=harness.clock.now())
+    assert await harness.list(harness.ago(0), proof=True) == Listing((), complete=True, started=harness.clock.now())
     assert [request.path for request in harness.api.requests] == [VPCS]
 
 
 async def test_a_404_for_a_listing_without_proof_is_incomplete():
     harness = CloudHarness(lambda request: NOT_FOUND_REPLIES[0])
-    listing = await harness.list(harness.ago())
+    listing = await harness.list(since=harness.ago(seconds=0))
     assert (listing.rows, listing.complete, harness.api.count()) == ((), False, 1)
 
 
@@ -259,13 +258,13 @@ async def test_a_404_for_a_listing_without_proof_is_incomplete():
 @pytest.mark.field_case(14)
 async def test_a_response_that_is_not_a_list_is_a_failure(reply):
     harness = CloudHarness(lambda request: reply)
-    failure = await harness.list(harness.ago(), proof=True)
+    failure = await harness.list(since=harness.ago(seconds=0), proof=True)
     assert failure.cause is Cause.TECHNICAL
 
 
 async def test_rows_without_an_id_are_kept_and_invalid_rows_prevent_a_proof():
     harness = CloudHarness(lambda request: Reply(200, {"total": 3, "values": [{"metadata": {"name": "a"}}, {}, "odd"]}))
-    listing = await harness.list(harness.ago(), proof=True)
+    listing = await harness.list(since=harness.ago(seconds=0), proof=True)
     assert [live.name for live in listing.rows] == ["a", ""]
     assert not listing.complete
 
@@ -274,7 +273,7 @@ async def test_if_a_later_page_fails_the_listing_fails():
     harness = CloudHarness(
         lambda request: Reply(500) if request.query["offset"] == "100" else vpc_collection(VPC_IDS)(request)
     )
-    assert (await harness.list(harness.ago())).status == 500
+    assert (await harness.list(since=harness.ago(seconds=0))).status == 500
 
 
 async def test_callers_that_accept_the_same_age_share_one_request():
@@ -291,10 +290,10 @@ async def test_callers_that_accept_the_same_age_share_one_request():
 
 async def test_a_caller_that_needs_newer_data_does_not_join_an_older_listing():
     harness = CloudHarness(lambda request: Reply(200, {"total": 0, "values": []}, delay=1.0))
-    await harness.cloud.reserve("t", harness.deadline())
-    first = asyncio.create_task(harness.list(harness.ago()))
+    await harness.cloud.reserve(tenant="t", deadline=harness.deadline())  # fetches the token first
+    first = asyncio.create_task(harness.list(since=harness.ago(seconds=0)))
     await asyncio.sleep(0.5)
-    now = harness.ago()
+    now = harness.ago(seconds=0)
     second = await harness.list(now)
     assert second.started == now > (await first).started
     assert harness.api.count() == 2
@@ -302,10 +301,10 @@ async def test_a_caller_that_needs_newer_data_does_not_join_an_older_listing():
 
 async def test_a_caller_that_needs_proof_does_not_get_an_incomplete_listing():
     harness = CloudHarness(vpc_collection(VPC_IDS))
-    await harness.list(harness.ago(seconds=5))
-    assert (await harness.list(harness.ago(seconds=5), proof=True)).complete
+    await harness.list(since=harness.ago(seconds=5))
+    assert (await harness.list(since=harness.ago(seconds=5), proof=True)).complete
     assert harness.api.count() == 9
-    assert (await harness.list(harness.ago(seconds=5))).complete
+    assert (await harness.list(since=harness.ago(seconds=5))).complete
     assert harness.api.count() == 9
 
 
@@ -316,10 +315,10 @@ async def test_an_older_listing_that_ends_later_does_not_replace_a_newer_one():
         return Reply(200, {"total": 1, "values": [resource_json("old" if slow else "new")]}, delay=3.0 if slow else 0.0)
 
     harness = CloudHarness(handler)
-    await harness.cloud.reserve("t", harness.deadline())
-    first = asyncio.create_task(harness.list(harness.ago()))
+    await harness.cloud.reserve(tenant="t", deadline=harness.deadline())  # fetches the token first
+    first = asyncio.create_task(harness.list(since=harness.ago(seconds=0)))
     await asyncio.sleep(1)
-    since, slow = harness.ago(), False
+    since, slow = harness.ago(seconds=0), False
     assert ids(await harness.list(since)) == ["new"]
     assert ids(await first) == ["old"]
     assert ids(await harness.list(since)) == ["new"]
@@ -328,9 +327,9 @@ async def test_an_older_listing_that_ends_later_does_not_replace_a_newer_one():
 
 async def test_a_cancelled_caller_does_not_end_the_listing_for_the_others():
     harness = CloudHarness(lambda request: Reply(200, {"total": 0, "values": []}, delay=2.0))
-    first = asyncio.create_task(harness.list(harness.ago()))
+    first = asyncio.create_task(harness.list(since=harness.ago(seconds=0)))
     await asyncio.sleep(0.5)
-    second = asyncio.create_task(harness.list(harness.ago(seconds=5)))
+    second = asyncio.create_task(harness.list(since=harness.ago(seconds=5)))
     await asyncio.sleep(0.5)
     first.cancel()
     assert (await second).complete
@@ -339,7 +338,7 @@ async def test_a_cancelled_caller_does_not_end_the_listing_for_the_others():
 
 async def test_a_caller_that_timed_out_gets_the_finished_listing_in_its_next_pass():
     harness = CloudHarness(lambda request: Reply(200, {"total": 0, "values": []}, delay=4.0))
-    since = harness.ago()
+    since = harness.ago(seconds=0)
     before = harness.clock.monotonic()
     failure = await harness.list(since, seconds=2)
     assert isinstance(failure, Failure)
@@ -353,7 +352,7 @@ async def test_a_caller_that_timed_out_gets_the_finished_listing_in_its_next_pas
 async def test_a_page_that_hangs_is_abandoned_and_requested_again():
     delays = [1000.0, 0.0]
     harness = CloudHarness(lambda request: Reply(200, {"total": 0, "values": []}, delay=delays.pop(0)))
-    since = harness.ago()
+    since = harness.ago(seconds=0)
     assert isinstance(await harness.list(since, seconds=2), Failure)
     await asyncio.sleep(14)  # until the hanging request is abandoned
     assert (await harness.list(since, seconds=2)).complete
@@ -362,7 +361,7 @@ async def test_a_page_that_hangs_is_abandoned_and_requested_again():
 
 async def test_failures_are_not_cached():
     harness = CloudHarness(lambda request: Reply(500))
-    since = harness.ago()
+    since = harness.ago(seconds=0)
     assert isinstance(await harness.list(since), Failure)
     harness.api.handler = vpc_collection(["v1"])
     assert ids(await harness.list(since)) == ["v1"]
@@ -371,31 +370,31 @@ async def test_failures_are_not_cached():
 @pytest.mark.parametrize("proof", [True, False])
 async def test_a_clock_set_back_does_not_make_a_cached_listing_newer(proof):
     harness = CloudHarness(vpc_collection(["v1"]))
-    assert ids(await harness.list(harness.ago(), proof=proof)) == ["v1"]
+    assert ids(await harness.list(since=harness.ago(seconds=0), proof=proof)) == ["v1"]
     harness.clock.offset = timedelta(minutes=-10)
     harness.api.handler = vpc_collection(["v1", "v2"])
-    assert ids(await harness.list(harness.ago(), proof=proof)) == ["v1"]  # from the cache: it is recent enough
+    assert ids(await harness.list(harness.ago(seconds=0), proof=proof)) == ["v1"]  # from the cache: it is recent enough
     await asyncio.sleep(1)
-    listing = await harness.list(harness.ago(), proof=proof)
+    listing = await harness.list(since=harness.ago(seconds=0), proof=proof)
     assert (ids(listing), listing.started) == (["v1", "v2"], harness.clock.now())
 
 
 async def test_a_clock_set_forward_does_not_make_a_cached_listing_older():
     harness = CloudHarness(vpc_collection(["v1"]))
-    await harness.list(harness.ago())
+    await harness.list(since=harness.ago(seconds=0))
     await asyncio.sleep(20)
     harness.clock.offset = timedelta(minutes=10)
-    listing = await harness.list(harness.ago(seconds=30))
+    listing = await harness.list(since=harness.ago(seconds=30))
     assert (listing.started, harness.api.count()) == (harness.ago(seconds=20), 1)
 
 
 async def test_after_a_clock_is_set_back_no_caller_joins_an_older_listing():
     harness = CloudHarness(lambda request: Reply(200, {"total": 0, "values": []}, delay=1.0))
-    await harness.cloud.reserve("t", harness.deadline())
-    first = asyncio.create_task(harness.list(harness.ago()))
+    await harness.cloud.reserve(tenant="t", deadline=harness.deadline())  # fetches the token first
+    first = asyncio.create_task(harness.list(since=harness.ago(seconds=0)))
     await asyncio.sleep(0.5)
     harness.clock.offset = timedelta(minutes=-10)
-    since = harness.ago()
+    since = harness.ago(seconds=0)
     assert (await harness.list(since)).started == since
     await first
     assert harness.api.count() == 2
@@ -406,14 +405,14 @@ async def test_each_collection_has_its_own_cache_entry():
         lambda request: Reply(200, {"total": 1, "values": [resource_json(request.path.split("/")[2])]})
     )
     other = "/projects/p2/providers/Aruba.Network/vpcs"
-    assert ids(await harness.list(harness.ago())) == ["p1"]
-    assert ids(await harness.list(harness.ago(), path=other)) == ["p2"]
+    assert ids(await harness.list(since=harness.ago(seconds=0))) == ["p1"]
+    assert ids(await harness.list(since=harness.ago(seconds=0), path=other)) == ["p2"]
 
 
 async def test_the_cache_is_limited(monkeypatch):
     monkeypatch.setattr("hooks.aruba.cloud.listing_cache.MAX_CACHED_ROWS", 200)
     harness = CloudHarness(vpc_collection(VPC_IDS))
-    since = harness.ago()
+    since = harness.ago(seconds=0)
     assert len((await harness.list(since)).rows) == 250
     assert len((await harness.list(since)).rows) == 250
     assert harness.api.count() == 6  # too large to keep
@@ -424,7 +423,7 @@ async def test_the_cache_is_limited(monkeypatch):
         )
         await harness.list(since, path=f"/projects/{project}/providers/Aruba.Network/vpcs")
     (connection,) = harness.cloud._connections.values()
-    assert connection.listings.last_listing(VPCS) is None
+    assert connection.listings.last_listing(VPCS) is None  # p1 was dropped: 3 * 90 rows exceed the limit
     await asyncio.sleep(901)  # unused entries expire after 15 minutes
     assert connection.listings.last_listing("/projects/p3/providers/Aruba.Network/vpcs") is None
 
@@ -433,6 +432,6 @@ async def test_the_cache_is_limited(monkeypatch):
 async def test_ten_thousand_rows_are_read_in_pages():
     names = [f"v{n}" for n in range(10_000)]
     harness = CloudHarness(vpc_collection(names), rate=100_000.0)
-    assert (await harness.list(harness.ago(), proof=True, seconds=30)).complete
+    assert (await harness.list(since=harness.ago(seconds=0), proof=True, seconds=30)).complete
     assert harness.api.count() == 200  # two reads of 100 pages
     assert PROJECT_PATH not in {request.path for request in harness.api.requests}

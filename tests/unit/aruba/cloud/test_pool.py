@@ -28,7 +28,7 @@ class Server:
         try:
             while head := await reader.readuntil(b"\r\n\r\n"):
                 lines = head.lower().split(b"\r\n")
-                await reader.readexactly(
+                await reader.readexactly(  # the body; 15 is the length of the header's name with its colon
                     next((int(line[15:]) for line in lines if line.startswith(b"content-length:")), 0)
                 )
                 writer.write(b"HTTP/1.1 200 OK\r\ncontent-type: application/json\r\n")
@@ -49,8 +49,8 @@ async def test_the_pool_still_works_after_many_cancelled_calls():
     base = f"http://127.0.0.1:{server.sockets[0].getsockname()[1]}"
     clock = SystemClock()
     async with AsyncClient(limits=PoolLimits(max_connections=10)) as http:
-        origin, source = CloudUrls(base, f"{base}/token"), StaticCredentials(lambda: ("id-1", "secret-1"))
-        cloud = CloudClient(lambda: origin, source, http, clock, seeded_random(1), ClientLimits(rate=100_000.0))
+        urls, credentials = CloudUrls(base, f"{base}/token"), StaticCredentials(lambda: ("id-1", "secret-1"))
+        cloud = CloudClient(lambda: urls, credentials, http, clock, seeded_random(1), ClientLimits(rate=100_000.0))
 
         def call():
             return cloud.write("t", Call("PUT", "/projects/p1", {}), Deadline(clock.monotonic() + 8))

@@ -1,4 +1,4 @@
-"""The check of the project after a 404: it exists, others do, or nothing is visible (create-protocol.md §7.3)."""
+"""The check of the project after a 404: it exists, others do, or nothing is visible. "t" is the tenant."""
 
 from __future__ import annotations
 
@@ -82,10 +82,10 @@ LISTS = {
     "the project is listed": (list_reply("p1"), LISTED_BUT_404, 1),
     "the project is listed among others": (list_reply("p2", "p1"), LISTED_BUT_404, 1),
     "the ID is listed in upper case": (list_reply("P1"), LISTED_BUT_404, 1),
-    "fewer rows than `total`": (list_reply("p2", total=5), INCOMPLETE_LIST, 6),
+    "fewer rows than `total`": (list_reply("p2", total=5), INCOMPLETE_LIST, 6),  # three reads of two pages
     "a forbidden list": (FORBIDDEN, NO_PERMISSION, 1),
     "a list with status 500": (Reply(500), SERVER_ERROR, 1),
-    "a list with status 503": (Reply(503), (Cause.TECHNICAL, "Unknown API error (HTTP 503)"), 2),
+    "a list with status 503": (Reply(503), (Cause.TECHNICAL, "Unknown API error (HTTP 503)"), 2),  # one retry
     "a login page": (SIGN_IN, NOT_A_LIST, 1),
     "a response without a list": (Reply(200, resource_json("p1")), NOT_A_LIST, 1),
 }
@@ -176,11 +176,11 @@ async def test_an_empty_list_proves_that_the_only_known_project_is_gone() -> Non
 
 
 async def _get_resource(harness: CloudHarness) -> None:
-    assert (await harness.get("v1", harness.ago(), proof=True)).live is not None
+    assert (await harness.get("v1", since=harness.ago(seconds=0), proof=True)).live is not None
 
 
 async def _list_resources(harness: CloudHarness) -> None:
-    assert (await harness.list(harness.ago())).rows
+    assert (await harness.list(since=harness.ago(seconds=0))).rows
 
 
 async def _create_resource(harness: CloudHarness) -> None:
@@ -208,7 +208,7 @@ async def test_a_project_that_was_not_empty_lately_cannot_be_gone(case_name: str
     await _let_client_see_project(harness)
     await asyncio.sleep(450)
     assert await visibility(harness, PROJECTS, "p1") is ProjectVisibility.NOTHING_VISIBLE
-    await asyncio.sleep(2)
+    await asyncio.sleep(2)  # now more than 15 minutes after the request
     assert await visibility(harness, PROJECTS, "p1") is ProjectVisibility.LAST_PROJECT_GONE
 
 
@@ -219,19 +219,19 @@ async def test_a_project_that_was_not_empty_is_gone_if_others_are_listed() -> No
 
 
 async def _list_empty_collection(harness: CloudHarness) -> None:
-    assert not (await harness.list(harness.ago(), proof=True)).rows
+    assert not (await harness.list(since=harness.ago(seconds=0), proof=True)).rows
 
 
 async def _get_project(harness: CloudHarness) -> None:
-    assert (await harness.get("p1", harness.ago(), proof=True, path=PROJECTS)).live is not None
+    assert (await harness.get("p1", since=harness.ago(seconds=0), proof=True, path=PROJECTS)).live is not None
 
 
 async def _list_projects(harness: CloudHarness) -> None:
-    assert (await harness.list(harness.ago(), path=PROJECTS)).rows
+    assert (await harness.list(since=harness.ago(seconds=0), path=PROJECTS)).rows
 
 
 async def _list_in_other_project(harness: CloudHarness) -> None:
-    assert (await harness.list(harness.ago(), path="/projects/p2/providers/Aruba.Network/vpcs")).rows
+    assert (await harness.list(since=harness.ago(seconds=0), path="/projects/p2/providers/Aruba.Network/vpcs")).rows
 
 
 async def _delete_resource(harness: CloudHarness) -> None:
@@ -247,7 +247,7 @@ async def _create_project(harness: CloudHarness) -> None:
 
 
 async def _get_missing_resource(harness: CloudHarness) -> None:
-    assert (await harness.get("v1", harness.ago(), proof=True)).live is None
+    assert (await harness.get("v1", since=harness.ago(seconds=0), proof=True)).live is None
 
 
 NO_SIGNS_OF_USE = {
@@ -286,7 +286,7 @@ async def test_earlier_contents_matter_only_for_the_project_itself() -> None:
 async def test_parallel_checks_share_their_requests() -> None:
     harness = harness_with()
     harness.net.latency = 0.2
-    since = harness.ago()
+    since = harness.ago(seconds=0)
     checks = (harness.cloud.project_visibility("t", VPCS, f"v{n}", since, harness.deadline()) for n in range(20))
     assert set(await asyncio.gather(*checks)) == {ProjectVisibility.NOTHING_VISIBLE}
     assert requested_paths(harness) == [PROJECT_PATH, PROJECTS]
@@ -315,7 +315,7 @@ async def test_a_gateway_is_repaired_after_a_wrong_404(name: str, replies: dict[
 
 async def test_an_empty_list_is_read_again_after_the_project_has_answered() -> None:
     harness = harness_with(PROJECT_FOUND, **{VPCS: EMPTY_LIST})
-    assert await visibility(harness, name="") is ProjectVisibility.PROJECT_EXISTS
+    assert await visibility(harness, name="") is ProjectVisibility.PROJECT_EXISTS  # a 404 for the collection
     assert requested_paths(harness) == [PROJECT_PATH, VPCS]
 
 
@@ -331,7 +331,7 @@ async def test_a_tenant_that_is_visible_again_is_detected_by_the_next_check() ->
 
 async def test_failures_are_not_cached() -> None:
     harness = harness_with(Reply(500))
-    since = harness.ago()
+    since = harness.ago(seconds=0)
     assert isinstance(await harness.cloud.project_visibility("t", VPCS, "v1", since, harness.deadline()), Failure)
     harness.api.handler = lambda request: PROJECT_FOUND if request.path == PROJECT_PATH else NOT_FOUND_REPLY
     assert (
@@ -342,5 +342,5 @@ async def test_failures_are_not_cached() -> None:
 
 async def test_a_caller_with_little_time_gets_a_failure() -> None:
     harness = harness_with(Reply(200, resource_json("p1"), delay=5.0))
-    result = await harness.cloud.project_visibility("t", VPCS, "v1", harness.ago(), harness.deadline(seconds=2))
+    result = await harness.cloud.project_visibility("t", VPCS, "v1", harness.ago(0), harness.deadline(seconds=2))
     assert comparable(result) == (Cause.TECHNICAL, f"the Aruba API did not answer GET {PROJECT_PATH} within 2 s")

@@ -16,7 +16,7 @@ from tests.unit.aruba.cloud.harness import CREATE, CloudHarness, CredentialsByTe
 async def test_the_rate_allows_a_small_burst_and_then_a_steady_pace():
     rate = RateLimiter(LoopClock(), 50.0)
     waits = [rate.take_slot(2.0) for _ in range(60)]  # the argument is the longest wait, and the result the actual one
-    assert waits[:10] == [0.0] * 10
+    assert waits[:10] == [0.0] * 10  # the burst is a fifth of the rate
     assert waits[10] == pytest.approx(0.02)
     assert waits[59] == pytest.approx(1.0)
 
@@ -45,24 +45,24 @@ async def test_requests_far_over_the_limit_fail_at_once_as_busy():
     refused = [response for response in responses if isinstance(response, Failure)]
     assert len(refused) == 10 - 5  # one at once, and four within the longest wait of two seconds
     assert {(item.cause, item.sent) for item in refused} == {(Cause.BUSY, False)}
-    assert refused[0].retry_after == pytest.approx(2.5)
+    assert refused[0].retry_after == pytest.approx(2.5)  # the sixth slot, at two per second
     assert harness.clock.monotonic() - before == pytest.approx(2.0)
 
 
 async def test_no_request_waits_for_the_rate_beyond_its_deadline():
     harness = CloudHarness(rate=1.0)
     await harness.send()
-    assert (await harness.send(seconds=1.2)).cause is Cause.BUSY
+    assert (await harness.send(seconds=1.2)).cause is Cause.BUSY  # 1 s of waiting leaves under 0.3 s to send
     assert await harness.send(seconds=1.5) == Live({})
 
 
 async def test_a_call_with_a_reserved_slot_is_sent_at_once():
     harness = CloudHarness(rate=1.0)
-    assert await harness.cloud.reserve("t", harness.deadline()) is None
+    assert await harness.cloud.reserve(tenant="t", deadline=harness.deadline()) is None
     assert (await harness.send(seconds=0.9)) == Live({})  # uses the reserved slot
     assert (await harness.send(seconds=0.9)).cause is Cause.BUSY
     before = harness.clock.monotonic()
-    assert await harness.cloud.reserve("t", harness.deadline()) is None
+    assert await harness.cloud.reserve(tenant="t", deadline=harness.deadline()) is None
     assert harness.clock.monotonic() - before == pytest.approx(1.0)
     before = harness.clock.monotonic()
     assert await harness.send() == Live({})
@@ -72,8 +72,8 @@ async def test_a_call_with_a_reserved_slot_is_sent_at_once():
 
 async def test_a_reserved_slot_expires():
     harness = CloudHarness(rate=1.0)
-    await harness.cloud.reserve("t", harness.deadline())
-    await asyncio.sleep(16)
+    await harness.cloud.reserve(tenant="t", deadline=harness.deadline())
+    await asyncio.sleep(16)  # a reservation lasts 15 s
     await harness.send()
     assert (await harness.send(seconds=0.9)).cause is Cause.BUSY
 
@@ -81,31 +81,32 @@ async def test_a_reserved_slot_expires():
 async def test_reserve_returns_the_reason_of_a_failure():
     harness = CloudHarness(rate=1.0)
     harness.credentials = ("", "")
-    assert (await harness.cloud.reserve("t", harness.deadline())).cause is Cause.CREDENTIALS
+    assert (await harness.cloud.reserve(tenant="t", deadline=harness.deadline())).cause is Cause.CREDENTIALS
     harness.credentials = ("id-1", "secret-1")
-    await harness.cloud.reserve("t", harness.deadline())
-    await harness.cloud.reserve("t", harness.deadline())
-    assert (await harness.cloud.reserve("t", harness.deadline(seconds=1.0))).cause is Cause.BUSY
+    await harness.cloud.reserve(tenant="t", deadline=harness.deadline())
+    await harness.cloud.reserve(tenant="t", deadline=harness.deadline())
+    assert (await harness.cloud.reserve(tenant="t", deadline=harness.deadline(seconds=1.0))).cause is Cause.BUSY
 
 
 @pytest.mark.parametrize(
-    ("value", "pause"),
+    ("value", "pause"),  # Retry-After, and the pause in seconds: 5 by default, 600 at most
     [("7", 7.0), (format_datetime(EPOCH.replace(second=9), usegmt=True), 9.0), (None, 5.0), ("100000", 600.0)],
 )
 @pytest.mark.field_case(89)
 async def test_a_pause_applies_to_all_calls_to_the_collection(value, pause):
     headers = {} if value is None else {"retry-after": value}
     harness = CloudHarness(lambda request: Reply(429, {"title": "Too Many Requests"}, headers))
-    harness.cloud.begin_pass(Requester("shop", CREATE.path, Activity.WORKING))
+    # `reserve` takes no path, so it learns the collection from the pass.
+    harness.cloud.begin_pass(Requester(namespace="shop", path=CREATE.path, activity=Activity.WORKING))
     failure = await harness.send()
     assert (failure.cause, failure.sent, failure.status, failure.retry_after) == (Cause.THROTTLED, False, 429, pause)
     harness.api.handler = lambda request: Reply(200, {"total": 0, "values": []})
     await asyncio.sleep(2)
     for paused in (
         await harness.send(),
-        await harness.list(harness.ago()),
-        await harness.get("v1", harness.ago(), proof=True),
-        await harness.cloud.reserve("t", harness.deadline()),
+        await harness.list(since=harness.ago(seconds=0)),
+        await harness.get("v1", since=harness.ago(seconds=0), proof=True),
+        await harness.cloud.reserve(tenant="t", deadline=harness.deadline()),
     ):
         assert (paused.cause, paused.sent) == (Cause.THROTTLED, False)
         assert paused.retry_after == pytest.approx(pause - 2)
@@ -128,9 +129,9 @@ async def test_a_pause_does_not_apply_to_other_credentials():
 async def test_a_page_of_a_listing_waits_longer_for_its_slot():
     """If it gave up, the pages before it would be wasted."""
     harness = CloudHarness(lambda request: Reply(200, {"total": 0, "values": []}), rate=1.0)
-    sending = [asyncio.create_task(harness.send()) for _ in range(3)]
+    sending = [asyncio.create_task(harness.send()) for _ in range(3)]  # take the slots at 0, 1 and 2 s
     await asyncio.sleep(0.1)
     assert (await harness.send()).cause is Cause.BUSY
-    listing = await harness.list(harness.ago())
+    listing = await harness.list(since=harness.ago(seconds=0))
     assert (listing.complete, harness.clock.monotonic()) == (True, pytest.approx(3))
     assert all(isinstance(response, Live) for response in await asyncio.gather(*sending))

@@ -17,21 +17,22 @@ TOO_MANY_REQUESTS = Reply(429, {}, {"retry-after": "60"})
 
 
 def post(project, collection="vpcs"):
+    """Returns a create request in this project."""
     return Call("POST", f"/projects/{project}/providers/Aruba.Network/{collection}", {})
 
 
 async def run_pass(harness, namespace, project, activity=Activity.WORKING):
     """Sends one create as a reconcile pass of this Namespace does, if the rate limiter admits it."""
     harness.cloud.begin_pass(Requester(namespace, post(project).path, activity))
-    return await harness.cloud.admit_write("t", harness.deadline()) or await harness.send(post(project))
+    return await harness.cloud.admit_write(tenant="t", deadline=harness.deadline()) or await harness.send(post(project))
 
 
 async def start_passes(harness, projects):
     """Starts passes of one Namespace together. Returns the answers that came at once, and the other passes."""
     passes = []
     for project in projects:
-        passes.append(asyncio.ensure_future(run_pass(harness, "a", project)))
-        await asyncio.sleep(0.0001)
+        passes.append(asyncio.ensure_future(run_pass(harness, namespace="a", project=project)))
+        await asyncio.sleep(0.0001)  # lets the pass start
     return [item.result() for item in passes if item.done()], [item for item in passes if not item.done()]
 
 
@@ -39,9 +40,9 @@ async def test_passes_without_a_turn_return_at_once_and_are_spread_at_the_rate()
     harness = CloudHarness(rate=10.0)
     responses, waiting = await start_passes(harness, ["p1"] * 60)
     assert len(waiting) == MAX_QUEUED_PER_COLLECTION
-    returning = Counter(ceil(response.retry_after) for response in responses if isinstance(response, Failure))
-    assert all(9 <= returning[second] <= 11 for second in (1, 2, 3, 4))  # about ten retries in each second
-    assert await run_pass(harness, "b", "p1") == Live({})
+    retries_by_second = Counter(ceil(response.retry_after) for response in responses if isinstance(response, Failure))
+    assert all(9 <= retries_by_second[second] <= 11 for second in (1, 2, 3, 4))  # about ten retries in each second
+    assert await run_pass(harness, namespace="b", project="p1") == Live({})
     assert harness.clock.monotonic() < 0.1
     assert await asyncio.gather(*waiting) == [Live({})] * len(waiting)
 
@@ -71,8 +72,8 @@ async def test_failing_objects_of_many_namespaces_stay_within_one_share():
 async def test_objects_at_rest_read_at_an_even_pace():
     harness = CloudHarness(lambda request: Reply(200, {"total": 0, "values": []}), rate=10.0)
     for number in range(22):
-        harness.cloud.begin_pass(Requester("a", post(number).path, Activity.AT_REST))
-        assert (await harness.list(harness.ago(), path=post(number).path)).complete
+        harness.cloud.begin_pass(Requester(namespace="a", path=post(number).path, activity=Activity.AT_REST))
+        assert (await harness.list(since=harness.ago(seconds=0), path=post(number).path)).complete
     assert harness.clock.monotonic() >= 1.99  # after a burst of two, ten reads per second
 
 
@@ -80,6 +81,7 @@ async def test_objects_at_rest_read_at_an_even_pace():
 async def test_a_pause_widens_with_the_evidence():
     harness = CloudHarness(lambda request: TOO_MANY_REQUESTS)
     calls = post("p1"), post("p1"), post("p1", "elasticIps"), post("p1", "keyPairs"), post("p2"), post("p3")
+    # Status 0: paused and not sent. Two limited collections pause their project, and two projects the key.
     assert [(await harness.send(call)).status for call in calls] == [429, 0, 429, 0, 429, 0]
 
 
@@ -89,7 +91,7 @@ async def test_a_limit_on_the_whole_key_gets_few_requests():
     for number in range(59):
         assert (await harness.send(post(number))).cause is Cause.THROTTLED
         await asyncio.sleep(1)
-    assert harness.api.count() == 5
+    assert harness.api.count() == 5  # at 0, 1, 6, 16 and 36 s: the pause of the key doubles from 5 s
 
 
 @pytest.mark.field_case(89)

@@ -28,10 +28,10 @@ class SimulatedProject:
         self.clock = LoopClock()
         self.simulator = Simulator(self.clock, clients={"one": "secret-1"})
         self.http = AsyncClient(transport=Loopback({"cloud": self.simulator.app}))
-        origin = CloudUrls("http://cloud", "http://cloud" + token_path())
-        source = StaticCredentials(lambda: ("one", "secret-1"))
+        urls = CloudUrls("http://cloud", "http://cloud" + token_path())
+        credentials = StaticCredentials(lambda: ("one", "secret-1"))
         self.cloud = CloudClient(
-            lambda: origin, source, self.http, self.clock, seeded_random(1), ClientLimits(1000.0, 50, page)
+            lambda: urls, credentials, self.http, self.clock, seeded_random(1), ClientLimits(1000.0, 50, page)
         )
         self.project = ""
 
@@ -72,7 +72,7 @@ async def test_a_vpc_is_created_read_and_deleted():
     project = await create_project()
     created = await project.create_vpc("main-net")
     assert (created.name, created.state, created.tags) == ("main-net", "InCreation", ("demo-tag",))
-    await asyncio.sleep(2)
+    await asyncio.sleep(2)  # until the VPC is Active
     reading = await project.get_with_proof(project.vpcs, created.id)
     assert reading.live.state == "Active"
     assert [live.id for live in (await project.list()).rows] == [created.id]
@@ -90,7 +90,7 @@ async def test_validation_errors_in_every_shape(shape):
     project = await create_project()
     await project.admin("POST", "quirks", {"errorShape": shape})
     failure = await project.send("POST", project.vpcs, {"metadata": {"name": "main", "tags": ["x"], **LOCATION}})
-    assert (failure.cause, failure.sent, failure.status) == (Cause.SEMANTIC, False, 400)
+    assert (failure.cause, failure.sent, failure.status) == (Cause.SEMANTIC, False, 400)  # False: it had no effect
     assert "Tag: length must be at least 4" in failure.text
     assert failure.trace.startswith("00-")
     assert failure.trace in failure.text
@@ -147,7 +147,7 @@ async def test_a_revoked_token_is_replaced():
     responses = await asyncio.gather(*(project.create_vpc(f"network-{number}") for number in range(20)))
     assert all(isinstance(response, Live) for response in responses)
     calls = await project.admin("GET", "calls?since=0")
-    assert sum(call["path"] == token_path() for call in calls) == 2
+    assert sum(call["path"] == token_path() for call in calls) == 2  # the first token, and one replacement
 
 
 @pytest.mark.field_case(14)

@@ -47,6 +47,7 @@ async def test_special_characters_in_a_secret_survive_both_methods():
         assert await harness.send() == Live({})
 
 
+# The assumed lifetime is at least 5 s.
 @pytest.mark.parametrize(("expires_in", "lifetime"), [(3600, 3600), ("3600", 3600), (20, 20), (5, 5), (0, 5), (-1, 5)])
 @pytest.mark.field_case(76)
 async def test_a_token_is_used_until_it_expires(expires_in, lifetime):
@@ -70,7 +71,7 @@ async def test_without_a_lifetime_a_token_is_used_for_a_short_time(expires_in):
     await asyncio.sleep(2)
     await harness.send()
     assert harness.login.count() == 1
-    await asyncio.sleep(300)
+    await asyncio.sleep(300)  # the default lifetime
     await harness.send()
     assert harness.login.count() == 2
 
@@ -116,13 +117,13 @@ async def test_a_permanent_401_ends_in_a_failure_without_more_tokens():
     harness = CloudHarness(accepting())
     responses = await asyncio.gather(*(harness.send() for _ in range(100)))
     assert {response.cause for response in responses} == {Cause.CREDENTIALS}
-    assert {response.sent for response in responses} == {False}
+    assert {response.sent for response in responses} == {False}  # they arrived, but were refused without effect
     assert responses[0].text == "the access token was rejected: Unknown API error (HTTP 401)"
     assert harness.login.count() == 2
     assert harness.api.count() == 200  # each call is repeated once
     for _ in range(10):
         assert (await harness.send()).cause is Cause.CREDENTIALS
-    assert (harness.login.count(), harness.api.count()) == (2, 210)
+    assert (harness.login.count(), harness.api.count()) == (2, 210)  # ten more calls, none repeated
     await asyncio.sleep(31)  # until a new token may be requested
     harness.api.handler = accepting("token-3")
     assert await harness.send() == Live({})
@@ -196,7 +197,7 @@ async def test_a_rejected_credential_is_not_tried_again_for_a_few_seconds():
         assert (await harness.send()).cause is Cause.CREDENTIALS
     assert harness.login.count() == 2  # one for each authentication method
     harness.keycloak.clients = {"id-1": "secret-1"}
-    await asyncio.sleep(11)
+    await asyncio.sleep(11)  # a rejected credential is tried again after 10 s
     assert await harness.send() == Live({})
 
 

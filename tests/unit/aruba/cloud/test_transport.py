@@ -1,4 +1,4 @@
-"""HTTP requests: their contents, time limits and retries, and what happens if the caller is cancelled."""
+"""HTTP requests: contents, time limits, retries and cancellation. `sent` means that one may have had an effect."""
 
 import asyncio
 import json
@@ -37,7 +37,7 @@ async def test_method_query_headers_and_body_of_a_write():
 
 async def test_reads_use_version_1_0_and_a_delete_has_no_body():
     harness = CloudHarness(vpc_collection(["v1"]))
-    await harness.list(harness.ago())
+    await harness.list(since=harness.ago(seconds=0))
     await harness.send(Call("DELETE", f"{VPCS}/v1"))
     listed, deleted = harness.api.requests
     assert listed.query == {"api-version": "1.0", "limit": "100", "offset": "0"}
@@ -62,7 +62,7 @@ async def test_an_invalid_path_is_rejected_before_any_request(path):
 @pytest.mark.field_case(9)
 async def test_an_invalid_id_is_rejected_before_any_request(name, proof):
     harness = CloudHarness()
-    refused = await harness.get(name, harness.ago(), proof=proof)
+    refused = await harness.get(name, since=harness.ago(seconds=0), proof=proof)
     assert (refused.cause, refused.sent) == (Cause.SEMANTIC, False)
     assert "path" in refused.text
     assert (harness.api.count(), harness.login.count()) == (0, 0)
@@ -143,7 +143,7 @@ async def test_a_failed_read_is_retried_once_after_a_short_pause(reply):
     replies = [reply, Reply(200, {"total": 0, "values": []})]
     harness = CloudHarness(lambda request: replies.pop(0))
     before = harness.clock.monotonic()
-    listing = await harness.list(harness.ago())
+    listing = await harness.list(since=harness.ago(seconds=0))
     assert (listing.rows, listing.complete) == ((), True)
     assert 0.1 <= harness.clock.monotonic() - before <= 0.3
 
@@ -151,7 +151,7 @@ async def test_a_failed_read_is_retried_once_after_a_short_pause(reply):
 @pytest.mark.parametrize("reply", [Reply(500), Reply(404, b"<html>", HTML), Reply(503, None, {"retry-after": "9"})])
 async def test_other_failures_of_a_read_are_not_retried(reply):
     harness = CloudHarness(lambda request: reply)
-    failure = await harness.list(harness.ago())
+    failure = await harness.list(since=harness.ago(seconds=0))
     assert failure.cause is Cause.TECHNICAL
     assert failure.retry_after == (9.0 if "retry-after" in reply.headers else None)
     assert harness.api.count() == 1
@@ -159,14 +159,14 @@ async def test_other_failures_of_a_read_are_not_retried(reply):
 
 async def test_a_second_failure_of_a_read_is_final():
     harness = CloudHarness(lambda request: Reply(502))
-    assert (await harness.list(harness.ago())).status == 502
+    assert (await harness.list(since=harness.ago(seconds=0))).status == 502
     assert harness.api.count() == 2
 
 
 async def test_no_request_is_sent_if_too_little_time_is_left():
     harness = CloudHarness()
     await harness.send()
-    failure = await harness.send(seconds=0.2)
+    failure = await harness.send(seconds=0.2)  # a request needs at least 0.3 s
     assert (failure.cause, failure.sent) == (Cause.BUSY, False)
     assert harness.api.count() == 1
 
@@ -174,7 +174,7 @@ async def test_no_request_is_sent_if_too_little_time_is_left():
 @pytest.mark.field_case(52)
 async def test_a_call_without_a_response_ends_at_the_deadline():
     harness = CloudHarness(lambda request: Reply(delay=1000))
-    await harness.cloud.reserve("t", harness.deadline())
+    await harness.cloud.reserve(tenant="t", deadline=harness.deadline())  # fetches the token first
     before = harness.clock.monotonic()
     failure = await harness.send(seconds=4)
     assert harness.clock.monotonic() - before <= 4.0
@@ -221,7 +221,7 @@ async def test_requests_finish_after_their_pass_was_cancelled():
     harness.net.latency = 0.5
     calls = [CREATE._replace(path=CREATE.path.replace("p1", f"p{at % 2}")) for at in range(30)]
     passes = [asyncio.create_task(harness.send(call)) for call in calls]
-    await asyncio.sleep(1.2)
+    await asyncio.sleep(1.2)  # the creates are now in flight
     for item in passes:
         item.cancel()
     await asyncio.gather(*passes, return_exceptions=True)
@@ -238,12 +238,12 @@ async def test_cancelled_calls_free_their_slots():
     harness = CloudHarness(vpc_collection(["v1"]), max_in_flight=2)
     harness.net.latency = 1.0
     for _ in range(5):
-        reads = [asyncio.create_task(harness.get(f"v{n}", harness.ago(), proof=True)) for n in range(10)]
+        reads = [asyncio.create_task(harness.get(f"v{n}", since=harness.ago(seconds=0), proof=True)) for n in range(10)]
         await asyncio.sleep(0.1)
         for read in reads:
             read.cancel()
     await asyncio.sleep(100)
-    assert (await harness.get("v1", harness.ago(), proof=True)).live == Live(resource_json("v1"))
+    assert (await harness.get("v1", since=harness.ago(seconds=0), proof=True)).live == Live(resource_json("v1"))
 
 
 async def test_the_number_of_parallel_requests_is_limited():
@@ -258,7 +258,7 @@ async def test_the_number_of_parallel_requests_is_limited():
         await CloudHarness().api(scope, receive, send)
 
     harness = CloudHarness(max_in_flight=3)
-    await harness.cloud.reserve("t", harness.deadline())
+    await harness.cloud.reserve(tenant="t", deadline=harness.deadline())  # fetches the token first
     harness.net.hosts["cloud"] = slow
     responses = await asyncio.gather(*(harness.send() for _ in range(30)))
     assert peak == 3
@@ -272,7 +272,7 @@ async def test_reads_do_not_delay_a_create():
         lambda request: Reply(200, {"total": 0, "values": []}, delay=5 if request.method == "GET" else 0),
         max_in_flight=2,
     )
-    reads = [asyncio.create_task(harness.get(f"v{n}", harness.ago(), proof=True)) for n in range(10)]
+    reads = [asyncio.create_task(harness.get(f"v{n}", since=harness.ago(seconds=0), proof=True)) for n in range(10)]
     await asyncio.sleep(0.1)
     before = harness.clock.monotonic()
     assert isinstance(await harness.send(), Live)
@@ -282,8 +282,8 @@ async def test_reads_do_not_delay_a_create():
 
 async def test_every_request_is_reported_to_the_observer():
     harness = CloudHarness(vpc_collection(["v1"]))
-    await harness.list(harness.ago())
-    await harness.get("v2", harness.ago(), proof=True)
+    await harness.list(since=harness.ago(seconds=0))
+    await harness.get("v2", since=harness.ago(seconds=0), proof=True)
     harness.net.cut("cloud")
     await harness.send()
     assert [observation[:3] for observation in harness.observed] == [
@@ -303,7 +303,7 @@ async def test_deleting_a_missing_resource_is_reported_as_gone():
 
 async def test_a_404_with_a_broken_body_does_not_prove_absence():
     harness = CloudHarness(lambda request: Reply(404, NOT_FOUND, PROBLEM, cut="body"))
-    reading = asyncio.create_task(harness.get("v1", harness.ago(), proof=True))
+    reading = asyncio.create_task(harness.get("v1", since=harness.ago(seconds=0), proof=True))
     await asyncio.sleep(1)
     harness.net.cut("cloud")
     harness.net.hosts["cloud"] = ScriptedServer(lambda request: Reply(200, resource_json("p1")))

@@ -23,7 +23,9 @@ class CacheHarness:
         self.results = {name.replace("_", "-"): lookup for name, lookup in tenants.items()}
         self.delay: dict[str, float] = {}
         self.looked_up: list[str] = []
-        self.cache = TenantCredentialCache(self.look_up, lambda: CacheAges(300, 3600), LoopClock(), self.run)
+        self.cache = TenantCredentialCache(
+            self.look_up, lambda: CacheAges(refresh_after=300, expire_after=3600), LoopClock(), self.run
+        )
 
     def look_up(self, tenant: str) -> VaultLookup:
         return self.results.get(tenant, VaultLookup(LookupOutcome.MISSING, None, "there is no secret"))
@@ -84,9 +86,10 @@ async def test_during_an_outage_the_old_credential_serves_for_an_hour() -> None:
     harness = CacheHarness(t_1=successful_lookup(FIRST_KEY))
     await harness.get_credential()
     harness.results["t-1"] = VAULT_SEALED
-    for _ in range(3590):
+    for _ in range(3590):  # until just before the credential expires
         await asyncio.sleep(1)
         assert await harness.get_credential() == FIRST_KEY
+    # Lookups fail for 3300 s, from the first refresh on. The first retries come sooner than the longest backoff.
     assert 3300 / FAILED_BACKOFF[1] <= len(harness.looked_up) <= 3300 / FAILED_BACKOFF[1] + 6
     await asyncio.sleep(11)
     failure = await harness.get_credential()
@@ -112,7 +115,7 @@ async def test_a_missing_credential_is_looked_up_less_and_less_often() -> None:
     for _ in range(600):
         assert isinstance(await harness.get_credential(), Failure)
         await asyncio.sleep(1)
-    assert 10 <= len(harness.looked_up) <= 14
+    assert 10 <= len(harness.looked_up) <= 14  # the backoff grows from 5 s to 60 s
 
 
 @pytest.mark.field_case(79)

@@ -134,13 +134,12 @@ def cloud_resource(properties: Object | None = None, *, state: str = "Active", *
 
 
 def linked_resource(*uris: str, **more: Any) -> Live:
-    """Returns a resource with these links."""
     return cloud_resource({"linkedResources": [{"uri": uri} for uri in uris]}, **more)
 
 
 @dataclass
 class FakeCloud:
-    """Returns a prepared result for each path. `calls` has the type, path, accepted age and `proof` of each read."""
+    """Returns prepared results by path. `calls` has the type, path, accepted age and `proof` of each read."""
 
     items: dict[str, Live | Failure | None] = field(default_factory=dict)
     listings: dict[str, list[Live] | Failure] = field(default_factory=dict)
@@ -172,8 +171,6 @@ class FakeCloud:
 
 
 class FrozenClock:
-    """A clock that always shows the same time."""
-
     def now(self) -> datetime:
         return NOW
 

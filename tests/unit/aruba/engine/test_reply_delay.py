@@ -24,8 +24,8 @@ def always_replying(reply: SyncReply | RetryLater) -> AsyncMock:
     return AsyncMock(return_value=reply)
 
 
-async def delayed_reply(pauses: ReplyDelayer, call: SyncCall, reply: SyncReply | RetryLater) -> None:
-    if (delay := pauses.delay(call, await pauses.reconcile_through_polls(call, always_replying(reply)))) is not None:
+async def delayed_reply(delayer: ReplyDelayer, call: SyncCall, reply: SyncReply | RetryLater) -> None:
+    if (delay := delayer.delay(call, await delayer.reconcile_through_polls(call, always_replying(reply)))) is not None:
         await delay
 
 
@@ -38,9 +38,10 @@ async def test_only_a_few_unchanged_replies_wait_for_changing_objects(related: s
     parent = {"apiVersion": "a/v1", "kind": "VPC", "metadata": meta, "status": {"phase": "Pending"}}
     others = {"Project.a/v1": {"default/shop": {"metadata": {}, "status": {"phase": related}}}}
     call = SyncCall.model_validate({"parent": parent, "related": others})
-    reply, pauses = SyncReply(status={"phase": replied}, resyncAfterSeconds=30), ReplyDelayer(asyncio.sleep, replicas=2)
-    for _ in range(2):
-        calls = [asyncio.ensure_future(delayed_reply(pauses, call, reply)) for _ in range(30)]
+    reply = SyncReply(status={"phase": replied}, resyncAfterSeconds=30)
+    delayer = ReplyDelayer(asyncio.sleep, replicas=2)
+    for _ in range(2):  # the second round shows that the waiting places are free again
+        calls = [asyncio.ensure_future(delayed_reply(delayer, call, reply)) for _ in range(30)]
         assert len((await asyncio.wait(calls, timeout=0.01))[1]) == delayed  # the calls that are still pending
         await asyncio.gather(*calls)
 
@@ -65,30 +66,33 @@ async def test_the_reply_for_a_suspended_object_does_not_wait() -> None:
 
 
 @pytest.mark.parametrize(
-    ("reason", "due", "more"), [("Synchronizing", 0.25, 2), ("Synchronizing", 2, 0), ("Failed", 0.25, 0)]
+    ("reason", "due", "extra_passes"), [("Synchronizing", 0.25, 2), ("Synchronizing", 2, 0), ("Failed", 0.25, 0)]
 )
-async def test_a_few_calls_wait_for_lookups_that_are_about_to_be_due(reason: str, due: float, more: int) -> None:
+async def test_a_few_calls_wait_for_lookups_that_are_about_to_be_due(
+    reason: str, due: float, extra_passes: int
+) -> None:
     status = {"phase": "Creating", "conditions": [{"type": "Creating", "reason": reason}]}
     parent = {"apiVersion": "a/v1", "kind": "VPC", "metadata": {"name": "net", "uid": "u-1"}, "status": status}
-    call, pauses = SyncCall.model_validate({"parent": parent}), ReplyDelayer(asyncio.sleep, replicas=1)
+    call, delayer = SyncCall.model_validate({"parent": parent}), ReplyDelayer(asyncio.sleep, replicas=1)
     reconcile = always_replying(SyncReply(status=status, resyncAfterSeconds=due))
-    await asyncio.gather(*(pauses.reconcile_through_polls(call, reconcile) for _ in range(30)))
-    assert reconcile.await_count == 30 + MAX_POLL_WAITERS * more
+    await asyncio.gather(*(delayer.reconcile_through_polls(call, reconcile) for _ in range(30)))
+    # A call waits for 0.6 s at most, which is enough for two lookups that are due after 0.25 s.
+    assert reconcile.await_count == 30 + MAX_POLL_WAITERS * extra_passes
 
 
 @pytest.mark.parametrize(("reason", "busy_delay"), [("Synchronizing", SHORT_DELAY), ("ShallSynchronize", LONG_DELAY)])
 async def test_with_many_waiting_calls_only_the_last_step_of_a_reference_is_urgent(
     reason: str, busy_delay: float
 ) -> None:
-    status, pauses = {"phase": "Pending"}, []
+    status, delays = {"phase": "Pending"}, []
     parent = {"apiVersion": "a/v1", "kind": "VPC", "metadata": {"name": "net", "uid": "u-1"}, "status": status}
     owner = {"metadata": {}, "status": {"phase": "Creating", "conditions": [{"type": "Creating", "reason": reason}]}}
     call = SyncCall.model_validate({"parent": parent, "related": {"Project.a/v1": {"default/shop": owner}}})
 
     async def sleep(seconds: float) -> None:
-        pauses.append(seconds)
+        delays.append(seconds)
         await asyncio.sleep(seconds)
 
     waiting, reply = ReplyDelayer(sleep, replicas=1), SyncReply(status=status, resyncAfterSeconds=30)
     await asyncio.gather(*(delayed_reply(waiting, call, reply) for _ in range(MAX_WAITING_WORKERS)))
-    assert (pauses[0], pauses[-1]) == (SHORT_DELAY, busy_delay * BUSY_FACTOR)
+    assert (delays[0], delays[-1]) == (SHORT_DELAY, busy_delay * BUSY_FACTOR)

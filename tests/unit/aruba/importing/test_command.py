@@ -243,15 +243,15 @@ def test_the_steps_allow_the_adoption_of_a_database_before_they_apply(cloud, cap
 
 
 @pytest.mark.parametrize(
-    ("present", "value"), [("", "{id}"), ("aaa, bbb", "aaa,bbb,{id} --overwrite"), ("*", None), ("aaa,{id}", None)]
+    ("granted", "value"), [("", "{id}"), ("aaa, bbb", "aaa,bbb,{id} --overwrite"), ("*", None), ("aaa,{id}", None)]
 )
-def test_the_steps_keep_what_the_namespaces_allow_already(cloud, capsys, monkeypatch, present, value):
+def test_the_steps_keep_what_the_namespaces_allow_already(cloud, capsys, monkeypatch, granted, value):
     add_database_server(cloud)
     cluster = InstalledCluster(("databases",))
     cluster.paths[KINDS] = {"resources": [{"kind": "DBaaS"}]}
     project = {"metadata": {"name": "mine", "namespace": "team", "uid": "1"}, "spec": {}}
     cluster.paths[f"{KINDS}/projects"] = {"items": [project | {"status": {"resourceID": cloud.project}}]}
-    annotations = {GRANTS: present.format(id=cloud.project)} if present else {}
+    annotations = {GRANTS: granted.format(id=cloud.project)} if granted else {}
     cluster.paths["/api/v1/namespaces/shop"] = {"metadata": {"annotations": annotations}}
     cluster.paths["/api/v1/namespaces/team"] = {"metadata": {"annotations": {REFERENCE_GRANTS: "blue"}}}
     monkeypatch.setattr(

@@ -12,7 +12,7 @@ from tests.unit.aruba.importing.shop import CATALOG, GROUP, PATHS, VPC, found_re
 
 
 class FakeCloud:
-    """A fake cloud; `full_resources` holds the results of GETs that return more than the listing."""
+    """`full_resources` are the results of GETs. The listings of the paths `incomplete` and `failing` are faulty."""
 
     def __init__(self, rows):
         self.rows = {}

@@ -28,6 +28,7 @@ async def listing():
         api_gateway="http://cloud", keycloak_url="http://login", client_id="id-1", client_secret="secret-1"
     )
     messages = []
+    # The empty string is the tenant.
     async with AsyncClient() as http, RetryingCloud(settings, http, LoopClock(), "", messages.append) as retrying:
         return await retrying.list_resources(VPCS), messages
 

@@ -45,7 +45,7 @@ def test_the_same_status_in_another_version_may_have_overwritten_a_newer_one() -
 
 
 @pytest.mark.parametrize(
-    ("requeue", "lag", "freshness"),
+    ("requeue", "lag", "freshness"),  # a reply may be lost after half its requeue time, or after 10 s at most
     [(30, 9, CallFreshness.BEHIND), (8, 7.9, CallFreshness.UNKNOWN), (300, 11, CallFreshness.UNKNOWN)],
 )
 def test_a_slow_cache_needs_no_read_unless_the_call_may_be_the_requeue(

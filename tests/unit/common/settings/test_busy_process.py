@@ -13,7 +13,7 @@ def test_a_change_applies_at_once_or_after_the_interval(tmp_path: Path) -> None:
     settings = SettingsWatcher(Settings, tmp_path, None, {}, lambda: now)
     (tmp_path / "log-level").write_text("warn")
     assert settings.refresh()
-    for _ in range(BURST):
+    for _ in range(BURST):  # uses up the checks that are made at once
         settings.refresh()
     (tmp_path / "log-level").write_text("error")
     assert not settings.refresh()

@@ -58,7 +58,7 @@ async def define_widgets(cluster: FakeCluster, kube: KubeClient) -> OwnerId:
     names = {"kind": "Widget", "plural": "widgets"}
     body = {**definition, "spec": {**spec, "names": names, "versions": versions}}
     await create(cluster, "/apis/apiextensions.k8s.io/v1/customresourcedefinitions", body)
-    await asyncio.sleep(1)
+    await asyncio.sleep(1)  # until the kind is served
     return owner
 
 
@@ -91,11 +91,11 @@ async def test_objects_of_a_kind_that_is_new_are_found() -> None:
     cluster = await FakeCluster().prepare()
     client = AsyncClient(transport=cluster.net, base_url=f"http://{KUBE}")
     kube = KubeClient(client, cluster.clock, GROUP, VERSION, SAP_OPERATOR_NAME)
-    await cluster.objects.resources(cluster.deadline())
+    await cluster.objects.resources(cluster.deadline())  # caches the served kinds before Widget exists
     owner = await define_widgets(cluster, kube)
     _, widget = valid_dependents(crd(), WIDGET)
     await create(cluster, "/apis/x.io/v1/namespaces/default/widgets", applied_object(widget, owner))
-    since = cluster.clock.now() - SETTLE_TIME
+    since = cluster.clock.now() - SETTLE_TIME  # long enough ago that no earlier write can still arrive
     record = inventory_entry(widget).model_copy(update={"since": since})
     plan = await Rollout(cluster.objects, kube, cluster.deadline(), "").apply_waves(
         deleted_component(cluster, record), {}

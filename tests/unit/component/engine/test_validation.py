@@ -53,7 +53,7 @@ def test_namespaces_are_completed_and_removed():
 
 
 def test_the_namespace_of_the_component_is_the_default():
-    assert valid_dependents(config_map())[0].key.namespace == "home"
+    assert valid_dependents(config_map())[0].key.namespace == "home"  # the Namespace of the tests' Component
 
 
 @pytest.mark.parametrize(("scope", "namespace"), [("Namespaced", "home"), ("Cluster", "")])
@@ -185,7 +185,7 @@ def test_the_reconcile_policy_decides_about_the_digest():
         config_map("b", reconcile_policy="once"),
         config_map("c", reconcile_policy="on-object-or-component-change"),
     )
-    # C0ffee is the digest of the Component.
+    # The Component's digest, c0ffee, follows the 64 characters of the object's own.
     assert (len(plain.digest), once.digest, both.digest[64:]) == (64, "__once__", "@c0ffee")
 
 
@@ -317,7 +317,7 @@ def test_objects_that_are_still_to_be_deleted_count_too():
         inventory_entry(dependent)
         for dependent in valid_dependents(*(config_map(f"old{number}") for number in range(3000)))
     ]
-    wanted = valid_dependents(*(config_map(f"new{number}") for number in range(501)))
+    wanted = valid_dependents(*(config_map(f"new{number}") for number in range(501)))  # one too many
     assert "501 objects in the manifests and 3000 that are still to be deleted" in str(check_pruning(inventory, wanted))
     assert check_pruning(inventory, wanted[1:]) is None
 

@@ -254,8 +254,8 @@ def test_dependents_are_suspended_first_and_created_last():
     objects = depending("c", "b"), depending("a"), depending("b", "a"), depending("x", "y"), depending("y", "x")
     setup = FluxSetup({Key.of(obj): obj for obj in objects})
     assert [[key.name for key in group] for group in switch_order(setup, setup.applied)] == [
-        *map(list, "cba"),
-        ["x", "y"],
+        *map(list, "cba"),  # three groups of one
+        ["x", "y"],  # a cycle
     ]
     assert list(import_results(*objects[:3])) == ["a", "b", "c"]
 

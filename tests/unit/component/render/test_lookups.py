@@ -52,25 +52,25 @@ async def test_all_allowed_lookups_need_one_run():
 
 @pytest.mark.real_time
 async def test_a_job_that_ends_at_a_question_leaves_a_usable_worker():
-    async def killing(question):
+    async def kill_worker(question):
         os.kill(worker._process.pid, signal.SIGKILL)
         await worker._process.wait()
         return await answer_chained_lookup(question)
 
-    async def failing(question):
+    async def fail_lookup(question):
         return failure
 
-    async def cancelling(question):
+    async def cancel_render(question):
         rendering.cancel()
         await asyncio.Event().wait()
 
     failure = KubeFailure("no answer")
     async with aclosing(WorkerProcess()) as worker:
         renderer = Renderer(pool := WorkerPool([worker], TIMEOUT, TIMEOUT))
-        assert await renderer.render("a", JOB_WITH_ONE_LOOKUP, failing) is failure
+        assert await renderer.render("a", JOB_WITH_ONE_LOOKUP, fail_lookup) is failure
         assert (pool.running, pool.restarts) == (1, 0)
-        assert (await renderer.render("b", JOB_WITH_ONE_LOOKUP, killing)).objects[0]["data"] == {"text": "1"}
-        rendering = asyncio.ensure_future(renderer.render("c", JOB_WITH_ONE_LOOKUP, cancelling))
+        assert (await renderer.render("b", JOB_WITH_ONE_LOOKUP, kill_worker)).objects[0]["data"] == {"text": "1"}
+        rendering = asyncio.ensure_future(renderer.render("c", JOB_WITH_ONE_LOOKUP, cancel_render))
         with pytest.raises(asyncio.CancelledError):
             await rendering
         assert (await renderer.render("d", JOB_WITH_ONE_LOOKUP, answer_chained_lookup)).objects[0]["data"] == {
@@ -172,12 +172,12 @@ async def test_quick_answers_do_not_start_a_job_again_while_others_wait():
 
 
 async def test_the_lookups_of_the_last_render_do_not_count_against_the_limit():
-    async def elsewhere(question):
-        # The name of the object.
+    async def answer_with_other_chain(question):
+        # Index 4 of a question is the name of the object.
         return ({"data": {"next": "1000"}}, "") if question[4] == "0" else await answer_chained_lookup(question)
 
     renderer = Renderer(WorkerPool([LookupChainWorker()]))
-    for ask in (answer_chained_lookup, answer_chained_lookup, elsewhere):
+    for ask in (answer_chained_lookup, answer_chained_lookup, answer_with_other_chain):
         assert not (await renderer.render("uid", chain_job(MAX_LOOKUPS), ask)).fault
-    assert renderer.renders == 2
+    assert renderer.renders == 2  # the second result came from the cache
     assert "look up fewer" in (await renderer.render("more", chain_job(MAX_LOOKUPS + 1), answer_chained_lookup)).fault

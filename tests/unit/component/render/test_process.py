@@ -53,7 +53,7 @@ async def test_the_process_has_limits_and_nothing_of_its_parent(monkeypatch):
         files = [str(file.readlink()) for file in process.joinpath("fd").iterdir()]
         assert b"SECRET" not in process.joinpath("environ").read_bytes()
         assert process.joinpath("oom_score_adj").read_text() == "1000\n"
-        monkeypatch.setattr(module, "MAX_IDLE_BYTES", 2**20)
+        monkeypatch.setattr(module, "MAX_IDLE_BYTES", 2**20)  # so low that the worker is stopped after its next job
         assert (await send_job(worker)).objects == [THING]
         assert not worker.running
     os.close(inherited)

@@ -113,5 +113,5 @@ def test_a_set_that_is_too_large_is_refused(monkeypatch):
 
 def test_a_reply_names_some_of_many_faults():
     message = render_error({f"{number}.yaml": "5" for number in range(8)})
-    assert message.count("; ") == 5
+    assert message.count("; ") == 5  # five faults, and the count of the rest
     assert message.endswith("; and 3 more")

@@ -129,7 +129,7 @@ async def test_the_workers_are_as_before_after_all_hostile_input():
             result = await (WorkerPool(workers, 1, trace=10) if has_short_limit else pool).run(build_render_job(files))
             assert message in result.fault, name
             assert await pool.run(normal) == before, name
-        assert pool.running == 1
+        assert pool.running == 1  # one worker is enough for one job at a time
         assert sum(worker.resident_bytes() for worker in workers) < 1.2 * memory
 
 

@@ -101,7 +101,7 @@ def test_a_certificate_is_renewed_in_time_and_the_old_ca_accepts_it():
     assert new["Key"] == old["Key"]
     assert run_render_job(build_render_job(files)).expires == (EPOCH + timedelta(20)).timestamp()
     ca, renewed = (x509.load_pem_x509_certificate(pair["Cert"].encode()) for pair in (old_ca, new))
-    assert renewed.not_valid_after_utc == EPOCH + timedelta(50)
+    assert renewed.not_valid_after_utc == EPOCH + timedelta(50)  # 30 days from the renewal on day 20
     policy = PolicyBuilder().store(Store([ca])).time(EPOCH + timedelta(20))
     assert policy.build_server_verifier(x509.DNSName("web.example")).verify(renewed, []) == [renewed, ca]
 

@@ -227,8 +227,8 @@ def test_key_groups_need_enough_keys(name):
     keys = [age_key() for _ in range(3)]
     rule = {"shamir_threshold": 2, "key_groups": [{"age": [key.recipient, KEY.recipient]} for key in keys]}
     ciphertext = encrypted(name, SAMPLES[name], None, config=json.dumps({"creation_rules": [rule]}))
-    for some in (keys, *itertools.combinations(keys, 2)):
-        assert b"hunter2" in decrypt_file(name, ciphertext, {"a.agekey": b"".join(key.private for key in some)})
+    for enough_keys in (keys, *itertools.combinations(keys, 2)):
+        assert b"hunter2" in decrypt_file(name, ciphertext, {"a.agekey": b"".join(key.private for key in enough_keys)})
     assert "needs keys of 2 key groups" in decryption_error(name, ciphertext, {"a.agekey": keys[0].private})
 
 

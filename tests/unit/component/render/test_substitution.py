@@ -58,7 +58,7 @@ def test_an_odd_value_stays_text_in_its_field(value):
     ],
 )
 def test_text_stays_text_where_only_text_fits(text, value):
-    expected = parse(text.replace("@", f"'{value}'"))
+    expected = parse(text.replace("@", f"'{value}'"))  # @ marks where the value goes
     assert isinstance(expected, dict)
     assert with_variable(parse(text.replace("@", "'${V}'")), value) == expected
 

@@ -64,7 +64,7 @@ async def test_passes_share_one_download_which_outlasts_them():
 async def test_a_download_that_never_ends_is_reported_and_tried_again():
     server = ServerWithCache()
     server.respond_slowly(seconds=1000)
-    await server.files()
+    await server.files()  # starts the download
     await asyncio.sleep(download.DOWNLOAD_TIMEOUT)
     server.put("/a", DATA)
     assert "the response did not complete in time" in (await server.files()).text

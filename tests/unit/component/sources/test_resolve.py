@@ -50,10 +50,10 @@ async def test_a_rule_has_the_served_version_and_in_doubt_there_is_none():
     cluster, ref = ClusterWithSources(), SourceRef.model_validate({"fluxBucket": {"name": "a"}})
     assert await cluster.sources.watch_rules("default", ref) == []
     await cluster.user.apply(minimal_crd("Bucket").replace("name: v1", "name: v1beta2"))
-    await asyncio.sleep(1)
+    await asyncio.sleep(1)  # until the kind is served
     (rule,) = await cluster.sources.watch_rules("default", ref)
     assert (rule.apiVersion, rule.resource, rule.namespace) == (f"{GROUP}/v1beta2", "buckets", "default")
-    await asyncio.sleep(60)
+    await asyncio.sleep(60)  # the cached list of kinds expires
     cluster.net.hosts[KUBE] = never_respond
     async with asyncio.timeout(3):
         assert await cluster.sources.watch_rules("default", ref) == []

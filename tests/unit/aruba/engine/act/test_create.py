@@ -60,14 +60,14 @@ class CountingCloud(FakeCloud):
         return cloud_resource(tags=[owner_tag(UID)])
 
 
-@pytest.mark.parametrize(("seconds", "sent"), [(-60, 0), (-3, 1), (0, 1), (3, 1), (60, 0)])
-async def test_nothing_is_sent_if_the_fence_shows_that_the_clock_was_wrong(seconds: int, sent: int) -> None:
+@pytest.mark.parametrize(("clock_error", "sent"), [(-60, 0), (-3, 1), (0, 1), (3, 1), (60, 0)])
+async def test_nothing_is_sent_if_the_fence_shows_that_the_clock_was_wrong(clock_error: int, sent: int) -> None:
     """The annotation would have the wrong age, so another replica could send a second request too early."""
+    # "none UID" means that no create is pending.
     subject = object_under_test("VPC", annotations={"create-pending": f"none {UID}"})
-    kube, cloud = ClockCorrectingKube(subject, timedelta(seconds=seconds)), CountingCloud()
+    kube, cloud = ClockCorrectingKube(subject, timedelta(seconds=clock_error)), CountingCloud()
     outcome = await create(subject.assessment(), Ports(cloud, kube, kube), DEADLINE)  # type: ignore[arg-type]
     assert (cloud.creates, isinstance(outcome, Done if sent else Stale)) == (sent, True)
-    # "none UID" means that no create is pending.
     assert [str(annotation).startswith("none ") for annotation in kube.pending_annotations] == (
-        [False] if sent else [False, True]
+        [False] if sent else [False, True]  # without a create, the annotation is reset to "none"
     )

@@ -68,6 +68,7 @@ def test_the_backoff_grows_with_the_elapsed_time_up_to_its_maximum(cause: Cause)
     rule = rule_for(failure, deleting=True)
     waits = [delay(failure, elapsed, Goal.DELETE) for elapsed in (0.0, 10.0, 100_000.0)]
     assert 1.6 <= waits[0] < 2.4  # two seconds, with 20% of jitter
+    # Five seconds after ten, with 20% of jitter.
     assert min(5.0, rule.max_backoff) * 0.8 <= waits[1] <= min(5.0, rule.max_backoff) * 1.2
     assert rule.max_backoff * 0.8 <= waits[2] <= rule.max_backoff * 1.2
 
@@ -75,16 +76,16 @@ def test_the_backoff_grows_with_the_elapsed_time_up_to_its_maximum(cause: Cause)
 @pytest.mark.parametrize("goal", [Goal.KEEP, Goal.DELETE])
 @pytest.mark.parametrize("cause", Cause)
 def test_every_refusal_is_retried_within_a_minute_at_first(cause: Cause, goal: Goal) -> None:
-    assert all(delay(Failure(cause, "text", 400), elapsed, goal) < 60 for elapsed in range(0, 300, 20))
+    assert all(delay(Failure(cause, "text", status=400), elapsed, goal) < 60 for elapsed in range(0, 300, 20))
 
 
 @pytest.mark.parametrize("cause", Cause)
 def test_every_failure_is_retried_within_a_minute_while_a_server_is_down(cause: Cause) -> None:
-    assert delay(Failure(cause, "text", 400), 100_000, is_down=True) < 60
+    assert delay(Failure(cause, "text", status=400), elapsed=100_000, is_down=True) < 60
 
 
 def test_the_delay_after_a_validation_error_doubles_up_to_an_hour_and_starts_again_after_an_edit() -> None:
-    failure = Failure(Cause.SEMANTIC, "text", 400)
+    failure = Failure(Cause.SEMANTIC, "text", status=400)
     assert [delay(failure, elapsed) for elapsed in (0, 30, 299, 310, 1240, 9000)] == [15, 30, 50, 310, 1240, 3600]
     assert delay(failure, 9000, edited=True) == 15
 

@@ -12,7 +12,7 @@ from tests.unit.aruba.engine.builders import object_under_test, time_ago
     [
         ("Available", 1, None, Activity.AT_REST),
         ("CreateOutcomeUnknown", 1, None, Activity.FAILING),
-        ("CreateOutcomeUnknown", 0, None, Activity.WORKING),
+        ("CreateOutcomeUnknown", 0, None, Activity.WORKING),  # the object's generation is 1
         ("InUse", 1, None, Activity.WORKING),
         ("InUse", 1, time_ago(seconds=1), Activity.FAILING),
     ],

@@ -145,7 +145,7 @@ def test_a_new_generation_repeats_a_change_only_if_it_was_rejected(value: str, d
     """
     item = volume(lastChange=f"digest-a {value}", nextAttemptTime=time_ago(seconds=-30))
     assert item.status is not None
-    item.status["conditions"][0]["observedGeneration"] = 0
+    item.status["conditions"][0]["observedGeneration"] = 0  # the spec was edited since
     assert item.context().retry_due
     assert situation(item, RESIZE).retry_due is due
 
@@ -175,7 +175,7 @@ def test_an_accepted_change_is_awaited_only_while_the_status_reports_it(reason: 
     assert situation(item, RESIZE).retry_due is IS_SENT_AGAIN[reason]
 
 
-@pytest.mark.parametrize(("handled", "expected"), [("", True), ("one", True), ("two", False)])
+@pytest.mark.parametrize(("handled", "expected"), [("", True), ("one", True), ("two", False)])  # the request is two
 def test_a_new_reconcile_request_ends_every_backoff(handled: str, expected: bool) -> None:
     status = {"lastChange": "digest-a", "nextAttemptTime": time_ago(seconds=-30), "lastHandledReconcileAt": handled}
     assert situation(volume({"reconcile_at": "two"}, **status), RESIZE).retry_due is expected

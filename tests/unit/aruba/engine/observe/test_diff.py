@@ -158,6 +158,7 @@ def server(status: dict[str, Any] | None = None, others: tuple[Any, ...] = (), *
     return object_under_test("CloudServer", spec=spec, status=status or {"resourceID": "thing-id"}, others=list(others))
 
 
+# The server is in the security group of the sample, and has the further links `uris`.
 def cloud_server(subnets: list[str], *uris: str) -> Live:
     interfaces = [{"subnet": f"{NETWORK}/vpcs/net-a-id/subnets/{subnet}"} for subnet in subnets]
     group = f"{NETWORK}/vpcs/net-a-id/securityGroups/shop-web-id"

@@ -40,7 +40,6 @@ def condition(name: str, reason: str) -> dict[str, Any]:
 
 
 def active_vpc() -> ObjectUnderTest:
-    """Returns an Active VPC."""
     status = {"phase": "Active", "resourceID": "thing-id", "projectID": "prj-a-id"}
     return object_under_test("VPC", status=status | {"conditions": [condition("Active", "Synchronized")]})
 
@@ -158,7 +157,7 @@ VPC = "/projects/shop-prod-id/providers/Aruba.Network/vpcs/shop-net-id"
 
 
 def object_before_create(kind: str, pending: str = "none", **spec: Any) -> ObjectUnderTest:
-    """Returns an object whose creation is recorded in its annotation but was not attempted yet."""
+    """Returns an object whose annotation create-pending has the time of an attempt, or "none" for no attempt yet."""
     return object_under_test(kind, spec=spec, annotations={"create_pending": f"{pending} {UID}"})
 
 
@@ -220,7 +219,7 @@ async def test_the_target_group_of_a_rule_must_exist(uri: str) -> None:
     existing, gone = (FakeCloud(items={f"{GROUPS}/g-1": seen}) for seen in (cloud_resource(), None))
     assert await check_target(uri, existing) is None
     assert [(what, path, age.total_seconds(), proof) for what, path, age, proof in existing.calls] == [
-        ("item", f"{GROUPS}/g-1", 60.0, True)
+        ("item", f"{GROUPS}/g-1", 60.0, True)  # a read by ID with proof, at most 60 s old
     ]
     found = await check_target(uri, gone)
     assert found.state is ResourceState.NOT_OURS

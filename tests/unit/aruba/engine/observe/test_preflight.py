@@ -58,7 +58,7 @@ async def test_free_resources_need_one_lookup_each() -> None:
 async def test_after_a_rejection_the_lookup_must_be_newer_than_it() -> None:
     cloud = FakeCloud(items={DISK: cloud_resource()})
     assert await find_user(cloud, "disk-a-id", item=server(nextAttemptTime=time_ago(seconds=0))) is None
-    assert [age.total_seconds() for _, _, age, _ in cloud.calls] == [1.0]
+    assert [age.total_seconds() for _, _, age, _ in cloud.calls] == [1.0]  # the accepted age of a cached read
 
 
 async def test_only_resources_that_the_call_attaches_are_looked_up() -> None:
@@ -145,7 +145,7 @@ async def test_a_volume_without_snapshots_can_be_deleted_after_one_new_listing()
     )
     assert await check_delete(volume(), ports(cloud), DEADLINE) is None
     assert [(what, path, age.total_seconds(), proof) for what, path, age, proof in cloud.calls] == [
-        ("listing", SNAPSHOTS, 15.0, True)
+        ("listing", SNAPSHOTS, 15.0, True)  # with proof, at most 15 s old
     ]
 
 

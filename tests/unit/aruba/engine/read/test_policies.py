@@ -78,13 +78,13 @@ def test_the_object_overrides_its_namespace_and_the_defaults(annotation: str) ->
 @pytest.mark.parametrize("annotation", ALLOWED_VALUES)
 def test_an_invalid_value_counts_as_the_safest_one_and_is_reported(annotation: str, value: str) -> None:
     allowed = ALLOWED_VALUES[annotation]
-    rest = f"{annotation} has the invalid value {value!r}, so {allowed[-1]} applies: set {' or '.join(allowed)}"
+    message_end = f"{annotation} has the invalid value {value!r}, so {allowed[-1]} applies: set {' or '.join(allowed)}"
     on_object = read({annotation: value}, {annotation: allowed[0]})
     assert value_of(annotation, on_object) == parsed(annotation, allowed[-1])
-    assert on_object.invalid == ((annotation, f"the annotation {rest}"),)
+    assert on_object.invalid == ((annotation, f"the annotation {message_end}"),)
     on_namespace = read({}, {annotation: value}, {annotation: allowed[0]})
     assert value_of(annotation, on_namespace) == parsed(annotation, allowed[-1])
-    assert on_namespace.invalid == ((annotation, f"the annotation of the Namespace, {rest}"),)
+    assert on_namespace.invalid == ((annotation, f"the annotation of the Namespace, {message_end}"),)
 
 
 def test_a_value_of_another_policy_is_invalid() -> None:
