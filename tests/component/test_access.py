@@ -29,10 +29,10 @@ REMOTE_URL = "http://far.test"
 async def two_clusters() -> AsyncIterator[tuple[AuditedUser, User]]:
     """Yields the cluster with the operator, and the administrator of another one."""
     async with running_components(events="all") as cluster:
-        log, pass_on = list[AuditEntry](), cluster.net.handle_async_request
+        log, send_request = list[AuditEntry](), cluster.net.handle_async_request
 
         async def audited(request: Request) -> Response:
-            response = await pass_on(request)
+            response = await send_request(request)
             if request.url.host == KUBE_FOR_HOOKS and (address := parse_path(request.url.path)):
                 verb, _, resource, name, namespace = action_of(request.method, address, watch=False)
                 name = json.loads(request.content)["metadata"]["name"] if verb == "create" else name
@@ -88,7 +88,7 @@ async def test_a_deleted_namespace_waits_only_for_objects_outside_of_it(user, na
     objects = blueprint("app", config_map("a", namespace)), component("app", serviceAccountName="deployer")
     await user.apply(*(obj | {"metadata": {"name": "app", "namespace": "team"}} for obj in objects))
     await user.until(lambda: user.get("ConfigMap", "a", namespace))
-    await user.delete("RoleBinding", "deployer", namespace)
+    await user.delete("RoleBinding", "deployer", namespace)  # the operator can no longer delete the ConfigMap
     await user.delete("Namespace", "team")
     await asyncio.sleep(60)
     assert (await user.get("Namespace", "team") is None) is (namespace == "team")  # the Component is in `team`

@@ -23,7 +23,7 @@ async def test_health_follows_the_state_of_a_component(user) -> None:
     assert await health_in_state("Ready") == "Healthy"
 
     ready = await user.live("Component", "app")
-    for change in ({"generation": 9}, {"deletionTimestamp": "2026-01-01T00:00:00Z"}):
+    for change in ({"generation": 9}, {"deletionTimestamp": "2026-01-01T00:00:00Z"}):  # an unseen edit, a deletion
         assert health(ready | {"metadata": ready["metadata"] | change}).status == "Progressing"
 
     await user.set_manifests("{{ broken")

@@ -62,7 +62,7 @@ async def leave_observe_mode(cluster: ComponentSystem) -> None:
 
 
 def written_names(cluster: ComponentSystem) -> set[str]:
-    """Returns the end of each path that the hooks have written to. The operator's own objects do not count."""
+    """Returns the last path segment of each write of the operator, except for its Leases, Events and own Secrets."""
     paths = {path for method, path in cluster.requests if method != "GET" and "/events" not in path}
     paths = {
         path for path in paths if not any(own in path for own in ("/component-hooks-", "/leases/", "/components/"))
@@ -85,11 +85,11 @@ async def hand_back(cluster: ComponentSystem) -> int:
 async def test_nothing_is_written_and_a_reapply_changes_nothing() -> None:
     async with observing_saps_component() as (cluster, user):
         before, status = await sap.dependents(user), await user.status()
-        assert (await sap.forecasts(user))[-1] == "Would change nothing"
+        assert (await sap.forecasts(user))[-1] == "Would change nothing"  # the Events of the mode `observe`
         await leave_observe_mode(cluster)
         assert written_names(cluster) == set()
         await asyncio.sleep(4000)  # longer than the reapply interval of one hour
-        assert written_names(cluster) == set(sap.DEPENDENTS) - {"post-upgrade"}
+        assert written_names(cluster) == set(sap.DEPENDENTS) - {"post-upgrade"}  # all but a hook
         assert await sap.dependents(user) == before
         after = await user.status()
         for field in ("state", "revision", "processingDigest", "lastProcessingDigest", "sourceRef"):
@@ -202,7 +202,7 @@ async def test_a_deletion_that_nobody_else_would_finish_waits(cluster, user, cap
     await user.delete(*APP)
     await asyncio.sleep(60)
     assert "Would delete ConfigMap default/one" in await sap.forecasts(user)
-    assert await hand_back(cluster) == 1
+    assert await hand_back(cluster) == 1  # the exit code
     assert "blueprint default/app: handed back\ncomponent default/app is being deleted" in capsys.readouterr().out
     await leave_observe_mode(cluster)
     assert await user.get("ConfigMap", "one") is None
@@ -214,7 +214,7 @@ async def test_a_component_that_saps_operator_never_takes_back_is_still_reconcil
     assert await hand_back(cluster) == 0
     assert SAP_OPERATOR_NAME in (await user.live(*APP))["metadata"]["finalizers"]
     await user.patch(*APP, {"spec": {"name": "other"}})
-    await until_rendered_text(user, "Helm 2")
+    await until_rendered_text(user, "Helm 2")  # `.Release.Service` and `.Release.Revision`
 
 
 async def test_removing_the_finalizers_also_removes_the_finalizer_of_saps_operator() -> None:

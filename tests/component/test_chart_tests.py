@@ -51,7 +51,7 @@ async def test_the_command_runs_the_tests_each_time_and_changes_nothing_else(use
 
 async def test_the_objects_of_the_tests_are_kept_while_the_request_annotation_exists(user, runs) -> None:
     await user.install_files(FILES, values={"result": "2s"})
-    await user.annotate("Component", "app", {TEST_AT: "1"})
+    await user.annotate("Component", "app", {TEST_AT: "1"})  # requests the tests, as the command does
     await user.until_live("Component", "app", lambda live: "result" in live["status"].get("tests", {}))
     await user.restart_hooks()
     await user.clock.sleep(700)  # longer than the default requeue interval

@@ -45,7 +45,7 @@ async def test_the_first_default_key_of_a_values_secret_counts_and_a_change_is_r
         chart(a=config_map_template(".Values.key")), valuesFrom=[{"name": "a"}], requeueInterval="30s"
     )
     data = {}
-    for key in ("values.yml", "values.yaml", "values"):
+    for key in ("values.yml", "values.yaml", "values"):  # each key takes precedence over those before
         data[key] = f"key: {key}"
         await user.apply(secret("a", **data))
         await until_rendered_text(user, key, within=35)

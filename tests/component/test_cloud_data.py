@@ -73,8 +73,8 @@ async def test_no_update_removes_an_annotation_of_the_cloud_operator_that_the_ma
     policy: str,
 ) -> None:
     def manifests(tag: str, annotations: dict[str, str]) -> tuple[str, ...]:
-        group = cloud_manifest("VPC", "shop", annotations, projectReference="shop", tags=[tag])
-        return PROJECT, group, manifest("Namespace", "team")
+        vpc = cloud_manifest("VPC", "shop", annotations, projectReference="shop", tags=[tag])
+        return PROJECT, vpc, manifest("Namespace", "team")
 
     by_hand = {f"{ARUBA}drift-policy": "report", "example.com/note": "by hand"}
     async with running_both_operators() as platform:
@@ -114,7 +114,7 @@ async def test_protection_counts_also_if_the_crds_have_no_kind_description() -> 
 async def test_an_invalid_kind_description_blocks_a_deletion_until_it_is_corrected() -> None:
     async with running_both_operators(kinds=ONLY_DISKS) as platform:
         await platform.deploy(PROJECT, disk())
-        await platform.annotate(*DISK_CRD, {KIND_DESCRIPTION: '{"date": true}'})
+        await platform.annotate(*DISK_CRD, {KIND_DESCRIPTION: '{"date": true}'})  # a misspelling of `data`
         assert "date: Extra inputs are not permitted" in await platform.blocked_deletion()
         await platform.annotate(*DISK_CRD, {KIND_DESCRIPTION: "{}"})
         await platform.user.until_gone("Component", "app", within=900)
@@ -227,7 +227,7 @@ async def test_two_components_that_need_each_other_are_blocked_together_and_dele
         await platform.annotate(kind, "data", PROTECTED)
         await platform.blocked_deletion("second")
         await platform.blocked_deletion()
-        await platform.annotate(kind, "data", dict.fromkeys(PROTECTED))
+        await platform.annotate(kind, "data", dict.fromkeys(PROTECTED))  # removes the protection
         for name in ("app", "second"):
             await platform.user.until_gone("Component", name, within=600)
         assert await platform.cloud_kinds() == []
@@ -258,15 +258,15 @@ async def test_a_suspended_object_stops_a_deletion_also_if_it_was_adopted() -> N
 async def test_what_an_orphaned_disk_needs_is_recorded_before_the_disk_is_deleted(monkeypatch) -> None:
     async with running_both_operators(kinds=ONLY_DISKS) as platform:
         await platform.deploy(PROJECT, disk("data", {f"{ARUBA}delete-policy": "orphan"}))
-        store, recorded = platform.system.kubernetes._store, []
+        api_store, recorded = platform.system.kubernetes._store, []
 
-        def put(table: str, obj: dict, put=store.put) -> dict:
+        def put(table: str, obj: dict, put=api_store.put) -> dict:
             if obj["kind"] == "BlockStorage" and "deletionTimestamp" in obj["metadata"] and not recorded:
-                [app] = store.objects("components.core.cs.sap.com")
+                [app] = api_store.objects("components.core.cs.sap.com")
                 recorded.extend(item.get("keptFor") for item in app["status"]["inventory"])
             return put(table, obj)
 
-        monkeypatch.setattr(store, "put", put)
+        monkeypatch.setattr(api_store, "put", put)
         await platform.remove()
         assert "BlockStorage default/data" in recorded
 
@@ -348,8 +348,8 @@ async def test_a_project_stays_for_a_disk_in_a_namespace_that_its_account_cannot
         foreign_disk = disk_in_other_namespace(KEEP)
         await platform.deploy(manifest("Namespace", "other"), yaml.safe_dump(foreign_disk), name="second")
         if not has_id_field:
-            described = json.dumps({"partOf": [{"field": "spec.projectReference", "kind": "Project"}]})
-            await platform.annotate(*DISK_CRD, {KIND_DESCRIPTION: described})
+            description = json.dumps({"partOf": [{"field": "spec.projectReference", "kind": "Project"}]})
+            await platform.annotate(*DISK_CRD, {KIND_DESCRIPTION: description})
         await platform.remove()
         await platform.assert_untouched(["BlockStorage", "Project"])
         cause = "BlockStorage other/theirs" if has_id_field else "a BlockStorage of another Namespace"
@@ -359,8 +359,8 @@ async def test_a_project_stays_for_a_disk_in_a_namespace_that_its_account_cannot
 async def test_a_blocking_object_in_another_namespace_is_not_named_without_the_id_of_its_target() -> None:
     async with running_both_operators(kinds=ONLY_DISKS) as platform:
         await platform.deploy(PROJECT)
-        described = json.dumps({"uses": [{"field": "spec.projectReference", "kind": "Project"}]})
-        await platform.annotate(*DISK_CRD, {KIND_DESCRIPTION: described})
+        description = json.dumps({"uses": [{"field": "spec.projectReference", "kind": "Project"}]})
+        await platform.annotate(*DISK_CRD, {KIND_DESCRIPTION: description})
         foreign_disk = disk_in_other_namespace({})
         await platform.user.apply(manifest("Namespace", "other"), foreign_disk)
         await asyncio.sleep(60)
@@ -575,7 +575,7 @@ async def test_a_rollback_skips_a_job_whose_time_has_passed() -> None:
         once = cloud_manifest("ScheduledJob", serverReference="shop", action="PowerOff", at=at)
         await platform.deploy(*NETWORK, BOOT_DISK, server(), once, **HISTORY)
         await platform.deploy(*NETWORK, BOOT_DISK, server(), **HISTORY)
-        await asyncio.sleep(1200)
+        await asyncio.sleep(1200)  # until the time in `at`
         assert "is not created again, because the time in spec.at has passed" in await platform.roll_back()
 
 

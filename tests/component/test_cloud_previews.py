@@ -88,7 +88,7 @@ async def test_a_plan_says_what_happens_to_data(monkeypatch: pytest.MonkeyPatch)
         assert "1 to destroy" in (await plan_both(platform, PROJECT, recreated, disk("safe", PROTECTED)))[2]
 
         output, _, _ = await plan_both(platform, PROJECT, disk())
-        assert (output.code, output.changes) == (1, [])
+        assert (output.code, output.changes) == (1, [])  # exit code 1: the plan fails
         assert output.says("BlockStorage default/safe is protected")
 
         renamed = disk("newer", PROTECTED | {"arubacloud.com/moved-from": "safe"})

@@ -49,7 +49,7 @@ async def test_reconcile_repairs_drift_and_runs_no_hook(user, runs) -> None:
         assert (await kubectl("component reconcile app")).startswith("Component default/app is Ready\n")
         assert await config_map_text(user, "a") == "hello"
     assert runs.take_started() == ["migrate"]
-    assert not any(item.get("due") for item in (await user.status())["inventory"])
+    assert not any(item.get("due") for item in (await user.status())["inventory"])  # no reapply is outstanding
     await user.patch("ConfigMap", "a", {"data": {"text": "edited"}})
     await asyncio.sleep(700)  # longer than the default requeue interval
     assert await config_map_text(user, "a") == "edited"
@@ -164,7 +164,7 @@ async def test_cloud_objects_are_below_their_component_and_lead_to_the_cause() -
     async with both_operators() as (user, system):
         kubectl = Commands(user)
         await user.apply(blueprint("prj-a", *CLOUD_MANIFESTS), component("prj-a"))
-        await system.apply(vpc("net-b", "team"))
+        await system.apply(vpc("net-b", "team"))  # in the Namespace `team`, outside the Component
         await asyncio.sleep(20)
         assert (await kubectl.root_causes("component why prj-a"))["VPC/net-a"]["reason"] == "TenantMismatch"
         tree = json.loads(await kubectl("aruba tree -o json"))

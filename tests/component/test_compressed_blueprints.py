@@ -53,12 +53,12 @@ async def read_files(spec):
 
 @pytest.mark.quick
 async def test_files_change_between_both_forms_and_can_be_rolled_back(user):
-    assert await deploy(user, bundle("small", {})) == "small"
+    assert await deploy(user, bundle("small", more={})) == "small"
     large = bundle("large")
     assert await deploy(user, large) == "large"
     version = await user.live("BlueprintVersion", f"app--{large.component['digest']}")
     assert version["spec"]["archive"] == large.blueprint["archive"]
-    assert await deploy(user, bundle("small again", {})) == "small again"
+    assert await deploy(user, bundle("small again", more={})) == "small again"
     assert list((await user.live("Blueprint", "app"))["spec"]) == ["files"]
     await Commands(user)("component rollback app")
     assert await config_map_text(user, "a") == "large"
@@ -68,12 +68,12 @@ async def test_an_archive_is_unpacked_once_for_all_passes_and_components(monkeyp
     """The unpacking outlasts the first passes, which neither wait for it nor cancel it."""
     unpacked, run_steps = [], Unpacker._run_steps
 
-    async def slowly(self, data, *arguments):
+    async def unpack_slowly(self, data, *arguments):
         unpacked.append(data)
         await asyncio.sleep(10)
         return await run_steps(self, data, *arguments)
 
-    monkeypatch.setattr(Unpacker, "_run_steps", slowly)
+    monkeypatch.setattr(Unpacker, "_run_steps", unpack_slowly)
     files = {"a.yaml": b"{apiVersion: v1, kind: ConfigMap, metadata: {name: {{ name }} } }", **LARGE}
     built = build_bundle("app", PackedFiles("templates", files), {})
     assert await read_files(BlueprintSpec(**built.blueprint)) is STILL_UNPACKING
@@ -97,7 +97,7 @@ async def test_a_secret_file_is_not_in_the_archive(user):
 
 async def test_nothing_is_pruned_if_an_older_crd_has_dropped_the_archive(user):
     await deploy(user, bundle("large"))
-    await user.patch("Component", "app", {"spec": {"digest": None}})
+    await user.patch("Component", "app", {"spec": {"digest": None}})  # `deploy` has pinned the files
     await user.patch("Blueprint", "app", {"spec": {"archive": None}})
     await user.until_status("Error", "spec.archive is missing")
     assert await user.get("ConfigMap", "a")

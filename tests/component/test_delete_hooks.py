@@ -38,7 +38,7 @@ async def test_delete_hooks_run_around_the_deletion_when_the_source_is_gone(clus
     await user.until_ready()
     assert runs.take_started() == []
     del cluster.net.hosts["files.test"]
-    await user.restart_hooks()
+    await user.restart_hooks()  # the new process has no copy of the archive
     await user.delete("Component", "app")
     assert (await user.until_status("Deleting", "pre-delete hook Job default/before")).endswith(SKIP_HOOKS_ADVICE)
     assert await user.get("ConfigMap", "a")
@@ -67,7 +67,7 @@ async def test_a_failed_delete_hook_blocks_the_deletion_and_the_message_says_how
     await user.delete("Component", "app")
     assert (await user.until_status("Deleting/DeletionBlocked", " failed (")).endswith(SKIP_HOOKS_ADVICE)
     await asyncio.sleep(40)
-    await touch_component(user)
+    await touch_component(user)  # a change of the Component runs the failed hook again
     await asyncio.sleep(40)
     assert runs.take_started() == ["hook", "hook"]
     assert bool(await user.get("ConfigMap", "a")) == (event == "pre-delete")

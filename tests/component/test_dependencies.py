@@ -78,10 +78,10 @@ async def test_a_depender_that_comes_during_the_deletion_is_polled(user) -> None
     await asyncio.sleep(100)
     assert await user.get("ConfigMap", "db")
     await user.delete("Component", "late")
-    await user.until_gone("ConfigMap", "db", within=12)
+    await user.until_gone("ConfigMap", "db", within=12)  # polls are up to ten seconds apart
 
 
-@pytest.mark.parametrize("max_single_reads", [30, 0])
+@pytest.mark.parametrize("max_single_reads", [30, 0])  # the default; with 0, a pass lists all Components
 async def test_a_cycle_among_ready_components_is_found_and_can_be_broken(user, max_single_reads, monkeypatch) -> None:
     monkeypatch.setattr(dependencies, "MAX_SINGLE_READS", max_single_reads)
     await user.apply(*component_depending_on("a"), *component_depending_on("b", "a"), *component_depending_on("c", "b"))
@@ -113,7 +113,7 @@ async def test_a_cycle_stays_while_another_component_needs_one_member(user) -> N
 @pytest.mark.parametrize("allowed", [True, False])
 @pytest.mark.promise("CO-86")
 async def test_a_dependency_in_another_namespace_counts_only_if_the_setting_allows_it(cluster, user, allowed) -> None:
-    """Both have a Blueprint with the name app. These are two sources, so they need not be synced."""
+    """Each Namespace has its own Blueprint `app`, so the Components need not wait for the same source version."""
     cluster.operator = cluster.start_hooks(cross_namespace_dependencies=allowed)
     metadata = {"name": "app", "namespace": "infra"}
     await user.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "infra"}})

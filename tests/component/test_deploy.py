@@ -64,21 +64,21 @@ async def test_a_second_run_removes_files_and_values_of_anybody_and_keeps_the_ot
 
 @pytest.mark.parametrize("by_hand", [False, True])
 async def test_files_are_never_rendered_with_the_values_of_another_run(cluster, user, by_hand):
-    seen = set()
+    rendered_texts = set()
     old, new = (config_map("a", text=f"{age} files, {{{{ .age }}}} values") for age in ("old", "new"))
     if by_hand:
         await user.deploy(old, values={"age": "old"})
     else:
         await deploy(user, old, values={"age": "old"})
 
-    async def slowly(app, *request):
+    async def delay_and_record_text(app, *request):
         await asyncio.sleep(10)
-        seen.add(await config_map_text(user, "a"))
+        rendered_texts.add(await config_map_text(user, "a"))
         await app(*request)
 
-    inject(cluster.net, KUBE, slowly, is_deploy_write)
+    inject(cluster.net, KUBE, delay_and_record_text, is_deploy_write)
     assert (await deploy(user, new, values={"age": "new"}))[0] == 0
-    assert (seen, await config_map_text(user, "a")) == ({"old files, old values"}, "new files, new values")
+    assert (rendered_texts, await config_map_text(user, "a")) == ({"old files, old values"}, "new files, new values")
 
 
 async def test_if_the_files_are_refused_the_component_is_as_before(cluster, user):
@@ -147,7 +147,7 @@ async def test_deploy_does_not_wait_for_a_version_that_somebody_has_rolled_back(
 
 
 def web(starts):
-    """Returns a Deployment that becomes ready after `starts`, with an image of its own for each value."""
+    """Returns a Deployment that becomes ready after the duration `starts`. Each duration gives another image."""
     return deployment("web", ready_after=starts).replace("app:1", f"app:{starts}")
 
 
@@ -202,7 +202,7 @@ async def test_the_exit_code_does_not_depend_on_the_wording_of_the_message(clust
     live = await user.live("Component", "app")
     for message in ("Altre parole", "Cannot render the manifests. No rollback is possible: none"):  # any other wording
         live["status"]["conditions"][0]["message"] = message
-        assert has_failed(live, timedelta(0)) is failed
+        assert has_failed(live, unchanged_for=timedelta(0)) is failed
 
 
 async def test_an_earlier_rollback_is_not_the_result_of_new_files(user):
@@ -212,12 +212,12 @@ async def test_an_earlier_rollback_is_not_the_result_of_new_files(user):
     bundle = build_bundle("app", PackedFiles("files", {"a.yaml": web(starts="1s").encode()}), {})
     await user.patch("Component", "app", {"spec": {"digest": bundle.component["digest"]}})
     await user.until_status("Error/RolledBack", "The current version cannot be applied")
-    assert not has_failed(await user.live("Component", "app"), timedelta(0))
+    assert not has_failed(await user.live("Component", "app"), unchanged_for=timedelta(0))
 
 
 @pytest.mark.parametrize(
     ("refused_seconds", "others", "code"),
-    [(10, (), 0), (80, (web(starts="80s"),), 0), (1000, (), 1), (1000, (web("80s"),), 1)],
+    [(10, (), 0), (80, (web(starts="80s"),), 0), (1000, (), 1), (1000, (web(starts="80s"),), 1)],
 )
 async def test_an_error_is_a_failure_when_it_lasts_and_nothing_starts_any_more(
     cluster, user, refused_seconds, others, code, capsys

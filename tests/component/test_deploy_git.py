@@ -49,7 +49,7 @@ async def test_each_run_waits_for_the_files_that_flux_fetches_for_it(capsys):
     async with fetching_flux() as flux:
         user = flux.user
         assert await deploy_git(user, URL, "--branch", "main", "--path", "prod", "--git-secret", "login") == 0
-        assert await config_map_text(user) == "{{ one }}"
+        assert await config_map_text(user) == "{{ one }}"  # the file is not rendered as a template
         await flux.release(GIT_SOURCE, "v2", pack({"prod/a.yaml": config_map("a", text="two")}))
         assert await deploy_git(user, URL, "--branch", "main", "--path", "prod") == 0
         assert await config_map_text(user) == "two"

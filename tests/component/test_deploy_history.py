@@ -46,7 +46,7 @@ async def test_only_options_change_the_history_of_an_existing_component(user):
 
 
 async def test_an_operator_that_may_not_store_the_history_still_deploys(cluster, user, capsys):
-    refuse(cluster, "POST", "/default/secrets$")
+    refuse(cluster, "POST", "/default/secrets$")  # the history is stored in Secrets
     assert await deploy(user, FILES) == 0
     out, err = capsys.readouterr()
     assert ("cannot be stored for a rollback" in out, "add --history 0" in err) == (True, True)

@@ -47,11 +47,11 @@ async def test_events_report_what_happened_and_only_an_error_is_repeated_after_f
 async def test_ready_is_reported_again_after_an_error(cluster, user, replicas) -> None:
     await user.install(config_map("a"), requeueInterval="10s")
     if replicas == 2:
-        cluster.start_hooks()
+        cluster.start_hooks()  # a second replica gets the calls for a while
     refused = refuse(cluster, "GET", "/configmaps")
     await user.until_status("Error")
     assert metric_values(await scrape(cluster), "reconcile_errors_total", type="403")
-    cluster.net.hosts[HOOKS] = cluster.operator.app
+    cluster.net.hosts[HOOKS] = cluster.operator.app  # back to the first replica
     refused.remove()
     await user.until_ready()
     assert (await reasons(user, "Component"))[-3:] == ["Ready", "Error", "Ready"]
@@ -131,11 +131,11 @@ async def test_an_annotation_disables_the_events_on_objects() -> None:
 async def test_an_account_that_may_not_write_events_costs_one_request_in_five_minutes() -> None:
     async with running_components(events="all") as cluster:
         user, forbidding_receiver = cluster.user(), EventReceiver(cluster, KUBE_FOR_HOOKS, 403, only="/closed")
-        await user.apply(role("deployer", "", rule("*", "*", "*")), binding("deployer", "", "deployer"))
+        await user.apply(role("deployer", "", rule("*", "*", "*")), binding("deployer", "", cluster_role="deployer"))
         manifests = [*(config_map(name, namespace="closed") for name in "abc"), config_map("open", apply_order=1)]
         await user.install(*manifests, serviceAccountName="deployer")
         assert await reasons(user, "ConfigMap") == ["Created"]
-        await asyncio.sleep(301)
+        await asyncio.sleep(301)  # just over five minutes
         await user.remove()
         senders = [request.headers.get("Impersonate-User") for request in forbidding_receiver.requests]
         assert senders == ["system:serviceaccount:default:deployer"] * 2
@@ -144,7 +144,7 @@ async def test_an_account_that_may_not_write_events_costs_one_request_in_five_mi
 async def test_a_cluster_that_hangs_gets_one_event_for_each_component_and_delays_no_others() -> None:
     async with running_components(events="all") as cluster:
         user, _ = cluster.user(), add_cluster(cluster)
-        remote_receiver = EventReceiver(cluster, "far.test", 201, delay=30)
+        remote_receiver = EventReceiver(cluster, "far.test", status=201, delay=30)
         await user.apply(secret("far", value=kubeconfig()), blueprint("two", config_map("a"), config_map("b")))
         for name in "vwxyz":
             await user.apply(

@@ -25,7 +25,7 @@ KEYS_REF = {"secretRef": {"name": "keys"}}
 
 def team_permissions(group: str) -> list[dict]:
     """Returns all permissions in an API group for the ServiceAccount `team`."""
-    return [role("team", "", rule("*", "*", group)), binding("team", "", "team")]
+    return [role("team", "", rule("*", "*", group)), binding("team", namespace="", cluster_role="team")]
 
 
 @pytest.mark.parametrize(
@@ -146,12 +146,12 @@ async def test_a_chart_keeps_the_digest_that_flux_has_appended_to_its_version(
         config_map("shown", text=f"{installed} 1"),
         release_secret(1, "deployed", chart_with_version(installed)),
     )
-    await deploy("v1.2.0", "a", 1)
+    await deploy("v1.2.0", digest="a", n=1)
     await user.until_ready()
     assert not (await user.status())["operation"]["takeover"].get("otherChart")
-    await deploy("v1.2.0", "a", 2)
+    await deploy("v1.2.0", digest="a", n=2)
     await until_rendered_text(user, f"{installed} 2")
-    await deploy("v1.3.0", "b", 2)
+    await deploy("v1.3.0", digest="b", n=2)
     await until_rendered_text(user, later)
 
 

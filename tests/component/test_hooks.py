@@ -134,7 +134,7 @@ async def test_the_secret_and_the_pvc_of_a_hook_are_kept(user, key) -> None:
     await user.remove()
     uids.add((await uid(user, "Secret", "key"), await uid(user, "PersistentVolumeClaim", "data")))
     assert len(uids) == 1
-    assert len(await user.list_secrets()) == 1
+    assert len(await user.list_secrets()) == 1  # only the Secret `key`
 
 
 async def test_an_object_that_becomes_a_hook_is_not_pruned(user) -> None:
@@ -162,7 +162,7 @@ async def test_a_hook_keeps_its_lookup_results_from_before_the_first_write_when_
 
     restart_operator_after(cluster, lambda scope: is_write(scope) and scope["path"].endswith("/shown"))
     await user.install_files(files, as_revision=2, values={"n": 2})
-    assert runs.take_started() == ["saw-1"]
+    assert runs.take_started() == ["saw-1"]  # the text of the ConfigMap before the upgrade
 
 
 @pytest.mark.sample(2)
@@ -185,7 +185,7 @@ async def test_a_failed_hook_runs_again_after_a_correction(cluster, user, runs, 
     assert await user.get("ServiceAccount", "account") is await user.get("ConfigMap", "shown") is None
 
     cluster.requests.clear()
-    await touch_component(user)
+    await touch_component(user)  # a change of the Component runs the failed hook again
     await asyncio.sleep(20)
     assert runs.take_started() == ["init"]
     assert ("POST", "/api/v1/namespaces/default/serviceaccounts") in cluster.requests
@@ -226,7 +226,7 @@ async def test_a_hanging_hook_is_replaced_by_its_correction(user, runs, starts) 
     await user.deploy_files(files, values={"takes": "never"}, timeout="1m")
     await user.until_live("Job", "migrate")
     if not starts:
-        await user.set_status("Job", "migrate", ready=0)
+        await user.set_status("Job", "migrate", ready=0)  # its Pod does not start
     await user.deploy_files(files, values={"takes": "1s"}, timeout="1m")
     await user.until_ready(revision=2, within=90 if starts else 10)
     assert runs.killed == ["migrate"]
@@ -298,7 +298,7 @@ async def test_hooks_can_be_switched_off(user, runs) -> None:
 
 @pytest.mark.parametrize("ttl", [0, 5])
 async def test_a_plain_job_with_a_time_to_live_runs_once_for_each_manifest(user, runs, ttl) -> None:
-    for revision, image in enumerate("aab", 1):
+    for revision, image in enumerate("aab", 1):  # the Job's image in each revision
         once = with_ttl(job("once", image, ready_after="2s"), ttl)
         await user.deploy(once, config_map("a", text=str(revision)), requeueInterval="10s", reapplyInterval="10s")
         await user.until_ready(revision)
@@ -335,7 +335,7 @@ async def test_a_deletion_leaves_no_running_job_and_no_finalizer(user, runs) -> 
 async def test_lost_replies_and_restarts_of_the_operator_repeat_and_skip_no_hook(
     cluster, user, runs, every, lost
 ) -> None:
-    """Loses the reply of each second or third pass, or kills the webhooks after such a write."""
+    """Corrupts every n-th reply of the operator, or kills it after every n-th write. `every` is that n."""
     events = "pre-install,post-install,pre-upgrade,post-upgrade,pre-delete,post-delete"
     files = chart(
         a=hook_job("a", events, policy="hook-succeeded", ttl=0, takes="0s"),
@@ -343,12 +343,12 @@ async def test_lost_replies_and_restarts_of_the_operator_repeat_and_skip_no_hook
         c=hook_job("c", events, ttl=0),
         plain=with_ttl(job("plain"), seconds=0),
     )
-    count = iter(range(1, 10**6))
+    call_numbers = iter(range(1, 10**6))
 
     async def lose_reply(app, scope, receive, send) -> None:
         async def send_or_corrupt(message) -> None:
             body = message.get("body") or b"{}"
-            if b'"observedGeneration"' in body and next(count) % every == 0:
+            if b'"observedGeneration"' in body and next(call_numbers) % every == 0:
                 message = {**message, "body": json.dumps("lost").encode().ljust(len(body))}
             await send(message)
 
@@ -357,14 +357,14 @@ async def test_lost_replies_and_restarts_of_the_operator_repeat_and_skip_no_hook
     if lost == "reply":
         inject(cluster.net, HOOKS, lose_reply)
     else:
-        restart_operator_after(cluster, lambda scope: is_write(scope) and next(count) % every == 0)
+        restart_operator_after(cluster, lambda scope: is_write(scope) and next(call_numbers) % every == 0)
     for revision in (1, 2):
         await user.deploy_files(files, values={"n": revision})
         await user.until_ready(revision, within=3000)
     await user.delete("Component", "app")
     await user.until_gone("Component", "app", within=3000)
     assert runs.take_started() == [*"ac", "plain", *"ac" * 5]  # the Jobs `a` and `c` run for each of the six events
-    assert next(count) > 10 * every  # more than ten losses have happened
+    assert next(call_numbers) > 10 * every  # more than ten losses have happened
     assert runs.killed == runs.overlaps == []
     for plural in ("api/v1/secrets", "apis/batch/v1/jobs"):
         assert (await user.client.get(f"/{plural}")).json()["items"] == []

@@ -61,9 +61,11 @@ async def test_the_namespace_of_a_component_can_be_deleted_although_the_stored_h
 )
 async def test_no_finalizer_blocks_the_deletion_of_a_namespace_that_contains_the_permissions(endless: str) -> None:
     async with running_operator_and_job_recorder() as (user, _):
-        own = {"subjects": [{"kind": "ServiceAccount", "name": "team", "namespace": "team"}]}
+        team_subject = {"subjects": [{"kind": "ServiceAccount", "name": "team", "namespace": "team"}]}
         await user.apply(
-            manifest("Namespace", "team"), role("team", "team", rule("*", group="*")), binding("team", "team") | own
+            manifest("Namespace", "team"),
+            role("team", "team", rule("*", group="*")),
+            binding("team", "team") | team_subject,
         )
         await deploy_in_team_namespace(user, chart(job=endless), serviceAccountName="team")
         await user.until(lambda: user.get("Job", "job", namespace="team"))

@@ -43,7 +43,7 @@ def restore_objects(runs: RunRecorder, objects: list[tuple[str, Object]]) -> Non
 
 
 async def fingerprints(user: AppUser, *names: tuple[str, str]) -> list[object]:
-    """Returns what shows that an object was created again, has restarted its Pods, or has another password."""
+    """Returns UID, spec and data of each object. A re-creation, a restart of Pods or a new password changes them."""
     found = [await user.live(*name) for name in names]
     return [(item["metadata"]["uid"], item.get("spec"), item.get("data")) for item in found]
 
@@ -78,10 +78,10 @@ async def unblock(user: AppUser, state: str) -> None:
 async def test_only_due_hooks_run_and_the_next_operations_are_right(user, runs, state, due) -> None:
     objects = recorded_objects(state)
     has_pods = any(item["kind"] == "Deployment" for _, item in objects)
-    restarts = not has_pods or state in ("waiting-to-upgrade", "pre-upgrade", "failed-upgrade")
+    pods_may_restart = not has_pods or state in ("waiting-to-upgrade", "pre-upgrade", "failed-upgrade")
     kept = [*HOOK_OBJECTS, *[("Secret", "db")] * has_pods]
     restore_objects(runs, objects)
-    unchanged = kept if restarts else [*kept, ("Deployment", "web")]
+    unchanged = kept if pods_may_restart else [*kept, ("Deployment", "web")]
     before = await fingerprints(user, *unchanged)
     await asyncio.sleep(30)
     assert await fingerprints(user, *unchanged) == before

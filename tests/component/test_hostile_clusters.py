@@ -32,7 +32,7 @@ LOOKUP = config_map_template('lookupWithKubeConfig "v1" "ConfigMap" "default" "a
 REFUSED = {
     "wide": ("[" + "a," * 60_000 + "]", "few entries"),
     "deep": ("[" * 3000, "few entries|not a valid"),
-    "number": ("1" + ":1" * 60_000, "a single value"),
+    "number": ("1" + ":1" * 60_000, "a single value"),  # a YAML number in base 60
     "tag": ("!!bool x", "not a valid"),
     "host": (kubeconfig("a..b"), "not a valid"),
     "query": (kubeconfig("metadata.test/credentials?"), "query"),

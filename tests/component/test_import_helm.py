@@ -135,7 +135,7 @@ async def test_a_release_that_is_left_out_is_named(user, existing, code, reason)
 
 async def test_a_release_is_left_to_its_helm_release_while_that_exists(user):
     await apply_as_helm(user, INSTALLED_CONFIG_MAP, with_manifest(release_secret(1, "deployed"), FLUX_OBJECT))
-    assert (await run_import(user)).objects
+    assert (await run_import(user)).objects  # the HelmRelease does not exist yet
     await user.install_crd(crd_manifest("helm.toolkit.fluxcd.io", "HelmRelease"))
     await user.apply(custom_object("helm.toolkit.fluxcd.io", "theirs", "HelmRelease"))
     code, objects, stderr = await run_import(user)

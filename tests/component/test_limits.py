@@ -59,7 +59,7 @@ async def test_a_blueprint_has_the_limits_of_an_archive(user) -> None:
 
 async def test_a_component_that_is_already_too_large_stays_ready_and_can_be_deleted(user, monkeypatch) -> None:
     await user.install(config_map("a"), requeueInterval="5s")
-    monkeypatch.setattr(limits, "ETCD_MAX_BYTES", limits.RESERVED_BYTES + 100)
+    monkeypatch.setattr(limits, "ETCD_MAX_BYTES", limits.RESERVED_BYTES + 100)  # leaves 100 bytes for a Component
     await asyncio.sleep(20)
     assert (await user.status())["state"] == "Ready"
     await user.set_manifests(config_map("a"), config_map("b"))
@@ -122,18 +122,20 @@ async def test_the_setting_limits_http_sources_and_their_redirects(cluster, user
     server.answers["/team/head"] = Response(status_code=302, headers={"location": other})
     server.answers["/team/get"] = Response(status_code=302, headers={"location": other, "etag": "1"})
 
-    async def use(url: str, state: str, text: str = "") -> None:
+    async def deploy_url_and_wait(url: str, state: str, text: str = "") -> None:
         await user.apply(component("app", sourceRef={"httpRepository": {"url": url}}))
         await user.until_status(state, text, within=400)
 
-    await use(f"{server.url}/team/get", "Ready")
+    await deploy_url_and_wait(f"{server.url}/team/get", "Ready")
     server.downloads.clear()
     await user.restart_hooks(http_sources=(f"{server.url}/team",))
-    await use(other, "Error", f"http-sources: use a URL below {server.url}/team")
+    await deploy_url_and_wait(other, "Error", f"http-sources: use a URL below {server.url}/team")
     for path in ("head", "get"):
-        await use(f"{server.url}/team/{path}", "Error", "redirects to a URL that the operator's setting")
+        await deploy_url_and_wait(
+            f"{server.url}/team/{path}", "Error", "redirects to a URL that the operator's setting"
+        )
     assert "/team-b/a" not in server.downloads
-    await use(good, "Ready")
+    await deploy_url_and_wait(good, "Ready")
     await user.restart_hooks(http_sources=())
-    await use(good, "Error", "http-sources: use a Blueprint")
+    await deploy_url_and_wait(good, "Error", "http-sources: use a Blueprint")
     assert await user.get("ConfigMap", "a")

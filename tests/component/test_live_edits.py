@@ -104,7 +104,7 @@ async def test_the_prediction_is_what_the_next_reapply_does(user, policy) -> Non
     assert sorted(name.split()[0] for name in predicted) == ["added", "changed", "ignored", "once", "other-tool"]
     await asyncio.sleep(3500)  # just under the reapply interval of one hour
     assert await config_map_text(user, "changed") == "edited"
-    await asyncio.sleep(800)
+    await asyncio.sleep(800)  # until the next reapply has happened
     for field, reverted in predicted.items():
         data = (await user.live("ConfigMap", field.split()[0]))["data"]
         assert reverted == ("edited" not in data.values()), field

@@ -37,7 +37,7 @@ async def test_a_replica_without_passes_shows_the_same_components_and_none_that_
     await asyncio.sleep(LISTING_TTL)
     for host in ("idle.test", HOOKS):
         page = await scrape(cluster, host)
-        assert metric_values(page, "", name="app") == []
+        assert metric_values(page, "", name="app") == []  # no metric of any name
     for action, values in (("create", [2]), ("update", []), ("delete", [2])):
         assert metric_values(page, "operations_total", action=action) == values
     assert metric_values(page, "reconcile_errors_total") == []

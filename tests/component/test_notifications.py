@@ -79,7 +79,7 @@ async def test_a_receiver_delays_nothing(cluster, user, status, delay, attempts)
     assert event_reasons[-1] == "Ready"
     await asyncio.sleep(120)
     assert Counter(body["reason"] for body in receiver.bodies) == Counter(event_reasons * attempts)
-    outcome = "sent" if status == 429 else "failed"
+    outcome = "sent" if status == 429 else "failed"  # Flux answers a duplicate with 429
     assert metric_values(await scrape(cluster), "events_total", to="receiver", outcome=outcome) == [len(event_reasons)]
     assert cluster.log.getvalue().count("notifications are lost") == (outcome == "failed")
 

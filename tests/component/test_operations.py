@@ -41,15 +41,16 @@ async def test_each_operation_is_an_installation_until_one_has_succeeded(user) -
 
 @pytest.mark.parametrize("is_chart", [True, False])
 async def test_only_other_values_or_files_start_an_upgrade(user, runs, is_chart) -> None:
-    own = chart(hook=hook_job("hook", "pre-upgrade"), a=config_map_template("cat .Release.Revision now")) | {
+    chart_files = chart(hook=hook_job("hook", "pre-upgrade"), a=config_map_template("cat .Release.Revision now")) | {
         ".helmignore": "*.md"
     }
     files = {
-        f"app/{name}": text for name, text in (own if is_chart else {"a.yaml": config_map_template("now")}).items()
+        f"app/{name}": text
+        for name, text in (chart_files if is_chart else {"a.yaml": config_map_template("now")}).items()
     }
     spec = {"path": "app", "valuesFrom": [{"name": "values"}], "requeueInterval": "10s"}
 
-    async def result_of(change) -> tuple[str, list[str]]:
+    async def text_and_hooks_after(change) -> tuple[str, list[str]]:
         revision = (await user.status())["revision"]
         await asyncio.sleep(60)
         await change
@@ -63,16 +64,16 @@ async def test_only_other_values_or_files_start_an_upgrade(user, runs, is_chart)
 
     await user.apply(secret("values", values="a: 1"))
     await user.install_files(files, **spec)
-    text, started = await result_of(user.apply(secret("values", values="a: 2")))
+    text, started = await text_and_hooks_after(user.apply(secret("values", values="a: 2")))
     assert started == ["hook"] * is_chart
     files |= {"docs/readme.txt": "more"} | ({"app/README.md": "ignored"} if is_chart else {})
-    assert await result_of(user.deploy_files(files, **spec)) == (text, [])
-    assert await result_of(touch_component(user)) == (text, [])
-    assert await result_of(suspend_and_resume()) == (text, [])
-    assert await result_of(user.apply(secret("values", values="# the same\n{a: 2}"))) == (text, [])
-    assert await result_of(user.deploy_files(files, **spec, timeout="1h")) == (text, [])
+    assert await text_and_hooks_after(user.deploy_files(files, **spec)) == (text, [])
+    assert await text_and_hooks_after(touch_component(user)) == (text, [])
+    assert await text_and_hooks_after(suspend_and_resume()) == (text, [])
+    assert await text_and_hooks_after(user.apply(secret("values", values="# the same\n{a: 2}"))) == (text, [])
+    assert await text_and_hooks_after(user.deploy_files(files, **spec, timeout="1h")) == (text, [])
     files["app/templates/b.yaml"] = config_map("b")
-    later, started = await result_of(user.deploy_files(files, **spec, timeout="1h"))
+    later, started = await text_and_hooks_after(user.deploy_files(files, **spec, timeout="1h"))
     assert (later != text, started) == (True, ["hook"] * is_chart)
 
 

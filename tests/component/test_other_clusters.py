@@ -89,7 +89,7 @@ async def test_a_refused_kubeconfig_is_an_error_and_nothing_is_applied(cluster, 
 
 
 @pytest.mark.sample(1)
-@pytest.mark.parametrize("working_path", ["nothing", "kube-system"])
+@pytest.mark.parametrize("working_path", ["nothing", "kube-system"])  # only a path with this end does not hang
 async def test_a_cluster_that_hangs_delays_no_other_component(cluster, user, working_path) -> None:
     """The hanging cluster has more Components than Metacontroller has workers."""
     names = [f"c{number}" for number in range(22)]
@@ -120,14 +120,14 @@ async def test_a_move_to_another_cluster_must_be_confirmed(cluster, user) -> Non
     await user.install(config_map("a"), kubeConfig=KUBECONFIG_REF, requeueInterval="20s")
     add_cluster(cluster, seed=3)  # rebuilt
     await remote.until(lambda: remote.get("ConfigMap", "a"))
-    cluster.net.hosts["alias.test"] = cluster.net.hosts["far.test"]
+    cluster.net.hosts["alias.test"] = cluster.net.hosts["far.test"]  # the same cluster at another address
     await user.apply(secret("far", value=kubeconfig("alias.test")))
     await user.until_ready(revision=2)
 
     await user.patch("Component", "app", {"spec": {"kubeConfig": None}})
     await user.until_status("Error", "are in cluster http://alias.test")
     assert await user.get("ConfigMap", "a") is None
-    await user.annotate("Component", "app", {CLUSTER: "local"})
+    await user.annotate("Component", "app", {CLUSTER: "local"})  # confirms the move to the operator's own cluster
     await user.until_live("ConfigMap", "a")
     await user.remove()
     assert await remote.get("ConfigMap", "a")

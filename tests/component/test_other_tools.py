@@ -169,7 +169,7 @@ async def test_a_removed_field_and_a_new_object_are_differences_and_a_correction
     await user.deploy(config_map("a"), job("new"))
     message = await user.until_status("Error/TakeoverBlocked", "in metadata.labels.team; create Job default/new")
     await user.patch("ConfigMap", "a", {"data": {"text": "edited meanwhile"}})
-    await confirm_as_advised(user, message)
+    await confirm_as_advised(user, message)  # this confirmation does not cover the later edit
     await user.until_status("Error/TakeoverBlocked", "data.text")
     await user.set_manifests(with_metadata(config_map("a", text="edited meanwhile"), "labels", team="shop"))
     await user.until_status("Ready")

@@ -56,7 +56,7 @@ async def test_hooks_run_again_only_in_a_new_revision(user) -> None:
     await user.install_files(files)
     assert not (await plan(user, component("app"))).changes
     output = await plan(user, component("app", values={"a": 1}))
-    # The wave of pre-upgrade hooks.
+    # Wave -101 is that of the pre-upgrade hooks.
     assert output.says("Wave -101 create Job default/goes (is deleted after it completes) re-create Job")
     assert output.code == 0
 

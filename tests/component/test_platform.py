@@ -21,8 +21,8 @@ async def test_a_new_password_reaches_the_application_which_is_deleted_before_it
         await platform.until_ready()
         assert await value_of(remote, "database", "password") == await password_in_cloud(system)
         assert await platform.change_password(remote, valid_password()) <= PROPAGATION_TIMEOUT
-        again = {"component-operator.cs.sap.com/reconcile-at": "now"}
-        await user.annotate("Component", "shop", again)
+        reconcile_request = {"component-operator.cs.sap.com/reconcile-at": "now"}
+        await user.annotate("Component", "shop", reconcile_request)
         await asyncio.sleep(PROPAGATION_TIMEOUT)
         assert await password_in_cloud(system) == valid_password()
         assert (await remote.live("Deployment", "web"))["metadata"]["generation"] == 2, "new Pods, and only once"
@@ -43,7 +43,7 @@ async def test_the_deletion_ends_if_somebody_deletes_the_cluster_first(first: st
         (cluster, user, system), _ = platform, await platform.new_cluster()
         await user.apply(MANIFESTS.read_text())
         await platform.until_ready()
-        cluster.net.cut("kaas.test")
+        cluster.net.cut("kaas.test")  # the API server of the managed cluster goes with it
         await (delete_in_console(system, "KaaS") if first == "console" else user.delete(first, "shop"))
         assert await platform.remove() < 900  # seconds
         await assert_no_leftovers(system)

@@ -81,7 +81,7 @@ async def test_a_namespace_that_cannot_be_checked_blocks_the_deletion(cluster, u
 
 @pytest.mark.quick
 async def test_a_namespace_that_is_older_than_the_component_is_kept_without_the_field_adopted(cluster, user) -> None:
-    """A stored record may lack `adopted`."""
+    """`adopted` in the inventory marks an object that existed before. A stored status may lack that field."""
     await user.apply(namespace("shop"))
     await cluster.clock.sleep(2)
     await deploy(user, "app", namespace("shop"))

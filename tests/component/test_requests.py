@@ -51,7 +51,7 @@ async def test_a_new_component_needs_two_passes_and_no_list(cluster, user) -> No
 async def test_an_idle_pass_checks_all_its_leases_with_one_request(cluster, user) -> None:
     await user.deploy(deployment("a", ready_after="0s"), deployment("b", ready_after="0s"))
     await asyncio.sleep(100)
-    take_request_counts(cluster)
+    take_request_counts(cluster)  # resets the counts
     await asyncio.sleep(600)
     assert {name: count for name, count in take_request_counts(cluster).items() if "leases" in name} == {
         "LIST leases": 1
@@ -77,7 +77,7 @@ async def test_a_wait_for_a_workload_is_not_polled(cluster, user) -> None:
     await user.deploy(config_map("a"), deployment("web"))
     await user.until_status("Processing", "is not ready")
     await asyncio.sleep(1)
-    take_request_counts(cluster)
+    take_request_counts(cluster)  # resets the counts
     await asyncio.sleep(25)
     assert take_request_counts(cluster)["LIST configmaps"] <= 3  # polling would list every second
     await user.run_deployment("web")
@@ -88,7 +88,7 @@ async def test_a_wait_for_a_workload_and_for_an_unwatched_object_is_polled(clust
     await user.install_crd(crd_manifest(GATES, "Gate"))
     await user.deploy(gate("slow"), deployment("web"))
     await user.until_status("Processing", "is not ready")
-    take_request_counts(cluster)
+    take_request_counts(cluster)  # resets the counts
     await asyncio.sleep(5)
     assert take_request_counts(cluster)["GET components"] >= 5  # at least one pass a second
 
@@ -100,7 +100,7 @@ async def test_a_wait_for_a_workload_and_for_the_end_of_a_deletion_is_polled(use
     await user.delete("ConfigMap", "a")
     await user.until_status("Processing", "is being deleted")
     await user.patch("ConfigMap", "a", {"metadata": {"finalizers": None}})
-    await user.until(lambda: user.get("ConfigMap", "a"), within=1.5)
+    await user.until(lambda: user.get("ConfigMap", "a"), within=1.5)  # one poll a second
 
 
 async def test_a_definition_is_read_whole_only_when_it_has_changed(cluster, user) -> None:
@@ -110,12 +110,12 @@ async def test_a_definition_is_read_whole_only_when_it_has_changed(cluster, user
 
     await user.install(crd_manifest("a.example"), requeueInterval="10s")
     await asyncio.sleep(15)
-    whole = record_requests(cluster.net, KUBE_FOR_HOOKS, lists_whole_crds)
+    full_crd_lists = record_requests(cluster.net, KUBE_FOR_HOOKS, lists_whole_crds)
     await asyncio.sleep(35)
-    assert (whole, (await user.status())["state"]) == ([], "Ready")
+    assert (full_crd_lists, (await user.status())["state"]) == ([], "Ready")
     await user.patch("CustomResourceDefinition", "widgets.a.example", {"metadata": {"labels": {"a": "b"}}})
     await asyncio.sleep(35)
-    assert (len(whole), (await user.status())["state"]) == (1, "Ready")
+    assert (len(full_crd_lists), (await user.status())["state"]) == (1, "Ready")
 
 
 @pytest.mark.parametrize(
@@ -209,7 +209,7 @@ async def test_a_replica_that_has_missed_the_creation_still_finds_the_object(clu
     label = (await user.live("ConfigMap", "a"))["metadata"]["labels"][OWNER_ID]
     served = await cluster.objects.resources(cluster.deadline())
     live = await read_live_objects(
-        [item], {}, OwnerId("", label), served, cluster.objects, cluster.deadline(), absent={item.key}
+        [item], {}, OwnerId(text="", label=label), served, cluster.objects, cluster.deadline(), absent={item.key}
     )
     assert item.key in live
 
@@ -220,7 +220,7 @@ async def test_a_deletion_waits_only_shortly_after_an_object_was_created(cluster
     await user.install(config_map("a"), config_map("b"))
     await asyncio.sleep(idle_seconds)
     await user.install(config_map("a", text="changed"), config_map("b"), as_revision=2)
-    take_request_counts(cluster)
+    take_request_counts(cluster)  # resets the counts
     await user.delete("Component", "app")
     assert (await cluster.until_gone() >= SETTLE_TIME.total_seconds()) == waits
     assert (take_request_counts(cluster)["LIST configmaps"] > 2) == waits
@@ -243,7 +243,7 @@ async def test_an_object_at_rest_is_pruned_without_a_wait(user) -> None:
 
 
 async def test_an_object_that_has_lost_its_label_gets_no_create(cluster, user) -> None:
-    """Such a create could arrive after the deletion of an object that has existed all the time."""
+    """The object is found although its owner label differs. A needless create could arrive after its deletion."""
     await user.install(config_map("a"))
     item = Item.model_validate(await user.inventory_entry("a") | {"phase": "ScheduledForApplication"})
     served, wanted = (
@@ -251,7 +251,7 @@ async def test_an_object_that_has_lost_its_label_gets_no_create(cluster, user) -
         {item.key: valid_dependents(yaml.safe_load(config_map("a")))[0]},
     )
     assert item.key in await read_live_objects(
-        [item], wanted, OwnerId("", "x"), served, cluster.objects, cluster.deadline()
+        [item], wanted, OwnerId(text="", label="x"), served, cluster.objects, cluster.deadline()
     )
 
 

@@ -66,14 +66,14 @@ async def test_only_a_real_change_or_an_annotation_tries_again(user) -> None:
     await user.install_files(files("1", takes="1s"), path="app", **WITH_HISTORY)
     await user.deploy_files(files("2", takes="never"), path="app", **WITH_HISTORY)
     await until_rolled_back(user)
-    written = (await user.live("ConfigMap", "a"))["metadata"]["resourceVersion"]
+    resource_version = (await user.live("ConfigMap", "a"))["metadata"]["resourceVersion"]
     await user.deploy_files(files("2", takes="never", readme="another commit"), path="app", **WITH_HISTORY)
     for suspend in (True, False):
         await asyncio.sleep(5)
         await user.patch("Component", "app", {"spec": {"suspend": suspend}})
     await until_rolled_back(user)
-    assert (await user.live("ConfigMap", "a"))["metadata"]["resourceVersion"] == written
-    await touch_component(user)
+    assert (await user.live("ConfigMap", "a"))["metadata"]["resourceVersion"] == resource_version
+    await touch_component(user)  # changes an annotation
     await user.until_live("ConfigMap", "only-2")
     await until_rolled_back(user)
 
@@ -174,8 +174,8 @@ async def test_a_requested_rollback_needs_no_source_and_lasts_until_it_is_withdr
     assert (await stored_revisions(user), len(await history_secrets(user))) == ([2, 3], 2)
     await request_rollback(user, value="1")
     await user.until_status("Error", "status.history: the stored revisions are 2, 3")
-    await user.patch("Component", "app", {"spec": {"valuesFrom": [{"name": "gone"}]}})
-    await request_rollback(user, value="2@now")
+    await user.patch("Component", "app", {"spec": {"valuesFrom": [{"name": "gone"}]}})  # a missing Secret
+    await request_rollback(user, value="2@now")  # the text after @ only makes it a new request
     assert "Secret default/gone does not exist" in await until_rolled_back(user, to=2, state="Pending")
     assert (await config_map_text(user), await user.get("ConfigMap", "only-3")) == ("2", None)
     await user.apply(secret("gone", values="{}"))
@@ -224,7 +224,7 @@ async def test_a_changed_secret_is_never_applied_and_is_written_again(user) -> N
 
     await deploy_versions(user, count=1)
     await corrupt_history()
-    await asyncio.sleep(700)
+    await asyncio.sleep(700)  # longer than the default requeue interval
     [item] = await history_secrets(user)
     assert len(item["data"]["manifests"]) > 100  # the manifests are back
     await corrupt_history()
@@ -239,7 +239,7 @@ async def test_what_a_lookup_changes_within_a_revision_is_stored(user) -> None:
     await user.apply(config_map("given", text="first"))
     await user.install_files(chart(a=copy), **WITH_HISTORY)
     await user.apply(config_map("given", text="second"))
-    await asyncio.sleep(700)
+    await asyncio.sleep(700)  # longer than the default requeue interval
     await user.deploy_files(chart(a=config_map("a"), web=deployment("web")), **WITH_HISTORY)
     await until_rolled_back(user)
     assert await config_map_text(user) == "second"
@@ -358,9 +358,9 @@ async def test_the_command_rolls_back_to_the_revision_in_use_and_not_to_an_aband
 
 async def test_an_upgrade_that_has_changed_nothing_goes_on_when_its_conflict_ends(user) -> None:
     await user.apply(blueprint("other", config_map("theirs")), component("other"))
-    gone = config_map("gone", moved="true")
-    await user.install(*version_manifests("1"), gone, **WITH_HISTORY)
-    await user.set_manifests(*version_manifests("2"), gone, config_map("theirs"))
+    moved_away = config_map("gone", moved="true")
+    await user.install(*version_manifests("1"), moved_away, **WITH_HISTORY)
+    await user.set_manifests(*version_manifests("2"), moved_away, config_map("theirs"))
     await asyncio.sleep(100)
     await user.until_status("Error/Error", "theirs", within=0)
     await user.delete("Component", "other")
@@ -371,14 +371,14 @@ async def test_a_consent_or_a_pause_by_kubectl_apply_is_no_new_attempt(user) -> 
     await deploy_versions(user, count=1)
     await user.set_manifests(*version_manifests("2", takes="never"))
     await until_rolled_back(user)
-    written = (await user.live("ConfigMap", "a"))["metadata"]["resourceVersion"]
+    resource_version = (await user.live("ConfigMap", "a"))["metadata"]["resourceVersion"]
     for suspend in (True, False):
         annotations = {"kubectl.kubernetes.io/last-applied-configuration": str(suspend), DIGEST: str(suspend)}
         annotations[CONFIRM] = str(suspend)
         await user.patch("Component", "app", {"metadata": {"annotations": annotations}, "spec": {"suspend": suspend}})
         await asyncio.sleep(5)
     await until_rolled_back(user)
-    assert (await user.live("ConfigMap", "a"))["metadata"]["resourceVersion"] == written
+    assert (await user.live("ConfigMap", "a"))["metadata"]["resourceVersion"] == resource_version
 
 
 async def test_a_rollback_hook_that_fails_says_how_to_go_on(user, runs) -> None:
@@ -432,7 +432,7 @@ async def test_a_secret_that_cannot_be_written_or_deleted_is_tried_again(cluster
     await asyncio.sleep(30)
     assert await stored_revisions(user) == [1, 2]
     deleting.remove()
-    await asyncio.sleep(700)
+    await asyncio.sleep(700)  # longer than the default requeue interval
     assert (await stored_revisions(user), len(await history_secrets(user))) == ([2], 1)
 
 
@@ -479,8 +479,8 @@ async def test_an_upgrade_in_which_only_a_hook_has_run_is_undone(user, runs) -> 
         up, down = hook_job("up", "pre-upgrade", takes=takes), hook_job("down", "pre-rollback")
         return chart(a=config_map("a"), up=up, down=down)
 
-    await user.install_files(files("1s"), rollback={"history": 3}, timeout="5s")
-    await user.deploy_files(files("failed"), rollback={"history": 3}, timeout="5s")
+    await user.install_files(files(takes="1s"), rollback={"history": 3}, timeout="5s")
+    await user.deploy_files(files(takes="failed"), rollback={"history": 3}, timeout="5s")
     await user.until_status("Error/RolledBack", within=25)  # a short timeout also shortens the wait for retries
     assert runs.take_started() == ["up", "down"]
     await user.patch("Component", "app", {"spec": {"skipHooks": True}})

@@ -65,7 +65,7 @@ async def test_the_rollback_of_a_parent_has_the_same_guards_in_its_children(user
     # The message asks for a confirmation to delete this PVC.
     await user.until_state("Ready", "db", "PersistentVolumeClaim/default/new@")
 
-    await request_rollback(user, None)
+    await request_rollback(user, value=None)
     await until_applied(user, version=1)
     assert (await user.live(PVC, "new"))["metadata"]["uid"] == added
     await user.until_state("Ready", "db", "PersistentVolumeClaim/default/old@")
@@ -81,7 +81,7 @@ async def test_a_change_that_reaches_a_child_in_parts_prunes_nothing_that_the_ro
     for version in (0, 1):
         await user.deploy(*in_spec(*VERSIONS[version]), rollback={"history": 3}, skipTemplates=True)
         await until_applied(user, version)
-    await request_rollback(user, "1")
+    await request_rollback(user, value="1")
     await until_applied(user, version=0)
     entries = (await user.live("Component", "db"))["metadata"]["managedFields"]
     assert any(entry["operation"] == "Apply" and PARENT_ROLLBACK in str(entry) for entry in entries), (
@@ -95,9 +95,9 @@ async def test_a_change_that_reaches_a_child_in_parts_prunes_nothing_that_the_ro
 async def test_data_that_only_a_rollback_has_brought_back_waits_for_confirmation_after_it(user) -> None:
     for revision, manifests in enumerate(([claim("files"), config_map("old")], []), 1):
         await user.install(config_map("a"), *manifests, as_revision=revision, **WITH_HISTORY)
-    await request_rollback(user, "1")
+    await request_rollback(user, value="1")
     await until_rolled_back(user, state="Pending")
-    await request_rollback(user, None)
+    await request_rollback(user, value=None)
     message = await user.until_status("Ready", "PersistentVolumeClaim/default/files@")
     assert await user.get("ConfigMap", "old") is None
     await confirm_as_advised(user, message)

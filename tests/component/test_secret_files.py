@@ -59,7 +59,7 @@ async def test_files_move_into_the_secret_stay_there_and_move_back_only_on_reque
 @pytest.mark.quick
 async def test_without_the_right_secret_nothing_is_pruned(user):
     await deploy(user, source("made-up"), "--secret-files")
-    await user.patch("Component", "app", {"spec": {"digest": None, "requeueInterval": "5s"}})
+    await user.patch("Component", "app", {"spec": {"digest": None, "requeueInterval": "5s"}})  # unpins the files
     kept = await user.live("Secret", FILES_SECRET)
     await user.patch("Secret", FILES_SECRET, {"data": {"files": "e30="}})  # `{}` in base64
     await user.until_status("Pending", "does not match spec.secretFilesDigest")
@@ -94,7 +94,7 @@ async def test_another_namespace_cannot_use_the_secret_and_it_is_deleted_with_th
 
 
 async def test_neither_a_plan_nor_a_message_shows_the_content(user):
-    bundle = build_bundle("app", source("made-up"), {}, None, ["db.yaml"])
+    bundle = build_bundle("app", source("made-up"), values={}, secret_paths=["db.yaml"])
     output = await plan(user, bundle.secret(None), *bundle.objects(None))
     assert (output.verbs, "made-up" in output.text) == ({"a": "create", "db": "create"}, False)
     failing = {".env": "TOKEN=made-up-token", "b.yaml": '{{ fail (readFile ".env" | toString) }}'}

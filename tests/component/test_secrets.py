@@ -22,7 +22,7 @@ from tests.support.component.user import config_map, secret
 from tests.support.rendering import InProcessWorker, build_render_job
 from tests.support.sops import age_key, encrypted
 
-PASSWORD = "Tok3n/of the day"
+PASSWORD = "Tok3n/of the day"  # invalid as a label; the tests search all output for "Tok3n"
 LABEL_TEMPLATE = "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: a\n  labels:\n    a: {}\n"
 """A ConfigMap with a label. The API server refuses the invalid value, and quotes it in its error."""
 
@@ -59,10 +59,10 @@ async def test_a_secret_of_any_origin_is_hidden(user, origin) -> None:
         files["b.yaml"] = json.dumps(secret("made", A=PASSWORD))
     else:
         spec = {"decryption": {"secretRef": {"name": "keys"}}}
-        # The end of the private key.
+        # For the origin `key`, the secret is the end of the private key.
         hidden = hidden if origin == "decrypted" else key.private.decode().split()[-1][-30:]
-        sealed = encrypted("a.yaml", files["a.yaml"], key).decode()
-        files = {"a.yaml": sealed if origin == "decrypted" else LABEL_TEMPLATE.format(f"{hidden}!")}
+        encrypted_file = encrypted("a.yaml", files["a.yaml"], key).decode()
+        files = {"a.yaml": encrypted_file if origin == "decrypted" else LABEL_TEMPLATE.format(f"{hidden}!")}
     await user.apply(secret("s", A=PASSWORD), secret("keys", **{"a.agekey": key.private.decode()}))
     await user.deploy_files(files, **spec)
     await user.until_status("Error", "Cannot create ConfigMap default/a: ")

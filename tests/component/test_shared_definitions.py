@@ -28,7 +28,7 @@ async def install(user: AppUser, names: str, **spec: object) -> None:
 @pytest.mark.parametrize("order", ["abc", "cba", "bac"])
 @pytest.mark.parametrize("policy", ["IfUnowned", "Always"])
 async def test_a_crd_is_kept_while_any_component_needs_it(user, order, policy) -> None:
-    await install(user, "abc", adoptionPolicy=policy)
+    await install(user, names="abc", adoptionPolicy=policy)
     before = (await user.live(*CRD))["metadata"]
     await asyncio.sleep(700)  # its owner applies it again
     assert (await user.live(*CRD))["metadata"]["annotations"] == before["annotations"]
@@ -40,7 +40,7 @@ async def test_a_crd_is_kept_while_any_component_needs_it(user, order, policy) -
 
 
 async def test_the_next_owner_updates_the_definition(user) -> None:
-    await install(user, "ab")
+    await install(user, names="ab")
     await user.delete_and_wait("Component", "a")
     changed = FILES | {"crds/widgets.yaml": crd_manifest(GROUP).replace("singular: widget", "singular: thing")}
     await user.apply(blueprint("app") | {"spec": {"files": changed}})

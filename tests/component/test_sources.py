@@ -100,7 +100,7 @@ async def test_the_source_can_be_in_another_namespace() -> None:
 @pytest.mark.component_scenario(20)
 async def test_a_changed_file_behind_a_url_is_applied() -> None:
     async with running_flux() as flux:
-        await scenarios.file_behind_a_url(flux, interval="10m", within=31)
+        await scenarios.file_behind_a_url(flux, interval="10m", within=31)  # a URL is polled every 30 seconds
 
 
 @pytest.mark.quick
@@ -131,7 +131,7 @@ async def test_flux_is_installed_later_and_polled_until_it_is_watched() -> None:
     async with running_flux(installed=False) as flux:
         await scenarios.flux_comes_later(flux)
         await flux.publish("cs13", config_map_archive("cs13", "two"), "v2")
-        await until_applied(flux, "cs13", text="two", revision=2, within=31)
+        await until_applied(flux, "cs13", text="two", revision=2, within=31)  # it is polled every 30 seconds
 
 
 @pytest.mark.component_scenario(13)
@@ -192,7 +192,7 @@ async def test_a_missing_secret_or_key_is_waited_for(user) -> None:
     await user.apply(settings_secret(other="a: 1"))
     await user.until_status("Pending/Retrying", "has no key values or values.yaml or values.yml", within=11)
     await user.apply(settings_secret(values="a: 1"))
-    await user.until_ready(within=11)
+    await user.until_ready(within=11)  # the operator tries again after ten seconds
     await user.apply(settings_secret(values="a: 2"))
     await user.until_ready(revision=2)
 

@@ -62,7 +62,7 @@ async def delete_and_resume(user: AppUser) -> None:
 
 
 async def forget_record(user: AppUser, **fields: Object) -> None:
-    """Makes the inventory look as if the previous release had written it."""
+    """Removes `statefulSet` from the inventory entry, as the previous release did not write it, and adds `fields`."""
     item = {name: value for name, value in (await user.inventory_entry("db")).items() if name != "statefulSet"}
     await user.set_status("Component", "app", inventory=[item | fields])
 
@@ -115,12 +115,12 @@ async def test_a_new_stateful_set_has_the_ordinals_that_are_in_use(user, case) -
 
 
 async def test_a_scale_down_that_no_pass_has_seen_is_not_undone(user) -> None:
-    await deploy(user, "app", db(1))
+    await deploy(user, "app", db(replicas=1))
     await scale(user, "statefulsets", "db", replicas=4)
     await reapply(user, "app")
     await suspend(user)
-    await create_claims_and_pods(user, range(4), range(2))
-    await user.apply(manifest("Pod", "db-9", spec={"containers": [{"name": "other"}]}))
+    await create_claims_and_pods(user, claims=range(4), pods=range(2))
+    await user.apply(manifest("Pod", "db-9", spec={"containers": [{"name": "other"}]}))  # not of the StatefulSet
     await user.patch(PVC, "data-db-2", {"metadata": {"finalizers": ["kubernetes.io/pvc-protection"]}})
     await user.delete(PVC, "data-db-2")
     owner = {"apiVersion": "v1", "kind": "Pod", "name": "db-3", "uid": "terminating"}
@@ -130,8 +130,8 @@ async def test_a_scale_down_that_no_pass_has_seen_is_not_undone(user) -> None:
 
 
 async def test_nothing_is_created_while_a_listing_fails(cluster, user) -> None:
-    await deploy(user, "app", db(1))
-    await create_claims_and_pods(user, range(3))
+    await deploy(user, "app", db(replicas=1))
+    await create_claims_and_pods(user, claims=range(3))
     await suspend(user)
     error, is_list = respond_with_status(503, "ServiceUnavailable"), matching(path="/persistentvolumeclaims$")
     outage = inject(cluster.net, KUBE_FOR_HOOKS, error, lambda scope: is_list(scope) and len(outage.requests) < 3)
@@ -162,7 +162,7 @@ async def test_without_the_permission_to_list_the_claims_are_retained_until_surp
         return (await spec_of(user))["persistentVolumeClaimRetentionPolicy"]["whenScaled"]
 
     await user.apply(role("narrow", "default", rule("statefulsets", group="apps")), binding("narrow", "default"))
-    await deploy(user, "app", db(1), serviceAccountName="narrow")
+    await deploy(user, "app", db(replicas=1), serviceAccountName="narrow")
     await scale(user, "statefulsets", "db", replicas=3)
     await reapply(user, "app")
     assert await when_scaled() == "Delete"
@@ -170,7 +170,7 @@ async def test_without_the_permission_to_list_the_claims_are_retained_until_surp
     await delete_and_resume(user)
     await user.until_status("Ready")
     assert (await ordinals(user), await when_scaled()) == (range(3), "Retain")
-    await user.set_status("StatefulSet", "db", replicas=4)
+    await user.set_status("StatefulSet", "db", replicas=4)  # one surplus Pod
     await user.annotate("Component", "app", {RECONCILE_AT: "again"})
     await user.until_status("Processing", "keeps whenScaled: Retain")
     assert await when_scaled() == "Retain"
@@ -178,45 +178,45 @@ async def test_without_the_permission_to_list_the_claims_are_retained_until_surp
 
 @pytest.mark.parametrize("policy", ["Recreate", "Replace", "SsaOverride"])
 async def test_no_update_policy_resets_replicas_that_the_manifest_lacks(user, policy) -> None:
-    await deploy(user, "app", db(2), updatePolicy=policy)
+    await deploy(user, "app", db(replicas=2), updatePolicy=policy)
     await user.client.patch(
         f"{PATH}?fieldManager=kubectl-edit", json={"spec": {"replicas": 3}}, headers=MERGE_PATCH_HEADERS
     )
-    await create_claims_and_pods(user, (0, 1, 2, 7))
+    await create_claims_and_pods(user, claims=(0, 1, 2, 7))
     await change_manifests(user, "app", database(minReadySeconds=1, **DELETE_WHEN_SCALED))
     assert await ordinals(user) == range(3)
 
 
 async def test_the_end_of_an_autoscaler_or_of_a_rollback_is_no_scale_down(user) -> None:
-    await deploy(user, "app", db(2), **WITH_HISTORY)
-    await change_manifests(user, "app", db(3), autoscaler("db", "StatefulSet"))
+    await deploy(user, "app", db(replicas=2), **WITH_HISTORY)
+    await change_manifests(user, "app", db(replicas=3), autoscaler("db", "StatefulSet"))
     await scale(user, "statefulsets", "db", replicas=5)
-    await change_manifests(user, "app", db(3, minReadySeconds=1), autoscaler("db", "StatefulSet"))
-    await change_manifests(user, "app", db(3, minReadySeconds=2), text="keeps its 5 replicas")
-    await change_manifests(user, "app", db(4), text="keeps its 5 replicas")
+    await change_manifests(user, "app", db(replicas=3, minReadySeconds=1), autoscaler("db", "StatefulSet"))
+    await change_manifests(user, "app", db(replicas=3, minReadySeconds=2), text="keeps its 5 replicas")
+    await change_manifests(user, "app", db(replicas=4), text="keeps its 5 replicas")
     await roll_back(user, revision=4)
-    await change_manifests(user, "app", db(3, minReadySeconds=3), text="keeps its 5 replicas")
-    await change_manifests(user, "app", db(2))
+    await change_manifests(user, "app", db(replicas=3, minReadySeconds=3), text="keeps its 5 replicas")
+    await change_manifests(user, "app", db(replicas=2))
     assert await ordinals(user) == range(2)
     await roll_back(user, (await user.status())["history"][-2]["revision"])
-    await change_manifests(user, "app", db(2, minReadySeconds=4), text="keeps its 3 replicas")
+    await change_manifests(user, "app", db(replicas=2, minReadySeconds=4), text="keeps its 3 replicas")
 
 
 async def test_a_rollback_keeps_the_first_ordinal(user) -> None:
-    await deploy(user, "app", db(2, start=2), **WITH_HISTORY)
-    await change_manifests(user, "app", db(2))
+    await deploy(user, "app", db(replicas=2, start=2), **WITH_HISTORY)
+    await change_manifests(user, "app", db(replicas=2))
     assert "it keeps its first ordinal 0" in await Commands(user)("component rollback app --dry-run")
     assert "keeps 0 in spec.ordinals.start" in await roll_back(user)
     assert await ordinals(user) == range(2)
     await user.patch("StatefulSet", "db", {"spec": {"ordinals": {"start": 1}}})
-    await change_manifests(user, "app", db(2, minReadySeconds=1), text="keeps 1 in spec.ordinals.start")
+    await change_manifests(user, "app", db(replicas=2, minReadySeconds=1), text="keeps 1 in spec.ordinals.start")
 
 
 @pytest.mark.quick
 async def test_a_rollback_in_the_middle_of_a_growth_keeps_replicas_and_size(user) -> None:
-    await deploy(user, "app", db(2), **WITH_HISTORY)
-    await change_manifests(user, "app", db(4))
-    await create_claims_and_pods(user, range(4))
+    await deploy(user, "app", db(replicas=2), **WITH_HISTORY)
+    await change_manifests(user, "app", db(replicas=4))
+    await create_claims_and_pods(user, claims=range(4))
     await user.patch("StatefulSet", "db", {"metadata": {"finalizers": ["example.org/hold"]}})
     await user.set_manifests(db(4, "2Gi"))
     await user.until_live("StatefulSet", "db", lambda live: "deletionTimestamp" in live["metadata"])
@@ -233,9 +233,9 @@ async def test_a_rollback_in_the_middle_of_a_growth_keeps_replicas_and_size(user
 
 @pytest.mark.parametrize("claims", [range(3), ()], ids=["PVCs remain", "PVCs are deleted"])
 async def test_a_new_stateful_set_keeps_its_size_while_it_has_claims(user, claims) -> None:
-    await deploy(user, "app", db(1, "2Gi"))
+    await deploy(user, "app", db(replicas=1, size="2Gi"))
     await create_claims_and_pods(user, claims, size="2Gi")
-    await change_manifests(user, "app", db(1), state="Error", text="cannot shrink")
+    await change_manifests(user, "app", db(replicas=1), state="Error", text="cannot shrink")
     await suspend(user)
     assert (await user.client.request("DELETE", PATH, json={"propagationPolicy": "Orphan"})).is_success
     output = await plan(user, component("app", suspend=False))

@@ -183,7 +183,7 @@ async def test_the_restricted_role_allows_the_whole_lifecycle_of_a_component() -
     async with running_components(default_service_account="deployer", **NO_CROSS_NAMESPACE) as cluster:
         user = cluster.user()
         await user.apply(bare_object("Namespace", NAMESPACE), *operator_rbac(operator_names(), ["default"]))
-        await user.apply(binding("deployer", "default", "edit"))
+        await user.apply(binding("deployer", "default", cluster_role="edit"))
         refused, spec = use_own_account(cluster), {"rollback": {"history": 2}, "dependencies": [{"name": "db"}]}
         files = {"web": deployment("web", ready_after="0s"), "bye": hook_job("bye", "pre-delete")}
         await user.apply(*component_depending_on("db"))

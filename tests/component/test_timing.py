@@ -16,7 +16,7 @@ from tests.support.reports import parse_log
 VALUES_FROM = [{"name": "values"}]
 
 
-def gaps(cluster: ComponentSystem) -> list[float]:
+def seconds_between_passes(cluster: ComponentSystem) -> list[float]:
     """Returns the seconds between the passes of the Component."""
     lines = parse_log(cluster.log)
     times = [datetime.fromisoformat(line["timestamp"]) for line in lines if line.get("kind") == "Component"]
@@ -28,18 +28,18 @@ def gaps(cluster: ComponentSystem) -> list[float]:
     [
         ({}, 600),
         ({"requeueInterval": "12m"}, 720),
-        ({"requeueInterval": "0s"}, 600),
-        ({"requeueInterval": "1ms"}, 1),
+        ({"requeueInterval": "0s"}, 600),  # zero means the default
+        ({"requeueInterval": "1ms"}, 1),  # the minimum
         ({"dependencies": [{"name": "missing"}], "requeueInterval": "2m"}, 120),
         ({"dependencies": [{"name": "missing"}], "retryInterval": "45s"}, 45),
-        ({"valuesFrom": VALUES_FROM, "retryInterval": "45s"}, 10),
+        ({"valuesFrom": VALUES_FROM, "retryInterval": "45s"}, 10),  # a missing Secret is polled more often
     ],
 )
 @pytest.mark.promise("CO-57")
 async def test_the_time_between_passes_follows_the_intervals_in_the_spec(cluster, user, spec, seconds) -> None:
     await user.deploy(config_map("a"), **spec)
     await asyncio.sleep(2.3 * seconds)  # time for two more passes
-    assert all(seconds <= gap <= 1.051 * seconds for gap in gaps(cluster)[-2:])  # up to 5% of jitter
+    assert all(seconds <= gap <= 1.051 * seconds for gap in seconds_between_passes(cluster)[-2:])  # up to 5% of jitter
 
 
 async def test_polls_become_slower_also_with_a_new_replica(cluster, user) -> None:
@@ -48,7 +48,7 @@ async def test_polls_become_slower_also_with_a_new_replica(cluster, user) -> Non
     await asyncio.sleep(50)
     await user.restart_hooks()
     await asyncio.sleep(70)
-    rounded = [int(gap) for gap in gaps(cluster)]
+    rounded = [int(gap) for gap in seconds_between_passes(cluster)]
     assert rounded == sorted(rounded)
     assert set(rounded) == {0, 1, 2, 10}, "the steps of the polling interval, in seconds"
     assert len(rounded) < 65  # passes in two minutes

@@ -130,12 +130,12 @@ async def test_only_an_edit_of_replicas_scales_down_a_stateful_set_that_deletes_
     async def replicas() -> int:
         return (await user.live("StatefulSet", "db"))["spec"]["replicas"]
 
-    await deploy(user, "app", database(2))
-    await change_manifests(user, "app", database(1))
+    await deploy(user, "app", database(replicas=2))
+    await change_manifests(user, "app", database(replicas=1))
     assert await replicas() == 1
     await user.patch("StatefulSet", "db", {"spec": {"replicas": 4}})
     await reapply(user, "app")
-    await change_manifests(user, "app", database(1, "db:2"), text="keeps its 4 replicas")
+    await change_manifests(user, "app", database(replicas=1, image="db:2"), text="keeps its 4 replicas")
     assert await replicas() == 4
 
 
@@ -230,7 +230,7 @@ async def test_a_lease_that_is_created_during_an_orphaning_deletion_proves_nothi
     await lose_lease(user, "app")
     await delete_with(user, "app", propagation="Orphan")
     await asyncio.sleep(0.5)
-    late = {name: lease["metadata"][name] for name in ("name", "namespace", "ownerReferences")}
-    await user.apply(lease | {"metadata": late})
+    late_metadata = {name: lease["metadata"][name] for name in ("name", "namespace", "ownerReferences")}
+    await user.apply(lease | {"metadata": late_metadata})
     await asyncio.sleep(120)
     assert await uid(user, "StatefulSet", "app")

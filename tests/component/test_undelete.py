@@ -164,9 +164,9 @@ async def test_undelete_names_what_is_lost_and_creates_it_again(user) -> None:
     await user.delete("Blueprint", "app")
     await asyncio.sleep(10)
     lines = (await Commands(user)("component undelete app", code=1)).splitlines()
-    above = {line.strip(): lines[index - 1] for index, line in enumerate(lines)}
-    assert "WITHOUT THEIR DATA" in above[f"{PVC} default/gone"]
-    assert "COPY THEIR DATA" in above[f"{PVC} default/used"]
+    line_above = {line.strip(): lines[index - 1] for index, line in enumerate(lines)}
+    assert "WITHOUT THEIR DATA" in line_above[f"{PVC} default/gone"]
+    assert "COPY THEIR DATA" in line_above[f"{PVC} default/used"]
     assert any("Blueprint default/app was deleted too" in line for line in lines)
     await user.patch(PVC, "used", {"metadata": {"finalizers": None}})
     await user.apply(source)
@@ -216,7 +216,7 @@ async def test_a_parent_is_undeleted_with_its_child_and_their_cloud_objects() ->
         writes = await system.writes()
         await system.annotate("VPC", "net-a", deletion_protection="true")
         await system.delete("VPC", "net-a")
-        await user.annotate("Component", "app", {"poll": "now"})
+        await user.annotate("Component", "app", {"poll": "now"})  # any change starts a pass
         message = await user.until_state("Processing", "app", "is protected")
         assert "finalizers" not in message
         finalizers = (await user.live("Component", "app"))["metadata"]["finalizers"]
@@ -261,7 +261,7 @@ async def test_a_deletion_that_protection_blocks_is_cancelled_without_a_write() 
         await platform.deploy(PROJECT, disk("data", PROTECTED))
         before = [obj["metadata"] for obj in await platform.system.objects()]
         message = await platform.blocked_deletion()
-        assert message.split("`")[1] == "kubectl component undelete app -n default"
+        assert message.split("`")[1] == "kubectl component undelete app -n default"  # the first command in it
         with pytest.raises(CommandError, match="kubectl component undelete app"):
             await Commands(platform.user)("aruba undelete blockstorage/data")
         assert (await Commands(platform.user)("component undelete app")).startswith("Undeleted: Component")

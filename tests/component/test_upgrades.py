@@ -34,7 +34,7 @@ PASSWORD = "{apiVersion: v1, kind: Secret, metadata: {name: key}, stringData: {p
 CHART_WITH_RANDOM_VALUES = chart(
     web=workload("web", pod_annotations={"rollme": RANDOM}), key=PASSWORD, job=job(f"migrate-{RANDOM}")
 )
-RESTARTS = {"annotations": {"restart-policy": "on-config-change"}}
+RESTART_ON_CONFIG_CHANGE = {"annotations": {"restart-policy": "on-config-change"}}
 RECREATE = {"strategy": {"type": "Recreate"}}
 DELETES_CLAIMS = {"persistentVolumeClaimRetentionPolicy": {"whenDeleted": "Delete", "whenScaled": "Delete"}}
 
@@ -116,15 +116,15 @@ async def test_config_of_a_rollback_and_an_optional_secret_restart_the_workload(
         workload(name, pod_using(config_map="conf", secret="late", optional=True)) for name in ("web", "exempt")
     )
     exempt = exempt.replace("annotations: {}\n  name:", f"annotations: {{{RESTART_POLICY}: never}}\n  name:")
-    await deploy(user, "app", config_map("conf"), web, exempt, **RESTARTS, **WITH_HISTORY)
-    seen = [await pod_template(user)]
+    await deploy(user, "app", config_map("conf"), web, exempt, **RESTART_ON_CONFIG_CHANGE, **WITH_HISTORY)
+    pod_templates = [await pod_template(user)]
     await change_manifests(user, "app", config_map("conf", text="new"), web, exempt)
-    seen.append(await pod_template(user))
+    pod_templates.append(await pod_template(user))
     await roll_back(user)
-    seen.append(await pod_template(user))
+    pod_templates.append(await pod_template(user))
     await user.apply(secret("late", key="value"))
-    await user.until_live("Deployment", "web", lambda live: live["spec"]["template"] != seen[-1], within=40)
-    assert len(set(map(str, seen))) == 3
+    await user.until_live("Deployment", "web", lambda live: live["spec"]["template"] != pod_templates[-1], within=40)
+    assert len(set(map(str, pod_templates))) == 3
     assert (await user.live("Deployment", "exempt"))["metadata"]["generation"] == 1
 
 
@@ -206,7 +206,7 @@ async def test_a_replacement_keeps_the_replicas_after_a_kill_at_any_request(clus
     after = await spec_of(user, "db", "StatefulSet")
     assert (after["replicas"], after["template"]["metadata"]["annotations"]) == (2, {"restartedAt": "noon"})
     assert await claim_sizes(user) == ["2Gi", "2Gi", "2Gi", "1Gi"]
-    assert "carried" not in await user.inventory_entry("db")
+    assert "carried" not in await user.inventory_entry("db")  # it is set only during the replacement
 
 
 @pytest.mark.parametrize(

@@ -107,7 +107,7 @@ async def test_the_customize_hook_asks_for_no_related_resources() -> None:
 async def test_a_change_that_keeps_the_readiness_starts_no_pass(cluster, user) -> None:
     await deploy_ready_workload(cluster)
     before = count_passes(cluster)
-    await user.set_status("Deployment", "web", collisionCount=1)
+    await user.set_status("Deployment", "web", collisionCount=1)  # a field that says nothing about readiness
     await user.patch("Deployment", "web", {"metadata": {"labels": {"team": "a"}}})
     await asyncio.sleep(QUIET_AFTER)
     assert count_passes(cluster) == before
@@ -157,11 +157,11 @@ async def test_a_wake_up_that_fails_is_repeated(cluster, user) -> None:
         lambda scope: scope["method"] == "PATCH" and now() < end,
     )
     await user.set_status("Deployment", "web", availableReplicas=0, readyReplicas=0)
-    await user.until_status("Processing", "is not ready", within=5)
+    await user.until_status("Processing", "is not ready", within=5)  # it is repeated after two seconds
 
 
 async def test_a_workload_that_only_a_pass_has_seen_ready_is_checked_again(cluster, user) -> None:
-    """Metacontroller merges the two changes of a workload that is ready for a moment."""
+    """One faked list shows the workload as ready, as if Metacontroller had merged two quick changes into none."""
     await deploy_ready_workload(cluster)
     ready = respond_with(JSONResponse({"items": [await user.live("Deployment", "web")]}))
     await user.set_status("Deployment", "web", availableReplicas=0, readyReplicas=0)
@@ -171,7 +171,7 @@ async def test_a_workload_that_only_a_pass_has_seen_ready_is_checked_again(clust
     once = inject(cluster.net, KUBE_FOR_HOOKS, ready, lambda scope: is_list(scope) and not once.requests)
     await user.set_status("Deployment", "web", collisionCount=1)
     await user.until_ready()
-    await user.until_status("Processing", "is not ready", within=11)
+    await user.until_status("Processing", "is not ready", within=11)  # polls are up to ten seconds apart
 
 
 async def test_nothing_is_written_at_rest_although_metacontroller_reports_all_objects_again() -> None:
@@ -275,7 +275,7 @@ async def test_a_component_that_ignores_a_new_version_is_woken_only_once(cluster
     await asyncio.sleep(QUIET_AFTER)
     cluster.requests.clear()
     await user.set_manifests(config_map("a", text="new"))
-    await asyncio.sleep(1900)
+    await asyncio.sleep(1900)  # longer than Metacontroller's resync of all objects
     assert [method for method, path in cluster.requests if path.endswith("/components/app")].count("PATCH") == 1
 
 

@@ -14,7 +14,7 @@ CHANGE = {"data": {"text": "changed"}}
 
 
 async def test_drift_is_corrected_within_seconds(user) -> None:
-    await scenarios.drift_is_corrected(user, within=6)
+    await scenarios.drift_is_corrected(user, within=6)  # an unwatched kind is polled every five seconds
 
 
 @pytest.mark.sample(4)

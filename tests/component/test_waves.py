@@ -35,7 +35,7 @@ async def test_a_wave_starts_when_the_one_before_is_ready(user) -> None:
 async def test_a_wave_that_never_becomes_ready_times_out_and_blocks_the_next(user) -> None:
     await user.deploy(deployment("web"), config_map("later", apply_order=1), timeout="1m")
     await user.until_status("Processing/Processing")
-    await asyncio.sleep(55)
+    await asyncio.sleep(55)  # just before the timeout
     await user.until_status("Processing/Processing", within=0)
     await user.until_status("Error/Timeout", within=20)
     unready = "Deployment default/web is not ready: 0 of 1 replicas are available"
@@ -55,7 +55,7 @@ async def test_readiness_is_seen_soon_after_the_timeout(user) -> None:
     await user.until_status("Error/Timeout", within=80)
     await asyncio.sleep(150)
     await user.run_deployment("web")
-    await user.until_ready(within=11)
+    await user.until_ready(within=11)  # polls are up to ten seconds apart
 
 
 @pytest.mark.component_scenario(44)
@@ -71,7 +71,7 @@ async def test_a_failed_job_stops_its_wave(user) -> None:
 async def test_a_job_is_ready_when_it_is_complete(user) -> None:
     await user.deploy(job("migrate", ready_after="20s"), config_map("later", apply_order=1))
     await user.until_live("Job", "migrate")
-    await asyncio.sleep(19)
+    await asyncio.sleep(19)  # one second before the Job ends
     assert await user.get("ConfigMap", "later") is None
     await user.until_ready(within=4)
 
@@ -175,10 +175,10 @@ async def test_objects_that_are_deleted_in_the_middle_of_a_wave_are_created_agai
 
 async def test_a_purged_job_is_deleted_again_if_an_abandoned_pass_created_it(user) -> None:
     await user.install(job("migrate", purge_order=0), config_map("hello"), requeueInterval="30s")
-    late = await user.live("ConfigMap", "hello")
-    ownership = {name: late["metadata"][name] for name in ("labels", "annotations")}
-    again = yaml.safe_load(job("migrate"))
-    await user.apply({**again, "metadata": {"name": "migrate", **ownership}})
+    owned_object = await user.live("ConfigMap", "hello")
+    ownership = {name: owned_object["metadata"][name] for name in ("labels", "annotations")}
+    stray_job = yaml.safe_load(job("migrate"))
+    await user.apply({**stray_job, "metadata": {"name": "migrate", **ownership}})
     await user.until_gone("Job", "migrate", within=35)
 
 

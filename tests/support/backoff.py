@@ -6,7 +6,7 @@ from datetime import datetime
 from itertools import pairwise
 from typing import Any
 
-EARLY, LATE = 2, 5  # too early, too late
+EARLY, LATE = 2, 5
 """Seconds by which a retry may deviate. The status has whole seconds, and reads precede the request."""
 
 

@@ -45,7 +45,6 @@ async def assert_no_leftovers(system: System) -> None:
 
 
 async def rejected_writes(system: System) -> list[Object]:
-    """Returns the writes that the cloud rejected."""
     return [row for row in await system.writes() if row["status"] is None or row["status"] >= 400]
 
 
@@ -80,7 +79,7 @@ def is_current(item: Object) -> bool:
 
 def is_settled(item: Object) -> bool:
     """Checks that the object is Active, Synchronized and Ready for the current generation."""
-    standing = {name: c["reason"] for name, c in phase_conditions(item).items() if c["status"] == "True"}
-    active = item.get("status", {}).get("phase") == "Active" and standing == {"Active": "Synchronized"}
+    true_reasons = {name: c["reason"] for name, c in phase_conditions(item).items() if c["status"] == "True"}
+    active = item.get("status", {}).get("phase") == "Active" and true_reasons == {"Active": "Synchronized"}
     ready = condition(item, "Ready").get("status") == "True" and condition(item, "Stalled").get("status") == "False"
     return active and ready and is_current(item)

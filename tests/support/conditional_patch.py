@@ -33,10 +33,10 @@ async def check_conditional_patch(client: AsyncClient, clock: Clock) -> None:
     item["metadata"] = {"name": "compared", "annotations": {"example.com/stays": "yes", "example.com/goes": "yes"}}
     raw = (await client.post(path, json=item)).raise_for_status().json()
 
-    async def patch(shown: dict, **annotations: str | None) -> object:
+    async def patch(parent: dict, **annotations: str | None) -> object:
         named = {f"example.com/{key}": value for key, value in annotations.items()}
         deadline = Deadline(clock.monotonic() + 60)
-        return await patch_if_fresh(kube, "vpcs", Parent.model_validate(shown), deadline, named, {"linked": "true"})
+        return await patch_if_fresh(kube, "vpcs", Parent.model_validate(parent), deadline, named, {"linked": "true"})
 
     try:
         forgeries = [{**raw, "metadata": raw["metadata"] | part} for part in FORGED_METADATA]

@@ -77,9 +77,9 @@ async def password_in_cloud(system: System) -> str:
 async def until_reason(system: System, kind: str, reason: str, name: str = "shop", namespace: str = "default") -> str:
     """Waits for a reason of the condition Ready, and returns the message."""
 
-    async def shown() -> bool:
+    async def has_reason() -> bool:
         conditions = (await system.status(kind, name, namespace)).get("conditions", ())
         return any((condition["type"], condition["reason"]) == ("Ready", reason) for condition in conditions)
 
-    await system.until(shown, within=900, every=1)
+    await system.until(has_reason, within=900, every=1)
     return (await system.status(kind, name, namespace)).get("message", "")

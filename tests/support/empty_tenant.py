@@ -26,7 +26,6 @@ EMPTY_TENANT: dict[str, list[Object]] = {
     ],
 }
 """The faults for each variant. With `empty lists`, writes would still succeed."""
-# The reason of Ready for each variant.
 REASON = {"html": "ApiUnreachable", "problem": "TenantUnreadable", "bare": "TenantUnreadable"}
 
 

@@ -11,7 +11,7 @@ from tests.support.types import Object
 
 SHORT_LISTING_AGE = {"ARUBA_LISTING_AGE": "10s"}
 """An `environ` with which the operator reads the cloud every ten seconds."""
-REFUSAL = {
+REFUSAL = {  # the body of the cloud's 400
     "title": "One or more validation errors occurred.",
     "status": 400,
     "errors": [{"field": "Tag", "message": "length must be at least 4"}],

@@ -21,13 +21,13 @@ def sample_sets(group: str) -> dict[str, list[str]]:
 
 def samples(names: list[str], stem: str = "shop", namespace: str = "default") -> list[Object]:
     """Returns the manifests with their placeholders filled in."""
-    return [item for name in names for item in _filled(name, stem, namespace)]
+    return [item for name in names for item in _read_sample(name, stem, namespace)]
 
 
-def _filled(name: str, stem: str, namespace: str) -> list[Object]:
+def _read_sample(name: str, stem: str, namespace: str) -> list[Object]:
     """Returns the objects of one sample file. `stem` becomes their name."""
     text = shared(f"samples/{PREFIX}{name}.yaml").read_text()
-    places = {
+    values_by_placeholder = {
         "__NAMESPACE__": namespace,
         "__TENANT__": "ARU-000001",
         "__PROJECT_NAME__": stem,
@@ -37,6 +37,6 @@ def _filled(name: str, stem: str, namespace: str) -> list[Object]:
         # The data volume has the placeholder of the boot volume, so both would be one.
         "__NAME__": f"{stem}-data" if name == "blockstorage-data-volume" else stem,
     }
-    for place, value in places.items():
+    for place, value in values_by_placeholder.items():
         text = text.replace(place, value)
     return [item for item in yaml.load_all(text, yaml.CSafeLoader) if item]

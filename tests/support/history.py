@@ -20,7 +20,7 @@ from tests.support.checks import phase_conditions
 from tests.support.system import API, CLOUD, System
 from tests.support.types import Object
 
-LATENCY = 0.004
+LATENCY = 0.004  # seconds
 
 
 class ObjectVersion(NamedTuple):
@@ -110,7 +110,6 @@ def first_in_phase(versions: list[ObjectVersion], phase: str, reason: str = "") 
 
 
 def arrival_time(call: Object) -> datetime:
-    """Returns the time at which a call arrived at the cloud."""
     return datetime.fromisoformat(call["time"])
 
 

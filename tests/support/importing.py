@@ -34,14 +34,16 @@ async def run_import(
         RetryingCloud(settings, http, system.clock, "", print) as cloud,
     ):
         reading = await cloud.get_resource(kind.collection.path, project)
-        seen = await read_project(
+        project_contents = await read_project(
             catalog, FoundResource(kind, kind.collection.path, reading.live), cloud.list_resources, cloud.get_resource
         )
-    assert isinstance(seen, ProjectContents)
-    chosen = [found for query in only for found in find_matching(seen.found, query)]
+    assert isinstance(project_contents, ProjectContents)
+    chosen = [found for query in only for found in find_matching(project_contents.found, query)]
     objects = await system.objects() if only else []
-    result = build_import(catalog, seen.found, ImportTarget(namespace, take_over=take_over), objects, chosen)
-    return result, [item for item in yaml.safe_load_all(format_stream(result, seen, project)) if item]
+    result = build_import(
+        catalog, project_contents.found, ImportTarget(namespace, take_over=take_over), objects, chosen
+    )
+    return result, [item for item in yaml.safe_load_all(format_stream(result, project_contents, project)) if item]
 
 
 def by_id(rows: list[Object]) -> dict[str, Object]:
@@ -57,8 +59,8 @@ async def check_adoption(system: System, items: list[Object]) -> None:
     await system.until(lambda: all_settled(system))
     ids = {item["status"]["resourceID"] for item in await system.objects()}
     originals = (entry for entry in system.simulator.world.store if not entry.hidden.get("mirror"))
-    parts = {own.id for original in originals for own in original.hidden.get("own", ())}
-    rows = {key: row for key, row in before.items() if key not in parts}
+    implicit_ids = {own.id for original in originals for own in original.hidden.get("own", ())}
+    rows = {key: row for key, row in before.items() if key not in implicit_ids}
     named = {key: row["name"] for key, row in rows.items() if system.catalog[row["kind"]].collection.by_name}
     assert set(map(strip_id_suffix, ids)) == {named.get(key, key) for key in rows}
     await asyncio.sleep(400)  # longer than the interval between two reads

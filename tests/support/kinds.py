@@ -138,7 +138,6 @@ async def until_message(system: System, kind: str, text: str, within: float | No
 
 
 async def delete_subject(system: System, kind: str, namespace: str = "default", within: float | None = None) -> None:
-    """Deletes the subject and waits until it is gone."""
     await system.delete_and_wait(kind, name(kind), namespace, within)
 
 
@@ -172,5 +171,4 @@ async def has_ready_reason(system: System, kind: str, reason: str) -> bool:
 
 
 async def was_create_sent(system: System, kind: str) -> bool:
-    """Whether a create was sent for this kind."""
     return bool(await create_requests(system, kind))

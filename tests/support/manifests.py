@@ -33,11 +33,11 @@ def vpc(name: str = "net-a", namespace: str = "default", **spec: Any) -> Object:
 
 def spread_over_namespaces(items: list[Object], namespaces: list[str]) -> list[Object]:
     """Distributes the objects over the Namespaces in turn and corrects all references."""
-    home = {(item["kind"], name_of(item)): namespaces[i % len(namespaces)] for i, item in enumerate(items)}
+    namespace_of = {(item["kind"], name_of(item)): namespaces[i % len(namespaces)] for i, item in enumerate(items)}
     for item in items:
-        item["metadata"]["namespace"] = home[item["kind"], name_of(item)]
+        item["metadata"]["namespace"] = namespace_of[item["kind"], name_of(item)]
         for field, found in references(item):
-            found["namespace"] = home[TARGETS[field], found["name"]]
+            found["namespace"] = namespace_of[TARGETS[field], found["name"]]
     return items
 
 

@@ -10,7 +10,6 @@ from tests.support.manifests import cloud_object, project, ref
 from tests.support.system import CLOUD, System
 
 NOISY_NAMESPACE, OTHER_NAMESPACE = "crowd", "other"
-"""The two Namespaces."""
 
 
 def address(name: str, namespace: str, project_name: str) -> dict[str, Any]:
@@ -23,7 +22,7 @@ class NoisyNeighbor:
     def __init__(self, system: System, *, failing: bool = True, delay: float = 0.0) -> None:
         self.system = system
         self.failing = failing
-        self.requests = 0
+        self.requests = 0  # to the cloud, from all Namespaces
         self._delay = delay
         self._projects: list[str] = []
         self._timed = 0  # how many addresses `time_to_active` has applied

@@ -8,7 +8,7 @@ from tests.support.component.user import User
 from tests.support.types import Object
 
 GROUP = "rbac.authorization.k8s.io"
-WRITE = "get list create patch update delete"
+WRITE = "get list create patch update delete"  # the verbs that the operator needs for an object
 
 
 def bare_object(kind: str, name: str, namespace: str = "", api_version: str = "v1") -> Object:

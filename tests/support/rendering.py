@@ -80,10 +80,10 @@ def run_render_job(job: RenderJob, files: Files | None = None) -> RenderResult:
         if not missing:
             return result
         for item in missing:
-            job.answers[item] = (_found(files or {}, *item), "")
+            job.answers[item] = (_answer_file_query(files or {}, *item), "")
 
 
-def _found(files: Files, subject: str, *paths: str) -> Any:
+def _answer_file_query(files: Files, subject: str, *paths: str) -> Any:
     """Answers a query about the source's files. Any other query finds nothing."""
     return (
         select_path(files, *paths) if subject == "files" else select_files(files, paths) if subject == "named" else []

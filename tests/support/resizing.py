@@ -56,7 +56,7 @@ async def until_reason(system: System, reason: str = "Available", name: str = "s
         return same and text in found["message"]
 
     try:
-        await system.until(reached, 600, every=0.5)
+        await system.until(reached, within=600, every=0.5)
     except AssertionError as error:
         raise AssertionError(await system.status("CloudServer", name)) from error
     return await system.status("CloudServer", name)

@@ -14,7 +14,7 @@ GROUP = "arubacloud.com"
 @asynccontextmanager
 async def second_cluster(first: System, **environ: str) -> AsyncIterator[System]:
     """Starts another cluster with its own operator, the same cloud and the same API key."""
-    async with running_system(seed=first.seed + 7, environ=environ) as other:
+    async with running_system(seed=first.seed + 7, environ=environ) as other:  # another seed gives other UIDs
         other.simulator = first.simulator
         other.net.hosts[CLOUD] = first.simulator.app
         yield other

@@ -40,11 +40,11 @@ def seconds_to_active(items: list[Object], timings: Timings) -> float:
     known = {key(item): item for item in items}
     active_at: dict[Key, float] = {}
 
-    def at(item_key: Key) -> float:
+    def finish_time(item_key: Key) -> float:
         if item_key not in active_at:
             item = known[item_key]
             operation = "createBootable" if item["spec"].get("bootable") else "create"
-            active_at[item_key] = max(map(at, dependencies(item)), default=0.0) + seconds(
+            active_at[item_key] = max(map(finish_time, dependencies(item)), default=0.0) + seconds(
                 timings, item_key[0], operation
             )
         return active_at[item_key]
@@ -52,7 +52,7 @@ def seconds_to_active(items: list[Object], timings: Timings) -> float:
     def with_attachments(item_key: Key) -> float:
         late = dependencies(known[item_key], late=True)
         attach = seconds(timings, item_key[0], "attach") if late else 0.0
-        return max([at(item_key), *map(at, late)]) + attach
+        return max([finish_time(item_key), *map(finish_time, late)]) + attach
 
     return max(map(with_attachments, known))
 
@@ -62,10 +62,10 @@ def seconds_to_gone(items: list[Object], timings: Timings) -> float:
     known = {key(item): item for item in items}
     gone: dict[Key, float] = {}
 
-    def at(item_key: Key) -> float:
+    def finish_time(item_key: Key) -> float:
         if item_key not in gone:
             users = [k for k, item in known.items() if item_key in dependencies(item) | dependencies(item, late=True)]
-            gone[item_key] = max(map(at, users), default=0.0) + seconds(timings, item_key[0], "delete")
+            gone[item_key] = max(map(finish_time, users), default=0.0) + seconds(timings, item_key[0], "delete")
         return gone[item_key]
 
-    return max(map(at, known))
+    return max(map(finish_time, known))

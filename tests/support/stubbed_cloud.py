@@ -42,12 +42,12 @@ class StubbedCloud:
     async def __call__(self, scope: Any, receive: Any, send: Any) -> None:
         body = (await receive())["body"]
 
-        async def again() -> Object:
+        async def replay_body() -> Object:
             return {"type": "http.request", "body": body, "more_body": False}
 
         then = self._replaced(scope, body) if scope["method"] in WRITES else self.reads
         app = self._cloud if then is None else build_response(then)
-        await app(scope, again, send)
+        await app(scope, replay_body, send)
 
     def _replaced(self, scope: Any, body: bytes) -> Object | None:
         found = {*scope["path"].split("/"), name_in_body(body)} & self.responses.keys()
@@ -58,7 +58,6 @@ class StubbedCloud:
 
 
 def name_in_body(body: bytes) -> str:
-    """Returns the resource name in a request body."""
     try:
         request = json.loads(body)
     except ValueError:

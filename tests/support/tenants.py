@@ -25,7 +25,7 @@ async def two_tenants(**environ: str) -> AsyncIterator[System]:
 
     Neither client sees the projects of the other.
     """
-    vault = FakeVault(**{OWN_TENANT: ("one", "s1"), OTHER_TENANT: ("two", "s2")})
+    vault = FakeVault(**{OWN_TENANT: ("one", "s1"), OTHER_TENANT: ("two", "s2")})  # client ID and secret
     async with running_system(**vault_options(vault, **environ)) as system:
         await system.admin("POST", "tokens", {"clients": {"one": "s1", "two": "s2"}})
         yield system

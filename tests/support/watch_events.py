@@ -43,8 +43,10 @@ async def watching(system: System) -> AsyncIterator[list[Event]]:
         for task in tasks:
             if task.done():
                 task.result()
-        there = {f"{i['kind']} {i['metadata']['namespace']}/{i['metadata']['name']}" for i in await system.objects()}
-        return {event.key for event in seen} - {e.key for e in seen if e.verb == "DELETED"} <= there
+        existing_keys = {
+            f"{i['kind']} {i['metadata']['namespace']}/{i['metadata']['name']}" for i in await system.objects()
+        }
+        return {event.key for event in seen} - {e.key for e in seen if e.verb == "DELETED"} <= existing_keys
 
     try:
         yield seen

@@ -131,7 +131,6 @@ class AppUser(User):
         await self.until(served)
 
     async def open_gate(self, gate: str) -> None:
-        """Makes a Gate ready."""
         await self.set_status("Gate", gate, conditions=[{"type": "Ready", "status": "True"}])
 
     async def remove(self) -> None:
@@ -143,7 +142,7 @@ class AppUser(User):
 def manifest(kind: str, name: str, api_version: str = "v1", spec: Object | None = None, **annotations: Any) -> str:
     """Returns a manifest. `apply_order=1` becomes the operator's annotation `apply-order`.
 
-    `ready_after` says when local mode reports that a workload is ready.
+    `ready_after` is the time after which the simulated API reports a workload as ready, or `never`, or `failed`.
     """
     delay = annotations.pop("ready_after", None)
     found = {**operator_annotations(annotations), **({"simulated/ready-after": delay} if delay else {})}

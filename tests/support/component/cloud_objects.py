@@ -18,7 +18,7 @@ from tests.support.faults import KUBE_FOR_HOOKS
 from tests.support.system import System, running_system
 
 KINDS = ("CloudServer", "SecurityRule", "Backup", "Snapshot", "VolumeRestore", "DBaaSGrant", "DBaaSBackup", "KMSKey")
-KEEP = {DELETE_POLICY: "orphan"}
+KEEP = {DELETE_POLICY: "orphan"}  # annotations of a manifest, like the next constant
 PROTECTED = {"arubacloud.com/deletion-protection": "true"}
 
 
@@ -147,7 +147,7 @@ class PlatformTeam:
         return message
 
     async def assert_untouched(self, before: list[str]) -> None:
-        """Checks that the cloud still has resources of exactly these kinds, and that no object is being deleted."""
+        """Checks that the cloud's resources have exactly the kinds in `before`, and that no object is being deleted."""
         await asyncio.sleep(30)
         assert await self.cloud_kinds() == before
         assert [obj["kind"] for obj in await self.system.objects() if "deletionTimestamp" in obj["metadata"]] == []
@@ -158,7 +158,6 @@ class PlatformTeam:
 
 @asynccontextmanager
 async def running_both_operators(**options: Any) -> AsyncIterator[PlatformTeam]:
-    """Starts both operators in one cluster."""
     environ = {"ARUBA_KIND_GROUPS": "databases,keys,operations", **options.pop("environ", {})}
     async with (
         running_components() as cluster,

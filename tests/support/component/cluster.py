@@ -49,7 +49,7 @@ class FakeCluster:
     async def create(self, resource: ApiResource, name: str, spec: Object, namespace: str = "default") -> Object:
         metadata = {"name": name, "namespace": namespace}
         manifest = {"apiVersion": API_VERSION, "kind": resource.kind, "metadata": metadata, "spec": spec}
-        return _written(await self.objects.create(resource, manifest, self.deadline()))
+        return _assert_written(await self.objects.create(resource, manifest, self.deadline()))
 
     async def blueprint(self, name: str, **files: str) -> Object:
         """Creates a Blueprint with the files `<key>.yaml`, or replaces its files."""
@@ -58,7 +58,7 @@ class FakeCluster:
         if live is None:
             return await self.create(BLUEPRINT, name, spec)
         edit = [{"op": "replace", "path": "/spec", "value": spec}]
-        return _written(await self.objects.patch(BLUEPRINT, live, edit, self.deadline()))
+        return _assert_written(await self.objects.patch(BLUEPRINT, live, edit, self.deadline()))
 
     async def component(self, name: str, blueprint: str, **spec: Any) -> Object:
         return await self.create(COMPONENT, name, {"sourceRef": {"blueprint": {"name": blueprint}}, **spec})
@@ -106,6 +106,6 @@ def _crds() -> list[Object]:
     return crds()
 
 
-def _written(response: Any) -> Object:
+def _assert_written(response: Any) -> Object:
     assert isinstance(response, dict), response
     return response

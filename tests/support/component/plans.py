@@ -29,7 +29,7 @@ from tests.support.rendering import InProcessWorker
 from tests.support.types import Object
 
 GROUP, NAMESPACE = "plans.example", "planned"
-_LISTS = (
+_LIST_PATHS = (
     *(f"/api/v1/{plural}" for plural in ("configmaps", "secrets", "services", "namespaces")),
     "/apis/apiextensions.k8s.io/v1/customresourcedefinitions",
     f"/apis/{GROUP}/v1/gadgets",
@@ -81,7 +81,7 @@ async def plan(user: AppUser, *objects: Object, net: Any = None, files: Any = No
 async def _snapshot(user: AppUser) -> dict[Key, Object]:
     """Returns the objects of these scenarios. Those of other tests may still come and go in a shared cluster."""
     found = {}
-    for path in _LISTS:
+    for path in _LIST_PATHS:
         response = await user.client.get(path)
         page = response.json() if response.is_success else {}
         for item in page.get("items", ()):
@@ -171,10 +171,11 @@ async def check_plans_of_a_lifecycle(user: AppUser, real: bool = False) -> None:
     assert output.says("- spec.ports[n81].port: 81")
     assert output.says("Wave 5 create ConfigMap default/p-new Delete wave 0 delete ConfigMap default/p-old")
 
-    around = [config_map("p-early", apply_order=-1), config_map("p-late", apply_order=1)]
-    refused = _immutable_config_map(
-        "p-frozen" if real else "p-Invalid", "c"
-    )  # the small API has no immutable ConfigMaps
-    output = await assert_plan_matches_apply(user, [*same, *around, refused], 3, fails="immutable" if real else "422")
+    earlier_and_later_wave = [config_map("p-early", apply_order=-1), config_map("p-late", apply_order=1)]
+    # The small API has no immutable ConfigMaps, so there an invalid name causes the refusal.
+    refused = _immutable_config_map("p-frozen" if real else "p-Invalid", "c")
+    output = await assert_plan_matches_apply(
+        user, [*same, *earlier_and_later_wave, refused], 3, fails="immutable" if real else "422"
+    )
     assert output.verbs == {"p-early": "create"}
     await assert_plan_matches_apply(user, [config_map("p-new")], revision=4)

@@ -23,7 +23,6 @@ def version_manifests(text: str, takes: str = "1s") -> list[str]:
 
 
 def claim(name: str, size: str = "1Gi", **annotations: object) -> str:
-    """Returns the manifest of a PersistentVolumeClaim."""
     spec = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": size}}}
     return manifest("PersistentVolumeClaim", name, spec=spec, **annotations)
 

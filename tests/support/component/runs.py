@@ -73,7 +73,6 @@ async def running_operator_and_job_recorder() -> AsyncIterator[tuple[AppUser, Ru
 
 
 def with_helm_annotations(text: str, **annotations: Any) -> str:
-    """Adds Helm's annotations to a manifest."""
     item = yaml.safe_load(text)
     given = {f"helm.sh/{key.replace('_', '-')}": str(value) for key, value in annotations.items()}
     item["metadata"]["annotations"] = item["metadata"].get("annotations", {}) | given

@@ -26,7 +26,7 @@ OWN_WRITES = {
     ("create", f"secrets {KEY_SECRET}", NAMESPACE),
 }
 """All that the webhooks may write in their own name for the Component `app`."""
-OWN_READS = {
+OWN_READS = {  # all that they may read in their own name
     "components",
     "blueprints",
     "blueprintversions",
@@ -95,7 +95,7 @@ async def permissions_are_granted_and_revoked(audited: AuditedUser) -> None:
     await _revoke(user, "cs85")
     await user.delete("Component", "app")
     await user.until_status("Error/Error", _refusal("cs85"))
-    await user.live("ConfigMap", "cs85")
+    await user.live("ConfigMap", "cs85")  # fails if it is gone
     await _allow_config_maps(user, "cs85")
     await user.until_gone("Component", "app")
     assert await user.get("ConfigMap", "cs85") is None
@@ -180,7 +180,7 @@ async def objects_in_a_remote_cluster(audited: AuditedUser, remote: User, kubeco
     await user.deploy(*manifests, kubeConfig=REMOTE, valuesFrom=[{"name": "cs87"}], serviceAccountName="neither")
     await user.until_ready()
     assert (await remote.live("ConfigMap", "shown"))["data"] == {"text": "home"}
-    await remote.live("ConfigMap", "cs87", "cs87")
+    await remote.live("ConfigMap", "cs87", namespace="cs87")  # fails if it is missing
     assert (await user.status())["clusterID"] == (await remote.live("Namespace", "kube-system"))["metadata"]["uid"]
 
     await remote.until_served("Far")

@@ -38,10 +38,10 @@ async def an_image_that_never_starts(user: AppUser, name: str, is_chart: bool) -
         listed = {f"{part}.yaml": text for part, text in parts.items()}
         return listed | {"kustomization.yaml": yaml.safe_dump({"resources": list(listed)})}
 
-    await deploy_files(user, name, files(1, "0s"), rollback={"history": 3, "retries": 1}, timeout="3s")
+    await deploy_files(user, name, files(1, takes="0s"), rollback={"history": 3, "retries": 1}, timeout="3s")
     await user.until_state("Ready", name, within=ROLLBACK_TIMEOUT)
     password = (await user.live("Secret", name))["data"]
-    await deploy_files(user, name, files(2, "never"), rollback={"history": 3}, timeout="3s")
+    await deploy_files(user, name, files(2, takes="never"), rollback={"history": 3}, timeout="3s")
     await user.until_live("Secret", name, lambda live: live["data"] != password, ROLLBACK_TIMEOUT)
     await user.until_state("Error/RolledBack", name, f"Deployment default/{name} is not ready", ROLLBACK_TIMEOUT)
     pod = (await user.live("Deployment", name))["spec"]["template"]["spec"]
@@ -77,7 +77,7 @@ async def fields_of_others_stay(user: AppUser, name: str, policy: str) -> None:
     ignored = [{"kind": "Deployment", "paths": ["/spec/replicas"]}, {"paths": ["/webhooks/*/clientConfig/caBundle"]}]
     always_ready = [{"apiVersion": "apps/v1", "kind": "Deployment", "current": "true"}]
     spec = {"ignoreFields": ignored, "updatePolicy": policy, "healthCheckExprs": always_ready}
-    await deploy_files(user, name, objects(1), **spec)
+    await deploy_files(user, name, objects(version=1), **spec)
     await user.until_state("Ready", name)
     assert await live_fields() == (0, "1", {"b": ours})
     [hook] = (await user.live("ValidatingWebhookConfiguration", name))["webhooks"]
@@ -85,7 +85,7 @@ async def fields_of_others_stay(user: AppUser, name: str, policy: str) -> None:
     await another_manager(user).patch("ValidatingWebhookConfiguration", name, {"webhooks": [hook]})
     await user.patch("Deployment", name, {"spec": {"replicas": 1}})
     await user.patch("Component", name, {"metadata": {"annotations": {DRIFT: "correct", RECONCILE_AT: "now"}}})
-    await deploy_files(user, name, objects(2), **spec)
+    await deploy_files(user, name, objects(version=2), **spec)
 
     async def upgraded() -> bool:
         status = (await user.live("Component", name))["status"]
@@ -97,7 +97,7 @@ async def fields_of_others_stay(user: AppUser, name: str, policy: str) -> None:
 
 
 async def others_can_go_on_applying(user: AppUser, name: str) -> None:
-    """An apply without force fails on each field that the operator shares. An autoscaler writes a subresource."""
+    """Another tool can apply ignored fields without force, which fails if the operator owns them too."""
     path = f"/apis/apps/v1/namespaces/default/deployments/{name}"
 
     def objects(version: int) -> Object:
@@ -117,14 +117,14 @@ async def others_can_go_on_applying(user: AppUser, name: str) -> None:
 
     paths = ["/spec/replicas", "/spec/minReadySeconds", "/metadata/annotations", "/spec/template/spec/containers/*/env"]
     ready = [{"apiVersion": "apps/v1", "kind": "Deployment", "current": "true"}]
-    await deploy_files(user, name, objects(1), ignoreFields=[{"paths": paths}], healthCheckExprs=ready)
+    await deploy_files(user, name, objects(version=1), ignoreFields=[{"paths": paths}], healthCheckExprs=ready)
     await user.until_state("Ready", name)
     await inject(7, force=True)  # another tool sets minReadySeconds to 7
     merge = MERGE_PATCH_HEADERS
     scaled = await user.client.patch(f"{path}/scale?fieldManager=hpa", json={"spec": {"replicas": 1}}, headers=merge)
     if scaled.status_code == 501:  # local mode has no such subresource
         await another_manager(user).patch("Deployment", name, {"spec": {"replicas": 1}})
-    await user.apply(blueprint(name) | {"spec": {"files": objects(2)}})
+    await user.apply(blueprint(name) | {"spec": {"files": objects(version=2)}})
     await user.until_live("Deployment", name, lambda live: "app:2" in str(live["spec"]))
     assert (await user.live("Deployment", name))["spec"]["minReadySeconds"] == 7
     await inject(8, force=False)
@@ -136,7 +136,7 @@ async def others_can_go_on_applying(user: AppUser, name: str) -> None:
 
 async def an_expression_says_when_it_is_ready(user: AppUser, name: str) -> None:
     group = f"{name}.example"
-    rule = {"apiVersion": f"{group}/v9", "kind": "Pool", "failed": "status.phase == 'Broken'"}
+    rule = {"apiVersion": f"{group}/v9", "kind": "Pool", "failed": "status.phase == 'Broken'"}  # any version
     rule["current"] = "status.members.filter(one, one.up).size() >= 2"
     files = {"crd.yaml": crd_manifest(group, "Pool"), "pool.yaml": custom_object(group, name, "Pool")}
     await deploy_files(user, name, files, healthCheckExprs=[rule])

@@ -102,8 +102,8 @@ async def defaults_give_way(user: AppUser, name: str) -> None:
     assert (live["metadata"]["uid"], live["spec"]["strategy"]) == (first, {"type": "Recreate"})
     assert live["spec"]["template"]["spec"]["volumes"] == volumes
     assert (await user.live("StatefulSet", name))["spec"]["updateStrategy"] == {"type": "OnDelete"}
-    again = workload(f"{name}-null", strategy={"type": "Recreate", "rollingUpdate": None}, minReadySeconds=1)
-    await change_manifests(user, name, *after[:2], *to_yaml_texts(again))
+    second_edit = workload(f"{name}-null", strategy={"type": "Recreate", "rollingUpdate": None}, minReadySeconds=1)
+    await change_manifests(user, name, *after[:2], *to_yaml_texts(second_edit))
     await change_manifests(user, name, *to_yaml_texts(*before))
     assert (await user.live("Deployment", name))["spec"]["strategy"]["type"] == "RollingUpdate"
     await remove(user, name)
@@ -170,9 +170,9 @@ async def renamed_services(user: AppUser, name: str) -> None:
         "the node port 30011": {"port": {"nodePort": 30011}, "type": "NodePort"},
         "the cluster IP 10.0.0.11": {"clusterIP": "10.0.0.11"},
     }
-    for held, spec in fixed.items():
+    for fixed_value, spec in fixed.items():
         await deploy(user, name, service(f"{name}-old", **spec))
-        text = f"Service default/{name}-old already uses {held}"
+        text = f"Service default/{name}-old already uses {fixed_value}"
         message = await change_manifests(user, name, service(f"{name}-new", **spec), state="Error", text=text)
         assert f"kubectl delete service/{name}-old" in message
         await user.delete("Service", f"{name}-old")
@@ -180,7 +180,7 @@ async def renamed_services(user: AppUser, name: str) -> None:
 
         await user.apply(blueprint(f"{name}-2", service(f"{name}-2", **spec)), component(f"{name}-2"))
         await user.until_state(
-            "Error", f"{name}-2", f"Service default/{name}-new already uses {held}: choose another value"
+            "Error", f"{name}-2", f"Service default/{name}-new already uses {fixed_value}: choose another value"
         )
         await remove(user, f"{name}-2")
         await remove(user, name)
@@ -198,8 +198,10 @@ async def refused_updates(user: AppUser, name: str) -> None:
 
     await change_manifests(user, name, *to_yaml_texts(workload(name)))
     await another_manager(user).apply(workload(name, main={"resources": {"limits": {"cpu": "1"}}}))
-    greedy = workload(name, main={"resources": {"requests": {"cpu": "2"}}})
-    message = await change_manifests(user, name, *to_yaml_texts(greedy), state="Error", text="only the live object has")
+    above_cpu_limit = workload(name, main={"resources": {"requests": {"cpu": "2"}}})
+    message = await change_manifests(
+        user, name, *to_yaml_texts(above_cpu_limit), state="Error", text="only the live object has"
+    )
     assert f"{UPDATE_POLICY}=replace" in message
     assert UPDATE_POLICY not in await change_manifests(
         user, name, *to_yaml_texts(workload(name, replicas=-1)), state="Error"

@@ -41,7 +41,7 @@ async def deep_values(user: AppUser, levels: int = 210, padding: int = 0) -> Non
     await user.until_gone("Blueprint", "app")
 
 
-async def _too_large(user: AppUser, padding: int) -> str:
+async def _deploy_too_large(user: AppUser, padding: int) -> str:
     await user.deploy(MANY_CONFIG_MAPS, values={"padding": "x" * padding})
     message = await user.until_status("Error/Error", "The list of 200 objects needs")
     assert await user.get("ConfigMap", "map-0") is None
@@ -50,21 +50,21 @@ async def _too_large(user: AppUser, padding: int) -> str:
 
 async def large_status(user: AppUser) -> None:
     """A spec of almost etcd's 1.5 MiB leaves no room for the inventory, which is an error."""
-    await _too_large(user, padding=1_510_000)
+    await _deploy_too_large(user, padding=1_510_000)
     await user.remove()
 
 
 async def largest_status(user: AppUser) -> None:
     """A Component just below etcd's limit becomes Ready, and can be deleted."""
-    records, rest = map(int, re.findall(r"(\d+) KiB", await _too_large(user, padding=1_510_000))[:2])
-    excess = (records + rest + 2) * 1024 + RESERVED_BYTES - ETCD_MAX_BYTES
+    records, rest = map(int, re.findall(r"(\d+) KiB", await _deploy_too_large(user, padding=1_510_000))[:2])
+    excess = (records + rest + 2) * 1024 + RESERVED_BYTES - ETCD_MAX_BYTES  # each size is rounded to KiB
     await user.apply(component("app", values={"padding": "x" * (1_510_000 - excess)}))
     await user.until_status("Ready", within=120)
     await user.remove()
 
 
 async def names_with_a_slash(user: AppUser) -> None:
-    """The API server would read what follows as a subresource, or as another object."""
+    """Such names are refused, because the API server would read them as the path of another object."""
     await user.apply(secret("values", values="a: 1"))
     await user.deploy(config_map("a"), valuesFrom=[{"name": "other/values"}])
     await user.until_status(

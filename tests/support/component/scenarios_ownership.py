@@ -60,7 +60,7 @@ async def scopes(user: User) -> None:
     await user.until_state("Ready", "cs-65")
     assert "namespace" not in (await user.live("ClusterRole", "cs-65"))["metadata"]
     assert await user.get("Namespace", "wrong") is None
-    await user.live("ConfigMap", "hello", namespace="cs-65-apps")
+    await user.live("ConfigMap", "hello", namespace="cs-65-apps")  # fails if it is missing
     assert await user.get("ConfigMap", "hello") is None
     await _remove(user, "cs-65")
     assert await user.get("ClusterRole", "cs-65") is None

@@ -125,7 +125,7 @@ async def live_annotations(user: User, name: str) -> None:
 
 @SCENARIOS.add
 async def live_annotation_outlasts_updates(user: User, name: str) -> None:
-    """The default update policy removes all other fields that kubectl has set."""
+    """A keep annotation set with kubectl stays, although these update policies remove kubectl's other fields."""
     policies = ("ssa-override", "replace")
     await deploy(user, name, *(config_map(f"{name}-{item}", update_policy=item) for item in policies))
     for policy in policies:
@@ -172,12 +172,12 @@ async def namespace_with_others(user: User, name: str) -> None:
     assert await uid(user, "Namespace", name)
     assert await uid(user, "ConfigMap", "data", name)
 
-    async def explained() -> bool:
+    async def has_kept_event() -> bool:
         events = await user.events()
         why = f"Namespace {name} is kept, because it contains ConfigMap {name}/data, which belongs to "
         return any(event["reason"] == "Kept" and why in event["message"] for event in events)
 
-    await user.until(explained)
+    await user.until(has_kept_event)
     await remove(user, f"{name}-guest")
 
 
@@ -282,20 +282,20 @@ async def misspelt_field(user: User, name: str) -> None:
         await remove(user, name)
 
 
-async def _move(user: User, name: str, first: int) -> None:
-    """Moves a ConfigMap to another Component. The old owner is edited first if `first` is 0, else the new one."""
+async def _move(user: User, name: str, old_owner_first: bool) -> None:
+    """Moves a ConfigMap to another Component. `old_owner_first` says which of the two is edited first."""
     owners = f"{name}-from", f"{name}-to"
     await deploy(user, owners[0], config_map(name), config_map(owners[0]))
     await deploy(user, owners[1], config_map(owners[1]))
     before = await uid(user, "ConfigMap", name)
-    stub = manifest("ConfigMap", name, moved="true")
-    if first == 0:
-        await change_manifests(user, owners[0], stub, config_map(owners[0]))
+    moved_placeholder = manifest("ConfigMap", name, moved="true")
+    if old_owner_first:
+        await change_manifests(user, owners[0], moved_placeholder, config_map(owners[0]))
         assert (await user.live("ConfigMap", name))["data"] == {"text": "hello"}
         await change_manifests(user, owners[1], config_map(name), config_map(owners[1]))
     else:
         await change_manifests(user, owners[1], config_map(name), config_map(owners[1]), state="Error", text="/moved")
-        await change_manifests(user, owners[0], stub, config_map(owners[0]))
+        await change_manifests(user, owners[0], moved_placeholder, config_map(owners[0]))
         await user.until_state("Ready", owners[1])
     await change_manifests(user, owners[0], config_map(owners[0]))
     await remove(user, owners[0])
@@ -307,12 +307,12 @@ async def _move(user: User, name: str, first: int) -> None:
 
 @SCENARIOS.add
 async def move_old_first(user: User, name: str) -> None:
-    await _move(user, name, first=0)
+    await _move(user, name, old_owner_first=True)
 
 
 @SCENARIOS.add
 async def move_new_first(user: User, name: str) -> None:
-    await _move(user, name, first=1)
+    await _move(user, name, old_owner_first=False)
 
 
 @SCENARIOS.add

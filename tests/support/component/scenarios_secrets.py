@@ -8,7 +8,7 @@ from collections.abc import Awaitable, Callable
 from tests.support.component.app import AppUser, job
 from tests.support.component.user import config_map, secret
 
-NUMBER, WORDS, STARRED = "84736251", "hunter2! is my pass", "*Sup3r x"
+NUMBER, WORDS, STARRED = "84736251", "hunter2! is my pass", "*Sup3r x"  # three secret values
 VALUES = f"number: '{NUMBER}'\nwords: {WORDS}\nstarred: '{STARRED}'\nnamespace: default\nreplicas: 1\ntls: true\n"
 SECRET_PARTS = (NUMBER, "hunter2", "my pass", "Sup3r")
 VALUES_FROM = [{"name": "values"}]
@@ -42,7 +42,7 @@ async def refused_values(user: AppUser) -> None:
 
 
 async def changed_job(user: AppUser) -> None:
-    """The API server quotes the whole Pod template."""
+    """The API server refuses the change, and quotes the whole Pod template with the password in it."""
 
     def with_password(image: str) -> str:
         return job("a", image).replace("name: main", "name: main\n        args: [{{ quote .words }}]")

@@ -17,7 +17,6 @@ from tests.support.types import Object
 
 
 def config_map_archive(name: str, text: str = "one") -> bytes:
-    """Returns an archive with one ConfigMap."""
     return pack({"map.yaml": config_map(name, text=text)})
 
 
@@ -179,7 +178,7 @@ async def until_repaired(flux: FakeSourceController, name: str, text: str = "v1"
 
 
 async def statuses_of_flux(flux: FakeSourceController) -> None:
-    """What the operator relies on: the generations in the status of a source, and which artifact it keeps."""
+    """Checks the behaviour of Flux that the operator relies on: a source's generations, and the artifact it keeps."""
 
     async def read_status(source: Repository) -> tuple[object, ...]:
         """Returns Ready, the observed generations of Ready, ArtifactInStorage and the status, and the revision."""
@@ -217,7 +216,7 @@ async def one_revision_for_a_tag(flux: FakeSourceController) -> None:
             await flux.release(source, f"v{number}", release(source, f"v{number}"))
             text = f"has generation {number}, but its status is for {number - 1}"
             await flux.select(source, f"v{number}", partial(flux.user.until_state, "Pending", source.name, text))
-            await until_applied(flux, source.name, f"v{number}", number)
+            await until_applied(flux, source.name, text=f"v{number}", revision=number)
 
 
 async def tag_comes_later(flux: FakeSourceController) -> None:
@@ -233,7 +232,7 @@ async def tag_comes_later(flux: FakeSourceController) -> None:
         assert "remains in use" not in await user.until_state("Pending/Retrying", source.name, "is not ready")
         await flux.release(source, "v2", release(source, "v2"))
         text = "its artifact is still 1.0.0" if kind == "HelmChart" else "its status is for 1"
-        await flux.fetch(source, partial(user.until_state, "Pending", source.name, text))
+        await flux.fetch(source, meanwhile=partial(user.until_state, "Pending", source.name, text))
         await until_applied(flux, source.name, text="v2", revision=2)
 
 
@@ -278,7 +277,7 @@ async def url_is_down(flux: FakeSourceController) -> None:
     await until_applied(flux, "url-down")
     artifacts.answers["/url-down"] = Response(status_code=503)
     assert "stale" in await user.until_state("Ready", "url-down", "the server answered 503")
-    await until_repaired(flux, "url-down", "one")
+    await until_repaired(flux, "url-down", text="one")
     artifacts.put("/url-down", config_map_archive("url-down", "two"), etag='"2"')
     await until_applied(flux, "url-down", text="two", revision=2)
 

@@ -180,7 +180,7 @@ async def nulls_in_a_custom_object(user: User, name: str) -> None:
 
 
 async def scaled_before_the_takeover(user: User, name: str) -> None:
-    """Only a real API server has the subresource `scale`."""
+    """Replicas set through the subresource `scale` outlast a takeover. Only a real API server has it."""
     await apply_as_flux(user, deployment(name))
     path = f"/apis/apps/v1/namespaces/default/deployments/{name}/scale?fieldManager=kubectl"
     headers = MERGE_PATCH_HEADERS

@@ -17,7 +17,7 @@ from tests.support.component.user import User, blueprint, component, config_map
 from tests.support.types import Object
 
 WEB = deployment("web", ready_after="0s").replace("replicas: 1", "replicas: 0")
-"""It becomes ready also in a cluster without nodes."""
+"""A Deployment without replicas, which becomes ready also in a cluster without nodes."""
 
 
 def component_depending_on(name: str, *others: str) -> tuple[Object, Object]:
@@ -69,8 +69,8 @@ async def drift_is_corrected(user: AppUser, within: float = 60.0) -> None:
     await user.until_ready()
     written = (await user.inventory_entry("web"))["lastAppliedAt"]
 
-    scaler, person = (User(user.client, user.clock, manager=name) for name in ("kube-controller-manager", "k9s"))
-    await scaler.patch("Deployment", "web", {"spec": {"replicas": 2}, "metadata": {"labels": {"scaled": "yes"}}})
+    autoscaler, person = (User(user.client, user.clock, manager=name) for name in ("kube-controller-manager", "k9s"))
+    await autoscaler.patch("Deployment", "web", {"spec": {"replicas": 2}, "metadata": {"labels": {"scaled": "yes"}}})
     await user.patch("ConfigMap", "free", {"data": {"text": "changed"}})
     for who, change in ((person, {"text": None}), (user, {"added": "by hand"})):
         await who.patch("ConfigMap", "settings", {"data": change})
@@ -96,7 +96,7 @@ async def a_deleted_workload_comes_back(user: AppUser, within: float = 60.0) -> 
 
 
 async def workloads_are_watched_in_any_namespace(user: AppUser, within: float = 60.0) -> None:
-    """The Component is checked only every ten minutes otherwise. Its wake-ups start no revision."""
+    """A deleted workload returns long before the next regular pass in ten minutes, and without a new revision."""
     other = yaml.safe_load(WEB)
     other["metadata"]["namespace"] = "kube-public"
     await user.deploy(WEB, yaml.safe_dump(other))
@@ -124,8 +124,8 @@ async def only_the_users_of_a_source_are_read(user: AppUser) -> None:
         "across": ("kube-system", "default"),
     }
     others = {"elsewhere": ("kube-system", ""), "outwards": ("default", "kube-system")}
-    for name, (namespace, theirs) in (source_users | others).items():
-        ref = {"blueprint": {"name": "shared"} | ({"namespace": theirs} if theirs else {})}
+    for name, (namespace, source_namespace) in (source_users | others).items():
+        ref = {"blueprint": {"name": "shared"} | ({"namespace": source_namespace} if source_namespace else {})}
         last = await user.apply(component(name, sourceRef=ref) | {"metadata": {"name": name, "namespace": namespace}})
     read = []
 
