@@ -74,7 +74,9 @@ async def password_in_cloud(system: System) -> str:
     return (await system.admin("GET", f"resources/{row['id']}/password"))["password"]
 
 
-async def until_reason(system: System, kind: str, reason: str, name: str = "shop", namespace: str = "default") -> str:
+async def until_reason_message(
+    system: System, kind: str, reason: str, name: str = "shop", namespace: str = "default"
+) -> str:
     """Waits for a reason of the condition Ready, and returns the message."""
 
     async def has_reason() -> bool:

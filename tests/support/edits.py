@@ -20,7 +20,6 @@ EDITABLE_FIELDS = [(kind, field) for kind, field in MUTABLE_FIELDS if kind_data(
 
 
 def edit_values(kind: str, field: str) -> tuple[Any, ...]:
-    """Returns values to change a field to."""
     return deepcopy(kind_data(kind).edits[field])
 
 
@@ -62,7 +61,6 @@ ACTIONS = {
 
 
 def _disk() -> Object:
-    """Returns the spec of a data volume."""
     spec = {**kinds.subject("BlockStorage")["spec"], "bootable": False}
     spec.pop("image")
     return spec

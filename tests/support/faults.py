@@ -179,7 +179,6 @@ async def drop_connection(app: App, scope: Scope, receive: Any, send: Any) -> No
 
 
 async def never_respond(app: App, scope: Scope, receive: Any, send: Any) -> None:
-    """Does not answer until the caller gives up."""
     while (await receive())["type"] != "http.disconnect":
         pass
 

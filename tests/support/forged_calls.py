@@ -24,8 +24,6 @@ class HookCall(NamedTuple):
 
 
 class HookCallRecorder:
-    """Collects the hook calls among requests."""
-
     def __init__(self) -> None:
         self.calls: list[HookCall] = []
 

@@ -94,7 +94,6 @@ def phase_steps(versions: list[ObjectVersion]) -> list[str]:
 
 
 def phase_sequence(versions: list[ObjectVersion]) -> list[str]:
-    """Returns the phases in order, without repetitions."""
     return _without_repetitions([version.phase for version in versions if version.phase])
 
 

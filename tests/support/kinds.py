@@ -100,7 +100,6 @@ async def create_requests(system: System, kind: str) -> list[Object]:
 
 
 async def resources_ever_created(system: System, kind: str) -> list[Object]:
-    """Returns all resources that the subject has or had."""
     return [row for row in await system.resources(kind, everything=True) if row["name"] == name(kind)]
 
 

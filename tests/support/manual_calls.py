@@ -52,7 +52,6 @@ class HookCaller:
         return await self.call("sync", await self.parent(), host)
 
     async def write_status(self, status: Object) -> None:
-        """Writes a status as Metacontroller does."""
         live = await self.parent()
         response = await self.system.kube.put(f"{self._url}/status", json={**live, "status": status})
         assert response.status_code == 200, response.text

@@ -33,7 +33,7 @@ async def running_server(environ: dict[str, str] | None = None, **quirks: Any) -
         await system.set_quirks(**quirks)
         await system.apply(*stack())
         await system.until(system.all_active, within=300)
-        old, kept = (await until_reason(system))["resourceID"], await data_resource_ids(system)
+        old, kept = (await until_server_has_reason(system))["resourceID"], await data_resource_ids(system)
         yield system, old
         assert kept <= await data_resource_ids(system)
 
@@ -46,8 +46,10 @@ async def resize(system: System, flavor: str = NEW_FLAVOR, **spec: Any) -> None:
     await system.patch(*SERVER, {"spec": {"flavorName": flavor, "resizePolicy": "Replace", **spec}})
 
 
-async def until_reason(system: System, reason: str = "Available", name: str = "shop", text: str = "") -> Object:
-    """Returns the status once it has this reason for the current spec."""
+async def until_server_has_reason(
+    system: System, reason: str = "Available", name: str = "shop", text: str = ""
+) -> Object:
+    """Returns the server's status once Ready has this reason, and `text` in its message, for the current spec."""
 
     async def reached() -> bool:
         item = await system.get("CloudServer", name)

@@ -46,7 +46,6 @@ async def run_nights(system: System, *days: int) -> None:
 
 
 async def copy_names(system: System, kind: str = "Backup") -> list[str]:
-    """Returns the names of all objects of this kind."""
     return sorted(map(name_of, await system.list(kind)))
 
 

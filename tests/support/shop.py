@@ -43,7 +43,6 @@ def key_store(**annotations: str) -> list[Object]:
 
 
 def volume() -> list[Object]:
-    """Returns a volume and its Backup."""
     own = cloud_object("BlockStorage", "shop", {"projectReference": ref("shop")})
     return [own, cloud_object("Backup", "shop", {"volumeReference": ref("shop")})]
 
@@ -71,7 +70,7 @@ async def until_ready(system: System, within: float = 600) -> None:
     await system.until(ready, within, every=1)
 
 
-async def until_gone(system: System, kind: str, name: str = "shop", namespace: str = "default") -> None:
+async def until_deleted(system: System, kind: str, name: str = "shop", namespace: str = "default") -> None:
     async def gone() -> bool:
         return await system.get(kind, name, namespace) is None
 

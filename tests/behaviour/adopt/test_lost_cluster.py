@@ -9,7 +9,7 @@ import pytest
 
 from tests.support import kinds
 from tests.support.console import last_call_number
-from tests.support.databases import set_password, until_reason, valid_password
+from tests.support.databases import set_password, until_reason_message, valid_password
 from tests.support.samples import all_samples, sample_secrets
 from tests.support.second_cluster import apply_backup, restore_status, second_cluster
 from tests.support.shop import (
@@ -21,7 +21,7 @@ from tests.support.shop import (
     network,
     renamed,
     resource_ids,
-    until_gone,
+    until_deleted,
     until_ready,
     volume,
 )
@@ -107,7 +107,7 @@ async def test_the_application_can_log_in_and_its_access_can_be_revoked(source, 
             await restore(second, source, manifests, saved, policy)
             assert await can_log_in(second, first)
             await delete_objects(second, manifests[-2:])  # the user and the grant
-            await until_gone(second, "DBaaSUser")
+            await until_deleted(second, "DBaaSUser")
         adopted = (source, policy) == ("git", "always")  # an adopted resource is kept when its object is deleted
         assert len(await resource_ids(first, "DBaaSUser", "DBaaSGrant")) == (2 if adopted else 0)
 
@@ -164,10 +164,10 @@ async def test_each_message_first_names_the_advice_that_keeps_the_data(source):
             await (second.apply(*manifests) if source == "git" else apply_backup(saved, second))
             for item in saved if source == "status" else ():
                 await restore_status(item, second)
-            message = await until_reason(second, "Project", "AlreadyExists")
+            message = await until_reason_message(second, "Project", "AlreadyExists")
             assert message.index("adoption-policy=restore") < message.index("new, empty resource")
             await second.annotate("Namespace", "default", adoption_policy="restore")
-            message = await until_reason(second, "DBaaS", "AdoptionNotAllowed")
+            message = await until_reason_message(second, "DBaaS", "AdoptionNotAllowed")
             [project] = await first.resources("Project")
             command = f"kubectl annotate namespace/default --overwrite arubacloud.com/allow-adoption-in={project['id']}"
             assert message.index(command) < message.index("new, empty resource")
@@ -181,7 +181,7 @@ async def test_a_restore_creates_no_empty_volume_for_a_manifest_that_has_lost_th
         async with second_cluster(first) as second:
             await second.annotate("Namespace", "default", adoption_policy="restore")
             await second.apply(PROJECT, renamed(VOLUME, "files"))
-            assert "resource-name" in await until_reason(second, "BlockStorage", "NotRestored", name="files")
+            assert "resource-name" in await until_reason_message(second, "BlockStorage", "NotRestored", name="files")
             await second.annotate("BlockStorage", "files", resource_name="shop")
             await until_ready(second)
         assert await first.writes(since) == []
@@ -192,7 +192,7 @@ async def test_a_backup_from_between_a_rename_and_its_prune_is_restored_without_
     async with running_system() as first:
         await apply_and_wait(first, PROJECT, *volume())
         await first.apply(renamed(VOLUME, "files", moved_from="shop"))
-        await until_reason(first, "BlockStorage", "Available", name="files")
+        await until_reason_message(first, "BlockStorage", "Available", name="files")
         saved, since = await lose_cluster(first), await last_call_number(first)
         late = [
             item
@@ -204,7 +204,7 @@ async def test_a_backup_from_between_a_rename_and_its_prune_is_restored_without_
             await apply_backup([item for item in saved if item not in late], second)
             await asyncio.sleep(10)
             await apply_backup(late, second)
-            await until_reason(second, "BlockStorage", "Moved")
+            await until_reason_message(second, "BlockStorage", "Moved")
             await second.delete("BlockStorage", "shop")
             await until_ready(second)
         assert await first.writes(since) == []

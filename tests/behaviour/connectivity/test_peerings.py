@@ -13,7 +13,7 @@ from tests.support import kinds
 from tests.support.adoption import create_orphaned_resources, with_resource_id
 from tests.support.apply_and_delete import until_all_deleted
 from tests.support.checks import assert_no_rejected_writes
-from tests.support.databases import until_reason
+from tests.support.databases import until_reason_message
 from tests.support.importing import run_import
 from tests.support.manifests import cloud_object, ref
 from tests.support.system import System, running_system
@@ -65,7 +65,7 @@ async def test_a_mirror_is_not_adopted_by_its_id() -> None:
     async with running_system() as system:
         await system.apply_until_active(*kinds.prerequisites("VPCPeering"))
         await system.apply(with_resource_id(kinds.subject("VPCPeering"), (await create_foreign_mirror(system))["id"]))
-        assert "names the mirror" in await until_reason(system, "VPCPeering", "IntentionValidationFailed")
+        assert "names the mirror" in await until_reason_message(system, "VPCPeering", "IntentionValidationFailed")
 
 
 async def test_a_peering_with_our_tag_is_found_even_if_the_cloud_calls_it_a_mirror() -> None:
@@ -120,7 +120,7 @@ async def test_a_subnet_of_the_wrong_vpc_is_named() -> None:
     async with running_system() as system:
         await system.apply_until_active(*kinds.prerequisites(ROUTE))
         await system.apply(kinds.subject(ROUTE, remoteSubnetReference=ref("shop")))
-        message = await until_reason(system, ROUTE, "IntentionValidationFailed")
+        message = await until_reason_message(system, ROUTE, "IntentionValidationFailed")
         assert "spec.remoteSubnetReference names Subnet default/shop" in message
         assert "needs one of VPC 'default/remote'" in message
         assert await kinds.create_requests(system, ROUTE) == []
@@ -144,4 +144,4 @@ async def test_a_vpc_is_not_peered_with_itself() -> None:
     async with running_system() as system:
         await system.apply_until_active(*kinds.prerequisites("VPCPeering"))
         await system.apply(kinds.subject("VPCPeering", remoteVpcReference={"name": "shop"}))
-        assert "names the same VPC" in await until_reason(system, "VPCPeering", "IntentionValidationFailed")
+        assert "names the same VPC" in await until_reason_message(system, "VPCPeering", "IntentionValidationFailed")

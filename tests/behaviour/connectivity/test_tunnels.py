@@ -15,7 +15,7 @@ from tests.support import kinds
 from tests.support.adoption import adopt_subject, create_orphaned_resources
 from tests.support.checks import assert_no_rejected_writes
 from tests.support.console import last_call_number
-from tests.support.databases import set_password, until_reason, valid_password
+from tests.support.databases import set_password, until_reason_message, valid_password
 from tests.support.edits import edit, is_up_to_date
 from tests.support.history import phase_sequence, recording
 from tests.support.importing import run_import
@@ -82,7 +82,7 @@ async def test_an_adopted_tunnel_keeps_its_key_until_its_secret_changes() -> Non
         system.simulator.world.store.find(tunnel_id).hidden["key"] = "from-the-console"
         since = await last_call_number(system)
         await edit(system, TUNNEL, "tags", ["other"])
-        assert "annotate secret/password" in await until_reason(system, TUNNEL, "IntentionValidationFailed")
+        assert "annotate secret/password" in await until_reason_message(system, TUNNEL, "IntentionValidationFailed")
         await asyncio.sleep(60)
         assert await system.writes(since) == []
         await set_password(system, valid_password(1))
@@ -107,7 +107,7 @@ async def test_a_tunnel_without_a_secret_is_not_changed() -> None:
         await kinds.create_subject(system, TUNNEL)
         since = await last_call_number(system)
         await system.patch(TUNNEL, "shop", {"spec": {"tags": ["other"], "psk": {"secretFrom": None}}})
-        assert "spec.psk.secretFrom" in await until_reason(system, TUNNEL, "IntentionValidationFailed")
+        assert "spec.psk.secretFrom" in await until_reason_message(system, TUNNEL, "IntentionValidationFailed")
         assert await system.writes(since) == []
 
 
@@ -168,4 +168,4 @@ async def test_a_route_to_the_subnet_of_the_tunnel_gets_advice() -> None:
         del route["spec"]["subnetReference"]
         route["spec"]["localCIDR"] = kinds.subject(TUNNEL)["spec"]["cidr"]
         await system.apply(route)
-        assert "Set spec.localCIDR to a subnet" in await until_reason(system, "VPNRoute", "ValidationFailed")
+        assert "Set spec.localCIDR to a subnet" in await until_reason_message(system, "VPNRoute", "ValidationFailed")

@@ -15,7 +15,7 @@ from tests.support.databases import (
     create_in_console,
     database,
     delete_in_console,
-    until_reason,
+    until_reason_message,
 )
 from tests.support.history import phase_sequence, recording
 from tests.support.manifests import cloud_object, ref
@@ -46,7 +46,7 @@ async def test_a_backup_waits_without_failing_until_the_service_knows_its_databa
         await create_dbaas(system, database())
         async with recording(system) as history:
             await system.apply(backup())
-            assert "can take 30 minutes" in await until_reason(system, BACKUP, "DependencyNotReady")
+            assert "can take 30 minutes" in await until_reason_message(system, BACKUP, "DependencyNotReady")
             await system.until(system.all_active, within=1900, every=20)
         assert "Failed" not in phase_sequence(history.of(BACKUP, "shop"))
         status = await system.status(BACKUP, "shop")
@@ -65,9 +65,11 @@ async def test_without_tags_a_lost_response_makes_the_object_ambiguous_and_cause
         await create_foreign_backup(system, "blog")
         await system.inject_faults(LOST_RESPONSE)
         await system.apply(backup())
-        assert "without tags may belong to this object" in await until_reason(system, BACKUP, "AdoptionNotAllowed")
+        assert "without tags may belong to this object" in await until_reason_message(
+            system, BACKUP, "AdoptionNotAllowed"
+        )
         await allow_any_adoption(system)
-        message = await until_reason(system, BACKUP, "Ambiguous")
+        message = await until_reason_message(system, BACKUP, "Ambiguous")
         await asyncio.sleep(120)
         *_, resource = await system.resources(BACKUP)
         assert f"resource-id={resource['id']}" in message
@@ -84,7 +86,7 @@ async def test_without_tags_a_refused_request_that_had_an_effect_makes_the_objec
         # `work`: the cloud performs the request anyway.
         await system.inject_faults(LOST_RESPONSE | {"then": {"status": 403, "work": True}})
         await system.apply(backup())
-        await until_reason(system, BACKUP, "Ambiguous")
+        await until_reason_message(system, BACKUP, "Ambiguous")
         assert len(await system.resources(BACKUP)) == 1
 
 
@@ -103,7 +105,7 @@ async def test_the_deletion_of_an_original_waits_for_its_backup(source: str) -> 
     async with running_system() as system:
         await create_dbaas(system, database(), backup())
         await system.delete(source, "shop")
-        message = await until_reason(system, source, "InUse")
+        message = await until_reason_message(system, source, "InUse")
         assert "DBaaSBackup default/shop. Delete these first, if you no longer need their data" in message
         await asyncio.sleep(60)
         assert await kinds.deleted_paths(system) == []
@@ -135,7 +137,7 @@ async def test_a_new_database_leaves_the_backup_of_the_lost_one_ready() -> None:
         await create_dbaas(system, database(), backup())
         [service] = await system.resources("DBaaS")
         await system.admin("DELETE", f"resources/{service['id']}")
-        await until_reason(system, "DBaaS", "ExternallyDeleted")
+        await until_reason_message(system, "DBaaS", "ExternallyDeleted")
         await system.annotate("DBaaS", "shop", on_external_delete="recreate")
         await system.until(lambda: system.resources("DBaaS"))
         await asyncio.sleep(70)
@@ -158,7 +160,7 @@ async def test_a_restored_cluster_finds_its_backup_and_makes_no_other(reason: st
         async with second_cluster(system, ARUBA_ADOPTION_POLICY="always") as second:
             await allow_any_adoption(second)
             await apply_backup(saved, second)
-            await until_reason(second, BACKUP, reason)
+            await until_reason_message(second, BACKUP, reason)
         assert len(await kinds.create_requests(system, BACKUP)) == 1
 
 

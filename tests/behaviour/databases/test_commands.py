@@ -22,7 +22,7 @@ from tests.support.databases import (
     dbaas_user,
     grant,
     set_password,
-    until_reason,
+    until_reason_message,
     valid_password,
 )
 from tests.support.faults import DIRECT_KUBE, FaultyKubernetes, inject, matching, respond_with_status
@@ -102,7 +102,7 @@ async def test_a_plan_knows_that_a_new_password_ends_a_refusal() -> None:
     async with running_system() as system:
         await create_dbaas(system, dbaas_user())
         await set_password(system, "weak")
-        await until_reason(system, "DBaaSUser", "ValidationFailed")
+        await until_reason_message(system, "DBaaSUser", "ValidationFailed")
         assert exit_codes(await plan(system, dbaas_user()))[0] == 1
         assert exit_codes(await plan(system, dbaas_user(), secret(valid_password(2)))) == (0, 2)
 
@@ -114,7 +114,7 @@ async def test_a_plan_without_the_permission_to_read_secrets_says_what_it_cannot
         await allow_any_adoption(system)
         await system.apply(with_resource_id(dbaas_user("theirs", username="theirs", passwordFrom=None), "theirs"))
         await create_in_console(system, "DBaaSUser", name="third")
-        await until_reason(system, "DBaaSUser", "Available", name="theirs")
+        await until_reason_message(system, "DBaaSUser", "Available", name="theirs")
 
         FaultyKubernetes(system)  # gives the plan another host name than the operator
         inject(system.net, DIRECT_KUBE, respond_with_status(403, "Forbidden"), matching(path="/secrets"))

@@ -20,7 +20,7 @@ from tests.support.databases import (
     dbaas_user,
     grant,
     set_password,
-    until_reason,
+    until_reason_message,
     valid_password,
 )
 from tests.support.faults import forbid, matching
@@ -56,12 +56,12 @@ async def until_secret_value(system: System, key: str, text: str | None, name: s
 
 async def create_grant(system: System) -> None:
     await create_dbaas(system, database(), dbaas_user(), grant(**WITH_SECRET))
-    await until_reason(system, GRANT, "Available")
+    await until_reason_message(system, GRANT, "Available")
 
 
 async def create_cluster(system: System, **spec: Any) -> str:
     await system.apply(*kinds.prerequisites(KAAS), kinds.subject(KAAS, **spec))
-    await until_reason(system, KAAS, "Available")
+    await until_reason_message(system, KAAS, "Available")
     return (await system.status(KAAS, "shop"))["resourceID"]
 
 
@@ -101,13 +101,13 @@ async def test_a_grant_writes_the_login_and_only_passwords_that_the_cloud_has() 
         await asyncio.sleep(45)
         assert (await secret_values(system))["password"] == valid_password()
         await system.kube.delete(secret_url())
-        assert "DBaaSUser default/shop" in await until_reason(system, GRANT, "WaitingForSecret")
+        assert "DBaaSUser default/shop" in await until_reason_message(system, GRANT, "WaitingForSecret")
         await until_secret_value(system, "username", "shop")
         assert await secret_values(system) == login | public
 
         await set_password(system, valid_password(2))
         await until_secret_value(system, "password", valid_password(2))
-        await until_reason(system, GRANT, "Available")
+        await until_reason_message(system, GRANT, "Available")
         await assert_not_reported(system, valid_password(), valid_password(2))
         await system.delete(GRANT, "shop")
         await until_secret_value(system, "host", text=None, within=120)
@@ -136,7 +136,7 @@ async def test_the_secret_is_restored_renamed_and_removed() -> None:
         assert await secret_values(system, name="new") == expected
         await system.patch(GRANT, "shop", {"spec": {"connectionSecret": None}})
         await until_secret_value(system, "host", text=None, name="new")
-        await until_reason(system, GRANT, "Available")
+        await until_reason_message(system, GRANT, "Available")
         assert "connection" not in await system.status(GRANT, "shop")
 
 
@@ -152,7 +152,7 @@ async def test_a_secret_of_another_type_or_object_is_never_touched() -> None:
             assert (await system.kube.post("/api/v1/namespaces/default/secrets", json=body)).is_success
             await system.patch(GRANT, "shop", {"spec": {"connectionSecret": {"name": name}}})
             await asyncio.sleep(5)
-            assert f"{name} of spec.connectionSecret" in await until_reason(system, GRANT, "SecretConflict")
+            assert f"{name} of spec.connectionSecret" in await until_reason_message(system, GRANT, "SecretConflict")
             assert (await secret_values(system))["password"] == valid_password(), (
                 "the old Secret stays until there is a new one"
             )
@@ -169,7 +169,7 @@ async def test_the_password_of_another_namespace_is_left_out() -> None:
         await system.annotate("Namespace", "default", allow_references_from="other")
         await set_password(system, valid_password(3), namespace="other")
         await system.apply(in_namespace(grant(**WITH_SECRET), "other"))
-        assert "another Namespace" in await until_reason(system, GRANT, "Available", namespace="other")
+        assert "another Namespace" in await until_reason_message(system, GRANT, "Available", namespace="other")
         assert {"host", "password"} & (await secret_values(system, namespace="other")).keys() == {"host"}
 
 
@@ -182,7 +182,7 @@ async def test_an_adopted_user_gives_its_password_after_the_first_change() -> No
             "Namespace", "default", allow_adoption_in=(await system.status("DBaaS", "shop"))["projectID"]
         )
         await system.apply(with_annotations(dbaas_user(), adoption_policy="if-unowned"), grant(**WITH_SECRET))
-        assert "adopted" in await until_reason(system, GRANT, "Available")
+        assert "adopted" in await until_reason_message(system, GRANT, "Available")
         assert "password" not in await secret_values(system)
         await set_password(system, valid_password(2))
         await until_secret_value(system, "password", valid_password(2))
@@ -193,7 +193,7 @@ async def test_a_reference_to_another_user_does_not_change_the_login() -> None:
     async with running_system() as system:
         await create_grant(system)
         await system.apply(dbaas_user("second", username="second"))
-        await until_reason(system, "DBaaSUser", "Available", name="second")
+        await until_reason_message(system, "DBaaSUser", "Available", name="second")
         no_rules = [{"op": "remove", "path": "/spec/versions/0/schema/openAPIV3Schema/x-kubernetes-validations"}]
         crd = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/dbaasgrants.arubacloud.com"
         # So that the API server accepts the edit below.
@@ -220,7 +220,7 @@ async def test_the_kubeconfig_is_renewed_after_an_upgrade_and_survives_a_failed_
             before = await count_downloads(system)
             await asyncio.sleep(100)
             assert 0 < await count_downloads(system) - before < 20  # the retries have pauses
-            assert "keeps its last value" in await until_reason(system, KAAS, "Available")
+            assert "keeps its last value" in await until_reason_message(system, KAAS, "Available")
             assert await secret_values(system) == {"value": first}
         await system.admin("DELETE", "faults")
         second = await kubeconfig(system, cluster_id)
@@ -276,9 +276,9 @@ async def test_without_the_permission_for_secrets_the_message_names_the_command(
 
         forbid(system, matching(path="/secrets"))
         await system.patch(KAAS, "shop", {"spec": WITH_SECRET})
-        assert "kubectl create rolebinding" in await until_reason(system, KAAS, "SecretUnavailable")
+        assert "kubectl create rolebinding" in await until_reason_message(system, KAAS, "SecretUnavailable")
         await system.patch(KAAS, "shop", {"spec": {"connectionSecret": None}})
-        assert not await until_reason(system, KAAS, "Available")
+        assert not await until_reason_message(system, KAAS, "Available")
 
 
 @with_cluster_kinds
@@ -329,5 +329,5 @@ async def test_another_namespace_gets_no_kubeconfig_without_a_grant_to_adopt(may
             for name in attempts.keys() - {"by-id"}:
                 await system.patch(KAAS, name, {"metadata": {"annotations": {annotations.SUSPEND: "true"}}}, "other")
             await system.annotate("Namespace", "other", allow_adoption_in=old["status"]["projectID"])
-            await until_reason(system, KAAS, "Available", name="by-id", namespace="other")
+            await until_reason_message(system, KAAS, "Available", name="by-id", namespace="other")
             assert await secret_values(system, "by-id", "other") == {"value": await kubeconfig(system, cluster_id)}

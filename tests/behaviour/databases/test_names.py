@@ -17,10 +17,10 @@ from tests.support.databases import (
     dbaas_user,
     delete_in_console,
     grant,
-    until_reason,
+    until_reason_message,
 )
 from tests.support.kinds import fail_creates
-from tests.support.shop import renamed, until_gone
+from tests.support.shop import renamed, until_deleted
 from tests.support.system import System, running_system
 
 pytestmark = pytest.mark.kinds(*DBAAS_CHILD_KINDS)
@@ -65,8 +65,8 @@ async def test_of_two_objects_with_one_name_the_older_gets_it() -> None:
         await system.apply(database("older"))
         await asyncio.sleep(2)
         await system.apply(database("a-younger"), *kinds.prerequisites("DBaaS"), kinds.subject("DBaaS"))
-        await until_reason(system, "DBaaSDatabase", "Available", name="older")
-        message = await until_reason(system, "DBaaSDatabase", "AlreadyExists", name="a-younger")
+        await until_reason_message(system, "DBaaSDatabase", "Available", name="older")
+        message = await until_reason_message(system, "DBaaSDatabase", "AlreadyExists", name="a-younger")
         assert "belongs to DBaaSDatabase default/older. Nothing was changed" in message
         assert all(text in message for text in ("moved-from=older", "change spec.name"))
         await system.delete_and_wait("DBaaSDatabase", "a-younger")
@@ -81,7 +81,7 @@ async def test_a_database_that_a_person_has_created_again_is_kept(noticed: bool)
         await delete_in_console(system, "DBaaSDatabase")
         await create_in_console(system, "DBaaSDatabase")
         if noticed:
-            assert "was not created at the time" in await until_reason(system, "DBaaSDatabase", "Ambiguous")
+            assert "was not created at the time" in await until_reason_message(system, "DBaaSDatabase", "Ambiguous")
         await system.delete("DBaaSDatabase", "shop")
         await asyncio.sleep(600)
         assert (await cloud_names(system), await kinds.deleted_paths(system)) == (["shop"], [])
@@ -92,7 +92,7 @@ async def test_a_name_in_another_case_is_another_database() -> None:
         await create_dbaas(system)
         await create_in_console(system, "DBaaSDatabase", name="Shop")
         await system.apply(database())
-        await until_reason(system, "DBaaSDatabase", "Available")
+        await until_reason_message(system, "DBaaSDatabase", "Available")
         await system.delete_and_wait("DBaaSDatabase", "shop", within=600)
         assert await cloud_names(system) == ["Shop"]
 
@@ -103,7 +103,7 @@ async def test_a_lost_database_is_created_again_only_with_an_annotation_on_its_o
         await asyncio.sleep(100)
         for kind in DBAAS_CHILD_KINDS[:2]:  # the database and the user
             await delete_in_console(system, kind)
-        await until_reason(system, "DBaaSDatabase", "ExternallyDeleted")
+        await until_reason_message(system, "DBaaSDatabase", "ExternallyDeleted")
         await asyncio.sleep(600)
         assert (await cloud_names(system), await cloud_names(system, "DBaaSUser")) == ([], ["shop"])
         await system.annotate("DBaaSDatabase", "shop", on_external_delete="recreate")
@@ -118,7 +118,7 @@ async def test_a_database_that_is_found_after_a_lost_response_is_deleted_only_wi
         # `work`: the cloud performs the request anyway.
         await fail_creates(system, "DBaaSDatabase", {"status": 500, "work": True})
         await system.apply(database())
-        assert "somebody else may have created" in await until_reason(system, "DBaaSDatabase", "Available")
+        assert "somebody else may have created" in await until_reason_message(system, "DBaaSDatabase", "Available")
         assert (await system.status("DBaaSDatabase", "shop"))["origin"] == "Adopted"
         await system.delete_and_wait("DBaaSDatabase" if alone else "Project", "shop", within=600)
         assert await cloud_names(system) == ["shop"] * alone
@@ -131,9 +131,9 @@ async def test_a_database_that_appears_after_a_refusal_can_be_adopted_as_the_mes
         refusal = {"status": 422, "work": True, "body": {"title": "No", "status": 422}}
         await fail_creates(system, "DBaaSDatabase", refusal)
         await system.apply(database())
-        message = await until_reason(system, "DBaaSDatabase", "AlreadyExists")
+        message = await until_reason_message(system, "DBaaSDatabase", "AlreadyExists")
         await system.annotate("DBaaSDatabase", "shop", resource_id=re.findall(r"resource-id=([^\s`']+)", message)[0])
-        await until_reason(system, "DBaaSDatabase", "Available")
+        await until_reason_message(system, "DBaaSDatabase", "Available")
         assert (await system.status("DBaaSDatabase", "shop"))["origin"] == "Adopted"
 
 
@@ -143,9 +143,9 @@ async def test_a_database_whose_object_has_lost_its_annotations_is_deleted_only_
         await system.replace(database())
         await asyncio.sleep(60)
         await system.delete("DBaaSDatabase", "shop")
-        assert "is recorded only in the status" in await until_reason(system, "DBaaSDatabase", "Ambiguous")
+        assert "is recorded only in the status" in await until_reason_message(system, "DBaaSDatabase", "Ambiguous")
         await system.annotate("DBaaSDatabase", "shop", delete_policy="delete")
-        await until_gone(system, "DBaaSDatabase")
+        await until_deleted(system, "DBaaSDatabase")
         assert await cloud_names(system) == []
 
 
@@ -155,18 +155,20 @@ async def test_a_dbaas_with_an_unmanaged_database_is_deleted_only_with_consent()
         await create_dbaas(system, database())
         await create_in_console(system, "DBaaSDatabase", name="theirs")
         await system.delete("DBaaS", "shop")
-        message = await until_reason(system, "DBaaS", "DatabasesExist")
+        message = await until_reason_message(system, "DBaaS", "DatabasesExist")
         assert "databases that no object manages ('theirs')" in message
         assert "theirs" in await cloud_names(system)
         await system.annotate("DBaaS", "shop", delete_policy="delete")
-        await until_gone(system, "DBaaS")
+        await until_deleted(system, "DBaaS")
 
 
 async def test_a_name_with_a_hyphen_is_refused_until_it_is_edited() -> None:
     async with running_system() as system:
         await create_dbaas(system)
         await system.apply(database() | {"spec": database()["spec"] | {"name": "my-shop"}})
-        assert "use _ instead of a hyphen" in await until_reason(system, "DBaaSDatabase", "IntentionValidationFailed")
+        assert "use _ instead of a hyphen" in await until_reason_message(
+            system, "DBaaSDatabase", "IntentionValidationFailed"
+        )
         await system.patch("DBaaSDatabase", "shop", {"spec": {"name": "my_shop"}})
         await system.until(system.all_active)
         assert await cloud_names(system) == ["my_shop"]
@@ -177,7 +179,7 @@ async def test_another_namespace_needs_a_grant_whatever_the_settings_are() -> No
     async with running_system() as system:
         await create_dbaas(system, database())
         await system.apply(dbaas_user(namespace="team"))
-        await until_reason(system, "DBaaSUser", "ReferenceNotPermitted", namespace="team")
+        await until_reason_message(system, "DBaaSUser", "ReferenceNotPermitted", namespace="team")
 
         owner = await system.get("DBaaSDatabase", "shop")
         await system.apply(database("thief", namespace="team"))

@@ -21,7 +21,7 @@ from tests.support.databases import (
     grant,
     password_in_cloud,
     set_password,
-    until_reason,
+    until_reason_message,
     valid_password,
 )
 from tests.support.second_cluster import restore_status
@@ -50,7 +50,7 @@ async def test_a_changed_secret_changes_the_password_once_and_keeps_the_user() -
         assert [(write["method"], write["path"].rpartition("/")[2]) for write in await system.writes(since)] == [
             ("PUT", "password")
         ]
-        await until_reason(system, "DBaaSUser", "Available")
+        await until_reason_message(system, "DBaaSUser", "Available")
         await assert_not_reported(system, valid_password(), valid_password(2))
 
 
@@ -62,13 +62,13 @@ async def test_a_refused_password_is_not_quoted_and_the_next_password_is_sent(ex
         await asyncio.sleep(700)
         await set_password(system, "tooweakword")
         await system.apply(*([] if exists else [dbaas_user()]))
-        message = await until_reason(system, "DBaaSUser", "ValidationFailed")
+        message = await until_reason_message(system, "DBaaSUser", "ValidationFailed")
         assert "Put another password into the Secret password of spec.passwordFrom" in message
         await assert_not_reported(system, "tooweakword")
         await set_password(system, valid_password(2))
         await asyncio.sleep(45)
         assert await cloud_has_password(system, valid_password(2))
-        await until_reason(system, "DBaaSUser", "Available")
+        await until_reason_message(system, "DBaaSUser", "Available")
 
 
 async def test_a_cloud_that_cannot_change_passwords_keeps_the_user() -> None:
@@ -87,13 +87,13 @@ async def test_a_missing_secret_or_one_of_another_type_is_named() -> None:
         await create_dbaas(system, dbaas_user())
         await system.kube.delete("/api/v1/namespaces/default/secrets/password")
         await set_password(system, valid_password(2), kind="Opaque")
-        message = await until_reason(system, "DBaaSUser", "SecretUnavailable")
+        message = await until_reason_message(system, "DBaaSUser", "SecretUnavailable")
         assert "secretKeyRef names the Secret default/password, but no such Secret has the type" in message
         assert "kubectl patch secret/password -n default" in message
         assert await cloud_has_password(system, valid_password())
         await system.kube.delete("/api/v1/namespaces/default/secrets/password")
         await set_password(system, valid_password(2))
-        await until_reason(system, "DBaaSUser", "Available")
+        await until_reason_message(system, "DBaaSUser", "Available")
         await system.until(lambda: cloud_has_password(system, valid_password(2)), within=25)
 
 
@@ -102,9 +102,9 @@ async def test_a_user_is_adopted_only_with_a_grant_and_keeps_its_password() -> N
         await create_dbaas(system)
         await create_in_console(system, "DBaaSUser", password=valid_password(7))
         await system.apply(with_resource_id(dbaas_user(), "shop"))
-        await until_reason(system, "DBaaSUser", "AdoptionNotAllowed")
+        await until_reason_message(system, "DBaaSUser", "AdoptionNotAllowed")
         await allow_any_adoption(system)
-        assert await until_reason(system, "DBaaSUser", "Available") == ""
+        assert await until_reason_message(system, "DBaaSUser", "Available") == ""
         await asyncio.sleep(600)
         assert await cloud_has_password(system, valid_password(7))
 
@@ -116,7 +116,7 @@ async def adopt_user(system: System, *, with_secret: bool = True) -> None:
     await allow_any_adoption(system)
     item = dbaas_user() if with_secret else dbaas_user(passwordFrom=None)
     await system.apply(with_resource_id(item, "shop"), grant(connectionSecret={"name": "out"}))
-    await until_reason(system, "DBaaSGrant", "Available")
+    await until_reason_message(system, "DBaaSGrant", "Available")
 
 
 async def patch_secret_and_wait(system: System, **metadata: dict[str, str]) -> None:
@@ -137,9 +137,9 @@ async def test_only_a_new_value_changes_the_password(origin: str) -> None:
         await patch_secret_and_wait(system, labels={"team": "shop"})
         await patch_secret_and_wait(system, annotations={"note": "checked"})
         await system.kube.delete(f"{SECRETS}/password")
-        await until_reason(system, "DBaaSUser", "SecretUnavailable")
+        await until_reason_message(system, "DBaaSUser", "SecretUnavailable")
         await set_password(system, valid_password())
-        await until_reason(system, "DBaaSUser", "Available")
+        await until_reason_message(system, "DBaaSUser", "Available")
         await asyncio.sleep(60)
         assert await system.writes(since) == []
         await set_password(system, valid_password(2))
@@ -168,7 +168,7 @@ async def test_a_confirmation_from_before_the_adoption_does_not_count() -> None:
         await create_in_console(system, "DBaaSUser", password=valid_password(7))
         await allow_any_adoption(system)
         await system.apply(with_resource_id(dbaas_user(), "shop"))
-        await until_reason(system, "DBaaSUser", "Available")
+        await until_reason_message(system, "DBaaSUser", "Available")
         await patch_secret_and_wait(system, labels={"team": "shop"})
         assert await cloud_has_password(system, valid_password(7))
 
@@ -181,7 +181,7 @@ async def test_adding_a_secret_to_an_adopted_user_sets_its_password(secret_comes
             await system.kube.delete(f"{SECRETS}/password")
         await system.patch("DBaaSUser", "shop", {"spec": dbaas_user()["spec"]})
         if secret_comes_later:
-            await until_reason(system, "DBaaSUser", "SecretUnavailable")
+            await until_reason_message(system, "DBaaSUser", "SecretUnavailable")
             await set_password(system, valid_password())
         await system.until(lambda: cloud_has_password(system, valid_password()), within=25)
         await until_secret_value(system, "password", valid_password())
@@ -220,9 +220,9 @@ async def test_taking_back_a_refused_password_leaves_an_adopted_user_alone() -> 
     async with running_system() as system:
         await adopt_user(system)
         await set_password(system, "weak")
-        await until_reason(system, "DBaaSUser", "ValidationFailed")
+        await until_reason_message(system, "DBaaSUser", "ValidationFailed")
         await set_password(system, valid_password())
-        await until_reason(system, "DBaaSUser", "Available")
+        await until_reason_message(system, "DBaaSUser", "Available")
         assert await cloud_has_password(system, valid_password(7))
 
 
@@ -239,7 +239,7 @@ async def test_a_password_with_a_final_line_break_is_not_sent(exists: bool, end:
         assert "ends with a line break" in (await system.status("DBaaSUser", "shop"))["message"]
         assert await system.writes(since) == []
         await set_password(system, valid_password(2))
-        await until_reason(system, "DBaaSUser", "Available")
+        await until_reason_message(system, "DBaaSUser", "Available")
         assert await cloud_has_password(system, valid_password(2))
 
 
@@ -273,9 +273,9 @@ async def test_a_user_without_a_password_is_adopted_by_its_name() -> None:
         await create_dbaas(system)
         await allow_any_adoption(system)
         await system.apply(with_annotations(dbaas_user(passwordFrom=None), adoption_policy="always"))
-        assert "a new user needs" in await until_reason(system, "DBaaSUser", "IntentionValidationFailed")
+        assert "a new user needs" in await until_reason_message(system, "DBaaSUser", "IntentionValidationFailed")
         await create_in_console(system, "DBaaSUser", password=valid_password(7))
-        await until_reason(system, "DBaaSUser", "Available")
+        await until_reason_message(system, "DBaaSUser", "Available")
         assert await cloud_has_password(system, valid_password(7))
 
 

@@ -9,7 +9,7 @@ import pytest
 from tests.behaviour.databases import test_restores as restores
 from tests.behaviour.delete.test_deleted_together import assert_nothing_is_deleted, delete, until_objects_are_gone
 from tests.support import kinds, schedules
-from tests.support.databases import create_dbaas, database, dbaas_user, grant, until_reason
+from tests.support.databases import create_dbaas, database, dbaas_user, grant, until_reason_message
 from tests.support.manifests import cloud_object, ref
 from tests.support.system import System, running_system
 from tests.support.types import Object
@@ -42,7 +42,7 @@ async def test_a_blocked_volume_with_an_invalid_policy_does_not_rewrite_its_stat
         await system.apply_until_active(*kinds.prerequisites("Backup"), backup("kept", delete_policy="orphan"))
         await system.annotate(*VOLUME, on_external_delete="misspelt")
         await delete(system, ("Backup", "kept"), VOLUME)
-        await until_reason(system, "BlockStorage", "BackupsExist")
+        await until_reason_message(system, "BlockStorage", "BackupsExist")
         await asyncio.sleep(10)
         before = await system.get(*VOLUME)
         await asyncio.sleep(120)
@@ -59,7 +59,7 @@ async def test_an_orphaned_backup_keeps_its_database_with_the_grants(kind: str) 
         await create_dbaas(system, database(), other, dbaas_user(), grant(), kept)
         [row] = await system.resources("DBaaSBackup")
         await delete(system, ("DBaaSBackup", "kept"), ("DBaaSGrant", "shop"), (kind, "shop"))
-        assert row["id"] in await until_reason(system, kind, "BackupsExist")
+        assert row["id"] in await until_reason_message(system, kind, "BackupsExist")
         await assert_nothing_is_deleted(system)
         await delete(system, ("DBaaSDatabase", "other"))
         await until_objects_are_gone(system, ("DBaaSDatabase", "other"))
@@ -75,7 +75,7 @@ async def test_a_backup_waits_for_the_later_increments_of_its_chain() -> None:
             await system.apply_until_active(backup(name, name.partition("-")[0].capitalize()))
             await asyncio.sleep(1)
         await delete(system, *(("Backup", name) for name in ("full-1", "incremental-1", "full-3")))
-        message = await until_reason(system, "Backup", "BackupsExist", name="full-1")
+        message = await until_reason_message(system, "Backup", "BackupsExist", name="full-1")
         assert ("'incremental-2'" in message, "'incremental-3'" in message) == (True, False)
         await asyncio.sleep(45)
         expected = ["full-1", "full-2", "incremental-1", "incremental-2", "incremental-3"]
@@ -104,7 +104,7 @@ async def test_a_registry_waits_while_its_volume_is_to_be_kept(policy: dict[str,
         await kinds.create_subject(system, REGISTRY[0])
         await system.annotate("BlockStorage", "registry", **policy)
         await delete(system, ("BlockStorage", "registry"), REGISTRY)
-        assert "BlockStorage default/registry" in await until_reason(system, REGISTRY[0], "DeletionBlocked")
+        assert "BlockStorage default/registry" in await until_reason_message(system, REGISTRY[0], "DeletionBlocked")
         await assert_nothing_is_deleted(system)
         await system.annotate(*REGISTRY, allow_delete="shop")
         await until_objects_are_gone(system, REGISTRY)

@@ -9,7 +9,7 @@ import pytest
 from hooks.aruba.model.annotations import PROTECTION
 from tests.behaviour.connectivity.test_peerings import create_foreign_mirror, peering, vpc
 from tests.support import kinds
-from tests.support.databases import create_dbaas, database, dbaas_user, grant, until_reason
+from tests.support.databases import create_dbaas, database, dbaas_user, grant, until_reason_message
 from tests.support.manifests import cloud_object, ref
 from tests.support.stacks import stack_of
 from tests.support.system import System, running_system
@@ -58,7 +58,7 @@ async def test_a_group_in_use_keeps_its_rules(order: int) -> None:
         await system.apply_until_active(*stack_of("server"))
         await delete(system, *(GROUP, *RULES)[::order], pause=2)
         await assert_nothing_is_deleted(system)
-        message = await until_reason(system, "SecurityRule", "WaitingForOwner", name="egress-shop")
+        message = await until_reason_message(system, "SecurityRule", "WaitingForOwner", name="egress-shop")
         assert message.startswith("It was deleted together with SecurityGroup default/shop")
         await asyncio.sleep(100)
         await delete(system, SERVER)
@@ -118,7 +118,9 @@ async def test_a_group_that_a_rule_of_another_group_names_keeps_its_rules() -> N
     async with running_system() as system:
         await system.apply_until_active(*stack_of("rules"), group("admins"), rule("from-shop", "admins", "shop"))
         await delete(system, GROUP)
-        assert "used by SecurityRule default/from-shop" in await until_reason(system, GROUP[0], "DeletionBlocked")
+        assert "used by SecurityRule default/from-shop" in await until_reason_message(
+            system, GROUP[0], "DeletionBlocked"
+        )
         await assert_nothing_is_deleted(system)
         await delete(system, ("SecurityRule", "from-shop"))
         await until_objects_are_gone(system, GROUP)
@@ -149,7 +151,7 @@ async def test_projects_that_are_peered_with_each_other_wait_together_and_finish
         await system.annotate("Subnet", "tools", suspend="true")
         await delete(system, *((item["kind"], item["metadata"]["name"]) for item in await system.objects()))
         await assert_nothing_is_deleted(system)
-        assert "used by VPCPeering default/back" in await until_reason(system, "Project", "InUse")
+        assert "used by VPCPeering default/back" in await until_reason_message(system, "Project", "InUse")
         await system.annotate("Subnet", "tools", suspend=None)
         await system.until(system.all_gone, within=120)
         assert await system.resources() == []
@@ -161,7 +163,7 @@ async def test_a_peering_without_an_object_keeps_the_subnets_of_the_other_vpc() 
         await system.apply_until_active(*stack_of("subnet"), vpc("remote"))
         mirror = await create_foreign_mirror(system)
         await delete(system, ("VPC", "shop"))
-        assert mirror["id"] in await until_reason(system, "VPC", "DeletionBlocked")
+        assert mirror["id"] in await until_reason_message(system, "VPC", "DeletionBlocked")
         await assert_nothing_is_deleted(system)
 
 
@@ -172,7 +174,7 @@ async def test_a_server_without_an_object_keeps_the_rules_of_its_group(owner: tu
         server = (await system.status(*SERVER))["resourceID"]
         await system.annotate(*SERVER, delete_policy="orphan")
         await delete(system, SERVER, owner, *RULES)
-        assert f"is used by cloudServers/{server}" in await until_reason(system, owner[0], "DeletionBlocked")
+        assert f"is used by cloudServers/{server}" in await until_reason_message(system, owner[0], "DeletionBlocked")
         reads = {"method": "GET", "path": "/(subnets|securityGroups)"}
         await system.inject_faults({"match": reads, "then": {"status": 503}})
         await assert_nothing_is_deleted(system)
@@ -193,9 +195,9 @@ async def test_a_child_with_two_candidate_resources_blocks_the_deletion_of_its_s
         tags = post["requestBody"]["metadata"]["tags"]
         duplicate = {"kind": "VPC", "projectId": project["id"], "name": "shop", "tags": tags}
         first, _ = [await system.admin("POST", "resources", duplicate) for _ in range(2)]
-        await until_reason(system, "VPC", "Ambiguous")
+        await until_reason_message(system, "VPC", "Ambiguous")
         await delete(system, ("Project", "shop"), *[("VPC", "shop"), ("ElasticIP", "shop")] * together)
-        assert "VPC default/shop cannot be deleted" in await until_reason(system, "Project", "DeletionBlocked")
+        assert "VPC default/shop cannot be deleted" in await until_reason_message(system, "Project", "DeletionBlocked")
         await assert_nothing_is_deleted(system)
         await system.admin("DELETE", f"resources/{first['id']}")
         await system.until(system.all_gone, within=400)

@@ -5,9 +5,9 @@ import asyncio
 import pytest
 
 from hooks.aruba.engine.read.remembered import read_remembered
-from tests.support.databases import until_reason
+from tests.support.databases import until_reason_message
 from tests.support.faults import forbid, matching
-from tests.support.shop import KINDS, PROTECTED, apply_and_wait, delete_objects, network, until_gone, volume
+from tests.support.shop import KINDS, PROTECTED, apply_and_wait, delete_objects, network, until_deleted, volume
 from tests.support.system import CLOUD, running_system
 
 pytestmark = pytest.mark.kinds(*KINDS)
@@ -26,7 +26,7 @@ def temporary_annotations(**annotations):
 
 async def forbid_project_reads(system, kind):
     with forbid(system, matching(path="/projects/shop")):
-        await until_reason(system, kind, "KubernetesRefused")
+        await until_reason_message(system, kind, "KubernetesRefused")
         await asyncio.sleep(900)  # longer than the phase timeout
 
 
@@ -54,15 +54,15 @@ async def test_a_volume_keeps_waiting_when_its_protected_project_has_no_object(n
         await apply_and_wait(system, *items)
         await system.annotate("Project", "shop", **PROTECTED)
         await delete_objects(system, items)
-        await until_reason(system, "BlockStorage", "DeletionBlocked")
+        await until_reason_message(system, "BlockStorage", "DeletionBlocked")
         await system.patch("Project", "shop", {"metadata": {"finalizers": None}})
         await INTERRUPTIONS[name](system, "BlockStorage")
         await asyncio.sleep(330)  # until the next periodic read of the cloud
-        assert "has no object" in await until_reason(system, "BlockStorage", "DeletionBlocked")
+        assert "has no object" in await until_reason_message(system, "BlockStorage", "DeletionBlocked")
         assert await system.calls(method="DELETE") == []
 
         await system.annotate("BlockStorage", "shop", allow_delete="shop")
-        await until_gone(system, "BlockStorage")
+        await until_deleted(system, "BlockStorage")
         assert await system.resources("BlockStorage") == []
 
 
@@ -73,9 +73,9 @@ async def test_a_copy_keeps_waiting_when_its_source_is_orphaned(name):
         await apply_and_wait(system, network()[0], *volume())
         await system.annotate("BlockStorage", "shop", **PROTECTED)
         await delete_objects(system, volume())
-        await until_reason(system, "Backup", "WaitingForSource")
+        await until_reason_message(system, "Backup", "WaitingForSource")
         await system.annotate("BlockStorage", "shop", delete_policy="orphan")
-        await until_gone(system, "BlockStorage")
+        await until_deleted(system, "BlockStorage")
         await INTERRUPTIONS[name](system, "Backup")
         await asyncio.sleep(330)  # until the next periodic read of the cloud
         assert await system.calls(method="DELETE") == []

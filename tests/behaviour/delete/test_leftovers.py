@@ -13,7 +13,7 @@ import pytest
 from tests.behaviour.connectivity.test_peerings import peering
 from tests.behaviour.delete.test_deleted_together import assert_nothing_is_deleted, delete, until_objects_are_gone
 from tests.support import kinds
-from tests.support.databases import until_reason
+from tests.support.databases import until_reason_message
 from tests.support.manual_calls import kill_operator, restart_operator
 from tests.support.shop import resource_ids
 from tests.support.stacks import stack_of
@@ -117,7 +117,7 @@ async def test_a_preset_with_a_tag_that_lists_omit_is_kept() -> None:
         [preset] = await system.resources("VPC")
         await system.admin("POST", f"resources/{preset['id']}", {"metadata": {"tags": ["mine"]}})
         await delete(system, ("Project", "shop"))
-        assert preset["id"] in await until_reason(system, "Project", "DeletionBlocked")
+        assert preset["id"] in await until_reason_message(system, "Project", "DeletionBlocked")
         await assert_nothing_is_deleted(system)
 
 
@@ -129,5 +129,5 @@ async def test_a_preset_to_which_somebody_has_added_is_kept_and_named() -> None:
         [preset] = await system.resources("VPC")
         await system.admin("POST", "resources", {"kind": "Subnet", "name": "mine", "projectId": preset["projectId"]})
         await delete(system, ("Project", "shop"))
-        assert preset["id"] in await until_reason(system, "Project", "DeletionBlocked")
+        assert preset["id"] in await until_reason_message(system, "Project", "DeletionBlocked")
         await assert_nothing_is_deleted(system)

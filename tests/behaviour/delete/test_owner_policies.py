@@ -7,7 +7,7 @@ import asyncio
 import pytest
 
 from tests.support.console import last_call_number
-from tests.support.databases import database, until_reason
+from tests.support.databases import database, until_reason_message
 from tests.support.manifests import cloud_object, ref
 from tests.support.shop import (
     KINDS,
@@ -21,7 +21,7 @@ from tests.support.shop import (
     renamed,
     resource_ids,
     shop,
-    until_gone,
+    until_deleted,
     volume,
 )
 from tests.support.system import System, running_system
@@ -47,12 +47,12 @@ async def test_a_protected_owner_keeps_all_its_contents(owner, order):
         await apply_and_wait(system, *network(), *items)
         kept = await resource_ids(system, *(item["kind"] for item in items))
         await delete_in_order(system, items, order)
-        message = await until_reason(system, items[1]["kind"], "DeletionBlocked")
+        message = await until_reason_message(system, items[1]["kind"], "DeletionBlocked")
         await asyncio.sleep(45)
         assert kept <= await resource_ids(system)
         assert f"inside {items[0]['kind']} default/shop, which is protected" in message
         await system.annotate(items[0]["kind"], "shop", deletion_protection=None)
-        await until_gone(system, items[0]["kind"])
+        await until_deleted(system, items[0]["kind"])
         assert await resource_ids(system, *(item["kind"] for item in items)) == set()
 
 
@@ -65,7 +65,7 @@ async def test_an_orphaned_owner_keeps_its_data_and_the_access_to_it(owner, orde
         await apply_and_wait(system, *network(), *items)
         kept = await resource_ids(system, *(item["kind"] for item in items))
         await delete_in_order(system, items, order)
-        await until_gone(system, items[0]["kind"])
+        await until_deleted(system, items[0]["kind"])
         assert kept <= await resource_ids(system)
 
 
@@ -92,7 +92,7 @@ async def test_the_policy_delete_on_a_database_does_not_outweigh_its_server():
         await apply_and_wait(system, *network(), *database_server(**ORPHAN)[:2])  # the DBaaS and its database
         await system.annotate("DBaaSDatabase", "shop", delete_policy="delete", deletion_protection="false")
         await system.delete("DBaaSDatabase", "shop")
-        await until_gone(system, "DBaaSDatabase")
+        await until_deleted(system, "DBaaSDatabase")
         assert len(await system.resources("DBaaSDatabase")) == 1
         [event] = await system.events(reason="Orphaned")
         assert "delete-policy is orphan" in event["message"]
@@ -104,11 +104,11 @@ async def test_the_command_in_the_status_drops_one_database():
         other = renamed(database(), "other") | {"spec": database()["spec"] | {"name": "other"}}
         await apply_and_wait(system, *network(), *database_server(**PROTECTED), other)
         await delete_objects(system, [database(), database("other")])
-        message = await until_reason(system, "DBaaSDatabase", "DeletionBlocked")
+        message = await until_reason_message(system, "DBaaSDatabase", "DeletionBlocked")
         assert "dbaasdatabase.arubacloud.com/shop -n default --overwrite arubacloud.com/allow-delete=shop" in message
         for name in ("shop", "other"):  # the value names one object, so a common annotation allows nothing else
             await system.annotate("DBaaSDatabase", name, allow_delete="shop")
-        await until_gone(system, "DBaaSDatabase")
+        await until_deleted(system, "DBaaSDatabase")
         await asyncio.sleep(60)
         assert [row["name"] for row in await system.resources("DBaaSDatabase")] == ["other"]
 
@@ -120,7 +120,7 @@ async def test_removing_only_a_grant_and_a_user_revokes_the_access(policy):
         items = database_server(**policy)
         await apply_and_wait(system, *network(), *items)
         await delete_objects(system, items[2:])  # the user and the grant
-        await until_gone(system, "DBaaSUser")
+        await until_deleted(system, "DBaaSUser")
         assert await resource_ids(system, "DBaaSUser", "DBaaSGrant") == set()
         assert len(await system.resources("DBaaSDatabase")) == 1
 
@@ -132,7 +132,7 @@ async def test_a_grant_waits_with_its_database_if_the_deletion_of_the_server_was
         await apply_and_wait(system, *network(), *items)
         since = await last_call_number(system)
         await delete_objects(system, items[1:])
-        await until_reason(system, "DBaaSGrant", "DeletionBlocked")
+        await until_reason_message(system, "DBaaSGrant", "DeletionBlocked")
         await asyncio.sleep(45)
         assert await system.writes(since) == []
 
@@ -142,7 +142,7 @@ async def test_a_volume_that_is_deleted_alone_does_not_need_the_consent_of_a_pro
         await apply_and_wait(system, network()[0], volume()[0])  # a Project and a BlockStorage
         await system.annotate("Project", "shop", **PROTECTED)
         await system.delete("BlockStorage", "shop")
-        await until_gone(system, "BlockStorage")
+        await until_deleted(system, "BlockStorage")
         assert await system.resources("BlockStorage") == []
 
 
@@ -152,7 +152,7 @@ async def test_an_object_still_overrides_the_default_of_its_namespace():
         await system.annotate("Namespace", "default", **PROTECTED)
         await system.annotate("DBaaSDatabase", "shop", deletion_protection="false")
         await system.delete("DBaaSDatabase", "shop")
-        await until_gone(system, "DBaaSDatabase")
+        await until_deleted(system, "DBaaSDatabase")
         assert await system.resources("DBaaSDatabase") == []
 
 
@@ -161,10 +161,10 @@ async def test_removing_the_finalizer_of_a_protected_server_does_not_release_its
         items = database_server(**PROTECTED)[:2]  # the DBaaS and its database
         await apply_and_wait(system, *network(), *items)
         await delete_objects(system, items)
-        await until_reason(system, "DBaaSDatabase", "DeletionBlocked")
+        await until_reason_message(system, "DBaaSDatabase", "DeletionBlocked")
         await system.patch("DBaaS", "shop", {"metadata": {"finalizers": None}})
         await asyncio.sleep(45)
-        message = await until_reason(system, "DBaaSDatabase", "DeletionBlocked")
+        message = await until_reason_message(system, "DBaaSDatabase", "DeletionBlocked")
         assert "the DBaaS that contains it has no object" in message
         assert len(await system.resources("DBaaSDatabase")) == 1
 
@@ -193,7 +193,7 @@ async def test_a_resource_without_an_object_stops_the_deletion_before_it_begins(
         assert "'console" in (await system.status(kind, "shop"))["message"]
         assert await system.writes(since) == []
         await system.admin("DELETE", f"resources/{row['id']}")
-        await until_gone(system, kind)
+        await until_deleted(system, kind)
         assert await system.resources(kind) == []
 
 
@@ -204,7 +204,7 @@ async def test_a_descendant_that_would_wait_stops_the_deletion_before_it_begins(
         await system.annotate("KMSKey", "shop", **annotations)
         since = await last_call_number(system)
         await system.delete("Project", "shop")
-        assert "KMSKey default/shop is" in await until_reason(system, "Project", "DeletionBlocked")
+        assert "KMSKey default/shop is" in await until_reason_message(system, "Project", "DeletionBlocked")
         await asyncio.sleep(60)
         assert await system.writes(since) == []
 
@@ -218,10 +218,10 @@ async def test_a_deletion_that_waited_for_something_else_continues_without_the_o
         await system.delete("Project", "shop")
         await asyncio.sleep(40)
         await system.delete("VPC", "shop")
-        assert "'console" in await until_reason(system, "VPC", "DeletionBlocked")
+        assert "'console" in await until_reason_message(system, "VPC", "DeletionBlocked")
         await system.patch("Project", "shop", {"metadata": {"finalizers": None}})
         await system.admin("DELETE", f"resources/{row['id']}")
-        await until_gone(system, "VPC")
+        await until_deleted(system, "VPC")
         assert await system.resources("VPC") == []
 
 
@@ -245,6 +245,8 @@ async def test_a_descendant_that_another_project_uses_stops_the_deletion_before_
         await apply_and_wait(system, *network()[:2], volume()[0], *other, peering)
         since = await last_call_number(system)
         await system.delete("Project", "shop")
-        assert "still used by VPCPeering default/link" in await until_reason(system, "Project", "DeletionBlocked")
+        assert "still used by VPCPeering default/link" in await until_reason_message(
+            system, "Project", "DeletionBlocked"
+        )
         await asyncio.sleep(60)
         assert await system.writes(since) == []

@@ -11,7 +11,7 @@ from tests.support import kinds
 from tests.support.backoff import times_of
 from tests.support.checks import condition
 from tests.support.console import last_call_number
-from tests.support.databases import until_reason
+from tests.support.databases import until_reason_message
 from tests.support.kinds import is_subject_gone, live_subject
 from tests.support.shop import resource_ids
 from tests.support.system import SERVER_KINDS, System, running_system
@@ -83,7 +83,7 @@ async def test_at_most_five_resources_are_named() -> None:
         foreign = [await create_foreign_child(system, "VPC", "SecurityGroup", f"left-{number}") for number in range(7)]
         since = await last_call_number(system)
         await system.delete("VPC", "shop")
-        message = await until_reason(system, "VPC", "DeletionBlocked")
+        message = await until_reason_message(system, "VPC", "DeletionBlocked")
         assert (sum(resource in message for resource in foreign), await system.writes(since)) == (5, [])
         await system.annotate("VPC", "shop", allow_delete="shop")
         await until_ready_reason(system, "VPC", "DeleteRefused", within=30)

@@ -9,7 +9,7 @@ import pytest
 
 from tests.behaviour.delete.test_deleted_together import assert_nothing_is_deleted, delete, until_objects_are_gone
 from tests.support import databases, kinds, shop
-from tests.support.databases import until_reason
+from tests.support.databases import until_reason_message
 from tests.support.manifests import cloud_object, ref
 from tests.support.system import System, running_system
 
@@ -47,7 +47,9 @@ async def test_a_volume_in_use_keeps_its_backup_unless_that_is_deleted_on_purpos
         )
         await delete(system, VOLUME, BACKUP)
         await assert_nothing_is_deleted(system)
-        assert "still used by CloudServer default/shop" in await until_reason(system, "Backup", "WaitingForSource")
+        assert "still used by CloudServer default/shop" in await until_reason_message(
+            system, "Backup", "WaitingForSource"
+        )
         await system.annotate(*BACKUP, allow_delete="shop")
         await until_objects_are_gone(system, BACKUP)
 
@@ -72,7 +74,7 @@ async def test_a_database_without_an_object_keeps_the_backups_of_its_server(dele
         await databases.create_in_console(system, "DBaaSDatabase", name="console")
         await shop.delete_objects(system, manifests if deleted == "all manifests" else [project])
         await assert_nothing_is_deleted(system)
-        await until_reason(system, "DBaaS" if deleted == "all manifests" else "Project", "DatabasesExist")
+        await until_reason_message(system, "DBaaS" if deleted == "all manifests" else "Project", "DatabasesExist")
 
 
 @pytest.mark.sample(2)
@@ -90,7 +92,7 @@ async def test_a_copy_without_an_object_keeps_everything_that_was_deleted_with_i
         await shop.delete_objects(system, shop.volume() if deleted == "all manifests" else [project])
         await assert_nothing_is_deleted(system)
         blocked_kind = "BlockStorage" if deleted == "all manifests" else "Project"
-        assert "'console'" in await until_reason(system, blocked_kind, f"{kind}sExist")
+        assert "'console'" in await until_reason_message(system, blocked_kind, f"{kind}sExist")
 
 
 @pytest.mark.parametrize("annotation", [{"delete_policy": "orphan"}, {"suspend": "true"}])
@@ -111,7 +113,7 @@ async def test_the_advice_to_orphan_a_blocked_volume_does_not_delete_its_backup(
         await system.annotate(*VOLUME, **policy)
         await delete(system, BACKUP, VOLUME)
         if orphaned == "while it waits":
-            await until_reason(system, "Backup", "WaitingForSource")
+            await until_reason_message(system, "Backup", "WaitingForSource")
             await system.annotate(*VOLUME, delete_policy="orphan")
             await until_objects_are_gone(system, VOLUME)
             await asyncio.sleep(2000)
@@ -141,7 +143,9 @@ async def test_an_adopted_project_checks_for_a_database_that_must_be_kept() -> N
         await system.annotate("DBaaSDatabase", "shop", delete_policy="orphan")
         await system.delete("Project", "shop")
         await assert_nothing_is_deleted(system)
-        assert "DBaaSDatabase default/shop must be kept" in await until_reason(system, "Project", "DeletionBlocked")
+        assert "DBaaSDatabase default/shop must be kept" in await until_reason_message(
+            system, "Project", "DeletionBlocked"
+        )
 
 
 async def test_a_namespace_that_is_deleted_after_its_blocked_project_destroys_nothing() -> None:
@@ -154,7 +158,7 @@ async def test_a_namespace_that_is_deleted_after_its_blocked_project_destroys_no
         await asyncio.sleep(60)
         (await system.kube.delete("/api/v1/namespaces/team")).raise_for_status()
         await assert_nothing_is_deleted(system)
-        await until_reason(system, "BlockStorage", "WaitingForOwner", name="shop", namespace="team")
+        await until_reason_message(system, "BlockStorage", "WaitingForOwner", name="shop", namespace="team")
 
 
 async def test_a_project_deletes_the_snapshot_of_a_registry_before_the_registry() -> None:

@@ -18,7 +18,7 @@ from tests.support.databases import (
     dbaas_user,
     grant,
     set_password,
-    until_reason,
+    until_reason_message,
     valid_password,
 )
 from tests.support.edits import is_up_to_date
@@ -48,7 +48,7 @@ async def test_a_server_that_is_down_for_a_resize_is_tried_every_minute() -> Non
         await system.set_quirks(releaseLag=1200.0)
         await kinds.create_subject(system, "CloudServer")
         await edit(system, "CloudServer", resizePolicy="Replace", flavorName="CSO2A4")
-        assert "kept" not in await until_reason(system, "CloudServer", "ValidationFailed")
+        assert "kept" not in await until_reason_message(system, "CloudServer", "ValidationFailed")
         await system.until(lambda: is_up_to_date(system, "CloudServer"), within=1280, every=5)
         assert max(pauses_between(await rejected_writes(system))) < 60
 
@@ -84,7 +84,7 @@ async def test_a_delete_that_the_cloud_refuses_because_of_a_dependent_does_not_c
         await kinds.create_subject(system, "VPC")
         await system.inject_faults({"match": {"method": "DELETE"}, "times": 3, "then": {"status": 400, "body": body}})
         await system.delete("VPC", "shop")
-        await until_reason(system, "VPC", "DeleteRefused")
+        await until_reason_message(system, "VPC", "DeleteRefused")
         assert condition(await kinds.live_subject(system, "VPC"), "Stalled")["status"] == "False"
         await system.until(lambda: kinds.is_subject_gone(system, "VPC"), within=90)
 
@@ -120,7 +120,7 @@ async def test_what_only_a_person_can_resolve_is_explained(subject_kind, quirks,
         await kinds.create_prerequisites(system, subject_kind)
         await system.set_quirks(**quirks)
         await system.apply(kinds.subject(subject_kind, **spec))
-        assert text in await until_reason(system, subject_kind, reason)
+        assert text in await until_reason_message(system, subject_kind, reason)
 
 
 @pytest.mark.parametrize("value", ["198.51.100.7", "198.51.100.0/255.255.255.0"])
@@ -153,7 +153,7 @@ async def test_a_403_may_mean_that_the_cloud_lacks_the_call() -> None:
         await system.set_quirks(noPasswordCall=403)
         await create_dbaas(system, dbaas_user())
         await set_password(system, valid_password(2))
-        assert "the cloud may lack this call" in await until_reason(system, "DBaaSUser", "Forbidden")
+        assert "the cloud may lack this call" in await until_reason_message(system, "DBaaSUser", "Forbidden")
 
 
 @pytest.mark.kinds("VPC")

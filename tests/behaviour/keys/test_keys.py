@@ -14,7 +14,7 @@ from tests.support import kinds
 from tests.support.adoption import allow_adoption, with_resource_id
 from tests.support.apply_and_delete import until_all_deleted
 from tests.support.checks import assert_no_rejected_writes
-from tests.support.databases import create_in_console, until_reason
+from tests.support.databases import create_in_console, until_reason_message
 from tests.support.empty_tenant import EMPTY_TENANT
 from tests.support.importing import run_import
 from tests.support.kinds import delete_subject
@@ -50,7 +50,7 @@ async def test_a_foreign_key_with_the_same_name_is_never_adopted_after_a_lost_re
         await kinds.apply_with_create_fault(system, "KMSKey", {"drop": drop}, times=1)
         await system.until(lambda: kinds.was_create_sent(system, "KMSKey"), every=0.01)
         foreign = await create_in_console(system, "KMSKey")
-        await until_reason(system, "KMSKey", "Available" if drop == "after" else "AdoptionNotAllowed")
+        await until_reason_message(system, "KMSKey", "Available" if drop == "after" else "AdoptionNotAllowed")
         assert len(await kinds.create_requests(system, "KMSKey")) == 1
         assert (await system.status("KMSKey", "shop")).get("resourceID") != foreign["id"]
         await system.annotate("KMSKey", "shop", delete_policy="delete")
@@ -77,7 +77,7 @@ async def test_a_key_without_an_object_blocks_the_deletion_of_its_kms_whatever_t
         foreign = await create_in_console(system, "KMSKey", name="theirs")
         await system.annotate("KMS", "shop", delete_policy="delete")
         await system.delete("Project", "shop")
-        assert "'theirs'" in await until_reason(system, "Project", "KeysExist")
+        assert "'theirs'" in await until_reason_message(system, "Project", "KeysExist")
         await system.admin("DELETE", f"resources/{foreign['id']}")
         await until_all_deleted(system)
         await assert_no_rejected_writes(system)
@@ -89,7 +89,7 @@ async def test_a_project_deletes_its_keys_last() -> None:
         await system.apply_until_active(*kms_with_key_and_kmip(), kinds.subject("BlockStorage"))
         await system.annotate("KMSKey", "shop", deletion_protection="true")
         await system.delete("Project", "shop")
-        assert "KMSKey default/shop is protected" in await until_reason(system, "Project", "DeletionBlocked")
+        assert "KMSKey default/shop is protected" in await until_reason_message(system, "Project", "DeletionBlocked")
         assert await kinds.deleted_paths(system) == []
 
         await system.set_quirks(neverSettle="BlockStorage")  # its operations never finish
@@ -119,7 +119,7 @@ async def test_a_wrong_404_does_not_hide_a_deletion_that_the_cloud_has_dropped()
         await system.delete("KMS", "shop")
         await system.until(lambda: kinds.deleted_paths(system, "KMS"))
         await system.inject_faults(*EMPTY_TENANT["problem"])
-        await until_reason(system, "KMS", "TenantUnreadable")
+        await until_reason_message(system, "KMS", "TenantUnreadable")
         await system.admin("DELETE", "faults")
         await system.until(lambda: kinds.is_subject_gone(system, "KMS"), within=600, every=1)
         assert await system.resources("KMS") == []
@@ -129,7 +129,7 @@ async def test_a_failed_order_is_reported_and_not_repeated() -> None:
     async with running_system() as system:
         await system.set_quirks(kmsOrderFails=True)
         await system.apply(*kms_with_key_and_kmip())
-        assert "Failed: Ecommerce" in await until_reason(system, "KMS", "CloudFailed")
+        assert "Failed: Ecommerce" in await until_reason_message(system, "KMS", "CloudFailed")
         await system.clock.sleep(400)
         assert len(await kinds.create_requests(system, "KMS")) == 1
         assert await kinds.create_requests(system, "KMSKey") == []
@@ -151,12 +151,12 @@ async def test_certificate_and_key_come_from_one_download() -> None:
         await system.inject_faults({"match": {"path": "/download$"}, "then": incomplete})
         await system.apply(*kinds.prerequisites("KMIP"), kinds.subject("KMIP", **WITH_SECRET))
         await system.until(lambda: system.calls(path="/download"))
-        assert "download" in await until_reason(system, "KMIP", "WaitingForSecret")
+        assert "download" in await until_reason_message(system, "KMIP", "WaitingForSecret")
         assert await secret_values(system) == {}
 
         await system.admin("DELETE", "faults")
         before = len(await system.calls(path="/download"))
-        await until_reason(system, "KMIP", "Available")
+        await until_reason_message(system, "KMIP", "Available")
         await system.clock.sleep(400)
         secret = await secret_values(system)
         assert (secret.keys(), len(await system.calls(path="/download"))) == ({"tls.crt", "tls.key"}, before + 1)
@@ -167,7 +167,7 @@ async def test_certificate_and_key_come_from_one_download() -> None:
         await until_secret_value(system, "tls.key", secret["tls.key"], within=400)
         await system.admin("DELETE", f"resources/{(await system.status('KMIP', 'shop'))['resourceID']}")
         await until_secret_value(system, "tls.key", text=None, within=400)
-        await until_reason(system, "KMIP", "ExternallyDeleted")
+        await until_reason_message(system, "KMIP", "ExternallyDeleted")
 
 
 @pytest.mark.kinds("ContainerRegistry")

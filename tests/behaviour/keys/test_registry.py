@@ -7,7 +7,7 @@ import pytest
 from hooks.fakes.aruba_cloud import REALISTIC
 from tests.support import kinds
 from tests.support.apply_and_delete import until_all_deleted
-from tests.support.databases import create_in_console, until_reason
+from tests.support.databases import create_in_console, until_reason_message
 from tests.support.manifests import ref
 from tests.support.system import running_system
 from tests.unit.cli.test_plan_report import exit_codes, plan
@@ -27,7 +27,9 @@ async def test_a_registry_does_not_share_its_address_and_volume() -> None:
             assert (await system.status(kind, "registry"))["usedBy"] == "default/shop"
         second["metadata"]["name"] = "second"
         await system.apply(second)
-        assert f"registries 'shop' ({resource_id})" in await until_reason(system, REGISTRY, "DependencyInUse", "second")
+        assert f"registries 'shop' ({resource_id})" in await until_reason_message(
+            system, REGISTRY, "DependencyInUse", "second"
+        )
         assert len(await system.calls(method="POST", path="/registries")) == 1
 
 
@@ -40,7 +42,9 @@ async def test_a_registry_without_an_object_keeps_the_copies_of_its_volume() -> 
         await system.delete(REGISTRY, "shop")
         await system.until(system.all_active)
         await system.delete("Project", "shop")
-        assert f"ContainerRegistry 'shop' ({resource_id})" in await until_reason(system, "Project", "DeletionBlocked")
+        assert f"ContainerRegistry 'shop' ({resource_id})" in await until_reason_message(
+            system, "Project", "DeletionBlocked"
+        )
         assert await kinds.deleted_paths(system) == []
 
 
@@ -48,10 +52,10 @@ async def test_a_failed_registry_that_survives_its_deletion_is_reported() -> Non
     async with running_system() as system:
         await system.set_quirks(registryFails=True)
         await system.apply(await kinds.create_prerequisites(system, REGISTRY))
-        await until_reason(system, REGISTRY, "CloudFailed")
+        await until_reason_message(system, REGISTRY, "CloudFailed")
         await system.delete("Project", "shop")
         await system.clock.sleep(200)
-        message = await until_reason(system, REGISTRY, "CloudFailed")
+        message = await until_reason_message(system, REGISTRY, "CloudFailed")
         assert ("accepted the deletion" in message, "orphan" in message) == (True, True)
         assert await kinds.deleted_paths(system, "BlockStorage") == []
         await system.set_quirks(registryFails=False)
@@ -68,7 +72,7 @@ async def test_a_registry_waits_for_the_rules_of_its_group_however_long_they_tak
         https_in, traffic_out = (item for item in kinds.prerequisites(REGISTRY) if item["kind"] == "SecurityRule")
         other_ports = kinds.subject("SecurityRule", direction="Ingress", port="8000-8100")
         await system.apply(*prerequisites_without_rules(), other_ports, kinds.subject(REGISTRY))
-        message = await until_reason(system, REGISTRY, "DependencyNotReady")
+        message = await until_reason_message(system, REGISTRY, "DependencyNotReady")
         assert (
             "SecurityGroup default/shop of spec.securityGroupReference has no SecurityRule for incoming HTTPS"
             in message
@@ -107,7 +111,7 @@ async def test_rules_from_the_console_count_too(rule: dict[str, str], state: str
         row = await create_in_console(system, "SecurityRule", name="rule-in", **rule)
         await system.admin("POST", f"resources/{row['id']}", {"state": state})
         await system.apply(kinds.subject(REGISTRY))
-        await until_reason(system, REGISTRY, "Available" if allows_https else "DependencyNotReady")
+        await until_reason_message(system, REGISTRY, "Available" if allows_https else "DependencyNotReady")
         assert await kinds.was_create_sent(system, REGISTRY) is allows_https
 
 

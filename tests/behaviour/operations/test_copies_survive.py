@@ -253,7 +253,7 @@ async def test_a_copy_belongs_to_the_resource_of_its_source_and_not_to_the_name(
         assert "copy of another or an earlier resource" in (await system.status("Backup", copy_name(2)))["message"]
         await delete_subject(system, "BlockStorage")
         await system.delete("Backup", copy_name(2))
-        assert "BlockStorage default/data" in await databases.until_reason(
+        assert "BlockStorage default/data" in await databases.until_reason_message(
             system, "Backup", "DeletionBlocked", copy_name(2)
         )
 
@@ -269,7 +269,7 @@ async def test_protection_reaches_the_copies_and_retention_continues(protected):
         assert await copy_names(system, kind) == copy_names_of_days(3)
         assert await reason_and_message(system) == ("Available", "")
         await system.delete(kind, copy_name(3))
-        await databases.until_reason(system, kind, "DeletionBlocked", copy_name(3))
+        await databases.until_reason_message(system, kind, "DeletionBlocked", copy_name(3))
         assert len(await resource_ids(system, kind)) == 1
         await system.annotate(kind, copy_name(3), deletion_protection="false")
         await system.until(lambda: has_no_resources(system, kind))
@@ -284,7 +284,7 @@ async def test_the_protection_of_a_volume_also_reaches_the_copies_of_its_lost_da
         await system.until(lambda: resource_ids(system, "BlockStorage"), within=900, every=5)
         await asyncio.sleep(30)
         await system.delete("Backup", copy_name(2))
-        await databases.until_reason(system, "Backup", "DeletionBlocked", copy_name(2))
+        await databases.until_reason_message(system, "Backup", "DeletionBlocked", copy_name(2))
 
 
 @pytest.mark.parametrize("project_namespace", ["team", "default"])
@@ -314,7 +314,7 @@ async def test_deleting_an_adopted_project_does_not_delete_the_copies_of_a_volum
             await create_schedule(second)
             await run_nights(second, 2)
             await second.delete("Project", "shop")
-            assert copy_name(2) in await databases.until_reason(second, "Project", "DeletionBlocked")
+            assert copy_name(2) in await databases.until_reason_message(second, "Project", "DeletionBlocked")
             assert len(await resource_ids(first, "Backup")) == 1
 
 
@@ -357,7 +357,7 @@ async def test_an_existing_volume_needs_no_backup(way):
         spec = kinds.subject("BlockStorage", backupReference=ref("expired"))["spec"]
         if way == "rename":
             await first.apply(cloud_object("BlockStorage", "data", spec, moved_from="shop"))
-            await databases.until_reason(first, "BlockStorage", "Available", name="data")
+            await databases.until_reason_message(first, "BlockStorage", "Available", name="data")
             return
         await lose_cluster(first)
         async with new_cluster(first) as second:

@@ -13,7 +13,7 @@ from tests.support.adoption import create_orphaned_resources, kind_and_name
 from tests.support.apply_and_delete import all_settled, until_all_deleted
 from tests.support.checks import assert_no_rejected_writes, is_settled
 from tests.support.console import last_call_number
-from tests.support.databases import until_reason
+from tests.support.databases import until_reason_message
 from tests.support.edits import edit, is_up_to_date, try_patch
 from tests.support.importing import check_adoption, run_import
 from tests.support.kinds import until_message
@@ -144,7 +144,9 @@ async def test_another_namespace_needs_a_grant_to_switch_a_server() -> None:
     async with running_system() as system:
         await kinds.create_prerequisites(system, JOB)
         await system.apply(one_time_job("2027-01-01T00:00:00Z", namespace="other"))
-        assert "allow-references-from" in await until_reason(system, JOB, "ReferenceNotPermitted", namespace="other")
+        assert "allow-references-from" in await until_reason_message(
+            system, JOB, "ReferenceNotPermitted", namespace="other"
+        )
         assert not await kinds.was_create_sent(system, JOB)
 
 

@@ -12,7 +12,7 @@ from tests.behaviour.adopt.test_lost_cluster import create_sample_secrets
 from tests.support import kinds
 from tests.support.apply_and_delete import all_settled, until_all_deleted
 from tests.support.console import last_call_number
-from tests.support.databases import database, until_reason
+from tests.support.databases import database, until_reason_message
 from tests.support.samples import all_samples
 from tests.support.shop import (
     KINDS,
@@ -27,7 +27,7 @@ from tests.support.shop import (
     renamed,
     resource_ids,
     shop,
-    until_gone,
+    until_deleted,
     until_ready,
     volume,
     with_references,
@@ -103,10 +103,10 @@ async def test_a_backup_still_blocks_the_deletion_of_its_renamed_volume():
     async with running_system() as system:
         await apply_and_wait(system, PROJECT, *volume())
         await system.apply(renamed(VOLUME, "files", moved_from="shop"))
-        assert "BlockStorage default/files" in await until_reason(system, "BlockStorage", "Moved")
+        assert "BlockStorage default/files" in await until_reason_message(system, "BlockStorage", "Moved")
         await system.delete_and_wait("BlockStorage", "shop")
         await system.delete("BlockStorage", "files")
-        assert "Backup default/shop" in await until_reason(system, "BlockStorage", "InUse", name="files")
+        assert "Backup default/shop" in await until_reason_message(system, "BlockStorage", "InUse", name="files")
         assert len(await system.resources("BlockStorage")) == 1
 
 
@@ -122,7 +122,7 @@ async def test_data_is_not_deleted_while_another_object_asks_for_it(kind, by):
         annotations = {"resource_name": "shop"} if by == "name" else {"resource_id": resource}
         await system.apply(renamed(old, "store", **annotations))
         await delete_objects(system, [old])
-        message = await until_reason(system, kind, "DeletionBlocked")
+        message = await until_reason_message(system, kind, "DeletionBlocked")
         assert "/store -n default --overwrite arubacloud.com/moved-from=shop" in message
         advice = (await system.status(kind, "store"))["message"]
         assert advice.index("moved-from") < advice.index("empty resource")
@@ -138,7 +138,9 @@ async def test_a_renamed_database_object_drops_neither_database_nor_grant():
         since = await last_call_number(system)
         await system.apply(database("shop-db"))
         await system.delete("DBaaSDatabase", "shop")
-        assert "DBaaSDatabase default/shop-db asks" in await until_reason(system, "DBaaSDatabase", "DeletionBlocked")
+        assert "DBaaSDatabase default/shop-db asks" in await until_reason_message(
+            system, "DBaaSDatabase", "DeletionBlocked"
+        )
         await asyncio.sleep(120)
         assert await system.writes(since) == []
 
@@ -150,8 +152,8 @@ async def test_the_contents_of_a_dbaas_that_another_object_asks_for_are_kept_too
         since = await last_call_number(system)
         await system.apply(renamed(old[0], "store", resource_name="shop"))
         await delete_objects(system, old[::-1])
-        assert "DBaaS default/store asks" in await until_reason(system, "DBaaS", "DeletionBlocked")
-        await until_reason(system, "DBaaSDatabase", "WaitingForOwner")
+        assert "DBaaS default/store asks" in await until_reason_message(system, "DBaaS", "DeletionBlocked")
+        await until_reason_message(system, "DBaaSDatabase", "WaitingForOwner")
         await asyncio.sleep(120)
         assert await system.writes(since) == []
 
@@ -162,7 +164,7 @@ async def test_an_empty_successor_of_the_same_name_needs_consent():
         before = await resource_ids(system, "BlockStorage")
         await system.apply(renamed(VOLUME, "files", resource_name="shop"))
         await system.delete("BlockStorage", "shop")
-        await until_reason(system, "BlockStorage", "DeletionBlocked")
+        await until_reason_message(system, "BlockStorage", "DeletionBlocked")
         await system.annotate("BlockStorage", "shop", allow_delete="shop")
         await until_ready(system)
         assert await resource_ids(system, "BlockStorage") not in (before, set())
@@ -174,7 +176,7 @@ async def test_a_wrong_old_name_creates_nothing_and_deletes_nothing(value):
         since = await last_call_number(system)
         await system.apply(renamed(VOLUME, "files", moved_from=value))
         await system.delete("BlockStorage", "shop")
-        assert "refers to no existing object" in await until_reason(system, "BlockStorage", "DeletionBlocked")
+        assert "refers to no existing object" in await until_reason_message(system, "BlockStorage", "DeletionBlocked")
         assert "moved-from" in (await system.status("BlockStorage", "files"))["message"]
         await system.annotate("BlockStorage", "files", moved_from="shop")
         await until_ready(system)
@@ -186,7 +188,7 @@ async def test_an_annotation_that_comes_too_late_still_keeps_the_old_data():
         await apply_and_wait(system, renamed(VOLUME, "files"))
         await system.annotate("BlockStorage", "files", moved_from="shop")
         await system.delete("BlockStorage", "shop")
-        assert "created its own resource" in await until_reason(system, "BlockStorage", "DeletionBlocked")
+        assert "created its own resource" in await until_reason_message(system, "BlockStorage", "DeletionBlocked")
         first = (await system.status("BlockStorage", "shop"))["resourceID"]
         await system.annotate("BlockStorage", "shop", **PROTECTED)
         await system.delete_and_wait("BlockStorage", "files")
@@ -198,7 +200,7 @@ async def test_an_annotation_that_comes_too_late_still_keeps_the_old_data():
 async def test_the_old_object_never_deletes_what_the_new_one_has_orphaned():
     async with running_with_volume() as system:
         await system.apply(renamed(VOLUME, "files", moved_from="shop", **ORPHAN))
-        await until_reason(system, "BlockStorage", "Available", name="files")
+        await until_reason_message(system, "BlockStorage", "Available", name="files")
         await system.delete_and_wait("BlockStorage", "files")
         await system.delete_and_wait("BlockStorage", "shop")
         assert len(await system.resources("BlockStorage")) == 1
@@ -207,8 +209,8 @@ async def test_the_old_object_never_deletes_what_the_new_one_has_orphaned():
 async def test_a_replace_of_the_old_object_does_not_give_it_the_resource_back():
     async with running_with_volume() as system:
         await system.apply(renamed(VOLUME, "files", moved_from="shop"))
-        await until_reason(system, "BlockStorage", "Available", name="files")
-        await until_reason(system, "BlockStorage", "Moved")
+        await until_reason_message(system, "BlockStorage", "Available", name="files")
+        await until_reason_message(system, "BlockStorage", "Moved")
         assert await system.replace(VOLUME) == 200
         await asyncio.sleep(10)
         await system.delete("BlockStorage", "shop")
@@ -224,7 +226,7 @@ async def test_a_reverted_rename_keeps_the_data():
         await until_ready(system)
         await system.apply(VOLUME)
         await system.delete("BlockStorage", "files")
-        assert "moved-from=files" in await until_reason(system, "BlockStorage", "DeletionBlocked", name="files")
+        assert "moved-from=files" in await until_reason_message(system, "BlockStorage", "DeletionBlocked", name="files")
         await system.annotate("BlockStorage", "shop", moved_from="files")
         await until_ready(system)
         assert await system.writes(since) == []
@@ -261,11 +263,13 @@ async def test_an_adopted_resource_stays_adopted():
 async def test_another_namespace_needs_the_consent_of_the_old_object(consent):
     async with running_with_volume() as system:
         await system.apply(renamed(VOLUME, "files", namespace="team", moved_from="default/shop"))
-        assert "does not allow the move" in await until_reason(system, "BlockStorage", "CannotMove", "files", "team")
-        assert await until_reason(system, "BlockStorage", "Available") == ""
+        assert "does not allow the move" in await until_reason_message(
+            system, "BlockStorage", "CannotMove", "files", "team"
+        )
+        assert await until_reason_message(system, "BlockStorage", "Available") == ""
         if consent == "moved-to":
             await system.annotate("BlockStorage", "shop", moved_to="team/files")
-            await until_reason(system, "BlockStorage", "Moved")
+            await until_reason_message(system, "BlockStorage", "Moved")
         await system.delete("BlockStorage", "shop")
         await until_ready(system)
         assert [row["method"] for row in await system.writes()] == ["POST", "POST"]  # the Project and the volume
@@ -276,9 +280,9 @@ async def test_another_namespace_needs_the_permission_to_adopt():
         await apply_and_wait(system, PROJECT, VOLUME)
         await system.annotate("BlockStorage", "shop", moved_to="team/files")
         await system.apply(renamed(VOLUME, "files", namespace="team", moved_from="default/shop"))
-        await until_reason(system, "BlockStorage", "AdoptionNotAllowed", name="files", namespace="team")
+        await until_reason_message(system, "BlockStorage", "AdoptionNotAllowed", name="files", namespace="team")
         await system.delete("BlockStorage", "shop")
-        await until_reason(system, "BlockStorage", "DeletionBlocked")
+        await until_reason_message(system, "BlockStorage", "DeletionBlocked")
         await system.annotate("Namespace", "team", allow_adoption_in="*")
         await until_ready(system)
         assert [row["method"] for row in await system.writes()] == ["POST", "POST"]  # the Project and the volume
@@ -290,20 +294,22 @@ async def test_a_protected_object_is_not_taken_by_another_namespace_while_its_de
         await system.delete("BlockStorage", "shop")
         await system.apply(renamed(VOLUME, "files", namespace="team", moved_from="default/shop"))
         await asyncio.sleep(90)
-        assert "does not allow the move" in await until_reason(system, "BlockStorage", "CannotMove", "files", "team")
+        assert "does not allow the move" in await until_reason_message(
+            system, "BlockStorage", "CannotMove", "files", "team"
+        )
 
 
 async def test_a_rename_that_is_reverted_before_its_prune_keeps_the_data():
     async with running_with_volume() as system:
         since = await last_call_number(system)
         await system.apply(renamed(VOLUME, "files", moved_from="shop"))
-        await until_reason(system, "BlockStorage", "Available", name="files")
+        await until_reason_message(system, "BlockStorage", "Available", name="files")
         await system.delete("BlockStorage", "files")
-        assert "still exists" in await until_reason(system, "BlockStorage", "DeletionBlocked", name="files")
+        assert "still exists" in await until_reason_message(system, "BlockStorage", "DeletionBlocked", name="files")
         await system.annotate("BlockStorage", "files", **ORPHAN)
-        await until_gone(system, "BlockStorage", name="files")
+        await until_deleted(system, "BlockStorage", name="files")
         await asyncio.sleep(60)
-        assert "arubacloud.com/handed-over-" in await until_reason(system, "BlockStorage", "Moved")
+        assert "arubacloud.com/handed-over-" in await until_reason_message(system, "BlockStorage", "Moved")
         await system.annotate("BlockStorage", "shop", handed_over=None)
         await until_ready(system)
         assert await system.writes(since) == []
@@ -315,7 +321,7 @@ async def test_an_object_in_another_namespace_cannot_capture_a_reference():
         await system.annotate("BlockStorage", "bait", namespace="team", moved_from="default/shop")
         await system.apply(BACKUP)
         await asyncio.sleep(90)
-        assert "BlockStorage default/shop does not exist" in await until_reason(
+        assert "BlockStorage default/shop does not exist" in await until_reason_message(
             system, "Backup", "WaitingForReferences"
         )
 
@@ -333,7 +339,7 @@ async def test_deletions_of_a_large_kind_share_a_list_only_if_it_began_after_the
         await system.delete("BlockStorage", "shop")
         await asyncio.sleep(4)  # the first deletion has listed the kind
         await system.apply(renamed(VOLUME, "files", resource_name="shop"))
-        await until_reason(system, "BlockStorage", "DeletionBlocked")
+        await until_reason_message(system, "BlockStorage", "DeletionBlocked")
         count = len(lists)
         await system.annotate("BlockStorage", "shop", reconcile_at="now")
         await asyncio.sleep(1)
@@ -350,5 +356,5 @@ async def test_a_reference_to_the_new_name_is_no_edit_of_the_values_that_the_clo
         await system.patch("SecurityRule", rule, {"spec": {"securityGroupReference": {"name": "web"}}})
         await asyncio.sleep(30)
         await system.apply(renamed(kinds.subject("SecurityGroup"), "web", moved_from=kinds.name("SecurityGroup")))
-        await until_reason(system, "SecurityRule", "Available", rule)
+        await until_reason_message(system, "SecurityRule", "Available", rule)
         assert await system.writes(since) == []

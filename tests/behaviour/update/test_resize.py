@@ -26,10 +26,10 @@ from tests.support.resizing import (
     running_server,
     servers,
     stack,
-    until_reason,
     until_replaced,
+    until_server_has_reason,
 )
-from tests.support.shop import ORPHAN, PROTECTED, renamed, until_gone, until_ready
+from tests.support.shop import ORPHAN, PROTECTED, renamed, until_deleted, until_ready
 from tests.support.system import CLOUD, HOOKS, KUBE, System
 from tests.support.types import Object
 
@@ -61,12 +61,12 @@ async def test_after_a_resize_the_power_state_is_left_alone_and_a_lost_server_is
     async with running_server(SHORT_LISTING_AGE) as (system, _):
         await call(system, "POST", f"{(await stored_resource(system, *SERVER))['uri']}/poweroff", body={})
         await resize(system)
-        await until_reason(system)
+        await until_server_has_reason(system)
         await call(system, "POST", f"{(await stored_resource(system, *SERVER))['uri']}/poweron", body={})
         await asyncio.sleep(60)
         check_server(system, NEW_FLAVOR)
         await system.admin("DELETE", f"resources/{servers(system)[0].id}")
-        await until_reason(system, "ExternallyDeleted")
+        await until_server_has_reason(system, "ExternallyDeleted")
 
 
 async def test_without_the_policy_the_edit_is_refused_and_the_message_names_the_policy() -> None:
@@ -75,24 +75,24 @@ async def test_without_the_policy_the_edit_is_refused_and_the_message_names_the_
             response = await try_patch(system, "CloudServer", spec)
             assert (response.status_code, "unless spec.resizePolicy is Replace" in response.text) == (422, True)
         await resize(system, OLD_FLAVOR)
-        assert (await until_reason(system))["resourceID"] == old_id
+        assert (await until_server_has_reason(system))["resourceID"] == old_id
 
 
 async def test_a_refused_flavor_names_the_old_one_and_a_revert_brings_the_server_back() -> None:
     async with running_server(trialAccount=True) as (system, _):
         await resize(system)
-        message = (await until_reason(system, "ValidationFailed"))["message"]
+        message = (await until_server_has_reason(system, "ValidationFailed"))["message"]
         assert f"may not use spec.flavorName {NEW_FLAVOR}" in message
         assert f"To get it back as it was, set spec.flavorName to {OLD_FLAVOR}" in message
         await resize(system, OLD_FLAVOR, resizePolicy=None)
-        await until_reason(system)
+        await until_server_has_reason(system)
         check_server(system, OLD_FLAVOR)
 
 
 async def test_the_volumes_stay_in_use_while_no_server_exists() -> None:
     async with running_server(trialAccount=True) as (system, _):
         await resize(system)
-        await until_reason(system, "ValidationFailed")
+        await until_server_has_reason(system, "ValidationFailed")
         await system.delete("BlockStorage", "shop-data")
         await asyncio.sleep(60)
         assert "Still used by CloudServer" in (await system.status("BlockStorage", "shop-data"))["message"]
@@ -102,9 +102,9 @@ async def test_a_revert_replaces_a_new_server_that_has_failed() -> None:
     async with running_server() as (system, old_id):
         await resize(system)
         await system.admin("POST", f"resources/{await until_replaced(system, old_id)}", {"state": "Failed"})
-        await until_reason(system, "CloudFailed", text=f"set spec.flavorName to {OLD_FLAVOR}")
+        await until_server_has_reason(system, "CloudFailed", text=f"set spec.flavorName to {OLD_FLAVOR}")
         await resize(system, OLD_FLAVOR, resizePolicy=None)
-        await until_reason(system)
+        await until_server_has_reason(system)
         check_server(system, OLD_FLAVOR)
 
 
@@ -114,7 +114,7 @@ async def test_a_revert_after_a_delete_that_never_arrived_keeps_the_server() -> 
         await resize(system)
         await system.until(lambda: system.calls(method="DELETE"))
         await resize(system, OLD_FLAVOR, resizePolicy=None)
-        assert "resize" not in await until_reason(system)
+        assert "resize" not in await until_server_has_reason(system)
         assert check_server(system, OLD_FLAVOR) == old_id
 
 
@@ -124,7 +124,7 @@ async def test_a_policy_that_comes_after_the_delete_keeps_the_new_server(policy:
         await resize(system)
         await system.until(lambda: system.calls(method="DELETE"), every=0.05)
         await system.annotate(*SERVER, **policy)
-        await until_reason(system)
+        await until_server_has_reason(system)
         await system.delete(*SERVER)
         await asyncio.sleep(30)
         check_server(system, NEW_FLAVOR)
@@ -142,7 +142,7 @@ async def test_a_revert_by_kubectl_replace_just_after_the_delete_brings_the_serv
         system.net.cut(HOOKS)
         assert await system.replace(stack()[-1]) == 200  # the original server
         system.operator = system.start_hooks()
-        assert (await until_reason(system))["resourceID"] == check_server(system, OLD_FLAVOR) != old_id
+        assert (await until_server_has_reason(system))["resourceID"] == check_server(system, OLD_FLAVOR) != old_id
 
 
 async def test_an_edit_during_a_create_that_was_refused_but_done_resizes_again() -> None:
@@ -151,9 +151,9 @@ async def test_an_edit_during_a_create_that_was_refused_but_done_resizes_again()
         refusal = {"status": 403, "body": {"title": "No", "status": 403}, "work": True}
         await system.inject_faults({"match": SERVER_CREATES, "times": 1, "then": refusal})
         await resize(system)
-        await until_reason(system, "Forbidden")
+        await until_server_has_reason(system, "Forbidden")
         await resize(system, flavor="CSO2A4")
-        await until_reason(system)
+        await until_server_has_reason(system)
         check_server(system, "CSO2A4")
 
 
@@ -161,9 +161,9 @@ async def test_a_refused_delete_is_reported_and_repeated() -> None:
     async with running_server() as (system, old_id):
         await system.inject_faults({"match": SERVER_DELETES, "times": 2, "then": {"status": 403}})
         await resize(system)
-        status = await until_reason(system, "ResizeBlocked", text="cannot delete the server")
+        status = await until_server_has_reason(system, "ResizeBlocked", text="cannot delete the server")
         assert (status["phase"], check_server(system, OLD_FLAVOR)) == ("Active", old_id)
-        await until_reason(system)
+        await until_server_has_reason(system)
         check_server(system, NEW_FLAVOR)
 
 
@@ -175,7 +175,7 @@ async def test_a_resize_survives_a_lost_request_or_response_with_two_replicas(ma
         add_second_replica(system)
         await system.inject_faults({"match": match, "times": 1, "then": {"delay": 0.5, "drop": side}})
         await resize(system)
-        await until_reason(system)
+        await until_server_has_reason(system)
         check_server(system, NEW_FLAVOR)
         assert len(await kinds.resources_ever_created(system, "CloudServer")) == 2
 
@@ -191,7 +191,7 @@ async def test_a_resize_survives_a_lost_request_or_response_with_two_replicas(ma
 async def test_a_resize_works_on_a_cloud_that_shows_less(quirks: Object) -> None:
     async with running_server(**quirks) as (system, _):
         await resize(system)
-        await until_reason(system)
+        await until_server_has_reason(system)
         check_server(system, NEW_FLAVOR)
 
 
@@ -231,21 +231,23 @@ async def continue_after_kill(system: System, then: str) -> None:
         await system.delete(*SERVER)
     system.operator = system.start_hooks()
     if then == "delete":
-        await until_gone(system, "CloudServer")
+        await until_deleted(system, "CloudServer")
         assert servers(system) == []
     elif then == "rename":
-        await until_gone(system, "CloudServer")
+        await until_deleted(system, "CloudServer")
         await asyncio.sleep(150)
         [server] = servers(system)
         flavor = server.properties["flavorName"]
-        status = await until_reason(system, "Available" if flavor == NEW_FLAVOR else "ChangeRefused", name="store")
+        status = await until_server_has_reason(
+            system, "Available" if flavor == NEW_FLAVOR else "ChangeRefused", name="store"
+        )
         assert check_server(system, flavor) == status["resourceID"]
     else:
-        await until_reason(system)
+        await until_server_has_reason(system)
         await asyncio.sleep(70)
         assert (
             check_server(system, OLD_FLAVOR if then == "revert" else NEW_FLAVOR)
-            == (await until_reason(system))["resourceID"]
+            == (await until_server_has_reason(system))["resourceID"]
         )
 
 

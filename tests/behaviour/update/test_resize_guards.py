@@ -23,11 +23,11 @@ from tests.support.resizing import (
     running_server,
     servers,
     stack,
-    until_reason,
     until_replaced,
+    until_server_has_reason,
 )
 from tests.support.second_cluster import apply_backup, restore_etcd_snapshot, second_cluster
-from tests.support.shop import renamed, until_gone, until_ready
+from tests.support.shop import renamed, until_deleted, until_ready
 from tests.support.system import HOOKS, System, running_system
 from tests.unit.cli.test_plan_report import exit_codes, plan
 
@@ -89,7 +89,7 @@ async def test_an_obstacle_keeps_the_server(name: str) -> None:
         if name == "other zone":
             await system.annotate(*SERVER, reconcile_at="now")
         await resize(system)
-        status = await until_reason(system, "ResizeBlocked", text=text)
+        status = await until_server_has_reason(system, "ResizeBlocked", text=text)
         assert f"To cancel the resize, set spec.flavorName to {OLD_FLAVOR}" in status["message"]
         assert (status["phase"], [server.id for server in servers(system)]) == ("Active", [old_id])
         assert await kinds.deleted_paths(system, "CloudServer") == []
@@ -99,10 +99,10 @@ async def test_a_flavor_outside_the_catalog_needs_a_confirmation() -> None:
     async with running_server() as (system, old_id):
         for flavor, text in (("CSO4A9", "not in the catalog, which has CSO4A8"), ("cso4a8", "spells")):
             await resize(system, flavor)
-            assert (await until_reason(system, "ResizeBlocked", text=text))["resourceID"] == old_id
+            assert (await until_server_has_reason(system, "ResizeBlocked", text=text))["resourceID"] == old_id
         await resize(system, flavor="CSO4A9")
         await system.annotate(*SERVER, allow_flavor="CSO4A9")
-        await until_reason(system, "ValidationFailed", text=f"set spec.flavorName to {OLD_FLAVOR}")
+        await until_server_has_reason(system, "ValidationFailed", text=f"set spec.flavorName to {OLD_FLAVOR}")
 
 
 async def test_windows_and_user_data_are_checked_first() -> None:
@@ -115,12 +115,12 @@ async def test_windows_and_user_data_are_checked_first() -> None:
         await system.kube.post(
             secrets, json={"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "init"}, **secret}
         )
-        old_id = (await until_reason(system))["resourceID"]
+        old_id = (await until_server_has_reason(system))["resourceID"]
         await resize(system, flavor="CSO1A2")
-        await until_reason(system, "ResizeBlocked", text="CSO1A2 is only for Linux")
+        await until_server_has_reason(system, "ResizeBlocked", text="CSO1A2 is only for Linux")
         await system.kube.delete(f"{secrets}/init")
         await resize(system, flavor="CSO2A4")
-        await until_reason(system, "ResizeBlocked", text="Secret")
+        await until_server_has_reason(system, "ResizeBlocked", text="Secret")
         assert check_server(system, NEW_FLAVOR) == old_id
 
 
@@ -135,7 +135,9 @@ async def test_another_server_with_the_name_is_found_first() -> None:
         await until_ready(system)
         await change_in_console(system, "CloudServer", "other", {"metadata": {"name": "shop"}})
         await resize(system)
-        assert (await until_reason(system, "ResizeBlocked", text="has the name 'shop' too"))["resourceID"] == old_id
+        assert (await until_server_has_reason(system, "ResizeBlocked", text="has the name 'shop' too"))[
+            "resourceID"
+        ] == old_id
 
 
 async def test_suspend_observe_and_a_removed_policy_prevent_a_resize() -> None:
@@ -144,16 +146,16 @@ async def test_suspend_observe_and_a_removed_policy_prevent_a_resize() -> None:
         await resize(system)
         await asyncio.sleep(40)
         await system.annotate(*SERVER, suspend=None, mode="observe")
-        status = await until_reason(
+        status = await until_server_has_reason(
             system, "Observing", text=f"Would replace the server to resize it from {OLD_FLAVOR}"
         )
         assert (status["phase"], "resize" in status) == ("Active", False)
         await resize(system, resizePolicy=None)
         await system.annotate(*SERVER, mode=None)
-        await until_reason(system, "ChangeRefused", text="only with spec.resizePolicy: Replace")
+        await until_server_has_reason(system, "ChangeRefused", text="only with spec.resizePolicy: Replace")
         assert check_server(system, OLD_FLAVOR) == old_id
         await resize(system)
-        await until_reason(system)
+        await until_server_has_reason(system)
         check_server(system, NEW_FLAVOR)
 
 
@@ -161,17 +163,23 @@ async def test_a_change_in_the_console_replaces_nothing_even_together_with_an_ed
     async with running_server(SHORT_LISTING_AGE) as (system, old_id):
         await change_in_console(system, *SERVER, {"properties": {"flavorName": "CSO2A4"}})
         await resize(system, OLD_FLAVOR, powerState="On")
-        await until_reason(system, "ChangeRefused", text="Only a later edit")
+        await until_server_has_reason(system, "ChangeRefused", text="Only a later edit")
         await resize(system)
         await change_in_console(system, *SERVER, {"properties": {"flavorName": OLD_FLAVOR}})
-        assert (await until_reason(system, "ChangeRefused", text=f"the cloud has {OLD_FLAVOR}"))["resourceID"] == old_id
+        assert (await until_server_has_reason(system, "ChangeRefused", text=f"the cloud has {OLD_FLAVOR}"))[
+            "resourceID"
+        ] == old_id
 
 
 async def test_a_change_in_the_console_that_no_listing_has_shown_yet_replaces_nothing() -> None:
     async with running_server() as (system, old_id):
         await change_in_console(system, *SERVER, {"properties": {"flavorName": "CSO2A4"}})
         await resize(system)
-        assert (await until_reason(system, "ChangeRefused"))["resourceID"] == check_server(system, "CSO2A4") == old_id
+        assert (
+            (await until_server_has_reason(system, "ChangeRefused"))["resourceID"]
+            == check_server(system, "CSO2A4")
+            == old_id
+        )
 
 
 async def test_a_server_that_only_the_status_names_is_not_deleted() -> None:
@@ -179,7 +187,9 @@ async def test_a_server_that_only_the_status_names_is_not_deleted() -> None:
         await change_in_console(system, *SERVER, {"metadata": {"tags": stack()[-1]["spec"].get("tags", [])}})
         await asyncio.sleep(90)
         assert await system.replace(stack(flavorName=NEW_FLAVOR, resizePolicy="Replace")[-1]) == 200
-        assert (await until_reason(system, "ResizeBlocked", text="may not have created it"))["resourceID"] == old_id
+        assert (await until_server_has_reason(system, "ResizeBlocked", text="may not have created it"))[
+            "resourceID"
+        ] == old_id
 
 
 async def test_a_rename_with_another_flavor_replaces_nothing() -> None:
@@ -188,9 +198,9 @@ async def test_a_rename_with_another_flavor_replaces_nothing() -> None:
             renamed(stack(flavorName=NEW_FLAVOR, resizePolicy="Replace")[-1], "store", moved_from="shop")
         )
         await system.delete(*SERVER)
-        await until_gone(system, "CloudServer")
+        await until_deleted(system, "CloudServer")
         assert (
-            (await until_reason(system, "ChangeRefused", name="store"))["resourceID"]
+            (await until_server_has_reason(system, "ChangeRefused", name="store"))["resourceID"]
             == check_server(system, OLD_FLAVOR)
             == old_id
         )
@@ -201,18 +211,18 @@ async def test_an_adopted_server_needs_an_edit_and_the_permission_to_delete_it()
         ids = await create_orphaned_resources(system, *stack())
         items = stack(flavorName=NEW_FLAVOR, resizePolicy="Replace")
         await system.apply(*(with_resource_id(item, ids[item["kind"], item["metadata"]["name"]]) for item in items))
-        await until_reason(system, "ChangeRefused")
+        await until_server_has_reason(system, "ChangeRefused")
         await resize(system, OLD_FLAVOR)
-        await until_reason(system)
+        await until_server_has_reason(system)
         await resize(system)
-        await until_reason(system, "ResizeBlocked", text="delete-policy=delete")
+        await until_server_has_reason(system, "ResizeBlocked", text="delete-policy=delete")
         assert check_server(system, OLD_FLAVOR) == ids[SERVER]
         await system.annotate(*SERVER, delete_policy="delete")
         await until_replaced(system, ids[SERVER])
-        await until_reason(system)
+        await until_server_has_reason(system)
         await system.annotate(*SERVER, resource_id=ids[SERVER])  # as a GitOps tool does
         await asyncio.sleep(5)
-        assert (await until_reason(system))["resourceID"] == check_server(system, NEW_FLAVOR)
+        assert (await until_server_has_reason(system))["resourceID"] == check_server(system, NEW_FLAVOR)
 
 
 async def test_a_server_of_the_go_operator_is_resized_only_by_a_later_edit() -> None:
@@ -222,28 +232,28 @@ async def test_a_server_of_the_go_operator_is_resized_only_by_a_later_edit() -> 
         for item in stack(flavorName=NEW_FLAVOR, resizePolicy="Replace"):
             await apply_go_object(system, ACTIVE, item, ids)
         start_webhooks(system)
-        assert (await until_reason(system, "ChangeRefused"))["resourceID"] == ids[SERVER]
+        assert (await until_server_has_reason(system, "ChangeRefused"))["resourceID"] == ids[SERVER]
         await resize(system, OLD_FLAVOR)
-        await until_reason(system)
+        await until_server_has_reason(system)
         await resize(system)
-        assert (await until_reason(system))["resourceID"] == check_server(system, NEW_FLAVOR)
+        assert (await until_server_has_reason(system))["resourceID"] == check_server(system, NEW_FLAVOR)
 
 
 @pytest.mark.parametrize("source", ["objects", "etcd"])
 async def test_a_restore_from_before_the_resize_replaces_nothing(source: str) -> None:
     async with running_server() as (system, _):
         await resize(system, OLD_FLAVOR)
-        await until_reason(system)
+        await until_server_has_reason(system)
         saved = await system.objects()
         await resize(system)
-        new = (await until_reason(system))["resourceID"]
+        new = (await until_server_has_reason(system))["resourceID"]
         system.net.cut(HOOKS)
         async with second_cluster(system, ARUBA_ADOPTION_POLICY="restore") as other:
             await other.ensure_namespace("default")
             await (apply_backup(saved, other) if source == "objects" else restore_etcd_snapshot(system, other, saved))
             for item in saved if source == "etcd" else ():
                 await other.annotate(item["kind"], item["metadata"]["name"], installation="this")
-            await until_reason(other, "ChangeRefused" if source == "objects" else "Ambiguous")
+            await until_server_has_reason(other, "ChangeRefused" if source == "objects" else "Ambiguous")
             assert check_server(system, NEW_FLAVOR) == new
 
 
@@ -267,7 +277,7 @@ async def test_plan_shows_the_replacement_and_the_command_why_shows_an_obstacle(
         assert (await plan(system, *items)).data["problems"] == []
         await system.delete("BlockStorage", "shop-data")
         await resize(system)
-        await until_reason(system, "ResizeBlocked")
+        await until_server_has_reason(system, "ResizeBlocked")
         assert "is not resized" in (await plan(system, items[-1])).data["problems"][0]["message"]
         await run_command(system, "why cs shop")
         assert "because BlockStorage default/shop-data is Deleting" in capsys.readouterr().out

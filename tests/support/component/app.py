@@ -107,7 +107,6 @@ class AppUser(User):
         await self.until(matches, within)
 
     async def set_status(self, kind: str, name: str, **status: Any) -> None:
-        """Writes fields of the status, as a controller does."""
         headers = MERGE_PATCH_HEADERS
         response = await self.client.patch(STATUS_PATHS[kind].format(name), json={"status": status}, headers=headers)
         assert response.is_success, response.text

@@ -28,7 +28,6 @@ def claim(name: str, size: str = "1Gi", **annotations: object) -> str:
 
 
 async def config_map_text(user: AppUser, name: str = "a") -> str:
-    """Returns the value of the key `text` of a ConfigMap."""
     return (await user.live("ConfigMap", name))["data"]["text"]
 
 

@@ -57,7 +57,7 @@ async def large_status(user: AppUser) -> None:
 async def largest_status(user: AppUser) -> None:
     """A Component just below etcd's limit becomes Ready, and can be deleted."""
     records, rest = map(int, re.findall(r"(\d+) KiB", await _deploy_too_large(user, padding=1_510_000))[:2])
-    excess = (records + rest + 2) * 1024 + RESERVED_BYTES - ETCD_MAX_BYTES  # each size is rounded to KiB
+    excess = (records + rest + 2) * 1024 + RESERVED_BYTES - ETCD_MAX_BYTES  # both sizes are rounded down
     await user.apply(component("app", values={"padding": "x" * (1_510_000 - excess)}))
     await user.until_status("Ready", within=120)
     await user.remove()

@@ -164,7 +164,6 @@ async def dangerous_paths(flux: FakeSourceController) -> None:
 
 
 async def deploy_tag(flux: FakeSourceController, source: Repository, **spec: object) -> None:
-    """Deploys the tag v1."""
     await flux.release(source, "v1", release(source, "v1"))
     await flux.select(source, "v1")
     await flux.user.apply(component(source.name, sourceRef=source.ref, path=source.name, **spec))
