@@ -46,7 +46,7 @@ async def install_with_helm(env: InstallEnvironment, *without: str) -> str:
         HELM_GUIDE,
         sections,
         instead,
-        lambda _name, text: env.with_simulator_url(text.replace(BUNDLED_METACONTROLLER, "")),
+        edit=lambda _name, text: env.with_simulator_url(text.replace(BUNDLED_METACONTROLLER, "")),
     )
 
 

@@ -34,7 +34,7 @@ from tools.charts import merge_values
 DEFINITIONS = os.environ.get("METACONTROLLER_CRDS") or str(
     TOP / "helm/aruba-cloud-operator/charts/metacontroller/crds/kinds.yaml"
 )
-KEYS = {"client-id": "aruba-local", "client-secret": "aruba-local-secret"}
+KEYS = {"client-id": "aruba-local", "client-secret": "aruba-local-secret"}  # the simulated cloud's API key
 
 
 FAST_FLAGS = ["--discovery-interval=1s", "--client-go-qps=500", "--client-go-burst=1000", "--workers=20"]

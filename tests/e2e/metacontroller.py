@@ -85,12 +85,11 @@ async def metacontroller(cluster: ControlPlane, controllers: list[Object], folde
             task = start_task(stack, simulated.run())
             await simulated.started()
             if task.done():
-                task.result()
+                task.result()  # raises the error of a failed start
         yield
 
 
 def metacontroller_process(kubeconfig: Path, folder: Path) -> AbstractContextManager[object]:
-    """Runs the real Metacontroller during a `with` block."""
     return background_process([BINARY, f"--kubeconfig={kubeconfig}", *FLAGS], folder / "metacontroller.log")
 
 
@@ -117,7 +116,6 @@ async def _until_established(kube: AsyncClient, crds: list[Object]) -> None:
 
 
 async def until_found(kube: AsyncClient, path: str) -> None:
-    """Waits until a GET of this path succeeds."""
 
     async def is_found() -> bool:
         return (await kube.get(path)).is_success

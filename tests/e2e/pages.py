@@ -47,5 +47,4 @@ async def walk(
 
 
 async def skip_command(_command: str) -> str:
-    """A replacement that leaves a command out."""
     return ""

@@ -63,7 +63,7 @@ def install(names: Sequence[str] = NAMES) -> None:
     """Installs those of the programs that are missing, and prints its progress. Raises Unavailable."""
     if unknown := [name for name in names if name not in (*NAMES, *NODE_PACKAGES)]:
         raise Unavailable(f"{unknown[0]} is unknown: choose from {', '.join((*NAMES, *NODE_PACKAGES))}")
-    with _draft() as draft:
+    with _locked_draft_folder() as draft:
         missing = [name for name in names if not _path(name).is_file()]
         packaged = [name for name in missing if name in _PINS]
         oracles = [name for name in missing if name in ORACLES]
@@ -74,7 +74,7 @@ def install(names: Sequence[str] = NAMES) -> None:
         for name in oracles:
             with _timed(f"Building the oracle {name}"):
                 _run(["go", "build", "-o", str(draft / name), "."], ORACLES[name], GO)
-                _keep(draft / name)
+                _move_into_cache(draft / name)
 
 
 def cache_home() -> Path:
@@ -113,7 +113,7 @@ def _download(names: list[str], draft: Path) -> None:
     places = [f"--root-prefix={draft / 'root'}", f"--prefix={draft / 'prefix'}", "--always-copy"]
     _run([*words, *places, *sorted({_PINS[name] for name in names})], draft, {})
     for name in names:
-        _keep(draft / "prefix" / "bin" / name)
+        _move_into_cache(draft / "prefix" / "bin" / name)
 
 
 def _run(words: list[str], folder: Path, environ: dict[str, str]) -> None:
@@ -123,7 +123,7 @@ def _run(words: list[str], folder: Path, environ: dict[str, str]) -> None:
         raise Unavailable(f"{words[0]} {words[1]} failed: {' / '.join(line.strip() for line in last)}")
 
 
-def _keep(file: Path) -> None:
+def _move_into_cache(file: Path) -> None:
     """Moves a complete program into the cache in one step, so that an interrupted run leaves no part of one."""
     target = _cached(file.name)
     target.parent.mkdir(parents=True, exist_ok=True)
@@ -131,7 +131,7 @@ def _keep(file: Path) -> None:
 
 
 @contextmanager
-def _draft() -> Iterator[Path]:
+def _locked_draft_folder() -> Iterator[Path]:
     """Waits for other installations, and returns an empty folder. It removes what a killed run has left."""
     folder = cache_home() / "draft"
     folder.parent.mkdir(parents=True, exist_ok=True)

@@ -127,7 +127,7 @@ def display_name(item: Object) -> str:
 
 async def until_stable(read: Callable[[], Awaitable[Any]], interval: float) -> Any:
     """Waits until two results of `read` that are `interval` seconds apart are equal. Returns that result."""
-    results = [object()]
+    results = [object()]  # differs from the first result
 
     async def is_unchanged() -> bool:
         results.append(await read())

@@ -230,8 +230,8 @@ def engine_decision(obj: Version, now: int, listed: frozenset[Listed], listed_at
 
 def decide_by_engine(state: State, index: int, rules: Rules) -> Iterator[State]:
     """Yields all results of everything before a call's fence. The listing may be as old as the engine accepts."""
-    view, now = state.calls[index].view._replace(resource_version=0), state.now
-    _, earliest = engine_decision(view, now, frozenset(), now)
+    view, now = state.calls[index].view._replace(resource_version=0), state.now  # so that versions share cached results
+    _, earliest = engine_decision(view, now, frozenset(), now)  # only to learn which freshness the engine demands
     for listed_at in {now} if earliest is None else {now, min(now, max(0, earliest))}:
         visible = ((id_, state.cloud[id_]) for id_ in live_ids(state) if state.cloud[id_].listed_from <= listed_at)
         listed = frozenset(Listed(id_, item.exists_from, item.owner != "other", item.spec) for id_, item in visible)

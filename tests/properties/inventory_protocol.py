@@ -31,6 +31,7 @@ from tests.properties.exploration import without_garbage_collection
 from tests.support.time import EPOCH
 from tests.unit.component.engine.manifests import applied_object, config_map, inventory_entry, valid_dependents
 
+# Two Components in the Namespace `home`.
 OWNER, OTHER = owner_id("cluster", "home", "app"), owner_id("cluster", "home", "other")
 DEPENDENTS = {name: valid_dependents(config_map(name))[0] for name in "ab"}
 DELETED = 0
@@ -191,7 +192,7 @@ def _uids(names: Iterable[str], suffix: str = "") -> dict[Key, str]:
 
 def _stored(existing: Existing) -> ExistingObjects:
     """Returns the real form of `status.existingObjects`."""
-    uids = _uids(existing.names, "-earlier" if existing.replaced else "")
+    uids = _uids(existing.names, suffix="-earlier" if existing.replaced else "")
     return settling.note_existing(None, uids, EPOCH - timedelta(seconds=existing.age))
 
 
@@ -305,7 +306,7 @@ def _with_response(hook_pass: Pass, record: Record, accepted: bool, objects: Obj
 
 def _handle(state: State, write: Write, rules: Rules) -> tuple[State, bool]:
     """Returns the state after the API server has handled a write, and whether it was accepted."""
-    ours = dict(state.objects).get(write.name)
+    ours = dict(state.objects).get(write.name)  # None if the object does not exist
     if write.action is WriteAction.CREATE or (ours is None and _may_create(write, rules)):
         return (state, False) if ours is not None else (_change(state, write.name, ours=True, rules=rules), True)
     if ours is None or (rules.writes_are_conditional and (write.seen is None or write.seen.changed)):
@@ -373,7 +374,6 @@ def _tick(state: State, rules: Rules) -> State:
 
 
 def _if_still_possible(late_write: tuple[Write, int], rules: Rules) -> tuple[Write, int] | None:
-    """Returns the write if it can still take effect."""
     write, seconds = late_write
     is_refused = write.seen is not None and write.seen.changed and not _may_create(write, rules)
     return None if seconds < 0 or is_refused else late_write
@@ -414,12 +414,12 @@ def search(rules: Rules, others_change_objects: bool = True, limit: float = math
         state = queue.popleft()
         if state.find_violation():
             return found._replace(violation=state)
-        own = list(operator_steps(state, rules))
-        for index, successor in enumerate((*own, *disturbances(state, rules), *wait_for_dependers(state, rules))):
+        own_steps = list(operator_steps(state, rules))
+        for index, successor in enumerate((*own_steps, *disturbances(state, rules), *wait_for_dependers(state, rules))):
             if (sources := found.sources.get(successor)) is None:
                 found.earlier[successor], sources = state, found.sources.setdefault(successor, [])
                 queue.append(successor)
-            if index < len(own):
+            if index < len(own_steps):
                 sources.append(state)
     return found
 

@@ -31,7 +31,7 @@ from tests.support.manifests import cloud_object, ref
 START = datetime(2026, 1, 1, tzinfo=UTC)
 CATALOG, SETTINGS = discover(), EngineSettings()
 PERSON = "person"
-PATH = "/projects/p/providers/Aruba.Database/dbaas/{}/{}"
+PATH = "/projects/p/providers/Aruba.Database/dbaas/{}/{}"  # gets the ID of a DBaaS and the name of a collection
 PASSWORD = {"passwordFrom": {"secretKeyRef": {"name": "word", "key": "word"}}}
 SPECS = {"DBaaSDatabase": {"name": "shop"}, "DBaaSUser": {"username": "shop", **PASSWORD}}
 AT_REQUEST = ("kill", "person creates", "person replaces")
@@ -114,6 +114,7 @@ class SimulatedRun(CloudWithoutLimits):
         by_person = any(item.startswith(PERSON) for item in self.disturbances.values())
         if not by_person and any(map(self.kube.get, self.keys)):
             self.violations.append("the deletion does not end")
+        # After an interruption, a database is kept, because it holds data.
         if not by_person and self.resources and not (self.was_interrupted and not self.kind.recreate):
             self.violations.append("a resource is left behind")
 
@@ -171,6 +172,7 @@ class SimulatedRun(CloudWithoutLimits):
 
     def _live(self, path: str) -> Live | None:
         shape, row = self.kind.collection.by_name, self.resources.get(path)
+        # `shape.at` is the member with the name.
         return row and shape.live(path, {shape.at: "shop", "creationDate": format_time(row.created)})
 
     def now(self) -> datetime:
@@ -209,6 +211,7 @@ class SimulatedRun(CloudWithoutLimits):
         if disturbance == "response lost":
             self.was_interrupted = True
             return unknown
+        # `sent` is also False for a request that the API has refused.
         refused = Failure(Cause.CONFLICT, "already exists", 409, sent=False)
         return refused if call.method == "POST" and row is not None else Live({})
 

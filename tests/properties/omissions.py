@@ -84,7 +84,7 @@ class ObjectLifecycle:
         await self.delete()
 
     async def create(self, lose_response: bool = False) -> None:
-        self._since = max((call["n"] for call in await self.system.calls()), default=0)
+        self._since = max((call["n"] for call in await self.system.calls()), default=0)  # `n` is the number of a call
         item = kinds.subject(self.kind)
         item["metadata"]["name"] = self.name
         if kinds.KINDS[self.kind].output:
@@ -112,7 +112,7 @@ class ObjectLifecycle:
     async def _reconcile_without_edit(self) -> None:
         since = (await self.system.calls())[-1]["n"]
         await self.system.annotate(self.kind, self.name, reconcile_at="1")
-        await asyncio.sleep(2)
+        await asyncio.sleep(2)  # for the pass that the annotation starts
         await self._wait(self._is_ready)
         assert await self.system.writes(since) == [], "a write without an edit"
 
@@ -133,6 +133,7 @@ class ObjectLifecycle:
 
     async def _replace(self) -> None:
         fixed = kind_data(self.kind).immutable
+        # Edits at most one field whose change replaces the resource.
         for field in [name for name in kinds.KINDS[self.kind].replace.fields if name in fixed and fixed[name].valid][
             :1
         ]:

@@ -28,7 +28,7 @@ from tests.support.system import SERVER_KINDS
 
 ROOT = Path(__file__).parents[2]
 PLANTED = {(variant, name): fault for variant in VARIANTS for name, fault in VARIANTS[variant].planted_faults().items()}
-RARE_DATA_EPISODES = [
+RARE_DATA_EPISODES = [  # an episode of the data campaign, and its stack
     ("move", "grant"),
     ("move", "registry"),
     ("move_namespace", "kmip"),
@@ -68,7 +68,7 @@ def test_the_seed_of_a_planted_fault_passes_without_the_fault(variant, seed):
 def test_every_planted_fault_has_its_target_and_every_deletion_guard_has_a_planted_fault():
     for fault in PLANTED.values():
         with plant(fault.target, fault.replace):
-            pass
+            pass  # `plant` raises if the target is missing
     assert VARIANTS["data"].planted_faults().keys() == {guard.__name__ for guard in GUARDS}
 
 
@@ -78,7 +78,7 @@ def test_components_survive_faults(seed):
     assert_passes("component", seed)
 
 
-@pytest.mark.parametrize("seed", [2, only_exhaustive(LONG_SEED_INTERVAL)])
+@pytest.mark.parametrize("seed", [2, only_exhaustive(LONG_SEED_INTERVAL)])  # a short seed, and one with 60 nights
 def test_a_nightly_schedule_survives_faults(seed):
     assert_passes("schedules", seed)
 
@@ -91,7 +91,7 @@ def test_a_rare_episode_loses_no_data(episode, stack):
 
 @pytest.mark.sample(2)
 @pytest.mark.parametrize(
-    ("variant", "objects", "seed", "left_out"),
+    ("variant", "objects", "seed", "left_out"),  # `left_out` has the extras that the plan lacks
     [
         *(("aruba", stack, seed, "") for seed, stack in enumerate(("vpc", "subnet", "rules", "network"), 1)),
         *(("aruba", "full", seed, "second_cluster late_protection edit_rule edit_server") for seed in (5, 6)),
@@ -165,4 +165,5 @@ def test_a_thousand_seeds_contain_every_kind():
 def test_the_stacks_of_the_data_campaign_contain_every_kind_that_holds_data():
     subjects = {data_stacks.ROLES[role].kind for stack in data_stacks.STACKS for role in stack.split("+")}
     assert set(DATA_KINDS) == {name for name, kind in KINDS.items() if kind.holds_data}
+    # A grant holds no data; DBaaS and KMS are in the stacks as owners.
     assert set(DATA_KINDS) == subjects - {"DBaaSGrant"} | {"DBaaS", "KMS"}

@@ -28,6 +28,7 @@ from tests.unit.component.engine.manifests import (
     widget,
 )
 
+# Two Components in the Namespace `home`.
 OWNER, OTHER = owner_id("cluster", "home", "app"), owner_id("cluster", "home", "other")
 ORDERS = st.sampled_from(("0", "1", "2"))
 PHASES_WITHOUT_PURGE = (Phase.SCHEDULED_FOR_APPLICATION, Phase.CREATING, Phase.UPDATING, Phase.READY)
@@ -65,7 +66,7 @@ def situations(draw: st.DrawFn) -> tuple[tuple[Item, ...], Snapshot]:
     inventory, live = [], {}
     for key, dependent in (wanted | before).items():
         if key in before and draw(st.integers(0, 5)):  # most earlier objects have a record
-            seconds = draw(st.sampled_from((None, None, 0, 2, 10)))
+            seconds = draw(st.sampled_from((None, None, 0, 2, 10)))  # for how long nothing has needed the object
             changes = {
                 "phase": draw(
                     st.sampled_from(tuple(Phase) if dependent.purge_order is not None else PHASES_WITHOUT_PURGE)
@@ -74,6 +75,7 @@ def situations(draw: st.DrawFn) -> tuple[tuple[Item, ...], Snapshot]:
                 "since": None if seconds is None else EPOCH - timedelta(seconds=seconds),
             }
             inventory.append(inventory_entry(dependent).model_copy(update=changes))
+        # None: no live object; "nobody": one without an owner label.
         owner = draw(st.sampled_from((None, None, OWNER, OWNER, OTHER, "nobody")))
         if owner is not None:
             found = applied_object(dependent, OWNER if owner == "nobody" else owner)

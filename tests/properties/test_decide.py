@@ -16,14 +16,15 @@ from hooks.aruba.engine.read.status import History
 from hooks.aruba.model.annotations import CreateMark
 
 SituationsByStep = dict[Step, list[Situation]]
-BOTH = (False, True)
+BOOLEANS = (False, True)
 
 
 @pytest.fixture(scope="module")
 def by_step() -> SituationsByStep:
     found: SituationsByStep = defaultdict(list)
-    inputs = (Goal, BOTH, ReferenceState, ResourceState, CreateMark, DiffKind, DependentState, History)
-    for situation in starmap(Situation, product(*inputs, BOTH, BOTH, BOTH)):
+    # In the order of the fields of `Situation`.
+    inputs = (Goal, BOOLEANS, ReferenceState, ResourceState, CreateMark, DiffKind, DependentState, History)
+    for situation in starmap(Situation, product(*inputs, BOOLEANS, BOOLEANS, BOOLEANS)):
         found[decide(situation)].append(situation)
     return found
 
@@ -39,7 +40,7 @@ def test_every_situation_has_a_step_and_every_step_a_situation(by_step: Situatio
 def test_a_replaced_resource_is_deleted_after_its_successor_is_ready_and_before_the_object(
     by_step: SituationsByStep,
 ) -> None:
-    # A sample, to save time.
+    # Every seventh case, to save time.
     for case in (case._replace(replacement=Replacement.LEFT_OVER) for cases in by_step.values() for case in cases[::7]):
         step = decide(case)
         assert step is not Step.DONE

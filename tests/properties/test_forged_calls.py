@@ -22,10 +22,10 @@ async def test_forged_calls_cause_no_5xx_and_no_write(kind: str, count: int) -> 
         recorder = HookCallRecorder()
         recorder.listen(system.net)
         await kinds.create_subject(system, kind)
-        await system.delete("Project", kinds.name("Project"))
+        await system.delete("Project", kinds.name("Project"))  # so that calls of a deletion are recorded too
         await system.until(system.all_gone)
         await kinds.create_subject(system, kind)
-        system.net.cut(HOOKS)
+        system.net.cut(HOOKS)  # from here on, only the forged calls reach the operator
         system.start_hooks(MANUAL_HOOKS)
         writes, codes = await system.writes(), Counter[int]()
         client = AsyncClient(transport=system.net, base_url=f"http://{MANUAL_HOOKS}", timeout=None)

@@ -48,8 +48,8 @@ def test_without_a_rule_outside_the_plan_the_search_finds_a_violation(rule: str)
 
 def test_an_object_is_not_settled_after_another_with_its_name_has_replaced_it() -> None:
     """The search needs very many states to find this case."""
-    assert find_settled(Existing(("a",)), ("a",))
-    assert not find_settled(Existing(("a",), replaced=True), ("a",))
+    assert find_settled(Existing(names=("a",)), owned=("a",))
+    assert not find_settled(Existing(names=("a",), replaced=True), owned=("a",))
 
 
 def plan_without_storing(plan_waves):
@@ -65,12 +65,13 @@ FAULTS = {
     "a record is removed at once": (pruning, "SETTLE_TIME", timedelta()),
     "a record does not outlive the last write": (pruning, "SETTLE_TIME", timedelta(seconds=MAX_WRITE_DELAY)),
     "an object is settled before the last write": (settling, "SETTLE_TIME", timedelta(seconds=MAX_WRITE_DELAY)),
+    # This digest sees only the first letter of each UID, the object's name.
     "an object with another UID is settled": (settling, "digest", lambda uids: str([uid[0] for uid in uids])),
 }
 
 
 @pytest.mark.parametrize("name", [only_exhaustive(name) if "UID" in name else name for name in FAULTS])
 def test_with_a_fault_in_the_engine_the_search_finds_a_violation(name: str, monkeypatch: pytest.MonkeyPatch) -> None:
-    assert timedelta(seconds=MAX_WRITE_DELAY + 1) == pruning.SETTLE_TIME
+    assert timedelta(seconds=MAX_WRITE_DELAY + 1) == pruning.SETTLE_TIME  # so the faults shorten it by one second
     monkeypatch.setattr(*FAULTS[name])
     assert search(Rules()).violation is not None

@@ -35,6 +35,7 @@ def test_after_any_events_every_message_becomes_true(number: int) -> None:
         phases=[Phase.generate],
         suppress_health_check=checks,
     )
+    # `seed` changes the class, so each test has its own subclass.
     run_state_machine_as_test(seed(number)(type("SeededMachine", (LifecycleMachine,), {})), settings=options)
 
 

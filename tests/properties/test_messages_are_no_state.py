@@ -27,7 +27,7 @@ def fails_by_message(component, _now):
 
 
 @pytest.mark.parametrize(
-    ("variant", "seed", "target", "function"),
+    ("variant", "seed", "target", "function"),  # each seed reaches that decision
     [
         ("data", 13, "hooks.aruba.engine.read.status.read_remembered", remember_from_message),
         ("component", 7, "hooks.component.controllers.rollback.remediation.keeps_failing", fails_by_message),

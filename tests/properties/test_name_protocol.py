@@ -54,4 +54,4 @@ RULES = {
 async def test_without_a_rule_the_search_finds_a_violation(rule: str, monkeypatch: pytest.MonkeyPatch) -> None:
     scenario, *patch = RULES[rule]
     monkeypatch.setattr(*patch)
-    assert (await search(scenario))[1] is not None
+    assert (await search(scenario))[1] is not None  # the violation

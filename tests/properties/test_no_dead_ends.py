@@ -20,7 +20,7 @@ STATES = max(1200, 100 * int(os.environ.get("SEEDS") or 0))
 """States for each kind. 1200 are enough to reach every reason. `SEEDS=N` in the environment raises it to 100 N."""
 
 
-@pytest.mark.parametrize("stride", [8, only_exhaustive(1)])
+@pytest.mark.parametrize("stride", [8, only_exhaustive(1)])  # checks the recovery from every 8th state, or from each
 def test_every_state_has_a_way_to_active_and_a_way_to_deletion(stride: int, subtests: pytest.Subtests) -> None:
     """In the end the object is Active, Ready and matches the cloud, or its message and Stalled ask for a person's help.
 
@@ -34,7 +34,7 @@ def test_every_state_has_a_way_to_active_and_a_way_to_deletion(stride: int, subt
         reached |= search.pairs
         with subtests.test(kind):
             assert not search.problems, "\n\n".join(search.problems.values())
-            assert len(search.origins) >= STATES
+            assert len(search.origins) >= STATES  # it has one entry for each known state
     # No kind of the search has a password. tests/behaviour/databases/test_passwords.py shows the way out.
     # The search has one object, so no reference loses its resource. See tests/behaviour/drift/test_lost_parents.py.
     tested_elsewhere = {"SecretUnavailable", "ResourceMissing"}

@@ -12,6 +12,7 @@ from tests.support.checks import assert_no_leftovers
 from tests.support.manifests import cloud_object
 from tests.support.system import System, running_system
 
+# Not the actions, such as a restore.
 WITH_RESPONSES = [name for name, kind in kinds.KINDS.items() if not kind.invocation]
 
 

@@ -83,6 +83,7 @@ def namespaced_name(item: Object) -> str:
 
 def planned_calls(plan: Plan, real: dict[tuple[str, str], str]) -> dict[str, list[str]]:
     """Returns the planned calls by collection and resource, with the IDs that the resources then got."""
+    # A plan gives new resources the IDs `new-...`.
     names = {new: real[key] for key, new in plan.ids.items() if new.startswith("new-") and real.get(key)}
     calls = [(item.call.method, item.call.path, item.call.body) for item in plan.actions if item.call is not None]
     return _group_by_resource(calls, names)
@@ -92,11 +93,11 @@ def _group_by_resource(calls: list[tuple[str, str, Any]], names: dict[str, str])
     found: dict[str, list[str]] = defaultdict(list)
     for method, where, body in calls:
         text = json.dumps([method, where, _without_owner_tags(body)], sort_keys=True)
-        for new in sorted(names, key=len, reverse=True):
+        for new in sorted(names, key=len, reverse=True):  # a short ID can be the start of a longer one
             text = text.replace(new, names[new])
         name = ((body or {}).get("metadata") or {}).get("name", "")
-        at = json.loads(text)[1]
-        found[f"{at} {name}" if method == "POST" else at].append(text)
+        real_path = json.loads(text)[1]
+        found[f"{real_path} {name}" if method == "POST" else real_path].append(text)
     return dict(found)
 
 
@@ -156,7 +157,7 @@ async def test_a_plan_matches_the_calls_and_results_that_follow(seed: int) -> No
         manifests = edit_randomly(rng, await create_initial_state(system, rng, items))
         for item in manifests:
             await system.ensure_namespace(item["metadata"]["namespace"])
-        since = max((call["n"] for call in await system.calls()), default=0)
+        since = max((call["n"] for call in await system.calls()), default=0)  # the number of the last call
         plan = await make_plan(system, deepcopy(manifests))
         assert await system.writes(since) == []
         await _apply(system, manifests)
@@ -164,9 +165,9 @@ async def test_a_plan_matches_the_calls_and_results_that_follow(seed: int) -> No
         real = {(i["kind"], namespaced_name(i)): i["status"].get("resourceID", "") for i in await system.objects()}
         accepted = [row for row in await system.writes(since) if row["status"] < 300]
         actual = [(row["method"], row["path"], row["requestBody"]) for row in accepted]
-        assert _group_by_resource(actual, {}) == planned_calls(plan, real), plan.report()
+        assert _group_by_resource(actual, names={}) == planned_calls(plan, real), plan.report()
         for end in plan.final_statuses:
-            status = await system.status(end.kind, end.path.split("/")[1], end.path.split("/")[0])
+            status = await system.status(end.kind, end.path.split("/")[1], end.path.split("/")[0])  # namespace/name
             assert status["phase"] == end.phase, (end, status)
 
 
@@ -198,7 +199,7 @@ async def test_a_plan_matches_the_changes_of_a_cluster_and_a_database_server() -
         await system.apply(*items)
         await system.until(system.all_active)
         cluster = (await system.status("KaaS", "shop"))["resourceID"]
-        await system.admin("POST", f"resources/{cluster}/pools", {"name": "theirs"})
+        await system.admin("POST", f"resources/{cluster}/pools", {"name": "theirs"})  # a pool from the console
         items[-2]["spec"] |= {"sizeGB": 60, "autoscaling": {"enabled": True, "freeGB": 2, "stepGB": 9}}  # the DBaaS
         items[-1]["spec"] |= {"nodePools": [MAIN_POOL | {"nodes": 3}], "kubernetesVersion": "1.33.2"}  # the KaaS
         plan, since = await make_plan(system, deepcopy(items)), await last_call_number(system)

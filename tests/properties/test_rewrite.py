@@ -78,7 +78,7 @@ def test_a_rewritten_template_renders_the_same_bytes(parts, delimiters, traced):
         fill_placeholders(template, *delimiters, *CUSTOM_FUNCTIONS),
         CUSTOM_FUNCTIONS.get,
         delimiters,
-        (lambda _: '""') if traced else None,
+        trace=(lambda _: '""') if traced else None,  # a tracing call that prints nothing
     )
     assert render(rewritten) == render(fill_placeholders(template, *DELIMITERS, "cat", "(toString 0)"))
     assert rewritten.count("\n") == template.count("\n")

@@ -21,7 +21,9 @@ from tests.support.system import System, running_system
 from tests.support.types import MERGE_PATCH_HEADERS
 
 CONSTANTS = [value for module in (annotations, tenancy) for value in vars(module).values() if isinstance(value, str)]
+# A constant that ends with "-" is only a prefix.
 KEYS = sorted({value for value in CONSTANTS if value.startswith("arubacloud.com/") and not value.endswith("-")})
+# `none` is the value of create-pending before the first attempt.
 EXTREME_TIMES = ("0001-01-01T00:00:00+23:59", "9999-12-31T23:59:59-23:59", "none 0001-01-01T00:00:00Z")
 TEXTS = (
     *EXTREME_TIMES,
@@ -68,12 +70,14 @@ async def write_random_texts(system: System, rng: Random, keys: list[str]) -> No
 
     def text(uid: str) -> str:
         noise = "".join(chr(rng.randrange(0x3000)) for _ in range(8))
+        # The operator's records end with the object's UID.
         return rng.choice([*TEXTS, noise]) + rng.choice(["", f" {uid}", f" {uid}", f" {uid}"])
 
     uids = [item["metadata"]["uid"] for item in await system.objects()]
     for item in await system.objects():
         meta = item["metadata"]
         label = rng.choice([f"{annotations.OWNER_LABEL}vpc", annotations.user_label(rng.choice(uids))])
+        # A new reconcile-at starts a pass.
         written = {annotations.RECONCILE_AT: str(rng.random())} | {key: text(meta["uid"]) for key in keys}
         patch = {"annotations": written, "labels": {label: rng.choice(["", "true", *uids])}}
         url = f"{system.path(item)}/{meta['name']}"

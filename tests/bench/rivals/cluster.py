@@ -42,7 +42,7 @@ kind: Policy
 omitStages: [RequestReceived, ResponseStarted]
 rules: [{level: Metadata, userGroups: ["system:serviceaccounts"]}]
 """
-"""Only the sides use ServiceAccounts."""
+"""Logs the requests of ServiceAccounts, which only the compared tools use."""
 QUIET = 0.4
 """Seconds without a request after which a side has sent its queued Events."""
 LONGEST_WAIT = 60
@@ -61,7 +61,7 @@ class Admin(AppUser):
         if kind not in self._known:
             found = await self._objects.resources(self._deadline(), fresh=True)
             assert isinstance(found, ApiResources), found
-            self._known = {item.kind: item for item in reversed(list(found))}
+            self._known = {item.kind: item for item in reversed(list(found))}  # the first group with a kind wins
         return self._known.get(kind)
 
     async def every(self, kind: str) -> list[Object]:
@@ -87,7 +87,7 @@ class BenchCluster:
         self.cluster, self.admin, self.flux = cluster, admin, flux
         self.folder = cluster.folder
         self._audit = cluster.folder / "audit.log"
-        self._read = 0
+        self._read = 0  # how many bytes of the audit log have been counted
 
     async def account_kubeconfig(self, name: str) -> Path:
         """Returns a kubeconfig with all permissions. The audit log shows its requests under this name."""
@@ -126,13 +126,13 @@ class BenchCluster:
 
     async def requests(self) -> Counter[tuple[str, str, str]]:
         """Waits until the sides are quiet. Returns their requests since the last call, by user, verb and resource."""
-        sizes = [-1]
+        sizes = [-1]  # the sizes of the audit log; it is quiet when two in a row are equal
         with suppress(AssertionError):
             await until(lambda: sizes.append(self._audit.stat().st_size) or sizes[-1] == sizes[-2], LONGEST_WAIT, QUIET)
         with self._audit.open("rb") as log:
             log.seek(self._read)
             text = log.read().rpartition(b"\n")[0]
-        self._read += len(text) + bool(text)
+        self._read += len(text) + bool(text)  # and the last line break
         return Counter(_request(json.loads(line)) for line in text.splitlines())
 
 

@@ -35,7 +35,7 @@ SINGLE_CHANGES = 21  # how many Components `one_change` changes, one at a time
 
 
 class Run(dict[str, Figure]):
-    """The figures of one run, by name."""
+    """The figures of one run, by name. In a name, `plane` is the control plane."""
 
     def add(self, side: str, figures: list[Figure]) -> None:
         self.update({f"{side}_{figure.name}": figure._replace(name=f"{side}_{figure.name}") for figure in figures})
@@ -96,7 +96,7 @@ async def chain(count: int, flux_flags: tuple[str, ...] = (REQUEUE_OF_CHAIN,)) -
 
 async def default_chain(count: int) -> list[Figure]:
     """Leaves Flux its default `--requeue-dependency`. It then waits for minutes."""
-    return await chain(count, ())
+    return await chain(count, flux_flags=())
 
 
 async def small(count: int) -> list[Figure]:
@@ -222,7 +222,7 @@ async def _compare_sides(
 
 
 async def medians(once: Callable[[], Awaitable[Run]]) -> list[Figure]:
-    """A sort of request that a run did not make counts as zero."""
+    """Returns the median of each figure over RUNS runs. A figure that a run lacks counts as zero."""
     runs = [await once() for _ in range(RUNS)]
     known = {name: figure for run in runs for name, figure in run.items()}
     return [

@@ -33,7 +33,7 @@ class Kustomizations(Operator):
             resource_manifest(
                 self.API, self.KIND, name, path=f"apps/{name}", dependsOn=[{"name": after}] * bool(after), **spec
             )
-            for name, _, after, _ in load.folders
+            for name, _objects, after, _own_source in load.folders
         ]
 
 

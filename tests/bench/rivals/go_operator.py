@@ -29,14 +29,14 @@ NAMESPACE, NAME = "aruba-system", "aruba-controller-manager"
 """Where the Go operator looks for its ConfigMap and Secret."""
 KINDS = {"VPC": "Vpc", "ElasticIP": "ElasticIp"}
 FIELDS = {"zone": "dataCenter", "sizeGB": "sizeGb", "elasticIPReference": "elasticIpReference"}
-"""Our names, and those of its CRDs."""
+"""Maps our names of kinds and fields to those in the Go operator's CRDs."""
 
 
 async def compare(count: int) -> list[Figure]:
     async def once() -> Run:
         run = Run()
         run.add("ours", await stacks(count, real=True))
-        run.add("go", await _stacks(count))
+        run.add("go", await _measure_go_operator(count))
         run.ratio("time_to_go", ["ours_to_active", "ours_to_gone"], ["go_to_active", "go_to_gone"])
         run.ratio("cpu_to_go", ["ours_hooks_cpu", "ours_metacontroller_cpu"], ["go_cpu"])
         run.ratio("plane_cpu_to_go", ["ours_plane_cpu"], ["go_plane_cpu"], limit=3)
@@ -45,7 +45,7 @@ async def compare(count: int) -> list[Figure]:
     return await medians(once)
 
 
-async def _stacks(count: int) -> list[Figure]:
+async def _measure_go_operator(count: int) -> list[Figure]:
     items = [_translated(item) for number in range(count) for item in stack_of("full", f"shop-{number}")]
     async with AsyncExitStack() as stack:
         cluster = stack.enter_context(temporary_control_plane())
@@ -81,6 +81,7 @@ async def _stacks(count: int) -> list[Figure]:
 async def _start(stack: AsyncExitStack, cluster: ControlPlane, kube: AsyncClient) -> Process:
     """Starts the operator, with the simulator in place of all addresses of the cloud."""
     admin, cloud, crds = Admin(kube), await serve_app(stack, CountingCloud()), definitions("GO_OPERATOR_CRDS")
+    # The realm of Aruba's API keys.
     settings = {"api-gateway": cloud, "keycloak-url": f"{cloud}/auth", "realm-api": "cmp-new-apikey"}
     key, meta = (
         {"client-id": "aruba-local", "client-secret": "aruba-local-secret"},

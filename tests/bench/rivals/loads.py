@@ -96,14 +96,14 @@ def waves(count: int) -> Manifests:
             operator_annotations({"apply_order": number}),
         )
         after = f"wave-{number - 1}" if number else ""
-        return Folder(f"wave-{number}", lambda version: [_map(name, version, order) for name in names], after)
+        return Folder(f"wave-{number}", lambda version: [_config_map(name, version, order) for name in names], after)
 
     return Manifests("waves", [wave(number) for number in range(min(WAVES, count))], as_waves=True)
 
 
 def chain(count: int) -> Manifests:
     """Each folder has one ConfigMap, and depends on the one before."""
-    links = [_single(f"link-{number}", f"link-{number - 1}" if number else "") for number in range(count)]
+    links = [_tiny_folder(f"link-{number}", f"link-{number - 1}" if number else "") for number in range(count)]
     return Manifests(f"chain-{count}", links)
 
 
@@ -124,29 +124,29 @@ def connected(count: int) -> Manifests:
 def warm_up(load: Load) -> Load:
     """Returns a tiny load of the same sort. It lets a side finish its start before the measurement."""
     if isinstance(load, Manifests):
-        return Manifests("warm-up", [_single("warm-up-0"), _single("warm-up-1")])
+        return Manifests("warm-up", [_tiny_folder("warm-up-0"), _tiny_folder("warm-up-1")])
     return _chart("warm-up", {"Chart.yaml": b"{apiVersion: v2, name: warm-up, version: 1.0.0}"}, {})
 
 
 def _chart(name: str, files: dict[str, bytes], values: Object) -> Chart:
-    added = json.dumps(_map(f"{name}-bench", "{{ .Values.global.bench }}"))
+    added = json.dumps(_config_map(f"{name}-bench", "{{ .Values.global.bench }}"))
     return Chart(name, files | {"templates/bench.yaml": added.encode()}, values)
 
 
-def _single(name: str, after: str = "") -> Folder:
-    return Folder(name, lambda version: [_map(name, version)], after)
+def _tiny_folder(name: str, after: str = "") -> Folder:
+    return Folder(name, lambda version: [_config_map(name, version)], after)
 
 
 def _application(name: str) -> Folder:
-    labels, reading = {"app": name}, {"apiGroups": [""], "resources": ["pods"], "verbs": ["get"]}
+    labels, read_pods = {"app": name}, {"apiGroups": [""], "resources": ["pods"], "verbs": ["get"]}
 
     def objects(version: str) -> list[Object]:
         pod = {"metadata": {"labels": labels}, "spec": {"containers": [{"name": "app", "image": f"app:{version}"}]}}
         return [
-            *(_map(f"{name}-{number}", version) for number in range(4)),
+            *(_config_map(f"{name}-{number}", version) for number in range(4)),
             *(_object("v1", "Secret", f"{name}-{number}", data={"text": "dGV4dA=="}) for number in range(2)),
             _object("v1", "ServiceAccount", name),
-            _object("rbac.authorization.k8s.io/v1", "Role", name, rules=[reading]),
+            _object("rbac.authorization.k8s.io/v1", "Role", name, rules=[read_pods]),
             # Headless, because the control plane has only 254 addresses.
             _object("v1", "Service", name, spec={"clusterIP": "None", "selector": labels, "ports": [{"port": 80}]}),
             _object("apps/v1", "Deployment", name, spec={"selector": {"matchLabels": labels}, "template": pod}),
@@ -155,7 +155,7 @@ def _application(name: str) -> Folder:
     return Folder(name, objects)
 
 
-def _map(name: str, version: str, annotations: Object | None = None) -> Object:
+def _config_map(name: str, version: str, annotations: Object | None = None) -> Object:
     config_map = _object("v1", "ConfigMap", name, data={"version": version, "text": "x" * 100})
     config_map["metadata"] |= {"annotations": annotations} if annotations else {}
     return config_map

@@ -39,7 +39,7 @@ class Measurement:
 
     async def apply(self, side: Side) -> list[Figure]:
         async with self._bench.publishing(self._load, FIRST) as revision:
-            pass
+            pass  # the source has the version before the measurement begins
         async with self._cost(side, "apply") as figures:
             began = time.monotonic()
             await side.roll_out(self._load, FIRST, revision)
@@ -62,7 +62,7 @@ class Measurement:
             began = time.monotonic()
             await side.delete(self._load)
             figures.append(Figure("delete", time.monotonic() - began, "seconds"))
-        remaining = [item for item, live in await self._pairs(SECOND) if live]
+        remaining = [item for item, live in await self._with_live_objects(SECOND) if live]
         unexpected = [expected.key(item) for item in remaining if not _may_stay(item)]
         assert not unexpected, f"the deletion leaves {unexpected[:10]}"
         for item in remaining:
@@ -73,7 +73,7 @@ class Measurement:
     @asynccontextmanager
     async def _cost(self, side: Side, phase: str) -> AsyncIterator[list[Figure]]:
         """Yields a list, and adds the cost of the block to it. That includes the Events that come after its end."""
-        await self._bench.requests()
+        await self._bench.requests()  # discards the earlier requests
         figures, before = [], side.cpu() | {"plane": self._bench.cpu()}
         yield figures
         requests = await self._bench.requests()
@@ -86,17 +86,17 @@ class Measurement:
         figures += [Figure(f"{phase}:{':'.join(key)}", count, "requests") for key, count in sorted(requests.items())]
 
     async def _check(self, version: str) -> None:
-        for item, live in await self._pairs(version):
-            if not expected.events(item):
+        for item, live in await self._with_live_objects(version):
+            if not expected.events(item):  # it is no Helm hook
                 assert live, f"{expected.key(item)} is missing"
                 # A chart may generate values, and the API server rewrites some of its fields.
-                known = not isinstance(self._load, Chart) or item["metadata"]["name"].endswith("-bench")
-                assert not known or _contains(live, item), f"{expected.key(item)} is not at {version}: {live}"
+                is_comparable = not isinstance(self._load, Chart) or item["metadata"]["name"].endswith("-bench")
+                assert not is_comparable or _contains(live, item), f"{expected.key(item)} is not at {version}: {live}"
 
     async def _is_all_deleted(self) -> bool:
-        return not any(live for _, live in await self._pairs(SECOND))
+        return not any(live for _, live in await self._with_live_objects(SECOND))
 
-    async def _pairs(self, version: str) -> list[tuple[Object, Object | None]]:
+    async def _with_live_objects(self, version: str) -> list[tuple[Object, Object | None]]:
         """Returns each manifest with its live object."""
         live = {}
         for kind in {item["kind"] for item in self._objects[version]}:
@@ -122,7 +122,7 @@ def _may_stay(item: Object) -> bool:
 
 
 def _contains(live: object, wanted: object) -> bool:
-    """The items of a list lack their kind."""
+    """Whether `live` has all fields of `wanted`, except apiVersion and kind, which the items of a list lack."""
     if isinstance(wanted, dict) and isinstance(live, dict):
         return all(_contains(live.get(key), wanted[key]) for key in wanted.keys() - {"apiVersion", "kind"})
     if isinstance(wanted, list) and isinstance(live, list):

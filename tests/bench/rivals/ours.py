@@ -51,7 +51,7 @@ class Ours(Operator):
             path = f"/apis/{API_VERSION}/namespaces/{NAMESPACE}/blueprints"
             async with watching(self._admin.client, path) as watched:
                 names = [item["metadata"]["name"] for item in blueprints]
-                await watched.until(names, bool)
+                await watched.until(names, bool)  # until the watch has seen each of them
                 await for_each(blueprints, self._admin.remove, WORKERS)
                 await watched.until(names, lambda item: item is None)
 
@@ -78,6 +78,7 @@ class Ours(Operator):
     async def calls(self) -> list[float]:
         """Returns the number of passes so far, for each replica."""
         pages = [await item.metrics() for item in self._replicas]
+        # The space in `hook` means "or".
         return [page.total("component_hook_duration_seconds_count", hook="sync finalize") for page in pages]
 
 

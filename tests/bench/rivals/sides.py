@@ -131,7 +131,7 @@ class Helm:
         await self._run("uninstall", load.name, "--wait")
 
     def cpu(self) -> dict[str, float]:
-        return {"helm": sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2])}
+        return {"helm": sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2])}  # user and system time
 
     def memory(self) -> dict[str, float]:
         return {}

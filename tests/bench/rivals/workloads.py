@@ -30,7 +30,7 @@ async def report_ready(kube: AsyncClient, plural: str, delay: float) -> None:
     async def report(item: Object, status: Object) -> None:
         path = f"{root}/namespaces/{item['metadata']['namespace']}/{plural}/{item['metadata']['name']}/status"
         response = await merge_patch(kube, path, {"status": status})
-        assert response.status_code in (200, 404), response.text
+        assert response.status_code in (200, 404), response.text  # the workload may be deleted by now
 
     async with asyncio.TaskGroup() as group:
         async for change, item in changes(kube, f"{root}/{plural}"):

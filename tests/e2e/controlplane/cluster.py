@@ -87,7 +87,7 @@ class ControlPlane:
     def __enter__(self) -> Self:
         with self._stack:
             self._start()
-            self._stack = self._stack.pop_all()
+            self._stack = self._stack.pop_all()  # the processes outlive this block unless the start fails
         return self
 
     def __exit__(self, *_: object) -> None:
@@ -100,7 +100,7 @@ class ControlPlane:
         self._write("audit.yaml", AUDIT.encode())
         self.url = f"https://{HOST}:{api}"
         self._write_key_pair("server", HOST, "localhost", common_name="kube-apiserver")
-        self._write_key_pair("accounts", "accounts.test")
+        self._write_key_pair("accounts", "accounts.test")  # its key signs the tokens of ServiceAccounts
         self.admin.write_text(self.user_kubeconfig("admin", "system:masters"))
         self._run("etcd", self._etcd(etcd))
         self._run("kube-apiserver", self._api_server(f"http://{HOST}:{etcd[0]}", api))
@@ -245,7 +245,6 @@ def temporary_control_plane(*flags: str, controllers: Iterable[str] = CONTROLLER
 
 
 def free_ports(count: int) -> list[int]:
-    """Returns different ports that are free now."""
     sockets = [socket.create_server((HOST, 0)) for _ in range(count)]
     ports = [entry.getsockname()[1] for entry in sockets]
     for item in sockets:

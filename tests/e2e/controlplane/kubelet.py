@@ -142,6 +142,7 @@ class Kubelet:
         """Returns the Pod's metadata, if it still exists. The UID protects a new Pod of the same name."""
         body = {"metadata": {"uid": pod["metadata"]["uid"]}, "status": status}
         response = await merge_patch(self._kube, f"{_path(pod)}/status", body)
+        # The Pod may be gone or replaced.
         assert response.status_code in (200, 404, 409) or "metadata.uid" in response.text, response.text
         return dict(response.json()["metadata"]) if response.is_success else {}
 

@@ -46,7 +46,7 @@ def background_process(command: Sequence[Any], log: Path, **options: Any) -> Ite
 
 
 async def run_program(*command: Any, stdin: bytes = b"", **options: Any) -> subprocess.CompletedProcess[str]:
-    """Is `subprocess.run` for asynchronous code. It captures the output, and kills the program if it is cancelled."""
+    """Like `subprocess.run`, for asynchronous code. Captures the output, and kills the program on a cancellation."""
     pipes = dict.fromkeys(("stdin", "stdout", "stderr"), subprocess.PIPE)
     process = await asyncio.create_subprocess_exec(*command, **pipes | options)
     try:

@@ -64,7 +64,7 @@ class RealFlux(FakeSourceController):
 
     async def fetch(self, source: Repository, meanwhile: Meanwhile = None) -> None:
         """Waits for the result. Nothing can hold the real controller between its writes, so `meanwhile` never runs."""
-        tag = self._available(source)
+        tag = self._available(source)  # empty if the fetch must fail
 
         async def is_fetched() -> bool:
             live = await self.user.live(source.kind, source.name, source.namespace)
@@ -75,7 +75,7 @@ class RealFlux(FakeSourceController):
                 return False
             if tag and status.get("artifact", {}).get("revision") != self.revision(source, tag):
                 return False
-            # Flux does not update it while it retries a failed fetch.
+            # Flux does not update observedGeneration while it retries a failed fetch.
             return status["observedGeneration"] == generation or not (tag or "Stalled" in conditions)
 
         await until(is_fetched, describe=lambda: self.user.live(source.kind, source.name, source.namespace))

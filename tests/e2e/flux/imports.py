@@ -42,7 +42,7 @@ def flux_build(kustomization: dict, folder: Path, scratch: Path) -> list[dict] |
     (file := scratch / "kustomization.json").write_text(json.dumps(kustomization))
     name, namespace = (kustomization["metadata"][part] for part in ("name", "namespace"))
     arguments = ["build", "ks", name, "-n", namespace, "--dry-run", f"--path={folder}", f"--kustomization-file={file}"]
-    offline = {"PATH": "", "HTTPS_PROXY": "127.0.0.1:1", "HTTP_PROXY": "127.0.0.1:1"}  # for remote bases
+    offline = {"PATH": "", "HTTPS_PROXY": "127.0.0.1:1", "HTTP_PROXY": "127.0.0.1:1"}  # remote bases must fail
     result = subprocess.run([binary("flux"), *arguments], capture_output=True, check=False, env=offline)
     objects = [] if result.returncode else parse(result.stdout)
     for meta in (obj["metadata"] for obj in objects):
@@ -73,9 +73,9 @@ class Comparison:
         arguments = ["import", "--flux", "-f", top / folder, "--files", top, "--output", self._output]
         result = subprocess.run([sys.executable, "-m", "hooks", *arguments], capture_output=True, check=False)
         assert b"can be switched" in result.stderr, result.stderr.decode()
-        first = flux_build(flux_object("Kustomization"), self._copy / folder, scratch)
-        assert not isinstance(first, str), first
-        self._objects = by_name(first)
+        top_level = flux_build(flux_object("Kustomization"), self._copy / folder, scratch)
+        assert not isinstance(top_level, str), top_level
+        self._objects = by_name(top_level)
 
     async def run(self) -> dict[str, tuple[str, str]]:
         """Returns the verdict and its details for each Kustomization."""
@@ -138,7 +138,7 @@ class Comparison:
         generators = (obj["spec"] for obj in self._objects.values() if obj["kind"] == "ArtifactGenerator")
         (artifact,) = (item for spec in generators for item in spec["artifacts"] if item["name"] == ref["name"])
         for copy in artifact["copy"]:
-            origin = self._copy / copy["from"].partition("/")[2].removesuffix("**")
+            origin = self._copy / copy["from"].partition("/")[2].removesuffix("**")  # both paths begin with `@ALIAS/`
             shutil.copytree(origin, self._scratch / ref["name"] / copy["to"].partition("/")[2], dirs_exist_ok=True)
         return self._scratch / ref["name"]
 

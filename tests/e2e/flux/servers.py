@@ -56,11 +56,12 @@ class RepositoryServers:
         parts = request.url.path.strip("/").split("/")
         if any(_name(source) in parts for source in self._down):
             return Response(status_code=403)  # the clients would try again after a 503, for a long time
-        if parts[0] != "git":
+        if parts[0] != "git":  # an OCI client first checks /v2
             return self._responses.get("/".join(parts), Response(status_code=200 if parts == ["v2"] else 404))
         if request.method == "GET":
             refs = await self._git(parts[1], "upload-pack", "--stateless-rpc", "--advertise-refs", ".")
             media = "application/x-git-upload-pack-advertisement"
+            # Git's packet format: each line begins with its length.
             return Response(b"001e# service=git-upload-pack\n0000" + refs, media_type=media)
         packed = await self._git(parts[1], "upload-pack", "--stateless-rpc", ".", stdin=await request.body())
         return Response(packed, media_type="application/x-git-upload-pack-result")

@@ -53,7 +53,7 @@ def sample_objects() -> list[GoObject]:
 
 
 def named(kind: str, name: str) -> Object:
-    """Returns another object of a kind, with the same parents as those of the stack."""
+    """Returns an object of this kind and name, with the same parents as those of the stack."""
     item = deepcopy(kinds.subject(kind))
     item["metadata"]["name"] = name
     return item
@@ -155,7 +155,6 @@ async def _try_to_create(env: InstallEnvironment, url: str, item: Object) -> Obj
 
 
 def _add_owner_metadata(item: Object, uids: dict[Key, str]) -> None:
-    """Adds the Go operator's owner annotation and label."""
     owner = owner_of(item)
     if owner is None:
         return

@@ -15,6 +15,7 @@ from tests.support.types import Object
 LABEL, TEXT = "example.org/compared", "example.org/text"
 """Each object has the label, and its content in the annotation."""
 KEEP, POLICY = "helm.sh/resource-policy", "helm.sh/hook-delete-policy"
+# Each step writes its number into one of these values.
 HEAD = "{{- $step := max .Values.files .Values.values | int }}\n"
 VERSIONS = {
     "Job": "batch/v1",
@@ -73,6 +74,7 @@ def _body(item: ChartObject) -> Object:
     }
     template = {"metadata": {"labels": {"app": item.name}, "annotations": _behaviour(item)}, "spec": pod}
     ttl = {} if item.ttl is None else {"ttlSecondsAfterFinished": item.ttl}
+    # The Deployment that each step renames.
     strategy = {"strategy": {"type": "Recreate"}} if "$step" in item.name else {}
     claim = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
     pods = {"selector": {"matchLabels": {"app": item.name}}, "template": template}

@@ -98,16 +98,16 @@ class Comparison:
         async with AsyncExitStack() as stack:
             for side in (self._helm, self._ours):
                 await _create_namespace(kube, side.namespace)
-                stack.push_async_callback(kube.delete, _definition(side))
+                stack.push_async_callback(kube.delete, _crd_path(side))
             killing = self._shared.router.killing(self._ours.namespace, seed)
             killed = await stack.enter_async_context(killing) if self._history.kills else None
-            lines = await self._steps()
+            lines = await self._run_steps()
         hooks = len(self._shared.journal.timeline(self._ours.namespace).hooks)
         return Result(
             seed, self._report(lines) if lines else "", self._steps_taken, hooks, killed.kills if killed else 0
         )
 
-    async def _steps(self) -> list[str]:
+    async def _run_steps(self) -> list[str]:
         """Returns the first difference."""
         for step in self._history.steps:
             self._rendered |= step.number not in self._history.broken
@@ -202,7 +202,7 @@ def _describe(item: Object) -> str:
     return f"{progress(item)} {metadata} {item.get('data', '')} {meta.get('finalizers', '')}".strip()
 
 
-def _definition(side: Deployer) -> str:
+def _crd_path(side: Deployer) -> str:
     return f"{PATHS['CustomResourceDefinition']}/widgets.{side.namespace}.example.org"
 
 

@@ -60,13 +60,13 @@ class HelmDeployer(Deployer):
         flags = f"--set=values={values['values']}", "--wait-for-jobs", "--disable-openapi-validation"
         await self._helm(cluster, *verb, NAME, str(chart), *flags)
         self._installed |= self.outcome == DONE
-        if self.outcome == DONE or re.search("post-(install|upgrade)", self.message):
+        if self.outcome == DONE or re.search("post-(install|upgrade)", self.message):  # Helm has applied the objects
             await self._remove_forgotten(await self._objects_of_last_release())
 
     async def delete(self, cluster: ControlPlane, *, hooks: bool) -> None:
         await self._helm(cluster, "uninstall", NAME, "--ignore-not-found", *(() if hooks else ("--no-hooks",)))
         if not await self._releases():
-            await self._remove_forgotten(set())
+            await self._remove_forgotten(released=set())
 
     async def _helm(self, cluster: ControlPlane, *arguments: str) -> None:
         result = await run_helm(cluster.admin, *arguments, f"--namespace={self.namespace}", "--wait", "--timeout=120s")
@@ -78,6 +78,7 @@ class HelmDeployer(Deployer):
 
     async def _objects_of_last_release(self) -> set[str]:
         last = max(await self._releases(), key=lambda entry: int(entry["metadata"]["labels"]["version"]))
+        # Both Kubernetes and Helm encode it.
         text = json.loads(gzip.decompress(b64decode(b64decode(last["data"]["release"]))))["manifest"]
         items = filter(None, yaml.safe_load_all(text))
         return {f"{item['kind']}/{stable_name(item['metadata']['name'], item)}" for item in items}

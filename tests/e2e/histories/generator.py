@@ -37,8 +37,8 @@ class ChartObject:
     events: tuple[str, ...] = ()
     weight: int | None = None
     policies: tuple[str, ...] = ()
-    ttl: int | None = None
-    duration: str = "0s"
+    ttl: int | None = None  # ttlSecondsAfterFinished
+    duration: str = "0s"  # how long its Pod runs, or takes to become ready
     fails: tuple[int, ...] = ()
     """The steps in whose render it gets an exit code other than 0."""
     has_random_annotation: bool = False

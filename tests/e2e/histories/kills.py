@@ -91,7 +91,7 @@ class Router:
         body = b"".join(part.get("body", b"") for part in parts)
         namespace = json.loads(body)["parent"]["metadata"]["namespace"] if body else ""
 
-        async def again() -> Any:
+        async def receive_again() -> Any:
             return parts.pop(0) if parts else await receive()
 
-        await self._killed.get(namespace, self._default)(scope, again, send)
+        await self._killed.get(namespace, self._default)(scope, receive_again, send)

@@ -22,7 +22,7 @@ def main() -> int:
     args = parser.parse_args()
     if not (charts := charts_below(args.folder)):
         parser.error(f'there is no Chart.yaml below "{args.folder}": name a folder with CHARTS=DIR')
-    passed, waiting = 0, charts[::-1]
+    passed, waiting = 0, charts[::-1]  # `pop` takes the last
     while waiting:
         with temporary_control_plane(WITHOUT_WEBHOOKS) as cluster:
             clean = True

@@ -125,7 +125,7 @@ class ChartChecker:
                 template = (
                     f"{root}/namespaces/{{}}/{entry['name']}" if entry["namespaced"] else f"{root}/{entry['name']}"
                 )
-                paths.setdefault((version, entry["kind"]), template)
+                paths.setdefault((version, entry["kind"]), template)  # a resource comes before its subresources
         for item in self._ordinary:
             meta, template = item["metadata"], paths.get((item["apiVersion"], item["kind"]))
             path = template and f"{template.format(meta.get('namespace') or self._name)}/{meta['name']}"

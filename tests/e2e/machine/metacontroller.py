@@ -34,6 +34,7 @@ async def main(arguments: list[str]) -> None:
     args = parser.parse_args(arguments)
     host, _, port = args.health_probe_bind_address.rpartition(":")
     async with connect(args.kubeconfig, "metacontroller") as kube:
+        # No reason to be unready, so the probe succeeds.
         server = Server(build_not_ready_app(HealthChecks(unready=tuple)), host, int(port))
         await server.start()
         before: object = None

@@ -18,11 +18,11 @@ from tests.support.types import Object
 HOST = "127.0.0.1"
 LAG = 1.0
 """Seconds for which a list of endpoints is cached."""
-_HEAD = re.compile(rb"^(\S+) (?:https?://)?([^/: ]+)(?::(\d+))?")
+_HEAD = re.compile(rb"^(\S+) (?:https?://)?([^/: ]+)(?::(\d+))?")  # the method, the host and the port
 _REQUEST = re.compile(rb"[A-Z]+ http://([^/: ]+)\S* HTTP/1.1\r\n")
 _SERVICE = re.compile(r"([-a-z0-9]+)\.([-a-z0-9]+)\.svc(?:\.cluster\.local)?\.?")
 SLICES = "/apis/discovery.k8s.io/v1/namespaces/{}/endpointslices"
-Streams = tuple[asyncio.StreamReader, asyncio.StreamWriter]
+Streams = tuple[asyncio.StreamReader, asyncio.StreamWriter]  # [0] reads, [1] writes
 
 
 class Target(NamedTuple):
@@ -39,7 +39,7 @@ class Network:
         self._kube = kube
         self._pods = pods
         self._round_robin = itertools.count()
-        self._cache: dict[tuple[str, str], tuple[float, list[Object], Object]] = {}
+        self._cache: dict[tuple[str, str], tuple[float, list[Object], Object]] = {}  # expiry, EndpointSlices, Service
         self._servers: list[asyncio.Server] = []
         self._open: set[asyncio.Task[None]] = set()
         self.proxy = ""
@@ -98,7 +98,7 @@ class Network:
         if host in self._pods:
             return Target(self._pods[host], port)
         named = _SERVICE.fullmatch(host)
-        return await self._endpoint(named[2], named[1], port) if named else None
+        return await self._endpoint(named[2], named[1], port) if named else None  # the host is NAME.NAMESPACE.svc
 
     async def _endpoint(self, namespace: str, name: str, port: int) -> Target | None:
         """Returns a ready endpoint, or one that is still serving if none is ready (KEP-1669)."""

@@ -25,7 +25,7 @@ from tests.support.types import Object
 if TYPE_CHECKING:
     from tests.e2e.machine.node import Node
 
-STEP, STEP_WHEN_READY = 0.3, 2.0
+CHECK_INTERVAL, CHECK_INTERVAL_WHEN_READY = 0.3, 2.0
 """Seconds between two checks of a Pod. Each check reads the Pod's volumes and probes it, which costs CPU time."""
 
 
@@ -71,7 +71,7 @@ class Pod:
                 pass  # the API server is down; the process keeps running, as with a kubelet
             is_ready = self._last_status.get("containerStatuses", [{}])[0].get("ready")
             with suppress(TimeoutError):
-                await asyncio.wait_for(self.changed.wait(), STEP_WHEN_READY if is_ready else STEP)
+                await asyncio.wait_for(self.changed.wait(), CHECK_INTERVAL_WHEN_READY if is_ready else CHECK_INTERVAL)
             self.changed.clear()
         await self._end()
 
@@ -112,6 +112,7 @@ class Pod:
     async def _container_inputs(self) -> Container:
         arguments = [*self._container.get("command", ()), *self._container.get("args", ())]
         return Container(
+            # Without the programs of the images.
             [self._local_path(word) for word in arguments if word not in ("/manager", "/usr/bin/metacontroller")],
             self.address.loopback,
             await self._machine.kubeconfig(self.item),

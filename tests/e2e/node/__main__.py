@@ -104,4 +104,4 @@ if __name__ == "__main__":
     except programs.Unavailable as fault:
         sys.exit(str(fault))
     except KeyboardInterrupt:
-        sys.exit(130)
+        sys.exit(130)  # as a shell reports Ctrl-C

@@ -111,6 +111,7 @@ def check_rotation(shell: NodeShell) -> str:
 def check_memory(shell: NodeShell) -> str:
     """A cgroup cannot exceed its limit, so the check is that no Pod has reached it. The peak includes cached files."""
     peaks: dict[str, tuple[int, int]] = {}
+    # The script guest/record-memory writes these files.
     for line in shell.on_node("cd /run/memory && grep . *-system_*").splitlines():
         pod, peak, limit, reached = re.fullmatch(r".+_(.+)_.+:(\d+) (\w+) (\d+)", line).groups()
         assert limit != "max", f"{pod} has no memory limit"

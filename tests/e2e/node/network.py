@@ -21,9 +21,9 @@ def egress_tunnel(socket: Path, folder: Path) -> Iterator[None]:
 
     class Handler(socketserver.StreamRequestHandler):
         def handle(self) -> None:
-            target = self.rfile.readline().split()[1].decode()
+            target = self.rfile.readline().split()[1].decode()  # CONNECT HOST:PORT
             while self.rfile.readline().strip():
-                pass
+                pass  # skips the headers
             self.wfile.write(b"HTTP/1.1 200 OK\r\n\r\n")
             arguments = ssh_command(folder, "-W", target)
             subprocess.run(arguments, stdin=self.request, stdout=self.request, stderr=subprocess.DEVNULL, check=False)

@@ -22,7 +22,7 @@ INSTALL = (
 CLOUD_SETTINGS = {
     "api-gateway": f"http://{CLOUD}",
     "keycloak-url": f"http://{CLOUD}/auth",
-    "realm-api": "cmp-new-apikey",
+    "realm-api": "cmp-new-apikey",  # the default realm
 }
 
 
@@ -77,7 +77,7 @@ def call_webhook(shell: NodeShell, chart: OperatorChart, token: str) -> int:
         tunnel.settimeout(120)
         tunnel.connect(str(shell.folder / "cluster/egress.sock"))
         tunnel.sendall(f"CONNECT {address}:{port} HTTP/1.1\r\n\r\n".encode())
-        tunnel.recv(1024)
+        tunnel.recv(1024)  # the response to CONNECT
         context = ssl.create_default_context(cafile=shell.workdir / "ca.crt")
         with context.wrap_socket(tunnel, server_hostname=host) as secured:
             connection = http.client.HTTPConnection(host)

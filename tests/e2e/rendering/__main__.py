@@ -30,7 +30,7 @@ def main() -> int:
     with running_renderer() as operator:
         for chart in charts:
             try:
-                verdict, reason = compare(operator, Path(helm), chart, {})
+                verdict, reason = compare(operator, Path(helm), chart, values={})
             except BadInput as fault:
                 verdict, reason = DIFFERENT, str(fault)
             verdicts[verdict] += 1

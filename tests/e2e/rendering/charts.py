@@ -11,7 +11,7 @@ from tests.support.rendering import Files, chart, config_map_template, in_folder
 
 HOOKS = ("pre-install", "post-install", "pre-upgrade", "post-upgrade", "pre-rollback", "post-rollback", "test")
 CONFIG_MAP = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: plain}\n"
-VALUES = config_map_template(".Values | toJson", '"{{ .Chart.Name }}"')
+VALUES = config_map_template(".Values | toJson", '"{{ .Chart.Name }}"')  # shows all values of its chart
 
 
 class Case(NamedTuple):
@@ -54,7 +54,7 @@ _LIBRARY = chart("lib", {"type": "library"}, ignored=CONFIG_MAP) | {
     "templates/_name.tpl": '{{ define "lib.name" }}{{ tpl "{{ .Release.Name }}" . }}-{{ .Chart.Name }}{{ end }}'
 }
 
-CHARTS = {
+CHARTS = {  # the number in each Case is how many objects the chart has
     "install": _RELEASE,
     "upgrade": _RELEASE._replace(revision=2),
     "metadata": _case_showing(".Chart | toJson", ".Template.Name", ".Template.BasePath", ".Release.Revision"),

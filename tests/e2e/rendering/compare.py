@@ -84,11 +84,11 @@ def _helm(helm: Path, chart: Path, values: Raw, revision: int) -> list[Raw] | st
     if result.returncode:
         return " ".join(result.stderr.decode().split())
 
-    def runs(item: Raw) -> bool:
+    def is_kept_by_operator(item: Raw) -> bool:
         hook = (item.get("metadata", {}).get("annotations") or {}).get("helm.sh/hook")
         return not hook or any(operation in hook for operation in ("install", "upgrade", "delete"))
 
-    return list(filter(runs, read_objects({"the output of Helm": result.stdout.decode()})))
+    return list(filter(is_kept_by_operator, read_objects({"the output of Helm": result.stdout.decode()})))
 
 
 def _differences(left: list[Raw], right: list[Raw]) -> set[str]:

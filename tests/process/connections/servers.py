@@ -89,8 +89,8 @@ class SocksProxy(BaseRequestHandler):
         def read_field() -> bytes:
             return read(int.from_bytes(read(1)))
 
-        read(1)
-        if 2 in read_field():
+        read(1)  # the version
+        if 2 in read_field():  # the methods that the client offers
             self.request.sendall(b"\5\2")
             read(1)
             allowed = (read_field() + b":" + read_field()).decode() == PROXY_LOGIN
@@ -99,9 +99,10 @@ class SocksProxy(BaseRequestHandler):
                 return
         else:
             self.request.sendall(b"\5\0")
+        # Address type 3 is a name, else IPv4.
         host = read_field().decode() if read(4)[3:] == b"\3" else socket.inet_ntoa(read(4))
-        read(2)
-        self.request.sendall(b"\5\0\0\1" + bytes(6))
+        read(2)  # the port
+        self.request.sendall(b"\5\0\0\1" + bytes(6))  # success, with an empty address
         _relay(self.request, self.server.target, f"socks to {host}")
 
 

@@ -31,12 +31,13 @@ PLURALS = ",".join(f"{kind.lower()}s.{GROUP}" for kind in KINDS)
 def follow_guide(reader: GuideReader) -> None:
     if not (crds := os.environ.get("CLOUDNATIVE_PG_CRDS")):
         crds = "crds.yaml"
-        reader.follow(Step("", "---\n".join(crd_manifest(GROUP, kind) for kind in KINDS), crds))
+        reader.follow(Step(section="", text="---\n".join(crd_manifest(GROUP, kind) for kind in KINDS), file=crds))
     reader.run(f"kubectl create -f {crds}; kubectl wait --for=condition=Established -f {crds}")
     reader.walk(PAGE)
 
     # A kept Pooler keeps the Cluster that it uses, and so its Database. A ScheduledBackup is not the Cluster's data.
-    reader.follow(Step("", DEPENDENTS, "postgres/users.yaml"))
+    reader.follow(Step(section="", text=DEPENDENTS, file="postgres/users.yaml"))
+    # A Component named `again`, without the guide's orphan policy.
     reader.run("sed -i /orphan/d postgres/shop.yaml; kubectl component deploy again postgres")
     reader.run("kubectl component remove again")
     remaining = reader.run(f"kubectl get {PLURALS} -o name").split()

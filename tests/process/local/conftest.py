@@ -20,7 +20,7 @@ def checkout(tmp_path: Path) -> Path:
     for name in (".ci", "Makefile", "docs", "hooks", "pyproject.toml", "requirements"):
         (tmp_path / name).symlink_to(TOP / name)
     (tmp_path / ".venv").symlink_to(sys.prefix)
-    for stamp in (".local", ".component"):
+    for stamp in (".local", ".component"):  # so make takes these tools for installed
         (Path(sys.prefix) / stamp).touch()
     return tmp_path
 

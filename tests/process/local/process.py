@@ -70,7 +70,6 @@ class LocalModeProcess:
         return self._errors.read_text()
 
     def get(self, endpoint: str, path: str = "", **query: str) -> Response:
-        """Sends a GET to one of the endpoints."""
         return asyncio.run(_request("GET", self.endpoints[endpoint] + path, params=query))
 
     def post(self, endpoint: str, path: str, content: bytes) -> Response:

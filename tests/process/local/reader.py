@@ -61,7 +61,6 @@ class GuideReader:
         return asyncio.run(run())
 
     def resource_ids(self) -> set[str]:
-        """Returns the IDs of all resources in the simulated cloud."""
         return {row["id"] for row in self.simulator("GET", "state")["resources"]}
 
     def start(self, command: str) -> None:

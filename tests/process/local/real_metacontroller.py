@@ -69,7 +69,7 @@ class RealMetacontroller:
 
     def wait_until_idle(self) -> dict[str, str]:
         """Waits until all objects were read again without a change. Returns their versions."""
-        samples = [{}]
+        samples = [{}]  # the versions at each check
         until_blocking(lambda: samples.append(self.versions()) or samples[-1] == samples[-2], every=2 * LISTING_AGE)
         return samples[-1]
 
@@ -88,6 +88,7 @@ class RealMetacontroller:
     def cloud_writes(self) -> list[tuple[str, str]]:
         calls = self.local.get("admin", "/calls").json()
         written = [(call["method"], call["path"]) for call in calls if call["method"] != "GET"]
+        # Without requests for tokens.
         return [(method, path) for method, path in written if "openid-connect" not in path]
 
 

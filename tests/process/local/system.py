@@ -53,7 +53,7 @@ class LocalSystem(RealTimeSystem):
 
     async def begin(self) -> None:
         """Remembers the existing calls and resources."""
-        calls = max((row["n"] for row in await self.calls()), default=0)
+        calls = max((row["n"] for row in await self.calls()), default=0)  # the number of the last call
         self.before = (calls, frozenset(row["id"] for row in await self.resources(everything=True)))
 
     async def calls(self, since: int = 0, method: str = "", path: str = "") -> list[Object]:

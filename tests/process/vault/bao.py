@@ -122,7 +122,6 @@ def _free_port_pair() -> int:
 
 
 def _kill(process: subprocess.Popen[bytes]) -> None:
-    """Kills the process and waits for its end."""
     process.kill()
     process.wait()
 

@@ -34,7 +34,6 @@ def mounts(bao: OpenBao, numbers: Iterator[int]) -> VaultMounts:
 
 @pytest.fixture
 def proxy(mounts: VaultMounts) -> Iterator[Proxy]:
-    """A proxy in front of the server."""
     with Proxy(mounts.bao.url).running() as proxy_server:
         yield proxy_server
 

@@ -39,8 +39,8 @@ class VaultMounts:
         self.call("POST", f"sys/auth/{self.path}", {"type": "approle"})
         self.configure_role()
         self.role_id = self.call("GET", f"auth/{self.path}/role/operator/role-id")["data"]["role_id"]
-        self.put("t-100", "id-100", "secret-100")
-        self.put("t-200", "id-200", "secret-200")
+        self.put("t-100", client_id="id-100", client_secret="secret-100")
+        self.put("t-200", client_id="id-200", client_secret="secret-200")
         return self
 
     @property

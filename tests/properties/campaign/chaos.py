@@ -31,7 +31,7 @@ INCOMPLETE_CREATE_RESPONSES = (None, None, None, "noUri", "noStatus", "noBody", 
 COPIED_KINDS = ("ElasticIP", "KeyPair", "BlockStorage")
 REQUEST_FAULTS = ("slow_post", "lost_call", "error_response", "done_but_refused", "throttled", "lists_fail")
 RESOURCE_FAULTS = ("removed_in_console", "copied_in_console", "tags_removed", "moved_in_console")
-"""These faults need a resource, which often does not exist yet at a write."""
+"""RESOURCE_FAULTS need a resource, which often does not exist yet at a write."""
 COLLECTIONS = (
     "(projects|resources|vpcs|subnets|securityGroups|securityRules|elasticIps|blockStorages|cloudServers|keyPairs"
     "|dbaas|databases|users|grants|password|kaas|snapshots|backups|restores?|jobs|registries|kms|keys|kmip"
@@ -138,7 +138,7 @@ class Chaos:
         await self._fault({"delay": delay}, method="POST", path=f"{self._path_pattern()}$")
 
     async def _lost_call(self) -> None:
-        drop = self._rng.choice(("before", "after"))
+        drop = self._rng.choice(("before", "after"))  # before or after the cloud has carried out the request
         await self._fault({"drop": drop}, self._rng.randint(1, 3), self._method(), self._path_pattern())
 
     async def _error_response(self) -> None:
@@ -152,8 +152,8 @@ class Chaos:
         The operator believes an error in the API's own format if a later listing agrees, so listings may not lag long.
         """
         status = self._rng.choice((400, 401, 403, 409, 422, 500, 502, 504))
-        own = self._rng.random() < 0.7 and self._lag <= LAG_AFTER_REFUSAL
-        text: Object = {"body": {"title": "No", "status": status}} if own else {"text": HTML}
+        in_api_format = self._rng.random() < 0.7 and self._lag <= LAG_AFTER_REFUSAL
+        text: Object = {"body": {"title": "No", "status": status}} if in_api_format else {"text": HTML}
         # With `work`, the cloud still carries out the request.
         await self._fault({"status": status, "work": True} | text, method="POST", path=f"{self._path_pattern()}$")
 
@@ -218,7 +218,7 @@ class Chaos:
         The API cannot change the tags of key pairs and servers, so the operator could not put them back.
         """
         records = (item["metadata"].get("annotations", {}).get(CREATED_ID, "") for item in await self._system.objects())
-        known = {record.partition(" ")[0] for record in records}
+        known = {record.partition(" ")[0] for record in records}  # the annotation begins with the resource's ID
         known, fixed_tags = known - self.foreign, ("KeyPair", "CloudServer")
         if row := await self._choose_resource(lambda row: row["id"] in known and row["kind"] not in fixed_tags):
             self._log(f"the tags of {row['kind']} {row['id']} removed in the console")

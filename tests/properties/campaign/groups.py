@@ -58,7 +58,7 @@ EXTRAS |= {"copied": 0.5, "restored": 0.15, "second_cluster": 0.05, "no_consent"
 LASTING_QUIRKS: dict[str, tuple[object, ...]] = {
     "cloudSubnet": ("text", "resource", "flat"),
     "deletedJob": ("Deleted", "Deleting"),
-    "databaseLag": (20.0,),
+    "databaseLag": (20.0,),  # seconds until the backup service knows a new database
     **dict.fromkeys(("mirrorsHaveTags", "databaseBackupDropsTags", "kmipDeleteErrs"), (True,)),
     "silentDatabaseRestore": (True,),
 }
@@ -118,11 +118,11 @@ class ConsentingUser(User):
         self.allowed |= {(obj["kind"], obj["metadata"]["uid"]) for obj in await self._system.objects()}
 
     async def _resolve_ambiguity(self, item: Object) -> None:
-        if re.search(r"\b[0-9a-f]{24}\b", item["status"]["message"]):
+        if re.search(r"\b[0-9a-f]{24}\b", item["status"]["message"]):  # an ordinary resource ID
             await super()._resolve_ambiguity(item)
         else:  # keys and databases have other IDs
-            other_id = r"\b(?:[0-9a-f]{8}-[-0-9a-f]{27}|\w+~[0-9a-f]{12})\b"
-            await self._adopt(item, re.findall(other_id, item["status"]["message"])[0])
+            other_id_pattern = r"\b(?:[0-9a-f]{8}-[-0-9a-f]{27}|\w+~[0-9a-f]{12})\b"
+            await self._adopt(item, re.findall(other_id_pattern, item["status"]["message"])[0])
 
     async def edit(self, seconds: float) -> None:
         """Gives jobs another time, which replaces them, and other objects new tags."""
@@ -169,7 +169,7 @@ async def _scenario(harness: ArubaHarness) -> None:
         problems += await _mirrors_taken(system)
         await _apply_from_backups(harness, items)
         user.wanted[:] = items
-        if system.seed % 3 == 0:
+        if system.seed % 3 == 0:  # in every third seed
             await asyncio.sleep(10)  # a real KMS takes minutes, so the lag of reads is over before its deletion
             harness.log("a KMS needs two DELETEs")
             await system.set_quirks(kmsIgnoresDeletes=1)
@@ -221,8 +221,8 @@ async def _all_match_cloud(system: System, user: ConsentingUser, foreign: set[st
     rows = {row["id"] for row in await system.resources() if row["kind"] in SUBJECTS.keys() - RESTORES}
     items = [obj for obj in await system.objects() if obj["kind"] in SUBJECTS.keys() - RESTORES]
     crons = {system.simulator.world.store.find(item).properties.get("cron") for item in rows - foreign}
-    same = crons - {None} == {item["spec"]["cron"] for item in user.wanted if item["kind"] == JOB}
-    return same and rows - foreign == {item["status"].get("resourceID") for item in items}
+    crons_match = crons - {None} == {item["spec"]["cron"] for item in user.wanted if item["kind"] == JOB}
+    return crons_match and rows - foreign == {item["status"].get("resourceID") for item in items}
 
 
 async def _mirrors_taken(system: System) -> list[str]:
@@ -238,13 +238,14 @@ async def _apply_from_backups(harness: ArubaHarness, manifests: list[Object]) ->
     if "second_cluster" in extras:
         await harness.check_restored_cluster()
     if "restored" in extras or (restore and harness.rng.random() < 0.3):
+        # The plan has only one kind.
         from_git = restore and "+" not in harness.plan.objects and harness.rng.random() < 0.5
         harness.log(f"a second cluster gets the objects from {'Git' if from_git else 'a backup'}")
         items = [item for item in (manifests if from_git else saved) if "deletionTimestamp" not in item["metadata"]]
         async with harness.second_cluster(("POST", "DELETE"), ARUBA_ADOPTION_POLICY="always") as second:
             await allow_any_adoption(second)
             await apply_backup(items, second)
-            await asyncio.sleep(80)
+            await asyncio.sleep(80)  # time for the second cluster to send a forbidden request
     if restore and "copied" in extras:
         harness.log("the restore is copied, and then deleted and applied again")
         kind = restore["kind"]

@@ -116,7 +116,7 @@ class ArubaHarness:
             await asyncio.sleep(5)
             for item in await second.objects():
                 await second.delete(item["kind"], item["metadata"]["name"], item["metadata"]["namespace"])
-            await asyncio.sleep(60)
+            await asyncio.sleep(60)  # time for the second cluster to send a write
 
 
 def cloud_property(system: System, row: Object, name: str) -> Any:
@@ -147,7 +147,6 @@ async def running_harness(seed: int, plan: Plan, result: Result, **options: Any)
 async def run_plan(
     seed: int, plan: Plan, scenario: Callable[[ArubaHarness], Awaitable[None]], kinds: Any = None, **environ: str
 ) -> Result:
-    """Runs a variant's scenario in a new system."""
     result = Result(seed, plan.objects, timeline=[f"with {', '.join([*sorted(set(plan.faults)), *plan.extras])}"])
     async with running_harness(seed, plan, result, environ=ENVIRON | environ, kinds=kinds) as harness:
         await scenario(harness)

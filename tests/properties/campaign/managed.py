@@ -51,8 +51,8 @@ CLUSTER_SHARE = 0.25
 CONNECTION_SECRET = {"connectionSecret": {"name": "out"}}
 LASTING_QUIRKS: dict[str, tuple[object, ...]] = {
     "flatDates": ("seconds", "noZone"),
-    "secondCreate": (409,),
-    "usersLag": (45.0,),
+    "secondCreate": (409,),  # the status of a repeated create
+    "usersLag": (45.0,),  # seconds in which a new DBaaS refuses every password
     **dict.fromkeys(("grantsGoAlong", "namesIgnoreCase", "emptyListIs404", "refusalQuotesPassword"), (True,)),
 }
 
@@ -70,7 +70,7 @@ class ConsoleUser:
         self.created: set[str] = set()
         self.password = valid_password()
         self.passwords = [self.password]
-        self._numbers = count(2)
+        self._numbers = count(2)  # each number gives another password
         self._harness, self._system, self._log = harness, harness.system, harness.log
 
     async def act(self, seconds: float, allowed: tuple[str, ...]) -> None:
@@ -163,7 +163,7 @@ async def _cluster_scenario(harness: ArubaHarness) -> None:
     system, owner = harness.system, harness.user
     cluster, foreign_pools = owner.wanted[-1], {}  # the KaaS is the last manifest
     for row in await system.resources("KaaS"):
-        foreign_pools = {"theirs": 3}
+        foreign_pools = {"theirs": 3}  # the person's pool, with its number of nodes
         await system.admin("POST", f"resources/{row['id']}/pools", {"name": "theirs", "nodes": 3})
 
     async def has_wanted_pools() -> bool:
@@ -222,7 +222,7 @@ async def _all_match_cloud(system: System, owner: User, person: ConsoleUser) -> 
 
 
 async def _connection_value(system: System, key: str) -> str:
-    secret = (await system.kube.get("/api/v1/namespaces/default/secrets/out")).json()
+    secret = (await system.kube.get("/api/v1/namespaces/default/secrets/out")).json()  # see CONNECTION_SECRET
     return b64decode((secret.get("data") or {}).get(key, "")).decode()
 
 

@@ -74,7 +74,7 @@ LASTING_QUIRKS: dict[str, tuple[object, ...]] = {
 
 def draw_lasting_quirks(seed: int) -> dict[str, object]:
     """Returns the lasting quirks. Each of the first three is on in two of three seeds, each other in one of four."""
-    rng = seeded_random(seed + 2**33)
+    rng = seeded_random(seed + 2**33)  # the offset gives the quirks their own random numbers
     shares = {name: 2 / 3 if number < 3 else 1 / 4 for number, name in enumerate(LASTING_QUIRKS)}
     return {name: rng.choice(values) for name, values in LASTING_QUIRKS.items() if rng.random() < shares[name]}
 

@@ -13,7 +13,9 @@ from tests.support.time import EPOCH
 
 HARM = "^(duplicates|left over|not all gone)"
 """A resource exists twice, or has lost its object. In a project, it then also blocks the project's deletion."""
-_NOT_SENT = wrong_result(lambda failure, *_: failure._replace(sent=False))
+_NOT_SENT = wrong_result(
+    lambda failure, *_: failure._replace(sent=False)
+)  # as if the request was refused or never left
 FAULTS = {
     "the fence records no attempt": PlantedFault(
         "aruba.model.annotations:mark_attempt", always({}), seed=272, finding=HARM

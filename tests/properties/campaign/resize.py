@@ -23,7 +23,7 @@ from tests.support.system import System
 from tests.support.types import Object
 
 FLAVORS = (OLD_FLAVOR, "CSO2A4", "CSO4A8")
-JOB = {"serverReference": ref("shop"), "action": "PowerOn", "at": "2035-01-01T00:00:00Z"}
+JOB = {"serverReference": ref("shop"), "action": "PowerOn", "at": "2035-01-01T00:00:00Z"}  # the job never runs
 
 
 async def run_seed(seed: int) -> Result:
@@ -68,7 +68,7 @@ class ResizingUser(User):
 async def _scenario(harness: ArubaHarness) -> None:
     system, rng, problems = harness.system, harness.rng, harness.problems
     wanted = [cloud_object("ScheduledJob", "shop", JOB), *stack(resizePolicy="Replace")]
-    await harness.set_lasting_quirks({}, trialAccount=rng.random() < 0.2)
+    await harness.set_lasting_quirks(more={}, trialAccount=rng.random() < 0.2)
     state = rng.choice(("Active", "Stopped"))
     harness.log(f"the server is {state}")
     chaos = harness.chaos = Chaos(harness)

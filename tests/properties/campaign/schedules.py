@@ -21,7 +21,7 @@ from tests.support.schedules import KINDS, RESYNC, SCHEDULE, create_schedule, sc
 from tests.support.system import CLOUD, System, running_system
 
 ROME = ZoneInfo("Europe/Rome")
-DST_CHANGES = (date(2026, 10, 25), date(2027, 3, 28))
+DST_CHANGES = (date(2026, 10, 25), date(2027, 3, 28))  # in autumn, and in spring
 FAULTS = ("kill", "operator_down", "kube_down", "lost_replies", "cloud_down", "refused", "failed", "reapplied")
 LONG_SEED_INTERVAL = 50
 """Every seed that is a multiple of this has 60 nights. The others have 8."""
@@ -43,7 +43,7 @@ def _expiry(backup: Resource) -> datetime:
 class NightlyScheduleHarness:
     def __init__(self, system: System, seed: int) -> None:
         self.system, self.rng, self.result = system, seeded_random(seed), Result(seed, "schedule")
-        count = 8 if seed % LONG_SEED_INTERVAL else 60
+        count = 8 if seed % LONG_SEED_INTERVAL else 60  # nights
         first = self.rng.choice(DST_CHANGES) - timedelta(days=self.rng.randrange(1, count))
         self.days = [first + timedelta(days=number) for number in range(count + NIGHTS_WITHOUT_FAULTS)]
         self.keep = self.rng.choice((1, 2, 3) if count < 60 else (3, 7))
@@ -55,7 +55,7 @@ class NightlyScheduleHarness:
         self.protected: set[str] = set()
 
     async def run(self) -> None:
-        skip_to(self.system, scheduled_time(self.days[0]) - timedelta(hours=9))
+        skip_to(self.system, scheduled_time(self.days[0]) - timedelta(hours=9))  # the afternoon before the first night
         await create_schedule(self.system, self.manifest)
         self.replicas.add()
         faults: list[str] = []
@@ -88,7 +88,7 @@ class NightlyScheduleHarness:
                 self.result.problems.append(f"no copy for {due}\n{await system.describe()}")
         if day == DST_CHANGES[0]:  # the same local time comes again
             await self._skip_to(due + timedelta(hours=1))
-            await self._check_retention(20)
+            await self._check_retention(seconds=20)
         if self.complete and self.rng.random() < 0.05:
             self.protected.add(name := max(self.complete))
             await system.annotate("Backup", name, deletion_protection="true")
@@ -153,15 +153,15 @@ class NightlyScheduleHarness:
         return [backup.name for backup in billed if backup.name not in needed]
 
     async def _check_end(self) -> None:
-        problems, ever = self.result.problems, await self.system.resources("Backup", everything=True)
+        problems, all_backups = self.result.problems, await self.system.resources("Backup", everything=True)
         allowed = {f"nightly-{scheduled_time(day):%Y%m%d-%H%M}" for day in self.days}
-        counts = Counter(row["name"] for row in ever)
+        counts = Counter(row["name"] for row in all_backups)
         # Each night may have one backup, and other names none.
         problems += [f"{count} copies {name}" for name, count in counts.items() if count > (name in allowed)]
         if surplus := self._surplus():
             problems.append(f"still billed: {surplus}\n{await self.system.describe()}")
         problems += self.replicas.problems()
-        self.result.statistics = f"{len(self.days)} nights, {len(ever)} copies, keep {self.keep}"
+        self.result.statistics = f"{len(self.days)} nights, {len(all_backups)} copies, keep {self.keep}"
         self.result.digest = sha256(str(self.result.timeline).encode()).hexdigest()[:12]
 
 

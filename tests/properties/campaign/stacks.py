@@ -33,7 +33,7 @@ async def _scenario(harness: ArubaHarness) -> None:
     if "edit_server" in extras and wanted[-1]["kind"] == "CloudServer":
         # Inserted before the server, which stays last.
         wanted[-1:-1] = map(_with_recreation, spare_objects("CloudServer", *SWAPPED_FIELDS))
-    await harness.set_lasting_quirks({})
+    await harness.set_lasting_quirks(more={})
     leaf_kinds = _leaf_kinds(wanted)
     chaos = harness.chaos = Chaos(harness, leaf_kinds)
     user = harness.user = User(harness, wanted, leaf_kinds)
@@ -88,8 +88,8 @@ async def _all_have_resources(system: System, user: User, copies: set[str]) -> b
 
 async def _delete_while_in_use(system: System, chaos: Chaos, user: User) -> list[str]:
     """Deletes the objects that the server uses during a period with faults. Their resources must be kept."""
-    spare = {"shop", "next"} - {reference["name"] for reference in user.wanted[-1]["spec"]["subnetReferences"]}
-    rows = [row for row in await system.resources() if row["kind"] != "Subnet" or row["name"] not in spare]
+    unused_subnets = {"shop", "next"} - {reference["name"] for reference in user.wanted[-1]["spec"]["subnetReferences"]}
+    rows = [row for row in await system.resources() if row["kind"] != "Subnet" or row["name"] not in unused_subnets]
     used = {row["id"] for row in rows if row["kind"] in USED_BY_SERVER}
     servers = {row["id"] for row in await system.resources("CloudServer")} - chaos.foreign
     await run_concurrently(chaos.inject_faults(seconds=30.0, count=4), user.delete_used())

@@ -34,7 +34,7 @@ class User:
         self._extras, self._foreign = harness.plan.extras, harness.chaos.foreign
         self._first_advised: dict[str, float] = {}
         """By UID, when a message first said that the API key has changed."""
-        self._ports = count(1000)
+        self._ports = count(1000)  # ports that no rule has had
 
     async def apply_all(self, max_pause: float) -> None:
         order = [*self.wanted]
@@ -74,7 +74,7 @@ class User:
 
     async def _patch_field(self, item: Object, field: str) -> None:
         url, change = f"{self._system.path(item)}/{name_of(item)}", {"spec": {field: item["spec"][field]}}
-        await self._send("PATCH", url, (200, 404), json=change, headers=MERGE_PATCH_HEADERS)
+        await self._send("PATCH", url, expected=(200, 404), json=change, headers=MERGE_PATCH_HEADERS)
 
     async def all_active(self) -> bool:
         """Checks that all wanted objects exist and are Active. Missing ones are applied again."""
@@ -93,7 +93,6 @@ class User:
         return await self._system.all_gone()
 
     async def follow_advice(self) -> None:
-        """Does what the operator asks a person to do."""
         for item in await self._system.objects():
             status = item.get("status", {})
             if condition(item, "Ready").get("reason") in ("Ambiguous", "AlreadyExists"):
@@ -162,13 +161,13 @@ class User:
 
     async def _create(self, item: Object) -> None:
         self._log(f"apply {item['kind']} {name_of(item)}")
-        await self._send("POST", self._system.path(item), (201, 409), json=item)
+        await self._send("POST", self._system.path(item), expected=(201, 409), json=item)
 
     async def _delete(self, item: Object) -> None:
         """Waits until a finalizer removed by a replace is back: the operator would miss the deletion."""
         await self._system.until(self._all_have_finalizers, every=0.5)
         self._log(f"delete {item['kind']} {name_of(item)}")
-        await self._send("DELETE", f"{self._system.path(item)}/{name_of(item)}", (200, 202, 404))
+        await self._send("DELETE", f"{self._system.path(item)}/{name_of(item)}", expected=(200, 202, 404))
 
     async def _all_have_finalizers(self) -> bool:
         return all(item["metadata"].get("finalizers") for item in await self._system.objects())

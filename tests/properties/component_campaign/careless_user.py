@@ -99,7 +99,7 @@ class CarelessUser(User):
     async def _write_manifests(self, name: str, final: bool = False) -> None:
         """Draws new manifests. Half of them leave the update policy to the spec."""
         manifests: list[Object] = []
-        while len(manifests) < 2:
+        while len(manifests) < 2:  # `SourceFiles.files` needs at least two
             manifests = without_shared(draw_manifests(name, self._rng, namespace_share=0.6))
         for manifest in manifests:
             self._sources[name].adapt(manifest)
@@ -144,7 +144,7 @@ class CarelessUser(User):
         await next_action(name)
 
     async def _keep_by_hand(self, name: str) -> None:
-        """Annotates a live object. A kept Job would not be purged, which `differences` expects."""
+        """Annotates a live object, but no Job: `differences` expects that each Job is purged."""
         if key := self._pick_object(name, lambda key: key.kind != "Job"):
             annotation = self._rng.choice(KEEP_ANNOTATIONS)
             self._log(f"{key} gets {'='.join(annotation)} by hand")

@@ -149,7 +149,7 @@ class ComponentChaos(RestartableOperator):
             await asyncio.sleep(self._rng.uniform(0.5, MAX_WRITE_DELAY))
             await app(scope, receive, send)
             return
-        roll = self._rng.random()
+        roll = self._rng.random()  # decides below whether the request fails or is slow
         if self._requests_until_kill is not None:
             self._requests_until_kill -= 1
             if self._requests_until_kill == 0:
@@ -188,7 +188,7 @@ class ComponentChaos(RestartableOperator):
             net.hosts[REMOTE] = app
 
     async def _change_permissions(self) -> None:
-        share = self._rng.choice((0.0, 0.7, 0.7, 1.0))
+        share = self._rng.choice((0.0, 0.7, 0.7, 1.0))  # the probability that the account keeps a verb
         verbs = " ".join(verb for verb in WRITE.split() if self._rng.random() < share)
         self._log(f"the account may {verbs or 'do nothing'}")
         await self._clusters.grant(verbs)
@@ -199,7 +199,6 @@ class ComponentChaos(RestartableOperator):
         await change()
 
     def _creates(self, observer: InventoryObserver, scope: Any) -> bool:
-        """Says whether a request creates an object of a Component."""
         is_new = all(key.name != scope["path"].rpartition("/")[2] for key in observer.objects)
         return scope["method"] in ("POST", "PATCH") and not _OPERATOR_PATHS.search(scope["path"]) and is_new
 
@@ -248,7 +247,7 @@ async def _stale_discovery(app: App, scope: Any, receive: Any, send: Any) -> Non
     async def keep(message: Any) -> None:
         parts.append(message.get("body", b""))
 
-    headers = [header for header in scope["headers"] if header[0] != b"if-none-match"]
+    headers = [header for header in scope["headers"] if header[0] != b"if-none-match"]  # to get a whole document
     await app(scope | {"headers": headers}, receive, keep)
     document, (name, version) = json.loads(b"".join(parts)), OPTIONAL_API.split("/")
     (group,) = (item for item in document["items"] if item["metadata"]["name"] == name)

@@ -43,7 +43,7 @@ class Clusters:
         ]
         self.order = OrderObserver(cluster)
         self._admin = cluster.user()
-        self._tokens = 0
+        self._kubeconfig_count = 0
 
     def observer(self, name: str) -> InventoryObserver:
         """Returns the observer of the cluster with this Component's objects."""
@@ -65,8 +65,8 @@ class Clusters:
         await self._admin.apply(role(ACCOUNT, "", rule("*", verbs, "*")), binding(ACCOUNT, "", ACCOUNT))
 
     async def renew_kubeconfig(self) -> None:
-        self._tokens += 1  # a comment with this number makes each kubeconfig differ
-        await self._admin.apply(secret("far", value=f"# {self._tokens}\n{kubeconfig(f'http://{REMOTE}')}"))
+        self._kubeconfig_count += 1  # a comment with this number makes each kubeconfig differ
+        await self._admin.apply(secret("far", value=f"# {self._kubeconfig_count}\n{kubeconfig(f'http://{REMOTE}')}"))
 
     async def lose_kubeconfig(self) -> None:
         await self._admin.client.delete("/api/v1/namespaces/default/secrets/far")

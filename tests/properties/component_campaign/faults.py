@@ -49,7 +49,7 @@ class RequestFaults(RestartableOperator):
     def __init__(self, cluster: ComponentSystem, delivery: DelayedDelivery, rng: Random, log: Log) -> None:
         super().__init__(cluster, Replicas(cluster, rng), delivery, rng, log)
         self._restarts: list[asyncio.Task[None]] = []
-        self._remaining = 0
+        self._remaining = 0  # how many faults are still to come
         cluster.net.hosts[KUBE_FOR_HOOKS] = self._serve
 
     def arm(self) -> None:

@@ -49,7 +49,6 @@ def core_object(kind: str, name: str, annotations: dict[str, str]) -> Object:
 
 
 def as_file(manifests: list[Object]) -> str:
-    """Returns the manifests as a file of a Blueprint."""
     return "\n---\n".join(map(json.dumps, manifests))
 
 
@@ -94,7 +93,7 @@ def _namespace_with_object(owner: str, rng: Random) -> list[Object]:
 def _crd_with_instance(owner: str, rng: Random) -> list[Object]:
     """Returns a CustomResourceDefinition with an instance. Some instances are in a version that other sets lack."""
     group, instance = f"{owner}.example.com", _object("", "Widget", "w", rng, spec=_data(rng))
-    versions = ("v1", "v1beta1") if instance["spec"]["value"] == "1" else ("v1",)
+    versions = ("v1", "v1beta1") if instance["spec"]["value"] == "1" else ("v1",)  # in one set of three
     instance["apiVersion"] = f"{group}/{versions[-1]}"
     if len(versions) > 1:  # so that it is pruned after its version is removed
         instance["metadata"]["name"] = "old"

@@ -61,7 +61,7 @@ class OrderObserver:
 def _dependers(name: str, components: Components) -> set[str]:
     """Returns the Components that depend on this Component, directly or indirectly."""
     found: set[str] = set()
-    for _ in components:
+    for _ in components:  # each round adds one level, and no chain is longer than this
         found = {other for other, live in components.items() if _dependencies(live) & {name, *found}}
     return found
 

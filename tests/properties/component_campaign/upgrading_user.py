@@ -70,6 +70,7 @@ class UpgradingUser(User):
 
     def _draw_manifests(self, name: str, final: bool) -> list[Object]:
         manifests = without_shared(draw_manifests(name, self._rng))
+        # Each version differs.
         manifests[0]["metadata"]["annotations"]["example.com/edit"] = str(len(self._versions[name]))
         if not final and self._rng.random() < 0.7:
             meta, spec = {"name": f"{name}-broken", "annotations": {READY_AFTER: "never"}}, deployment_spec("broken")
@@ -82,7 +83,7 @@ class UpgradingUser(User):
         self._clusters.intended[name] = self._wanted[name] = manifests
         self._versions[name].append(manifests)
         await self._cluster.blueprint(name, all=as_file(manifests))
-        spec = {"rollback": self._rollback, "timeout": "10m" if final else "2s"}
+        spec = {"rollback": self._rollback, "timeout": "10m" if final else "2s"}  # a broken upgrade fails soon
         await self._kubectl.apply(component(name, **self._clusters.access[name], **spec))
 
     async def all_ready(self) -> bool:

@@ -67,7 +67,6 @@ class User:
         return not self.differences()
 
     def ready_names(self) -> list[str]:
-        """Returns the names of the Components that are Ready."""
         components = self._observer.components.values()
         return sorted(item["metadata"]["name"] for item in components if item.get("status", {}).get("state") == "Ready")
 

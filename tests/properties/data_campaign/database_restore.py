@@ -20,9 +20,9 @@ async def run_once(harness: DataHarness) -> None:
     """Applies the restore before its consent, and then allows it."""
     async with _applied(harness):
         harness.observer.allowed_restores = 1
-        async with harness.cluster.with_faults(8.0):
+        async with harness.cluster.with_faults(seconds=8.0):
             await harness.annotate(harness.git.entries["database"], {"allow-restore": NAME})
-        await _until_reason(harness, FINAL_REASONS[:2])  # no longer ConsentMissing
+        await _until_reason(harness, FINAL_REASONS[:2])  # any but ConsentMissing
     harness.observer.allowed_restores = harness.observer.restores()
     if not harness.observer.allowed_restores:  # a kill before the request: the user gives up
         await harness.annotate(harness.git.entries["database"], {"allow-restore": None})
@@ -37,7 +37,7 @@ async def apply_again(harness: DataHarness) -> None:
 @asynccontextmanager
 async def _applied(harness: DataHarness) -> AsyncIterator[None]:
     manifest = _manifest(harness)
-    async with harness.cluster.with_faults(4.0):
+    async with harness.cluster.with_faults(seconds=4.0):
         await harness.cluster.send(Change(before=None, after=manifest))
     await _until_reason(harness, FINAL_REASONS)
     yield

@@ -28,6 +28,7 @@ COMMIT_SECONDS = 2.9
 """Seconds within which the requests of a commit must arrive if a deletion comes first."""
 DELETION_START_SECONDS = 50.0
 """Seconds after which a deletion that nothing blocks has started. It is more than all documented delays together."""
+# The keys that the connection Secret of each kind must have.
 SECRET_KEYS = {"DBaaSGrant": {"host", "port", "database", "username", "password"}, "KaaS": {"value"}}
 
 
@@ -71,7 +72,7 @@ class DataHarness:
 
     async def install(self) -> None:
         await self.start_cluster()
-        await self.send(self.git.changes_since([]))
+        await self.send(self.git.changes_since(earlier=[]))
         await self.cluster.system.until(self.cluster.system.all_active, within=600, every=1.0)
         self.observer.register(self.git.managed())
         await self.until(self.find_difference)

@@ -68,7 +68,7 @@ class CloudObserver:
             self._expected.remove(entry)
             self._watch(entry, resource)
 
-    def restores(self) -> int:
+    def restores(self) -> int:  # how many requests to restore a database the cloud has got
         return sum(call["path"].endswith("/restore") for call in self._world.calls.since(0))
 
     def call_count(self) -> int:
@@ -78,6 +78,7 @@ class CloudObserver:
         """Checks that the cloud has got no write after the first `since` calls, or none with the method `only`."""
         self.check()
         for call in self._world.calls.since(since):
+            # Requests for tokens do not count.
             if call["method"] != "GET" and only in call["method"] and call["path"].startswith("/projects"):
                 raise ViolationError(f"{action} sent {call['method']} {call['path']}")
 

@@ -96,20 +96,20 @@ async def _allow_tenant_again(harness: DataHarness, removal: Removal) -> None:
 
 async def _lift_guards(harness: DataHarness, removal: Removal) -> bool:
     """Ends each protection and suspension. Some users keep the resources, and set `orphan` first."""
-    git, lifted = harness.git, {"deletion-protection": None, "suspend": None}
-    guarded = [entry for entry in git.managed() if entry.annotations.keys() & lifted.keys()]
+    git, without_guards = harness.git, {"deletion-protection": None, "suspend": None}
+    guarded = [entry for entry in git.managed() if entry.annotations.keys() & without_guards.keys()]
     in_namespace = "deletion-protection" in git.namespace_annotations
     if not guarded and not in_namespace:
         return False
     keep = harness.sometimes(0.3)
     for entry in guarded:
-        entry.annotations = {name: value for name, value in entry.annotations.items() if name not in lifted}
+        entry.annotations = {name: value for name, value in entry.annotations.items() if name not in without_guards}
         entry.annotations |= ORPHAN if keep else {}
     if in_namespace:
         del git.namespace_annotations["deletion-protection"]
         git.namespace_annotations |= ORPHAN if keep else {}
     _set_expectations(harness, removal)
-    for change in [ORPHAN, lifted] if keep else [lifted]:
+    for change in [ORPHAN, without_guards] if keep else [without_guards]:
         for entry in guarded:
             await harness.cluster.annotate(git.manifest(entry), change)
         if in_namespace:
@@ -146,6 +146,7 @@ async def _delete_the_rest(harness: DataHarness, removal: Removal) -> None:
 async def _delete_in_console(harness: DataHarness, entry: Entry) -> None:
     """Deletes a kept resource once nothing needs it. What waits because of it gets the consent that it asks for."""
     git, objects = harness.git, await harness.cluster.objects()
+    # The subtree begins with the entry itself.
     in_the_way = list(filter(harness.observer.exists, (*git.users(entry), *git.subtree(entry)[1:])))
     if not in_the_way:
         await console.delete(harness, entry)

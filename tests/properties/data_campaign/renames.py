@@ -50,7 +50,7 @@ async def move_namespace(harness: DataHarness, namespace_deletion_share: float =
         if sets_moved_to:
             await harness.cluster.annotate(old, {"moved-to": f"{git.namespace}/{entry.name}"})
     changes = git.changes_since(before)
-    async with harness.cluster.with_faults(12.0):
+    async with harness.cluster.with_faults(seconds=12.0):
         if harness.sometimes(namespace_deletion_share):
             await harness.send(harness.shuffled([change for change in changes if change.after]), COMMIT_SECONDS)
             await harness.cluster.delete_namespace(old_namespace)
@@ -84,7 +84,7 @@ async def forget_annotation(harness: DataHarness) -> None:
         entry.annotations.pop("moved-from", None)
         if not (by_id and entry is subject):
             _pin_cloud_name(entry)
-    async with harness.cluster.with_faults(12.0):
+    async with harness.cluster.with_faults(seconds=12.0):
         await _commit(harness, git.changes_since(before))
     await harness.wait_and_check()
     if not by_id and _is_replaceable(harness, subject) and harness.sometimes(0.4):
@@ -112,7 +112,7 @@ async def mistype_annotation(harness: DataHarness) -> None:
     old_name = entry.name
     rename(entry, unused_name(harness, entry), update_references=True)
     entry.annotations["moved-from"] = f"{old_name}-typo"
-    async with harness.cluster.with_faults(12.0):
+    async with harness.cluster.with_faults(seconds=12.0):
         await _commit(harness, harness.git.changes_since(before))
     await harness.wait_and_check()
     await harness.annotate(entry, {"moved-from": old_name})
@@ -137,7 +137,7 @@ async def replace(harness: DataHarness) -> None:
         entry.spec["name"] = entry.cloud_name = entry.name.replace("-", "_")
     harness.observer.expect_creation(entry)
     # A database has no tags. After a lost reply to its create, the user has to confirm it: see `OPERATOR=managed`.
-    async with nullcontext() if entry.kind == "DBaaSDatabase" else harness.cluster.with_faults(12.0):
+    async with nullcontext() if entry.kind == "DBaaSDatabase" else harness.cluster.with_faults(seconds=12.0):
         await _commit(harness, harness.git.changes_since(before))
     if is_kept:
         await harness.wait_and_check()

@@ -38,7 +38,7 @@ async def restore_old_backup(harness: DataHarness) -> None:
 async def back_up(harness: DataHarness) -> Backup:
     harness.log("back up the objects")
     secrets = await harness.cluster.secrets(harness.git.namespace)
-    secrets.pop("password", None)
+    secrets.pop("password", None)  # `create_namespace` creates this Secret
     return deepcopy(Backup(harness.git, await harness.cluster.system.objects(), list(secrets.values())))
 
 
@@ -73,7 +73,7 @@ async def create_objects(harness: DataHarness, backup: Backup, source: str, poli
     async with cluster.with_faults(harness.rng.choice((4.0, 12.0))):
         if source == "Git":
             git.unpruned = []
-            await harness.send(harness.shuffled(git.changes_since([])), harness.rng.choice((0.0, 2.0, 10.0)))
+            await harness.send(harness.shuffled(git.changes_since(earlier=[])), harness.rng.choice((0.0, 2.0, 10.0)))
         else:
             await _create_saved(harness, backup, with_status=source == "saved objects with status")
     if source == "saved objects with status":

@@ -97,6 +97,7 @@ async def _owner_with_an_obstacle(harness: DataHarness) -> Prune:
     """Deletes only an owner, whose deletion has to wait because of one thing inside it."""
     owner = _choose_owner(harness)
     tree = harness.git.subtree(owner)
+    # "console": a resource without an object; "copy": a copy of another team.
     obstacles = [PROTECT, ORPHAN, SUSPEND, *["console"] * {"DBaaS": 5, "KMS": 2, "Project": 2}.get(owner.kind, 0)]
     obstacles += ["copy"] * (owner.kind == "Project" and bool(_volume_copies(harness)))
     obstacle = harness.rng.choice(obstacles)
@@ -146,6 +147,7 @@ def _choose_objects(harness: DataHarness) -> list[Entry]:
     tree = [entry for entry in git.subtree(subject) if entry.has_manifest]
     with_users = [entry for entry in entries if entry in tree or entry in git.users(subject)]
     any_objects = [entry for entry in entries if harness.sometimes(0.5)]
+    # The first entry is the Project.
     choices = (entries, entries, entries[:1], [subject], [subject], with_users, with_users, tree[1:], any_objects)
     return harness.rng.choice(choices) or [subject]
 

@@ -38,8 +38,8 @@ ROLES = {
     "egress": Role("SecurityRule", "group", spec={"direction": "Egress", "protocol": "ALL", "port": None}),
     "address": Role("ElasticIP", "project"),
     "volume": Role("BlockStorage", "project", spec={"bootable": None, "image": None}),
-    "snapshot": Role("Snapshot", "project", ("volume",)),
-    "backup": Role("Backup", "project", ("volume",)),
+    "snapshot": Role("Snapshot", "project", uses=("volume",)),
+    "backup": Role("Backup", "project", uses=("volume",)),
     "kms": Role("KMS", "project"),
     "key": Role("KMSKey", "kms"),
     "kmip": Role("KMIP", "kms", spec=_connection("kmip")),
@@ -47,8 +47,8 @@ ROLES = {
     "database": Role("DBaaSDatabase", "server", spec={"name": "shop"}),
     "user": Role("DBaaSUser", "server", spec={"username": "shop", "passwordFrom": PASSWORD_FROM}),
     "grant": Role("DBaaSGrant", "database", ("user",), _connection("login")),
-    "dump": Role("DBaaSBackup", "project", ("database", "server")),
-    "second-dump": Role("DBaaSBackup", "project", ("database", "server")),
+    "dump": Role("DBaaSBackup", "project", uses=("database", "server")),
+    "second-dump": Role("DBaaSBackup", "project", uses=("database", "server")),
     "cluster": Role("KaaS", "project", NETWORK[:2], _connection("kubeconfig")),  # needs no security group
     "registry": Role("ContainerRegistry", "project", (*NETWORK, "address", "volume"), needs=("https", "egress")),
 }
@@ -87,7 +87,7 @@ def repository_of(stack: str, rng: Random) -> Repository:
     """Returns the manifests of a stack. In half of the seeds, they leave out the references that can be inherited."""
     needed = {role for subject in stack.split("+") for role in _with_needs(subject)}
     repository = Repository({role: _entry(role) for role in ROLES if role in needed})
-    explicit = rng.random() < 0.5
+    has_all_references = rng.random() < 0.5
     for entry in repository:
         targets = {target.kind: target.role for target in repository.owners(entry)}
         targets |= {ROLES[role].kind: role for role in entry.uses}
@@ -95,7 +95,7 @@ def repository_of(stack: str, rng: Random) -> Repository:
             entry.cloud_name = repository.entries["user"].cloud_name
         for name in [name for name in entry.spec if name in TARGETS]:
             del entry.spec[name]
-            if explicit or TARGETS[name] not in INHERITED_REFERENCES.get(entry.kind, ()):
+            if has_all_references or TARGETS[name] not in INHERITED_REFERENCES.get(entry.kind, ()):
                 entry.references[name] = targets[TARGETS[name]]
     return repository
 

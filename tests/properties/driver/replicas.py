@@ -65,6 +65,7 @@ class Replicas:
             await asyncio.sleep(1.0)
 
     def add(self) -> None:
+        # An unused host name; `_serve` calls the replica.
         self._running.append(self._system.start_hooks("spare.hooks.test"))
 
     def kill(self, at_once: bool) -> None:

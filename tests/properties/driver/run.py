@@ -35,7 +35,7 @@ class Variant(NamedTuple):
 
 
 VARIANTS = {
-    "aruba": Variant("campaign.stacks", "campaign.planted:FAULTS", range(1, 251)),
+    "aruba": Variant("campaign.stacks", "campaign.planted:FAULTS", seeds_in_ci=range(1, 251)),
     "managed": Variant("campaign.managed"),
     "groups": Variant("campaign.groups"),
     "resize": Variant("campaign.resize"),

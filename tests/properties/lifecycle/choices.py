@@ -74,6 +74,7 @@ EDITS: dict[str, dict[str, tuple[Any, ...]]] = {
 }
 """Mutable fields besides the tags, by kind, with valid and invalid values."""
 ANNOTATIONS: dict[str, tuple[str | None, ...]] = {
+    # "perhaps" and "soon" are invalid; None removes an annotation.
     "drift-policy": ("report", "correct", "perhaps", None),
     "on-external-delete": ("recreate", "report", None),
     "timeout": ("3m", "soon", None),

@@ -73,6 +73,7 @@ def _server(spec: Object, server: Resource, ids: ReferencedIds) -> dict[str, tup
         "bootVolumeReference": (ids("bootVolumeReference", spec["bootVolumeReference"]), {server.hidden["boot"].id}),
         "keyPairReference": (ids("keyPairReference", spec["keyPairReference"]), {server.hidden["key"].id}),
     }
+    # Both sets have one ID.
     found = {field: (next(iter(wanted), None), *actual) for field, (wanted, actual) in found.items() if wanted}
     found["flavorName"] = (spec["flavorName"], server.properties["flavorName"])
     for field in LINKED_KINDS:

@@ -78,7 +78,7 @@ def blocking(method: Callable[..., Awaitable[None]]) -> Callable[..., None]:
 
     @wraps(method)
     def run(machine: LifecycleMachine, *args: Any, **kwargs: Any) -> None:
-        had_failed, machine.has_failed = machine.has_failed, True
+        had_failed, machine.has_failed = machine.has_failed, True  # stays True if the method raises
         machine.runner.run(method(machine, *args, **kwargs))
         machine.has_failed = had_failed
 
@@ -288,6 +288,7 @@ class LifecycleMachine(RuleBasedStateMachine):
         before, calls = await self._objects(), self._counter.calls.copy()
         first_minute = int(self.system.clock.monotonic() // 60)
         await asyncio.sleep(IDLE_SECONDS)
+        # A key is a name and a minute.
         idle_calls = {key: count for key, count in (self._counter.calls - calls).items() if key[1] > first_minute}
         assert not _above(MAX_IDLE_CALLS_PER_MINUTE, idle_calls, "hook calls while idle")
         for name, item in (await self._objects()).items():
@@ -307,6 +308,7 @@ class LifecycleMachine(RuleBasedStateMachine):
         for row in await self.system.resources():
             if choices.has_foreign_tag(row["tags"]):
                 await self.system.admin("POST", f"resources/{row['id']}", {"metadata": {"tags": ["by-hand"]}})
+            # A state that was set in the console never ends by itself.
             stuck = row["state"] == "Deleting" and self.system.simulator.world.store.find(row["id"]).transition is None
             if (row["id"] in self._foreign and row["kind"] != "Project") or stuck:
                 await self.system.admin("DELETE", f"resources/{row['id']}")

@@ -67,11 +67,11 @@ def _check_status_fields(observed: ObservedObject) -> Iterator[str]:
 
 def _check_notes(observed: ObservedObject) -> Iterator[str]:
     """Checks the notes in the message: resources attached by somebody else, and invalid annotations."""
-    for match in EXTRA_ATTACHMENT.finditer(observed.message):
+    for match in EXTRA_ATTACHMENT.finditer(observed.message):  # the groups are the IDs and the field
         attached = linked_ids(observed.resource, match[2]) if observed.resource is not None else set()
         if not set(match[1].split(", ")) <= attached - observed.ids(match[2], observed.item["spec"].get(match[2])):
             yield f"{match[1]} is not attached beyond the spec"
-    for match in INVALID_ANNOTATION.finditer(observed.message):
+    for match in INVALID_ANNOTATION.finditer(observed.message):  # the groups are the name and the value
         if observed.annotation(match[1]) != match[2] or match[2] in VALID_POLICIES.get(match[1], ()):
             yield f"that annotation is {observed.annotation(match[1])!r}"
     if rest := INVALID_ANNOTATION.sub("", EXTRA_ATTACHMENT.sub("", observed.message)).strip("; "):
@@ -85,7 +85,7 @@ def _check_waiting(observed: ObservedObject) -> Iterator[str]:
     found = list(WAITING_FOR.finditer(message))
     if not found:
         yield "it names nothing that it waits for"
-    for match in found:
+    for match in found:  # the groups are the kind, the name and the claimed state
         other = observed.objects.get((match[1], match[2]))
         phase = str((other or {}).get("status", {}).get("phase") or "Pending")
         is_true = {
@@ -121,7 +121,7 @@ def _check_differences(observed: ObservedObject) -> Iterator[str]:
     real, named = observed.differences(), {match[1]: match for match in DIFFERENCE.finditer(observed.message)}
     if not named:
         yield "it names no values"
-    for field, match in named.items():
+    for field, match in named.items():  # the groups are the field, the wanted value and the cloud's value
         wanted, actual = real.get(field, (None, None))
         if field not in real:
             yield f"spec.{field} does not differ"

@@ -58,7 +58,6 @@ def _resources_without_object(resources: dict[str, Resource], foreign: set[str],
 
 
 def _contradictions(observed: ObservedObject) -> list[str]:
-    """Returns what is wrong with the status of an object."""
     if not observed.ready:
         return [f"it has no condition Ready: {observed.status}"]
     requested = observed.annotation("reconcile-at")

@@ -118,6 +118,7 @@ class FakeCloud(Port, CloudWithoutLimits):
         if call.method == "DELETE":
             return "delete", self._delete
         own = {row["id"] for row in self._state.resources if row["kind"] == self._state.kind}
+        # A POST to the resource itself is an update.
         if call.method == "POST" and not own & set(call.path.split("/")[-2:]):
             return "post", self._create
         return "put", self._update
@@ -200,7 +201,6 @@ def _response_properties(kind: str, sent: Object) -> Object:
 
 
 def _change_links(properties: Object, body: Object) -> None:
-    """Adds and removes links of a server."""
     for name, uris in body.items():
         for item in uris:
             if name == "subnetsToAssociate":

@@ -24,7 +24,6 @@ def wait_for_next_pass(state: State) -> bool:
 
 
 def finish_operations(state: State) -> bool:
-    """Completes everything that is in progress in the cloud."""
     in_progress = ("InCreation", "Updating", "Deleting")
     running = [row for row in state.resources if row["state"] in in_progress or row.get("slow delete")]
     for row in running:

@@ -58,9 +58,10 @@ ANNOTATIONS = (
     ("mode", "observe"),
     ("suspend", "true"),
     ("deletion-protection", "true"),
-    ("installation", f"- another-cluster {UID}"),
+    ("installation", f"- another-cluster {UID}"),  # the record of another cluster
 )
 CHILD_ANNOTATIONS = (("deletion-protection", "true"), ("delete-policy", "orphan"))
+# In seconds. The last three are one second longer than their names say.
 PAUSES = {"a second": 1.0, "a minute": 61.0, "the timeout": 601.0, "an hour": 3601.0}
 
 

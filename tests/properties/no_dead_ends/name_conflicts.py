@@ -45,9 +45,9 @@ def add_foreign(state: State, tags: tuple[str, ...] = ()) -> bool:
     if state.subject is None or state.own_resources() or foreign_resources(state):
         return False
     row: Object = json.loads(_active_resource_json(state.kind))
-    own = [tag for tag in row["tags"] if tag != OWN_TAG]
+    plain_tags = [tag for tag in row["tags"] if tag != OWN_TAG]
     name = state.annotations.get(RESOURCE_NAME) or "unit-a"  # the subject's name
-    row |= {"id": state.new_id(), "path": collection_path(state.kind), "name": name, "tags": [*own, *tags]}
+    row |= {"id": state.new_id(), "path": collection_path(state.kind), "name": name, "tags": [*plain_tags, *tags]}
     state.resources.append({**row, "visible_at": state.now, "foreign": True})
     return True
 

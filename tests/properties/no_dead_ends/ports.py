@@ -119,7 +119,7 @@ def run_pass(state: State, results: CallResults = NO_FAULTS) -> set[str]:
     ports = Ports(FakeCloud(state, results, used), FakeKubernetes(state, results, used), Port(state, results, used))
     deadline = Deadline(state.now + 28.0)  # seconds for one hook call
     reply = run_without_loop(reconcile(CATALOG[state.kind], CATALOG, call, ports, EngineSettings(), deadline))
-    state.next_pass = state.now + 1.0
+    state.next_pass = state.now + 1.0  # the retry after a lost reply
     if results.reply == "ok":
         _apply_reply(state, reply)
     if state.version != before:

@@ -43,7 +43,6 @@ COMPUTED_REASONS = frozenset(
 
 
 def _reporting_modules() -> list[ast.Module]:
-    """Returns the modules that create reports."""
     texts = [path.read_text() for path in sorted(Path(hooks.aruba.engine.__file__).parent.rglob("*.py"))]
     return [ast.parse(text) for text in texts if CREATES_REPORT.search(text)]
 

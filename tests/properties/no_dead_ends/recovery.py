@@ -89,6 +89,7 @@ def _write_other_spec(state: State) -> None:
         state.spec["dataVolumeReferences"] = [ref(link) for link in links if link.startswith("data-")] or None
         state.spec["elasticIPReference"] = ref("eip-a") if "eip-a" in links else None
     else:
+        # Tags that no earlier spec had.
         state.spec["tags"] = ["white", str(state.subject["metadata"]["generation"]) + "-th"]
     state.bump_generation()
 

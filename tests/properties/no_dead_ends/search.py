@@ -98,8 +98,8 @@ class Search:
         self.problems: dict[str, str] = {}
         """The first example of each problem, which has a shortest trace."""
         self._kind, self._stride = kind, stride
-        self._urgent: deque[tuple[State, str]] = deque()
-        self._remaining: deque[tuple[State, str]] = deque()
+        self._urgent_queue: deque[tuple[State, str]] = deque()
+        self._other_queue: deque[tuple[State, str]] = deque()
         self._summaries: set[tuple[Any, ...]] = set()
         self._recovering: dict[Callable[..., str], set[str]] = defaultdict(set)
         """For each recovery, the keys of the states from which it is known to succeed."""
@@ -108,8 +108,8 @@ class Search:
     def run(self, limit: int) -> None:
         """Searches until `limit` states are known."""
         for label, state in start_states(self._kind):
-            self._add(state, "", label)
-        while (queue := self._urgent or self._remaining) and len(self.origins) < limit:
+            self._add(state, previous="", label=label)
+        while (queue := self._urgent_queue or self._other_queue) and len(self.origins) < limit:
             state, key = queue.popleft()
             for label, successor in self._successors(state):
                 self._add(successor, key, label)
@@ -136,8 +136,8 @@ class Search:
             return
         is_new = _summary(state) not in self._summaries
         self._summaries.add(_summary(state))
-        (self._urgent if is_new and label not in self._events else self._remaining).append((state.copy(), key))
-        if is_new or not previous or len(self.origins) % self._stride == 0:
+        (self._urgent_queue if is_new and label not in self._events else self._other_queue).append((state.copy(), key))
+        if is_new or not previous or len(self.origins) % self._stride == 0:  # a start state has no previous state
             for recover in (recover_to_deleted,) if state.deleting else (recover_to_active, recover_to_deleted):
                 self._check_recovery(recover, state.copy(), key)
 
@@ -169,4 +169,5 @@ class Search:
         while key:
             key, label = self.origins[key]
             trace.append(label)
+        # Problems that differ only in numbers count as one.
         self.problems.setdefault(re.sub(r"\d+", "N", problem)[:160], " <- ".join(trace))

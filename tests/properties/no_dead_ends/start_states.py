@@ -56,7 +56,6 @@ def _states_before_passes(state: State, label: str, max_passes: int) -> Iterator
 
 
 def _slow_creation(kind: str) -> Iterator[StartState]:
-    """The cloud takes a long time to create the resource."""
     state = new_state(kind)
     for _ in range(8):  # passes in which the cloud finishes nothing
         run_pass(state)
@@ -66,7 +65,7 @@ def _slow_creation(kind: str) -> Iterator[StartState]:
 
 def _refused_change(state: State) -> Iterator[StartState]:
     """The cloud rejects a change as invalid, and then the resource changes before the next attempt."""
-    for _ in range(4):
+    for _ in range(4):  # enough passes for the refusal
         run_pass(state, NO_FAULTS._replace(put="invalid"))
         if state.is_stalled():
             break

@@ -33,7 +33,6 @@ SERVER_FIELDS = {"Subnet": "subnetReferences", "BlockStorage": "bootVolumeRefere
 
 
 def toggle_field(field: str, first: Any, second: Any, state: State) -> bool:
-    """Switches a field between two values."""
     spec = state.spec
     spec[field] = first if spec.get(field) == second else second
     state.bump_generation()
@@ -49,7 +48,7 @@ def edit_immutable_field(state: State) -> bool:
 
 
 def shrink_volume(state: State) -> bool:
-    return state.kind == "BlockStorage" and toggle_field("sizeGB", 20, 10, state)
+    return state.kind == "BlockStorage" and toggle_field("sizeGB", first=20, second=10, state=state)
 
 
 def attach_volume(state: State) -> bool:
@@ -63,14 +62,12 @@ def toggle_reference(field: str, state: State) -> bool:
 
 
 def toggle_invalid_spec(state: State) -> bool:
-    """Makes the spec violate a rule, or corrects it."""
     if state.kind == "Project":
         return toggle_annotation("resource-name", "a", state)  # too short for a name
     return toggle_field("tenant", "t-100", "t-200", state)  # the project has the tenant t-100
 
 
 def toggle_annotation(name: str, value: str, state: State) -> bool:
-    """Sets a policy, or removes it."""
     key = f"arubacloud.com/{name}"
     if state.annotations.get(key) == value:
         del state.annotations[key]
@@ -128,7 +125,6 @@ def set_referenced_phase(name: str, phase: str, state: State) -> bool:
 
 
 def protect_referenced(name: str, state: State) -> bool:
-    """Protects an object that this one refers to."""
     item = state.others.get(name)
     if item is None or item["metadata"].get("annotations"):
         return False
@@ -151,7 +147,6 @@ def remove_referenced(name: str, state: State) -> bool:
 
 
 def add_dependent(state: State) -> bool:
-    """Adds a child of the subject, or an object that uses it."""
     if state.subject is None or state.deleting or "dependent-a" in state.others:
         return False
     if state.kind in CHILD_KINDS:
@@ -160,7 +155,7 @@ def add_dependent(state: State) -> bool:
         labels = {label: UID}
     elif state.kind in SERVER_FIELDS:
         kind, field = "CloudServer", SERVER_FIELDS[state.kind]
-        reference = [ref("unit-a")] if field.endswith("s") else ref("unit-a")
+        reference = [ref("unit-a")] if field.endswith("s") else ref("unit-a")  # a plural field is a list
         labels, spec = {user_label(UID): "true"}, {field: reference}
     else:
         return False
@@ -182,7 +177,6 @@ def add_dependent(state: State) -> bool:
 
 
 def toggle_child_annotation(name: str, value: str, state: State) -> bool:
-    """Sets a policy on the child, or removes it."""
     child = state.others.get("dependent-a")
     if child is None or state.kind not in CHILD_KINDS:
         return False
@@ -202,7 +196,6 @@ def mark_child_adopted(state: State) -> bool:
 
 
 def remove_dependent(state: State) -> bool:
-    """Removes the child or the user."""
     return state.others.pop("dependent-a", None) is not None and schedule_pass(state)
 
 

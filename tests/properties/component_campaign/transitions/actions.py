@@ -25,7 +25,7 @@ class UserActions:
     """Calls `arm_faults` before each step, so that faults accompany it."""
 
     def __init__(self, harness: TransitionHarness, arm_faults: Callable[[], None], volume_rng: Random) -> None:
-        self._volume_rng = volume_rng
+        self._volume_rng = volume_rng  # only for `_replace_by_hand` and `_revert_growth`
         self._harness = harness
         self._arm_faults = arm_faults
         self._rng = harness.rng
@@ -56,7 +56,7 @@ class UserActions:
 
     async def _upgrade(self) -> None:
         harness, volumes = self._harness, dict(self._harness.version.volumes)
-        for volume in self._volumes(lambda _: True):
+        for volume in self._volumes(fits=lambda _: True):
             edit = self._rng.choice(("none", "none", "change", "change", "scale", "scale", "remove", "rename"))
             harness.log(f"edit of {volume.name}: {edit}")
             if edit == "change":
@@ -67,7 +67,7 @@ class UserActions:
             elif edit in ("remove", "rename"):
                 del volumes[volume.name]
             if edit == "rename":
-                name = f"p{len(harness.known)}"
+                name = f"p{len(harness.known)}"  # an unused name
                 volumes[name] = harness.known[name] = volume._replace(name=name)
         removed = [volume for name, volume in harness.known.items() if name not in volumes and not volume.hidden_by]
         if len(volumes) < 2 or self._rng.random() < 0.4:
@@ -79,7 +79,7 @@ class UserActions:
 
     async def _roll_back(self) -> None:
         if history := self._harness.component()["status"].get("history"):
-            revision = self._rng.choice(history[:-1] or history)["revision"]
+            revision = self._rng.choice(history[:-1] or history)["revision"]  # an earlier one, if any exists
             self._observer.amend(rolls_back=True)
             self._needs_repair = True
             await self._harness.annotate(ROLLBACK, f"{revision}@{self._harness.cluster.clock.monotonic()}")
@@ -150,19 +150,19 @@ class UserActions:
             await harness.publish(volumes | {volume.name: volume._replace(gibibytes=2)})
             await self._sleep(self._volume_rng.choice((0.2, 2.0, 30.0)))
             self._observer.amend(rolls_back=True)
-            await harness.annotate(ROLLBACK, f"{revision}@growth")
+            await harness.annotate(ROLLBACK, f"{revision}@growth")  # the text after @ makes the request unique
             await harness.expect(lambda: harness.condition().get("reason") == "RolledBack", "the rollback completes")
             await harness.publish(volumes)
             await self._settle()
 
     async def _create_lookup_target(self) -> None:
         """Removes PVCs from the render without any edit."""
-        marker = "ConfigMap", LOOKUP_TARGET
+        hidden = "ConfigMap", LOOKUP_TARGET
         if self._volumes(lambda volume: volume.hidden_by == LOOKUP_TARGET):
             await self._settle()
             self._harness.log("somebody creates the Secret that the lookups ask for")
             await self._harness.apply(secret(LOOKUP_TARGET))
-            await self._harness.expect(lambda: marker not in self._observer.objects, "the render follows the lookup")
+            await self._harness.expect(lambda: hidden not in self._observer.objects, "the render follows the lookup")
 
     async def _move(self) -> None:
         harness = self._harness

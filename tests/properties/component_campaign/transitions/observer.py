@@ -39,7 +39,7 @@ class VolumeObserver:
         self.problems: list[str] = []
         self.objects: dict[tuple[str, str], Object] = {}
         self.confirmed: set[str] = set()
-        """The words of the user's confirmations."""
+        """The comma-separated values that the user has put into the confirmation annotation."""
         self.takeover = ""
         """During a take-over: `unchanged` if objects may only be adopted, `blocked` if nothing may be written."""
         self.hook_succeeded: set[int] = set()

@@ -23,7 +23,7 @@ DATABASES = "databases.example"
 LOOKUP_TARGET = "switch"
 """The name of a Secret whose existence hides some objects from the render, and of a ConfigMap that it hides."""
 VERSION = "example.com/version"
-_ARGO = "argocd.argoproj.io/sync-options"
+_ARGO = "argocd.argoproj.io/sync-options"  # Argo CD's annotation
 _ALWAYS_KEEP = ((DELETE_POLICY, "orphan"), (RESOURCE_POLICY, "keep"), ("kustomize.toolkit.fluxcd.io/prune", "disabled"))
 KEEP_IN_PRUNING = (*_ALWAYS_KEEP, (_ARGO, "Prune=false"))
 KEEP_IN_DELETION = (*_ALWAYS_KEEP, (_ARGO, "Delete=false"))

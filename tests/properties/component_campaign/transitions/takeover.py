@@ -49,8 +49,8 @@ async def _take_over(harness: TransitionHarness) -> None:
 
 
 async def _install(harness: TransitionHarness, manager: str, other_chart: bool) -> None:
-    version = harness.version._replace(number=0) if other_chart else harness.version
-    for manifest in version.installed("info"):
+    version = harness.version._replace(number=0) if other_chart else harness.version  # an older chart
+    for manifest in version.installed(level="info"):
         await harness.apply(_with_tool_metadata(manifest, harness.is_chart), manager)
     if harness.is_chart:
         await harness.apply(_release_record(version.files()), manager)

@@ -146,7 +146,7 @@ class ComponentRemoval:
     def _is_released(self, entry: Entry) -> bool:
         """Whether the deletion of the object leaves its resource in the cloud."""
         owners, relevant = self.git.owners(entry), self._relevant_needs(entry)
-        owners = owners[: entry.kind in CONTENT_KINDS] + [
+        owners = owners[: entry.kind in CONTENT_KINDS] + [  # the slice is as in `_deleter`
             item for item in owners if item in self.leaving and item in relevant
         ]
         return entry.is_kept_as_adopted or any(

@@ -29,7 +29,7 @@ CLOUD_DELETE_SECONDS = 12.0
 """Seconds in which the deletion of an object would reach the cloud."""
 DELETE_POLICY = operator_annotations({"delete-policy": "delete"})
 CORRECT_DRIFT = operator_annotations({"drift": "correct"})
-UPDATE_POLICIES = {None: 4, "Replace": 3, "Recreate": 2, "SsaMerge": 1}
+UPDATE_POLICIES = {None: 4, "Replace": 3, "Recreate": 2, "SsaMerge": 1}  # with their weights
 
 
 class Version(NamedTuple):
@@ -100,7 +100,7 @@ class ComponentsHarness(DataHarness):
 
     def with_faults(self) -> AbstractAsyncContextManager[None]:
         """Sometimes disturbs the Aruba operator and the cloud."""
-        return self.cluster.with_faults(4.0) if self.sometimes(0.2) else nullcontext()
+        return self.cluster.with_faults(seconds=4.0) if self.sometimes(0.2) else nullcontext()
 
     def arm_faults(self) -> None:
         """Sometimes disturbs the next requests of the Component operator."""
@@ -175,7 +175,6 @@ class ComponentsHarness(DataHarness):
     # what the user sees
 
     def live(self, entry: Entry) -> Object:
-        """Returns the object, or nothing."""
         plural = self.cluster.system.path(self.git.manifest(entry)).rpartition("/")[2]
         return self._stored(f"{plural}.{GROUP}", entry.name, self.git.namespace)
 

@@ -48,7 +48,7 @@ async def prune(harness: ComponentsHarness) -> None:
     for entry in leaving:
         git.placement(entry).component = name
     if not stopped:
-        await _finish(harness, removal, removal)
+        await _check_and_forget(harness, removal, removal)
     for entry in (entry for entry in leaving if entry.role in git.entries):  # the user takes back what is still there
         git.placement(entry).component = name
     await harness.settle()
@@ -144,7 +144,7 @@ async def _deletion(harness: ComponentsHarness, names: list[str]) -> AsyncIterat
     for name in (name for name in names if name not in finished):
         _check_intact(harness, name)
     if finished:
-        await _finish(harness, ComponentRemoval.of_components(git, finished), removal)
+        await _check_and_forget(harness, ComponentRemoval.of_components(git, finished), removal)
     else:
         harness.observer.check_no_writes(since, "a deletion that has stopped", only="DELETE")
     for name in finished:
@@ -190,7 +190,7 @@ def _check_objects_exist(harness: ComponentsHarness, entries: list[Entry], reaso
             raise ViolationError(f"deleted the object of {entry}, although {reason}")
 
 
-async def _finish(harness: ComponentsHarness, removal: ComponentRemoval, requested: ComponentRemoval) -> None:
+async def _check_and_forget(harness: ComponentsHarness, removal: ComponentRemoval, requested: ComponentRemoval) -> None:
     """Checks what a Component has left, and takes what is gone out of the repository.
 
     `requested` includes the Components that have stopped. What their orphans need is kept too.

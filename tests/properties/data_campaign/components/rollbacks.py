@@ -15,7 +15,7 @@ LASTING_ANNOTATIONS = (f"{PREFIX}deletion-protection", f"{PREFIX}delete-policy")
 async def roll_back(harness: ComponentsHarness) -> None:
     """Returns to any earlier revision on request. Then the user undoes that, or commits a correction."""
     name = _with_longest_history(harness)
-    if await _request(harness, name) or harness.sometimes(0.3):
+    if await _request_rollback(harness, name) or harness.sometimes(0.3):
         upgrades.edit(harness, name)
         await harness.commit()
     await harness.annotate_component(name, rollback=None)
@@ -24,22 +24,22 @@ async def roll_back(harness: ComponentsHarness) -> None:
 
 async def stay_rolled_back(harness: ComponentsHarness) -> None:
     """Leaves the Component on the earlier revision until it is deleted."""
-    await _request(harness, _with_longest_history(harness))
+    await _request_rollback(harness, _with_longest_history(harness))
 
 
-async def _request(harness: ComponentsHarness, name: str) -> list[Entry]:
+async def _request_rollback(harness: ComponentsHarness, name: str) -> list[Entry]:
     """Returns the entries that the rollback has created again. The user puts them back into the source."""
     if not _earlier_revisions(harness, name) or harness.sometimes(0.3):
         upgrades.edit(harness, name)
         await harness.settle()
     if not (earlier := _earlier_revisions(harness, name)):
         return []
-    revision = harness.rng.choice((max(earlier), *earlier))
+    revision = harness.rng.choice((max(earlier), *earlier))  # the latest is twice as likely
     target, since = harness.revisions[name, revision], harness.observer.call_count()
     returning = _expect_deleted_objects(harness, name, target)
     async with harness.with_faults():
         await harness.annotate_component(name, rollback=f"{revision}@{next(harness.numbers)}")
-    await _finish(harness, name, target, since)
+    await _await_and_check_rollback(harness, name, target, since)
     for entry in returning:
         harness.git.entries[entry.role] = entry
         placement = harness.git.placement(entry)
@@ -54,7 +54,7 @@ async def fail_upgrade(harness: ComponentsHarness) -> None:
     upgrades.edit(harness, name)
     git.broken, git.specs[name] = name, spec | {"rollback": {"history": 5, "automatic": True}, "timeout": "10s"}
     await harness.commit()
-    await _finish(harness, name, target, since)
+    await _await_and_check_rollback(harness, name, target, since)
     git.broken, git.specs[name] = None, spec
     await harness.settle()
 
@@ -84,7 +84,7 @@ def _expect_deleted_objects(harness: ComponentsHarness, name: str, target: Versi
     return returning
 
 
-async def _finish(harness: ComponentsHarness, name: str, target: Version, since: int) -> None:
+async def _await_and_check_rollback(harness: ComponentsHarness, name: str, target: Version, since: int) -> None:
     async def find_problem() -> str | None:
         harness.observer.check_no_writes(since, "a rollback", only="DELETE")
         if harness.reason(name) != "RolledBack" or harness.applied_version(name) != target.number:

@@ -14,6 +14,7 @@ from tests.support.component.user import operator_annotations
 
 PAUSING_INSTRUCTIONS = ({"suspend": "true"}, {"mode": "observe"})
 HARMLESS_INSTRUCTIONS = ({"drift-policy": "report"}, {"timeout": "30m"}, {"on-external-delete": "report"})
+# Repeated ones are likelier.
 GUARDS = (PROTECT, PROTECT, PROTECT, ORPHAN, ORPHAN, *KEEP_ANNOTATIONS, KEEP_ANNOTATIONS[0])
 DUPLICATED_KINDS = ("BlockStorage", "ElasticIP", "Snapshot", "Backup", "KMSKey")
 """The kinds of which an upgrade adds another object."""
@@ -110,7 +111,7 @@ async def schedule(harness: ComponentsHarness) -> None:
 
 async def _copy_now(harness: ComponentsHarness, schedule: Entry, kind: str) -> None:
     token = f"now-{next(harness.numbers)}"
-    copy = Entry(token, kind, "", "", "project", uses=("volume",), has_manifest=False)
+    copy = Entry(token, kind, name="", cloud_name="", owner="project", uses=("volume",), has_manifest=False)
     harness.observer.expect_creation(copy)
     await harness.annotate_by_hand(schedule, {PREFIX + "run-at": token})
     await harness.cluster.system.until(lambda: harness.live(schedule)["status"].get("lastHandledRunAt") == token)
@@ -188,7 +189,6 @@ def _add_another(harness: ComponentsHarness, entry: Entry) -> None:
 
 
 def add_sibling(harness: ComponentsHarness, entry: Entry) -> Entry:
-    """Adds an entry with the same spec."""
     name = f"extra-{next(harness.numbers)}"
     added = replace(entry, role=name, name=name, cloud_name=name, spec=deepcopy(entry.spec), annotations={})
     added.adopted, added.former_name = False, None

@@ -40,7 +40,7 @@ class CopiesHarness(DataHarness):
 
     def with_faults(self) -> AbstractAsyncContextManager[None]:
         """Without tags, the user would have to confirm each create whose reply is lost: see `OPERATOR=managed`."""
-        return self.cluster.with_faults(4.0) if self._has_tags and self.sometimes(0.25) else nullcontext()
+        return self.cluster.with_faults(seconds=4.0) if self._has_tags and self.sometimes(0.25) else nullcontext()
 
     async def describe(self) -> str:
         reported = [f"{identity(item)}: {item.get('status')}" for item in self.live_schedules()]

@@ -51,7 +51,7 @@ async def lose_cluster(harness: CopiesHarness, with_source: bool = False) -> Non
         await runs.run_nights(harness, harness.rng.choice((0, 1, 2)))
     if with_source:
         await _delete_source(harness)
-    await restores.replace_cluster(harness, restores.Backup(harness.git, saved, []), source)
+    await restores.replace_cluster(harness, restores.Backup(harness.git, saved, connection_secrets=[]), source)
     await finish_restore(harness)
 
 

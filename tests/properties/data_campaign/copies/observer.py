@@ -22,7 +22,7 @@ class Copy:
     """The Namespace and the name that its schedule had."""
     must_stay: bool = False
     """Whether it was complete, and nobody has asked to destroy it."""
-    is_released: bool = False
+    is_released: bool = False  # the user has asked to destroy it
 
     @property
     def exists(self) -> bool:

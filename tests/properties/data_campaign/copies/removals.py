@@ -75,7 +75,7 @@ async def delete_namespace(harness: CopiesHarness) -> None:
         await cluster.delete_namespace(git.namespace)
     await orphan_what_waits(harness, git.namespace)
     await harness.create_namespace()
-    await restores.create_objects(harness, restores.Backup(git, [], []), "Git")
+    await restores.create_objects(harness, restores.Backup(git, objects=[], connection_secrets=[]), "Git")
     await losses.finish_restore(harness)
 
 
