@@ -56,10 +56,10 @@ class CloudProblem:
 
     def __init__(self, system: System, tool: Tool, case: CloudCase) -> None:
         self.system, self.tool, self._case = system, tool, case
-        self.key = ObjectName("", "", "")
+        self.key = ObjectName("", "", "")  # the object that shows the advice; `produce` sets it
         self.manifests: dict[ObjectName, Object] = {}
         """What the tool has in its source."""
-        self._resources: dict[str, str] = {}
+        self._resources: dict[str, str] = {}  # the kind of each resource before the advice, by ID
 
     async def produce(self) -> None:
         """Produces the problem. All annotations that a person has set until then count as part of the manifests."""
@@ -138,7 +138,7 @@ class CloudProblem:
         return bool(await self._case.solved(self)) and not await self._is_shown()
 
     async def until(self, condition: Callable[[], Awaitable[Any]]) -> None:
-        await self.system.until(condition, within=900, every=2)
+        await self.system.until(condition, within=900, every=2)  # seconds of virtual time
 
     def _path(self, key: ObjectName) -> str:
         if key.kind == "Namespace":

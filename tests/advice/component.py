@@ -53,7 +53,7 @@ class ComponentProblem:
             component("app"), {"metadata": {"namespace": "default"} | TOOL_METADATA[tool]}
         )
         """What the tool has in its source."""
-        self.has_chart = True
+        self.has_chart = True  # whether the manifests are published as the templates of a chart
         self.saved: Any = None
         """What a case keeps for its later steps, such as a backup."""
         self._applies, self._uses_other_cluster = 0, False
@@ -107,7 +107,7 @@ class ComponentProblem:
     async def data(self) -> set[str]:
         """Returns the PVCs and Widgets, and the content of each ConfigMap and Secret with the name `data`."""
         found = [(await self.target.client.get(path)).json().get("items", ()) for path in DATA_PATHS]
-        volumes = {item["metadata"]["uid"] for items in found[:2] for item in items}
+        volumes = {item["metadata"]["uid"] for items in found[:2] for item in items}  # PVCs and Widgets
         return volumes | {
             str(item["data"]) for items in found[2:] for item in items if item["metadata"]["name"] == "data"
         }
@@ -143,14 +143,15 @@ class ComponentProblem:
         )
 
     async def _apply_with_parent(self, manifest: Object) -> None:
-        self._applies += 1
+        """Lets the Component `parent` apply the manifest, and waits until it has done so."""
+        self._applies += 1  # each apply requests a reconciliation with a new value
         request, parent = str(self._applies), component("parent", skipTemplates=True)
         parent["metadata"]["annotations"] = {RECONCILE_AT: request}
         await self.user.apply(blueprint("parent", yaml.safe_dump(manifest)), parent)
 
         async def has_applied() -> bool:
             status = (await self.user.live("Component", "parent")).get("status", {})
-            items = status.get("inventory") or [{"due": True}]
+            items = status.get("inventory") or [{"due": True}]  # no inventory: the child is still to be written
             is_written = not items[0].get("due") and items[0]["phase"] != "ScheduledForApplication"
             return status.get("lastHandledReconcileAt") == request and status["state"] != "Pending" and is_written
 

@@ -69,7 +69,7 @@ def parameters(cases: Iterable[Case]) -> list[Any]:
 
 
 async def follow(case: Case, tool: Tool) -> None:
-    """Runs one case."""
+    """Produces the problem, follows its advice, and checks that the problem ends without a loss of data."""
     async with case.start(tool) as problem:
 
         async def shown() -> list[Advice]:

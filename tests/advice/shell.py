@@ -75,7 +75,7 @@ async def _run_shell(line: str, client: AsyncClient) -> None:
         config.write_text(kubeconfig(f"http://127.0.0.1:{server.getsockname()[1]}"))
         environ = {"PATH": f"{KUBECTL.parent}:{os.environ['PATH']}", "HOME": folder, "KUBECONFIG": str(config)}
         script = f"set -o pipefail; exec >{output} 2>&1; {_KUBECTL}; {_OURS}; {line}"
-        server.settimeout(0.005)
+        server.settimeout(0.005)  # real seconds between the checks whether the shell has ended
         with subprocess.Popen(["bash", "-c", script], env=environ, stdin=subprocess.DEVNULL) as shell:
             while shell.poll() is None:
                 await _forward_next_request(server, client)
@@ -96,7 +96,7 @@ async def _forward_next_request(server: socket.socket, client: AsyncClient) -> N
         if not request.is_valid:
             return
         if request.path == _PASS_TIME:
-            await asyncio.sleep(30)
+            await asyncio.sleep(30)  # virtual time for each attempt of `kubectl wait`
             connection.sendall(b"HTTP/1.0 200 -\r\n\r\n")
             return
         headers = {name: request.headers[name] for name in _FORWARDED_HEADERS if name in request.headers}

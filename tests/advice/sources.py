@@ -63,8 +63,8 @@ class ManifestSource:
         self.kube, self.tool, self.operator = kube, tool, operator
         self.extra: list[Object] = []
         """Other manifests in the same source."""
-        self.is_due = True
-        self._forced_at = None
+        self.is_due = True  # whether a person or Helm would apply again; the other tools always do
+        self._forced_at = None  # the last `forceAt` of the HelmRelease that was handled
 
     def render(self) -> list[Object]:
         return []

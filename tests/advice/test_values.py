@@ -7,11 +7,11 @@ import pytest
 from hooks.common.advice import Advice, Applier, Message, ObjectName, Remedy, Subject, Tool
 from hooks.common.advice.details import details_of, read_message
 
-KEEP = Remedy("keep", "", "To keep {target}", annotations={"a.b/policy": "orphan"})
+KEEP = Remedy("keep", "", "To keep {target}", annotations={"a.b/policy": "orphan"})  # name, when, action
 FLUX = {"kustomize.toolkit.fluxcd.io/name": "apps", "kustomize.toolkit.fluxcd.io/namespace": "flux"}
 HELM = {"meta.helm.sh/release-name": "shop", "meta.helm.sh/release-namespace": "team"}
 SAFE, UNSAFE = (
-    Advice("safe", "To keep it, run", ("keep", "a b")),
+    Advice("safe", "To keep it, run", ("keep", "a b")),  # name, action, words of the command
     Advice("unsafe", "To delete data, run", ("rm",), destroys_data=True),
 )
 

@@ -162,7 +162,7 @@ def run_all() -> list[Entry]:
         return list(pool.map(_run_at, indexes))
 
 
-def _run_at(index: tuple[int, int]) -> Entry:
+def _run_at(index: tuple[int, int]) -> Entry:  # positions of the chapter and of its situation
     chapter = CHAPTERS[index[0]]
     return run_one(chapter.title, chapter.situations[index[1]])
 

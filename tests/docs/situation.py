@@ -78,7 +78,6 @@ async def _is_reported(system: System, subject: Subject, situation: Situation) -
 
 
 def report(item: Object) -> Report:
-    """Reads the report from an object's status."""
     status = item.get("status") or {}
     stalled = condition(item, "Stalled").get("status") == "True"
     reason = str(condition(item, "Ready").get("reason"))
@@ -90,7 +89,6 @@ def report(item: Object) -> Report:
 
 
 def with_placeholders(text: str) -> str:
-    """Replaces IDs, times and traces."""
     for pattern, word in PLACEHOLDERS:
         text = pattern.sub(word, text)
     return text

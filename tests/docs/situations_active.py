@@ -52,14 +52,14 @@ async def wrong_tag(system: System) -> str:
 async def recreated_after_loss(system: System) -> str:
     """The operator creates a new resource. Its requests take some time, so that the message can be seen."""
     await deleted_in_cloud("VPC")(system)
-    system.net.latency = 0.3
+    system.net.latency = 0.3  # seconds
     return "VPC"
 
 
 async def lost_with_parent(system: System) -> str:
     """The VPC is deleted in the console while its Subnet is so new that a read may not show it."""
     subnet = await kinds.create_prerequisites(system, "Subnet")
-    await asyncio.sleep(65)
+    await asyncio.sleep(65)  # the VPC is then older than the create window of 60 s
     await system.apply(subnet)
     await system.until(system.all_active)
     await system.admin("DELETE", f"resources/{(await system.status('VPC', 'shop'))['resourceID']}")
@@ -112,7 +112,7 @@ async def group_attached_in_cloud(system: System) -> str:
     await kinds.create_subject(system, "CloudServer")
     await system.apply(*spare_objects("CloudServer", "securityGroupReferences"))
     await system.until(system.all_active)
-    await change_attachments(system, "securityGroupReferences", add=("next",))
+    await change_attachments(system, "securityGroupReferences", add=("next",))  # the name of the spare security group
     return "CloudServer"
 
 

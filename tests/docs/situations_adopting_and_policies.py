@@ -29,7 +29,6 @@ PROTECTED = {"deletion_protection": "true"}
 
 
 def annotated_subject(kind: str, **annotations: str) -> Object:
-    """Returns the kind's test object with these annotations."""
     return kinds.subject(kind) | {
         "metadata": kinds.subject(kind)["metadata"] | annotations_patch(**annotations)["metadata"]
     }
@@ -124,7 +123,7 @@ async def annotation_names_other_id(system: System) -> str:
 async def adopted_is_larger(system: System) -> str:
     """The adopted volume is larger than the spec asks for."""
     ids = await create_orphaned_resources(system, *kinds.prerequisites("BlockStorage"), kinds.subject("BlockStorage"))
-    items = [*kinds.prerequisites("BlockStorage"), kinds.subject("BlockStorage", sizeGB=10)]
+    items = [*kinds.prerequisites("BlockStorage"), kinds.subject("BlockStorage", sizeGB=10)]  # the resource has 40
     await system.apply(*(with_resource_id(item, ids[kind_and_name(item)]) for item in items))
     return "BlockStorage"
 
@@ -141,10 +140,11 @@ async def differs_at_takeover(system: System) -> str:
 
 
 async def only_a_copy_is_left(system: System) -> str:
+    """Somebody copies the VPC with its tags in the console, and deletes the original."""
     original = await kinds.create_subject(system, "VPC")
     await create_foreign_vpc(system, name="shop", tags=(await stored_resource(system, "VPC", "shop"))["tags"])
     await system.admin("DELETE", f"resources/{original}")
-    await system.annotate("VPC", "shop", reconcile_at="1")
+    await system.annotate("VPC", "shop", reconcile_at="1")  # any new value causes a read of the cloud
     return "VPC"
 
 
@@ -162,7 +162,7 @@ async def tags_and_response_lost(system: System) -> str:
 async def restored_from_backup(system: System) -> str:
     """A backup of the manifest, with the records of the object that created the resource."""
     await kinds.create_prerequisites(system, "VPC")
-    resource = await create_foreign_vpc(system, name="shop", tags=[owner_tag("earlier")])
+    resource = await create_foreign_vpc(system, name="shop", tags=[owner_tag("earlier")])  # the UID of the old object
     await system.apply(annotated_subject("VPC", created_id=f"{resource} earlier"))
     return "VPC"
 
@@ -253,7 +253,6 @@ def annotated_when_active(**annotations: str) -> Setup:
 
 
 def created_with(**annotations: str) -> Setup:
-    """The VPC is created with these annotations."""
 
     async def setup(system: System) -> str:
         await kinds.create_prerequisites(system, "VPC")

@@ -89,7 +89,7 @@ def invalid_spec(kind: str, drop: str = "", **spec: Any) -> Setup:
 async def bad_name(system: System) -> Subject:
     await kinds.create_prerequisites(system, "VPC")
     item = kinds.subject("VPC")
-    item["metadata"]["name"] = "net.a"
+    item["metadata"]["name"] = "net.a"  # the cloud allows no dot
     await system.apply(item)
     return Subject("VPC", "net.a")
 
@@ -106,7 +106,7 @@ async def not_bootable(system: System) -> str:
 
 async def overlapping_subnet(system: System) -> Subject:
     await kinds.create_subject(system, "Subnet")
-    item = kinds.subject("Subnet", cidr="192.168.1.128/25")
+    item = kinds.subject("Subnet", cidr="192.168.1.128/25")  # the first subnet has 192.168.1.0/24
     item["metadata"]["name"] = "shop-two"
     await system.apply(item)
     return Subject("Subnet", "shop-two")
@@ -123,7 +123,7 @@ async def another_project(system: System) -> str:
 async def group_missing(system: System) -> str:
     await kinds.create_prerequisites(system, "SecurityRule")
     group = next(row for row in await system.resources("SecurityGroup"))["uri"]
-    uri = f"{group.rpartition('/')[0]}/0123456789abcdef01234567"
+    uri = f"{group.rpartition('/')[0]}/0123456789abcdef01234567"  # an ID that does not exist
     await system.apply(kinds.subject("SecurityRule", target={"type": "SecurityGroup", "value": uri}))
     return "SecurityRule"
 

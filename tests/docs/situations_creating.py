@@ -45,13 +45,13 @@ def responds_with(then: Object, kind: str = "VPC", method: str = "POST") -> Setu
 
 async def no_consent(system: System) -> Subject:
     item = await kinds.create_prerequisites(system, "VolumeRestore")
-    await system.apply(item | {"metadata": {"name": "undo"}})
+    await system.apply(item | {"metadata": {"name": "undo"}})  # the volume does not allow a restore of this name
     return Subject("VolumeRestore", "undo")
 
 
 async def secret_is_wrong(system: System) -> str:
     item = await kinds.create_prerequisites(system, "VPC")
-    await system.admin("POST", "tokens", {"clients": {"aruba-local": "another"}, "revoke": "all"})
+    await system.admin("POST", "tokens", {"clients": {"aruba-local": "another"}, "revoke": "all"})  # changes the secret
     await system.apply(item)
     return "VPC"
 
@@ -66,13 +66,13 @@ async def api_unreachable(system: System) -> str:
 async def response_lost(system: System) -> str:
     """The POST succeeded, but the operator was killed before the response, and no list shows the resource yet."""
     item = await kinds.create_prerequisites(system, "VPC")
-    await system.set_quirks(listLag=50)
+    await system.set_quirks(listLag=50)  # seconds until a new resource appears in lists
     fault = {"match": {"method": "POST", "path": "/vpcs$"}, "times": 1, "then": {"delay": 1}}
     await system.inject_faults(fault)
     await system.apply(item)
     await system.until(lambda: kinds.create_requests(system, "VPC"))
     kill_operator(system)
-    await asyncio.sleep(3)
+    await asyncio.sleep(3)  # the POST, which is delayed by 1 s, is processed meanwhile
     restart_operator(system)
     return "VPC"
 
@@ -100,10 +100,11 @@ async def name_being_deleted(system: System) -> str:
 
 
 async def pages_shift(system: System) -> str:
+    """The list of VPCs has two pages, and one VPC is on neither of them."""
     item = await kinds.create_prerequisites(system, "VPC")
     for number in range(10):
         await create_foreign_vpc(system, f"other-{number}")
-    await system.set_quirks(pageLimit=10, skipOnPaging=True)
+    await system.set_quirks(pageLimit=10, skipOnPaging=True)  # the second page omits the 11th VPC
     await create_foreign_vpc(system, name="other-last")
     await system.apply(item)
     return "VPC"
@@ -136,7 +137,7 @@ async def address_in_use(system: System) -> Subject:
 
 
 async def just_applied(system: System) -> str:
-    system.net.latency = 1.0
+    system.net.latency = 1.0  # seconds; slow requests make this short phase visible
     await system.apply(kinds.subject("Project"))
     return "Project"
 

@@ -91,7 +91,7 @@ async def deletion_fails(system: System) -> str:
     resource = await kinds.create_subject(system, "VPC")
     await system.set_quirks(neverSettle="VPC")
     await system.delete("VPC", "shop")
-    await asyncio.sleep(10)
+    await asyncio.sleep(10)  # the operator sends the DELETE
     await system.admin("POST", f"resources/{resource}", {"state": "Failed", "failureReason": "bad disk"})
     return "VPC"
 
@@ -100,7 +100,7 @@ async def busy_vpc(system: System) -> str:
     resource = await kinds.create_subject(system, "VPC")
     await system.admin("POST", f"resources/{resource}", {"state": "Updating"})
     await system.annotate("VPC", "shop", reconcile_at="now")
-    await asyncio.sleep(2)
+    await asyncio.sleep(2)  # the operator reads the new state
     await system.delete("VPC", "shop")
     return "VPC"
 
@@ -116,12 +116,12 @@ async def takes_too_long(system: System) -> str:
 async def create_outcome_unknown(system: System) -> str:
     """The response to the POST was lost, and then the object was deleted."""
     item = await kinds.create_prerequisites(system, "VPC")
-    await system.set_quirks(listLag=50)
+    await system.set_quirks(listLag=50)  # seconds until a new resource appears in lists
     await system.inject_faults({"match": {"method": "POST", "path": "/vpcs$"}, "times": 1, "then": {"delay": 1}})
     await system.apply(item)
     await system.until(lambda: kinds.create_requests(system, "VPC"))
     kill_operator(system)
-    await asyncio.sleep(3)
+    await asyncio.sleep(3)  # the POST, which is delayed by 1 s, is processed meanwhile
     await system.delete("VPC", "shop")
     restart_operator(system)
     return "VPC"
@@ -137,7 +137,7 @@ async def api_unreachable(system: System) -> str:
 
 async def secret_is_wrong(system: System) -> str:
     await kinds.create_subject(system, "VPC")
-    await system.admin("POST", "tokens", {"clients": {"aruba-local": "another"}, "revoke": "all"})
+    await system.admin("POST", "tokens", {"clients": {"aruba-local": "another"}, "revoke": "all"})  # changes the secret
     await system.delete("VPC", "shop")
     return "VPC"
 
@@ -161,7 +161,7 @@ async def project_is_missing(system: System) -> str:
 
 
 async def lists_are_refused(system: System) -> str:
-    """Kubernetes refuses the lists of its children."""
+    """Kubernetes refuses the requests with which the operator lists the VPC's children."""
     await kinds.create_subject(system, "VPC")
     forbid(system, is_selection)
     await system.delete("VPC", "shop")

@@ -15,7 +15,7 @@ def test_the_table_of_dependencies_matches_pyproject() -> None:
     project = declared["project"]
     groups = {"": project["dependencies"], **project["optional-dependencies"], **declared["dependency-groups"]}
     section = (TOP / "docs/design.md").read_text().split("\n## Dependencies\n")[1]
-    rows = re.findall(r"^\| (.+?) \| (.+?) \| .+ \|$", section, re.MULTILINE)[1:]
+    rows = re.findall(r"^\| (.+?) \| (.+?) \| .+ \|$", section, re.MULTILINE)[1:]  # without the head of the table
     listed = {
         (name, user.strip("`") if user.startswith("`") else "")
         for names, users in rows

@@ -36,9 +36,9 @@ def rows(text: str, title: str) -> dict[str, list[str]]:
     ]
     assert len({len(row) for row in cells}) <= 1
     for row in cells:
-        for index in (0, 2) if len(row) == 4 else (0,):
+        for index in (0, 2) if len(row) == 4 else (0,):  # only a table of 4 columns has "Can it change?"
             row[index] = re.sub(r"^\[(.+)\]\(.+\)$", r"\1", row[index])
-    return {row[0].strip("`"): row[1:] for row in cells[2:]}
+    return {row[0].strip("`"): row[1:] for row in cells[2:]}  # without the head and the line below it
 
 
 def documented_rows(kind: str, title: str) -> dict[str, list[str]]:
@@ -78,7 +78,7 @@ def test_every_field_has_its_row(kind):
 def test_a_row_shows_type_default_requirement_and_mutability():
     spec = documented_rows("BlockStorage", "Spec")
     assert spec["sizeGB"][:2] == ["int32, default `20`", "increase only"]  # the cells: type, mutability, description
-    assert spec["sizeGB"][2].endswith("16384)")
+    assert spec["sizeGB"][2].endswith("16384)")  # the maximum
     assert spec["type"][:2] == ["`Standard` or `Performance`", "until created"]
     assert spec["projectReference"][:2] == ["[Project](project.md), required", "rename only"]
     assert rows(page("Subnet"), "Spec")["dhcp.enabled"][:2] == ["boolean", "yes"]

@@ -43,4 +43,4 @@ async def test_only_settled_and_readable_files_become_the_artifact():
         (await client.post(PATH, json=source)).raise_for_status()
         net.hosts["artifacts"] = controller = SourceController(read_files, client, ObservingClock())
         await asyncio.wait([asyncio.create_task(controller.run("http://artifacts"))])
-    assert seen == [("True", FIRST)] * 3 + [("False", FIRST)] * 2 + [("True", SECOND)]
+    assert seen == [("True", FIRST)] * 3 + [("False", FIRST)] * 2 + [("True", SECOND)]  # Ready, files

@@ -80,7 +80,7 @@ async def adopt_without_field(system: System, kind: str, field: str) -> str:
     before, since = stored_resource(system, resource_id), await last_call_number(system)
     await system.apply(*(with_resource_id(item, ids[kind_and_name(item)]) for item in items))
     await system.until(system.all_active)
-    await asyncio.sleep(30)
+    await asyncio.sleep(30)  # time for a wrong write
     assert is_settled(await live_subject(system, kind)), (await live_subject(system, kind))["status"]
     assert (await system.writes(since), stored_resource(system, resource_id)) == ([], before)
     return resource_id
@@ -107,7 +107,7 @@ async def test_adoption_changes_no_field_that_the_manifest_omits(kind: str, subt
 
 
 async def check_omitted_field(kind: str, field: str) -> None:
-    """A later change of another field does not change it either, although a PUT has the whole resource."""
+    """Neither the adoption nor a PUT for an edit of another field changes the omitted field."""
     async with running_system(environ=FAST_POLLING) as system:
         resource_id = await adopt_without_field(system, kind, field)
         await set_tunnel_key(system, kind)
@@ -154,7 +154,7 @@ async def test_removing_a_field_from_the_manifest_changes_nothing_in_the_cloud(k
             kind_data(kind).non_default_values[field] if field != "tags" else {"metadata": {"tags": ["from-console"]}}
         )
         await system.admin("POST", f"resources/{resource_id}", console)
-        await asyncio.sleep(30)
+        await asyncio.sleep(30)  # time for a wrong write
         assert await system.writes(since) == []
         assert is_settled(await live_subject(system, kind))
         empty: Any = [] if field == "tags" else ""

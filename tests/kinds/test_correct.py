@@ -116,7 +116,7 @@ async def check_correction(kind: str, field: str) -> None:
         await system.inject_faults({"match": match_create(kind), "times": 1, "then": field_error(field)})
         await subject.set_value(original)
         await subject.check_failed("ValidationFailed", f"{field.rpartition('.')[2]}: is not liked today")
-        if valid is None:
+        if valid is None:  # `original` is the only valid value, so the spec must differ from it once more
             await subject.set_value(invalid.value)
             await subject.check_failed(invalid.reason, invalid.message)
         await subject.set_value(original if valid is None else valid)

@@ -46,7 +46,7 @@ async def test_an_object_is_created_and_deleted(kind: str, full: bool) -> None:
         assert {*row["tags"], *row.get("droppedTags", ())} - owner_tags(row) == set(live["spec"].get("tags", ()))
         assert len(await system.resources()) == sum(1 + kind_data(item["kind"]).extra_resources for item in items)
         await assert_no_rejected_writes(system)
-        await delete_all(system, seeded_rng(1))
+        await delete_all(system, seeded_rng(1))  # in a random order
 
 
 @pytest.mark.quick
@@ -96,7 +96,7 @@ async def test_a_crash_after_the_post_creates_no_second_resource(kind: str) -> N
         await system.apply(items[-1])
         await system.until(lambda: kinds.was_create_sent(system, kind), every=0.01)
         system.net.cut(HOOKS)
-        system.operator.limiter.cancel_all()
+        system.operator.limiter.cancel_all()  # ends the running passes, as the death of the process does
         await asyncio.sleep(3)
         replica = system.start_hooks()
         await system.until(lambda: all_settled(system), within=120)

@@ -65,7 +65,7 @@ async def test_a_lost_resource_is_reported(kind: str) -> None:
         writes = len(await system.writes())
         lost_id = await delete_in_cloud(system, kind)
         await system.until_reason(kind, kinds.name(kind), "ExternallyDeleted")
-        await asyncio.sleep(90)
+        await asyncio.sleep(90)  # several reads of the cloud
         live = await system.get(kind, kinds.name(kind))
         assert live is not None
         assert (live["status"]["phase"], live["status"]["resourceID"]) == ("Failed", lost_id)
@@ -79,7 +79,6 @@ async def test_a_lost_resource_is_reported(kind: str) -> None:
 @pytest.mark.parametrize("kind", kinds.ALL)
 @pytest.mark.sample(6)
 async def test_an_object_whose_resource_is_lost_can_be_deleted(kind: str) -> None:
-    """The missing resource does not block the deletion."""
     async with running_system() as system:
         await create_with_policy(system, kind, policy="report")
         await delete_in_cloud(system, kind)

@@ -26,7 +26,6 @@ async def resource_id_of(caller: HookCaller) -> str:
 
 
 async def reversed_tags(caller: HookCaller) -> Object:
-    """Returns the resource's tags in reverse order."""
     system, resource_id = caller.system, await resource_id_of(caller)
     [row] = [row for row in await system.resources(caller.kind) if row["id"] == resource_id]
     return {"tags": list(reversed(row["tags"]))}
@@ -36,7 +35,7 @@ async def sync_repeatedly(caller: HookCaller, times: int) -> Object:
     """Reconciles several times, each with a new read of the cloud. Returns the last status."""
     status: Object = {}
     for _ in range(times):
-        await asyncio.sleep(1.1)
+        await asyncio.sleep(1.1)  # longer than ARUBA_LISTING_AGE, so the pass reads the cloud
         response = await caller.sync()
         assert response.code == 200
         if response.status != (await caller.parent()).get("status"):
@@ -52,7 +51,7 @@ async def test_another_spelling_is_no_drift(kind: str) -> None:
     """After 100 reads the operator has written nothing and the spec is unchanged. A real difference is still found."""
     async with manual_calls(kind, settled=True, environ={"ARUBA_LISTING_AGE": "1s"}) as caller:
         system, resource_id, spec = caller.system, await resource_id_of(caller), (await caller.parent())["spec"]
-        await system.set_quirks(uriCasing=True)
+        await system.set_quirks(uriCasing=True)  # the cloud spells URIs with other capitals
         spelled = {"properties": {}, "metadata": {}, **kind_data(kind).other_spelling}
         spelled["metadata"] = {**spelled["metadata"], **await reversed_tags(caller)}
         await system.admin("POST", f"resources/{resource_id}", spelled)
@@ -88,7 +87,6 @@ def changes_hiding_fields(kind: str) -> list[Object]:
 
 
 def nulls_in(body: Any) -> list[Any]:
-    """Returns every null in a body."""
     if isinstance(body, dict | list):
         return [null for value in (body.values() if isinstance(body, dict) else body) for null in nulls_in(value)]
     return [body] if body is None else []
@@ -112,12 +110,12 @@ async def check_hidden_field(kind: str, change: Object) -> None:
         resource_id = await kinds.create_subject(system, kind)
         since = await last_call_number(system)
         await system.admin("POST", f"resources/{resource_id}", change)
-        await asyncio.sleep(35)
+        await asyncio.sleep(35)  # about three reads of the cloud
         assert await system.writes(since) == []
         assert is_settled(await system.get(kind, kinds.name(kind)) or {})
         await system.inject_faults({"match": {"method": "PUT"}, "times": 1, "then": {"status": 202, "body": {}}})
         await system.patch(kind, kinds.name(kind), {"spec": {"tags": ["new-tag"]}})
-        await asyncio.sleep(3)
+        await asyncio.sleep(3)  # the operator sends the PUT, which the fault accepts without applying it
         [put] = await system.writes(since)
         body = put["requestBody"]
         assert nulls_in(body) == []
@@ -140,7 +138,7 @@ async def test_a_field_that_the_cloud_does_not_show_for_kinds_without_put(kind: 
         since = await last_call_number(system)
         for name in kind_data(kind).read_properties:
             await system.admin("POST", f"resources/{resource_id}", {"properties": {name: None}})
-            await asyncio.sleep(12)
+            await asyncio.sleep(12)  # the next read of the cloud
             assert await system.writes(since) == []
             item = await system.get(kind, kinds.name(kind)) or {}
             assert is_settled(item)
@@ -169,7 +167,7 @@ async def test_values_that_the_platform_chose(kind: str) -> None:
         since = await last_call_number(system)
         chosen = PLATFORM_VALUES.get(kind, {})
         await system.admin("POST", f"resources/{item['status']['resourceID']}", {"properties": chosen})
-        await asyncio.sleep(25)
+        await asyncio.sleep(25)  # two reads of the cloud
         assert await system.writes(since) == []
         again = await system.get(kind, "sample") or {}
         assert is_settled(again)
@@ -185,7 +183,7 @@ async def test_power_state_is_no_drift() -> None:
         since = await last_call_number(system)
         for state in ("Stopped", "Running", "PoweredOff", "Shutdown", "stopped"):
             await system.admin("POST", f"resources/{resource_id}", {"state": state})
-            await asyncio.sleep(12)
+            await asyncio.sleep(12)  # the next read of the cloud
             item = await system.get("CloudServer", "shop") or {}
             assert is_settled(item)
             assert item["status"]["cloudState"] == state

@@ -56,7 +56,7 @@ async def change_in_console(system: System, kind: str, resource_id: str) -> None
     """Changes the resource long after the operator last read it."""
     if kind_data(kind).put is None:
         return
-    await asyncio.sleep(400)
+    await asyncio.sleep(400)  # the operator reads the cloud every 300 s
     change = {"metadata": {"name": NAME_FROM_CONSOLE}, "properties": kind_data(kind).console_properties}
     await system.admin("POST", f"resources/{resource_id}", change)
 
@@ -121,7 +121,7 @@ async def check_edit(kind: str, field: str) -> None:
                 await system.until(lambda: is_up_to_date(system, kind), within=20)
             assert phase_sequence(history.of(kind, kinds.name(kind)))[-2:] == ["Updating", "Active"]
             assert cloud_value(system, kind, resource_id, field) == await as_cloud_value(system, field, value)
-            await asyncio.sleep(30)
+            await asyncio.sleep(30)  # time for a wrong second request
             [call] = await system.writes(since)
             await check_request(system, kind, field, before, call)
             assert await is_up_to_date(system, kind)
@@ -146,7 +146,7 @@ async def test_another_order_of_a_list_sends_nothing(kind: str, field: str) -> N
             await system.until(lambda: is_up_to_date(system, kind), within=5)
             await asyncio.sleep(60)
         assert phase_sequence(history.of(kind, kinds.name(kind))) == ["Active"]
-        assert (await system.status(kind, kinds.name(kind)))["observedGeneration"] == 3
+        assert (await system.status(kind, kinds.name(kind)))["observedGeneration"] == 3  # the creation and two edits
         assert await system.writes(since) == []
 
 
@@ -188,7 +188,7 @@ async def test_kinds_without_put_never_send_one(kind: str) -> None:
         await system.admin(
             "POST", f"resources/{resource_id}", {"metadata": {"tags": ["from-console"], "name": NAME_FROM_CONSOLE}}
         )
-        await asyncio.sleep(25)
+        await asyncio.sleep(25)  # two reads of the cloud
         assert await system.calls(method="PUT") == []
         for field in fields:
             wanted = await as_cloud_value(system, field, edit_values(kind, field)[0])

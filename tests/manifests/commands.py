@@ -35,7 +35,7 @@ def add_kind(monkeypatch: pytest.MonkeyPatch, folder: Path, module: str) -> None
     monkeypatch.setattr(kinds, "__path__", [*kinds.__path__, str(folder)])
     monkeypatch.setattr(sys, "dont_write_bytecode", True)
     name = f"{kinds.__name__}.{module}"
-    monkeypatch.setitem(sys.modules, name, ModuleType(name))
+    monkeypatch.setitem(sys.modules, name, ModuleType(name))  # so that monkeypatch removes the module at the end
     monkeypatch.setattr(kinds, module, sys.modules.pop(name), raising=False)
 
 

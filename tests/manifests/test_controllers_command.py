@@ -53,7 +53,7 @@ def test_every_hook_has_ca_token_and_client_certificate(capsys, ca):
 def test_metacontroller_can_read_secrets_only_if_a_controller_needs_one(capsys, ca):
     """Its cache would watch all Secrets, so the right is granted only if needed, and only for reading."""
     assert run_controllers(capsys, "--base-url", BASE, "--ca-file", str(ca))[1] == []
-    (role,) = run_controllers(capsys, "--bearer-secret", "a/b:c")[1]
+    (role,) = run_controllers(capsys, "--bearer-secret", "a/b:c")[1]  # Namespace/name:key
     assert role["rules"] == [{"apiGroups": [""], "resources": ["secrets"], "verbs": ["get", "list", "watch"]}]
     assert role["metadata"]["labels"] == {"rbac.arubacloud.com/aggregate-to-metacontroller": "true"}
 

@@ -84,7 +84,7 @@ SPECS: dict[str, dict[str, GoField]] = {
     },
 }
 STATUS = "phase message resourceID observedGeneration phaseStartTime conditions".split()
-IDS = {
+IDS = {  # the ID fields in each kind's status
     "Project": "",
     "VPC": "projectID",
     "Subnet": "projectID vpcID",
@@ -139,7 +139,7 @@ def test_a_field_accepts_every_value_that_the_go_operator_accepts(crd_of, kind, 
 def test_enums_and_limits_are_those_of_the_go_operator(crd_of, kind):
     for name, theirs in SPECS[kind].items():
         ours, _ = field_schema(top_level_schema(crd_of[kind], "spec"), name)
-        assert set(ours.get("enum", ())) - {"Year"} == set(theirs.enum), name
+        assert set(ours.get("enum", ())) - {"Year"} == set(theirs.enum), name  # we add the billing period Year
         assert {word: ours[word] for word in theirs.limits} == theirs.limits, name
 
 

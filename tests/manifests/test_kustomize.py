@@ -20,7 +20,6 @@ def test_the_folder_crds_has_the_core_kinds():
 
 
 def test_the_folder_of_the_component_operator_has_its_own_kinds():
-    """Each operator installs only its own kinds."""
     assert count_kinds(TOP / "component-operator" / "metacontroller") == {
         "CustomResourceDefinition": 3,
         "CompositeController": 2,

@@ -36,6 +36,7 @@ def rejected_fields(*arguments: Any) -> list[str]:
 
 
 def active_object(kind: str, **status: Any) -> dict[str, Any]:
+    """Returns the full sample with this status. Its cloud resource exists only if it has a `resourceID`."""
     item = samples(CATALOG[kind])["full"]
     return {**item, "status": {"phase": "Active", **status}}
 
@@ -60,7 +61,7 @@ def other_value(crd: dict[str, Any], item: dict[str, Any], path: str) -> Any:
     for step in path.split("."):
         node, current = node["properties"][step], (current or {}).get(step)
     if "type" not in node:  # an integer or a string
-        return 7
+        return 7  # any value that no sample has
     if node["type"] == "boolean":
         return not current
     if node["type"] == "array" and "properties" in node["items"]:
@@ -119,6 +120,7 @@ def check_immutable_once_created(crd, kind, name):
         assert rejected_fields(crd, old, with_field(old, name, other_value(crd, old, name))) == []
     old = active_object(kind, resourceID="abc")
     assert rejected_fields(crd, old, with_field(old, name, other_value(crd, old, name))) == [f".spec.{name}"]
+    # The spec may follow the cloud in a field that the status lists as differing.
     for differing, refused in (([name], []), (["another"], [f".spec.{name}"])):
         old = active_object(kind, resourceID="abc", differingFields=differing)
         assert rejected_fields(crd, old, with_field(old, name, other_value(crd, old, name))) == refused
@@ -147,7 +149,7 @@ def check_presence_is_fixed(crd, kind, name):
 
 def test_an_existing_volume_can_grow_but_not_shrink(crd_of):
     old = active_object("BlockStorage", resourceID="abc")
-    assert rejected_fields(crd_of["BlockStorage"], old, with_field(old, "sizeGB", 41)) == []
+    assert rejected_fields(crd_of["BlockStorage"], old, with_field(old, "sizeGB", 41)) == []  # the sample has 40
     assert rejected_fields(crd_of["BlockStorage"], old, with_field(old, "sizeGB", 39)) == [".spec.sizeGB"]
     assert rejected_fields(crd_of["BlockStorage"], old, with_field(old, "sizeGB", None)) == [".spec.sizeGB"]
 
@@ -160,7 +162,7 @@ def test_a_version_goes_up_by_its_numbers_or_back_to_the_one_that_runs(crd_of):
 
 
 def test_a_volume_can_shrink_before_it_exists(crd_of):
-    old = active_object("BlockStorage")
+    old = active_object("BlockStorage")  # without a resourceID
     assert rejected_fields(crd_of["BlockStorage"], old, with_field(old, "sizeGB", 1)) == []
 
 

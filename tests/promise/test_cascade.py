@@ -48,7 +48,7 @@ def test_deleting_a_parent_deletes_its_direct_children(lifecycle: History) -> No
             assert began <= deletion_time(lifecycle, kind, name) < delete_request_time(lifecycle, parent), (
                 f"{kind} {name}"
             )
-    assert began == lifecycle.marks["delete"]
+    assert began == lifecycle.marks["delete"]  # the last parent is the Project, which the history deletes
 
 
 @pytest.mark.promise("EN-42")
@@ -58,7 +58,7 @@ def test_the_parent_waits_for_its_children_to_be_deleted(lifecycle: History) -> 
             first_in_phase(lifecycle.of(kind, name), "Deleted").at for kind, name in children(lifecycle, kinds)
         ]
         assert max(deleted_times) < delete_request_time(lifecycle, parent)
-        after_delay = [
+        after_delay = [  # without the first wait, in which a renamed object could take over the resource
             each for each in lifecycle.of(parent) if "may still take over" not in each.status.get("message", "")
         ]
         waiting = first_in_phase(after_delay, "Deleting", "ShallSynchronize")

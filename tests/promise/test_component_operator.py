@@ -92,8 +92,8 @@ async def test_errors_are_retried_less_and_less_often() -> None:
             await asyncio.sleep(seconds)
             return cluster.requests.count(("GET", f"{COMPONENTS}/app"))
 
-        assert 5 <= await count_passes(60) <= 7
-        assert 1 <= await count_passes(600) <= 6
+        assert 5 <= await count_passes(60) <= 7  # in the first minute
+        assert 1 <= await count_passes(600) <= 6  # in the next ten minutes
 
 
 @pytest.mark.promise("CO-56")
@@ -125,7 +125,7 @@ async def test_the_default_timeout_is_the_requeue_interval() -> None:
         await user.deploy(deployment("web"), requeueInterval="30s")
         await user.until_status("Processing/Processing")
         await asyncio.sleep(25)
-        await user.until_status("Processing/Processing", within=0)
+        await user.until_status("Processing/Processing", within=0)  # `within=0` checks once
         await user.until_status("Error/Timeout", "Not finished within 30s", within=10)
 
 
@@ -148,7 +148,7 @@ async def test_a_change_starts_the_countdown_again() -> None:
         await user.set_manifests(deployment("web"), config_map("new"))
         await asyncio.sleep(15)
         await user.until_status("Processing/Processing", within=0)
-        await user.patch("Component", "app", {"spec": {"requeueInterval": "5m"}})
+        await user.patch("Component", "app", {"spec": {"requeueInterval": "5m"}})  # any change of the spec
         await asyncio.sleep(15)
         await user.until_status("Processing/Processing", within=0)
         await user.until_status("Error/Timeout", within=10)

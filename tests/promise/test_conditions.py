@@ -101,6 +101,7 @@ def test_shall_synchronize_means_recorded_and_not_yet_sent(lifecycle: History) -
         for version in [version for version in written if version.reason == "ShallSynchronize"]:
             assert version.at < (created if version.phase == "Creating" else deleted)
         intent = first_in_phase(versions, "Creating", "ShallSynchronize")
+        # "none" stands for the time of the create request, which is not sent yet.
         assert intent.meta["annotations"]["arubacloud.com/create-pending"] == f"none {intent.meta['uid']}"
         recorded += 1
     assert recorded == 11  # the objects of the stack
@@ -125,7 +126,7 @@ def test_synchronizing_means_sent_and_not_yet_confirmed(lifecycle: History) -> N
 @pytest.mark.promise("EN-22")
 def test_synchronized_means_confirmed_and_stable(lifecycle: History) -> None:
     """An Active object is settled in the cloud, and then nothing changes."""
-    ready = {"", "Active", "NotUsed", "Used", "InUse", "Reserved", "Running"}
+    ready = {"", "Active", "NotUsed", "Used", "InUse", "Reserved", "Running"}  # "": a kind without a state
     for version in versions_with_status(lifecycle):
         if version.phase == "Active":
             assert version.reason == "Synchronized"

@@ -18,6 +18,7 @@ from tests.support.types import MERGE_PATCH_HEADERS, Object
 from tests.support.vault import FakeVault, vault_options
 
 SECRET = {"client-id": "aruba-local", "client-secret": "aruba-local-secret"}
+# cmp-new-apikey is the default realm of Aruba's token service.
 CONFIG = {"api-gateway": "http://cloud.test", "keycloak-url": "http://cloud.test/auth", "realm-api": "cmp-new-apikey"}
 
 
@@ -68,7 +69,7 @@ def test_tenant_may_be_given_on_each_resource(lifecycle: History) -> None:  # fi
 @pytest.mark.promise("EN-52")
 async def test_with_vault_each_tenant_has_credentials_of_its_own() -> None:
     """Two tenants share one operator. Calls for an object use the credentials that Vault has for its tenant."""
-    vault = FakeVault(t_100=("one", "s1"), t_200=("two", "s2"))
+    vault = FakeVault(t_100=("one", "s1"), t_200=("two", "s2"))  # client ID and secret of t-100 and t-200
     async with running_system(**vault_options(vault)) as system:
         await system.admin("POST", "tokens", {"clients": {"one": "s1", "two": "s2"}})
         clients = {"t-100": "one", "t-200": "two"}
@@ -88,7 +89,7 @@ async def test_vault_is_read_once_per_tenant() -> None:
     vault = FakeVault(t_1=("one", "s1"), t_2=("two", "s2"), t_3=("three", "s3"))
     async with running_system(**vault_options(vault)) as system:
         await system.admin("POST", "tokens", {"clients": {"one": "s1", "two": "s2", "three": "s3"}})
-        for number in range(9):
+        for number in range(9):  # three Projects for each tenant
             await system.apply(project(f"prj-{number}", tenant=f"t-{number % 3 + 1}"))
         await system.until(system.all_active)
         assert sorted(vault.reads) == ["t-1", "t-2", "t-3"]

@@ -145,7 +145,7 @@ async def test_a_server_waits_for_all_it_refers_to() -> None:
             await system.apply(*[item for item in items if item["kind"] == kind])
         await system.until(system.all_active)
         posts = [c["requestBody"]["metadata"]["name"] for c in await system.calls(method="POST", path="cloudServers")]
-        assert posts == ["bare", "shop"]
+        assert posts == ["bare", "shop"]  # "bare" has no elastic IP, which is applied last
 
 
 def _server_without_address() -> list[Object]:

@@ -176,7 +176,7 @@ async def test_a_corrected_cause_is_retried_without_being_asked() -> None:
         await asyncio.sleep(120)
         assert_invalid_request_backoff(times_of(await system.calls(method="POST", path="vpcs")), attempts=5)
         await system.admin("DELETE", "faults")
-        await system.patch("VPC", "net-a", {"spec": {"tags": ["abcd"]}})
+        await system.patch("VPC", "net-a", {"spec": {"tags": ["abcd"]}})  # any other valid tag
         await system.until(system.all_active, within=10)
         assert len(await system.calls(method="POST", path="vpcs")) == 5 + 2, "the VPC once more, then its group"
 

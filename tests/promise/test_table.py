@@ -175,7 +175,7 @@ def test_a_row_that_does_not_hold_is_found(proof: str, reason: str | None) -> No
 
 
 def test_a_new_or_changed_sentence_is_found() -> None:
-    flies = f"2/2/{digest(['It', 'flies.'])}"
+    flies = f"2/2/{digest(['It', 'flies.'])}"  # line 2, 2 words, and their digest
     assert compare("Flight\nIt flies.", [flies]) == ([], ["Flight"])
     assert compare("Flight\nIt flies. It lands.", [flies]) == ([], ["Flight", "It", "lands."])
     assert compare("Flight\nIt swims.", [flies]) == ([flies], ["Flight", "It", "swims."])

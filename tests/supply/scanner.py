@@ -90,7 +90,7 @@ def random_looking(value: str) -> bool:
     if not MIXED.match(value):
         return False
     kinds = ["d" if letter.isdigit() else "u" if letter.isupper() else "l" for letter in value if letter.isalnum()]
-    changes = sum(one != other for one, other in itertools.pairwise(kinds))
+    changes = sum(one != other for one, other in itertools.pairwise(kinds))  # between digit, upper and lower case
     return entropy(value) > 3.5 and changes >= len(kinds) / 4
 
 

@@ -67,7 +67,7 @@ def test_every_package_is_a_dependency(document):
             reached.add(reference)
             waiting += needs[reference]
     assert reached == needs.keys()
-    assert len(needs) == len(document["components"]) + 1
+    assert len(needs) == len(document["components"]) + 1  # the packages and the operator itself
 
 
 def test_it_is_reproducible(text, document):

@@ -24,10 +24,10 @@ def test_the_python_version_matches_the_bill_of_materials_and_the_project():
 
 def test_only_wheels_with_hashes_are_installed():
     installs = [part for run in BUILD.all("RUN") for part in run.split("&&") if " install " in part]
-    *foreign, own = installs
-    lists = [re.search(r"--requirement (\S+)", words)[1] for words in foreign]
+    *dependency_installs, own = installs  # the dependencies, then the operator's own wheel
+    lists = [re.search(r"--requirement (\S+)", words)[1] for words in dependency_installs]
     assert lists == ["requirements/runtime.txt", "requirements/build.txt"]
-    assert all("--require-hashes" in words and "--only-binary :all:" in words for words in foreign)
+    assert all("--require-hashes" in words and "--only-binary :all:" in words for words in dependency_installs)
     assert "--no-deps" in own
     assert "--no-index" in own
     assert not [run for run in RUNTIME.all("RUN") if " install " in run]

@@ -31,6 +31,7 @@ def engine(tmp_path):
 
 @pytest.fixture
 def find(tmp_path):
+    """Replaces `shutil.which`: it finds only the scripts that `engine` has created."""
     return lambda name: str(path) if (path := tmp_path / name).exists() else None
 
 
@@ -75,7 +76,7 @@ def test_the_component_image_has_its_extra_but_not_local_mode(capfd, engine, fin
 
 
 def test_a_failed_build_is_reported(capfd, engine, find):
-    engine("buildah", 'test "$1" = info')
+    engine("buildah", 'test "$1" = info')  # it passes the check `info`, and fails to build
     assert build_image(ROOT, "x", find=find) == 1
 
 
@@ -87,14 +88,14 @@ def test_both_images_are_pushed_under_the_names_that_install_uses(capfd, engine,
 
 
 def test_a_failed_push_is_reported(capfd, engine, find):
-    engine("podman", 'test "$1" != push')
+    engine("podman", 'test "$1" != push')  # only the push fails
     assert push_images(ROOT, "shop.example", find=find) == 1
     assert "log in to the registry" in capfd.readouterr().err
 
 
 def test_the_containerfile_has_every_build_argument():
     text = (ROOT / "Containerfile").read_text("utf-8")
-    words = build_command("docker", ROOT, "x", "y", "component")
+    words = build_command("docker", ROOT, "x", "y", "component")  # any tag and base image
     for word, value in itertools.pairwise(words):
         if word == "--build-arg":
             assert f"ARG {value.partition('=')[0]}=" in text

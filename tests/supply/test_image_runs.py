@@ -197,7 +197,7 @@ def test_serve_needs_only_the_packages_of_the_image():
         name: {canonicalize_name(o) for o in distributions} for name, distributions in packages_distributions().items()
     }
     lacking = [name for name, distributions in owners.items() if name.isidentifier() and not distributions & pinned]
-    assert {"rich", "cel", "pytest"} <= set(lacking)
+    assert {"rich", "cel", "pytest"} <= set(lacking)  # examples that show that the list is right
     result = subprocess.run(
         [sys.executable, "-c", IMPORT, *lacking], cwd=ROOT, check=False, capture_output=True, text=True
     )

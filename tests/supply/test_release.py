@@ -20,7 +20,7 @@ def test_a_chart_of_another_version_is_refused(tmp_path, capsys):
 
 def test_a_failed_build_leaves_nothing(tmp_path):
     engine = tmp_path / "docker"
-    engine.write_text('#!/bin/sh\ntest "$1" = version\n')
+    engine.write_text('#!/bin/sh\ntest "$1" = version\n')  # passes the check `version`, and fails to build
     engine.chmod(0o755)
     assert build_release(TOP, tmp_path / "dist", find=lambda name: shutil.which(name, path=tmp_path)) == 1
     assert list((tmp_path / "dist").iterdir()) == []
@@ -41,7 +41,7 @@ def test_a_version_without_notes_is_refused(tmp_path, capsys, changelog):
     if changelog is not None:
         (tmp_path / "CHANGELOG.md").write_text(changelog)
     engine = tmp_path / "docker"
-    engine.write_text('#!/bin/sh\ntest "$1" = version\n')
+    engine.write_text('#!/bin/sh\ntest "$1" = version\n')  # passes the check `version`, and fails to build
     engine.chmod(0o755)
     assert build_release(tmp_path, tmp_path / "dist", find=lambda name: shutil.which(name, path=tmp_path)) == 1
     assert "CHANGELOG.md has no notes for 9.0.0: write them below a heading `## 9.0.0`" in capsys.readouterr().err

@@ -99,8 +99,8 @@ def test_after_a_failure_at_any_call_one_commit_is_published_completely(tmp_path
     for commit in ("first", "fix"):
         (release := FakeRelease(tmp_path, monkeypatch)).release(commit)
         expected[commit] = release.visible()
-    assert len(expected["fix"][0]) == 5
-    failures_after_the_page = 0
+    assert len(expected["fix"][0]) == 5  # tags: two images, two charts, and the final tag that marks the release
+    failures_after_the_page = 0  # failures after the release page on GitHub was published
     for call in count(1):
         release = FakeRelease(tmp_path, monkeypatch)
         release.fails_at, release.after_effect = call, after_effect
@@ -116,7 +116,7 @@ def test_after_a_failure_at_any_call_one_commit_is_published_completely(tmp_path
         else:
             release.release("fix")
             assert release.visible() == expected["fix"], call
-    assert call > release.calls
+    assert call > release.calls  # the loop has ended because every call has had its failure
     assert failures_after_the_page == 2 + after_effect  # the calls for the final tag, and the one that publishes
 
 

@@ -87,7 +87,7 @@ def test_a_planted_secret_is_found_in_a_real_file(name):
     assert list(scan(name, text)) == []
     middle = text.index("\n", len(text) // 2)
     [found] = scan(name, text[:middle] + f"\n  client-secret: {RANDOM_TEXT}" + text[middle:])
-    assert found.line == text[:middle].count("\n") + 2
+    assert found.line == text[:middle].count("\n") + 2  # lines count from 1, and the planted text starts a new one
     assert RANDOM_TEXT not in str(found), "a report of a secret must not tell it"
 
 

@@ -35,7 +35,7 @@ from tests.support.manifests import cloud_object, ref
 from tests.support.shop import PROTECTED, renamed
 
 FAST_POLLING = creating.FAST_POLLING["environ"]  # the operator reads the cloud often
-BY_NAMESPACE = {"ARUBA_ADOPTION_SCOPE": "namespace"}
+BY_NAMESPACE = {"ARUBA_ADOPTION_SCOPE": "namespace"}  # a Namespace needs a grant to adopt
 RESTORE_KINDS, DATABASE_KINDS, BACKUP_KINDS = ("VolumeRestore",), ("DBaaSGrant",), ("Backup",)
 
 UNLISTED_FLAVOR = "CSO4A9"  # the cloud accepts it, but the operator's catalog lacks it
@@ -173,7 +173,7 @@ async def protected_by_namespace(system):
 
 
 async def database_without_object(system):
-    await shop.apply_and_wait(system, *shop.network(), shop.database_server()[0])
+    await shop.apply_and_wait(system, *shop.network(), shop.database_server()[0])  # only the DBaaS
     await databases.create_in_console(system, "DBaaSDatabase", name="legacy")
     await system.delete("DBaaS", "shop")
     return "DBaaS"
@@ -204,7 +204,7 @@ async def copy_of_deleted_volume(system):
     await kinds.create_subject(system, "BlockStorage")
     await system.annotate("BlockStorage", "shop", **PROTECTED)
     await system.delete("BlockStorage", "shop")
-    await system.apply(shop.volume()[1])
+    await system.apply(shop.volume()[1])  # the Backup of the volume
     return "Backup", "shop"
 
 
@@ -216,6 +216,7 @@ async def rule_without_tags(system):
 
 
 async def late_move(system):
+    """The new object `files` gets `moved-from` only after it has created a volume of its own."""
     await kinds.create_subject(system, "BlockStorage")
     await system.apply(renamed(kinds.subject("BlockStorage"), "files"))
     await shop.until_ready(system)
@@ -225,13 +226,13 @@ async def late_move(system):
 
 
 async def misspelt_move(system):
-    await adopting.renamed_from("shpo", "files")(system)
+    await adopting.renamed_from("shpo", "files")(system)  # "shop" is misspelt on purpose
     await system.delete("BlockStorage", "shop")
     return "BlockStorage"
 
 
 def seen_from_new_object(produce):
-    """Looks at the advice of the new object `files`. It must not end the wait of the deleted object."""
+    """Returns the same problem, but with the advice that the new object `files` shows."""
 
     async def seen(system):
         await produce(system)
@@ -242,14 +243,14 @@ def seen_from_new_object(produce):
 
 
 async def old_volume_still_waits(problem: CloudProblem) -> bool:
-    await asyncio.sleep(400)
+    await asyncio.sleep(400)  # time in which the operator could wrongly delete the old volume
     return await has_resources("BlockStorage", count=2)(problem)
 
 
 async def lost_server_with_deleted_volume(system):
     server = await kinds.create_subject(system, "CloudServer")
     await system.admin("DELETE", f"resources/{server}")
-    await system.annotate("CloudServer", "shop", reconcile_at="1")
+    await system.annotate("CloudServer", "shop", reconcile_at="1")  # any new value causes a read of the cloud
     await system.until_reason("CloudServer", "shop", "ExternallyDeleted")
     await system.delete("BlockStorage", "shop")
     await system.until_reason("BlockStorage", "shop", "InUse")
@@ -269,6 +270,7 @@ async def move_to_other_namespace(system):
 
 
 async def successor_is_gone(system):
+    """The object `files` has taken over the volume, and is then deleted with the policy orphan."""
     await adopting.renamed_from("shop", "shop")(system)
     await system.until_reason("BlockStorage", "files", "Available")
     await system.annotate("BlockStorage", "files", delete_policy="orphan")
@@ -304,7 +306,7 @@ async def create_by_hand(problem: CloudProblem) -> None:
 
 
 async def invalid_name(system):
-    await system.apply(renamed(await kinds.create_prerequisites(system, "VPC"), "net.a"))
+    await system.apply(renamed(await kinds.create_prerequisites(system, "VPC"), "net.a"))  # the cloud allows no dot
     return "VPC", "net.a"
 
 
@@ -334,7 +336,7 @@ async def edited_adopted_rule(system):
 
 
 async def replaced_without_proof(system):
-    """Somebody has written the path of another rule into the annotation."""
+    """The annotation `replaced` is forged: it names a rule that this object has never owned."""
     await kinds.create_subject(system, "SecurityRule")
     other = await create_foreign_resource(system, "SecurityRule", tags=[])
     await system.admin("POST", f"resources/{other}", {"metadata": {"name": "of-somebody"}})
@@ -347,7 +349,7 @@ async def replaced_without_proof(system):
 
 async def failed_copy(system):
     await schedules.create_schedule(system)
-    await system.annotate(schedules.SCHEDULE, "nightly", run_at="1")
+    await system.annotate(schedules.SCHEDULE, "nightly", run_at="1")  # any new value starts a run
     await system.until(lambda: system.resources("Backup"))
     [row] = await system.resources("Backup")
     await system.admin("POST", f"resources/{row['id']}", {"state": "Failed"})
@@ -378,7 +380,7 @@ async def copy_of_deleted_schedule(system):
 
 async def import_and_apply(problem: CloudProblem, line: str) -> None:
     usage_of("import").add_arguments(parser := ArgumentParser())
-    args = parser.parse_args(shlex.split(line)[3:])
+    args = parser.parse_args(shlex.split(line)[3:])  # the words after `kubectl aruba import`
     _, manifests = await run_import(problem.system, args.project, args.take_over, args.resource, args.namespace)
     await problem.system.apply(*manifests)
 
@@ -448,7 +450,7 @@ async def secrets_are_forbidden(system):
 
 
 async def adopted_user(system):
-    await shop.apply_and_wait(system, *shop.network(), *shop.database_server()[:2])
+    await shop.apply_and_wait(system, *shop.network(), *shop.database_server()[:2])  # the DBaaS and its database
     await databases.allow_any_adoption(system)
     await databases.create_in_console(system, "DBaaSUser")
     user, grant = deepcopy(shop.database_server()[2:])

@@ -138,11 +138,13 @@ async def failed_hook(problem: Problem) -> None:
     problem.has_chart = True
     await problem.deploy(hook_job("migrate", "pre-install", takes="failed"), OLD)
     await problem.user.until_state("Error", "app")
-    status = pod_states.scheduled_pod("Failed", pod_states.container(pod_states.terminated(3)))
+    status = pod_states.scheduled_pod("Failed", pod_states.container(pod_states.terminated(3)))  # any exit code but 0
     await add_pod(problem.user, await problem.user.live("Job", "migrate"), status)
 
 
 async def read_log(problem: Problem, line: str) -> None:
+    """Runs the advised command, which must print the hook's log, and then removes the hook from the source."""
+
     async def request(method: str, path: str, **options) -> Response:
         """The small Kubernetes API has no logs."""
         if "/pods/pod-0/log?container=main" in path:
@@ -230,9 +232,9 @@ async def volume_of_finished_job(problem: Problem) -> None:
 
 async def stopped_operator(problem: Problem) -> None:
     await problem.install(OLD)
-    problem.saved = problem.cluster.net.hosts[HOOKS]
+    problem.saved = problem.cluster.net.hosts[HOOKS]  # `check_operator` connects the operator again
     problem.cluster.net.cut(HOOKS)
-    await problem.edit({"spec": {"timeout": "5m"}})
+    await problem.edit({"spec": {"timeout": "5m"}})  # any change, which nobody processes
 
 
 async def check_operator(problem: Problem, line: str) -> None:
@@ -281,7 +283,7 @@ async def forget_manifest(problem: Problem) -> None:
 
 async def removal_with_one_namespace(problem: Problem) -> None:
     await problem.deploy_by_command(OLD)
-    problem.kubectl.forbidden = ("v1alpha1/components",)
+    problem.kubectl.forbidden = ("v1alpha1/components",)  # Components cannot be listed in all Namespaces
 
 
 ROWS = [  # remedy, what produces the problem, and perhaps a further step and what shows that it is solved
@@ -388,6 +390,7 @@ async def volume_in_use_below_project(system):
 
 
 async def is_released(problem: cloud.CloudProblem) -> bool:
+    """Whether the object is gone. The harness checks that its resource is kept."""
     return await problem.live() is None
 
 
@@ -452,7 +455,7 @@ async def pruned_by_component(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
 @asynccontextmanager
 async def removal_with_cloud_data(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
     async with both_operators() as (user, system):
-        manifests = [yaml.safe_dump(item) for item in (shop.network()[0], shop.volume()[0])]
+        manifests = [yaml.safe_dump(item) for item in (shop.network()[0], shop.volume()[0])]  # Project and volume
         assert await deploying.deploy(user, deploying.manifests(*manifests)) == 0
         kubectl, followed = Commands(user), []
 
@@ -530,7 +533,7 @@ async def orphaned_volume(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
 @asynccontextmanager
 async def renamed_volume(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
     async with running_system() as system:
-        owner, old = shop.network()[0], shop.volume()[0]
+        owner, old = shop.network()[0], shop.volume()[0]  # the Project and the volume
         await shop.apply_and_wait(system, owner, old)
         new = shop.renamed(old, "files")
 
@@ -551,11 +554,11 @@ async def renamed_volume(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
 
 
 def problem_printed_by_deploy(user: User, run, remedy) -> ScriptedProblem:
-    """The problem is what `deploy` prints. It runs again after the advice."""
+    """Returns a problem whose message is the output of `deploy`, which runs again after the advice."""
     printed: list[str] = []
 
     async def message() -> Message:
-        printed[:] = printed or [await output_of(run())]
+        printed[:] = printed or [await output_of(run())]  # runs the command only if no output is kept
         return read_printed(printed[0], [remedy])
 
     async def follow_and_repeat(line: str) -> None:
@@ -587,7 +590,7 @@ async def dropped_values(remedy, _tool: Tool) -> AsyncIterator[ScriptedProblem]:
             return read_printed(printed[0], [REUSE_VALUES, DEPLOY_WITHOUT_DATA])
 
         async def repeat(advice: Advice) -> None:
-            printed[0] = await output_of(run(advice.action.split()[-1]))
+            printed[0] = await output_of(run(advice.action.split()[-1]))  # the sentence ends with a flag
 
         async def is_deployed() -> bool:
             return "Ready: " in printed[0] and bool(await user.get(PVC, "data")) != remedy.destroys_data

@@ -41,9 +41,9 @@ PASSWORD = "{apiVersion: v1, kind: Secret, metadata: {name: data}, stringData: {
 GENERATED = PASSWORD % '.Values.word | default (randAlphaNum 20) | trimPrefix "a"'
 VOLUME = manifest(PVC, "files", spec=claim_spec())
 DELETES_CLAIMS = {"persistentVolumeClaimRetentionPolicy": {"whenScaled": "Delete"}}
-SMALL, LARGE = (database(size, **DELETES_CLAIMS) for size in ("1Gi", "2Gi"))
+SMALL, LARGE = (database(size, **DELETES_CLAIMS) for size in ("1Gi", "2Gi"))  # manifests of a StatefulSet
 HISTORY = {"rollback": {"history": 3}}
-OLD, NEW = config_map("a", text="old"), config_map("a", text="new")
+OLD, NEW = config_map("a", text="old"), config_map("a", text="new")  # two versions of the ConfigMap `a`
 
 
 def provides(*manifests: str):
@@ -96,7 +96,7 @@ async def changed_job(problem: Problem) -> None:
 
 
 async def changed_job_after_deploy(problem: Problem) -> None:
-    """`deploy` keeps the patch, and the Component already has another one."""
+    """The Component comes from `deploy` and has a patch of the user, which the advice must keep."""
     problem.manifest = None
     await deploying.deploy(problem.user, deploying.manifests(job("migrate")))
     patch = {"target": {"kind": "Job"}, "patch": "{kind: Job, metadata: {name: any, labels: {mine: kept}}}"}
@@ -117,17 +117,18 @@ async def duplicate_keys_in_another_namespace(problem: Problem) -> None:
 
 
 async def leftover_field(problem: Problem) -> None:
+    """Another manager has set `limit`, and the CRD's rule refuses a size above it."""
     await problem.user.install_crd(crd_with(rule="!has(self.limit) || self.size <= self.limit", message="too large"))
     await problem.install(widget("w"))
     await User(problem.user.client, problem.user.clock, manager="other").patch("Widget", "w", {"spec": {"limit": 1}})
-    await problem.set_manifests(widget("w", 2))
+    await problem.set_manifests(widget("w", size=2))
 
 
 async def recreated_namespace(problem: Problem) -> None:
     problem.has_chart = False
     await problem.install(namespace("shop", update_policy="recreate"))
     await problem.user.apply(config_map("data", "shop", delete_policy="orphan"))
-    await problem.set_manifests(namespace("shop", "b", update_policy="recreate"))
+    await problem.set_manifests(namespace("shop", "b", update_policy="recreate"))  # "b" changes a label
 
 
 async def changed_selector_in_another_cluster(problem: Problem) -> None:
@@ -137,11 +138,11 @@ async def changed_selector_in_another_cluster(problem: Problem) -> None:
 
 async def shrinking_widget(problem: Problem) -> None:
     await problem.user.install_crd(crd_with(rule="self.size >= oldSelf.size", message="it only grows"))
-    await problem.install(widget("w", 2))
-    await problem.set_manifests(widget("w", 1))
+    await problem.install(widget("w", size=2))
+    await problem.set_manifests(widget("w", size=1))
 
 
-def disk(size: int) -> str:
+def disk(size: int) -> str:  # a volume of Aruba Cloud, with its size in GB
     spec = {"projectReference": {"name": "shop"}, "sizeGB": size, "region": "ITBG-Bergamo", "zone": "ITBG-1"}
     return manifest("BlockStorage", "data", "arubacloud.com/v1alpha1", spec | {"billingPeriod": "Hour"})
 
@@ -171,7 +172,7 @@ async def has_cloud_disk(problem: Problem) -> bool:
 
 async def scaled_database(problem: Problem, **spec: object) -> None:
     await problem.install(database(**DELETES_CLAIMS, **spec))
-    await scale(problem.user, "statefulsets", "db", 3)
+    await scale(problem.user, "statefulsets", "db", 3)  # replicas; each gets a PVC below
     for number in range(3):
         await problem.user.apply(manifest(PVC, f"data-db-{number}", spec=claim_spec()))
 
@@ -351,6 +352,7 @@ async def server_that_needs_a_widget(problem: Problem) -> None:
 
 
 async def server_starts(problem: Problem) -> bool:
+    """Starts the Deployment once the object `key` exists, and returns whether the Component is ready."""
     has_key = await problem.user.get("ConfigMap", "key") or await problem.user.get("Widget", "key")
     if has_key and await problem.user.get("Deployment", "web"):
         await problem.user.run_deployment("web")
@@ -440,7 +442,7 @@ async def existing_password(problem: Problem) -> None:
 
 
 async def password_of_flux(problem: Problem) -> None:
-    """One pass needs two confirmations, and the second must not replace the first."""
+    """The pass needs two confirmations. This gives the first one, which the advice must not replace."""
     await apply_as_flux(problem.user, yaml.safe_dump(secret("word", word="an-old-word")))
     await problem.deploy(GENERATED.replace("name: data", "name: word"))
     await problem.user.until_status("Error", "would overwrite")
@@ -519,7 +521,7 @@ async def volume_of_an_older_revision(problem: Problem) -> None:
 
 async def unknown_revision(problem: Problem) -> None:
     await problem.install(OLD, **HISTORY)
-    request = {"metadata": {"annotations": {ROLLBACK: "7"}}}
+    request = {"metadata": {"annotations": {ROLLBACK: "7"}}}  # only revision 1 exists
     await (problem.user.patch("Component", "app", request) if problem.tool is Tool.HAND else problem.edit(request))
 
 
@@ -534,6 +536,7 @@ async def other_cluster(problem: Problem) -> None:
 async def large_kubeconfig(problem: Problem) -> None:
     spec = await problem.use_other_cluster()
     config = yaml.safe_load(kubeconfig(f"http://{OTHER_CLUSTER}"))
+    # Unused clusters make the kubeconfig too large.
     config["clusters"] += [{"name": f"c{number}", "cluster": {"server": "x" * 9000}} for number in range(20)]
     problem.saved = yaml.safe_dump(config)
     await problem.user.apply(secret("far", value=problem.saved))
@@ -588,7 +591,7 @@ async def widget_of_a_managed_type(problem: Problem) -> None:
 async def lost_lease(problem: Problem) -> None:
     await problem.install(VOLUME)
     await lose_lease(problem.user, "app")
-    await problem.user.patch("Component", "app", {"metadata": {"managedFields": [{}]}})
+    await problem.user.patch("Component", "app", {"metadata": {"managedFields": [{}]}})  # clears all entries
     await problem.delete()
 
 

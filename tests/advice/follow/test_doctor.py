@@ -61,7 +61,7 @@ async def damaged_installation(
         source.values = values
         await _prepare(source)
         await source.apply_again()
-        await (run_line(damage or "true", kube) if isinstance(damage, str) else damage(source))
+        await (run_line(damage or "true", kube) if isinstance(damage, str) else damage(source))  # "": no damage
 
         async def message() -> Message:
             found = doctor._import_checks(operator).check_operator(ApiClient(kube, LoopClock()), webhook_client)

@@ -45,7 +45,7 @@ class HomeFolder:
     async def restart(self, line: str = "aruba-hooks local --operator aruba") -> None:
         await self.stop()
         self.local = await self._start(line)
-        assert b" up" in await self.local.stdout.readline()
+        assert b" up" in await self.local.stdout.readline()  # the first line reports that local mode is running
 
     async def stop(self) -> None:
         if self.local:
@@ -55,12 +55,12 @@ class HomeFolder:
 
 @asynccontextmanager
 async def problem_found_by_doctor(remedy: Remedy, damage: str, _tool: Tool) -> AsyncIterator[ScriptedProblem]:
-    """Without a `damage`, local mode does not run yet."""
+    """Starts local mode and runs the command line `damage`. If that is empty, local mode is not started."""
     with TemporaryDirectory() as home:
         home_folder, printed = HomeFolder(home), []
 
         async def message() -> Message:
-            printed[:] = printed or [await home_folder.sh("aruba-hooks doctor")]
+            printed[:] = printed or [await home_folder.sh("aruba-hooks doctor")]  # runs only if no output is kept
             return read_printed(printed[0], [remedy])
 
         async def restart(advice: Advice) -> None:

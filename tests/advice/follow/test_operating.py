@@ -85,7 +85,7 @@ async def unfinished_probe(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
             return read_printed(printed[0], [CLEAN_UP])
 
         async def run(line: str) -> None:
-            printed[0] = await output_of(cloud.probe(*shlex.split(line)[2:]))
+            printed[0] = await output_of(cloud.probe(*shlex.split(line)[2:]))  # without `aruba-hooks probe`
 
         async def is_empty() -> bool:
             return not await cloud.resources()
@@ -114,7 +114,7 @@ async def upgraded_chart(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
 @asynccontextmanager
 async def stuck_component(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
     async with running_operator_and_job_recorder() as (user, _):
-        await user.deploy_files({"a.yaml": config_map("a").replace("ConfigMap", "ConfigMop")})
+        await user.deploy_files({"a.yaml": config_map("a").replace("ConfigMap", "ConfigMop")})  # an unknown kind
         cluster = ApiClient(user.client, user.clock)
 
         async def message() -> Message:

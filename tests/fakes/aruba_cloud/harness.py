@@ -57,7 +57,7 @@ class CloudClient:
         }
         response = await self.call("POST", path, body, **query)
         assert response.status_code == 201, response.text
-        await asyncio.sleep(1)
+        await asyncio.sleep(1)  # with the timings FAST, every transition takes less
         return str(response.json()["metadata"].get("uri") or f"/projects/{response.json()['metadata']['id']}")
 
     async def set_quirks(self, **quirks: Any) -> None:
@@ -97,7 +97,6 @@ class Project:
         return {"uri": self.uris[name]}
 
     def server_properties(self, **changes: Any) -> dict[str, Any]:
-        """Returns valid properties for a server."""
         return {
             "dataCenter": "ITBG-1",
             "flavorName": "CSO2A4",
@@ -112,7 +111,6 @@ class Project:
 
 
 def dbaas_properties(uris: dict[str, str], **changes: Any) -> dict[str, Any]:
-    """Returns valid properties for a DBaaS."""
     return {
         "engine": {"id": "mysql-8.0"},
         "flavor": {"name": "DBO2A4"},
@@ -124,7 +122,6 @@ def dbaas_properties(uris: dict[str, str], **changes: Any) -> dict[str, Any]:
 
 
 def kaas_properties(uris: dict[str, str], **changes: Any) -> dict[str, Any]:
-    """Returns valid properties for a KaaS."""
     return {
         "preset": False,
         "vpc": {"uri": uris["vpc"]},

@@ -45,7 +45,7 @@ async def test_calls_are_logged_without_secrets() -> None:
     body = {"metadata": {"name": "web-1"}, "properties": {"userData": "x", "deep": [{"password": "y"}]}}
     await cloud.call("POST", "/Projects/x", body, api_version="1.1")
     calls = await cloud.admin("GET", "/calls")
-    assert [call["n"] for call in calls] == [1, 2]
+    assert [call["n"] for call in calls] == [1, 2]  # the numbers of the login and of the POST
     form = {"grant_type": "client_credentials", "client_id": "one", "client_secret": "***"}
     assert calls[0] == {
         "n": 1,
@@ -59,7 +59,7 @@ async def test_calls_are_logged_without_secrets() -> None:
         "requestBody": form,
     }
     assert (calls[1]["path"], calls[1]["query"]) == ("/Projects/x", {"api-version": "1.1"})
-    assert (calls[1]["status"], calls[1]["clientId"]) == (405, "one")
+    assert (calls[1]["status"], calls[1]["clientId"]) == (405, "one")  # "one" is the client ID
     assert calls[1]["requestBody"]["properties"] == {"userData": "***", "deep": [{"password": "***"}]}
     assert await cloud.admin("GET", "/calls?since=1") == calls[1:]
     assert await cloud.admin("GET", "/calls?since=2") == []
@@ -68,7 +68,7 @@ async def test_calls_are_logged_without_secrets() -> None:
 async def test_secrets_in_a_query_or_an_unparsed_body_are_redacted() -> None:
     cloud = await logged_in_client()
     await cloud.client.post(f"{token_path()}?client_secret=s", content="client_id=one&client_secret=s")
-    [call] = await cloud.admin("GET", "/calls?since=1")
+    [call] = await cloud.admin("GET", "/calls?since=1")  # call 1 is the login
     assert (call["query"], call["requestBody"]) == ({"client_secret": "***"}, "***")
 
 

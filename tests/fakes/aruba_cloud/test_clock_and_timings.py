@@ -40,7 +40,7 @@ async def test_sleepers_follow_the_simulated_time() -> None:
     await asyncio.sleep(1000)
     assert not sleeper.done()
     clock.switch("real")
-    await asyncio.sleep(9.9)
+    await asyncio.sleep(9.9)  # 10 of the 30 seconds were left
     assert not sleeper.done()
     await asyncio.sleep(0.2)
     assert sleeper.done()
@@ -53,7 +53,7 @@ async def test_transitions_follow_the_simulated_time() -> None:
     project = Project(f"/projects/{response.json()['metadata']['id']}")
     disk = await cloud.create(f"{project.storage}/blockStorages", "disk", VOLUME)
     assert (await cloud.get(disk))["status"]["state"] == "InCreation"
-    assert await cloud.admin("POST", "/clock", {"advance": 5}) == {
+    assert await cloud.admin("POST", "/clock", {"advance": 5}) == {  # the time that a new volume takes
         "now": "2026-07-01T08:00:05.000000Z",
         "mode": "manual",
     }

@@ -47,7 +47,7 @@ async def test_a_cluster_is_deleted_with_its_own_subnet_and_security_group(casca
     assert {
         (await cloud.call("DELETE", uri)).status_code for uri in (node_subnet, project["subnet"], project["ip"])
     } == {400}
-    assert (await resource_names(cloud)).count("nodes") == 2
+    assert (await resource_names(cloud)).count("nodes") == 2  # the cluster's own subnet and security group
     await cloud.call("DELETE", kaas, deleteOnCascade=cascade)
     await asyncio.sleep(1)
     assert {"nodes", "public-ip"} & set(await resource_names(cloud)) == (set() if cascade else {"public-ip"})
@@ -56,11 +56,11 @@ async def test_a_cluster_is_deleted_with_its_own_subnet_and_security_group(casca
 @pytest.mark.parametrize(
     "changes",
     [
-        {"securityGroup": {"name": "web-group"}},
+        {"securityGroup": {"name": "web-group"}},  # the name is taken
         {"nodeCidr": None},
-        {"nodeCidr": {"address": "10.0.1.0/25", "name": "nodes"}},
+        {"nodeCidr": {"address": "10.0.1.0/25", "name": "nodes"}},  # overlaps the subnet
         {"nodePools": [NODE_POOL, NODE_POOL]},
-        {"nodePools": [NODE_POOL | {"autoscaling": True, "minCount": 3, "maxCount": 5}]},
+        {"nodePools": [NODE_POOL | {"autoscaling": True, "minCount": 3, "maxCount": 5}]},  # the pool has only 2 nodes
     ],
 )
 async def test_an_invalid_cluster_is_refused(changes: dict[str, Any]) -> None:
@@ -73,8 +73,8 @@ async def test_an_invalid_cluster_is_refused(changes: dict[str, Any]) -> None:
 async def test_the_version_can_only_increase_and_is_shown_after_the_update() -> None:
     cloud, _, kaas = await project_with_cluster()
     first = await download_kubeconfig(cloud, kaas)
-    assert await put_status(cloud, kaas, nodePools=None) == 500
-    assert await put_status(cloud, kaas, "1.32.3") == 400
+    assert await put_status(cloud, kaas, nodePools=None) == 500  # as the real cloud does without pools
+    assert await put_status(cloud, kaas, "1.32.3") == 400  # the cluster has 1.33.2
     assert await put_status(cloud, kaas, "1.34.1") == 200
     for expected in (("Updating", "1.33.2"), ("Active", "1.34.1")):
         body = await cloud.get(kaas)

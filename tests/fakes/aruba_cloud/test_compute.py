@@ -112,7 +112,7 @@ async def test_every_dependency_must_be_ready(name: str, detail: str) -> None:
 
 async def test_a_boot_disk_must_be_free_and_bootable() -> None:
     cloud, project = await project_with_server()
-    await cloud.set_quirks(uniqueNames=False)
+    await cloud.set_quirks(uniqueNames=False)  # `create_server` always uses the same name
     assert (await create_server(cloud, project)).json()["detail"] == "BootVolume in use"
     refused = await create_server(cloud, project, bootVolume=project.ref("data"), elasticIp=None)
     assert refused.json()["errors"] == [{"field": "BootVolume", "message": "volume is not bootable"}]
@@ -123,7 +123,7 @@ async def test_a_boot_disk_must_be_free_and_bootable() -> None:
 
 async def test_windows_needs_two_cpus_or_more_memory() -> None:
     cloud, project = await project_with_prerequisites()
-    windows = BOOT_VOLUME | {"image": "WS22-001_W2K22_1_0"}
+    windows = BOOT_VOLUME | {"image": "WS22-001_W2K22_1_0"}  # the flavor CSO1A2 has 1 CPU and 2 GB
     project.uris["boot"] = await cloud.create(f"{project.storage}/blockStorages", "windows", windows)
     assert (await create_server(cloud, project, flavorName="CSO1A2")).json()["errors"][0]["field"] == "FlavorName"
     assert (await create_server(cloud, project, flavorName="CSO1A4")).status_code == 201
@@ -142,7 +142,7 @@ async def test_attaching_a_volume_takes_the_server_through_updating() -> None:
     assert state(await cloud.get(project["data"])) == "Updating"
     again = await cloud.call("POST", action, {"volumesToAttach": [project.ref("data")]})
     assert again.json()["errors"] == [{"fieldName": "Status", "errorMessage": "Invalid status"}]
-    await asyncio.sleep(0.5)
+    await asyncio.sleep(0.5)  # attaching takes 0.4 s
     server, volume = await cloud.get(project["server"]), await cloud.get(project["data"])
     assert (state(server), state(volume)) == ("Active", "Used")
     assert project["data"] in linked_uris(server)
@@ -210,7 +210,7 @@ async def test_the_resources_of_a_server_are_released_when_its_deletion_has_fini
     assert (response.status_code, state(response.json())) == (202, "Deleting")
     for name in ("boot", "ip", "subnet", "group", "key"):
         assert is_refused_as_used((await cloud.call("DELETE", project[name])).json())
-    await asyncio.sleep(0.7)
+    await asyncio.sleep(0.7)  # deleting a server takes 0.6 s
     assert (await cloud.call("GET", project["server"])).status_code == 404
     for name in ("boot", "ip"):
         resource = await cloud.get(project[name])
@@ -221,9 +221,9 @@ async def test_the_resources_of_a_server_are_released_when_its_deletion_has_fini
 async def test_the_boot_volume_is_deleted_with_the_server_on_request() -> None:
     cloud, project = await project_with_server()
     await cloud.call("DELETE", project["server"], deleteBootVolumeOnCascade="true")
-    await asyncio.sleep(0.7)
+    await asyncio.sleep(0.7)  # deleting a server takes 0.6 s
     assert state(await cloud.get(project["boot"])) == "Deleting"
-    await asyncio.sleep(0.5)
+    await asyncio.sleep(0.5)  # deleting a volume takes 0.4 s
     assert (await cloud.call("GET", project["boot"])).status_code == 404
 
 
@@ -234,7 +234,7 @@ async def test_with_unsafe_defaults_an_omitted_flag_counts_as_true() -> None:
     assert (await cloud.get(other))["properties"]["default"] is True
     assert len((await cloud.get(f"{other}/subnets"))["values"]) == 1
     await cloud.call("DELETE", project["server"])
-    await asyncio.sleep(0.7)
+    await asyncio.sleep(0.7)  # deleting a server takes 0.6 s
     assert state(await cloud.get(project["boot"])) == "Deleting"
 
 

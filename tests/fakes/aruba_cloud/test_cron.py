@@ -17,11 +17,11 @@ WEDNESDAY = datetime.fromisoformat("2026-07-01T08:00:00Z")
         ("0 8 * * *", "2026-07-02T08:00"),
         ("*/20 * * * *", "2026-07-01T08:20"),
         ("5/30 1-9/4 * * *", "2026-07-01T09:05"),
-        ("0 0 * * 7", "2026-07-05T00:00"),
+        ("0 0 * * 7", "2026-07-05T00:00"),  # 7 is Sunday
         ("0 0 * Feb MON,tue", "2027-02-01T00:00"),
-        ("0 0 15 * fri", "2026-07-03T00:00"),
+        ("0 0 15 * fri", "2026-07-03T00:00"),  # the 15th or a Friday, whichever comes first
         ("0 0 29 2 *", "2028-02-29T00:00"),
-        ("0 0 30 2 *", None),
+        ("0 0 30 2 *", None),  # there is no 30 February
     ],
 )
 def test_the_next_run(text: str, due: str | None) -> None:

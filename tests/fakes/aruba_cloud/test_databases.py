@@ -63,7 +63,7 @@ async def test_a_dbaas_blocks_the_deletion_of_its_network_and_is_deleted_with_it
         ({"flavorChange": "works"}, {"flavor": {"name": "DBO4A8"}}, 200),
         ({}, {"storage": None}, 400),
         ({"sizeOptional": True}, {"storage": None}, 200),
-        ({"sameSizeRefused": True}, {}, 200),
+        ({"sameSizeRefused": True}, {}, 200),  # this quirk is accepted, but has no effect
     ],
 )
 async def test_a_put_must_be_complete_and_valid(quirks: dict[str, Any], changes: dict[str, Any], status: int) -> None:
@@ -75,7 +75,7 @@ async def test_a_put_must_be_complete_and_valid(quirks: dict[str, Any], changes:
 @pytest.mark.parametrize(
     ("quirks", "method", "path", "body", "status"),
     [
-        ({}, "POST", "databases", {"name": "shop"}, 400),
+        ({}, "POST", "databases", {"name": "shop"}, 400),  # it exists already
         ({"secondCreate": 201}, "POST", "databases", {"name": "shop"}, 201),
         ({}, "POST", "databases/shop/grants", GRANT, 400),
         ({}, "POST", "databases", {"name": "a-b"}, 400),
@@ -83,10 +83,10 @@ async def test_a_put_must_be_complete_and_valid(quirks: dict[str, Any], changes:
         ({}, "GET", "databases/Shop", None, 404),
         ({"namesIgnoreCase": True}, "GET", "databases/Shop", None, 200),
         ({}, "PUT", "databases/shop", {"name": "shop"}, 405),
-        ({}, "DELETE", "databases/shop", None, 409),
+        ({}, "DELETE", "databases/shop", None, 409),  # it still has a grant
         ({}, "DELETE", "users/shop", None, 409),
         ({"grantsGoAlong": True}, "DELETE", "users/shop", None, 204),
-        ({}, "PUT", "users/shop/password", {"password": STRONG_PASSWORD}, 400),
+        ({}, "PUT", "users/shop/password", {"password": STRONG_PASSWORD}, 400),  # not in base64
         ({}, "PUT", "users/shop/password", {"password": base64_text("Zz9#" * 4)}, 204),
         ({}, "PUT", "users/shop/password", {"password": base64_text("Zz9#" * 6)}, 400),  # too long
         ({}, "PUT", "users/shop/password", {"password": base64_text("Zz9#" * 8)}, 400),
@@ -94,7 +94,7 @@ async def test_a_put_must_be_complete_and_valid(quirks: dict[str, Any], changes:
         ({"longestPassword": 32}, "PUT", "users/shop/password", {"password": base64_text("Zz9#" * 8)}, 204),
         ({"plainPasswords": True}, "PUT", "users/shop/password", {"password": STRONG_PASSWORD}, 204),
         ({"noPasswordCall": 405}, "PUT", "users/shop/password", USER, 405),
-        ({"usersLag": 60.0}, "POST", "users", USER | {"username": "other"}, 400),
+        ({"usersLag": 60.0}, "POST", "users", USER | {"username": "other"}, 400),  # the DBaaS is only 1 s old
         ({"usersLag": 0.1}, "POST", "users", USER | {"username": "other"}, 201),
     ],
 )

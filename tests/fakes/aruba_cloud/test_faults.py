@@ -26,7 +26,7 @@ async def count_resources(cloud: CloudClient) -> int:
 async def test_a_fault_returns_its_response_and_the_request_is_not_processed() -> None:
     cloud = await logged_in_client()
     then = {"status": 429, "body": {"slow": "down"}, "headers": {"Retry-After": "7"}}
-    await add_project_fault(cloud, then, times=1, after=1)
+    await add_project_fault(cloud, then, times=1, after=1)  # only the second request
     assert (await cloud.call("POST", "/projects", PROJECT)).status_code == 201
     response = await cloud.call("POST", "/projects", PROJECT)
     assert (response.status_code, response.json(), response.headers["retry-after"]) == (429, {"slow": "down"}, "7")
@@ -71,7 +71,7 @@ async def test_a_delay_postpones_the_processing() -> None:
     task = asyncio.create_task(cloud.call("POST", "/projects", PROJECT))
     await asyncio.sleep(2.4)
     assert await count_resources(cloud) == 0, "the request is processed after the delay"
-    assert (await cloud.client.get(f"{ADMIN_PATH}/calls?since=1")).json()[0]["status"] is None
+    assert (await cloud.client.get(f"{ADMIN_PATH}/calls?since=1")).json()[0]["status"] is None  # call 1: login
     assert (await task).status_code == 201
     [call] = (await cloud.client.get(f"{ADMIN_PATH}/calls?since=1")).json()
     assert (call["status"], call["ms"]) == (201, 2500.0)

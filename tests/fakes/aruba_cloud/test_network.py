@@ -36,7 +36,7 @@ async def test_a_vpc_becomes_ready_and_then_lists_its_subnets() -> None:
     assert response.json()["properties"] == {"linkedResources": [], "default": False}, "nested flags have no effect"
     early = await post(cloud, f"{uri}/subnets", {"type": "Basic"})
     assert (early.json()["title"], early.json()["detail"]) == ("Bad Request", "vpc not in valid status")
-    await asyncio.sleep(0.4)
+    await asyncio.sleep(0.4)  # creating a VPC takes this long
     subnet = await cloud.create(f"{uri}/subnets", "front", {"type": "Basic"}, has_location=False)
     assert [resource["uri"] for resource in (await cloud.get(uri))["properties"]["linkedResources"]] == [subnet]
 
@@ -47,7 +47,7 @@ async def test_children_block_their_parent_until_they_are_gone() -> None:
     await cloud.call("DELETE", project["group"])
     await cloud.call("DELETE", project["subnet"])
     assert (await cloud.call("DELETE", project["vpc"])).status_code == 400, "the children are still Deleting"
-    await asyncio.sleep(0.5)
+    await asyncio.sleep(0.5)  # deleting the children takes 0.4 s
     response = await cloud.call("DELETE", project["vpc"])
     assert (response.status_code, response.content) == (202, b"")
 
@@ -131,7 +131,7 @@ async def test_a_subnet_put_changes_dhcp_as_a_whole_and_ignores_the_network() ->
 @pytest.mark.parametrize(
     "dhcp",
     [
-        {"range": {"start": "10.0.2.5", "count": 2}},
+        {"range": {"start": "10.0.2.5", "count": 2}},  # outside the network
         {"range": {"start": "10.1.0.5", "count": 0}},
         {"dns": ["nowhere"]},
         {"routes": [{"address": "10.9.0.0/24", "gateway": "10.1.0.1"}]},
@@ -146,14 +146,14 @@ async def test_dhcp_must_fit_the_network(dhcp: Any) -> None:
 @pytest.mark.parametrize(
     ("changes", "field"),
     [
-        ({"protocol": "ALL"}, "Protocol"),
-        ({"protocol": "ANY"}, "Port"),
+        ({"protocol": "ALL"}, "Protocol"),  # the API calls it ANY
+        ({"protocol": "ANY"}, "Port"),  # RULE has a port, which ANY forbids
         ({"protocol": "ICMP", "port": "*"}, "Port"),
         ({"port": None}, "Port"),
         ({"port": "90-80"}, "Port"),
         ({"port": "70000"}, "Port"),
         ({"direction": "Sideways"}, "Direction"),
-        ({"target": {"kind": "Ip", "value": "10.0.0.1"}}, "Target.Value"),
+        ({"target": {"kind": "Ip", "value": "10.0.0.1"}}, "Target.Value"),  # not a CIDR
         ({"target": {"kind": "SecurityGroup", "value": "/x/y"}}, "Target.Value"),
     ],
 )
@@ -200,7 +200,7 @@ async def test_an_elastic_ip_gets_its_address_when_it_is_ready() -> None:
         cloud, f"{project.network}/elasticIps", {"billingPlan": {"billingPeriod": "Month"}}, **LOCATION
     )
     assert response.json()["properties"]["address"] is None
-    await asyncio.sleep(0.3)
+    await asyncio.sleep(0.3)  # creating an elastic IP takes this long
     resource = await cloud.get(response.json()["metadata"]["uri"])
     assert (resource["status"]["state"], resource["properties"]["address"]) == ("NotUsed", "203.0.113.1")
     body = {"metadata": {"name": "thing"}, "properties": {"billingPlan": {"billingPeriod": "Year"}}}

@@ -132,7 +132,7 @@ async def test_a_new_server_may_look_active_and_cloud_init_can_stop_it(plain_use
 
 async def test_a_duplicate_name_and_a_second_association_may_be_refused() -> None:
     cloud, project = await project_with_server(refuseSecondAssociate=True)
-    assert (await post(cloud, f"{project.network}/elasticIps", {}, "public-ip")).status_code == 400
+    assert (await post(cloud, f"{project.network}/elasticIps", {}, "public-ip")).status_code == 400  # a taken name
     again = {"subnetsToAssociate": [project.ref("subnet")]}
     assert (await cloud.call("POST", f"{project['server']}/associateDisassociateSubnets", again)).status_code == 400
     catalog = await cloud.get("/providers/Aruba.Compute/catalog/cloudServerFlavors")
@@ -145,7 +145,7 @@ async def test_the_first_resources_may_become_defaults_and_a_server_may_take_its
     )
     assert [(await properties_of(cloud, project[name]))["default"] for name in ("subnet", "group")] == [True, True]
     await cloud.call("DELETE", project["server"], deleteBootVolumeOnCascade="false")
-    for _ in range(2):
+    for _ in range(2):  # first the server is deleted, then its volume
         await asyncio.sleep(1)
         response = await cloud.call("GET", project["boot"])
     assert response.status_code == 404

@@ -160,7 +160,7 @@ async def test_a_resource_that_is_changing_or_failed_cannot_be_updated() -> None
 
 async def test_a_new_resource_is_invisible_during_the_lag() -> None:
     cloud = await logged_in_client()
-    await cloud.set_quirks(listLag=3, readLag=2)
+    await cloud.set_quirks(listLag=3, readLag=2)  # seconds until lists and reads show a new resource
     response = await cloud.call("POST", "/projects", {"metadata": {"name": "demo"}})
     uri = f"/projects/{response.json()['metadata']['id']}"
     for method in ("GET", "PUT", "DELETE"):
@@ -175,7 +175,7 @@ async def test_a_new_resource_is_invisible_during_the_lag() -> None:
 
 async def test_a_dependency_is_not_found_during_the_read_lag() -> None:
     cloud, project = await project_with_prerequisites()
-    await asyncio.sleep(1000)
+    await asyncio.sleep(1000)  # the prerequisites are then older than the lag
     await cloud.set_quirks(readLag=1000)
     project.uris["ip"] = await cloud.create(f"{project.network}/elasticIps", "fresh", {})
     body = {"metadata": {"name": "web-1", **LOCATION}, "properties": project.server_properties()}
@@ -260,7 +260,7 @@ async def test_tags_and_names_may_be_refused() -> None:
     await cloud.set_quirks(rejectTags=True, strictNames=True)
     tagged = await cloud.call("POST", "/projects", {"metadata": {"name": "demo", "tags": ["demo-tag"]}})
     assert tagged.json()["errors"] == [{"field": "Tag", "message": "tags are not allowed"}]
-    for name in ("abc", "-abcd", "abcd-", "ab.cd", "a" * 51):
+    for name in ("abc", "-abcd", "abcd-", "ab.cd", "a" * 51):  # valid names have 4 to 50 characters
         assert (await cloud.call("POST", "/projects", {"metadata": {"name": name}})).status_code == 400
     for name in ("abcd", "a" * 50):
         assert (await cloud.call("POST", "/projects", {"metadata": {"name": name}})).status_code == 201

@@ -43,7 +43,7 @@ async def test_a_volume_grows_but_changes_nothing_else() -> None:
     cloud, project = await project_with_prerequisites()
 
     async def put(**properties: Any) -> Any:
-        await asyncio.sleep(1)
+        await asyncio.sleep(1)  # an earlier update ends
         return await cloud.call("PUT", project["data"], {"metadata": {"name": "data"}, "properties": properties})
 
     assert (await put(sizeGb=40)).json()["errors"] == [{"field": "SizeGb", "message": "size cannot be decreased"}]
@@ -125,5 +125,5 @@ async def test_deleted_resources_are_returned_on_request() -> None:
         await asyncio.sleep(1)
         gone = await cloud.call("GET", project[name])
         assert (gone.status_code, gone.json()["title"]) == (404, "Not Found")
-        assert len(gone.json()["traceId"]) == 55
+        assert len(gone.json()["traceId"]) == 55  # the length of a W3C traceparent
         assert (await cloud.get(project[name], **{flag: "true"}))["status"]["state"] == "Deleted"

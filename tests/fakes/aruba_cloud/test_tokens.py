@@ -22,7 +22,7 @@ async def request_token(cloud: CloudClient, *, basic: str | None = None, realm: 
 async def test_credentials_are_accepted_in_the_form_and_as_basic_authentication() -> None:
     cloud = CloudClient()
     form = await request_token(cloud, grant_type="client_credentials", client_id="one", client_secret="secret-1")
-    basic = await request_token(cloud, basic="one:secret%2D1", grant_type="client_credentials")
+    basic = await request_token(cloud, basic="one:secret%2D1", grant_type="client_credentials")  # %2D is "-"
     for response in (form, basic):
         assert response.status_code == 200
         assert response.json() | {"access_token": ""} == {
@@ -33,7 +33,7 @@ async def test_credentials_are_accepted_in_the_form_and_as_basic_authentication(
             "not-before-policy": 0,
             "scope": "profile email",
         }
-        assert response.json()["access_token"].count(".") == 2
+        assert response.json()["access_token"].count(".") == 2  # the three parts of a JWT
     assert form.json()["access_token"] != basic.json()["access_token"]
 
 
@@ -56,14 +56,14 @@ async def test_errors_have_the_format_of_keycloak(form: dict[str, str], status: 
 async def test_a_token_is_valid_until_it_expires() -> None:
     cloud = await logged_in_client()
     assert (await cloud.call("GET", "/projects")).status_code == 200
-    await asyncio.sleep(3599)
+    await asyncio.sleep(3599)  # a token is valid for 3600 s
     assert (await cloud.call("GET", "/projects")).status_code == 200
     await asyncio.sleep(1)
     response = await cloud.call("GET", "/projects")
     assert (response.status_code, response.json()["title"]) == (401, "Unauthorized")
 
 
-@pytest.mark.parametrize("header", ["", "Bearer", "Bearer nonsense", "Basic b25lOnNlY3JldC0x"])
+@pytest.mark.parametrize("header", ["", "Bearer", "Bearer nonsense", "Basic b25lOnNlY3JldC0x"])  # one:secret-1
 async def test_other_authorization_headers_are_refused(header: str) -> None:
     cloud = await logged_in_client()
     cloud.client.headers["authorization"] = header
@@ -86,7 +86,7 @@ async def test_tokens_are_revoked_shortened_and_clients_added() -> None:
 async def test_a_project_belongs_to_the_client_that_made_it() -> None:
     cloud = await logged_in_client()
     uri = await cloud.create("/projects", "mine", {}, has_location=False)
-    shared = await cloud.admin("POST", "/resources", {"kind": "Project", "name": "open"})
+    shared = await cloud.admin("POST", "/resources", {"kind": "Project", "name": "open"})  # belongs to no client
     await cloud.login("two", "secret-2")
     for path in (uri, f"{uri}/resources", f"{uri}/providers/Aruba.Network/vpcs"):
         response = await cloud.call("GET", path)

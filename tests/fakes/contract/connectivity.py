@@ -24,10 +24,10 @@ async def use_peerings_and_tunnels(cloud: CloudClient, uris: dict[str, str]) -> 
     tunnel = await cloud.create(f"{network}/vpnTunnels", "office", settings)
     ranges = {"cloudSubnet": "10.0.1.0/24", "onPremSubnet": "192.168.129.0/24"}
     office = await cloud.create(f"{tunnel}/vpnRoutes", "office", ranges)
-    [mirror] = (await cloud.get(f"{remote}/vpcPeerings"))["values"]
+    [mirror] = (await cloud.get(f"{remote}/vpcPeerings"))["values"]  # the cloud creates the reverse peering
     assert mirror["data"]["private"]["reversedVpcPeeringUri"] == peering
     assert "Canary" not in str([await cloud.get(tunnel), await cloud.get(f"{tunnel}/connectionState")])
-    for uri in (peering, tunnel, uris["subnet"], remote):
+    for uri in (peering, tunnel, uris["subnet"], remote):  # each is still in use
         assert (await cloud.call("DELETE", uri)).status_code == 400
     for uri in (route, peering, office, tunnel):
         collection = uri.rpartition("/")[0]

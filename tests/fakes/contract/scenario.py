@@ -99,7 +99,7 @@ async def _use_services(cloud: CloudClient, uris: dict[str, str]) -> None:
     await cloud.call("GET", f"{kaas}/download")
     for uri, body in (
         (f"{user}/password", {"password": base64_text(STRONG_PASSWORD)}),
-        (f"{user}/password", {"password": STRONG_PASSWORD}),
+        (f"{user}/password", {"password": STRONG_PASSWORD}),  # refused: not in base64
         (
             dbaas,
             renamed
@@ -112,7 +112,7 @@ async def _use_services(cloud: CloudClient, uris: dict[str, str]) -> None:
     ):
         await cloud.call("PUT", uri, body)
         await asyncio.sleep(1)
-    for uri in (database, user, grant, database, user, dbaas, kaas):
+    for uri in (database, user, grant, database, user, dbaas, kaas):  # the grant blocks the first two DELETEs
         await cloud.call("DELETE", uri)
 
 
@@ -146,11 +146,11 @@ async def _use_keys_and_registry(cloud: CloudClient, added: dict[str, str]) -> N
         await cloud.call("PUT", uri, renamed if name in ("keys", "kmip") else {"metadata": renamed})
         await asyncio.sleep(1)
     statuses = []
-    for name in ("kms", "keys", "kmip", "kms", "registry"):
+    for name in ("kms", "keys", "kmip", "kms", "registry"):  # the keys block the first DELETE of the KMS
         deleted = await cloud.call("DELETE", added[name])
         await asyncio.sleep(1)
         statuses.append((deleted.status_code, (await cloud.call("GET", added[name])).status_code))
-    assert statuses == [(400, 200), (202, 404), (202, 200), (202, 404), (202, 404)]
+    assert statuses == [(400, 200), (202, 404), (202, 200), (202, 404), (202, 404)]  # of the DELETE and a later GET
 
 
 def _group_target(group: str) -> dict[str, str]:
@@ -167,7 +167,7 @@ def _server(uris: dict[str, str]) -> dict[str, Any]:
         "elasticIp": {"uri": uris["ip"]},
         "subnets": [{"uri": uris["subnet"]}],
         "securityGroups": [{"uri": uris["group"]}],
-        "userData": "I2Nsb3VkLWNvbmZpZw==",
+        "userData": "I2Nsb3VkLWNvbmZpZw==",  # "#cloud-config" in base64
     }
 
 
@@ -225,7 +225,7 @@ def _actions(uris: dict[str, str]) -> list[tuple[str, Any]]:
 
 
 async def _send_invalid_requests(cloud: CloudClient, uris: dict[str, str]) -> None:
-    for shape in (1, 2, 3, 4):
+    for shape in (1, 2, 3, 4):  # the four formats of field errors
         await cloud.set_quirks(errorShape=shape)
         for uri in uris.values():
             await cloud.call("POST", _collection(uri), {"metadata": {"tags": ["no"]}})  # refused: the tag is too short
@@ -247,7 +247,7 @@ async def _send_invalid_requests(cloud: CloudClient, uris: dict[str, str]) -> No
 
 async def _delete_resources(cloud: CloudClient, uris: dict[str, str]) -> None:
     await cloud.call("DELETE", uris["server"], deleteBootVolumeOnCascade="true")
-    await cloud.call("DELETE", uris["server"])
+    await cloud.call("DELETE", uris["server"])  # a second DELETE while the first one runs
     await asyncio.sleep(2)
     preset = await cloud.admin("GET", "/state")
     rules = [row["uri"] for row in preset["resources"] if row["kind"] == "SecurityRule"]

@@ -25,7 +25,7 @@ from tests.fakes.contract.openapi import FILES, find_violations, load
 from tests.fakes.contract.scenario import add_keys_and_registry, add_services, create_resources
 from tests.support.time import virtual_loop
 
-EXAMPLES = 15
+EXAMPLES = 15  # requests for each operation
 SHARDS = 8
 """The operations are divided among this many tests, since the files cannot be read while tests are collected."""
 IN_PROJECTS = re.compile(r"/projects.*")
@@ -112,7 +112,7 @@ def _ids(path: str, uris: Mapping[str, str]) -> dict[str, str]:
 
 
 async def _send(cloud: CloudClient, case: Any, ids: Mapping[str, str]) -> Response:
-    await asyncio.sleep(1)
+    await asyncio.sleep(1)  # the transition that the last request started ends
     case.path_parameters = {name: ids.get(name, value) for name, value in (case.path_parameters or {}).items()}
     body = None if case.body is NOT_SET else case.body
     content = {} if body is None else {"json": body}

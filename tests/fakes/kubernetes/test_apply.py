@@ -30,7 +30,7 @@ async def test_the_first_apply_creates_the_object_and_owns_its_fields():
         response = await apply(client, "a", widget(metadata={"labels": {"x": "1"}}, ports=[{"name": "p", "port": 1}]))
         assert response.status_code == 201
         assert owners(response.json()) == {
-            ("a", "Apply", ""): {
+            ("a", "Apply", ""): {  # manager, operation, no subresource
                 "f:metadata": {"f:labels": {"f:x": {}}},
                 "f:spec": {
                     "f:region": {},
@@ -43,7 +43,7 @@ async def test_the_first_apply_creates_the_object_and_owns_its_fields():
 async def test_the_same_apply_again_changes_nothing():
     async with widget_api() as client:
         first = (await apply(client, "a", widget(sizeGB=5))).json()
-        await asyncio.sleep(10)
+        await asyncio.sleep(10)  # a write would now get another time in managedFields
         again = await apply(client, "a", widget(sizeGB=5))
         assert again.status_code == 200
         assert again.json() == first
@@ -91,7 +91,7 @@ async def test_what_is_no_longer_applied_is_removed_unless_another_owns_it():
         assert remaining["spec"] == {
             "region": "it",
             "sizeGB": 10,
-            "hint": "none",
+            "hint": "none",  # this and sizeGB are defaults of the schema
             "tags": ["y"],
             "ports": [{"name": "q"}],
         }
@@ -251,7 +251,7 @@ async def test_an_apply_is_read_as_yaml_like_kubernetes_does():
         spec = response.json()["spec"]
         assert spec["share"] == 1e-05
         assert spec["free"] == {
-            "true": True,
+            "true": True,  # YAML 1.1 reads `on` and `y` as true
             "time": "12:30",
             "day": "2026-01-01",
             "mode": 0o644,
@@ -273,6 +273,6 @@ async def test_managed_fields_are_rewritten_by_a_json_patch():
         remaining = {**widget(), "spec": {"region": "it"}}
         applied = (await apply(client, "mine", remaining)).json()
         assert list(owners(applied)) == [("mine", "Apply", "")]
-        again = await client.patch(WIDGET, content=json.dumps(change), headers=headers)
+        again = await client.patch(WIDGET, content=json.dumps(change), headers=headers)  # the version is stale now
         assert again.status_code == 422
         assert again.json()["message"].startswith("the server rejected our request due to an error in our request")

@@ -17,7 +17,7 @@ EVENT = {
     "type": "Normal",
     "count": 2,
     "source": {"component": "maker"},
-    "lastTimestamp": "2026-07-01T07:59:00Z",
+    "lastTimestamp": "2026-07-01T07:59:00Z",  # 60 s before the virtual clock starts
 }
 
 
@@ -81,7 +81,7 @@ async def test_secret_texts_are_stored_encoded():
         body = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "s"}, "stringData": {"a": "b"}}
         await client.post(f"{CORE}/secrets", json=body)
         found = (await client.get(f"{CORE}/secrets/s")).json()
-        assert (found["data"], found["type"]) == ({"a": "Yg=="}, "Opaque")
+        assert (found["data"], found["type"]) == ({"a": "Yg=="}, "Opaque")  # "b" in base64
         assert "stringData" not in found
 
 
@@ -119,19 +119,19 @@ async def test_an_access_review_allows_everything_by_default():
 
 async def test_typed_clients_send_protobuf():
     def protobuf_field(number, value):
-        return bytes([number << 3 | 2, len(value)]) + value
+        return bytes([number << 3 | 2, len(value)]) + value  # wire type 2: bytes with their length
 
     meta = (
-        protobuf_field(1, b"c")
-        + protobuf_field(8, b"")
-        + protobuf_field(11, protobuf_field(1, b"x") + protobuf_field(2, b"y"))
+        protobuf_field(1, b"c")  # name
+        + protobuf_field(8, b"")  # an empty creationTimestamp
+        + protobuf_field(11, protobuf_field(1, b"x") + protobuf_field(2, b"y"))  # a label: key, value
         + protobuf_field(11, protobuf_field(1, b"z") + protobuf_field(2, b""))
     )
     data = protobuf_field(2, protobuf_field(1, b"k") + protobuf_field(2, b"v"))
-    inner = protobuf_field(1, meta) + data + bytes([4 << 3, 1])
+    inner = protobuf_field(1, meta) + data + bytes([4 << 3, 1])  # field 4 is `immutable`
     body = (
         b"k8s\x00"
-        + protobuf_field(1, protobuf_field(1, b"v1") + protobuf_field(2, b"ConfigMap"))
+        + protobuf_field(1, protobuf_field(1, b"v1") + protobuf_field(2, b"ConfigMap"))  # apiVersion and kind
         + protobuf_field(2, inner)
     )
     headers = {"content-type": "application/vnd.kubernetes.protobuf"}

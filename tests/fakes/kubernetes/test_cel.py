@@ -18,6 +18,7 @@ def schema_with_rule(rule, **field):
 
 
 def validation_errors(schema, new, old=None):
+    """Returns the errors for a change of the field `f` from `old` to `new`, or for a new object."""
     return [str(error) for error in schema.validate({"f": new}, {"f": old} if old is not None else None)]
 
 

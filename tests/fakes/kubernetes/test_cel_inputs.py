@@ -24,9 +24,9 @@ from hooks.fakes.kubernetes.schema.cel import RULES, check_rules, compile_rules
 )
 def test_a_changed_input_is_checked_again(rule: str, good: Any, bad: Any) -> None:
     node = compile_rules({"properties": {"a-b": {}}, RULES: [{"rule": rule}]})
-    assert [len(list(check_rules(node, value, None))) for value in (good, bad, bad, good)] == [0, 1, 1, 0]
+    assert [len(list(check_rules(node, value, None))) for value in (good, bad, bad, good)] == [0, 1, 1, 0]  # errors
 
 
 def test_a_changed_old_value_is_checked_again() -> None:
-    node = compile_rules({RULES: [{"rule": "self.a == oldSelf.a"}]})
+    node = compile_rules({RULES: [{"rule": "self.a == oldSelf.a"}]})  # without an old value, this rule does not run
     assert [len(list(check_rules(node, {"a": 1}, old))) for old in (None, {"a": 1}, {"a": 2}, {})] == [0, 0, 1, 1]

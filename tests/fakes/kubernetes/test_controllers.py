@@ -175,5 +175,5 @@ class TestOwners:
             waiting = (await client.get(f"{WIDGETS}/owner")).json()["metadata"]
             assert waiting["finalizers"] == ["foregroundDeletion"]
             await merge_patch(client, f"{WIDGETS}/child", {"metadata": {"finalizers": None}})
-            await asyncio.sleep(0)
+            await asyncio.sleep(0)  # lets pending tasks run
             assert await self.names(client) == []

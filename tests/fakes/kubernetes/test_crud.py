@@ -25,7 +25,7 @@ async def test_a_new_object_gets_its_identity_and_generation_one():
         assert meta["generation"] == 1
         assert meta["namespace"] == "default"
         assert meta["creationTimestamp"] == "2026-07-01T08:00:00Z"
-        assert len(meta["uid"]) == 36
+        assert len(meta["uid"]) == 36  # a UUID
         assert (await client.get(WIDGET)).json() == created
 
 
@@ -35,7 +35,7 @@ async def test_defaults_are_stored_and_unknown_fields_are_not():
         assert created["spec"] == {
             "region": "it",
             "sizeGB": 10,
-            "hint": "none",
+            "hint": "none",  # this, sizeGB and nested.mode are defaults of the schema
             "nested": {"mode": "auto"},
             "free": {"any": [1]},
         }
@@ -220,12 +220,12 @@ async def test_a_json_patch_is_done_in_order_or_not_at_all():
             {"op": "add", "path": "/spec/tags/-", "value": "b"},
             {"op": "add", "path": "/metadata/annotations", "value": {"x/y": "1"}},
             {"op": "replace", "path": "/metadata/annotations/x~1y", "value": "2"},
-            {"op": "remove", "path": "/spec/sizeGB"},
+            {"op": "remove", "path": "/spec/sizeGB"},  # it gets its default, 10
         ]
         done = await client.patch(WIDGET, content=json.dumps(steps), headers=headers)
         assert done.json()["spec"] == {"region": "it", "tags": ["a", "b"], "sizeGB": 10, "hint": "none"}
         assert done.json()["metadata"]["annotations"] == {"x/y": "2"}
-        steps[0]["value"] = "de"
+        steps[0]["value"] = "de"  # the operation `test` fails now
         assert (await client.patch(WIDGET, content=json.dumps(steps), headers=headers)).status_code == 422
 
 
@@ -296,7 +296,7 @@ async def test_a_malformed_object_is_a_client_error(body):
             await client.request("DELETE", WIDGET, json=body),
         ]
         decoded = [response for response in responses if "failed to create typed patch object" not in response.text]
-        assert len(decoded) >= len(responses) - 1
+        assert len(decoded) >= len(responses) - 1  # only the apply may fail in this way, with 500
         assert all(response.status_code < 500 for response in decoded), [response.text for response in responses]
 
 
@@ -324,7 +324,7 @@ class TestDeletion:
             await create_widget(client, metadata=WITH_FINALIZER)
             marked = (await client.delete(WIDGET)).json()
             assert marked["metadata"]["deletionTimestamp"] == "2026-07-01T08:00:00Z"
-            assert marked["metadata"]["generation"] == 2
+            assert marked["metadata"]["generation"] == 2  # the start of a deletion increases it
             again = (await client.delete(WIDGET)).json()
             assert again["metadata"]["resourceVersion"] == marked["metadata"]["resourceVersion"]
             last = await merge_patch(client, WIDGET, {"metadata": {"finalizers": None}})

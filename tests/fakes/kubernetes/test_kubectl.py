@@ -68,11 +68,11 @@ async def test_diff_is_a_dry_run(tmp_path):
 async def test_get_in_every_form(tmp_path):
     async with kubectl(tmp_path) as tool:
         await tool.ok("create", "-f", "-", stdin=widget(metadata={"labels": {"team": "a"}}))
-        table = (await tool.ok("get", "wd")).splitlines()
+        table = (await tool.ok("get", "wd")).splitlines()  # `wd` is the short name of Widget
         assert table[0].split() == ["NAME", "REGION", "SIZE", "READY", "AGE"]
-        assert table[1].split()[:3] == ["one", "it", "10"]
+        assert table[1].split()[:3] == ["one", "it", "10"]  # `it` is the region
         assert "PHASE" in await tool.ok("get", "widgets", "-o", "wide")
-        assert "one" in await tool.ok("get", "toys", "-A")
+        assert "one" in await tool.ok("get", "toys", "-A")  # a category
         assert await tool.ok("get", "widget", "one", "-o", "jsonpath={.spec.region}") == "it"
         assert (await tool.ok("get", "wd", "-o", "custom-columns=S:.spec.sizeGB")).split() == ["S", "10"]
         assert await tool.ok("get", "wd", "-l", "team=a", "-o", "name") == f"widget.{GROUP}/one\n"

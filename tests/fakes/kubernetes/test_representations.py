@@ -39,7 +39,7 @@ async def test_a_watch_can_be_of_tables():
         async with client.stream("GET", WIDGETS, params={"watch": "1"}, headers=TABLE) as response:
             line = await anext(response.aiter_lines())
             assert '"kind":"Table"' in line
-            assert '"cells":["one","it",10,null,null,"0s"]' in line
+            assert '"cells":["one","it",10,null,null,"0s"]' in line  # name, region, size, ready, phase, age
 
 
 async def test_a_list_can_contain_only_metadata():

@@ -110,7 +110,7 @@ async def test_null_is_kept_where_the_schema_allows_it():
         created = await create_widget(client, note=None, hint=None, sizeGB=None, code=None, port="http")
         assert "code" not in created["spec"]
         assert created["spec"]["hint"] is None
-        assert created["spec"]["sizeGB"] == 10
+        assert created["spec"]["sizeGB"] == 10  # not nullable, so it gets its default
         assert created["spec"]["note"] is None
 
 
@@ -148,6 +148,7 @@ class TestUnknownFields:
         async with widget_api() as client:
             await create_widget(client)
             assert (
+                # With the key, this is exactly 256 KiB, since è has two bytes.
                 await merge_patch(client, WIDGET, {"metadata": {"annotations": {"a": "è" * 131071 + "x"}}})
             ).is_success
             response = await merge_patch(client, WIDGET, {"metadata": {"annotations": {"b": ""}}})
@@ -222,7 +223,7 @@ async def test_an_unchanged_invalid_field_does_not_block_a_write():
         code = stricter["spec"]["versions"][0]["schema"]["openAPIV3Schema"]["properties"]["spec"]["properties"]["code"]
         original, code["minLength"] = code["minLength"], 4
         await merge_patch(client, f"{CRDS}/widgets.toys.example.com", {"spec": stricter["spec"]})
-        code["minLength"] = original
+        code["minLength"] = original  # all tests share this schema
         assert (await client.post(WIDGETS, json=widget("two", code="xy"))).status_code == 422
         assert (await merge_patch(client, WIDGET, {"spec": {"sizeGB": 20}})).status_code == 200
         assert (await merge_patch(client, WIDGET, {"spec": {"code": "yx"}})).status_code == 422

@@ -48,7 +48,7 @@ async def test_a_write_that_changes_nothing_sends_no_event():
     async with widget_api() as client:
         created = await create_widget(client, "one")
         async with watching(client, resourceVersion=created["metadata"]["resourceVersion"]) as watch:
-            await merge_patch(client, WIDGET, {"spec": {"region": "it"}})
+            await merge_patch(client, WIDGET, {"spec": {"region": "it"}})  # the value that it already has
             await merge_patch(client, WIDGET, {"spec": {"sizeGB": 77}})
             assert (await watch.next())["object"]["spec"]["sizeGB"] == 77
 
@@ -99,7 +99,7 @@ async def test_a_watch_is_limited_to_the_selected_name_and_namespace():
 async def test_an_expired_version_gets_error_410():
     async with widget_api(history=3) as client:
         first = await create_widget(client, "one")
-        for size in range(20, 26):
+        for size in range(20, 26):  # more changes than the API keeps
             await merge_patch(client, WIDGET, {"spec": {"sizeGB": size}})
         async with watching(client, resourceVersion=first["metadata"]["resourceVersion"]) as watch:
             error = await watch.next()

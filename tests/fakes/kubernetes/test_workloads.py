@@ -55,7 +55,7 @@ async def test_a_deployment_is_ready_after_a_while_and_again_after_each_change()
             await asyncio.sleep(2)
             status = await status_of(client, "Deployment")
             assert (status["observedGeneration"], status["readyReplicas"]) == (generation, 1)
-            await merge_patch(client, path("Deployment", "web"), {"spec": {"minReadySeconds": 5}})
+            await merge_patch(client, path("Deployment", "web"), {"spec": {"minReadySeconds": 5}})  # generation 2
 
 
 async def test_a_change_restarts_the_waiting():
@@ -143,7 +143,7 @@ async def test_a_job_runs_from_start_to_end_unless_it_is_suspended():
         assert conditions(await status_of(client, "Job")) == {"Suspended": ("True", "JobSuspended")}
         await merge_patch(client, path("Job", "web"), {"spec": {"suspend": False}})
         assert (await status_of(client, "Job"))["startTime"] == "2026-07-01T08:00:00Z"
-        await asyncio.sleep(30.5)
+        await asyncio.sleep(30.5)  # just after the Job has ended
         status = await status_of(client, "Job")
         assert (status["startTime"], status["completionTime"]) == ("2026-07-01T08:00:00Z", "2026-07-01T08:00:30Z")
         assert conditions(status)["Complete"] == ("True", "CompletionsReached")
@@ -172,7 +172,7 @@ async def test_a_recreated_workload_waits_its_full_time():
         await client.delete(path("Deployment", "web"))
         await asyncio.sleep(5)
         await apply(client, manifest("Deployment", WORKLOAD_SPEC, ready_after="10s"))
-        await asyncio.sleep(6)
+        await asyncio.sleep(6)  # the timer of the deleted Deployment would have ended by now
         assert "readyReplicas" not in await status_of(client, "Deployment")
 
 

@@ -111,6 +111,7 @@ class MetacontrollerHarness:
 
 
 def vpc(name="one", namespace="a", **more):
+    """Returns a minimal object without a kind. Tests also store it as a Subnet."""
     meta = {"name": name, "namespace": namespace} | more.pop("metadata", {})
     return {"metadata": meta, "spec": {"size": 1}} | more
 

@@ -12,7 +12,7 @@ from starlette.requests import Request
 from starlette.responses import JSONResponse, Response, StreamingResponse
 from starlette.routing import Route
 
-KINDS = {
+KINDS = {  # by plural: the kind, and whether it is namespaced
     "vpcs": ("Vpc", True),
     "subnets": ("Subnet", True),
     "namespaces": ("Namespace", False),
@@ -35,13 +35,13 @@ class FakeKubernetes:
         self.version = 100
         self.objects = {}
         self.history = deque()
-        self.oldest_version = 0
+        self.oldest_version = 0  # a watch from an older version gets error 410
         self.changed = asyncio.Condition()
         self.requests = []
         self.failures = []
         self.missing_crds = set()
-        self.before_put = None
-        self.watches = 0
+        self.before_put = None  # a coroutine function that gets the path of each write before it is made
+        self.watches = 0  # how many watches were started
         self.subresources = subresources
         item = "/{plural}/{name}"
         self.app = Starlette(

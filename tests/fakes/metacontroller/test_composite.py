@@ -47,7 +47,7 @@ def test_all_generated_controllers_are_supported():
     """Local mode runs the same CompositeControllers as a cluster."""
     text = Path("metacontroller/compositecontrollers.yaml").read_text(encoding="utf-8")
     parsed = [Composite.parse(raw) for raw in yaml.safe_load_all(text)]
-    assert len(parsed) >= 9
+    assert len(parsed) >= 9  # at least the kinds of the Go operator
     assert all(sorted(item.webhooks) == ["customize", "finalize", "sync"] for item in parsed)
 
 

@@ -25,11 +25,11 @@ async def test_a_lost_watch_resumes_at_its_last_version():
         await harness.kube.put("vpcs", vpc("two"))
         await asyncio.sleep(1)
         assert not harness.calls_to("sync", "two")
-        harness.net.hosts["kube"] = harness.kube.app
+        harness.net.hosts["kube"] = harness.kube.app  # connects it again
         await asyncio.sleep(5)
         assert harness.calls_to("sync", "two")
     lists = [path for method, path in harness.kube.requests if method == "GET" and path.endswith("/v1/vpcs")]
-    assert len(lists) == 1 + harness.kube.watches
+    assert len(lists) == 1 + harness.kube.watches  # one list; watches use the same path
     assert harness.kube.watches == 2
 
 
@@ -60,26 +60,26 @@ async def test_an_error_inside_the_watch_makes_it_list_again_too():
     async with harness.running():
         await asyncio.sleep(1)
         calls = len(harness.calls)
-        harness.kube.version += 1
+        harness.kube.version += 1  # a watch sends only events with a newer version
         await harness.kube.send_watch_event("vpcs", "ERROR", {"code": 410, "message": "too old resource version"})
         await asyncio.sleep(5)
         assert harness.kube.watches == 2
-        assert len(harness.calls) == calls + 1
+        assert len(harness.calls) == calls + 1  # the new list causes one sync
 
 
 async def test_repeated_error_410_causes_backoff():
     """Pauses as in client-go: 0.8 s, then doubled up to 30 s."""
     harness = sync_only_harness()
     harness.net.latency = 0.01  # otherwise a loop without pauses would take no time and never end
-    harness.kube.oldest_version = 10**9
+    harness.kube.oldest_version = 10**9  # every watch gets error 410
     await harness.kube.put("vpcs", vpc())
     async with harness.running():
         await asyncio.sleep(600)
         lists = [path for method, path in harness.kube.requests if path.endswith("/v1/vpcs")]
-        assert 2 * 10 <= len(lists) <= 2 * 30
+        assert 2 * 10 <= len(lists) <= 2 * 30  # 10 to 30 attempts, each with a list and a watch
         harness.kube.oldest_version = 0
         await harness.kube.put("vpcs", vpc("two"))
-        await asyncio.sleep(31)
+        await asyncio.sleep(31)  # just over the longest pause
         assert harness.calls_to("sync", "two")
 
 
@@ -100,13 +100,13 @@ async def test_bookmarks_move_the_version_and_change_nothing():
     async with harness.running():
         await asyncio.sleep(1)
         calls = len(harness.calls)
-        harness.kube.version += 50
+        harness.kube.version += 50  # as if other kinds had changed
         mark = {"kind": "Vpc", "metadata": {"resourceVersion": str(harness.kube.version)}}
         await harness.kube.send_watch_event("vpcs", "BOOKMARK", mark)
         await asyncio.sleep(1)
         assert len(harness.calls) == calls
         harness.net.cut("kube")
-        harness.kube.oldest_version = harness.kube.version
+        harness.kube.oldest_version = harness.kube.version  # only the version of the bookmark is still valid
         harness.net.hosts["kube"] = harness.kube.app
         await harness.kube.put("vpcs", vpc("two"))
         await asyncio.sleep(5)
@@ -160,7 +160,7 @@ async def test_the_cache_flush_syncs_all_parents_without_a_shorter_resync_period
         await asyncio.sleep(10)
         before = len(harness.calls)
         await asyncio.sleep(5000)
-        assert [round(at) for at, _, _ in harness.calls[before:]] == [1800, 3600]
+        assert [round(at) for at, _, _ in harness.calls[before:]] == [1800, 3600]  # a flush every 30 minutes
 
 
 async def test_cancelling_ends_everything():
@@ -173,7 +173,7 @@ async def test_cancelling_ends_everything():
 
     harness.hook = hook
     async with harness.running():
-        await asyncio.sleep(7)
+        await asyncio.sleep(7)  # the second call is in progress
         assert len(harness.calls) == 2
     writes = len(harness.puts())
     await asyncio.sleep(10)  # the running handler ends, but nobody receives its response
@@ -208,7 +208,7 @@ async def test_a_definition_that_comes_late_is_waited_for():
         return {"relatedResources": rules} if hook_name == "customize" else {"status": {}, "children": []}
 
     async def define():
-        await asyncio.sleep(5.5)
+        await asyncio.sleep(5.5)  # the controller looks for its CRD every second, so it finds it at 6 s
         assert {body["parent"]["kind"] for _, _, body in harness.calls} == {"Subnet"}
         harness.kube.missing_crds = set()
 

@@ -113,7 +113,7 @@ async def test_an_object_in_another_namespace_wakes_its_parent():
             assert list(harness.sync_requests()[-1]["related"]["Namespace.v1"]) == ["a"]
             calls = len(harness.calls_to("sync"))
             await api.create("vpcs", "b", "other")
-            await asyncio.sleep(0.03)
+            await asyncio.sleep(0.03)  # the watch event causes the call at once
             assert len(harness.calls_to("sync")) == calls + 1
             found = harness.sync_requests()[-1]["related"]["Vpc.net.example.com/v1"]
             assert found["b/other"]["kind"] == "Vpc"
@@ -147,4 +147,4 @@ async def test_a_restart_of_the_engine_finds_everything_again():
         before = len(harness.calls)
         async with harness.running():
             await asyncio.sleep(5)
-        assert len(harness.calls) == before + 3
+        assert len(harness.calls) == before + 3  # one call for each VPC

@@ -99,7 +99,7 @@ async def test_about_fifteen_tries_in_the_first_three_minutes():
         queue.retry("a")
         await take_keys(queue, 1)
         tries += 1
-    assert tries == 16
+    assert tries == 16  # 15 within the three minutes, and the one that ends the loop
 
 
 async def test_retries_of_one_controller_share_a_bucket():
@@ -123,5 +123,5 @@ async def test_closing_leaves_no_timer():
 
 def test_a_bucket_gives_its_burst_and_then_one_an_interval():
     bucket = TokenBucket(300, 25)  # one token every 300 s, a burst of 25
-    assert [bucket.allow(0) for _ in range(26)] == [True] * 25 + [False]
+    assert [bucket.allow(0) for _ in range(26)] == [True] * 25 + [False]  # the argument is the time
     assert [bucket.allow(at) for at in (299, 300, 301, 600, 600)] == [False, True, False, True, False]

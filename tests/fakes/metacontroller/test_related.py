@@ -37,7 +37,7 @@ async def harness_with_vpcs(*rules):
         ("b", "three", "blue"),
     ):
         await harness.kube.put("vpcs", vpc(name, namespace, metadata={"labels": {"color": color}}))
-    await harness.kube.put("subnets", vpc("s"))
+    await harness.kube.put("subnets", vpc("s"))  # `vpc` builds a minimal object that fits any kind
     return harness
 
 
@@ -128,7 +128,7 @@ async def test_a_kind_that_is_not_listed_yet_is_waited_for_without_an_event():
     harness = await harness_with_vpcs(VPCS)
     harness.kube.failures = [("GET", "/v1/vpcs", 503)]
     async with harness.running():
-        await asyncio.sleep(0.5)
+        await asyncio.sleep(0.5)  # the failed list is repeated after 0.8 s
         assert harness.calls_to("sync") == []
         await asyncio.sleep(2)
         assert len(harness.calls_to("sync")) >= 1
@@ -158,7 +158,7 @@ async def test_customize_is_asked_once_a_generation():
 async def test_the_rules_of_a_generation_last_20_minutes():
     harness = await harness_with_vpcs(VPCS | {"namespace": "a"})
     async with harness.running():
-        for n in range(14):
+        for n in range(14):  # 1400 s, so the rules expire once
             await harness.kube.change("subnets", "a", "s", metadata={"labels": {"n": str(n)}})
             await asyncio.sleep(100)
     assert [round(at) for at, _ in harness.calls_to("customize")] == [0, 1200]
@@ -175,7 +175,7 @@ async def test_an_error_of_customize_is_not_remembered():
     harness.hook = hook
     async with harness.running():
         await asyncio.sleep(1)
-    assert [round(at, 3) for at, _ in harness.calls_to("customize")] == [0, 0.005, 0.015]
+    assert [round(at, 3) for at, _ in harness.calls_to("customize")] == [0, 0.005, 0.015]  # backoff: 5, 10 ms
     assert harness.calls_to("sync")
     assert len(harness.events()) == 2
 
@@ -274,14 +274,14 @@ async def test_a_slow_customize_delays_every_controller_of_that_kind():
         await asyncio.sleep(1)
         assert len(harness.calls_to("sync", "quick")) == 2  # the other controller also receives the event
         assert related_names(harness) == ["a/quick"]
-        slow.append(1)
+        slow.append(1)  # from now on, `customize` takes 15 s
         await harness.kube.put("subnets", vpc("new"))
         await asyncio.sleep(0.1)
         await harness.kube.put("vpcs", vpc("first"))
         await harness.kube.put("vpcs", vpc("second"))
         await asyncio.sleep(40)
     assert round(harness.calls_to("sync", "first")[0][0]) in (2, 17)  # depends on the order of the handlers
-    assert round(harness.calls_to("sync", "second")[0][0]) == 17
+    assert round(harness.calls_to("sync", "second")[0][0]) == 17  # queued at 2 s, and 15 s of waiting
 
 
 async def test_only_the_kind_the_namespace_and_the_name_of_a_rule_wake():
@@ -306,7 +306,7 @@ async def test_listing_related_objects_again_wakes_nobody():
     async with harness.running():
         await asyncio.sleep(1)
         calls = len(harness.calls_to("sync"))
-        harness.kube.version += 1
+        harness.kube.version += 1  # a watch sends only events with a newer version
         await harness.kube.send_watch_event("vpcs", "ERROR", {"code": 410, "message": "too old resource version"})
         await asyncio.sleep(5)
         assert len(harness.calls_to("sync")) == calls

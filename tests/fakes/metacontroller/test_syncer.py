@@ -50,14 +50,14 @@ class DelayedDelivery:
 async def test_the_second_call_of_a_new_object_sees_no_status():
     """The event of the finalizer queues the parent again before the status write is in the cache."""
     harness = MetacontrollerHarness(delivery=DelayedDelivery(seconds=0.05))
-    harness.net.latency = 0.02
+    harness.net.latency = 0.02  # seconds for each request
     async with harness.running():
         await harness.kube.put("vpcs", vpc())
         await asyncio.sleep(5)
     statuses = [body["parent"].get("status") for body in harness.sync_requests()]
     assert statuses == [None, None, {"phase": "Active", "observedGeneration": 1}]
     versions = [body["parent"]["metadata"]["resourceVersion"] for body in harness.sync_requests()]
-    assert versions == ["102", "102", "103"]
+    assert versions == ["102", "102", "103"]  # 101: created, 102: finalizer, 103: status
     assert len(harness.puts("/status")) == 1
 
 
@@ -127,7 +127,7 @@ async def test_a_stale_answer_overwrites_a_newer_status():
     harness.hook = hook
     seen = []
 
-    async def before(path):
+    async def before(path):  # runs before each PUT
         seen.append(harness.stored()["status"]["phase"])
 
     harness.kube.before_put = before
@@ -176,7 +176,7 @@ async def test_the_pauses_of_a_status_conflict():
     await harness.kube.put("vpcs", vpc())
     put_times = []
 
-    async def before(path):
+    async def before(path):  # runs before each PUT
         put_times.append(asyncio.get_running_loop().time())
         if len(put_times) < 4:
             await harness.kube.change("vpcs", "a", "one", metadata={"labels": {"n": str(len(put_times))}})
@@ -336,13 +336,13 @@ async def test_the_status_after_finalizing_has_the_latest_generation():
             await harness.kube.change("vpcs", "a", "one", spec={"size": 2})
         return ACTIVE_RESPONSE | {"finalized": True}
 
-    async def before(path):
+    async def before(path):  # runs before each PUT
         written.append((path.rpartition("/")[2], harness.stored()["metadata"]["generation"]))
 
     harness.hook, harness.kube.before_put = hook, before
     async with harness.running():
         await asyncio.sleep(1)
-    assert written == [("one", 2), ("status", 2)]
+    assert written == [("one", 2), ("status", 2)]  # the PUTs of finalizer and status, each with the generation
     assert harness.stored()["status"]["observedGeneration"] == 2
 
 
@@ -357,7 +357,7 @@ async def test_finalized_from_sync_removes_the_finalizer_and_the_next_sync_adds_
     harness.hook = hook
     async with harness.running():
         await asyncio.sleep(1)
-    assert len(harness.puts("/one")) == 3
+    assert len(harness.puts("/one")) == 3  # the finalizer is added, removed and added again
     assert harness.stored()["metadata"]["finalizers"] == [FINALIZER]
 
 
@@ -439,7 +439,7 @@ async def test_one_parent_is_never_synced_twice_at_once_and_events_coalesce():
             await asyncio.sleep(0.5)
             await harness.kube.change("vpcs", "a", "one", metadata={"labels": {"n": str(n)}})
         await asyncio.sleep(30)
-    assert [round(at) for at, _ in harness.calls_to("sync")] == [0, 5, 10]
+    assert [round(at) for at, _ in harness.calls_to("sync")] == [0, 5, 10]  # all changes cause one call
     assert harness.sync_requests()[1]["parent"]["metadata"]["labels"] == {"n": "7"}
 
 
@@ -457,5 +457,5 @@ async def test_workers_bound_the_calls_of_a_controller():
     harness.hook = hook
     async with harness.running():
         await asyncio.sleep(25)
-        assert [round(at) for at, _, _ in harness.calls] == [0] * 4 + [10] * 4 + [20] * 4
+        assert [round(at) for at, _, _ in harness.calls] == [0] * 4 + [10] * 4 + [20] * 4  # 2 controllers, 2 workers
         assert harness.metacontroller.calls == {("vpcs", "sync"): 6, ("subnets", "sync"): 6}

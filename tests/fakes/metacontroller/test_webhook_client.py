@@ -35,14 +35,12 @@ async def test_only_200_is_success(code):
     body = b"" if code in (204, 304) else b'{"status": {"phase": "No"}, "resyncAfterSeconds": 1}'
     harness = await harness_with_responses(Response(body, code), ACTIVE_RESPONSE)
     async with harness.running():
-        await asyncio.sleep(0.004)
+        await asyncio.sleep(0.004)  # just before the first retry, at 5 ms
         assert "status" not in harness.stored()
         assert len(harness.calls) == 1
         await asyncio.sleep(10)
     assert sync_times(harness)[1] == 0.005
-    assert (
-        len(harness.calls) == 3
-    )  # the retry, and the call that its status write causes; a failed call starts no timer
+    assert len(harness.calls) == 3  # the failure, the retry, and the call that its status write causes
     (event,) = harness.events()
     assert (event["type"], event["reason"], event["count"]) == ("Warning", "SyncError", 1)
     assert event["source"] == {"component": "metacontroller"}
@@ -70,7 +68,7 @@ async def test_a_redirect_is_followed():
     ("header", "second"),
     [
         ("3", 3),
-        ("Wed, 01 Jul 2026 08:00:07 GMT", 7),
+        ("Wed, 01 Jul 2026 08:00:07 GMT", 7),  # the virtual clock starts at 08:00:00
         ("Wed, 01 Jul 2026 07:59:00 GMT", 0),
         ("0", 0),
         ("-5", 0),
@@ -81,8 +79,8 @@ async def test_a_redirect_is_followed():
 )
 async def test_429_is_retried_after_the_time_in_retry_after(header, second):
     """metacontroller.md §2.6: an integer or a date; other values mean at once. No Event, and nothing is written."""
-    busy = Response(b"{}", 429, {} if header is None else {"Retry-After": header})
-    harness = await harness_with_responses(busy, ACTIVE_RESPONSE)
+    throttled = Response(b"{}", 429, {} if header is None else {"Retry-After": header})
+    harness = await harness_with_responses(throttled, ACTIVE_RESPONSE)
     async with harness.running():
         await asyncio.sleep(20)
     assert sync_times(harness)[:2] == [0, second]
@@ -94,7 +92,7 @@ async def test_a_date_is_rounded_up():
     harness = await harness_with_responses(
         Response(b"", 429, {"Retry-After": "Wed, 01 Jul 2026 08:00:07 GMT"}), ACTIVE_RESPONSE
     )
-    await asyncio.sleep(0.25)
+    await asyncio.sleep(0.25)  # 6.75 s are left until the date, which is rounded up to 7
     async with harness.running():
         await asyncio.sleep(20)
     assert sync_times(harness)[:2] == [0.25, 7.25]
@@ -108,7 +106,7 @@ async def test_429_leaves_the_back_off_as_it_was():
     )
     async with harness.running():
         await asyncio.sleep(20)
-    assert sync_times(harness)[:5] == [0, 0.005, 0.015, 2.015, 2.035]
+    assert sync_times(harness)[:5] == [0, 0.005, 0.015, 2.015, 2.035]  # pauses: 5 ms, 10 ms, 2 s, 20 ms
 
 
 async def test_a_shorter_429_replaces_a_longer_resync():
@@ -120,7 +118,7 @@ async def test_a_shorter_429_replaces_a_longer_resync():
     )
     async with harness.running():
         await asyncio.sleep(60)
-    assert sync_times(harness) == [0, 0, 5]
+    assert sync_times(harness) == [0, 0, 5]  # the status write causes the second call
 
 
 async def test_resync_after_seconds_comes_as_asked():
@@ -143,7 +141,7 @@ async def test_a_success_starts_the_back_off_anew():
         await asyncio.sleep(5)
         await harness.kube.change("vpcs", "a", "one", metadata={"labels": {"x": "y"}})
         await asyncio.sleep(5)
-    assert sync_times(harness) == [0, 0.005, 0.015, 0.035, 0.035, 5, 5.005]
+    assert sync_times(harness) == [0, 0.005, 0.015, 0.035, 0.035, 5, 5.005]  # after the change at 5 s: 5 ms again
 
 
 async def test_failures_double_the_backoff_and_an_event_skips_it():
@@ -171,10 +169,10 @@ async def test_a_time_out_covers_the_whole_call_and_leaves_the_handler_running()
 
     harness.hook = hook
     async with harness.running():
-        await asyncio.sleep(19.9)
+        await asyncio.sleep(19.9)  # just before the webhook's timeout of 20 s
         assert len(harness.calls) == 1
         await asyncio.sleep(40)
-    assert [round(at, 3) for at in sync_times(harness)][:2] == [0, 20.005]
+    assert [round(at, 3) for at in sync_times(harness)][:2] == [0, 20.005]  # the timeout and the first backoff
     assert (0, 30) in [(round(a), round(b)) for a, b in done]
     assert "no answer from http://hooks/vpcs/sync in 20 s" in harness.events()[0]["message"]
 
@@ -184,7 +182,7 @@ async def test_a_slow_body_is_cut_off_by_the_same_timeout():
 
     async def slowly():
         for part in (b'{"status"', b": {}", b', "children": []', b"}"):
-            await asyncio.sleep(6)
+            await asyncio.sleep(6)  # 24 s for all parts; the timeout is 20 s
             yield part
 
     from starlette.responses import StreamingResponse
@@ -226,7 +224,7 @@ async def test_events_of_one_object_are_bounded():
     assert sorted(event["involvedObject"]["name"] for event in harness.events()) == ["one", "two"]
 
 
-DECODED = [
+DECODED = [  # a response, and its status, resync delay and `finalized`
     (b'{"status": {"a": 1}, "children": [], "resyncAfterSeconds": 3, "finalized": true}', ({"a": 1}, 3.0, True)),
     (b'{"status": {"any": {"thing": [null, 1.5]}}}', ({"any": {"thing": [None, 1.5]}}, 0.0, False)),
     (b'{"resyncAfterSeconds": 0.25}', ({}, 0.25, False)),

@@ -12,7 +12,7 @@ from tests.kinds.data import (
 )
 from tests.support.manifests import ref
 
-NEXT, THIRD = ref("next"), ref("third")
+NEXT, THIRD = ref("next"), ref("third")  # spare objects that the tests create for edits
 DATA = KindData(  # the class explains each field
     plural="cloudservers",
     spec={
@@ -28,7 +28,7 @@ DATA = KindData(  # the class explains each field
         "bootVolumeReference": SHOP,
     },
     immutable={
-        "tags": ImmutableValues(rejected_by_rule(["abc"], "TagsFit"), valid=["other-tag"]),
+        "tags": ImmutableValues(rejected_by_rule(["abc"], "TagsFit"), valid=["other-tag"]),  # "abc" is too short
         "region": ImmutableValues(rejected_by_rule("ITBG-Other", "RegionMustMatchVPC")),
         "projectReference": ImmutableValues(OTHER_TENANT),
         "zone": ImmutableValues(rejected_by_rule("ITBG-2", "ZoneMustMatchBootVolume")),

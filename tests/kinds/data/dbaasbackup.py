@@ -13,7 +13,7 @@ DATA = KindData(  # the class explains each field
     plural="dbaasbackups",
     spec={**IN_PROJECT, "tags": ["nightly"], "databaseReference": SHOP, "dbaasReference": SHOP, "zone": "ITBG-1"},
     immutable={
-        "tags": ImmutableValues(rejected_by_rule(["no"], "TagsFit"), valid=["weekly"]),
+        "tags": ImmutableValues(rejected_by_rule(["no"], "TagsFit"), valid=["weekly"]),  # "no" is too short
         "region": ImmutableValues(rejected_by_rule("ITBG-Other", "RegionMustMatchDbaas")),
         "projectReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchDatabase")),
         "dbaasReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchDbaas")),

@@ -86,7 +86,7 @@ DATA = KindData(  # the class explains each field
         "maxStorageGB": {"properties": {"storage": {"maxCumulativeVolumeSize": 7}}},
         "billingPeriod": {"properties": {"billingPlan": {"billingPeriod": "Month"}}},
     },
-    extra_resources=2,
+    extra_resources=2,  # the subnet and the security group of the nodes
     columns=(  # name, JSONPath, priority
         ("Version", ".status.kubernetesVersion", 0),
         ("Nodes", ".status.nodes", 0),

@@ -17,7 +17,7 @@ DATA = KindData(  # the class explains each field
     immutable={
         "region": UNKNOWN_REGION,
         "projectReference": ImmutableValues(OTHER_TENANT, valid=SECOND),
-        "tags": ImmutableValues(rejected_by_rule(["abc"], "TagsFit"), valid=["other-tag"]),
+        "tags": ImmutableValues(rejected_by_rule(["abc"], "TagsFit"), valid=["other-tag"]),  # "abc" is too short
         "value": ImmutableValues(rejected_by_cloud("not a key", "an OpenSSH public key is expected"), valid=OTHER_KEY),
     },
     other_spelling={"metadata": {"location": {"value": "ITBG-BERGAMO"}}},

@@ -19,7 +19,7 @@ DATA = KindData(  # the class explains each field
         "tags": ["at-night"],
         "serverReference": SHOP,
         "action": "PowerOff",
-        "cron": "0 20 29 2 *",
+        "cron": "0 20 29 2 *",  # on 29 February, so it never runs during a test
         "until": UNTIL,
         "enabled": True,
     },

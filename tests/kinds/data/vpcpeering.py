@@ -26,7 +26,7 @@ DATA = KindData(  # the class explains each field
     drift=(CONSOLE_TAGS, "PUT"),  # a change, and the reaction
     recreated=True,
     put=lambda _: {},
-    extra_resources=1,
+    extra_resources=1,  # the reverse peering
     in_path=("projectReference", "vpcReference"),
     columns=(("VPC", ".spec.vpcReference.name", 0), ("Remote VPC", ".spec.remoteVpcReference.name", 0)),
 )

@@ -37,8 +37,8 @@ def base_with(path: str, value: Any) -> Object:
 
 
 IMAGE = {"image": {"repository": "registry.example/team/aruba"}}
-TOKEN = {"hookAuth": {"token": {"existingSecret": "hook-token"}}}
-KEYS = {"config": {"existingSecret": "aruba-keys"}}
+TOKEN = {"hookAuth": {"token": {"existingSecret": "hook-token"}}}  # Metacontroller sends it to the webhooks
+KEYS = {"config": {"existingSecret": "aruba-keys"}}  # the API key of Aruba Cloud
 TLS = {"tls": {"existingSecret": "hooks-tls", "ca": PEM}}
 CLIENT = {"hookAuth": {"clientCertificate": {"existingSecret": "hook-client", "ca": {"configMap": "client-ca"}}}}
 BASE = merged(IMAGE, TOKEN, KEYS)
@@ -122,7 +122,7 @@ serviceAccount: {annotations: {}, automount: true, create: true, name: ""}
 vault: {enabled: false}
 """
 """A values file for the Go operator's chart (go-operator.md §3.5) with this operator's image."""
-UPSTREAM_MULTI = {
+UPSTREAM_MULTI = {  # "upstream" is the Go operator's chart, and "multi" its mode with Vault
     "config": {
         "auth": {
             "mode": "multi",
@@ -139,7 +139,7 @@ def _modes() -> dict[str, Object]:
     return {
         "token": BASE,
         "keys in values": merged(IMAGE, TOKEN, direct),
-        "open": merged(IMAGE, KEYS, {"hookAuth": {"mode": "none"}}),
+        "open": merged(IMAGE, KEYS, {"hookAuth": {"mode": "none"}}),  # without authentication of the callers
         "approle": vault(roleId="role", roleSecret="secret"),
         "approle from secrets": vault(**ROLE_FROM, kvPrefix="aruba", roleNamespace="platform"),
         "approle existing": merged(vault(), KEYS),
@@ -147,7 +147,7 @@ def _modes() -> dict[str, Object]:
         "token file": vault(auth="token", tokenFile="/vault/secrets/token", ca={"secret": "vault-ca", "key": "ca.pem"}),
         "tls": merged(BASE, TLS),
         "client certificate": merged(IMAGE, KEYS, TLS, CLIENT),
-        "all trust": merged(BASE, TLS, CLIENT, {"hookAuth": {"edition": 2}}),
+        "all trust": merged(BASE, TLS, CLIENT, {"hookAuth": {"edition": 2}}),  # token, TLS and client certificate
         "existing config": merged(BASE, {"config": {"existingConfigMap": "aruba-config"}}),
         "off": merged(BASE, OFF),
         "on": merged(BASE, TLS, CLIENT, ON),

@@ -18,8 +18,8 @@ from tools.charts import NAMESPACE
 PROTECTED, TENANTS = "deletion-protection.arubacloud.com", "tenants.arubacloud.com"
 IN_USE, CASCADE = "in-use.arubacloud.com", "cascade-orphan.arubacloud.com"
 NAMES = "names.arubacloud.com"
-KEY = PROTECTION
-WEB = "CloudServer shop-app/web1"
+KEY = PROTECTION  # the annotation deletion-protection
+WEB = "CloudServer shop-app/web1"  # a value of the annotation USED_BY
 
 
 class Policy:
@@ -36,7 +36,7 @@ class Policy:
         username: str = "jane",
         options: dict[str, Any] | None = None,
     ) -> str | None:
-        """Returns the message of the rejection, or None."""
+        """Returns the message of the rejection, or None. `new` is None in a DELETE, and `old` in a CREATE."""
         namespace = {
             "metadata": {"name": "team", **({"annotations": namespace_annotations} if namespace_annotations else {})}
         }

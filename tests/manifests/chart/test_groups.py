@@ -46,7 +46,7 @@ def kind_groups_setting(found):
 
 @pytest.mark.sweep
 def test_without_groups_the_chart_has_the_objects_and_rights_of_the_release(tmp_path):
-    folder = f"helm/{CHART.name}"
+    folder = f"helm/{CHART.name}"  # the commit below is a release that had no groups
     before, now = render(BASE, chart=extract_release("166ccbf", tmp_path, folder) / folder), render(BASE)
     for kind in ("CustomResourceDefinition", "CompositeController", "ClusterRole", "ClusterRoleBinding"):
         assert names(kind, now) == names(kind, before)

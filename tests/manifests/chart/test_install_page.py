@@ -18,7 +18,7 @@ GUIDES = [
 PAGE = "".join((REPO_ROOT / guide).read_text() for guide in GUIDES)
 VALUES = {
     step.file: yaml.safe_load(step.text)
-    for guide in GUIDES[:4]
+    for guide in GUIDES[:4]  # the guides with files of values
     for step in steps(guide)
     if "kind:" not in step.text and step.file
 }
@@ -42,7 +42,7 @@ def test_commands_set_only_existing_values(page):
     import json
 
     schema = json.loads((CHART / "values.schema.json").read_text())
-    words = [word for word in values_in((REPO_ROOT / page).read_text()) if word != "commandArgs"]
+    words = [word for word in values_in((REPO_ROOT / page).read_text()) if word != "commandArgs"]  # Metacontroller's
     assert words
     for word in words:
         node = schema

@@ -7,7 +7,7 @@ import yaml
 from tests.manifests.chart.rendering import MODES, merged, render
 from tests.support.pages import steps
 
-VOLUMES = {"configMap", "downwardAPI", "emptyDir", "projected", "secret"}
+VOLUMES = {"configMap", "downwardAPI", "emptyDir", "projected", "secret"}  # the types that the constraint allows
 
 
 def test_openshift_can_choose_the_user():
@@ -16,7 +16,7 @@ def test_openshift_can_choose_the_user():
     ]
     created = render(merged(MODES["token"], values | {"metacontroller": {"enabled": True}}))
     pods = [item["spec"]["template"]["spec"] for item in created if item["kind"] in ("Deployment", "StatefulSet")]
-    assert len(pods) == 2
+    assert len(pods) == 2  # the webhooks and Metacontroller
     for pod in pods:
         assert pod["securityContext"] == {"runAsNonRoot": True, "seccompProfile": {"type": "RuntimeDefault"}}
         assert {key for volume in pod.get("volumes", []) for key in volume} <= {"name", *VOLUMES}

@@ -42,7 +42,6 @@ def by_kind_and_name(found: list[Object]) -> dict[tuple[str, str], Object]:
 
 
 def texts(item: Any) -> list[str]:
-    """Returns all texts in an object."""
     if isinstance(item, dict):
         return [text for value in item.values() for text in texts(value)]
     if isinstance(item, list):
@@ -92,7 +91,7 @@ def test_all_selectors_match_the_pods(overlay):
 
 @pytest.mark.sweep
 def test_write_updates_files_and_removes_others(tmp_path, capsys):
-    assert overlays.main([], tmp_path) == 1
+    assert overlays.main([], tmp_path) == 1  # without arguments, it only compares
     assert f"{overlays.FOLDER}/direct/operator.yaml: differs" in capsys.readouterr().out
     stray = tmp_path / overlays.FOLDER / "old" / "operator.yaml"
     stray.parent.mkdir(parents=True)
@@ -154,7 +153,7 @@ def test_another_namespace_gives_the_same_result_as_the_chart(workspace):
     """The old name of the Namespace appears nowhere, not even in URLs."""
     found = kustomize(workspace / "elsewhere")
     assert not [text for item in found for text in texts(item) if NAMESPACE in text]
-    expected = render(merged(overlays.OVERLAYS["direct"], {}), namespace="clouds")
+    expected = render(merged(overlays.OVERLAYS["direct"], {}), namespace="clouds")  # as the page's kustomization has
     spec = {
         name: item["spec"] for (kind, name), item in by_kind_and_name(expected).items() if kind == "CompositeController"
     }

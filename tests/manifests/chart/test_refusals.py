@@ -99,7 +99,7 @@ def test_wrong_combinations_are_rejected(case):
     values, expected_text = REFUSED[case]
     message = render_error(values)
     assert expected_text in message
-    assert message.count("\n- ") == 1, message
+    assert message.count("\n- ") == 1, message  # the message lists only this problem
 
 
 MISSPELT = [
@@ -107,7 +107,7 @@ MISSPELT = [
     ("controller.replica", 3),
     ("config.auth.multi.vault.kvmount", "kv"),
     ("settings.tenant_policy", "namespace"),
-    ("settings.hook-token", "0123456789abcdef"),
+    ("settings.hook-token", "0123456789abcdef"),  # a secret is no value of the chart
     ("hookAuth.token.secret", "x"),
     ("admission.tenant", True),
 ]
@@ -121,7 +121,7 @@ WRONG = [
     ("hookAuth.edition", "2&x=1"),
     ("tls.existingSecret", "Not A Name"),
     ("image.digest", "latest"),
-    ("compositeControllers.resyncPeriodSeconds", 3600),
+    ("compositeControllers.resyncPeriodSeconds", 3600),  # longer than Metacontroller's cache flush interval
 ]
 
 

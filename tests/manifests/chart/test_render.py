@@ -13,7 +13,7 @@ from tests.manifests.chart.rendering import BASE, MODES, OFF, PEM, base_with, me
 from tests.support import kinds
 from tools.charts import CHART, NAMESPACE, load_chart, render_chart
 
-VERSIONS = ("1.30", "1.33", "1.37")
+VERSIONS = ("1.30", "1.33", "1.37")  # of Kubernetes
 KINDS_WITHOUT_SCHEMA = {"CompositeController", "DecoratorController", "ServiceMonitor"}
 """Kinds of other projects, without a schema in Kubernetes."""
 CLUSTER_WIDE = {
@@ -167,4 +167,4 @@ def test_helm_lint_reports_nothing():
 
     report = helm_python.lint(str(CHART), merged(BASE, {"tls": {"existingSecret": "t", "ca": PEM}}), strict=True)
     assert report["errors"] == []
-    assert [m for m in report["messages"] if m["severity"] > 1] == []
+    assert [m for m in report["messages"] if m["severity"] > 1] == []  # 1 is info, 2 a warning, 3 an error

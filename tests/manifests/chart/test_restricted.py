@@ -7,7 +7,7 @@ import pytest
 from tests.manifests.chart.rendering import BASE, MODES, merged, only, pod_spec, render
 
 VOLUMES = {"configMap", "csi", "downwardAPI", "emptyDir", "ephemeral", "persistentVolumeClaim", "projected", "secret"}
-CAPABILITIES = {"NET_BIND_SERVICE"}
+CAPABILITIES = {"NET_BIND_SERVICE"}  # the only one that the level lets a container add
 HOST_NAMESPACE_FIELDS = ("hostNetwork", "hostPID", "hostIPC")
 
 
@@ -47,7 +47,7 @@ def test_the_pods_comply(mode):
 @pytest.mark.parametrize("mode", MODES)
 def test_the_pods_use_the_images_user_and_a_read_only_file_system(mode):
     spec = pod(MODES[mode])
-    assert spec["securityContext"]["runAsUser"] == 65532
+    assert spec["securityContext"]["runAsUser"] == 65532  # the USER of the Containerfile
     assert spec["containers"][0]["securityContext"]["readOnlyRootFilesystem"] is True
 
 
@@ -93,7 +93,7 @@ def test_a_slow_start_is_not_killed_and_each_probe_has_a_value(kind, section):
         values, {section: {"livenessProbe": {"periodSeconds": 77}, "readinessProbe": {"exec": {"command": ["true"]}}}}
     )
     [container] = only(kind, render(changed))["spec"]["template"]["spec"]["containers"]
-    assert container["startupProbe"]["failureThreshold"] * container["startupProbe"]["periodSeconds"] == 600
+    assert container["startupProbe"]["failureThreshold"] * container["startupProbe"]["periodSeconds"] == 600  # seconds
     assert (container["livenessProbe"]["periodSeconds"], container["livenessProbe"]["httpGet"]["path"]) == (
         77,
         "/healthz",

@@ -29,7 +29,7 @@ def test_the_values_of_a_release_give_the_same_objects(tmp_path, commit, chart, 
     assert render(values, chart=reused) == render(values if chart == CHART else values | UNSET, chart=chart)
 
 
-@pytest.mark.parametrize("chart", [CHART, COMPONENT[2]])
+@pytest.mark.parametrize("chart", [CHART, COMPONENT[2]])  # COMPONENT is Namespace, release and chart
 def test_each_template_fills_in_the_defaults(chart):
     """Helm promises no order of templates."""
     templates = (chart / "templates").rglob("[!_]*.*")

@@ -175,7 +175,7 @@ CHANGED = {
     "prometheusRule.labels": (base_with("prometheusRule.enabled", True), {"a": "b"}),
 }
 """For each value: an installation that uses it, and another valid value."""
-READ_BY_HELM = {"enabled", "metacontroller.global"}
+READ_BY_HELM = {"enabled", "metacontroller.global"}  # the templates do not use these
 ONLY_REFUSED = {"controller.manager.args", "metricsService.ports", "vault", f"{VAULT}.auto", "config.auth.multi.setup"}
 """Values of the Go operator's chart that exist only for a useful error message (test_refusals.py)."""
 
@@ -330,7 +330,7 @@ def test_only_settings_that_need_a_restart_cause_one():
         .partition("Only changes of")[2]
         .partition("\n\n")[0]
     )
-    named = set(page.split("`")[1::2])
+    named = set(page.split("`")[1::2])  # the words in backticks
     assert named == {*STARTUP_SETTINGS, "replicas", "hook-auth", "kind-groups"}
     assert pod(base_with("config.gateway", "https://api.example")) == pod(BASE)
     assert "annotations" not in pod(BASE)["metadata"]

@@ -33,7 +33,7 @@ from tests.manifests.chart.test_restricted import pod_security_violations
 from tests.support.pages import steps
 from tools.charts import COMPONENT, REPO_ROOT, render_chart
 
-CHART = COMPONENT[2]
+CHART = COMPONENT[2]  # COMPONENT is Namespace, release and chart
 BASE = IMAGE | TOKEN
 PAGE = {
     step.file: yaml.safe_load(step.text)
@@ -44,7 +44,7 @@ PAGE = {
 RESTRICTED = PAGE["component-values.yaml"] | PAGE["namespaces.yaml"] | {"metacontroller": {}}
 MONITORING = merged(PAGE["monitoring.yaml"], nested("prometheusRule.docsURL", ""))
 EVERYTHING = merged(RESTRICTED | MONITORING | TLS, CLIENT | nested("rbac.aggregate", True))
-CHANGED = {
+CHANGED = {  # another value than the default for each setting
     "mode": "observe",
     "default_service_account": "deployer",
     "remote_clusters": False,

@@ -33,7 +33,6 @@ async def test_one_source_is_accepted():
 
 @pytest.mark.component_scenario(1)
 async def test_no_source_or_several_are_refused():
-    """A Component has exactly one source."""
     several = ((), ("blueprint", "fluxBucket"), SOURCES[2:])
     resources = [component(sourceRef={source: {"name": "shop"} for source in sources}) for sources in several]
     for message in await refusals(*resources):
@@ -98,8 +97,9 @@ async def test_empty_objects_are_valid():
 
 
 async def test_an_inventory_of_another_version_of_the_operator_is_valid():
+    # "Later", "Resting" and "Fine" are values that this version does not know.
     policies = dict.fromkeys(("adoptionPolicy", "reconcilePolicy", "updatePolicy", "deletePolicy"), "Later")
-    orders = {"applyOrder": -32768, "deleteOrder": 32767}
+    orders = {"applyOrder": -32768, "deleteOrder": 32767}  # the limits of both orders
     names = {"group": "", "version": "v1", "kind": "ConfigMap", "name": "greeting", "digest": ""}
     item = {**names, **policies, **orders, "phase": "Resting", "status": "Fine"}
     status = {"observedGeneration": 1, "inventory": [item]}
