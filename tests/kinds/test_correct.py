@@ -27,7 +27,7 @@ async def create_objects_for(system: System, kind: str, field: str) -> None:
     """Creates everything that the subject and other values of the field need."""
     names = {value["name"] for value in values_of(kind, field) if isinstance(value, dict)}
     found = [item for name in sorted(names) for item in extra_objects(kind, field, name)]
-    if "second" in names:  # what the subject needs inside the referenced resource, the second one needs too
+    if "second" in names:  # a registry needs certain rules in its security group, so the second group gets them too
         inside = [
             item
             for item in kind_data(kind).unreferenced_needs
@@ -70,7 +70,7 @@ class SubjectEditor:
         self.uid = (await live_subject(self.system, self.kind))["metadata"]["uid"]
 
     async def check_failed(self, reason: str, message: str) -> None:
-        """Checks that the object failed for this reason, and that a rule's rejection sends no POST."""
+        """Checks that the object failed for this reason, and that the operator's own validation prevents the POST."""
         self.refused += reason == "ValidationFailed"
 
         async def failed() -> bool:

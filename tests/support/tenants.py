@@ -49,7 +49,7 @@ async def until_ready_reason(
     return await system.until_reason(kind, kinds.name(kind), reason, namespace, within)
 
 
-async def last_request_number(system: System) -> int:
+async def last_call_or_login_number(system: System) -> int:
     """Returns the number of the last call to the cloud, including token requests."""
     rows = await system.admin("GET", "calls")
     return int(rows[-1]["n"]) if rows else 0

@@ -204,7 +204,7 @@ async def test_a_reference_to_another_user_does_not_change_the_login() -> None:
 
 
 @with_cluster_kinds
-@pytest.mark.parametrize("form", [None, "plain"])
+@pytest.mark.parametrize("form", [None, "plain"], ids=["base64", "plain"])
 async def test_the_kubeconfig_is_renewed_after_an_upgrade_and_survives_a_failed_download(form: str | None) -> None:
     async with running_system(environ=DEBUG) as system:
         await system.set_quirks(kubeconfigForm=form)
@@ -226,7 +226,7 @@ async def test_the_kubeconfig_is_renewed_after_an_upgrade_and_survives_a_failed_
         second = await kubeconfig(system, cluster_id)
         await until_secret_value(system, "value", second)
         assert first != second
-        assert "kaas.invalid" not in await all_reports(system)
+        assert "kaas.invalid" not in await all_reports(system)  # the host in the kubeconfig
 
 
 @with_cluster_kinds

@@ -29,6 +29,7 @@ QUIRKS = [
     {"flatDates": "noZone", "namesIgnoreCase": True, "usersLag": 45.0, "emptyListIs404": True, "readLag": 3.0},
     {"flatDates": "null", "secondCreate": 201, "hyphensAllowed": True, "listLag": 5.0, "pageLimit": 2},
 ]
+"""Clouds that differ in dates, duplicates, lag and paging; hooks/fakes/aruba_cloud/quirks.py explains each key."""
 """Combinations of settings of the simulated cloud, for behaviour that the real cloud may have."""
 
 
@@ -175,7 +176,7 @@ async def test_a_name_with_a_hyphen_is_refused_until_it_is_edited() -> None:
 
 
 @pytest.mark.quick
-async def test_another_namespace_needs_a_grant_whatever_the_settings_are() -> None:
+async def test_another_namespace_needs_allow_references_from_whatever_the_settings_are() -> None:
     async with running_system() as system:
         await create_dbaas(system, database())
         await system.apply(dbaas_user(namespace="team"))

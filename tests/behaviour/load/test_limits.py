@@ -25,10 +25,10 @@ from tests.support import kinds
 from tests.support.checks import assert_no_duplicates, condition
 from tests.support.kinds import apply_with_create_fault, live_subject
 from tests.support.manifests import cloud_object, name_of, ref
-from tests.support.manual_calls import MANUAL_HOOKS, manual_calls
+from tests.support.manual_calls import manual_calls
 from tests.support.shop import renamed
 from tests.support.system import KUBE, System, running_system
-from tests.support.tenants import OTHER_TENANT, OWN_TENANT, last_request_number, requests_since, two_tenants
+from tests.support.tenants import OTHER_TENANT, OWN_TENANT, last_call_or_login_number, requests_since, two_tenants
 from tests.support.types import Object
 from tests.support.vault import FakeVault, vault_options
 
@@ -56,7 +56,7 @@ async def test_a_throttled_create_waits_as_long_as_the_cloud_asks(
         headers = {} if retry_after is None else {"Retry-After": retry_after}
         await apply_with_create_fault(system, kind, {"status": 429, "body": {}, "headers": headers}, times=1)
         await system.until(lambda: was_throttled(system))
-        since, throttled_at = await last_request_number(system), system.clock.monotonic()
+        since, throttled_at = await last_call_or_login_number(system), system.clock.monotonic()
         await asyncio.sleep(3)
         live = await live_subject(system, kind)
         assert live["status"]["phase"] == "Creating"
@@ -80,7 +80,7 @@ async def test_a_pause_applies_to_one_tenant() -> None:
         then = {"status": 429, "body": {}, "headers": {"Retry-After": "60"}}
         await system.inject_faults({"match": {"method": "GET", "path": ours}, "times": 1, "then": then})
         await system.until(lambda: was_throttled(system))
-        since = await last_request_number(system)
+        since = await last_call_or_login_number(system)
         await system.patch("VPC", "ours", {"spec": {"tags": ["changed-ours"]}})
         await system.patch("VPC", "theirs", {"spec": {"tags": ["changed-theirs"]}})
         await asyncio.sleep(50)
@@ -147,7 +147,7 @@ async def test_one_new_token_serves_all_objects_after_a_revocation() -> None:
         await system.apply_until_active(
             *(renamed(kinds.subject("KeyPair"), f"key-{number:03}") for number in range(30))
         )
-        since = await last_request_number(system)
+        since = await last_call_or_login_number(system)
         await system.admin("POST", "tokens", {"revoke": "all"})
         for item in await system.list("KeyPair"):
             await system.delete("KeyPair", item["metadata"]["name"])
@@ -164,13 +164,13 @@ async def test_retries_are_limited_if_the_cloud_refuses_every_token(kind: str) -
     async with running_system() as system:
         await kinds.create_subject(system, kind)
         await system.inject_faults({"match": {"path": "^/projects"}, "then": {"status": 401, "body": {}}})
-        since = await last_request_number(system)
+        since = await last_call_or_login_number(system)
         await system.delete(kind, kinds.name(kind))
         await asyncio.sleep(600)
         item = await live_subject(system, kind)
         assert condition(item, "Ready")["reason"] == "CredentialsUnavailable"
         assert len(await token_calls(system, since)) <= 25  # in ten minutes
-        assert len(await system.calls(since)) <= 40 + 40 * len(await system.objects())  # with the reads of the owner
+        assert len(await system.calls(since)) <= 40 + 40 * len(await system.objects())  # its owners are read too
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
@@ -192,7 +192,7 @@ async def test_hundreds_of_cancelled_calls_create_one_resource(kind: str) -> Non
         assert {response.code for response in responses} <= {200, 429}
         assert system.clock.monotonic() - began < 2
         for _ in range(12):
-            response = await caller.sync(MANUAL_HOOKS)
+            response = await caller.sync()
             if response.code == 200:
                 await caller.write_status(response.status)
             await asyncio.sleep(10)

@@ -32,7 +32,7 @@ def ready() -> dict[str, Object]:
 
 async def create_ready_objects() -> dict[str, Object]:
     async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:
-        await system.set_quirks(serverInterfaces="noSubnet")
+        await system.set_quirks(serverInterfaces="noSubnet")  # the cloud shows the addresses of a server
         await kinds.create_subject(system, "CloudServer")
         await asyncio.sleep(30)
         return {kind: await live_subject(system, kind) for kind in KINDS}

@@ -100,7 +100,7 @@ async def test_text_from_vault_is_made_harmless() -> None:
         await asyncio.sleep(30)
         await system.delete("Project", "shop")
         await system.until(system.all_gone)
-        assert OWN_TENANT not in system.vault.all_calls
+        assert OWN_TENANT not in system.vault.all_calls  # the login has failed, so no secret was read
         for event in await system.events():
             assert event["message"].isprintable()
         assert parse_log(system.log)

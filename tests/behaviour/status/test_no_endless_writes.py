@@ -24,7 +24,7 @@ from tests.support.manifests import project, vpc
 from tests.support.manual_calls import MANUAL_HOOKS, HookCaller, manual_calls
 from tests.support.stacks import stack_of
 from tests.support.system import HOOKS, System, running_system
-from tests.support.tenants import last_request_number
+from tests.support.tenants import last_call_or_login_number
 
 LATENCY = 0.004
 """Seconds that every request takes, as between pods."""
@@ -75,7 +75,7 @@ async def test_a_hundred_passes_change_nothing(kind: str) -> None:
     """The passes span several readings of the cloud. Only the time until the next pass may differ."""
     async with manual_calls(kind, settled=True, environ={"ARUBA_LISTING_AGE": "20s"}) as caller:
         await caller.write_status((await caller.sync()).status)
-        before, since = await caller.parent(), await last_request_number(caller.system)
+        before, since = await caller.parent(), await last_call_or_login_number(caller.system)
         bodies = set()
         for _ in range(100):
             response = await caller.sync()

@@ -31,7 +31,7 @@ from tests.support.tenants import (
     annotate_subject,
     assert_refused,
     in_namespace,
-    last_request_number,
+    last_call_or_login_number,
     ready_reason,
     requests_since,
     store_without_validation,
@@ -84,7 +84,7 @@ async def test_a_child_cannot_use_another_tenant_through_its_parent(kind: str, t
         await system.annotate("Namespace", "default", tenants=OWN_TENANT)
         await system.annotate("Namespace", "team-blue", tenants=OTHER_TENANT)
         await kinds.create_prerequisites(system, kind)
-        since, reads = await last_request_number(system), len(system.vault.all_calls)
+        since, reads = await last_call_or_login_number(system), len(system.vault.all_calls)
         await system.apply(in_namespace(kinds.subject(kind, tenant=tenant), "team-blue"))
         assert_refused(await until_ready_reason(system, kind, NOT_ALLOWED, namespace="team-blue"), NOT_ALLOWED)
         await asyncio.sleep(60)
@@ -121,7 +121,7 @@ async def test_a_forged_tenant_annotation_gives_no_access(kind: str) -> None:
         resource_id = await kinds.create_subject(system, kind)
         uid = (await live_subject(system, kind))["metadata"]["uid"]
         await asyncio.sleep(2)  # volumes and addresses still look at their new user
-        since, reads = await last_request_number(system), len(system.vault.all_calls)
+        since, reads = await last_call_or_login_number(system), len(system.vault.all_calls)
         # The operator's records end with the object's UID.
         await annotate_subject(
             system, kind, resource_tenant=f"{OTHER_TENANT} {uid}", create_pending=f"2020-01-01T00:00:00Z {uid}"
@@ -154,7 +154,7 @@ async def test_forged_annotations_on_a_new_object_give_no_access(kind: str) -> N
         system.net.cut(HOOKS)
         await system.apply(item)
         uid = (await live_subject(system, kind))["metadata"]["uid"]
-        since, reads = await last_request_number(system), len(system.vault.all_calls)
+        since, reads = await last_call_or_login_number(system), len(system.vault.all_calls)
         annotations = {"resource_tenant": f"{OTHER_TENANT} {uid}", "create_pending": f"2020-01-01T00:00:00Z {uid}"}
         await annotate_subject(
             system, kind, **annotations, resource_id="0123456789abcdef01234567", adoption_policy="always"
@@ -184,7 +184,7 @@ async def test_a_namespace_that_cannot_be_read_allows_no_tenant(kind: str, statu
         if status == 403:
             item = await until_ready_reason(system, kind, NOT_ALLOWED)
             assert "it cannot be read: " in item["status"]["message"]
-        since = await last_request_number(system)
+        since = await last_call_or_login_number(system)
         await system.delete(kind, kinds.name(kind))
         await asyncio.sleep(60)
         assert not await is_subject_gone(system, kind)
@@ -261,7 +261,7 @@ async def create_and_change_tenant(system: System, kind: str) -> tuple[str, int,
     """Changes the tenant of an Active object. Returns its resource ID, and the numbers of calls and Vault reads."""
     resource_id = await kinds.create_subject(system, kind)
     await asyncio.sleep(5)
-    since, reads = await last_request_number(system), len(system.vault.all_calls)
+    since, reads = await last_call_or_login_number(system), len(system.vault.all_calls)
     await system.patch(kind, kinds.name(kind), {"spec": {"tenant": OTHER_TENANT}})
     return resource_id, since, reads
 
@@ -392,7 +392,7 @@ async def test_a_resource_of_another_tenant_cannot_be_adopted() -> None:
         await system.apply_until_active(cloud_object("Project", "theirs", {"tenant": OTHER_TENANT}))
         foreign_id = (await system.status("Project", "theirs"))["resourceID"]
         item = with_annotations(kinds.subject("Project"), resource_id=foreign_id, adoption_policy="always")
-        since = await last_request_number(system)
+        since = await last_call_or_login_number(system)
         await system.apply(item)
         await asyncio.sleep(120)
         found = await system.get("Project", "shop") or {}

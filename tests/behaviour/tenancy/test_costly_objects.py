@@ -13,7 +13,7 @@ from tests.support.manifests import ref
 from tests.support.manual_calls import HookCaller
 from tests.support.noisy_neighbor import NoisyNeighbor
 from tests.support.system import HOOKS, running_system
-from tests.support.tenants import in_namespace, last_request_number, until_ready_reason
+from tests.support.tenants import in_namespace, last_call_or_login_number, until_ready_reason
 
 GRANTED = {"ARUBA_REFERENCE_POLICY": "granted"}
 
@@ -31,7 +31,7 @@ async def test_a_list_of_thousands_of_references_is_refused_and_not_followed() -
 async def test_too_many_entries_detach_nothing_from_a_server() -> None:
     async with running_system() as system:
         await kinds.create_subject(system, "CloudServer")
-        server, since = await kinds.live_subject(system, "CloudServer"), await last_request_number(system)
+        server, since = await kinds.live_subject(system, "CloudServer"), await last_call_or_login_number(system)
         groups = [*(ref(f"more-{number}") for number in range(200)), *server["spec"]["securityGroupReferences"]]
         await system.patch("CloudServer", "shop", {"spec": {"securityGroupReferences": groups}})
         await asyncio.sleep(20)

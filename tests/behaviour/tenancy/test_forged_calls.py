@@ -32,7 +32,7 @@ from tests.support.manifests import cloud_object, ref
 from tests.support.manual_calls import HookCaller, HookResponse, manual_calls
 from tests.support.shop import renamed
 from tests.support.system import HOOKS, KUBE, PLURALS, System, running_system
-from tests.support.tenants import OTHER_TENANT, OWN_TENANT, annotate_subject, last_request_number, two_tenants
+from tests.support.tenants import OTHER_TENANT, OWN_TENANT, annotate_subject, last_call_or_login_number, two_tenants
 from tests.support.types import Object
 
 pytestmark = [pytest.mark.every_kind("BlockStorage"), pytest.mark.field_case(19)]
@@ -94,7 +94,7 @@ async def assert_no_effect(system: System, kind: str) -> AsyncIterator[Forger]:
     system.net.cut(HOOKS)
     system.start_hooks(FORGER_HOST)
     objects, resources = deepcopy(await system.objects()), await system.resources()
-    since = await last_request_number(system)
+    since = await last_call_or_login_number(system)
     forger = Forger(system, kind, kinds.name(kind))
     yield forger
     assert [(row["method"], row["path"]) for row in await system.writes(since)] == []
@@ -404,7 +404,7 @@ async def test_a_forged_namespace_allows_no_tenant(kind: str) -> None:
         system.net.cut(HOOKS)
         system.start_hooks(FORGER_HOST)
         forger = Forger(system, kind, kinds.name(kind))
-        since, reads = await last_request_number(system), len(system.vault.all_calls)
+        since, reads = await last_call_or_login_number(system), len(system.vault.all_calls)
         forged_metadata = {"name": "default", "annotations": {"arubacloud.com/tenants": "*," + OWN_TENANT}}
         related_objects = {**await forger._related(), "Namespace.v1": {"default": {"metadata": forged_metadata}}}
         for body in (await forger.parent(), {**await forger.parent(), "status": {}}):

@@ -18,7 +18,7 @@ from tests.support.tenants import (
     annotate_subject,
     assert_refused,
     in_namespace,
-    last_request_number,
+    last_call_or_login_number,
     two_tenants,
     until_ready_reason,
 )
@@ -152,7 +152,7 @@ async def test_a_withdrawn_permission_stops_updates(kind: str) -> None:
         resource_id = await create_with_permission(system, kind)
         await system.annotate("Namespace", HOST_NAMESPACE, allow_references_from=None)
         await until_ready_reason(system, kind, DENIED, GUEST_NAMESPACE)
-        since = await last_request_number(system)
+        since = await last_call_or_login_number(system)
         if kind in TAGGED_CHILDREN:
             await system.patch(kind, kinds.name(kind), {"spec": {"tags": ["changed"]}}, GUEST_NAMESPACE)
         await asyncio.sleep(300)
@@ -208,7 +208,7 @@ async def test_the_policy_same_tenant_allows_only_references_within_a_tenant() -
         await kinds.create_prerequisites(system, "Subnet")
         await system.apply_until_active(in_namespace(kinds.subject("Subnet"), GUEST_NAMESPACE))
         await system.apply_until_active(cloud_object("Project", "theirs", {"tenant": OTHER_TENANT}))
-        since, reads = await last_request_number(system), len(system.vault.all_calls)
+        since, reads = await last_call_or_login_number(system), len(system.vault.all_calls)
         item = deepcopy(kinds.subject("VPC", tenant=OTHER_TENANT))
         await system.apply(in_namespace(item, GUEST_NAMESPACE))
         found = await until_ready_reason(system, "VPC", DENIED, GUEST_NAMESPACE)

@@ -17,7 +17,7 @@ from hooks.common.http import AsyncClient, Request, Response
 from hooks.fakes.aruba_cloud import token_path
 from tests.support.manifests import cloud_object, project, ref
 from tests.support.system import CLOUD, HOOKS, PLURALS, System
-from tests.support.tenants import CLIENTS, OTHER_TENANT, OWN_TENANT, last_request_number, requests_since
+from tests.support.tenants import CLIENTS, OTHER_TENANT, OWN_TENANT, last_call_or_login_number, requests_since
 from tests.support.types import Object
 from tests.support.vault import FakeVault, vault_options
 
@@ -196,7 +196,7 @@ async def test_every_call_carries_the_token_of_its_own_tenant(barrier: Barrier, 
             (await system.status("Project", name))["resourceID"]: tenant
             for name, tenant in (("prj-own", OWN_TENANT), ("prj-other", OTHER_TENANT))
         }
-        since, barrier.arrivals = await last_request_number(system), 0
+        since, barrier.arrivals = await last_call_or_login_number(system), 0
         await caller.until_active("VPC", rounds=40, gap=4.8 if fault is expire_tokens else 3.0, fault=fault)
         assert_sent_tokens(caller.recorder, projects)
         assert_cloud_calls(await requests_since(system, since), projects, barrier, fault)

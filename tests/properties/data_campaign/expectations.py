@@ -8,7 +8,13 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from tests.properties.data_campaign.repository import ACCESS_KINDS, CONTENT_KINDS, OTHER_TENANT, Entry, Repository
+from tests.properties.data_campaign.repository import (
+    DATABASE_LOGIN_KINDS,
+    KINDS_INSIDE_SERVICE,
+    OTHER_TENANT,
+    Entry,
+    Repository,
+)
 
 
 @dataclass
@@ -42,7 +48,7 @@ class Removal:
         if self._is_guarded_content(entry):
             return f"{owners[0]} is protected, orphaned or without its object"
         for owner in deleted_owners:
-            if self._guards_its_tree(owner) and not (self.forced in owners and entry.kind in ACCESS_KINDS):
+            if self._guards_its_tree(owner) and not (self.forced in owners and entry.kind in DATABASE_LOGIN_KINDS):
                 return f"it was deleted together with {owner}, which is protected or orphaned"
         if user := next(filter(self._remains, self.git.users(entry)), None):
             return f"{user} uses it"
@@ -80,7 +86,7 @@ class Removal:
             return True
         if any(self._is_orphaned(owner) and self._is_removed(owner) for owner in owners):
             return True
-        contents = [item for item in (entry, *owners) if item.kind in CONTENT_KINDS and self._is_removed(item)]
+        contents = [item for item in (entry, *owners) if item.kind in KINDS_INSIDE_SERVICE and self._is_removed(item)]
         return any(self._is_orphaned(self.git.owners(part)[0]) and not self._is_confirmed(part) for part in contents)
 
     def _is_removed(self, entry: Entry) -> bool:
@@ -103,7 +109,7 @@ class Removal:
         return self._is_protected(entry) or suspended or self.git.policy(entry, "tenants") == OTHER_TENANT
 
     def _is_guarded_content(self, entry: Entry) -> bool:
-        if entry.kind not in CONTENT_KINDS or self._is_confirmed(entry):
+        if entry.kind not in KINDS_INSIDE_SERVICE or self._is_confirmed(entry):
             return False
         container = self.git.owners(entry)[0]
         return self._is_protected(container) or self._is_orphaned(container) or container is self.forced
@@ -124,7 +130,7 @@ class Removal:
         if not self._is_kept(entry) or (entry.has_manifest and entry not in self.deleted):
             return False
         consent = entry.kind == "DBaaSDatabase" and self.git.owners(entry)[0].annotations.get("delete-policy")
-        return entry.kind in ACCESS_KINDS or consent == "delete"
+        return entry.kind in DATABASE_LOGIN_KINDS or consent == "delete"
 
     def _has_to_wait(self, owner: Entry) -> bool:
         tree = self.git.subtree(owner)

@@ -49,7 +49,7 @@ class CloudObserver:
         self.check()
         self._must_stay.pop(resource.id, None)
 
-    def explain(self, entry: Entry, reason: str) -> None:
+    def record_reason_to_stay(self, entry: Entry, reason: str) -> None:
         """Records why the resource must stay, for the message. It does not take a permission back."""
         if self.resource(entry).id in self._must_stay:
             self._must_stay[self.resource(entry).id] = reason

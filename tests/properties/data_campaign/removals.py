@@ -50,7 +50,7 @@ async def remove(harness: DataHarness) -> None:
 def _set_expectations(harness: DataHarness, removal: Removal) -> None:
     for entry in harness.git:
         if reason := removal.reason_to_stay(entry):
-            harness.observer.explain(entry, reason)
+            harness.observer.record_reason_to_stay(entry, reason)
         else:
             harness.observer.allow_deletion(entry)
 

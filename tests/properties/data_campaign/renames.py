@@ -6,7 +6,14 @@ import asyncio
 from contextlib import nullcontext
 
 from tests.properties.data_campaign.harness import COMMIT_SECONDS, DataHarness
-from tests.properties.data_campaign.repository import ACCESS_KINDS, DATA_KINDS, NAMED_IN_SPEC, Change, Entry, identity
+from tests.properties.data_campaign.repository import (
+    DATA_KINDS,
+    DATABASE_LOGIN_KINDS,
+    NAMED_IN_SPEC,
+    Change,
+    Entry,
+    identity,
+)
 
 REPLACEABLE_KINDS = (
     "BlockStorage",
@@ -236,7 +243,7 @@ def _choose_entries(harness: DataHarness) -> list[Entry]:
     entries = harness.git.managed()
     if harness.sometimes(0.2):
         return entries
-    weights = [3 if entry.kind in (*DATA_KINDS, *ACCESS_KINDS) else 1 for entry in entries]
+    weights = [3 if entry.kind in (*DATA_KINDS, *DATABASE_LOGIN_KINDS) else 1 for entry in entries]
     return list(dict.fromkeys(harness.rng.choices(entries, weights, k=harness.rng.choice((1, 1, 2, 3)))))
 
 

@@ -11,15 +11,15 @@ from tests.support.manifests import cloud_object, ref
 from tests.support.types import Object
 
 PREFIX = "arubacloud.com/"
-CONTENT_KINDS = ("DBaaSDatabase", "KMSKey", "KMIP")
+KINDS_INSIDE_SERVICE = ("DBaaSDatabase", "KMSKey", "KMIP")
 """The data inside a DBaaS or KMS."""
-ACCESS_KINDS = ("DBaaSUser", "DBaaSGrant")
+DATABASE_LOGIN_KINDS = ("DBaaSUser", "DBaaSGrant")
 DATA_KINDS = (
     *("BlockStorage", "Snapshot", "Backup", "ElasticIP", "DBaaS", "DBaaSBackup", "KaaS", "ContainerRegistry", "KMS"),
-    *CONTENT_KINDS,
+    *KINDS_INSIDE_SERVICE,
 )
 TENANT, OTHER_TENANT = "ARU-000001", "ARU-000002"
-NAMED_IN_SPEC = ("DBaaSDatabase", *ACCESS_KINDS)
+NAMED_IN_SPEC = ("DBaaSDatabase", *DATABASE_LOGIN_KINDS)
 
 
 @dataclass(eq=False)

@@ -11,9 +11,9 @@ from typing import NamedTuple
 from tests.properties.data_campaign import console
 from tests.properties.data_campaign.harness import COMMIT_SECONDS, DataHarness
 from tests.properties.data_campaign.repository import (
-    ACCESS_KINDS,
-    CONTENT_KINDS,
     DATA_KINDS,
+    DATABASE_LOGIN_KINDS,
+    KINDS_INSIDE_SERVICE,
     OTHER_TENANT,
     TENANT,
     Entry,
@@ -25,7 +25,7 @@ SLOW_PRUNE = 25.0
 """Seconds between the first and the last deletion. What belongs to a guarded owner waits 30 seconds for that owner."""
 ENDANGERED_ROLES = {"backup": ("backup", "volume"), "dump": ("dump", "server"), "registry": ("volume", "registry")}
 """By a role of the stack: a role that is kept, and the role with which the cloud may delete it."""
-GUARD_WEIGHTS = {"DBaaS": 4, "KMS": 3, "Project": 3, "VPC": 1} | dict.fromkeys(ACCESS_KINDS, 1)
+GUARD_WEIGHTS = {"DBaaS": 4, "KMS": 3, "Project": 3, "VPC": 1} | dict.fromkeys(DATABASE_LOGIN_KINDS, 1)
 """A guard is an annotation that protects, orphans or suspends. These weights choose the object that gets it."""
 
 
@@ -105,7 +105,9 @@ async def _owner_with_an_obstacle(harness: DataHarness) -> Prune:
         await console.create_unmanaged(harness, tree)
     elif obstacle == "copy":
         await _let_another_team_copy(harness)
-    elif inside := [entry for entry in tree if entry is not owner and entry.kind in (*DATA_KINDS, *ACCESS_KINDS)]:
+    elif inside := [
+        entry for entry in tree if entry is not owner and entry.kind in (*DATA_KINDS, *DATABASE_LOGIN_KINDS)
+    ]:
         await harness.annotate(harness.rng.choice(inside), obstacle)
     return Prune([owner])
 
@@ -115,7 +117,7 @@ async def _inside_a_guarded_container(harness: DataHarness) -> Prune:
     container = harness.rng.choice([entry for entry in harness.git if entry.kind in CONTAINER_KINDS])
     await harness.annotate(container, harness.rng.choice((PROTECT, ORPHAN)))
     inside = harness.git.subtree(container)[1:]  # without the container itself
-    access = [entry for entry in inside if entry.kind in ACCESS_KINDS]
+    access = [entry for entry in inside if entry.kind in DATABASE_LOGIN_KINDS]
     return _in_any_order(harness, harness.rng.choice((inside, access, [harness.rng.choice(inside)])) or inside)
 
 
@@ -143,7 +145,7 @@ def _volume_copies(harness: DataHarness) -> list[Entry]:
 def _choose_objects(harness: DataHarness) -> list[Entry]:
     """Returns all objects, an object alone or with all that belongs to it, only what belongs to it, or any objects."""
     git, entries = harness.git, harness.git.managed()
-    subject = harness.choose_entry(entries, (*DATA_KINDS, *ACCESS_KINDS, "Project"))
+    subject = harness.choose_entry(entries, (*DATA_KINDS, *DATABASE_LOGIN_KINDS, "Project"))
     tree = [entry for entry in git.subtree(subject) if entry.has_manifest]
     with_users = [entry for entry in entries if entry in tree or entry in git.users(subject)]
     any_objects = [entry for entry in entries if harness.sometimes(0.5)]
@@ -167,7 +169,7 @@ async def _let_another_team_copy(harness: DataHarness) -> None:
 
 async def _annotate_contents(harness: DataHarness, deleted: list[Entry]) -> None:
     """Confirms the deletion of a database or key, or sets an annotation that only looks like a confirmation."""
-    for entry in (entry for entry in deleted if entry.kind in CONTENT_KINDS):
+    for entry in (entry for entry in deleted if entry.kind in KINDS_INSIDE_SERVICE):
         if harness.sometimes(0.4) and not harness.git.policy(entry, "delete-policy"):
             choices = ({"allow-delete": entry.name}, {"allow-delete": "another-name"}, {"delete-policy": "delete"})
             await harness.annotate(entry, harness.rng.choices(choices, weights=(3, 1, 2))[0])

@@ -10,7 +10,7 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 
 from tests.properties.data_campaign.components.sources import Sources
-from tests.properties.data_campaign.repository import CONTENT_KINDS, Entry
+from tests.properties.data_campaign.repository import KINDS_INSIDE_SERVICE, Entry
 
 GUARDS = ("deletion-protection", "suspend")
 
@@ -44,7 +44,7 @@ class ComponentRemoval:
         git, kept = self.git, {}
         for entry in filter(self._is_kept, git):
             self._keep(entry, f"it is kept with {entry}", kept, with_parts=True)
-        for entry in (entry for entry in self.leaving if entry.kind in CONTENT_KINDS):
+        for entry in (entry for entry in self.leaving if entry.kind in KINDS_INSIDE_SERVICE):
             parent = git.owners(entry)[0]
             if git.placement(parent).keep:
                 self._keep(entry, f"it is the data of {parent}, which is kept", kept)
@@ -112,7 +112,7 @@ class ComponentRemoval:
 
     def is_left_to_parent(self, entry: Entry) -> bool:
         """Whether it no longer belongs to any Component, and is later deleted with its server."""
-        if entry.kind not in CONTENT_KINDS or self._is_kept(entry):
+        if entry.kind not in KINDS_INSIDE_SERVICE or self._is_kept(entry):
             return False
         return self.git.placement(self.git.owners(entry)[0]).component != self.git.placement(entry).component
 
@@ -133,7 +133,7 @@ class ComponentRemoval:
     def _deleter(self, entry: Entry) -> str | None:
         """Returns the Component that deletes the entry. The data in a server is deleted with that server."""
         # The slice has the direct owner of a database or key, and is empty for other kinds.
-        affected = [*self.git.owners(entry)[: entry.kind in CONTENT_KINDS], entry]
+        affected = [*self.git.owners(entry)[: entry.kind in KINDS_INSIDE_SERVICE], entry]
         return next((self.git.placement(item).component for item in affected if item in self.leaving), None)
 
     def _is_kept(self, entry: Entry) -> bool:
@@ -146,7 +146,7 @@ class ComponentRemoval:
     def _is_released(self, entry: Entry) -> bool:
         """Whether the deletion of the object leaves its resource in the cloud."""
         owners, relevant = self.git.owners(entry), self._relevant_needs(entry)
-        owners = owners[: entry.kind in CONTENT_KINDS] + [  # the slice is as in `_deleter`
+        owners = owners[: entry.kind in KINDS_INSIDE_SERVICE] + [  # the slice is as in `_deleter`
             item for item in owners if item in self.leaving and item in relevant
         ]
         return entry.is_kept_as_adopted or any(
@@ -154,6 +154,6 @@ class ComponentRemoval:
         )
 
     def _is_guarded(self, entry: Entry) -> bool:
-        affected = [entry, *self.git.owners(entry)[: entry.kind in CONTENT_KINDS]]
+        affected = [entry, *self.git.owners(entry)[: entry.kind in KINDS_INSIDE_SERVICE]]
         is_protected = any(self.git.policy(item, "deletion-protection") for item in affected)
         return is_protected or bool(self.git.policy(entry, "suspend"))

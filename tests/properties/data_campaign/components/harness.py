@@ -102,7 +102,7 @@ class ComponentsHarness(DataHarness):
         """Sometimes disturbs the Aruba operator and the cloud."""
         return self.cluster.with_faults(seconds=4.0) if self.sometimes(0.2) else nullcontext()
 
-    def arm_faults(self) -> None:
+    def disturb_component_operator(self) -> None:
         """Sometimes disturbs the next requests of the Component operator."""
         if self.sometimes(0.4):
             self.faults.arm()
@@ -139,7 +139,7 @@ class ComponentsHarness(DataHarness):
         after = {_label(item): item for item in manifests}
         for label in (label for label in before | after if before.get(label) != after.get(label)):
             self.log(f"  {label}: {_summary(after[label]) if label in after else 'removed'}")
-        self.arm_faults()
+        self.disturb_component_operator()
         settings = core_object("ConfigMap", name, {}) | {"data": {"version": str(version.number)}}
         items = {"apiVersion": "v1", "kind": "List", "items": [settings, *manifests]}
         await self.kubectl.apply(blueprint(name, json.dumps(items)))
@@ -167,7 +167,7 @@ class ComponentsHarness(DataHarness):
 
     async def annotate_component(self, name: str, **annotations: str | None) -> None:
         self.log(f"annotate the Component {name} {annotations}")
-        self.arm_faults()
+        self.disturb_component_operator()
         values = dict(zip(operator_annotations(annotations), annotations.values(), strict=True))
         url = f"/apis/core.cs.sap.com/v1alpha1/namespaces/default/components/{name}"
         await self.cluster.patch(url, {"metadata": {"annotations": values}})

@@ -12,7 +12,14 @@ from tests.properties.data_campaign import console
 from tests.properties.data_campaign.components import upgrades
 from tests.properties.data_campaign.components.expectations import GUARDS, ComponentRemoval, obstacles_of
 from tests.properties.data_campaign.components.harness import CLOUD_DELETE_SECONDS, ComponentsHarness
-from tests.properties.data_campaign.repository import ACCESS_KINDS, CONTENT_KINDS, DATA_KINDS, PREFIX, Change, Entry
+from tests.properties.data_campaign.repository import (
+    DATA_KINDS,
+    DATABASE_LOGIN_KINDS,
+    KINDS_INSIDE_SERVICE,
+    PREFIX,
+    Change,
+    Entry,
+)
 from tests.properties.driver.result import ViolationError
 from tests.support.component.commands import Commands
 
@@ -125,7 +132,7 @@ async def _deletion(harness: ComponentsHarness, names: list[str]) -> AsyncIterat
     removal = ComponentRemoval.of_components(git, finishing)
     may_stop = any(map(removal.may_stop, finishing))
     _set_expectations(harness, removal, {entry: obstacles[name] for name in obstacles for entry in git.inside(name)})
-    harness.arm_faults()
+    harness.disturb_component_operator()
     async with harness.with_faults():
         yield
 
@@ -167,7 +174,7 @@ def _not_ended(harness: ComponentsHarness, name: str, obstacle: str | None, may_
 def _set_expectations(harness: ComponentsHarness, removal: ComponentRemoval, obstacles: dict[Entry, str]) -> None:
     for entry in harness.git.resources():
         if reason := obstacles.get(entry) or removal.reason_to_stay(entry):
-            harness.observer.explain(entry, reason)
+            harness.observer.record_reason_to_stay(entry, reason)
         else:
             harness.observer.allow_deletion(entry)
 
@@ -198,8 +205,8 @@ async def _check_and_forget(harness: ComponentsHarness, removal: ComponentRemova
     git = harness.git
 
     async def find_problem() -> str | None:
-        billed = filter(requested.must_be_deleted, filter(removal.must_be_deleted, git.resources()))
-        return next((f"not deleted: {entry}" for entry in billed if harness.observer.exists(entry)), None)
+        must_be_gone = filter(requested.must_be_deleted, filter(removal.must_be_deleted, git.resources()))
+        return next((f"not deleted: {entry}" for entry in must_be_gone if harness.observer.exists(entry)), None)
 
     await harness.until(find_problem)
     await harness.wait_and_check(CLOUD_DELETE_SECONDS if any(map(harness.observer.exists, git.resources())) else 0.0)
@@ -207,7 +214,7 @@ async def _check_and_forget(harness: ComponentsHarness, removal: ComponentRemova
         _check_objects_exist(harness, [entry], removal.kept[entry])
     if any(map(harness.component, git.specs)):
         await _delete_released(harness, list(git))
-    for entry in filter(removal.is_left_to_parent, removal.leaving):  # all else keeps its owner label
+    for entry in filter(removal.is_left_to_parent, removal.leaving):  # other objects keep their Component's label
         git.placement(entry).component = None
     for entry in [entry for entry in git if not harness.live(entry)]:
         git.forget(entry)
@@ -217,7 +224,9 @@ async def _delete_released(harness: ComponentsHarness, entries: list[Entry]) -> 
     """Deletes in the console the resources that were orphaned. The remaining Component cannot know that they exist."""
     for entry in reversed(harness.git.resources()):
         if entry in entries and not harness.live(entry) and harness.observer.exists(entry):
-            for part in (part for part in harness.git.subtree(entry) if part is entry or part.kind in CONTENT_KINDS):
+            for part in (
+                part for part in harness.git.subtree(entry) if part is entry or part.kind in KINDS_INSIDE_SERVICE
+            ):
                 harness.observer.allow_deletion(part)
             await console.delete(harness, entry)
 
@@ -227,7 +236,7 @@ def _choose_manifests(harness: ComponentsHarness) -> list[Entry]:
     git, entries = harness.git, harness.git.managed()
     if len(entries) < 2:
         return []
-    subject = harness.choose_entry(entries, (*DATA_KINDS, *ACCESS_KINDS))
+    subject = harness.choose_entry(entries, (*DATA_KINDS, *DATABASE_LOGIN_KINDS))
     leaving = [subject]
     for entry in leaving if harness.sometimes(0.6) and subject.kind != "Project" else ():
         inside = git.inside(git.placement(subject).component)
