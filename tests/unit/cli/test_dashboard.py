@@ -7,7 +7,6 @@ import io
 from contextlib import asynccontextmanager
 
 import pytest
-from hooks.cli.dashboard.logged import CallLogReader
 from rich.console import Console
 from starlette.responses import JSONResponse, PlainTextResponse
 
@@ -15,6 +14,7 @@ from hooks.__main__ import main
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crds
 from hooks.cli.dashboard.board import MAX_EVENTS, NO_CRDS_MESSAGE, Board
+from hooks.cli.dashboard.call_log import CallLogReader
 from hooks.cli.dashboard.informer import REFUSED_RETRY_DELAY, RETRY_DELAY, WATCH_TIMEOUT, Informer
 from hooks.cli.dashboard.rows import BoardRow, build_rows
 from hooks.cli.dashboard.server import create_app, run_in_background
