@@ -101,7 +101,7 @@ def test_shall_synchronize_means_recorded_and_not_yet_sent(lifecycle: History) -
         for version in [version for version in written if version.reason == "ShallSynchronize"]:
             assert version.at < (created if version.phase == "Creating" else deleted)
         intent = first_in_phase(versions, "Creating", "ShallSynchronize")
-        # "none" stands for the time of the create request, which is not sent yet.
+        # The annotation has "none" instead of a time until the create request is sent.
         assert intent.meta["annotations"]["arubacloud.com/create-pending"] == f"none {intent.meta['uid']}"
         recorded += 1
     assert recorded == 11  # the objects of the stack

@@ -104,7 +104,7 @@ async def remove_manifest(problem: CloudProblem) -> None:
 
 
 def annotates(**annotations: str):
-    """Returns a step that sets annotations. `{id}` stands for the ID of the only resource of the kind."""
+    """Returns a step that sets annotations. It replaces `{id}` with the ID of the kind's only resource."""
 
     async def step(problem: CloudProblem) -> None:
         row, *_ = await problem.system.resources(problem.key.kind)

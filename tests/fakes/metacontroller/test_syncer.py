@@ -407,7 +407,7 @@ async def test_any_change_of_the_parent_causes_a_call():
 
 
 async def test_with_ignore_status_changes_only_other_changes_cause_a_call():
-    """metacontroller.md §1.1: generation, labels and annotations count, and so does a deletion."""
+    """metacontroller.md §1.1: a deletion or a change of generation, labels or annotations causes a call."""
     harness = MetacontrollerHarness(composite(parent={"ignoreStatusChanges": True}))
     async with harness.running():
         await harness.kube.put("vpcs", vpc())

@@ -308,7 +308,7 @@ class LifecycleMachine(RuleBasedStateMachine):
         for row in await self.system.resources():
             if choices.has_foreign_tag(row["tags"]):
                 await self.system.admin("POST", f"resources/{row['id']}", {"metadata": {"tags": ["by-hand"]}})
-            # A state that was set in the console never ends by itself.
+            # The simulator keeps a state that was set in the console until somebody changes it.
             stuck = row["state"] == "Deleting" and self.system.simulator.world.store.find(row["id"]).transition is None
             if (row["id"] in self._foreign and row["kind"] != "Project") or stuck:
                 await self.system.admin("DELETE", f"resources/{row['id']}")

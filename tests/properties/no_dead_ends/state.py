@@ -177,7 +177,7 @@ def referenced_object(state: State, name: str) -> Object:
     ids |= {field: value for field, value in (("projectID", "of-prj-a"), ("vpcID", "of-net-a")) if field in ids}
     if not any(row["id"] == f"of-{name}" for row in state.resources):
         state.resources.append(
-            # The tag stands for the owner tag of the related object.
+            # The model uses this tag as the owner tag of the related object.
             new_resource(kind, collection_path(kind), f"of-{name}", name, ["k8s-relative"], {}, visible_at=0.0)
         )
     return {

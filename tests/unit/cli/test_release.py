@@ -48,7 +48,7 @@ def vpc_with_operator_metadata(*more: str) -> Object:
         "finalizers": [METACONTROLLER_FINALIZER, GO_FINALIZER, *more],
         "annotations": {
             "arubacloud.com/owner-references": "[]",
-            "arubacloud.com/create-pending": "none u",  # no pending create; "u" stands for the object's UID
+            "arubacloud.com/create-pending": "none u",  # a create is recorded but not sent; "u" is the UID
             "arubacloud.com/resource-tenant": "t u",
             "arubacloud.com/resource-path": "/p u",
             "arubacloud.com/resource-name": "mine",
