@@ -22,7 +22,6 @@ from hooks.aruba.engine.read.remembered import BLOCKED
 from hooks.aruba.engine.read.status import ADOPTED, Origin, read_status
 from hooks.aruba.model.annotations import OWNER_LABEL
 from hooks.common.deadline import Deadline
-from hooks.common.kube_types.objects import raw_at
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile.ports import KubePort
 
@@ -74,7 +73,8 @@ def awaited_owner(ctx: Context) -> Ancestor | None:
     inner, found = ctx.as_object, None
     for owner in reversed(ctx.ancestors):
         label = (inner.metadata.get("labels") or {}).get(f"{OWNER_LABEL}{owner.object.kind.names.singular}")
-        if not owner.verified or label != owner.object.uid or _has_unreadable_owner_reference(inner):
+        is_child = ctx.relatives._replace(target=owner.object, grants=owner.grants).is_child(inner)
+        if not (owner.verified and label == owner.object.uid and is_child):
             break  # this owner does not find the object among its descendants
         if _has_passed_guards(owner.object):
             break
@@ -82,13 +82,6 @@ def awaited_owner(ctx: Context) -> Ancestor | None:
             found = owner
         inner = owner.object
     return found
-
-
-def _has_unreadable_owner_reference(other: OtherObject) -> bool:
-    """An object that was stored under a looser schema can lack the name of its owner."""
-    field = other.kind.owner
-    reference = other.spec.get(field.name) if field else None
-    return field is not None and not raw_at(reference, "name") and (field.inherited is None or bool(reference))
 
 
 def _is_deleted_together(ctx: Context, other: Ancestor) -> bool:

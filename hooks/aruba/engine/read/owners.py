@@ -8,6 +8,7 @@ from hooks.aruba.engine.read.moves import follow_rename
 from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
 from hooks.aruba.engine.read.policies import NO_ANNOTATIONS, Policies, namespace_annotations, read_policies
 from hooks.aruba.engine.read.status import PreviousStatus, read_status, recorded_parents
+from hooks.aruba.engine.read.tenancy import Grants
 from hooks.aruba.model.annotations import recorded_path, user_label
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.kind import Kind
@@ -31,6 +32,8 @@ class Ancestor(NamedTuple):
     deleted_at: datetime | None = None
     """When the deletion of the object or of its Namespace was requested."""
     namespace_deleting: bool = False
+    grants: frozenset[str] = frozenset()
+    """The Namespaces that may refer to the object's."""
 
     @property
     def orphans(self) -> bool:
@@ -148,4 +151,5 @@ async def _read_ancestor(
     defaults = NO_ANNOTATIONS if other.namespace == own_ns_name else namespace_annotations(namespace)
     times = [parse_time(raw_at(item, "metadata.deletionTimestamp")) for item in (other.raw, namespace)]
     policies = read_policies(other.meta, defaults, NO_ANNOTATIONS)
-    return Ancestor(other, verified, policies, min(filter(None, times), default=None), times[1] is not None)
+    deleted_at = min(filter(None, times), default=None)
+    return Ancestor(other, verified, policies, deleted_at, times[1] is not None, Grants(namespace).grants)
