@@ -77,11 +77,5 @@ async def password_in_cloud(system: System) -> str:
 async def until_reason_message(
     system: System, kind: str, reason: str, name: str = "shop", namespace: str = "default"
 ) -> str:
-    """Waits for a reason of the condition Ready, and returns the message."""
-
-    async def has_reason() -> bool:
-        conditions = (await system.status(kind, name, namespace)).get("conditions", ())
-        return any((condition["type"], condition["reason"]) == ("Ready", reason) for condition in conditions)
-
-    await system.until(has_reason, within=900, every=1)
-    return (await system.status(kind, name, namespace)).get("message", "")
+    """Waits until the object's condition Ready has this reason, and returns its message."""
+    return (await system.until_reason(kind, name, reason, namespace, within=900))["status"].get("message", "")

@@ -70,13 +70,6 @@ async def until_ready(system: System, within: float = 600) -> None:
     await system.until(ready, within, every=1)
 
 
-async def until_deleted(system: System, kind: str, name: str = "shop", namespace: str = "default") -> None:
-    async def gone() -> bool:
-        return await system.get(kind, name, namespace) is None
-
-    await system.until(gone, within=600, every=1)
-
-
 async def delete_objects(system: System, items: list[Object], pause: float = 0.0) -> None:
     """Deletes the objects in this order, without waiting for their end."""
     for item in items:

@@ -42,7 +42,7 @@ async def ready_reason(system: System, kind: str, namespace: str = "default") ->
     return str(condition(item, "Ready").get("reason"))
 
 
-async def until_ready_reason(
+async def until_subject_has_reason(
     system: System, kind: str, reason: str, namespace: str = "default", within: float = 40
 ) -> Object:
     """Waits until the subject's condition Ready has this reason, and returns the subject."""

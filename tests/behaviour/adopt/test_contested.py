@@ -40,7 +40,7 @@ from tests.support.manual_calls import kill_operator, restart_operator
 from tests.support.shop import renamed, resource_ids
 from tests.support.stacks import stack_of
 from tests.support.system import PLURALS, System, running_system
-from tests.support.tenants import annotate_subject, in_namespace, until_ready_reason
+from tests.support.tenants import annotate_subject, in_namespace, until_subject_has_reason
 
 pytestmark = pytest.mark.every_kind("BlockStorage")
 THREE_KINDS = ("Project", "BlockStorage", "SecurityRule")
@@ -234,7 +234,7 @@ async def test_a_resource_that_is_not_visible_yet_is_adopted_later(kind: str) ->
         resource = await create_foreign_resource(system, kind, kinds.subject(kind)["spec"].get("tags") or [])
         since = await last_call_number(system)
         await system.apply(with_resource_id(kinds.subject(kind), resource))
-        await until_ready_reason(system, kind, "IntentionValidationFailed", within=20)
+        await until_subject_has_reason(system, kind, "IntentionValidationFailed", within=20)
         await system.until(system.all_active, within=120)
         assert (await subject_status(system, kind))["resourceID"] == resource
         assert [row for row in await system.writes(since) if row["method"] != "PUT"] == []
@@ -362,7 +362,7 @@ async def test_an_active_object_without_metadata_and_status_asks_whether_the_res
         await asyncio.sleep(90)
         since = await last_call_number(system)
         await LOSSES["both"](system, kind)
-        await until_ready_reason(system, kind, "Ambiguous", within=100)
+        await until_subject_has_reason(system, kind, "Ambiguous", within=100)
         assert f"arubacloud.com/resource-id={resource}" in await subject_message(system, kind)
         await annotate_subject(system, kind, resource_id=resource)
         await system.until(system.all_active, within=100)
@@ -406,7 +406,7 @@ async def test_an_id_to_adopt_that_is_set_during_a_create_is_reported_and_not_ad
         await asyncio.sleep(seconds)
         other = "0" * 24 if kind in ("Project", "CloudServer") else await create_foreign_resource(system, kind, tags=[])
         await annotate_subject(system, kind, resource_id=other)
-        await until_ready_reason(system, kind, "Available", within=300)
+        await until_subject_has_reason(system, kind, "Available", within=300)
         assert len(await kinds.create_requests(system, kind)) == 1
         assert (await subject_status(system, kind))["resourceID"] != other
         await until_message(system, kind, f"resource-id is {other}", within=400)
@@ -470,7 +470,7 @@ async def test_a_copied_object_does_not_take_the_resource(kind: str, origin: str
         since, live = await last_call_number(system), await live_subject(system, kind)
         copied = {part: live["metadata"].get(part, {}) for part in ("name", "annotations", "labels")}
         await system.apply({**kinds.subject(kind), "metadata": {**copied, "namespace": "team-b"}})
-        copy = await until_ready_reason(system, kind, "AlreadyExists", namespace="team-b")
+        copy = await until_subject_has_reason(system, kind, "AlreadyExists", namespace="team-b")
         assert condition(copy, "Stalled")["status"] == "True"
         owner = f"belongs to {kind} default/{kinds.name(kind)}"
         start = f"The resource {resource}" if origin == "adopted" else f"with ID {resource} and"
@@ -555,7 +555,7 @@ async def test_deletion_protection_stops_the_deletion_of_a_child_that_has_not_st
             await system.delete(kind, kinds.name(kind))
         await annotate_subject(system, child, deletion_protection="true")
         restart_operator(system)
-        await until_ready_reason(system, child, "DeletionBlocked", within=60)
+        await until_subject_has_reason(system, child, "DeletionBlocked", within=60)
         await asyncio.sleep(60)
         assert resource in await resource_ids(system)
         assert f"{child} default/{kinds.name(child)}" in await subject_message(system, "Project")
@@ -571,7 +571,7 @@ async def test_a_protected_object_can_be_released_with_orphan(kind: str) -> None
         await annotate_subject(system, kind, deletion_protection="true")
         since = await last_call_number(system)
         await system.delete(kind, kinds.name(kind))
-        await until_ready_reason(system, kind, "DeletionBlocked", within=10)
+        await until_subject_has_reason(system, kind, "DeletionBlocked", within=10)
         await annotate_subject(system, kind, delete_policy="orphan")
         await system.until(lambda: is_subject_gone(system, kind), within=10)
         assert await system.writes(since) == []

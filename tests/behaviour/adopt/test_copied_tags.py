@@ -27,7 +27,7 @@ from tests.support.manifests import cloud_object
 from tests.support.second_cluster import restore_status
 from tests.support.shop import resource_ids
 from tests.support.system import System, running_system
-from tests.support.tenants import annotate_subject, until_ready_reason
+from tests.support.tenants import annotate_subject, until_subject_has_reason
 
 pytestmark = pytest.mark.every_kind("VPC")
 
@@ -85,7 +85,7 @@ async def test_a_copy_with_the_same_name_makes_the_object_ambiguous(kind: str) -
         await system.admin("DELETE", f"resources/{original}")
         since = await last_call_number(system)
         await annotate_subject(system, kind, reconcile_at="1")
-        await until_ready_reason(system, kind, "Ambiguous", within=60)
+        await until_subject_has_reason(system, kind, "Ambiguous", within=60)
         await system.delete(kind, kinds.name(kind))
         await asyncio.sleep(6)  # the setting deletion-delay
         await until_message(system, kind, "The deletion is blocked", within=60)
@@ -108,7 +108,7 @@ async def test_a_resource_with_a_computed_tag_is_not_taken(kind: str) -> None:
         uid = (await live_subject(system, kind))["metadata"]["uid"]
         foreign_id = await create_foreign_resource(system, kind, [owner_tag(uid)])
         await annotate_subject(system, kind, suspend=None)
-        await until_ready_reason(system, kind, "Ambiguous", within=60)
+        await until_subject_has_reason(system, kind, "Ambiguous", within=60)
         assert await kinds.create_requests(system, kind) == []
         await system.delete(kind, kinds.name(kind))
         await until_message(system, kind, "The deletion is blocked", within=60)
@@ -122,7 +122,7 @@ async def test_tags_of_the_operators_form_are_refused(kind: str) -> None:
     async with running_system() as system:
         await kinds.create_prerequisites(system, kind)
         await system.apply(kinds.subject(kind, tags=["k8s-abcdefghijklmnop"]))
-        await until_ready_reason(system, kind, "IntentionValidationFailed", within=20)
+        await until_subject_has_reason(system, kind, "IntentionValidationFailed", within=20)
         assert "reserved for the operator" in await subject_message(system, kind)
         assert await kinds.create_requests(system, kind) == []
 

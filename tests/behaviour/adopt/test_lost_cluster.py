@@ -21,7 +21,6 @@ from tests.support.shop import (
     network,
     renamed,
     resource_ids,
-    until_deleted,
     until_ready,
     volume,
 )
@@ -107,7 +106,7 @@ async def test_the_application_can_log_in_and_its_access_can_be_revoked(source, 
             await restore(second, source, manifests, saved, policy)
             assert await can_log_in(second, first)
             await delete_objects(second, manifests[-2:])  # the user and the grant
-            await until_deleted(second, "DBaaSUser")
+            await second.until_gone("DBaaSUser", "shop", within=600)
         adopted = (source, policy) == ("git", "always")  # an adopted resource is kept when its object is deleted
         assert len(await resource_ids(first, "DBaaSUser", "DBaaSGrant")) == (2 if adopted else 0)
 

@@ -15,7 +15,7 @@ from tests.support.kinds import subject_status
 from tests.support.shop import renamed
 from tests.support.stubbed_cloud import addresses, another_subnet, boot_volume, numbered_subject, registry_prerequisites
 from tests.support.system import System, running_system
-from tests.support.tenants import until_ready_reason
+from tests.support.tenants import until_subject_has_reason
 from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind
@@ -134,7 +134,7 @@ async def test_invalid_tags_are_never_sent_to_an_existing_resource(kind: str) ->
         resource = await kinds.create_subject(system, kind)
         since = await last_call_number(system)
         await system.patch(kind, kinds.name(kind), {"spec": {"tags": ["env"]}})  # a tag that is too short
-        await until_ready_reason(system, kind, "IntentionValidationFailed", within=5)
+        await until_subject_has_reason(system, kind, "IntentionValidationFailed", within=5)
         assert TAG_RULE.format("env") in await rejection_message(system, kind, kinds.name(kind), phase="Active")
         assert (await subject_status(system, kind))["resourceID"] == resource
         await asyncio.sleep(40)

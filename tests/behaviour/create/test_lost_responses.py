@@ -29,7 +29,7 @@ from tests.support.kinds import (
 )
 from tests.support.manual_calls import HookCaller, kill_operator, restart_operator
 from tests.support.system import CLOUD, System, running_system
-from tests.support.tenants import annotate_subject, until_ready_reason
+from tests.support.tenants import annotate_subject, until_subject_has_reason
 
 pytestmark = pytest.mark.every_kind
 
@@ -119,7 +119,8 @@ async def test_a_refused_connection_is_retried_without_the_propagation_window(ki
         await asyncio.sleep(0.5)
         # "none": no POST counts as sent.
         assert HookCaller.create_pending(await live_subject(system, kind)).startswith("none ")
-        assert (await until_ready_reason(system, kind, "ApiUnreachable", within=0))["status"]["phase"] == "Creating"
+        subject = await until_subject_has_reason(system, kind, "ApiUnreachable", within=0)
+        assert subject["status"]["phase"] == "Creating"
         await system.until(system.all_active, within=40)
         assert system.clock.monotonic() - began < 45  # seconds, less than the window
         assert refusals.remaining == 0
@@ -138,7 +139,7 @@ async def test_updates_and_deletes_with_lost_responses_are_not_repeated(kind: st
         since = await last_call_number(system)
         await system.patch(kind, kinds.name(kind), {"spec": SPEC_EDITS.get(kind, {})})
         await asyncio.sleep(60)
-        assert (await until_ready_reason(system, kind, "Available", within=0))["status"]["phase"] == "Active"
+        assert (await until_subject_has_reason(system, kind, "Available", within=0))["status"]["phase"] == "Active"
         assert len(await system.writes(since)) == (1 if kind in SPEC_EDITS else 0)
         await delete_subject(system, kind, within=200)
         assert len(await kinds.deleted_paths(system)) == 1
@@ -219,7 +220,7 @@ async def test_an_older_create_pending_annotation_causes_no_second_create(kind: 
         await system.set_quirks(listLag=50)
         await system.apply(item)
         await system.until(lambda: kinds.was_create_sent(system, kind), within=60)
-        await until_ready_reason(system, kind, "CreateOutcomeUnknown", within=60)
+        await until_subject_has_reason(system, kind, "CreateOutcomeUnknown", within=60)
         uid = (await live_subject(system, kind))["metadata"]["uid"]
         # The operator's records end with the object's UID.
         await annotate_subject(system, kind, create_pending=f"none {uid}")  # "none": no POST was sent yet

@@ -21,7 +21,7 @@ from tests.support.kinds import (
     subject_status,
 )
 from tests.support.system import running_system
-from tests.support.tenants import annotate_subject, until_ready_reason
+from tests.support.tenants import annotate_subject, until_subject_has_reason
 from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind
@@ -140,7 +140,7 @@ async def test_the_object_is_ambiguous_if_the_response_and_the_tags_are_lost(kin
         await system.until(lambda: kinds.resources_ever_created(system, kind), within=20, every=0.1)
         [resource] = await kinds.resources_ever_created(system, kind)
         await system.admin("POST", f"resources/{resource['id']}", {"metadata": {"tags": []}})
-        await until_ready_reason(system, kind, "Ambiguous", within=150)
+        await until_subject_has_reason(system, kind, "Ambiguous", within=150)
         assert f"arubacloud.com/resource-id={resource['id']}" in await subject_message(system, kind)
         await annotate_subject(system, kind, resource_id=resource["id"])
         await system.until(system.all_active, within=60)

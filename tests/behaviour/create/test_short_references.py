@@ -13,7 +13,7 @@ from tests.support.checks import assert_no_rejected_writes
 from tests.support.kinds import delete_subject
 from tests.support.manifests import cloud_object, ref
 from tests.support.system import running_system
-from tests.support.tenants import OTHER_TENANT, OWN_TENANT, in_namespace, two_tenants, until_ready_reason
+from tests.support.tenants import OTHER_TENANT, OWN_TENANT, in_namespace, two_tenants, until_subject_has_reason
 from tests.support.types import Object
 
 
@@ -36,7 +36,7 @@ async def test_a_stack_with_short_references_has_the_tenant_of_its_project_and_i
     async with two_tenants(ARUBA_TENANT_POLICY="namespace", ARUBA_REFERENCE_POLICY="same-tenant") as system:
         await system.annotate("Namespace", "team", tenants=OWN_TENANT)
         await system.apply(in_namespace(in_short_form(kinds.subject("CloudServer")), "team"))
-        await until_ready_reason(system, "CloudServer", "WaitingForReferences", namespace="team")
+        await until_subject_has_reason(system, "CloudServer", "WaitingForReferences", namespace="team")
         await system.apply_until_active(
             *(in_namespace(in_short_form(item), "team") for item in kinds.prerequisites("CloudServer"))
         )
@@ -44,7 +44,7 @@ async def test_a_stack_with_short_references_has_the_tenant_of_its_project_and_i
         assert "projectReference" not in server["spec"]
         assert server["status"]["projectReference"] == {"name": "shop", "namespace": "team"}
         await system.delete("KeyPair", kinds.name("KeyPair"), namespace="team")
-        await until_ready_reason(system, "KeyPair", "InUse", namespace="team")
+        await until_subject_has_reason(system, "KeyPair", "InUse", namespace="team")
         await system.delete("Project", "shop", namespace="team")
         await until_all_deleted(system, within=300)
         await assert_no_rejected_writes(system)
@@ -63,7 +63,8 @@ async def test_an_inherited_project_needs_the_same_permissions(tenant: str, gran
         await system.apply_until_active(kinds.subject("Project"), in_namespace(kinds.subject("VPC"), "net"))
         subnet = kinds.subject("Subnet", vpcReference={"name": "shop", "namespace": "net"})
         await system.apply(in_namespace(in_short_form(subnet), "app"))
-        assert "projectReference" not in (await until_ready_reason(system, "Subnet", reason, namespace="app"))["status"]
+        subject = await until_subject_has_reason(system, "Subnet", reason, namespace="app")
+        assert "projectReference" not in subject["status"]
         assert await kinds.create_requests(system, "Subnet") == []
         await system.annotate("Namespace", "app", tenants=OWN_TENANT)
         await system.annotate("Namespace", "default", allow_references_from="*")
@@ -78,7 +79,7 @@ async def test_a_server_keeps_its_project_if_another_vpc_takes_the_name() -> Non
         await system.annotate("VPC", "shop", delete_policy="orphan")
         await delete_subject(system, "VPC")
         await system.apply(cloud_object("VPC", "shop", {"projectReference": {"name": "other"}}))
-        server = await until_ready_reason(system, "CloudServer", "IntentionValidationFailed")
+        server = await until_subject_has_reason(system, "CloudServer", "IntentionValidationFailed")
         assert "spec.projectReference is 'default/shop', but VPC" in server["status"]["message"]
         # The orphaned VPC would stop the deletion before it begins.
         await system.annotate("Project", "shop", allow_delete="shop")

@@ -12,7 +12,7 @@ from hooks.aruba.model.marks import USER_DATA
 from hooks.common.http import Request, Response
 from tests.support import kinds
 from tests.support.system import CLOUD, System, running_system
-from tests.support.tenants import until_ready_reason
+from tests.support.tenants import until_subject_has_reason
 from tests.support.types import MERGE_PATCH_HEADERS
 
 CLOUD_CONFIG = "#cloud-config\nruncmd: [echo canary-è-canary]\n"
@@ -58,7 +58,7 @@ async def test_inline_data_is_not_shown_even_if_the_cloud_quotes_it() -> None:
     async with running_system(environ={"ARUBA_LOG_LEVEL": "debug"}) as system:
         sent = record_user_data(system, refusal=f"cannot use {ENCODED[:30]}")
         await system.apply(*kinds.prerequisites("CloudServer"), kinds.subject("CloudServer", userData=CLOUD_CONFIG))
-        await until_ready_reason(system, "CloudServer", "ValidationFailed")
+        await until_subject_has_reason(system, "CloudServer", "ValidationFailed")
         assert sent == [ENCODED]
         await assert_user_data_not_reported(system)
 
@@ -70,7 +70,7 @@ async def test_only_a_secret_of_the_type_in_the_own_namespace_is_used() -> None:
         await create_secret(system, "kube-system", USER_DATA)
         source = {"secretKeyRef": {"name": "init", "key": "text", "namespace": "kube-system"}}
         await system.apply(*kinds.prerequisites("CloudServer"), kinds.subject("CloudServer", userDataFrom=source))
-        waiting = await until_ready_reason(system, "CloudServer", "DependencyNotReady")
+        waiting = await until_subject_has_reason(system, "CloudServer", "DependencyNotReady")
         assert f"Secret default/init, but no such Secret has the type {USER_DATA}" in waiting["status"]["message"]
         assert sent == []
         await system.kube.delete("/api/v1/namespaces/default/secrets/init")
@@ -92,9 +92,9 @@ async def test_no_server_starts_with_an_empty_secret_or_without_a_named_volume()
         }
         await system.apply(*kinds.prerequisites("CloudServer"), kinds.subject("CloudServer", **spec))
         await asyncio.sleep(60)
-        waiting = await until_ready_reason(system, "CloudServer", "WaitingForReferences")
+        waiting = await until_subject_has_reason(system, "CloudServer", "WaitingForReferences")
         assert "BlockStorage default/no does not exist" in waiting["status"]["message"]
         await system.patch("CloudServer", kinds.name("CloudServer"), {"spec": {"dataVolumeReferences": None}})
-        waiting = await until_ready_reason(system, "CloudServer", "DependencyNotReady")
+        waiting = await until_subject_has_reason(system, "CloudServer", "DependencyNotReady")
         assert "whose key is empty" in waiting["status"]["message"]
         assert sent == []

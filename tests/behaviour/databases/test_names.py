@@ -20,7 +20,7 @@ from tests.support.databases import (
     until_reason_message,
 )
 from tests.support.kinds import fail_creates
-from tests.support.shop import renamed, until_deleted
+from tests.support.shop import renamed
 from tests.support.system import System, running_system
 
 pytestmark = pytest.mark.kinds(*DBAAS_CHILD_KINDS)
@@ -146,7 +146,7 @@ async def test_a_database_whose_object_has_lost_its_annotations_is_deleted_only_
         await system.delete("DBaaSDatabase", "shop")
         assert "is recorded only in the status" in await until_reason_message(system, "DBaaSDatabase", "Ambiguous")
         await system.annotate("DBaaSDatabase", "shop", delete_policy="delete")
-        await until_deleted(system, "DBaaSDatabase")
+        await system.until_gone("DBaaSDatabase", "shop", within=600)
         assert await cloud_names(system) == []
 
 
@@ -160,7 +160,7 @@ async def test_a_dbaas_with_an_unmanaged_database_is_deleted_only_with_consent()
         assert "databases that no object manages ('theirs')" in message
         assert "theirs" in await cloud_names(system)
         await system.annotate("DBaaS", "shop", delete_policy="delete")
-        await until_deleted(system, "DBaaS")
+        await system.until_gone("DBaaS", "shop", within=600)
 
 
 async def test_a_name_with_a_hyphen_is_refused_until_it_is_edited() -> None:

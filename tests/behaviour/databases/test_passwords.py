@@ -26,7 +26,7 @@ from tests.support.databases import (
 )
 from tests.support.second_cluster import restore_status
 from tests.support.system import System, running_system
-from tests.support.tenants import until_ready_reason
+from tests.support.tenants import until_subject_has_reason
 from tests.support.types import MERGE_PATCH_HEADERS
 
 pytestmark = pytest.mark.kinds(*DBAAS_CHILD_KINDS)
@@ -251,7 +251,7 @@ async def test_a_bad_password_is_reported_at_once_on_a_new_server(password: str)
         await create_dbaas(system)
         await set_password(system, password)
         await system.apply(dbaas_user())
-        await until_ready_reason(system, "DBaaSUser", "ValidationFailed", within=10)
+        await until_subject_has_reason(system, "DBaaSUser", "ValidationFailed", within=10)
         assert "12 to 16 characters" in (await system.status("DBaaSUser", "shop"))["message"]
         await asyncio.sleep(700)
         attempts = len(await system.calls(method="POST", path="/users"))

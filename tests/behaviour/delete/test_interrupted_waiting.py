@@ -7,7 +7,7 @@ import pytest
 from hooks.aruba.engine.read.remembered import read_remembered
 from tests.support.databases import until_reason_message
 from tests.support.faults import forbid, matching
-from tests.support.shop import KINDS, PROTECTED, apply_and_wait, delete_objects, network, until_deleted, volume
+from tests.support.shop import KINDS, PROTECTED, apply_and_wait, delete_objects, network, volume
 from tests.support.system import CLOUD, running_system
 
 pytestmark = pytest.mark.kinds(*KINDS)
@@ -62,7 +62,7 @@ async def test_a_volume_keeps_waiting_when_its_protected_project_has_no_object(n
         assert await system.calls(method="DELETE") == []
 
         await system.annotate("BlockStorage", "shop", allow_delete="shop")
-        await until_deleted(system, "BlockStorage")
+        await system.until_gone("BlockStorage", "shop", within=600)
         assert await system.resources("BlockStorage") == []
 
 
@@ -75,7 +75,7 @@ async def test_a_copy_keeps_waiting_when_its_source_is_orphaned(name):
         await delete_objects(system, volume())
         await until_reason_message(system, "Backup", "WaitingForSource")
         await system.annotate("BlockStorage", "shop", delete_policy="orphan")
-        await until_deleted(system, "BlockStorage")
+        await system.until_gone("BlockStorage", "shop", within=600)
         await INTERRUPTIONS[name](system, "Backup")
         await asyncio.sleep(330)  # until the next periodic read of the cloud
         assert await system.calls(method="DELETE") == []

@@ -21,7 +21,6 @@ from tests.support.shop import (
     renamed,
     resource_ids,
     shop,
-    until_deleted,
     volume,
 )
 from tests.support.system import System, running_system
@@ -52,7 +51,7 @@ async def test_a_protected_owner_keeps_all_its_contents(owner, order):
         assert kept <= await resource_ids(system)
         assert f"inside {items[0]['kind']} default/shop, which is protected" in message
         await system.annotate(items[0]["kind"], "shop", deletion_protection=None)
-        await until_deleted(system, items[0]["kind"])
+        await system.until_gone(items[0]["kind"], "shop", within=600)
         assert await resource_ids(system, *(item["kind"] for item in items)) == set()
 
 
@@ -65,7 +64,7 @@ async def test_an_orphaned_owner_keeps_its_data_and_the_access_to_it(owner, orde
         await apply_and_wait(system, *network(), *items)
         kept = await resource_ids(system, *(item["kind"] for item in items))
         await delete_in_order(system, items, order)
-        await until_deleted(system, items[0]["kind"])
+        await system.until_gone(items[0]["kind"], "shop", within=600)
         assert kept <= await resource_ids(system)
 
 
@@ -92,7 +91,7 @@ async def test_the_policy_delete_on_a_database_does_not_outweigh_its_server():
         await apply_and_wait(system, *network(), *database_server(**ORPHAN)[:2])  # the DBaaS and its database
         await system.annotate("DBaaSDatabase", "shop", delete_policy="delete", deletion_protection="false")
         await system.delete("DBaaSDatabase", "shop")
-        await until_deleted(system, "DBaaSDatabase")
+        await system.until_gone("DBaaSDatabase", "shop", within=600)
         assert len(await system.resources("DBaaSDatabase")) == 1
         [event] = await system.events(reason="Orphaned")
         assert "delete-policy is orphan" in event["message"]
@@ -108,7 +107,7 @@ async def test_the_command_in_the_status_drops_one_database():
         assert "dbaasdatabase.arubacloud.com/shop -n default --overwrite arubacloud.com/allow-delete=shop" in message
         for name in ("shop", "other"):  # the value names one object, so a common annotation allows nothing else
             await system.annotate("DBaaSDatabase", name, allow_delete="shop")
-        await until_deleted(system, "DBaaSDatabase")
+        await system.until_gone("DBaaSDatabase", "shop", within=600)
         await asyncio.sleep(60)
         assert [row["name"] for row in await system.resources("DBaaSDatabase")] == ["other"]
 
@@ -120,7 +119,7 @@ async def test_removing_only_a_grant_and_a_user_revokes_the_access(policy):
         items = database_server(**policy)
         await apply_and_wait(system, *network(), *items)
         await delete_objects(system, items[2:])  # the user and the grant
-        await until_deleted(system, "DBaaSUser")
+        await system.until_gone("DBaaSUser", "shop", within=600)
         assert await resource_ids(system, "DBaaSUser", "DBaaSGrant") == set()
         assert len(await system.resources("DBaaSDatabase")) == 1
 
@@ -142,7 +141,7 @@ async def test_a_volume_that_is_deleted_alone_does_not_need_the_consent_of_a_pro
         await apply_and_wait(system, network()[0], volume()[0])  # a Project and a BlockStorage
         await system.annotate("Project", "shop", **PROTECTED)
         await system.delete("BlockStorage", "shop")
-        await until_deleted(system, "BlockStorage")
+        await system.until_gone("BlockStorage", "shop", within=600)
         assert await system.resources("BlockStorage") == []
 
 
@@ -152,7 +151,7 @@ async def test_an_object_still_overrides_the_default_of_its_namespace():
         await system.annotate("Namespace", "default", **PROTECTED)
         await system.annotate("DBaaSDatabase", "shop", deletion_protection="false")
         await system.delete("DBaaSDatabase", "shop")
-        await until_deleted(system, "DBaaSDatabase")
+        await system.until_gone("DBaaSDatabase", "shop", within=600)
         assert await system.resources("DBaaSDatabase") == []
 
 
@@ -193,7 +192,7 @@ async def test_a_resource_without_an_object_stops_the_deletion_before_it_begins(
         assert "'console" in (await system.status(kind, "shop"))["message"]
         assert await system.writes(since) == []
         await system.admin("DELETE", f"resources/{row['id']}")
-        await until_deleted(system, kind)
+        await system.until_gone(kind, "shop", within=600)
         assert await system.resources(kind) == []
 
 
@@ -221,7 +220,7 @@ async def test_a_deletion_that_waited_for_something_else_continues_without_the_o
         assert "'console" in await until_reason_message(system, "VPC", "DeletionBlocked")
         await system.patch("Project", "shop", {"metadata": {"finalizers": None}})
         await system.admin("DELETE", f"resources/{row['id']}")
-        await until_deleted(system, "VPC")
+        await system.until_gone("VPC", "shop", within=600)
         assert await system.resources("VPC") == []
 
 

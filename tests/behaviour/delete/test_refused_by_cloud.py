@@ -15,7 +15,7 @@ from tests.support.databases import until_reason_message
 from tests.support.kinds import is_subject_gone, live_subject
 from tests.support.shop import resource_ids
 from tests.support.system import SERVER_KINDS, System, running_system
-from tests.support.tenants import until_ready_reason
+from tests.support.tenants import until_subject_has_reason
 
 pytestmark = pytest.mark.every_kind
 
@@ -58,7 +58,7 @@ async def test_resources_without_an_object_are_named(kind: str) -> None:
         foreign = {child: await create_foreign_child(system, kind, *child) for child in FOREIGN_CHILDREN[kind]}
         since = await last_call_number(system)
         await system.delete(kind, kinds.name(kind))
-        await until_ready_reason(system, kind, "DeleteRefused", within=10)
+        await until_subject_has_reason(system, kind, "DeleteRefused", within=10)
         item = await live_subject(system, kind)
         named = item["status"]["message"].partition(BEFORE_NAMES)[2]
         assert sorted(named.partition(". ")[0].split(", ")) == sorted(
@@ -86,7 +86,7 @@ async def test_at_most_five_resources_are_named() -> None:
         message = await until_reason_message(system, "VPC", "DeletionBlocked")
         assert (sum(resource in message for resource in foreign), await system.writes(since)) == (5, [])
         await system.annotate("VPC", "shop", allow_delete="shop")
-        await until_ready_reason(system, "VPC", "DeleteRefused", within=30)
+        await until_subject_has_reason(system, "VPC", "DeleteRefused", within=30)
         message = (await system.status("VPC", "shop"))["message"]
         assert sum(resource in message for resource in foreign) == 5
         assert ", and more" in message
@@ -117,7 +117,7 @@ async def test_the_default_resource_cannot_be_deleted(kind: str) -> None:
         sibling = await create_default_and_sibling(system, kind)
         since = await last_call_number(system)
         await system.delete(kind, kinds.name(kind))
-        await until_ready_reason(system, kind, "DeleteRefused", within=10)
+        await until_subject_has_reason(system, kind, "DeleteRefused", within=10)
         assert len(await system.calls(since, method="DELETE")) == 1
         item = await live_subject(system, kind)
         assert f"To delete a default {DEFAULTS[kind]}" in item["status"]["message"]
@@ -155,7 +155,7 @@ async def test_a_delete_that_is_rejected_with_field_errors_is_reported_and_retri
         match = {"method": "DELETE", "path": f"/{resource}$"}
         await system.inject_faults({"match": match, "then": {"status": 400, "body": FIELD_ERRORS}})
         await system.delete(kind, kinds.name(kind))
-        await until_ready_reason(system, kind, "DeleteRefused", within=10)
+        await until_subject_has_reason(system, kind, "DeleteRefused", within=10)
         assert len(await system.calls(since, method="DELETE")) == 1
         item = await live_subject(system, kind)
         expected = "Bad Request: Validation: Default: must indicate a new default vpc (HTTP 400, trace 00-aa-bb-00)"

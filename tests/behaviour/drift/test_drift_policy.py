@@ -21,7 +21,7 @@ from tests.support.edits import (
 )
 from tests.support.kinds import live_subject
 from tests.support.system import System, running_system
-from tests.support.tenants import until_ready_reason
+from tests.support.tenants import until_subject_has_reason
 
 pytestmark = pytest.mark.every_kind
 
@@ -116,7 +116,7 @@ async def test_drift_is_only_reported(kind: str, field: str, policy: str) -> Non
         await asyncio.sleep(20)
         since = await last_call_number(system)
         await set_in_cloud(system, kind, field, console_value(kind, field))
-        await until_ready_reason(system, kind, "Drifted", within=15)
+        await until_subject_has_reason(system, kind, "Drifted", within=15)
         await asyncio.sleep(90)
         item = await live_subject(system, kind)
         ready, stalled = condition(item, "Ready"), condition(item, "Stalled")
@@ -142,14 +142,14 @@ async def test_reported_drift_ends_when_the_value_is_restored_or_the_policy_is_r
         await create_for_edits(system, kind, field)
         await system.annotate(kind, kinds.name(kind), drift_policy="report")
         await set_in_cloud(system, kind, field, console_value(kind, field))
-        await until_ready_reason(system, kind, "Drifted", within=30)
+        await until_subject_has_reason(system, kind, "Drifted", within=30)
         since = await last_call_number(system)
         await set_in_cloud(system, kind, field, initial_value(kind, field))
         await system.until(lambda: is_up_to_date(system, kind), within=20)
         assert await writes_since(system, since) == []
 
         await set_in_cloud(system, kind, field, console_value(kind, field))
-        await until_ready_reason(system, kind, "Drifted", within=30)
+        await until_subject_has_reason(system, kind, "Drifted", within=30)
         await system.annotate(kind, kinds.name(kind), drift_policy=None)
         await system.until(lambda: is_up_to_date(system, kind), within=15)
         assert await writes_since(system, since) == [("PUT", 2)]

@@ -18,7 +18,7 @@ from tests.support.manifests import project
 from tests.support.manual_calls import manual_calls
 from tests.support.stacks import stack_of
 from tests.support.system import CLOUD, HOOKS, System, running_system
-from tests.support.tenants import ready_reason, until_ready_reason
+from tests.support.tenants import ready_reason, until_subject_has_reason
 from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind
@@ -87,7 +87,7 @@ async def test_an_object_recovers_when_wrong_credentials_are_corrected(kind: str
         item = await kinds.create_prerequisites(system, kind)
         await system.admin("POST", "tokens", {"clients": {CLIENT: "another"}, "revoke": "all"})
         await system.apply(item)
-        await until_ready_reason(system, kind, "CredentialsUnavailable", within=30)
+        await until_subject_has_reason(system, kind, "CredentialsUnavailable", within=30)
         await asyncio.sleep(60)
         assert await has_ready_reason(system, kind, "CredentialsUnavailable")
         status = await system.status(kind, kinds.name(kind))
@@ -104,7 +104,7 @@ async def test_a_create_waits_while_the_cloud_is_unreachable(kind: str) -> None:
         item = await kinds.create_prerequisites(system, kind)
         system.net.cut(CLOUD)
         await system.apply(item)
-        await until_ready_reason(system, kind, "ApiUnreachable", within=60)
+        await until_subject_has_reason(system, kind, "ApiUnreachable", within=60)
         await asyncio.sleep(60)
         status = await system.status(kind, kinds.name(kind))
         assert (status["phase"], status.get("resourceID")) == ("Creating", None)
@@ -154,7 +154,7 @@ async def test_the_message_about_refused_tags_names_the_owner_tag(tags: list[str
         await kinds.create_prerequisites(system, "VPC")
         await system.set_quirks(rejectTags=True)
         await system.apply(kinds.subject("VPC", tags=tags))
-        message = (await until_ready_reason(system, "VPC", "ValidationFailed"))["status"]["message"]
+        message = (await until_subject_has_reason(system, "VPC", "ValidationFailed"))["status"]["message"]
         assert "owner tag" in message
         assert ("Correct the spec" in message) == bool(tags)
 

@@ -20,7 +20,7 @@ from tests.support.empty_tenant import (
 from tests.support.kinds import live_subject
 from tests.support.manual_calls import kill_operator, restart_operator
 from tests.support.system import System, running_system
-from tests.support.tenants import until_ready_reason
+from tests.support.tenants import until_subject_has_reason
 
 pytestmark = [pytest.mark.every_kind, pytest.mark.field_case(14)]
 
@@ -118,7 +118,7 @@ async def test_a_resource_that_is_really_lost_after_the_fault_is_noticed(kind: s
             await system.until(lambda: has_new_resource(system, kind, resource), within=120)
             assert await collection_writes(system, kind, since) == [("POST", 201)]
         else:
-            await until_ready_reason(system, kind, "ExternallyDeleted", within=60)
+            await until_subject_has_reason(system, kind, "ExternallyDeleted", within=60)
             await asyncio.sleep(60)
             assert await collection_writes(system, kind, since) == []
             assert (await system.status(kind, kinds.name(kind)))["resourceID"] == resource

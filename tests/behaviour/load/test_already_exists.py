@@ -13,7 +13,7 @@ from tests.support.adoption import create_foreign_resource, with_resource_id
 from tests.support.faults import forbid, is_watch, record_requests
 from tests.support.manifests import project
 from tests.support.system import API, KUBE, running_system
-from tests.support.tenants import until_ready_reason
+from tests.support.tenants import until_subject_has_reason
 
 pytestmark = pytest.mark.kinds("Project")
 
@@ -35,7 +35,7 @@ async def test_waiting_objects_list_nothing(by_id: bool, has_object: bool) -> No
         )
         for team in TEAMS:
             await system.apply(with_resource_id(project("shop", team), resource_id) if by_id else project("shop", team))
-        before = [await until_ready_reason(system, "Project", "AlreadyExists", team) for team in TEAMS]
+        before = [await until_subject_has_reason(system, "Project", "AlreadyExists", team) for team in TEAMS]
         scopes: list[Any] = []
         record_requests(system.net, KUBE, scopes.append)  # collects the ASGI scope of each request
         await asyncio.sleep(125)
@@ -50,7 +50,7 @@ async def test_a_failed_list_is_repeated() -> None:
         await kinds.create_subject(system, "Project")
         injection = forbid(system, lists_projects)
         await system.apply(project("shop", namespace="team-a"))
-        await until_ready_reason(system, "Project", "AlreadyExists", namespace="team-a")
+        await until_subject_has_reason(system, "Project", "AlreadyExists", namespace="team-a")
         injection.remove()
         await asyncio.sleep(35)
         assert "belongs to Project default/shop" in (await system.status("Project", "shop", "team-a"))["message"]

@@ -27,7 +27,6 @@ from tests.support.shop import (
     renamed,
     resource_ids,
     shop,
-    until_deleted,
     until_ready,
     volume,
     with_references,
@@ -307,7 +306,7 @@ async def test_a_rename_that_is_reverted_before_its_prune_keeps_the_data():
         await system.delete("BlockStorage", "files")
         assert "still exists" in await until_reason_message(system, "BlockStorage", "DeletionBlocked", name="files")
         await system.annotate("BlockStorage", "files", **ORPHAN)
-        await until_deleted(system, "BlockStorage", name="files")
+        await system.until_gone("BlockStorage", "files", within=600)
         await asyncio.sleep(60)
         assert "arubacloud.com/handed-over-" in await until_reason_message(system, "BlockStorage", "Moved")
         await system.annotate("BlockStorage", "shop", handed_over=None)

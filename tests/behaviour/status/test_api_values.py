@@ -20,7 +20,7 @@ from tests.support.manifests import cloud_object, ref
 from tests.support.manual_calls import kill_operator, restart_operator
 from tests.support.stacks import stack_of
 from tests.support.system import System, running_system
-from tests.support.tenants import until_ready_reason
+from tests.support.tenants import until_subject_has_reason
 from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind
@@ -339,7 +339,7 @@ async def test_a_child_waits_for_a_parent_that_is_not_ready(kind: str) -> None:
         assert f"{parent} default/{kinds.name(parent)}" in live["status"]["message"]
         resource = (await subject_status(system, parent))["resourceID"]
         await system.admin("POST", f"resources/{resource}", {"state": "Failed"})
-        await until_ready_reason(system, kind, "DependencyFailed", within=20)
+        await until_subject_has_reason(system, kind, "DependencyFailed", within=20)
         assert await kinds.create_requests(system, kind) == []
         await system.set_quirks(neverSettle=None)
         await system.admin("POST", f"resources/{resource}", {"state": kinds.final_state(parent)})

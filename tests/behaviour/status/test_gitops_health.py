@@ -16,7 +16,7 @@ from tests.support.edits import is_up_to_date, spare_objects
 from tests.support.history import History, recording
 from tests.support.kinds import is_subject_gone, live_subject, until_message
 from tests.support.system import CLOUD, System, running_system
-from tests.support.tenants import until_ready_reason
+from tests.support.tenants import until_subject_has_reason
 from tests.support.types import Object
 
 pytestmark = [pytest.mark.every_kind, pytest.mark.field_case(99)]
@@ -63,7 +63,7 @@ async def test_a_deleted_object_is_progressing_until_it_is_gone(kind: str) -> No
         await system.inject_faults({"match": match, "then": {"status": 400, "body": INVALID_REQUEST_BODY}})
         async with recording(system) as history:
             await system.delete(kind, kinds.name(kind))
-            await until_ready_reason(system, kind, "DeleteRefused", within=20)
+            await until_subject_has_reason(system, kind, "DeleteRefused", within=20)
             stalled = await live_subject(system, kind)
             assert condition(stalled, "Stalled")["status"] == "True"
             assert health(stalled) == Health("Progressing", stalled["status"]["message"])
@@ -83,7 +83,7 @@ async def test_an_object_is_degraded_after_a_rejected_update(kind: str) -> None:
         await system.inject_faults({"match": match, "then": {"status": 400, "body": INVALID_REQUEST_BODY}})
         async with recording(system) as history:
             await system.patch(kind, kinds.name(kind), {"spec": {"tags": ["from-owner"]}})
-            await until_ready_reason(system, kind, "ValidationFailed", within=20)
+            await until_subject_has_reason(system, kind, "ValidationFailed", within=20)
             refused = await live_subject(system, kind)
             assert verdicts(refused) == ("Failed", "Degraded")
             assert health(refused).message == refused["status"]["message"]
@@ -166,7 +166,7 @@ async def test_an_object_is_degraded_only_if_a_person_must_act(setup, subject_ki
     async with running_system(environ=FREQUENT_READS) as system:
         async with recording(system) as history:
             await setup(system)
-            await until_ready_reason(system, subject_kind, reason, within=700 if reason == "Timeout" else 60)
+            await until_subject_has_reason(system, subject_kind, reason, within=700 if reason == "Timeout" else 60)
         item = await live_subject(system, subject_kind)
         assert health(item) == Health(wanted, item["status"].get("message", ""))
         assert ARGO_HEALTH[kstatus(item)] == wanted

@@ -13,7 +13,7 @@ from tests.support.checks import condition
 from tests.support.kinds import apply_with_create_fault, live_subject, until_message
 from tests.support.reports import parse_log
 from tests.support.system import System, running_system
-from tests.support.tenants import OWN_TENANT, two_tenants, until_ready_reason
+from tests.support.tenants import OWN_TENANT, two_tenants, until_subject_has_reason
 from tests.support.types import Object
 
 pytestmark = [pytest.mark.every_kind("BlockStorage"), pytest.mark.field_case(85)]
@@ -122,5 +122,5 @@ async def test_text_in_the_state_of_a_resource_is_made_harmless() -> None:
         await system.admin("POST", f"resources/{resource}", {"state": "Failed", "failureReason": HOSTILE})
         await system.annotate("VPC", "shop", reconcile_at="now")
 
-        await until_ready_reason(system, "VPC", "CloudFailed")
+        await until_subject_has_reason(system, "VPC", "CloudFailed")
         await assert_reports_are_intact(system)

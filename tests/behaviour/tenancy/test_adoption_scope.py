@@ -15,7 +15,7 @@ from tests.support.adoption import create_foreign_resource, with_resource_id
 from tests.support.kinds import delete_subject
 from tests.support.manifests import cloud_object, project
 from tests.support.system import running_system
-from tests.support.tenants import annotate_subject, until_ready_reason
+from tests.support.tenants import annotate_subject, until_subject_has_reason
 
 DENIED = "AdoptionNotAllowed"
 BY_NAMESPACE, NO_ADOPTION = ({"ARUBA_ADOPTION_SCOPE": scope} for scope in ("namespace", "none"))
@@ -45,12 +45,12 @@ async def test_no_metadata_reaches_or_reveals_an_existing_project(claim: str) ->
         )
         item["metadata"]["finalizers"] = [go_finalizer("project")] if claim == "finalizer" else []
         await system.apply(item)
-        uid = (await until_ready_reason(system, "Project", "Suspended"))["metadata"]["uid"]
+        uid = (await until_subject_has_reason(system, "Project", "Suspended"))["metadata"]["uid"]
         values = {"id": foreign, "uid": uid, "past": format_time(system.clock.now() - timedelta(minutes=5))}
         await annotate_subject(
             system, "Project", suspend=None, **{key: text.format(**values) for key, text in CLAIMS[claim].items()}
         )
-        status = (await until_ready_reason(system, "Project", DENIED))["status"]
+        status = (await until_subject_has_reason(system, "Project", DENIED))["status"]
         # The advice repeats an ID that the annotations name, whether the resource exists or not.
         advice = f"allow-adoption-in={foreign}" if "{id}" in "".join(CLAIMS[claim].values()) else ""
         assert foreign not in json.dumps(status).replace(advice, "")
@@ -69,7 +69,7 @@ async def test_a_namespace_adopts_only_in_its_projects_and_keeps_what_it_adopted
         await system.apply(
             with_resource_id(item, await create_foreign_resource(system, "VPC", tags=[]), delete_policy="delete")
         )
-        await until_ready_reason(system, "VPC", DENIED)
+        await until_subject_has_reason(system, "VPC", DENIED)
         project_id = (await system.status("Project", "shop"))["resourceID"]
         await system.annotate("Namespace", "default", allow_adoption_in=f"another, {project_id.upper()}")
         await system.until(system.all_active)
@@ -90,7 +90,7 @@ async def test_a_forged_path_does_not_lead_out_of_the_allowed_project() -> None:
         uid, path = (await kinds.live_subject(system, "VPC"))["metadata"]["uid"], foreign["uri"].rpartition("/")[0]
         # The operator's records end with the object's UID.
         await annotate_subject(system, "VPC", created_id=f"{foreign['id']} {uid}", resource_path=f"{path} {uid}")
-        await until_ready_reason(system, "VPC", DENIED)
+        await until_subject_has_reason(system, "VPC", DENIED)
         await delete_subject(system, "VPC")
         assert await system.calls(method="DELETE") == []
 
@@ -99,7 +99,7 @@ async def test_the_setting_none_overrides_the_namespace() -> None:
     async with running_system(environ=NO_ADOPTION) as system:
         await system.annotate("Namespace", "default", allow_adoption_in="*")
         await system.apply(with_resource_id(project("shop"), await create_foreign_resource(system, "Project", tags=[])))
-        assert "adoption-scope" in (await until_ready_reason(system, "Project", DENIED))["status"]["message"]
+        assert "adoption-scope" in (await until_subject_has_reason(system, "Project", DENIED))["status"]["message"]
 
 
 async def test_an_object_finds_its_own_resource_after_a_lost_response_and_reveals_no_other_of_its_name() -> None:

@@ -36,7 +36,7 @@ from tests.support.tenants import (
     requests_since,
     store_without_validation,
     two_tenants,
-    until_ready_reason,
+    until_subject_has_reason,
 )
 from tests.support.time import LoopClock
 from tests.support.vault import ENVIRON, FakeVault
@@ -61,7 +61,7 @@ async def test_a_namespace_may_use_only_its_tenants(kind: str) -> None:
     async with two_tenants(**BY_NAMESPACE) as system:
         await system.annotate("Namespace", "default", tenants="t-100, t-300")
         await system.apply(*kinds.prerequisites(kind), kinds.subject(kind))
-        item = await until_ready_reason(system, kind, NOT_ALLOWED)
+        item = await until_subject_has_reason(system, kind, NOT_ALLOWED)
         await asyncio.sleep(300)
         assert_refused(await live_subject(system, kind), NOT_ALLOWED)
         assert f"'{OWN_TENANT}' is not allowed in Namespace default" in item["status"]["message"]
@@ -86,7 +86,7 @@ async def test_a_child_cannot_use_another_tenant_through_its_parent(kind: str, t
         await kinds.create_prerequisites(system, kind)
         since, reads = await last_call_or_login_number(system), len(system.vault.all_calls)
         await system.apply(in_namespace(kinds.subject(kind, tenant=tenant), "team-blue"))
-        assert_refused(await until_ready_reason(system, kind, NOT_ALLOWED, namespace="team-blue"), NOT_ALLOWED)
+        assert_refused(await until_subject_has_reason(system, kind, NOT_ALLOWED, namespace="team-blue"), NOT_ALLOWED)
         await asyncio.sleep(60)
         assert [row["path"] for row in await system.writes(since)] == []
         assert len(system.vault.all_calls) == reads
@@ -100,11 +100,11 @@ async def test_a_namespace_without_the_annotation_may_use_no_tenant() -> None:
         for text in (None, "", " , ,", "*", f"{OWN_TENANT}x"):
             await system.annotate("Namespace", "default", tenants=text)
             await system.apply(kinds.subject("Project"))
-            assert_refused(await until_ready_reason(system, "Project", NOT_ALLOWED), NOT_ALLOWED)
+            assert_refused(await until_subject_has_reason(system, "Project", NOT_ALLOWED), NOT_ALLOWED)
             await system.delete("Project", "shop")
             await system.until(system.all_gone)
         await system.apply(kinds.subject("Project", tenant=""))
-        item = await until_ready_reason(system, "Project", NOT_ALLOWED)
+        item = await until_subject_has_reason(system, "Project", NOT_ALLOWED)
         assert "an object without a tenant is not allowed" in item["status"]["message"]
         assert system.vault.all_calls == []
 
@@ -126,9 +126,9 @@ async def test_a_forged_tenant_annotation_gives_no_access(kind: str) -> None:
         await annotate_subject(
             system, kind, resource_tenant=f"{OTHER_TENANT} {uid}", create_pending=f"2020-01-01T00:00:00Z {uid}"
         )
-        assert_refused(await until_ready_reason(system, kind, NOT_ALLOWED), NOT_ALLOWED)
+        assert_refused(await until_subject_has_reason(system, kind, NOT_ALLOWED), NOT_ALLOWED)
         await system.delete(kind, kinds.name(kind))
-        item = await until_ready_reason(system, kind, "DeletionBlocked")
+        item = await until_subject_has_reason(system, kind, "DeletionBlocked")
         assert f"'{OTHER_TENANT}' is not allowed" in item["status"]["message"]
         assert "delete-policy=orphan" in item["status"]["message"]
         await asyncio.sleep(60)
@@ -160,7 +160,7 @@ async def test_forged_annotations_on_a_new_object_give_no_access(kind: str) -> N
             system, kind, **annotations, resource_id="0123456789abcdef01234567", adoption_policy="always"
         )
         system.operator = system.start_hooks()
-        assert_refused(await until_ready_reason(system, kind, NOT_ALLOWED), NOT_ALLOWED)
+        assert_refused(await until_subject_has_reason(system, kind, NOT_ALLOWED), NOT_ALLOWED)
         await asyncio.sleep(60)
         assert await client_ids(system, since) <= {"one"}
         assert OTHER_TENANT not in system.vault.all_calls[reads:]
@@ -182,7 +182,7 @@ async def test_a_namespace_that_cannot_be_read_allows_no_tenant(kind: str, statu
         inject(system.net, KUBE, respond_with_status(status, "Failure"), matching("GET", "/namespaces/default$"))
         await system.annotate(kind, kinds.name(kind), reconcile_at="now")
         if status == 403:
-            item = await until_ready_reason(system, kind, NOT_ALLOWED)
+            item = await until_subject_has_reason(system, kind, NOT_ALLOWED)
             assert "it cannot be read: " in item["status"]["message"]
         since = await last_call_or_login_number(system)
         await system.delete(kind, kinds.name(kind))
@@ -221,7 +221,7 @@ async def test_an_invalid_tenant_that_bypassed_the_schema_is_not_used(kind: str,
         await system.apply(kinds.subject(kind))
         store_without_validation(system, await live_subject(system, kind), tenant=tenant)
         system.operator = system.start_hooks()
-        item = await until_ready_reason(system, kind, "IntentionValidationFailed")
+        item = await until_subject_has_reason(system, kind, "IntentionValidationFailed")
         assert_refused(item, "IntentionValidationFailed")
         assert "is invalid: a tenant has" in item["status"]["message"]
         await asyncio.sleep(60)
@@ -282,7 +282,7 @@ async def test_a_changed_tenant_stops_all_changes(kind: str, reason: str) -> Non
     async with two_tenants(**policy, ARUBA_LISTING_AGE="1m") as system:
         await system.annotate("Namespace", "default", tenants=OWN_TENANT)
         resource_id, since, reads = await create_and_change_tenant(system, kind)
-        item = await until_ready_reason(system, kind, reason)
+        item = await until_subject_has_reason(system, kind, reason)
         assert_refused(item, reason)
         assert all(tenant in item["status"]["message"] for tenant in named_tenants)
         rows = await system.resources()
@@ -336,7 +336,7 @@ async def test_a_project_needs_a_tenant_in_vault_mode() -> None:
     """The Project reports it and its children wait."""
     async with two_tenants() as system:
         await system.apply(kinds.subject("Project", tenant=""), kinds.subject("VPC", tenant=""))
-        item = await until_ready_reason(system, "Project", "IntentionValidationFailed")
+        item = await until_subject_has_reason(system, "Project", "IntentionValidationFailed")
         assert_refused(item, "IntentionValidationFailed")
         assert "TenantRequired" in item["status"]["message"]
         await asyncio.sleep(60)
@@ -359,7 +359,7 @@ async def test_a_404_for_another_tenant_does_not_prove_a_deletion(kind: str) -> 
     async with two_tenants(ARUBA_PROPAGATION_WINDOW="10s") as system:
         resource_id, _, _ = await create_and_change_tenant(system, kind)
         await system.apply(cloud_object("Project", "theirs", {"tenant": OTHER_TENANT}))
-        await until_ready_reason(system, kind, MISMATCH)
+        await until_subject_has_reason(system, kind, MISMATCH)
         await annotate_subject(system, kind, resource_tenant=None)
         await system.delete(kind, kinds.name(kind))
         await asyncio.sleep(600)
@@ -410,7 +410,7 @@ async def test_a_deletion_uses_the_tenant_of_the_creation(kind: str, reason: str
     async with two_tenants(**MISMATCHES[reason][0]) as system:
         await system.annotate("Namespace", "default", tenants=OWN_TENANT)
         resource_id, _, _ = await create_and_change_tenant(system, kind)
-        await until_ready_reason(system, kind, reason)
+        await until_subject_has_reason(system, kind, reason)
         await delete_subject(system, kind, within=60)
         assert resource_id not in await resource_ids(system)
         assert await client_ids(system) == {"one"}

@@ -13,7 +13,7 @@ from tests.support.manifests import ref
 from tests.support.manual_calls import HookCaller
 from tests.support.noisy_neighbor import NoisyNeighbor
 from tests.support.system import HOOKS, running_system
-from tests.support.tenants import in_namespace, last_call_or_login_number, until_ready_reason
+from tests.support.tenants import in_namespace, last_call_or_login_number, until_subject_has_reason
 
 GRANTED = {"ARUBA_REFERENCE_POLICY": "granted"}
 
@@ -22,7 +22,7 @@ async def test_a_list_of_thousands_of_references_is_refused_and_not_followed() -
     many = [ref(f"net-{number}") for number in range(2000)]
     async with running_system() as system:
         await system.apply(kinds.subject("CloudServer", subnetReferences=many))
-        stored = await until_ready_reason(system, "CloudServer", "IntentionValidationFailed")
+        stored = await until_subject_has_reason(system, "CloudServer", "IntentionValidationFailed")
         assert f"spec.subnetReferences: must have at most {MAX_LIST_LENGTH} entries" in stored["status"]["message"]
         response = await HookCaller(system, "CloudServer", "shop").call("customize", stored, HOOKS)
         assert max(len(rule["names"]) for rule in response.body["relatedResources"]) == MAX_LIST_LENGTH + 1
@@ -45,7 +45,7 @@ async def test_references_into_many_namespaces_cost_few_reads_and_little_time() 
     references = [ref("net", f"missing-{number:02}") for number in range(MAX_LIST_LENGTH)]
     async with running_system(environ=GRANTED) as system:
         await system.apply(kinds.subject("CloudServer", subnetReferences=references))
-        server = await until_ready_reason(system, "CloudServer", "ReferenceNotPermitted")
+        server = await until_subject_has_reason(system, "CloudServer", "ReferenceNotPermitted")
         assert f"one object can use at most {MAX_NAMESPACES} Namespaces" in server["status"]["message"]
         await asyncio.sleep(5)
         before, began = count_kubernetes_reads(system), system.clock.monotonic()
@@ -59,7 +59,7 @@ async def test_references_into_many_namespaces_cost_few_reads_and_little_time() 
 async def test_a_reference_to_an_impossible_namespace_is_reported() -> None:
     async with running_system(environ=GRANTED) as system:
         await system.apply(kinds.subject("VPC", projectReference=ref("shop", "Not_A_Name")))
-        await until_ready_reason(system, "VPC", "ReferenceNotPermitted")
+        await until_subject_has_reason(system, "VPC", "ReferenceNotPermitted")
 
 
 async def test_large_objects_that_wait_do_not_take_the_memory_of_other_calls() -> None:

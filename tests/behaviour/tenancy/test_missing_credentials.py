@@ -26,7 +26,7 @@ from tests.support.tenants import (
     ready_reason,
     requests_since,
     two_tenants,
-    until_ready_reason,
+    until_subject_has_reason,
 )
 
 pytestmark = pytest.mark.every_kind("BlockStorage")
@@ -54,7 +54,7 @@ async def test_a_deletion_waits_while_the_credentials_are_missing(kind: str) -> 
         await asyncio.sleep(5)  # longer than ARUBA_CREDENTIALS_AGE
         reads = len(system.vault.reads)
         await system.delete(kind, kinds.name(kind))
-        item = await until_ready_reason(system, kind, UNAVAILABLE)
+        item = await until_subject_has_reason(system, kind, UNAVAILABLE)
         message = item["status"]["message"]
         assert f"tenant {OWN_TENANT}" in message
         assert f"kv/{OWN_TENANT}" in message
@@ -105,7 +105,7 @@ async def test_missing_credentials_affect_only_one_tenant() -> None:
         del system.vault.secrets[OWN_TENANT]
         await asyncio.sleep(5)
         await system.delete("Project", "shop")
-        await until_ready_reason(system, "Project", UNAVAILABLE)
+        await until_subject_has_reason(system, "Project", UNAVAILABLE)
         await system.patch("Project", "theirs", {"spec": {"description": "goes on"}})
         await asyncio.sleep(30)
         other_project = await system.get("Project", "theirs") or {}
@@ -134,7 +134,7 @@ async def test_an_empty_key_in_vault_is_reported(kind: str, credentials: tuple[s
     async with two_tenants() as system:
         system.vault.secrets[OWN_TENANT] = credentials
         await system.apply(*kinds.prerequisites(kind), kinds.subject(kind))
-        project = await until_ready_reason(system, "Project", UNAVAILABLE)
+        project = await until_subject_has_reason(system, "Project", UNAVAILABLE)
         assert key in project["status"]["message"]
         await asyncio.sleep(120)
         assert await requests_since(system, n=0) == []

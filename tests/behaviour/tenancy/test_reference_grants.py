@@ -20,7 +20,7 @@ from tests.support.tenants import (
     in_namespace,
     last_call_or_login_number,
     two_tenants,
-    until_ready_reason,
+    until_subject_has_reason,
 )
 from tests.support.types import Object
 
@@ -37,7 +37,7 @@ async def apply_without_permission(system: System, kind: str) -> Object:
     """Creates the subject in team-green, without permission for its references. Waits until it is rejected."""
     await kinds.create_prerequisites(system, kind)
     await system.apply(in_namespace(kinds.subject(kind), GUEST_NAMESPACE))
-    return await until_ready_reason(system, kind, DENIED, GUEST_NAMESPACE)
+    return await until_subject_has_reason(system, kind, DENIED, GUEST_NAMESPACE)
 
 
 async def create_with_permission(system: System, kind: str) -> str:
@@ -74,7 +74,7 @@ async def test_the_message_reveals_nothing_about_the_other_object(kind: str) -> 
     async with running_system(environ=GRANTED) as system:
         await system.annotate("Namespace", HOST_NAMESPACE, tenants=None)
         await system.apply(in_namespace(kinds.subject(kind), GUEST_NAMESPACE))
-        before = (await until_ready_reason(system, kind, DENIED, GUEST_NAMESPACE))["status"]
+        before = (await until_subject_has_reason(system, kind, DENIED, GUEST_NAMESPACE))["status"]
         await system.apply(*kinds.prerequisites(kind))
         await asyncio.sleep(60)
         assert await system.status(kind, kinds.name(kind), GUEST_NAMESPACE) == before
@@ -90,7 +90,7 @@ async def test_the_message_does_not_reveal_tenant_or_region() -> None:
         await kinds.create_prerequisites(system, "Subnet")
         item = in_namespace(kinds.subject("Subnet", tenant=OTHER_TENANT, region="ITBG-Elsewhere"), GUEST_NAMESPACE)
         await system.apply(item)
-        message = message_of(await until_ready_reason(system, "Subnet", DENIED, GUEST_NAMESPACE))
+        message = message_of(await until_subject_has_reason(system, "Subnet", DENIED, GUEST_NAMESPACE))
         assert OWN_TENANT not in message
         assert kinds.subject("VPC")["spec"]["region"] not in message
 
@@ -151,7 +151,7 @@ async def test_a_withdrawn_permission_stops_updates(kind: str) -> None:
     async with running_system(environ={**GRANTED, "ARUBA_LISTING_AGE": "1m"}) as system:
         resource_id = await create_with_permission(system, kind)
         await system.annotate("Namespace", HOST_NAMESPACE, allow_references_from=None)
-        await until_ready_reason(system, kind, DENIED, GUEST_NAMESPACE)
+        await until_subject_has_reason(system, kind, DENIED, GUEST_NAMESPACE)
         since = await last_call_or_login_number(system)
         if kind in TAGGED_CHILDREN:
             await system.patch(kind, kinds.name(kind), {"spec": {"tags": ["changed"]}}, GUEST_NAMESPACE)
@@ -174,7 +174,7 @@ async def test_a_restored_permission_resumes_updates(kind: str) -> None:
         await system.set_quirks(dropsTags={})  # the cloud shows the tags of all kinds
         resource_id = await create_with_permission(system, kind)
         await system.annotate("Namespace", HOST_NAMESPACE, allow_references_from=None)
-        await until_ready_reason(system, kind, DENIED, GUEST_NAMESPACE)
+        await until_subject_has_reason(system, kind, DENIED, GUEST_NAMESPACE)
         await system.patch(kind, kinds.name(kind), {"spec": {"tags": ["changed"]}}, GUEST_NAMESPACE)
         await asyncio.sleep(60)
         await system.annotate("Namespace", HOST_NAMESPACE, allow_references_from=GUEST_NAMESPACE)
@@ -196,7 +196,7 @@ async def test_a_missing_permission_does_not_block_a_deletion() -> None:
         await system.annotate("Namespace", HOST_NAMESPACE, allow_references_from=GUEST_NAMESPACE)
         await system.apply_until_active(in_namespace(kinds.subject("VPC"), GUEST_NAMESPACE))
         await system.annotate("Namespace", HOST_NAMESPACE, allow_references_from=None)
-        await until_ready_reason(system, "VPC", DENIED, GUEST_NAMESPACE)
+        await until_subject_has_reason(system, "VPC", DENIED, GUEST_NAMESPACE)
         await system.delete("Project", "shop")
         await system.until(system.all_gone)
         assert await system.resources() == []
@@ -211,7 +211,7 @@ async def test_the_policy_same_tenant_allows_only_references_within_a_tenant() -
         since, reads = await last_call_or_login_number(system), len(system.vault.all_calls)
         item = deepcopy(kinds.subject("VPC", tenant=OTHER_TENANT))
         await system.apply(in_namespace(item, GUEST_NAMESPACE))
-        found = await until_ready_reason(system, "VPC", DENIED, GUEST_NAMESPACE)
+        found = await until_subject_has_reason(system, "VPC", DENIED, GUEST_NAMESPACE)
         assert_refused(found, DENIED)
         assert f"its tenant is '{OWN_TENANT}', but this object's tenant is '{OTHER_TENANT}'" in message_of(found)
         await asyncio.sleep(60)
@@ -224,7 +224,7 @@ async def test_the_policy_same_tenant_accepts_inherited_tenants() -> None:
     async with two_tenants(**SAME_TENANT) as system:
         await kinds.fail_creates(system, "Project", {"status": 503, "body": {}})
         await system.apply(kinds.subject("Project"), *(kinds.subject(kind, tenant="") for kind in ("VPC", "Subnet")))
-        await until_ready_reason(system, "Subnet", "WaitingForReferences", within=2)
+        await until_subject_has_reason(system, "Subnet", "WaitingForReferences", within=2)
         await system.admin("DELETE", "faults")
         await system.until(system.all_active, within=300)
 
@@ -237,6 +237,6 @@ async def test_the_policy_same_tenant_uses_the_recorded_tenant() -> None:
         # The operator's records end with the object's UID.
         await annotate_subject(system, "VPC", resource_tenant=f"{OTHER_TENANT} {uid}")
         await system.apply(kinds.subject("Subnet", tenant=""))
-        found = await until_ready_reason(system, "Subnet", DENIED)
+        found = await until_subject_has_reason(system, "Subnet", DENIED)
         assert f"its tenant is '{OTHER_TENANT}'" in message_of(found)
         assert await kinds.create_requests(system, "Subnet") == []

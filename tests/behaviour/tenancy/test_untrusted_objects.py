@@ -16,7 +16,7 @@ from tests.support.kinds import delete_subject
 from tests.support.manifests import cloud_object, ref
 from tests.support.stacks import stack_of
 from tests.support.system import KUBE, System, running_system
-from tests.support.tenants import OTHER_TENANT, annotate_subject, in_namespace, until_ready_reason
+from tests.support.tenants import OTHER_TENANT, annotate_subject, in_namespace, until_subject_has_reason
 
 UNTRUSTED = "evil"
 
@@ -33,7 +33,7 @@ async def apply_forged_dependent(system: System, kind: str, target_kind: str, **
     item["metadata"] |= annotations_patch(suspend="true", **annotations)["metadata"]
     item["metadata"] |= {"labels": await forged_labels(system, target_kind), "finalizers": ["example.com/stay"]}
     await system.apply(item)
-    uid = (await until_ready_reason(system, kind, "Suspended", UNTRUSTED))["metadata"]["uid"]
+    uid = (await until_subject_has_reason(system, kind, "Suspended", UNTRUSTED))["metadata"]["uid"]
     # The operator's records end with the object's UID.
     forged = annotations_patch(create_pending=f"{format_time(system.clock.now())} {uid}", created_id=f"abc {uid}")
     await system.patch(kind, kinds.name(kind), forged, UNTRUSTED)
@@ -84,7 +84,7 @@ async def test_a_resource_keeps_its_protection_after_the_grant_and_an_invalid_va
         await system.annotate("Namespace", "default", allow_references_from=None)
         await system.annotate("VPC", "shop", namespace="guest", deletion_protection="nope")
         await system.delete("Project", "shop")
-        message = (await until_ready_reason(system, "Project", "DeletionBlocked"))["status"]["message"]
+        message = (await until_subject_has_reason(system, "Project", "DeletionBlocked"))["status"]["message"]
         assert "VPC guest/shop is protected" in message
         assert "invalid value 'nope'" in message
 
@@ -98,7 +98,7 @@ async def test_the_status_names_the_project_in_which_the_resource_was_seen() -> 
         other = (await system.admin("POST", "resources", {"kind": "Project", "name": "payments"}))["id"]
         await asyncio.sleep(70)
         await annotate_subject(system, "VPC", resource_path=path.replace(own, other), on_external_delete="report")
-        assert (await until_ready_reason(system, "VPC", "ExternallyDeleted"))["status"]["projectID"] == other
+        assert (await until_subject_has_reason(system, "VPC", "ExternallyDeleted"))["status"]["projectID"] == other
         await system.patch("VPC", "shop", annotations_patch(resource_path=path) | {"spec": {"tenant": OTHER_TENANT}})
         await asyncio.sleep(5)
         assert (await system.status("VPC", "shop"))["projectID"] == own
@@ -124,13 +124,13 @@ async def test_forged_annotations_stop_no_adoption_that_their_author_may_not_mak
     async with running_system(environ={"ARUBA_ADOPTION_SCOPE": "namespace"}) as system:
         [project] = (await create_orphaned_resources(system, kinds.subject("Project"))).values()
         await system.apply(with_resource_id(in_namespace(kinds.subject("Project"), UNTRUSTED), project, suspend="true"))
-        uid = (await until_ready_reason(system, "Project", "Suspended", UNTRUSTED))["metadata"]["uid"]
+        uid = (await until_subject_has_reason(system, "Project", "Suspended", UNTRUSTED))["metadata"]["uid"]
         await system.annotate("Project", "shop", UNTRUSTED, **{record: f"{project} {uid}"})
         await system.annotate("Namespace", UNTRUSTED, allow_adoption_in=allowed)
         await system.annotate("Namespace", "default", allow_adoption_in=project)
         await asyncio.sleep(2)
         await system.apply(with_resource_id(kinds.subject("Project"), project))
-        await until_ready_reason(system, "Project", reason)
+        await until_subject_has_reason(system, "Project", reason)
 
 
 async def test_large_objects_with_the_label_of_an_address_do_not_stop_its_updates() -> None:
@@ -156,7 +156,7 @@ async def test_untrusted_objects_do_not_push_the_real_user_of_an_address_out_of_
             ballast = annotations_patch(suspend="true", ballast="x" * size)["metadata"]
             await system.apply({**item, "metadata": item["metadata"] | ballast | named})
         await system.apply(in_namespace(kinds.subject("CloudServer"), "team"))
-        await until_ready_reason(system, "CloudServer", "Available", namespace="team")
+        await until_subject_has_reason(system, "CloudServer", "Available", namespace="team")
         await asyncio.sleep(5)
         address = await system.get("ElasticIP", "shop")
         assert address["metadata"]["annotations"].get("arubacloud.com/used-by") == "CloudServer team/shop"

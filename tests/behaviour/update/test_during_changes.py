@@ -34,7 +34,7 @@ from tests.support.go_operator import is_create_of
 from tests.support.history import History, recording
 from tests.support.kinds import live_subject, was_create_sent
 from tests.support.system import System, running_system
-from tests.support.tenants import until_ready_reason
+from tests.support.tenants import until_subject_has_reason
 from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind
@@ -188,7 +188,7 @@ async def test_a_failed_change_is_reported(kind: str, field: str) -> None:
         )
         async with recording(system) as history:
             await edit(system, kind, field, first_value)
-            await until_ready_reason(system, kind, "ApiUnreachable", within=5)
+            await until_subject_has_reason(system, kind, "ApiUnreachable", within=5)
             item = await live_subject(system, kind)
             assert condition(item, "Ready")["status"] == "False"
             assert (item["status"]["phase"], "503" in item["status"]["message"]) == ("Updating", True)
@@ -199,7 +199,7 @@ async def test_a_failed_change_is_reported(kind: str, field: str) -> None:
         assert min(ready_times(history, kind, generation=2)) > datetime.fromisoformat(calls[-1]["time"])
 
         await edit(system, kind, field, second_value)
-        await until_ready_reason(system, kind, "ValidationFailed", within=5)
+        await until_subject_has_reason(system, kind, "ValidationFailed", within=5)
         item = await live_subject(system, kind)
         assert (item["status"]["phase"], condition(item, "Stalled")["status"]) == ("Active", "True")
         assert "Name: is not liked today" in item["status"]["message"]

@@ -10,7 +10,6 @@ from tests.support import kinds
 from tests.support.databases import until_reason_message
 from tests.support.edits import is_up_to_date
 from tests.support.manifests import cloud_object, ref
-from tests.support.shop import until_deleted
 from tests.support.system import System, running_system
 from tests.unit.cli.test_plan_report import plan
 
@@ -48,7 +47,7 @@ async def test_only_an_adopted_rule_needs_its_target_to_notice_an_edit() -> None
         assert "no effect" not in (await system.status(*RULE)).get("message", "")
         await system.annotate(*RULE, delete_policy="orphan")
         await system.delete(*RULE)
-        await until_deleted(system, *RULE)
+        await system.until_gone(*RULE, within=600)
         await system.apply_until_active(cloud_object(*RULE, kinds.subject("SecurityRule")["spec"], resource_id=rule_id))
         assert "does not show properties.target.value" in (await system.status(*RULE))["message"]
 

@@ -29,7 +29,7 @@ from tests.support.resizing import (
     until_replaced,
     until_server_has_reason,
 )
-from tests.support.shop import ORPHAN, PROTECTED, renamed, until_deleted, until_ready
+from tests.support.shop import ORPHAN, PROTECTED, renamed, until_ready
 from tests.support.system import CLOUD, HOOKS, KUBE, System
 from tests.support.types import Object
 
@@ -231,10 +231,10 @@ async def continue_after_kill(system: System, then: str) -> None:
         await system.delete(*SERVER)
     system.operator = system.start_hooks()
     if then == "delete":
-        await until_deleted(system, "CloudServer")
+        await system.until_gone("CloudServer", "shop", within=600)
         assert servers(system) == []
     elif then == "rename":
-        await until_deleted(system, "CloudServer")
+        await system.until_gone("CloudServer", "shop", within=600)
         await asyncio.sleep(150)
         [server] = servers(system)
         flavor = server.properties["flavorName"]

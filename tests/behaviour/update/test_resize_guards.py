@@ -27,7 +27,7 @@ from tests.support.resizing import (
     until_server_has_reason,
 )
 from tests.support.second_cluster import apply_backup, restore_etcd_snapshot, second_cluster
-from tests.support.shop import renamed, until_deleted, until_ready
+from tests.support.shop import renamed, until_ready
 from tests.support.system import HOOKS, System, running_system
 from tests.unit.cli.test_plan_report import exit_codes, plan
 
@@ -198,7 +198,7 @@ async def test_a_rename_with_another_flavor_replaces_nothing() -> None:
             renamed(stack(flavorName=NEW_FLAVOR, resizePolicy="Replace")[-1], "store", moved_from="shop")
         )
         await system.delete(*SERVER)
-        await until_deleted(system, "CloudServer")
+        await system.until_gone("CloudServer", "shop", within=600)
         assert (
             (await until_server_has_reason(system, "ChangeRefused", name="store"))["resourceID"]
             == check_server(system, OLD_FLAVOR)

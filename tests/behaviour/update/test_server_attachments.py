@@ -22,7 +22,7 @@ from tests.support.edits import (
 from tests.support.kinds import delete_subject, live_subject, subject_message, until_message
 from tests.support.manifests import ref
 from tests.support.system import System, running_system
-from tests.support.tenants import until_ready_reason
+from tests.support.tenants import until_subject_has_reason
 from tests.support.types import Object
 
 pytestmark = [pytest.mark.every_kind, pytest.mark.field_case(64)]
@@ -89,7 +89,7 @@ async def test_a_detached_resource_is_only_reported(field: str) -> None:
         server = await create_server(system, field, {POLICY: "report"})
         await change_attachments(system, field, remove=(detached_name(field),))
         since = await last_call_number(system)
-        await until_ready_reason(system, SERVER, "Drifted", within=20)
+        await until_subject_has_reason(system, SERVER, "Drifted", within=20)
         await asyncio.sleep(30)
         item = await live_subject(system, SERVER)
         assert (item["status"]["phase"], *(await ready_status_and_reason(system))) == ("Active", "False", "Drifted")

@@ -49,10 +49,6 @@ async def has_reason(system: System, kind: str, name: str, expected: str) -> boo
     return await reason(system, kind, name) == expected
 
 
-async def until_reason(system: System, kind: str, name: str, expected: str, **timing: float) -> None:
-    await system.until(lambda: has_reason(system, kind, name, expected), **timing)
-
-
 async def read_readiness(system: System) -> tuple[int, dict[str, Any]]:
     """Returns the status code of `/readyz`, and what it says about the servers that the operator calls."""
     async with AsyncClient(transport=system.net, base_url=f"http://{HOOKS}") as client:
@@ -93,7 +89,7 @@ async def test_the_operator_starts_while_vault_is_sealed(private_bao: OpenBao) -
     async with running_system(vault=vault, environ=environ) as system:
         await register_credentials(system)
         await system.apply(project(tenant="t-100"))
-        await until_reason(system, "Project", "prj-a", "CredentialsUnavailable")
+        await system.until_reason("Project", "prj-a", "CredentialsUnavailable")
         message = (await read_state(system, "Project", "prj-a"))[2]
         assert f"tenant t-100: Vault at {private_bao.url} cannot be used: Vault is sealed" in message
         status, seen = await read_readiness(system)
@@ -117,15 +113,15 @@ async def test_cached_credentials_last_for_a_limited_outage(private_bao: OpenBao
         private_bao.seal()
         began = system.clock.monotonic()
         await system.apply(vpc_in_project("net-1", "prj-1", "t-100"), project("prj-3", tenant="t-300"))
-        await until_reason(system, "VPC", "net-1", "Available")
+        await system.until_reason("VPC", "net-1", "Available")
         assert await reason(system, "Project", "prj-3") == "CredentialsUnavailable"
-        await until_reason(system, "VPC", "net-1", "CredentialsUnavailable", within=1500, every=5)
+        await system.until_reason("VPC", "net-1", "CredentialsUnavailable", within=1500)
         assert 18 * 60 < system.clock.monotonic() - began < 22 * 60  # about CREDENTIALS_KEPT
         earlier = await system.calls()
         phase, _, message = await read_state(system, "VPC", "net-1")
         assert (phase, "Vault is sealed" in message) == ("Active", True)
         private_bao.unseal()
-        await until_reason(system, "VPC", "net-1", "Available", within=300, every=5)
+        await system.until_reason("VPC", "net-1", "Available", within=300)
         assert len(await system.calls()) > len(earlier)
 
 
@@ -190,7 +186,7 @@ async def test_deletions_wait_for_missing_credentials(mounts: VaultMounts) -> No
         await system.clock.sleep(30)  # the cached credentials expire
         for kind, name in (("VPC", "net-a"), ("Project", "prj-a")):
             await system.delete(kind, name)
-        await until_reason(system, "VPC", "net-a", "CredentialsUnavailable")
+        await system.until_reason("VPC", "net-a", "CredentialsUnavailable")
         since = (await system.calls())[-1]["n"]  # the number of the last call
         await system.clock.sleep(1800)
         phase, ready_reason, message = await read_state(system, "VPC", "net-a")
@@ -217,7 +213,7 @@ async def test_orphan_releases_an_object_without_any_call(mounts: VaultMounts) -
         await system.clock.sleep(30)  # the cached credentials expire
         since = (await system.calls())[-1]["n"]  # the number of the last call
         await system.delete("VPC", "net-a")
-        await until_reason(system, "VPC", "net-a", "CredentialsUnavailable")
+        await system.until_reason("VPC", "net-a", "CredentialsUnavailable")
         annotations = {"arubacloud.com/delete-policy": "orphan"}
         await system.patch("VPC", "net-a", {"metadata": {"annotations": annotations}})
 
@@ -237,7 +233,7 @@ async def test_an_empty_client_secret_is_reported(mounts: VaultMounts) -> None:
     mounts.put("t-100", "id-100", "")
     async with system_with_vault(mounts) as system:
         await system.apply(project(tenant="t-100"))
-        await until_reason(system, "Project", "prj-a", "CredentialsUnavailable")
+        await system.until_reason("Project", "prj-a", "CredentialsUnavailable")
         message = (await read_state(system, "Project", "prj-a"))[2]
         assert f"the secret {mounts.mount}/t-100 lacks client-secret" in message
         assert (await system.calls(), await token_calls(system)) == ([], [])
