@@ -275,7 +275,7 @@ async def successor_is_gone(system):
     await system.until_reason("BlockStorage", "files", "Available")
     await system.annotate("BlockStorage", "files", delete_policy="orphan")
     await system.delete("BlockStorage", "files")
-    await shop.system.until_gone("BlockStorage", "files", within=600)
+    await system.until_gone("BlockStorage", "files", within=600)
     return "BlockStorage"
 
 
