@@ -46,7 +46,7 @@ CLOSE = b"<close>"
 async def answering(
     *responses: bytes, largest: float = inf, tls: ssl.SSLContext | None = None, encoding: str = "gzip"
 ) -> AsyncIterator[tuple[AsyncClient, asyncio.Queue[int]]]:
-    """Yields a client, and the client's port of each request that arrives."""
+    """Yields a client, and a queue with the source port of each request. The same port means the same connection."""
     remaining, ports = list(responses), asyncio.Queue[int]()
 
     async def serve(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
@@ -103,7 +103,7 @@ async def test_the_connection_of_a_cancelled_request_is_not_used_again() -> None
 
 
 async def test_a_header_cannot_add_another_and_a_closed_port_is_an_error() -> None:
-    async with ApiServerClient("http://127.0.0.1:1", None, dict) as client:
+    async with ApiServerClient("http://127.0.0.1:1", tls=None, headers=dict) as client:
         with pytest.raises(WriteError):
             await client.get("/", headers={"Impersonate-User": "a\r\nImpersonate-Group: system:masters"})
         with pytest.raises(ConnectError):
@@ -135,7 +135,8 @@ async def test_a_write_avoids_a_connection_whose_end_the_event_loop_has_not_seen
 
     with socket.create_server(("127.0.0.1", 0)) as listener:
         listener.setblocking(False)
-        with closing(ConnectionPool(URL(f"http://127.0.0.1:{listener.getsockname()[1]}"), None, 60, 1)) as connections:
+        url = URL(f"http://127.0.0.1:{listener.getsockname()[1]}")
+        with closing(ConnectionPool(url, tls=None, idle=60, connections=1)) as connections:
             for method in ("GET", "POST"):
                 responding = asyncio.ensure_future(respond(listener))
                 assert (await connections.exchange(method, "/", {}, None, RequestLimits())).status == 200
@@ -183,10 +184,8 @@ def test_the_cloud_needs_a_trusted_certificate_for_its_name(
     if trusted and name == "localhost":
         assert result.body == b"{}"
     else:
-        assert (("another name" if trusted else "not signed by a trusted CA") in result.text, result.sent) == (
-            True,
-            False,
-        )
+        assert ("another name" if trusted else "not signed by a trusted CA") in result.text
+        assert result.sent is False
 
 
 async def test_requests_to_the_cloud_still_use_a_proxy(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -16,9 +16,9 @@ def stored_object(kind, change):
 
 def test_each_impossible_value_is_named_and_no_other():
     warned_texts = set()
-    for kind, change, field in CASES:
+    for kind, change, field in CASES:  # `field` is the impossible field, or empty for a valid change
         item = stored_object(kind, change)
-        texts = list(admission_warnings(RULES, item, None))
+        texts = list(admission_warnings(RULES, item, old=None))
         assert any(f"spec.{field}" in text for text in texts) if field else not texts, (kind, change, texts)
         spec = CATALOG[kind].spec.model_validate(item["spec"])
         assert field or not any(check.test(spec) for check in CATALOG[kind].checks), change
@@ -34,16 +34,14 @@ def test_each_kind_with_checks_has_warnings():
 
 def test_the_name_of_an_object_is_free_if_the_spec_names_the_resource():
     for kind, warned in (("DBaaS", True), ("DBaaSDatabase", False)):
-        assert (
-            bool(list(admission_warnings(RULES, stored_object(kind, {}) | {"metadata": {"name": "db"}}, None)))
-            == warned
-        )
+        item = stored_object(kind, {}) | {"metadata": {"name": "db"}}  # the name is too short for the cloud
+        assert bool(list(admission_warnings(RULES, item, old=None))) == warned
 
 
 def test_only_the_write_that_makes_it_wrong_is_warned_and_no_adoption():
     # A bootable volume needs an image.
     right, wrong = stored_object("BlockStorage", {}), stored_object("BlockStorage", {"bootable": True})
-    assert list(admission_warnings(RULES, wrong, right))
+    assert list(admission_warnings(RULES, wrong, old=right))
     assert not list(admission_warnings(RULES, stored_object("BlockStorage", {"bootable": True, "sizeGB": 99}), wrong))
     wrong["metadata"]["annotations"] = {RESOURCE_ID: "1"}
-    assert not list(admission_warnings(RULES, wrong, None))
+    assert not list(admission_warnings(RULES, wrong, old=None))

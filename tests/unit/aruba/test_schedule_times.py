@@ -51,11 +51,11 @@ def test_a_rare_schedule_with_many_copies_has_a_span():
     ("expression", "days"),  # the days of the month of the first three runs in 2027
     [
         ("0 2 ? * MON", [4, 11, 18]),
-        ("0 2 */2 * 1", [1, 3, 4]),
+        ("0 2 */2 * 1", [1, 3, 4]),  # odd days, and also Mondays
         ("0 2 * * 1/2", [1, 4, 6]),
         ("0 2 * * 7", [3, 10, 17]),
-        ("0 2 L,LW * *", [29, 31, 26]),
-        ("0 2 * * 5L,fri#2\n", [8, 29, 12]),
+        ("0 2 L,LW * *", [29, 31, 26]),  # the last day and the last weekday
+        ("0 2 * * 5L,fri#2\n", [8, 29, 12]),  # the last and the second Friday
     ],
 )
 def test_days_are_those_of_a_cronjob_or_of_an_extension(expression, days):

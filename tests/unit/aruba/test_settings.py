@@ -14,6 +14,7 @@ API_KEY = {"client-id": "id", "client-secret": "s3cr3t"}
 
 
 def load(config=None, secret=API_KEY, **environ):
+    """Loads the files of --config-dir and of --secret-dir, and variables. Returns settings, errors and warnings."""
     return Settings.load(config or {}, secret, environ)
 
 
@@ -25,17 +26,11 @@ def test_the_documented_defaults():
     assert f"POST {settings.token_url}\n" in (Path(__file__).parents[3] / "docs/background/aruba-api.md").read_text()
     assert (settings.client_id, settings.client_secret) == ("id", "s3cr3t")
     assert (settings.tenant_policy, settings.reference_policy, settings.mode) == ("any", "any", "manage")
-    assert (settings.role_path, settings.kv_mount, settings.kv_prefix, settings.vault_enabled) == (
-        "approle",
-        "kv",
-        "",
-        False,
-    )
-    assert (settings.phase_timeout, settings.propagation_window, settings.listing_age) == (
-        timedelta(minutes=10),
-        timedelta(seconds=60),
-        timedelta(seconds=300),
-    )
+    assert (settings.role_path, settings.kv_mount, settings.kv_prefix) == ("approle", "kv", "")
+    assert settings.vault_enabled is False
+    assert settings.phase_timeout == timedelta(minutes=10)
+    assert settings.propagation_window == timedelta(seconds=60)
+    assert settings.listing_age == timedelta(seconds=300)
     assert (settings.rate_limit, settings.replicas, settings.body_limit) == (50.0, 1, 64 * 2**20)
 
 

@@ -24,11 +24,11 @@ COMPOSITES = "/apis/metacontroller.k8s.io/v1alpha1/compositecontrollers"
 DEPLOYMENTS, STATEFULSETS = "/apis/apps/v1/deployments", "/apis/apps/v1/statefulsets"
 SERVICE = f"/api/v1/namespaces/{NAMESPACE}/services/{NAME}"
 READYZ = f"/api/v1/namespaces/{NAMESPACE}/services/{NAME}:8080/proxy/readyz"
-SLICES = f"/apis/discovery.k8s.io/v1/namespaces/{NAMESPACE}/endpointslices"
+ENDPOINT_SLICES = f"/apis/discovery.k8s.io/v1/namespaces/{NAMESPACE}/endpointslices"
 CONFIG = f"/api/v1/namespaces/{NAMESPACE}/configmaps/operator-config"
 SECRET = f"/api/v1/namespaces/{NAMESPACE}/secrets/operator-config"
-REVIEWS = "/apis/authorization.k8s.io/v1/subjectaccessreviews"
-KINDS = "/apis/arubacloud.com/v1alpha1"
+ACCESS_REVIEWS = "/apis/authorization.k8s.io/v1/subjectaccessreviews"
+ARUBA_API = "/apis/arubacloud.com/v1alpha1"
 ISSUER = "https://login.test/auth/realms/cmp/.well-known/openid-configuration"
 GATEWAY = "https://api.test"
 
@@ -50,25 +50,26 @@ class InstalledCluster(AsyncBaseTransport):
     async def handle_async_request(self, request: Request) -> Response:
         self.requests.append(f"{request.method} {request.url}")
         if request.url.host != "kube.test":
-            return self._elsewhere(request)
+            return self._respond_as_other_server(request)
         body: Any = self.paths.get(request.url.path, status(404, "the server could not find the requested resource"))
-        if request.url.path == REVIEWS and body is True:
+        if request.url.path == ACCESS_REVIEWS and body is True:
             review = json.loads(await request.aread())
             body = (201, {**review, "status": {"allowed": self.is_allowed(review["spec"])}})
         code, content = body if isinstance(body, tuple) else (200, body)
         return Response(code, json=content, request=request)
 
-    def _elsewhere(self, request: Request) -> Response:
+    def _respond_as_other_server(self, request: Request) -> Response:
         found = self.urls.get(str(request.url).rstrip("/"))
         if found is None:
             raise ConnectError(f"nobody listens at {request.url.host}", request=request)
         return Response(found[0], json=found[1], request=request)
 
+    def http_client(self) -> AsyncClient:
+        return AsyncClient(transport=self, base_url="http://kube.test")
+
     async def run_doctor(self, namespace: str = "") -> list[Finding]:
-        async with AsyncClient(transport=self, base_url="http://kube.test") as client:
-            async with AsyncClient(transport=self) as direct:
-                cluster = ApiClient(client, LoopClock())
-                return [finding async for finding in check_operator(cluster, direct, namespace)]
+        async with self.http_client() as client, AsyncClient(transport=self) as direct:
+            return [finding async for finding in check_operator(ApiClient(client, LoopClock()), direct, namespace)]
 
 
 def _paths(groups: tuple[str, ...]) -> dict[str, Any]:
@@ -81,15 +82,15 @@ def _paths(groups: tuple[str, ...]) -> dict[str, Any]:
         DEPLOYMENTS: {"items": [hooks_deployment()]},
         STATEFULSETS: {"items": [metacontroller()]},
         SERVICE: {"spec": {"selector": {"app": "hooks"}, "ports": [{"port": 8080}]}},
-        SLICES: {"items": [{"endpoints": [{"conditions": {"ready": True}}]}]},
+        ENDPOINT_SLICES: {"items": [{"endpoints": [{"conditions": {"ready": True}}]}]},
         READYZ: readiness(),
         CONFIG: {
             "kind": "ConfigMap",
             "data": {"api-gateway": GATEWAY, "keycloak-url": "https://login.test/auth", "realm-api": "cmp"},
         },
         SECRET: secret(**{"client-id": "me", "client-secret": "hush"}),
-        REVIEWS: True,  # True: `is_allowed` decides
-        **{f"{KINDS}/{kind.names.plural}": {"items": []} for kind in kinds},
+        ACCESS_REVIEWS: True,  # True: `is_allowed` decides
+        **{f"{ARUBA_API}/{kind.names.plural}": {"items": []} for kind in kinds},
     }
 
 

@@ -20,7 +20,7 @@ async def test_missing_objects_are_none_and_other_errors_are_failures() -> None:
         "/listed": {"items": [{}, "odd", {}]},
         "/odd": {"items": None},
     }
-    async with AsyncClient(transport=installation, base_url="http://kube.test") as client:
+    async with installation.http_client() as client:
         cluster = ApiClient(client, LoopClock())
         assert await cluster.get("/missing") is None
         assert await cluster.list_items("/missing") is None

@@ -43,7 +43,7 @@ def complete(capfd, monkeypatch):
         ("aruba-hooks __complete g", "graph"),
         ("aruba-hooks __complete plan --de", "--delete --detailed-exitcode"),
         ("aruba-hooks __complete plan --output=m", "--output=markdown"),
-        ("kubectl_complete-aruba plan --output=m", "markdown :4"),  # kubectl's directives: :4 no files, :0 files
+        ("kubectl_complete-aruba plan --output=m", "markdown :4"),  # kubectl completes file names after :0, not :4
         ("kubectl_complete-aruba plan -o ", "text json markdown :4"),
         ("kubectl_complete-aruba plan -f ", ":0"),
         ("kubectl_complete-aruba deploy web ", ":0"),
@@ -104,7 +104,7 @@ async def test_a_plugin_that_may_ask_is_not_run(with_plugin, tmp_path):
 
 
 def test_a_plugin_that_hangs_is_ended_silently(with_plugin, tmp_path, complete, monkeypatch):
-    """The time limit ends once the plugin has started. The pipe is closed only when the plugin has ended."""
+    """The timeout is simulated as soon as the plugin has opened the pipe. The end of the pipe shows that it ended."""
     os.mkfifo(pipe := tmp_path / "pipe")
     with_plugin("Never", "sh", "-c", f"echo log in >&2; exec sleep 600 > {pipe}")
     opened = []

@@ -89,6 +89,7 @@ async def test_a_large_cluster_is_listed_once_in_pages_and_the_page_gets_only_wh
         browser = AsyncClient(transport=Loopback({"localhost": create_app(board, None)}), base_url="http://localhost")
 
         async def page_state(wanted):
+            """Returns the shown names, the number of matches, and the number of all rows in each style."""
             state = (await browser.get("/state", params={"filter": wanted})).json()
             return [obj["name"] for obj in state["objects"]], state["found"], state["tones"]
 
@@ -192,7 +193,7 @@ async def test_the_call_log_gets_late_responses_keeps_writes_and_is_emptied_by_a
     for _ in range(2 * MAX_EVENTS):
         record_call("GET", 200)
     await calls.fetch_newest()
-    assert (await calls.fetch_newest())[MAX_EVENTS:] == [
+    assert (await calls.fetch_newest())[MAX_EVENTS:] == [  # the newest MAX_EVENTS reads come first
         {"n": 1, "time": "", "method": "POST", "path": "/", "status": 201}
     ]
     logged.clear()
@@ -201,7 +202,8 @@ async def test_the_call_log_gets_late_responses_keeps_writes_and_is_emptied_by_a
 
 @pytest.mark.parametrize("terminal", [True, False])
 async def test_the_terminal_shows_a_phase_once_and_no_control_characters(terminal):
-    rows, out = [BoardRow(1, "VPC", "default", "main", "Failed", False, "[red]\x1b]0;title")], io.StringIO()
+    row = BoardRow(1, "VPC", "default", "main", "Failed", ready=False, message="[red]\x1b]0;title")
+    rows, out = [row], io.StringIO()
     console = Console(file=out, force_terminal=terminal, width=120, _environ={})
     async with run_in_background(show_phases(lambda: list(rows), LoopClock(), console)):
         await asyncio.sleep(5)

@@ -6,6 +6,7 @@ import os
 from base64 import b64decode
 from hashlib import shake_128
 from pathlib import Path
+from typing import NamedTuple
 
 import pytest
 import yaml
@@ -23,9 +24,15 @@ LARGE_SUBCHARTS = dict.fromkeys(["app/charts/a.tgz", "app/charts/b.tgz"], pack(C
 """Two packed subcharts of 17 MiB each, which together exceed the limit of 32 MiB."""
 
 
+class Deployed(NamedTuple):
+    packed_files: dict[str, bytes]
+    component_spec: dict
+    stderr: str
+
+
 @pytest.fixture
 def deploy(tmp_path, monkeypatch, capsys):
-    """Writes files, where a Path is a link. Returns the packed files, the Component's spec and stderr."""
+    """Writes files (a Path is a link) and runs `deploy`. If the expected exit `code` is not 0, returns only stderr."""
     monkeypatch.chdir(tmp_path)
 
     def run(files, *arguments, folder="app", code=0):
@@ -44,13 +51,14 @@ def deploy(tmp_path, monkeypatch, capsys):
         blueprint, component = (item["spec"] for item in yaml.safe_load_all(out))
         packed = {name: text.encode() for name, text in blueprint.get("files", {}).items()}
         packed |= {name: b64decode(text) for name, text in blueprint.get("binaryFiles", {}).items()}
-        return packed, component, err
+        return Deployed(packed, component, err)
 
     return run
 
 
 @pytest.mark.parametrize("line", [*READ, *REFUSED], ids=lambda line: line[:20])
 def test_set_is_read_as_helm_does(line, tmp_path):
+    """`READ` has the values that each --set adds to the file `VALUES`. `REFUSED` has the error of each invalid one."""
     (file := tmp_path / "values.yaml").write_text(VALUES)
     if line in READ:
         assert merge_values([str(file)], [line], [], []) == yaml.safe_load(VALUES) | READ[line]
@@ -98,8 +106,8 @@ def test_abbreviations_keep_their_meaning_beside_the_options_of_helm(deploy, cap
 
 def test_objects_for_another_namespace_get_a_warning(deploy):
     files = {"app/kustomization.yaml": "{namespace: b, resources: [a.yaml]}", "app/a.yaml": config_map("a")}
-    assert "into the namespace b. -n a applies only" in deploy(files, "-n", "a")[2]  # index 2 is stderr
-    assert deploy(files, "-n", "b")[2] == deploy(files)[2] == ""
+    assert "into the namespace b. -n a applies only" in deploy(files, "-n", "a").stderr
+    assert deploy(files, "-n", "b").stderr == deploy(files).stderr == ""
 
 
 def test_a_number_that_helm_would_print_differently_gets_a_note(deploy):
@@ -154,7 +162,7 @@ def test_printing_the_manifests_does_not_look_for_a_cluster(deploy, monkeypatch,
     monkeypatch.setattr(os, "environ", {"HOME": str(tmp_path)})
     with lock_state_dir(default_state_dir(os.environ)) as announce:
         announce({"KUBECONFIG": "local"})
-        assert deploy(CHART)[2] == ""
+        assert deploy(CHART).stderr == ""
 
 
 def test_each_byte_of_a_chart_arrives(deploy):
@@ -247,6 +255,7 @@ def test_a_kustomization_brings_its_bases_and_nothing_else(deploy):
         ({"app/kustomization.yaml": "resources: [/a.yaml]"}, "app", '"/a.yaml" in resources is an absolute path'),
         ({"app/kustomization.yaml": "resources: [../b]"}, "app", "is neither a file nor a folder"),
         ({"app/kustomization.yaml": "resources: [../.git/a]", ".git/a": ""}, "app", "is neither a file nor a folder"),
+        # These bytes cannot be compressed, so the Blueprint would be too large to store.
         (CHART | {"app/big": shake_128().digest(1_110_000)}, "app", "1.42 MiB compressed, in base64, but"),
         (CHART | {"app/big": bytes(33 << 20)}, "app", "with big (33792 KiB)"),
     ],
@@ -262,8 +271,8 @@ def test_the_templates_of_a_chart_lead_to_the_chart(deploy, tmp_path):
 
 
 def test_rollback_and_timeout_are_set_only_on_request(deploy):
-    assert not {"rollback", "timeout"} & deploy(CHART)[1].keys()
-    spec = deploy({}, "--history", "3", "--ready-within", "90s")[1]
+    assert not {"rollback", "timeout"} & deploy(CHART).component_spec.keys()
+    spec = deploy({}, "--history", "3", "--ready-within", "90s").component_spec
     assert (spec["rollback"], spec["timeout"]) == ({"history": 3}, "1m30s")
-    assert "rollback" not in deploy({}, "--history", "0")[1]
-    assert deploy({}, "--no-auto-rollback")[1]["rollback"] == {"history": 5, "automatic": False}
+    assert "rollback" not in deploy({}, "--history", "0").component_spec
+    assert deploy({}, "--no-auto-rollback").component_spec["rollback"] == {"history": 5, "automatic": False}

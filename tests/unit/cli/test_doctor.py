@@ -13,7 +13,6 @@ from hooks.aruba.names import operator_names
 from hooks.cli.doctor.finding import Finding, Level
 from hooks.cli.doctor.permissions import Permission, check_permissions, permissions_in
 from hooks.cli.shared.cluster import ApiClient
-from hooks.common.http import AsyncClient
 from hooks.manifests import webhooks_rbac
 from tests.support import kinds
 from tests.support.time import LoopClock
@@ -21,7 +20,7 @@ from tests.support.types import Object
 from tests.unit.cli import installed
 from tests.unit.cli.installed import InstalledCluster, status
 
-VPCS = f"{installed.CRDS}/vpcs.arubacloud.com"
+VPC_CRD = f"{installed.CRDS}/vpcs.arubacloud.com"
 METACONTROLLER_CRD = f"{installed.CRDS}/compositecontrollers.metacontroller.k8s.io"
 
 KIND_COUNT = len(kinds.CORE_KINDS)
@@ -49,7 +48,7 @@ async def test_a_complete_installation_has_no_problems() -> None:
         "Go operator is not running", "keycloak-url is reachable", f"{installed.GATEWAY} returned 404", "objects: 0",
     ):  # fmt: skip
         assert words in text
-    assert "hush" not in text
+    assert "hush" not in text  # the client secret of the installation
 
 
 def test_a_finding_is_one_line_with_level_problem_and_fix() -> None:
@@ -64,17 +63,6 @@ async def test_an_unauthorized_response_ends_the_checks() -> None:
     assert found.level is Level.FAIL
     assert "Unauthorized" in found.what
     assert installation.requests[-1].endswith("/version")
-
-
-def changing(change: Any) -> Any:
-    """Returns a function that applies `change` to a copy of a CRD."""
-
-    def changed_copy(live: Object) -> Object:
-        live = deepcopy(live)
-        change(live)
-        return live
-
-    return changed_copy
 
 
 def _no_region(live: Object) -> None:
@@ -109,7 +97,8 @@ def _not_served(live: Object) -> None:
 )
 async def test_a_crd_of_another_version_is_a_failure(change: Any, words: str) -> None:
     installation = InstalledCluster()
-    installation.paths[VPCS] = changing(change)(installation.paths[VPCS])
+    installation.paths[VPC_CRD] = deepcopy(installation.paths[VPC_CRD])
+    change(installation.paths[VPC_CRD])
     found = await only_problem(installation)
     assert found.level is Level.FAIL
     assert "vpcs.arubacloud.com" in found.what
@@ -118,8 +107,8 @@ async def test_a_crd_of_another_version_is_a_failure(change: Any, words: str) ->
 
 async def test_a_crd_with_other_printer_columns_is_a_warning() -> None:
     installation = InstalledCluster()
-    installation.paths[VPCS] = deepcopy(installation.paths[VPCS])
-    installation.paths[VPCS]["spec"]["versions"][0]["additionalPrinterColumns"].pop()
+    installation.paths[VPC_CRD] = deepcopy(installation.paths[VPC_CRD])
+    installation.paths[VPC_CRD]["spec"]["versions"][0]["additionalPrinterColumns"].pop()
     assert (await only_problem(installation)).level is Level.WARN
 
 
@@ -212,7 +201,7 @@ async def test_the_service_has_another_port() -> None:
 
 async def test_the_service_has_no_ready_endpoints() -> None:
     installation = InstalledCluster()
-    installation.paths[installed.SLICES] = {"items": [{"endpoints": [{"conditions": {"ready": False}}]}]}
+    installation.paths[installed.ENDPOINT_SLICES] = {"items": [{"endpoints": [{"conditions": {"ready": False}}]}]}
     installation.paths[installed.READYZ] = status(503, "no endpoints available for service")
     found = await only_problem(installation)
     assert (found.level, "no ready endpoint: 1 not ready" in found.what) == (Level.FAIL, True)
@@ -300,16 +289,14 @@ async def test_permissions_to_a_subresource_are_checked_separately() -> None:
 
 def test_permissions_to_named_objects_are_checked_one_by_one() -> None:
     rule = {"apiGroups": [""], "resources": ["pods"], "verbs": ["get"], "resourceNames": ["a", "b"]}
-    assert list(map(str, permissions_in([{"rules": [rule]}, {"kind": "ServiceAccount"}]))) == [
-        "get pods a",
-        "get pods b",
-    ]
+    permissions = permissions_in([{"rules": [rule]}, {"kind": "ServiceAccount"}])
+    assert list(map(str, permissions)) == ["get pods a", "get pods b"]
 
 
 async def test_the_check_of_a_right_to_one_object_contains_its_name() -> None:
     installation = InstalledCluster()
     installation.is_allowed = lambda spec: spec["resourceAttributes"].get("name") != "a"
-    async with AsyncClient(transport=installation, base_url="http://kube.test") as client:
+    async with installation.http_client() as client:
         wanted = [Permission("", "pods", "get", name) for name in "ab"]
         (found,) = await check_permissions(ApiClient(client, LoopClock()), "us", ("ns", "me"), wanted, "grant it")
     assert str(found) == "fail  service account ns/me of us lacks permissions: get pods a  — grant it"
@@ -317,7 +304,7 @@ async def test_the_check_of_a_right_to_one_object_contains_its_name() -> None:
 
 async def test_without_access_reviews_the_permissions_are_a_warning() -> None:
     installation = InstalledCluster()
-    installation.paths[installed.REVIEWS] = status(403, "no reviews")
+    installation.paths[installed.ACCESS_REVIEWS] = status(403, "no reviews")
     ours, of_metacontroller = problems(await installation.run_doctor())
     assert ours.level is of_metacontroller.level is Level.WARN
     # One refused review for each of the two accounts.
@@ -346,7 +333,7 @@ async def test_another_controller_manager_is_not_the_go_operator() -> None:
 async def test_finalizers_of_a_stopped_go_operator_are_reported() -> None:
     installation = InstalledCluster()
     installation.paths[installed.DEPLOYMENTS]["items"].append(installed.go_operator(replicas=0))
-    installation.paths[f"{installed.KINDS}/vpcs"] = {
+    installation.paths[f"{installed.ARUBA_API}/vpcs"] = {
         "items": [installed.custom_object("VPC", "a", ("vpc.arubacloud.com/finalizer",))]
     }
     found = await only_problem(installation)
@@ -359,7 +346,7 @@ async def test_stalled_objects_and_rejected_credentials_are_reported() -> None:
     installation = InstalledCluster()
     stalled = installed.custom_object("VPC", "a", Stalled={"status": "True"})
     refused = installed.custom_object("VPC", "b", Ready={"status": "False", "reason": "CredentialsUnavailable"})
-    installation.paths[f"{installed.KINDS}/vpcs"] = {"items": [stalled, refused]}
+    installation.paths[f"{installed.ARUBA_API}/vpcs"] = {"items": [stalled, refused]}
     first, second = problems(await installation.run_doctor())
     assert (first.level, second.level) == (Level.FAIL, Level.WARN)
     assert "VPC default/b" in first.what

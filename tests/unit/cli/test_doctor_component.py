@@ -14,14 +14,13 @@ from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.operators import COMPONENT
 from hooks.cli.shared.setup import OperatorSetup
 from hooks.cli.shared.workloads import Workload
-from hooks.common.http import AsyncClient
 from hooks.common.times import parse_time
 from hooks.component.manifests import crds
 from hooks.component.model.names import API_VERSION, SAP_OPERATOR_NAME
 from hooks.component.names import ACCOUNT, FLUX_API_VERSION, KEY_SECRET, NAMESPACE, operator_names
 from hooks.manifests import all_controllers, composite_controllers
 from tests.manifests.chart.rendering import of_kind
-from tests.manifests.component.test_chart import EVERYTHING
+from tests.manifests.component.test_chart import EVERYTHING as VALUES_WITH_ALL_FEATURES
 from tests.manifests.component.test_chart import installed as render_chart_objects
 from tests.support.time import LoopClock
 from tests.unit.cli import installed
@@ -57,15 +56,14 @@ class ComponentInstallation(installed.InstalledCluster):
         }
         self.paths |= {f"{installed.CRDS}/{crd['metadata']['name']}": installed.established(crd) for crd in crds()}
         self.paths |= {
-            # The first two are CompositeControllers.
-            installed.COMPOSITES: {"items": all_controllers(operator_names())[:2]},
-            DECORATORS: {"items": all_controllers(operator_names())[2:]},
+            installed.COMPOSITES: {"items": of_kind("CompositeController", all_controllers(operator_names()))},
+            DECORATORS: {"items": of_kind("DecoratorController", all_controllers(operator_names()))},
             installed.DEPLOYMENTS: {"items": [hooks]},
             f"/apis/{API_VERSION}/components": {"items": [component()]},
             KEY_PATH: installed.secret(key="k" * 32),
             DEPLOYER_PATH: {},
         }
-        self.client = AsyncClient(transport=self, base_url="http://kube.test")
+        self.client = self.http_client()
         self.cluster = ApiClient(self.client, LoopClock())
 
     async def problems(self) -> str:
@@ -77,7 +75,8 @@ async def test_missing_decorators_are_a_failure_unless_the_controllers_are_older
     installation = ComponentInstallation()
     installation.paths[DECORATORS]["items"].pop()
     assert "fail  no DecoratorController reports leases" in await installation.problems()
-    installation.paths[installed.COMPOSITES]["items"] = all_controllers(operator_names(flux_plurals=("buckets",)))[:2]
+    with_flux = all_controllers(operator_names(flux_plurals=("buckets",)))
+    installation.paths[installed.COMPOSITES]["items"] = of_kind("CompositeController", with_flux)
     assert "reports buckets, leases" in await installation.problems()
     installation.paths[installed.COMPOSITES]["items"] = composite_controllers(operator_names())
     assert "fail " not in await installation.problems()
@@ -87,7 +86,8 @@ async def test_missing_decorators_are_a_failure_unless_the_controllers_are_older
 async def test_the_chart_must_be_upgraded_after_flux_is_installed_or_removed():
     installation, controllers = ComponentInstallation(), all_controllers(operator_names(flux_plurals=("buckets",)))
     controllers[0]["metadata"]["labels"] = {"app.kubernetes.io/managed-by": "Helm"}
-    installation.paths |= {installed.COMPOSITES: {"items": controllers[:2]}, DECORATORS: {"items": controllers[2:]}}
+    installation.paths[installed.COMPOSITES] = {"items": of_kind("CompositeController", controllers)}
+    installation.paths[DECORATORS] = {"items": of_kind("DecoratorController", controllers)}
     assert "warn  Flux's buckets were removed" in await installation.problems()
     installation.paths[f"/apis/{FLUX_API_VERSION}"] = discovery = {
         "resources": [{"name": "buckets"}, {"name": "others"}]
@@ -131,7 +131,7 @@ async def test_permissions_to_impersonate_and_to_watch():
 
 
 async def test_what_the_chart_installs():
-    installation, found = ComponentInstallation(), render_chart_objects(EVERYTHING)
+    installation, found = ComponentInstallation(), render_chart_objects(VALUES_WITH_ALL_FEATURES)
     (hooks,), (service,) = of_kind("Deployment", found), of_kind("Service", found, ACCOUNT)
     namespace_path, port = f"/api/v1/namespaces/{NAMESPACE}", service["spec"]["ports"][0]["port"]
     installation.paths |= {
@@ -177,7 +177,7 @@ async def test_the_operator_of_sap(mode, level):
     ("item", "minutes", "words"),
     [
         (component("Error"), 0, "Error for 0 min: Why"),
-        (component("Processing"), 9, "none stuck"),
+        (component("Processing"), 9, "none stuck"),  # STUCK_AFTER is ten minutes
         (component("Deleting", deletionTimestamp=CREATION_TIME), 11, "Deleting for 11 min"),
         (component("Pending", "Suspended"), 99, "none stuck"),
         (component(generation=2), 0, "none stuck"),
@@ -192,6 +192,7 @@ def test_stuck_components(item, minutes, words):
     ("seconds", "other_status_at", "level"), [(5, 0, "ok"), (15, 0, "warn"), (45, 0, "fail"), (45, 40, "warn")]
 )
 def test_an_object_without_a_status_is_a_failure_unless_others_get_one(seconds, other_status_at, level):
+    """`doctor` warns after 10 s without a status. It fails after 30 s in which no object got a status."""
     start = parse_time(CREATION_TIME)
     written = {"subresource": "status", "time": (start + timedelta(seconds=other_status_at)).isoformat()}
     items = [component() | {"status": None}, component(name="other", managedFields=[written])]
@@ -215,7 +216,7 @@ async def test_operators_and_settings_are_found():
     assert (await find_installed_operators(installation.cluster))[0] == ["aruba"]
     installation.paths[f"/apis/{API_VERSION}"] = {"resources": [{"kind": "Component"}]}
     assert (await find_installed_operators(installation.cluster))[0] == ["component"]
-    installation.paths[installed.KINDS] = {"resources": [{"kind": "VPC"}]}
+    installation.paths[installed.ARUBA_API] = {"resources": [{"kind": "VPC"}]}
     controllers, installation.paths[installed.COMPOSITES] = installation.paths[installed.COMPOSITES], {"items": []}
     operators, left_out = await find_installed_operators(installation.cluster)
     (skipped,) = left_out.values()

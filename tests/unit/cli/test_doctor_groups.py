@@ -1,10 +1,10 @@
-"""`doctor` compares the groups of kinds that CRDs, controllers, rights and the hooks have."""
+"""`doctor` compares the enabled groups of kinds in the CRDs, the controllers, the permissions and the settings."""
 
 from __future__ import annotations
 
 from hooks.aruba.kinds import discover
 from hooks.cli.doctor.kind_groups import SECRET_ACCESS_OBJECTS
-from tests.unit.cli.installed import CRDS, DEPLOYMENTS, KINDS, InstalledCluster, custom_object, hooks_deployment
+from tests.unit.cli.installed import ARUBA_API, CRDS, DEPLOYMENTS, InstalledCluster, custom_object, hooks_deployment
 from tests.unit.cli.test_doctor import only_problem, problems
 
 
@@ -37,16 +37,17 @@ async def test_controllers_and_setting_must_agree() -> None:
 
 async def test_the_crds_of_a_group_that_is_off_matter_only_with_objects() -> None:
     installation = installation_with(controllers="", setting="")
-    installation.paths[KINDS] = {"resources": [{"kind": str(kind)} for kind in discover(["containers"])]}
-    installation.paths[f"{KINDS}/kaases"] = {"items": []}
+    installation.paths[ARUBA_API] = {"resources": [{"kind": str(kind)} for kind in discover(["containers"])]}
+    installation.paths[f"{ARUBA_API}/kaases"] = {"items": []}
     assert problems(await installation.run_doctor()) == []
-    installation.paths[f"{KINDS}/kaases"] = {"items": [custom_object("KaaS", "shop")]}
+    installation.paths[f"{ARUBA_API}/kaases"] = {"items": [custom_object("KaaS", "shop")]}
     assert "its objects are not reconciled" in (await only_problem(installation)).what
 
 
 async def test_the_admission_policy_must_be_bound() -> None:
     installation = installation_with(controllers="containers", setting="containers")
-    del installation.paths["/apis/{1}/{2}".format(*SECRET_ACCESS_OBJECTS[-1])]
+    _, collection, binding = SECRET_ACCESS_OBJECTS[-1]
+    del installation.paths[f"/apis/{collection}/{binding}"]
     assert "binding" in (await only_problem(installation)).what
 
 

@@ -11,6 +11,7 @@ from hooks.cli.shared.setup import InstallMethod, OperatorSetup
 from hooks.cli.shared.workloads import Workload
 from tests.unit.cli import installed
 from tests.unit.cli.installed import InstalledCluster
+from tests.unit.cli.test_doctor import problems
 
 WORKERS = ("--workers=20",)
 
@@ -20,7 +21,7 @@ def metacontroller(*args: str) -> Workload:
 
 
 def check(args: tuple[str, ...], objects: int, period: float | None = 300.0) -> list[Finding]:
-    """Checks the flags for this number of objects of three kinds."""
+    """Checks the flags for objects of three kinds. Each needs one request per `period`, and one for its requeue."""
     return check_limits(
         metacontroller(*args),
         {kind: KindLoad(objects // 3, period) for kind in ("VPC", "Subnet", "KeyPair")},
@@ -59,8 +60,8 @@ def rate_flags(qps: float, burst: int) -> tuple[str, ...]:
             Level.OK,
             "20 workers per kind and 100 requests per second, of which 4998 objects need 33.3",
         ),
+        # A rate of -1 is no limit, and 0 selects the default.
         (rate_flags(-1, 1), 30000, Level.WARN, "20 workers have 0.30 s for each reconcile of the 10000 VPC objects"),
-        # -1 is no limit, 0 the default.
         (rate_flags(qps=-1, burst=1), 4998, Level.OK, "any number of requests per second"),
         (rate_flags(qps=0, burst=0), 1503, Level.FAIL, "at most 5 requests per second"),
         (rate_flags(qps=100, burst=200)[:2], 6000, Level.WARN, "5 workers have 0.38 s for each reconcile of the 2000"),
@@ -119,12 +120,12 @@ def test_both_forms_of_flags_are_read_and_only_from_metacontroller() -> None:
 async def test_doctor_counts_the_objects_and_reads_the_resync_periods() -> None:
     installation = InstalledCluster()
     many = [installed.custom_object("VPC", f"v-{n}") for n in range(600)]
-    installation.paths[f"{installed.KINDS}/vpcs"] = {"items": many}
+    installation.paths[f"{installed.ARUBA_API}/vpcs"] = {"items": many}
     installation.paths[installed.STATEFULSETS] = {"items": [installed.metacontroller(args=rate_flags(20, 40))]}
-    assert [f for f in await installation.run_doctor() if f.level is not Level.OK] == []
+    assert problems(await installation.run_doctor()) == []
     for item in installation.paths[installed.COMPOSITES]["items"]:
         item["spec"]["resyncPeriodSeconds"] = 20
-    found = [f for f in await installation.run_doctor() if f.level is not Level.OK]
+    found = problems(await installation.run_doctor())
     assert [f.level for f in found] == [Level.FAIL, Level.WARN]
     assert "resync of 600 objects needs 30.0" in found[0].what
 
@@ -151,14 +152,10 @@ async def test_readiness_is_read_from_the_metrics_port_if_there_is_one() -> None
     installation.paths[METRICS] = {"spec": {"ports": [{"port": 8081}]}}
     installation.paths[METRICS_READYZ] = installed.readiness()
     findings = await installation.run_doctor()
-    assert [f for f in findings if f.level is not Level.OK] == []
+    assert problems(findings) == []
     assert any(f"{installed.NAMESPACE}/{installed.NAME}-metrics are ready" in f.what for f in findings)
-    assert not [
-        # The requests of the second run.
-        request
-        for request in installation.requests[-40:]
-        if request.endswith(f"{installed.NAME}:8080/proxy/readyz")
-    ]
+    latest_requests = installation.requests[-40:]  # these belong to the second run
+    assert not [request for request in latest_requests if request.endswith(f"{installed.NAME}:8080/proxy/readyz")]
 
 
 async def test_without_a_metrics_service_the_port_of_the_hooks_is_used() -> None:
@@ -171,7 +168,7 @@ async def test_problems_are_also_read_from_the_metrics_port() -> None:
     installation = InstalledCluster()
     installation.paths[METRICS] = {"spec": {"ports": [{"port": 8081}]}}
     installation.paths[METRICS_READYZ] = (503, {"ready": False, "reasons": ["draining"], "notes": [], "peers": {}})
-    (found,) = [f for f in await installation.run_doctor() if f.level is not Level.OK]
+    (found,) = problems(await installation.run_doctor())
     assert "draining" in found.what
 
 
@@ -179,5 +176,5 @@ async def test_a_closed_metrics_port_of_ready_pods_is_only_a_warning() -> None:
     installation = InstalledCluster()
     installation.paths[METRICS] = {"spec": {"ports": [{"port": 8081}]}}
     installation.paths[METRICS_READYZ] = installed.status(503, "error trying to reach service: i/o timeout")
-    (found,) = [f for f in await installation.run_doctor() if f.level is not Level.OK]
+    (found,) = problems(await installation.run_doctor())
     assert (found.level, "metricsFrom" in str(found.fix)) == (Level.WARN, True)

@@ -5,7 +5,7 @@ from hooks.cli.shared.operators import COMPONENT
 from hooks.cli.shared.setup import InstallMethod, OperatorSetup
 from hooks.component.settings import Settings
 
-OPERATOR = ("component-system", "hooks")
+OPERATOR = ("component-system", "hooks")  # the Namespace and the name of its ServiceAccount
 RENDERED_SETUP = OperatorSetup(COMPONENT, InstallMethod.RENDERED)
 SEPARATING_SETTINGS = {
     "cross_namespace_sources": False,
@@ -26,9 +26,8 @@ def team_bindings(namespace, role="admin"):
 
 def team_findings(objects, cluster_wide=False, **settings):
     chosen = Settings(**{"default_service_account": "deployer", "http_sources": (), **SEPARATING_SETTINGS, **settings})
-    return [
-        str(item) for item in describe_teams(TeamSetup(chosen, OPERATOR, cluster_wide, objects, False, RENDERED_SETUP))
-    ]
+    setup = TeamSetup(chosen, OPERATOR, cluster_wide, objects, has_cloud_kinds=False, installation=RENDERED_SETUP)
+    return [str(finding) for finding in describe_teams(setup)]
 
 
 def test_the_summary_has_the_namespaces_and_roles_that_are_bound():

@@ -1,4 +1,4 @@
-"""`doctor` before and after a change of the version: names that hide other kinds, and the way back."""
+"""`doctor` before and after a change of the version: plurals that another API group has too, and downgrades."""
 
 from __future__ import annotations
 
@@ -13,7 +13,6 @@ from hooks.aruba.manifests import crds
 from hooks.cli.doctor import _read_older_crds, _run_checks
 from hooks.cli.doctor.downgrade import check_downgrade
 from hooks.cli.shared.cluster import ApiClient
-from hooks.common.http import AsyncClient
 from hooks.component.manifests import crds as component_crds
 from tests.component.test_hooks_of_older_release import recorded_objects, restore_objects
 from tests.support.component.runs import hook_job, running_operator_and_job_recorder, touch_component
@@ -21,7 +20,7 @@ from tests.support.component.user import config_map
 from tests.support.pages import TOP
 from tests.support.releases import extract_release
 from tests.support.time import LoopClock
-from tests.unit.cli.installed import KINDS, InstalledCluster, status
+from tests.unit.cli.installed import ARUBA_API, InstalledCluster, status
 from tests.unit.cli.test_doctor import only_problem
 
 
@@ -39,7 +38,7 @@ async def test_a_name_that_another_group_has_too() -> None:
 
 
 async def downgrade_findings(installation: InstalledCluster, older) -> list[str]:
-    async with AsyncClient(transport=installation, base_url="http://kube.test") as client:
+    async with installation.http_client() as client:
         return [str(item) async for item in check_downgrade(ApiClient(client, LoopClock()), crds(discover()), older)]
 
 
@@ -50,12 +49,12 @@ async def test_objects_that_the_older_version_cannot_read_are_named(tmp_path) ->
     assert await downgrade_findings(installation, older) == ["ok    the older version can read all objects"]
     assert "has no CRD of this operator" in (await downgrade_findings(installation, []))[0]
     meta = {"name": "a", "namespace": "shop"}
-    installation.paths[f"{KINDS}/backups"] = {"items": [{"metadata": meta}]}
-    installation.paths[f"{KINDS}/elasticips"] = {
+    installation.paths[f"{ARUBA_API}/backups"] = {"items": [{"metadata": meta}]}
+    installation.paths[f"{ARUBA_API}/elasticips"] = {
         "items": [{"metadata": meta, "spec": {"projectReference": {"name": "p"}}}]
     }
     rule = {"port": 22, "target": {"elasticIPReference": {"name": "office"}}}
-    installation.paths[f"{KINDS}/securityrules"] = {"items": [{"metadata": meta, "spec": rule}]}
+    installation.paths[f"{ARUBA_API}/securityrules"] = {"items": [{"metadata": meta, "spec": rule}]}
     text = "\n".join(await downgrade_findings(installation, older))
     for words in (
         "does not know Backup shop/a", "spec.projectReference.namespace is required", "spec.port must be a string",
@@ -74,12 +73,9 @@ def checkout(tmp_path_factory):
     ("folder", "levels"), [("", ["ok", "ok"]), ("crds", ["ok", "warn"]), ("helm", ["fail", "fail"])]
 )
 async def test_a_downgrade_is_checked_for_both_operators(checkout, folder, levels) -> None:
-    older, both, args = (
-        _read_older_crds(str(checkout / folder)),
-        ["aruba", "component"],
-        Namespace(back_to=folder or "."),
-    )
-    async with AsyncClient(transport=InstalledCluster(), base_url="http://kube.test") as client:
+    older = _read_older_crds(str(checkout / folder))
+    both, args = ["aruba", "component"], Namespace(back_to=folder or ".")
+    async with InstalledCluster().http_client() as client:
         cluster = ApiClient(client, LoopClock())
         found = [finding for name in both async for finding in _run_checks(name, both, cluster, client, args, older)]
     assert [finding.level for finding in found] == levels
@@ -129,7 +125,7 @@ async def test_components_whose_hooks_the_older_version_would_run_are_named(chec
 async def test_hooks_that_the_older_version_has_run_count_only_after_a_change(checkout) -> None:
     older = _read_older_crds(str(checkout))
     async with running_operator_and_job_recorder() as (user, runs):
-        restore_objects(runs, recorded_objects("upgraded"))
+        restore_objects(runs, recorded_objects("upgraded"))  # what the older release left after an upgrade
         await user.clock.sleep(30)
         assert "operation" in await user.status()
         assert (await component_downgrade_findings(user, older)).startswith("ok")

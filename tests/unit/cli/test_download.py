@@ -10,6 +10,7 @@ import signal
 import socket
 import sys
 from threading import Event, Thread
+from typing import NamedTuple
 
 import pytest
 
@@ -37,8 +38,13 @@ class NetworkWithLoopbackSockets(Loopback):
         return await super().handle_async_request(request)
 
 
+class CommandResult(NamedTuple):
+    code: int
+    printed: str
+
+
 class Account:
-    """A project with one database backup, whose database and DBaaS are lost."""
+    """A project with one database backup, whose database and DBaaS were deleted."""
 
     def __init__(self, capsys) -> None:
         self.simulator, self.capsys, self.requests, self.threads = Simulator(SystemClock()), capsys, [], []
@@ -97,10 +103,10 @@ class Account:
     def run(self, *words):
         code, printed = main(["download", "--project", self.project, *words]), "".join(self.capsys.readouterr())
         assert "signature" not in printed
-        return code, printed
+        return CommandResult(code, printed)
 
     def save(self, *words):
-        """Downloads the backup to shop.sql, and returns the exit code and the output."""
+        """Downloads the backup to shop.sql."""
         return self.run("--backup", self.backup, "--output", "shop.sql", *words)
 
 
@@ -137,7 +143,7 @@ def test_a_backup_is_found_and_saved_without_its_server_and_without_a_cluster(ac
 
 def test_a_name_from_the_cloud_chooses_no_other_folder(account, tmp_path):
     account.simulator.world.store.find(account.backup).overrides["name"] = "../outside"
-    assert account.run("--backup", account.backup)[0] == 0
+    assert account.run("--backup", account.backup).code == 0
     assert list(files(tmp_path)) == [f"{account.backup}.backup"]
 
 
@@ -146,17 +152,14 @@ def test_only_force_overwrites_and_only_with_a_complete_file(account, tmp_path):
     account.serve(OK + b"\r\n" + b"x" * 999, then=lambda: target.write_text("old"))
     for _ in ("appears during the download", "exists before it"):
         code, printed = account.save()
-        assert (code, "pass another --output, or --force" in printed, files(tmp_path)) == (
-            1,
-            True,
-            {"shop.sql": b"old"},
-        )
+        assert (code, files(tmp_path)) == (1, {"shop.sql": b"old"})
+        assert "pass another --output, or --force" in printed
     account.serve(UNFINISHED)
-    assert (account.save("--force")[0], files(tmp_path)) == (1, {"shop.sql": b"old"})
+    assert (account.save("--force").code, files(tmp_path)) == (1, {"shop.sql": b"old"})
     # No response is prepared, so the simulated cloud serves the complete backup.
-    assert (account.save("--force")[0], account.database in target.read_text()) == (0, True)
+    assert (account.save("--force").code, account.database in target.read_text()) == (0, True)
     (tmp_path / "link").symlink_to(target)
-    assert "not a regular file" in account.save("--force", "--output=link")[1]
+    assert "not a regular file" in account.save("--force", "--output=link").printed
 
 
 def test_a_redirect_gets_no_token_and_the_file_is_saved_as_it_is_sent(account, tmp_path):
@@ -190,15 +193,15 @@ def test_a_bad_response_leaves_no_file(account, tmp_path, response, text):
 @pytest.mark.parametrize("body", [{}, {"temporaryLink": 1}, {"temporaryLink": "/file?signature=1"}, "signature"])
 def test_a_response_without_a_link_is_explained(account, body):
     account.respond_with(status=200, body=body)
-    assert "no HTTP URL in temporaryLink" in account.save()[1]
+    assert "no HTTP URL in temporaryLink" in account.save().printed
 
 
 def test_an_api_with_tls_may_link_to_a_server_without_it_only_on_request(account, monkeypatch, tmp_path):
     monkeypatch.setenv("ARUBA_API_GATEWAY", "https://cloud.test")
     account.respond_with(status=200, body={"temporaryLink": "http://cloud.test/file"})
-    assert "pass --allow-http" in account.save()[1]
+    assert "pass --allow-http" in account.save().printed
     account.serve(CHUNKED + b"0\r\n\r\n")
-    assert (account.save("--allow-http")[0], files(tmp_path)) == (0, {"shop.sql": b"data"})
+    assert (account.save("--allow-http").code, files(tmp_path)) == (0, {"shop.sql": b"data"})
 
 
 @pytest.mark.parametrize("stop", [signal.SIGINT, signal.SIGTERM, None])
@@ -234,18 +237,18 @@ def test_a_full_disk_leaves_no_file(account, tmp_path):
 def test_only_a_terminal_gets_a_progress_bar(account, monkeypatch):
     monkeypatch.setenv("FORCE_COLOR", "1")
     monkeypatch.setenv("TERM", "xterm")
-    assert "\x1b" not in account.save()[1]
+    assert "\x1b" not in account.save().printed
     monkeypatch.setattr(sys.stderr, "isatty", lambda: True)
-    assert "━" in account.save("--force")[1]
+    assert "━" in account.save("--force").printed
 
 
 def test_an_unknown_or_unfinished_backup_is_refused(account, tmp_path):
-    assert "has no database backup with the ID" in account.run("--backup", UNKNOWN_ID)[1]
-    assert "is not an ID" in account.run("--backup", "a/b")[1]
-    assert "was not found" in account.run("--project", UNKNOWN_ID)[1]
-    assert [account.run(word)[0] for word in ("name", "--output=-", "--output=missing/")] == [2, 2, 2]
+    assert "has no database backup with the ID" in account.run("--backup", UNKNOWN_ID).printed
+    assert "is not an ID" in account.run("--backup", "a/b").printed
+    assert "was not found" in account.run("--project", UNKNOWN_ID).printed
+    assert [account.run(word).code for word in ("name", "--output=-", "--output=missing/")] == [2, 2, 2]
     account.change_backup(state="InCreation")
-    assert ("wait until it is complete" in account.save()[1], files(tmp_path)) == (True, {})
+    assert ("wait until it is complete" in account.save().printed, files(tmp_path)) == (True, {})
 
 
 def test_without_a_cluster_a_name_leads_to_the_ids(account, capsys):

@@ -31,7 +31,7 @@ def printed(text, stream):
 
 
 def table(rows, stream):
-    """Formats a table whose last two columns may move below their row. The first row shows none of what moves."""
+    """Formats a table whose last two columns may move below their row. The first row omits them instead (`brief`)."""
     with redirect_stdout(stream):
         return list(format_table([HEADER, *rows], gap=2, movable=2, brief={1}))
 
@@ -48,7 +48,8 @@ def test_a_pipe_gets_one_line_without_control_characters():
 
 
 def test_a_command_has_its_own_line():
-    advice = (Advice("a", "To delete all data, run", ("rm",), True), Advice("b", "Run", tuple(shlex.split(COMMAND))))
+    destructive = Advice("a", "To delete all data, run", ("rm",), destroys_data=True)
+    advice = (destructive, Advice("b", "Run", tuple(shlex.split(COMMAND))))
     lines = printed(Message("The rollout is stuck", advice), Terminal())
     assert lines == ["The rollout is stuck", "  Run:", f"    {COMMAND}", "  To delete all data, run:", "    rm"]
 

@@ -22,12 +22,12 @@ from hooks.cli.shared.cached_reader import CachedReader
 from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.object_client import ObjectClient
 from hooks.cli.shared.views import ObjectKey
-from hooks.common.http import AsyncClient
 from tests.support import kinds
-from tests.support.manifests import TARGETS, project, references, vpc
+from tests.support.manifests import TARGETS as KIND_BY_REFERENCE_FIELD
+from tests.support.manifests import project, references, vpc
 from tests.support.time import LoopClock
 from tests.support.types import Object
-from tests.unit.cli.installed import KINDS, InstalledCluster, status
+from tests.unit.cli.installed import ARUBA_API, InstalledCluster, status
 
 SUBJECTS = {kind: kinds.subject(kind) for kind in kinds.ALL}
 
@@ -35,7 +35,7 @@ SUBJECTS = {kind: kinds.subject(kind) for kind in kinds.ALL}
 def installation_with(*items: Object) -> InstalledCluster:
     installation = InstalledCluster()
     for kind in discover():
-        installation.paths[f"{KINDS}/{kind.names.plural}"] = {
+        installation.paths[f"{ARUBA_API}/{kind.names.plural}"] = {
             "items": [item for item in items if item["kind"] == kind.names.kind]
         }
     return installation
@@ -43,8 +43,9 @@ def installation_with(*items: Object) -> InstalledCluster:
 
 async def read_graph(installation: InstalledCluster, namespace: str = "") -> ObjectGraph:
     """Returns the graph of the objects in the cluster."""
-    async with AsyncClient(transport=installation, base_url="http://kube.test") as client:
-        return await build_graph(CachedReader(ObjectClient(ApiClient(client, LoopClock()), discover(), 0)), namespace)
+    async with installation.http_client() as client:
+        objects = ObjectClient(ApiClient(client, LoopClock()), discover(), timeout=0)
+        return await build_graph(CachedReader(objects), namespace)
 
 
 def with_phase(item: Object, phase: str) -> Object:
@@ -57,7 +58,7 @@ async def test_all_nine_kinds_with_every_reference() -> None:
         ObjectKey(kind, item["metadata"]["namespace"], item["metadata"]["name"]) for kind, item in SUBJECTS.items()
     }
     assert set(graph.nodes) == named | {
-        ObjectKey(TARGETS[field], "default", ref["name"])
+        ObjectKey(KIND_BY_REFERENCE_FIELD[field], "default", ref["name"])
         for item in SUBJECTS.values()
         for field, ref in references(item)
     }
@@ -65,10 +66,10 @@ async def test_all_nine_kinds_with_every_reference() -> None:
     assert len(graph.edges) == wanted
     assert {edge.start.kind for edge in graph.edges if not edge.label} >= {"Project", "VPC", "SecurityGroup"}
     owned_kinds = [edge.end.kind for edge in graph.edges if not edge.label]  # an edge from an owner has no label
-    assert sorted(owned_kinds) == sorted(kinds.CHILDREN)
+    assert sorted(owned_kinds) == sorted(kinds.CHILDREN)  # all kinds but Project
     used = {(edge.start.kind, edge.end.kind) for edge in graph.edges if edge.label}
     assert ("CloudServer", "ElasticIP") in used
-    assert all(edge.end.kind in TARGETS.values() for edge in graph.edges if edge.label)
+    assert all(edge.end.kind in KIND_BY_REFERENCE_FIELD.values() for edge in graph.edges if edge.label)
 
 
 async def test_lines_that_follow_from_others_are_left_out() -> None:
@@ -84,7 +85,7 @@ async def test_lines_that_follow_from_others_are_left_out() -> None:
 async def test_missing_objects_differ_from_those_that_cannot_be_read() -> None:
     installation = installation_with(with_phase(vpc(), "Pending"))
     assert (await read_graph(installation)).nodes[ObjectKey("Project", "default", "prj-a")] == MISSING
-    installation.paths[f"{KINDS}/projects"] = status(403, "not you")
+    installation.paths[f"{ARUBA_API}/projects"] = status(403, "not you")
     graph = await read_graph(installation)
     assert graph.nodes[ObjectKey("Project", "default", "prj-a")] == UNREADABLE
     assert graph.problems == ["Project: the Kubernetes API answered 403: not you"]
@@ -92,7 +93,7 @@ async def test_missing_objects_differ_from_those_that_cannot_be_read() -> None:
 
 async def test_a_kind_that_is_not_served_has_no_objects() -> None:
     installation = installation_with(vpc())
-    del installation.paths[f"{KINDS}/projects"]
+    del installation.paths[f"{ARUBA_API}/projects"]
     graph = await read_graph(installation)
     assert graph.problems == []
     assert graph.nodes[ObjectKey("Project", "default", "prj-a")] == MISSING
@@ -105,8 +106,8 @@ async def test_one_namespace_with_the_objects_that_it_uses_from_others() -> None
     installation = installation_with(project("prj-z", "base"))
     for kind in discover():
         listed = [inside, lost, odd] if kind.names.kind == "VPC" else []
-        installation.paths[f"{KINDS}/namespaces/shop/{kind.names.plural}"] = {"items": listed}
-    installation.paths[f"{KINDS}/namespaces/base/projects/prj-a"] = with_phase(project("prj-a", "base"), "Active")
+        installation.paths[f"{ARUBA_API}/namespaces/shop/{kind.names.plural}"] = {"items": listed}
+    installation.paths[f"{ARUBA_API}/namespaces/base/projects/prj-a"] = with_phase(project("prj-a", "base"), "Active")
     nodes = (await read_graph(installation, "shop")).nodes
     assert {key.name: phase for key, phase in nodes.items() if key.kind == "Project"} == {
         "prj-a": "Active", "prj-b": MISSING, "../x": MISSING,

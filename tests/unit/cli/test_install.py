@@ -136,7 +136,7 @@ async def test_an_installation_of_another_tool_is_left_alone(controller, release
     )
     found = await find_installation(cluster, FakeHelm(release), ARUBA, "")
     assert (found.name, found.namespace) == ("cloud", "ops")
-    assert cause in found.foreign
+    assert cause in found.foreign  # why the commands must not change the installation
     assert bool(found.release) == (not cause) == (not found.foreign)
 
 
@@ -155,10 +155,9 @@ async def test_what_cannot_be_read_does_not_count_as_missing():
     ],
 )
 def test_installations_that_are_refused(state, namespace, cause):
+    installation = ChartInstallation(ARUBA, "a", "a", **state)
     with pytest.raises(CommandError, match=cause):
-        check_installation(
-            ChartInstallation(ARUBA, "a", "a", **state), effective_values(ARUBA, {}), "0.2.0", namespace, []
-        )
+        check_installation(installation, effective_values(ARUBA, {}), "0.2.0", namespace, workloads=[])
 
 
 def test_a_running_operator_of_sap_is_not_joined():
@@ -185,7 +184,8 @@ SEPARATING_OPTIONS = {"crossNamespaceSources": False, "crossNamespaceDependencie
 
 
 async def plan_restricted_options(cluster, helm, **options):
-    request = Request((COMPONENT,), Choices({"options": options}, "registry.example", ("shop",)), "", None, timeout=0)
+    choices = Choices({"options": options}, registry="registry.example", restrict_to=("shop",))
+    request = Request((COMPONENT,), choices, namespace="", api_key=None, timeout=0)
     [target] = await Installer(cluster, helm, request, print)._plan()
     return target.values["options"]
 
@@ -233,7 +233,7 @@ async def test_closed_options_do_not_stop_the_components_of_another_operator(spe
 )
 async def test_the_memory_of_metacontroller_follows_the_secrets_of_the_cluster(monkeypatch, megabytes, chosen, memory):
     async def measure(cluster, kind):
-        return KindSize(15_000, megabytes * 1e6) if kind == SECRETS else KindSize(0, 0)
+        return KindSize(objects=15_000, json_bytes=megabytes * 1e6) if kind == SECRETS else KindSize(0, 0)
 
     monkeypatch.setattr("hooks.cli.doctor.memory._measure", measure)
     aruba, component = await plan_installation(
@@ -253,13 +253,8 @@ def test_a_sufficient_memory_limit_is_kept():
 
 async def test_values_that_both_charts_have_need_no_name_of_an_operator():
     values = {"controller": {"replicas": 3}, "component": {"controller": {"replicas": 1}}}
-    assert [
-        item.values["controller"]
-        for item in await plan_installation(FakeCluster(NO_WORKLOADS), FakeHelm(), Choices(values))
-    ] == [
-        {"replicas": 3},
-        {"replicas": 1},
-    ]
+    aruba, component = await plan_installation(FakeCluster(NO_WORKLOADS), FakeHelm(), Choices(values))
+    assert (aruba.values["controller"], component.values["controller"]) == ({"replicas": 3}, {"replicas": 1})
 
 
 async def test_a_workload_that_only_has_the_name_of_metacontroller_gets_no_permissions():
@@ -433,10 +428,8 @@ async def plan_installation(cluster, helm, choices):
 
 
 async def test_the_operator_with_the_chosen_metacontroller_is_installed_first_and_shares_it():
-    cluster = FakeCluster({"/deployments": [], "/statefulsets": []})
-    targets = await plan_installation(
-        cluster, FakeHelm(), Choices({"component": {"metacontroller": {"enabled": True}}})
-    )
+    choices = Choices({"component": {"metacontroller": {"enabled": True}}})
+    targets = await plan_installation(FakeCluster(NO_WORKLOADS), FakeHelm(), choices)
     assert [(target.installation.chart, target.values["metacontroller"]) for target in targets] == [
         (COMPONENT, {"enabled": True}),
         (ARUBA, {"namespace": COMPONENT.namespace, "serviceAccount": "metacontroller"}),
@@ -444,7 +437,7 @@ async def test_the_operator_with_the_chosen_metacontroller_is_installed_first_an
 
 
 async def test_a_restriction_is_not_ignored_in_a_cluster_that_has_only_the_aruba_operator():
-    cluster = FakeCluster({"/deployments": [], "/statefulsets": [], f"/{ARUBA.main_kind}": OWNED_BY_HELM})
+    cluster = FakeCluster({**NO_WORKLOADS, f"/{ARUBA.main_kind}": OWNED_BY_HELM})
     with pytest.raises(CommandError, match="add --operator component"):
         await plan_installation(
             cluster,

@@ -46,11 +46,8 @@ def test_the_local_cluster_never_replaces_what_the_user_has_configured(tmp_path,
         assert selected_kubeconfig(home, kubeconfig="own") is selected_kubeconfig(home, context="own") is None
         assert "cannot be combined" in selected_kubeconfig(home, context="own", local=True)
         assert selected_kubeconfig(home | {"KUBERNETES_SERVICE_HOST": "127.0.0.1"}) is None
-        assert (
-            selected_kubeconfig(home | {"ARUBA_CLIENT_ID": "own"}, **cloud)
-            is selected_kubeconfig(home, secret_dir="own")
-            is None
-        )
+        assert selected_kubeconfig(home | {"ARUBA_CLIENT_ID": "own"}, **cloud) is None
+        assert selected_kubeconfig(home, secret_dir="own") is None
         (tmp_path / ".kube").mkdir()
         (tmp_path / ".kube/config").touch()
         capsys.readouterr()
@@ -62,7 +59,7 @@ GIT = {"url": "file:///a.git", "vcs_info": {"vcs": "git", "commit_id": "abc"}}
 
 
 @pytest.mark.parametrize(
-    # The file that shows the installer, pip's direct_url.json, and the advised command.
+    # The file that shows the installer, pip's direct_url.json, and the advice for the extra x. TOP is the environment.
     ("marker", "direct_url", "command"),
     [
         ("", {"url": "file://TOP/my%20checkout"}, "TOP/bin/python -m pip install 'TOP/my checkout[x]'"),

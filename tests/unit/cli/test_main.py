@@ -43,7 +43,7 @@ print(*set(sys.modules) - before)
         *("hooks", "hooks.__main__", "hooks.cli", "hooks.common", "hooks.common.times"),
         *("hooks.component", "hooks.component.model", "hooks.component.model.names"),
     }
-    assert len(others) < 80, others  # modules; all of them load on every start
+    assert len(others) < 80, others  # a budget, because each module slows down help and completion
 
 
 def test_the_help_offers_the_operators_and_trials_that_exist():
@@ -110,12 +110,8 @@ def test_the_plugin_for_components_has_their_commands_and_their_operator(capsys,
         with pytest.raises(SystemExit):
             main(words)
     output = capsys.readouterr()
-    assert [f"    {name} " in output.out for name in ("why", "render", "undelete", "probe")] == [
-        True,
-        True,
-        True,
-        False,
-    ]
+    listed = [name for name in ("why", "render", "undelete", "probe") if f"    {name} " in output.out]
+    assert listed == ["why", "render", "undelete"]
     assert "usage: kubectl component probe" in output.out
     assert "aruba-hooks" not in output.out
     monkeypatch.setattr("hooks.cli.controllers.run", lambda args: args.operator == "component")
@@ -140,7 +136,7 @@ from hooks.aruba.kinds import discover
 spec = discover()["VPC"].spec
 print(spec.__pydantic_complete__, spec.model_fields["projectReference"].description)
 """
-    assert subprocess.check_output([sys.executable, "-c", script], text=True) == "False None\n"
+    assert subprocess.check_output([sys.executable, "-c", script], text=True) == "False None\n"  # neither was built
 
 
 @pytest.mark.parametrize(

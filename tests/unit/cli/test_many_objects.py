@@ -20,8 +20,7 @@ from hooks.cli.shared.views import ObjectKey, component_key
 from hooks.cli.why import find_root_causes, output
 from hooks.cli.why.diagnosis import Candidate, SearchContext
 from hooks.common.http import AsyncClient, Response
-from hooks.common.kube_types.api_resources import ApiResource
-from hooks.common.kube_types.api_resources import ApiResources as Served
+from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.times import format_time
 from hooks.common.webhook_api.controller import finalizer_name
 from hooks.fakes.loopback import Loopback
@@ -40,9 +39,8 @@ class RecordingApi(cluster.ApiClient):
         self.stored, self.refused, self.requests = items, refused, []
 
     async def discover_resources(self):
-        return Served(
-            [ApiResource("", "v1", kind, f"{kind.lower()}s", True, ()) for kind in ("Secret", "ConfigMap")], ()
-        )
+        served = [ApiResource("", "v1", kind, f"{kind.lower()}s", namespaced=True) for kind in ("Secret", "ConfigMap")]
+        return ApiResources(served)
 
     async def request(self, method, path, query=None, headers=None):
         self.requests.append((path, (headers or {}).get("Accept", "")))

@@ -105,17 +105,14 @@ def test_apply_merges_the_manifest_and_removes_fields_applied_before() -> None:
         "spec": {"tenant": "t", "tags": ["a"], "description": "b"},
     }
     objects = ShadowObjects(CATALOG, [existing], {})
-    key = objects.apply(
-        {"kind": "Project", "metadata": {"name": "shop", "namespace": "a"}, "spec": {"tenant": "t", "tags": ["c"]}}, ""
-    )
+    head = {"kind": "Project", "metadata": {"name": "shop", "namespace": "a"}}
+    key = objects.apply(head | {"spec": {"tenant": "t", "tags": ["c"]}}, now="")
     found = objects.get(key) or {}
     assert found["spec"] == {"tenant": "t", "tags": ["c"]}
     assert found["metadata"]["labels"] == {"kept": "2"}
     assert found["metadata"]["annotations"]["by"] == "somebody"
     assert (found["metadata"]["uid"], found["metadata"]["generation"]) == ("u", 4)
-    reapplied = objects.apply(
-        {"kind": "Project", "metadata": {"name": "shop", "namespace": "a"}, "spec": found["spec"]}, ""
-    )
+    reapplied = objects.apply(head | {"spec": found["spec"]}, now="")
     assert (objects.get(reapplied) or {})["metadata"]["generation"] == 4
 
 

@@ -47,7 +47,7 @@ async def plan(system, *items, delete=False, prune=None, namespace="default", **
 
 
 def exit_codes(report):
-    """Returns the exit code of a plan without and with --detailed-exitcode."""
+    """Returns the exit code without and with --detailed-exitcode: 1 for a failure, and with it 2 for changes."""
     return exit_code([report], detailed=False), exit_code([report], detailed=True)
 
 
@@ -107,9 +107,8 @@ async def test_refusals_namespaces_and_orphans():
         with pytest.raises(CannotPlan, match="cannot read the cloud"):
             await plan(system, project(), ARUBA_CLIENT_ID="nobody")
         namespace_object = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "team"}}
-        assert (await plan(system, namespace_object, project(name="other"), namespace="team")).lines[
-            0
-        ] == "+ Project team/other"
+        report = await plan(system, namespace_object, project(name="other"), namespace="team")
+        assert report.lines[0] == "+ Project team/other"
         assert "labels" in as_text(await plan(system, namespace_object, project(labels={"a": "b c"}), namespace="team"))
         report = await plan(
             system, namespace_object | {"metadata": {"name": "default"}}, project(name="other"), delete=True
@@ -125,8 +124,10 @@ async def test_a_reader_gets_a_note_and_a_refused_patch_is_not_quoted(httpx2_moc
     httpx2_mock.add_response(422, json={"message": r' "" is invalid: patch: Invalid value: "{\"a\":\"sesame\"}": why'})
     async with AsyncClient(base_url="http://kube.test") as client:
         arguments = ApiClient(client, LoopClock()), ShadowObjects(discover(), [], {}), [project(namespace="a")], ()
-        assert "did not check Project a/shop" in (await check_admission(*arguments, delete=False))[0][0]
-        assert (await check_admission(*arguments, delete=False))[1][0].message == "why"
+        notes, _ = await check_admission(*arguments, delete=False)
+        assert "did not check Project a/shop" in notes[0]
+        _, refusals = await check_admission(*arguments, delete=False)
+        assert refusals[0].message == "why"
 
 
 def test_user_data_is_hidden():

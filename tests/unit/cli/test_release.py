@@ -63,8 +63,8 @@ def cluster(system: System) -> ApiClient:
     return ApiClient(system.kube, system.clock)
 
 
-async def release(system: System, *operators: ActiveOperator, act: bool = True) -> ReleaseResult:
-    return await release_object(cluster(system), ReleaseTarget(VPC, PATH, operators), act)
+async def release(system: System, *operators: ActiveOperator, apply: bool = True) -> ReleaseResult:
+    return await release_object(cluster(system), ReleaseTarget(VPC, PATH, operators), apply)
 
 
 async def test_all_traces_of_the_operators_are_removed_and_nothing_else() -> None:
@@ -84,7 +84,7 @@ async def test_without_yes_the_changes_are_only_shown() -> None:
     async with system_without_operator() as system:
         await system.apply(vpc_with_operator_metadata())
         before = await system.get("VPC", "net-a")
-        report = await release(system, act=False)
+        report = await release(system, apply=False)
         assert report.succeeded
         assert "would be released" in report.text
         assert f"finalizer   {METACONTROLLER_FINALIZER}" in report.lines
@@ -128,7 +128,7 @@ async def test_an_object_without_traces_is_not_changed() -> None:
 
 async def test_a_missing_object_is_reported() -> None:
     async with system_without_operator() as system:
-        assert await release(system) == ReleaseResult(False, "this object does not exist")
+        assert await release(system) == ReleaseResult(succeeded=False, text="this object does not exist")
 
 
 class ConcurrentWriter(AsyncBaseTransport):
@@ -186,7 +186,8 @@ async def test_an_object_deleted_in_the_meantime_counts_as_released() -> None:
             await system.patch("VPC", "net-a", {"metadata": {"finalizers": []}})
             await system.delete("VPC", "net-a")
 
-        assert await release_with_concurrent_writes(system, 1, delete) == ReleaseResult(True, "deleted in the meantime")
+        report = await release_with_concurrent_writes(system, times=1, act=delete)
+        assert report == ReleaseResult(succeeded=True, text="deleted in the meantime")
 
 
 async def test_a_new_object_with_the_same_name_is_not_changed() -> None:
@@ -228,7 +229,7 @@ async def test_after_the_release_the_cloud_resource_remains_without_its_object(k
 
 
 async def active_operator_names(installation: InstalledCluster) -> list[str]:
-    async with AsyncClient(transport=installation, base_url="http://kube.test") as client:
+    async with installation.http_client() as client:
         return [operator.name for operator in await find_active_operators(ApiClient(client, System().clock), VPC)]
 
 

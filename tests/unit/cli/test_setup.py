@@ -13,7 +13,6 @@ from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.cluster_flags import with_cluster_flags
 from hooks.cli.shared.operators import ARUBA, INSTALL_LABELS
 from hooks.cli.shared.setup import OperatorSetup, find_setup
-from hooks.common.http import AsyncClient
 from tests.support.time import LoopClock
 from tests.unit.cli import installed
 from tests.unit.cli.test_doctor import only_problem, problems
@@ -36,7 +35,7 @@ def with_release(chart=ARUBA.name, version=__version__, labels=(), **record):
 
 async def group_steps(installation):
     """Returns the advised steps to enable the group of kinds `keys`."""
-    async with AsyncClient(transport=installation, base_url="http://kube.test") as client:
+    async with installation.http_client() as client:
         return ". ".join(map(str, (await find_setup(ApiClient(client, LoopClock()), ARUBA)).enable_group("keys")))
 
 
@@ -89,9 +88,9 @@ async def test_one_cause_is_reported_once():
     for name in ("vpcs", "subnets"):
         del installation.paths[f"{installed.CRDS}/{name}.arubacloud.com"]
     installation.paths[installed.DEPLOYMENTS]["items"][0]["status"] = {}
-    installation.paths |= {installed.SLICES: {"items": []}, installed.READYZ: installed.status(503)}
+    installation.paths |= {installed.ENDPOINT_SLICES: {"items": []}, installed.READYZ: installed.status(503)}
     waiting = {"name": "a", "namespace": "b", "generation": 1, "creationTimestamp": "2000-01-01T00:00:00Z"}
-    installation.paths[f"{installed.KINDS}/projects"] = {"items": [{"metadata": waiting}]}
+    installation.paths[f"{installed.ARUBA_API}/projects"] = {"items": [{"metadata": waiting}]}
     crds, pods = problems(await installation.run_doctor())
     assert crds.what.endswith("subnets.arubacloud.com is missing. The same fix applies to 1 more: vpcs.arubacloud.com")
     assert "Pods are not ready" in pods.what
@@ -100,7 +99,7 @@ async def test_one_cause_is_reported_once():
 async def test_logs_are_read_where_each_part_runs():
     installation = installed.InstalledCluster()
     waiting = {"name": "a", "namespace": "b", "generation": 1, "creationTimestamp": "2000-01-01T00:00:00Z"}
-    installation.paths[f"{installed.KINDS}/projects"] = {"items": [{"metadata": waiting}]}
+    installation.paths[f"{installed.ARUBA_API}/projects"] = {"items": [{"metadata": waiting}]}
     assert [advice.command_line for advice in (await only_problem(installation)).fix.advice] == [
         "kubectl logs deployment/aruba-cloud-operator-hooks -n aruba-system --tail=50",
         "kubectl logs statefulset/metacontroller -n metacontroller --tail=50",

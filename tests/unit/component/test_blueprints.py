@@ -74,13 +74,13 @@ async def test_a_version_is_deleted_when_no_component_uses_it():
         await cluster.blueprint("other", a="other")
         for name in ("one", "two"):
             await cluster.component(name, "web")
-            await cluster.run_component(name)
+            await cluster.run_component(name)  # stores the Blueprint's current version in the Component's status
         await cluster.component("three", "other")
         await cluster.run_component("three")
         await cluster.blueprint("web", a="2")
         await cluster.run_component("one")
         await asyncio.sleep(1000)
-        assert await cluster.versions() == ["1", "2", "other"]  # component two still has the first one
+        assert await cluster.versions() == ["1", "2", "other"]  # a.yaml of each; the Component two uses "1"
         await cluster.run_component("two")
         await asyncio.sleep(601)  # until the next regular search for unused versions
         assert await cluster.versions() == ["2", "other"]
@@ -146,11 +146,8 @@ async def test_a_blueprint_stays_while_components_use_it():
         await asyncio.sleep(1)
         assert "source of the Components default/moved, default/waiting." in await message(cluster)
         (event,) = (await cluster.client.get("/api/v1/namespaces/default/events")).json()["items"]
-        assert (event["type"], event["reason"], event["involvedObject"]["name"]) == (
-            "Warning",
-            "DeletionBlocked",
-            "web",
-        )
+        assert (event["type"], event["reason"]) == ("Warning", "DeletionBlocked")
+        assert event["involvedObject"]["name"] == "web"
         assert "default/moved, default/waiting" in event["message"]
         await cluster.run_component("moved")
         await asyncio.sleep(10)  # a Blueprint in use is checked every 10 s

@@ -70,7 +70,7 @@ async def test_endless_templates_of_one_namespace_leave_a_worker_to_others(after
 async def test_a_free_worker_starts_during_a_slow_job():
     pool = WorkerPool([ScriptedWorker(), ScriptedWorker()])
     await pool.run(QUICK_JOB)
-    assert pool.running == 0  # these count as running only after `start`
+    assert pool.running == 0  # a ScriptedWorker runs jobs without being started
     await pool.run(build_render_job({}, name="endless"))
     assert pool.running == 1
 

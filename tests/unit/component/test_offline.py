@@ -29,9 +29,8 @@ def joined(*objects: Any) -> str:
 async def preview(files: Files | None, *given: Any) -> Any:
     renderer = Renderer(WorkerPool([InProcessWorker()]))
     manifests = read_manifests(read_objects({"mine.yaml": joined(*given)}))
-    return await (await load_offline(manifests, files, ClusterFacts("v1.36.0", (), 1, b"seed", EPOCH))).preview(
-        renderer
-    )
+    facts = ClusterFacts(kube_version="v1.36.0", api_versions=(), revision=1, seed=b"seed", now=EPOCH)
+    return await (await load_offline(manifests, files, facts)).preview(renderer)
 
 
 async def test_the_blueprint_and_the_secrets_come_from_the_file():

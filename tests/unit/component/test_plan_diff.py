@@ -28,7 +28,7 @@ def redactor_with_secrets() -> Redactor:
         ("forgotten", "sesame", ["~ spec: (hidden) → (hidden)"]),
         ("x\nw=forgotten", "x\nw=sesame", ["~ spec:", "      x", "    - (hidden)", "    + w=(hidden)"]),
         (None, "  AAAA1\n  BBBB2", ["+ spec:", "    +   (hidden)", "    +   (hidden)"]),
-        (None, ["c2VzYW1l", "42", "1420"], ['+ spec: ["(hidden)", "(hidden)", "1420"]']),
+        (None, ["c2VzYW1l", "42", "1420"], ['+ spec: ["(hidden)", "(hidden)", "1420"]']),  # sesame in base64
         (None, "db://me:42@host", ["+ spec: db://me:(hidden)@host"]),
         (None, [{"name": "sesame", "v": 1}], ["+ spec[(hidden)].v: 1"]),
     ],

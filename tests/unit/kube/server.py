@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import asyncio
 import json
 from email.utils import format_datetime
+from typing import Any, NamedTuple
 
 from starlette.applications import Starlette
 from starlette.requests import Request
@@ -29,8 +31,20 @@ def status(code, reason, message, **details):
     return JSONResponse({**body, **({"details": details} if details else {})}, code)
 
 
+class ReceivedRequest(NamedTuple):
+    method: str
+    path: str
+    query: dict[str, str]
+    body: Any
+    content_type: str | None
+
+
+async def never_respond():
+    await asyncio.sleep(3600)
+
+
 class FakeApi:
-    """Stores objects by path. `requests` are (method, path, query, body, content type)."""
+    """Stores objects by path. The next requests get the prepared `responses`, or the results of such functions."""
 
     def __init__(self, clock):
         self.objects, self.requests, self.responses = {}, [], []
@@ -43,8 +57,8 @@ class FakeApi:
 
     async def serve(self, request: Request) -> Response:
         body = json.loads(await request.body() or b"null")
-        kind = request.headers.get("content-type")
-        self.requests.append((request.method, request.url.path, dict(request.query_params), body, kind))
+        query, content_type = dict(request.query_params), request.headers.get("content-type")
+        self.requests.append(ReceivedRequest(request.method, request.url.path, query, body, content_type))
         response = await self.respond(request, body)
         if self.skew is not None:
             response.headers["Date"] = format_datetime(self.clock.now() + self.skew, usegmt=True)

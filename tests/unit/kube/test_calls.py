@@ -9,7 +9,7 @@ from starlette.responses import JSONResponse, Response
 
 from hooks.common.kube_types.objects import FencedObject
 from hooks.common.kube_types.results import KubeFailure, Patched, Stale, StatusCause
-from tests.unit.kube.server import PATH, PREFIX, KubeClientHarness, status, vpc
+from tests.unit.kube.server import PATH, PREFIX, KubeClientHarness, never_respond, status, vpc
 
 
 async def annotate(harness, annotations=None, labels=None, uid="u-1", version="41", **more):
@@ -48,7 +48,7 @@ async def test_finalizers_are_replaced_with_the_same_preconditions():
     harness = KubeClientHarness()
     harness.api.put(PATH, vpc())
     assert isinstance(await replace_finalizers(harness, ["metacontroller.io/x"]), Patched)
-    assert harness.api.requests[0][3] == {  # the body
+    assert harness.api.requests[0].body == {
         "metadata": {"uid": "u-1", "resourceVersion": "41", "finalizers": ["metacontroller.io/x"]}
     }
     assert isinstance(await replace_finalizers(harness, [], version="40"), Stale)
@@ -64,7 +64,7 @@ async def test_a_namespace_is_read_from_the_core_group():
     for impossible in ("../secrets", "a" * 254):
         assert await harness.kube.get_namespace(impossible, harness.deadline()) is None
     assert len(harness.api.requests) == requests_before
-    assert [request[1] for request in harness.api.requests] == [
+    assert [request.path for request in harness.api.requests] == [
         "/api/v1/namespaces/team-blue",
         "/api/v1/namespaces/team-red",
     ]
@@ -85,14 +85,14 @@ async def test_without_a_selector_all_objects_are_listed():
     harness = KubeClientHarness()
     harness.api.responses = [JSONResponse({"kind": "List", "metadata": {}, "items": [vpc()]})]
     assert await harness.kube.list_objects("vpcs", "", harness.deadline()) == [vpc()]
-    assert harness.api.requests[0][2] == {"limit": "100"}  # the query
+    assert harness.api.requests[0].query == {"limit": "100"}
 
 
 async def test_a_patch_contains_only_the_given_fields():
     harness = KubeClientHarness()
     harness.api.put(PATH, vpc())
     await annotate(harness, {"a": "1"})
-    assert set(harness.api.requests[0][3]["metadata"]) == {"uid", "resourceVersion", "annotations"}
+    assert set(harness.api.requests[0].body["metadata"]) == {"uid", "resourceVersion", "annotations"}
 
 
 @pytest.mark.parametrize("change", [{"version": "40"}, {"uid": "u-0"}])
@@ -133,8 +133,8 @@ REFUSALS = [
 ]
 
 
-@pytest.mark.parametrize(("result", "expected"), REFUSALS)
-async def test_every_other_error_response_is_a_failure(result, expected):
+@pytest.mark.parametrize(("make_response", "expected"), REFUSALS)
+async def test_every_other_error_response_is_a_failure(make_response, expected):
     harness = KubeClientHarness()
     calls = (
         lambda: annotate(harness, {"a": "1"}),
@@ -146,7 +146,7 @@ async def test_every_other_error_response_is_a_failure(result, expected):
         lambda: replace_finalizers(harness, []),
     )
     for call in calls:
-        harness.api.responses = [result()]
+        harness.api.responses = [make_response()]
         assert await call() == expected
 
 
@@ -181,8 +181,8 @@ async def test_a_list_reads_all_pages_of_all_namespaces():
         harness.api.put(f"{PREFIX}/namespaces/n/vpcs/{n}", vpc(name=str(n)))
     found = await harness.kube.list_objects("vpcs", "arubacloud.com/uses-u-1", harness.deadline())
     assert [item["metadata"]["name"] for item in found] == list("01234")
-    assert [path for _, path, *_ in harness.api.requests] == [f"{PREFIX}/vpcs"] * 3
-    queries = [query for _, _, query, *_ in harness.api.requests]
+    assert [request.path for request in harness.api.requests] == [f"{PREFIX}/vpcs"] * 3
+    queries = [request.query for request in harness.api.requests]
     assert {query["labelSelector"] for query in queries} == {"arubacloud.com/uses-u-1"}
     assert [query.get("continue") for query in queries] == [None, "2", "4"]
 
@@ -197,13 +197,9 @@ async def test_a_list_that_fails_on_a_later_page_is_a_failure():
 
 async def test_the_wait_for_a_small_page_ends_at_the_deadline():
     harness = KubeClientHarness()
-
-    async def silence():
-        await asyncio.sleep(3600)
-
     # A page that is too large is read again in small pages, and only one such request runs at a time.
     large = {"items": [vpc(annotations={"a": "x" * 10**5})], "metadata": {"continue": "t"}}
-    harness.api.responses = [JSONResponse(large), silence, JSONResponse(large)]
+    harness.api.responses = [JSONResponse(large), never_respond, JSONResponse(large)]
     slow = asyncio.ensure_future(harness.kube.list_objects("vpcs", "", harness.deadline(seconds=20)))
     await asyncio.sleep(1)
     assert isinstance(await harness.kube.list_objects("vpcs", "a=b", harness.deadline(seconds=0.2)), KubeFailure)
@@ -223,11 +219,7 @@ async def test_delete_sends_the_uid_as_a_precondition():
 
 async def test_a_missing_response_is_a_failure_at_the_deadline():
     harness = KubeClientHarness()
-
-    async def silence():
-        await asyncio.sleep(3600)
-
-    harness.api.responses = [silence]
+    harness.api.responses = [never_respond]
     result = await annotate(harness, {"a": "1"}, deadline=harness.deadline(seconds=3))
     assert result == KubeFailure("the Kubernetes API did not answer within 3 s")
     assert harness.clock.monotonic() == pytest.approx(3, abs=0.1)
@@ -262,4 +254,5 @@ async def test_calls_are_reported_to_the_observer():
     await annotate(harness, {"a": "1"})
     harness.net.cut("kube")
     await harness.kube.get_object("vpcs", "team-blue", "net-a", harness.deadline())
-    assert [item[:3] for item in harness.observed] == [("PATCH", "vpcs", 200), ("GET", "vpcs", 0)]
+    observed = [(verb, resource, code) for verb, resource, code, _seconds in harness.observed]
+    assert observed == [("PATCH", "vpcs", 200), ("GET", "vpcs", 0)]  # 0 means no response

@@ -12,7 +12,7 @@ from tests.unit.kube.server import PATH, KubeClientHarness, vpc
 
 
 async def _offset_after(skew, *more):
-    """Returns the client's offset after responses from a server that is `skew` seconds ahead."""
+    """Returns the client's offset after one response for each argument: the seconds that the server is ahead."""
     harness = KubeClientHarness()
     harness.api.put(PATH, vpc())
     for seconds in (skew, *more):

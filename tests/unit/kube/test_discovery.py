@@ -1,4 +1,4 @@
-"""Discovery of the served kinds, with the Kubernetes API of local mode."""
+"""Discovery of the served kinds, with the Kubernetes API of local mode. Each discovery reads /api and then /apis."""
 
 from __future__ import annotations
 

@@ -7,7 +7,7 @@ import asyncio
 import pytest
 from starlette.responses import Response
 
-from tests.unit.kube.server import PATH, KubeClientHarness, vpc
+from tests.unit.kube.server import PATH, KubeClientHarness, never_respond, vpc
 
 EVENTS = "/api/v1/namespaces/team-blue/events"
 
@@ -40,11 +40,7 @@ async def test_an_event_names_the_object_and_its_source():
 
 async def test_recording_an_event_does_not_wait_for_the_server():
     harness = KubeClientHarness()
-
-    async def silence():
-        await asyncio.sleep(3600)
-
-    harness.api.responses = [silence]
+    harness.api.responses = [never_respond]
     harness.kube.record_event(vpc(), "VPC", warning=False, reason="Created", message="x")
     assert harness.clock.monotonic() < 0.1
     await harness.kube.drain(harness.deadline(seconds=60))
@@ -104,9 +100,9 @@ async def test_a_flood_in_one_namespace_neither_drops_nor_delays_the_events_of_a
         if n in (0, 1400):
             harness.kube.record_event(vpc(), "VPC", warning=False, reason="Created", message=f"message {n}")
     await harness.kube.drain(harness.deadline(seconds=60))
-    first = [raw["message"] for raw in list(harness.api.objects.values())[:10] if raw["kind"] == "Event"]
+    first_sent = [raw["message"] for raw in list(harness.api.objects.values())[:10] if raw["kind"] == "Event"]
     assert [event["message"] for event in _stored_events(harness)] == ["message 0", "message 1400"]
-    assert "message 1400" in first
+    assert "message 1400" in first_sent
 
 
 async def test_events_are_dropped_while_the_server_is_unreachable():
@@ -120,7 +116,7 @@ async def test_events_are_dropped_while_the_server_is_unreachable():
 
 async def test_long_messages_and_names_are_shortened():
     harness = KubeClientHarness()
-    # The cut falls just after the dot.
+    # The name is cut just after its dot, before the Event's suffix is added.
     harness.kube.record_event(
         vpc(name="n" * 229 + "." + "n" * 23), "VPC", warning=False, reason="Created", message="m" * 5000
     )
@@ -133,11 +129,7 @@ async def test_long_messages_and_names_are_shortened():
 
 async def test_draining_ends_at_the_deadline():
     harness = KubeClientHarness()
-
-    async def silence():
-        await asyncio.sleep(3600)
-
-    harness.api.responses = [silence] * 3
+    harness.api.responses = [never_respond] * 3
     for n in range(3):
         harness.kube.record_event(vpc(), "VPC", warning=False, reason="Created", message=str(n))
     await harness.kube.drain(harness.deadline(seconds=2))

@@ -7,7 +7,7 @@ from starlette.responses import JSONResponse
 
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.results import KubeFailure, Stale
-from hooks.kube import dynamic as client
+from hooks.kube import dynamic
 from hooks.kube.dynamic import ABSENT_VERSION
 from tests.unit.kube.dynamic_harness import DynamicClientHarness
 
@@ -44,7 +44,7 @@ class TestReading:
 
     async def test_lists_are_selected_and_read_page_by_page(self, monkeypatch):
         harness = DynamicClientHarness()
-        monkeypatch.setattr(client, "PAGE", 2)
+        monkeypatch.setattr(dynamic, "PAGE", 2)
         for number in range(5):
             await harness.objects.create(
                 CONFIG_MAPS, config_map(f"c{number}", labels={"side": "left"}), harness.deadline()
@@ -54,7 +54,7 @@ class TestReading:
         found = await harness.objects.list(CONFIG_MAPS, harness.deadline(), selector="side=left", namespace="default")
         assert [item["metadata"]["name"] for item in found] == ["c0", "c1", "c2", "c3", "c4"]
         assert {(item["apiVersion"], item["kind"]) for item in found} == {("v1", "ConfigMap")}
-        assert len(harness.observed) == 3
+        assert len(harness.observed) == 3  # five objects in pages of two
         assert len(await harness.objects.list(CONFIG_MAPS, harness.deadline(), limit=1)) == 1
         assert len(harness.observed) == 4
 

@@ -94,11 +94,8 @@ async def test_equal_events_are_counted():
     kube.record_event(created, "VPC", warning=False, reason="Created", message="VPC 123 was created")
     await kube.drain(Deadline(kube.monotonic() + 10))
     (event,) = (await client.get("/api/v1/namespaces/team-blue/events")).json()["items"]
-    assert (event["reason"], event["count"], event["involvedObject"]["uid"]) == (
-        "Created",
-        2,
-        created["metadata"]["uid"],
-    )
+    assert (event["reason"], event["count"]) == ("Created", 2)
+    assert event["involvedObject"]["uid"] == created["metadata"]["uid"]
 
 
 def _record_requests(client, answer_after=0.0):
@@ -127,6 +124,7 @@ async def test_readers_share_a_request_but_never_one_that_was_already_sent():
 
 @pytest.mark.parametrize(("others", "requests"), [(1, 2), (2 * OBJECTS_PER_REQUEST, 5)])
 async def test_selectors_share_one_list_only_while_the_kind_is_small(others, requests):
+    """A small kind needs one list in each round. A large one needs one list to find that out, and one per selector."""
     kube, client, deadline = await _start_api()
     for number in range(others):
         await _create(client, f"a-{number}")
@@ -161,7 +159,7 @@ async def test_readers_gather_behind_a_running_request():
         await kube.get_shared("vpcs", "team-blue", "net-a", deadline)
 
     await asyncio.gather(*map(read, (0, 0.1, 0.2, 0.3, 1)))
-    assert len(urls) == 3  # five readers share three requests
+    assert len(urls) == 3  # the second reader waits MAX_EXTRA_WAIT (0.25 s), and the next two join it
 
 
 async def test_only_the_true_object_is_patched():

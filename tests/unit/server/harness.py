@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import io
 import json
+from typing import Any, NamedTuple
 
 from hooks.common.http import AsyncClient
 from hooks.common.telemetry import Telemetry
@@ -28,6 +29,12 @@ def hook_call(parent=None, **more):
     return {"controller": {}, "parent": parent or vpc(), "children": {}, "related": {}, "finalizing": False, **more}
 
 
+class EngineCall(NamedTuple):
+    hook: str
+    request: Any
+    deadline: Any
+
+
 class FakeEngine:
     """Records its `calls`, awaits `before_reply` if it is set, and returns the prepared replies or raises them."""
 
@@ -45,13 +52,13 @@ class FakeEngine:
         return await self._work("finalize", call, deadline, self.finalize_reply)
 
     def customize(self, call):
-        self.calls.append(("customize", call, None))
+        self.calls.append(EngineCall("customize", call, deadline=None))
         if isinstance(self.rules, Exception):
             raise self.rules
         return self.rules
 
     async def _work(self, hook, call, deadline, reply):
-        self.calls.append((hook, call, deadline))
+        self.calls.append(EngineCall(hook, call, deadline))
         if self.before_reply is not None:
             await self.before_reply()
         if isinstance(reply, Exception):

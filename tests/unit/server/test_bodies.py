@@ -1,4 +1,4 @@
-"""Large bodies, the memory that calls share, the turns of passes, and the types in objects."""
+"""Large bodies, the memory that calls share, the order in which calls run, and the types in objects."""
 
 from __future__ import annotations
 
@@ -56,7 +56,7 @@ async def test_related_objects_lose_only_what_no_pass_reads(padding):
     parent = vpc(metadata=vpc()["metadata"] | metadata)
     related = {"Secret.v1": {"a/b": {"metadata": metadata, "data": {"k": "v"}}}, SUBNETS: {}}
     await harness.post("sync", encode(hook_call(parent, related=related), padding))
-    received = harness.engine.calls[0][1]
+    received = harness.engine.calls[0].request
     kept = {"metadata": {"annotations": OWN_ANNOTATIONS, "labels": OWN_ANNOTATIONS}, "data": {"k": "v"}}
     assert received.related == {"Secret.v1": {"a/b": kept}, SUBNETS: {}}
     assert received.parent.metadata.annotations == metadata["annotations"]
@@ -113,7 +113,7 @@ async def test_an_endless_object_gets_a_400_in_finalize_too():
 async def test_the_body_limit_does_not_stop_a_deletion():
     harness, related = WebhookHarness(ServerLimits(body=2000)), related_subnets(5000, OWN_ANNOTATIONS)
     assert (await harness.post("finalize", hook_call(related=related))).status_code == 200
-    assert harness.engine.calls[0][1].related == related
+    assert harness.engine.calls[0].request.related == related
 
 
 @pytest.mark.parametrize("namespace_first", [True, False])
@@ -127,6 +127,7 @@ async def test_finalize_continues_with_only_the_namespace_if_related_objects_do_
 
 @pytest.mark.parametrize(("size", "running"), [(100_000, 1), (150_000, 2)])
 async def test_passes_wait_for_memory_and_then_get_a_429_but_customize_does_neither(size, running):
+    """Bodies up to SMALL_BODY share a sixth of the memory, and larger ones four sixths. A call waits 10 s at most."""
     harness, proceed = WebhookHarness(ServerLimits(memory=2**20)), asyncio.Event()
     harness.engine.before_reply = proceed.wait
     bodies = [hook_call(vpc(f"u-{n}", spec={"x": "y" * size})) for n in range(6)]
@@ -203,11 +204,12 @@ async def test_objects_of_other_namespaces_cannot_use_up_the_memory_of_a_call():
     foreign_objects = related_subnets(400, {"arubacloud.com/ballast": "x" * 10_000})[SUBNETS]
     own_key = f"{vpc()['metadata']['namespace']}/own"
     foreign_objects["a/s-399"]["status"] = {"attached": True}
-    proofs = {SUBNETS: lambda _, foreign: foreign.get("status") == {"attached": True}}
+    belongs = {SUBNETS: lambda _parent, foreign: foreign.get("status") == {"attached": True}}
 
     async def parts():
         yield encode(hook_call(related={SUBNETS: foreign_objects | {own_key: foreign_objects["a/s-0"]}}))
 
-    received = (await streaming_json.StreamingParser(parts(), "arubacloud.com", 2**20, False, proofs).read())["related"]
+    parser = streaming_json.StreamingParser(parts(), "arubacloud.com", 2**20, may_drop_related=False, unmetered=belongs)
+    received = (await parser.read())["related"]
     assert {"a/s-0", "a/s-399", own_key} < received[SUBNETS].keys()
-    assert len(received[SUBNETS]) < 30  # of 401
+    assert len(received[SUBNETS]) < 30  # of 401; UNMETERED_BUDGET has room for about 25 of this size

@@ -35,7 +35,7 @@ async def test_a_finalize_reply_carries_finalized():
         "resyncAfterSeconds": 0,
         "finalized": True,
     }
-    assert harness.engine.calls[0][1].finalizing
+    assert harness.engine.calls[0].request.finalizing
 
 
 async def test_a_sync_reply_from_finalize_means_not_finalized():
@@ -49,22 +49,18 @@ async def test_the_engine_gets_the_object_its_related_ones_and_a_deadline():
     related = {f"Project.{API}": {"team-blue/p": {"metadata": {}}}}
     await harness.post("sync", hook_call(vpc(status={"phase": "Creating"}), related=related))
     hook, received, deadline = harness.engine.calls[0]
-    assert (hook, received.parent.metadata.uid, received.related, received.parent.status) == (
-        "sync",
-        "u-1",
-        related,
-        {"phase": "Creating"},
-    )
+    assert (hook, received.parent.metadata.uid, received.parent.status) == ("sync", "u-1", {"phase": "Creating"})
+    assert received.related == related
     assert deadline.remaining(harness.clock.monotonic()) == pytest.approx(8, abs=0.1)
 
 
 @pytest.mark.parametrize(("delay", "header"), [(3, "3"), (0, "1"), (-4, "1"), (1.2, "2")])
 async def test_busy_becomes_a_429_with_whole_seconds_above_zero(delay, header):
     harness = WebhookHarness()
-    harness.engine.sync_reply = RetryLater(delay, "the mark is young")
+    harness.engine.sync_reply = RetryLater(delay, "a create is pending")
     response = await harness.post("sync")
     assert (response.status_code, response.headers["retry-after"]) == (429, header)
-    assert response.json()["error"] == "the mark is young"
+    assert response.json()["error"] == "a create is pending"
 
 
 async def test_related_rules_have_no_null_values():
@@ -82,13 +78,13 @@ async def test_related_rules_have_no_null_values():
     }
 
 
-def _without(parent, *path):
+def _delete_field(parent, *path):
     for part in path[:-1]:
         parent = parent[part]
     del parent[path[-1]]
 
 
-def _deep(levels):
+def _deeply_nested_call(levels):
     """Returns a call whose spec is nested this many levels deep."""
     return (
         b'{"parent": '
@@ -104,7 +100,7 @@ def _deep(levels):
 def _bad_bodies():
     for path in (("metadata", "uid"), ("metadata", "name"), ("metadata",), ("kind",), ("apiVersion",)):
         parent = vpc()
-        _without(parent, *path)
+        _delete_field(parent, *path)
         yield "no " + ".".join(path), json.dumps(hook_call(parent)).encode()
     for name, change in {
         "empty uid": {"metadata": {**vpc()["metadata"], "uid": ""}},
@@ -120,7 +116,7 @@ def _bad_bodies():
         yield name, json.dumps(hook_call(vpc(**change))).encode()
     whole = json.dumps(hook_call()).encode()
     yield from (("truncated", whole[:-20]), ("empty", b""), ("null", b"null"), ("a list", b"[]"), ("text", b"hello"))
-    yield from (("not utf-8", whole.replace(b"net-a", b"net\xff")), ("too deep", _deep(100_000)))
+    yield from (("not utf-8", whole.replace(b"net-a", b"net\xff")), ("too deep", _deeply_nested_call(100_000)))
     yield "children null", json.dumps(hook_call(children=None)).encode()
     yield "finalizing text", json.dumps(hook_call(finalizing="perhaps")).encode()
 
@@ -154,7 +150,7 @@ async def test_an_error_names_the_field_but_not_its_value():
 
 async def test_moderate_nesting_is_accepted():
     harness = WebhookHarness()
-    assert (await harness.post("sync", _deep(50))).status_code == 200
+    assert (await harness.post("sync", _deeply_nested_call(50))).status_code == 200
 
 
 @pytest.mark.parametrize("declared", [True, False])  # whether the request has a Content-Length

@@ -13,7 +13,7 @@ import trustme
 from hooks.server import Server
 from hooks.server.connections import PortLimits
 from tests.process.serve.certificates import trusting
-from tests.process.serve.process import CALL
+from tests.process.serve.process import CALL as CALL_BODY
 from tests.unit.server.harness import WebhookHarness
 
 pytestmark = pytest.mark.real_time
@@ -21,7 +21,7 @@ pytestmark = pytest.mark.real_time
 PROBE = b"GET /healthz HTTP/1.1\r\n\r\n"
 UNAUTHENTICATED_POST = b"POST /v2/vpcs/sync HTTP/1.1\r\n"
 POST = UNAUTHENTICATED_POST + b"Authorization: x\r\n"
-SYNC = POST + b"Content-Length: %d\r\n\r\n%b" % (len(CALL), CALL)
+SYNC = POST + b"Content-Length: %d\r\n\r\n%b" % (len(CALL_BODY), CALL_BODY)
 CHUNKED = POST + b"Transfer-Encoding: chunked\r\n\r\n"
 
 
@@ -42,7 +42,7 @@ class Connection:
 
 @asynccontextmanager
 async def listening_port(app=None, tls=None, **limits):
-    """Yields a function that opens a connection and sends its first bytes."""
+    """Yields `connect`. `trusted` limits authenticated connections, `untrusted` others."""
     harness = WebhookHarness(authorise=lambda headers: None if "authorization" in headers else "no token")
     harness.limiter.limits = replace(harness.limiter.limits, budget=600)
     server = Server(app or harness.app, tls=tls, limits=replace(PortLimits(header_time=600, body_time=600), **limits))
@@ -69,6 +69,7 @@ def tls_contexts():
     return context, trusting(ca)
 
 
+# The defaults of PortLimits are 100 header lines, 32 KiB of headers, 1 MiB of unread body and 8 pipelined requests.
 OVERSIZED_REQUESTS = {
     "lines": POST + b"a: b\r\n" * 200,
     "endless line": POST + b"a: " + b"b" * 40_000,
@@ -93,7 +94,8 @@ async def test_too_many_bytes_close_the_connection(name):
 async def test_bodies_and_earlier_requests_do_not_count_as_headers():
     async with listening_port(header_bytes=200) as connect:
         connection = await connect()
-        chunks = b"".join(b"1\r\n%c\r\n" % byte for byte in CALL) + b"100000\r\n" + b" " * 2**20  # a chunk of 1 MiB
+        chunks = b"".join(b"1\r\n%c\r\n" % byte for byte in CALL_BODY)
+        chunks += b"100000\r\n" + b" " * 2**20  # a chunk of 1 MiB
         assert await connection.request_status(CHUNKED + chunks + b"\r\n0\r\n\r\n") == 200
         assert {await connection.request_status(SYNC) for _ in range(10)} == {200}
 

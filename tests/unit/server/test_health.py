@@ -28,7 +28,7 @@ async def test_failing_peers_are_listed_but_do_not_change_readiness():
         "ready": True,
         "reasons": [],
         "notes": ["mode: bad"],
-        "peers": {
+        "peers": {  # `age` counts from the last result, and `for` from the last change of the state
             "cloud": {"state": "failing", "age": 2.0, "for": 42.0, "detail": "timed out"},
             "token": {"state": "unknown", "age": None, "for": None},
         },

@@ -1,4 +1,4 @@
-"""The limits on passes that run at the same time, their deadlines, and draining at shutdown."""
+"""The limits on passes that run at the same time, their deadlines (`budget`, in seconds), and draining."""
 
 from __future__ import annotations
 
@@ -99,7 +99,7 @@ async def test_an_object_has_one_pass_at_a_time_even_after_a_timeout():
         await harness.post("sync", timeout=2)
     response = await harness.post("finalize")
     assert (response.status_code, response.headers["retry-after"]) == (429, "1")
-    assert [hook for hook, *_ in harness.engine.calls] == ["sync"]
+    assert [call.hook for call in harness.engine.calls] == ["sync"]
     proceed.set()
     assert (await harness.post("finalize")).json()["finalized"] is True
 

@@ -97,4 +97,4 @@ async def test_a_stopping_server_closes_connections_and_ends_its_passes():
         assert [served.status_code, served.headers.get("connection")] == [200, "close"]
         assert (await running).headers.get("connection") == "close"
         await asyncio.wait_for(serving, 4)
-    assert 1.5 < closed[0] <= 2.6  # the seconds that `close` is given
+    assert 1.5 < closed[0] <= 2.6  # SHUTDOWN_TIMEOUT, less 1.5 s for the last responses and SHUTDOWN_DELAY

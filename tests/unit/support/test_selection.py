@@ -9,25 +9,26 @@ from functools import cache
 
 import pytest
 
-from tests.selection import CORE, OPERATOR_TESTS, concerns_other_operator, few
+from tests.selection import CORE, OPERATOR_TESTS, concerns_other_operator
+from tests.selection import few as choose_kinds
 from tests.support.kinds import ALL
 from tests.support.pages import TOP
 from tests.support.system import SERVER_KINDS, System
 
 
 def test_the_engine_is_tested_on_the_core_kinds_and_one_more():
-    chosen = [few(f"test_{number}", ALL) for number in range(100)]
+    chosen = [choose_kinds(f"test_{number}", ALL) for number in range(100)]
     assert {tuple(kinds[:2]) for kinds in chosen} == {CORE}
     assert {kind for _, _, kind in chosen} == set(SERVER_KINDS) - set(CORE)
 
 
 def test_a_new_kind_changes_no_choice():
-    assert all(few(f"test_{n}", [*ALL, "Registry"]) == few(f"test_{n}", ALL) for n in range(100))
+    assert all(choose_kinds(f"test_{n}", [*ALL, "Registry"]) == choose_kinds(f"test_{n}", ALL) for n in range(100))
 
 
 def test_preferred_kinds_come_first_and_only_offered_ones_are_taken():
-    assert few("test", ALL, ["Snapshot"]) == ["Snapshot", *CORE]
-    assert few("test", ["VPC", "Snapshot"], ["Subnet"]) == ["VPC", "Snapshot"]
+    assert choose_kinds("test", ALL, preferred=["Snapshot"]) == ["Snapshot", *CORE]
+    assert choose_kinds("test", ["VPC", "Snapshot"], preferred=["Subnet"]) == ["VPC", "Snapshot"]
 
 
 @pytest.mark.parametrize("kind", ["Subnet"])

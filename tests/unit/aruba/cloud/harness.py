@@ -48,7 +48,7 @@ class ReceivedRequest:
 
 @dataclass
 class Reply:
-    """A response. `cut` breaks the connection before it (`head`) or in the middle of the body (`body`)."""
+    """A response. `cut="head"` resets the connection instead, and `cut="body"` stalls in the middle of the body."""
 
     status: int = 200
     body: Any = None
@@ -64,6 +64,8 @@ class Reply:
 
 
 Handler = Callable[[ReceivedRequest], Reply]
+NOT_FOUND_REPLY = Reply(404, NOT_FOUND, PROBLEM)
+EMPTY_LIST = Reply(200, {"total": 0, "values": []})
 
 
 class ScriptedServer:
@@ -156,13 +158,13 @@ class CloudHarness:
         self.limits = ClientLimits(rate, max_in_flight, page)
         self.cloud = self.new_client(StaticCredentials(lambda: self.credentials))
 
-    def origin(self) -> CloudUrls:
+    def urls(self) -> CloudUrls:
         return CloudUrls("http://cloud/", "http://login/token")
 
     def new_client(self, credentials: Any) -> CloudClient:
         observed = self.observed
         return CloudClient(
-            self.origin,
+            self.urls,
             credentials,
             self.http,
             self.clock,
@@ -177,6 +179,10 @@ class CloudHarness:
     def ago(self, seconds: float = 0.0) -> datetime:
         """Returns an earlier time. As `since`, it is the oldest read that a caller accepts from the cache."""
         return self.clock.now() - timedelta(seconds=seconds)
+
+    async def fetch_token(self) -> None:
+        """Fetches the access token in advance. This also reserves one slot of the rate limit."""
+        await self.cloud.reserve(tenant="t", deadline=self.deadline())
 
     async def send(self, call: Call = CREATE, seconds: float = 8.0, leave_within: float | None = None) -> Any:
         """Sends a write. `seconds` is its deadline, and it must not be sent later than `leave_within` seconds."""
@@ -219,6 +225,6 @@ def vpc_collection(ids: list[str], **more: Any) -> Handler:
         name = request.path.rsplit("/", 1)[-1]
         if name in ids or request.path == PROJECT_PATH:
             return Reply(200, resource_json(name))
-        return Reply(404, NOT_FOUND, PROBLEM)
+        return NOT_FOUND_REPLY
 
     return response

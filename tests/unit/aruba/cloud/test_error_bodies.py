@@ -1,4 +1,4 @@
-"""Recorded error bodies: the class of each, and the text that users see (aruba-api.md §5.3, §5.5)."""
+"""Recorded error bodies: the `Cause` of each, and the text that users see (aruba-api.md §5.3, §5.5)."""
 
 from __future__ import annotations
 
@@ -35,8 +35,8 @@ def validation_error_body(errors: Any, title: str = VALIDATION_TITLE) -> Object:
 
 def plain_error_body(detail: str) -> Object:
     """An error body without `errors`."""
-    kind = "https://httpstatuses.io/400"
-    return {"type": kind, "title": "Bad Request", "status": 400, "detail": detail, "traceId": TRACE}
+    type_url = "https://httpstatuses.io/400"
+    return {"type": type_url, "title": "Bad Request", "status": 400, "detail": detail, "traceId": TRACE}
 
 
 REGION_ERROR = "Name: Location Value: string not found."
@@ -105,11 +105,8 @@ def test_recorded_bodies_of_other_codes(example: str) -> None:
 
 def test_a_gateway_error_without_a_body_gets_a_default_title() -> None:
     failure = classify_response(502, {}, b"")
-    assert (failure.cause, failure.title, failure.text) == (
-        Cause.TECHNICAL,
-        "Unknown API error",
-        "Unknown API error (HTTP 502)",
-    )
+    assert failure.cause is Cause.TECHNICAL
+    assert (failure.title, failure.text) == ("Unknown API error", "Unknown API error (HTTP 502)")
 
 
 KNOWN_MESSAGES = (
@@ -123,7 +120,7 @@ KNOWN_MESSAGES = (
     "Product not found in catalog",
     "Specified Database name is not found",
 )
-"""Messages whose error body is not known. Without `errors`, the request is retried."""
+"""Messages that the real API is known to send, although the form of their error bodies is not recorded."""
 
 
 @pytest.mark.parametrize("message", KNOWN_MESSAGES)

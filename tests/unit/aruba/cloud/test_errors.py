@@ -1,4 +1,4 @@
-"""Every error response has one class and a text of one line. `sent` means that the request may have had an effect."""
+"""Every error response has one `Cause` and a one-line text. `sent` means that the request may have had an effect."""
 
 import json
 
@@ -121,13 +121,13 @@ SHAPES = [
 ]
 
 
-@pytest.mark.parametrize(("raw", "line"), SHAPES)
+@pytest.mark.parametrize(("errors", "line"), SHAPES)
 @pytest.mark.field_case(35)
-def test_the_user_sees_the_errors_in_every_shape(raw, line):
-    failure = classify(400, {"title": "Bad Request", "detail": "look", "errors": raw, "traceId": TRACE})
+def test_the_user_sees_the_errors_in_every_shape(errors, line):
+    failure = classify(400, {"title": "Bad Request", "detail": "look", "errors": errors, "traceId": TRACE})
     assert failure.detail == f"look | Validation: {line}"
     assert failure.text == f"Bad Request: look | Validation: {line} (HTTP 400, trace {TRACE})"
-    assert classify(400, {"title": "Bad Request", "errors": raw}).detail == f"Validation: {line}"
+    assert classify(400, {"title": "Bad Request", "errors": errors}).detail == f"Validation: {line}"
 
 
 @pytest.mark.field_case(35)
@@ -218,7 +218,7 @@ def test_every_form_of_retry_after_is_read(value, headers, seconds):
 
 
 @pytest.mark.parametrize(
-    ("cause", "sent", "kind"),
+    ("error", "sent", "cause"),
     [
         (ConnectError("refused"), False, Cause.TECHNICAL),
         (ConnectTimeout("slow"), False, Cause.TECHNICAL),
@@ -229,9 +229,9 @@ def test_every_form_of_retry_after_is_read(value, headers, seconds):
     ],
 )
 @pytest.mark.field_case(41)
-def test_only_a_failed_connection_proves_that_nothing_was_sent(cause, sent, kind):
-    failure = connection_failure(cause, "api.example")
-    assert (failure.cause, failure.sent, failure.status) == (kind, sent, 0)
+def test_only_a_failed_connection_proves_that_nothing_was_sent(error, sent, cause):
+    failure = connection_failure(error, "api.example")
+    assert (failure.cause, failure.sent, failure.status) == (cause, sent, 0)  # status 0: no response
     assert "api.example" in failure.text
 
 

@@ -10,8 +10,9 @@ from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.wire import Reading
 from tests.unit.aruba.cloud.harness import (
+    EMPTY_LIST,
     HTML,
-    NOT_FOUND,
+    NOT_FOUND_REPLY,
     PROBLEM,
     PROJECT_PATH,
     VPCS,
@@ -22,14 +23,16 @@ from tests.unit.aruba.cloud.harness import (
 )
 
 VPC_IDS = [f"v{n}" for n in range(250)]  # three pages of up to 100 rows
-NOT_FOUND_REPLY = Reply(404, NOT_FOUND, PROBLEM)
-EMPTY_LIST = Reply(200, {"total": 0, "values": []})
 
 
 def routes(**responses):
     """Returns a handler with responses for `item` (v1), `listing`, `project` and `projects`; else an empty list."""
     paths = {f"{VPCS}/v1": "item", VPCS: "listing", PROJECT_PATH: "project", "/projects": "projects"}
     return lambda request: responses.get(paths.get(request.path, ""), EMPTY_LIST)
+
+
+def not_found_now(harness):
+    return Reading(live=None, started=harness.clock.now())
 
 
 async def test_many_reads_from_one_collection_share_one_listing():
@@ -63,7 +66,7 @@ async def test_a_throttled_listing_is_not_followed_by_another_request():
 
 async def test_a_resource_missing_from_a_listing_is_reported_as_not_seen():
     harness = CloudHarness(vpc_collection(["v1"]))
-    assert await harness.get("v2", since=harness.ago(seconds=0)) == Reading(None, harness.clock.now())
+    assert await harness.get("v2", since=harness.ago(seconds=0)) == not_found_now(harness)
     assert harness.api.count() == 1
 
 
@@ -105,7 +108,7 @@ async def test_parallel_reads_with_proof_share_one_get():
 
 async def test_a_caller_does_not_join_a_get_that_started_too_early():
     harness = CloudHarness(lambda request: Reply(200, resource_json("v1"), delay=1.0))
-    await harness.cloud.reserve(tenant="t", deadline=harness.deadline())  # fetches the token first
+    await harness.fetch_token()
     first = asyncio.create_task(harness.get("v1", since=harness.ago(seconds=0), proof=True))
     await asyncio.sleep(0.5)  # the first GET is still running
     since = harness.ago(seconds=0)
@@ -119,7 +122,7 @@ async def test_a_clock_set_back_does_not_make_a_cached_read_newer():
     harness.clock.offset = timedelta(minutes=-10)
     harness.api.handler = routes(item=NOT_FOUND_REPLY, project=Reply(200, resource_json("p1")))
     await asyncio.sleep(1)
-    assert await harness.get("v1", since=harness.ago(seconds=0), proof=True) == Reading(None, harness.clock.now())
+    assert await harness.get("v1", since=harness.ago(seconds=0), proof=True) == not_found_now(harness)
 
 
 async def test_a_clock_set_forward_does_not_make_a_cached_read_older():
@@ -142,13 +145,13 @@ async def test_ids_are_compared_without_regard_to_case():
 @pytest.mark.parametrize("response", [NOT_FOUND_REPLY, Reply(404, None, {})])
 async def test_a_404_from_the_api_proves_absence_with_one_request(response):
     harness = CloudHarness(routes(item=response))
-    assert await harness.get("v1", since=harness.ago(seconds=0), proof=True) == Reading(None, harness.clock.now())
+    assert await harness.get("v1", since=harness.ago(seconds=0), proof=True) == not_found_now(harness)
     assert [request.path for request in harness.api.requests] == [f"{VPCS}/v1"]
 
 
 async def test_a_404_from_the_api_proves_the_absence_of_a_project():
     harness = CloudHarness(routes(project=NOT_FOUND_REPLY))
-    assert await harness.get("p1", harness.ago(0), proof=True, path="/projects") == Reading(None, harness.clock.now())
+    assert await harness.get("p1", harness.ago(seconds=0), proof=True, path="/projects") == not_found_now(harness)
     assert [request.path for request in harness.api.requests] == [PROJECT_PATH]
 
 

@@ -21,7 +21,7 @@ def assert_not_sent_in_time(failure):
 async def test_a_create_is_not_repeated_after_a_401():
     """The create may have had an effect. The token is replaced, so that the next pass can try again."""
     harness = CloudHarness(lambda request: Reply(401 if request.bearer_token == "token-1" else 201, {}, delay=1.0))
-    await harness.cloud.reserve(tenant="t", deadline=harness.deadline())  # fetches the token first
+    await harness.fetch_token()
     failure = await harness.send(seconds=20.0, leave_within=5.0)
     assert failure.cause is Cause.CREDENTIALS
     assert (harness.api.count(), harness.login.count()) == (1, 2)  # one create; the first token and its replacement
@@ -46,7 +46,7 @@ async def test_no_later_failure_hides_that_a_create_got_a_401(meanwhile, body):
     harness = CloudHarness(refuse)
     failure = await harness.send(leave_within=5.0)
     assert (harness.api.count(), failure.status) == (1, 401)
-    assert failure.sent or failure.unexplained  # either flag makes the engine wait before another create
+    assert failure.sent or failure.unexplained  # with either flag, the create may have had an effect
 
 
 @pytest.mark.parametrize(
@@ -83,13 +83,13 @@ async def test_the_response_may_arrive_after_leave_by():
     assert await harness.send(leave_within=1.0) == Live({})
 
 
-@pytest.mark.parametrize(("delay", "sent"), [(3.0, 0), (1.0, 1)])
-async def test_a_write_is_not_sent_if_its_token_arrives_too_late(delay, sent):
+@pytest.mark.parametrize(("delay", "requests"), [(3.0, 0), (1.0, 1)])
+async def test_a_write_is_not_sent_if_its_token_arrives_too_late(delay, requests):
     harness = CloudHarness()
     harness.keycloak.delay = delay
     response = await harness.send(leave_within=2.0)
-    assert harness.api.count() == sent
-    if sent:
+    assert harness.api.count() == requests
+    if requests:
         assert response == Live({})
     else:
         assert_not_sent_in_time(response)
@@ -159,7 +159,7 @@ async def test_connect_timeouts_end_before_leave_by():
 async def test_without_leave_by_the_connect_timeouts_are_the_default_ones():
     harness, transport = harness_without_connections()
     await harness.send(seconds=20.0)
-    assert transport.timeouts == [(2.0, 5.0), (2.0, 5.0)]  # two attempts
+    assert transport.timeouts == [(2.0, 5.0), (2.0, 5.0)]  # MAX_SLOT_WAIT and CONNECT_TIMEOUT, in two attempts
 
 
 async def test_a_failed_connection_is_not_retried_after_leave_by():

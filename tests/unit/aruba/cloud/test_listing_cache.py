@@ -9,9 +9,9 @@ from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.wire import Listing
 from tests.unit.aruba.cloud.harness import (
+    EMPTY_LIST,
     HTML,
-    NOT_FOUND,
-    PROBLEM,
+    NOT_FOUND_REPLY,
     PROJECT_PATH,
     VPCS,
     CloudHarness,
@@ -24,7 +24,7 @@ from tests.unit.aruba.cloud.harness import (
 VPC_IDS = [f"v{n}" for n in range(250)]  # three pages of up to 100 rows
 
 
-NOT_FOUND_REPLIES = [Reply(404, NOT_FOUND, PROBLEM), Reply(404, None, {})]
+NOT_FOUND_REPLIES = [NOT_FOUND_REPLY, Reply(404, None, {})]
 
 
 def ids(listing: Listing) -> list[str]:
@@ -34,7 +34,8 @@ def ids(listing: Listing) -> list[str]:
 async def test_one_complete_page_proves_absence():
     harness = CloudHarness(vpc_collection(["v1", "v2"]))
     listing = await harness.list(since=harness.ago(seconds=0), proof=True)
-    assert listing == Listing((Live(resource_json("v1")), Live(resource_json("v2"))), True, harness.clock.now())
+    rows = (Live(resource_json("v1")), Live(resource_json("v2")))
+    assert listing == Listing(rows, complete=True, started=harness.clock.now())
     assert harness.api.count() == 1
 
 
@@ -88,7 +89,7 @@ async def test_three_different_reads_do_not_prove_absence():
 
     harness = CloudHarness(handler)
     listing = await harness.list(since=harness.ago(seconds=0), proof=True)
-    assert (listing.complete, calls) == (False, 9)
+    assert (listing.complete, calls) == (False, 9)  # MAX_ROUNDS reads of three pages
 
 
 @pytest.mark.field_case(39)
@@ -139,7 +140,7 @@ async def test_endless_pages_are_read_only_up_to_a_limit():
 
     harness = CloudHarness(handler, rate=100_000.0)
     listing = await harness.list(since=harness.ago(seconds=0))
-    assert (len(ids(listing)), listing.complete) == (500, False)  # the limit of pages
+    assert (len(ids(listing)), listing.complete) == (500, False)  # MAX_PAGES, with one row each
     assert harness.api.count() == 500
 
 
@@ -153,7 +154,7 @@ async def test_a_repeated_page_ends_the_listing():
     assert harness.api.count() == 2
 
 
-def without_total(names, **more):
+def collection_without_total(names, **more):
 
     def response(request):
         start = int(request.query["offset"])
@@ -164,12 +165,11 @@ def without_total(names, **more):
 
 @pytest.mark.parametrize(("names", "offsets"), [([], ["0"]), (["v1"], ["0", "1"]), (VPC_IDS[:99], ["0", "99"])])
 async def test_without_a_total_a_single_short_page_proves_absence(names, offsets):
-    harness = CloudHarness(without_total(names))
+    harness = CloudHarness(collection_without_total(names))
     listing = await harness.list(since=harness.ago(seconds=0), proof=True)
     assert (ids(listing), listing.complete) == (names, True)
-    assert [(request.path, request.query["offset"]) for request in harness.api.requests] == [
-        (VPCS, at) for at in offsets
-    ]
+    requested = [(request.path, request.query["offset"]) for request in harness.api.requests]
+    assert requested == [(VPCS, offset) for offset in offsets]
 
 
 @pytest.mark.parametrize("names", [["v1", "v2"], [""]])
@@ -194,7 +194,7 @@ async def test_without_a_total_short_pages_are_read_until_an_empty_one():
 
 
 async def test_without_a_total_several_pages_need_two_equal_reads():
-    harness = CloudHarness(without_total(VPC_IDS))
+    harness = CloudHarness(collection_without_total(VPC_IDS))
     plain = await harness.list(since=harness.ago(seconds=0))
     assert (ids(plain), plain.complete, harness.api.count()) == (VPC_IDS, False, 4)  # three pages and an empty one
     proven = await harness.list(since=harness.ago(seconds=0), proof=True)
@@ -202,14 +202,14 @@ async def test_without_a_total_several_pages_need_two_equal_reads():
 
 
 async def test_without_a_total_a_full_page_may_not_be_the_last():
-    harness = CloudHarness(without_total(VPC_IDS[:100]))
+    harness = CloudHarness(collection_without_total(VPC_IDS[:100]))
     listing = await harness.list(since=harness.ago(seconds=0))
     assert (len(listing.rows), listing.complete, harness.api.count()) == (100, False, 2)
 
 
 @pytest.mark.parametrize("names", [[], ["v1"]])
 async def test_without_a_total_a_page_with_a_next_link_is_not_the_last(names):
-    harness = CloudHarness(without_total(names, next="x"))
+    harness = CloudHarness(collection_without_total(names, next="x"))
     listing = await harness.list(since=harness.ago(seconds=0), proof=True)
     assert (ids(listing), listing.complete) == (names, False)
 
@@ -222,7 +222,7 @@ async def test_without_a_total_invalid_rows_prevent_a_proof():
 @pytest.mark.parametrize(
     "reply",
     [
-        Reply(200, {"total": 0, "values": []}),
+        EMPTY_LIST,
         Reply(200, {"total": 0, "values": None}),
         Reply(200, {"totalCount": 0, "values": []}),
         Reply(200, {"values": []}),
@@ -238,7 +238,7 @@ async def test_every_form_of_an_empty_collection_is_recognised(reply):
 
 
 async def test_a_404_for_a_listing_without_proof_is_incomplete():
-    harness = CloudHarness(lambda request: NOT_FOUND_REPLIES[0])
+    harness = CloudHarness(lambda request: NOT_FOUND_REPLY)
     listing = await harness.list(since=harness.ago(seconds=0))
     assert (listing.rows, listing.complete, harness.api.count()) == ((), False, 1)
 
@@ -290,7 +290,7 @@ async def test_callers_that_accept_the_same_age_share_one_request():
 
 async def test_a_caller_that_needs_newer_data_does_not_join_an_older_listing():
     harness = CloudHarness(lambda request: Reply(200, {"total": 0, "values": []}, delay=1.0))
-    await harness.cloud.reserve(tenant="t", deadline=harness.deadline())  # fetches the token first
+    await harness.fetch_token()
     first = asyncio.create_task(harness.list(since=harness.ago(seconds=0)))
     await asyncio.sleep(0.5)
     now = harness.ago(seconds=0)
@@ -303,7 +303,7 @@ async def test_a_caller_that_needs_proof_does_not_get_an_incomplete_listing():
     harness = CloudHarness(vpc_collection(VPC_IDS))
     await harness.list(since=harness.ago(seconds=5))
     assert (await harness.list(since=harness.ago(seconds=5), proof=True)).complete
-    assert harness.api.count() == 9
+    assert harness.api.count() == 9  # one read of three pages, and two more for the proof
     assert (await harness.list(since=harness.ago(seconds=5))).complete
     assert harness.api.count() == 9
 
@@ -315,7 +315,7 @@ async def test_an_older_listing_that_ends_later_does_not_replace_a_newer_one():
         return Reply(200, {"total": 1, "values": [resource_json("old" if slow else "new")]}, delay=3.0 if slow else 0.0)
 
     harness = CloudHarness(handler)
-    await harness.cloud.reserve(tenant="t", deadline=harness.deadline())  # fetches the token first
+    await harness.fetch_token()
     first = asyncio.create_task(harness.list(since=harness.ago(seconds=0)))
     await asyncio.sleep(1)
     since, slow = harness.ago(seconds=0), False
@@ -354,7 +354,7 @@ async def test_a_page_that_hangs_is_abandoned_and_requested_again():
     harness = CloudHarness(lambda request: Reply(200, {"total": 0, "values": []}, delay=delays.pop(0)))
     since = harness.ago(seconds=0)
     assert isinstance(await harness.list(since, seconds=2), Failure)
-    await asyncio.sleep(14)  # until the hanging request is abandoned
+    await asyncio.sleep(14)  # the hanging request is abandoned 15 s after its start (READ_TIMEOUT of the session)
     assert (await harness.list(since, seconds=2)).complete
     assert harness.api.count() == 2
 
@@ -390,7 +390,7 @@ async def test_a_clock_set_forward_does_not_make_a_cached_listing_older():
 
 async def test_after_a_clock_is_set_back_no_caller_joins_an_older_listing():
     harness = CloudHarness(lambda request: Reply(200, {"total": 0, "values": []}, delay=1.0))
-    await harness.cloud.reserve(tenant="t", deadline=harness.deadline())  # fetches the token first
+    await harness.fetch_token()
     first = asyncio.create_task(harness.list(since=harness.ago(seconds=0)))
     await asyncio.sleep(0.5)
     harness.clock.offset = timedelta(minutes=-10)
@@ -424,7 +424,7 @@ async def test_the_cache_is_limited(monkeypatch):
         await harness.list(since, path=f"/projects/{project}/providers/Aruba.Network/vpcs")
     (connection,) = harness.cloud._connections.values()
     assert connection.listings.last_listing(VPCS) is None  # p1 was dropped: 3 * 90 rows exceed the limit
-    await asyncio.sleep(901)  # unused entries expire after 15 minutes
+    await asyncio.sleep(901)  # past CACHE_TTL (900 s)
     assert connection.listings.last_listing("/projects/p3/providers/Aruba.Network/vpcs") is None
 
 

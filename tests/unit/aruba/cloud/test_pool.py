@@ -1,6 +1,7 @@
 """The real connection pool still works after many cancelled calls."""
 
 import asyncio
+import re
 
 import pytest
 
@@ -27,10 +28,8 @@ class Server:
         self.handlers.append(asyncio.current_task())
         try:
             while head := await reader.readuntil(b"\r\n\r\n"):
-                lines = head.lower().split(b"\r\n")
-                await reader.readexactly(  # the body; 15 is the length of the header's name with its colon
-                    next((int(line[15:]) for line in lines if line.startswith(b"content-length:")), 0)
-                )
+                length = re.search(rb"\r\ncontent-length: *(\d+)", head.lower())
+                await reader.readexactly(int(length[1]) if length else 0)
                 writer.write(b"HTTP/1.1 200 OK\r\ncontent-type: application/json\r\n")
                 writer.write(b"content-length: %d\r\n\r\n%b" % (len(BODY), BODY))
                 await writer.drain()
@@ -53,7 +52,7 @@ async def test_the_pool_still_works_after_many_cancelled_calls():
         cloud = CloudClient(lambda: urls, credentials, http, clock, seeded_random(1), ClientLimits(rate=100_000.0))
 
         def call():
-            return cloud.write("t", Call("PUT", "/projects/p1", {}), Deadline(clock.monotonic() + 8))
+            return cloud.write("t", Call("PUT", "/projects/p1", {}), Deadline(clock.monotonic() + 8))  # tenant "t"
 
         for turn in range(300):
             task = asyncio.create_task(call())

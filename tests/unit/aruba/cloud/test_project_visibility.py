@@ -1,4 +1,4 @@
-"""The check of the project after a 404: it exists, others do, or nothing is visible. "t" is the tenant."""
+"""After a 404, the client checks if it sees the project, only other projects, or nothing. "t" is the tenant."""
 
 from __future__ import annotations
 
@@ -11,9 +11,9 @@ from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.wire import Call, ProjectVisibility
 from tests.unit.aruba.cloud.harness import (
     CREATE,
+    EMPTY_LIST,
     HTML,
-    NOT_FOUND,
-    PROBLEM,
+    NOT_FOUND_REPLY,
     PROJECT_PATH,
     VPCS,
     CloudHarness,
@@ -22,8 +22,6 @@ from tests.unit.aruba.cloud.harness import (
 )
 
 PROJECTS = "/projects"
-NOT_FOUND_REPLY = Reply(404, NOT_FOUND, PROBLEM)
-EMPTY_LIST = Reply(200, {"total": 0, "values": []})
 FORBIDDEN = Reply(403, {"title": "Forbidden"})
 SIGN_IN = Reply(200, b"<html>sign in</html>", HTML)
 PROJECT_FOUND = Reply(200, resource_json("p1"))
@@ -50,7 +48,7 @@ def harness_with(project: Reply = NOT_FOUND_REPLY, projects: Reply = EMPTY_LIST,
 
 
 async def visibility(harness: CloudHarness, path: str = VPCS, name: str = "v1", age: float = 0.0) -> Any:
-    """Checks the project after a 404 for the resource `name`. `age` is the accepted age of a cached result."""
+    """Checks the project after a 404 for the resource `name`. A cached result may be `age` seconds old."""
     return await harness.cloud.project_visibility("t", path, name, harness.ago(age), harness.deadline())
 
 
@@ -78,7 +76,7 @@ INCOMPLETE_LIST = (Cause.TECHNICAL, "project p1 was not found, and the list of p
 NOT_A_LIST = (Cause.TECHNICAL, "the response to a list request (HTTP 200) is not a list")
 NO_PERMISSION = (Cause.FORBIDDEN, "Forbidden (HTTP 403)")
 SERVER_ERROR = (Cause.TECHNICAL, "Unknown API error (HTTP 500)")
-LISTS = {
+UNUSABLE_LISTS = {
     "the project is listed": (list_reply("p1"), LISTED_BUT_404, 1),
     "the project is listed among others": (list_reply("p2", "p1"), LISTED_BUT_404, 1),
     "the ID is listed in upper case": (list_reply("P1"), LISTED_BUT_404, 1),
@@ -112,7 +110,7 @@ CASES = {
     },
     **{
         case_name: Case(NOT_FOUND_REPLY, reply, result, [PROJECT_PATH] + [PROJECTS] * calls)
-        for case_name, (reply, result, calls) in LISTS.items()
+        for case_name, (reply, result, calls) in UNUSABLE_LISTS.items()
     },
     "the project is forbidden": Case(FORBIDDEN, EMPTY_LIST, NO_PERMISSION, [PROJECT_PATH]),
     "the project returns status 500": Case(Reply(500), EMPTY_LIST, SERVER_ERROR, [PROJECT_PATH]),
@@ -140,10 +138,10 @@ async def test_what_is_visible_after_a_404_for_a_resource(case_name: str) -> Non
     assert requested_paths(harness) == case.calls
 
 
-@pytest.mark.parametrize("case_name", LISTS)
+@pytest.mark.parametrize("case_name", UNUSABLE_LISTS)
 @pytest.mark.field_case(14)
 async def test_for_a_project_the_list_of_projects_must_respond(case_name: str) -> None:
-    projects, expected, calls = LISTS[case_name]
+    projects, expected, calls = UNUSABLE_LISTS[case_name]
     harness = harness_with(PROJECT_FOUND, projects)
     assert comparable(await visibility(harness, PROJECTS, "p1")) == expected
     assert requested_paths(harness) == [PROJECTS] * calls
@@ -151,7 +149,7 @@ async def test_for_a_project_the_list_of_projects_must_respond(case_name: str) -
 
 async def test_for_a_missing_project_other_projects_are_listed() -> None:
     harness = harness_with(projects=list_reply("p2"))
-    assert await visibility(harness, PROJECTS, "p1") is ProjectVisibility.PROJECT_EXISTS
+    assert await visibility(harness, PROJECTS, "p1") is ProjectVisibility.PROJECT_EXISTS  # so the 404 counts
     assert requested_paths(harness) == [PROJECTS]
 
 
@@ -195,13 +193,13 @@ SIGNS_OF_USE = {
 """Requests that show that the project contains something, with the replies for them."""
 
 
-@pytest.mark.parametrize("proof", ["empty", "404"])
+@pytest.mark.parametrize("project_list", ["empty", "404"])
 @pytest.mark.parametrize("case_name", SIGNS_OF_USE)
 @pytest.mark.field_case(14)
-async def test_a_project_that_was_not_empty_lately_cannot_be_gone(case_name: str, proof: str) -> None:
-    """The API deletes only empty projects, so for 15 minutes an empty response is not accepted."""
+async def test_a_project_that_was_not_empty_lately_cannot_be_gone(case_name: str, project_list: str) -> None:
+    """The API deletes only empty projects, so an empty list proves nothing for 15 minutes (SIGHTING_TTL)."""
     make_request, responses = SIGNS_OF_USE[case_name]
-    harness = harness_with(projects=EMPTY_LIST if proof == "empty" else NOT_FOUND_REPLY, **responses)
+    harness = harness_with(projects=EMPTY_LIST if project_list == "empty" else NOT_FOUND_REPLY, **responses)
     await make_request(harness)
     assert await visibility(harness, PROJECTS, "p1") is ProjectVisibility.NOTHING_VISIBLE
     await asyncio.sleep(450)
@@ -323,9 +321,8 @@ async def test_a_tenant_that_is_visible_again_is_detected_by_the_next_check() ->
     harness = harness_with()
     assert await visibility(harness) is ProjectVisibility.NOTHING_VISIBLE
     await asyncio.sleep(1)
-    harness.api.handler = lambda request: {PROJECT_PATH: PROJECT_FOUND, PROJECTS: list_reply("p1")}.get(
-        request.path, NOT_FOUND_REPLY
-    )
+    responses = {PROJECT_PATH: PROJECT_FOUND, PROJECTS: list_reply("p1")}
+    harness.api.handler = lambda request: responses.get(request.path, NOT_FOUND_REPLY)
     assert await visibility(harness) is ProjectVisibility.PROJECT_EXISTS
 
 
@@ -334,10 +331,8 @@ async def test_failures_are_not_cached() -> None:
     since = harness.ago(seconds=0)
     assert isinstance(await harness.cloud.project_visibility("t", VPCS, "v1", since, harness.deadline()), Failure)
     harness.api.handler = lambda request: PROJECT_FOUND if request.path == PROJECT_PATH else NOT_FOUND_REPLY
-    assert (
-        await harness.cloud.project_visibility("t", VPCS, "v1", since, harness.deadline())
-        is ProjectVisibility.PROJECT_EXISTS
-    )
+    result = await harness.cloud.project_visibility("t", VPCS, "v1", since, harness.deadline())
+    assert result is ProjectVisibility.PROJECT_EXISTS
 
 
 async def test_a_caller_with_little_time_gets_a_failure() -> None:

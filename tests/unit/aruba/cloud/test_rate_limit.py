@@ -10,23 +10,23 @@ from hooks.aruba.model.asker import Activity, Requester
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
 from tests.support.time import EPOCH, LoopClock
-from tests.unit.aruba.cloud.harness import CREATE, CloudHarness, CredentialsByTenant, Reply
+from tests.unit.aruba.cloud.harness import CREATE, EMPTY_LIST, CloudHarness, CredentialsByTenant, Reply
 
 
 async def test_the_rate_allows_a_small_burst_and_then_a_steady_pace():
-    rate = RateLimiter(LoopClock(), 50.0)
-    waits = [rate.take_slot(2.0) for _ in range(60)]  # the argument is the longest wait, and the result the actual one
+    rate = RateLimiter(LoopClock(), per_second=50.0)
+    waits = [rate.take_slot(max_wait=2.0) for _ in range(60)]  # the seconds that each caller must wait
     assert waits[:10] == [0.0] * 10  # the burst is a fifth of the rate
     assert waits[10] == pytest.approx(0.02)
     assert waits[59] == pytest.approx(1.0)
 
 
 async def test_a_caller_that_would_wait_too_long_takes_no_slot():
-    rate = RateLimiter(LoopClock(), 1.0)
-    assert [rate.take_slot(2.0) for _ in range(4)] == [0.0, 1.0, 2.0, None]
+    rate = RateLimiter(LoopClock(), per_second=1.0)
+    assert [rate.take_slot(max_wait=2.0) for _ in range(4)] == [0.0, 1.0, 2.0, None]
     assert rate.next_slot_in() == 3.0
     await asyncio.sleep(1)
-    assert rate.take_slot(2.0) == 2.0
+    assert rate.take_slot(max_wait=2.0) == 2.0
 
 
 async def test_requests_are_sent_at_the_configured_rate():
@@ -100,7 +100,7 @@ async def test_a_pause_applies_to_all_calls_to_the_collection(value, pause):
     harness.cloud.begin_pass(Requester(namespace="shop", path=CREATE.path, activity=Activity.WORKING))
     failure = await harness.send()
     assert (failure.cause, failure.sent, failure.status, failure.retry_after) == (Cause.THROTTLED, False, 429, pause)
-    harness.api.handler = lambda request: Reply(200, {"total": 0, "values": []})
+    harness.api.handler = lambda request: EMPTY_LIST
     await asyncio.sleep(2)
     for paused in (
         await harness.send(),
@@ -128,7 +128,7 @@ async def test_a_pause_does_not_apply_to_other_credentials():
 
 async def test_a_page_of_a_listing_waits_longer_for_its_slot():
     """If it gave up, the pages before it would be wasted."""
-    harness = CloudHarness(lambda request: Reply(200, {"total": 0, "values": []}), rate=1.0)
+    harness = CloudHarness(lambda request: EMPTY_LIST, rate=1.0)
     sending = [asyncio.create_task(harness.send()) for _ in range(3)]  # take the slots at 0, 1 and 2 s
     await asyncio.sleep(0.1)
     assert (await harness.send()).cause is Cause.BUSY

@@ -11,20 +11,20 @@ from hooks.aruba.model.asker import Activity, Requester
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.wire import Call
-from tests.unit.aruba.cloud.harness import CloudHarness, Reply
+from tests.unit.aruba.cloud.harness import EMPTY_LIST, CloudHarness, Reply
 
 TOO_MANY_REQUESTS = Reply(429, {}, {"retry-after": "60"})
 
 
-def post(project, collection="vpcs"):
-    """Returns a create request in this project."""
+def create_call(project, collection="vpcs"):
     return Call("POST", f"/projects/{project}/providers/Aruba.Network/{collection}", {})
 
 
 async def run_pass(harness, namespace, project, activity=Activity.WORKING):
     """Sends one create as a reconcile pass of this Namespace does, if the rate limiter admits it."""
-    harness.cloud.begin_pass(Requester(namespace, post(project).path, activity))
-    return await harness.cloud.admit_write(tenant="t", deadline=harness.deadline()) or await harness.send(post(project))
+    call = create_call(project)
+    harness.cloud.begin_pass(Requester(namespace, call.path, activity))
+    return await harness.cloud.admit_write(tenant="t", deadline=harness.deadline()) or await harness.send(call)
 
 
 async def start_passes(harness, projects):
@@ -51,7 +51,7 @@ async def test_many_projects_give_a_namespace_no_larger_share():
     harness = CloudHarness(rate=10.0)
     _, waiting = await start_passes(harness, [f"p{number}" for number in range(30)])
     assert harness.api.count() <= 11  # about one second of the rate
-    assert len(await asyncio.gather(*waiting)) == 3, "a third of the rate"
+    assert len(await asyncio.gather(*waiting)) == 3  # the queue of one kind holds a third of the rate
 
 
 async def test_a_busy_project_leaves_a_turn_for_another_of_its_namespace():
@@ -65,23 +65,24 @@ async def test_failing_objects_of_many_namespaces_stay_within_one_share():
     harness = CloudHarness(rate=50.0)
     for number in range(60):
         await run_pass(harness, f"n{number}", "p1", Activity.FAILING)
-    assert harness.api.count() == 20  # the share of failing objects at this rate
+    assert harness.api.count() == 20  # FAILING_FRACTION (0.4) of the rate
 
 
 @pytest.mark.field_case(91)
 async def test_objects_at_rest_read_at_an_even_pace():
-    harness = CloudHarness(lambda request: Reply(200, {"total": 0, "values": []}), rate=10.0)
+    harness = CloudHarness(lambda request: EMPTY_LIST, rate=10.0)
     for number in range(22):
-        harness.cloud.begin_pass(Requester(namespace="a", path=post(number).path, activity=Activity.AT_REST))
-        assert (await harness.list(since=harness.ago(seconds=0), path=post(number).path)).complete
+        harness.cloud.begin_pass(Requester(namespace="a", path=create_call(number).path, activity=Activity.AT_REST))
+        assert (await harness.list(since=harness.ago(seconds=0), path=create_call(number).path)).complete
     assert harness.clock.monotonic() >= 1.99  # after a burst of two, ten reads per second
 
 
 @pytest.mark.field_case(89)
 async def test_a_pause_widens_with_the_evidence():
     harness = CloudHarness(lambda request: TOO_MANY_REQUESTS)
-    calls = post("p1"), post("p1"), post("p1", "elasticIps"), post("p1", "keyPairs"), post("p2"), post("p3")
-    # Status 0: paused and not sent. Two limited collections pause their project, and two projects the key.
+    calls = [create_call("p1", collection) for collection in ("vpcs", "vpcs", "elasticIps", "keyPairs")]
+    calls += [create_call("p2"), create_call("p3")]
+    # Status 0 means not sent. A 429 in two collections pauses their project, and in two projects the whole API key.
     assert [(await harness.send(call)).status for call in calls] == [429, 0, 429, 0, 429, 0]
 
 
@@ -89,7 +90,7 @@ async def test_a_pause_widens_with_the_evidence():
 async def test_a_limit_on_the_whole_key_gets_few_requests():
     harness = CloudHarness(lambda request: TOO_MANY_REQUESTS)
     for number in range(59):
-        assert (await harness.send(post(number))).cause is Cause.THROTTLED
+        assert (await harness.send(create_call(number))).cause is Cause.THROTTLED
         await asyncio.sleep(1)
     assert harness.api.count() == 5  # at 0, 1, 6, 16 and 36 s: the pause of the key doubles from 5 s
 
@@ -98,14 +99,14 @@ async def test_a_limit_on_the_whole_key_gets_few_requests():
 async def test_a_success_shows_that_the_key_is_not_limited():
     harness = CloudHarness(lambda request: Reply(200, {}) if "/free/" in request.path else TOO_MANY_REQUESTS)
     for number in range(4):
-        await harness.send(post(number))
-        assert await harness.send(post("free")) == Live({})
+        await harness.send(create_call(number))
+        assert await harness.send(create_call("free")) == Live({})
 
 
 @pytest.mark.field_case(52)
 async def test_a_hanging_project_leaves_connections_for_others():
     harness = CloudHarness(lambda request: Reply(200, {}, delay=5 if "/p1/" in request.path else 0))
-    hanging = asyncio.gather(*(harness.send(post("p1")) for _ in range(60)))
+    hanging = asyncio.gather(*(harness.send(create_call("p1")) for _ in range(60)))
     await asyncio.sleep(0.5)
-    assert await harness.send(post("p2")) == Live({})
+    assert await harness.send(create_call("p2")) == Live({})
     await hanging

@@ -30,14 +30,13 @@ class SimulatedProject:
         self.http = AsyncClient(transport=Loopback({"cloud": self.simulator.app}))
         urls = CloudUrls("http://cloud", "http://cloud" + token_path())
         credentials = StaticCredentials(lambda: ("one", "secret-1"))
-        self.cloud = CloudClient(
-            lambda: urls, credentials, self.http, self.clock, seeded_random(1), ClientLimits(1000.0, 50, page)
-        )
-        self.project = ""
+        limits = ClientLimits(rate=1000.0, in_flight=50, page_size=page)
+        self.cloud = CloudClient(lambda: urls, credentials, self.http, self.clock, seeded_random(1), limits)
+        self.id = ""
 
     @property
     def vpcs(self):
-        return f"/projects/{self.project}/providers/Aruba.Network/vpcs"
+        return f"/projects/{self.id}/providers/Aruba.Network/vpcs"
 
     def deadline(self):
         return Deadline(self.clock.monotonic() + 8)
@@ -64,7 +63,7 @@ class SimulatedProject:
 async def create_project(page=100):
     project = SimulatedProject(page)
     live = await project.send("POST", "/projects", {"metadata": {"name": "demo"}, "properties": {}})
-    project.project = live.id
+    project.id = live.id
     return project
 
 
@@ -80,8 +79,8 @@ async def test_a_vpc_is_created_read_and_deleted():
     await asyncio.sleep(2)
     assert (await project.get_with_proof(project.vpcs, created.id)).live is None
     assert (await project.send("DELETE", f"{project.vpcs}/{created.id}")).cause is Cause.GONE
-    assert isinstance(await project.send("DELETE", f"/projects/{project.project}"), Live)
-    assert (await project.get_with_proof("/projects", project.project)).live is None
+    assert isinstance(await project.send("DELETE", f"/projects/{project.id}"), Live)
+    assert (await project.get_with_proof("/projects", project.id)).live is None
 
 
 @pytest.mark.parametrize("shape", [1, 2, 3, 4])  # the recorded forms of the member `errors`
@@ -99,7 +98,7 @@ async def test_validation_errors_in_every_shape(shape):
 @pytest.mark.parametrize("variant", ["noUri", "noStatus", "noBody", "204"])
 async def test_create_responses_with_missing_fields(variant):
     project = await create_project()
-    await project.admin("POST", "quirks", {"thinCreate": variant})
+    await project.admin("POST", "quirks", {"thinCreate": variant})  # what the response to a create lacks
     created = await project.create_vpc("main-net")
     assert isinstance(created, Live)
     assert bool(created.id) is (variant in ("noUri", "noStatus"))
@@ -119,12 +118,12 @@ async def test_short_pages_and_rows_that_move_between_them():
     for number in range(12):
         await project.create_vpc(f"network-{number}")
     await asyncio.sleep(2)
-    for quirk in ({}, {"pageLimit": 3}):
+    for quirk in ({}, {"pageLimit": 3}):  # the cloud returns shorter pages than the client asks for
         await project.admin("POST", "quirks", quirk)
         listing = await project.list()
         assert (listing.complete, len(listing.rows)) == (True, 12)
         await asyncio.sleep(1)
-    await project.admin("POST", "quirks", {"skipOnPaging": True})
+    await project.admin("POST", "quirks", {"skipOnPaging": True})  # each later page misses its first row
     listing = await project.list()
     assert not listing.complete
     assert len(listing.rows) < 12
@@ -136,7 +135,7 @@ async def test_a_create_is_not_repeated_if_its_response_is_lost():
     fault = {"match": {"method": "POST", "path": "vpcs"}, "times": 1, "then": {"drop": "after"}}
     await project.admin("POST", "faults", [fault])
     failure = await project.create_vpc("main-net")
-    assert (failure.cause, failure.sent) == (Cause.TECHNICAL, True)
+    assert (failure.cause, failure.sent) == (Cause.TECHNICAL, True)  # it may have had an effect
     assert len((await project.list()).rows) == 1
 
 

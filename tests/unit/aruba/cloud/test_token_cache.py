@@ -81,7 +81,7 @@ async def test_a_token_is_renewed_in_the_background_before_it_expires():
     harness = CloudHarness()
     await harness.send()
     harness.keycloak.delay = 3
-    await asyncio.sleep(3600 - 50)  # shortly before the token expires
+    await asyncio.sleep(3600 - 50)  # within RENEWAL_MARGIN (60 s) of the token's end
     before = harness.clock.monotonic()
     await harness.send()
     assert harness.clock.monotonic() - before < 0.1
@@ -124,7 +124,7 @@ async def test_a_permanent_401_ends_in_a_failure_without_more_tokens():
     for _ in range(10):
         assert (await harness.send()).cause is Cause.CREDENTIALS
     assert (harness.login.count(), harness.api.count()) == (2, 210)  # ten more calls, none repeated
-    await asyncio.sleep(31)  # until a new token may be requested
+    await asyncio.sleep(31)  # past REPLACE_BACKOFF (30 s), so a new token may be requested
     harness.api.handler = accepting("token-3")
     assert await harness.send() == Live({})
 
@@ -261,10 +261,8 @@ async def test_a_new_credential_gets_its_own_token():
     harness.keycloak.clients = {"id-2": "secret-2"}
     harness.credentials = ("id-2", "secret-2")
     await harness.send()
-    assert [harness.keycloak.client_by_token[request.bearer_token] for request in harness.api.requests] == [
-        "id-1",
-        "id-2",
-    ]
+    clients = [harness.keycloak.client_by_token[request.bearer_token] for request in harness.api.requests]
+    assert clients == ["id-1", "id-2"]
     assert harness.login.count() == 2
 
 
@@ -283,7 +281,7 @@ async def test_no_tenant_ever_uses_the_token_of_another():
 
     await asyncio.gather(*(write_as_tenant(number) for number in range(50)))
     for request in harness.api.requests:
-        assert harness.keycloak.client_by_token[request.bearer_token] == request.path.split("/")[2]
+        assert harness.keycloak.client_by_token[request.bearer_token] == request.path.split("/")[2]  # the project
 
 
 async def test_tenants_with_the_same_credential_share_a_token():

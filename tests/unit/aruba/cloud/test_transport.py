@@ -11,8 +11,10 @@ from hooks.aruba.model.wire import Call
 from hooks.common.http import AsyncClient, ConnectError, ConnectTimeout, PoolTimeout
 from tests.unit.aruba.cloud.harness import (
     CREATE,
+    EMPTY_LIST,
     HTML,
     NOT_FOUND,
+    NOT_FOUND_REPLY,
     PROBLEM,
     VPCS,
     CloudHarness,
@@ -125,11 +127,8 @@ async def test_a_second_failed_connection_is_final(scripted, httpx2_mock, error)
     httpx2_mock.add_exception(error("refused"))
     httpx2_mock.add_exception(error("refused again"))
     failure = await scripted.send()
-    assert (failure.cause, failure.sent, failure.text) == (
-        Cause.TECHNICAL,
-        False,
-        "the request to cloud failed: refused again",
-    )
+    assert (failure.cause, failure.sent) == (Cause.TECHNICAL, False)
+    assert failure.text == "the request to cloud failed: refused again"
 
 
 async def test_a_full_pool_is_reported_as_busy(scripted, httpx2_mock):
@@ -140,12 +139,12 @@ async def test_a_full_pool_is_reported_as_busy(scripted, httpx2_mock):
 
 @pytest.mark.parametrize("reply", [Reply(502), Reply(503), Reply(504), Reply(cut="head")])
 async def test_a_failed_read_is_retried_once_after_a_short_pause(reply):
-    replies = [reply, Reply(200, {"total": 0, "values": []})]
+    replies = [reply, EMPTY_LIST]
     harness = CloudHarness(lambda request: replies.pop(0))
     before = harness.clock.monotonic()
     listing = await harness.list(since=harness.ago(seconds=0))
     assert (listing.rows, listing.complete) == ((), True)
-    assert 0.1 <= harness.clock.monotonic() - before <= 0.3
+    assert 0.1 <= harness.clock.monotonic() - before <= 0.3  # the range of the random pause
 
 
 @pytest.mark.parametrize("reply", [Reply(500), Reply(404, b"<html>", HTML), Reply(503, None, {"retry-after": "9"})])
@@ -174,15 +173,12 @@ async def test_no_request_is_sent_if_too_little_time_is_left():
 @pytest.mark.field_case(52)
 async def test_a_call_without_a_response_ends_at_the_deadline():
     harness = CloudHarness(lambda request: Reply(delay=1000))
-    await harness.cloud.reserve(tenant="t", deadline=harness.deadline())  # fetches the token first
+    await harness.fetch_token()
     before = harness.clock.monotonic()
     failure = await harness.send(seconds=4)
     assert harness.clock.monotonic() - before <= 4.0
-    assert (failure.cause, failure.sent, failure.text) == (
-        Cause.TECHNICAL,
-        True,
-        "the request to cloud failed: no answer in time",
-    )
+    assert (failure.cause, failure.sent) == (Cause.TECHNICAL, True)
+    assert failure.text == "the request to cloud failed: no answer in time"
 
 
 async def test_a_response_that_never_completes_also_ends_at_the_deadline():
@@ -192,7 +188,7 @@ async def test_a_response_that_never_completes_also_ends_at_the_deadline():
     assert harness.clock.monotonic() - before <= 4.0
     assert (failure.cause, failure.sent) == (Cause.TECHNICAL, True)
     assert failure.text == "cloud did not answer POST within 4 s"
-    await asyncio.sleep(60)
+    await asyncio.sleep(60)  # past CANCEL_GRACE (10 s), after which the request is cancelled
     assert not harness.cloud._transport.tasks._tasks
 
 
@@ -219,6 +215,7 @@ async def test_no_cookie_is_sent_with_a_later_call():
 async def test_requests_finish_after_their_pass_was_cancelled():
     harness = CloudHarness(lambda request: Reply(201, {}, delay=2))
     harness.net.latency = 0.5
+    # Two projects, because one may have only 16 writes in flight (SLOTS_PER_PROJECT).
     calls = [CREATE._replace(path=CREATE.path.replace("p1", f"p{at % 2}")) for at in range(30)]
     passes = [asyncio.create_task(harness.send(call)) for call in calls]
     await asyncio.sleep(1.2)  # the creates are now in flight
@@ -227,9 +224,8 @@ async def test_requests_finish_after_their_pass_was_cancelled():
     await asyncio.gather(*passes, return_exceptions=True)
     await asyncio.sleep(3)
     assert harness.api.count() == 30
-    assert [observation[:3] for observation in harness.observed if observation[1] != "token"] == [
-        ("POST", "vpcs", 201)
-    ] * 30
+    observed = [(method, collection, status) for method, collection, status, _ in harness.observed]
+    assert [request for request in observed if "token" not in request] == [("POST", "vpcs", 201)] * 30
     assert await harness.send() == Live({})
 
 
@@ -258,13 +254,13 @@ async def test_the_number_of_parallel_requests_is_limited():
         await CloudHarness().api(scope, receive, send)
 
     harness = CloudHarness(max_in_flight=3)
-    await harness.cloud.reserve(tenant="t", deadline=harness.deadline())  # fetches the token first
+    await harness.fetch_token()
     harness.net.hosts["cloud"] = slow
     responses = await asyncio.gather(*(harness.send() for _ in range(30)))
     assert peak == 3
     refused = [response for response in responses if isinstance(response, Failure)]
     assert {(item.cause, item.sent) for item in refused} == {(Cause.BUSY, False)}
-    assert len(refused) == 30 - 3 * 4  # 3 requests per half second, for 2 seconds
+    assert len(refused) == 30 - 3 * 4  # 3 requests per half second, during MAX_SLOT_WAIT (2 s)
 
 
 async def test_reads_do_not_delay_a_create():
@@ -286,7 +282,7 @@ async def test_every_request_is_reported_to_the_observer():
     await harness.get("v2", since=harness.ago(seconds=0), proof=True)
     harness.net.cut("cloud")
     await harness.send()
-    assert [observation[:3] for observation in harness.observed] == [
+    assert [(method, collection, status) for method, collection, status, _ in harness.observed] == [
         ("POST", "token", 200),
         ("GET", "vpcs", 200),
         ("GET", "vpcs", 404),
@@ -296,7 +292,7 @@ async def test_every_request_is_reported_to_the_observer():
 
 
 async def test_deleting_a_missing_resource_is_reported_as_gone():
-    harness = CloudHarness(lambda request: Reply(404, NOT_FOUND, PROBLEM))
+    harness = CloudHarness(lambda request: NOT_FOUND_REPLY)
     failure = await harness.send(Call("DELETE", f"{VPCS}/v1"))
     assert (failure.cause, failure.status, failure.sent) == (Cause.GONE, 404, False)
 

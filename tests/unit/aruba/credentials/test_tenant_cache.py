@@ -14,10 +14,11 @@ from hooks.aruba.model.failure import Failure
 from tests.support.time import LoopClock
 
 FIRST_KEY, SECOND_KEY = Credential("id-1", "secret-1"), Credential("id-2", "secret-2")
+_, MAX_BACKOFF = FAILED_BACKOFF  # seconds between failed lookups
 
 
 class CacheHarness:
-    """A fake lookup that returns `results` after `delay` seconds and records the tenants in `looked_up`."""
+    """A cache whose lookups return `results` after `delay` seconds. The argument `t_1` is for the tenant t-1."""
 
     def __init__(self, **tenants: VaultLookup) -> None:
         self.results = {name.replace("_", "-"): lookup for name, lookup in tenants.items()}
@@ -43,10 +44,8 @@ def successful_lookup(credential: Credential) -> VaultLookup:
     return VaultLookup(LookupOutcome.OK, credential)
 
 
-VAULT_SEALED, SECRET_MISSING = (
-    VaultLookup(LookupOutcome.DOWN, None, "Vault is sealed"),
-    VaultLookup(LookupOutcome.MISSING, None, "there is no secret"),
-)
+VAULT_SEALED = VaultLookup(LookupOutcome.DOWN, None, "Vault is sealed")
+SECRET_MISSING = VaultLookup(LookupOutcome.MISSING, None, "there is no secret")
 
 
 async def test_parallel_callers_share_one_lookup_per_tenant() -> None:
@@ -72,7 +71,7 @@ async def test_an_old_credential_is_refreshed_in_the_background() -> None:
     harness = CacheHarness(t_1=successful_lookup(FIRST_KEY))
     await harness.get_credential()
     harness.results["t-1"], harness.delay["t-1"] = successful_lookup(SECOND_KEY), 5
-    await asyncio.sleep(301)
+    await asyncio.sleep(301)  # past `refresh_after`
     began = LoopClock().monotonic()
     assert await harness.get_credential() == FIRST_KEY
     assert LoopClock().monotonic() == began
@@ -90,13 +89,13 @@ async def test_during_an_outage_the_old_credential_serves_for_an_hour() -> None:
         await asyncio.sleep(1)
         assert await harness.get_credential() == FIRST_KEY
     # Lookups fail for 3300 s, from the first refresh on. The first retries come sooner than the longest backoff.
-    assert 3300 / FAILED_BACKOFF[1] <= len(harness.looked_up) <= 3300 / FAILED_BACKOFF[1] + 6
-    await asyncio.sleep(11)
+    assert 3300 / MAX_BACKOFF <= len(harness.looked_up) <= 3300 / MAX_BACKOFF + 6
+    await asyncio.sleep(11)  # past `expire_after`
     failure = await harness.get_credential()
     assert isinstance(failure, Failure)
     assert failure.text == "no credentials for tenant t-1: Vault is sealed"
     harness.results["t-1"] = successful_lookup(FIRST_KEY)
-    await asyncio.sleep(FAILED_BACKOFF[1])
+    await asyncio.sleep(MAX_BACKOFF)
     assert await harness.get_credential() == FIRST_KEY
 
 

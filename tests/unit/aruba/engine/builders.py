@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
-from typing import Any
+from typing import Any, NamedTuple
 
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.decide.step import Situation, Step
@@ -137,26 +137,35 @@ def linked_resource(*uris: str, **more: Any) -> Live:
     return cloud_resource({"linkedResources": [{"uri": uri} for uri in uris]}, **more)
 
 
+class Read(NamedTuple):
+    """One read of the cloud. A cached result may be `max_age` seconds old. With `proof`, a miss must prove absence."""
+
+    what: str
+    path: str
+    max_age: float
+    proof: bool
+
+
 @dataclass
 class FakeCloud:
-    """Returns prepared results by path. `calls` has the type, path, accepted age and `proof` of each read."""
+    """Returns prepared results by path, and records each read in `calls`."""
 
     items: dict[str, Live | Failure | None] = field(default_factory=dict)
     listings: dict[str, list[Live] | Failure] = field(default_factory=dict)
     visibility: ProjectVisibility | Failure = ProjectVisibility.PROJECT_EXISTS
-    calls: list[tuple[str, str, timedelta, bool]] = field(default_factory=list)
+    calls: list[Read] = field(default_factory=list)
 
     async def get_resource(
         self, tenant: str, path: str, resource_id: str, since: datetime, deadline: Deadline, *, proof: bool
     ) -> Reading | Failure:
-        self.calls.append(("item", f"{path}/{resource_id}", NOW - since, proof))
+        self.calls.append(Read("item", f"{path}/{resource_id}", (NOW - since).total_seconds(), proof))
         found = self.items[f"{path}/{resource_id}"]
         return found if isinstance(found, Failure) else Reading(found, NOW)
 
     async def list_resources(
         self, tenant: str, path: str, since: datetime, deadline: Deadline, *, proof: bool
     ) -> Listing | Failure:
-        self.calls.append(("listing", path, NOW - since, proof))
+        self.calls.append(Read("listing", path, (NOW - since).total_seconds(), proof))
         found = self.listings[path]
         return found if isinstance(found, Failure) else Listing(tuple(found), complete=True, started=NOW)
 
@@ -166,7 +175,7 @@ class FakeCloud:
     async def project_visibility(
         self, tenant: str, path: str, resource_id: str, since: datetime, deadline: Deadline
     ) -> ProjectVisibility | Failure:
-        self.calls.append(("visibility", f"{path}/{resource_id}", NOW - since, True))
+        self.calls.append(Read("visibility", f"{path}/{resource_id}", (NOW - since).total_seconds(), proof=True))
         return self.visibility
 
 

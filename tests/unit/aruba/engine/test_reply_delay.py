@@ -1,4 +1,4 @@
-"""Delayed replies leave workers free for other objects."""
+"""Only a few replies are delayed at a time, so that Metacontroller has workers left for other objects."""
 
 from __future__ import annotations
 
@@ -30,19 +30,22 @@ async def delayed_reply(delayer: ReplyDelayer, call: SyncCall, reply: SyncReply 
 
 
 @pytest.mark.parametrize(
-    ("related", "replied", "delayed"),
+    ("related_phase", "replied_phase", "delayed"),
     [("Creating", "Pending", MAX_WAITING_WORKERS // 2), ("Creating", "Failed", 0), ("Failed", "Pending", 0)],
 )
-async def test_only_a_few_unchanged_replies_wait_for_changing_objects(related: str, replied: str, delayed: int) -> None:
+async def test_only_a_few_unchanged_replies_wait_for_changing_objects(
+    related_phase: str, replied_phase: str, delayed: int
+) -> None:
     meta = {"name": "net", "namespace": "default", "uid": "u-1"}
     parent = {"apiVersion": "a/v1", "kind": "VPC", "metadata": meta, "status": {"phase": "Pending"}}
-    others = {"Project.a/v1": {"default/shop": {"metadata": {}, "status": {"phase": related}}}}
+    others = {"Project.a/v1": {"default/shop": {"metadata": {}, "status": {"phase": related_phase}}}}
     call = SyncCall.model_validate({"parent": parent, "related": others})
-    reply = SyncReply(status={"phase": replied}, resyncAfterSeconds=30)
+    reply = SyncReply(status={"phase": replied_phase}, resyncAfterSeconds=30)
     delayer = ReplyDelayer(asyncio.sleep, replicas=2)
     for _ in range(2):  # the second round shows that the waiting places are free again
         calls = [asyncio.ensure_future(delayed_reply(delayer, call, reply)) for _ in range(30)]
-        assert len((await asyncio.wait(calls, timeout=0.01))[1]) == delayed  # the calls that are still pending
+        _, pending = await asyncio.wait(calls, timeout=0.01)
+        assert len(pending) == delayed
         await asyncio.gather(*calls)
 
 
@@ -51,7 +54,8 @@ async def test_a_call_that_shows_an_old_status_also_waits(reply: RetryLater, del
     parent = {"apiVersion": "a/v1", "kind": "VPC", "metadata": {"name": "net", "uid": "u-1"}}
     call = SyncCall.model_validate({"parent": parent, "related": {"Project.a/v1": {"default/shop": {"metadata": {}}}}})
     waiting = asyncio.ensure_future(delayed_reply(ReplyDelayer(asyncio.sleep, replicas=1), call, reply))
-    assert bool((await asyncio.wait([waiting], timeout=0.01))[1]) is delayed
+    await asyncio.wait([waiting], timeout=0.01)
+    assert waiting.done() is not delayed
     await waiting
 
 
@@ -84,6 +88,7 @@ async def test_a_few_calls_wait_for_lookups_that_are_about_to_be_due(
 async def test_with_many_waiting_calls_only_the_last_step_of_a_reference_is_urgent(
     reason: str, busy_delay: float
 ) -> None:
+    # The reason Synchronizing means that the reference has sent its request; ShallSynchronize that it has not.
     status, delays = {"phase": "Pending"}, []
     parent = {"apiVersion": "a/v1", "kind": "VPC", "metadata": {"name": "net", "uid": "u-1"}, "status": status}
     owner = {"metadata": {}, "status": {"phase": "Creating", "conditions": [{"type": "Creating", "reason": reason}]}}

@@ -62,7 +62,7 @@ def found_resource(kind: str, resource_id: str, properties: Object | None = None
 
 
 def shop() -> dict[str, FoundResource]:
-    """Returns the resources by ID. The second volume has no zone, and children have no region."""
+    """Returns the resources by ID. The second volume has no zone, and those inside the VPC have no region."""
     subnet = {"type": "Advanced", "network": {"address": "10.20.1.0/24"}, "dhcp": {"enabled": True}, "default": False}
     rows = [
         found_resource("Project", "p1", {"description": None, "default": False}),
@@ -81,6 +81,11 @@ def shop() -> dict[str, FoundResource]:
 
 def import_resources(rows: dict[str, FoundResource] | list[FoundResource]) -> ImportResult:
     return build_import(CATALOG, list(rows.values()) if isinstance(rows, dict) else rows, TARGET)
+
+
+def import_shop_with(*rows: FoundResource) -> ImportResult:
+    """Imports the shop with these resources added, or in place of those with the same ID."""
+    return import_resources(shop() | {row.live.id: row for row in rows})
 
 
 def manifests(result: ImportResult) -> dict[str, Object]:

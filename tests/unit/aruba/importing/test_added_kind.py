@@ -17,7 +17,7 @@ API_SIZES = {"Small": "S1", "Large": "L9", "Default": "D0"}
 TOYS = "/projects/p1/providers/Aruba.Toys/vpcs/v1/toys"
 
 
-def keys(live):
+def read_key_ids(live):
     shown = live.get("keys")
     return None if shown is None else frozenset(shown)
 
@@ -44,11 +44,11 @@ class ToySpec(RegionalSpec):
     """The wheels of a toy."""
     vpcReference: Annotated[Ref, To("VPC")]  # noqa: N815 - field names are Kubernetes'
     """VPC of the toy."""
-    keyReferences: Annotated[tuple[Ref, ...] | None, To("KeyPair"), At("keys"), Seen(keys)] = None  # noqa: N815 - field names are Kubernetes'
+    keyReferences: Annotated[tuple[Ref, ...] | None, To("KeyPair"), At("keys"), Seen(read_key_ids)] = None  # noqa: N815 - field names are Kubernetes'
     """Keys of the toy."""
 
 
-def _write(body):
+def _to_request_body(body):
     return {**body, "size": API_SIZES[body["size"]]}
 
 
@@ -57,7 +57,7 @@ def _to_api_values(values):
     return {**values, "size": API_SIZES.get(values.get("size"), values.get("size")), "code": code and f"<{code}>"}
 
 
-def _read(live):
+def _from_response(live):
     """Converts the code to a value that no spec can have."""
     code = live.get("code")
     return Live({**live.body, "properties": {**live.body["properties"], "code": code and f"[{code}]"}})
@@ -68,7 +68,7 @@ TOY = Kind(
     spec=ToySpec,
     status=CommonStatus,
     collection=Collection("/projects/{project}/providers/Aruba.Toys/vpcs/{vpc}/toys"),
-    translation=Translation(_write, _read, _to_api_values),
+    translation=Translation(_to_request_body, _from_response, _to_api_values),
     sample={},
 )
 CATALOG = Catalog([*discover(), TOY])

@@ -4,20 +4,20 @@ from __future__ import annotations
 
 import asyncio
 import io
+from typing import NamedTuple
 
 import pytest
 import yaml
 
 from hooks.__main__ import main
-from hooks.aruba.engine.read.tenancy import ADOPTION_GRANTS as GRANTS
-from hooks.aruba.engine.read.tenancy import REFERENCE_GRANTS
+from hooks.aruba.engine.read.tenancy import ADOPTION_GRANTS, REFERENCE_GRANTS
 from hooks.aruba.model.annotations import owner_tag
 from hooks.common.clock import SystemClock
 from hooks.common.http import AsyncClient, clients
 from hooks.fakes.aruba_cloud import Simulator
 from hooks.fakes.loopback import Loopback
 from tests.support.foreign_project import make_foreign_project
-from tests.unit.cli.installed import KINDS, InstalledCluster
+from tests.unit.cli.installed import ARUBA_API, InstalledCluster
 
 SECRET = "aruba-local-secret"
 
@@ -62,11 +62,17 @@ def cloud(monkeypatch, tmp_path):
     return created
 
 
+class CommandResult(NamedTuple):
+    code: int
+    out: str
+    err: str
+
+
 def run_import(capsys, *words):
     code = main(["import", *words])
     out, err = capsys.readouterr()
     assert SECRET not in out + err
-    return code, out, err
+    return CommandResult(code, out, err)
 
 
 def test_manifests_go_to_stdout_and_the_api_is_only_read(cloud, capsys):
@@ -110,16 +116,16 @@ def test_existing_files_are_overwritten_only_with_force(cloud, capsys, tmp_path)
     assert (code, err.count("\n")) == (2, 1)
     assert "vpc-shop-net.yaml exists" in err
     assert [path.name for path in tmp_path.iterdir()] == ["vpc-shop-net.yaml"]
-    assert run_import(capsys, "--project", cloud.project, "--output", str(tmp_path), "--force")[0] == 0
+    assert run_import(capsys, "--project", cloud.project, "--output", str(tmp_path), "--force").code == 0
     assert "mine" not in (tmp_path / "vpc-shop-net.yaml").read_text()
 
 
 def test_left_out_resources_are_listed_in_a_file_that_kubectl_ignores(cloud, capsys, tmp_path):
     cloud.admin("POST", f"resources/{cloud.foreign.id('ElasticIP', 'Spare-Ip')}", {"state": "Deleting"})
-    assert run_import(capsys, "--project", cloud.project, "--output", str(tmp_path))[0] == 1
+    assert run_import(capsys, "--project", cloud.project, "--output", str(tmp_path)).code == 1
     assert "Spare-Ip" in (tmp_path / "left-out.txt").read_text()
     cloud.admin("POST", f"resources/{cloud.foreign.id('ElasticIP', 'Spare-Ip')}", {"state": "NotUsed"})
-    assert run_import(capsys, "--project", cloud.project, "--output", str(tmp_path), "--force")[0] == 0
+    assert run_import(capsys, "--project", cloud.project, "--output", str(tmp_path), "--force").code == 0
     assert not (tmp_path / "left-out.txt").exists()
 
 
@@ -138,10 +144,8 @@ def test_an_unknown_project_ends_with_2_and_one_line(cloud, capsys, project):
 
 
 def test_the_message_about_an_unknown_project(cloud, capsys):
-    assert (
-        "was not found: it does not exist, or this API key has no access to it"
-        in run_import(capsys, "--project", "f" * 24)[2]
-    )
+    result = run_import(capsys, "--project", "f" * 24)
+    assert "was not found: it does not exist, or this API key has no access to it" in result.err
 
 
 def test_settings_can_come_from_files_as_for_serve(cloud, capsys, monkeypatch, tmp_path):
@@ -150,7 +154,7 @@ def test_settings_can_come_from_files_as_for_serve(cloud, capsys, monkeypatch, t
     assert (code, out) == (2, "")
     assert err.startswith("client-secret: missing")
     (tmp_path / "client-secret").write_text(SECRET)
-    assert run_import(capsys, "--project", cloud.project, "--secret-dir", str(tmp_path))[0] == 0
+    assert run_import(capsys, "--project", cloud.project, "--secret-dir", str(tmp_path)).code == 0
 
 
 def test_wrong_credentials_end_with_2_and_one_line(cloud, capsys, monkeypatch):
@@ -188,7 +192,7 @@ def test_the_option_project_is_required(capsys):
 
 
 def test_one_resource_comes_with_what_it_refers_to(cloud, capsys):
-    out = run_import(capsys, "--project", cloud.project, "--resource", "elasticip/spare-ip")[1]
+    out = run_import(capsys, "--project", cloud.project, "--resource", "elasticip/spare-ip").out
     assert [item["kind"] for item in yaml.safe_load_all(out)] == ["Project", "ElasticIP"]
     code, out, err = run_import(capsys, "--project", cloud.project, "--resource", "nope")
     assert (code, out, "matches nothing" in err) == (2, "", True)
@@ -199,12 +203,9 @@ def test_new_manifests_refer_to_the_objects_of_the_cluster_and_overwrite_none(cl
     for plural, name, resource in (("projects", "mine", cloud.project), ("elasticips", "spare-ip", "another")):
         meta = {"name": name, "namespace": "team", "uid": name}
         item = {"metadata": meta, "spec": {"tenant": "ARU-7"}, "status": {"resourceID": resource}}
-        cluster.paths[f"{KINDS}/{plural}"] = {"items": [item]}
-    monkeypatch.setattr(
-        "hooks.cli.import_.existing.open_client",
-        lambda args: (AsyncClient(transport=cluster, base_url="http://kube.test"), "default"),
-    )
-    row = run_import(capsys, "--list", "--context", "c")[1].splitlines()[1].split()
+        cluster.paths[f"{ARUBA_API}/{plural}"] = {"items": [item]}
+    monkeypatch.setattr("hooks.cli.import_.existing.open_client", lambda args: (cluster.http_client(), "default"))
+    row = run_import(capsys, "--list", "--context", "c").out.splitlines()[1].split()
     assert (row[0], row[-1]) == (cloud.project, "team/mine")
     code, out, _ = run_import(capsys, "--project", cloud.project, "--resource", "Spare-Ip", "--context", "c")
     (created,) = yaml.safe_load_all(out)
@@ -237,7 +238,7 @@ def test_the_steps_allow_the_adoption_of_a_database_before_they_apply(cloud, cap
     assert (code, "--set enableGroups.databases=true" in err) == (0, True)
     assert printed_commands(err)[:3] == [
         "kubectl create namespace shop",
-        f"kubectl annotate namespace shop {GRANTS}={cloud.project}",
+        f"kubectl annotate namespace shop {ADOPTION_GRANTS}={cloud.project}",
         f"kubectl apply -f {'imported.yaml' if output == '-' else output}",
     ]
 
@@ -248,18 +249,15 @@ def test_the_steps_allow_the_adoption_of_a_database_before_they_apply(cloud, cap
 def test_the_steps_keep_what_the_namespaces_allow_already(cloud, capsys, monkeypatch, granted, value):
     add_database_server(cloud)
     cluster = InstalledCluster(("databases",))
-    cluster.paths[KINDS] = {"resources": [{"kind": "DBaaS"}]}
+    cluster.paths[ARUBA_API] = {"resources": [{"kind": "DBaaS"}]}
     project = {"metadata": {"name": "mine", "namespace": "team", "uid": "1"}, "spec": {}}
-    cluster.paths[f"{KINDS}/projects"] = {"items": [project | {"status": {"resourceID": cloud.project}}]}
-    annotations = {GRANTS: granted.format(id=cloud.project)} if granted else {}
+    cluster.paths[f"{ARUBA_API}/projects"] = {"items": [project | {"status": {"resourceID": cloud.project}}]}
+    annotations = {ADOPTION_GRANTS: granted.format(id=cloud.project)} if granted else {}
     cluster.paths["/api/v1/namespaces/shop"] = {"metadata": {"annotations": annotations}}
     cluster.paths["/api/v1/namespaces/team"] = {"metadata": {"annotations": {REFERENCE_GRANTS: "blue"}}}
-    monkeypatch.setattr(
-        "hooks.cli.import_.existing.open_client",
-        lambda args: (AsyncClient(transport=cluster, base_url="http://kube.test"), "default"),
-    )
-    err = run_import(capsys, "--project", cloud.project, "-n", "shop", "--context", "c")[2]
-    adoption = [f"kubectl annotate namespace shop {GRANTS}={value.format(id=cloud.project)}"] if value else []
+    monkeypatch.setattr("hooks.cli.import_.existing.open_client", lambda args: (cluster.http_client(), "default"))
+    err = run_import(capsys, "--project", cloud.project, "-n", "shop", "--context", "c").err
+    adoption = [f"kubectl annotate namespace shop {ADOPTION_GRANTS}={value.format(id=cloud.project)}"] if value else []
     references = f"kubectl annotate namespace team {REFERENCE_GRANTS}=blue,shop --overwrite"
     assert printed_commands(err)[:-2] == [*adoption, references]
     assert "disabled in the cluster: connectivity, containers, keys, operations" in err
@@ -277,6 +275,6 @@ def test_without_the_cluster_there_are_manifests_and_an_exit_code_that_stops_scr
     monkeypatch.setenv("KUBECONFIG", "/nowhere")
     code, out, err = run_import(capsys, "--project", cloud.project)
     assert (code, "kind: Project" in out, "--no-cluster" in err) == (2, True, True)
-    assert run_import(capsys, "--project", cloud.project, "--output", str(tmp_path / "old"), "--force")[0] == 2
+    assert run_import(capsys, "--project", cloud.project, "--output", str(tmp_path / "old"), "--force").code == 2
     assert not (tmp_path / "old").exists()
-    assert run_import(capsys, "--list", "--no-cluster")[0] == 0
+    assert run_import(capsys, "--list", "--no-cluster").code == 0

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from hooks.aruba.importing import read_project
+from hooks.aruba.importing import FoundResource, read_project
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
@@ -28,7 +28,7 @@ class FakeCloud:
         self.listed.append(path)
         if path == self.failing:
             return Failure(Cause.FORBIDDEN, "no such right")
-        return Listing(tuple(self.rows.get(path, ())), path != self.incomplete, EPOCH)
+        return Listing(tuple(self.rows.get(path, ())), complete=path != self.incomplete, started=EPOCH)
 
     async def get_resource(self, path, resource_id):
         self.fetched.append(f"{path}/{resource_id}")
@@ -91,6 +91,4 @@ async def test_a_failure_ends_the_reading():
 
 
 def test_a_row_without_any_fields_can_be_printed():
-    from hooks.aruba.importing import FoundResource
-
     assert str(FoundResource(CATALOG["VPC"], PATHS["VPC"], Live({}))) == "VPC without a name ()"

@@ -1,4 +1,4 @@
-"""Resources that get no manifest, and the reasons."""
+"""Resources that get no manifest, and the reasons. In `shop()`, the server c1 uses most other resources."""
 
 from __future__ import annotations
 
@@ -13,6 +13,7 @@ from tests.unit.aruba.importing.shop import (
     STORAGE,
     found_resource,
     import_resources,
+    import_shop_with,
     manifests,
     shop,
     skip_reasons,
@@ -20,7 +21,7 @@ from tests.unit.aruba.importing.shop import (
 
 
 def test_a_key_pair_without_a_value_and_the_server_that_uses_it():
-    result = import_resources(shop() | {"k1": found_resource("KeyPair", "k1", {}, name="Ops")})
+    result = import_shop_with(found_resource("KeyPair", "k1", {}, name="Ops"))
     assert skip_reasons(result) == {
         "k1": "the cloud returns no value for spec.value",
         "c1": "it refers to KeyPair Ops (k1), which is left out",
@@ -30,10 +31,8 @@ def test_a_key_pair_without_a_value_and_the_server_that_uses_it():
 
 def test_a_server_whose_boot_volume_is_missing_in_the_response():
     server = {name: value for name, value in SERVER.items() if name != "bootVolume"}
-    assert (
-        "spec.bootVolumeReference"
-        in skip_reasons(import_resources(shop() | {"c1": found_resource("CloudServer", "c1", server)}))["c1"]
-    )
+    reasons = skip_reasons(import_shop_with(found_resource("CloudServer", "c1", server)))
+    assert "spec.bootVolumeReference" in reasons["c1"]
 
 
 @pytest.mark.parametrize("state", ["Failed", "Disabled"])
@@ -46,7 +45,7 @@ def test_the_reason_for_a_failed_resource_comes_from_the_cloud(state):
 
 
 def test_a_resource_that_is_being_deleted():
-    reasons = skip_reasons(import_resources(shop() | {"e1": found_resource("ElasticIP", "e1", state="Deleting")}))
+    reasons = skip_reasons(import_shop_with(found_resource("ElasticIP", "e1", state="Deleting")))
     assert reasons["e1"] == "it is being deleted in the cloud"
     assert set(reasons) == {"e1", "c1"}
 
@@ -60,14 +59,14 @@ def test_a_resource_of_another_object_needs_take_over():
 
 
 def test_a_resource_that_is_being_updated_is_imported_with_a_remark():
-    result = import_resources(shop() | {"v1": found_resource("VPC", "v1", state="Updating")})
+    result = import_shop_with(found_resource("VPC", "v1", state="Updating"))
     assert skip_reasons(result) == {}
     assert "Updating" in next(item.remarks[0] for item in result.imported if item.found.live.id == "v1")
 
 
 def test_a_reference_to_a_missing_resource():
     gone = SERVER | {"keyPair": {"uri": f"{COMPUTE}/keyPairs/gone"}}
-    reasons = skip_reasons(import_resources(shop() | {"c1": found_resource("CloudServer", "c1", gone)}))
+    reasons = skip_reasons(import_shop_with(found_resource("CloudServer", "c1", gone)))
     assert reasons == {"c1": "it refers to KeyPair gone, which was not found in this project"}
 
 
@@ -83,28 +82,26 @@ def test_two_addresses_for_a_field_that_allows_one():
 
 
 def test_a_value_that_the_schema_does_not_allow():
-    reasons = skip_reasons(
-        import_resources(shop() | {"b1": found_resource("BlockStorage", "b1", BOOT | {"billingPeriod": "Week"})})
-    )
+    reasons = skip_reasons(import_shop_with(found_resource("BlockStorage", "b1", BOOT | {"billingPeriod": "Week"})))
     assert "spec.billingPeriod" in reasons["b1"]
     assert set(reasons) == {"b1", "c1"}
 
 
 def test_validation_errors_are_reported_as_the_engine_words_them():
     reasons = skip_reasons(
-        import_resources(shop() | {"k1": found_resource("KeyPair", "k1", {"value": "ssh-rsa A"}, region="ITMI-Milan")})
+        import_shop_with(found_resource("KeyPair", "k1", {"value": "ssh-rsa A"}, region="ITMI-Milan"))
     )
     assert reasons == {"c1": "spec.region is 'ITBG-Bergamo', but KeyPair shop/keypair-k1 has 'ITMI-Milan'"}
 
 
 def test_a_resource_that_belongs_to_another_vpc():
     row = found_resource("SecurityGroup", "g1", {"vpc": {"uri": f"{NET}/vpcs/other"}})
-    assert "the cloud shows it in VPC other" in skip_reasons(import_resources(shop() | {"g1": row}))["g1"]
+    assert "the cloud shows it in VPC other" in skip_reasons(import_shop_with(row))["g1"]
 
 
 def test_a_reason_is_always_one_line():
     row = found_resource("VPC", "v1", state="Failed", failure_reason="a\n---\nkind: Secret", name="x\ny: z")
-    result = import_resources(shop() | {"v1": row})
+    result = import_shop_with(row)
     assert all("\n" not in str(left) for left in result.skipped)
 
 
@@ -116,7 +113,5 @@ def test_a_left_out_resource_does_not_change_the_names_of_others():
 
 def test_a_server_with_a_volume_that_no_listing_contains():
     links = [*SERVER["linkedResources"], {"uri": f"{STORAGE}/blockStorages/b9"}]
-    reasons = skip_reasons(
-        import_resources(shop() | {"c1": found_resource("CloudServer", "c1", SERVER | {"linkedResources": links})})
-    )
+    reasons = skip_reasons(import_shop_with(found_resource("CloudServer", "c1", SERVER | {"linkedResources": links})))
     assert reasons == {"c1": "it refers to BlockStorage b9, which was not found in this project"}

@@ -28,9 +28,8 @@ async def listing():
         api_gateway="http://cloud", keycloak_url="http://login", client_id="id-1", client_secret="secret-1"
     )
     messages = []
-    # The empty string is the tenant.
-    async with AsyncClient() as http, RetryingCloud(settings, http, LoopClock(), "", messages.append) as retrying:
-        return await retrying.list_resources(VPCS), messages
+    async with AsyncClient() as http, RetryingCloud(settings, http, LoopClock(), tenant="", log=messages.append) as api:
+        return await api.list_resources(VPCS), messages
 
 
 @pytest.mark.parametrize("reply", [{"status_code": 503}, {"status_code": 429, "headers": {"retry-after": "7"}}])

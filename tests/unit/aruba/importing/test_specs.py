@@ -16,6 +16,7 @@ from tests.unit.aruba.importing.shop import (
     SERVER,
     found_resource,
     import_resources,
+    import_shop_with,
     imported_spec,
     manifests,
     shop,
@@ -57,8 +58,7 @@ def test_every_object_comes_after_the_ones_that_it_refers_to():
 
 
 def test_annotations_have_the_id_and_the_cloud_name_if_it_differs():
-    rows = shop() | {"v1": found_resource("VPC", "v1", {"default": False}, name="Shop Net")}
-    result = manifests(import_resources(rows))
+    result = manifests(import_shop_with(found_resource("VPC", "v1", {"default": False}, name="Shop Net")))
     assert result["v1"]["metadata"] == {
         "name": "shop-net",
         "namespace": "shop",
@@ -67,6 +67,7 @@ def test_annotations_have_the_id_and_the_cloud_name_if_it_differs():
     assert result["k1"]["metadata"]["annotations"] == {"arubacloud.com/resource-id": "k1"}
 
 
+# The properties that the cloud shows, and the fields of the imported spec.
 RULES = [
     ({"protocol": "ANY", "port": None}, {"protocol": "ALL"}),
     ({"protocol": "any"}, {"protocol": "ALL"}),
@@ -81,16 +82,14 @@ RULES = [
 @pytest.mark.parametrize(("shown", "expected"), RULES)
 def test_protocol_and_port_of_a_rule_are_converted_to_the_specs_values(shown, expected):
     row = found_resource("SecurityRule", "r1", RULE | {"port": None} | shown, region=None)
-    result = imported_spec(import_resources(shop() | {"r1": row}), "r1")
+    result = imported_spec(import_shop_with(row), "r1")
     assert {name: result[name] for name in ("protocol", "port") if name in result} == expected
     assert result["target"] == {"type": "Ip", "value": ANYWHERE["value"]}
 
 
 def test_a_target_group_is_written_as_the_operators_path():
     target = {"kind": "securityGroup", "value": GROUP.replace("securityGroups", "securitygroups")}
-    result = imported_spec(
-        import_resources(shop() | {"r1": found_resource("SecurityRule", "r1", RULE | {"target": target})}), "r1"
-    )
+    result = imported_spec(import_shop_with(found_resource("SecurityRule", "r1", RULE | {"target": target})), "r1")
     assert result["target"] == {"type": "SecurityGroup", "value": GROUP}
 
 
@@ -130,7 +129,7 @@ def test_a_region_is_spelt_like_the_one_of_the_owner():
 
 
 def test_the_tenant_is_set_only_if_it_is_given():
-    result = build_import(CATALOG, list(shop().values()), ImportTarget("shop", "ARU-1"))
+    result = build_import(CATALOG, list(shop().values()), ImportTarget("shop", tenant="ARU-1"))
     assert {item.manifest["spec"]["tenant"] for item in result.imported} == {"ARU-1"}
     assert not any("tenant" in item.manifest["spec"] for item in import_resources(shop()).imported)
 
@@ -153,7 +152,7 @@ def test_resources_that_the_platform_creates_get_a_remark():
 def test_a_server_without_an_address_and_data_volumes():
     links = [link for link in SERVER["linkedResources"] if link["uri"] == GROUP]
     result = imported_spec(
-        import_resources(shop() | {"c1": found_resource("CloudServer", "c1", SERVER | {"linkedResources": links})}),
+        import_shop_with(found_resource("CloudServer", "c1", SERVER | {"linkedResources": links})),
         "c1",
     )
     assert "elasticIPReference" not in result

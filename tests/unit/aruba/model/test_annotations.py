@@ -18,7 +18,7 @@ def meta(**annotations: str) -> ObjectMeta:
 
 @pytest.mark.parametrize(("value", "expected"), [("", ""), ("2026-07-01", "2026-07-01"), ("x" * 200, "x" * 128)])
 def test_any_text_can_request_a_reconcile(value: str, expected: str) -> None:
-    assert reconcile_at(meta(reconcile_at=value)) == expected
+    assert reconcile_at(meta(reconcile_at=value)) == expected  # cut to 128 characters, because the status repeats it
     assert reconcile_at(meta()) == ""
 
 
@@ -42,7 +42,7 @@ def test_owner_tags_are_recognised(tag: str, expected: bool) -> None:
 def test_an_owner_tag_depends_only_on_the_uid() -> None:
     """The tag is on existing resources, so its format must never change."""
     assert owner_tag("0b6f6d0e-2f0a-4a58-9f27-3e3f1b1f0001") == "k8s-el3yyajv2oh4ffw4"
-    assert len(owner_tag("")) == 20
+    assert len(owner_tag("")) == 20  # "k8s-" and 16 characters
 
 
 def test_user_labels_differ_before_their_first_digit() -> None:

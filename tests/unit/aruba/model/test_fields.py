@@ -25,13 +25,15 @@ def test_every_field_is_compared_or_in_the_path_or_ignored_with_a_reason(name: s
     ignored = {f.name: f.ignored.why for f in kind.fields if f.ignored is not None}
     compared = {f.name for f in kind.fields if f.compared}
     assert in_path == set(kind_data(name).in_path)
-    excused = {f.name for f in kind.references if kind.collection.by_name and kind.collection.by_name.field == f.name}
+    may_be_ignored = {
+        f.name for f in kind.references if kind.collection.by_name and kind.collection.by_name.field == f.name
+    }
     rotated = set(kind.rotation.fields if kind.rotation else ())
-    excused |= {"connectionSecret.name"} if kind.output else set()  # further fields that may be ignored
-    excused |= {kind.resize.policy} if kind.resize else set()
-    excused |= {f.name for f in kind.references if kind.invocation} - in_path
-    assert set(ignored) == IGNORED | excused | {f.name for f in kind.fields if f.seed or f.on_delete}
-    assert all(len(why.split()) > 3 for why in ignored.values())  # a real reason
+    may_be_ignored |= {"connectionSecret.name"} if kind.output else set()
+    may_be_ignored |= {kind.resize.policy} if kind.resize else set()
+    may_be_ignored |= {f.name for f in kind.references if kind.invocation} - in_path
+    assert set(ignored) == IGNORED | may_be_ignored | {f.name for f in kind.fields if f.seed or f.on_delete}
+    assert all(len(why.split()) > 3 for why in ignored.values())  # the reason is a sentence
     supplying = {f.name for f in kind.fields if f.within}  # compared as the range that they give
     assert compared == {f.name for f in kind.fields} - in_path - set(ignored) - ONLY_SENT - rotated - supplying
     assert ("tags" in compared) == (kind.collection.flat is None and kind.invocation is None)

@@ -12,7 +12,7 @@ from hooks.component.render import parser as worker_parser
 from hooks.component.render.fault import BadInput
 from hooks.component.render.pipeline import combine_values
 from tests.support.rendering import build_render_job
-from tests.support.yaml_forms import HEAD
+from tests.support.yaml_forms import HEAD as VALID_OBJECT
 
 ALIAS_BOMB = "a0: &a0 [x, x]\n" + "".join(f"a{n}: &a{n} [*a{n - 1}, *a{n - 1}]\n" for n in range(1, 40))
 
@@ -49,18 +49,23 @@ def read_errors(files, *more, **options):
         (b"a: !!binary '?'\n", "base64"),
         (b"a: " + b"[" * 300 + b"]" * 300, "more than 200 levels"),
         (ALIAS_BOMB.encode(), "excessive aliasing"),
-        (HEAD.encode(), "line 10: the key apiVersion is repeated"),
+        (VALID_OBJECT.encode(), "line 10: the key apiVersion is repeated"),
     ],
 )
 def test_the_cause_is_named(body, message, parse):  # the body begins at line 10
-    (fault,) = read_errors({"a.yaml": f"{HEAD}---\n{HEAD}".encode() + body}, parse=parse)
+    (fault,) = read_errors({"a.yaml": f"{VALID_OBJECT}---\n{VALID_OBJECT}".encode() + body}, parse=parse)
     assert fault.startswith("a.yaml, ")
     assert message in fault
     assert "hidden" not in fault
 
 
 def test_all_faults_of_all_files_are_named_at_once(tmp_path):
-    files = {"a": "a: [\n---\n- 1\n", "b": HEAD, **read_files([tmp_path / "none", tmp_path]), "c": " a: 1\nb: 2\n"}
+    files = {
+        "a": "a: [\n---\n- 1\n",
+        "b": VALID_OBJECT,
+        **read_files([tmp_path / "none", tmp_path]),
+        "c": " a: 1\nb: 2\n",
+    }
     assert read_errors(files) == (
         "a, document 1, near line 2: did not find expected node content",
         "a, document 2, near line 3: this is a list, but an object is needed",
@@ -75,7 +80,7 @@ def test_all_faults_of_all_files_are_named_at_once(tmp_path):
 
 def test_with_notes_only_what_is_meant_as_an_object_must_be_one():
     notes = []
-    files = {"values": "a: 1", "patch": "- op: add", "Chart": "apiVersion: v2", "joined": HEAD * 2}
+    files = {"values": "a: 1", "patch": "- op: add", "Chart": "apiVersion: v2", "joined": VALID_OBJECT * 2}
     assert [name for name, _ in read_objects(files, notes.append)] == ["joined"]
     assert [note.partition(",")[0] for note in notes] == list(files)
     assert "kind must be set" in read_errors({"a": "apiVersion: example.com/v1"}, notes.append)[0]

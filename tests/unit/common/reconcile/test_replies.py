@@ -1,4 +1,4 @@
-"""What a replica concludes from its last reply."""
+"""Whether a call shows the status of the last reply (CURRENT), the one before (BEHIND), or needs a read (UNKNOWN)."""
 
 from __future__ import annotations
 

@@ -10,10 +10,10 @@ from hooks.component.settings import Settings
 
 def test_a_change_applies_at_once_or_after_the_interval(tmp_path: Path) -> None:
     now = 0.0
-    settings = SettingsWatcher(Settings, tmp_path, None, {}, lambda: now)
+    settings = SettingsWatcher(Settings, tmp_path, None, {}, monotonic=lambda: now)
     (tmp_path / "log-level").write_text("warn")
     assert settings.refresh()
-    for _ in range(BURST):  # uses up the checks that are made at once
+    for _ in range(BURST):  # uses up the checks that are allowed without a pause
         settings.refresh()
     (tmp_path / "log-level").write_text("error")
     assert not settings.refresh()

@@ -8,7 +8,7 @@ from hooks.cli.local.stack import load_settings
 from hooks.component.settings import Settings as ComponentSettings
 from tests.unit.common.settings.test_watched import start_watcher, write_settings
 
-KEYS = {"client-id": "id", "client-secret": "example"}
+API_KEY = {"client-id": "id", "client-secret": "example"}
 PROTECTIVE_SETTINGS = {
     ArubaSettings: "api-gateway keycloak-url tenant-policy reference-policy adoption-scope mode "
     "adoption-policy delete-policy on-external-delete drift-policy suspend deletion-protection",
@@ -19,14 +19,13 @@ PROTECTIVE_SETTINGS = {
 @pytest.mark.parametrize("settings_class", PROTECTIVE_SETTINGS)
 @pytest.mark.parametrize("text", ["", "\ufeff \r\n"])
 def test_only_settings_that_protect_something_must_not_be_empty(settings_class, text):
-    keys = {spec.name.replace("_", "-") for spec in settings_class.all_fields()} - KEYS.keys()
-    as_files = settings_class.load(dict.fromkeys(keys, text), KEYS, {})
-    as_variables = settings_class.load({}, KEYS, {settings_class.variable(key): text for key in keys})
+    keys = {spec.name.replace("_", "-") for spec in settings_class.all_fields()} - API_KEY.keys()
+    as_files = settings_class.load(dict.fromkeys(keys, text), API_KEY, {})
+    as_variables = settings_class.load({}, API_KEY, {settings_class.variable(key): text for key in keys})
     for loaded in (as_files, as_variables):
         assert loaded.settings is None
-        assert [fault.partition(": empty (")[0] for fault in loaded.faults] == PROTECTIVE_SETTINGS[
-            settings_class
-        ].split()
+        refused = [fault.partition(": empty (")[0] for fault in loaded.faults]
+        assert refused == PROTECTIVE_SETTINGS[settings_class].split()
 
 
 def test_the_first_source_that_exists_decides():

@@ -15,8 +15,7 @@ def test_metric_names_have_the_prefix_and_the_documented_labels():
     metrics = Metrics("aruba")
     metrics.record_webhook("VPC", "sync", "ok", 0.2)
     metrics.record_kube_request("PATCH", "vpcs", 200, 0.01)
-    # Phase and reason before and after, success, seconds.
-    metrics.record_pass("VPC", ("", ""), ("Creating", "ShallSynchronize"), True, 0.5)
+    metrics.record_pass("VPC", before=("", ""), after=("Creating", "ShallSynchronize"), ok=True, seconds=0.5)
     assert value(metrics, "aruba_hook_duration_seconds_sum", kind="VPC", hook="sync", outcome="ok") == 0.2
     assert value(metrics, "aruba_phase_transitions_total", kind="VPC", **{"from": "", "to": "Creating"}) == 1
     name = "aruba_kubernetes_request_duration_seconds_count"
@@ -29,7 +28,7 @@ def test_metric_names_have_the_prefix_and_the_documented_labels():
 @pytest.mark.parametrize(("ok", "after"), [(False, "Failed"), (True, "Active")])
 def test_only_a_successful_change_of_phase_counts_as_a_transition(ok, after):
     metrics = Metrics("aruba")
-    metrics.record_pass("VPC", ("Active", ""), (after, ""), ok, 0.1)
+    metrics.record_pass("VPC", before=("Active", ""), after=(after, ""), ok=ok, seconds=0.1)
     assert value(metrics, "aruba_phase_transitions_total", kind="VPC", **{"from": "Active", "to": after}) is None
 
 

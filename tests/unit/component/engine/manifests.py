@@ -61,7 +61,7 @@ def widget(**fields: Any) -> Raw:
 
 def component_defaults(**spec: Any) -> DependentDefaults:
     """Returns the defaults of a Component in the Namespace `home`."""
-    found = read_defaults(ComponentSpec.model_validate({"sourceRef": {}} | spec), "home", "c0ffee")  # its digest
+    found = read_defaults(ComponentSpec.model_validate({"sourceRef": {}} | spec), "home", component_digest="c0ffee")
     assert isinstance(found, DependentDefaults)
     return found
 

@@ -10,7 +10,7 @@ from hooks.common.http import AsyncClient
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.act.deletion_checks import find_foreign_instance
 from hooks.component.engine.act.rollout import Rollout
-from hooks.component.engine.decide.settling import SETTLE_TIME
+from hooks.component.engine.decide.settling import SETTLE_TIME  # how long an earlier write may still arrive
 from hooks.component.engine.decide.steps import Plan
 from hooks.component.engine.observe.ownership import OwnerId, owner_id
 from hooks.component.engine.read.component import Component, read_component
@@ -81,7 +81,9 @@ async def test_a_read_that_began_too_early_proves_nothing() -> None:
         update={"since": cluster.clock.now() - timedelta(seconds=1)}
     )
     objects = DynamicClient(client, cluster.clock, SAP_OPERATOR_NAME)
-    plan = await Rollout(objects, kube, cluster.deadline(), "").apply_waves(deleted_component(cluster, record), {})
+    plan = await Rollout(objects, kube, cluster.deadline(), attempt_id="").apply_waves(
+        deleted_component(cluster, record), {}
+    )
     assert isinstance(plan, Plan)
     assert [item.name for item in plan.inventory] == ["a"]
 
@@ -95,9 +97,9 @@ async def test_objects_of_a_kind_that_is_new_are_found() -> None:
     owner = await define_widgets(cluster, kube)
     _, widget = valid_dependents(crd(), WIDGET)
     await create(cluster, "/apis/x.io/v1/namespaces/default/widgets", applied_object(widget, owner))
-    since = cluster.clock.now() - SETTLE_TIME  # long enough ago that no earlier write can still arrive
+    since = cluster.clock.now() - SETTLE_TIME
     record = inventory_entry(widget).model_copy(update={"since": since})
-    plan = await Rollout(cluster.objects, kube, cluster.deadline(), "").apply_waves(
+    plan = await Rollout(cluster.objects, kube, cluster.deadline(), attempt_id="").apply_waves(
         deleted_component(cluster, record), {}
     )
     assert isinstance(plan, Plan)

@@ -52,9 +52,8 @@ def test_different_values_have_different_digests(one, other):
 
 @pytest.mark.component_scenario(59)
 def test_an_object_that_is_written_once_has_one_digest():
-    assert (
-        object_digest(BODY, ReconcilePolicy.ONCE, "c1") == "__once__" == object_digest({}, ReconcilePolicy.ONCE, "c2")
-    )
+    for body, digest_of_component in ((BODY, "c1"), ({}, "c2")):
+        assert object_digest(body, ReconcilePolicy.ONCE, digest_of_component) == "__once__"
 
 
 @pytest.mark.component_scenario(60)

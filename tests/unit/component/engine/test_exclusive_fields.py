@@ -1,4 +1,4 @@
-"""Some fields exclude others, as the strategy Recreate excludes `rollingUpdate`. An apply must remove those."""
+"""Some fields exclude others, as the strategy Recreate excludes `rollingUpdate`. These are called displaced."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from hooks.component.model.policies import UpdatePolicy
 
 ROLLING = {"strategy": {"type": "RollingUpdate", "rollingUpdate": {"maxSurge": "25%"}}}
 RECREATE = {"strategy": {"type": "Recreate"}}
-MAIN = 'k:{"name":"main"}'
+MAIN = 'k:{"name":"main"}'  # how managedFields names the list item main
 
 
 def object_with_spec(spec, *entries, api_version="apps/v1"):
@@ -86,9 +86,7 @@ def test_the_operator_becomes_the_only_owner_of_a_displaced_field():
 
 
 def test_only_entries_of_removed_versions_get_another_one():
-    served = ApiResources(
-        ApiResource("apps", version, "Thing", "things", True, frozenset()) for version in ("v1", "v2")
-    )
+    served = ApiResources(ApiResource("apps", version, "Thing", "things", namespaced=True) for version in ("v1", "v2"))
     newer = managed_fields_entry("other", {"f:c": {}}, version="apps/v2")
     live = object_with_spec(
         {},

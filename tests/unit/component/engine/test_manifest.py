@@ -70,7 +70,6 @@ def config_map_with_metadata(**meta):
     ],
 )
 def test_fields_of_wrong_types(raw, text):
-    """A label that is no text is an error that names the object."""
     assert validation_fault(raw).details == (text,)
 
 

@@ -11,7 +11,7 @@ from hooks.component.model.advisor import Advisor
 from hooks.component.model.names import OWNER_ID
 from hooks.component.model.policies import AdoptionPolicy
 
-OURS = owner_id("c1", "team", "shop")
+OURS = owner_id("c1", "team", "shop")  # the cluster's UID, and the Component's Namespace and name
 OTHER = owner_id("c1", "team", "bank")
 
 

@@ -18,11 +18,9 @@ CREATED = datetime(2026, 7, 1, 8, tzinfo=UTC)
 LATER = CREATED + timedelta(hours=1)
 CURRENT, IN_PROGRESS, FAILED, UNKNOWN = Readiness.CURRENT, Readiness.IN_PROGRESS, Readiness.FAILED, Readiness.UNKNOWN
 
-OBSERVED_GENERATION, READY_CONDITION, TEST_CONDITION = (
-    "has-observed-generation",
-    "has-ready-condition",
-    "conditions=Test",
-)
+OBSERVED_GENERATION = "has-observed-generation"
+READY_CONDITION = "has-ready-condition"
+TEST_CONDITION = "conditions=Test"
 
 
 def readiness_of(obj: dict[str, Any], hints: str | None = None) -> ReadinessResult:
@@ -86,7 +84,7 @@ def test_hints_and_generations(
 
 
 def test_an_object_without_status_waits_for_what_the_hints_promise() -> None:
-    fresh = {"status": ...}
+    fresh = {"status": ...}  # `...` removes the field
     assert readiness_of(ready_object("Certificate", fresh)).ready
     assert (
         readiness_of(ready_object("Certificate", fresh), OBSERVED_GENERATION).text
@@ -129,7 +127,8 @@ def test_invalid_hints_are_a_fault_that_names_the_annotation(text: str) -> None:
     assert check_hints(text) == fault.text
 
 
-# Paths into the first and second condition of a sample.
+# Paths into the conditions of the ready objects. Pod: PodScheduled, Ready. Deployment: Available, Progressing.
+# Job: Failed, Complete. CRD: NamesAccepted, Established. The generation and the number of replicas are 3.
 STATUS_0, STATUS_1 = "status.conditions.0.status", "status.conditions.1.status"
 REASON_0, REASON_1 = "status.conditions.0.reason", "status.conditions.1.reason"
 PHASE = "status.phase"

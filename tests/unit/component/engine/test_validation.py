@@ -1,4 +1,4 @@
-"""From manifests to dependents, and the faults that prevent it."""
+"""How a set of manifests becomes dependents, the objects that a Component applies, and what makes it invalid."""
 
 from __future__ import annotations
 
@@ -58,7 +58,7 @@ def test_the_namespace_of_the_component_is_the_default():
 
 @pytest.mark.parametrize(("scope", "namespace"), [("Namespaced", "home"), ("Cluster", "")])
 def test_a_definition_in_the_set_decides_about_the_scope(scope, namespace):
-    other = ApiResource("x.io", "v1", "Widget", "widgets", scope == "Cluster")
+    other = ApiResource("x.io", "v1", "Widget", "widgets", namespaced=scope == "Cluster")  # contradicts the CRD
     for cluster in (CLUSTER, ApiResources([*SERVED, other])):
         assert valid_dependents(widget(), crd(scope), cluster=cluster)[0].key.namespace == namespace
 
@@ -86,16 +86,15 @@ def test_unknown_kinds():
 
 
 def test_a_kind_that_the_api_server_cannot_describe_now_is_no_fault_of_the_manifests():
-    cluster = ApiResources(SERVED, frozenset({"y.io"}))
+    cluster = ApiResources(SERVED, unavailable=frozenset({"y.io"}))
     found = validation_fault(gadget(), config_map(), cluster=cluster)
     assert found == invalid("Gadget g: API discovery is currently unavailable for Gadget in y.io/v1")
     assert (
         "discovery is currently unavailable"
         not in validation_fault(gadget(), config_map(apply_order="x"), cluster=cluster).text
     )
-    assert valid_dependents(
-        gadget(), api_service(), cluster=cluster
-    )  # else the set could not install the server of the kind
+    # Otherwise a Component could never install the APIService that serves the kind.
+    assert valid_dependents(gadget(), api_service(), cluster=cluster)
 
 
 # Annotations
@@ -105,16 +104,9 @@ def test_policies_come_from_the_component_and_annotations_take_precedence():
     spec = {"adoptionPolicy": "Never", "updatePolicy": "Replace", "deletePolicy": "Orphan", "reapplyInterval": "5m"}
     other = {"adoption_policy": "Always", "update_policy": "ssa-merge", "delete_policy": "orphan-on-apply"}
     first, second = valid_dependents(config_map(), config_map("b", reapply_interval="1h30m", **other), **spec)
-    assert (first.adoption, first.update, first.delete) == (
-        AdoptionPolicy.NEVER,
-        UpdatePolicy.REPLACE,
-        DeletePolicy.ORPHAN,
-    )
-    assert (second.adoption, second.update, second.delete) == (
-        AdoptionPolicy.ALWAYS,
-        UpdatePolicy.SSA_MERGE,
-        DeletePolicy.ORPHAN_ON_APPLY,
-    )
+    assert (first.adoption, second.adoption) == (AdoptionPolicy.NEVER, AdoptionPolicy.ALWAYS)
+    assert (first.update, second.update) == (UpdatePolicy.REPLACE, UpdatePolicy.SSA_MERGE)
+    assert (first.delete, second.delete) == (DeletePolicy.ORPHAN, DeletePolicy.ORPHAN_ON_APPLY)
     assert (first.reapply_interval, second.reapply_interval) == (timedelta(minutes=5), timedelta(minutes=90))
 
 
@@ -128,7 +120,7 @@ def test_defaults_without_any_policy():
 
 def test_a_wrong_reapply_interval_of_the_component():
     spec = ComponentSpec.model_validate({"sourceRef": {}, "reapplyInterval": "soon"})
-    assert read_defaults(spec, "home", "") == invalid(
+    assert read_defaults(spec, "home", component_digest="") == invalid(
         'spec.reapplyInterval is "soon": expected a duration such as 90s, 10m or 1h30m, at most 8760h'
     )
 
@@ -317,7 +309,7 @@ def test_objects_that_are_still_to_be_deleted_count_too():
         inventory_entry(dependent)
         for dependent in valid_dependents(*(config_map(f"old{number}") for number in range(3000)))
     ]
-    wanted = valid_dependents(*(config_map(f"new{number}") for number in range(501)))  # one too many
+    wanted = valid_dependents(*(config_map(f"new{number}") for number in range(501)))  # MAX_OBJECTS + 1 in total
     assert "501 objects in the manifests and 3000 that are still to be deleted" in str(check_pruning(inventory, wanted))
     assert check_pruning(inventory, wanted[1:]) is None
 

@@ -23,7 +23,7 @@ CHART = {
 
 
 def import_results(*objects, only=None, parents=(), absent=()):
-    """Returns the results by the name of their origin. `parents` are pairs of a child and its parent."""
+    """Returns the results by the name of the Flux object (app by default). `parents` are pairs of child and parent."""
     by_key = {Key.of(obj): obj for obj in (CHART, *objects)}
     setup = FluxSetup(by_key, {Key.of(child): Key.of(parent) for child, parent in parents}, frozenset(absent))
     selected = [key for key in setup.applied if only is None or key.name in only]
@@ -214,9 +214,8 @@ def test_the_default_service_account_of_a_multi_tenant_flux_is_kept(arguments):
 
 def test_an_optional_reference_is_left_out_only_if_it_is_known_to_be_absent():
     refs = [SECRET | {"name": name, "optional": True} for name in ("gone", "there")]
-    result = import_results(flux_object(HELM_RELEASE, valuesFrom=refs), absent=[Key("", "Secret", "default", "gone")])[
-        "app"
-    ]
+    absent = [Key("", "Secret", "default", "gone")]
+    result = import_results(flux_object(HELM_RELEASE, valuesFrom=refs), absent=absent)["app"]
     assert [ref["name"] for ref in result.component["spec"]["valuesFrom"]] == ["there"]
     assert len(result.notes) == 2  # one for each reference
 
@@ -296,9 +295,5 @@ def test_no_other_component_is_overwritten_or_suspended():
     assert import_results(flux_object(KUSTOMIZATION), earlier)["app"].takes_over
     assert import_results(flux_object(KUSTOMIZATION, path="other"), earlier)["app"].component is None
     assert import_results(flux_object(KUSTOMIZATION, namePrefix="a-"), earlier)["app"].component is None
-    assert (
-        import_results(
-            flux_object(KUSTOMIZATION), flux_object(HELM_RELEASE), flux_object(KUSTOMIZATION, "app-release")
-        )["app-release"].component
-        is None
-    )
+    clashing = flux_object(KUSTOMIZATION), flux_object(HELM_RELEASE), flux_object(KUSTOMIZATION, "app-release")
+    assert import_results(*clashing)["app-release"].component is None

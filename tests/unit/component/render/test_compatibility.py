@@ -48,7 +48,7 @@ HTTP_SOURCE = {"httpRepository": {"url": "https://example.com/shop.tgz"}}
 
 
 @pytest.mark.parametrize(
-    ("source", "more", "applied"),
+    ("source", "more_files", "is_packaged"),
     [
         ({"fluxHelmChart": {"name": "a"}}, {}, True),
         ({"fluxOciRepository": {"name": "a"}}, {"shop/Chart.yaml": PACKAGED_CHART_YAML}, True),
@@ -59,13 +59,14 @@ HTTP_SOURCE = {"httpRepository": {"url": "https://example.com/shop.tgz"}}
         ({"fluxGitRepository": {"name": "a"}}, {"shop/Chart.yaml": PACKAGED_CHART_YAML}, False),
     ],
 )
-def test_helmignore_does_not_apply_to_a_packaged_chart(source, more, applied):
+def test_helmignore_does_not_apply_to_a_packaged_chart(source, more_files, is_packaged):
+    """`helm package` is recognized by its output: one top folder, and a sorted Chart.yaml without comments."""
     files = (
         chart()
         | {".helmignore": "secrets.yaml"}
         | in_folder("charts/db", chart("db", secrets=config_map_template("1")))
     )
-    assert texts(in_folder("shop", files) | more, path="shop", sourceRef=source) == ["1"] * applied
+    assert texts(in_folder("shop", files) | more_files, path="shop", sourceRef=source) == ["1"] * is_packaged
 
 
 @pytest.mark.parametrize("rules", ["**/a.yaml", "templates/*\n!templates/b.yaml"])
@@ -109,10 +110,8 @@ def test_the_notes_can_refuse_values_but_not_an_upgrade():
     files = chart(a=config_map_template(".Release.IsUpgrade"), B=config_map_template(".Release.IsUpgrade", "b")) | {
         "templates/NOTES.txt": notes
     }
-    assert [obj["data"]["text"] for obj in run_render_job(build_render_job(files)._replace(release=2)).objects] == [
-        "true",
-        "true",
-    ]
+    upgrade = build_render_job(files)._replace(release=2)
+    assert [obj["data"]["text"] for obj in run_render_job(upgrade).objects] == ["true", "true"]
     assert "NOTES.txt, line 1: give the password" in render_error(files, values={"bad": True})
 
 

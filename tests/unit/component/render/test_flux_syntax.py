@@ -43,12 +43,12 @@ def texts(files, **post_build):
     ],
 )
 def test_the_yaml_text_is_substituted(text, value, expected):
-    (obj,) = substitute_as_flux([config_map() | {"text": text}], {"V": value, "q": '"'}, [])
+    (obj,) = substitute_as_flux([config_map() | {"text": text}], {"V": value, "q": '"'}, secrets=[])
     assert obj["text"] == expected
 
 
 def test_without_variables_nothing_is_substituted():
-    assert substitute_as_flux([config_map(text="${V:=a} $$")], {}, []) == [config_map(text="${V:=a} $$")]
+    assert substitute_as_flux([config_map(text="${V:=a} $$")], {}, secrets=[]) == [config_map(text="${V:=a} $$")]
 
 
 @pytest.mark.parametrize("syntax", ["SAP", "Flux"])
@@ -81,7 +81,7 @@ def test_the_label_or_annotation_of_flux_disables_the_substitution(syntax):
 )
 def test_an_error_names_its_cause_but_no_value(obj, variables, message):
     with pytest.raises(BadInput) as raised:
-        substitute_as_flux([obj], variables, [])
+        substitute_as_flux([obj], variables, secrets=[])
     assert message in str(raised.value)
     assert "hunter2" not in str(raised.value)
 

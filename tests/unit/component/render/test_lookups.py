@@ -41,7 +41,7 @@ class CountingWorker(WorkerProcess):
 async def test_all_allowed_lookups_need_one_run():
     async with aclosing(CountingWorker()) as worker:
         renderer = Renderer(WorkerPool([worker], TIMEOUT))
-        for name in CHAINS:
+        for name in CHAINS:  # the forms of a source
             count = MAX_LOOKUPS if name == "chart" else 20
             result = await renderer.render(
                 name, build_render_job(chained_lookups(name, count))._replace(answers={}), answer_chained_lookup
@@ -66,7 +66,7 @@ async def test_a_job_that_ends_at_a_question_leaves_a_usable_worker():
 
     failure = KubeFailure("no answer")
     async with aclosing(WorkerProcess()) as worker:
-        renderer = Renderer(pool := WorkerPool([worker], TIMEOUT, TIMEOUT))
+        renderer = Renderer(pool := WorkerPool([worker], seconds=TIMEOUT, trace=TIMEOUT))
         assert await renderer.render("a", JOB_WITH_ONE_LOOKUP, fail_lookup) is failure
         assert (pool.running, pool.restarts) == (1, 0)
         assert (await renderer.render("b", JOB_WITH_ONE_LOOKUP, kill_worker)).objects[0]["data"] == {"text": "1"}
@@ -97,9 +97,10 @@ class LookupChainWorker:
             return self._end(RenderResult([], "unanswered", tuple(self._questions)))
         else:
             self._job.answers[self._questions[-1]] = message
-        while len(self._questions) < self._job.values:
-            await asyncio.sleep(min(self._job.revised, seconds))
-            if (seconds := seconds - self._job.revised) < 0:
+        links, work = self._job.values, self._job.revised  # see `chain_job`
+        while len(self._questions) < links:
+            await asyncio.sleep(min(work, seconds))
+            if (seconds := seconds - work) < 0:
                 return self._end(WorkerStopped(TOO_SLOW))
             name = self._job.answers[self._questions[-1]][0]["data"]["next"] if self._questions else "0"
             self._questions.append(question := ("object", "v1", "ConfigMap", "a", name, ""))
@@ -135,7 +136,7 @@ def answering_after(seconds, questions=None):
 
 
 async def test_waiting_for_the_cluster_is_no_render_time():
-    """The same is true of the second worker, which a Namespace may use only briefly while others need it."""
+    """Nor does it count against BORROW_SECONDS, the time for which one Namespace may occupy all workers."""
     pool = WorkerPool(workers := [LookupChainWorker(), LookupChainWorker()])
     results = await asyncio.gather(*(Renderer(pool).render("uid", chain_job(10), answering_after(2)) for _ in workers))
     assert [result.fault for result in results] == ["", ""]
@@ -150,11 +151,8 @@ async def test_the_work_between_all_questions_shares_the_time():
 @pytest.mark.parametrize("namespace", ["red", "blue"])
 @pytest.mark.parametrize(("links", "seconds"), [(2, 8), (MAX_LOOKUPS, 0.01)], ids=["slow answers", "many answers"])
 async def test_a_job_that_waits_for_the_cluster_gives_way(namespace, links, seconds):
-    renderer, clock, questions = (
-        Renderer(WorkerPool([worker := LookupChainWorker()])),
-        asyncio.get_running_loop().time,
-        [],
-    )
+    renderer = Renderer(WorkerPool([worker := LookupChainWorker()]))
+    clock, questions = asyncio.get_running_loop().time, []
     waiting = asyncio.ensure_future(renderer.render("slow", chain_job(links), answering_after(seconds, questions)))
     await asyncio.sleep(2 * BORROW_SECONDS + 0.001)
     await renderer.render("other", chain_job(links=0, namespace=namespace), answering_after(seconds=0))

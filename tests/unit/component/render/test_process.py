@@ -52,7 +52,7 @@ async def test_the_process_has_limits_and_nothing_of_its_parent(monkeypatch):
         limits = process.joinpath("limits").read_text()
         files = [str(file.readlink()) for file in process.joinpath("fd").iterdir()]
         assert b"SECRET" not in process.joinpath("environ").read_bytes()
-        assert process.joinpath("oom_score_adj").read_text() == "1000\n"
+        assert process.joinpath("oom_score_adj").read_text() == "1000\n"  # the first to be killed
         monkeypatch.setattr(module, "MAX_IDLE_BYTES", 2**20)  # so low that the worker is stopped after its next job
         assert (await send_job(worker)).objects == [THING]
         assert not worker.running
@@ -66,7 +66,7 @@ async def test_the_process_has_limits_and_nothing_of_its_parent(monkeypatch):
 
 async def test_a_killed_process_is_replaced_and_its_job_is_finished():
     async with aclosing(WorkerProcess()) as worker:
-        pool = WorkerPool([worker], TIMEOUT, TIMEOUT)
+        pool = WorkerPool([worker], seconds=TIMEOUT, trace=TIMEOUT)
         await send_job(worker)
         os.kill(worker._process.pid, signal.SIGSTOP)
         running = asyncio.create_task(pool.run(JOB))
@@ -152,6 +152,6 @@ async def test_a_timeout_without_cpu_time_blames_the_machine():
         await send_job(worker)
         os.kill(worker._process.pid, signal.SIGSTOP)
         stopped = await send_job(worker, seconds=0.05)
-    assert "the operator lacks CPU, because the render got only 0.0 s" in _describe_stop(stopped, "a.yaml", 10)
-    busy = _describe_stop(stopped._replace(cpu_seconds=9.8), "a.yaml", 10)
+    assert "the operator lacks CPU, because the render got only 0.0 s" in _describe_stop(stopped, "a.yaml", limit=10)
+    busy = _describe_stop(stopped._replace(cpu_seconds=9.8), "a.yaml", limit=10)
     assert "the templates used 9.8 s of CPU time, so check the loops" in busy

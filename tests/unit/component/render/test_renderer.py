@@ -36,7 +36,7 @@ async def test_a_result_is_kept_until_its_version_or_an_answer_changes():
     assert [result.objects[0]["data"]["text"] for result in (first, changed)] == ["old", "new"]
     await caching.render("uid", JOB_WITH_LOOKUP._replace(digest="next"), answering({"text": "new"}))
     await caching.render("another uid", JOB_WITH_LOOKUP, answering({"text": "new"}))
-    assert caching.renders == 4
+    assert caching.renders == 4  # only the second call came from the cache
 
 
 async def test_a_failed_lookup_never_counts_as_a_missing_object():
@@ -58,7 +58,7 @@ async def test_lookups_are_limited(monkeypatch, limit):
 
 async def test_the_cache_is_bounded():
     job = build_render_job({"a.yaml": config_map_template('repeat 1000 "x"')})
-    caching = Renderer(WorkerPool([InProcessWorker()]), cache_bytes=24_000)  # room for two
+    caching = Renderer(WorkerPool([InProcessWorker()]), cache_bytes=24_000)  # room for two results
     for uid in "12121231":
         await caching.render(uid, job, FINDS_NOTHING)
     assert caching.renders == 4  # 1, 2, 3, and 1 again after 3 has displaced it
@@ -99,7 +99,7 @@ async def test_an_endless_template_ends_within_15_seconds_and_delays_nobody():
     await caching.render("endless", job._replace(now=job.now + FAILURE_TTL - 1), FINDS_NOTHING)
     assert (clock(), caching.refusals) == (13, 1)  # ten seconds, and three more for the run that finds the line
     await caching.render("endless", job._replace(now=job.now + FAILURE_TTL), FINDS_NOTHING)
-    assert (caching.refusals, caching.pool.restarts) == (2, 4)
+    assert (caching.refusals, caching.pool.restarts) == (2, 4)  # each refusal stops two runs
 
 
 def test_a_set_that_is_too_large_is_refused(monkeypatch):

@@ -116,17 +116,15 @@ def test_kustomize_runs_a_built_plugin_with_the_path_that_was_checked():
 @pytest.mark.real_time
 @pytest.mark.skipif(sys.platform != "linux", reason="needs Linux, because no other system limits the memory")
 async def test_the_workers_are_as_before_after_all_hostile_input():
-    workers, normal = (
-        [WorkerProcess(), WorkerProcess()],
-        build_render_job(chart(a=config_map_template("bitwiseOr 1 2"))),
-    )
+    workers = [WorkerProcess(), WorkerProcess()]
+    normal = build_render_job(chart(a=config_map_template("bitwiseOr 1 2")))
     async with aclosing(WorkerPool(workers, seconds=120, trace=120)) as pool:
         before = await pool.run(normal)
         memory = sum(worker.resident_bytes() for worker in workers)
         for name, (files, message) in (REFUSED | STOPPED_BY_LIMITS).items():
             # Only the endless one must run out of time.
-            has_short_limit = name == "endless"
-            result = await (WorkerPool(workers, 1, trace=10) if has_short_limit else pool).run(build_render_job(files))
+            chosen_pool = WorkerPool(workers, seconds=1, trace=10) if name == "endless" else pool
+            result = await chosen_pool.run(build_render_job(files))
             assert message in result.fault, name
             assert await pool.run(normal) == before, name
         assert pool.running == 1  # one worker is enough for one job at a time
@@ -162,7 +160,7 @@ async def test_an_expression_runs_inside_the_sandbox_and_a_costly_one_is_stopped
     endless = "all.all(a, all.all(b, all.all(c, all.all(d, d >= 0))))"
     async with aclosing(WorkerPool([WorkerProcess()], seconds=120)) as pool:
         assert await evaluate(pool, "all.size() == 1000") is True
-        assert await evaluate(WorkerPool(pool.workers, 0.5, trace=0.5), endless) == TOO_COSTLY
+        assert await evaluate(WorkerPool(pool.workers, seconds=0.5, trace=0.5), endless) == TOO_COSTLY
 
 
 def test_a_schema_reads_no_other_document(tmp_path):
@@ -172,6 +170,7 @@ def test_a_schema_reads_no_other_document(tmp_path):
 
 
 def test_the_gateway_answers_only_with_its_secret():
+    """The gateway is the loopback server through which templates call Python. The path must begin with its secret."""
     with socket.create_connection(("127.0.0.1", engine()._gateway.port)) as connection:
         connection.sendall(f"GET /{'0' * 64}/api/v1 HTTP/1.1\r\n\r\n".encode())
         assert connection.recv(100) == b""

@@ -34,7 +34,7 @@ SHAPES = {
 
 def texts(files, seed=b"seed", **changes):
     job = build_render_job(files)._replace(**changes)
-    job.answers["seed",] = (seed, "")
+    job.answers["seed",] = (seed, "")  # answers the worker's query for the seed; "" means no error
     result = run_render_job(job)
     assert not result.fault, result.fault
     return [item["data"]["text"] for item in result.objects]

@@ -64,7 +64,6 @@ def test_an_error_names_its_place(files, message):
     ],
 )
 def test_values_keep_their_types(pipeline, result):
-    """A folder of templates can have default values."""
     config = "{values: {number: 2}, includedFiles: [../shared]}"
     files = in_folder("app", {"a.yaml": config_map_template(pipeline), "binary": b"\0\xff{{", CONFIG: config}) | {
         "shared/a": "shared"

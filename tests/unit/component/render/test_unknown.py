@@ -195,7 +195,7 @@ def test_objects_may_carry_encrypted_files(text: str) -> None:
 
 def render_during_outage(files: dict[str, str]):
     job = build_render_job(files)
-    job.answers["resources",] = (api_resources([SECRET], ["down.example"]), "")
+    job.answers["resources",] = (api_resources([SECRET], ["down.example"]), "")  # that group is down
     return run_render_job(job)
 
 

@@ -27,7 +27,6 @@ async def resolve_source(cluster, wanted=None, **more):
 
 
 async def test_the_files_and_what_identifies_them():
-    """A Blueprint is a source that needs no repository."""
     cluster = await FakeCluster().prepare()
     await cluster.blueprint("web", a="one: 1\n", b="ü: 2\n")
     source = await resolve_source(cluster)
@@ -55,7 +54,7 @@ async def test_the_same_content_again_has_a_new_revision_but_the_same_version():
     assert [status.artifact.revision for status in seen] == ["generation:1", "generation:2", "generation:3"]
     assert seen[0].artifact.digest == seen[2].artifact.digest != seen[1].artifact.digest
     assert len({status.digest for status in seen}) == 3
-    assert await cluster.versions() == ["1", "2"]
+    assert await cluster.versions() == ["1", "2"]  # a.yaml of each BlueprintVersion
 
 
 async def test_a_second_pass_writes_nothing():

@@ -121,7 +121,7 @@ async def test_an_etag_counts_only_for_its_url_and_never_as_a_checksum():
     assert await server.files("/evil", header="ETag") == {"evil": b""}
     assert await server.files("/a", header="ETag") == FILES
     assert (await server.files("/evil")).cause is FaultCause.REFUSED
-    assert (await server.files("/a", "an older one", "ETag")).cause is FaultCause.VERSION_GONE
+    assert (await server.files("/a", digest="an older one", header="ETag")).cause is FaultCause.VERSION_GONE
 
 
 @pytest.mark.parametrize("target", ["/a", "file:///etc/passwd", "http://artifacts.test:99999/b", "http://[", "//xn--"])

@@ -24,7 +24,7 @@ class ClusterWithSources(FakeCluster):
     def __init__(self):
         super().__init__()
         self.server = ArtifactServer(self.net)
-        self.user = AppUser(self.client, self.clock, str, self.restart)
+        self.user = AppUser(self.client, self.clock, read_log=str, restart_hooks=self.restart)
         self.flux = FakeSourceController(self.user, self.server, [minimal_crd("GitRepository")])
 
     async def restart(self):
@@ -46,7 +46,7 @@ def http_source(**fields):
 
 
 async def test_a_rule_has_the_served_version_and_in_doubt_there_is_none():
-    """Sources of Flux are read in the version that the cluster serves."""
+    """A rule tells Metacontroller which source to watch. It must have the API version that the cluster serves."""
     cluster, ref = ClusterWithSources(), SourceRef.model_validate({"fluxBucket": {"name": "a"}})
     assert await cluster.sources.watch_rules("default", ref) == []
     await cluster.user.apply(minimal_crd("Bucket").replace("name: v1", "name: v1beta2"))
@@ -73,15 +73,15 @@ async def test_a_kept_version_yields_to_another_source_and_its_removal_but_not_t
     ref = await (await cluster.flux.install()).publish("a", ARCHIVE_V1)
     first = await cluster.resolve_ref(ref)
     await cluster.flux.publish("a", ARCHIVE_V2, "v2")
-    assert await cluster.resolve_ref(ref, first.status) == first
+    assert await cluster.resolve_ref(ref, keep=first.status) == first
     cluster.server.put("/a", ARCHIVE_V2, etag="2")
     for other in (await cluster.flux.publish("b", ARCHIVE_V2), http_source()):
-        assert (await cluster.resolve_ref(other, first.status)).files == {"a": b"2"}
+        assert (await cluster.resolve_ref(other, keep=first.status)).files == {"a": b"2"}
     await cluster.restart()
     cluster.server.answers[cluster.server.downloads[0]] = Response(status_code=503)
-    assert (await cluster.resolve_ref(ref, first.status)).cause is FaultCause.MISSING
+    assert (await cluster.resolve_ref(ref, keep=first.status)).cause is FaultCause.MISSING
     del cluster.server.answers[cluster.server.downloads[0]]
-    assert (await cluster.resolve_ref(ref, first.status)).files == {"a": b"2"}
+    assert (await cluster.resolve_ref(ref, keep=first.status)).files == {"a": b"2"}
 
 
 async def test_a_version_behind_a_url_is_kept_as_long_as_it_is_in_memory():
@@ -89,9 +89,9 @@ async def test_a_version_behind_a_url_is_kept_as_long_as_it_is_in_memory():
     cluster.server.put("/a", ARCHIVE_V1, etag="1")
     first = await cluster.resolve_ref(http_source())
     cluster.server.put("/a", ARCHIVE_V2, etag="2")
-    assert await cluster.resolve_ref(http_source(), first.status) == first
+    assert await cluster.resolve_ref(http_source(), keep=first.status) == first
     await cluster.restart()
-    assert (await cluster.resolve_ref(http_source(), first.status)).files == {"a": b"2"}
+    assert (await cluster.resolve_ref(http_source(), keep=first.status)).files == {"a": b"2"}
 
 
 async def test_redirects_and_other_headers():

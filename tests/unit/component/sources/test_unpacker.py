@@ -1,4 +1,4 @@
-"""How archives share the work of unpacking. The tests count steps, and measure no time."""
+"""How the Namespaces red and blue share the work of unpacking. The tests count steps, and measure no time."""
 
 import asyncio
 

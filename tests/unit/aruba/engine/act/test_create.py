@@ -1,4 +1,4 @@
-"""The last checks between the annotation create-pending, which fences other replicas out, and the POST."""
+"""The last checks between writing the annotation create-pending (the fence against other replicas) and the POST."""
 
 from __future__ import annotations
 
@@ -60,14 +60,14 @@ class CountingCloud(FakeCloud):
         return cloud_resource(tags=[owner_tag(UID)])
 
 
-@pytest.mark.parametrize(("clock_error", "sent"), [(-60, 0), (-3, 1), (0, 1), (3, 1), (60, 0)])
-async def test_nothing_is_sent_if_the_fence_shows_that_the_clock_was_wrong(clock_error: int, sent: int) -> None:
+@pytest.mark.parametrize(("clock_error", "creates"), [(-60, 0), (-3, 1), (0, 1), (3, 1), (60, 0)])
+async def test_nothing_is_sent_if_the_fence_shows_that_the_clock_was_wrong(clock_error: int, creates: int) -> None:
     """The annotation would have the wrong age, so another replica could send a second request too early."""
-    # "none UID" means that no create is pending.
+    # "none UID" means that the object intends a create, but has not sent it.
     subject = object_under_test("VPC", annotations={"create-pending": f"none {UID}"})
     kube, cloud = ClockCorrectingKube(subject, timedelta(seconds=clock_error)), CountingCloud()
     outcome = await create(subject.assessment(), Ports(cloud, kube, kube), DEADLINE)  # type: ignore[arg-type]
-    assert (cloud.creates, isinstance(outcome, Done if sent else Stale)) == (sent, True)
+    assert (cloud.creates, isinstance(outcome, Done if creates else Stale)) == (creates, True)
     assert [str(annotation).startswith("none ") for annotation in kube.pending_annotations] == (
-        [False] if sent else [False, True]  # without a create, the annotation is reset to "none"
+        [False] if creates else [False, True]  # without a create, the annotation is reset to "none"
     )

@@ -1,4 +1,4 @@
-"""The table of failures has a rule for every class, for creation and change and for deletion."""
+"""The table of failures has two rules for every `Cause`: one for a create or a change, and one for a deletion."""
 
 from __future__ import annotations
 
@@ -68,7 +68,7 @@ def test_the_backoff_grows_with_the_elapsed_time_up_to_its_maximum(cause: Cause)
     rule = rule_for(failure, deleting=True)
     waits = [delay(failure, elapsed, Goal.DELETE) for elapsed in (0.0, 10.0, 100_000.0)]
     assert 1.6 <= waits[0] < 2.4  # two seconds, with 20% of jitter
-    # Five seconds after ten, with 20% of jitter.
+    # Half of the elapsed ten seconds, with 20% of jitter.
     assert min(5.0, rule.max_backoff) * 0.8 <= waits[1] <= min(5.0, rule.max_backoff) * 1.2
     assert rule.max_backoff * 0.8 <= waits[2] <= rule.max_backoff * 1.2
 
@@ -86,6 +86,7 @@ def test_every_failure_is_retried_within_a_minute_while_a_server_is_down(cause: 
 
 def test_the_delay_after_a_validation_error_doubles_up_to_an_hour_and_starts_again_after_an_edit() -> None:
     failure = Failure(Cause.SEMANTIC, "text", status=400)
+    # The delay is the elapsed time, but at least 15 s, and at most 50 s (QUICK_RETRY) in the first five minutes.
     assert [delay(failure, elapsed) for elapsed in (0, 30, 299, 310, 1240, 9000)] == [15, 30, 50, 310, 1240, 3600]
     assert delay(failure, 9000, edited=True) == 15
 

@@ -1,4 +1,4 @@
-"""Classifies observations for `decide`: which rules apply, which change must wait, and when drift is only reported."""
+"""The inputs of the engine's `decide`: which rules apply, which change must wait, and when drift is only reported."""
 
 from __future__ import annotations
 
@@ -84,9 +84,8 @@ def test_for_an_existing_resource_only_fields_of_the_next_call_are_checked() -> 
 
 def test_rules_about_references_always_apply() -> None:
     item = volume(spec={"projectReference": {"name": "", "namespace": "default"}})
-    assert [violated_rules(item, cloud=cloud) for cloud in (ResourceState.READY, ResourceState.GONE)] == [
-        ["ProjectReferenceRequired"]
-    ] * 2
+    for cloud in (ResourceState.READY, ResourceState.GONE):
+        assert violated_rules(item, cloud=cloud) == ["ProjectReferenceRequired"]
 
 
 def test_values_of_reported_drift_are_not_checked() -> None:
@@ -117,8 +116,7 @@ def test_a_wrong_parent_is_a_violation(
 
 
 @pytest.mark.parametrize(
-    # The last change, seconds since its backoff ended, the pending changes, is due.
-    ("last", "until", "calls", "expected"),
+    ("last_change", "overdue", "calls", "is_due"),  # `overdue` is negative while the backoff lasts, in seconds
     [
         ("digest-a", -30, (RESIZE,), False),
         ("digest-a", -30, (RESIZE, RETAG), False),
@@ -132,12 +130,14 @@ def test_a_wrong_parent_is_a_violation(
         ("digest-a", 30, (), True),
     ],
 )
-def test_a_backoff_applies_only_to_the_change_that_caused_it(last: Any, until: Any, calls: Any, expected: bool) -> None:
-    until = None if until is None else time_ago(until)
-    assert situation(volume(lastChange=last, nextAttemptTime=until), *calls).retry_due is expected
+def test_a_backoff_applies_only_to_the_change_that_caused_it(
+    last_change: Any, overdue: Any, calls: Any, is_due: bool
+) -> None:
+    until = None if overdue is None else time_ago(overdue)
+    assert situation(volume(lastChange=last_change, nextAttemptTime=until), *calls).retry_due is is_due
 
 
-# `lastChange` records the digest, and whether the cloud accepted it.
+# `lastChange` has the digest of a change, and then "taken" if the cloud accepted it, or "refused".
 @pytest.mark.parametrize(("value", "due"), [("taken", False), ("refused", True)])
 def test_a_new_generation_repeats_a_change_only_if_it_was_rejected(value: str, due: bool) -> None:
     """An accepted change is not sent again when another field is edited. A rejected change is, because the rejection
@@ -175,7 +175,7 @@ def test_an_accepted_change_is_awaited_only_while_the_status_reports_it(reason: 
     assert situation(item, RESIZE).retry_due is IS_SENT_AGAIN[reason]
 
 
-@pytest.mark.parametrize(("handled", "expected"), [("", True), ("one", True), ("two", False)])  # the request is two
+@pytest.mark.parametrize(("handled", "expected"), [("", True), ("one", True), ("two", False)])  # "two" is requested
 def test_a_new_reconcile_request_ends_every_backoff(handled: str, expected: bool) -> None:
     status = {"lastChange": "digest-a", "nextAttemptTime": time_ago(seconds=-30), "lastHandledReconcileAt": handled}
     assert situation(volume({"reconcile_at": "two"}, **status), RESIZE).retry_due is expected

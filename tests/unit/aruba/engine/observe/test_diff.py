@@ -99,13 +99,8 @@ def test_without_a_resource_or_a_valid_spec_nothing_is_compared() -> None:
 
 def test_an_up_to_date_resource_needs_no_change() -> None:
     found = diff_of(volume(), cloud_volume())
-    assert (found.changes, found.immutable, found.unmanaged, found.wrong_parents, found.kind) == (
-        (),
-        (),
-        (),
-        (),
-        DiffKind.NONE,
-    )
+    assert found.changes == found.immutable == found.unmanaged == found.wrong_parents == ()
+    assert found.kind is DiffKind.NONE
     assert len(found.digest) == 12
 
 
@@ -158,8 +153,8 @@ def server(status: dict[str, Any] | None = None, others: tuple[Any, ...] = (), *
     return object_under_test("CloudServer", spec=spec, status=status or {"resourceID": "thing-id"}, others=list(others))
 
 
-# The server is in the security group of the sample, and has the further links `uris`.
 def cloud_server(subnets: list[str], *uris: str) -> Live:
+    """Returns a live server that is in the security group of the kind's sample, and has the further links `uris`."""
     interfaces = [{"subnet": f"{NETWORK}/vpcs/net-a-id/subnets/{subnet}"} for subnet in subnets]
     group = f"{NETWORK}/vpcs/net-a-id/securityGroups/shop-web-id"
     links = [{"uri": uri} for uri in (group, *uris)]
@@ -169,7 +164,7 @@ def cloud_server(subnets: list[str], *uris: str) -> Live:
     return resource._replace(known=dict.fromkeys(unused, frozenset()))  # links that are known to be empty
 
 
-SUBNET_ID = "shop-front-id"
+SUBNET_ID = "shop-front-id"  # the subnet of the kind's sample
 
 
 def test_an_up_to_date_server_needs_no_change() -> None:
@@ -216,7 +211,7 @@ def test_only_active_resources_are_attached() -> None:
     provisioning = active_object("BlockStorage", "disk-b")
     provisioning["status"]["phase"] = "Provisioning"
     for other in (unready_object("BlockStorage", "disk-b"), provisioning):
-        (change,) = diff_of(server(None, (other,), **spec), cloud_server([SUBNET_ID])).changes
+        (change,) = diff_of(server(others=(other,), **spec), cloud_server([SUBNET_ID])).changes
         assert change.add == {"disk-a-id"}
 
 
@@ -227,7 +222,7 @@ def test_the_server_waits_for_resources_that_cannot_be_attached() -> None:
     spec = {"dataVolumeReferences": [ref("disk-a"), ref("disk-b")]}
     broken = active_object("BlockStorage", "disk-b")
     broken["status"]["phase"] = "Failed"
-    item = server(None, (broken,), **spec)
+    item = server(others=(broken,), **spec)
     one, both = [f"{STORAGE}/disk-a-id"], [f"{STORAGE}/disk-a-id", f"{STORAGE}/disk-b-id"]
     assert diff_of(item, cloud_server([SUBNET_ID], *one)).waits == (
         f"BlockStorage {broken['metadata']['namespace']}/disk-b has failed",
@@ -293,7 +288,7 @@ def test_the_message_about_a_wrong_parent_names_both_and_the_field() -> None:
 
 
 def drifted_volume(policy: str | None, applied: str | None, **more: Any) -> Diff:
-    """Returns the diff of a volume resized in the cloud. `applied` is its `appliedSpec`; "present" is this spec's."""
+    """Diffs a volume that was resized in the cloud. `applied` is `appliedSpec`; "present" means the spec's digest."""
     item = volume(
         annotations={} if policy is None else {"drift_policy": policy}, status={"resourceID": "thing-id"}, **more
     )

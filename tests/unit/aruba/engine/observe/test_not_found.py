@@ -19,6 +19,7 @@ from tests.unit.aruba.engine.builders import (
     UID,
     FakeCloud,
     ObjectUnderTest,
+    Read,
     cloud_resource,
     object_under_test,
     time_ago,
@@ -64,13 +65,12 @@ async def why_404_is_not_accepted(
     """Returns why the absence is not accepted, and checks the number of calls for that."""
     cloud = FakeCloud(visibility=visibility)
     failure = await confirm_not_found(item.context(), cloud, "thing-id", NOW, DEADLINE)
-    assert [(what, path, age.total_seconds()) for what, path, age, _ in cloud.calls] == [
-        ("visibility", f"{PATH}/thing-id", 0.0)
-    ] * calls
+    assert cloud.calls == [Read("visibility", f"{PATH}/thing-id", max_age=0.0, proof=True)] * calls
     assert failure is None or failure.cause is Cause.NOT_VISIBLE
     return None if failure is None else failure.text
 
 
+# The object, what the API shows, and why the 404 is not accepted. A deletion waits two create windows of 60 s.
 VISIBILITY_CASES = {
     "active, the project exists": (active_vpc(), ProjectVisibility.PROJECT_EXISTS, None),
     "active, the Project object has a new project": (active_vpc(), ProjectVisibility.PROJECT_GONE, None),
@@ -147,7 +147,7 @@ async def test_the_check_for_a_project_uses_its_own_id() -> None:
     failure = await confirm_not_found(item.context(), cloud, "prj-a-id", NOW, DEADLINE)
     assert failure is not None
     assert (failure.text, failure.title) == (NOTHING_VISIBLE_MESSAGE, "Nothing is visible")
-    assert [path for _, path, _, _ in cloud.calls] == ["/projects/prj-a-id"]
+    assert [read.path for read in cloud.calls] == ["/projects/prj-a-id"]
 
 
 # Neighbours that prevent a creation
@@ -187,11 +187,8 @@ async def test_a_subnet_that_overlaps_an_existing_one(cidr: Any, state: str, blo
     text = f"spec.cidr 10.20.1.0/24 overlaps {cidr} of subnet 'other-a' (other-a-id) in the same VPC"
     assert (found is not None) is blocks
     if found is not None:
-        assert (found.state, found.live, found.violation._replace(advice=())) == (
-            ResourceState.NOT_OURS,
-            other,
-            Violation("CidrMustNotOverlap", text),
-        )
+        assert (found.state, found.live) == (ResourceState.NOT_OURS, other)
+        assert found.violation._replace(advice=()) == Violation("CidrMustNotOverlap", text)
 
 
 async def test_neighbours_are_checked_only_before_the_first_attempt() -> None:
@@ -218,9 +215,7 @@ async def check_target(value: str, cloud: FakeCloud, kind: str = "SecurityGroup"
 async def test_the_target_group_of_a_rule_must_exist(uri: str) -> None:
     existing, gone = (FakeCloud(items={f"{GROUPS}/g-1": seen}) for seen in (cloud_resource(), None))
     assert await check_target(uri, existing) is None
-    assert [(what, path, age.total_seconds(), proof) for what, path, age, proof in existing.calls] == [
-        ("item", f"{GROUPS}/g-1", 60.0, True)  # a read by ID with proof, at most 60 s old
-    ]
+    assert existing.calls == [Read("item", f"{GROUPS}/g-1", max_age=60.0, proof=True)]
     found = await check_target(uri, gone)
     assert found.state is ResourceState.NOT_OURS
     assert found.violation == Violation("TargetMustExist", f"spec.target.value {uri!r} does not exist in the cloud")
@@ -234,11 +229,8 @@ async def test_an_invalid_target_group_is_rejected_without_a_call(uri: str) -> N
     cloud = FakeCloud()
     found = await check_target(uri, cloud)
     text = f"spec.target.value {uri!r} is not of the form {GROUPS}/<id>"
-    assert (found.state, found.live, found.violation) == (
-        ResourceState.NOT_OURS,
-        None,
-        Violation("TargetMustExist", text),
-    )
+    assert (found.state, found.live) == (ResourceState.NOT_OURS, None)
+    assert found.violation == Violation("TargetMustExist", text)
     assert cloud.calls == []
 
 

@@ -15,6 +15,7 @@ from tests.unit.aruba.engine.builders import (
     NOW,
     FakeCloud,
     ObjectUnderTest,
+    Read,
     cloud_resource,
     linked_resource,
     object_under_test,
@@ -27,17 +28,17 @@ ROOT = "/projects/prj-a-id/providers"
 VOLUMES, ADDRESSES = f"{ROOT}/Aruba.Storage/blockStorages", f"{ROOT}/Aruba.Network/elasticIps"
 SERVERS, SNAPSHOTS = f"{ROOT}/Aruba.Compute/cloudServers", f"{ROOT}/Aruba.Storage/snapshots"
 DISK, ADDRESS, BOOT = f"{VOLUMES}/disk-a-id", f"{ADDRESSES}/addr-a-id", f"{VOLUMES}/shop-web1-boot-id"
+# The names with `shop-` are the boot volume, the subnet and the security group of the kind's sample.
 ALL_ATTACHMENT_IDS = ("disk-a-id", "addr-a-id", "shop-web1-boot-id", "shop-front-id", "shop-web-id")
 
 
 def server(**status: Any) -> ObjectUnderTest:
     spec = {"dataVolumeReferences": [ref("disk-a")], "elasticIPReference": ref("addr-a")}
-    return object_under_test(
-        "CloudServer", spec=spec, status={"resourceID": "me-id", "projectID": "prj-a-id", **status}
-    )
+    ids = {"resourceID": "me-id", "projectID": "prj-a-id"}
+    return object_under_test("CloudServer", spec=spec, status=ids | status)
 
 
-async def find_user(cloud: FakeCloud, *ids: str, item: ObjectUnderTest | None = None) -> Failure | None:
+async def in_use_failure(cloud: FakeCloud, *ids: str, item: ObjectUnderTest | None = None) -> Failure | None:
     """Returns the failure that names another server which uses one of these resources, or None."""
     return await check_exclusive_use((item or server()).assessment(), ids, ports(cloud), DEADLINE)
 
@@ -48,24 +49,21 @@ def in_use(text: str) -> Failure:
 
 async def test_free_resources_need_one_lookup_each() -> None:
     cloud = FakeCloud(items={DISK: cloud_resource(), ADDRESS: linked_resource(), BOOT: linked_resource()})
-    assert await find_user(cloud, *ALL_ATTACHMENT_IDS) is None
-    assert [(what, path, age.total_seconds(), proof) for what, path, age, proof in cloud.calls] == [
-        ("item", path, 15.0, False)
-        for path in (BOOT, DISK, ADDRESS)  # a read of at most 15 seconds ago is enough
-    ]
+    assert await in_use_failure(cloud, *ALL_ATTACHMENT_IDS) is None
+    assert cloud.calls == [Read("item", path, max_age=15.0, proof=False) for path in (BOOT, DISK, ADDRESS)]
 
 
 async def test_after_a_rejection_the_lookup_must_be_newer_than_it() -> None:
     cloud = FakeCloud(items={DISK: cloud_resource()})
-    assert await find_user(cloud, "disk-a-id", item=server(nextAttemptTime=time_ago(seconds=0))) is None
-    assert [age.total_seconds() for _, _, age, _ in cloud.calls] == [1.0]  # the accepted age of a cached read
+    assert await in_use_failure(cloud, "disk-a-id", item=server(nextAttemptTime=time_ago(seconds=0))) is None
+    assert [read.max_age for read in cloud.calls] == [1.0]
 
 
 async def test_only_resources_that_the_call_attaches_are_looked_up() -> None:
     cloud = FakeCloud(items={ADDRESS: cloud_resource()})
-    assert await find_user(cloud, "addr-a-id") is None
-    assert await find_user(cloud) is None
-    assert [path for _, path, _, _ in cloud.calls] == [ADDRESS]
+    assert await in_use_failure(cloud, "addr-a-id") is None
+    assert await in_use_failure(cloud) is None
+    assert [read.path for read in cloud.calls] == [ADDRESS]
 
 
 @pytest.mark.parametrize(
@@ -77,14 +75,14 @@ async def test_the_message_names_the_server_that_uses_the_resource(path: str, wh
         items={path: linked_resource(f"{SERVERS}/Other-Id"), f"{SERVERS}/Other-Id": cloud_resource(name="srv-b")}
     )
     text = f"{what} is in use by cloudServers 'srv-b' (other-id)"
-    assert await find_user(cloud, path.rsplit("/", 1)[1]) == in_use(text)
-    assert [path for _, path, _, _ in cloud.calls] == [path, f"{SERVERS}/Other-Id"]
+    assert await in_use_failure(cloud, path.rsplit("/", 1)[1]) == in_use(text)
+    assert [read.path for read in cloud.calls] == [path, f"{SERVERS}/Other-Id"]
 
 
 @pytest.mark.parametrize("resource", [None, Failure(Cause.FORBIDDEN, "Forbidden", 403)])
 async def test_a_server_that_cannot_be_read_is_named_by_its_id(resource: Any) -> None:
     cloud = FakeCloud(items={DISK: linked_resource(f"{SERVERS}/other-id/"), f"{SERVERS}/other-id": resource})
-    assert await find_user(cloud, "disk-a-id") == in_use(
+    assert await in_use_failure(cloud, "disk-a-id") == in_use(
         "BlockStorage default/disk-a is in use by cloudServers (other-id)"
     )
 
@@ -93,14 +91,14 @@ async def test_a_server_that_cannot_be_read_is_named_by_its_id(resource: Any) ->
 async def test_links_that_do_not_block_an_attachment(uri: str) -> None:
     """The server itself in any spelling, a snapshot (it blocks only the deletion of a volume), and invalid links."""
     cloud = FakeCloud(items={DISK: linked_resource(uri)})
-    assert await find_user(cloud, "disk-a-id") is None
+    assert await in_use_failure(cloud, "disk-a-id") is None
     assert len(cloud.calls) == 1
 
 
 async def test_a_snapshot_does_not_hide_a_server_that_uses_the_volume() -> None:
     resource = linked_resource(f"{SNAPSHOTS}/snap-id", f"{SERVERS}/me-id", f"{SERVERS}/other-id")
     cloud = FakeCloud(items={DISK: resource, f"{SERVERS}/other-id": cloud_resource(name="srv-b")})
-    failure = await find_user(cloud, "disk-a-id")
+    failure = await in_use_failure(cloud, "disk-a-id")
     assert failure is not None
     assert failure.text.endswith("is in use by cloudServers 'srv-b' (other-id)")
 
@@ -111,12 +109,12 @@ async def test_before_a_creation_every_server_counts_as_another() -> None:
         items={BOOT: linked_resource(f"{SERVERS}/me-id"), f"{SERVERS}/me-id": cloud_resource(name="srv-b")}
     )
     text = "BlockStorage default/shop-web1-boot is in use by cloudServers 'srv-b' (me-id)"
-    assert await find_user(cloud, "shop-web1-boot-id", item=new) == in_use(text)
+    assert await in_use_failure(cloud, "shop-web1-boot-id", item=new) == in_use(text)
 
 
 @pytest.mark.parametrize("resource", [None, Failure(Cause.TECHNICAL, "down", 503)])
 async def test_if_the_lookup_fails_the_call_is_sent_anyway(resource: Any) -> None:
-    assert await find_user(FakeCloud(items={DISK: resource}), "disk-a-id") is None
+    assert await in_use_failure(FakeCloud(items={DISK: resource}), "disk-a-id") is None
 
 
 # Before a DELETE
@@ -144,9 +142,7 @@ async def test_a_volume_without_snapshots_can_be_deleted_after_one_new_listing()
         listings={SNAPSHOTS: [snapshot("snap-x", volume_id="disk-x"), snapshot("snap-y", state="Deleted")]}
     )
     assert await check_delete(volume(), ports(cloud), DEADLINE) is None
-    assert [(what, path, age.total_seconds(), proof) for what, path, age, proof in cloud.calls] == [
-        ("listing", SNAPSHOTS, 15.0, True)  # with proof, at most 15 s old
-    ]
+    assert cloud.calls == [Read("listing", SNAPSHOTS, max_age=15.0, proof=True)]
 
 
 @pytest.mark.parametrize("state", ["Active", "InCreation", "Deleting", "Failed", ""])

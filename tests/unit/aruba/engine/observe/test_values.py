@@ -64,7 +64,7 @@ def test_when_two_values_differ(kind: str, name: str, desired: Any, actual: Any,
 
 
 def test_unset_fields_have_no_desired_value() -> None:
-    """An empty value is a desired one."""
+    """An empty value is different: it asks for the value in the cloud to be emptied."""
     assert desired_values(CATALOG["Project"], object_under_test("Project").references) == {
         "tags": None,
         "description": None,
@@ -72,9 +72,7 @@ def test_unset_fields_have_no_desired_value() -> None:
     emptied = object_under_test("Project", spec={"description": "", "tags": []}).references
     assert desired_values(CATALOG["Project"], emptied) == {"tags": EMPTY_SET, "description": ""}
     volume = desired_values(CATALOG["BlockStorage"], object_under_test("BlockStorage").references)
-    assert {name: volume[name] for name in ("type", "bootable", "image")} == dict.fromkeys(
-        ("type", "bootable", "image")
-    )
+    assert volume["type"] is volume["bootable"] is volume["image"] is None
 
 
 @pytest.mark.parametrize(("shown", "expected"), [({"description": None}, ""), ({}, ""), ({"description": "x"}, "x")])
@@ -121,9 +119,7 @@ def test_references_that_the_server_does_not_show_are_unknown(shown: Any) -> Non
     actual = actual_values(
         CATALOG["CloudServer"], cloud_resource({"networkInterfaces": shown, "linkedResources": shown})
     )
-    assert [actual[name] for name in ("elasticIPReference", "securityGroupReferences", "subnetReferences")] == [
-        None
-    ] * 3
+    assert actual["elasticIPReference"] is actual["securityGroupReferences"] is actual["subnetReferences"] is None
 
 
 def desired_rule(**spec: Any) -> dict[str, Any]:

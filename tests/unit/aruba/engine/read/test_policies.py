@@ -64,13 +64,11 @@ def test_every_policy_has_a_member() -> None:
 def test_the_object_overrides_its_namespace_and_the_defaults(annotation: str) -> None:
     *_, permissive, safest = ALLOWED_VALUES[annotation]
     for winner, loser in ((permissive, safest), (safest, permissive)):
-        for on_object in ({annotation: winner},):
-            assert value_of(annotation, read(on_object, {annotation: loser}, {annotation: loser})) == parsed(
-                annotation, winner
-            )
-            assert value_of(annotation, read({}, on_object, {annotation: loser})) == parsed(annotation, winner)
-            assert value_of(annotation, read({}, {}, on_object)) == parsed(annotation, winner)
-            assert read(on_object).invalid == ()
+        winning, losing, expected = {annotation: winner}, {annotation: loser}, parsed(annotation, winner)
+        assert value_of(annotation, read(on_object=winning, on_namespace=losing, defaults=losing)) == expected
+        assert value_of(annotation, read({}, on_namespace=winning, defaults=losing)) == expected
+        assert value_of(annotation, read({}, defaults=winning)) == expected
+        assert read(winning).invalid == ()
     assert value_of(annotation, read({})) == (False if annotation in TRUE_VALUES else "")
 
 

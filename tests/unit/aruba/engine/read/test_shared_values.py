@@ -20,6 +20,7 @@ def referenced_objects(**vpc: Any) -> list[Object]:
     ]
 
 
+# Changes of the Subnet's spec, changes of its VPC's spec, and the Subnet's expected violations.
 MISTAKES: dict[str, tuple[Object, Object, list[Violation]]] = {
     "nothing is wrong": ({}, {}, []),
     "the tenant of this object": (

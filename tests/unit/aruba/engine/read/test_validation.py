@@ -84,7 +84,7 @@ def test_a_field_is_checked_only_if_the_call_sends_it() -> None:
 
 def test_a_duplicate_reference_in_a_list_is_rejected() -> None:
     twice = [ref("net-a"), ref("net-b"), ref("net-b"), ref("net-a")]
-    item = object_under_test("CloudServer", spec={"subnetReferences": twice}, others=[bootable()])
+    item = object_under_test("CloudServer", spec={"subnetReferences": twice}, others=[boot_volume()])
     assert violations_before_create(item) == ["[NoDuplicates] spec.subnetReferences names default/net-b more than once"]
     assert violated_rules(item, "subnetReferences") == ["NoDuplicates"]
     assert violated_rules(item, "dataVolumeReferences") == []
@@ -92,43 +92,38 @@ def test_a_duplicate_reference_in_a_list_is_rejected() -> None:
 
 def test_the_same_name_in_another_namespace_is_no_duplicate() -> None:
     two = [ref("net-a"), {"name": "net-a", "namespace": "other"}]
-    assert (
-        violations_before_create(object_under_test("CloudServer", spec={"subnetReferences": two}, others=[bootable()]))
-        == []
-    )
+    item = object_under_test("CloudServer", spec={"subnetReferences": two}, others=[boot_volume()])
+    assert violations_before_create(item) == []
 
 
 # Rules of a kind, and rules about referenced objects
 
 
-def bootable(**spec: Any) -> dict[str, Any]:
+def boot_volume(**spec: Any) -> dict[str, Any]:
     return active_object("BlockStorage", "shop-web1-boot", **({"bootable": True, "image": "LU24-001"} | spec))
 
 
-# `rules` is the number of violations.
-@pytest.mark.parametrize(("volume", "rules"), [({}, 0), ({"bootable": False}, 1), ({"bootable": None}, 1)])
-def test_a_server_needs_a_bootable_boot_volume(volume: dict[str, Any], rules: int) -> None:
-    item = object_under_test("CloudServer", others=[bootable(**volume)])
+@pytest.mark.parametrize(("volume", "violations"), [({}, 0), ({"bootable": False}, 1), ({"bootable": None}, 1)])
+def test_a_server_needs_a_bootable_boot_volume(volume: dict[str, Any], violations: int) -> None:
+    item = object_under_test("CloudServer", others=[boot_volume(**volume)])
     text = (
         "[BootVolumeMustBeBootable] BlockStorage default/shop-web1-boot is not bootable: "
         "it needs spec.bootable: true and spec.image"
     )
-    assert violations_before_create(item) == [text] * rules
-    assert violated_rules(item, "bootVolumeReference") == ["BootVolumeMustBeBootable"] * rules
+    assert violations_before_create(item) == [text] * violations
+    assert violated_rules(item, "bootVolumeReference") == ["BootVolumeMustBeBootable"] * violations
     assert violated_rules(item, "elasticIPReference", "tags") == []
 
 
 def test_a_missing_referenced_object_violates_no_rule() -> None:
-    assert (
-        violations_before_create(
-            object_under_test("CloudServer", others=[absent_object("BlockStorage", "shop-web1-boot")])
-        )
-        == []
-    )
+    item = object_under_test("CloudServer", others=[absent_object("BlockStorage", "shop-web1-boot")])
+    assert violations_before_create(item) == []
 
 
 def test_a_rule_of_the_kind_applies_if_the_call_sends_any_of_its_fields() -> None:
-    item = object_under_test("CloudServer", spec={"dataVolumeReferences": [ref("shop-web1-boot")]}, others=[bootable()])
+    item = object_under_test(
+        "CloudServer", spec={"dataVolumeReferences": [ref("shop-web1-boot")]}, others=[boot_volume()]
+    )
     assert violated_rules(item, "dataVolumeReferences") == ["BootVolumeIsNoDataVolume"]
     assert violated_rules(item, "bootVolumeReference") == ["BootVolumeIsNoDataVolume"]
     assert violated_rules(item, "subnetReferences") == []
@@ -136,7 +131,7 @@ def test_a_rule_of_the_kind_applies_if_the_call_sends_any_of_its_fields() -> Non
 
 def test_violations_are_in_a_fixed_order() -> None:
     spec = {"tags": ["web"], "subnetReferences": [ref("net-a")] * 2, "dataVolumeReferences": [ref("shop-web1-boot")]}
-    item = object_under_test("CloudServer", name="srv", spec=spec, others=[bootable(bootable=False)])
+    item = object_under_test("CloudServer", name="srv", spec=spec, others=[boot_volume(bootable=False)])
     rules = [violation.rule for violation in check_create(item.kind, item.parent, item.references)]
     assert rules == ["NameFits", "TagsFit", "NoDuplicates", "BootVolumeIsNoDataVolume", "BootVolumeMustBeBootable"]
 
