@@ -65,12 +65,9 @@ def _row(remedy: Remedy) -> str:
         r"\{(\w+)(?:![rs])?\}", lambda value: value[1].upper(), ": ".join(filter(None, (remedy.action, steps)))
     )
     advice = advice.replace("{{", "{").replace("}}", "}")
-    warning = "**Destroys data.** " * remedy.destroys_data
-    return (
-        "| "
-        + " | ".join((f"`{remedy.name}`", remedy.when.removesuffix("."), warning + advice.replace("|", "\\|")))
-        + " |\n"
-    )
+    warning = "**Destroys data.** " if remedy.destroys_data else ""
+    cells = f"`{remedy.name}`", remedy.when.removesuffix("."), warning + advice.replace("|", "\\|")
+    return f"| {' | '.join(cells)} |\n"
 
 
 def main() -> None:

@@ -1,4 +1,4 @@
-"""A problem of cloud objects that a deployment tool applies. Only its handling of annotations is simulated."""
+"""A problem of cloud objects that a deployment tool applies. Only the tool's handling of annotations is simulated."""
 
 from __future__ import annotations
 
@@ -79,11 +79,9 @@ class CloudProblem:
         await self.until(self._is_shown)
         self._resources = {row["id"]: row["kind"] for row in await self.system.resources()}
         namespace = (await self.system.kube.get("/api/v1/namespaces/default")).json()
-        for item in (
-            (namespace, *await self.system.objects(), *filter(None, [await self.live()]))
-            if self.tool is not Tool.HAND
-            else ()
-        ):
+        if self.tool is Tool.HAND:  # nothing applies the manifests again
+            return
+        for item in (namespace, *await self.system.objects(), *filter(None, [await self.live()])):
             if "deletionTimestamp" not in (meta := item["metadata"]):
                 self.manifests[ObjectName(item["kind"], meta.get("namespace", ""), meta["name"])] = _manifest_of(item)
 
@@ -146,9 +144,8 @@ class CloudProblem:
         return f"{self.system.path({'kind': key.kind, 'metadata': {'namespace': key.namespace}})}/{key.name}"
 
     async def _patch(self, key: ObjectName, metadata: Object) -> None:
-        (
-            await self.system.kube.patch(self._path(key), json={"metadata": metadata}, headers=MERGE_PATCH_HEADERS)
-        ).raise_for_status()
+        patch = {"metadata": metadata}
+        (await self.system.kube.patch(self._path(key), json=patch, headers=MERGE_PATCH_HEADERS)).raise_for_status()
 
 
 def _merge_metadata(item: Object, tool_metadata: Object) -> Object:
@@ -173,7 +170,7 @@ def _set_by_kubectl(live: Object) -> Iterable[str]:
 
 
 def as_cases(rows: Iterable[CloudCase]) -> list[Case]:
-    """The first row of a remedy runs for each tool for which it differs, and the other rows run for the last one."""
+    """The first row of a remedy runs for each tool for which the advice differs. Later rows run for one tool."""
     cases: list[Case] = []
     for row in rows:
         tools = row.remedy.shown_for if row.remedy.depends_on_applier else (Tool.HAND,)

@@ -1,6 +1,7 @@
 """Produces a problem, does what the product prints, and checks that the problem ends and that no data is lost.
 
 Each module in `follow` has a table `CASES`, and runs it with `follow`. `test_catalog` fails if a remedy has no case.
+A *remedy* is the declaration of a piece of advice, in a module `remedies` of the product.
 """
 
 from __future__ import annotations
@@ -54,7 +55,7 @@ class Case(NamedTuple):
     title: str
     start: Callable[[Tool], AbstractAsyncContextManager[Problem]]
     tools: Sequence[Tool] = (Tool.HAND,)
-    """The tools that apply the objects, each in a run of its own."""
+    """The tools that apply the objects, each in a run of its own. `Tool.HAND` is a person with kubectl."""
     has_no_safe_way: bool = False
     """The remedy destroys data, and there is no safe one."""
 

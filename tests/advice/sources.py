@@ -32,7 +32,7 @@ TOOL_METADATA = {
     Tool.COMPONENT: {"annotations": {tool_keys.COMPONENT_OWNER: "1/flux/ops"}},
 }
 """`Tool.HELM` is a HelmRelease of Flux. tests/e2e has the releases of Helm itself."""
-OVERLAYS = {
+OVERLAYS = {  # for each operator, the folder of its CRDs and that of its overlay
     "aruba": ("crds", "metacontroller/overlays/direct"),
     "component": ("component-operator/crds", "component-operator/overlay"),
 }
@@ -110,24 +110,23 @@ class KustomizationSource(ManifestSource):
 
     def __init__(self, kube: AsyncClient, tool: Tool, operator: str) -> None:
         super().__init__(kube, tool, operator)
-        self.file: Object = {"resources": [OVERLAYS[operator][1]], "components": [], "patches": []}
+        self.kustomization: Object = {"resources": [OVERLAYS[operator][1]], "components": [], "patches": []}
 
     def render(self) -> list[Object]:
-        return deepcopy(kustomize(yaml.safe_dump(self.file)))
+        return deepcopy(kustomize(yaml.safe_dump(self.kustomization)))
 
     def follow(self, advice: Advice) -> None:
         super().follow(advice)
-        self.file["components"] += re.findall(r"the component (\S+)", advice.action)
-        self.file["resources"] += re.findall(r"the resource (\S+)", advice.action)
+        self.kustomization["components"] += re.findall(r"the component (\S+)", advice.action)
+        self.kustomization["resources"] += re.findall(r"the resource (\S+)", advice.action)
         if found := re.search(r", set (.*) for (ConfigMap|Deployment) (\S+)/(\S+) in ", advice.action):
-            pairs = dict(re.split(": |=", pair) for pair in found[1].split(" and "))
+            settings, kind, namespace, object_name = found.groups()
+            pairs = dict(re.split(": |=", pair) for pair in settings.split(" and "))
             env = [{"name": name, "value": value} for name, value in pairs.items()]
             pod = {"spec": {"template": {"spec": {"containers": [{"name": "hooks", "env": env}]}}}}
-            head = {"apiVersion": "v1"} | (
-                {"data": pairs} if found[2] == "ConfigMap" else {"apiVersion": "apps/v1"} | pod
-            )
-            patch = head | {"kind": found[2], "metadata": {"namespace": found[3], "name": found[4]}}
-            self.file["patches"].append({"patch": yaml.safe_dump(patch)})
+            body = {"apiVersion": "v1", "data": pairs} if kind == "ConfigMap" else {"apiVersion": "apps/v1"} | pod
+            patch = body | {"kind": kind, "metadata": {"namespace": namespace, "name": object_name}}
+            self.kustomization["patches"].append({"patch": yaml.safe_dump(patch)})
 
 
 @cache

@@ -42,7 +42,7 @@ MENTIONS = {
     "hooks/cli/shared/inputs.py": ("kubectl needs a lowercase",),
     "hooks/cli/shared/operators.py": ("kubectl apply -f {folder}", "kubectl wait", "aruba tree", "kubectl delete"),
 }
-"""Texts that name a command or an annotation, but are no advice for a problem: the beginnings or parts, by file."""
+"""Texts that name a command or an annotation, but are no advice for a problem: a part of each, by file."""
 _COMMAND = re.compile(r"\b(kubectl|aruba-hooks|helm|flux) (-|\{|(?!and |or |does |is |has |would |can)[a-z]+\b)")
 _ANNOTATION = re.compile(
     r"\b(set|remove|add|give|change|annotate|patch|with the annotation)\b[^.:;]*<annotation>", re.IGNORECASE

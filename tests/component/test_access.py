@@ -91,4 +91,4 @@ async def test_a_deleted_namespace_waits_only_for_objects_outside_of_it(user, na
     await user.delete("RoleBinding", "deployer", namespace)  # the operator can no longer delete the ConfigMap
     await user.delete("Namespace", "team")
     await asyncio.sleep(60)
-    assert (await user.get("Namespace", "team") is None) is (namespace == "team")  # the Component is in `team`
+    assert (await user.get("Namespace", "team") is None) is (namespace == "team")  # `namespace` has the ConfigMap

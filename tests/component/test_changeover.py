@@ -11,6 +11,7 @@ import pytest
 from hooks.cli.finalizers import process_finalizers
 from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.formatting import print_message
+from hooks.component.controllers.sap_takeover import FORECAST_INTERVAL
 from hooks.component.engine.read.component import read_component
 from hooks.component.engine.read.sap_digest import sap_digest
 from hooks.component.model.gojson import checksum
@@ -32,7 +33,7 @@ APP = ("Component", "app")
 
 @asynccontextmanager
 async def observing_saps_component(
-    edit: Callable[[Object], object] = id,
+    edit: Callable[[Object], object] = lambda _component: None,
 ) -> AsyncIterator[tuple[ComponentSystem, AppUser]]:
     """Runs the operator in the mode `observe` with the objects recorded from SAP's operator.
 
@@ -126,7 +127,7 @@ async def test_a_change_during_the_switch_is_forecast_and_not_lost() -> None:
         await user.patch(
             "Blueprint", "app", {"spec": {"files": {"templates/texts.yaml": config_map("shown", text="b")}}}
         )
-        await asyncio.sleep(330)  # until the next forecast
+        await asyncio.sleep(FORECAST_INTERVAL + 30)
         (text,) = (forecast for forecast in await sap.forecasts(user) if "start revision 3" in forecast)
         assert "; run the hooks Job default/pre-upgrade, Job default/post-upgrade; delete ConfigMap default/fix" in text
         assert "; update ConfigMap default/shown" in text
@@ -138,7 +139,7 @@ async def test_a_change_during_the_switch_is_forecast_and_not_lost() -> None:
 async def test_the_forecast_names_an_object_that_differs_and_leaves_it() -> None:
     async with observing_saps_component() as (_, user):
         await user.patch("ConfigMap", "shown", {"data": {"text": "other"}})
-        await asyncio.sleep(330)
+        await asyncio.sleep(FORECAST_INTERVAL + 30)
         assert "Would at the next reapply change ConfigMap default/shown" in await sap.forecasts(user)
         assert (await user.live("ConfigMap", "shown"))["data"] == {"text": "other"}
 
@@ -146,7 +147,7 @@ async def test_the_forecast_names_an_object_that_differs_and_leaves_it() -> None
 async def test_a_rollout_in_progress_with_the_older_status_values_of_saps_operator_finishes() -> None:
     def edit(component: Object) -> None:
         component["status"]["state"] = "Pending"
-        component["status"]["conditions"][0] |= {"status": "Unknown", "reason": "Reytrying"}
+        component["status"]["conditions"][0] |= {"status": "Unknown", "reason": "Reytrying"}  # misspelt on purpose
         inventory_entry(component, "post-upgrade").update(phase="Creating", updatePolicy="recreate")
         inventory_entry(component, "shown").update(phase="Updating", status="", deletePolicy="")
 
@@ -164,7 +165,7 @@ async def test_a_rollout_in_progress_with_the_older_status_values_of_saps_operat
 def test_an_inventory_that_may_be_of_an_older_version_is_not_trusted(status: Object, inherited: bool) -> None:
     raw = sap.recorded(*APP)
     raw["status"] |= {**status, "inventory": [inventory_entry(raw, "shown")]}
-    assert bool(read_component(raw).status.inventory[0].standsFor) == inherited
+    assert bool(read_component(raw).status.inventory[0].standsFor) == inherited  # marks a digest of SAP's operator
 
 
 @pytest.mark.sample(1)
@@ -193,7 +194,7 @@ async def test_a_deletion_is_left_to_saps_operator_until_the_switch(before_switc
             await confirm_as_advised(user, await user.until_state("Deleting/DeletionBlocked", "app", "cannot tell"))
             await user.until_gone("Component", "app")
         for name, kind in (*sap.DEPENDENTS.items(), ("app", "Component"), ("app", "Blueprint")):
-            assert (await user.get(kind, name) is None) == (name != "post-upgrade")
+            assert (await user.get(kind, name) is None) == (name != "post-upgrade")  # the Job of a hook is kept
 
 
 async def test_a_deletion_that_nobody_else_would_finish_waits(cluster, user, capsys) -> None:

@@ -48,7 +48,7 @@ async def test_the_first_default_key_of_a_values_secret_counts_and_a_change_is_r
     for key in ("values.yml", "values.yaml", "values"):  # each key takes precedence over those before
         data[key] = f"key: {key}"
         await user.apply(secret("a", **data))
-        await until_rendered_text(user, key, within=35)
+        await until_rendered_text(user, key, within=35)  # one requeue interval
     await user.until_ready(revision=3)
 
 
@@ -88,7 +88,7 @@ async def test_a_post_install_hook_runs_once(cluster, user) -> None:
     await user.deploy_files(files)
     await user.until_status("Processing", "web")
     assert await user.get("Job", "hook") is None
-    await user.run_deployment("web")
+    await user.mark_deployment_ready("web")
     await user.until_live("Job", "hook")
     await user.until_ready()
     item = await user.inventory_entry("hook")
@@ -170,7 +170,7 @@ async def test_generated_certificates_agree_across_waves_replicas_and_revisions(
     await user.until_live("Deployment", "web")
     await cluster.restart_hooks()
     alternate_between(cluster.operator, second)
-    await user.run_deployment("web")
+    await user.mark_deployment_ready("web")
     await user.until_ready()
     first = await verified_secret_data()
 
@@ -182,13 +182,15 @@ async def test_generated_certificates_agree_across_waves_replicas_and_revisions(
     assert b"component_renders_total 2.0" in second.telemetry.metrics.render(), (
         "the second render has another random seed"
     )
-    assert second.health.report(draining=False)[1]["peers"]["render"]["workers"] == 1
+    _is_ready, health = second.health.report(draining=False)
+    assert health["peers"]["render"]["workers"] == 1
 
     await user.install_files(files, as_revision=2, **spec)
     assert await verified_secret_data() == first
     await asyncio.sleep(16.2 * 3600)  # more than two thirds of the day for which the certificates are valid
     renewed = await verified_secret_data()
-    assert (renewed["password"], renewed["tls.crt"] == first["tls.crt"]) == (first["password"], False)
+    assert renewed["password"] == first["password"]
+    assert renewed["tls.crt"] != first["tls.crt"]
 
 
 async def test_another_component_gets_other_passwords(user) -> None:

@@ -139,8 +139,8 @@ def test_each_file_counts_once_whether_it_is_applied_built_or_rendered(run):
         "build/copy.yaml": VPC,
         ".gitignore": "build/",
     }
-    errors, (*skipped,) = run(files)
-    assert (errors, len(skipped)) == ([], 2)  # two entries under "not checked"
+    errors, not_checked = run(files)
+    assert (errors, len(not_checked)) == ([], 2)
     (error,), _ = run({"copy.yaml": VPC})
     assert "it is also defined by copy.yaml" in error
 
@@ -160,11 +160,11 @@ def test_what_cannot_be_checked_offline_is_listed_and_hides_no_other_file(run):
         "f/Chart.yaml": "{apiVersion: v2, name: f, version: 1.0.0}",
         "g/kustomization.yaml": "resources:\n- https://git.example/a.yaml",
     }
-    errors, skipped = run(files)
+    errors, not_checked = run(files)
     assert errors == []
     reasons = ("Secret default/values", "lookups find nothing", "not this repository", "no usable schema for Widget")
     for reason in (*reasons, "need what exists already", "uses this chart", "remote address"):
-        assert any(reason in item for item in skipped), reason
+        assert any(reason in item for item in not_checked), reason
 
 
 @pytest.mark.parametrize("only_data", [True, False])
@@ -177,9 +177,9 @@ def test_only_the_encrypted_values_of_a_folder_are_not_checked(run, only_data):
         "root.yaml": git_component("root", "apps", decryption={"secretRef": {"name": "keys"}}),
         "apps/vpc.yaml": VPC,
     }
-    (error,), skipped = run(files | secrets)
+    (error,), not_checked = run(files | secrets)
     assert "Project default/shop does not exist" in error
-    assert any("encrypted values are not read" in item for item in skipped)
+    assert any("encrypted values are not read" in item for item in not_checked)
 
 
 def test_objects_that_exist_elsewhere_are_passed_with_f(run):
@@ -214,7 +214,7 @@ def test_errors_are_printed_as_text_or_as_github_annotations(run, capsys):
 
 @pytest.mark.parametrize(("folder", "text"), [(".", "has no Component and no cloud object"), ("a", "is not a folder")])
 def test_a_folder_with_nothing_to_check_is_no_success(tmp_path, capsys, folder, text):
-    assert main(["check", str(tmp_path / folder)]) == 2
+    assert main(["check", str(tmp_path / folder)]) == 2  # the exit code of a usage error
     assert text in capsys.readouterr().err
 
 

@@ -17,9 +17,9 @@ from tests.support import rbac
 from tests.support.component.app import advised_confirmation, deployment, manifest
 from tests.support.component.cloud_objects import (
     BOOT_DISK,
-    KEEP,
     KINDS,
     NETWORK,
+    ORPHAN_POLICY,
     PROJECT,
     PROTECTED,
     PlatformTeam,
@@ -27,11 +27,11 @@ from tests.support.component.cloud_objects import (
     database,
     dbaas,
     disk,
-    password,
-    rule,
     running_both_operators,
     schedule,
+    security_rule,
     server,
+    user_with_secrets,
 )
 from tests.support.component.runs import hook_job
 from tests.support.component.user import blueprint, component, config_map, crd_manifest
@@ -42,7 +42,7 @@ HISTORY = {"rollback": {"history": 5, "automatic": False}}
 """Fields of a Component's spec that allow rollbacks, but only on request."""
 DATABASE_KINDS = ["DBaaS", "DBaaSDatabase", "Project", "SecurityGroup", "SecurityRule", "Subnet", "VPC"]
 """The cloud resources of a database with its server and network."""
-ORPHANED = {f"{ARUBA}delete-policy": "orphan"}
+ORPHANED = {f"{ARUBA}delete-policy": "orphan"}  # the cloud resource outlasts its object
 ORPHANED_PROJECT = cloud_manifest("Project", "shop", ORPHANED)
 ONLY_DISKS = ("BlockStorage",)
 """Kinds for tests with only Projects and disks. Each further kind costs a list in each pass of a deletion."""
@@ -61,7 +61,7 @@ async def make_backups(platform: PlatformTeam, count: int) -> None:
     """Makes the BackupSchedule `nightly` run `count` times."""
     for number in range(count):
         await platform.annotate("BackupSchedule", "nightly", {f"{ARUBA}run-at": str(number)})
-        await asyncio.sleep(90)
+        await asyncio.sleep(90)  # time for the backup to finish
     assert len(await platform.system.resources("Backup")) == count
 
 
@@ -126,15 +126,12 @@ async def test_an_invalid_kind_description_blocks_a_deletion_until_it_is_correct
 @pytest.mark.parametrize(
     ("manifests", "remaining"),
     [
-        ((PROJECT, disk("data", KEEP), disk("other")), ["BlockStorage", "Project"]),
-        ((PROJECT, disk("data", {f"{ARUBA}delete-policy": "orphan"}), disk("other")), ["BlockStorage", "Project"]),
-        ((*NETWORK, rule(), dbaas({"helm.sh/resource-policy": "keep"}), database(), disk()), DATABASE_KINDS),
-        ((*NETWORK, rule(), dbaas(), database(KEEP), disk()), DATABASE_KINDS),
-        ((cloud_manifest("Project", "shop", {f"{ARUBA}delete-policy": "orphan"}), disk()), ["BlockStorage", "Project"]),
-        (
-            (cloud_manifest("Project", "shop", {f"{ARUBA}delete-policy": "orphan", DELETE_ORDER: "1"}), disk()),
-            ["BlockStorage", "Project"],
-        ),
+        ((PROJECT, disk("data", ORPHAN_POLICY), disk("other")), ["BlockStorage", "Project"]),
+        ((PROJECT, disk("data", ORPHANED), disk("other")), ["BlockStorage", "Project"]),
+        ((*NETWORK, security_rule(), dbaas({"helm.sh/resource-policy": "keep"}), database(), disk()), DATABASE_KINDS),
+        ((*NETWORK, security_rule(), dbaas(), database(ORPHAN_POLICY), disk()), DATABASE_KINDS),
+        ((ORPHANED_PROJECT, disk()), ["BlockStorage", "Project"]),
+        ((cloud_manifest("Project", "shop", ORPHANED | {DELETE_ORDER: "1"}), disk()), ["BlockStorage", "Project"]),
     ],
     ids=["disk", "resource of a disk", "server", "database", "resource of the project", "the same in a later wave"],
 )
@@ -149,7 +146,7 @@ async def test_a_kept_object_keeps_the_objects_that_it_needs_and_contains(
 
 async def test_a_database_in_the_server_of_another_component_is_deleted_with_that_server() -> None:
     async with running_both_operators() as platform:
-        await platform.deploy(*NETWORK, rule(), dbaas(), name="base")
+        await platform.deploy(*NETWORK, security_rule(), dbaas(), name="base")
         second = cloud_manifest("DBaaSDatabase", "test", {DELETE_POLICY: "delete"}, dbaasReference="shop", name="test")
         await platform.deploy(database(), second)
         await platform.remove()
@@ -162,7 +159,7 @@ async def test_a_database_in_the_server_of_another_component_is_deleted_with_tha
 
 async def test_an_object_that_waits_for_a_confirmation_keeps_the_objects_that_it_needs() -> None:
     async with running_both_operators() as platform:
-        await platform.deploy(*NETWORK, rule(), dbaas(), database())
+        await platform.deploy(*NETWORK, security_rule(), dbaas(), database())
         await platform.annotate("Component", "app", {PRUNE: "confirm-data"})
         await platform.deploy(PROJECT)
         await platform.assert_untouched(DATABASE_KINDS)
@@ -177,7 +174,7 @@ async def test_an_object_that_waits_for_a_confirmation_keeps_the_objects_that_it
 async def test_a_deletion_that_cannot_finish_stops_before_its_first_write(where: str) -> None:
     environ = {"ARUBA_DELETION_PROTECTION": "true"} if where == "setting" else {}
     annotations = PROTECTED if where in ("object", "hook", "child") else {}
-    manifests = (*NETWORK[:2], config_map("first"), disk("data", annotations))
+    manifests = (*NETWORK[:2], config_map("first"), disk("data", annotations))  # NETWORK begins with Project and VPC
     async with running_both_operators(environ=environ, kinds=("VPC", "BlockStorage")) as platform:
         if where == "hook":
             await platform.user.deploy_files(chart(all="---\n".join(manifests), hook=hook_job("cleanup", "pre-delete")))
@@ -207,7 +204,7 @@ async def test_a_parent_deletes_the_cloud_objects_of_its_child_together_with_ano
 @pytest.mark.parametrize("between", ["snapshot", "key", "copy"])
 async def test_two_components_that_need_each_other_are_blocked_together_and_deleted_together(between: str) -> None:
     """`app` has the Project. `second` has a disk or KMS in that Project, which a snapshot, key or backup needs."""
-    first, second = {
+    of_app, of_second = {
         "snapshot": ((cloud_manifest("Snapshot", volumeReference="data"),), (disk(),)),
         "key": (
             (cloud_manifest("KMSKey", kmsReference="data", algorithm="Aes"),),
@@ -220,8 +217,8 @@ async def test_two_components_that_need_each_other_are_blocked_together_and_dele
         kinds={"key": ("KMSKey",), "snapshot": ("Snapshot",), "copy": KINDS}[between]
     ) as platform:
         await platform.deploy(PROJECT)
-        await platform.deploy(*second, name="second")
-        await platform.deploy(PROJECT, *first)
+        await platform.deploy(*of_second, name="second")
+        await platform.deploy(PROJECT, *of_app)
         if between == "copy":
             await make_backups(platform, count=1)
         await platform.annotate(kind, "data", PROTECTED)
@@ -257,7 +254,7 @@ async def test_a_suspended_object_stops_a_deletion_also_if_it_was_adopted() -> N
 
 async def test_what_an_orphaned_disk_needs_is_recorded_before_the_disk_is_deleted(monkeypatch) -> None:
     async with running_both_operators(kinds=ONLY_DISKS) as platform:
-        await platform.deploy(PROJECT, disk("data", {f"{ARUBA}delete-policy": "orphan"}))
+        await platform.deploy(PROJECT, disk("data", ORPHANED))
         api_store, recorded = platform.system.kubernetes._store, []
 
         def put(table: str, obj: dict, put=api_store.put) -> dict:
@@ -273,14 +270,14 @@ async def test_what_an_orphaned_disk_needs_is_recorded_before_the_disk_is_delete
 
 async def test_an_orphaned_project_that_is_kept_keeps_its_other_disks() -> None:
     async with running_both_operators(kinds=ONLY_DISKS) as platform:
-        await platform.deploy(ORPHANED_PROJECT, disk("data", KEEP), disk("other"))
+        await platform.deploy(ORPHANED_PROJECT, disk("data", ORPHAN_POLICY), disk("other"))
         await platform.remove()
         await platform.assert_untouched(["BlockStorage", "BlockStorage", "Project"])
 
 
 async def test_a_blocked_pruning_deletes_nothing_and_a_revert_cancels_it() -> None:
     async with running_both_operators() as platform:
-        everything = (*NETWORK, rule(), dbaas(PROTECTED), database())
+        everything = (*NETWORK, security_rule(), dbaas(PROTECTED), database())
         await platform.deploy(*everything)
         for remaining, cause in (
             (NETWORK, "DBaaS default/shop is protected"),
@@ -333,7 +330,7 @@ async def allow_team(platform: PlatformTeam, resources: str) -> None:
 async def test_a_database_stays_in_a_server_that_its_account_cannot_see(how: str) -> None:
     async with running_both_operators() as platform:
         await allow_team(platform, "dbaasdatabases")
-        await platform.deploy(*NETWORK, rule(), dbaas(), name="base")
+        await platform.deploy(*NETWORK, security_rule(), dbaas(), name="base")
         other = cloud_manifest("DBaaSDatabase", "test", {DELETE_POLICY: "delete"}, dbaasReference="shop", name="test")
         await platform.deploy(database(), other, serviceAccountName="team")
         await (platform.remove() if how == "deletion" else platform.deploy(other, serviceAccountName="team"))
@@ -345,7 +342,7 @@ async def test_a_project_stays_for_a_disk_in_a_namespace_that_its_account_cannot
     async with running_both_operators() as platform:
         await allow_team(platform, "projects")
         await platform.deploy(PROJECT, serviceAccountName="team")
-        foreign_disk = disk_in_other_namespace(KEEP)
+        foreign_disk = disk_in_other_namespace(ORPHAN_POLICY)
         await platform.deploy(manifest("Namespace", "other"), yaml.safe_dump(foreign_disk), name="second")
         if not has_id_field:
             description = json.dumps({"partOf": [{"field": "spec.projectReference", "kind": "Project"}]})
@@ -416,11 +413,13 @@ async def test_the_message_names_a_dropped_server_that_keeps_its_successor_waiti
 
 async def test_a_rollback_destroys_and_replaces_nothing() -> None:
     async with running_both_operators() as platform:
-        await platform.deploy(*NETWORK, rule(port=80), BOOT_DISK, server(), disk(), schedule(keep=1), **HISTORY)
+        await platform.deploy(
+            *NETWORK, security_rule(port=80), BOOT_DISK, server(), disk(), schedule(keep=1), **HISTORY
+        )
         attached = {"dataVolumeReferences": [{"name": "data"}], "flavorName": "CSO4A8", "resizePolicy": "Replace"}
         added = cloud_manifest("SecurityGroup", "second", vpcReference="shop")
         later = (
-            rule(port=443),
+            security_rule(port=443),
             BOOT_DISK,
             server(**attached),
             disk("data", PROTECTED, sizeGB=40),
@@ -438,7 +437,7 @@ async def test_a_rollback_destroys_and_replaces_nothing() -> None:
         assert PROTECTED.items() <= (await platform.annotations("BlockStorage", "data")).items()
 
 
-@pytest.mark.parametrize("names", ["ab", "abc"])
+@pytest.mark.parametrize("names", ["ab", "abc"])  # each letter is a successive name of the disk
 async def test_a_rollback_keeps_the_new_name_of_a_renamed_object(names: str) -> None:
     async with running_both_operators() as platform:
         for old, new in zip(("", *names), names, strict=False):
@@ -471,10 +470,10 @@ async def test_a_rollback_keeps_the_object_that_has_the_cloud_name_of_an_older_o
 async def test_an_automatic_rollback_undoes_what_has_failed_and_keeps_what_has_not() -> None:
     spec = {"rollback": {"history": 5}, "timeout": "2m"}
     async with running_both_operators() as platform:
-        await platform.deploy(*NETWORK, rule(port=80), disk("older"), **spec)
+        await platform.deploy(*NETWORK, security_rule(port=80), disk("older"), **spec)
         renamed = disk("newer", {f"{ARUBA}moved-from": "older"}, sizeGB=40)
-        # The port is invalid.
-        await platform.deploy(*NETWORK, rule(port=70000), renamed, state="Error/RolledBack", **spec)
+        invalid_rule = security_rule(port=70000)
+        await platform.deploy(*NETWORK, invalid_rule, renamed, state="Error/RolledBack", **spec)
         await platform.assert_untouched(["BlockStorage", "Project", "SecurityGroup", "SecurityRule", "Subnet", "VPC"])
         assert [obj["spec"]["sizeGB"] for obj in await platform.system.list("BlockStorage")] == [40]
         assert str((await platform.user.live("SecurityRule", "shop"))["spec"]["port"]) == "80"
@@ -483,14 +482,14 @@ async def test_an_automatic_rollback_undoes_what_has_failed_and_keeps_what_has_n
 async def test_a_rollback_keeps_a_password_that_the_cloud_has_also_in_the_secret_of_the_application() -> None:
     async with running_both_operators() as platform:
         for value in ("Old-example-12!", "New-example-34!"):
-            await platform.deploy(*NETWORK, dbaas(), *password(value), **HISTORY)
+            await platform.deploy(*NETWORK, dbaas(), *user_with_secrets(value), **HISTORY)
         await asyncio.sleep(120)
         since = len(await platform.system.calls())
         message = await platform.roll_back()
         assert "Secret default/app keeps the present password in url" in message
         assert "example-" not in message
         data = {key: b64decode(text) for key, text in (await platform.user.live("Secret", "app"))["data"].items()}
-        assert data == {"url": b"mysql://shop:New-example-34!@db", "note": b"Old"}
+        assert data == {"url": b"mysql://shop:New-example-34!@db", "note": b"Old"}  # `note` has no password
         assert await platform.system.writes(since) == []
 
 
@@ -547,7 +546,7 @@ async def test_a_rollback_does_not_bring_back_a_schedule_that_would_delete_copie
 async def test_a_failed_backup_blocks_no_upgrade() -> None:
     async with running_both_operators() as platform:
         await platform.deploy(PROJECT, disk(), schedule())
-        await platform.system.set_quirks(copyFails=True)
+        await platform.system.set_quirks(copyFails=True)  # a new backup ends in the state Failed
         await make_backups(platform, count=1)
         assert "has failed" in (await platform.system.status("BackupSchedule", "nightly"))["message"]
         await platform.deploy(PROJECT, disk(), schedule(), config_map("settings"))

@@ -21,17 +21,17 @@ from hooks.component.planning.planner import ComponentPlan
 from tests.support import rbac
 from tests.support.component import deploying
 from tests.support.component.cloud_objects import (
-    KEEP,
     NETWORK,
+    ORPHAN_POLICY,
     PROJECT,
     PROTECTED,
     PlatformTeam,
     cloud_manifest,
     dbaas,
     disk,
-    rule,
     running_both_operators,
     schedule,
+    security_rule,
 )
 from tests.support.component.commands import Commands
 from tests.support.component.plans import PlanOutput, plan
@@ -66,15 +66,15 @@ async def test_a_plan_finds_the_mistakes_in_cloud_objects(
     monkeypatch: pytest.MonkeyPatch, has_credentials: bool
 ) -> None:
     # A misspelt reference and an invalid port; below, a schedule with the hour 25.
-    mistakes = (cloud_manifest("Subnet", "other", vpcReference="shpo", cidr="10.20.2.0/24"), rule(port=70000))
+    mistakes = (cloud_manifest("Subnet", "other", vpcReference="shpo", cidr="10.20.2.0/24"), security_rule(port=70000))
     async with with_credentials(monkeypatch, has_credentials) as platform:
         _, succeeds, text = await plan_both(platform, *NETWORK, *mistakes, disk(), schedule().replace("0 3", "0 25"))
         assert not succeeds
-        assert [
-            word for word in ("VPC default/shpo", "70000", "BackupSchedule default/nightly") if word not in text
-        ] == []
+        for mistake in ("VPC default/shpo", "70000", "BackupSchedule default/nightly"):
+            assert mistake in text
         assert ("not fully checked" in text) != has_credentials
-        assert (await plan_both(platform, *NETWORK, disk()))[1]  # the plan succeeds without the mistakes
+        _, succeeds, _ = await plan_both(platform, *NETWORK, disk())
+        assert succeeds
 
 
 async def test_a_plan_says_what_happens_to_data(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -85,7 +85,8 @@ async def test_a_plan_says_what_happens_to_data(monkeypatch: pytest.MonkeyPatch)
         assert (succeeds, "this cannot be undone" in text) == (True, True)
 
         recreated = disk("data", {UPDATE_POLICY: "recreate"}, tags=["other"])
-        assert "1 to destroy" in (await plan_both(platform, PROJECT, recreated, disk("safe", PROTECTED)))[2]
+        _, _, text = await plan_both(platform, PROJECT, recreated, disk("safe", PROTECTED))
+        assert "1 to destroy" in text
 
         output, _, _ = await plan_both(platform, PROJECT, disk())
         assert (output.code, output.changes) == (1, [])  # exit code 1: the plan fails
@@ -101,7 +102,7 @@ async def test_remove_lists_what_is_kept_and_refuses_what_cannot_finish(monkeypa
     async with with_credentials(monkeypatch) as platform:
         kubectl = Commands(platform.user)
         assert await deploying.deploy(platform.user, deploying.manifests(PROJECT, disk(), disk("other"))) == 0
-        await platform.annotate("BlockStorage", "data", KEEP)
+        await platform.annotate("BlockStorage", "data", ORPHAN_POLICY)
         text = await kubectl("component remove app --dry-run")
         assert "Project default/shop (for BlockStorage default/data)" in text.partition("Will be kept")[2]
         assert "1 to destroy" in text
@@ -115,7 +116,7 @@ async def test_remove_is_not_blocked_by_a_dependent_resource_that_it_deletes_too
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     async with with_credentials(monkeypatch) as platform:
-        await deploying.deploy(platform.user, deploying.manifests(*NETWORK, dbaas(), disk("data", KEEP)))
+        await deploying.deploy(platform.user, deploying.manifests(*NETWORK, dbaas(), disk("data", ORPHAN_POLICY)))
         await platform.user.until_state("Ready", "app", within=600)
         assert "4 to destroy" in await Commands(platform.user)("component remove app --dry-run")
 

@@ -58,15 +58,15 @@ async def test_reconcile_repairs_drift_and_runs_no_hook(user, runs) -> None:
 async def test_a_reconcile_request_outlasts_the_wait_for_an_earlier_wave(user) -> None:
     await user.deploy(deployment("web"), config_map("a", apply_order=1), config_map("b", reconcile_policy="once"))
     await user.until_status("Processing", "web")
-    await user.run_deployment("web")
+    await user.mark_deployment_ready("web")
     await user.until_ready()
     await user.set_status("Deployment", "web", readyReplicas=0)
     await user.until_status("Processing", "web")
-    assert "Deployment/web  InProgress  False" in await Commands(user)("component tree")
+    assert "Deployment/web  InProgress  False" in await Commands(user)("component tree")  # False: not ready
     for name in "ab":
         await user.patch("ConfigMap", name, {"data": {"text": "edited"}})
     assert "Deployment default/web is not ready" in await Commands(user)("component reconcile app")
-    await user.run_deployment("web")
+    await user.mark_deployment_ready("web")
     await user.until_status("Ready")
     assert [await config_map_text(user, name) for name in "ab"] == ["hello", "edited"]
     assert not any(item.get("due") for item in (await user.status())["inventory"])
@@ -126,7 +126,7 @@ async def test_why_follows_sources_dependencies_cycles_and_deletions(user) -> No
     kubectl, same_source = Commands(user), {"sourceRef": {"blueprint": {"name": "app"}}}
     await user.deploy(config_map("{{ name }}"), dependencies=[{"name": "bass"}, {"name": "base"}])
     await user.apply(component("base", sourceRef={"blueprint": {"name": "ap"}}))
-    await user.apply(*(component(a, dependencies=[{"name": b}], **same_source) for a, b in ("xy", "yx")))
+    await user.apply(*(component(a, dependencies=[{"name": b}], **same_source) for a, b in ("xy", "yx")))  # a cycle
     await asyncio.sleep(5)
     roots = await kubectl.root_causes("component why app")
     assert [(name, cause["advice"].partition("Did you mean ")[2]) for name, cause in roots.items()] == [
@@ -180,7 +180,7 @@ async def test_cloud_objects_are_below_their_component_and_lead_to_the_cause() -
         assert rows == [(0, "prj-a"), (1, "prj-a"), (2, "net-a"), (2, "net-b")]
         assert "1 more in team" in await kubectl("aruba tree project/prj-a")
 
-        # Scripts that name cloud objects keep their meaning.
+        # With `kubectl aruba`, a bare name means the cloud object, although a Component has the same name.
         assert (await kubectl("aruba suspend prj-a")).startswith("Project default/prj-a")
         assert "does not include Components" in await kubectl("aruba suspend --all")
         assert "suspend" not in (await user.live("Component", "prj-a"))["spec"]
@@ -280,7 +280,8 @@ async def test_no_command_writes_as_a_field_manager_that_flux_takes_over(tmp_pat
         kubectl, managers = Commands(user), set()
 
         async def record(method, request):
-            managers.update([request["query"]["fieldManager"]] * (method != "DELETE"))
+            if method != "DELETE":
+                managers.add(request["query"]["fieldManager"])
 
         kubectl.before_write = record
         for text in "ab":

@@ -1,4 +1,7 @@
-"""Tests Blueprints whose files fit into etcd only as a compressed archive."""
+"""Tests Blueprints whose files fit into etcd only as a compressed archive.
+
+Beside an archive, `spec.files` has the invalid path `GUARD_PATH`, so that an older operator refuses the Blueprint.
+"""
 
 from __future__ import annotations
 
@@ -43,7 +46,8 @@ async def deploy(user, built):
     sent = await apply_bundle(
         built, await read_live(built, "default", cluster, templates_chosen=False, notify=print), cluster, print
     )
-    assert (await wait_for_component(sent, cluster, timedelta(seconds=30)))[0] == 0  # the exit code
+    exit_code, _ = await wait_for_component(sent, cluster, timedelta(seconds=30))
+    assert exit_code == 0
     return await config_map_text(user, "a")
 
 

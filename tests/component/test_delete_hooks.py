@@ -9,10 +9,10 @@ from secrets import token_hex
 import pytest
 
 from hooks.component.controllers.stores import helm_hooks
-from hooks.component.model.names import API_VERSION
 from tests.support.artifacts import ArtifactServer, pack
 from tests.support.component.app import AppUser, manifest
 from tests.support.component.runs import hook_job, touch_component, with_helm_annotations
+from tests.support.component.scenarios_transitions import delete_component
 from tests.support.component.user import component, config_map
 from tests.support.rendering import chart
 
@@ -78,7 +78,8 @@ async def test_a_failed_delete_hook_blocks_the_deletion_and_the_message_says_how
 @pytest.mark.parametrize("damage", ["deleted", "changed"])
 async def test_only_the_stored_manifests_run(user, runs, damage) -> None:
     await user.install_files(DELETE_HOOKS_CHART)
-    ((name, (key,)),) = ((secret["metadata"]["name"], secret["data"]) for secret in await user.list_secrets())
+    (stored,) = await user.list_secrets()
+    name, (key,) = stored["metadata"]["name"], stored["data"]
     forged = b64encode(helm_hooks.pack_hooks([])).decode()
     await (user.delete("Secret", name) if damage == "deleted" else user.patch("Secret", name, {"data": {key: forged}}))
     await user.delete("Component", "app")
@@ -101,8 +102,7 @@ async def test_a_lost_secret_with_the_delete_hooks_is_created_again(user, runs) 
 @pytest.mark.parametrize("how", ["spec", "cascade"])
 async def test_no_delete_hook_runs_if_the_objects_are_orphaned(user, runs, how) -> None:
     await user.install_files(DELETE_HOOKS_CHART, **({"deletePolicy": "Orphan"} if how == "spec" else {}))
-    options = {"propagationPolicy": "Orphan" if how == "cascade" else "Background"}
-    await user.client.request("DELETE", f"/apis/{API_VERSION}/namespaces/default/components/app", json=options)
+    await delete_component(user, "app", propagation="Orphan" if how == "cascade" else "Background")
     await user.until_gone("Component", "app")
     assert (runs.take_started(), await user.list_secrets()) == ([], [])
     assert await user.get("ConfigMap", "a")

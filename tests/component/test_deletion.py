@@ -36,7 +36,7 @@ async def existing_config_maps(user: User, *names: str) -> list[str]:
 @pytest.mark.component_scenario(69)
 async def test_objects_are_deleted_wave_by_wave(user) -> None:
     names = ("first", "second", "third")
-    await user.install(*(config_map(name, delete_order=n) for n, name in enumerate(names, -1)))
+    await user.install(*(config_map(name, delete_order=n) for n, name in enumerate(names, start=-1)))
     for name in names:
         await user.patch("ConfigMap", name, ADD_FINALIZER)
     await user.delete("Component", "app")
@@ -82,7 +82,7 @@ async def test_orphans_do_not_block(user) -> None:
 async def test_an_instance_of_an_additional_managed_type_blocks_the_deletion(user) -> None:
     await user.apply(crd_manifest("a.b.x.io", "Deep"), crd_manifest("x.io", "Flat"))
     await user.apply(custom_object("a.b.x.io", "deep", "Deep"), custom_object("x.io", "flat", "Flat"))
-    await user.install(config_map("one"), additionalManagedTypes=[{"group": "*.x.io", "kind": "*"}])
+    await user.install(config_map("one"), additionalManagedTypes=[{"group": "*.x.io", "kind": "*"}])  # not `x.io`
     await user.delete("Component", "app")
     message = await user.until_state("Deleting/DeletionBlocked", "app", "Deep default/deep")
     assert "spec.additionalManagedTypes" in message

@@ -24,9 +24,9 @@ async def test_a_ready_dependency_wakes_its_depender(user) -> None:
     await user.until_state("Pending/Retrying", "web", "default/app is not found")
     await user.deploy(deployment("db"))
     await user.until_state("Pending/Retrying", "web", "default/app is not ready", within=1)
-    await asyncio.sleep(203)  # long enough for the polls to become slow
+    await asyncio.sleep(203)  # polls are slow by then, so only a wake-up is in time
     assert await user.get("ConfigMap", "web") is None
-    await user.run_deployment("db")
+    await user.mark_deployment_ready("db")
     await user.until_state("Ready", "web", within=1)
 
 
@@ -78,10 +78,10 @@ async def test_a_depender_that_comes_during_the_deletion_is_polled(user) -> None
     await asyncio.sleep(100)
     assert await user.get("ConfigMap", "db")
     await user.delete("Component", "late")
-    await user.until_gone("ConfigMap", "db", within=12)  # polls are up to ten seconds apart
+    await user.until_gone("ConfigMap", "db", within=12)
 
 
-@pytest.mark.parametrize("max_single_reads", [30, 0])  # the default; with 0, a pass lists all Components
+@pytest.mark.parametrize("max_single_reads", [30, 0])  # 30 is the default; with 0, a pass lists all Components
 async def test_a_cycle_among_ready_components_is_found_and_can_be_broken(user, max_single_reads, monkeypatch) -> None:
     monkeypatch.setattr(dependencies, "MAX_SINGLE_READS", max_single_reads)
     await user.apply(*component_depending_on("a"), *component_depending_on("b", "a"), *component_depending_on("c", "b"))
@@ -89,7 +89,7 @@ async def test_a_cycle_among_ready_components_is_found_and_can_be_broken(user, m
     await user.apply(*component_depending_on("a", "c"))
     for name in "abc":
         await user.until_state("Error", name, "cycle", within=1)
-    await asyncio.sleep(400)
+    await asyncio.sleep(400)  # longer than `dependencies.ACYCLIC_TTL`
     await user.apply(*component_depending_on("a"))
     await user.until_state("Ready", "c", within=1)
 
@@ -149,5 +149,5 @@ async def test_a_sticky_component_finishes_although_its_dependency_has_the_next_
     for more in ({}, {"web/b.yaml": config_map("next")}):
         await user.deploy_files(files | more, path="web", sticky=True, dependencies=[{"name": "db"}])
         await asyncio.sleep(5)
-    await user.run_deployment("web")
+    await user.mark_deployment_ready("web")
     await user.until_live("ConfigMap", "next", within=2)

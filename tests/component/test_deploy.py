@@ -30,6 +30,7 @@ async def deploy(
     """Deploys the manifests as the command does, and returns the exit code and the message.
 
     `literal` turns templates off, and `is_mode_explicit` says that a flag asked for that. `more` goes into the spec.
+    `timeout=None` waits as long as the command does by default.
     """
     files = {f"file-{number}.yaml": text.encode() for number, text in enumerate(manifests)}
     bundle = build_bundle("app", PackedFiles("files", files, literal=literal), values or {}, more)
@@ -50,10 +51,8 @@ async def test_a_second_run_removes_files_and_values_of_anybody_and_keeps_the_ot
     await user.apply(blueprint("app", config_map("old")), component("app", values={"old": 1}, timeout="1h"))
     await user.until_ready()
     first, second = config_map("a", apply_order=2), config_map("b", text="{{ .new }}", apply_order=1)
-    assert await deploy(user, first, second, values={"new": "x", "none": None}) == (
-        0,
-        "Ready: All objects are ready (2)",
-    )
+    code, message = await deploy(user, first, second, values={"new": "x", "none": None})
+    assert (code, message) == (0, "Ready: All objects are ready (2)")
     spec = (await user.live("Component", "app"))["spec"]
     assert (spec["values"], spec["timeout"]) == ({"new": "x", "none": None}, "1h")
     assert (await config_map_text(user, "b"), await user.get("ConfigMap", "old")) == ("x", None)
@@ -102,10 +101,8 @@ async def test_the_exit_code_is_about_this_run(user, capsys):
     assert capsys.readouterr().out.count("default/absent") == 1, "it says early, and once, what it waits for"
     await user.patch("Component", "app", {"spec": {"suspend": True}})
     resume = "To continue, run `kubectl component resume app -n default`"
-    assert await deploy(user, config_map("a")) == (
-        1,
-        f"Pending: Nothing is applied while spec.suspend is true. {resume}",
-    )
+    code, message = await deploy(user, config_map("a"))
+    assert (code, message) == (1, f"Pending: Nothing is applied while spec.suspend is true. {resume}")
 
 
 @pytest.mark.quick
@@ -171,7 +168,7 @@ async def test_deploy_follows_the_retries_and_the_rollback_and_keeps_the_other_f
     code, message = await deploy(user, '{{ fail "on purpose" }}', timeout=timedelta(seconds=20))
     assert (code, message.startswith("Error: "), "on purpose" in message) == (1, True, True)
     spec = (await user.live("Component", "app"))["spec"]
-    assert spec | other_fields | {"rollback": {"history": 3, "retries": 1}} == spec
+    assert (other_fields | {"rollback": {"history": 3, "retries": 1}}).items() <= spec.items()
 
 
 async def test_the_failure_that_causes_a_rollback_is_printed_once(user, capsys):
@@ -216,7 +213,7 @@ async def test_an_earlier_rollback_is_not_the_result_of_new_files(user):
 
 
 @pytest.mark.parametrize(
-    ("refused_seconds", "others", "code"),
+    ("refused_seconds", "others", "code"),  # `deploy` tolerates an error for 30 seconds, or while `others` start
     [(10, (), 0), (80, (web(starts="80s"),), 0), (1000, (), 1), (1000, (web(starts="80s"),), 1)],
 )
 async def test_an_error_is_a_failure_when_it_lasts_and_nothing_starts_any_more(

@@ -1,4 +1,4 @@
-"""Tests `deploy` and `remove` with a Git repository and a fake of Flux's source controller."""
+"""Tests `deploy` and `remove` with Git and a fake of Flux's source controller. The helpers return the exit code."""
 
 from __future__ import annotations
 

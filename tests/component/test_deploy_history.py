@@ -1,4 +1,4 @@
-"""The history that `deploy` asks for, and its notes."""
+"""Tests how `deploy` sets `spec.rollback`, and the hints that it prints. The helper `deploy` returns the exit code."""
 
 from __future__ import annotations
 

@@ -72,9 +72,10 @@ async def test_reused_values_are_merged_and_a_new_default_deletes_no_data(user, 
     flags, merged = ("--reuse-values", "--set", "a.b=2,d[0]=3,e=null"), {"a": {"b": 2, "c": 1}, "d": [3]}
     capsysbinary.readouterr()
     assert await deploy(user, chart(enabled="true"), *flags, "-o", "yaml") == 0
-    assert list(yaml.safe_load_all(capsysbinary.readouterr().out))[1]["spec"]["values"] == merged
+    _blueprint, printed_component = yaml.safe_load_all(capsysbinary.readouterr().out)
+    assert printed_component["spec"]["values"] == merged
     assert await deploy(user, chart(enabled="true"), *flags) == 0
-    assert (await stored_specs(user))[0]["values"] == merged
+    assert (await user.live("Component", "app"))["spec"]["values"] == merged
     assert (await deploy(user, chart(enabled="false"), "--reuse-values"), await has_claim(user)) == (1, True)
 
 

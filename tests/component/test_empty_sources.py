@@ -14,7 +14,7 @@ from tests.support.rendering import build_render_job, chart, in_folder, run_rend
 
 OPTIONAL = "{{ if .Values.on }}\n" + config_map("data") + "{{ end }}\n"
 """A template that renders the ConfigMap `data` only if the value `on` is true."""
-BLANK = {
+BLANK = {  # sources that have no manifest with any values
     "no files": {},
     "a README": {"README.md": "Use {{ .this }}"},
     "zero bytes": {"a.yaml": ""},
@@ -29,7 +29,7 @@ BLANK = {
     "a chart of helpers": chart(_a='{{ define "a" }}a{{ end }}', b="# b") | {"templates/NOTES.txt": "Hello"},
     "a chart with an empty subchart": chart() | in_folder("charts/a", chart("a")),
 }
-SWITCHED_OFF = {
+SWITCHED_OFF = {  # sources whose manifests the values have switched off
     "a chart": chart(a=OPTIONAL),
     "a subchart": chart() | in_folder("charts/a", chart("a", a=OPTIONAL)),
     "a template": {"a.yaml": OPTIONAL.replace(".Values", "")},

@@ -81,10 +81,10 @@ async def test_an_object_gets_an_event_for_each_write_and_one_for_all_equal_refu
         await user.until_gone("Component", "app")
 
         recorded = await events(user, "ConfigMap")
-        assert (
-            " ".join(item["reason"] for item in recorded) == "Created Updated UpdateError Updated DeleteError Deleted"
-        )
+        history = " ".join(item["reason"] for item in recorded)
+        assert history == "Created Updated UpdateError Updated DeleteError Deleted"
         assert {item["involvedObject"]["uid"] for item in recorded} == {uid}
+        # "not now" is the message of `refuse`.
         assert all((item["type"] == "Warning") == ("not now" in item["message"]) for item in recorded)
         assert await reasons(user, "ClusterRole") == ["Created", "Deleted"]
         # Six of the ConfigMap, two of the ClusterRole.
@@ -130,7 +130,7 @@ async def test_an_annotation_disables_the_events_on_objects() -> None:
 
 async def test_an_account_that_may_not_write_events_costs_one_request_in_five_minutes() -> None:
     async with running_components(events="all") as cluster:
-        user, forbidding_receiver = cluster.user(), EventReceiver(cluster, KUBE_FOR_HOOKS, 403, only="/closed")
+        user, forbidding_receiver = cluster.user(), EventReceiver(cluster, KUBE_FOR_HOOKS, status=403, only="/closed")
         await user.apply(role("deployer", "", rule("*", "*", "*")), binding("deployer", "", cluster_role="deployer"))
         manifests = [*(config_map(name, namespace="closed") for name in "abc"), config_map("open", apply_order=1)]
         await user.install(*manifests, serviceAccountName="deployer")
@@ -138,7 +138,7 @@ async def test_an_account_that_may_not_write_events_costs_one_request_in_five_mi
         await asyncio.sleep(301)  # just over five minutes
         await user.remove()
         senders = [request.headers.get("Impersonate-User") for request in forbidding_receiver.requests]
-        assert senders == ["system:serviceaccount:default:deployer"] * 2
+        assert senders == ["system:serviceaccount:default:deployer"] * 2  # one before the sleep, and one after it
 
 
 async def test_a_cluster_that_hangs_gets_one_event_for_each_component_and_delays_no_others() -> None:

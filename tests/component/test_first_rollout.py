@@ -15,7 +15,6 @@ ACCEPT_TABLE = "application/json;as=Table;v=v1;g=meta.k8s.io,application/json"
 
 
 def state_and_reason(component: Object) -> tuple[str, str]:
-    """Returns the state of a Component and the reason of its condition."""
     status = component["status"]
     return status.get("state", ""), next((each["reason"] for each in status.get("conditions", ())), "")
 
@@ -39,8 +38,9 @@ async def test_kubectl_shows_the_state(cluster, user) -> None:
     table = (await cluster.client.get(COMPONENTS, headers={"Accept": ACCEPT_TABLE})).json()
     columns = [column["name"] for column in table["columnDefinitions"]]
     assert columns == ["Name", "State", "Reason", "Age", "Message"]
-    assert table["rows"][0]["cells"][4].startswith("All objects are ready")
-    assert table["rows"][0]["cells"][:3] == ["app", "Ready", "Ready"]
+    name, state, reason, _age, message = table["rows"][0]["cells"]
+    assert (name, state, reason) == ("app", "Ready", "Ready")
+    assert message.startswith("All objects are ready")
 
 
 @pytest.mark.component_scenario(8)

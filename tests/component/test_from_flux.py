@@ -41,7 +41,7 @@ def team_permissions(group: str) -> list[dict]:
 async def test_a_protecting_setting_needs_its_counterpart(user, setting, text, counterpart) -> None:
     """`setting` is in Flux's Kustomization, and `counterpart` is its equivalent in the Component's spec."""
     target_namespace = setting.get("targetNamespace", "default")
-    await user.apply(bare_object("Namespace", "shop"), secret("keys"), *team_permissions(""))
+    await user.apply(bare_object("Namespace", "shop"), secret("keys"), *team_permissions(group=""))
     await installed_by_flux(user, "Kustomization", config_map("a", target_namespace), **setting)
     await user.deploy(config_map("a"))
     await user.until_status(BLOCKED, text)
@@ -63,7 +63,7 @@ async def test_a_protecting_setting_needs_its_counterpart(user, setting, text, c
 async def test_the_labels_lead_to_a_kustomization_with_another_name_and_a_confirmation_overrides_it(
     user, setting, text
 ):
-    await user.apply(bare_object("Namespace", "other"), *team_permissions("*"))
+    await user.apply(bare_object("Namespace", "other"), *team_permissions(group="*"))
     applied = config_map("a"), config_map("b"), ROLE
     await installed_by_flux(user, "Kustomization", *applied, name="apps", namespace="other", **setting)
     await user.deploy(config_map("a"), ROLE, serviceAccountName="team")
@@ -88,7 +88,7 @@ async def test_without_labels_or_the_same_name_a_suspended_kustomization_of_the_
 
 
 async def test_a_kustomization_in_another_namespace_is_read_only_with_the_permissions_of_the_component(user) -> None:
-    await user.apply(bare_object("Namespace", "other"), *team_permissions(""))
+    await user.apply(bare_object("Namespace", "other"), *team_permissions(group=""))
     await installed_by_flux(user, "Kustomization", config_map("a"), config_map("private"), namespace="other")
     await user.deploy(config_map("a"), serviceAccountName="team")
     assert "private" not in await user.until_status(BLOCKED, "replace Kustomization other/app without comparing it")
@@ -122,13 +122,14 @@ async def test_the_record_of_helm_replaces_the_inventory_of_an_older_flux(user) 
 
 
 def chart_with_version(version: str) -> dict:
+    """Returns a chart whose ConfigMap `shown` has the text "VERSION N", where N is the value `n`."""
     metadata = yaml.safe_dump({"apiVersion": "v2", "name": "app", "version": version})
     return chart(a=config_map_template("cat .Chart.Version .Values.n")) | {"Chart.yaml": metadata}
 
 
-@pytest.mark.parametrize(("from_registry", "later"), [(True, "1.3.0+bbbbbbbbbbbb 2"), (False, "v1.3.0 2")])
+@pytest.mark.parametrize(("from_registry", "last_text"), [(True, "1.3.0+bbbbbbbbbbbb 2"), (False, "v1.3.0 2")])
 async def test_a_chart_keeps_the_digest_that_flux_has_appended_to_its_version(
-    cluster, user, from_registry, later
+    cluster, user, from_registry, last_text
 ) -> None:
     flux = await FakeSourceController(user, ArtifactServer(cluster.net)).install()
 
@@ -152,7 +153,7 @@ async def test_a_chart_keeps_the_digest_that_flux_has_appended_to_its_version(
     await deploy("v1.2.0", digest="a", n=2)
     await until_rendered_text(user, f"{installed} 2")
     await deploy("v1.3.0", digest="b", n=2)
-    await until_rendered_text(user, later)
+    await until_rendered_text(user, last_text)
 
 
 async def test_a_target_path_sets_one_value_that_overrides_all_others_and_stays_hidden(user) -> None:

@@ -8,7 +8,7 @@ import json
 import pytest
 
 from hooks.component.model.names import APPLY_ORDER, RESULT_FINALIZER
-from tests.support.component.app import GROUP, deployment, job, manifest, widget
+from tests.support.component.app import WIDGET_GROUP, deployment, job, manifest, widget
 from tests.support.component.faults import is_write, restart_operator_after
 from tests.support.component.rollbacks import claim
 from tests.support.component.running import HOOKS
@@ -228,13 +228,13 @@ async def test_a_hanging_hook_is_replaced_by_its_correction(user, runs, starts) 
     if not starts:
         await user.set_status("Job", "migrate", ready=0)  # its Pod does not start
     await user.deploy_files(files, values={"takes": "1s"}, timeout="1m")
-    await user.until_ready(revision=2, within=90 if starts else 10)
+    await user.until_ready(revision=2, within=90 if starts else 10)  # a running hook gets the timeout of 1m
     assert runs.killed == ["migrate"]
 
 
 async def test_a_definition_that_is_a_hook_is_updated_in_place(user) -> None:
     crd = with_helm_annotations(
-        crd_manifest(GROUP),
+        crd_manifest(WIDGET_GROUP),
         hook=INSTALL_AND_UPGRADE,
         hook_delete_policy="before-hook-creation,hook-succeeded",
         n="{{ .Values.n }}",
@@ -243,7 +243,7 @@ async def test_a_definition_that_is_a_hook_is_updated_in_place(user) -> None:
     await user.install_files(files, values={"n": 1})
     await user.apply(widget("theirs"))
     await user.install_files(files, as_revision=2, values={"n": 2})
-    live = await user.live("CustomResourceDefinition", f"widgets.{GROUP}")
+    live = await user.live("CustomResourceDefinition", f"widgets.{WIDGET_GROUP}")
     assert live["metadata"]["annotations"]["helm.sh/n"] == "2"
     await user.remove()
     assert await user.get("Widget", "theirs")
@@ -251,12 +251,12 @@ async def test_a_definition_that_is_a_hook_is_updated_in_place(user) -> None:
 
 async def test_the_folder_crds_comes_before_the_hooks_and_stays_with_their_objects(user) -> None:
     files = chart(hook=with_helm_annotations(widget("default"), hook="pre-install")) | {
-        "crds/a.yaml": crd_manifest(GROUP)
+        "crds/a.yaml": crd_manifest(WIDGET_GROUP)
     }
     await user.install_files(files)
     await user.remove()
     assert await user.get("Widget", "default")
-    assert not (await user.live("CustomResourceDefinition", f"widgets.{GROUP}"))["metadata"].get("finalizers")
+    assert not (await user.live("CustomResourceDefinition", f"widgets.{WIDGET_GROUP}"))["metadata"].get("finalizers")
 
 
 async def test_the_status_names_a_hook_that_is_held_back_and_a_patch_releases_it(user) -> None:
@@ -270,7 +270,8 @@ async def test_the_status_names_a_hook_that_is_held_back_and_a_patch_releases_it
 
 async def test_waves_beyond_those_of_the_hooks_come_before_and_after_the_hooks(user, runs) -> None:
     files = chart(hook=hook_job("hook", "pre-install,post-install"), **{name: job(name) for name in "abc"})
-    await user.install_files(files, postBuild={"patches": [wave_patch(wave=-102, name="c"), wave_patch(102, name="a")]})
+    patches = [wave_patch(-102, name="c"), wave_patch(102, name="a")]  # the hooks are in the waves -101 and 101
+    await user.install_files(files, postBuild={"patches": patches})
     assert runs.take_started() == ["c", "hook", "b", "hook", "a"]
 
 
@@ -302,7 +303,7 @@ async def test_a_plain_job_with_a_time_to_live_runs_once_for_each_manifest(user,
         once = with_ttl(job("once", image, ready_after="2s"), ttl)
         await user.deploy(once, config_map("a", text=str(revision)), requeueInterval="10s", reapplyInterval="10s")
         await user.until_ready(revision)
-        await asyncio.sleep(40 * (revision != 2))  # revision 2 has the same Job as revision 1
+        await asyncio.sleep(0 if revision == 2 else 40)  # longer than the TTL and the reapply interval
     assert runs.take_started() == ["once", "once"]
     assert ((await user.inventory_entry("once"))["phase"], await user.get("Job", "once")) == ("Completed", None)
 
@@ -363,8 +364,8 @@ async def test_lost_replies_and_restarts_of_the_operator_repeat_and_skip_no_hook
         await user.until_ready(revision, within=3000)
     await user.delete("Component", "app")
     await user.until_gone("Component", "app", within=3000)
-    assert runs.take_started() == [*"ac", "plain", *"ac" * 5]  # the Jobs `a` and `c` run for each of the six events
-    assert next(call_numbers) > 10 * every  # more than ten losses have happened
+    assert runs.take_started() == ["a", "c", "plain", *["a", "c"] * 5]  # `a` and `c` run for each of the six events
+    assert next(call_numbers) > 10 * every  # at least ten losses have happened
     assert runs.killed == runs.overlaps == []
     for plural in ("api/v1/secrets", "apis/batch/v1/jobs"):
         assert (await user.client.get(f"/{plural}")).json()["items"] == []

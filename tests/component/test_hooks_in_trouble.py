@@ -6,11 +6,12 @@ import asyncio
 
 import pytest
 
-from hooks.component.model.names import API_VERSION, CLUSTER
-from tests.component.test_delete_hooks import DELETE_HOOKS_CHART
+from hooks.component.model.names import CLUSTER
+from tests.component.test_delete_hooks import DELETE_HOOKS_CHART  # ConfigMap `a`, hook Jobs `before` and `after`
 from tests.support.component.app import AppUser, deployment, job, manifest
 from tests.support.component.remote import KUBECONFIG_REF, add_cluster, kubeconfig
 from tests.support.component.runs import hook_job, running_operator_and_job_recorder, touch_component, with_ttl
+from tests.support.component.scenarios_transitions import delete_component
 from tests.support.component.user import blueprint, component, config_map, secret
 from tests.support.rbac import binding, role, rule
 from tests.support.rendering import chart
@@ -42,8 +43,8 @@ async def test_no_delete_hook_runs_for_the_release_of_another_component(user, ru
     await user.deploy_files(RELEASE_NAMED_CHART | more, name="first")
     await user.until_status("Error", "is owned by")
     await user.remove()
-    assert runs.take_started() == ["clean-app"] * renamed
-    assert len(await hook_secrets(user)) == 1
+    assert runs.take_started() == (["clean-app"] if renamed else [])
+    assert len(await hook_secrets(user)) == 1  # that of the Component `first`
 
 
 async def test_the_namespace_of_a_component_can_be_deleted_although_the_stored_hooks_are_in_it(user, runs) -> None:
@@ -111,8 +112,7 @@ async def test_delete_hooks_run_in_the_remote_cluster_and_in_the_foreground(clus
     remote = add_cluster(cluster)
     await user.apply(secret("far", value=kubeconfig()))
     await user.install_files(DELETE_HOOKS_CHART, kubeConfig=KUBECONFIG_REF)
-    path = f"/apis/{API_VERSION}/namespaces/default/components/app"
-    await user.client.request("DELETE", path, json={"propagationPolicy": "Foreground"})
+    await delete_component(user, "app", propagation="Foreground")
     await user.until_gone("Component", "app")
     assert await remote.get("Job", "after")
     assert (runs.take_started(), await hook_secrets(user)) == ([], [])

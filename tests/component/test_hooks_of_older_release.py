@@ -23,12 +23,13 @@ HOOK_OBJECTS = (("Secret", "key"), ("PersistentVolumeClaim", "data"))
 
 
 def recorded_objects(state: str) -> list[tuple[str, Object]]:
+    """Returns each object with the name of its table in the store of the small Kubernetes API."""
     lines = map(json.loads, RECORDING.read_text().splitlines())
     return [(line["table"], line["object"]) for line in lines if state in line["states"]]
 
 
 def restore_objects(runs: RunRecorder, objects: list[tuple[str, Object]]) -> None:
-    """Writes into the store directly, to keep the UIDs. The controllers do not see workloads that have finished."""
+    """Writes into the store directly, to keep the UIDs. Simulated controllers must not rerun finished workloads."""
     store = runs.cluster.api._store
     observers = store.observers
     for table, item in objects:
@@ -79,7 +80,7 @@ async def test_only_due_hooks_run_and_the_next_operations_are_right(user, runs, 
     objects = recorded_objects(state)
     has_pods = any(item["kind"] == "Deployment" for _, item in objects)
     pods_may_restart = not has_pods or state in ("waiting-to-upgrade", "pre-upgrade", "failed-upgrade")
-    kept = [*HOOK_OBJECTS, *[("Secret", "db")] * has_pods]
+    kept = [*HOOK_OBJECTS, *([("Secret", "db")] if has_pods else [])]
     restore_objects(runs, objects)
     unchanged = kept if pods_may_restart else [*kept, ("Deployment", "web")]
     before = await fingerprints(user, *unchanged)
@@ -90,7 +91,7 @@ async def test_only_due_hooks_run_and_the_next_operations_are_right(user, runs, 
     await asyncio.sleep(30)
     assert (runs.take_started(), runs.killed) == (due, [])
     assert await user.get("Job", "init") is await user.get("Job", "notify") is None
-    if "init" in due:  # the installation has begun again
+    if "init" in due:  # the installation has begun again, which may replace the Secret `key`
         before[0] = (await fingerprints(user, unchanged[0]))[0]
     assert await fingerprints(user, *unchanged) == before
     assert await user.get("ConfigMap", "patched")

@@ -75,8 +75,8 @@ async def test_an_endless_list_cannot_fill_the_memory() -> None:
 
 async def test_a_queued_event_is_small() -> None:
     involved = {"kind": "ConfigMap", "metadata": {"name": "a", "uid": "u" * 100_000}}
-    # The long UID is cut.
-    assert len(str(build_event(involved, EventContent(False, "Created", ""), "test", LoopClock().now()))) < 2000
+    content = EventContent(warning=False, reason="Created", message="")
+    assert len(str(build_event(involved, content, "test", LoopClock().now()))) < 2000  # the long UID is cut
 
 
 @pytest.mark.parametrize(
@@ -106,7 +106,7 @@ async def test_lookups_in_a_cluster_that_hangs_delay_no_other_component(cluster,
 
 async def test_a_namespace_with_many_kubeconfigs_closes_only_its_own_connections() -> None:
     remotes = RemoteClusterCache(lambda access: LeanClient(transport=Loopback({}), base_url=access.server), LoopClock())
-    other_tenants_cluster = await remotes.get(kubeconfig(), "blue")
+    other_tenants_cluster = await remotes.get(kubeconfig(), "blue")  # "blue" and "red" are Namespaces
     for number in range(MAX_KUBECONFIGS):
         await remotes.get(kubeconfig(token=str(number)), "red")
     assert await remotes.get(kubeconfig(), "blue") is other_tenants_cluster

@@ -67,10 +67,8 @@ async def install_with_subchart(user, folder: Path) -> Path:
 
 
 async def test_a_release_with_large_numbers_is_taken_over_without_a_hook(user, runs, tmp_path):
-    files, values = (
-        HELM_CHART | chart(a=config_map_template("cat .Values.tag .Values.size")),
-        {"tag": 20260101, "size": 5000000},
-    )
+    files = HELM_CHART | chart(a=config_map_template("cat .Values.tag .Values.size"))
+    values = {"tag": 20260101, "size": 5000000}
     await apply_as_helm(
         user, config_map("shown", text="20260101 5e+06"), release_secret(1, "deployed", files, values=values)
     )
@@ -81,7 +79,8 @@ async def test_a_release_with_large_numbers_is_taken_over_without_a_hook(user, r
     await user.apply(*yaml.safe_load_all(file.read_text()))
     await user.until_ready()
     assert runs.take_started() == []
-    assert (await run_import(user))[:2] == (0, []), "it has a Component now"
+    code, objects, _ = await run_import(user)
+    assert (code, objects) == (0, []), "the release has a Component now"
 
 
 async def test_a_chart_with_subcharts_must_be_the_installed_one(user, tmp_path):
@@ -130,7 +129,9 @@ async def test_a_takeover_that_would_change_something_is_suspended(user):
 async def test_a_release_that_is_left_out_is_named(user, existing, code, reason):
     await apply_as_helm(user, INSTALLED_CONFIG_MAP, *existing)
     result = await run_import(user, "-A")
-    assert (*result[:2], "Release default/app" in result.stderr, reason in result.stderr) == (code, [], True, True)
+    assert (result.code, result.objects) == (code, [])
+    assert "Release default/app" in result.stderr
+    assert reason in result.stderr
 
 
 async def test_a_release_is_left_to_its_helm_release_while_that_exists(user):

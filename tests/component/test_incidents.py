@@ -29,9 +29,9 @@ def chart_with_version(number: str, **templates: str) -> Object:
 
 
 async def add_pod(user: AppUser, owner: Object, status: Object, labels: Object | None = None, **spec: object) -> None:
-    reference = {name: owner[name] for name in ("apiVersion", "kind")} | {
-        name: owner["metadata"][name] for name in ("name", "uid")
-    }
+    """Creates the Pod `pod-0` with this owner and status."""
+    reference = {name: owner[name] for name in ("apiVersion", "kind")}
+    reference |= {name: owner["metadata"][name] for name in ("name", "uid")}
     meta = {"name": "pod-0", "ownerReferences": [reference], "labels": labels or {}}
     meta["annotations"] = {"simulated/ready-after": "never"}
     spec |= {"nodeName": "one", "containers": [{"name": "main", "image": pod_states.IMAGE}]}
@@ -42,7 +42,8 @@ async def add_pod(user: AppUser, owner: Object, status: Object, labels: Object |
 async def test_the_history_names_the_chart_and_what_changed_but_no_value(user) -> None:
     page = config_map("a", text="{{ .Values.image.tag }}")
     for number, word in enumerate(("first-word", "other-word"), 1):
-        await user.patch("Component", "app", {"spec": {"suspend": True}}) if number > 1 else None
+        if number > 1:  # both changes below must arrive as one revision
+            await user.patch("Component", "app", {"spec": {"suspend": True}})
         await user.apply(secret("extra", values=f"password: {word}"))
         spec = {"values": {"image": {"tag": word, "name": "same"}}, "valuesFrom": [{"name": "extra"}], **HISTORY}
         await user.deploy_files(chart_with_version(f"1.{number}.0", a=page), **spec)
@@ -51,7 +52,7 @@ async def test_the_history_names_the_chart_and_what_changed_but_no_value(user) -
     text = await Commands(user)("component history app")
     assert ["shop-1.1.0" in row for row in text.splitlines()[1:]] == [True, False]
     changes = "values: from Secret default/extra, image.tag; changed: ConfigMap/a"
-    assert unwrapped(text).endswith(f"shop-1.2.0 1 in use {changes}")
+    assert unwrapped(text).endswith(f"shop-1.2.0 1 in use {changes}")  # 1 is the number of objects
     assert "-word" not in json.dumps(await user.status())
     for item in await history_secrets(user):  # an older operator fails at any other key
         content = json.loads(zlib.decompress(b64decode(item["data"]["manifests"])))
@@ -87,8 +88,8 @@ async def test_a_rollback_first_says_what_it_will_do(user) -> None:
     kubectl.forbidden = ()
     assert (await kubectl("component rollback app")).splitlines()[: len(preview) - 1] == preview[:-1]
     assert "--undo" not in await kubectl("component why app")
-    exist = [await user.get("ConfigMap", name) for name in "bc"] + [await user.get("PersistentVolumeClaim", "new")]
-    assert list(map(bool, exist)) == [False, True, True]
+    assert [name for name in "bc" if await user.get("ConfigMap", name)] == ["c"]
+    assert await user.get("PersistentVolumeClaim", "new")
 
 
 @pytest.mark.parametrize(

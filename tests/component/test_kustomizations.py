@@ -45,7 +45,7 @@ async def test_templates_can_use_other_delimiters(user) -> None:
 @pytest.mark.component_scenario(36)
 async def test_a_base_is_included_and_a_cycle_is_named(user) -> None:
     top = {CONFIG: "includedKustomizations: [../base]", "kustomization.yaml": "{resources: [../base], namePrefix: sh}"}
-    files = in_folder("top", top) | {"base/a.yaml": config_map_template(".text", "own")}
+    files = in_folder("top", top) | {"base/a.yaml": config_map_template(".text", name="own")}  # `sh` + `own` = `shown`
     await user.deploy_files(files, path="top", values={"text": "from the base"})
     await until_rendered_text(user, "from the base")
     await user.deploy_files(files | {f"base/{CONFIG}": "includedKustomizations: [../top]"}, path="top")

@@ -68,7 +68,8 @@ async def test_every_command_shows_the_edits_and_no_value(user) -> None:
     )
     planned = await plan(user, await user.live("Component", "app"))
     assert json.loads(planned.json)["hasChanges"]
-    outputs = [planned.text, await kubectl("component why app"), await kubectl("component tree")]
+    why, tree = await kubectl("component why app"), await kubectl("component tree")
+    outputs = [planned.text, why, tree]
     for text in map(unwrapped, outputs):
         assert (
             f"Deployment default/web was edited: kubectl-set changed {IMAGE_FIELD}. It will be reverted in 60 m" in text
@@ -76,11 +77,11 @@ async def test_every_command_shows_the_edits_and_no_value(user) -> None:
         assert "kubectl-edit changed data.password; somebody removed data.user." in text
         assert re.search("To revert now, run:? `?kubectl component reconcile app -n default", text)
         assert "No action is needed" not in text
-    assert "Deployment/web Ready True Edited" in unwrapped(outputs[2])
-    outputs += [planned.json, await kubectl("component reconcile app"), *await repair_events(user)]
-    # The output of `reconcile`; the Events follow.
-    assert f"Reverted in Deployment default/web: kubectl-set changed {IMAGE_FIELD}" in outputs[4]
-    assert [text.removeprefix("Applied the manifest of ") for text in outputs[5:]] == [
+    assert "Deployment/web Ready True Edited" in unwrapped(tree)
+    reconciled, events = await kubectl("component reconcile app"), await repair_events(user)
+    outputs += [planned.json, reconciled, *events]
+    assert f"Reverted in Deployment default/web: kubectl-set changed {IMAGE_FIELD}" in reconciled
+    assert [text.removeprefix("Applied the manifest of ") for text in events] == [
         f"Deployment default/web over these edits: kubectl-set changed {IMAGE_FIELD}",
         "Secret default/login over these edits: kubectl-edit changed data.password; somebody removed data.user",
     ]
@@ -94,10 +95,10 @@ async def test_the_prediction_is_what_the_next_reapply_does(user, policy) -> Non
     ignored = [{"name": "ignored", "paths": ["/data/*"]}]
     manifests = (*map(config_map, names), config_map("once", reconcile_policy="once"))
     await user.install(*manifests, ignoreFields=ignored, updatePolicy=policy, **HISTORY)
-    edits = {"added": "kubectl-edit", "other-tool": "lens"}
+    added_by = {"added": "kubectl-edit", "other-tool": "lens"}  # these get a new key, the others a changed text
     for name in ("changed", "added", "other-tool", "ignored", "once", "same"):
-        change = {"data": {"more" if name in edits else "text": "edited"}}
-        await as_manager(user, edits.get(name, "kubectl-patch")).patch("ConfigMap", name, change)
+        change = {"data": {"more" if name in added_by else "text": "edited"}}
+        await as_manager(user, added_by.get(name, "kubectl-patch")).patch("ConfigMap", name, change)
     await as_manager(user, "kubectl-patch").patch("ConfigMap", "same", {"data": {"text": "hello"}})
     await as_manager(user, "ca-injector").patch("ConfigMap", "controlled", {"data": {"text": "filled in"}})
     predicted = await will_be_reverted(kubectl)

@@ -16,8 +16,9 @@ READ_OF_COMPONENT = ("GET", f"{COMPONENTS}/app")
 
 
 def take_counts(cluster: ComponentSystem) -> tuple[int, Counter[str]]:
-    """Returns the passes of the Component, and the requests of the webhooks by method."""
-    requests, cluster.requests[:] = list(cluster.requests), []
+    """Returns the number of passes, and that of the operator's requests by method, since the last call."""
+    requests = list(cluster.requests)
+    cluster.requests.clear()
     return requests.count(READ_OF_COMPONENT), Counter(method for method, _ in requests)
 
 

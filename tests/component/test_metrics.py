@@ -37,7 +37,7 @@ async def test_a_replica_without_passes_shows_the_same_components_and_none_that_
     await asyncio.sleep(LISTING_TTL)
     for host in ("idle.test", HOOKS):
         page = await scrape(cluster, host)
-        assert metric_values(page, "", name="app") == []  # no metric of any name
+        assert metric_values(page, "", name="app") == []  # "" matches the end of every metric's name
     for action, values in (("create", [2]), ("update", []), ("delete", [2])):
         assert metric_values(page, "operations_total", action=action) == values
     assert metric_values(page, "reconcile_errors_total") == []
@@ -46,7 +46,8 @@ async def test_a_replica_without_passes_shows_the_same_components_and_none_that_
 async def test_scrapes_share_one_list_and_show_no_old_state_if_it_fails(cluster, user) -> None:
     await user.apply(component("app", suspend=True))
     await asyncio.sleep(1)
-    before, cluster.net.latency = len(cluster.requests), 0.01  # the latency makes the scrapes overlap
+    before = len(cluster.requests)
+    cluster.net.latency = 0.01  # makes the scrapes overlap
     for page in await asyncio.gather(*(scrape(cluster) for _ in range(3))):
         assert metric_values(page, "listing_success") == [1]
         assert sum(metric_values(page, "runtime_requests_total")) == len(cluster.requests) == before + 1

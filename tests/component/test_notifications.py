@@ -64,7 +64,7 @@ async def test_flux_gets_the_steps_that_have_no_event(cluster, user) -> None:
 
 
 @pytest.mark.parametrize(
-    ("status", "delay", "attempts"),
+    ("status", "delay", "attempts"),  # the receiver's response and its delay in seconds; the POSTs for each Event
     [(429, 0, 1), (400, 0, 1), (503, 0, 3), (202, 10, 3), (202, 0, 0)],
     ids=["duplicate", "refused", "failing", "hanging", "down"],
 )
@@ -97,7 +97,7 @@ async def test_a_new_replica_repeats_an_error_only_after_five_minutes(cluster, u
 async def test_a_status_that_cannot_be_stored_is_posted_once(cluster, user) -> None:
     receiver = enable_notifications(cluster)
 
-    refuse(cluster, "", "/status$", 500, host=KUBE)
+    refuse(cluster, method="", path="/status$", status=500, host=KUBE)
     await user.apply(component("app"))
     await asyncio.sleep(1)
     assert metric_values(await scrape(cluster), "reconcile_total")[0] > 2  # several passes have run

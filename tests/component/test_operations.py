@@ -11,7 +11,7 @@ from tests.support.component.rollbacks import config_map_text
 from tests.support.component.runs import hook_job, touch_component
 from tests.support.component.scenarios_rendering import until_rendered_text
 from tests.support.component.user import config_map, secret
-from tests.support.rendering import chart, config_map_template
+from tests.support.rendering import chart, config_map_template, in_folder
 
 RELEASE = config_map_template("cat .Release.Revision .Release.IsInstall .Release.IsUpgrade")
 """The ConfigMap `shown`, whose text is "REVISION IS_INSTALL IS_UPGRADE"."""
@@ -41,13 +41,10 @@ async def test_each_operation_is_an_installation_until_one_has_succeeded(user) -
 
 @pytest.mark.parametrize("is_chart", [True, False])
 async def test_only_other_values_or_files_start_an_upgrade(user, runs, is_chart) -> None:
-    chart_files = chart(hook=hook_job("hook", "pre-upgrade"), a=config_map_template("cat .Release.Revision now")) | {
-        ".helmignore": "*.md"
-    }
-    files = {
-        f"app/{name}": text
-        for name, text in (chart_files if is_chart else {"a.yaml": config_map_template("now")}).items()
-    }
+    chart_files = chart(hook=hook_job("hook", "pre-upgrade"), a=config_map_template("cat .Release.Revision now"))
+    chart_files[".helmignore"] = "*.md"
+    files = in_folder("app", chart_files if is_chart else {"a.yaml": config_map_template("now")})
+    hooks_of_upgrade = ["hook"] if is_chart else []
     spec = {"path": "app", "valuesFrom": [{"name": "values"}], "requeueInterval": "10s"}
 
     async def text_and_hooks_after(change) -> tuple[str, list[str]]:
@@ -65,7 +62,7 @@ async def test_only_other_values_or_files_start_an_upgrade(user, runs, is_chart)
     await user.apply(secret("values", values="a: 1"))
     await user.install_files(files, **spec)
     text, started = await text_and_hooks_after(user.apply(secret("values", values="a: 2")))
-    assert started == ["hook"] * is_chart
+    assert started == hooks_of_upgrade
     files |= {"docs/readme.txt": "more"} | ({"app/README.md": "ignored"} if is_chart else {})
     assert await text_and_hooks_after(user.deploy_files(files, **spec)) == (text, [])
     assert await text_and_hooks_after(touch_component(user)) == (text, [])
@@ -74,7 +71,7 @@ async def test_only_other_values_or_files_start_an_upgrade(user, runs, is_chart)
     assert await text_and_hooks_after(user.deploy_files(files, **spec, timeout="1h")) == (text, [])
     files["app/templates/b.yaml"] = config_map("b")
     later, started = await text_and_hooks_after(user.deploy_files(files, **spec, timeout="1h"))
-    assert (later != text, started) == (True, ["hook"] * is_chart)
+    assert (later != text, started) == (True, hooks_of_upgrade)
 
 
 async def test_a_change_that_is_undone_before_it_renders_starts_nothing(user, runs) -> None:

@@ -16,7 +16,7 @@ from tests.support.component.user import blueprint, component, config_map, secre
 from tests.support.faults import inject
 from tests.support.time import LoopClock
 
-GOES_WITH_SECRET = KUBECONFIG_REF | {"clusterGoesWithSecret": True}
+DELETED_WITH_SECRET = KUBECONFIG_REF | {"clusterGoesWithSecret": True}  # the cluster ends with its Secret
 
 
 @pytest.mark.component_scenario(77)
@@ -36,7 +36,7 @@ async def test_a_deletion_needs_only_the_secret_with_the_kubeconfig(cluster, use
 async def test_with_cluster_goes_with_secret_only_a_deleted_secret_means_a_deleted_cluster(cluster, user) -> None:
     add_cluster(cluster)
     await user.apply(secret("far", value=kubeconfig()))
-    await user.install(config_map("a"), kubeConfig=GOES_WITH_SECRET)
+    await user.install(config_map("a"), kubeConfig=DELETED_WITH_SECRET)
     cluster.net.cut("far.test")
     await asyncio.sleep(20)
     await user.delete("Component", "app")
@@ -55,7 +55,7 @@ async def test_with_cluster_goes_with_secret_only_a_new_secret_of_the_same_name_
 ) -> None:
     _, second = add_cluster(cluster), add_cluster(cluster, "near.test", seed=3)
     await user.apply(secret("far", value=kubeconfig()), secret("near", value=kubeconfig("near.test")))
-    await user.install(config_map("a"), kubeConfig=GOES_WITH_SECRET, requeueInterval="10s")
+    await user.install(config_map("a"), kubeConfig=DELETED_WITH_SECRET, requeueInterval="10s")
     await user.patch("Component", "app", {"spec": {"kubeConfig": {"secretRef": {"name": "near"}}}})
     await user.until_status("Error", "the spec now points to cluster")
     await user.patch("Component", "app", {"spec": {"kubeConfig": KUBECONFIG_REF}})
@@ -118,7 +118,7 @@ async def test_a_move_to_another_cluster_must_be_confirmed(cluster, user) -> Non
     remote = add_cluster(cluster)
     await user.apply(secret("far", value=kubeconfig()))
     await user.install(config_map("a"), kubeConfig=KUBECONFIG_REF, requeueInterval="20s")
-    add_cluster(cluster, seed=3)  # rebuilt
+    add_cluster(cluster, seed=3)  # an empty cluster with another ID replaces it at the same address
     await remote.until(lambda: remote.get("ConfigMap", "a"))
     cluster.net.hosts["alias.test"] = cluster.net.hosts["far.test"]  # the same cluster at another address
     await user.apply(secret("far", value=kubeconfig("alias.test")))
@@ -141,11 +141,12 @@ async def test_connections_are_limited_in_number_and_time() -> None:
         return clients[-1]
 
     remotes = RemoteClusterCache(connect, LoopClock())
-    often_used = await remotes.get(kubeconfig("user:made-up@far.test"), "blue")
+    often_used = await remotes.get(kubeconfig("user:made-up@far.test"), "blue")  # "blue" is a Namespace
     for number in range(MAX_KUBECONFIGS):
         await remotes.get(kubeconfig(token=str(number)), "blue")
         assert await remotes.get(kubeconfig("user:made-up@far.test"), "blue") is often_used
-    assert (often_used.server, [client for client in clients if client.is_closed]) == ("http://far.test", [clients[1]])
+    assert often_used.server == "http://far.test"
+    assert [client for client in clients if client.is_closed] == [clients[1]]  # the least recently used
     await asyncio.sleep(IDLE_SECONDS)
     await remotes.close_unused()
     assert all(client.is_closed for client in clients)

@@ -33,10 +33,8 @@ async def test_the_operator_does_what_the_plan_says(user) -> None:
 
 async def test_nothing_is_written_and_generated_values_stay(user) -> None:
     """The operator would store a BlueprintVersion, its key, two Namespaces and Events."""
-    before, objects = (
-        await cluster_resource_version(user),
-        (blueprint("app", RANDOM_SECRET), component("app", namespace="new")),
-    )
+    before = await cluster_resource_version(user)
+    objects = blueprint("app", RANDOM_SECRET), component("app", namespace="new")
     output = await plan(user, *objects)
     assert await cluster_resource_version(user) == before
     assert output.verbs == {"new": "create", "made": "create"}
@@ -45,6 +43,7 @@ async def test_nothing_is_written_and_generated_values_stay(user) -> None:
     await user.until_ready()
     assert await cluster_resource_version(user) != before
     assert (await plan(user, blueprint("app", RANDOM_SECRET, config_map("a")))).verbs == {"a": "create"}
+    # `namespace` is the operator's setting for the Namespace of its key.
     assert (await plan(user, *objects, namespace="elsewhere")).says("with the random key is missing")
 
 
@@ -87,7 +86,7 @@ async def test_a_long_chain_is_searched_for_cycles_in_one_list(user, monkeypatch
     lists, real = [], PlannedKube.list_objects
     monkeypatch.setattr(PlannedKube, "list_objects", lambda *given: lists.append(given) or real(*given))
     source = {"blueprint": {"name": "app"}}
-    chain = [component(f"c{n}", sourceRef=source, dependencies=[{"name": f"c{n - 1}"}][:n]) for n in range(6)]
+    chain = [component(f"c{n}", sourceRef=source, dependencies=[{"name": f"c{n - 1}"}] if n else []) for n in range(6)]
     output = await plan(user, blueprint("app", config_map("NAME").replace("NAME", "{{ name }}")), *chain)
     # Exit code, one ConfigMap for each Component, one list.
     assert (output.code, len(output.changes), len(lists)) == (0, 6, 1)

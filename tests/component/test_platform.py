@@ -43,7 +43,7 @@ async def test_the_deletion_ends_if_somebody_deletes_the_cluster_first(first: st
         (cluster, user, system), _ = platform, await platform.new_cluster()
         await user.apply(MANIFESTS.read_text())
         await platform.until_ready()
-        cluster.net.cut("kaas.test")  # the API server of the managed cluster goes with it
+        cluster.net.cut("kaas.test")  # the managed cluster's API server becomes unreachable
         await (delete_in_console(system, "KaaS") if first == "console" else user.delete(first, "shop"))
         assert await platform.remove() < 900  # seconds
         await assert_no_leftovers(system)

@@ -38,7 +38,7 @@ async def set_key(user: AppUser, key: str | None) -> str | None:
 
 
 async def forget_fingerprint(user: AppUser) -> None:
-    """Leaves the status as releases without that field stored it."""
+    """Removes the fingerprint of the key from the status, because older releases did not store one."""
     await user.set_status("Component", "app", keyFingerprint=None)
 
 
@@ -50,7 +50,7 @@ async def test_a_lost_key_stops_the_component_until_it_is_restored(user, key, te
     message = await user.until_status("Error", text)
     assert (await plan(user, component("app"))).says(message)
     await user.clock.sleep(60)
-    assert await set_key(user, saved) == key
+    assert await set_key(user, saved) == key, "the operator has not replaced the key"
     await user.until_status("Ready")
     assert await password(user) == before
 
@@ -128,7 +128,7 @@ async def test_the_fingerprint_of_another_component_gives_no_password(user) -> N
 async def test_a_plan_needs_no_right_to_read_the_key(cluster, user) -> None:
     await deploy_password(user)
 
-    refuse(cluster, "", f"{KEY_SECRET}$", host=KUBE)
+    refuse(cluster, method="", path=f"{KEY_SECRET}$", host=KUBE)
     output = await plan(user, component("app"))
     assert (output.code, output.says("may wrongly appear as changed")) == (0, True)
 

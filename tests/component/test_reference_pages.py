@@ -21,7 +21,7 @@ def test_every_state_and_reason_has_a_row() -> None:
 def test_every_annotation_has_a_row_or_is_named_as_a_record() -> None:
     text = (PAGES / "annotations.md").read_text()
     known = {value.partition(names.PREFIX)[2] for value in vars(names).values() if isinstance(value, str)}
-    known -= {"", "result"}  # a finalizer
+    known -= {"", "result"}  # "" stands for constants without the prefix, and "result" is a finalizer
     assert "drift" in known
     records = text.partition("## Written by the operator")[2].partition("\n## ")[0]
     assert [name for name in known if f"| `{name}` |" not in text and f"`{name}`" not in records] == []

@@ -27,7 +27,7 @@ async def test_remove_lists_what_it_deletes_and_needs_consent_for_data(user):
     files = manifests(config_map("a"), json.dumps(secret("db", password="made-up")), *claims)
     await deploy(user, files, "--secret-files")
     await user.patch(PVC, "orders", {"metadata": {"annotations": operator_annotations({"delete_policy": "orphan"})}})
-    # Only `remove` can delete it.
+    # Without an owner, the Secret with the files is not garbage-collected, so `remove` itself must delete it.
     await user.patch("Secret", "blueprint-files-app", {"metadata": {"ownerReferences": None}})
     everything = ("ConfigMap/a", f"{PVC}/cache", f"{PVC}/orders", "Component/app", "Blueprint/app")
     everything += ("Secret/blueprint-files-app",)

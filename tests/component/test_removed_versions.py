@@ -47,8 +47,9 @@ async def test_a_rollback_to_a_kind_that_is_gone_asks_for_its_crd(user) -> None:
 def test_a_group_whose_discovery_is_down_has_lost_no_version() -> None:
     served = ApiResource("app.example", NEW, "App", "apps", namespaced=True)
     manifest = {"apiVersion": f"app.example/{OLD}", "kind": "App", "metadata": {"name": "a"}}
-    stored = component_defaults()._replace(stored=True)
+    stored = component_defaults()._replace(stored=True)  # as for the manifests of an earlier revision
     (sent,) = read_dependents([manifest], stored, ApiResources([served]))
     assert sent.body["apiVersion"] == served.api_version
-    fault = read_dependents([manifest], stored, ApiResources([served], frozenset({served.group})))
+    unavailable_groups = frozenset({served.group})
+    fault = read_dependents([manifest], stored, ApiResources([served], unavailable_groups))
     assert "API discovery is currently unavailable" in fault.text

@@ -1,4 +1,7 @@
-"""Tests how many requests the operator sends to the API server, and that it does not wait without need."""
+"""Tests how many requests the operator sends to the API server, and that it does not wait without need.
+
+A deletion may wait for `SETTLE_TIME`, in which a create of an abandoned pass can still arrive.
+"""
 
 from __future__ import annotations
 
@@ -18,7 +21,7 @@ from hooks.component.engine.observe.live import MAX_LISTS_BY_NAME, read_live_obj
 from hooks.component.engine.observe.ownership import OwnerId
 from hooks.component.model.names import OWNER_ID
 from hooks.component.model.status import Item
-from tests.support.component.app import GATES, deployment, gate, manifest
+from tests.support.component.app import GATE_GROUP, deployment, gate, manifest
 from tests.support.component.cluster import KUBE
 from tests.support.component.running import ComponentSystem
 from tests.support.component.scenarios_watching import component_depending_on
@@ -40,8 +43,7 @@ def take_request_counts(cluster: ComponentSystem) -> Counter[str]:
 
 
 async def test_a_new_component_needs_two_passes_and_no_list(cluster, user) -> None:
-    await user.deploy(config_map("a"), config_map("b"))
-    await user.until_ready()
+    await user.install(config_map("a"), config_map("b"))
     await asyncio.sleep(5)
     counts = take_request_counts(cluster)
     assert (counts["GET components"], counts["GET configmaps"], counts["PATCH configmaps"]) == (2, 2, 2)
@@ -52,10 +54,9 @@ async def test_an_idle_pass_checks_all_its_leases_with_one_request(cluster, user
     await user.deploy(deployment("a", ready_after="0s"), deployment("b", ready_after="0s"))
     await asyncio.sleep(100)
     take_request_counts(cluster)  # resets the counts
-    await asyncio.sleep(600)
-    assert {name: count for name, count in take_request_counts(cluster).items() if "leases" in name} == {
-        "LIST leases": 1
-    }
+    await asyncio.sleep(600)  # one requeue interval
+    lease_requests = {name: count for name, count in take_request_counts(cluster).items() if "leases" in name}
+    assert lease_requests == {"LIST leases": 1}
 
 
 async def test_after_a_lost_reply_the_objects_are_listed_and_not_written_again(cluster, user) -> None:
@@ -80,12 +81,12 @@ async def test_a_wait_for_a_workload_is_not_polled(cluster, user) -> None:
     take_request_counts(cluster)  # resets the counts
     await asyncio.sleep(25)
     assert take_request_counts(cluster)["LIST configmaps"] <= 3  # polling would list every second
-    await user.run_deployment("web")
+    await user.mark_deployment_ready("web")
     await user.until_ready(within=0.5)
 
 
 async def test_a_wait_for_a_workload_and_for_an_unwatched_object_is_polled(cluster, user) -> None:
-    await user.install_crd(crd_manifest(GATES, "Gate"))
+    await user.install_crd(crd_manifest(GATE_GROUP, "Gate"))
     await user.deploy(gate("slow"), deployment("web"))
     await user.until_status("Processing", "is not ready")
     take_request_counts(cluster)  # resets the counts
@@ -163,7 +164,8 @@ async def test_a_waiting_component_searches_for_a_cycle_once(cluster, user) -> N
     cluster.requests.clear()
     await asyncio.sleep(20)
     reads = Counter(path.rpartition("/components/")[2] for _, path in cluster.requests)
-    assert (reads["b"] > 10, reads["missing"]) == (True, 0)  # `b` is polled, but its dependency is not read again
+    assert reads["b"] > 10  # polled once a second
+    assert reads["missing"] == 0
 
 
 async def test_a_wave_of_deletions_lists_all_components_once(cluster, user) -> None:
@@ -246,10 +248,8 @@ async def test_an_object_that_has_lost_its_label_gets_no_create(cluster, user) -
     """The object is found although its owner label differs. A needless create could arrive after its deletion."""
     await user.install(config_map("a"))
     item = Item.model_validate(await user.inventory_entry("a") | {"phase": "ScheduledForApplication"})
-    served, wanted = (
-        await cluster.objects.resources(cluster.deadline()),
-        {item.key: valid_dependents(yaml.safe_load(config_map("a")))[0]},
-    )
+    served = await cluster.objects.resources(cluster.deadline())
+    wanted = {item.key: valid_dependents(yaml.safe_load(config_map("a")))[0]}
     assert item.key in await read_live_objects(
         [item], wanted, OwnerId(text="", label="x"), served, cluster.objects, cluster.deadline()
     )

@@ -33,9 +33,10 @@ async def test_only_the_secrets_and_the_lease_of_the_earlier_component_are_delet
     await user.delete_and_wait("Component", "app")
     await user.apply(component("other"))
     await asyncio.sleep(5)
-    (other,) = await secrets_and_leases()
+    (other_lease,) = await secrets_and_leases()
     history, lease = (next(obj for obj in backup.values() if obj["kind"] == kind) for kind in ("Secret", "Lease"))
-    await user.patch("Lease", other, {"metadata": {"labels": lease["metadata"]["labels"]}})
+    # These three only resemble the stored objects of `app`, and must be kept.
+    await user.patch("Lease", other_lease, {"metadata": {"labels": lease["metadata"]["labels"]}})
     await user.apply(restored_copy(history, name=f"component-history-{app['metadata']['uid']}-2") | {"type": "Opaque"})
     await user.apply(restored_copy(lease, name=f"component-{UUID(int=1)}", labels={STORED_FOR: "another-name"}))
     kept = await secrets_and_leases()

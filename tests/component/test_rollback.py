@@ -1,4 +1,8 @@
-"""Tests the history of a Component, and rollbacks after a failed upgrade or on request."""
+"""Tests the history of a Component, and rollbacks after a failed upgrade or on request.
+
+`version_manifests("2")` has the ConfigMap `a` with the text "2", the ConfigMap `only-2`, and the Deployment `web`.
+`WITH_HISTORY` stores three revisions, and lets an upgrade time out after 20 seconds.
+"""
 
 from __future__ import annotations
 
@@ -31,6 +35,7 @@ from tests.support.component.rollbacks import (
 )
 from tests.support.component.runs import RunRecorder, hook_job, touch_component
 from tests.support.component.scenarios_secrets import assert_secrets_are_hidden
+from tests.support.component.scenarios_transitions import delete_component
 from tests.support.component.user import blueprint, component, config_map, crd_manifest, secret
 from tests.support.faults import KUBE_FOR_HOOKS, inject, respond_with_status
 from tests.support.rendering import chart
@@ -50,7 +55,7 @@ async def test_an_upgrade_that_times_out_is_undone_until_the_next_change(user) -
     assert "Not finished within 20s. Deployment default/web is not ready" in message
     assert (await config_map_text(user), await user.get("ConfigMap", "only-2")) == ("1", None)
     await user.delete("ConfigMap", "only-1")
-    await user.until_live("ConfigMap", "only-1", within=700)
+    await user.until_live("ConfigMap", "only-1", within=700)  # the next regular pass
     await user.until_status("Error/RolledBack", within=1)
     await user.set_manifests(*version_manifests("3"))
     await user.until_ready(revision=3)
@@ -132,8 +137,8 @@ async def test_nothing_is_rolled_back_without_history_or_with_automatic_false(us
     await user.set_manifests(*version_manifests("2", takes="never"))
     await asyncio.sleep(ROLLBACK_TIMEOUT)
     await user.until_status("Error/Timeout", within=0)
-    # A history Secret exists only with `rollback` in the spec.
-    assert (await config_map_text(user), len(await history_secrets(user))) == ("2", len(spec))
+    assert await config_map_text(user) == "2"
+    assert len(await history_secrets(user)) == (1 if "rollback" in spec else 0)
 
 
 async def test_a_rollback_obeys_the_guards_and_leaves_what_was_there_before(user) -> None:
@@ -263,9 +268,8 @@ async def test_the_history_is_deleted_when_it_is_switched_off_and_with_an_orphan
     assert (await history_secrets(user), await stored_revisions(user)) == ([], [])
     await user.apply(component("app", **WITH_HISTORY))
     await user.until_ready(revision=4)
-    assert await stored_revisions(user) == [2]
-    path = "/apis/core.cs.sap.com/v1alpha1/namespaces/default/components/app"
-    await user.client.request("DELETE", path, json={"propagationPolicy": "Orphan"})
+    assert await stored_revisions(user) == [2]  # revisions 3 and 4 have changed no manifest
+    await delete_component(user, "app", propagation="Orphan")
     await user.until_gone("Component", "app")
     assert (await history_secrets(user), await config_map_text(user)) == ([], "2")
 
@@ -303,8 +307,8 @@ async def test_the_old_objects_and_passwords_return_although_the_operator_restar
     await until_rolled_back(user)
     assert (await config_map_text(user), await user.get("ConfigMap", "only-2")) == ("1", None)
     assert ((await user.live("Secret", "db"))["data"], len(await history_secrets(user))) == (password, 1)
-    # The operator has restarted after each of these writes.
-    assert (runs.take_started(), len(writes) > 8) == (["up", "down"] * is_chart, True)
+    assert runs.take_started() == (["up", "down"] if is_chart else [])
+    assert len(writes) > 8  # the operator has restarted after each of them
 
 
 async def test_the_commands_list_the_revisions_and_go_back_step_by_step(user) -> None:
@@ -316,7 +320,7 @@ async def test_the_commands_list_the_revisions_and_go_back_step_by_step(user) ->
     assert "Rolled back to revision 1, as requested" in printed
     rows = [line.split() for line in (await kubectl("component history component/app")).splitlines()[1:4]]
     changes = "changed: ConfigMap/a, Deployment/web; added: ConfigMap/only-{}; removed: ConfigMap/only-{}"
-    assert [" ".join([row[0], *row[2:]]) for row in rows] == [
+    assert [" ".join([row[0], *row[2:]]) for row in rows] == [  # revision, source, number of objects and remark
         "1 generation:1 3 in use",
         f"2 generation:2 3 {changes.format(2, 1)}",
         f"3 generation:3 3 {changes.format(3, 2)}",
@@ -455,10 +459,10 @@ async def test_no_rollback_follows_a_first_installation_a_later_outage_or_an_upg
     await user.until_status("Ready")
     await user.deploy(*version_manifests("3", takes="never"), **WITH_HISTORY)
     await user.until_status("Error/Timeout", "deploy or commit the previous files", within=ROLLBACK_TIMEOUT)
-    await user.run_deployment("web")
+    await user.mark_deployment_ready("web")
     await user.until_status("Ready")
     await user.set_status("Deployment", "web", availableReplicas=0)
-    await asyncio.sleep(800)
+    await asyncio.sleep(800)  # longer than the default requeue interval
     await user.until_status("Error/Timeout", within=0)
     assert (await user.status())["operation"]["type"] == "Upgrade"
 

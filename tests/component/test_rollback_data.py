@@ -8,7 +8,7 @@ import pytest
 import yaml
 
 from hooks.component.model.names import PARENT_ROLLBACK
-from tests.component.test_stateful_sets import db, spec_of
+from tests.component.test_stateful_sets import db, spec_of  # both are about the StatefulSet `db`
 from tests.support.component.app import AppUser, confirm_as_advised
 from tests.support.component.commands import Commands
 from tests.support.component.rollbacks import ROLLBACK_TIMEOUT, WITH_HISTORY, claim, request_rollback, until_rolled_back
@@ -36,7 +36,7 @@ def in_grandchild(*manifests: str) -> list[str]:
     return child("middle", *in_blueprint(*manifests))
 
 
-VERSIONS = (
+VERSIONS = (  # the manifests of the child Component `db`; the text of the ConfigMap `a` is the index
     (db(replicas=2), claim("grown"), claim("old"), config_map("a", text="0")),
     (db(replicas=4), claim("grown", "2Gi"), claim("new"), config_map("a", text="1")),
     (db(replicas=3), claim("grown", "3Gi"), config_map("a", text="2")),

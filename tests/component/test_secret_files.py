@@ -47,7 +47,7 @@ async def test_files_move_into_the_secret_stay_there_and_move_back_only_on_reque
     assert (await user.live("Secret", "db"))["metadata"]["resourceVersion"] == before
     assert await deploy(user, source("second-made-up")) == 0
     assert (await password(user), "warning" in capsys.readouterr().err) == ("second-made-up", False)
-    await asyncio.sleep(130)  # until the operator has deleted the unused versions
+    await asyncio.sleep(130)  # unused BlueprintVersions are deleted after a grace period of a minute
     assert "made-up" not in await text_readable_by_viewers(user)
     await user.annotate("Component", "app", {ROLLBACK: "1"})
     await user.until_status("Pending/RolledBack")

@@ -10,7 +10,7 @@ from threading import current_thread
 import pytest
 from starlette.responses import JSONResponse
 
-from hooks.component.controllers import reconcile as passes
+from hooks.component.controllers import reconcile
 from hooks.component.model.redaction import Redactor
 from hooks.component.render.pool import WorkerPool
 from tests.support.component import scenarios_secrets as scenarios
@@ -115,7 +115,7 @@ async def test_a_failing_deletion_hides_secrets_in_the_status_and_the_log(cluste
 
 
 async def test_a_bug_shows_no_secret_in_the_log(cluster, user, monkeypatch) -> None:
-    monkeypatch.setattr(passes, "render_desired", lambda *_: int(PASSWORD))  # its ValueError quotes the password
+    monkeypatch.setattr(reconcile, "render_desired", lambda *_: int(PASSWORD))  # its ValueError quotes the password
     await user.apply(secret("values", values=f"a: {PASSWORD}"))
     await user.deploy(config_map("a"), valuesFrom=VALUES_FROM)
     await asyncio.sleep(5)

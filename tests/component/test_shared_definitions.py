@@ -7,13 +7,13 @@ import asyncio
 import pytest
 
 from hooks.component.model.names import OWNER_ID, SHARED_WITH_PREFIX
-from tests.support.component.app import GROUP, AppUser, deployment, widget
+from tests.support.component.app import WIDGET_GROUP, AppUser, deployment, widget
 from tests.support.component.scenarios_protection import uid
 from tests.support.component.user import blueprint, component, crd_manifest
 from tests.support.rendering import chart
 
-CRD = ("CustomResourceDefinition", f"widgets.{GROUP}")
-FILES = chart(own=widget("{{ .Release.Name }}")) | {"crds/widgets.yaml": crd_manifest(GROUP)}
+CRD = ("CustomResourceDefinition", f"widgets.{WIDGET_GROUP}")
+FILES = chart(own=widget("{{ .Release.Name }}")) | {"crds/widgets.yaml": crd_manifest(WIDGET_GROUP)}
 
 
 async def install(user: AppUser, names: str, **spec: object) -> None:
@@ -30,7 +30,7 @@ async def install(user: AppUser, names: str, **spec: object) -> None:
 async def test_a_crd_is_kept_while_any_component_needs_it(user, order, policy) -> None:
     await install(user, names="abc", adoptionPolicy=policy)
     before = (await user.live(*CRD))["metadata"]
-    await asyncio.sleep(700)  # its owner applies it again
+    await asyncio.sleep(700)  # longer than the reapply interval, so the owner of the CRD applies it again
     assert (await user.live(*CRD))["metadata"]["annotations"] == before["annotations"]
     for position, name in enumerate(order):
         assert await uid(user, *CRD) == before["uid"]
@@ -42,7 +42,7 @@ async def test_a_crd_is_kept_while_any_component_needs_it(user, order, policy) -
 async def test_the_next_owner_updates_the_definition(user) -> None:
     await install(user, names="ab")
     await user.delete_and_wait("Component", "a")
-    changed = FILES | {"crds/widgets.yaml": crd_manifest(GROUP).replace("singular: widget", "singular: thing")}
+    changed = FILES | {"crds/widgets.yaml": crd_manifest(WIDGET_GROUP).replace("singular: widget", "singular: thing")}
     await user.apply(blueprint("app") | {"spec": {"files": changed}})
     await user.until_live(*CRD, lambda live: live["spec"]["names"]["singular"] == "thing")
     annotations = (await user.live(*CRD))["metadata"]["annotations"]
@@ -53,14 +53,14 @@ async def test_the_next_owner_updates_the_definition(user) -> None:
 async def test_subcharts_can_bring_the_same_definition(user) -> None:
     inner = {
         "charts/a/Chart.yaml": "{apiVersion: v2, name: a, version: 1.0.0}",
-        "charts/a/crds/a.yaml": crd_manifest(GROUP),
+        "charts/a/crds/a.yaml": crd_manifest(WIDGET_GROUP),
     }
     await user.install_files(FILES | inner)
 
 
 @pytest.mark.quick
 async def test_skipped_definitions_are_not_applied_and_stay(user) -> None:
-    files = chart(web=deployment("web", ready_after="0s")) | {"crds/widgets.yaml": crd_manifest(GROUP)}
+    files = chart(web=deployment("web", ready_after="0s")) | {"crds/widgets.yaml": crd_manifest(WIDGET_GROUP)}
     for revision, skip in enumerate((True, False, True), 1):
         await user.install_files(files, as_revision=revision, skipCrds=skip)
         assert bool(await user.get(*CRD)) == (revision > 1)

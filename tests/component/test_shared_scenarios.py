@@ -4,8 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from tests.support.component import scenarios
-from tests.support.component import scenarios_server as component_scenarios_server
+from tests.support.component import scenarios, scenarios_server
 
 
 @pytest.mark.component_scenario(5)
@@ -50,6 +49,6 @@ async def test_recreate_makes_a_new_object(user) -> None:
     await scenarios.recreate_makes_a_new_object(user)
 
 
-@pytest.mark.parametrize("name", component_scenarios_server.SCENARIOS)
+@pytest.mark.parametrize("name", scenarios_server.SCENARIOS)
 async def test_the_shared_scenario_for_decisions_of_the_api_server_succeeds(user, name) -> None:
-    await component_scenarios_server.SCENARIOS[name](user)
+    await scenarios_server.SCENARIOS[name](user)

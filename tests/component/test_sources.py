@@ -13,7 +13,7 @@ from hooks.manifests import all_controllers
 from tests.support.artifacts import GROUP, ArtifactServer, FakeSourceController, pack, tar_entry
 from tests.support.component import scenarios_sources as scenarios
 from tests.support.component.app import deployment
-from tests.support.component.running import running_components, with_flux
+from tests.support.component.running import controllers_with_flux, running_components
 from tests.support.component.scenarios_sources import config_map_archive, deploy_from_git, until_applied
 from tests.support.component.user import blueprint, component, config_map
 from tests.support.types import Object
@@ -21,11 +21,11 @@ from tests.support.types import Object
 
 @asynccontextmanager
 async def running_flux(installed: bool = True) -> AsyncIterator[FakeSourceController]:
-    async with running_components(controllers=with_flux if installed else all_controllers) as cluster:
+    async with running_components(controllers=controllers_with_flux if installed else all_controllers) as cluster:
         flux = FakeSourceController(cluster.user(), ArtifactServer(cluster.net))
         if installed:
             await flux.install()
-            await cluster.clock.sleep(CRD_RETRY_DELAY)  # the decorators start
+            await cluster.clock.sleep(CRD_RETRY_DELAY)  # until Metacontroller watches the new kinds
         yield flux
 
 
@@ -181,7 +181,7 @@ async def test_a_sticky_component_finishes_its_version_of_a_flux_source() -> Non
         await flux.publish("app", config_map_archive("app", "two"), "v2")
         await user.clock.sleep(3)
         assert (await user.status())["lastAttemptedRevision"] == "v1"
-        await user.run_deployment("slow")
+        await user.mark_deployment_ready("slow")
         await until_applied(flux, "app", text="two", revision=2, within=15)
 
 

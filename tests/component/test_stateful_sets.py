@@ -6,12 +6,12 @@ import pytest
 import yaml
 
 from hooks.component.model.names import RECONCILE_AT, ROLLBACK
-from tests.support.component.app import GROUP, AppUser, manifest
+from tests.support.component.app import WIDGET_GROUP, AppUser, manifest
 from tests.support.component.commands import Commands
 from tests.support.component.plans import plan
 from tests.support.component.rollbacks import WITH_HISTORY, roll_back
 from tests.support.component.scenarios_protection import change_manifests, deploy, uid
-from tests.support.component.scenarios_transitions import delete_with, reapply, with_metadata
+from tests.support.component.scenarios_transitions import delete_component, reapply, with_metadata
 from tests.support.component.upgrades import PVC, autoscaler, claim_spec, database, scale, size_of
 from tests.support.component.user import component, crd_manifest
 from tests.support.faults import KUBE_FOR_HOOKS, inject, matching, respond_with_status
@@ -68,8 +68,8 @@ async def forget_record(user: AppUser, **fields: Object) -> None:
 
 
 REPLACEMENTS = {
-    # "unseen" means while the Component is suspended. Each case has
-    # the manifest before and after, the remaining PVCs and Pods, and the ordinals of the new StatefulSet
+    # "Unseen" means while the Component is suspended, and `db(3)` has three replicas. Each case has the manifest before
+    # and after, the ordinals of the remaining PVCs, those of the Pods, and those expected of the new StatefulSet.
     "scaled up unseen": (db(1), db(1), range(3), (), range(3)),
     "only Pods remain": (db(1), db(1), (), range(3), range(3)),
     "no record": (db(1), db(1), range(3), range(1), range(3)),
@@ -101,10 +101,10 @@ async def test_a_new_stateful_set_has_the_ordinals_that_are_in_use(user, case) -
     if case == "no record":
         await forget_record(user)
     if case == "replaced by an older operator":
-        await forget_record(user, carried={"replicas": 3})
+        await forget_record(user, carried={"replicas": 3})  # what the operator remembers during a replacement
     if case == "no status":
         await user.patch("Component", "app", {"spec": {"deletePolicy": "Orphan"}})
-        await delete_with(user, "app", propagation="Orphan")
+        await delete_component(user, "app", propagation="Orphan")
         await user.until_gone("Component", "app")
         await user.deploy(after, suspend=True)
     await delete_and_resume(user)
@@ -218,9 +218,9 @@ async def test_a_rollback_in_the_middle_of_a_growth_keeps_replicas_and_size(user
     await change_manifests(user, "app", db(replicas=4))
     await create_claims_and_pods(user, claims=range(4))
     await user.patch("StatefulSet", "db", {"metadata": {"finalizers": ["example.org/hold"]}})
-    await user.set_manifests(db(4, "2Gi"))
+    await user.set_manifests(db(replicas=4, size="2Gi"))
     await user.until_live("StatefulSet", "db", lambda live: "deletionTimestamp" in live["metadata"])
-    await user.restart_hooks(mode="observe")
+    await user.restart_hooks(mode="observe")  # the operator must not create the successor yet
     await user.patch("StatefulSet", "db", {"metadata": {"finalizers": None}})
     printed = await Commands(user)("component rollback app --to-revision 1 --dry-run")
     assert "create   StatefulSet default/db: it keeps its 4 replicas and the size 2Gi of data" in printed
@@ -247,10 +247,10 @@ async def test_a_new_stateful_set_keeps_its_size_while_it_has_claims(user, claim
 
 async def test_what_a_rollback_has_kept_does_not_fail_at_the_next_reapply(user) -> None:
     def manifests(size: str, *versions: str) -> list[str]:
-        crd = yaml.safe_load(crd_manifest(GROUP))
+        crd = yaml.safe_load(crd_manifest(WIDGET_GROUP))
         first = crd["spec"]["versions"][0]
         crd["spec"]["versions"] = [first | {"name": name, "storage": name == versions[-1]} for name in versions]
-        return [db(1, size), manifest(PVC, "logs", spec=claim_spec(size)), yaml.safe_dump(crd)]
+        return [db(replicas=1, size=size), manifest(PVC, "logs", spec=claim_spec(size)), yaml.safe_dump(crd)]
 
     await deploy(user, "app", *manifests("1Gi", "v1"), **WITH_HISTORY)
     await change_manifests(user, "app", *manifests("2048Mi", "v1", "v2"))
@@ -261,4 +261,5 @@ async def test_what_a_rollback_has_kept_does_not_fail_at_the_next_reapply(user) 
     before = await uid(user, "StatefulSet", "db")
     await reapply(user, "app")
     assert (size_of(await user.live(PVC, "logs")), await uid(user, "StatefulSet", "db")) == ("2Gi", before)
-    assert len((await user.live("CustomResourceDefinition", f"widgets.{GROUP}", namespace=""))["spec"]["versions"]) == 2
+    crd = await user.live("CustomResourceDefinition", f"widgets.{WIDGET_GROUP}", namespace="")
+    assert len(crd["spec"]["versions"]) == 2

@@ -1,4 +1,4 @@
-"""What a message says about other objects is also in typed fields of the status, for the commands."""
+"""What a message says about other objects is also in `status.details` and `status.waits`, which the commands read."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ async def test_the_waits_divide_the_message_by_object(user) -> None:
     assert f"Deployment default/{web['name']} is not ready: {web['message']}. Held back" in message
     assert waits["summary"] == "Not finished within 30s. Held back until wave 0 is ready: ConfigMap default/later"
 
-    await user.run_deployment("web")
+    await user.mark_deployment_ready("web")
     await user.until_status("Ready")
     assert "waits" not in await user.status()
 

@@ -7,7 +7,7 @@ import asyncio
 import pytest
 
 from hooks.component.model import names
-from tests.support.component.app import GROUP, AppUser, widget
+from tests.support.component.app import WIDGET_GROUP, AppUser, widget
 from tests.support.component.recording import COMPONENTS
 from tests.support.component.user import crd_manifest
 from tests.support.types import Object
@@ -25,7 +25,7 @@ async def assert_stays_unready(user: AppUser, why: str) -> None:
 
 @pytest.mark.component_scenario(49)
 async def test_the_condition_ready_is_expected(user) -> None:
-    await user.deploy(crd_manifest(GROUP), widget("one", status_hint="has-ready-condition"))
+    await user.deploy(crd_manifest(WIDGET_GROUP), widget("one", status_hint="has-ready-condition"))
     await user.until_live("Widget", "one")
     await assert_stays_unready(user, "condition Ready is Unknown")
     await user.set_status("Widget", "one", conditions=[_condition("Ready")])
@@ -34,7 +34,7 @@ async def test_the_condition_ready_is_expected(user) -> None:
 
 @pytest.mark.component_scenario(49)
 async def test_more_conditions_are_expected(user) -> None:
-    await user.deploy(crd_manifest(GROUP), widget("one", status_hint="conditions=Synced;Healthy"))
+    await user.deploy(crd_manifest(WIDGET_GROUP), widget("one", status_hint="conditions=Synced;Healthy"))
     await user.until_live("Widget", "one")
     await user.set_status("Widget", "one", conditions=[_condition("Synced")])
     await assert_stays_unready(user, "condition Healthy is not True")
@@ -44,23 +44,23 @@ async def test_more_conditions_are_expected(user) -> None:
 
 @pytest.mark.component_scenario(49)
 async def test_an_unknown_hint_is_an_error(user) -> None:
-    await user.deploy(crd_manifest(GROUP), widget("one", status_hint="is-nice"))
+    await user.deploy(crd_manifest(WIDGET_GROUP), widget("one", status_hint="is-nice"))
     await user.until_status("Error/Error")
     assert (await user.message()).startswith("Widget one: ")
     assert names.STATUS_HINT in await user.message()
     assert "is-nice" in await user.message()
-    await user.set_manifests(crd_manifest(GROUP), widget("one"))
+    await user.set_manifests(crd_manifest(WIDGET_GROUP), widget("one"))
     await user.until_ready(revision=2)
 
 
 @pytest.mark.component_scenario(50)
 async def test_a_status_that_is_older_than_the_spec_is_not_ready(user) -> None:
-    await user.deploy(crd_manifest(GROUP), widget("one", status_hint="has-observed-generation"))
+    await user.deploy(crd_manifest(WIDGET_GROUP), widget("one", status_hint="has-observed-generation"))
     await user.until_live("Widget", "one")
     await assert_stays_unready(user, "its controller has not yet seen the latest change")
     await user.set_status("Widget", "one", observedGeneration=1)
     await user.until_ready()
-    await user.set_manifests(crd_manifest(GROUP), widget("one", size=2))
+    await user.set_manifests(crd_manifest(WIDGET_GROUP), widget("one", size=2))
     await user.until_live("Widget", "one", lambda live: live["metadata"]["generation"] == 2)
     await assert_stays_unready(user, "its controller has not yet seen the latest change")
     await user.set_status("Widget", "one", observedGeneration=2)
@@ -69,7 +69,7 @@ async def test_a_status_that_is_older_than_the_spec_is_not_ready(user) -> None:
 
 async def test_a_status_that_changes_all_the_time_does_not_start_a_pass_each_time(cluster, user) -> None:
     """Each pass reads all objects, so a changed message alone must not start a pass."""
-    await user.deploy(crd_manifest(GROUP), widget("one", status_hint="has-ready-condition"))
+    await user.deploy(crd_manifest(WIDGET_GROUP), widget("one", status_hint="has-ready-condition"))
     await user.until_live("Widget", "one")
     cluster.requests.clear()
     for number in range(100):

@@ -63,7 +63,7 @@ async def test_the_first_operation_continues_the_release(
         message = await user.until_status("Error/TakeoverBlocked", "change ConfigMap default/shown in data.text")
         assert (runs.take_started(), (await user.live("ConfigMap", "shown"))["data"]) == ([], {"text": "before"})
         await confirm_as_advised(user, message)
-    await user.until_ready(1 + needs_confirmation)  # a confirmation starts a new revision
+    await user.until_ready(revision=2 if needs_confirmation else 1)  # a confirmation starts a new revision
     await until_rendered_text(user, text, within=0)
     assert runs.take_started() == hooks
     await user.deploy_files(HELM_CHART, values={"n": 7})

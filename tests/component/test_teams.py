@@ -1,6 +1,7 @@
 """What another team's objects can do to a Component, and what the operator needs under the restricted role.
 
-The Component `app` of team B is in the Namespace `default`.
+The Component `app` of team B is in the Namespace `default`. The operator "wakes" a Component, that is, starts a pass,
+by changing one of its labels. `DEPENDS_ON_APP` is the label by which it finds those that depend on `app`.
 """
 
 from __future__ import annotations
@@ -22,7 +23,7 @@ from hooks.component.model.resources import BLUEPRINT_VERSION, LEASES
 from hooks.component.names import ACCOUNT, NAMESPACE, operator_names
 from tests.support.artifacts import ArtifactServer, FakeSourceController
 from tests.support.component.app import deployment
-from tests.support.component.running import ComponentSystem, running_components, with_flux
+from tests.support.component.running import ComponentSystem, controllers_with_flux, running_components
 from tests.support.component.runs import hook_job
 from tests.support.component.scenarios_sources import config_map_archive, deploy_from_git, until_applied
 from tests.support.component.scenarios_watching import component_depending_on
@@ -82,7 +83,7 @@ async def test_a_refused_reference_neither_learns_nor_changes_nor_blocks_anythin
 
 
 async def test_a_component_with_a_refused_reference_to_a_flux_source_is_not_woken() -> None:
-    async with two_teams(controllers=with_flux, **NO_CROSS_NAMESPACE) as cluster:
+    async with two_teams(controllers=controllers_with_flux, **NO_CROSS_NAMESPACE) as cluster:
         flux = await FakeSourceController(cluster.user(), ArtifactServer(cluster.net)).install()
         await deploy_from_git(flux, "app")
         ref = {"fluxGitRepository": {"name": "app", "namespace": "default"}}
@@ -121,7 +122,7 @@ async def test_a_component_that_cannot_be_labelled_stalls_no_pass_of_its_bluepri
         user = cluster.user()
 
         async def too_large(_app, *request) -> None:
-            await asyncio.sleep(100 * hangs)
+            await asyncio.sleep(100 if hangs else 0)
             await JSONResponse({"message": "etcdserver: request is too large"}, 500)(*request)
 
         await user.deploy(config_map("a"))
@@ -213,11 +214,8 @@ async def test_the_restricted_role_allows_the_whole_lifecycle_of_a_component() -
     ],
 )
 async def test_the_status_of_an_own_flux_source_does_not_lead_to_the_artifact_of_another_team(path: str) -> None:
-    own, theirs, data = (
-        "/gitrepository/default/app",
-        "/gitrepository/team-a/app/v1.tar.gz",
-        config_map_archive("theirs"),
-    )
+    own, theirs = "/gitrepository/default/app", "/gitrepository/team-a/app/v1.tar.gz"
+    data = config_map_archive("theirs")
     async with two_teams(**NO_CROSS_NAMESPACE) as cluster:
         user, artifacts = cluster.user(), ArtifactServer(cluster.net)
         flux = await FakeSourceController(user, artifacts).install()

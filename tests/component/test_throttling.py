@@ -62,7 +62,7 @@ async def test_a_429_is_waited_for_and_is_no_error(cluster, user, host, method, 
         await user.patch("Component", "app", {"metadata": {"labels": {"edit": str(number)}}})
     gaps = gaps_between(throttled)
     assert len(gaps) >= 2
-    assert all(21.9 < gap <= 28 for gap in gaps), gaps  # the 22 seconds of Retry-After, plus jitter
+    assert all(21.9 < gap <= 28 for gap in gaps), gaps  # at least the 22 seconds of Retry-After
     throttled.remove()
     await (
         user.until_gone("Component", "app", within=30) if method == "DELETE" else user.until_status("Ready", within=30)
@@ -145,7 +145,7 @@ async def test_another_replica_honours_the_retry_after_of_a_source_and_reports_t
     before = await user.status()
     throttled.remove()
     await user.restart_hooks()
-    await asyncio.sleep(90)
+    await asyncio.sleep(90)  # just under the 100 seconds of Retry-After
     assert await user.status() == before
     await user.until_status("Ready", within=15)
 
@@ -171,7 +171,7 @@ async def test_a_long_retry_after_of_a_cluster_is_shown_at_once_and_delays_no_ed
     spec = {} if host == KUBE_FOR_HOOKS else {"kubeConfig": KUBECONFIG_REF}
 
     async def shows_wait() -> bool:
-        return "The operator tries again at 20" in await user.message()  # the start of a year
+        return "The operator tries again at 20" in await user.message()  # "20" begins the year of a timestamp
 
     async def upgrade_throttled(name: str) -> None:
         with throttle(cluster, host, method, "/configmaps", wait="3600"):
@@ -194,7 +194,7 @@ async def test_a_temporary_failure_appears_when_it_lasts(cluster, user) -> None:
     await user.install(config_map("a"), requeueInterval="5s")
     for _ in range(2):
         throttled = refuse(cluster, "GET", "/configmaps", 503)
-        await asyncio.sleep(25)
+        await asyncio.sleep(25)  # a temporary failure is reported after 30 seconds
         assert (await user.status())["state"] == "Ready"
         await user.until_status("Pending/Retrying", "answered 503: not now", within=30)
         throttled.remove()

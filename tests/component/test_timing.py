@@ -8,7 +8,7 @@ from itertools import pairwise
 
 import pytest
 
-from tests.support.component.app import GATES, deployment, gate
+from tests.support.component.app import GATE_GROUP, deployment, gate
 from tests.support.component.running import ComponentSystem
 from tests.support.component.user import config_map, crd_manifest, secret
 from tests.support.reports import parse_log
@@ -17,7 +17,6 @@ VALUES_FROM = [{"name": "values"}]
 
 
 def seconds_between_passes(cluster: ComponentSystem) -> list[float]:
-    """Returns the seconds between the passes of the Component."""
     lines = parse_log(cluster.log)
     times = [datetime.fromisoformat(line["timestamp"]) for line in lines if line.get("kind") == "Component"]
     return [(later - earlier).total_seconds() for earlier, later in pairwise(times)]
@@ -43,7 +42,7 @@ async def test_the_time_between_passes_follows_the_intervals_in_the_spec(cluster
 
 
 async def test_polls_become_slower_also_with_a_new_replica(cluster, user) -> None:
-    await user.install_crd(crd_manifest(GATES, "Gate"))
+    await user.install_crd(crd_manifest(GATE_GROUP, "Gate"))
     await user.deploy(gate("slow"))
     await asyncio.sleep(50)
     await user.restart_hooks()
@@ -70,7 +69,7 @@ async def test_the_timeout_starts_with_the_first_objects(user) -> None:
     await user.delete("Secret", "values")
     await user.until_status("Pending/Timeout")
     await user.apply(secret("values", values="a: 1"))
-    await user.run_deployment("web")
+    await user.mark_deployment_ready("web")
     await user.until_ready(within=1)
 
 
@@ -101,7 +100,7 @@ async def test_a_sticky_component_skips_versions(cluster, user, end) -> None:
     await asyncio.sleep(5)
     assert await user.get("ConfigMap", "third") is None
     if end == "ready":
-        await user.run_deployment("web")
-    await user.until_live("ConfigMap", "third", within=1 if end == "ready" else 7)
+        await user.mark_deployment_ready("web")
+    await user.until_live("ConfigMap", "third", within=1 if end == "ready" else 7)  # the timeout is 5 seconds away
     assert (await user.status())["revision"] == 2
     assert not [path for _, path in cluster.requests if path.endswith("/second")]

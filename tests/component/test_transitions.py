@@ -1,4 +1,7 @@
-"""Data is deleted only because the user has asked for it, also in re-creations, rollbacks and after lookups."""
+"""Data is deleted only because the user has asked for it, also in re-creations, rollbacks and after lookups.
+
+Each Component owns a Lease. If that loses its owner reference, the operator knows of a `--cascade=orphan`.
+"""
 
 from __future__ import annotations
 
@@ -8,7 +11,7 @@ import pytest
 
 from hooks.component.model.names import CONFIRM, OWNER_ID
 from tests.component.test_hooks_of_older_release import fingerprints, recorded_objects, restore_objects
-from tests.support.component.app import GROUP, confirm_as_advised, widget
+from tests.support.component.app import WIDGET_GROUP, confirm_as_advised, widget
 from tests.support.component.rollbacks import WITH_HISTORY, claim, roll_back
 from tests.support.component.runs import hook_job, touch_component, with_helm_annotations
 from tests.support.component.scenarios_protection import change_manifests, deploy, uid
@@ -16,7 +19,7 @@ from tests.support.component.scenarios_transitions import (
     PVC,
     SCENARIOS,
     create_owned_claim,
-    delete_with,
+    delete_component,
     lose_lease,
     reapply,
     stateful_set,
@@ -39,7 +42,7 @@ async def test_the_shared_transition_scenario_succeeds(user, name) -> None:
 @pytest.mark.quick
 async def test_the_annotation_of_an_owner_does_not_recreate_the_claims_below_it(user) -> None:
     """The custom object owns a StatefulSet, which owns the PVC."""
-    await user.install_crd(crd_manifest(GROUP))
+    await user.install_crd(crd_manifest(WIDGET_GROUP))
     await deploy(user, "app", widget("db", update_policy="recreate"))
     owner = await user.live("Widget", "db")
     await user.apply(stateful_set("db"))
@@ -158,7 +161,7 @@ async def test_a_hook_that_owns_a_claim_is_updated_and_not_replaced(user) -> Non
         db=with_helm_annotations(widget("db"), hook="pre-install,pre-upgrade"),
         a=config_map("a", text="{{ .Values.n }}"),
     )
-    await user.install_crd(crd_manifest(GROUP))
+    await user.install_crd(crd_manifest(WIDGET_GROUP))
     await user.install_files(files, values={"n": 1})
     await create_owned_claim(user, "data", await user.live("Widget", "db"))
     await user.install_files(files, as_revision=2, values={"n": 2})
@@ -179,9 +182,9 @@ async def test_a_rollback_leaves_out_what_has_moved_to_another_component(user) -
 async def test_a_deletion_without_a_lease_waits_for_a_confirmation_that_names_the_data(user) -> None:
     """That is the state of a Component that has had no pass since an upgrade from a version without Leases."""
     await deploy(user, "app", claim("data"), config_map("settings"))
-    await user.restart_hooks(mode="observe")
+    await user.restart_hooks(mode="observe")  # the operator must not create the Lease again
     await lose_lease(user, "app")
-    await delete_with(user, "app", propagation="Orphan")
+    await delete_component(user, "app", propagation="Orphan")
     await asyncio.sleep(1)
     await user.restart_hooks()
     message = await user.until_status("Deleting/DeletionBlocked", "delete PersistentVolumeClaim default/data")
@@ -228,7 +231,7 @@ async def test_a_lease_that_is_created_during_an_orphaning_deletion_proves_nothi
     await asyncio.sleep(5)
     lease = await user.live("Lease", f"component-{await uid(user, 'Component', 'app')}")
     await lose_lease(user, "app")
-    await delete_with(user, "app", propagation="Orphan")
+    await delete_component(user, "app", propagation="Orphan")
     await asyncio.sleep(0.5)
     late_metadata = {name: lease["metadata"][name] for name in ("name", "namespace", "ownerReferences")}
     await user.apply(lease | {"metadata": late_metadata})

@@ -30,12 +30,8 @@ stringData:
   release: "{{ .Release.Revision }} {{ .Release.IsInstall }} {{ now | unixEpoch }} {{ .Values.version }}"
   authority: {{ (genCA "app" 365).Cert | b64enc }}
 """
-TEMPLATES = (
-    GENERATED,
-    with_ttl(job("migrate"), seconds=1),
-    hook_job("setup", "pre-install,pre-upgrade,pre-rollback"),
-    hook_job("cleanup", "pre-delete"),
-)
+SETUP_HOOK = hook_job("setup", "pre-install,pre-upgrade,pre-rollback")
+TEMPLATES = (GENERATED, with_ttl(job("migrate"), seconds=1), SETUP_HOOK, hook_job("cleanup", "pre-delete"))
 ADD_FINALIZER = {"metadata": {"finalizers": ["example.com/slow"]}}
 
 
@@ -120,7 +116,7 @@ async def test_each_run_continues_an_interrupted_one(tmp_path) -> None:
             await asyncio.sleep(5)
             await kubectl("component undelete app")
             await assert_unchanged(user, runs, secret)
-        assert step > 8  # the command makes that many writes, and each has been interrupted
+        assert step > 8  # `step` is now the number of the command's writes, each of which was interrupted
         assert not list(tmp_path.rglob("*.json"))  # no journal file is left
         await assert_deletable(user, runs)
 
@@ -140,13 +136,13 @@ async def test_a_component_that_a_tool_creates_first_gets_the_status() -> None:
 
 
 async def test_a_deletion_that_an_older_operator_began_is_cancelled_too(user, runs) -> None:
-    await user.apply(chart(GENERATED, TEMPLATES[2], config_map("a")), component("app"))  # the hook `setup`
+    await user.apply(chart(GENERATED, SETUP_HOOK, config_map("a")), component("app"))
     await user.until_state("Ready", "app")
     await user.patch("ConfigMap", "a", ADD_FINALIZER)
     secret = await user.live("Secret", "generated")
     await user.delete("Component", "app")
     await asyncio.sleep(5)
-    await user.set_status("Component", "app", beforeDeletion=None)
+    await user.set_status("Component", "app", beforeDeletion=None)  # an older operator saved no copy of the inventory
     await Commands(user)("component undelete app")
     await user.patch("ConfigMap", "a", {"metadata": {"finalizers": None}})
     await user.until_state("Ready", "app")
@@ -192,7 +188,7 @@ async def test_undelete_refuses_before_its_first_write() -> None:
         before = await user.live("Component", "app")
         for path in ("/status", "/secrets"):
             kubectl.forbidden = (path,)
-            with pytest.raises(CommandError, match="not you"):
+            with pytest.raises(CommandError, match="not you"):  # the message of a forbidden path
                 await kubectl("component undelete app")
         assert await user.live("Component", "app") == before
 

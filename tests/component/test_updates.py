@@ -1,4 +1,4 @@
-"""Tests when the operator writes an existing object again."""
+"""Tests when the operator writes an existing object again. `within=32` is a requeue interval of 30 s with jitter."""
 
 from __future__ import annotations
 

@@ -6,8 +6,9 @@ import asyncio
 
 import pytest
 
+from hooks.component.controllers.customize import CONFIG_POLL
 from hooks.component.model.names import CONFIG_DIGESTS, RESTART_POLICY
-from tests.support.component.app import GROUP, AppUser, job, manifest, widget
+from tests.support.component.app import WIDGET_GROUP, AppUser, job, manifest, widget
 from tests.support.component.plans import plan
 from tests.support.component.rollbacks import WITH_HISTORY, roll_back
 from tests.support.component.runs import hook_job, touch_component
@@ -29,7 +30,7 @@ from tests.support.component.user import blueprint, config_map, crd_manifest, se
 from tests.support.rendering import chart
 from tests.support.types import MERGE_PATCH_HEADERS, Object
 
-RANDOM = "{{ randAlphaNum 8 | lower }}"
+RANDOM = "{{ randAlphaNum 8 | lower }}"  # charts put such a value into a Pod template to restart at each upgrade
 PASSWORD = "{apiVersion: v1, kind: Secret, metadata: {name: key}, stringData: {password: '{{ randAlphaNum 16 }}'}}"
 CHART_WITH_RANDOM_VALUES = chart(
     web=workload("web", pod_annotations={"rollme": RANDOM}), key=PASSWORD, job=job(f"migrate-{RANDOM}")
@@ -101,7 +102,7 @@ async def test_a_workload_restarts_once_when_its_config_changes(user) -> None:
 
     second = await pod_template(user)
     await user.apply(secret("connection", password="two"))
-    await user.until_live("Deployment", "web", lambda live: live["spec"]["template"] != second, within=40)
+    await user.until_live("Deployment", "web", lambda live: live["spec"]["template"] != second, within=CONFIG_POLL + 10)
 
     third = await pod_template(user)
     await user.delete("Secret", "connection")
@@ -123,7 +124,9 @@ async def test_config_of_a_rollback_and_an_optional_secret_restart_the_workload(
     await roll_back(user)
     pod_templates.append(await pod_template(user))
     await user.apply(secret("late", key="value"))
-    await user.until_live("Deployment", "web", lambda live: live["spec"]["template"] != pod_templates[-1], within=40)
+    await user.until_live(
+        "Deployment", "web", lambda live: live["spec"]["template"] != pod_templates[-1], within=CONFIG_POLL + 10
+    )
     assert len(set(map(str, pod_templates))) == 3
     assert (await user.live("Deployment", "exempt"))["metadata"]["generation"] == 1
 
@@ -222,11 +225,11 @@ async def test_volumes_that_cannot_grow_are_left_alone(user, manifest, text) -> 
     await deploy(user, "app", database(minReadySeconds=1), config_map("conf"), ignoreFields=ignored)
     before = await user.live("StatefulSet", "db")
     await create_owned_claim(user, "data-db-0", before)
-    manifest = manifest if "minReady" in manifest else manifest + "  minReadySeconds: 1\n"
+    manifest = manifest if "minReady" in manifest else manifest + "  minReadySeconds: 1\n"  # the installed value
     await change_manifests(user, "app", manifest, config_map("conf", text="new"), state="Error", text=text)
     assert await user.live("StatefulSet", "db") == before
     assert size_of(await user.live(PVC, "data-db-0")) == "1Gi"
-    if "changed" not in text:
+    if "changed" not in text:  # the operator itself refuses the other cases, before its first write
         assert (await user.live("ConfigMap", "conf"))["data"] == {"text": "hello"}
 
 
@@ -266,7 +269,7 @@ async def test_nothing_is_pruned_early_that_may_still_be_needed(user, case) -> N
         "finalizer": [workload("db"), widget("served")],
         "older operator": [workload("db")],
     }[case]
-    await user.install_crd(crd_manifest(GROUP))
+    await user.install_crd(crd_manifest(WIDGET_GROUP))
     await deploy(user, "app", *old, timeout="15s")
     if case == "finalizer":
         await user.patch("Widget", "served", {"metadata": {"finalizers": ["example.org/db"]}})
@@ -304,7 +307,7 @@ async def test_only_a_pause_in_the_manifest_counts_as_ready(user) -> None:
 
 
 async def test_an_observed_generation_of_digits_is_a_number(user) -> None:
-    await user.install_crd(crd_manifest(GROUP))
+    await user.install_crd(crd_manifest(WIDGET_GROUP))
     await user.deploy(widget("rollout", status_hint="has-observed-generation"))
     await user.until_live("Widget", "rollout")
     await user.set_status("Widget", "rollout", observedGeneration="0")

@@ -9,23 +9,23 @@ import yaml
 
 from hooks.component.engine.observe.readiness import assess_readiness
 from hooks.component.model.names import SAP_OPERATOR_NAME
-from tests.support.component.app import GROUP, manifest
+from tests.support.component.app import WIDGET_GROUP, manifest
 from tests.support.component.scenarios_rendering import until_rendered_text
 from tests.support.component.user import config_map, crd_manifest, custom_object
 from tests.support.rendering import chart, config_map_template, in_folder, render_objects
 from tests.support.time import EPOCH
 from tests.support.types import MERGE_PATCH_HEADERS
 
-CRD = ("CustomResourceDefinition", f"widgets.{GROUP}")
+CRD = ("CustomResourceDefinition", f"widgets.{WIDGET_GROUP}")
 FOREIGN_FINALIZER = "example.com/somebody"
 
 
 async def test_instances_are_found_if_the_first_version_is_not_served(user) -> None:
-    crd = yaml.safe_load(crd_manifest(GROUP))
+    crd = yaml.safe_load(crd_manifest(WIDGET_GROUP))
     versions = crd["spec"]["versions"]
     versions.insert(0, versions[0] | {"name": "v2", "served": False, "storage": False})
     await user.install(yaml.safe_dump(crd))
-    await user.apply(custom_object(GROUP, "foreign"))
+    await user.apply(custom_object(WIDGET_GROUP, "foreign"))
     await user.delete("Component", "app")
     await user.until_status("Deleting/DeletionBlocked", "Widget default/foreign")
     await user.delete("Widget", "foreign")
@@ -33,9 +33,9 @@ async def test_instances_are_found_if_the_first_version_is_not_served(user) -> N
 
 
 async def test_an_update_keeps_all_finalizers_and_orphaning_keeps_the_foreign_ones(user) -> None:
-    await user.install(crd_manifest(GROUP), updatePolicy="SsaMerge")
+    await user.install(crd_manifest(WIDGET_GROUP), updatePolicy="SsaMerge")
     await user.patch(*CRD, {"metadata": {"finalizers": [SAP_OPERATOR_NAME, FOREIGN_FINALIZER]}})
-    await user.set_manifests(crd_manifest(GROUP, delete_policy="orphan"))
+    await user.set_manifests(crd_manifest(WIDGET_GROUP, delete_policy="orphan"))
     await user.until_ready(revision=2)
     assert set((await user.live(*CRD))["metadata"]["finalizers"]) == {SAP_OPERATOR_NAME, FOREIGN_FINALIZER}
     await user.remove()
@@ -52,8 +52,8 @@ async def test_a_field_that_was_written_with_put_is_removed_by_an_apply(user) ->
 async def test_the_fields_of_kubectl_are_taken_over_but_not_those_of_helm_outside_a_release(user) -> None:
     await user.apply(config_map("one"))
     await user.patch("ConfigMap", "one", {"data": {"kubectl": "x"}})
-    path, media = "/api/v1/namespaces/default/configmaps/one", MERGE_PATCH_HEADERS
-    await user.client.patch(f"{path}?fieldManager=helm", json={"data": {"helm": "x"}}, headers=media)
+    path = "/api/v1/namespaces/default/configmaps/one?fieldManager=helm"
+    await user.client.patch(path, json={"data": {"helm": "x"}}, headers=MERGE_PATCH_HEADERS)
     await user.install(config_map("one"))
     assert set((await user.live("ConfigMap", "one"))["data"]) == {"text", "helm"}
 
@@ -72,9 +72,9 @@ async def test_an_object_without_last_applied_at_is_applied_again_after_one_inte
 async def test_a_role_is_written_before_its_binding(cluster, user) -> None:
     group = "rbac.authorization.k8s.io"
     binding = manifest("RoleBinding", "a", f"{group}/v1") + f"roleRef: {{apiGroup: {group}, kind: Role, name: b}}"
-    await user.deploy(binding, manifest("Role", "b", f"{group}/v1"))
-    await user.until_ready()
-    assert [path[-1] for method, path in cluster.requests if method == "PATCH" and group in path] == ["b", "a"]
+    await user.install(binding, manifest("Role", "b", f"{group}/v1"))
+    written = [path.rpartition("/")[2] for method, path in cluster.requests if method == "PATCH" and group in path]
+    assert written == ["b", "a"]
 
 
 @pytest.mark.parametrize("as_chart", [False, True])

@@ -16,7 +16,7 @@ from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.names import DRIFT, SAP_OPERATOR_NAME
 from hooks.component.model.policies import UpdatePolicy
 from hooks.component.render.process import RenderResult
-from tests.support.component.app import GROUP, manifest, widget
+from tests.support.component.app import WIDGET_GROUP, manifest, widget
 from tests.support.component.plans import plan
 from tests.support.component.runs import hook_job
 from tests.support.component.scenarios_daily import SCENARIOS
@@ -58,7 +58,7 @@ async def test_an_ignored_field_is_set_once_and_is_no_drift(cluster, user) -> No
     await asyncio.sleep(30)
     cluster.requests.clear()
     await asyncio.sleep(30)
-    assert [request for request in cluster.requests if request[0] != "GET"] == []
+    assert [path for method, path in cluster.requests if method != "GET"] == []
     await user.set_manifests(manifest("ConfigMap", "a"), config_map("c"))
     await user.until_gone("ConfigMap", "b")
     live = await user.live("ConfigMap", "a")
@@ -79,7 +79,7 @@ async def test_a_wrong_pointer_is_refused(user, path, message) -> None:
 
 @pytest.mark.parametrize("is_chart", [True, False])
 async def test_values_come_from_files_then_from_objects_then_from_the_spec(user, is_chart) -> None:
-    prefix = ".Values" * is_chart
+    prefix = ".Values" if is_chart else ""
     template = config_map_template("cat " + " ".join(f"{prefix}.{name}" for name in "abcde"))
     own = chart(a=template) if is_chart else {"a.yaml": template}
     files = in_folder("app", own | {"base.yaml": "{a: 1, b: 1, c: 1, d: 1, e: 1}"}) | {"env/live.yaml": "{b: 2, c: 2}"}
@@ -95,7 +95,7 @@ async def test_values_come_from_files_then_from_objects_then_from_the_spec(user,
     assert (await plan(user, config_map_with("same", values="c: 7"))).verbs == {"shown": "change"}
     binary = {"data": None, "binaryData": {"values": b64encode("c: 8".encode("utf-16")).decode()}}
     await user.patch("ConfigMap", "same", binary)
-    await until_rendered_text(user, "1 9 8 4 5", within=700)
+    await until_rendered_text(user, "1 9 8 4 5", within=700)  # the next regular pass
 
 
 @pytest.mark.parametrize(
@@ -195,8 +195,8 @@ async def test_an_expression_sees_the_content_of_a_config_map_in_each_pass(user)
 @pytest.mark.parametrize(("observed_generation", "state"), [("1", "Ready"), (0, "Processing")])
 async def test_only_a_number_as_observed_generation_overrules_an_expression(user, observed_generation, state) -> None:
     """Argo Rollouts writes `observedGeneration` as a string."""
-    await user.install_crd(crd_manifest(GROUP))
-    await user.deploy(widget("a"), **health_check("status.phase == 'Healthy'", "Widget", f"{GROUP}/v1"))
+    await user.install_crd(crd_manifest(WIDGET_GROUP))
+    await user.deploy(widget("a"), **health_check("status.phase == 'Healthy'", "Widget", f"{WIDGET_GROUP}/v1"))
     await user.until_status("Processing", "has no field phase")
     await user.set_status("Widget", "a", phase="Healthy", observedGeneration=observed_generation)
     await user.until_status(state, "" if state == "Ready" else "has not yet seen the latest change")

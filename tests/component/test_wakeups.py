@@ -20,12 +20,7 @@ from tests.support.component import scenarios_watching as scenarios
 from tests.support.component.app import deployment
 from tests.support.component.faults import refuse
 from tests.support.component.rollbacks import config_map_text
-from tests.support.component.running import (
-    HOOKS,
-    ComponentSystem,
-    running_components,
-    with_flux,
-)
+from tests.support.component.running import HOOKS, ComponentSystem, controllers_with_flux, running_components
 from tests.support.component.runs import hook_job
 from tests.support.component.scenarios_sources import config_map_archive, deploy_from_git, until_applied
 from tests.support.component.scenarios_watching import component_depending_on
@@ -45,7 +40,7 @@ async def deploy_ready_workload(cluster: ComponentSystem, **spec) -> None:
     user = cluster.user()
     await user.deploy(deployment("web"), **spec)
     await user.until_status("Processing", "is not ready")
-    await user.run_deployment("web")
+    await user.mark_deployment_ready("web")
     await user.until_ready(within=0.5)
     await asyncio.sleep(QUIET_AFTER)
 
@@ -76,7 +71,7 @@ async def test_a_workload_that_fails_is_noticed_at_once(controllers) -> None:
         await user.set_status("Deployment", "web", availableReplicas=0, readyReplicas=0)
         await user.until_status("Processing", "is not ready", within=0.2)
         await asyncio.sleep(1)
-        await user.run_deployment("web")
+        await user.mark_deployment_ready("web")
         await user.until_ready(revision=1, within=0.2)
         labels = (await user.live("Component", "app"))["metadata"].get("labels", {})
         assert (WOKEN in labels) == (controllers is all_controllers)
@@ -93,11 +88,11 @@ async def test_a_deleted_workload_is_noticed_in_any_namespace(user) -> None:
 
 
 async def test_the_customize_hook_asks_for_no_related_resources() -> None:
-    async with running_components(controllers=with_flux) as cluster:
+    async with running_components(controllers=controllers_with_flux) as cluster:
         user, flux = cluster.user(), await FakeSourceController(cluster.user(), ArtifactServer(cluster.net)).install()
         await user.apply(*component_depending_on("db"), *component_depending_on("web", "db"))
         await deploy_from_git(flux, "app")
-        controller = with_flux(cluster.names)[0]
+        controller = controllers_with_flux(cluster.names)[0]
         for name in ("web", "app"):
             body = {"controller": controller, "parent": await user.live("Component", name)}
             response = await cluster.client.post(f"http://{HOOKS}/v2/components/customize", json=body)
@@ -150,12 +145,8 @@ async def test_a_wake_up_that_fails_is_repeated(cluster, user) -> None:
     now = asyncio.get_running_loop().time
     await deploy_ready_workload(cluster)
     end = now() + 1
-    inject(
-        cluster.net,
-        KUBE_FOR_HOOKS,
-        respond_with_status(500, "InternalError"),
-        lambda scope: scope["method"] == "PATCH" and now() < end,
-    )
+    error = respond_with_status(500, "InternalError")
+    inject(cluster.net, KUBE_FOR_HOOKS, error, lambda scope: scope["method"] == "PATCH" and now() < end)
     await user.set_status("Deployment", "web", availableReplicas=0, readyReplicas=0)
     await user.until_status("Processing", "is not ready", within=5)  # it is repeated after two seconds
 
@@ -175,7 +166,7 @@ async def test_a_workload_that_only_a_pass_has_seen_ready_is_checked_again(clust
 
 
 async def test_nothing_is_written_at_rest_although_metacontroller_reports_all_objects_again() -> None:
-    async with running_components(controllers=with_flux) as cluster:
+    async with running_components(controllers=controllers_with_flux) as cluster:
         user, flux = cluster.user(), await FakeSourceController(cluster.user(), ArtifactServer(cluster.net)).install()
         await deploy_ready_workload(cluster)
         await deploy_from_git(flux, "from-git")
@@ -196,7 +187,7 @@ async def test_templates_do_not_see_the_wake_up_labels(user) -> None:
     await user.apply(component("app", dependencies=[{"name": "db"}]))
     await user.until_status("Processing", "Deployment default/web")
     await asyncio.sleep(1)
-    await user.run_deployment("web")
+    await user.mark_deployment_ready("web")
     await user.until_ready()
     assert len((await user.live("Component", "app"))["metadata"]["labels"]) == 2  # the operator's own labels
     assert await config_map_text(user, "copy") == "0"
@@ -208,7 +199,7 @@ async def test_a_dependency_that_was_replaced_without_its_labels_still_wakes(use
     await user.until_state("Pending", "later", "is not ready")
     await asyncio.sleep(QUIET_AFTER)
     await user.patch("Component", "app", {"metadata": {"labels": {HAS_DEPENDERS: None}}})
-    await user.run_deployment("web")
+    await user.mark_deployment_ready("web")
     await user.until_state("Ready", "later", within=0.5)
 
 
@@ -232,7 +223,7 @@ async def test_dependencies_are_polled_if_the_labels_are_refused(cluster, user) 
     await user.deploy(deployment("web"))
     await user.apply(*component_depending_on("later", "app"))
     await asyncio.sleep(QUIET_AFTER)
-    await user.run_deployment("web")
+    await user.mark_deployment_ready("web")
     await user.until_state("Ready", "later", within=25)
 
 
@@ -240,14 +231,14 @@ async def test_dependencies_are_polled_if_the_labels_are_refused(cluster, user) 
 async def test_a_blueprint_wakes_only_its_own_components(cluster, user, selectable) -> None:
     if not selectable:  # older API servers cannot select by a field of the spec
         error = respond_with_status(400, "BadRequest")
-        inject(cluster.net, KUBE_FOR_HOOKS, error, lambda scope: b"fieldSelector=s" in scope["query_string"])
+        inject(cluster.net, KUBE_FOR_HOOKS, error, lambda scope: b"fieldSelector=spec" in scope["query_string"])
     await user.apply(*component_depending_on("a"), *component_depending_on("b"))
     await asyncio.sleep(QUIET_AFTER)
     before = count_passes(cluster)
     await user.apply(blueprint("a", config_map("a", text="new")))
     await user.until_live("ConfigMap", "a", lambda live: live["data"]["text"] == "new", within=0.2)
     await asyncio.sleep(QUIET_AFTER)
-    assert count_passes(cluster) == before + 2  # the passes of the one woken Component
+    assert count_passes(cluster) == before + 2  # two passes apply the new version of `a`, and `b` has none
 
 
 async def test_the_search_for_users_reads_none_of_a_source_with_the_same_name_elsewhere(user) -> None:
@@ -255,7 +246,7 @@ async def test_the_search_for_users_reads_none_of_a_source_with_the_same_name_el
 
 
 async def test_a_source_of_flux_wakes_its_components_once_for_each_version() -> None:
-    async with running_components(controllers=with_flux) as cluster:
+    async with running_components(controllers=controllers_with_flux) as cluster:
         flux = await FakeSourceController(cluster.user(), ArtifactServer(cluster.net)).install()
         await deploy_from_git(flux, "app")
         await asyncio.sleep(QUIET_AFTER)
@@ -280,13 +271,13 @@ async def test_a_component_that_ignores_a_new_version_is_woken_only_once(cluster
 
 
 async def test_a_user_of_a_source_that_the_first_search_misses_is_found_later() -> None:
-    async with running_components(controllers=with_flux) as cluster:
+    async with running_components(controllers=controllers_with_flux) as cluster:
         flux = await FakeSourceController(cluster.user(), ArtifactServer(cluster.net)).install()
         await deploy_from_git(flux, "app")
         await asyncio.sleep(QUIET_AFTER)
         stale_cache = hide_components_from_cached_lists(cluster)
         await flux.publish("app", config_map_archive("app", "v2"), "v2")
-        await asyncio.sleep(10)
+        await asyncio.sleep(10)  # the search is repeated after 30 seconds
         stale_cache.remove()
         await flux.user.until_live("ConfigMap", "app", lambda live: live["data"]["text"] == "v2", within=50)
 
@@ -326,7 +317,8 @@ async def test_a_blueprint_in_use_is_kept_although_the_cache_shows_no_user(clust
 async def test_a_lease_that_loses_its_component_is_replaced(cluster, user) -> None:
     await deploy_ready_workload(cluster)
     (meta,) = (lease["metadata"] for lease in await list_watch_leases(cluster))
-    await user.patch("Lease", meta["name"], {"metadata": {"ownerReferences": meta["ownerReferences"][:1]}})
+    workload_owner, _component_owner = meta["ownerReferences"]
+    await user.patch("Lease", meta["name"], {"metadata": {"ownerReferences": [workload_owner]}})
     await user.until_live(
         "Lease", meta["name"], lambda live: live["metadata"]["uid"] != meta["uid"], within=QUIET_AFTER
     )
@@ -405,7 +397,7 @@ async def test_a_new_component_watches_the_workload_that_it_finds_in_place(clust
     await user.apply(component(name, sourceRef={"blueprint": {"name": "app"}}, adoptionPolicy="Always"))
     await asyncio.sleep(1)
     if name == "renamed":  # its adoption changes the Deployment
-        await user.run_deployment("web")
+        await user.mark_deployment_ready("web")
     await user.until_state("Ready", name)
     await asyncio.sleep(QUIET_AFTER)
     await user.delete("Deployment", "web")

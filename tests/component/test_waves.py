@@ -8,7 +8,7 @@ import pytest
 import yaml
 
 from hooks.component.model import names
-from tests.support.component.app import GROUP, deployment, job, manifest, widget
+from tests.support.component.app import WIDGET_GROUP, deployment, job, manifest, widget
 from tests.support.component.recording import recording_components
 from tests.support.component.running import running_components
 from tests.support.component.user import config_map, crd_manifest
@@ -27,7 +27,7 @@ async def test_a_wave_starts_when_the_one_before_is_ready(user) -> None:
         held_back = [f"Held back until wave {waves[name]} is ready: Deployment default/{wave}" for wave in waves]
         unready = f"Deployment default/{name} is not ready: 0 of 1 replicas are available"
         assert await user.message() == ". ".join([unready, *held_back[position : position + 1]])
-        await user.run_deployment(name)
+        await user.mark_deployment_ready(name)
     await user.until_ready()
 
 
@@ -54,7 +54,7 @@ async def test_readiness_is_seen_soon_after_the_timeout(user) -> None:
     await user.deploy(deployment("web"), timeout="1m")
     await user.until_status("Error/Timeout", within=80)
     await asyncio.sleep(150)
-    await user.run_deployment("web")
+    await user.mark_deployment_ready("web")
     await user.until_ready(within=11)  # polls are up to ten seconds apart
 
 
@@ -77,12 +77,12 @@ async def test_a_job_is_ready_when_it_is_complete(user) -> None:
 
 
 WRONG_ORDER = {
-    "instance": ((crd_manifest(GROUP, apply_order=1), widget("one")), "Widget default/one"),
+    "instance": ((crd_manifest(WIDGET_GROUP, apply_order=1), widget("one")), "Widget default/one"),
     "namespace": (
         (manifest("Namespace", "default"), config_map("hello", apply_order=-1)),
         "ConfigMap default/hello",
     ),
-    "deletion": ((crd_manifest(GROUP), widget("one", delete_order=1)), "Widget default/one"),
+    "deletion": ((crd_manifest(WIDGET_GROUP), widget("one", delete_order=1)), "Widget default/one"),
 }
 
 
@@ -123,7 +123,7 @@ async def test_a_job_is_purged_at_the_end_of_its_wave(user) -> None:
     first = await user.live("Job", "migrate")
     await user.until_live("Deployment", "later")
     assert await user.get("Job", "migrate") is None, "it is gone before the next wave"
-    await user.run_deployment("later")
+    await user.mark_deployment_ready("later")
     await user.until_ready()
     item = await user.inventory_entry("migrate")
     assert (item["phase"], item.get("status")) == ("Completed", None)
@@ -141,7 +141,7 @@ async def test_a_job_is_purged_at_the_end_of_its_wave(user) -> None:
 @pytest.mark.component_scenario(51)
 async def test_no_purge_order_for_kinds_that_contain_others(user, kind) -> None:
     manifests = {"Namespace": manifest("Namespace", "team", purge_order=0)}
-    await user.deploy(manifests.get(kind) or crd_manifest(GROUP, purge_order=0))
+    await user.deploy(manifests.get(kind) or crd_manifest(WIDGET_GROUP, purge_order=0))
     await user.until_status("Error/Error")
     assert (await user.message()).startswith(f"{kind} ")
     assert names.PURGE_ORDER in await user.message()
@@ -155,7 +155,7 @@ async def test_an_object_that_blocks_its_wave_is_pruned_when_the_manifests_drop_
     await user.until_live("Deployment", "better")
     assert await user.get("Deployment", "stuck"), "it stays until all other objects are ready"
     assert await user.get("ConfigMap", "later") is None
-    await user.run_deployment("better")
+    await user.mark_deployment_ready("better")
     await user.until_ready(revision=2, within=10)
     assert await user.get("Deployment", "stuck") is None
     assert {item["name"] for item in (await user.status())["inventory"]} == {"hello", "better"}
@@ -168,7 +168,7 @@ async def test_objects_that_are_deleted_in_the_middle_of_a_wave_are_created_agai
         await user.delete(kind, name)
     for kind, name in (("ConfigMap", "first"), ("ConfigMap", "purged"), ("Deployment", "web")):
         await user.until_live(kind, name, within=3)
-    await user.run_deployment("web")
+    await user.mark_deployment_ready("web")
     await user.until_ready()
     assert await user.get("ConfigMap", "purged") is None
 

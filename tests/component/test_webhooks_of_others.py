@@ -33,4 +33,4 @@ async def test_a_webhook_removes_the_digest(cluster, user) -> None:
     await asyncio.sleep(600)
     assert 0 < len(cluster.requests) < 60, "the operator tries less and less often"
     webhook.remove()
-    await user.until_ready(within=320)
+    await user.until_ready(within=320)  # retries after an error are up to five minutes apart

@@ -24,7 +24,7 @@ def record(history: Callable[[], Awaitable[History]]) -> History:
 
 
 async def whole_lifecycle() -> History:
-    """Creates the nine published kinds with realistic timings, and deletes them through their Project."""
+    """Creates the nine kinds of the published text with realistic timings, and deletes them through their Project."""
     async with running_system(timings=REALISTIC) as system, recording(system) as history:
         await system.apply(*reversed(stack_of("full")))
         await system.until(system.all_active, within=300, every=1)

@@ -31,7 +31,7 @@ async def test_the_cloud_is_kept_in_line_with_the_cluster() -> None:
         await system.until(system.all_active)
         (before,) = await system.resources("VPC")
         await system.admin("DELETE", f"resources/{before['id']}")
-        # The next periodic read, with its jitter.
+        # The cloud is read every 300 seconds, plus up to 10% of jitter.
         await system.until(lambda: _has_new_resource(system, before["id"]), within=300 * 1.1 + 10, every=2)
         (after,) = await system.resources("VPC")
         assert after["name"] == "net-a"

@@ -37,7 +37,8 @@ def children(lifecycle: History, kinds: list[str]) -> list[tuple[str, str]]:
 
 def delete_request_time(lifecycle: History, kind: str, name: str = "shop") -> datetime:
     """Returns the time at which the DELETE of the object's resource arrived at the cloud."""
-    return create_and_delete_times(lifecycle, kind, name)[1]
+    _created, deleted = create_and_delete_times(lifecycle, kind, name)
+    return deleted
 
 
 @pytest.mark.promise("EN-41")
@@ -45,9 +46,7 @@ def test_deleting_a_parent_deletes_its_direct_children(lifecycle: History) -> No
     for parent, kinds in PARENTS_WITH_CHILDREN:
         began = deletion_time(lifecycle, parent, "shop")
         for kind, name in children(lifecycle, kinds):
-            assert began <= deletion_time(lifecycle, kind, name) < delete_request_time(lifecycle, parent), (
-                f"{kind} {name}"
-            )
+            assert began <= deletion_time(lifecycle, kind, name) < delete_request_time(lifecycle, parent), (kind, name)
     assert began == lifecycle.marks["delete"]  # the last parent is the Project, which the history deletes
 
 
@@ -83,7 +82,7 @@ def test_the_parent_is_then_deleted_in_the_cloud(lifecycle: History) -> None:
 def test_the_finalizer_is_removed_last(lifecycle: History) -> None:
     """The object keeps the finalizer in phase Deleted, until a 404 has shown that the resource is gone."""
     for (kind, name), versions in lifecycle.objects().items():
-        finalizer = f"metacontroller.io/compositecontroller-{_plural(kind)}.arubacloud.com"
+        finalizer = f"metacontroller.io/compositecontroller-{kind.lower()}s.arubacloud.com"
         with_finalizer = [version for version in versions[1:] if version.verb == "MODIFIED"]
         assert {tuple(version.meta.get("finalizers", [])) for version in with_finalizer} == {(finalizer,)}
         assert with_finalizer[-1].phase == "Deleted"
@@ -97,10 +96,6 @@ def test_the_finalizer_is_removed_last(lifecycle: History) -> None:
         ]
         assert reads[-1]["status"] == 404
         assert datetime.fromisoformat(row["deletedAt"]) <= arrival_time(reads[-1])
-
-
-def _plural(kind: str) -> str:
-    return f"{kind.lower()}s"
 
 
 @pytest.mark.promise("EN-45")
@@ -120,7 +115,7 @@ def test_deleting_a_project_cleans_up_everything_in_order(lifecycle: History) ->
 
 @pytest.mark.promise("EN-46")
 async def test_a_deep_hierarchy_may_take_minutes_and_still_ends(tmp_path: Path) -> None:
-    """Four levels of four minutes each take longer than the timeout of a phase. Nothing fails."""
+    """Three deletions of four minutes each take longer than the ten-minute timeout of a phase. Nothing fails."""
     kinds = ["VPC", "SecurityGroup", "SecurityRule"]
     file = tmp_path / "slow.yaml"
     file.write_text(yaml.safe_dump({kind: {"create": "1s", "update": "1s", "delete": "240s"} for kind in kinds}))

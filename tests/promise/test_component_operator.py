@@ -1,4 +1,4 @@
-"""Sentences about the Component operator that no other test proves. Most are proved in tests/component."""
+"""The promises of component-operator.md that no other test proves. Most are proved in tests/component."""
 
 from __future__ import annotations
 
@@ -35,8 +35,7 @@ async def test_the_range_of_wave_numbers() -> None:
     async with running_components() as cluster:
         user = cluster.user()
         orders = {"last": 32767, "late": 1, "early": -1, "first": -32768}
-        await user.deploy(config_map("default"), *(config_map(name, apply_order=n) for name, n in orders.items()))
-        await user.until_ready()
+        await user.install(config_map("default"), *(config_map(name, apply_order=n) for name, n in orders.items()))
         assert _written_config_maps(cluster, "PATCH") == ["first", "early", "default", "late", "last"]
 
 
@@ -47,13 +46,13 @@ async def test_updates_follow_the_waves_too() -> None:
         await user.deploy(*manifests)
         for name in ("first", "second"):
             await user.until_live("Deployment", name)
-            await user.run_deployment(name)
+            await user.mark_deployment_ready(name)
         await user.until_ready()
         await user.set_manifests(*(text.replace("app:1", "app:2") for text in manifests))
         await user.until_live("Deployment", "first", lambda live: live["metadata"]["generation"] == 2)
         await asyncio.sleep(5)
         assert (await user.live("Deployment", "second"))["metadata"]["generation"] == 1
-        await user.run_deployment("first")
+        await user.mark_deployment_ready("first")
         await user.until_live("Deployment", "second", lambda live: live["metadata"]["generation"] == 2)
 
 
@@ -61,8 +60,7 @@ async def test_updates_follow_the_waves_too() -> None:
 async def test_delete_policies() -> None:
     async with running_user() as user:
         policies = ("delete", "orphan", "orphan-on-apply", "orphan-on-delete")
-        await user.deploy(*(config_map(policy, delete_policy=policy) for policy in policies))
-        await user.until_ready()
+        await user.install(*(config_map(policy, delete_policy=policy) for policy in policies))
         await user.remove()
         assert [policy for policy in policies if await user.get("ConfigMap", policy)] == ["orphan", "orphan-on-delete"]
 
@@ -72,8 +70,7 @@ async def test_the_delete_order_does_not_follow_the_apply_order() -> None:
     async with running_components() as cluster:
         user = cluster.user()
         orders = {"a": (1, 3), "b": (2, 1), "c": (3, 2)}  # apply order and delete order
-        await user.deploy(*(config_map(name, apply_order=n, delete_order=m) for name, (n, m) in orders.items()))
-        await user.until_ready()
+        await user.install(*(config_map(name, apply_order=n, delete_order=m) for name, (n, m) in orders.items()))
         await user.remove()
         assert _written_config_maps(cluster, "PATCH") == ["a", "b", "c"]
         assert _written_config_maps(cluster, "DELETE") == ["b", "c", "a"]
@@ -92,6 +89,7 @@ async def test_errors_are_retried_less_and_less_often() -> None:
             await asyncio.sleep(seconds)
             return cluster.requests.count(("GET", f"{COMPONENTS}/app"))
 
+        # Each pause is as long as the error has lasted, from one second to five minutes.
         assert 5 <= await count_passes(60) <= 7  # in the first minute
         assert 1 <= await count_passes(600) <= 6  # in the next ten minutes
 
@@ -111,8 +109,7 @@ async def test_a_suspended_component_continues_later() -> None:
 async def test_only_changed_manifests_are_applied() -> None:
     async with running_components() as cluster:
         user = cluster.user()
-        await user.deploy(config_map("changed", text="1"), config_map("same"))
-        await user.until_ready()
+        await user.install(config_map("changed", text="1"), config_map("same"))
         cluster.requests.clear()
         await user.set_manifests(config_map("changed", text="2"), config_map("same"))
         await user.until_ready(revision=2)
@@ -135,7 +132,7 @@ async def test_drift_is_reverted_after_the_timeout() -> None:
         await user.deploy(deployment("web"), config_map("hello"), timeout="10s")
         await user.until_status("Error/Timeout")
         await user.delete("ConfigMap", "hello")
-        await user.until_live("ConfigMap", "hello", within=11)
+        await user.until_live("ConfigMap", "hello", within=11)  # polls are up to ten seconds apart
         await user.until_status("Error/Timeout", within=0)
 
 

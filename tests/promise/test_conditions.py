@@ -157,10 +157,10 @@ def test_failed_means_timed_out_or_refused_by_the_api(stuck: History) -> None:
 async def test_validation_failed_means_the_api_refused_the_request() -> None:
     """This applies to a 4xx with an error about a field of the request. Other 4xx responses are retried."""
     async with running_system() as system:
-        body = {"title": "Bad Request", "status": 400, "detail": "the account is being checked"}
+        without_field = {"title": "Bad Request", "status": 400, "detail": "the account is being checked"}
         match = {"method": "POST", "path": "vpcs$"}
-        wrong = {"title": "Validation", "status": 400, "errors": [{"field": "Tag", "message": "must not be blue"}]}
-        await system.inject_faults({"match": match, "times": 1, "then": {"status": 400, "body": wrong}})
+        bad_tag = {"title": "Validation", "status": 400, "errors": [{"field": "Tag", "message": "must not be blue"}]}
+        await system.inject_faults({"match": match, "times": 1, "then": {"status": 400, "body": bad_tag}})
         await system.apply(project(), vpc(tags=["blue"]))
         item = await until_phase(system, "VPC", "net-a", "Failed")
         failed = condition(item, "Failed")
@@ -170,7 +170,7 @@ async def test_validation_failed_means_the_api_refused_the_request() -> None:
         assert re.search(r"Validation: .*Tag", failed["message"]), failed["message"]
         assert condition(item, "Stalled")["status"] == "True"
         assert [c["status"] for c in await system.calls(method="POST", path="vpcs")] == [400]
-        await system.inject_faults({"match": match, "times": None, "then": {"status": 400, "body": body}})
+        await system.inject_faults({"match": match, "times": None, "then": {"status": 400, "body": without_field}})
         await system.apply(vpc("net-b"))
         await until_phase(system, "VPC", "net-b", "Creating")
         await system.until(lambda: _has_create_attempts(system, times=2), within=60)
@@ -201,20 +201,20 @@ async def test_intention_validation_failed_means_a_conflict_before_any_call() ->
 @pytest.mark.promise("EN-26")
 async def test_post_validation_failed_means_the_cloud_and_the_objects_disagree_about_parents() -> None:
     """The check runs after creation: the live resource is in another project than spec.projectReference leads to."""
-    async with running_system(environ={"ARUBA_LISTING_AGE": "20s"}) as system:
+    async with running_system(environ={"ARUBA_LISTING_AGE": "20s"}) as system:  # reads the cloud that often
         await system.apply(project(), vpc())
         await system.until(system.all_active)
-        own = (await system.status("Project", "prj-a"))["resourceID"]
-        found = (await system.status("VPC", "net-a"))["resourceID"]
-        await system.admin("POST", f"resources/{found}", {"metadata": {"project": {"id": "a" * 24}}})
+        project_id = (await system.status("Project", "prj-a"))["resourceID"]
+        vpc_id = (await system.status("VPC", "net-a"))["resourceID"]
+        await system.admin("POST", f"resources/{vpc_id}", {"metadata": {"project": {"id": "a" * 24}}})
         item = await until_phase(system, "VPC", "net-a", "Failed")
         failed = condition(item, "Failed")
         assert (failed["status"], failed["reason"]) == ("True", "PostValidationFailed")
         assert failed["message"] == (
             "Failed PostValidationFailed - ERROR: validation failed: [ProjectMustMatchCloud] the cloud shows it in "
-            f"Project {'a' * 24}, but spec.projectReference refers to {own}"
+            f"Project {'a' * 24}, but spec.projectReference refers to {project_id}"
         )
-        assert item["status"]["resourceID"] == found
-        await system.admin("POST", f"resources/{found}", {"metadata": {"project": {"id": own}}})
+        assert item["status"]["resourceID"] == vpc_id
+        await system.admin("POST", f"resources/{vpc_id}", {"metadata": {"project": {"id": project_id}}})
         await until_phase(system, "VPC", "net-a", "Active")
         assert [c["method"] for c in await system.writes() if "vpcs" in c["path"]] == ["POST"]

@@ -19,7 +19,8 @@ PARALLEL_TOLERANCE = timedelta(seconds=0.5)
 
 
 def create_time(lifecycle: History, kind: str, name: str = "shop") -> datetime:
-    return create_and_delete_times(lifecycle, kind, name)[0]
+    created, _deleted = create_and_delete_times(lifecycle, kind, name)
+    return created
 
 
 def active_time(lifecycle: History, kind: str, name: str = "shop") -> datetime:
@@ -27,7 +28,7 @@ def active_time(lifecycle: History, kind: str, name: str = "shop") -> datetime:
 
 
 def dependencies_of(item: Object) -> list[tuple[str, str]]:
-    """Returns everything that must be Active before the object is created. Data volumes are attached later."""
+    """Returns kind and name of what must be Active before the object is created. Data volumes are attached later."""
     return [
         (TARGETS[field], reference["name"]) for field, reference in references(item) if field != "dataVolumeReferences"
     ]

@@ -14,7 +14,7 @@ from tests.support.history import History, ObjectVersion, arrival_time
 from tests.support.stacks import stack_of
 from tests.support.system import System, running_system
 
-OWNERS = {
+OWNERS = {  # the kind of each kind's owner
     "VPC": "Project",
     "BlockStorage": "Project",
     "KeyPair": "Project",
@@ -75,7 +75,7 @@ def test_kinds_form_one_hierarchy(lifecycle: History) -> None:  # fixtures: see 
 @pytest.mark.promise("EN-04")
 def test_every_child_names_its_parent_by_a_reference_field(lifecycle: History) -> None:
     for kind, parent in OWNERS.items():
-        # A server may leave its Project to its VPC.
+        # A server may omit its Project, which then comes from its VPC.
         assert PARENT_FIELDS[parent] in schemas()[kind]["properties" if kind == "CloudServer" else "required"]
     for version in last_active_versions(lifecycle):
         named = owner(version)

@@ -60,18 +60,13 @@ def test_the_phase_is_always_in_status(lifecycle: History, stuck: History) -> No
 
 @pytest.mark.promise("EN-12")
 def test_transitory_phases_time_out_after_ten_minutes(stuck: History) -> None:
-    began = {
-        "ElasticIP": first_in_phase(stuck.of("ElasticIP"), "Creating").at,
-        "VPC": first_in_phase(stuck.of("VPC", "net-a"), "Creating").at,
-        "KeyPair": first_in_phase(stuck.of("KeyPair"), "Deleting").at,
-    }
-    failed = {
-        "ElasticIP": first_in_phase(stuck.of("ElasticIP"), "Failed").at,
-        "VPC": first_in_phase(stuck.of("VPC", "net-a"), "Failed").at,
-        "KeyPair": first_in_phase(stuck.of("KeyPair"), "Failed").at,
-    }
-    for kind, at in failed.items():
-        assert PHASE_TIMEOUT <= at - began[kind] <= PHASE_TIMEOUT + POLL_INTERVAL, f"{kind}: {at - began[kind]}"
+    for kind, name, phase in [
+        ("ElasticIP", "ip-a", "Creating"),
+        ("VPC", "net-a", "Creating"),
+        ("KeyPair", "key-a", "Deleting"),
+    ]:
+        took = first_in_phase(stuck.of(kind, name), "Failed").at - first_in_phase(stuck.of(kind, name), phase).at
+        assert PHASE_TIMEOUT <= took <= PHASE_TIMEOUT + POLL_INTERVAL, f"{kind}: {took}"
 
 
 @pytest.mark.promise("EN-12")
@@ -97,7 +92,7 @@ async def test_an_update_that_is_never_applied_times_out_after_ten_minutes() -> 
 def test_without_progress_the_object_fails(stuck: History) -> None:
     """The message names the phase that took too long. One step of progress restarts the ten minutes."""
     for kind, phase in {"VPC": "Provisioning", "ElasticIP": "Creating", "KeyPair": "Deleting"}.items():
-        version = first_in_phase(stuck.of(kind, {"VPC": "net-a"}.get(kind, "")), "Failed", "Failed")
+        version = first_in_phase(stuck.of(kind, "net-a" if kind == "VPC" else ""), "Failed", reason="Failed")
         reported = f"{phase} Failed - phase timeout exceeded (10m0s)"
         assert condition(version.object, "Failed")["message"] == reported
         old = condition(version.object, phase)
@@ -147,11 +142,8 @@ async def test_failed_is_recoverable(stuck: History) -> None:
         assert phase_sequence(versions)[-1] == end
         # A 500 leaves the outcome of a POST unknown, so the operator waits for one window before the next POST.
         within = POLL_INTERVAL + CREATE_WINDOW if kind == "ElasticIP" else POLL_INTERVAL
-        assert (
-            first_in_phase([each for each in versions if each.at > stuck.marks["healed"]], end).at
-            - stuck.marks["healed"]
-            < within
-        )
+        healed = stuck.marks["healed"]  # the time at which the history removes its faults
+        assert first_in_phase([each for each in versions if each.at > healed], end).at - healed < within
     async with running_system() as system:
         await system.set_quirks(neverSettle="VPC")  # its operations never finish
         await system.apply(project(), vpc())
@@ -178,7 +170,7 @@ async def test_a_corrected_cause_is_retried_without_being_asked() -> None:
         await system.admin("DELETE", "faults")
         await system.patch("VPC", "net-a", {"spec": {"tags": ["abcd"]}})  # any other valid tag
         await system.until(system.all_active, within=10)
-        assert len(await system.calls(method="POST", path="vpcs")) == 5 + 2, "the VPC once more, then its group"
+        assert len(await system.calls(method="POST", path="vpcs")) == 5 + 2, "five refusals, the VPC, and its group"
 
 
 def _group() -> dict[str, object]:

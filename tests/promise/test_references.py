@@ -48,7 +48,7 @@ async def test_a_reference_is_a_name_and_a_namespace() -> None:
             assert set(schema["properties"]) == {"name", "namespace"}
             assert schema["required"] == ["name"]
             seen.add(name)
-    assert seen == {name for name in TARGETS if "." not in name}
+    assert seen == {name for name in TARGETS if "." not in name}  # without nested fields
 
 
 def _references(spec: Object) -> dict[str, Object]:
@@ -126,7 +126,7 @@ def _namespace_of(item: Object) -> str:
 
 
 IN_PROJECT = {"tenant": "t-100", "projectReference": ref("prj-a")}
-NET_B = {**IN_PROJECT, "vpcReference": ref("net-b")}
+IN_NET_B = {**IN_PROJECT, "vpcReference": ref("net-b")}
 SUBNET = {"type": "Advanced", "cidr": "10.1.0.0/24", "dhcp": {"enabled": True}}
 RULE = {"protocol": "TCP", "port": "80", "direction": "Ingress", "target": {"type": "Ip", "value": "0.0.0.0/0"}}
 SERVER = {
@@ -141,14 +141,14 @@ INCONSISTENT_OBJECTS = {
         "Subnet", "x-1", {**SUBNET, "projectReference": ref("prj-b"), "vpcReference": ref("net-a")}
     ),
     "VPCMustMatchSecurityGroup": cloud_object(
-        "SecurityRule", "x-2", {**NET_B, **RULE, "securityGroupReference": ref("sg-a")}
+        "SecurityRule", "x-2", {**IN_NET_B, **RULE, "securityGroupReference": ref("sg-a")}
     ),
-    "VPCMustMatchAllSubnets": cloud_object("CloudServer", "x-3", {**NET_B, **SERVER}),
+    "VPCMustMatchAllSubnets": cloud_object("CloudServer", "x-3", {**IN_NET_B, **SERVER}),
     "RegionMustMatchVPC": cloud_object(
         "SecurityGroup", "x-4", {**IN_PROJECT, "vpcReference": ref("net-a"), "region": "ITMI-Milano"}
     ),
     "ZoneMustMatchBootVolume": cloud_object(
-        "CloudServer", "x-5", {**NET_B, **SERVER, "vpcReference": ref("net-a"), "zone": "ITBG-2"}
+        "CloudServer", "x-5", {**IN_NET_B, **SERVER, "vpcReference": ref("net-a"), "zone": "ITBG-2"}
     ),
 }
 """By the rule that each object breaks. The objects that they refer to are consistent."""

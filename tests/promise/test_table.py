@@ -46,7 +46,7 @@ class Row(NamedTuple):
     promise: str
     proof: str
     source: str
-    """Line, number of words and digest of the published sentence."""
+    """The published sentence, as `LINE/NUMBER OF WORDS/DIGEST`."""
 
 
 @cache
@@ -119,9 +119,8 @@ def problem(entry: Row) -> str | None:
     named = NAMED_TEST.findall(entry.proof)
     if missing := [each for each in named if not exists(*each)]:
         return f"names no test there is: {missing}"
-    return (
-        None if named or POSTPONED_PROOF.search(entry.proof) else "has neither a test nor a 'later:' with its subject"
-    )
+    has_proof = named or POSTPONED_PROOF.search(entry.proof)
+    return None if has_proof else "has neither a test nor a 'later:' with its subject"
 
 
 @pytest.mark.parametrize("prefix", TABLES)

@@ -1,4 +1,8 @@
-"""Follows the advice in the status of cloud objects."""
+"""Follows the advice in the status of cloud objects.
+
+A function that produces a problem returns the object that shows the advice: its kind, and its name unless that is the
+subject's. `renamed_from(OLD, NAME)` gives the new volume `files` the annotation `moved-from: OLD`, and returns NAME.
+"""
 
 from __future__ import annotations
 
@@ -86,7 +90,7 @@ async def is_resized(problem: CloudProblem) -> bool:
     return await is_ready(problem) and (await problem.live())["status"]["flavorName"] != resizing.OLD_FLAVOR
 
 
-async def is_deleted_with_its_object(problem: CloudProblem) -> bool:
+async def has_delete_policy_delete(problem: CloudProblem) -> bool:
     live = await problem.live()
     return await is_ready(problem) and live["metadata"]["annotations"].get("arubacloud.com/delete-policy") == "delete"
 
@@ -358,7 +362,7 @@ async def failed_copy(system):
 
 async def scheduled_copy(system) -> str:
     await schedules.create_schedule(system)
-    await schedules.run_nights(system, 2)  # days of July 2026
+    await schedules.run_nights(system, 2)  # the run of 2 July 2026
     return schedules.copy_names_of_days(2)[0]
 
 
@@ -429,20 +433,16 @@ async def secret_of_other_type(system):
 
 async def secrets_are_forbidden(system):
     """The operator may read Secrets once the RoleBinding for its ServiceAccount exists."""
-    await shop.apply_and_wait(system, *shop.network(), shop.database_server()[0])
+    await shop.apply_and_wait(system, *shop.network(), shop.database_server()[0])  # only the DBaaS
     binding = f"/apis/rbac.authorization.k8s.io/v1/namespaces/default/rolebindings/{remedies.SECRETS_ROLE}"
     text = 'secrets "password" is forbidden: User "system:serviceaccount:aruba-system:hooks" cannot get resource'
 
     async def authorize(app, scope, receive, send):
         subjects = (await system.kube.get(binding)).json().get("subjects", []) if "/secrets" in scope["path"] else None
-        allowed = (
-            subjects is None or {"kind": "ServiceAccount", "name": "hooks", "namespace": "aruba-system"} in subjects
-        )
-        await (
-            app(scope, receive, send)
-            if allowed
-            else respond_with_status(403, "Forbidden", message=text)(app, scope, receive, send)
-        )
+        if subjects is None or {"kind": "ServiceAccount", "name": "hooks", "namespace": "aruba-system"} in subjects:
+            await app(scope, receive, send)
+        else:
+            await respond_with_status(403, "Forbidden", message=text)(app, scope, receive, send)
 
     FaultyKubernetes(system).begin(authorize)
     await system.apply(databases.dbaas_user())
@@ -523,10 +523,13 @@ ROWS = [  # remedy, title, what produces the problem, what shows that it is solv
     CloudCase(remedies.REMOVE_MANIFEST, "moved", adopting.renamed_from("shop", "shop"), is_gone, remove_manifest),
     CloudCase(remedies.ADOPT, "same name", creating.name_exists, has_resources("VPC", count=1)),
     CloudCase(
-        remedies.ADOPT, "several", adopting.existing_vpcs([], 2, adoption_policy="always"), has_resources("VPC", 2)
+        remedies.ADOPT,
+        "several",
+        adopting.existing_vpcs([], count=2, adoption_policy="always"),
+        has_resources("VPC", 2),
     ),
     CloudCase(remedies.ADOPT, "lost tags", adopting.tags_and_response_lost, has_resources("VPC", count=1)),
-    CloudCase(remedies.ADOPT_AS_OWN, "rule", rule_without_tags, is_deleted_with_its_object),
+    CloudCase(remedies.ADOPT_AS_OWN, "rule", rule_without_tags, has_delete_policy_delete),
     CloudCase(remedies.ADOPT_ABANDONED, "by name", adopting.FOREIGN_BY_NAME, has_resources("VPC", count=1)),
     CloudCase(remedies.ADOPT_ABANDONED, "by ID", adopting.FOREIGN_BY_ID, has_resources("VPC", count=1)),
     CloudCase(remedies.ADOPT_UNTAGGED, "refused tag", tags_are_refused, is_ready, create_by_hand),

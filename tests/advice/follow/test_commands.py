@@ -31,19 +31,18 @@ from hooks.common.http import Response
 from hooks.component.model import remedies as component_operator
 from tests.advice import cloud
 from tests.advice.component import TOOL_METADATA, ComponentProblem, Row
-from tests.advice.follow.test_component import HISTORY, NEW, OLD, VOLUME, has_text
+from tests.advice.follow.test_component import HISTORY, NEW, OLD, VOLUME, has_text  # OLD, NEW: ConfigMap `a`
 from tests.advice.follow.test_operating import output_of
 from tests.advice.harness import Case, follow, parameters
 from tests.advice.scripted import ScriptedProblem, read_printed
 from tests.advice.shell import run_line
 from tests.component import test_import_helm as helm
 from tests.component.test_deploy_git import URL, fetching_flux
-from tests.component.test_deploy_values import chart
+from tests.component.test_deploy_values import chart  # has the PVC `data` only if `disk.enabled` is true
 from tests.component.test_environment import both_operators
 from tests.component.test_incidents import add_pod
 from tests.support import kinds, shop
-from tests.support.component import cloud_objects as owned
-from tests.support.component import deploying, pod_states
+from tests.support.component import cloud_objects, deploying, pod_states
 from tests.support.component.app import deployment, manifest
 from tests.support.component.commands import Commands
 from tests.support.component.running import HOOKS, running_components
@@ -51,11 +50,9 @@ from tests.support.component.runs import hook_job
 from tests.support.component.user import User, blueprint, component, config_map
 from tests.support.manifests import cloud_object, project, vpc
 from tests.support.system import running_system
-from tests.support.types import MERGE_PATCH_HEADERS
 from tests.unit.cli.test_plan_report import plan
 
 PVC, FINALIZER = "PersistentVolumeClaim", "example.com/backup"
-STATEFUL_SET_STATUS_PATH = "/apis/apps/v1/namespaces/default/statefulsets/web/status"
 
 
 def as_advice(items: list[dict]) -> tuple[Advice, ...]:
@@ -138,7 +135,7 @@ async def failed_hook(problem: Problem) -> None:
     problem.has_chart = True
     await problem.deploy(hook_job("migrate", "pre-install", takes="failed"), OLD)
     await problem.user.until_state("Error", "app")
-    status = pod_states.scheduled_pod("Failed", pod_states.container(pod_states.terminated(3)))  # any exit code but 0
+    status = pod_states.scheduled_pod("Failed", pod_states.container(pod_states.terminated(code=3)))
     await add_pod(problem.user, await problem.user.live("Job", "migrate"), status)
 
 
@@ -194,9 +191,7 @@ async def outdated_pod(problem: Problem) -> None:
     spec = yaml.safe_load(deployment("web"))["spec"]
     await problem.deploy(VOLUME, manifest("StatefulSet", "web", "apps/v1", spec, ready_after="never"))
     await problem.user.until_state("Processing", "app", "StatefulSet default/web is not ready")
-    await problem.user.client.patch(
-        STATEFUL_SET_STATUS_PATH, json={"status": {"updateRevision": "new"}}, headers=MERGE_PATCH_HEADERS
-    )
+    await problem.user.set_status("StatefulSet", "web", updateRevision="new")
     owner = await problem.user.live("StatefulSet", "web")
     await add_pod(problem.user, owner, pod_states.BAD_IMAGE, {"controller-revision-hash": "old"})
 
@@ -481,17 +476,18 @@ async def removal_with_cloud_data(_tool: Tool) -> AsyncIterator[ScriptedProblem]
 
 @asynccontextmanager
 async def renamed_server(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
-    async with owned.running_both_operators() as platform:
-        user, base = platform.user, (*owned.NETWORK, owned.BOOT_DISK)
-        await platform.deploy(*base, owned.server())
-        await platform.deploy(*base, owned.server("renamed"), state="Processing")
+    async with cloud_objects.running_both_operators() as platform:
+        user, base = platform.user, (*cloud_objects.NETWORK, cloud_objects.BOOT_DISK)
+        await platform.deploy(*base, cloud_objects.server())
+        await platform.deploy(*base, cloud_objects.server("renamed"), state="Processing")
 
         async def shown() -> Message:
             status = await user.status()
             return Message() if status["state"] == "Ready" else read_message(status, await user.message())
 
         async def annotate(advice: Advice) -> None:
-            manifest, (key, value) = yaml.safe_load(owned.server("renamed")), advice.action.split()[-1].split("=")
+            manifest = yaml.safe_load(cloud_objects.server("renamed"))
+            key, value = advice.action.split()[-1].split("=")
             manifest["metadata"]["annotations"] = {key: value}
             await platform.deploy(*base, yaml.safe_dump(manifest))
 
@@ -504,10 +500,8 @@ async def renamed_server(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
 @asynccontextmanager
 async def orphaned_volume(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
     async with running_system() as system:
-        volume_id, kubectl = (
-            await kinds.create_subject(system, "BlockStorage"),
-            Commands(User(system.kube, system.clock)),
-        )
+        volume_id = await kinds.create_subject(system, "BlockStorage")
+        kubectl = Commands(User(system.kube, system.clock))
         finalizers = (await system.get("BlockStorage", "shop"))["metadata"]["finalizers"]
         await system.patch("BlockStorage", "shop", {"metadata": {"finalizers": [*finalizers, FINALIZER]}})
         await system.annotate("BlockStorage", "shop", delete_policy="orphan")
@@ -610,7 +604,8 @@ async def release_with_subchart(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
                 return read_printed(results[0].stderr, [NAME_CHART])
 
             async def run(line: str) -> None:
-                results[0] = await helm.run_import(user, *line.replace("CHART", str(archive)).split()[4:])
+                words_after_helm_flag = line.replace("CHART", str(archive)).split()[4:]
+                results[0] = await helm.run_import(user, *words_after_helm_flag)
                 assert results[0].code == 0
 
             yield ScriptedProblem(message, run)

@@ -24,7 +24,7 @@ from tests.advice.harness import follow, parameters
 from tests.advice.shell import run_line
 from tests.support.artifacts import ArtifactServer, FakeSourceController, pack
 from tests.support.component import deploying
-from tests.support.component.app import GROUP, deployment, job, manifest, widget
+from tests.support.component.app import WIDGET_GROUP, deployment, job, manifest, widget
 from tests.support.component.cloud_objects import cloud_manifest
 from tests.support.component.commands import Commands
 from tests.support.component.flux_objects import flux_object, installed_by_flux
@@ -46,8 +46,8 @@ HISTORY = {"rollback": {"history": 3}}
 OLD, NEW = config_map("a", text="old"), config_map("a", text="new")  # two versions of the ConfigMap `a`
 
 
-def provides(*manifests: str):
-    """Returns a step that publishes these manifests as the source."""
+def publishes(*manifests: str):
+    """Returns a step that replaces the source's manifests."""
     return lambda problem: problem.set_manifests(*manifests)
 
 
@@ -80,7 +80,7 @@ def with_wave(kind: str, order: int):
 
 def crd_with(**rule: str) -> str:
     """Returns the CRD of Widgets with a rule for their spec."""
-    crd = yaml.safe_load(crd_manifest(GROUP))
+    crd = yaml.safe_load(crd_manifest(WIDGET_GROUP))
     spec = {"type": "object", "properties": {name: {"type": "integer"} for name in ("size", "limit")}}
     properties = {"spec": spec | {"x-kubernetes-validations": [rule]}}
     crd["spec"]["versions"][0]["schema"]["openAPIV3Schema"]["properties"] = properties
@@ -128,7 +128,7 @@ async def recreated_namespace(problem: Problem) -> None:
     problem.has_chart = False
     await problem.install(namespace("shop", update_policy="recreate"))
     await problem.user.apply(config_map("data", "shop", delete_policy="orphan"))
-    await problem.set_manifests(namespace("shop", "b", update_policy="recreate"))  # "b" changes a label
+    await problem.set_manifests(namespace("shop", label="b", update_policy="recreate"))
 
 
 async def changed_selector_in_another_cluster(problem: Problem) -> None:
@@ -172,7 +172,7 @@ async def has_cloud_disk(problem: Problem) -> bool:
 
 async def scaled_database(problem: Problem, **spec: object) -> None:
     await problem.install(database(**DELETES_CLAIMS, **spec))
-    await scale(problem.user, "statefulsets", "db", 3)  # replicas; each gets a PVC below
+    await scale(problem.user, "statefulsets", "db", replicas=3)
     for number in range(3):
         await problem.user.apply(manifest(PVC, f"data-db-{number}", spec=claim_spec()))
 
@@ -242,7 +242,7 @@ async def kept_replicas(problem: Problem) -> None:
 
 def with_versions(*names: str) -> str:
     """Returns the CRD of Widgets with these versions. The last one is the storage version."""
-    crd = yaml.safe_load(crd_manifest(GROUP))
+    crd = yaml.safe_load(crd_manifest(WIDGET_GROUP))
     (version,) = crd["spec"]["versions"]
     crd["spec"]["versions"] = [version | {"name": name, "storage": name == names[-1]} for name in names]
     return yaml.safe_dump(crd)
@@ -298,7 +298,7 @@ async def has_key_service(problem: Problem) -> bool:
 
 async def protected_widget(problem: Problem) -> None:
     description = json.dumps({"data": True, "protectedBy": [{"annotation": "things.example/protected"}]})
-    await problem.user.install_crd(crd_manifest(GROUP, kind_description=description))
+    await problem.user.install_crd(crd_manifest(WIDGET_GROUP, kind_description=description))
     await problem.install(OLD, widget("w"))
     await problem.user.patch("Widget", "w", {"metadata": {"annotations": {"things.example/protected": "yes"}}})
 
@@ -348,23 +348,23 @@ async def overdue_server_that_needs_a_hook(problem: Problem) -> None:
 
 
 async def server_that_needs_a_widget(problem: Problem) -> None:
-    await problem.deploy(deployment("web"), crd_manifest(GROUP), widget("key"), timeout="5s")
+    await problem.deploy(deployment("web"), crd_manifest(WIDGET_GROUP), widget("key"), timeout="5s")
 
 
 async def server_starts(problem: Problem) -> bool:
     """Starts the Deployment once the object `key` exists, and returns whether the Component is ready."""
     has_key = await problem.user.get("ConfigMap", "key") or await problem.user.get("Widget", "key")
     if has_key and await problem.user.get("Deployment", "web"):
-        await problem.user.run_deployment("web")
+        await problem.user.mark_deployment_ready("web")
     return await problem.is_ready()
 
 
-# A hook fails until the ConfigMap `fixed` exists.
-FAILING = '{{ if lookup "v1" "ConfigMap" "default" "fixed" }}1s{{ else }}failed{{ end }}'
+# A duration with which a hook fails until the ConfigMap `fixed` exists.
+FAILS_UNTIL_FIXED = '{{ if lookup "v1" "ConfigMap" "default" "fixed" }}1s{{ else }}failed{{ end }}'
 
 
 async def failed_hook(problem: Problem) -> None:
-    await problem.deploy(OLD, hook_job("migrate", "pre-install", takes="TAKES").replace("TAKES", FAILING))
+    await problem.deploy(OLD, hook_job("migrate", "pre-install", takes="TAKES").replace("TAKES", FAILS_UNTIL_FIXED))
 
 
 async def job_with_the_name_of_a_hook(problem: Problem) -> None:
@@ -389,8 +389,7 @@ async def unowned_object(problem: Problem) -> None:
 async def object_of_a_deleted_component(problem: Problem) -> None:
     await problem.user.apply(blueprint("other", OLD), component("other", deletePolicy="Orphan"))
     await problem.user.until_state("Ready", "other")
-    await problem.user.delete("Component", "other")
-    await problem.user.until_gone("Component", "other")
+    await problem.user.delete_and_wait("Component", "other")
     await problem.deploy(NEW)
     assert "To move" not in await problem.user.until_status("Error")
 
@@ -442,7 +441,7 @@ async def existing_password(problem: Problem) -> None:
 
 
 async def password_of_flux(problem: Problem) -> None:
-    """The pass needs two confirmations. This gives the first one, which the advice must not replace."""
+    """The takeover needs two confirmations. This gives the first one, which the advice must not replace."""
     await apply_as_flux(problem.user, yaml.safe_dump(secret("word", word="an-old-word")))
     await problem.deploy(GENERATED.replace("name: data", "name: word"))
     await problem.user.until_status("Error", "would overwrite")
@@ -509,7 +508,7 @@ async def job_of_a_rolled_back_parent(problem: Problem) -> None:
 
 
 async def volume_of_an_older_revision(problem: Problem) -> None:
-    """No step lets this rollback finish."""
+    """The rollback cannot finish, because the PVC of revision 1 was replaced by one with another immutable field."""
     await problem.install(OLD, VOLUME, **HISTORY)
     await problem.set_manifests(OLD)
     await problem.user.until_gone(PVC, "files")
@@ -570,20 +569,20 @@ async def recreated_database(problem: Problem) -> None:
 
 
 async def dropped_crd_in_another_cluster(problem: Problem) -> None:
-    await problem.install(OLD, crd_manifest(GROUP), **await problem.use_other_cluster())
+    await problem.install(OLD, crd_manifest(WIDGET_GROUP), **await problem.use_other_cluster())
     await problem.target.apply(widget("w"))
     await problem.set_manifests(OLD)
 
 
 async def foreign_widget(problem: Problem) -> None:
-    await problem.install(crd_manifest(GROUP))
+    await problem.install(crd_manifest(WIDGET_GROUP))
     await problem.user.apply(widget("w"))
     await problem.delete()
 
 
 async def widget_of_a_managed_type(problem: Problem) -> None:
-    await problem.user.install_crd(crd_manifest(GROUP))
-    await problem.install(OLD, additionalManagedTypes=[{"group": GROUP, "kind": "*"}])
+    await problem.user.install_crd(crd_manifest(WIDGET_GROUP))
+    await problem.install(OLD, additionalManagedTypes=[{"group": WIDGET_GROUP, "kind": "*"}])
     await problem.user.apply(widget("w"))
     await problem.delete()
 
@@ -606,7 +605,6 @@ async def lost_kubeconfig(problem: Problem) -> None:
     await problem.delete()
 
 
-GONE = Problem.is_gone
 CASES = as_cases(  # each row: remedy, what produces the problem, and perhaps a further step and a check
     [
         Row(remedies.SET_UPDATE_POLICY, changed_job),
@@ -616,19 +614,21 @@ CASES = as_cases(  # each row: remedy, what produces the problem, and perhaps a 
         Row(remedies.SET_UPDATE_POLICY, recreated_namespace),
         Row(remedies.REPLACE_OBJECT, changed_selector_in_another_cluster),
         Row(remedies.REPLACE_OBJECT, job_with_the_name_of_a_hook),
-        Row(remedies.KEEP_LIVE_VALUE, shrinking_cloud_disk, provides(disk(size=30)), has_cloud_disk),
-        Row(remedies.KEEP_LIVE_VALUE, kept_replicas, provides(database(**DELETES_CLAIMS, replicas=3)), has_replicas(3)),
+        Row(remedies.KEEP_LIVE_VALUE, shrinking_cloud_disk, publishes(disk(size=30)), has_cloud_disk),
+        Row(
+            remedies.KEEP_LIVE_VALUE, kept_replicas, publishes(database(**DELETES_CLAIMS, replicas=3)), has_replicas(3)
+        ),
         Row(remedies.SCALE_DOWN, kept_replicas, solved=has_replicas(count=1)),
         Row(remedies.REPLACE_STATEFUL_SET, changed_service_name, solved=has_replicas(count=3)),
         Row(remedies.REPLACE_WITH_PODS, longer_selector, solved=is_replaced("1Gi", keeps_pods=False)),
         Row(remedies.REPLACE_WITH_PODS, added_claim, solved=is_replaced("1Gi", keeps_pods=False)),
         Row(remedies.EXPAND_AND_REPLACE, larger_annotated_claim, solved=is_replaced("2Gi", keeps_pods=True)),
         Row(remedies.EXPAND_AND_REPLACE, larger_claim_and_longer_selector, solved=is_replaced("2Gi", keeps_pods=False)),
-        Row(remedies.KEEP_LIVE_VALUE, renamed_claim, provides(SMALL), is_replaced("1Gi", keeps_pods=True)),
+        Row(remedies.KEEP_LIVE_VALUE, renamed_claim, publishes(SMALL), is_replaced("1Gi", keeps_pods=True)),
         Row(remedies.DELETE_OBJECT, shrinking_widget),
-        Row(remedies.DELETE_OBJECT, foreign_widget, solved=GONE),
+        Row(remedies.DELETE_OBJECT, foreign_widget, solved=Problem.is_gone),
         Row(remedies.SKIP_CRDS, dropped_version_in_crds, solved=has_text("new")),
-        Row(remedies.KEEP_STORED_VERSION, dropped_version, provides(with_versions("v1", "v2"))),
+        Row(remedies.KEEP_STORED_VERSION, dropped_version, publishes(with_versions("v1", "v2"))),
         Row(remedies.CREATE_NAMESPACE, missing_namespace),
         Row(remedies.SET_ORDER, object_before_its_namespace),
         Row(remedies.SET_ORDER, argo_hook),
@@ -640,22 +640,22 @@ CASES = as_cases(  # each row: remedy, what produces the problem, and perhaps a 
             lambda problem: problem.edit({"spec": {"postBuild": with_wave("ConfigMap", order=0)}}),
             server_starts,
         ),
-        Row(remedies.INSTALL_CRD, unknown_kind, lambda problem: problem.user.install_crd(crd_manifest(GROUP))),
+        Row(remedies.INSTALL_CRD, unknown_kind, lambda problem: problem.user.install_crd(crd_manifest(WIDGET_GROUP))),
         Row(remedies.ENABLE_KINDS, disabled_cloud_kind, install_key_kind, has_key_service),
-        Row(remedies.RESTORE_MANIFESTS, pruned_protected_widget, provides(OLD, widget("w"))),
+        Row(remedies.RESTORE_MANIFESTS, pruned_protected_widget, publishes(OLD, widget("w"))),
         Row(remedies.KEEP_NEEDED, pruned_protected_widget),
-        Row(remedies.KEEP_NEEDED, deleted_protected_widget, solved=GONE),
-        Row(remedies.ALLOW_DELETION, deleted_protected_widget, solved=GONE),
+        Row(remedies.KEEP_NEEDED, deleted_protected_widget, solved=Problem.is_gone),
+        Row(remedies.ALLOW_DELETION, deleted_protected_widget, solved=Problem.is_gone),
         Row(
-            remedies.KEEP_OWN_NAMESPACE, dropped_own_namespace, provides(namespace("default"), OLD), can_drop_namespace
+            remedies.KEEP_OWN_NAMESPACE, dropped_own_namespace, publishes(namespace("default"), OLD), can_drop_namespace
         ),
-        Row(ESCAPE_VARIABLE, shell_script, provides(config_map("a", text="$${!x}")), has_text("${!x}")),
+        Row(ESCAPE_VARIABLE, shell_script, publishes(config_map("a", text="$${!x}")), has_text("${!x}")),
         Row(
             ESCAPE_VARIABLE,
             shell_script,
-            provides(with_metadata(config_map("a", text="${!x}"), **{DISABLE_SUBSTITUTION: "true"})),
+            publishes(with_metadata(config_map("a", text="${!x}"), **{DISABLE_SUBSTITUTION: "true"})),
         ),
-        Row(remedies.RESTORE_FILES, empty_source, provides(VOLUME)),
+        Row(remedies.RESTORE_FILES, empty_source, publishes(VOLUME)),
         Row(remedies.RETRY, failed_hook, lambda problem: problem.user.apply(config_map("fixed"))),
         Row(
             remedies.MOVE,
@@ -663,10 +663,10 @@ CASES = as_cases(  # each row: remedy, what produces the problem, and perhaps a 
             lambda problem: problem.user.apply(blueprint("other", config_map("a", moved="true"))),
             has_text("new"),
         ),
-        Row(remedies.RENAME, unowned_object, provides(config_map("b"))),
+        Row(remedies.RENAME, unowned_object, publishes(config_map("b"))),
         Row(remedies.ADOPT, unowned_object, solved=has_text("new")),
         Row(remedies.ADOPT, object_of_a_deleted_component, solved=has_text("new")),
-        Row(remedies.MATCH_RELEASE, takeover, provides(OLD)),
+        Row(remedies.MATCH_RELEASE, takeover, publishes(OLD)),
         Row(remedies.SUSPEND_FLUX, resumed_kustomization),
         Row(remedies.IMPORT_FLUX, kustomization_that_keeps_objects, run=apply_output),
         Row(remedies.CONFIRM_TAKEOVER, takeover, solved=has_text("new")),
@@ -677,7 +677,7 @@ CASES = as_cases(  # each row: remedy, what produces the problem, and perhaps a 
         Row(remedies.PASS_VALUES, existing_password, pass_password),
         Row(remedies.RESTORE_FINGERPRINT, restored_component, set_fingerprint),
         Row(remedies.SKIP_HOOKS, failed_rollback_hook, solved=has_state("Pending/RolledBack")),
-        Row(remedies.SKIP_HOOKS, failed_delete_hook, solved=GONE),
+        Row(remedies.SKIP_HOOKS, failed_delete_hook, solved=Problem.is_gone),
         Row(remedies.UNDO_ROLLBACK, rolled_back, solved=has_text("new")),
         Row(remedies.UNDO_ROLLBACK, volume_of_an_older_revision, solved=has_text("new")),
         Row(remedies.REPLACE_OBJECT, job_of_an_older_revision, solved=has_state("Pending/RolledBack")),
@@ -688,16 +688,16 @@ CASES = as_cases(  # each row: remedy, what produces the problem, and perhaps a 
         Row(remedies.CONFIRM_DELETION, dropped_volume, solved=has_no_advice),
         Row(remedies.CONFIRM_DELETION, recreated_database),
         Row(remedies.CONFIRM_DELETION, empty_source),
-        Row(remedies.CONFIRM_DELETION, lost_lease, solved=GONE),
+        Row(remedies.CONFIRM_DELETION, lost_lease, solved=Problem.is_gone),
         Row(remedies.ORPHAN, dropped_volume, solved=has_no_advice),
         Row(remedies.ORPHAN, dropped_crd_in_another_cluster),
-        Row(remedies.ORPHAN, foreign_widget, solved=GONE),
+        Row(remedies.ORPHAN, foreign_widget, solved=Problem.is_gone),
         Row(remedies.UNDELETE, widget_of_a_managed_type),
         Row(remedies.UNDELETE, lost_lease),
         Row(remedies.UNDELETE, failed_delete_hook),
-        Row(remedies.IGNORE_TYPES, widget_of_a_managed_type, solved=GONE),
-        Row(remedies.KEEP_OBJECTS, lost_lease, solved=GONE),
-        Row(remedies.REMOVE_FINALIZER, lost_kubeconfig, solved=GONE),
+        Row(remedies.IGNORE_TYPES, widget_of_a_managed_type, solved=Problem.is_gone),
+        Row(remedies.KEEP_OBJECTS, lost_lease, solved=Problem.is_gone),
+        Row(remedies.REMOVE_FINALIZER, lost_kubeconfig, solved=Problem.is_gone),
     ]
 )
 

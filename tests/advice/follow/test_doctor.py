@@ -102,7 +102,8 @@ async def _prepare(source: ManifestSource) -> None:
     release = {"apiVersion": "helm.toolkit.fluxcd.io/v2", "kind": "HelmRelease"}
     await apply_as_tool(source.kube, release | {"metadata": {"name": "ops", "namespace": "flux"}})
     if isinstance(source, KustomizationSource):
-        await apply_as_tool(source.kube, *kustomize(f"resources: [{OVERLAYS[source.operator][0]}]"))
+        crd_folder, _ = OVERLAYS[source.operator]
+        await apply_as_tool(source.kube, *kustomize(f"resources: [{crd_folder}]"))
 
 
 def _edit(advice: Advice, item: dict) -> dict | None:
@@ -140,6 +141,7 @@ def damage_case(
     return Case(remedy, title, partial(damaged_installation, *problem, **options), tools)
 
 
+# Each pair has a damage and the pattern of its finding.
 NO_CONTROLLER = (f"kubectl delete compositecontroller {COMPONENTS}", "CompositeController .* is missing")
 NO_CRDS = ("kubectl delete crd vpcs.arubacloud.com subnets.arubacloud.com", "^CRD .* is missing")
 DISABLED_GROUP = (disabled_group, "the group keys (is disabled|has)|includes keys")

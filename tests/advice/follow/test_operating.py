@@ -75,7 +75,7 @@ async def managed_object(tool: Tool) -> AsyncIterator[ScriptedProblem]:
 async def unfinished_probe(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
     with TemporaryDirectory() as folder:
         cloud = ProbedCloud(Path(folder))
-        await cloud.set_quirks({"neverSettle": "Subnet"})
+        await cloud.set_quirks({"neverSettle": "Subnet"})  # operations on subnets never finish
         printed = [await output_of(cloud.probe("--network", "--timeout=2m"))]
         assert "time limit was reached" in printed[0]
         assert "left: Subnet probe-advanced" in printed[0]
@@ -99,8 +99,7 @@ async def upgraded_chart(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
         # This release runs hooks as waves.
         older = _read_older_crds(str(extract_release("166ccbf", Path(folder), "component-operator/crds")))
     async with running_operator_and_job_recorder() as (user, _):
-        await user.deploy_files(CHART | {"templates/migrate.yaml": hook_job("migrate", "pre-upgrade")})
-        await user.until_ready()
+        await user.install_files(CHART | {"templates/migrate.yaml": hook_job("migrate", "pre-upgrade")})
         await user.patch("Component", "app", {"spec": {"values": {"tag": "2"}}})
         await user.until_ready(revision=2)
 

@@ -13,19 +13,18 @@ from hooks.component.model.names import API_VERSION, CONFIRM
 from tests.support.component.user import User, blueprint, component, operator_annotations
 from tests.support.types import MERGE_PATCH_HEADERS, Object
 
-GROUP = "things.example"
-"""API group of the kind Widget."""
-GATES = "gates.example"
-"""API group of the kind Gate: a custom object that is not ready, and so holds its wave, until the test opens it."""
+WIDGET_GROUP = "things.example"
+GATE_GROUP = "gates.example"
+"""A Gate is a custom object that is not ready, and so blocks later waves, until the test calls `open_gate`."""
 STATUS_PATHS = {
     "Deployment": "/apis/apps/v1/namespaces/default/deployments/{}/status",
-    "Gate": f"/apis/{GATES}/v1/namespaces/default/gates/{{}}/status",
+    "Gate": f"/apis/{GATE_GROUP}/v1/namespaces/default/gates/{{}}/status",
     "Component": f"/apis/{API_VERSION}/namespaces/default/components/{{}}/status",
     "Job": "/apis/batch/v1/namespaces/default/jobs/{}/status",
     "Pod": "/api/v1/namespaces/default/pods/{}/status",
     "StatefulSet": "/apis/apps/v1/namespaces/default/statefulsets/{}/status",
     "DaemonSet": "/apis/apps/v1/namespaces/default/daemonsets/{}/status",
-    "Widget": f"/apis/{GROUP}/v1/namespaces/default/widgets/{{}}/status",
+    "Widget": f"/apis/{WIDGET_GROUP}/v1/namespaces/default/widgets/{{}}/status",
 }
 """The path of the status subresource by kind, with a placeholder for the name."""
 
@@ -107,11 +106,11 @@ class AppUser(User):
         await self.until(matches, within)
 
     async def set_status(self, kind: str, name: str, **status: Any) -> None:
-        headers = MERGE_PATCH_HEADERS
-        response = await self.client.patch(STATUS_PATHS[kind].format(name), json={"status": status}, headers=headers)
+        path = STATUS_PATHS[kind].format(name)
+        response = await self.client.patch(path, json={"status": status}, headers=MERGE_PATCH_HEADERS)
         assert response.is_success, response.text
 
-    async def run_deployment(self, name: str) -> None:
+    async def mark_deployment_ready(self, name: str) -> None:
         """Writes the status of a Deployment whose one replica is available, as its controller would."""
         generation = (await self.live("Deployment", name))["metadata"]["generation"]
         counts = dict.fromkeys(("replicas", "updatedReplicas", "readyReplicas", "availableReplicas"), 1)
@@ -150,7 +149,7 @@ def manifest(kind: str, name: str, api_version: str = "v1", spec: Object | None 
 
 
 def deployment(name: str, **annotations: Any) -> str:
-    """Returns a Deployment with one replica, which becomes ready only when somebody writes its status."""
+    """Returns a Deployment with one replica, which needs `ready_after` or `mark_deployment_ready` to get ready."""
     labels, containers = {"app": name}, [{"name": "main", "image": "example.org/app:1"}]
     template = {"metadata": {"labels": labels}, "spec": {"containers": containers}}
     spec = {"replicas": 1, "selector": {"matchLabels": labels}, "template": template}
@@ -164,12 +163,12 @@ def job(name: str, image: str = "example.org/job:1", **annotations: Any) -> str:
 
 
 def gate(name: str, **annotations: Any) -> str:
-    """Returns an object that holds its wave until the test opens it. No controller changes its status."""
-    return manifest("Gate", name, f"{GATES}/v1", status_hint="has-ready-condition", **annotations)
+    """Returns an object that blocks later waves until `open_gate` is called. No controller changes its status."""
+    return manifest("Gate", name, f"{GATE_GROUP}/v1", status_hint="has-ready-condition", **annotations)
 
 
 def widget(name: str, size: int = 1, **annotations: Any) -> str:
-    return manifest("Widget", name, f"{GROUP}/v1", {"size": size}, **annotations)
+    return manifest("Widget", name, f"{WIDGET_GROUP}/v1", {"size": size}, **annotations)
 
 
 def advised_commands(status: Object) -> dict[str, list[str]]:

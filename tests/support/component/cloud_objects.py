@@ -18,8 +18,8 @@ from tests.support.faults import KUBE_FOR_HOOKS
 from tests.support.system import System, running_system
 
 KINDS = ("CloudServer", "SecurityRule", "Backup", "Snapshot", "VolumeRestore", "DBaaSGrant", "DBaaSBackup", "KMSKey")
-KEEP = {DELETE_POLICY: "orphan"}  # annotations of a manifest, like the next constant
-PROTECTED = {"arubacloud.com/deletion-protection": "true"}
+ORPHAN_POLICY = {DELETE_POLICY: "orphan"}  # the Component operator keeps an object with this annotation
+PROTECTED = {"arubacloud.com/deletion-protection": "true"}  # an annotation of the Aruba operator
 
 
 def cloud_manifest(kind: str, name: str = "shop", annotations: dict[str, str] | None = None, /, **spec: Any) -> str:
@@ -33,7 +33,7 @@ def disk(name: str = "data", annotations: dict[str, str] | None = None, **spec: 
     return cloud_manifest("BlockStorage", name, annotations, **{"projectReference": "shop", "sizeGB": 20, **spec})
 
 
-def rule(port: int = 3306) -> str:
+def security_rule(port: int = 3306) -> str:
     target = {"type": "Ip", "value": "10.20.1.0/24"}
     return cloud_manifest(
         "SecurityRule", securityGroupReference="shop", direction="Ingress", protocol="TCP", port=port, target=target
@@ -49,7 +49,7 @@ def database(annotations: dict[str, str] | None = None) -> str:
     return cloud_manifest("DBaaSDatabase", "shop", annotations, dbaasReference="shop", name="shop")
 
 
-def password(value: str) -> tuple[str, ...]:
+def user_with_secrets(value: str) -> tuple[str, ...]:
     """Returns a DBaaSUser, its Secret, and the application's Secret with the same password."""
     head = {"apiVersion": "v1", "kind": "Secret"}
     own = head | {"metadata": {"name": "login"}, "type": "arubacloud.com/password", "stringData": {"word": value}}
@@ -100,7 +100,7 @@ class PlatformTeam:
 
     @contextmanager
     def restricted_operator(self) -> Iterator[None]:
-        """Takes all permissions for cloud objects from the Component operator's own identity."""
+        """Refuses the Component operator's requests for cloud objects, unless they impersonate a ServiceAccount."""
         hosts = self._cluster.net.hosts
         app = hosts[KUBE_FOR_HOOKS]
 

@@ -39,5 +39,4 @@ async def installed_by_flux(
     await user.apply(flux_object(kind, name, namespace, **{"suspend": True} | spec))
     path = f"/apis/{group}/v1/namespaces/{namespace}/{kind.lower()}s/{name}/status"
     status = {"inventory": {"entries": entries}} if entries else {"history": [{"version": 1}]}
-    headers = MERGE_PATCH_HEADERS
-    (await user.client.patch(path, json={"status": status}, headers=headers)).raise_for_status()
+    (await user.client.patch(path, json={"status": status}, headers=MERGE_PATCH_HEADERS)).raise_for_status()

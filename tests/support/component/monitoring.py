@@ -19,7 +19,7 @@ NOTIFICATION_URL = "http://flux.test/events/"
 
 
 class EventReceiver:
-    """Records POSTs to `{only}/events`, and responds with `status` after `delay`. The host's app gets the rest."""
+    """Records POSTs to `{only}/events`, and responds with `status` after `delay` seconds. Forwards other requests."""
 
     def __init__(self, cluster: ComponentSystem, host: str, status: int, delay: float = 0, only: str = "") -> None:
         self.status, self.delay = status, delay
@@ -49,7 +49,7 @@ def enable_notifications(
 
 async def events(user: User, kind: str) -> list[Object]:
     """Returns the operator's Events on objects of a kind, the oldest first."""
-    await asyncio.sleep(0.1)
+    await asyncio.sleep(0.1)  # Events are sent in the background
     items = await user.events()
     found = [
         item

@@ -79,7 +79,7 @@ async def plan(user: AppUser, *objects: Object, net: Any = None, files: Any = No
 
 
 async def _snapshot(user: AppUser) -> dict[Key, Object]:
-    """Returns the objects of these scenarios. Those of other tests may still come and go in a shared cluster."""
+    """Returns the objects of these scenarios, whose names mostly begin with `p-`. Other tests may share the cluster."""
     found = {}
     for path in _LIST_PATHS:
         response = await user.client.get(path)
@@ -96,7 +96,7 @@ async def _inventory(user: AppUser) -> set[str]:
 
 
 def _actual_verb(old: Object | None, new: Object | None, released: bool) -> str:
-    """Returns what has happened to an object, in the words of a plan. `released`: it has left the inventory."""
+    """Returns what has happened to an object, in the words of a plan. `released` means no longer in the inventory."""
     if old is None or new is None:
         return "delete" if old else "create"
     if old["metadata"]["uid"] != new["metadata"]["uid"]:
@@ -175,7 +175,7 @@ async def check_plans_of_a_lifecycle(user: AppUser, real: bool = False) -> None:
     # The small API has no immutable ConfigMaps, so there an invalid name causes the refusal.
     refused = _immutable_config_map("p-frozen" if real else "p-Invalid", "c")
     output = await assert_plan_matches_apply(
-        user, [*same, *earlier_and_later_wave, refused], 3, fails="immutable" if real else "422"
+        user, [*same, *earlier_and_later_wave, refused], revision=3, fails="immutable" if real else "422"
     )
     assert output.verbs == {"p-early": "create"}
     await assert_plan_matches_apply(user, [config_map("p-new")], revision=4)

@@ -17,7 +17,7 @@ ROLLBACK_TIMEOUT = 300
 
 
 def version_manifests(text: str, takes: str = "1s") -> list[str]:
-    """Returns the manifests of one version. Its Deployment becomes ready after `takes`, which can be `never`."""
+    """Returns the ConfigMaps `a` and `only-TEXT`, and the Deployment `web`, ready after `takes`, or `never`."""
     web = deployment("web", ready_after=takes).replace("app:1", f"app:{text}")
     return [config_map("a", text=text), config_map(f"only-{text}"), web]
 
@@ -58,5 +58,5 @@ async def deploy_versions(user: AppUser, count: int, **spec: object) -> None:
 
 async def roll_back(user: AppUser, revision: int = 1) -> str:
     """Requests a rollback, waits for its end, and returns the message."""
-    await user.patch("Component", "app", {"metadata": {"annotations": {ROLLBACK: str(revision)}}})
+    await request_rollback(user, str(revision))
     return await user.until_status("Pending/RolledBack")

@@ -35,7 +35,7 @@ from tests.support.waiting import Waiting
 HOOKS = "hooks.test"
 
 
-def with_flux(names: OperatorNames) -> list[Object]:
+def controllers_with_flux(names: OperatorNames) -> list[Object]:
     """Returns the controllers that the chart installs in a cluster with Flux."""
     return all_controllers(operator_names(names.base_url, tuple(kind.plural for kind in flux.KINDS)))
 

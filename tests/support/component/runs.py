@@ -42,7 +42,7 @@ class RunRecorder:
         meta, status = change.new["metadata"], change.new.get("status") or {}
         if change.old is None:
             self.started.append(meta["name"])
-            self.overlaps += [meta["name"]] * bool(self._running)
+            self.overlaps += [meta["name"]] if self._running else []
             self._running.add(meta["uid"])
         if meta["uid"] not in self._running:
             return

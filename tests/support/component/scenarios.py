@@ -1,6 +1,6 @@
 """Scenarios of the Component operator that run on every backend: the small Kubernetes API and a real API server.
 
-Each takes a cluster without Components, and leaves none. A Gate holds a wave, since no controller changes its status.
+Each takes a cluster without Components, and leaves none. A Gate is an object that stays unready until it is opened.
 """
 
 from __future__ import annotations
@@ -8,12 +8,12 @@ from __future__ import annotations
 from collections.abc import Awaitable, Callable, Iterator
 
 from hooks.component.model.names import DIGEST, OWNER_ID, SAP_OPERATOR_NAME
-from tests.support.component.app import GATES, GROUP, AppUser, gate, manifest, widget
+from tests.support.component.app import GATE_GROUP, WIDGET_GROUP, AppUser, gate, manifest, widget
 from tests.support.component.user import User, config_map, crd_manifest
 from tests.support.types import Object
 
-DEFINITION, GATE_DEFINITION = f"widgets.{GROUP}", f"gates.{GATES}"
-API_SERVICE = f"v1.{GROUP}"
+DEFINITION, GATE_DEFINITION = f"widgets.{WIDGET_GROUP}", f"gates.{GATE_GROUP}"
+API_SERVICE = f"v1.{WIDGET_GROUP}"
 
 
 def managers(live: Object) -> Iterator[tuple[str, str]]:
@@ -22,21 +22,18 @@ def managers(live: Object) -> Iterator[tuple[str, str]]:
         yield entry["manager"], entry["operation"]
 
 
-def _controller(user: AppUser) -> User:
-    """Returns somebody else who writes fields of the same objects."""
+def _another_controller(user: AppUser) -> User:
     return User(user.client, user.clock, manager="another-controller")
 
 
 async def _uninstall(user: AppUser, *definitions: str) -> None:
     for name in definitions:
-        await user.delete("CustomResourceDefinition", name)
-        await user.until_gone("CustomResourceDefinition", name)
+        await user.delete_and_wait("CustomResourceDefinition", name)
 
 
 async def one_config_map(user: AppUser) -> None:
     """The label and annotations of a dependent, and the status of a Component that is Ready."""
-    await user.deploy(config_map("hello"))
-    await user.until_ready()
+    await user.install(config_map("hello"))
     live, cluster = await user.live("ConfigMap", "hello"), await user.live("Namespace", "kube-system")
     label, annotations = live["metadata"]["labels"][OWNER_ID], live["metadata"]["annotations"]
     assert len(label) == 52  # a SHA-256 in base32
@@ -57,8 +54,8 @@ async def one_config_map(user: AppUser) -> None:
 
 
 async def killed_between_record_and_object(user: AppUser) -> None:
-    """The hooks die when an object is recorded, but not yet created. The next process continues."""
-    await user.install_crd(crd_manifest(GATES, "Gate"))
+    """The operator is killed when an object is in the inventory, but not yet created. The next process continues."""
+    await user.install_crd(crd_manifest(GATE_GROUP, "Gate"))
     await user.deploy(gate("gate"), config_map("later", apply_order=1))
     await user.until_live("Gate", "gate")
     assert (await user.inventory_entry("later"))["phase"] == "ScheduledForApplication"
@@ -74,8 +71,8 @@ async def killed_between_record_and_object(user: AppUser) -> None:
 
 async def definition_and_instance(user: AppUser) -> None:
     """An instance is created after its CustomResourceDefinition and the other objects of the wave are ready."""
-    await user.install_crd(crd_manifest(GATES, "Gate"))
-    await user.deploy(widget("one"), crd_manifest(GROUP), gate("gate"))
+    await user.install_crd(crd_manifest(GATE_GROUP, "Gate"))
+    await user.deploy(widget("one"), crd_manifest(WIDGET_GROUP), gate("gate"))
     await user.until_live("Gate", "gate")
 
     def established(live: Object) -> bool:
@@ -99,9 +96,9 @@ async def api_service_and_instance(user: AppUser) -> None:
     A CustomResourceDefinition outside the Component serves the group. For it, a real API server has the same APIService
     already, without owner.
     """
-    await user.install_crd(crd_manifest(GATES, "Gate"))
-    await user.install_crd(crd_manifest(GROUP))
-    spec = {"group": GROUP, "version": "v1", "groupPriorityMinimum": 1000, "versionPriority": 100}
+    await user.install_crd(crd_manifest(GATE_GROUP, "Gate"))
+    await user.install_crd(crd_manifest(WIDGET_GROUP))
+    spec = {"group": WIDGET_GROUP, "version": "v1", "groupPriorityMinimum": 1000, "versionPriority": 100}
     service = manifest("APIService", API_SERVICE, "apiregistration.k8s.io/v1", spec)
     await user.deploy(widget("one"), service, gate("gate"))
     await user.until_live("Gate", "gate")
@@ -123,9 +120,8 @@ FAST_REAPPLY = {"requeueInterval": "1s", "reapplyInterval": "3s"}
 
 async def drift_is_reverted(user: AppUser) -> None:
     """What kubectl changed or added is reverted. Fields of other controllers stay."""
-    await user.deploy(config_map("hello", text="hello"), **FAST_REAPPLY)
-    await user.until_ready()
-    await _controller(user).patch("ConfigMap", "hello", {"data": {"other": "controller"}})
+    await user.install(config_map("hello", text="hello"), **FAST_REAPPLY)
+    await _another_controller(user).patch("ConfigMap", "hello", {"data": {"other": "controller"}})
     await user.patch("ConfigMap", "hello", {"metadata": {"labels": {"by": "hand"}}, "data": {"text": "bye"}})
     await user.until_live("ConfigMap", "hello", lambda live: live["data"]["text"] == "hello")
     live = await user.live("ConfigMap", "hello")
@@ -136,8 +132,7 @@ async def drift_is_reverted(user: AppUser) -> None:
 
 async def merge_keeps_fields_of_kubectl(user: AppUser) -> None:
     """With ssa-merge, a field that kubectl added stays, and one that it changed is reverted."""
-    await user.deploy(config_map("hello", text="hello", update_policy="ssa-merge"), **FAST_REAPPLY)
-    await user.until_ready()
+    await user.install(config_map("hello", text="hello", update_policy="ssa-merge"), **FAST_REAPPLY)
     await user.patch("ConfigMap", "hello", {"data": {"text": "bye", "added": "by hand"}})
     await user.until_live("ConfigMap", "hello", lambda live: live["data"]["text"] == "hello")
     assert (await user.live("ConfigMap", "hello"))["data"] == {"text": "hello", "added": "by hand"}
@@ -146,10 +141,9 @@ async def merge_keeps_fields_of_kubectl(user: AppUser) -> None:
 
 async def replace_removes_foreign_fields(user: AppUser) -> None:
     """With replace, the next update removes the fields of all others, but not their finalizers."""
-    await user.deploy(config_map("hello", text="1", update_policy="replace"))
-    await user.until_ready()
+    await user.install(config_map("hello", text="1", update_policy="replace"))
     change = {"metadata": {"finalizers": ["example.org/keep"]}, "data": {"other": "controller"}}
-    await _controller(user).patch("ConfigMap", "hello", change)
+    await _another_controller(user).patch("ConfigMap", "hello", change)
     await user.set_manifests(config_map("hello", text="2", update_policy="replace"))
     await user.until_ready(revision=2)
     live = await user.live("ConfigMap", "hello")
@@ -161,8 +155,7 @@ async def replace_removes_foreign_fields(user: AppUser) -> None:
 
 async def recreate_makes_a_new_object(user: AppUser) -> None:
     """With recreate, a new manifest leads to a new object."""
-    await user.deploy(config_map("hello", text="1", update_policy="recreate"))
-    await user.until_ready()
+    await user.install(config_map("hello", text="1", update_policy="recreate"))
     before = await user.live("ConfigMap", "hello")
     await user.set_manifests(config_map("hello", text="2", update_policy="recreate"))
     await user.until_ready(revision=2)

@@ -25,8 +25,8 @@ OWN_WRITES = {
     ("create", f"namespaces {NAMESPACE}", ""),
     ("create", f"secrets {KEY_SECRET}", NAMESPACE),
 }
-"""All that the webhooks may write in their own name for the Component `app`."""
-OWN_READS = {  # all that they may read in their own name
+"""Verb, `AuditEntry.subject` and Namespace of each write that the operator may make without impersonation."""
+OWN_READS = {  # each `AuditEntry.subject` that it may read without impersonation
     "components",
     "blueprints",
     "blueprintversions",
@@ -104,10 +104,9 @@ async def permissions_are_granted_and_revoked(audited: AuditedUser) -> None:
 
 async def only_config_maps(audited: AuditedUser) -> None:
     """An account for ConfigMaps writes nothing else. In the second half it may read all, so only writes fail."""
-    user, own = audited.user, config_map_template("len uuidv4")
+    user, own = audited.user, config_map_template("len uuidv4")  # a random function needs the operator's key
     await _allow_config_maps(user, "narrow")
-    await user.deploy(own, serviceAccountName="narrow")
-    await user.until_ready()
+    await user.install(own, serviceAccountName="narrow")
     for function in ("lookup", "localLookup"):
         await user.set_manifests(config_map_template(f'{function} "v1" "Secret" "default" "{function.lower()}"'))
         await user.until_status("Error", f'secrets "{function.lower()}" {_refusal("narrow", "get")}')
@@ -139,8 +138,8 @@ async def only_config_maps(audited: AuditedUser) -> None:
 
 def _check_audit(requests: list[AuditEntry]) -> None:
     assert {request.impersonated for request in requests} == {"", username("narrow")}
-    # Verb, resource, namespace and name.
-    done = {request[1:5] for request in requests if request.impersonated and request.writes and request.status < 300}
+    accepted = (request for request in requests if request.impersonated and request.writes and request.status < 300)
+    done = {(request.verb, request.resource, request.namespace, request.name) for request in accepted}
     assert done == {(verb, "configmaps", "default", "shown") for verb in ("patch", "delete")}, done
     written = {
         (request.verb, request.subject, request.namespace)
@@ -177,8 +176,7 @@ async def objects_in_a_remote_cluster(audited: AuditedUser, remote: User, kubeco
     )
     await remote.apply(secret("cs87", values="of: remote"))
     manifests = config_map_template(".of"), config_map("cs87", namespace="cs87"), crd_manifest(group, "Far")
-    await user.deploy(*manifests, kubeConfig=REMOTE, valuesFrom=[{"name": "cs87"}], serviceAccountName="neither")
-    await user.until_ready()
+    await user.install(*manifests, kubeConfig=REMOTE, valuesFrom=[{"name": "cs87"}], serviceAccountName="neither")
     assert (await remote.live("ConfigMap", "shown"))["data"] == {"text": "home"}
     await remote.live("ConfigMap", "cs87", namespace="cs87")  # fails if it is missing
     assert (await user.status())["clusterID"] == (await remote.live("Namespace", "kube-system"))["metadata"]["uid"]
@@ -196,12 +194,11 @@ async def objects_in_a_remote_cluster(audited: AuditedUser, remote: User, kubeco
     }
     assert local_requests <= OWN_WRITES, local_requests - OWN_WRITES
     for kind, name in (("Secret", "remote"), ("Secret", "cs87"), ("CustomResourceDefinition", f"fars.{group}")):
-        await user.delete(kind, name)
-        await user.until_gone(kind, name)
+        await user.delete_and_wait(kind, name)
 
 
 async def lookups_in_two_clusters(audited: AuditedUser, remote: User, kubeconfig: str) -> None:
-    """`localLookup` has the rights of the ServiceAccount."""
+    """`localLookup` reads the Component's own cluster, with the permissions of the ServiceAccount."""
     user, text = audited.user, '({} "v1" "ConfigMap" "default" "cs38").data.text'
     await user.apply(secret("remote", value=kubeconfig), config_map("cs38", text="home"))
     await remote.apply(config_map("cs38", text="remote"))

@@ -96,7 +96,7 @@ async def fields_of_others_stay(user: AppUser, name: str, policy: str) -> None:
     await remove(user, name)
 
 
-async def others_can_go_on_applying(user: AppUser, name: str) -> None:
+async def another_tool_applies_ignored_fields(user: AppUser, name: str) -> None:
     """Another tool can apply ignored fields without force, which fails if the operator owns them too."""
     path = f"/apis/apps/v1/namespaces/default/deployments/{name}"
 
@@ -104,7 +104,7 @@ async def others_can_go_on_applying(user: AppUser, name: str) -> None:
         main = {"image": f"example.org/app:{version}", "env": [{"name": "OURS", "value": str(version)}]}
         return {"all.yaml": to_yaml_texts(workload(name, main=main, minReadySeconds=version))[0]}
 
-    async def inject(number: int, force: bool) -> None:
+    async def apply_as_other_tool(number: int, force: bool) -> None:
         pod = {"containers": [{"name": "main", "env": [{"name": f"THEIRS{number}", "value": "x"}]}]}
         spec = {"minReadySeconds": number, "template": {"spec": pod}}
         meta = {"name": name, "annotations": {"example.com/mark": str(number)}}
@@ -119,15 +119,15 @@ async def others_can_go_on_applying(user: AppUser, name: str) -> None:
     ready = [{"apiVersion": "apps/v1", "kind": "Deployment", "current": "true"}]
     await deploy_files(user, name, objects(version=1), ignoreFields=[{"paths": paths}], healthCheckExprs=ready)
     await user.until_state("Ready", name)
-    await inject(7, force=True)  # another tool sets minReadySeconds to 7
-    merge = MERGE_PATCH_HEADERS
-    scaled = await user.client.patch(f"{path}/scale?fieldManager=hpa", json={"spec": {"replicas": 1}}, headers=merge)
-    if scaled.status_code == 501:  # local mode has no such subresource
+    await apply_as_other_tool(7, force=True)  # sets minReadySeconds to 7
+    scale_path = f"{path}/scale?fieldManager=hpa"
+    scaled = await user.client.patch(scale_path, json={"spec": {"replicas": 1}}, headers=MERGE_PATCH_HEADERS)
+    if scaled.status_code == 501:  # the small Kubernetes API has no such subresource
         await another_manager(user).patch("Deployment", name, {"spec": {"replicas": 1}})
     await user.apply(blueprint(name) | {"spec": {"files": objects(version=2)}})
     await user.until_live("Deployment", name, lambda live: "app:2" in str(live["spec"]))
     assert (await user.live("Deployment", name))["spec"]["minReadySeconds"] == 7
-    await inject(8, force=False)
+    await apply_as_other_tool(8, force=False)
     spec = (await user.live("Deployment", name))["spec"]
     variables = {item["name"]: item["value"] for item in spec["template"]["spec"]["containers"][0]["env"]}
     assert (spec["replicas"], variables) == (1, {"OURS": "1", "THEIRS8": "x"})
@@ -136,19 +136,19 @@ async def others_can_go_on_applying(user: AppUser, name: str) -> None:
 
 async def an_expression_says_when_it_is_ready(user: AppUser, name: str) -> None:
     group = f"{name}.example"
-    rule = {"apiVersion": f"{group}/v9", "kind": "Pool", "failed": "status.phase == 'Broken'"}  # any version
+    rule = {"apiVersion": f"{group}/v9", "kind": "Pool", "failed": "status.phase == 'Broken'"}  # v9 is ignored
     rule["current"] = "status.members.filter(one, one.up).size() >= 2"
     files = {"crd.yaml": crd_manifest(group, "Pool"), "pool.yaml": custom_object(group, name, "Pool")}
     await deploy_files(user, name, files, healthCheckExprs=[rule])
     await user.until_state("Processing", name, "[0].failed cannot be evaluated: the object has no field phase")
-    path, merge = f"/apis/{group}/v1/namespaces/default/pools/{name}/status", "application/merge-patch+json"
-    for phase, up, state, text in (
+    path = f"/apis/{group}/v1/namespaces/default/pools/{name}/status"
+    for phase, members_up, state, text in (
         ("Broken", 2, "Processing", "spec.healthCheckExprs[0].failed is true"),
         ("Up", 1, "Processing", "spec.healthCheckExprs[0].current is false"),
         ("Up", 2, "Ready", ""),
     ):
-        status = {"phase": phase, "members": [{"up": index < up} for index in range(3)]}
-        assert (await user.client.patch(path, json={"status": status}, headers={"Content-Type": merge})).is_success
+        status = {"phase": phase, "members": [{"up": index < members_up} for index in range(3)]}
+        assert (await user.client.patch(path, json={"status": status}, headers=MERGE_PATCH_HEADERS)).is_success
         await user.until_state(state, name, text)
     await remove(user, name)
 
@@ -158,6 +158,6 @@ SCENARIOS: dict[str, Callable[[AppUser, str], Awaitable[None]]] = {
     "kustomization-back": lambda user, name: an_image_that_never_starts(user, name, is_chart=False),
     "ignored-apply": lambda user, name: fields_of_others_stay(user, name, "SsaOverride"),
     "ignored-replace": lambda user, name: fields_of_others_stay(user, name, "Replace"),
-    "ignored-shared": others_can_go_on_applying,
+    "ignored-shared": another_tool_applies_ignored_fields,
     "expression": an_expression_says_when_it_is_ready,
 }

@@ -27,8 +27,7 @@ def deep_component(levels: int, padding: int = 0) -> str:
 
 async def deep_values(user: AppUser, levels: int = 210, padding: int = 0) -> None:
     """The Component says what is wrong, still counts as one that depends on another, and can be deleted."""
-    await user.deploy(config_map("a"))
-    await user.until_ready()
+    await user.install(config_map("a"))
     headers = {"Content-Type": "application/json"}
     assert (await user.client.post(COMPONENTS, content=deep_component(levels, padding), headers=headers)).is_success
     await user.until_state("Error", "deep", "spec.values has more than 200 levels")
@@ -37,8 +36,7 @@ async def deep_values(user: AppUser, levels: int = 210, padding: int = 0) -> Non
     await user.delete("Component", "deep")
     for name in ("deep", "app"):
         await user.until_gone("Component", name)
-    await user.delete("Blueprint", "app")
-    await user.until_gone("Blueprint", "app")
+    await user.delete_and_wait("Blueprint", "app")
 
 
 async def _deploy_too_large(user: AppUser, padding: int) -> str:
@@ -56,8 +54,9 @@ async def large_status(user: AppUser) -> None:
 
 async def largest_status(user: AppUser) -> None:
     """A Component just below etcd's limit becomes Ready, and can be deleted."""
-    records, rest = map(int, re.findall(r"(\d+) KiB", await _deploy_too_large(user, padding=1_510_000))[:2])
-    excess = (records + rest + 2) * 1024 + RESERVED_BYTES - ETCD_MAX_BYTES  # both sizes are rounded down
+    message = await _deploy_too_large(user, padding=1_510_000)
+    inventory_kib, rest_kib = map(int, re.findall(r"(\d+) KiB", message)[:2])
+    excess = (inventory_kib + rest_kib + 2) * 1024 + RESERVED_BYTES - ETCD_MAX_BYTES  # both are rounded down
     await user.apply(component("app", values={"padding": "x" * (1_510_000 - excess)}))
     await user.until_status("Ready", within=120)
     await user.remove()

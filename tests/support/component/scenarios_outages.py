@@ -17,7 +17,7 @@ Outage = Callable[[], AbstractAsyncContextManager[None]]
 
 
 def with_stale_group(app: Any, name: str, is_up: Callable[[], Awaitable[Any]]) -> Any:
-    """Returns the small Kubernetes API, which cannot list the kinds of a group unless `is_up`."""
+    """Wraps the small Kubernetes API, so that discovery cannot list the kinds of the group `name` unless `is_up`."""
 
     async def discovery(scope: Any, receive: Any, send: Any) -> None:
         if scope["path"] != "/apis" or await is_up():
@@ -46,14 +46,12 @@ async def _installed(user: AppUser) -> AsyncIterator[None]:
     await user.until_served("Meter")
     yield
     await user.remove()
-    await user.delete("CustomResourceDefinition", f"meters.{GROUP}")
-    await user.until_gone("CustomResourceDefinition", f"meters.{GROUP}")
+    await user.delete_and_wait("CustomResourceDefinition", f"meters.{GROUP}")
 
 
 async def _assert_kept_during_outage(user: AppUser, outage: Outage, files: dict[str, str], text: str) -> None:
     """Deploys the ConfigMap `optional`, and checks that it outlasts an outage, which the status names."""
-    await user.deploy_files(files, requeueInterval="1s")
-    await user.until_ready()
+    await user.install_files(files, requeueInterval="1s")
     before = await user.live("ConfigMap", "optional")
     async with outage():
         assert GROUP in await user.until_status("Error", text)
@@ -92,18 +90,16 @@ async def unrelated(user: AppUser, outage: Outage) -> None:
     """A chart that asks about other groups is installed, changed and pruned."""
     shown = config_map_template('.Capabilities.APIVersions.Has "apps/v1"')
     async with _installed(user), outage():
-        await user.deploy_files(chart(a=shown, b=config_map("old")))
-        await user.until_ready()
+        await user.install_files(chart(a=shown, b=config_map("old")))
         await user.deploy_files(chart(a=shown))
         await user.until_ready(revision=2)
         assert await user.get("ConfigMap", "old") is None
 
 
 async def own_object(user: AppUser, outage: Outage) -> None:
-    """An object that cannot be read is not taken for gone: its record stays, and it is pruned after the outage."""
+    """An object that cannot be read does not count as deleted: it stays in the inventory, and is pruned later."""
     async with _installed(user):
-        await user.deploy(config_map("other"), custom_object(GROUP, "one", "Meter"), requeueInterval="1s")
-        await user.until_ready()
+        await user.install(config_map("other"), custom_object(GROUP, "one", "Meter"), requeueInterval="1s")
         async with outage():
             await user.set_manifests(config_map("other"))
             await user.clock.sleep(8)

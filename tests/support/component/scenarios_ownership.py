@@ -20,8 +20,7 @@ async def _remove(user: User, *names: str) -> None:
         await user.delete("Component", name)
     for name in names:
         await user.until_gone("Component", name)
-        await user.delete("Blueprint", name)
-        await user.until_gone("Blueprint", name)
+        await user.delete_and_wait("Blueprint", name)
 
 
 async def missing_namespace(user: User) -> None:
@@ -138,7 +137,7 @@ async def secret_as_text(user: User) -> None:
 
 
 async def foreign_instance(user: User) -> None:
-    """An object of somebody else keeps its CustomResourceDefinition, and with it the whole Component."""
+    """Somebody else's instance of a CRD blocks the deletion of that CRD, and so that of the whole Component."""
     group, kind = "cs-71.example.com", "Cs71Widget"
     crd = f"cs71widgets.{group}"
     own = (crd_manifest(group, kind), custom_object(group, "own", kind), config_map("cs-71"))
@@ -157,7 +156,7 @@ async def foreign_instance(user: User) -> None:
 
 
 async def finalizer_of_a_crd(user: User) -> None:
-    """A CustomResourceDefinition has the operator's finalizer until the Component lets it go."""
+    """A CustomResourceDefinition has the operator's finalizer until the Component deletes or orphans it."""
     group, kind = "cs-74.example.com", "Cs74Widget"
     crd = f"cs74widgets.{group}"
     await user.apply(blueprint("cs-74", crd_manifest(group, kind)), component("cs-74"))
@@ -166,8 +165,7 @@ async def finalizer_of_a_crd(user: User) -> None:
     await user.delete("CustomResourceDefinition", crd)
     await user.clock.sleep(3)
     assert "deletionTimestamp" in (await user.live("CustomResourceDefinition", crd))["metadata"]
-    await user.delete("Component", "cs-74")
-    await user.until_gone("Component", "cs-74")
+    await user.delete_and_wait("Component", "cs-74")
     await user.until_gone("CustomResourceDefinition", crd)
 
     await user.apply(component("cs-74", deletePolicy="Orphan"))
@@ -175,8 +173,7 @@ async def finalizer_of_a_crd(user: User) -> None:
     await _remove(user, "cs-74")
     kept = (await user.live("CustomResourceDefinition", crd))["metadata"]
     assert SAP_OPERATOR_NAME not in kept.get("finalizers", ())
-    await user.delete("CustomResourceDefinition", crd)
-    await user.until_gone("CustomResourceDefinition", crd)
+    await user.delete_and_wait("CustomResourceDefinition", crd)
 
 
 SCENARIOS: dict[str, Scenario] = {

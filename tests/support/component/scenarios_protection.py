@@ -23,6 +23,7 @@ SCENARIOS = Scenarios()
 
 
 async def deploy(user: User, name: str, *manifests: str, annotations: Object | None = None, **spec) -> None:
+    """Applies a Blueprint and a Component, and waits until it is Ready. `annotations` lack the operator's prefix."""
     item = component(name, **spec)
     item["metadata"]["annotations"] = operator_annotations(annotations or {})
     await user.apply(blueprint(name, *manifests), item)
@@ -46,8 +47,7 @@ async def until_next_revision(user: User, name: str, before: int, state: str = "
 
 async def remove(user: User, name: str) -> None:
     for kind in ("Component", "Blueprint"):
-        await user.delete(kind, name)
-        await user.until_gone(kind, name)
+        await user.delete_and_wait(kind, name)
 
 
 async def uid(user: User, kind: str, name: str, namespace: str = "default") -> str | None:
@@ -56,7 +56,7 @@ async def uid(user: User, kind: str, name: str, namespace: str = "default") -> s
     return None if meta.get("deletionTimestamp") else meta.get("uid")
 
 
-async def annotate(user: User, kind: str, name: str, annotations: Object) -> None:
+async def apply_annotations(user: User, kind: str, name: str, annotations: Object) -> None:
     await user.apply(
         {
             "apiVersion": (await user.live(kind, name))["apiVersion"],
@@ -67,11 +67,8 @@ async def annotate(user: User, kind: str, name: str, annotations: Object) -> Non
 
 
 async def patch_component(user: User, name: str, patch: Object) -> None:
-    path, headers = (
-        f"/apis/{API_VERSION}/namespaces/default/components/{name}",
-        MERGE_PATCH_HEADERS,
-    )
-    assert (await user.client.patch(path, json=patch, headers=headers)).is_success
+    path = f"/apis/{API_VERSION}/namespaces/default/components/{name}"
+    assert (await user.client.patch(path, json=patch, headers=MERGE_PATCH_HEADERS)).is_success
 
 
 def namespace(name: str, label: str = "a", **annotations) -> str:
@@ -113,12 +110,11 @@ async def live_annotations(user: User, name: str) -> None:
     }
     await deploy(user, name, config_map(name), *(config_map(f"{name}-{suffix}") for suffix in annotations_by_suffix))
     for suffix, given in annotations_by_suffix.items():
-        await annotate(user, "ConfigMap", f"{name}-{suffix}", given)
+        await apply_annotations(user, "ConfigMap", f"{name}-{suffix}", given)
     await change_manifests(user, name, config_map(name))
-    assert [suffix for suffix in annotations_by_suffix if not await uid(user, "ConfigMap", f"{name}-{suffix}")] == [
-        "none"
-    ]
-    await annotate(user, "ConfigMap", name, KEEP)
+    deleted = [suffix for suffix in annotations_by_suffix if not await uid(user, "ConfigMap", f"{name}-{suffix}")]
+    assert deleted == ["none"]
+    await apply_annotations(user, "ConfigMap", name, KEEP)
     await remove(user, name)
     assert await uid(user, "ConfigMap", name)
 
@@ -225,7 +221,7 @@ async def unserved_definition(user: User, name: str) -> None:
     await user.delete("Component", name)
     await user.until_state("Deleting", name, "does not serve its kind")
     assert await uid(user, "CustomResourceDefinition", f"relics.{group}")
-    await annotate(user, "CustomResourceDefinition", f"relics.{group}", {DELETE_POLICY: "orphan"})
+    await apply_annotations(user, "CustomResourceDefinition", f"relics.{group}", {DELETE_POLICY: "orphan"})
     await user.until_gone("Component", name)
     assert await uid(user, "CustomResourceDefinition", f"relics.{group}")
     await user.delete("Blueprint", name)
@@ -233,13 +229,13 @@ async def unserved_definition(user: User, name: str) -> None:
 
 @SCENARIOS.add
 async def recreate_spares(user: User, name: str) -> None:
-    """The Component-wide policy updates a Namespace and kept objects in place, also one that only becomes kept."""
+    """`updatePolicy: Recreate` updates a Namespace and kept objects in place, also if the same edit makes one kept."""
 
-    def manifests(version: str, **later) -> list[str]:
+    def manifests(version: str, **later_annotations) -> list[str]:
         return [
             namespace(name, version),
             config_map("kept", name, version, delete_policy="orphan-on-delete"),
-            config_map("later", name, version, **later),
+            config_map("later", name, version, **later_annotations),
             config_map("hook", name, version, update_policy="recreate", delete_policy="orphan"),
             config_map("plain", name, version),
         ]
@@ -284,24 +280,24 @@ async def misspelt_field(user: User, name: str) -> None:
 
 async def _move(user: User, name: str, old_owner_first: bool) -> None:
     """Moves a ConfigMap to another Component. `old_owner_first` says which of the two is edited first."""
-    owners = f"{name}-from", f"{name}-to"
-    await deploy(user, owners[0], config_map(name), config_map(owners[0]))
-    await deploy(user, owners[1], config_map(owners[1]))
+    old_owner, new_owner = f"{name}-from", f"{name}-to"
+    await deploy(user, old_owner, config_map(name), config_map(old_owner))
+    await deploy(user, new_owner, config_map(new_owner))
     before = await uid(user, "ConfigMap", name)
     moved_placeholder = manifest("ConfigMap", name, moved="true")
     if old_owner_first:
-        await change_manifests(user, owners[0], moved_placeholder, config_map(owners[0]))
+        await change_manifests(user, old_owner, moved_placeholder, config_map(old_owner))
         assert (await user.live("ConfigMap", name))["data"] == {"text": "hello"}
-        await change_manifests(user, owners[1], config_map(name), config_map(owners[1]))
+        await change_manifests(user, new_owner, config_map(name), config_map(new_owner))
     else:
-        await change_manifests(user, owners[1], config_map(name), config_map(owners[1]), state="Error", text="/moved")
-        await change_manifests(user, owners[0], moved_placeholder, config_map(owners[0]))
-        await user.until_state("Ready", owners[1])
-    await change_manifests(user, owners[0], config_map(owners[0]))
-    await remove(user, owners[0])
+        await change_manifests(user, new_owner, config_map(name), config_map(new_owner), state="Error", text="/moved")
+        await change_manifests(user, old_owner, moved_placeholder, config_map(old_owner))
+        await user.until_state("Ready", new_owner)
+    await change_manifests(user, old_owner, config_map(old_owner))
+    await remove(user, old_owner)
     meta = (await user.live("ConfigMap", name))["metadata"]
-    assert (meta["uid"], meta["annotations"][OWNER_ID].rpartition("/")[2]) == (before, owners[1])
-    await remove(user, owners[1])
+    assert (meta["uid"], meta["annotations"][OWNER_ID].rpartition("/")[2]) == (before, new_owner)
+    await remove(user, new_owner)
     assert await user.get("ConfigMap", name) is None
 
 
@@ -336,7 +332,7 @@ async def consent(user: User, name: str) -> None:
     message = await change_manifests(user, name, config_map(name, text="new"), text="need your confirmation")
     assert await user.get("ConfigMap", "plain", name) is None
     assert (await user.live("ConfigMap", name))["data"] == {"text": "new"}
-    tokens = sorted((await user.live("Component", name))["status"]["unconfirmed"])
+    tokens = sorted((await user.live("Component", name))["status"]["unconfirmed"])  # each is KIND/NAME@END_OF_UID
     assert all(token in message for token in tokens)
     assert [token.partition("@")[0] for token in tokens] == [
         f"CustomResourceDefinition/treasures.{group}",

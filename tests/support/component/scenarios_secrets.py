@@ -32,8 +32,7 @@ async def assert_secrets_are_hidden(user: AppUser, *secrets: str) -> None:
 
 async def refused_values(user: AppUser) -> None:
     await user.apply(secret("values", values=VALUES))
-    await user.deploy(config_map("a"), valuesFrom=VALUES_FROM)
-    await user.until_ready()
+    await user.install(config_map("a"), valuesFrom=VALUES_FROM)
     for text, message in MISTAKES.items():
         await user.set_manifests(text, config_map("b"))
         await user.until_status("Error/Error", message)

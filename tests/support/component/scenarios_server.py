@@ -30,8 +30,7 @@ def _service(name: str, port: int, policy: str) -> str:
 
 async def services_keep_their_addresses(user: AppUser) -> None:
     """The API server gives a Service its cluster IP. No update policy but recreate changes it."""
-    await user.deploy(*(_service(name, 80, policy) for name, policy in SERVICE_POLICIES.items()))
-    await user.until_ready()
+    await user.install(*(_service(name, 80, policy) for name, policy in SERVICE_POLICIES.items()))
     before = {name: await user.live("Service", name) for name in SERVICE_POLICIES}
     await user.set_manifests(*(_service(name, 81, policy) for name, policy in SERVICE_POLICIES.items()))
     await user.until_ready(revision=2)
@@ -54,10 +53,9 @@ def _with_immutable_field(number: int, **annotations: str) -> dict[str, str]:
 
 
 async def fixed_fields(user: AppUser) -> None:
-    """The API server says for each kind in other words that a field cannot change."""
+    """The message is the same, although the API server words the error about an immutable field by kind."""
     before = _with_immutable_field(1)
-    await user.deploy(*before.values())
-    await user.until_ready()
+    await user.install(*before.values())
     for kind, changed in _with_immutable_field(2).items():
         await user.set_manifests(*{**before, kind: changed}.values())
         message = await user.until_status("Error/Error", f"Cannot update {kind}")
@@ -74,7 +72,7 @@ async def fixed_fields(user: AppUser) -> None:
 
 
 async def refused_manifests(user: AppUser) -> None:
-    """What the API server refuses is an error of the manifest, and the next edit is enough."""
+    """What the API server refuses is an error of the manifest, and a corrected manifest ends the error."""
     await user.deploy()
     for text, message in REFUSED.items():
         await user.set_manifests(text)

@@ -20,7 +20,7 @@ def config_map_archive(name: str, text: str = "one") -> bytes:
     return pack({"map.yaml": config_map(name, text=text)})
 
 
-def release(source: Repository, tag: str) -> bytes:
+def tagged_archive(source: Repository, tag: str) -> bytes:
     """Returns an archive with a folder of the source's name. Its ConfigMap has the tag as its text."""
     name = source.name
     if source.kind != "HelmChart":
@@ -50,11 +50,11 @@ async def deploy_from_git(flux: FakeSourceController, name: str) -> None:
 
 
 async def source_comes_later(flux: FakeSourceController) -> None:
-    for kind, (field, _, _) in KINDS.items():
+    for kind, (ref_field, _plural, _spec) in KINDS.items():
         name = f"cs10-{kind.lower()}"
-        await flux.user.apply(component(name, sourceRef={field: {"name": name}}, path=name))
+        await flux.user.apply(component(name, sourceRef={ref_field: {"name": name}}, path=name))
         await flux.user.until_state("Pending/Retrying", name, f"{kind} default/{name} does not exist")
-        await flux.publish(name, release(Repository(name, kind), "v1"), kind=kind)
+        await flux.publish(name, tagged_archive(Repository(name, kind), "v1"), kind=kind)
         await until_applied(flux, name, text="v1")
 
 
@@ -111,8 +111,7 @@ async def deleted_while_pinned(flux: FakeSourceController) -> None:
     await deploy_from_git(flux, "cs16")
     await flux.user.patch("Component", "cs16", {"spec": {"digest": "sha256:0"}})
     await flux.user.until_state("Pending/Retrying", "cs16", "spec.digest is sha256:0, but the source has sha256:")
-    await flux.user.delete("Component", "cs16")
-    await flux.user.until_gone("Component", "cs16")
+    await flux.user.delete_and_wait("Component", "cs16")
     assert await flux.user.get("ConfigMap", "cs16") is None
 
 
@@ -164,7 +163,7 @@ async def dangerous_paths(flux: FakeSourceController) -> None:
 
 
 async def deploy_tag(flux: FakeSourceController, source: Repository, **spec: object) -> None:
-    await flux.release(source, "v1", release(source, "v1"))
+    await flux.release(source, "v1", tagged_archive(source, "v1"))
     await flux.select(source, "v1")
     await flux.user.apply(component(source.name, sourceRef=source.ref, path=source.name, **spec))
     await until_applied(flux, source.name, text="v1")
@@ -188,9 +187,9 @@ async def statuses_of_flux(flux: FakeSourceController) -> None:
         generations = (item["observedGeneration"] for item in (ready, stored, status))
         return ready["status"], *generations, status["artifact"]["revision"]
 
-    for kind in TAGGED:
-        source = Repository(f"told-{kind.lower()}", kind)
-        await flux.release(source, "v1", release(source, "v1"))
+    for kind in KINDS_WITH_TAGS:
+        source = Repository(f"status-{kind.lower()}", kind)
+        await flux.release(source, "v1", tagged_archive(source, "v1"))
         await flux.select(source, "v1")
         first = flux.revision(source, "v1")
         assert await read_status(source) == ("True", 1, 1, 1, first)
@@ -201,18 +200,18 @@ async def statuses_of_flux(flux: FakeSourceController) -> None:
             flux.down.remove(source)
         await flux.select(source, "v2")
         assert await read_status(source) == ("False", 2, 1, 2 if kind == "HelmChart" else 1, first)
-        await flux.release(source, "v2", release(source, "v2"))
+        await flux.release(source, "v2", tagged_archive(source, "v2"))
         await flux.fetch(source)
         assert await read_status(source) == ("True", 2, 2, 2, flux.revision(source, "v2"))
 
 
 async def one_revision_for_a_tag(flux: FakeSourceController) -> None:
     """A new tag starts only one revision, although Flux reports Ready before it names the new artifact."""
-    for kind in TAGGED:
+    for kind in KINDS_WITH_TAGS:
         source = Repository(f"tag-{kind.lower()}", kind)
         await deploy_tag(flux, source)
         for number in (2, 3):
-            await flux.release(source, f"v{number}", release(source, f"v{number}"))
+            await flux.release(source, f"v{number}", tagged_archive(source, f"v{number}"))
             text = f"has generation {number}, but its status is for {number - 1}"
             await flux.select(source, f"v{number}", partial(flux.user.until_state, "Pending", source.name, text))
             await until_applied(flux, source.name, text=f"v{number}", revision=number)
@@ -229,7 +228,7 @@ async def tag_comes_later(flux: FakeSourceController) -> None:
         await until_repaired(flux, source.name)
         await user.patch("Component", source.name, {"spec": {"values": {"for": "v2"}}})
         assert "remains in use" not in await user.until_state("Pending/Retrying", source.name, "is not ready")
-        await flux.release(source, "v2", release(source, "v2"))
+        await flux.release(source, "v2", tagged_archive(source, "v2"))
         text = "its artifact is still 1.0.0" if kind == "HelmChart" else "its status is for 1"
         await flux.fetch(source, meanwhile=partial(user.until_state, "Pending", source.name, text))
         await until_applied(flux, source.name, text="v2", revision=2)
@@ -281,8 +280,7 @@ async def url_is_down(flux: FakeSourceController) -> None:
     await until_applied(flux, "url-down", text="two", revision=2)
 
 
-TAGGED = ("GitRepository", "OCIRepository", "HelmChart")
-"""The kinds of sources that can select a version."""
+KINDS_WITH_TAGS = ("GitRepository", "OCIRepository", "HelmChart")
 WITH_FLUX = (
     source_comes_later,
     no_such_folder,

@@ -51,13 +51,13 @@ async def create_owned_claim(user: User, name: str, owner: Object, annotations: 
 
 
 async def reapply(user: User, name: str) -> None:
-    """Asks for a reapply, and waits until all objects have had it."""
+    """Asks for a reapply, and waits until the Component is Ready again."""
     before = (await user.live("Component", name))["status"]["revision"]
     await user.patch("Component", name, {"metadata": {"annotations": {RECONCILE_AT: str(before)}}})
     await until_next_revision(user, name, before)
 
 
-async def delete_with(user: User, name: str, propagation: str) -> None:
+async def delete_component(user: User, name: str, propagation: str) -> None:
     path = f"/apis/{API_VERSION}/namespaces/default/components/{name}"
     assert (await user.client.request("DELETE", path, json={"propagationPolicy": propagation})).is_success
 
@@ -88,7 +88,7 @@ async def recreate_spares_a_stateful_set_that_owns_claims(user: User, name: str)
 async def orphaning_deletion_without_a_lease(user: User, name: str) -> None:
     await deploy(user, name, stateful_set(name, whenDeleted="Delete"), config_map(name))
     await lose_lease(user, name)
-    await delete_with(user, name, propagation="Orphan")
+    await delete_component(user, name, propagation="Orphan")
 
     async def has_decided() -> bool:  # a pass may still see the finalizer `orphan`, or create the Lease in time
         live = await user.get("Component", name)
@@ -109,7 +109,7 @@ async def ordinary_deletions_without_a_lease(user: User, name: str) -> None:
     for propagation in ("Foreground", "Background"):
         await deploy(user, name, stateful_set(name, whenDeleted="Delete"))
         await lose_lease(user, name)
-        await delete_with(user, name, propagation)
+        await delete_component(user, name, propagation)
         await user.until_gone("Component", name)
         assert not await uid(user, "StatefulSet", name)
     await user.delete("Blueprint", name)
@@ -183,8 +183,7 @@ async def scaled_before_the_takeover(user: User, name: str) -> None:
     """Replicas set through the subresource `scale` outlast a takeover. Only a real API server has it."""
     await apply_as_flux(user, deployment(name))
     path = f"/apis/apps/v1/namespaces/default/deployments/{name}/scale?fieldManager=kubectl"
-    headers = MERGE_PATCH_HEADERS
-    assert (await user.client.patch(path, json={"spec": {"replicas": 0}}, headers=headers)).is_success
+    assert (await user.client.patch(path, json={"spec": {"replicas": 0}}, headers=MERGE_PATCH_HEADERS)).is_success
     await deploy(user, name, deployment(name))
     await reapply(user, name)
     assert (await user.live("Deployment", name))["spec"]["replicas"] == 0

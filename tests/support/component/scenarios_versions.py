@@ -19,7 +19,7 @@ from tests.support.types import MERGE_PATCH_HEADERS, Object
 
 SCENARIOS = Scenarios()
 OLD, NEW = "v1beta1", "v1"
-CHART = chart(all="{{ .Values.all }}")
+CHART = chart(all="{{ .Values.all }}")  # its manifests come from the value `all`
 INVALID_IN_NEW_VERSION = "which the cluster no longer serves, and is not valid in"
 
 
@@ -136,7 +136,9 @@ async def hook_invalid_in_new_version(user: AppUser, name: str) -> None:
     await gadgets.remove_old_version()
     await user.delete("Component", name)
     message = await user.until_state("Deleting/DeletionBlocked", name, INVALID_IN_NEW_VERSION, within=120)
-    assert ("spec.legacy" in message, "skipHooks" in message, await gadgets.spec("hook")) == (True, True, None)
+    assert "spec.legacy" in message
+    assert "skipHooks" in message
+    assert await gadgets.spec("hook") is None
     await user.patch("Component", name, {"spec": {"skipHooks": True}})
     await user.until_gone("Component", name)
 
@@ -171,8 +173,7 @@ async def take_over(gadgets: Gadgets, install: Callable[[Object], Awaitable[obje
     await gadgets.install()
     await install(gadgets.values(gadgets.manifest(OLD, "a", spec)))
     path = f"/apis/{gadgets.group}/{OLD}/namespaces/default/{gadgets.kind.lower()}s/a?fieldManager=another-tool"
-    headers = MERGE_PATCH_HEADERS
-    assert (await user.client.patch(path, json={"spec": {"theirs": 1}}, headers=headers)).is_success
+    assert (await user.client.patch(path, json={"spec": {"theirs": 1}}, headers=MERGE_PATCH_HEADERS)).is_success
     await gadgets.remove_old_version()
     before = await user.live(gadgets.kind, "a")
 

@@ -1,4 +1,4 @@
-"""Scenarios about what wakes a Component, for any API server. `within` is the time for each reaction."""
+"""Scenarios about changes that start a pass at once, for any API server. `within` is the time for each reaction."""
 
 from __future__ import annotations
 
@@ -26,13 +26,13 @@ def component_depending_on(name: str, *others: str) -> tuple[Object, Object]:
 
 
 async def a_chain_and_a_cycle(user: AppUser, within: float = 60.0) -> None:
-    chain, ring = ("db", "api", "web"), ("p", "q", "r")
+    chain, cycle = ("db", "api", "web"), ("p", "q", "r")
     await user.apply(*component_depending_on("web", "api"), *component_depending_on("api", "db"))
     await user.apply(
         *component_depending_on("p", "q"), *component_depending_on("q", "r"), *component_depending_on("r", "p")
     )
-    for at, name in enumerate(ring):
-        path = " -> ".join(f"default/{item}" for item in (*ring[at:], *ring[: at + 1]))
+    for index, name in enumerate(cycle):
+        path = " -> ".join(f"default/{item}" for item in (*cycle[index:], *cycle[: index + 1]))
         await user.until_state("Error", name, f"cycle, {path}", within)
     await user.apply(*component_depending_on("db"))
     await user.until_state("Ready", "web", within=within)
@@ -41,15 +41,15 @@ async def a_chain_and_a_cycle(user: AppUser, within: float = 60.0) -> None:
 
     for name in chain:
         await user.patch("ConfigMap", name, {"metadata": {"finalizers": ["example.org/hold"]}})
-    for name in (*chain, *ring):
+    for name in (*chain, *cycle):
         await user.delete("Component", name)
-    for at in reversed(range(len(chain))):
-        await user.until_live("ConfigMap", chain[at], lambda live: "deletionTimestamp" in live["metadata"], within)
-        for name in chain[:at]:
+    for index in reversed(range(len(chain))):
+        await user.until_live("ConfigMap", chain[index], lambda live: "deletionTimestamp" in live["metadata"], within)
+        for name in chain[:index]:
             await user.until_state("DeletionPending", name, within=within)
             assert "deletionTimestamp" not in (await user.live("ConfigMap", name))["metadata"]
-        await user.patch("ConfigMap", chain[at], {"metadata": {"finalizers": None}})
-    for kind, name in ((kind, name) for kind in ("Component", "Blueprint") for name in (*chain, *ring)):
+        await user.patch("ConfigMap", chain[index], {"metadata": {"finalizers": None}})
+    for kind, name in ((kind, name) for kind in ("Component", "Blueprint") for name in (*chain, *cycle)):
         if kind == "Blueprint":
             await user.delete(kind, name)
         await user.until_gone(kind, name, within=within)
@@ -87,8 +87,7 @@ async def drift_is_corrected(user: AppUser, within: float = 60.0) -> None:
 
 
 async def a_deleted_workload_comes_back(user: AppUser, within: float = 60.0) -> None:
-    await user.deploy(WEB)
-    await user.until_ready()
+    await user.install(WEB)
     await user.clock.sleep(2)  # the last poll is over
     await user.delete("Deployment", "web")
     await user.until_live("Deployment", "web", within=within)
@@ -99,8 +98,7 @@ async def workloads_are_watched_in_any_namespace(user: AppUser, within: float = 
     """A deleted workload returns long before the next regular pass in ten minutes, and without a new revision."""
     other = yaml.safe_load(WEB)
     other["metadata"]["namespace"] = "kube-public"
-    await user.deploy(WEB, yaml.safe_dump(other))
-    await user.until_ready()
+    await user.install(WEB, yaml.safe_dump(other))
     for namespace in ("default", "kube-public"):
         for _ in range(2):
             before = (await user.live("Deployment", "web", namespace))["metadata"]

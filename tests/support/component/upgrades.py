@@ -55,7 +55,7 @@ def database(size: str = "1Gi", storage_class: str = "", **spec: Any) -> str:
 
 
 def changed_database(base: str, labels: Object | None = None, claims: str = "data", **meta: Any) -> str:
-    """Returns a `database` with more labels in its selector, and with other names and metadata of its claims."""
+    """Adds labels to the selector of a `database`. Each word of `claims` names a PVC template, which gets `meta`."""
     body = yaml.safe_load(base)
     spec, labels = body["spec"], {"app": "db"} | (labels or {})
     spec["selector"], spec["template"]["metadata"] = {"matchLabels": labels}, {"labels": labels}
@@ -78,18 +78,16 @@ def storage_class(name: str, **fields: Any) -> Object:
 async def scale(user: User, plural: str, name: str, replicas: int, namespace: str = "default") -> None:
     """Sets the replicas as the controller of autoscalers does."""
     path = f"/apis/apps/v1/namespaces/{namespace}/{plural}/{name}/scale?fieldManager=kube-controller-manager"
-    headers = MERGE_PATCH_HEADERS
-    response = await user.client.patch(path, json={"spec": {"replicas": replicas}}, headers=headers)
+    response = await user.client.patch(path, json={"spec": {"replicas": replicas}}, headers=MERGE_PATCH_HEADERS)
     if response.status_code == 501:  # the small Kubernetes API has no such subresource
         path = path.replace("/scale?", "?")
-        response = await user.client.patch(path, json={"spec": {"replicas": replicas}}, headers=headers)
+        response = await user.client.patch(path, json={"spec": {"replicas": replicas}}, headers=MERGE_PATCH_HEADERS)
     assert response.is_success, response.text
 
 
 async def set_phase(user: User, claim: str, phase: str, namespace: str = "default") -> None:
     path = f"/api/v1/namespaces/{namespace}/persistentvolumeclaims/{claim}/status"
-    headers = MERGE_PATCH_HEADERS
-    response = await user.client.patch(path, json={"status": {"phase": phase}}, headers=headers)
+    response = await user.client.patch(path, json={"status": {"phase": phase}}, headers=MERGE_PATCH_HEADERS)
     assert response.is_success, response.text
 
 
