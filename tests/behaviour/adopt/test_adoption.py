@@ -57,10 +57,9 @@ async def test_an_adopted_resource_is_deleted_only_with_delete_policy_delete(kin
 
 @pytest.mark.parametrize("kind", kinds.TAGGED)
 async def test_an_adopted_resource_is_updated_and_gets_no_owner_tag(kind: str) -> None:
-    """An edit of the spec changes the adopted resource like any other. The operator does not add its owner tag."""
     async with running_system() as system:
         resource = await adopt_subject(system, kind)
-        await set_tunnel_key(system, kind)
+        await set_tunnel_key(system, kind)  # an adopted tunnel refuses changes until it has a key
         since = await last_call_number(system)
         await system.patch(kind, kinds.name(kind), {"spec": {"tags": ["adopted"]}})
         await system.until(lambda: is_up_to_date(system, kind))
@@ -73,7 +72,6 @@ async def test_an_adopted_resource_is_updated_and_gets_no_owner_tag(kind: str) -
 @pytest.mark.not_for_kinds_named_by_cloud
 @pytest.mark.sample(3)
 async def test_a_resource_of_the_same_name_is_adopted_if_the_policy_allows_it(kind: str, policy: str) -> None:
-    """A resource with the same name and without an owner is adopted. Nothing is written or created."""
     async with running_system() as system:
         ids = await create_orphaned_resources(system, *kinds.prerequisites(kind), kinds.subject(kind))
         since = await last_call_number(system)
@@ -141,7 +139,7 @@ async def test_only_one_of_two_objects_adopts_a_resource_at_the_same_time(kind: 
         first, second = (with_resource_id(kinds.subject(kind), resource) for _ in range(2))
         second["metadata"]["namespace"] = "team-b"
         await asyncio.gather(system.apply(first), system.apply(second))
-        await asyncio.sleep(70)
+        await asyncio.sleep(70)  # longer than the setting propagation-window (60 s)
         status = [(await subject_status(system, kind, namespace)) for namespace in ("default", "team-b")]
         assert sorted(item["phase"] for item in status) == ["Active", "Failed"], [item["message"] for item in status]
         [loser] = [item for item in status if item["phase"] == "Failed"]

@@ -44,7 +44,7 @@ from tests.support.tenants import annotate_subject, in_namespace, until_subject_
 
 pytestmark = pytest.mark.every_kind("BlockStorage")
 THREE_KINDS = ("Project", "BlockStorage", "SecurityRule")
-"""One kind without a parent, one that keeps data, and the deepest one, for tests that do not depend on the kind."""
+"""For tests that do not depend on the kind: a kind without a parent, one with data, and one with three ancestors."""
 MOMENTS = (0.0, 0.1, 1.2)
 """Seconds after an object was applied: before it has recorded its create, just before the POST, and later."""
 
@@ -99,7 +99,7 @@ async def hide_resource(system: System, kind: str, resource: str) -> None:
     not_found, empty_list = {"title": "Not Found", "status": 404}, {"total": 0, "values": []}
     for path, status, body in ((f"{resource}$", 404, not_found), (kinds.collection_pattern(kind), 200, empty_list)):
         await system.inject_faults({"match": {"method": "GET", "path": path}, "then": {"status": status, "body": body}})
-    await annotate_subject(system, kind, reconcile_at="1")
+    await annotate_subject(system, kind, reconcile_at="1")  # any new value makes the operator read the cloud
 
 
 # Adopted objects
@@ -158,7 +158,7 @@ async def test_nothing_is_written_if_metadata_or_status_is_lost_during_an_adopti
     async with running_system() as system:
         ids = await adopt_prerequisites(system, kind)
         resource, since = ids[kind, kinds.name(kind)], await last_call_number(system)
-        for moment in (0.0, 0.3):
+        for moment in (0.0, 0.3):  # seconds after the object was applied
             await system.apply(with_resource_id(kinds.subject(kind), resource))
             await asyncio.sleep(moment)
             await LOSSES[loss](system, kind)
@@ -173,7 +173,6 @@ async def test_nothing_is_written_if_metadata_or_status_is_lost_during_an_adopti
 @pytest.mark.field_case(20)
 @pytest.mark.sample(1)
 async def test_an_object_keeps_its_resource_if_the_annotation_names_another_id_later(kind: str) -> None:
-    """The object keeps its resource and reports the difference. No resource is changed."""
     async with running_system() as system:
         resource = await adopt_subject(system, kind)
         since = await last_call_number(system)
@@ -187,7 +186,6 @@ async def test_an_object_keeps_its_resource_if_the_annotation_names_another_id_l
 @pytest.mark.field_case(20)
 @pytest.mark.sample(1)
 async def test_the_next_replica_completes_an_adoption_after_a_crash_between_claim_and_status(kind: str) -> None:
-    """The object has its claim but no status yet. The next replica completes the adoption."""
     async with running_system() as system:
         ids = await adopt_prerequisites(system, kind)
         resource, since = ids[kind, kinds.name(kind)], await last_call_number(system)
@@ -226,7 +224,6 @@ async def test_two_replicas_with_stale_caches_adopt_a_stack_without_a_write() ->
 @pytest.mark.parametrize("kind", ["KeyPair", "VPC", "SecurityRule"])
 @pytest.mark.field_case(20)
 async def test_a_resource_that_is_not_visible_yet_is_adopted_later(kind: str) -> None:
-    """The operator creates nothing and adopts the resource as soon as it is visible."""
     async with running_system() as system:
         await kinds.create_prerequisites(system, kind)
         await asyncio.sleep(60)  # the lag below must not hide the prerequisites
@@ -274,7 +271,7 @@ async def test_volumes_that_others_attached_stay_attached_after_an_adoption(by: 
             adopting = {"resource_id": ids[kind_and_name(item)]} if by == "ID" else {"adoption_policy": "if-unowned"}
             await system.apply(with_annotations(item, **adopting))
         await system.until(system.all_active)
-        await asyncio.sleep(400)
+        await asyncio.sleep(400)  # longer than the setting listing-age (300 s)
         assert extra in await subject_message(system, "CloudServer")
         assert await system.writes(since) == []
 
@@ -340,7 +337,7 @@ async def test_an_active_object_finds_its_resource_without_its_metadata_or_its_s
     """The operator finds the resource by its owner tag, writes nothing, and deletes the resource with its object."""
     async with running_system() as system:
         resource = await kinds.create_subject(system, kind)
-        await asyncio.sleep(90)
+        await asyncio.sleep(90)  # longer than the setting propagation-window (60 s)
         since = await last_call_number(system)
         await LOSSES[loss](system, kind)
         await asyncio.sleep(100)
@@ -416,7 +413,6 @@ async def test_an_id_to_adopt_that_is_set_during_a_create_is_reported_and_not_ad
 
 @pytest.mark.parametrize("kind", THREE_KINDS)
 async def test_an_object_that_is_suspended_during_an_unclear_create_finds_its_resource_later(kind: str) -> None:
-    """When the object is resumed much later, the operator finds the created resource and creates no other."""
     async with running_system() as system:
         item = await kinds.create_prerequisites(system, kind)
         await fail_creates(system, kind, {"drop": "after"}, times=1)
@@ -437,7 +433,7 @@ async def test_an_object_that_is_suspended_during_an_unclear_create_finds_its_re
 @pytest.mark.parametrize("kind", THREE_KINDS)
 @pytest.mark.sample(3)
 async def test_objects_of_one_name_in_two_namespaces_never_adopt_each_others_resources(kind: str, policy: str) -> None:
-    """The operator adopts by name by default. Objects still never adopt each other's resources."""
+    """The setting adoption-policy lets every object adopt by name."""
     async with running_system(environ={"ARUBA_ADOPTION_POLICY": policy}) as system:
         item = await kinds.create_prerequisites(system, kind)
         await system.ensure_namespace("team-b")
@@ -473,8 +469,8 @@ async def test_a_copied_object_does_not_take_the_resource(kind: str, origin: str
         copy = await until_subject_has_reason(system, kind, "AlreadyExists", namespace="team-b")
         assert condition(copy, "Stalled")["status"] == "True"
         owner = f"belongs to {kind} default/{kinds.name(kind)}"
-        start = f"The resource {resource}" if origin == "adopted" else f"with ID {resource} and"
-        assert f"{start} {owner}" in copy["status"]["message"]
+        before_owner = f"The resource {resource}" if origin == "adopted" else f"with ID {resource} and"
+        assert f"{before_owner} {owner}" in copy["status"]["message"]
         await delete_subject(system, kind, namespace="team-b")
         assert await system.writes(since) == []
         status = await subject_status(system, kind)
@@ -535,7 +531,7 @@ async def test_a_deletion_that_was_already_sent_pauses_while_the_object_is_suspe
         await asyncio.sleep(100)
         assert await system.writes(since) == []
         assert not await is_subject_gone(system, kind)
-        await system.admin("POST", "quirks", {"neverSettle": None})
+        await system.set_quirks(neverSettle=None)
         await annotate_subject(system, kind, **dict.fromkeys(annotations))  # None removes them
         await system.until(lambda: is_subject_gone(system, kind), within=60)
         assert resource not in await resource_ids(system)
@@ -565,7 +561,6 @@ async def test_deletion_protection_stops_the_deletion_of_a_child_that_has_not_st
 
 @pytest.mark.parametrize("kind", THREE_KINDS)
 async def test_a_protected_object_can_be_released_with_orphan(kind: str) -> None:
-    """With `delete-policy: orphan` the object is removed, the resource stays, and nothing is sent."""
     async with running_system() as system:
         resource = await kinds.create_subject(system, kind)
         await annotate_subject(system, kind, deletion_protection="true")
@@ -583,7 +578,6 @@ async def test_a_protected_object_can_be_released_with_orphan(kind: str) -> None
 
 @pytest.mark.quick
 async def test_deleting_a_namespace_deletes_created_resources_and_keeps_adopted_ones() -> None:
-    """Created resources are deleted, adopted ones stay. The Namespace is gone afterwards."""
     async with running_system() as system:
         ids = await adopt_prerequisites(system, "BlockStorage")
         new_volume = renamed(kinds.subject("BlockStorage"), "mine", namespace="team-b")
@@ -658,7 +652,7 @@ async def test_deleting_the_crd_deletes_the_resource_of_an_object_with_delete_po
 @pytest.mark.sample(3)
 async def test_an_object_of_the_go_operator_keeps_its_resource_without_metadata_or_status(kind: str, loss: str) -> None:
     """The finalizer still proves the ownership. The operator finds the resource and deletes it with its object."""
-    async with left_by_go(kind, ACTIVE) as (system, resource, since):
+    async with left_by_go(kind, ACTIVE) as (system, resource, since):  # the webhooks are not running yet
         start_webhooks(system)
         await system.until(system.all_active)
         await LOSSES[loss](system, kind)

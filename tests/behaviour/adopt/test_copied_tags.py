@@ -78,7 +78,7 @@ async def has_noticed_loss(system: System, kind: str, original: str) -> bool:
 @pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_a_copy_with_the_same_name_makes_the_object_ambiguous(kind: str) -> None:
-    """It could be the original's successor. A deletion waits until a person decides."""
+    """The copy could be a replacement that the operator has created. A deletion waits until a person decides."""
     async with running_system() as system:
         original = await kinds.create_subject(system, kind)
         copy = await copy_in_console(system, kind)
@@ -87,7 +87,7 @@ async def test_a_copy_with_the_same_name_makes_the_object_ambiguous(kind: str) -
         await annotate_subject(system, kind, reconcile_at="1")
         await until_subject_has_reason(system, kind, "Ambiguous", within=60)
         await system.delete(kind, kinds.name(kind))
-        await asyncio.sleep(6)  # the setting deletion-delay
+        await asyncio.sleep(6)  # longer than the setting deletion-delay (5 s)
         await until_message(system, kind, "The deletion is blocked", within=60)
         assert (await subject_status(system, kind))["phase"] == "Deleting"
         assert await system.writes(since) == []
@@ -133,7 +133,7 @@ async def test_a_resource_whose_tag_was_replaced_just_before_the_deletion_is_kep
     """The last lookup is minutes old. The resource belongs to another object now and stays."""
     async with running_system() as system:
         resource = await kinds.create_subject(system, kind)
-        await asyncio.sleep(90)
+        await asyncio.sleep(90)  # longer than the setting propagation-window (60 s)
         await system.admin("POST", f"resources/{resource}", {"metadata": {"tags": [owner_tag("another")]}})
         await delete_subject(system, kind, within=60)
         assert resource in await resource_ids(system)

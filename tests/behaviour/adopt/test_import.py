@@ -18,7 +18,7 @@ async def test_an_imported_project_is_adopted_without_a_write() -> None:
         assert result.skipped == ()
         assert {item["kind"] for item in items} == set(system.plurals)
         assert len(items) == len(await system.resources())
-        await check_adoption(system, items)
+        await check_adoption(system, items)  # applies and deletes them; the cloud must not change
 
 
 async def test_an_import_takes_over_resources_of_a_lost_cluster() -> None:
@@ -26,11 +26,11 @@ async def test_an_import_takes_over_resources_of_a_lost_cluster() -> None:
     async with running_system() as lost:
         await lost.apply_until_active(*stack_of("server"))
     async with running_system(seed=7) as system:  # another seed gives the objects other UIDs
-        system.net.hosts |= {CLOUD: lost.simulator.app, DIRECT_CLOUD: lost.simulator.app}
+        system.net.hosts |= {CLOUD: lost.simulator.app, DIRECT_CLOUD: lost.simulator.app}  # the same cloud account
         (project,) = await system.resources("Project")
         result, items = await run_import(system, project["id"])
         assert (len(result.skipped), items) == (len(await system.resources()), [])
         result, items = await run_import(system, project["id"], take_over=True)
         assert result.skipped == ()
-        assert not any("k8s-" in tag for item in items for tag in item["spec"].get("tags", ()))
+        assert not any("k8s-" in tag for item in items for tag in item["spec"].get("tags", ()))  # no owner tag
         await check_adoption(system, items)

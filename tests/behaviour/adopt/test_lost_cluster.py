@@ -27,7 +27,7 @@ from tests.support.shop import (
 from tests.support.system import System, running_system
 
 pytestmark = pytest.mark.kinds(*KINDS)
-PROJECT, (VOLUME, BACKUP) = network()[0], volume()
+PROJECT, (VOLUME, BACKUP) = network()[0], volume()  # manifests, each with the name "shop"
 SOURCES = ("git", "saved", "status")
 """Where the objects come from: the manifests in Git, saved objects, or saved objects with their status."""
 SECRETS = "/api/v1/namespaces/default/secrets"
@@ -69,7 +69,7 @@ async def test_all_kinds_come_back_and_are_still_deleted_with_their_objects(sour
         await create_sample_secrets(first)
         samples = [item for item in all_samples() if item["kind"] != "DBaaSRestore"]  # it has nothing to adopt
         await apply_and_wait(first, *samples)
-        keys = {item["metadata"]["name"]: item["data"] for item in (await first.kube.get(SECRETS)).json()["items"]}
+        old_data = {item["metadata"]["name"]: item["data"] for item in (await first.kube.get(SECRETS)).json()["items"]}
         saved, ids, since = await lose_cluster(first), await resource_ids(first), await last_call_number(first)
         async with second_cluster(first) as second:
             await create_sample_secrets(second)
@@ -79,8 +79,8 @@ async def test_all_kinds_come_back_and_are_still_deleted_with_their_objects(sour
             assert await resource_ids(first) == ids
             assert {row["method"] for row in await first.writes(since)} <= {"PUT"}
             for secret in (await second.kube.get(SECRETS)).json()["items"]:
-                assert secret["data"].keys() == keys.pop(secret["metadata"]["name"]).keys()
-            assert keys.keys() == {"password"}  # the only Secret that the second cluster lacks
+                assert secret["data"].keys() == old_data.pop(secret["metadata"]["name"]).keys()
+            assert old_data.keys() == {"password"}  # the only Secret that the second cluster lacks
             await delete_objects(second, await second.list("Project"))
             await second.until(second.all_gone, within=7200, every=1)
         assert await first.resources() == []
@@ -112,6 +112,7 @@ async def test_the_application_can_log_in_and_its_access_can_be_revoked(source, 
 
 
 async def test_a_restored_connection_secret_is_taken_over():
+    """The grant of `database_server()` writes the Secret `conn`."""
     async with running_system() as first:
         manifests = [*network(), *database_server()]
         await apply_and_wait(first, *manifests)

@@ -60,7 +60,6 @@ async def test_nothing_in_an_adopted_project_is_deleted_if_the_project_or_a_chil
 
 @pytest.mark.field_case(107)
 async def test_deleting_the_crd_of_an_adopted_parent_keeps_its_children() -> None:
-    """The parent is released at once, and its children are not deleted."""
     async with running_system() as system:
         since = await create_in_adopted_project(system, kinds.subject("VPC"))
         await delete_crd(system, "projects")
@@ -72,7 +71,7 @@ async def test_deleting_the_crd_of_an_adopted_parent_keeps_its_children() -> Non
 @pytest.mark.quick
 @pytest.mark.field_case(20)
 async def test_a_rejected_object_adopts_nothing_when_it_is_deleted() -> None:
-    """The owner released the resource. A rejected object with `delete-policy: delete` must not delete it."""
+    """The second object is rejected because the first has the resource. Deleting both must keep the resource."""
     async with running_system() as system:
         resource = await adopt_subject(system, "VPC")
         await system.apply(
@@ -143,7 +142,7 @@ async def test_a_younger_object_that_names_the_resource_does_not_block_the_owner
             await system.annotate("VPC", kinds.name("VPC"), namespace="team-b", resource_id=resource)
             await asyncio.sleep(5)
         await annotate_subject(system, "VPC", suspend=None)
-        await asyncio.sleep(400)
+        await asyncio.sleep(400)  # longer than the setting listing-age (300 s)
         assert (await subject_status(system, "VPC"))["phase"] == "Active", await system.describe()
 
 
@@ -167,7 +166,6 @@ async def test_the_owner_keeps_its_resource_when_its_status_is_lost() -> None:
 
 @pytest.mark.field_case(20)
 async def test_a_rejected_object_creates_its_own_resource_later() -> None:
-    """When the resource of the same name is gone, the object creates its own."""
     async with running_system() as system:
         await adopt_subject(system, "VPC")
         await system.apply(renamed(kinds.subject("VPC"), "shop", namespace="team-b", adoption_policy="if-unowned"))
@@ -180,7 +178,7 @@ async def test_a_rejected_object_creates_its_own_resource_later() -> None:
 
 async def test_a_resource_of_the_go_operator_is_found_without_status_and_name() -> None:
     """An annotation also has the ID, so no second resource is created."""
-    async with left_by_go("VPC", ACTIVE) as (system, resource, since):
+    async with left_by_go("VPC", ACTIVE) as (system, resource, since):  # the webhooks are not running yet
         start_webhooks(system)
         await asyncio.sleep(30)
         await system.admin("POST", f"resources/{resource}", {"metadata": {"name": "renamed"}})
@@ -191,7 +189,7 @@ async def test_a_resource_of_the_go_operator_is_found_without_status_and_name() 
 
 async def test_kubectl_replace_does_not_start_drift_correction_after_a_takeover() -> None:
     """The Go operator's finalizer is gone, but the recorded origin still prevents corrections."""
-    async with left_by_go("VPC", ACTIVE, tags=["left", "over"]) as (system, _, since):
+    async with left_by_go("VPC", ACTIVE, tags=["left", "over"]) as (system, _, since):  # the cloud has other tags
         start_webhooks(system)
         await system.until(lambda: has_ready_reason(system, "VPC", "Drifted"))
         await asyncio.sleep(30)
@@ -228,7 +226,6 @@ async def test_a_lost_adopted_resource_is_replaced_by_another_id() -> None:
 
 
 async def test_an_invalid_adoption_policy_is_reported() -> None:
-    """The message of the rejection names the invalid value."""
     async with running_system() as system:
         await adopt_prerequisites(system, "VPC")
         await system.apply(with_annotations(kinds.subject("VPC"), adoption_policy="Always"))

@@ -46,7 +46,7 @@ async def test_a_restored_etcd_in_a_second_cluster_changes_nothing_until_it_is_h
             await second.until(lambda: all_have_reason(second, "ManagedElsewhere"), within=100)
             assert await first.writes(since) == []
             assert f"{GROUP}/installation=this" in (await second.list("Project"))[0]["status"]["message"]
-            await annotate_all(second, installation="this")
+            await annotate_all(second, installation="this")  # hands the objects to the second installation
             await second.until(second.all_gone, within=200)
             assert await first.resources() == []
 
@@ -72,7 +72,7 @@ async def test_copied_objects_stay_managed_elsewhere_after_kubectl_replace() -> 
 @pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
 async def test_a_new_object_creates_nothing_in_a_parent_that_another_installation_manages(kind: str) -> None:
-    """It refers to objects that another installation manages. When they are handed over, it continues."""
+    """The object continues when the objects that it refers to are handed over."""
     async with running_system() as first:
         await first.apply_until_active(*kinds.prerequisites(kind))
         since = await last_call_number(first)
@@ -105,7 +105,7 @@ async def test_a_backup_of_manifests_adopts_all_resources_after_one_annotation_o
         await first.apply_until_active(*stack_of("full"))
         since = await last_call_number(first)
         async with second_cluster(first) as second:
-            await apply_backup(await first.objects(), second)
+            await apply_backup(await first.objects(), second)  # with new UIDs and without a status
             await second.until_reason("Project", "shop", "AlreadyExists", within=60)
             assert "annotate namespace/default" in (await second.list("Project"))[0]["status"]["message"]
             await second.annotate("Namespace", "default", adoption_policy="always")

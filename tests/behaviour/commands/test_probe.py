@@ -63,7 +63,7 @@ QUIRKS = [
     ("second-associate", {"refuseSecondAssociate": True}),
     ("incremental", {"incrementalNeedsFull": True}),
 ]
-"""The assumption that each quirk contradicts."""
+"""Pairs of the key of an assumption and a quirk that contradicts it."""
 MANAGED_QUIRKS = [
     ("dbaas-network", {"hiddenNetworking": True}),
     *(("date-form", {"flatDates": value}) for value in ("seconds", "noZone", "null")),
@@ -122,7 +122,7 @@ DATA_QUIRKS = [
     ("--managed", "put-harmless", {"putResetsDatabases": True}),
     ("--managed", "cluster-volumes-stay", {"clusterVolume": "deleted"}),
 ]
-"""The quirks that destroy data or keep a volume from growing, each with an option that finds it."""
+"""The option of `probe`, the assumption, and a quirk that destroys data or keeps a volume from growing."""
 TRIAL_ASSUMPTIONS = set(list(ASSUMPTIONS)[list(ASSUMPTIONS).index("mirror") :])
 """The assumptions that only `--trial` checks. They are the last in the list."""
 
@@ -146,6 +146,7 @@ class ProbedCloud(Loopback):
         return response
 
     async def probe(self, *options: str) -> int | None:
+        """Returns the exit code, or None if the probe was killed."""
         parser = ArgumentParser()
         usage_of("probe").add_arguments(parser)
         args = parser.parse_args([f"--journal={self.journal}", f"--report={self.report}", *options])
@@ -186,6 +187,7 @@ async def test_the_simulator_confirms_every_assumption_and_the_report_identifies
     assert await cloud.probe("--billable") == 0
     assert cloud.assumptions_with("confirmed").keys() == ASSUMPTIONS.keys() - MANAGED_ASSUMPTIONS - TRIAL_ASSUMPTIONS
     assert (await cloud.resources(), cloud.journal.exists()) == ([], False)
+    # No address, ID, resource name, SSH key, client ID or tenant.
     assert not re.search(r"\d+\.\d+\.\d+\.\d+|[0-9a-f]{16}|probe|ssh-|aruba-local|ARU-", cloud.report.read_text())
     assert not [write for write in cloud.writes if re.search(rb'"(default|preset)": ?true', write.content)]
 
@@ -217,7 +219,7 @@ async def test_a_quirk_contradicts_its_assumption_and_no_other(tmp_path, option,
 
 
 async def test_all_plausible_quirks_together_stop_no_check_and_leave_nothing(tmp_path):
-    cloud = await cloud_with_quirks(tmp_path, plausible_quirks(lag=20.0))
+    cloud = await cloud_with_quirks(tmp_path, plausible_quirks(lag=20.0))  # seconds for which reads and lists lag
     assert await cloud.probe("--billable") == 1
     assert cloud.assumptions_with("not tried").keys() == MANAGED_ASSUMPTIONS | TRIAL_ASSUMPTIONS
     assert "default-vpc" in cloud.assumptions_with("contradicted")
@@ -225,9 +227,8 @@ async def test_all_plausible_quirks_together_stop_no_check_and_leave_nothing(tmp
 
 
 async def test_a_cleanup_clears_a_default_flag_that_the_cloud_does_not_show(tmp_path):
-    cloud = await cloud_with_quirks(
-        tmp_path, {"firstVpcDefault": True, "omitted": [{"kind": "VPC", "member": "properties.default"}]}, kill_at=2
-    )
+    quirks = {"firstVpcDefault": True, "omitted": [{"kind": "VPC", "member": "properties.default"}]}
+    cloud = await cloud_with_quirks(tmp_path, quirks, kill_at=2)  # after the project and the VPC
     await cloud.probe("--network")  # killed, so that its resources stay
     assert (await cloud.probe("--cleanup", str(cloud.journal), "--timeout=2m"), await cloud.resources()) == (0, [])
 
@@ -248,7 +249,7 @@ async def test_a_cleanup_after_a_kill_at_any_write_leaves_nothing(tmp_path, firs
             break
         assert await cloud.probe("--cleanup", str(cloud.journal)) == 0, kill_at
         assert (await cloud.resources(), cloud.journal.exists()) == ([], False), kill_at
-    assert 40 < kill_at < 190  # a whole run has about this many writes
+    assert 40 < kill_at < 190  # the number of writes in a whole run lies in this range
 
 
 async def test_a_cleanup_deletes_the_server_although_another_list_fails(tmp_path):
@@ -287,7 +288,7 @@ def test_the_probe_asks_before_it_creates_anything_and_keeps_an_old_journal(tmp_
         assert main(["probe", option]) == 2
         assert re.search("BILLED.*nothing was created", capsys.readouterr().err, re.DOTALL)
     assert main(["probe", "--all"]) == 2
-    assert "MONTH" not in capsys.readouterr().err
+    assert "MONTH" not in capsys.readouterr().err  # --all leaves out the trial that is billed for a month
     for other in ("--project=1", "--cleanup=journal.json"):
         assert (main(["probe", "--all", "--yes", other]), "create nothing" in capsys.readouterr().err) == (2, True)
     Path("probe-journal.json").touch()

@@ -1,4 +1,7 @@
-"""`probe --managed` checks databases and clusters. A simulated Kubernetes API stands in for the cloud's cluster."""
+"""`probe --managed` checks databases and clusters. A simulated Kubernetes API stands in for the cloud's cluster.
+
+The probe's exit code is 0 if all is confirmed, and 1 after a contradiction.
+"""
 
 from __future__ import annotations
 
@@ -82,7 +85,7 @@ async def test_all_assumptions_are_confirmed_in_time_and_no_output_shows_a_passw
 @pytest.mark.parametrize("first", range(8))
 @pytest.mark.sample(2)
 async def test_a_quirk_contradicts_its_assumption_and_no_other(tmp_path, first):
-    """Each case takes every eighth quirk: three unrelated quirks share a run, because a run is slow."""
+    """Each case takes every eighth quirk. Unrelated quirks share a run, because a run is slow."""
     cloud, quirks = ProbedCloud(tmp_path), dict(MANAGED_QUIRKS[first::8])
     for quirk in quirks.values():
         await cloud.set_quirks(quirk)
@@ -149,4 +152,5 @@ def test_the_expiry_of_a_login_is_read_from_its_certificate(year):
     end = datetime(year, 3, 4, 5, 6, 7, tzinfo=UTC)
     pem = trustme.CA().issue_cert("admin.test", not_after=end).cert_chain_pems[0].bytes()
     assert login_expiry(RestConfig("", certificate=pem)) == end
-    assert [login_expiry(RestConfig("", token=token)) for token in ("", "opaque", "a.b.c", "a.W10.c")] == [None] * 4
+    without_expiry = ("", "opaque", "a.b.c", "a.W10.c")  # "W10" is "[]" in base64
+    assert [login_expiry(RestConfig("", token=token)) for token in without_expiry] == [None] * 4

@@ -39,7 +39,7 @@ def contradicted_needs(cloud: ProbedCloud) -> list[tuple[str, str]]:
 async def test_a_missing_required_member_is_a_contradiction_and_every_leftover_is_named(tmp_path, capsys, kind, need):
     cloud = ProbedCloud(tmp_path)
     await omit(cloud, *((kind, member) for member in (need.member, *need.alternatives)))
-    assert await cloud.probe(*OPTION_BY_KIND[kind].split()) == 1
+    assert await cloud.probe(*OPTION_BY_KIND[kind].split()) == 1  # the exit code for a contradiction
     printed = capsys.readouterr()
     assert f"contradicted  the operator needs {need.member} of {kind};" in printed.out
     assert contradicted_needs(cloud) == [(kind, need.member)]
@@ -84,8 +84,9 @@ async def test_a_value_that_comes_back_different_is_a_contradiction(tmp_path, ca
 
 
 async def test_a_server_may_show_other_attachments_and_be_refused_at_first(tmp_path, capsys):
-    cloud = RewritingCloud(tmp_path, r"(?<=/securityGroups/)[0-9a-f]{24}(?=\",\"strict)", "0" * 24)
-    await cloud.set_quirks({"ruleBusiesGroup": 120.0, "releaseLag": 120.0})
+    id_of_linked_group = r"(?<=/securityGroups/)[0-9a-f]{24}(?=\",\"strict)"
+    cloud = RewritingCloud(tmp_path, id_of_linked_group, "0" * 24)
+    await cloud.set_quirks({"ruleBusiesGroup": 120.0, "releaseLag": 120.0})  # seconds in which a server is refused
     assert await cloud.probe("--billable") == 0
     assert "properties.securityGroups of CloudServer is changed" in capsys.readouterr().out
 

@@ -24,8 +24,8 @@ async def test_all_assumptions_are_confirmed_and_every_kind_has_a_trial(tmp_path
     untried = {str(kind) for kind in discover() if f"get {kind}" not in json.loads(report)["responses"]}
     assert untried == {"DBaaSRestore"}, "the cloud has no record to read"
     assert {row["verdict"] for row in json.loads(report)["needs"]} == {"confirmed"}
-    assert not re.search(r"\d+\.\d+\.\d+\.\d+|[0-9a-f]{14}|probe|ARU-", report)
-    assert not re.search("[0-9a-f]{32}|BEGIN", output)
+    assert not re.search(r"\d+\.\d+\.\d+\.\d+|[0-9a-f]{14}|probe|ARU-", report)  # no address, ID, name or tenant
+    assert not re.search("[0-9a-f]{32}|BEGIN", output)  # no key and no certificate
 
 
 @pytest.mark.parametrize("trial", TRIALS)
@@ -42,7 +42,7 @@ async def test_a_quirk_contradicts_its_assumption_and_no_other(tmp_path, trial, 
     cloud = await cloud_with_quirks(tmp_path, quirk)
     assert await cloud.probe("--trial", trial) == (2 if key == "database-lag" else 1)  # 2: an error, 1: a contradiction
     assert list(cloud.assumptions_with("contradicted")) == [key]
-    assert {row["kind"] for row in await cloud.resources()} <= {"ScheduledJob"}
+    assert {row["kind"] for row in await cloud.resources()} <= {"ScheduledJob"}  # see the quirk deletedJob
     assert not cloud.journal.exists()
 
 
@@ -66,7 +66,7 @@ class RewritingCloud(ProbedCloud):
     [
         ("peering", '"originalRequest":false', '"other":false', {"mirror": "not marked"}),
         ("vpn", "192.168.129.0/24", "192.168.0.0/16", {"as-sent": "another remoteCIDR in a VPNRoute"}),
-        ("vpn", "28800", "86400", {"tunnel-put": "no effect on a VPNTunnel"}),
+        ("vpn", "28800", "86400", {"tunnel-put": "no effect on a VPNTunnel"}),  # a lifetime in seconds
         ("job", "T20:00:00", "T19:00:00", {"job-zone": "19:00 UTC for 20:00"}),
         ("job", "Stopped", "Active", {"job-runs": "the server did not stop"}),
         ("keys", "(probe-key)-k8s-[a-z2-7]+", r"\1", {"key-name": "another name"}),
@@ -86,7 +86,7 @@ async def test_a_rewritten_response_contradicts_the_assumptions_that_have_no_qui
 
 async def test_a_registry_that_cannot_be_deleted_is_named(tmp_path, capsys):
     cloud = await cloud_with_quirks(tmp_path, {"registryFails": True})
-    assert await cloud.probe("--trial", "registry", "--timeout=5m") == 2
+    assert await cloud.probe("--trial", "registry", "--timeout=5m") == 2  # the exit code for an error
     assert ("left: ContainerRegistry probe-registry" in capsys.readouterr().err, cloud.journal.exists()) == (True, True)
 
 

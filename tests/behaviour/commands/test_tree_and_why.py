@@ -35,9 +35,9 @@ async def test_why_names_a_shared_root_cause_once(output_of):
         await system.apply(
             *(prerequisite for prerequisite in kinds.prerequisites("CloudServer") if prerequisite["kind"] != "VPC")
         )
-        await system.apply(kinds.subject("CloudServer"), kinds.subject("VPC", tenant="ARU-000009"))
+        await system.apply(kinds.subject("CloudServer"), kinds.subject("VPC", tenant="ARU-000009"))  # not the Project's
         await asyncio.sleep(20)
-        text = await output_of(system, "why cs shop")
+        text = await output_of(system, "why cs shop")  # cs is short for CloudServer
         assert text.startswith("CloudServer default/shop is Pending")
         assert text.count("because VPC default/shop is Failed (TenantMismatch)") == text.count("spec.tenant is") == 1
         assert "KeyPair" not in text
@@ -103,7 +103,7 @@ async def test_a_refused_backup_is_shown_as_failing(output_of):
         async with run_in_background((board := Board(system.kube, system.clock)).run()):
             for _ in range(300):  # the row keeps its colour and its place while the request is repeated
                 await asyncio.sleep(1)
-                row = board.build_state()["objects"][1]
+                row = board.build_state()["objects"][1]  # the row of the Backup
                 assert (row["kind"], row["phase"]) == ("Backup", "Creating")
                 assert (row["tone"], row["words"]) == ("warn", "failing")
 
@@ -112,7 +112,7 @@ async def test_reconcile_does_not_wait_for_a_key_that_is_refused(output_of):
     async with running_system() as system:
         await system.apply_until_active(project())
         await system.inject_faults({"match": {}, "then": {"status": 401}})
-        await asyncio.sleep(700)
+        await asyncio.sleep(700)  # more than twice the setting listing-age (300 s)
         started = system.clock.monotonic()
         with pytest.raises(CommandError, match=r"cannot read Project default/prj-a: .*401"):
             await run_command(system, "reconcile prj-a")

@@ -40,8 +40,8 @@ async def start_blocked_deletion(system: System, kind: str = "VPC", name: str = 
 
 
 async def assert_undeleted(system: System, writes: list) -> None:
-    """Checks that nothing was sent to the cloud, and that deleting the Project now deletes every resource."""
-    await asyncio.sleep(70)
+    """Checks that the cloud got only `writes`, and that deleting the Project now deletes every resource."""
+    await asyncio.sleep(70)  # longer than the setting propagation-window (60 s)
     assert await system.all_active(), await system.describe()
     assert await system.writes() == writes
     for item in await system.objects():
@@ -85,7 +85,7 @@ async def test_a_second_run_finishes_an_interrupted_one(step, tmp_path):
         await start_blocked_deletion(system)
         await start_blocked_deletion(system, "Project", name="prj-a")
 
-        async def interrupt(_method, _request):
+        async def interrupt(_method, _request):  # `run_command` calls it before each write
             if next(counter) == step:
                 raise InterruptedError
 
@@ -102,7 +102,7 @@ async def test_a_delete_in_flight_is_too_late_but_the_owner_stays(fault, capsys)
     async with running_with_vpc() as system:
         await system.inject_faults({"match": {"method": "DELETE"}, "times": 1, "then": fault})
         await system.delete("Project", "prj-a")
-        await asyncio.sleep(5 + 2)  # with the setting deletion-delay
+        await asyncio.sleep(5 + 2)  # the setting deletion-delay, and two of the three seconds of the DELETE
         assert await run_command(system, "undelete prj-a") == 1
         assert "Too late for VPC default/net-a" in capsys.readouterr().out
         await asyncio.sleep(90)
@@ -148,7 +148,7 @@ async def test_the_object_stays_if_it_cannot_be_replaced():
 
         async def remove_observe_mode(method, _request):
             if method == "POST":
-                await system.annotate("VPC", "net-a", mode=None)
+                await system.annotate("VPC", "net-a", mode=None)  # `undelete` has set it to hold the deletion
 
         with pytest.raises(CommandError, match=r"remove example\.com/keep first"):
             await run_command(system, "undelete net-a")

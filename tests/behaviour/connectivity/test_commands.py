@@ -36,13 +36,13 @@ async def test_a_plan_foresees_the_creation_and_deletion_of_peerings_and_tunnels
     async with running_system() as system:
         items = all_manifests()
         report = await plan(system, *items)
-        assert exit_codes(report) == (0, 2), report.lines  # without and with --detailed-exitcode
+        assert exit_codes(report) == (0, 2), report.lines  # without and with --detailed-exitcode, where 2 means changes
         assert report.summary.startswith(f"Plan: {len(items)} to add"), report.lines
         await system.apply_until_active(*items)
         assert exit_codes(await plan(system, *items)) == (0, 0)
         report = await plan(system, kinds.subject("VPNTunnel", peerAddress="203.0.113.9"))
         assert "203.0.113.9" in str(report.lines)
-        assert valid_password(0) not in str([report.lines, report.data])
+        assert valid_password(0) not in str([report.lines, report.data])  # the key of the tunnel
         report = await plan(system, *items, delete=True)
         assert (exit_codes(report), f"{len(items)} to destroy" in report.summary) == ((0, 2), True), report.lines
 
@@ -64,7 +64,7 @@ async def test_the_openapi_file_declares_every_request() -> None:
             await edit(system, kind, "tags", ["other"])
             await system.until(lambda kind=kind: is_up_to_date(system, kind))
         writes = [call for call in await system.writes() if "/vpn" in call["path"] or "/vpcPeer" in call["path"]]
-        assert sorted(call["method"] for call in writes) == ["POST"] * 4 + ["PUT"] * 4
+        assert sorted(call["method"] for call in writes) == ["POST"] * 4 + ["PUT"] * 4  # one for each kind
         assert [fault for call in writes for fault in request_violations(call, "network-provider.json")] == []
 
 

@@ -33,8 +33,8 @@ def vpc(name: str, project: str = "shop") -> Object:
     return cloud_object("VPC", name, {"projectReference": ref(project)})
 
 
-async def create_foreign_mirror(system: System) -> Object:  # returns the mirror
-    """Lets a person peer the VPC `remote` with `shop`, under the name of the subject."""
+async def create_foreign_mirror(system: System) -> Object:
+    """Lets a person peer the VPC `remote` with `shop`, under the name of the subject. Returns the mirror."""
     [project], vpcs = await system.resources("Project"), {row["name"]: row for row in await system.resources("VPC")}
     place = {"projectId": project["id"], "parentId": vpcs["remote"]["id"]}
     properties = {"remoteVpc": {"uri": vpcs["shop"]["uri"]}}
@@ -97,7 +97,7 @@ async def test_two_peered_projects_are_deleted_without_leftovers_in_either_order
         assert len(await system.resources("VPCPeeringRouteMirror")) == 1
         await system.delete("Project", first)
         await asyncio.sleep(60)
-        assert len(await system.resources(ROUTE)) == (first == "other")
+        assert len(await system.resources(ROUTE)) == (1 if first == "other" else 0)
         await system.delete("Project", "other" if first == "shop" else "shop")
         await system.until(system.all_gone, within=60)
         assert await system.resources() == []

@@ -40,9 +40,9 @@ async def until_key_in_cloud(system: System, tunnel: str, text: str) -> None:
 
 async def test_the_key_is_in_every_request_follows_its_secret_and_is_never_shown() -> None:
     async with running_system(environ=VERBOSE) as system:
-        await system.set_quirks(putResetsOmitted=True)
+        await system.set_quirks(putResetsOmitted=True)  # a PUT resets the settings that it omits
         tunnel_id = await kinds.create_subject(system, TUNNEL)
-        assert key_in_cloud(system, tunnel_id) == valid_password(0)
+        assert key_in_cloud(system, tunnel_id) == valid_password(0)  # `system.apply` creates the Secret
         since = await last_call_number(system)
         await set_password(system, valid_password(1))
         await until_key_in_cloud(system, tunnel_id, valid_password(1))
@@ -122,7 +122,7 @@ async def test_settings_start_with_defaults_and_change_in_one_request() -> None:
         await system.apply_until_active(tunnel)
         [post], since = await kinds.create_requests(system, TUNNEL), await last_call_number(system)
         sent = post["requestBody"]["properties"]["vpnClientSettings"]
-        assert (sent["ike"], sent["esp"]) == (IKE, ESP)
+        assert (sent["ike"], sent["esp"]) == (IKE, ESP)  # the defaults of the two phases of IPsec
         await system.patch(TUNNEL, "shop", {"spec": changed})
         await system.until(lambda: is_up_to_date(system, TUNNEL))
         assert [call["requestBody"]["properties"] for call in await system.writes(since)] == [put_properties(changed)]
@@ -155,7 +155,7 @@ async def test_vpc_and_address_are_deleted_after_the_tunnel_and_its_subnet() -> 
 @pytest.mark.sample(1)
 async def test_the_subnet_of_a_route_is_read_in_every_shape(shape: str) -> None:
     async with running_system() as system:
-        await system.set_quirks(cloudSubnet=shape)
+        await system.set_quirks(cloudSubnet=shape)  # the form in which a route shows its subnet
         ids = await create_orphaned_resources(system, *kinds.prerequisites("VPNRoute"), kinds.subject("VPNRoute"))
         result, items = await run_import(system, ids["Project", "shop"])
         assert (result.skipped, len(items)) == ((), len(ids))

@@ -28,7 +28,7 @@ from tests.support.system import HOOKS, PLURALS, running_system
 pytestmark = pytest.mark.every_kind
 
 CREATE_TAKES_LONG = {"delay": 40}
-"""Longer than a webhook call may last, shorter than the propagation window."""
+"""Longer than a webhook call may last (30 s), shorter than the setting propagation-window (60 s)."""
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
@@ -89,7 +89,6 @@ async def test_a_second_call_during_the_post_gets_a_429(kind: str) -> None:
 @pytest.mark.parametrize("kind", ["Project", "VPC"])
 @pytest.mark.field_case(2)
 async def test_nothing_is_created_while_the_collection_cannot_be_listed_after_a_crash(kind: str) -> None:
-    """The operator creates nothing and the object says why."""
     path = kinds.collection_pattern(kind)
     async with running_system() as system:
         await apply_with_create_fault(system, kind, {"delay": 3})
@@ -98,7 +97,7 @@ async def test_nothing_is_created_while_the_collection_cannot_be_listed_after_a_
         await system.inject_faults({"match": {"method": "GET", "path": path}, "then": {"status": 500, "body": {}}})
         await asyncio.sleep(5)
         restart_operator(system)
-        await asyncio.sleep(200)
+        await asyncio.sleep(200)  # several times the setting propagation-window (60 s)
         assert len(await kinds.create_requests(system, kind)) == 1
         live = await live_subject(system, kind)
         ready = condition(live, "Ready")
@@ -114,14 +113,13 @@ async def test_nothing_is_created_while_the_collection_cannot_be_listed_after_a_
 @pytest.mark.sample(1)
 async def test_one_resource_is_created_if_the_event_of_a_parent_overtakes_the_own_status(kind: str) -> None:
     """The parent becomes ready and triggers a call for the child, whose last status is not in the cache yet."""
-    async with running_system(delivery=DelayedEvents(3, PLURALS[kind])) as system:
+    async with running_system(delivery=DelayedEvents(3, PLURALS[kind])) as system:  # events come 3 s late
         await system.apply_until_active(kinds.subject(kind), *kinds.prerequisites(kind), within=300)
         await assert_created_once(system, kind)
 
 
 @pytest.mark.field_case(49)
 async def test_two_replicas_with_stale_caches_create_no_duplicates() -> None:
-    """Each resource of a whole stack is created once."""
     async with running_system(delivery=DelayedEvents(1.5)) as system:
         add_second_replica(system)
         objects = stack_of("server")
@@ -136,7 +134,7 @@ async def test_two_replicas_with_stale_caches_create_no_duplicates() -> None:
 @pytest.mark.parametrize("kind", kinds.ALL)
 @pytest.mark.field_case(49)
 async def test_only_one_of_two_replicas_with_the_same_call_creates_the_resource(kind: str) -> None:
-    """Two replicas get the same parent object at the same moment. Only one of them may create."""
+    """Both replicas get the same version of the object at the same moment."""
     async with manual_calls(kind) as caller:
         caller.system.start_hooks("second.test")
         await caller.sync_until_create_pending("none")  # "none": no POST was sent yet; the next call sends it

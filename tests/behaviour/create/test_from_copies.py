@@ -24,12 +24,13 @@ RESTORED = ("BlockStorage", "restored")  # kind and name, like SNAPSHOT, BACKUP 
 
 
 def restored_volume(copy: tuple[str, str], **more):
-    """Returns the volume from the guide, with this copy as its source."""
+    """Returns the volume from the guide `PAGE`, with this copy as its source."""
+    copy_kind, copy_name = copy
     [text] = [step.text for step in steps(PAGE) if step.file and "# or snapshotReference" in step.text]
     item = yaml.safe_load(text)
     del item["spec"]["backupReference"], item["spec"]["bootable"]
     item["spec"] |= {"projectReference": {"name": PROJECT[1]}, "sizeGB": 20}
-    item["spec"] |= {f"{copy[0].lower()}Reference": {"name": copy[1]}, **more}
+    item["spec"] |= {f"{copy_kind.lower()}Reference": {"name": copy_name}, **more}
     item["metadata"]["namespace"] = "default"
     return item
 
@@ -50,7 +51,7 @@ async def test_the_volume_waits_for_its_copy_and_then_outlives_it(copy) -> None:
         assert await sources_in_creates(system) == [f"{copy[0].lower()}s/{(await system.status(*copy))['resourceID']}"]
         await system.annotate(*copy, deletion_protection=None)
         await system.delete(*copy)
-        await asyncio.sleep(400)
+        await asyncio.sleep(400)  # longer than the setting listing-age (300 s)
         assert await system.get(*copy) is None
         await system.patch(*RESTORED, {"spec": {"sizeGB": 30}})
         await system.until(lambda: all_settled(system))

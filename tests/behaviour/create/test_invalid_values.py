@@ -21,12 +21,12 @@ from tests.support.types import Object
 pytestmark = pytest.mark.every_kind
 
 RESOURCE_NAME = "arubacloud.com/resource-name"
-BAD_NAMES = ["db", "net.a.example", "n" * 63]
+BAD_NAMES = ["db", "net.a.example", "n" * 63]  # too short, with dots, too long
 NAME_RULE = (
     "[NameFits] the name {!r} is invalid in the cloud, which accepts 4 to 50 letters, digits and hyphens, with no "
     "hyphen at the start or end"
 )
-BAD_TAGS = [["env"], ["cost:42"], ["t" * 31], ["good", "not good"]]
+BAD_TAGS = [["env"], ["cost:42"], ["t" * 31], ["good", "not good"]]  # too short, with a colon, too long, with a space
 TAG_RULE = "[TagsFit] spec.tags has {!r}, but the cloud accepts 4 to 30 letters, digits and hyphens"
 GOOD_TAGS: list[list[str]] = [["t" * 21], ["same", "same"], []]
 
@@ -39,7 +39,7 @@ async def calls_to_collection(system: System, kind: str, since: int = 0) -> list
 def one_object_per_value(kind: str) -> dict[str, Object]:
     """Returns one object for each name and each list of tags."""
     items = [numbered_subject(kind, number) for number in range(len(BAD_NAMES) + len(BAD_TAGS) + len(GOOD_TAGS) + 1)]
-    for item, name in zip(items, [*BAD_NAMES, "a--b"], strict=False):  # the last name is valid
+    for item, name in zip(items, [*BAD_NAMES, "a--b"], strict=False):  # "a--b" is valid
         item["metadata"]["name"] = name
     for item, tags in zip(items[len(BAD_NAMES) + 1 :], [*BAD_TAGS, *GOOD_TAGS], strict=True):
         item["spec"]["tags"] = tags
@@ -47,7 +47,7 @@ def one_object_per_value(kind: str) -> dict[str, Object]:
 
 
 async def prepare_objects(system: System, kind: str) -> dict[str, Object]:
-    """Creates what the objects need, and lets the cloud check names strictly."""
+    """Creates what the objects need and cannot share, and lets the cloud check names strictly. Returns the objects."""
     await system.set_quirks(strictNames=True)
     items = one_object_per_value(kind)
     await system.apply(*registry_prerequisites(kind, len(items)))
@@ -187,7 +187,7 @@ async def test_old_spellings_of_the_period_are_no_drift(kind: str) -> None:
         for period in ("hourly", "Hourly", "HOUR"):
             await system.admin("POST", f"resources/{resource}", {"properties": PERIOD_PROPERTIES[kind](period)})
             await asyncio.sleep(30)
-        assert len(await calls_to_collection(system, kind, since)) >= 6  # the operator has read each spelling
+        assert len(await calls_to_collection(system, kind, since)) >= 6  # at least two reads for each spelling
         assert await system.writes(since) == []
         assert await system.all_active()
         await system.admin("POST", f"resources/{resource}", {"properties": PERIOD_PROPERTIES[kind]("monthly")})
@@ -207,4 +207,4 @@ async def test_a_change_of_another_field_replaces_the_old_spelling(kind: str) ->
         since = await last_call_number(system)
         await system.patch(kind, kinds.name(kind), {"spec": {"tags": ["other"]}})
         await system.until(system.all_active, within=20)
-        assert [(put["method"], put["status"] // 100) for put in await system.writes(since)] == [("PUT", 2)]
+        assert [(put["method"], put["status"] // 100) for put in await system.writes(since)] == [("PUT", 2)]  # 2xx

@@ -19,8 +19,8 @@ from tests.support.stacks import stack_of
 from tests.support.system import HOOKS, PLURALS, System, running_system
 from tests.support.types import Object
 
-STEPS = range(1, 15)
-"""More steps than a create has writes. If there are fewer writes, the object is replaced at the end."""
+WRITE_NUMBERS = range(1, 15)
+"""The numbers of the writes after which an object is replaced. An object with fewer writes is replaced at the end."""
 LABELS = {"app": "shop"}
 
 
@@ -69,7 +69,7 @@ class Replacer:
 async def assert_one_resource_each(system: System, items: list[Object]) -> None:
     """Checks that every object has exactly one resource, and has its labels and annotations again."""
     await system.until(lambda: all_settled(system), within=300)
-    await asyncio.sleep(100)
+    await asyncio.sleep(100)  # longer than the setting propagation-window (60 s)
     rows = await system.resources()
     for item in items:
         live = await system.get(item["kind"], name_of(item))
@@ -104,10 +104,10 @@ async def test_a_vpc_has_one_resource_after_a_replace_at_any_write_of_its_create
     """VPC number k is replaced after its write number k, and again `gap` writes later unless `gap` is 0."""
     async with running_system(kinds=["VPC"]) as system:
         replacer = Replacer(system)
-        await apply_all(system, stack_of("project"), seeded_rng(0))
+        await apply_all(system, stack_of("project"), seeded_rng(0))  # in random order; waits until Ready
         spec = {"projectReference": ref("shop"), "tenant": "ARU-000001"}
-        vpcs = [with_labels(cloud_object("VPC", f"net-{k}", spec)) for k in STEPS]
-        for k, vpc in zip(STEPS, vpcs, strict=True):
+        vpcs = [with_labels(cloud_object("VPC", f"net-{k}", spec)) for k in WRITE_NUMBERS]
+        for k, vpc in zip(WRITE_NUMBERS, vpcs, strict=True):
             replacer.watch(vpc, k, k + gap)
         await system.apply(*vpcs)
         await system.until(lambda: all_settled(system), within=300)
@@ -131,7 +131,7 @@ async def test_a_server_has_one_resource_after_a_replace_at_any_write_of_its_cre
         common = [item for item in items if item["kind"] not in ("BlockStorage", "ElasticIP")]
         await apply_all(system, common, seeded_rng(0))
         servers = []
-        for k in STEPS[first::3]:
+        for k in WRITE_NUMBERS[first::3]:
             boot, data = (cloud_object("BlockStorage", f"{name_of(volume)}-{k}", volume["spec"]) for volume in volumes)
             references = {"bootVolumeReference": ref(name_of(boot)), "dataVolumeReferences": [ref(name_of(data))]}
             spec = {key: value for key, value in template["spec"].items() if key != "elasticIPReference"} | references
@@ -147,12 +147,11 @@ async def test_a_server_has_one_resource_after_a_replace_at_any_write_of_its_cre
 
 
 async def test_a_replaced_child_without_its_labels_is_deleted_with_its_project() -> None:
-    """The child has a resource inside the project, so it is deleted with the project even without the label."""
     async with running_system() as system:
         items = stack_of("vpc")
         await apply_all(system, items, seeded_rng(0))
         system.net.cut(HOOKS)
-        assert await system.replace(with_labels(items[1])) == 200
+        assert await system.replace(with_labels(items[1])) == 200  # the VPC
         await asyncio.sleep(1)
         await system.delete("Project", "shop")
         await asyncio.sleep(1)

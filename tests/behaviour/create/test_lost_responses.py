@@ -38,7 +38,6 @@ pytestmark = pytest.mark.every_kind
 @pytest.mark.parametrize("kind", kinds.ALL)
 @pytest.mark.field_case(41)
 async def test_the_resource_is_found_by_its_tag_if_the_response_to_the_post_is_lost(kind: str) -> None:
-    """The operator finds the resource by its owner tag within seconds and sends no second POST."""
     async with running_system() as system:
         await apply_with_create_fault(system, kind, {"delay": 0.5, "drop": "after"})  # the response is lost
         await system.until(system.all_active, within=20)
@@ -60,7 +59,7 @@ async def send_half_of_the_body(app: Any, scope: Any, receive: Any, send: Any) -
 async def test_the_resource_is_found_by_its_tag_after_half_a_response_to_the_post(kind: str) -> None:
     async with running_system() as system:
         item = await kinds.create_prerequisites(system, kind)
-        inject(system.net, CLOUD, send_half_of_the_body, matching("POST", "Aruba"))
+        inject(system.net, CLOUD, send_half_of_the_body, matching("POST", "Aruba"))  # any create in a project
         await system.apply_until_active(item, within=20)
         await assert_created_once(system, kind)
 
@@ -85,7 +84,7 @@ async def test_a_post_that_never_arrives_is_repeated_after_the_propagation_windo
         assert 60 <= (second - first).total_seconds() < (100 if with_crash else 80)  # the window is 60 s
         # "n" is the number of a call.
         lookups = await system.calls((await kinds.create_requests(system, kind))[0]["n"], method="GET")
-        assert len([row for row in lookups if datetime.fromisoformat(row["time"]) < second]) >= 3
+        assert len([row for row in lookups if datetime.fromisoformat(row["time"]) < second]) >= 3  # several searches
         assert len(await kinds.resources_ever_created(system, kind)) == 1
 
 
@@ -193,7 +192,8 @@ async def test_wrong_values_in_the_response_to_the_post_never_reach_the_status(k
     history = SubjectRecorder(kind)
     async with running_system(delivery=history, timings=slow) as system:
         item = await kinds.create_prerequisites(system, kind)
-        history.system, creates = system, matching("POST", kinds.collection_pattern(kind))
+        history.system = system  # starts the recording
+        creates = matching("POST", kinds.collection_pattern(kind))
         injection = inject(system.net, CLOUD, respond_with_wrong_values(state), creates)
         await system.apply_until_active(item, within=60)
     assert len(injection.requests) == 1

@@ -45,9 +45,9 @@ async def create_rule_in_console(system: System, **properties: object) -> str:
 @pytest.mark.sample(2)
 async def test_a_resource_without_a_tag_is_owned_if_the_cloud_confirmed_its_create(kind: str, loss: str) -> None:
     async with running_system(environ=NO_ADOPTION) as system:
-        await system.set_quirks(dropsTags={kind: loss})
+        await system.set_quirks(dropsTags={kind: loss})  # the tags are never stored, or only by a PUT
         await kinds.create_subject(system, kind)
-        await asyncio.sleep(700)
+        await asyncio.sleep(700)  # more than twice the setting listing-age (300 s)
         status = await subject_status(system, kind)
         assert await is_up_to_date(system, kind)
         assert (status["origin"], status["hiddenFields"]) == ("Created", ["tags"])
@@ -80,7 +80,7 @@ async def test_a_rule_is_found_by_name_content_and_time_after_a_lost_response(ed
         assert system.simulator.world.store.find(rule["id"]).properties["port"] == (
             "443" if edited else CONTENT["port"]
         )
-        assert len(await kinds.create_requests(system, RULE)) == 1 + edited
+        assert len(await kinds.create_requests(system, RULE)) == (2 if edited else 1)  # an edit replaces the rule
         await delete_subject(system, RULE)
         assert await system.resources(RULE) == []
 
@@ -93,7 +93,7 @@ async def test_a_rule_of_somebody_else_is_not_taken_after_a_lost_request(delay: 
     async with running_system() as system:
         await lose_request(system, "before")
         await system.annotate(RULE, NAME, suspend="true")
-        await asyncio.sleep(delay)  # after 70 s, the rule comes too late to be the result of the request
+        await asyncio.sleep(delay)  # after propagation-window (60 s), a rule cannot result from the request
         foreign_id = await create_rule_in_console(system, **properties)
         await system.annotate(RULE, NAME, suspend=None)
         await system.until(lambda: kinds.has_ready_reason(system, RULE, "Ambiguous"))
@@ -117,7 +117,6 @@ async def test_a_rule_that_a_person_confirms_is_deleted_with_its_object() -> Non
 @pytest.mark.parametrize("metadata", [{"name": "another-rule"}, {"name": NAME, "tags": ["k8s-aaaaaaaaaaaaaaaa"]}])
 async def test_a_response_that_names_another_resource_is_not_believed(metadata: dict) -> None:
     async with running_system() as system:
-        # `work`: the cloud performs the request anyway.
         wrong = {"status": 201, "body": {"metadata": {"id": "0" * 24, **metadata}}, "work": True}
         await apply_with_create_fault(system, RULE, wrong, times=1)
         await system.until(system.all_active)

@@ -123,17 +123,17 @@ async def test_import_finds_the_values_of_optional_fields() -> None:
         await assert_no_rejected_writes(lost)
         assert properties_in_cloud(lost, "BlockStorage")["dataCenter"] is None
     async with running_system(seed=1) as system:
-        system.net.hosts |= {CLOUD: lost.simulator.app, DIRECT_CLOUD: lost.simulator.app}
+        system.net.hosts |= {CLOUD: lost.simulator.app, DIRECT_CLOUD: lost.simulator.app}  # the same cloud account
         result, items = await run_import(system, (await system.resources("Project"))[0]["id"], take_over=True)
         specs = {item["kind"]: item["spec"] for item in items}
         assert result.skipped == ()
         assert {kind: {name: specs[kind].get(name) for name in spec} for kind, spec in unusual.items()} == unusual
-        await check_adoption(system, items)
+        await check_adoption(system, items)  # applies and deletes them; the cloud must not change
 
 
 async def test_a_flavor_that_the_account_may_not_use_stalls_the_server() -> None:
     async with running_system() as system:
-        await system.set_quirks(trialAccount=True)
+        await system.set_quirks(trialAccount=True)  # allows only the flavor CSO1A2
         await system.apply(*stack_of("server"))
         await until_message(system, "CloudServer", "This account may not use spec.flavorName CSO4A8")
         assert condition(await live_subject(system, "CloudServer"), "Stalled")["status"] == "True"
@@ -155,7 +155,7 @@ async def test_a_new_network_is_neither_the_default_nor_filled_by_the_platform()
     async with running_system() as system:
         await kinds.create_subject(system, "CloudServer")
         found = {kind: await system.resources(kind) for kind in ("VPC", "Subnet", "SecurityGroup", "SecurityRule")}
-        assert [len(rows) for rows in found.values()] == [1, 1, 1, 0]
+        assert [len(rows) for rows in found.values()] == [1, 1, 1, 0]  # only what the objects describe
         for row in (row for rows in found.values() for row in rows):
             assert system.simulator.world.store.find(row["id"]).properties["default"] is False
 

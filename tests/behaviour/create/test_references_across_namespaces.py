@@ -60,10 +60,9 @@ def reference_names(kind: str) -> list[str]:
 
 async def referenced_ids(system: System, kind: str, namespace: str) -> set[str]:
     """Returns the IDs of the subject's references in this Namespace."""
-    sent = (
-        reference for reference in references(kinds.subject(kind)) if not kinds.KINDS[kind].by_name[reference[0]].within
-    )
-    found = [(TARGETS[field], target["name"]) for field, target in sent]  # of a route's subnet, only the range is sent
+    named, fields = references(kinds.subject(kind)), kinds.KINDS[kind].by_name
+    # `within` marks the subnets of a route, of which a request has the range and not the ID.
+    found = [(TARGETS[field], target["name"]) for field, target in named if not fields[field].within]
     return {str((await system.status(target, name, namespace))["resourceID"]) for target, name in found}
 
 
@@ -134,7 +133,7 @@ async def test_only_changes_in_the_referenced_namespace_trigger_a_reconcile(kind
         assert await subject_status(system, kind) == before
         await system.set_quirks(neverSettle="VPC")  # its operations never finish
         project = next(item for item in prerequisites_in_other_namespace(kind) if item["kind"] == "Project")
-        project["spec"]["tags"] = ["not fit"]
+        project["spec"]["tags"] = ["not fit"]  # an invalid tag, so that the Project fails
         await system.apply(project)
         await asyncio.sleep(1)
         message = await subject_message(system, kind)

@@ -1,8 +1,7 @@
 """The API refuses a create request that it carried out, or its response names another resource (create-protocol.md §5).
 
 A refusal does not prove that nothing was created. The operator searches for the resource before it sends another
-request, and before it releases a deleted object. In a fault rule, `"work": True` means that the cloud performs the
-request although it responds with an error.
+request, and before it releases a deleted object.
 """
 
 from __future__ import annotations
@@ -72,7 +71,7 @@ async def test_the_resource_of_a_refused_create_is_deleted_with_its_object(
 async def test_one_resource_is_created_if_lists_show_the_result_of_a_refused_request_late(
     action: str, refusal: str
 ) -> None:
-    """A refusal that names no faulty field counts only with a listing that began some time after it."""
+    """A refusal that names no field needs a list from 15 s later as its proof. Here, lists lag by 12 s."""
     async with running_system() as system:
         item = await kinds.create_prerequisites(system, "ElasticIP")
         await asyncio.sleep(20)  # what the object needs is visible by now
@@ -96,7 +95,7 @@ async def test_one_resource_is_created_if_lists_show_the_result_of_a_refused_req
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_a_resource_of_somebody_else_in_the_response_is_not_taken(kind: str) -> None:
-    """The object does not take it: only the owner tag in a reply proves which resource the request created."""
+    """The response has neither the object's name nor its owner tag, so the operator searches for the real resource."""
     async with running_system() as system:
         item = await kinds.create_prerequisites(system, kind)
         # The ID of somebody else's resource.
@@ -158,7 +157,7 @@ async def test_the_result_of_a_refused_create_is_found_long_before_the_next_atte
         )
         await system.set_quirks(listLag=40)
         await system.apply(item)
-        await system.until(lambda: system.resources("VPC"), within=2600, every=5)
+        await system.until(lambda: system.resources("VPC"), within=2600, every=5)  # attempt 12 comes at 2480 s
         await asyncio.sleep(40)
         assert (await system.status("VPC", kinds.name("VPC")))["phase"] == "Failed"
         await system.until(system.all_active, within=620, every=5)

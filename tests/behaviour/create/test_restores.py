@@ -22,7 +22,7 @@ KIND, VOLUME = "VolumeRestore", "BlockStorage"
 RESTORE_REQUESTS = {"method": "POST", "path": "/restores$"}
 FREQUENT_READS = {"ARUBA_LISTING_AGE": "30s"}  # how often the operator reads the cloud
 LONG_WAIT = 400
-"""Seconds that are more than a create window and every backoff."""
+"""Seconds; more than the setting propagation-window (60 s) and the longest pause after a temporary error (300 s)."""
 
 pytestmark = pytest.mark.kinds(KIND)
 
@@ -42,7 +42,7 @@ async def create_stack(system, **annotations):
 
 
 async def restore_requests(system):
-    return [call for call in await system.calls(method="POST") if call["path"].endswith("/restores")]
+    return await system.calls(**RESTORE_REQUESTS)
 
 
 async def until_restore_has_reason(system, reason, name="undo", namespace="default"):
@@ -214,22 +214,21 @@ async def test_an_object_that_loses_status_and_annotations_does_not_run_again():
         assert len(await restore_requests(system)) == 1
 
 
-# `record` is the expected reason, which depends on whether the cloud still has its record.
-@pytest.mark.parametrize("record", ["Available", "ConsentMissing"], ids=["with record", "without"])
+@pytest.mark.parametrize("reason", ["Available", "ConsentMissing"], ids=["with record", "without"])
 @pytest.mark.parametrize("source", ["git", "early backup", "late backup"])
 @pytest.mark.sample(3)
-async def test_a_restored_cluster_does_not_repeat_the_restore(source, record):
+async def test_a_restored_cluster_does_not_repeat_the_restore(source, reason):
     async with running_system() as first:
         await create_stack(first, allow_restore="undo")
         saved = {"git": [*stack(allow_restore="undo"), restore()], "early backup": [*await first.objects(), restore()]}
         await first.apply(restore())
         await until_restore_has_reason(first, "Available")
         saved["late backup"] = await first.objects()
-        if record != "Available":
+        if reason != "Available":
             await delete_record_in_cloud(first)
         async with second_cluster(first, ARUBA_ADOPTION_POLICY="always") as second:
             await apply_backup(saved[source], second)
-            await until_restore_has_reason(second, record)
+            await until_restore_has_reason(second, reason)
             await asyncio.sleep(LONG_WAIT)
             assert len(await restore_requests(first)) == 1
 
@@ -262,11 +261,11 @@ async def test_a_plan_marks_the_overwrite_and_foresees_a_missing_consent():
     async with running_system() as system:
         await create_stack(system)
         report = await plan(system, restore())
-        # Without and with --detailed-exitcode.
-        assert (exit_codes(report)[0], "does not allow this restore" in " ".join(map(str, report.lines))) == (1, True)
+        assert exit_codes(report)[0] == 1  # without --detailed-exitcode
+        assert "does not allow this restore" in " ".join(map(str, report.lines))
         report = await plan(system, *stack(allow_restore="undo"), restore())
         assert report.lines[:2] == [
             "+ VolumeRestore default/undo  (overwrites all data of BlockStorage default/scratch)",
             "    this cannot be undone",
         ]
-        assert "overwritten-by" not in str(await system.get(VOLUME, "scratch"))
+        assert "overwritten-by" not in str(await system.get(VOLUME, "scratch"))  # the plan has not used up the consent

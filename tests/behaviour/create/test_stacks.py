@@ -36,12 +36,12 @@ async def test_the_full_stack_is_created_and_deleted() -> None:
 @pytest.mark.sample(1)
 async def test_the_go_operators_sets_are_created_and_deleted(first: int, subtests: pytest.Subtests) -> None:
     """Each case takes every fourth set."""
-    sets = sample_sets("fixtureSets")
+    sets = sample_sets("fixtureSets")  # the names of the manifests, by set
     del sets["Test11"]  # its server has no boot volume
     assert len(sets) == 14
     for name, members in list(sets.items())[first::4]:
         with subtests.test(name):
-            await create_and_delete(samples(members), crc32(name.encode()))  # the seed
+            await create_and_delete(samples(members), seed=crc32(name.encode()))
 
 
 async def test_a_stack_with_a_missing_boot_volume_can_be_deleted() -> None:
@@ -59,7 +59,7 @@ async def test_a_stack_with_a_missing_boot_volume_can_be_deleted() -> None:
         assert (status["phase"], status.get("resourceID")) == ("Pending", None)
         assert not await system.calls(method="POST", path="cloudServers")
         since = await last_call_number(system)
-        await delete_subject(system, "CloudServer", within=4.5)  # less than the setting deletion-delay
+        await delete_subject(system, "CloudServer", within=4.5)  # less than the setting deletion-delay (5 s)
         assert await system.writes(since) == []
         await delete_all(system, seeded_rng(11))
         await assert_no_rejected_writes(system)
@@ -79,5 +79,5 @@ async def test_deleting_the_project_deletes_everything_in_order(namespaces: list
         await assert_no_rejected_writes(system)
         deletes = [call["path"] for call in await system.writes() if call["method"] == "DELETE"]
         assert len(deletes) == len(items)
-        assert deletes[-1].count("/") == 2, "the project comes last"
+        assert deletes[-1].count("/") == 2, "the project comes last"  # /projects/<ID>
         assert "cloudServers" in deletes[0], "the server comes first"

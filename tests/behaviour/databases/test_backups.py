@@ -42,7 +42,7 @@ async def create_foreign_backup(system: System, database_name: str) -> None:
 
 async def test_a_backup_waits_without_failing_until_the_service_knows_its_database() -> None:
     async with running_system() as system:
-        await system.set_quirks(databaseLag=1500.0)
+        await system.set_quirks(databaseLag=1500.0)  # seconds in which a new database gets no backup
         await create_dbaas(system, database())
         async with recording(system) as history:
             await system.apply(backup())
@@ -61,7 +61,7 @@ async def test_without_tags_a_lost_response_makes_the_object_ambiguous_and_cause
         await system.set_quirks(databaseBackupDropsTags=True)
         await create_dbaas(system, database(), kinds.subject(BACKUP) | {"metadata": {"name": "first"}})
         await create_in_console(system, "DBaaSDatabase", name="blog")
-        await asyncio.sleep(70)
+        await asyncio.sleep(70)  # longer than the setting propagation-window (60 s)
         await create_foreign_backup(system, "blog")
         await system.inject_faults(LOST_RESPONSE)
         await system.apply(backup())
@@ -83,7 +83,6 @@ async def test_without_tags_a_refused_request_that_had_an_effect_makes_the_objec
         await system.set_quirks(databaseBackupDropsTags=True)
         await allow_any_adoption(system)
         await create_dbaas(system, database())
-        # `work`: the cloud performs the request anyway.
         await system.inject_faults(LOST_RESPONSE | {"then": {"status": 403, "work": True}})
         await system.apply(backup())
         await until_reason_message(system, BACKUP, "Ambiguous")

@@ -45,9 +45,9 @@ async def test_databases_users_and_grants_are_imported_without_a_write() -> None
         assert result.skipped == ()
         imported = [item["kind"] for item in items if item["kind"] in DBAAS_CHILD_KINDS]
         assert imported == ["DBaaSDatabase", *DBAAS_CHILD_KINDS]  # with the database from the console
-        await system.annotate("Namespace", "adopted", allow_adoption_in=project["id"])
+        await system.annotate("Namespace", "adopted", allow_adoption_in=project["id"])  # the Namespace of the import
         await system.apply_until_active(*reversed(items))
-        await asyncio.sleep(400)
+        await asyncio.sleep(400)  # longer than the setting listing-age (300 s)
         messages = [item["status"].get("message") for item in await system.objects() if item["kind"] in imported]
         assert messages == [None] * 4
         assert len(await system.writes()) == writes
@@ -57,7 +57,7 @@ async def test_a_plan_foresees_creation_deletion_and_a_database_that_blocks_the_
     async with running_system() as system:
         items = [*kinds.prerequisites("DBaaS"), kinds.subject("DBaaS"), database(), dbaas_user(), grant()]
         report = await plan(system, *items)
-        assert exit_codes(report) == (0, 2), report.lines  # without and with --detailed-exitcode
+        assert exit_codes(report) == (0, 2), report.lines  # without and with --detailed-exitcode, where 2 means changes
         assert report.summary.startswith(f"Plan: {len(items)} to add"), report.lines
         await create_dbaas(system, *items[-3:])  # database, user and grant
         assert exit_codes(await plan(system, *items)) == (0, 0)

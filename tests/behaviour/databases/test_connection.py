@@ -48,6 +48,8 @@ async def secret_values(system: System, name: str = "out", namespace: str = "def
 
 
 async def until_secret_value(system: System, key: str, text: str | None, name: str = "out", within: float = 25) -> None:
+    """Waits until the key has this text, or for None until it is gone. The operator reads Secrets every 20 s."""
+
     async def has_value() -> bool:
         return (await secret_values(system, name)).get(key) == text
 
@@ -65,11 +67,10 @@ async def create_cluster(system: System, **spec: Any) -> str:
     return (await system.status(KAAS, "shop"))["resourceID"]
 
 
-async def kubeconfig(system: System, cluster_id: str, method: str = "GET") -> str:
-    """Returns the kubeconfig that the cloud has for the cluster. With POST, the cloud first issues a new one."""
-    return (await system.admin(method, f"resources/{cluster_id}/kubeconfig", {} if method == "POST" else None))[
-        "content"
-    ]
+async def kubeconfig(system: System, cluster_id: str, *, renew: bool = False) -> str:
+    """Returns the kubeconfig that the cloud has for the cluster."""
+    path = f"resources/{cluster_id}/kubeconfig"
+    return (await (system.admin("POST", path, {}) if renew else system.admin("GET", path)))["content"]
 
 
 async def count_downloads(system: System) -> int:
@@ -98,7 +99,7 @@ async def test_a_grant_writes_the_login_and_only_passwords_that_the_cloud_has() 
         assert (await system.kube.get(secret_url())).json()["type"] == CONNECTION
 
         await set_password(system, "weak")
-        await asyncio.sleep(45)
+        await asyncio.sleep(45)  # longer than the 20 s between two reads of a Secret
         assert (await secret_values(system))["password"] == valid_password()
         await system.kube.delete(secret_url())
         assert "DBaaSUser default/shop" in await until_reason_message(system, GRANT, "WaitingForSecret")
@@ -118,10 +119,8 @@ async def test_the_secret_is_restored_renamed_and_removed() -> None:
     async with running_system() as system:
         await create_grant(system)
         expected = await secret_values(system)
-        # "x" in base64.
-        await system.kube.patch(
-            secret_url(), json={"data": {"password": "eA==", "more": "eA==", "host": None}}, headers=MERGE_PATCH_HEADERS
-        )
+        edited = {"password": "eA==", "more": "eA==", "host": None}  # "eA==" is "x" in base64
+        await system.kube.patch(secret_url(), json={"data": edited}, headers=MERGE_PATCH_HEADERS)
         await until_secret_value(system, "more", text=None)
         assert await secret_values(system) == expected
         await system.kube.delete(secret_url())
@@ -251,11 +250,11 @@ async def test_the_kubeconfig_is_deleted_only_with_the_proof_that_its_cluster_is
 async def test_the_kubeconfig_is_renewed_daily() -> None:
     async with running_system() as system:
         cluster_id = await create_cluster(system, **WITH_SECRET)
-        second = await kubeconfig(system, cluster_id, method="POST")
+        second = await kubeconfig(system, cluster_id, renew=True)
         await asyncio.sleep(60)
         assert await secret_values(system) != {"value": second}
         last_year = {"connection": {"time": f"{system.clock.now().year - 1}-01-01T00:00:00Z"}}
-        await restore_status(kinds.subject(KAAS) | {"status": last_year}, system)
+        await restore_status(kinds.subject(KAAS) | {"status": last_year}, system)  # the last download is old
         await until_secret_value(system, "value", second)
 
 

@@ -1,4 +1,4 @@
-"""An installation with the group `databases` gets the operator before the CRD and the RBAC rules of DBaaSRestore."""
+"""During an upgrade, the webhooks may know DBaaSRestore before the cluster has its CRD and its RBAC rules."""
 
 from __future__ import annotations
 

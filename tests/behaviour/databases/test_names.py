@@ -30,7 +30,6 @@ QUIRKS = [
     {"flatDates": "null", "secondCreate": 201, "hyphensAllowed": True, "listLag": 5.0, "pageLimit": 2},
 ]
 """Clouds that differ in dates, duplicates, lag and paging; hooks/fakes/aruba_cloud/quirks.py explains each key."""
-"""Combinations of settings of the simulated cloud, for behaviour that the real cloud may have."""
 
 
 async def cloud_names(system: System, kind: str = "DBaaSDatabase") -> list[str]:
@@ -44,12 +43,12 @@ async def test_each_resource_is_created_once_and_deleted_with_the_project(quirks
         await system.set_quirks(**quirks)
         await create_dbaas(system, grant(), dbaas_user(), database())
         assert [await cloud_names(system, kind) for kind in DBAAS_CHILD_KINDS] == [["shop"]] * 3
-        await asyncio.sleep(400)
+        await asyncio.sleep(400)  # longer than the setting listing-age (300 s)
         assert await system.all_active()
         await system.delete_and_wait("Project", "shop", within=600)
         assert (await system.resources(), await system.objects()) == ([], [])
         refused = [call for call in await system.writes() if call["status"] >= 400]
-        assert refused == [] or "usersLag" in quirks
+        assert refused == [] or "usersLag" in quirks  # with this quirk, a new DBaaS refuses users at first
 
 
 async def test_two_services_can_have_the_same_name() -> None:
@@ -78,7 +77,7 @@ async def test_of_two_objects_with_one_name_the_older_gets_it() -> None:
 async def test_a_database_that_a_person_has_created_again_is_kept(noticed: bool) -> None:
     async with running_system() as system:
         await create_dbaas(system, database())
-        await asyncio.sleep(100)
+        await asyncio.sleep(100)  # longer than the setting propagation-window (60 s)
         await delete_in_console(system, "DBaaSDatabase")
         await create_in_console(system, "DBaaSDatabase")
         if noticed:
@@ -116,13 +115,12 @@ async def test_a_lost_database_is_created_again_only_with_an_annotation_on_its_o
 async def test_a_database_that_is_found_after_a_lost_response_is_deleted_only_with_its_dbaas(alone: bool) -> None:
     async with running_system() as system:
         await create_dbaas(system)
-        # `work`: the cloud performs the request anyway.
         await fail_creates(system, "DBaaSDatabase", {"status": 500, "work": True})
         await system.apply(database())
         assert "somebody else may have created" in await until_reason_message(system, "DBaaSDatabase", "Available")
         assert (await system.status("DBaaSDatabase", "shop"))["origin"] == "Adopted"
         await system.delete_and_wait("DBaaSDatabase" if alone else "Project", "shop", within=600)
-        assert await cloud_names(system) == ["shop"] * alone
+        assert await cloud_names(system) == (["shop"] if alone else [])
 
 
 async def test_a_database_that_appears_after_a_refusal_can_be_adopted_as_the_message_says() -> None:
@@ -141,7 +139,7 @@ async def test_a_database_that_appears_after_a_refusal_can_be_adopted_as_the_mes
 async def test_a_database_whose_object_has_lost_its_annotations_is_deleted_only_when_confirmed() -> None:
     async with running_system() as system:
         await create_dbaas(system, database())
-        await system.replace(database())
+        await system.replace(database())  # removes the annotations
         await asyncio.sleep(60)
         await system.delete("DBaaSDatabase", "shop")
         assert "is recorded only in the status" in await until_reason_message(system, "DBaaSDatabase", "Ambiguous")

@@ -45,7 +45,7 @@ async def test_a_changed_secret_changes_the_password_once_and_keeps_the_user() -
         await asyncio.sleep(100)
         since = await last_call_number(system)
         await set_password(system, valid_password(2))
-        await system.until(lambda: cloud_has_password(system, valid_password(2)), within=25)
+        await system.until(lambda: cloud_has_password(system, valid_password(2)), within=25)  # a read every 20 s
         await asyncio.sleep(900)
         assert [(write["method"], write["path"].rpartition("/")[2]) for write in await system.writes(since)] == [
             ("PUT", "password")
@@ -59,21 +59,21 @@ async def test_a_refused_password_is_not_quoted_and_the_next_password_is_sent(ex
     async with running_system(environ=DEBUG) as system:
         await system.set_quirks(refusalQuotesPassword=True)
         await create_dbaas(system, *([dbaas_user()] if exists else []))
-        await asyncio.sleep(700)
+        await asyncio.sleep(700)  # a DBaaS counts as new for ten minutes, in which it may refuse good passwords
         await set_password(system, "tooweakword")
         await system.apply(*([] if exists else [dbaas_user()]))
         message = await until_reason_message(system, "DBaaSUser", "ValidationFailed")
         assert "Put another password into the Secret password of spec.passwordFrom" in message
         await assert_not_reported(system, "tooweakword")
         await set_password(system, valid_password(2))
-        await asyncio.sleep(45)
+        await asyncio.sleep(45)  # longer than the 20 s between two reads of a Secret
         assert await cloud_has_password(system, valid_password(2))
         await until_reason_message(system, "DBaaSUser", "Available")
 
 
 async def test_a_cloud_that_cannot_change_passwords_keeps_the_user() -> None:
     async with running_system() as system:
-        await system.set_quirks(noPasswordCall=404)
+        await system.set_quirks(noPasswordCall=404)  # the response to every change of a password
         await create_dbaas(system, dbaas_user())
         await set_password(system, valid_password(2))
         await asyncio.sleep(900)
@@ -98,6 +98,7 @@ async def test_a_missing_secret_or_one_of_another_type_is_named() -> None:
 
 
 async def test_a_user_is_adopted_only_with_a_grant_and_keeps_its_password() -> None:
+    """This grant is the annotation allow-adoption-in of the Namespace, not a DBaaSGrant."""
     async with running_system() as system:
         await create_dbaas(system)
         await create_in_console(system, "DBaaSUser", password=valid_password(7))
@@ -125,7 +126,7 @@ async def patch_secret_and_wait(system: System, **metadata: dict[str, str]) -> N
     await asyncio.sleep(45)
 
 
-async def set_status(system: System, **status: str | None) -> None:
+async def patch_status(system: System, **status: str | None) -> None:
     await restore_status(dbaas_user() | {"status": status}, system)
 
 
@@ -193,11 +194,11 @@ async def test_a_status_without_a_digest_sends_nothing_and_gets_one(origin: str)
     async with running_system() as system:
         await (adopt_user(system) if origin == "adopted" else create_dbaas(system, dbaas_user()))
         since = await last_call_number(system)
-        await set_status(system, secretDigest=None)
+        await patch_status(system, secretDigest=None)
         await asyncio.sleep(30)
         await patch_secret_and_wait(system, labels={"team": "shop"})
-        if origin == "adopted":  # the Secret changed during the upgrade
-            await set_status(system, secretDigest=None, sentSecret="uid/1/password unsent")
+        if origin == "adopted":  # the Secret changed during the upgrade, so the status has an older version of it
+            await patch_status(system, secretDigest=None, sentSecret="uid/1/password unsent")
             await asyncio.sleep(30)
         assert await system.writes(since) == []
         await set_password(system, valid_password(2))
@@ -207,7 +208,6 @@ async def test_a_status_without_a_digest_sends_nothing_and_gets_one(origin: str)
 async def test_the_old_password_is_sent_again_if_the_reply_to_a_new_one_was_lost() -> None:
     async with running_system() as system:
         await create_dbaas(system, dbaas_user())
-        # `work`: the cloud performs the request anyway.
         await system.inject_faults({"match": {"method": "PUT"}, "times": 1, "then": {"status": 504, "work": True}})
         await set_password(system, valid_password(2))
         await system.until(lambda: cloud_has_password(system, valid_password(2)), within=25, every=0.01)
@@ -243,7 +243,7 @@ async def test_a_password_with_a_final_line_break_is_not_sent(exists: bool, end:
         assert await cloud_has_password(system, valid_password(2))
 
 
-# Too short, too long, or without a sign.
+# Too short, too long (twice), and without a special character.
 @pytest.mark.parametrize("password", ["aaaa", "Zz9#" * 6, "Zz9#" * 8, "Zz9z" * 3])
 @pytest.mark.sample(1)
 async def test_a_bad_password_is_reported_at_once_on_a_new_server(password: str) -> None:
@@ -262,7 +262,7 @@ async def test_a_bad_password_is_reported_at_once_on_a_new_server(password: str)
 
 async def test_a_good_password_gets_through_soon_if_a_new_server_refuses_it_at_first() -> None:
     async with running_system() as system:
-        await system.set_quirks(usersLag=200.0)
+        await system.set_quirks(usersLag=200.0)  # seconds in which a new DBaaS refuses every password
         await create_dbaas(system)
         await system.apply(dbaas_user())
         await system.until(system.all_active, within=300, every=1)
@@ -285,7 +285,7 @@ async def test_a_secret_that_is_added_during_an_upgrade_sets_the_password() -> N
         await adopt_user(system, with_secret=False)
         await system.patch("DBaaSUser", "shop", {"metadata": {"annotations": {SUSPEND: "true"}}})
         await asyncio.sleep(2)
-        await set_status(system, sentSecret=None)
+        await patch_status(system, sentSecret=None)
         await system.patch(
             "DBaaSUser", "shop", {"metadata": {"annotations": {SUSPEND: None}}, "spec": dbaas_user()["spec"]}
         )

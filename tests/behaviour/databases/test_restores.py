@@ -21,7 +21,7 @@ KIND, BACKUP, DATABASE = "DBaaSRestore", "DBaaSBackup", "DBaaSDatabase"
 RESTORE_REQUESTS = {"method": "POST", "path": "/restore$"}
 SLOW = Timings({**FAST.durations, KIND: {"create": AfterSeconds(200)}})
 LONG_WAIT = 100
-"""Seconds that are more than a create window."""
+"""Seconds; more than the setting propagation-window (60 s)."""
 
 pytestmark = pytest.mark.kinds(KIND)
 
@@ -44,7 +44,7 @@ async def create_stack(system, **annotations):
 
 
 async def restore_requests(system):
-    return [call for call in await system.calls(method="POST") if call["path"].endswith("/restore")]
+    return await system.calls(**RESTORE_REQUESTS)
 
 
 async def until_object_has_reason(system, reason, name="undo", kind=KIND):
@@ -76,9 +76,8 @@ async def test_a_restore_waits_for_the_consent_and_blocks_the_deletion_of_its_ba
         assert not call["requestBody"]
 
         await system.delete(BACKUP, "shop")
-        assert "Still used by DBaaSRestore default/undo" in await until_object_has_reason(
-            system, "InUse", "shop", BACKUP
-        )
+        message = await until_object_has_reason(system, "InUse", name="shop", kind=BACKUP)
+        assert "Still used by DBaaSRestore default/undo" in message
         await system.delete("Project", "shop")
         await until_all_deleted(system, within=400)
         await assert_no_rejected_writes(system)
@@ -122,7 +121,6 @@ async def test_the_consent_of_a_database_of_the_same_name_on_another_server_does
 
 @pytest.mark.parametrize(
     "fault",
-    # `work`: the cloud performs the request anyway.
     [{"drop": "after"}, pytest.param({"status": 429, "work": True}, marks=pytest.mark.quick), {"status": 403}],
 )
 async def test_a_request_without_an_acceptance_is_never_repeated(fault):
@@ -183,7 +181,7 @@ async def test_a_running_restore_is_not_ready_and_its_deletion_waits_and_deletes
 async def test_a_restore_waits_some_seconds_if_the_cloud_shows_no_progress():
     async with running_system() as system:
         await create_stack(system, allow_restore="undo")
-        await system.set_quirks(silentDatabaseRestore=True)
+        await system.set_quirks(silentDatabaseRestore=True)  # the DBaaS stays Active
         await system.apply(restore())
         assert 15 <= await system.seconds_until(system.all_active) < 40
 
@@ -223,7 +221,7 @@ async def test_neither_a_replace_nor_the_same_manifest_repeats_the_restore():
         await system.apply(restore())
         message = await until_object_has_reason(system, "ConsentMissing")
         assert len(await restore_requests(system)) == 1
-        await system.annotate(DATABASE, "shop", allow_restore=message.rpartition("=")[2].rstrip("`"))
+        await system.annotate(DATABASE, "shop", allow_restore=message.rpartition("=")[2].rstrip("`"))  # as advised
         await until_object_has_reason(system, "Available")
         assert len(await restore_requests(system)) == 2
 
@@ -284,8 +282,8 @@ async def test_a_plan_marks_the_overwrite_and_foresees_a_missing_consent():
     async with running_system() as system:
         await create_stack(system)
         report = await plan(system, restore())
-        # Without and with --detailed-exitcode.
-        assert (exit_codes(report)[0], "does not allow this restore" in " ".join(map(str, report.lines))) == (1, True)
+        assert exit_codes(report)[0] == 1  # without --detailed-exitcode
+        assert "does not allow this restore" in " ".join(map(str, report.lines))
         report = await plan(system, *stack(allow_restore="undo"), restore())
         assert report.lines[:2] == [
             "+ DBaaSRestore default/undo  (overwrites all data of DBaaSDatabase default/shop)",
@@ -304,10 +302,10 @@ async def test_a_database_keeps_its_resource_if_a_restore_gives_it_a_new_creatio
         await system.apply(restore())
         await until_object_has_reason(system, "Available")
         if not by_restore:  # a person replaces the database much later
-            await asyncio.sleep(3700)
+            await asyncio.sleep(3700)  # longer than the hour in which a new date counts as the work of the restore
             await delete_in_console(system, DATABASE)
             await create_in_console(system, DATABASE)
-        await asyncio.sleep(400)
+        await asyncio.sleep(400)  # longer than the setting listing-age (300 s)
         status = await system.status(DATABASE, "shop")
         assert (status["phase"], status["origin"]) == ("Active" if by_restore else "Failed", "Created")
         if by_restore:

@@ -73,13 +73,13 @@ async def test_a_volume_waits_for_its_copies_and_leaves_an_orphaned_backup_only_
         )
         await system.delete(*SNAPSHOT)
         await asyncio.sleep(60)
-        assert len(await kinds.deleted_paths(system)) == 1
+        assert len(await kinds.deleted_paths(system)) == 1  # only the snapshot
         await system.annotate(*BACKUP, delete_policy="orphan")
         await system.delete(*BACKUP)
         assert "'year-end'" in await until_object_has_reason(system, VOLUME, "BackupsExist")
         await asyncio.sleep(60)
         assert len(await kinds.deleted_paths(system)) == 1
-        await system.annotate(*VOLUME, allow_delete=VOLUME[1])
+        await system.annotate(*VOLUME, allow_delete=VOLUME[1])  # the value is the name of the object
         await asyncio.sleep(10)
         assert {row["kind"] for row in await system.resources()} == {"Project", "Backup"}
 

@@ -88,7 +88,7 @@ async def test_a_backup_waits_for_the_later_increments_of_its_chain() -> None:
 async def test_a_schedule_keeps_the_backup_before_an_incremental_one() -> None:
     async with running_system() as system:
         await schedules.create_schedule(system, schedules.schedule(keep=1))
-        await schedules.run_nights(system, 2)  # days of July 2026
+        await schedules.run_nights(system, 2)  # the numbers are days of July 2026
         await system.apply_until_active(backup("changes", type_="Incremental"))
         await schedules.run_nights(system, 3, 4)
         expected = ["changes", *schedules.copy_names_of_days(2, 4)]
@@ -115,7 +115,7 @@ async def test_a_registry_waits_while_its_volume_is_to_be_kept(policy: dict[str,
 async def test_a_restore_names_the_other_databases_and_needs_the_consent_of_a_kept_one(kept: dict) -> None:
     async with running_system() as system:
         await system.apply(restores.database("ledger", **kept), restores.database("scratch"))
-        await restores.create_stack(system)
+        await restores.create_stack(system)  # the database shop and its backup
         await system.apply(restores.restore())
         assert "other databases untouched: 'ledger', 'scratch'" in await restores.until_object_has_reason(
             system, "ConsentMissing"

@@ -27,7 +27,7 @@ async def delete(system: System, *keys: tuple[str, str], pause: float = 0.0) -> 
 
 
 async def assert_nothing_is_deleted(system: System) -> None:
-    await asyncio.sleep(45)
+    await asyncio.sleep(45)  # longer than the 30 s in which deletions count as requested together
     assert await kinds.deleted_paths(system) == []
 
 
@@ -107,7 +107,7 @@ async def test_an_owner_that_skips_its_check_leaves_the_check_to_its_children() 
     async with running_system() as system:
         await system.apply_until_active(*stack_of("server"))
         await system.annotate(*SERVER, delete_policy="orphan")
-        await system.annotate("VPC", "shop", allow_delete="shop")
+        await system.annotate("VPC", "shop", allow_delete="shop")  # skips the check
         await delete(system, SERVER, ("VPC", "shop"), GROUP, *RULES)
         await asyncio.sleep(45)
         assert await kinds.deleted_paths(system, "Subnet")
@@ -196,7 +196,7 @@ async def test_a_child_with_two_candidate_resources_blocks_the_deletion_of_its_s
         duplicate = {"kind": "VPC", "projectId": project["id"], "name": "shop", "tags": tags}
         first, _ = [await system.admin("POST", "resources", duplicate) for _ in range(2)]
         await until_reason_message(system, "VPC", "Ambiguous")
-        await delete(system, ("Project", "shop"), *[("VPC", "shop"), ("ElasticIP", "shop")] * together)
+        await delete(system, ("Project", "shop"), *([("VPC", "shop"), ("ElasticIP", "shop")] if together else []))
         assert "VPC default/shop cannot be deleted" in await until_reason_message(system, "Project", "DeletionBlocked")
         await assert_nothing_is_deleted(system)
         await system.admin("DELETE", f"resources/{first['id']}")

@@ -72,7 +72,7 @@ async def test_every_form_in_which_the_cloud_reports_a_deleted_resource_is_under
         outcomes = {}
         for pair in RESPONSE_PAIRS:
             await system.apply_until_active(item)
-            await asyncio.sleep(70)  # a 404 for a new resource proves nothing
+            await asyncio.sleep(70)  # a 404 proves nothing within the setting propagation-window (60 s)
             outcomes[pair] = await delete_with_responses(system, kind, *pair)
         # An unexpected 404 is read again after the project has answered.
         for pair, (outcome, calls) in outcomes.items():
@@ -86,7 +86,6 @@ async def delete_with_responses(
     resource = (await system.status(kind, kinds.name(kind)))["resourceID"]
     body = {"metadata": {"id": resource, "name": kinds.name(kind), "tags": []}, "properties": {}}
     item = {"path": f"/{resource}$"}
-    # `work`: the cloud performs the request anyway.
     await system.inject_faults(
         {"match": {"method": "DELETE", **item}, "then": {**DELETE_RESPONSES[delete_response], "work": True}},
         {"match": {"method": "GET", **item}, "then": GONE_RESPONSES[get_response](body)},
@@ -124,9 +123,8 @@ async def test_an_invalid_id_in_the_status_causes_no_wrong_delete(kind: str) -> 
 @pytest.mark.parametrize("invalid_id", INVALID_IDS)
 @pytest.mark.field_case(9)
 def test_paths_with_invalid_segments_are_rejected(invalid_id: str) -> None:
-    """An invalid segment in any part of a path raises an error before a request is sent."""
     for kind in kinds.KINDS.values():
-        for part in (*kind.collection.placeholders, "own"):
+        for part in (*kind.collection.placeholders, "own"):  # the IDs of the parents, and the resource's own
             ids = dict.fromkeys((*kind.collection.placeholders, "own"), "0123456789abcdef01234567") | {part: invalid_id}
             with pytest.raises(ValueError, match="is not valid in the path"):
                 paths.item_path(kind.collection.at(ids), ids["own"])
@@ -233,7 +231,7 @@ async def test_a_resource_that_is_deleted_outside_of_kubernetes_is_not_replaced_
         await system.until(lambda: has_ready_status(system, kind, "False"), within=30)
         assert await system.writes(since) == []
         await system.admin("DELETE", f"resources/{resource}")
-        if not kind_data(kind).recreated:
+        if not kind_data(kind).recreated:  # the default of on-external-delete depends on the kind
             await system.until(lambda: has_ready_reason(system, kind, "ExternallyDeleted"), within=60)
             assert (await kinds.subject_status(system, kind))["phase"] == "Failed"
             assert await system.writes(since) == []

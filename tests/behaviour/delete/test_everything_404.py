@@ -32,8 +32,9 @@ async def deleted_ids(system: System, since: int) -> list[str]:
     return [row["path"].rpartition("/")[2] for row in rows if row["status"] < 300]
 
 
-async def assert_deletion_waits(system: System, kind: str) -> None:
-    assert (await phase_and_conditions(system, kind))[:3] == ("Deleting", "False", "TenantUnreadable")
+async def assert_deletion_waits(system: System, kind: str, reason: str = "TenantUnreadable") -> None:
+    phase, ready_status, ready_reason, _ = await phase_and_conditions(system, kind)
+    assert (phase, ready_status, ready_reason) == ("Deleting", "False", reason)
 
 
 @pytest.mark.quick
@@ -44,7 +45,7 @@ async def test_a_deletion_waits_while_the_whole_tenant_looks_empty(kind: str, va
         await system.apply(another_project())
         resource = await kinds.create_subject(system, kind)
         since = await last_call_number(system)
-        await system.inject_faults(*EMPTY_TENANT[variant])
+        await system.inject_faults(*EMPTY_TENANT[variant])  # 404 with a JSON problem document, or without a body
         await system.delete(kind, kinds.name(kind))
         await asyncio.sleep(115)  # just under two windows
         await assert_deletion_waits(system, kind)
@@ -106,7 +107,7 @@ async def test_a_deletion_waits_as_long_as_a_404_cannot_be_confirmed(kind: str, 
         await system.inject_faults(*rules)
         await system.delete(kind, kinds.name(kind))
         await asyncio.sleep(180)  # longer than two propagation windows
-        assert (await phase_and_conditions(system, kind))[:3] == ("Deleting", "False", "ApiUnreachable")
+        await assert_deletion_waits(system, kind, "ApiUnreachable")
         await system.admin("DELETE", "faults")
         await system.until(lambda: is_subject_gone(system, kind), within=within)
         assert await deleted_ids(system, since) == [resource]

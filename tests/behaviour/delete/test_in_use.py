@@ -139,7 +139,7 @@ async def test_a_protected_server_protects_what_it_uses(deleted: bool) -> None:
         for kind, name in USED_OBJECTS:
             await system.delete(kind, name)
         await asyncio.sleep(60)
-        for kind, name in USED_OBJECTS:
+        for kind, name in USED_OBJECTS:  # the subnet and the group are deleted together with their VPC
             assert await is_in_use(system, kind, name) or kind in ("Subnet", "SecurityGroup"), f"{kind} {name}"
         assert await system.writes(since) == []
         await system.annotate("CloudServer", "shop", deletion_protection=None)

@@ -55,7 +55,7 @@ async def test_a_volume_keeps_waiting_when_its_protected_project_has_no_object(n
         await system.annotate("Project", "shop", **PROTECTED)
         await delete_objects(system, items)
         await until_reason_message(system, "BlockStorage", "DeletionBlocked")
-        await system.patch("Project", "shop", {"metadata": {"finalizers": None}})
+        await system.patch("Project", "shop", {"metadata": {"finalizers": None}})  # removes the object
         await INTERRUPTIONS[name](system, "BlockStorage")
         await asyncio.sleep(330)  # until the next periodic read of the cloud
         assert "has no object" in await until_reason_message(system, "BlockStorage", "DeletionBlocked")
@@ -70,7 +70,7 @@ async def test_a_volume_keeps_waiting_when_its_protected_project_has_no_object(n
 @pytest.mark.parametrize("name", INTERRUPTIONS)
 async def test_a_copy_keeps_waiting_when_its_source_is_orphaned(name):
     async with running_system() as system:
-        await apply_and_wait(system, network()[0], *volume())
+        await apply_and_wait(system, network()[0], *volume())  # a Project, a volume and its Backup
         await system.annotate("BlockStorage", "shop", **PROTECTED)
         await delete_objects(system, volume())
         await until_reason_message(system, "Backup", "WaitingForSource")

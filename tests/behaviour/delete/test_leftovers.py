@@ -90,7 +90,7 @@ async def test_a_volume_and_a_part_in_use_are_kept_and_named() -> None:
         await system.apply(*(item for item in stack_of("server") if item["kind"] not in ("Project", "VPC", "Subnet")))
         await system.until(system.all_active)
         [server] = await system.resources("CloudServer")
-        await system.admin("POST", f"resources/{server['id']}", {"uses": [group["id"]]})
+        await system.admin("POST", f"resources/{server['id']}", {"uses": [group["id"]]})  # the server uses the group
         await delete(system, ("KaaS", "shop"))
         await until_objects_are_gone(system, ("KaaS", "shop"))
         [volume] = [row for row in await system.resources("BlockStorage") if row["name"].startswith("pvc-")]

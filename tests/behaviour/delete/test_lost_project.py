@@ -64,7 +64,7 @@ async def test_an_object_is_removed_after_its_project_was_deleted_in_the_console
         assert [row["status"] for row in await system.writes(since)] in ([], [404])
         await assert_one_deleted_event(system, uid)
         responses = [(row["path"], row["status"]) for row in await system.calls(since)]
-        assert responses.count((f"/projects/{project_id}", 404)) >= 2
+        assert responses.count((f"/projects/{project_id}", 404)) >= 2  # the loss was confirmed
 
 
 @pytest.mark.parametrize("kind", kinds.CHILDREN)

@@ -47,7 +47,7 @@ async def test_a_protected_owner_keeps_all_its_contents(owner, order):
         kept = await resource_ids(system, *(item["kind"] for item in items))
         await delete_in_order(system, items, order)
         message = await until_reason_message(system, items[1]["kind"], "DeletionBlocked")
-        await asyncio.sleep(45)
+        await asyncio.sleep(45)  # longer than the 30 s in which deletions count as requested together
         assert kept <= await resource_ids(system)
         assert f"inside {items[0]['kind']} default/shop, which is protected" in message
         await system.annotate(items[0]["kind"], "shop", deletion_protection=None)
@@ -130,7 +130,7 @@ async def test_a_grant_waits_with_its_database_if_the_deletion_of_the_server_was
         items = database_server(**PROTECTED)
         await apply_and_wait(system, *network(), *items)
         since = await last_call_number(system)
-        await delete_objects(system, items[1:])
+        await delete_objects(system, items[1:])  # all but the DBaaS
         await until_reason_message(system, "DBaaSGrant", "DeletionBlocked")
         await asyncio.sleep(45)
         assert await system.writes(since) == []
@@ -182,7 +182,7 @@ async def test_removing_the_finalizer_of_a_protected_server_does_not_release_its
 )
 async def test_a_resource_without_an_object_stops_the_deletion_before_it_begins(kind, foreign_kind, parent_kind):
     async with running_system() as system:
-        await apply_and_wait(system, *shop())
+        await apply_and_wait(system, *shop())  # a network, a DBaaS, a KMS and a volume, with their contents
         [project], [parent] = await system.resources("Project"), await system.resources(parent_kind)
         parents = {"projectId": project["id"]} | ({} if parent_kind == "Project" else {"parentId": parent["id"]})
         row = await system.admin("POST", "resources", {"kind": foreign_kind, "name": "console", **parents})
@@ -226,7 +226,7 @@ async def test_a_deletion_that_waited_for_something_else_continues_without_the_o
 
 async def test_a_protected_owner_counts_if_the_reference_to_it_cannot_be_read():
     async with running_system() as system:
-        items = [renamed(network()[0], "shop", **PROTECTED), volume()[0]]
+        items = [renamed(network()[0], "shop", **PROTECTED), volume()[0]]  # a Project and a BlockStorage
         await apply_and_wait(system, *items)
         stored = await system.get("BlockStorage", items[1]["metadata"]["name"])
         stored["spec"]["projectReference"] = {}  # as a looser schema would have stored it
@@ -241,7 +241,7 @@ async def test_a_descendant_that_another_project_uses_stops_the_deletion_before_
     async with running_system() as system:
         other = [cloud_object("Project", "other", {}), cloud_object("VPC", "other", {"projectReference": ref("other")})]
         peering = cloud_object("VPCPeering", "link", {"vpcReference": ref("other"), "remoteVpcReference": ref("shop")})
-        await apply_and_wait(system, *network()[:2], volume()[0], *other, peering)
+        await apply_and_wait(system, *network()[:2], volume()[0], *other, peering)  # Project, VPC and volume
         since = await last_call_number(system)
         await system.delete("Project", "shop")
         assert "still used by VPCPeering default/link" in await until_reason_message(

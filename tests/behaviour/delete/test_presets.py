@@ -22,7 +22,7 @@ async def import_project_with_presets(system: System) -> list[dict[str, Any]]:
     await system.annotate("Project", "shop", delete_policy="orphan")
     await system.delete("Project", "shop")
     await system.until(system.all_gone)
-    _, items = await run_import(system, project, take_over=True)
+    _, items = await run_import(system, project, take_over=True)  # into the Namespace "adopted"
     for item in items:
         item["metadata"]["annotations"][DELETE_POLICY] = "delete"
     await system.apply(*items)

@@ -104,7 +104,7 @@ async def test_children_inherit_delete_policy_orphan(parent: str) -> None:
     """All descendants are removed and all resources are kept, even if a child has `delete-policy: delete`."""
     async with running_system() as system:
         since = await create_stack_without(system, *(() if parent == "Project" else ("CloudServer",)))
-        removed_objects = {"Project": 9, "VPC": 5, "SecurityGroup": 3}[parent]
+        min_removed = {"Project": 8, "VPC": 4, "SecurityGroup": 2}[parent]  # of the parent and its descendants
         await system.annotate("SecurityRule", kinds.name("SecurityRule"), delete_policy="delete")
         resources = await resource_ids(system)
         objects = len(await system.objects())
@@ -112,7 +112,7 @@ async def test_children_inherit_delete_policy_orphan(parent: str) -> None:
         await delete_subject(system, parent, within=120)
         assert await system.writes(since) == []
         assert await resource_ids(system) == resources
-        assert objects - len(await system.objects()) >= removed_objects - 1  # the parent and its descendants
+        assert objects - len(await system.objects()) >= min_removed
 
 
 @pytest.mark.sample(1)
@@ -153,7 +153,7 @@ async def test_a_deletion_waits_while_kubernetes_denies_its_lists() -> None:
         await system.apply(project(), vpc())
         await asyncio.sleep(5.2)  # the resource is ready in the cloud, but the object does not show it yet
         assert (await system.status("VPC", "net-a"))["phase"] == "Provisioning"
-        injection = forbid(system, is_selection)
+        injection = forbid(system, is_selection)  # lists with a label selector
         await system.delete("VPC", "net-a")
         await asyncio.sleep(90)
         item = await system.get("VPC", "net-a")

@@ -45,7 +45,7 @@ async def assert_pauses_grow(system: System, since: int) -> None:
     assert len(pauses) >= 4
     assert all(later >= earlier * 0.8 / 1.2 - 1 for earlier, later in pairwise(pauses)), str(pauses)
     assert pauses[0] < 10
-    assert 240 <= max(pauses) <= 365
+    assert 240 <= max(pauses) <= 365  # 300 s, with jitter
 
 
 @pytest.mark.kinds(*SERVER_KINDS)
@@ -122,7 +122,7 @@ async def test_the_default_resource_cannot_be_deleted(kind: str) -> None:
         item = await live_subject(system, kind)
         assert f"To delete a default {DEFAULTS[kind]}" in item["status"]["message"]
         assert (item["status"]["phase"], condition(item, "Ready")["status"]) == ("Deleting", "False")
-        await asyncio.sleep(1500)
+        await asyncio.sleep(1500)  # long enough for the pauses to reach five minutes
         item = await live_subject(system, kind)
         assert f"To delete a default {DEFAULTS[kind]}" in item["status"]["message"]
         await assert_pauses_grow(system, since)

@@ -61,7 +61,7 @@ async def test_snapshots_on_a_later_page_block_the_deletion() -> None:
         await system.delete("BlockStorage", "shop")
         await system.until_reason("BlockStorage", "shop", "SnapshotsExist", within=7)
         first = await system.status("BlockStorage", "shop")
-        await asyncio.sleep(400)
+        await asyncio.sleep(400)  # longer than the longest pause between two attempts (300 s)
         item = await system.get("BlockStorage", "shop") or {}
         assert item["status"]["message"].partition(RETRY)[0] == first["message"].partition(RETRY)[0]
         assert (item["status"]["phase"], item["status"]["resourceID"]) == ("Deleting", volume)
@@ -73,7 +73,7 @@ async def test_snapshots_on_a_later_page_block_the_deletion() -> None:
         assert [event["type"] for event in events] == ["Warning"]
         assert await system.writes(since) == []
         await system.admin("DELETE", f"resources/{snapshot_ids['before-upgrade']}")
-        await asyncio.sleep(400)
+        await asyncio.sleep(400)  # the setting phase-timeout (600 s) is over now
         item = await system.get("BlockStorage", "shop") or {}
         assert (condition(item, "Ready")["reason"], condition(item, "Stalled")["status"]) == ("Timeout", "True")
         assert f"it still has snapshots: 'after-upgrade' ({snapshot_ids['after-upgrade']})" in item["status"]["message"]
@@ -86,7 +86,6 @@ async def test_snapshots_on_a_later_page_block_the_deletion() -> None:
 
 @pytest.mark.parametrize("failure", sorted(LIST_FAILURES))
 async def test_the_deletion_waits_while_the_snapshots_cannot_be_listed(failure: str) -> None:
-    """The operator sends no DELETE until it knows whether there are snapshots."""
     async with running_system() as system:
         await create_volumes(system)
         await asyncio.sleep(20)
@@ -109,12 +108,12 @@ async def test_the_deletion_waits_while_the_list_of_snapshots_changes_between_it
         await create_volumes(system, "other-volume")
         await create_snapshot(system, "first-of-another", volume_name="other-volume")
         await create_snapshot(system, "second-of-another", volume_name="other-volume")
-        snapshot_id = await create_snapshot(system, "first-of-third-page")
-        await system.set_quirks(pageLimit=2, skipOnPaging=True)
+        snapshot_id = await create_snapshot(system, "first-of-second-page")
+        await system.set_quirks(pageLimit=2, skipOnPaging=True)  # the first item of each later page is missing
         since = await last_call_number(system)
         await system.delete("BlockStorage", "shop")
         await asyncio.sleep(120)
-        assert len(await system.calls(since, path="/snapshots")) >= 4
+        assert len(await system.calls(since, path="/snapshots")) >= 4  # two pages, at least twice
         assert await system.writes(since) == []
         await system.set_quirks(skipOnPaging=False)
         await system.until_reason("BlockStorage", "shop", "SnapshotsExist", within=150)
@@ -123,7 +122,6 @@ async def test_the_deletion_waits_while_the_list_of_snapshots_changes_between_it
 
 
 async def test_a_404_for_an_empty_list_of_snapshots_does_not_block_the_deletion() -> None:
-    """Some lists respond with 404 when they are empty. The volume is deleted."""
     async with running_system() as system:
         await create_volumes(system)
         await system.set_quirks(emptyListIs404=True)

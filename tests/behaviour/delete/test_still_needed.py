@@ -92,7 +92,7 @@ async def assert_continues_when_free(system: System, field: str, since: int) -> 
     await system.until(lambda: is_resource_free(system, field), within=60, every=0.1)
     await system.until(lambda: system.calls(since, method="POST"), within=30)
     await system.until(lambda: is_second_ready(system), within=30)
-    assert [row["status"] // 100 for row in await system.writes(since) if row["method"] == "POST"] == [2]
+    assert [row["status"] // 100 for row in await system.writes(since) if row["method"] == "POST"] == [2]  # one 2xx
 
 
 @pytest.mark.sample(2)

@@ -42,9 +42,8 @@ async def test_a_protected_volume_keeps_its_backup_until_the_protection_ends() -
 
 async def test_a_volume_in_use_keeps_its_backup_unless_that_is_deleted_on_purpose() -> None:
     async with running_system() as system:
-        await shop.apply_and_wait(
-            system, *kinds.prerequisites("CloudServer"), kinds.subject("CloudServer"), shop.volume()[1]
-        )
+        _, backup = shop.volume()  # the server's boot volume has the same name as this volume
+        await shop.apply_and_wait(system, *kinds.prerequisites("CloudServer"), kinds.subject("CloudServer"), backup)
         await delete(system, VOLUME, BACKUP)
         await assert_nothing_is_deleted(system)
         assert "still used by CloudServer default/shop" in await until_reason_message(
@@ -163,7 +162,7 @@ async def test_a_namespace_that_is_deleted_after_its_blocked_project_destroys_no
 
 async def test_a_project_deletes_the_snapshot_of_a_registry_before_the_registry() -> None:
     async with running_system() as system:
-        await system.set_quirks(registryTakesVolume=True)
+        await system.set_quirks(registryTakesVolume=True)  # the volume is deleted with its registry
         snapshot = cloud_object("Snapshot", "shop", {"volumeReference": ref("registry")})
         await shop.apply_and_wait(
             system, *kinds.prerequisites("ContainerRegistry"), kinds.subject("ContainerRegistry"), snapshot

@@ -47,6 +47,7 @@ CONSOLE_VALUES = {
     ("VPNTunnel", "peerAddress"): "203.0.113.30",
     ("ScheduledJob", "enabled"): False,
 }
+"""The values that a person sets in the console."""
 SPEC_VALUES = {
     ("Project", "description"): "words of the owner",
     ("Subnet", "dhcp.enabled"): False,
@@ -93,7 +94,7 @@ async def test_drift_is_corrected(kind: str, field: str, policy: str | None) -> 
         await system.until(lambda: cloud_value(system, kind, resource, field) == wanted, within=15)
         await system.until(lambda: is_up_to_date(system, kind), within=15)
         await asyncio.sleep(30)
-        assert (await is_up_to_date(system, kind), await writes_since(system, since)) == (True, [("PUT", 2)])
+        assert (await is_up_to_date(system, kind), await writes_since(system, since)) == (True, [("PUT", 2)])  # 2xx
         assert await event_reasons(system, kind) == ["DriftCorrected", "Updated"]
 
 

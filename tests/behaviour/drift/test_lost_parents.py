@@ -15,7 +15,7 @@ from tests.support.system import System, running_system
 RECREATE = {"arubacloud.com/on-external-delete": "recreate"}
 
 CASES = [
-    pytest.param(child, lost, marks=[pytest.mark.kinds(child), *[pytest.mark.quick] * (child == "Subnet")])
+    pytest.param(child, lost, marks=[pytest.mark.kinds(child), *([pytest.mark.quick] if child == "Subnet" else [])])
     for child, lost in (
         ("Subnet", "VPC"),
         ("SecurityRule", "VPC"),
@@ -41,7 +41,7 @@ async def create_with_parents(system: System, child: str, annotations: dict[str,
 async def delete_in_console(system: System, kind: str, noticed_by: str) -> None:
     """Deletes the resource of a kind's subject, and triggers a reconcile of the subject of `noticed_by`."""
     resource_id = (await kinds.live_subject(system, kind))["status"]["resourceID"]
-    # Without the suffix that follows a name.
+    # The ID of a resource that has only a name is `<name>~<hash>`.
     [row] = [row for row in await system.resources(kind) if resource_id.partition("~")[0] in (row["id"], row["name"])]
     await system.admin("DELETE", f"resources/{row['id']}")
     await system.annotate(noticed_by, kinds.name(noticed_by), reconcile_at="now")
@@ -102,7 +102,7 @@ async def test_young_children_are_not_ready_while_their_absence_is_no_proof_yet(
 
 @pytest.mark.kinds("Subnet")
 async def test_a_create_that_was_refused_as_invalid_is_repeated_for_a_new_parent() -> None:
-    """The cloud may call a request invalid because what it refers to is gone. That must not cost an hour."""
+    """The cloud may call a request invalid because what it refers to is gone. A new parent ends the backoff."""
     async with running_system() as system:
         await create_with_parents(system, "VPC", RECREATE)
         await kinds.fail_creates(system, "Subnet", {"status": 422}, times=1)

@@ -32,19 +32,19 @@ async def change_in_console_and_spec(system: System, kind: str, field: str, memb
 @pytest.mark.quick
 async def test_the_spec_follows_a_new_flavor_and_is_immutable_again_afterwards() -> None:
     async with running_system() as system:
-        await change_in_console_and_spec(system, "CloudServer", "flavorName", "flavorName", "CSO1A2")
+        await change_in_console_and_spec(system, "CloudServer", "flavorName", member="flavorName", value="CSO1A2")
         assert (await try_patch(system, "CloudServer", {"flavorName": "CSO8A16"})).status_code == 422
 
 
 async def test_the_spec_follows_a_volume_that_has_grown() -> None:
     async with running_system() as system:
-        await change_in_console_and_spec(system, "BlockStorage", "sizeGB", "sizeGb", value=70)
+        await change_in_console_and_spec(system, "BlockStorage", "sizeGB", member="sizeGb", value=70)
 
 
 @pytest.mark.kinds("ScheduledJob")
 async def test_the_spec_follows_a_cron_and_can_return_to_the_old_one() -> None:
     async with running_system() as system:
-        await change_in_console_and_spec(system, "ScheduledJob", "cron", "cron", "5 5 * * *")
+        await change_in_console_and_spec(system, "ScheduledJob", "cron", member="cron", value="5 5 * * *")
         await edit(system, "ScheduledJob", "cron", initial_value("ScheduledJob", "cron"))
         await system.until(lambda: is_up_to_date(system, "ScheduledJob"))
-        assert len(await kinds.create_requests(system, "ScheduledJob")) == 2
+        assert len(await kinds.create_requests(system, "ScheduledJob")) == 2  # a new cron replaces the job

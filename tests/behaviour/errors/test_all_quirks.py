@@ -16,7 +16,7 @@ from tests.support.system import running_system
 
 
 def tutorial_manifests() -> str:
-    text = (TOP / "docs/cloud/tutorial.md").read_text()
+    text = (TOP / "docs/cloud/tutorial.md").read_text()  # TOP is the root of the repository
     blocks = re.findall(r"^(apiVersion:.*?)^(?:```|YAML)$", text, re.DOTALL | re.MULTILINE)
     return "---\n".join(blocks).replace("$(cat website-key.pub)", kinds.subject("KeyPair")["spec"]["value"])
 
@@ -25,7 +25,8 @@ def demo_manifests() -> str:
     return (TOP / "hooks/cli/demo/shop.yaml").read_text()
 
 
-PRESET, NO_BODY = {"projectPreset": True}, {"thinCreate": "noBody"}
+PRESET = {"projectPreset": True}  # a new project contains a default VPC
+NO_BODY = {"thinCreate": "noBody"}  # the response to a create has no body
 CASES = [(tutorial_manifests, PRESET), (demo_manifests, NO_BODY)]
 EXHAUSTIVE_CASES = [
     (tutorial_manifests, {}),

@@ -25,7 +25,7 @@ pytestmark = pytest.mark.every_kind
 
 
 CLIENT, SECRET = "aruba-local", "aruba-local-secret"
-RETRY_AFTER = 7
+RETRY_AFTER = 7  # seconds
 
 
 @pytest.mark.quick
@@ -82,10 +82,9 @@ async def keep_revoking(system: System) -> None:
 @pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_an_object_recovers_when_wrong_credentials_are_corrected(kind: str) -> None:
-    """The object shows `CredentialsUnavailable` and becomes Active when the credentials are correct."""
     async with running_system() as system:
         item = await kinds.create_prerequisites(system, kind)
-        await system.admin("POST", "tokens", {"clients": {CLIENT: "another"}, "revoke": "all"})
+        await system.admin("POST", "tokens", {"clients": {CLIENT: "another"}, "revoke": "all"})  # another secret
         await system.apply(item)
         await until_subject_has_reason(system, kind, "CredentialsUnavailable", within=30)
         await asyncio.sleep(60)

@@ -119,7 +119,7 @@ async def test_any_error_body_of_a_rejected_write_becomes_a_readable_message(kin
     async with running_system() as system:
         objects = ObjectPerResponse(system, kind, all_responses())
         if write == "create":
-            await objects.start_responding(by_id=False)
+            await objects.start_responding(by_id=False)  # a new resource is matched by its name
             await objects.apply()
         else:
             await objects.apply()
@@ -145,8 +145,8 @@ async def test_any_error_body_of_a_failed_read_becomes_a_readable_message() -> N
         resource = await kinds.create_subject(system, "VPC")
         cloud = StubbedCloud(system)
         for name, then in all_responses().items():
-            cloud.reads = then
-            await asyncio.sleep(12)
+            cloud.reads = then  # the response to every GET
+            await asyncio.sleep(12)  # longer than ARUBA_LISTING_AGE
             item = await live_subject(system, "VPC")
             assert_readable(name, item["status"])
             assert (item["status"]["phase"], item["status"]["resourceID"]) == ("Active", resource), name
@@ -185,7 +185,7 @@ async def test_a_create_waits_while_the_account_has_a_billing_problem(kind: str)
             condition(await objects.live_object("billing and spec"), "Stalled"),
         )
         assert [conditions[0]["reason"], conditions[1]["status"]] == ["ValidationFailed", "True"]
-        assert_invalid_request_backoff(await objects.attempt_times("billing and spec"), attempts=9)
+        assert_invalid_request_backoff(await objects.attempt_times("billing and spec"), attempts=9)  # in 500 s
         assert (await objects.ready("billing"))["reason"] == "AccountOrBilling"
         assert (await objects.live_object("billing"))["status"]["phase"] == "Creating"
         await assert_billing_error_without_stall(objects)
@@ -228,6 +228,6 @@ async def test_an_update_waits_while_the_account_has_a_billing_problem(kind: str
         assert (ready["status"], ready["reason"]) == ("False", "AccountOrBilling")
         await assert_billing_error_without_stall(objects)
         assert (item["status"]["phase"], item["status"]["resourceID"]) == ("Updating", resource)
-        assert 8 <= len(await objects.attempt_times("billing")) <= 20
+        assert 8 <= len(await objects.attempt_times("billing")) <= 20  # in 500 s, with growing pauses
         objects.cloud_stub.responses.clear()
         await system.until(lambda: has_recovered(objects), within=370, every=5)

@@ -91,7 +91,7 @@ FAULT_SECONDS = 70
 
 
 class ErrorResponseHarness(ObjectPerResponse):
-    """Checks status, retries and recovery for each response."""
+    """Has one object for each response, which is called a case. Checks its status, retries and recovery."""
 
     def __init__(self, system: System, kind: str, write: str, table: dict[str, ExpectedStatus]) -> None:
         self.write = write
@@ -128,15 +128,15 @@ class ErrorResponseHarness(ObjectPerResponse):
             pauses = [later - earlier for earlier, later in pairwise(tries)]
             assert 1 <= len(pauses) <= 14, case  # the most retries within FAULT_SECONDS
             if expected is INVALID:
-                assert len(tries) in (3, 4), case
+                assert len(tries) in (3, 4), case  # at 0, 15, 30 and 60 s
                 assert_invalid_request_backoff(tries, attempts=len(tries))
             at_once = case == "401" and self.write != "creating"
             assert (pauses[0] < 0.5) if at_once else (min(pauses) >= 0.5), case
 
     async def assert_recovery(self, tag: str) -> None:
-        """Ends the responses. One object with an invalid request is deleted, the others are edited and succeed at once.
+        """Ends the responses. Of the objects with an invalid request, one is deleted and the others are edited.
 
-        All remaining objects recover without an edit.
+        These succeed at once. All remaining objects recover without an edit.
         """
         self.cloud_stub.responses.clear()
         invalid = [case for case, expected in self.expected.items() if expected is INVALID]
@@ -175,7 +175,7 @@ async def test_every_error_response_to_a_create_is_shown_and_retried(kind: str) 
         await harness.assert_retries_are_paced()
         first, second = (await harness.attempt_times("503"))[:2]
         assert second - first >= 60  # seconds for which lists may lag
-        await harness.assert_recovery("first")
+        await harness.assert_recovery(tag="first")
         assert await kinds.deleted_paths(system) == []
 
 
@@ -194,7 +194,7 @@ async def test_every_error_response_to_an_update_is_shown_and_retried(kind: str)
         await harness.assert_reasons(has_resource=True)
         await harness.assert_retries_are_paced()
         deleted_id = await harness.id(DELETED_AFTER_REJECTION)
-        await harness.assert_recovery("second")
+        await harness.assert_recovery(tag="second")
         assert [path.rpartition("/")[2] for path in await kinds.deleted_paths(system)] == [deleted_id]
 
 

@@ -29,7 +29,7 @@ FAULT_SECONDS = 150.0
 """More than twice the minute for which reads of the cloud may lag behind its writes."""
 READY = ("Active", "True", "Available", "False")
 """The phase, the status and reason of Ready, and the status of Stalled."""
-RECREATED = [kind for kind in kinds.ALL if kinds.KINDS[kind].recreate]
+RECREATED = [kind for kind in kinds.ALL if kinds.KINDS[kind].recreate]  # by default, after a deletion in the console
 
 
 async def has_status(system: System, kind: str, wanted: tuple[str, str, str, str]) -> bool:
@@ -111,7 +111,7 @@ async def test_a_resource_that_is_really_lost_after_the_fault_is_noticed(kind: s
     async with running_system(environ=SHORT_LISTING_AGE) as system:
         item = await create_with_contents(system, kind, another_project())
         resource = item["status"]["resourceID"]
-        await assert_survives_empty_tenant(system, kind, "problem")
+        await assert_survives_empty_tenant(system, kind, "problem")  # 404 with a JSON problem document
         since = await last_call_number(system)
         await system.admin("DELETE", f"resources/{resource}")
         if kind in RECREATED:

@@ -127,7 +127,7 @@ async def test_the_operator_survives_a_failure_of_the_kubernetes_api(failure: st
         if moment == "idle":
             assert await system.writes() == [row for row in await system.writes() if row["method"] == "POST"]
             assert [item["status"] for item in await system.objects()] == [item["status"] for item in before]
-        assert api.peak_requests(began) <= request_limit(len(items))
+        assert api.peak_requests(began) <= request_limit(len(items))  # in any minute
         api.end()
         await assert_finishes(system, moment)
 
@@ -197,7 +197,7 @@ def _shortest_wait(api: FaultyKubernetes, since: float) -> float:
         if request.at >= since and "/events" not in request.path and "arubacloud" in request.path and request.name:
             times.setdefault(f"{request.method} {request.path}", []).append(request.at)
     gaps = [later - earlier for found in times.values() for earlier, later in pairwise(found)]
-    return min(gaps, default=3.0)
+    return min(gaps, default=3.0)  # without a repetition, the wait of Retry-After was kept
 
 
 # lists that end early

@@ -17,7 +17,7 @@ pytestmark = [pytest.mark.every_kind, pytest.mark.sample(1), pytest.mark.field_c
 
 FORBIDDEN = {"status": 403, "body": {"title": "Forbidden"}}
 TIMEOUT = 640
-"""Seconds after which an object without progress is Failed."""
+"""Seconds after which an object without progress is Failed: the setting phase-timeout (600 s), and one more pass."""
 
 
 async def phase_reason_and_stalled(system: System, kind: str) -> tuple[str, str, str]:
@@ -46,7 +46,7 @@ async def test_a_failed_create_recovers(kind: str, edited: bool) -> None:
         tries = len(await kinds.create_requests(system, kind))
         if edited:
             await system.patch(kind, kinds.name(kind), {"spec": {"tags": ["edited"]}})
-        await system.until(system.all_active, within=12 if edited else 370, every=1)
+        await system.until(system.all_active, within=12 if edited else 370, every=1)  # pauses last up to 360 s
         assert len(await kinds.create_requests(system, kind)) == tries + 1
         assert len(await kinds.resources_ever_created(system, kind)) == 1
 
@@ -54,7 +54,6 @@ async def test_a_failed_create_recovers(kind: str, edited: bool) -> None:
 @pytest.mark.parametrize("kind", kinds.STATEFUL)
 @pytest.mark.needs_tags_or_region
 async def test_an_object_with_a_failed_resource_is_deleted(kind: str) -> None:
-    """The platform reports the resource as Failed. The deletion sends one DELETE."""
     async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:
         resource = await kinds.create_subject(system, kind)
         await system.admin("POST", f"resources/{resource}", {"state": "Failed", "failureReason": "out of luck"})

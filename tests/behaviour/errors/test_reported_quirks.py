@@ -36,7 +36,7 @@ async def edit(system: System, kind: str, **spec: object) -> None:
 
 async def test_a_server_is_created_soon_after_a_new_rule_has_made_its_group_busy() -> None:
     async with running_system() as system:
-        await system.set_quirks(ruleBusiesGroup=20.0)
+        await system.set_quirks(ruleBusiesGroup=20.0)  # seconds in which the group refuses servers
         server = await kinds.create_prerequisites(system, "CloudServer")
         await system.apply_until_active(kinds.subject("SecurityRule"))
         await system.apply_until_active(server, within=60)
@@ -45,7 +45,7 @@ async def test_a_server_is_created_soon_after_a_new_rule_has_made_its_group_busy
 
 async def test_a_server_that_is_down_for_a_resize_is_tried_every_minute() -> None:
     async with running_system() as system:
-        await system.set_quirks(releaseLag=1200.0)
+        await system.set_quirks(releaseLag=1200.0)  # seconds in which the boot volume of a deleted server is refused
         await kinds.create_subject(system, "CloudServer")
         await edit(system, "CloudServer", resizePolicy="Replace", flavorName="CSO2A4")
         assert "kept" not in await until_reason_message(system, "CloudServer", "ValidationFailed")
@@ -56,7 +56,7 @@ async def test_a_server_that_is_down_for_a_resize_is_tried_every_minute() -> Non
 @pytest.mark.kinds("VPNTunnel")
 async def test_a_tunnel_is_created_again_once_the_cloud_has_released_its_peer() -> None:
     async with running_system() as system:
-        await system.set_quirks(peerReserved=180.0)
+        await system.set_quirks(peerReserved=180.0)  # seconds after the deletion
         await kinds.create_subject(system, "VPNTunnel")
         await delete_subject(system, "VPNTunnel")
         await system.apply(kinds.subject("VPNTunnel"))
@@ -68,7 +68,7 @@ async def test_a_tunnel_is_created_again_once_the_cloud_has_released_its_peer() 
 async def test_an_edit_of_a_backup_is_applied_after_its_restore() -> None:
     slow = Timings({**FAST.durations, "VolumeRestore": {**FAST.durations["VolumeRestore"], "create": AfterSeconds(90)}})
     async with running_system(timings=slow) as system:
-        await system.set_quirks(restoreLocksBackup=True)
+        await system.set_quirks(restoreLocksBackup=True)  # a PUT of the backup gets a 400 during a restore
         await system.apply(await kinds.create_prerequisites(system, "VolumeRestore"))
         await system.until(lambda: kinds.was_create_sent(system, "VolumeRestore"))
         await edit(system, "Backup", tags=["other"])
@@ -126,7 +126,7 @@ async def test_what_only_a_person_can_resolve_is_explained(subject_kind, quirks,
 @pytest.mark.parametrize("value", ["198.51.100.7", "198.51.100.0/255.255.255.0"])
 async def test_the_target_of_a_rule_is_sent_as_a_cidr(value: str) -> None:
     async with running_system() as system:
-        await system.set_quirks(targetKindAsSent=True)
+        await system.set_quirks(targetKindAsSent=True)  # responses spell the kind `Ip`, not `IP`
         await kinds.create_prerequisites(system, "SecurityRule")
         await system.apply(kinds.subject("SecurityRule", target={"type": "Ip", "value": value}))
         await system.until(lambda: is_up_to_date(system, "SecurityRule"))
@@ -139,6 +139,7 @@ async def test_the_target_of_a_rule_is_sent_as_a_cidr(value: str) -> None:
 async def test_a_dbaas_works_with_the_response_that_the_sdk_expects() -> None:
     async with running_system() as system:
         omitted = [{"kind": "DBaaS", "member": "properties.dataCenter"}]
+        # The private address is inside `engine`, and the response has no `networking`.
         await system.set_quirks(addressInEngine=True, hiddenNetworking=True, omitted=omitted)
         await create_dbaas(system, database(), dbaas_user(), grant(connectionSecret={"name": "login"}))
         await edit(system, "DBaaS", tags=["other"])
@@ -150,7 +151,7 @@ async def test_a_dbaas_works_with_the_response_that_the_sdk_expects() -> None:
 @pytest.mark.kinds("DBaaSUser")
 async def test_a_403_may_mean_that_the_cloud_lacks_the_call() -> None:
     async with running_system() as system:
-        await system.set_quirks(noPasswordCall=403)
+        await system.set_quirks(noPasswordCall=403)  # the response to every change of a password
         await create_dbaas(system, dbaas_user())
         await set_password(system, valid_password(2))
         assert "the cloud may lack this call" in await until_reason_message(system, "DBaaSUser", "Forbidden")
@@ -159,7 +160,7 @@ async def test_a_403_may_mean_that_the_cloud_lacks_the_call() -> None:
 @pytest.mark.kinds("VPC")
 async def test_a_vpc_that_stays_the_default_gets_advice() -> None:
     async with running_system() as system:
-        await system.set_quirks(firstVpcDefault=True, defaultStays=True)
+        await system.set_quirks(firstVpcDefault=True, defaultStays=True)  # a PUT cannot clear the flag
         await kinds.create_subject(system, "VPC")
         await system.delete("Project", "shop")
         await asyncio.sleep(120)

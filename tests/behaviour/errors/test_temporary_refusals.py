@@ -52,7 +52,7 @@ async def test_ready_is_false_while_an_update_fails(kind: str, reason: str) -> N
     async with running_system(delivery=history) as system:
         resource = await kinds.create_subject(system, kind)
         await asyncio.sleep(5)
-        history.system = system
+        history.system = system  # starts the recording
         match = {"path": f"/{resource}(/|$)"}
         for method in ("PUT", "POST"):
             await system.inject_faults({"match": {**match, "method": method}, "then": FAILURES[reason]})
@@ -64,10 +64,10 @@ async def test_ready_is_false_while_an_update_fails(kind: str, reason: str) -> N
         ready = await ready_condition(system, kind)
         assert ready["status"] == "False"
         assert ready["reason"] == reason
-        assert ready["observedGeneration"] == 2
+        assert ready["observedGeneration"] == 2  # after the edit
         await system.admin("DELETE", "faults")
         if reason == "ValidationFailed":
-            await system.annotate(kind, kinds.name(kind), reconcile_at="1")
+            await system.annotate(kind, kinds.name(kind), reconcile_at="1")  # ends the pause
         await system.until(lambda: has_ready_reason(system, kind, "Available"), within=60)
         readiness = [would_kubectl_wait_return(sample.item) for sample in history.samples]
         assert readiness == sorted(readiness), "once Ready is True, it stays True"
@@ -177,7 +177,7 @@ async def test_a_409_to_a_create_leads_to_the_resource_with_the_same_name(kind: 
         assert other in item["status"]["message"]
         assert (condition(item, "Stalled")["status"], item["status"].get("resourceID")) == ("True", None)
         tries = len(await kinds.create_requests(system, kind))
-        assert tries <= 12
+        assert tries <= 12  # the retries had pauses
         await system.admin("DELETE", "faults")
         await asyncio.sleep(120)
         assert len(await kinds.create_requests(system, kind)) == tries

@@ -31,7 +31,7 @@ from tests.support.tag_in_name import metadata
 pytestmark = [pytest.mark.every_kind, pytest.mark.sample(1)]
 
 READY_AT_ONCE = ("Project", "KeyPair", "SecurityRule", "Subnet", "SecurityGroup")
-"""Kinds that are ready at the first read, so that they skip Provisioning. The last two take as long as their VPC."""
+"""Kinds that are expected to be ready at the first read, so that they skip Provisioning."""
 
 
 @pytest.mark.sample(3)
@@ -101,10 +101,9 @@ async def test_a_create_that_is_rejected_with_field_errors_fails_the_object(kind
 @pytest.mark.needs_tags_or_region
 @pytest.mark.go_scenario(4)
 async def test_a_corrected_spec_is_sent_at_once_after_a_rejected_create(kind: str) -> None:
-    """The operator sends the next POST at once and the object becomes Active."""
     async with running_system() as system:
         await apply_with_rejected_create(system, kind)
-        await asyncio.sleep(75)
+        await asyncio.sleep(75)  # the attempts are at 0, 15, 30 and 60 s
         await system.admin("DELETE", "faults")
         async with recording(system) as history:
             await system.patch(kind, kinds.name(kind), {"spec": {"tags": ["longer-tag"]}})
@@ -113,7 +112,7 @@ async def test_a_corrected_spec_is_sent_at_once_after_a_rejected_create(kind: st
         assert "refusedSince" not in await kinds.subject_status(system, kind)
         *refused, accepted = await kinds.create_requests(system, kind)
         assert ([post["status"] for post in refused], accepted["status"]) == ([400] * 4, 201)
-        assert "longer-tag" in metadata(accepted["requestBody"])["tags"]
+        assert "longer-tag" in metadata(accepted["requestBody"])["tags"]  # name and tags of the request
         steps = phase_steps(history.of(kind, kinds.name(kind)))
         assert steps[0] == "Failed/ValidationFailed"
         assert steps[-2:] == ["Creating/Synchronizing", "Active/Synchronized"]
@@ -124,7 +123,7 @@ async def test_a_corrected_spec_is_sent_at_once_after_a_rejected_create(kind: st
 @pytest.mark.not_for_overwriting_kinds
 @pytest.mark.go_scenario(5)
 async def test_a_create_that_is_rejected_without_field_errors_is_retried(kind: str) -> None:
-    """The object stays in Creating with the cloud's message. The operator retries when lists have caught up (W5)."""
+    """The object stays in Creating with the cloud's message. Each retry waits 15 s for the lists (W5)."""
     async with running_system() as system:
         item = await kinds.create_prerequisites(system, kind)
         body = {"title": "Conflict", "status": 409, "detail": "not now"}
@@ -171,7 +170,7 @@ async def test_a_create_times_out_after_ten_minutes(kind: str) -> None:
     """
     async with running_system() as system:
         await kinds.apply_with_create_fault(system, kind, {"status": 503})
-        await until_phase(system, kind, "Creating/Synchronizing")
+        await until_phase(system, kind, "Creating/Synchronizing")  # the phase and its reason
         await asyncio.sleep(590)  # just under ten minutes
         assert await phase_and_reason(system, kind) == "Creating/Synchronizing"
         await until_phase(system, kind, "Failed/Failed")

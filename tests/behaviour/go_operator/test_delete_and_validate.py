@@ -41,7 +41,7 @@ async def test_an_object_is_deleted_while_pending(kind: str) -> None:
             item["spec"]["projectReference"] = ref("not-yet-made")
         await system.apply_until_active(*(other for other in kinds.prerequisites(kind) if other["kind"] == "Project"))
         await system.apply(item)
-        await until_phase(system, kind, "Pending/Synchronized")
+        await until_phase(system, kind, "Pending/Synchronized")  # the phase and its reason
         await asyncio.sleep(20)
         since = await last_call_number(system)
         await delete_subject(system, kind, within=10)
@@ -60,7 +60,6 @@ async def test_an_object_is_deleted_while_active(kind: str) -> None:
         await system.apply(*kinds.prerequisites(kind), kinds.subject(kind))
         await system.until(system.all_active, within=3000, every=2)
         resource_id = (await system.status(kind, kinds.name(kind)))["resourceID"]
-        # `work`: the cloud performs the request anyway.
         response = {"status": 404, "work": True, "body": {"title": "Not Found", "status": 404}}
         await system.inject_faults({"match": match_item(kind, "DELETE"), "times": 1, "then": response})
         async with recording(system) as history:

@@ -33,7 +33,7 @@ async def test_two_resources_with_the_name_of_an_object_are_left_alone(kind: str
         ids = [await create_foreign_resource(system, kind, tags=[]) for _ in range(2)]
         since = await last_call_number(system)
         await system.apply(item)
-        await until_phase(system, kind, "Failed/IntentionValidationFailed")
+        await until_phase(system, kind, "Failed/IntentionValidationFailed")  # the phase and its reason
         await asyncio.sleep(60)
         live = await live_subject(system, kind)
         assert condition(live, "Ready")["reason"] == "AlreadyExists"

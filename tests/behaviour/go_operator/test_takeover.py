@@ -183,17 +183,18 @@ async def test_an_object_without_a_resource_creates_one(kind: str) -> None:
     state = WITHOUT_ID["creating, Synchronizing"]._replace(has_resource=False)
     async with left_by_go(kind, state) as (system, _, since):
         start_webhooks(system)
-        await asyncio.sleep(50)
+        await asyncio.sleep(50)  # less than the setting propagation-window (60 s)
         assert await system.writes(since) == []
         await system.until(system.all_active, within=120)
         assert [row["method"] for row in await system.writes(since)] == ["POST"]
 
 
 @pytest.mark.quick
+# `rotation` marks the tunnel, whose PUT has the key and so needs a confirmation first.
 @pytest.mark.parametrize("kind", [kind for kind in kinds.TAGGED if kinds.KINDS[kind].rotation is None])
 async def test_drift_from_the_go_operator_is_reported_and_edits_are_applied(kind: str) -> None:
     """The operator does not correct this drift by default. The user's next edit is sent as usual."""
-    async with left_by_go(kind, ACTIVE, tags=["left", "over"]) as (system, _, since):
+    async with left_by_go(kind, ACTIVE, tags=["left", "over"]) as (system, _, since):  # the cloud has other tags
         start_webhooks(system)
         await system.until(lambda: has_ready_reason(system, kind, "Drifted"))
         await asyncio.sleep(330)  # until the next periodic read of the cloud

@@ -37,7 +37,7 @@ async def test_the_name_of_a_key_has_the_owner_tag_and_a_renamed_key_is_still_ma
         assert re.fullmatch("shop-k8s-[a-z2-7]{16}", post["requestBody"]["name"])
         await system.admin("POST", f"resources/{key}", {"metadata": {"name": "renamed", "tags": []}})
         foreign = await create_in_console(system, "KMSKey")
-        await system.clock.sleep(400)
+        await system.clock.sleep(400)  # longer than the setting listing-age (300 s)
         assert await kinds.has_ready_reason(system, "KMSKey", "Available")
         await delete_subject(system, "KMSKey")
         assert [row["id"] for row in await system.resources("KMSKey")] == [foreign["id"]]
@@ -72,7 +72,7 @@ async def test_a_key_is_adopted_without_a_write() -> None:
 @pytest.mark.quick
 async def test_a_key_without_an_object_blocks_the_deletion_of_its_kms_whatever_the_policy() -> None:
     async with running_system() as system:
-        await system.set_quirks(deletedListed=True)
+        await system.set_quirks(deletedListed=True)  # lists keep deleted resources
         await system.apply_until_active(*kms_with_key_and_kmip())
         foreign = await create_in_console(system, "KMSKey", name="theirs")
         await system.annotate("KMS", "shop", delete_policy="delete")
@@ -104,7 +104,7 @@ async def test_a_project_deletes_its_keys_last() -> None:
 async def test_deletions_finish_although_they_seem_to_fail_or_must_be_repeated() -> None:
     async with running_system() as system:
         await system.apply_until_active(*kms_with_key_and_kmip())
-        await system.set_quirks(kmipDeleteErrs=True, kmsIgnoresDeletes=2)
+        await system.set_quirks(kmipDeleteErrs=True, kmsIgnoresDeletes=2)  # the DELETE of a KMIP works, but gets a 500
         await system.delete("Project", "shop")
         await system.until(system.all_gone, within=600, every=1)
         assert await system.resources() == []
@@ -115,10 +115,10 @@ async def test_deletions_finish_although_they_seem_to_fail_or_must_be_repeated()
 async def test_a_wrong_404_does_not_hide_a_deletion_that_the_cloud_has_dropped() -> None:
     async with running_system() as system:
         await kinds.create_subject(system, "KMS")
-        await system.set_quirks(kmsIgnoresDeletes=1)
+        await system.set_quirks(kmsIgnoresDeletes=1)  # the first DELETE is accepted without effect
         await system.delete("KMS", "shop")
         await system.until(lambda: kinds.deleted_paths(system, "KMS"))
-        await system.inject_faults(*EMPTY_TENANT["problem"])
+        await system.inject_faults(*EMPTY_TENANT["problem"])  # every request gets a 404
         await until_reason_message(system, "KMS", "TenantUnreadable")
         await system.admin("DELETE", "faults")
         await system.until(lambda: kinds.is_subject_gone(system, "KMS"), within=600, every=1)
@@ -138,7 +138,7 @@ async def test_a_failed_order_is_reported_and_not_repeated() -> None:
 
 
 async def test_a_kmip_may_take_35_minutes() -> None:
-    async with running_system(timings=REALISTIC) as system:
+    async with running_system(timings=REALISTIC) as system:  # a KMIP takes 2100 s
         await system.apply(*kinds.prerequisites("KMIP"), kinds.subject("KMIP"))
         await system.clock.sleep(30 * 60)
         assert (await system.status("KMIP", "shop"))["phase"] == "Provisioning"
@@ -180,7 +180,7 @@ async def test_plan_and_import_cover_key_stores_and_registries() -> None:
         ]
         items = list({(item["kind"], item["metadata"]["name"]): item for item in items}.values())
         result = await plan(system, *items)
-        assert exit_codes(result) == (0, 2), result.lines  # without and with --detailed-exitcode
+        assert exit_codes(result) == (0, 2), result.lines  # without and with --detailed-exitcode, where 2 means changes
         assert result.summary.startswith(f"Plan: {len(items)} to add")
         await system.apply_until_active(*items)
         assert exit_codes(await plan(system, *items)) == (0, 0)
@@ -196,7 +196,7 @@ async def test_plan_and_import_cover_key_stores_and_registries() -> None:
         [project], writes = await system.resources("Project"), await system.writes()
         imported, found = await run_import(system, project["id"], take_over=True)
         assert (imported.skipped, len(found)) == ((), len(items) + 1)  # with the key from the console
-        await system.annotate("Namespace", "adopted", allow_adoption_in=project["id"])
+        await system.annotate("Namespace", "adopted", allow_adoption_in=project["id"])  # the Namespace of the import
         await system.apply_until_active(*reversed(found))
         await system.clock.sleep(100)
         assert {obj["status"].get("message") for obj in await system.objects()} == {None}

@@ -27,9 +27,8 @@ async def test_a_registry_does_not_share_its_address_and_volume() -> None:
             assert (await system.status(kind, "registry"))["usedBy"] == "default/shop"
         second["metadata"]["name"] = "second"
         await system.apply(second)
-        assert f"registries 'shop' ({resource_id})" in await until_reason_message(
-            system, REGISTRY, "DependencyInUse", "second"
-        )
+        message = await until_reason_message(system, REGISTRY, "DependencyInUse", name="second")
+        assert f"registries 'shop' ({resource_id})" in message
         assert len(await system.calls(method="POST", path="/registries")) == 1
 
 
@@ -50,7 +49,7 @@ async def test_a_registry_without_an_object_keeps_the_copies_of_its_volume() -> 
 
 async def test_a_failed_registry_that_survives_its_deletion_is_reported() -> None:
     async with running_system() as system:
-        await system.set_quirks(registryFails=True)
+        await system.set_quirks(registryFails=True)  # a new registry fails, and stays after its DELETE
         await system.apply(await kinds.create_prerequisites(system, REGISTRY))
         await until_reason_message(system, REGISTRY, "CloudFailed")
         await system.delete("Project", "shop")
@@ -79,13 +78,13 @@ async def test_a_registry_waits_for_the_rules_of_its_group_however_long_they_tak
         )
         assert ("outgoing traffic" in message, "Detach" in message) == (True, False)
         await system.apply(https_in)
-        await system.clock.sleep(4000)
+        await system.clock.sleep(4000)  # longer than the hour after which a registry times out
         message = (await system.status(REGISTRY, "shop"))["message"]
         assert ("incoming HTTPS" in message, "outgoing traffic" in message) == (False, True)
         assert await kinds.create_requests(system, REGISTRY) == []
         await system.apply(traffic_out)
         await system.until(lambda: kinds.was_create_sent(system, REGISTRY), within=60)
-        await system.clock.sleep(1500)
+        await system.clock.sleep(1500)  # with these timings, a registry takes 1800 s
         assert (await system.status(REGISTRY, "shop"))["phase"] == "Provisioning"
         await system.until(system.all_active, within=600, every=10)
 

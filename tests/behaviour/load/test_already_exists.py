@@ -38,7 +38,7 @@ async def test_waiting_objects_list_nothing(by_id: bool, has_object: bool) -> No
         before = [await until_subject_has_reason(system, "Project", "AlreadyExists", team) for team in TEAMS]
         scopes: list[Any] = []
         record_requests(system.net, KUBE, scopes.append)  # collects the ASGI scope of each request
-        await asyncio.sleep(125)
+        await asyncio.sleep(125)  # a waiting object gets a pass every 30 s
         assert sum(map(lists_projects, scopes)) == 0
         # Five passes of four reads: the webhook reads object, owner and Namespace, and Metacontroller the object.
         assert len(scopes) <= len(TEAMS) * 5 * 4
@@ -52,5 +52,5 @@ async def test_a_failed_list_is_repeated() -> None:
         await system.apply(project("shop", namespace="team-a"))
         await until_subject_has_reason(system, "Project", "AlreadyExists", namespace="team-a")
         injection.remove()
-        await asyncio.sleep(35)
+        await asyncio.sleep(35)  # until the next pass
         assert "belongs to Project default/shop" in (await system.status("Project", "shop", "team-a"))["message"]

@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 from collections import Counter
 from itertools import pairwise
+from typing import NamedTuple
 
 import pytest
 
@@ -18,6 +19,9 @@ from tests.support.manifests import cloud_object, project, ref, vpc
 from tests.support.stacks import stack_of
 from tests.support.system import System, running_system
 from tests.support.watch_events import watching
+
+DELETION_DELAY = 5
+"""Seconds of the setting deletion-delay."""
 
 
 def count_kubernetes_reads(system: System) -> float:
@@ -34,7 +38,7 @@ async def test_a_quick_stack_needs_few_seconds_passes_and_reads() -> None:
     rng, items = seeded_rng(1), stack_of("full")
     async with running_system() as system:
         assert await apply_all(system, items, rng) <= 3.5  # seconds
-        assert await delete_all(system, rng) <= 5 + 3.25  # with the setting deletion-delay
+        assert await delete_all(system, rng) <= DELETION_DELAY + 3.25
         passes = sum(count for (_, hook), count in system.metacontroller.calls.items() if hook != "customize")
         assert passes <= 22 * len(items)
         assert len(items) < count_kubernetes_reads(system) <= 16 * len(items)
@@ -51,7 +55,7 @@ async def test_waiting_objects_are_written_once_and_a_phase_starts_once() -> Non
             if before["phase"] == after["phase"]:
                 assert before.get("phaseStartTime") == after.get("phaseStartTime"), key
         # After a minute, the server's message drops what it no longer waits for.
-        for text, limit in ((" Active", 1 + ("CloudServer" in str(key))), ("these are deleted", 1)):
+        for text, limit in ((" Active", 2 if "CloudServer" in str(key) else 1), ("these are deleted", 1)):
             assert len({repr(status) for status in statuses if text in status.get("message", "")}) <= limit, key
 
 
@@ -59,7 +63,7 @@ async def test_a_long_wait_names_only_what_is_left_and_reads_nothing() -> None:
     async with running_system() as system:
         await system.set_quirks(neverSettle="Subnet")  # its operations never finish
         await system.apply(*stack_of("full"))
-        await asyncio.sleep(MESSAGE_HOLD_TIME.total_seconds() + 35)
+        await asyncio.sleep(MESSAGE_HOLD_TIME.total_seconds() + 35)  # a waiting object gets a pass every 30 s
         message = (await system.status("CloudServer", "shop"))["message"]
         assert message == "Waiting until Subnet default/shop is Active"
         before = count_kubernetes_reads(system)
@@ -67,23 +71,27 @@ async def test_a_long_wait_names_only_what_is_left_and_reads_nothing() -> None:
         assert count_kubernetes_reads(system) == before
 
 
-async def create_and_count_lookups(system: System, name: str) -> tuple[int, float]:
-    """Creates a VPC. Returns the lookups after the request, and the seconds until it was Active."""
+class CreationCost(NamedTuple):
+    lookups: int  # after the request
+    seconds: float  # until the object was Active
+
+
+async def create_and_count_lookups(system: System, name: str) -> CreationCost:
     await system.apply(vpc(name))
     took = await system.seconds_until(system.all_active, every=0.1)
     sent = (await system.calls(method="POST"))[-1]["n"]  # the number of the create among all calls
-    return len(await system.calls(sent, method="GET", path="vpcs")), took
+    return CreationCost(len(await system.calls(sent, method="GET", path="vpcs")), took)
 
 
 async def test_lookups_follow_the_speed_of_the_cloud_in_both_directions() -> None:
     async with running_system(timings=REALISTIC) as system:
         await system.apply(project())
         slow = [await create_and_count_lookups(system, f"slow-{number}") for number in range(6)]
-        assert slow[0][0] == 5  # lookups for the first VPC, before the speed is known
-        assert all(count <= 2 and took < 6 for count, took in slow[1:]), slow
+        assert slow[0].lookups == 5  # before the speed is known
+        assert all(later.lookups <= 2 and later.seconds < 6 for later in slow[1:]), slow  # the cloud takes 5 s
         system.simulator.world.timings = FAST
         quick = [await create_and_count_lookups(system, f"quick-{number}") for number in range(14)]
-        assert quick[-1][1] < 1.1, quick  # seconds for the last VPC
+        assert quick[-1].seconds < 1.1, quick  # the cloud takes 0.4 s
 
 
 async def test_more_children_than_one_pass_can_delete_are_reported_and_deleted() -> None:
@@ -98,13 +106,11 @@ async def test_more_children_than_one_pass_can_delete_are_reported_and_deleted()
         await asyncio.sleep(10)
         FaultyKubernetes(system).begin(slow_deletes)
         await system.delete("Project", "prj-a")
-        await asyncio.sleep(5 + 21)  # the setting deletion-delay, and one pass
+        await asyncio.sleep(DELETION_DELAY + 21)  # a pass lasts up to 22 s
         assert (await system.status("Project", "prj-a"))["message"].startswith("Waiting until these are deleted")
         await system.until(system.all_gone)
 
 
-DELETION_DELAY = 5
-"""Seconds of the setting deletion-delay."""
 EXPECTED_WRITES = {"POST": 12, "DELETE": 11}
 """Eleven creates and one attach, eleven deletes."""
 

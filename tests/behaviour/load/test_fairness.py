@@ -12,7 +12,7 @@ from tests.support.system import running_system
 
 pytestmark = pytest.mark.kinds("ElasticIP")
 
-LOW_RATE = {"ARUBA_RATE_LIMIT": "30"}
+LOW_RATE = {"ARUBA_RATE_LIMIT": "30"}  # requests per second
 
 
 @pytest.mark.parametrize(
@@ -28,8 +28,8 @@ async def test_many_objects_of_one_user_do_not_delay_another_user(
 ) -> None:
     async with running_system(environ=LOW_RATE) as system:
         neighbor = NoisyNeighbor(system, failing=failing)
-        undisturbed_seconds = await neighbor.prepare(projects)
-        await neighbor.apply_addresses(70)
+        undisturbed_seconds = await neighbor.prepare(projects)  # creates prj-other, prj-0, prj-1, …
+        await neighbor.apply_addresses(number=70)  # in the noisy Namespace
         for _ in range(2):
             assert await neighbor.time_to_active(namespace, project) <= 2 * undisturbed_seconds
             await asyncio.sleep(1)
@@ -53,11 +53,11 @@ async def test_failing_objects_leave_half_of_the_rate_and_recover() -> None:
 @pytest.mark.field_case(52)
 async def test_a_hanging_project_occupies_the_workers_only_once(hanging: str) -> None:
     async with running_system() as system:
-        neighbor = NoisyNeighbor(system, delay=8)
+        neighbor = NoisyNeighbor(system, delay=8)  # each of its creates fails after 8 s
         undisturbed_seconds = await neighbor.prepare()
         if hanging == "reads":
             stuck = (await system.status("Project", "prj-0"))["resourceID"]
-            await system.inject_faults({"match": {"path": stuck}, "then": {"delay": 1e6}})
+            await system.inject_faults({"match": {"path": stuck}, "then": {"delay": 1e6}})  # never responds
         await neighbor.apply_addresses(20)
         await asyncio.sleep(10 if hanging == "reads" else 16)
         for _ in range(6):

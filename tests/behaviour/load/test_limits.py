@@ -36,7 +36,7 @@ pytestmark = pytest.mark.every_kind("BlockStorage")
 
 RETRY_DATE = "Wed, 01 Jul 2026 08:01:00 GMT"
 """One minute after the start of the virtual clock."""
-PAUSES = [(RETRY_DATE, 0, 60), (None, 1, 30), ("100000", 600, 600)]
+PAUSES = [(RETRY_DATE, 0, 60), (None, 1, 30), ("100000", 600, 600)]  # the operator waits 600 s at most
 """`Retry-After` with the shortest and longest allowed pause in seconds."""
 
 
@@ -70,7 +70,6 @@ async def test_a_throttled_create_waits_as_long_as_the_cloud_asks(
 
 @pytest.mark.field_case(89)
 async def test_a_pause_applies_to_one_tenant() -> None:
-    """The objects of the throttled collection wait. Objects of other tenants continue."""
     async with two_tenants(ARUBA_LISTING_AGE="5s") as system:
         for name, tenant in (("ours", OWN_TENANT), ("theirs", OTHER_TENANT)):
             spec = {**kinds.subject("VPC")["spec"], "tenant": tenant, "projectReference": ref(name)}
@@ -84,7 +83,7 @@ async def test_a_pause_applies_to_one_tenant() -> None:
         await system.patch("VPC", "ours", {"spec": {"tags": ["changed-ours"]}})
         await system.patch("VPC", "theirs", {"spec": {"tags": ["changed-theirs"]}})
         await asyncio.sleep(50)
-        assert {row["clientId"] for row in await system.calls(since, path="/vpcs")} == {"two"}
+        assert {row["clientId"] for row in await system.calls(since, path="/vpcs")} == {"two"}  # OTHER_TENANT
         assert len([row for row in await system.writes(since) if row["clientId"] == "two"]) == 1
         await asyncio.sleep(60)
         assert len([row for row in await system.writes(since) if row["clientId"] == "one"]) == 1
@@ -141,7 +140,6 @@ async def test_tokens_with_a_short_lifetime_are_replaced_in_time(lifetime: int) 
 
 @pytest.mark.field_case(77)
 async def test_one_new_token_serves_all_objects_after_a_revocation() -> None:
-    """Thirty objects need only one new token, and none of them shows an error."""
     async with running_system(kinds=["KeyPair"]) as system:
         await system.apply(kinds.subject("Project"))
         await system.apply_until_active(
@@ -183,10 +181,10 @@ async def test_hundreds_of_cancelled_calls_create_one_resource(kind: str) -> Non
         system.net.latency = 0.005
         for turn in range(500 if kind == "Project" else 60):
             call = asyncio.ensure_future(caller.sync())
-            await asyncio.sleep((turn % 20) * 0.004)
+            await asyncio.sleep((turn % 20) * 0.004)  # 0 to 76 ms into the call
             call.cancel()
             await asyncio.gather(call, return_exceptions=True)
-        await asyncio.sleep(70)
+        await asyncio.sleep(70)  # longer than the setting propagation-window (60 s)
         began = system.clock.monotonic()
         responses = await asyncio.gather(*(caller.sync() for _ in range(10)))
         assert {response.code for response in responses} <= {200, 429}

@@ -95,7 +95,7 @@ async def test_a_project_that_does_not_respond_does_not_delay_another_project() 
         )
         for at in range(3):
             await system.patch("VPC", f"net-prj-one-{at:03}", {"spec": {"tags": ["edited"]}})
-            await system.delete("VPC", f"net-prj-one-{9 + at:03}")
+            await system.delete("VPC", f"net-prj-one-{9 + at:03}")  # the last three
         for at in range(4):
             await asyncio.sleep(15)
             await create_edit_and_delete_a_vpc(system, f"lives-{at}")
@@ -137,7 +137,7 @@ async def test_a_restart_of_webhooks_and_metacontroller_reads_each_collection_a_
             project(), *(item for kind in SPECS for item in numbered_objects(kind, 60 if kind == "VPC" else 30))
         )
         await system.until(lambda: all_settled(system), every=1)
-        await asyncio.sleep(400)
+        await asyncio.sleep(400)  # longer than the setting listing-age (300 s)
         recorder.not_ready.clear()
         await restart_and_check_calls(system)
         kill_operator(system)
@@ -159,7 +159,7 @@ async def restart_and_check_calls(system: System) -> None:
     assert await system.writes(since) == []
     reads = Counter(row["path"].rpartition("/")[2] for row in rows)
     assert len(reads) == len(SPECS) + 1  # with the projects
-    assert set(reads.values()) <= {2, 3}, reads
+    assert set(reads.values()) <= {2, 3}, reads  # at the start, and about every five minutes
     assert max(Counter(row["time"][:19] for row in rows).values()) <= len(reads)  # calls in one second
 
 
@@ -186,13 +186,13 @@ async def test_the_pauses_grow_while_the_cloud_rejects_every_create_for_an_hour(
                 attempts.setdefault(row["requestBody"]["metadata"]["name"], []).append(at)
         assert len(attempts) == number
         for times in attempts.values() if refusal == "with errors" else ():
-            assert_invalid_request_backoff(times, attempts=12)
+            assert_invalid_request_backoff(times, attempts=12)  # in the first hour
         for times in attempts.values() if refusal == "without" else ():
-            assert 15 <= len(times) <= 30
+            assert 15 <= len(times) <= 30  # attempts in the first hour
             pauses = [pause for pause in (later - earlier for earlier, later in pairwise(times)) if pause > 10]
             # No pause shrinks, except by jitter.
             assert [pair for pair in pairwise(pauses) if pair[1] < 0.6 * pair[0]] == []
-            assert all(200 <= pause <= 400 for pause in pauses[-4:])
+            assert all(200 <= pause <= 400 for pause in pauses[-4:])  # five minutes, with jitter
         # Between two attempts: a listing after the refusal, and the proof that nothing exists.
         posts = sum(map(len, attempts.values()))
         assert len(rows) - posts <= (2 if refusal == "with errors" else 4) * posts
@@ -214,7 +214,7 @@ async def test_an_edit_resets_the_pause(refusal: str, moment: str) -> None:
             await stub.apply()
             await system.until(system.all_active)
             await stub.start_responding(by_id=True)
-            await stub.edit("it", "first")
+            await stub.edit("it", text="first")
         await asyncio.sleep(1200)
         # An edit does not shorten the 15 s that a create waits for the lists after an attempt.
         await asyncio.sleep(max(0, (await stub.attempt_times("it"))[-1] + 20 - system.clock.monotonic()))
@@ -222,7 +222,7 @@ async def test_an_edit_resets_the_pause(refusal: str, moment: str) -> None:
         stub.cloud_stub.responses[key] = RESPONSES["not ready"]
         before = len(await stub.attempt_times("it"))
         edited = system.clock.monotonic()
-        await stub.edit("it", "second")
+        await stub.edit("it", text="second")
         await asyncio.sleep(20)
         attempts = (await stub.attempt_times("it"))[before:]
         assert attempts[0] - edited < 3

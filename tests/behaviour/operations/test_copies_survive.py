@@ -1,6 +1,7 @@
 """A copy (a backup or snapshot) of a BackupSchedule outlives its source, its schedule, its Namespace and its cluster.
 
-The numbers in `run_nights` and `copy_name` are days of July 2026.
+The numbers in `run_nights` and `copy_name` are days of July 2026. `schedule()` is named `nightly` and keeps two copies.
+Within `RESYNC` seconds, every object gets a pass.
 """
 
 from __future__ import annotations
@@ -47,7 +48,7 @@ async def has_no_resources(system, *of_kinds):
 async def new_cluster(first):
     """Starts a second cluster with the cloud account and the date of the first."""
     async with second_cluster(first) as second:
-        second.clock.skipped = first.clock.skipped
+        second.clock.skipped = first.clock.skipped  # the time that `skip_to` has added
         yield second
 
 
@@ -77,7 +78,7 @@ async def ready_reasons(system, kind):
 @pytest.mark.parametrize("way", ["git", "saved"])
 @pytest.mark.sample(1)
 async def test_the_data_comes_back_after_the_loss_of_volume_database_server_and_cluster(way):
-    """The volume, the database server and the cluster are lost. The data comes back from Git and the cloud alone."""
+    """The objects come from the manifests in Git, or from saved objects that lack the last copies."""
     objects = [*kinds.prerequisites("DBaaSBackup"), kinds.subject("BlockStorage")]
     schedules = [schedule(), schedule("dumps", "DBaaSBackup")]
     async with running_system() as first:
@@ -166,7 +167,7 @@ async def test_saved_objects_that_arrive_last_keep_their_protection():
         async with new_cluster(first) as second:
             await second.annotate("Namespace", "default", adoption_policy="restore")
             await second.apply(*kinds.prerequisites("Backup"), schedule())
-            await asyncio.sleep(12)
+            await asyncio.sleep(12)  # less than the 15 s that a schedule waits for saved copies
             await apply_backup(saved, second)  # fails if the name is taken
 
 
@@ -337,7 +338,7 @@ async def test_an_existing_copy_needs_no_source(kind, way):
                 await second.annotate("Namespace", "adopted", allow_adoption_in="*")
                 await second.apply(*(await run_import(first, project, take_over=True))[1])
             elif way == "saved":
-                saved[-1]["spec"] = {field: ref("gone")}
+                saved[-1]["spec"] = {field: ref("gone")}  # the copy
                 await apply_backup(saved, second)
             else:
                 annotations = {} if way == "name" else {"resource_id": copy_id}

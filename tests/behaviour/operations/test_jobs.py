@@ -112,7 +112,7 @@ async def test_a_time_in_the_past_is_refused_and_a_later_one_replaces_the_job() 
 @pytest.mark.sample(1)
 async def test_a_deleted_job_that_stays_readable_blocks_nothing(state: str) -> None:
     async with running_system() as system:
-        await system.set_quirks(deletedJob=state)
+        await system.set_quirks(deletedJob=state)  # the state that a deleted job shows for ever
         await kinds.create_subject(system, JOB)
         await system.patch(JOB, "shop", {"spec": {"cron": None, "until": None, "at": "2027-01-01T00:00:00Z"}})
         await system.until(lambda: is_up_to_date(system, JOB), within=400, every=5)
@@ -121,7 +121,7 @@ async def test_a_deleted_job_that_stays_readable_blocks_nothing(state: str) -> N
         await system.apply_until_active(kinds.subject(JOB))
         await system.delete("Project", "shop")
         await system.until(system.all_gone, within=500, every=5)
-        assert len(await kinds.create_requests(system, JOB)) == 3
+        assert len(await kinds.create_requests(system, JOB)) == 3  # the first, its replacement, and the new one
         await assert_no_rejected_writes(system)
 
 
@@ -175,9 +175,9 @@ async def test_the_requests_for_jobs_and_database_backups_fit_the_published_api(
         await system.until(lambda: all_settled(system))
         await edit(system, JOB, "enabled", False)
         await system.until(lambda: is_up_to_date(system, JOB))
-        for end, file, count in (("/jobs", "schedule", 3), ("/backups", "database", 1)):
-            writes = [call for call in await system.writes() if end in call["path"]]
-            assert [request_violations(call, f"{file}-provider.json") for call in writes] == [[]] * count
+        for path_part, provider, count in (("/jobs", "schedule", 3), ("/backups", "database", 1)):
+            writes = [call for call in await system.writes() if path_part in call["path"]]
+            assert [request_violations(call, f"{provider}-provider.json") for call in writes] == [[]] * count
 
 
 BAD_CRONS = (

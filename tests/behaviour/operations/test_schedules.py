@@ -1,7 +1,9 @@
 """A BackupSchedule makes a copy (a backup or snapshot) each night, and deletes only the copies beyond `keep`.
 
-The numbers in `run_nights` and `copy_name` are days of July 2026. tests/properties/campaign/schedules.py adds random
-faults.
+The numbers in `run_nights` and `copy_name` are days of July 2026. `schedule()` is named `nightly`, runs at 02:30 and
+keeps two copies. Within `RESYNC` seconds, every object gets a pass.
+
+tests/properties/campaign/schedules.py adds random faults.
 """
 
 from __future__ import annotations
@@ -58,7 +60,7 @@ async def test_each_night_makes_one_copy_and_the_oldest_is_deleted(kind):
         assert len(await system.resources(kind)) == 2
         assert (await system.get(kind, copy_name(4)))["metadata"]["creationTimestamp"] < "2026-07-04T02:30:03Z"
         status = await system.status(SCHEDULE, "nightly")
-        # Month, day and time.
+        # Month, day and time. A run is overdue two hours after its start.
         times = [status[f"{name}Time"][5:16] for name in ("lastSuccess", "nextSchedule", "overdue")]
         assert (status["copies"], times) == (2, ["07-04T02:30", "07-05T02:30", "07-05T04:30"])
 
@@ -157,12 +159,13 @@ async def test_deleting_renaming_and_suspending_keep_the_copies():
     async with running_system() as system:
         await create_schedule(system)
         await run_nights(system, 2, 3)
-        assert await run_command(system, "suspend arusched/nightly") == 0
+        assert await run_command(system, "suspend arusched/nightly") == 0  # arusched is short for BackupSchedule
         await edit_and_wait(system, keep=1)
         await run_nights(system, 4, 5)
         assert await cloud_names(system) == copy_names_of_days(2, 3)
         status = await system.status(SCHEDULE, "nightly")
-        assert (status.get("nextScheduleTime"), status["overdueTime"]) == (None, "2026-07-11T04:30:00Z")
+        assert status.get("nextScheduleTime") is None
+        assert status["overdueTime"] == "2026-07-11T04:30:00Z"  # a suspension delays it by seven days
         await edit_and_wait(system, keep=3)
         assert await run_command(system, "resume arusched/nightly") == 0
         await asyncio.sleep(60)
@@ -226,13 +229,13 @@ async def test_after_a_restore_of_the_cluster_the_schedule_continues(with_status
         assert await copy_names(system) == await cloud_names(system) == copy_names_of_days(3, 4)
 
 
-@pytest.mark.parametrize("unsaved", ["", "arubacloud.com/created-id"])
-async def test_a_restored_copy_that_has_not_adopted_its_resource_yet_is_kept(unsaved):
+@pytest.mark.parametrize("missing_annotation", ["", "arubacloud.com/created-id"])
+async def test_a_restored_copy_that_has_not_adopted_its_resource_yet_is_kept(missing_annotation):
     async with running_system() as system:
         await create_schedule(system)
         await run_nights(system, 2, 3)
         old = await system.get("Backup", copy_name(2))
-        old["metadata"]["annotations"].pop(unsaved, None)  # saved while its create was under way
+        old["metadata"]["annotations"].pop(missing_annotation, None)  # saved while its create was under way
         await system.annotate("Backup", copy_name(2), delete_policy="orphan")
         await system.delete("Backup", copy_name(2))
         await asyncio.sleep(60)
@@ -270,7 +273,7 @@ async def test_copies_that_the_cloud_lets_expire_do_not_count():
     async with running_system() as system:
         await create_schedule(system)
         await run_nights(system, 2)
-        # The default for two daily copies.
+        # The default: the 3 days that two daily copies need, and 30 spare days.
         assert (await system.get("Backup", copy_name(2)))["spec"]["retentionDays"] == 33
         await edit_and_wait(system, template={"spec": {"retentionDays": 1}})
         reason, message = await reason_and_message(system)

@@ -34,7 +34,7 @@ from tests.support.shop import (
 from tests.support.system import running_system
 
 pytestmark = pytest.mark.kinds(*KINDS)
-PROJECT, (VOLUME, BACKUP) = network()[0], volume()
+PROJECT, (VOLUME, BACKUP) = network()[0], volume()  # manifests, each with the name "shop"
 
 
 @asynccontextmanager
@@ -78,21 +78,22 @@ async def test_one_commit_renames_objects_of_all_kinds_without_a_write(prune_fir
 @pytest.mark.sample(4)
 async def test_children_and_references_follow_a_rename(kind, edit_references):
     async with running_system() as system:
-        items = shop()
+        items = shop()  # a network, a DBaaS, a KMS and a volume, with their contents
         await apply_and_wait(system, *items)
         [old], since = [item for item in items if item["kind"] == kind], await last_call_number(system)
-        secret = (await system.kube.get("/api/v1/namespaces/default/secrets/conn")).json()["metadata"]["uid"]
+        connection_secret = "/api/v1/namespaces/default/secrets/conn"
+        secret_uid = (await system.kube.get(connection_secret)).json()["metadata"]["uid"]
         await system.apply(renamed(old, "store", moved_from="shop"))
         for item in items if edit_references else ():
             if (spec := with_references(item["spec"], {(kind, "shop"): "store"})) != item["spec"]:
                 await system.patch(item["kind"], "shop", {"spec": spec})
         await delete_objects(system, [old])
         await until_ready(system)
-        await asyncio.sleep(400)
+        await asyncio.sleep(400)  # longer than the setting listing-age (300 s)
         await until_ready(system, within=0)  # still Ready
         assert await system.writes(since) == []
         assert await can_log_in(system)
-        assert (await system.kube.get("/api/v1/namespaces/default/secrets/conn")).json()["metadata"]["uid"] == secret
+        assert (await system.kube.get(connection_secret)).json()["metadata"]["uid"] == secret_uid
         await system.delete("Project", "store" if kind == "Project" else "shop")
         await until_all_deleted(system, within=600)
 
@@ -149,7 +150,7 @@ async def test_the_contents_of_a_dbaas_that_another_object_asks_for_are_kept_too
         old = database_server()
         await apply_and_wait(system, *network(), *old)
         since = await last_call_number(system)
-        await system.apply(renamed(old[0], "store", resource_name="shop"))
+        await system.apply(renamed(old[0], "store", resource_name="shop"))  # the DBaaS
         await delete_objects(system, old[::-1])
         assert "DBaaS default/store asks" in await until_reason_message(system, "DBaaS", "DeletionBlocked")
         await until_reason_message(system, "DBaaSDatabase", "WaitingForOwner")
@@ -236,7 +237,7 @@ async def test_the_policy_of_the_old_object_does_not_remove_its_children(annotat
     async with running_system() as system:
         old = key_store(**annotations)
         await apply_and_wait(system, PROJECT, *old)
-        await delete_objects(system, old[:1])
+        await delete_objects(system, old[:1])  # only the KMS
         await asyncio.sleep(2)
         await system.apply(renamed(old[0], "store", moved_from="shop"))
         await until_ready(system)
@@ -262,9 +263,8 @@ async def test_an_adopted_resource_stays_adopted():
 async def test_another_namespace_needs_the_consent_of_the_old_object(consent):
     async with running_with_volume() as system:
         await system.apply(renamed(VOLUME, "files", namespace="team", moved_from="default/shop"))
-        assert "does not allow the move" in await until_reason_message(
-            system, "BlockStorage", "CannotMove", "files", "team"
-        )
+        message = await until_reason_message(system, "BlockStorage", "CannotMove", name="files", namespace="team")
+        assert "does not allow the move" in message
         assert await until_reason_message(system, "BlockStorage", "Available") == ""
         if consent == "moved-to":
             await system.annotate("BlockStorage", "shop", moved_to="team/files")
@@ -293,9 +293,8 @@ async def test_a_protected_object_is_not_taken_by_another_namespace_while_its_de
         await system.delete("BlockStorage", "shop")
         await system.apply(renamed(VOLUME, "files", namespace="team", moved_from="default/shop"))
         await asyncio.sleep(90)
-        assert "does not allow the move" in await until_reason_message(
-            system, "BlockStorage", "CannotMove", "files", "team"
-        )
+        message = await until_reason_message(system, "BlockStorage", "CannotMove", name="files", namespace="team")
+        assert "does not allow the move" in message
 
 
 async def test_a_rename_that_is_reverted_before_its_prune_keeps_the_data():
@@ -336,7 +335,7 @@ async def test_deletions_of_a_large_kind_share_a_list_only_if_it_began_after_the
         await system.delete("BlockStorage", "first")
         await asyncio.sleep(2)
         await system.delete("BlockStorage", "shop")
-        await asyncio.sleep(4)  # the first deletion has listed the kind
+        await asyncio.sleep(4)  # the first deletion is past the setting deletion-delay, and has listed the kind
         await system.apply(renamed(VOLUME, "files", resource_name="shop"))
         await until_reason_message(system, "BlockStorage", "DeletionBlocked")
         count = len(lists)

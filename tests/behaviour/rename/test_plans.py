@@ -1,6 +1,7 @@
 """`plan` shows a rename as a move, and warns about a rename that would delete data.
 
 `prune` is the label selector of the objects to prune: "" selects all, and None prunes nothing.
+`exit_codes` returns the code without and with --detailed-exitcode: 1 means a problem, and 2 means changes.
 """
 
 from __future__ import annotations
@@ -39,7 +40,7 @@ async def test_a_plain_rename_gets_a_warning(prune, deletion):
         [note] = report.data["notes"]
         assert note.startswith(f"{deletion} BlockStorage default/shop with its data")
         assert "arubacloud.com/moved-from: shop" in note
-        assert report.data["summary"]["destroy"] == (prune is not None)
+        assert report.data["summary"]["destroy"] == (0 if prune is None else 1)
 
 
 async def test_another_volume_or_a_selector_that_spares_the_old_one_gets_no_warning():
@@ -53,7 +54,7 @@ async def test_another_volume_or_a_selector_that_spares_the_old_one_gets_no_warn
 async def test_a_rename_that_keeps_the_cloud_name_would_wait():
     async with running_with_volume() as system:
         report = await plan(system, PROJECT, renamed(VOLUME, "files", resource_name="shop"), prune="")
-        assert (report.data["changes"], exit_codes(report)) == ([], (1, 1))  # without and with --detailed-exitcode
+        assert (report.data["changes"], exit_codes(report)) == ([], (1, 1))
         assert all("moved-from=shop" in problem["message"] for problem in report.data["problems"])
 
 

@@ -32,9 +32,9 @@ pytestmark = pytest.mark.kinds(RULE)
 
 
 @asynccontextmanager
-async def running_with_subject(kind: str, scope: str = "none") -> AsyncIterator[tuple[System, str]]:
+async def running_with_subject(kind: str, adoption_scope: str = "none") -> AsyncIterator[tuple[System, str]]:
     """Yields a system with an Active subject, and the ID of its resource."""
-    async with running_system(environ={"ARUBA_ADOPTION_SCOPE": scope}) as system:
+    async with running_system(environ={"ARUBA_ADOPTION_SCOPE": adoption_scope}) as system:
         await system.set_quirks(uniqueNames=True)
         yield system, await kinds.create_subject(system, kind)
 
@@ -66,7 +66,7 @@ async def until_successor_ready(system: System, kind: str) -> str:
 
 async def assert_replaced_once(system: System, kind: str, old: str) -> None:
     assert await until_successor_ready(system, kind) != old
-    assert len(await system.resources(kind, everything=True)) == 2
+    assert len(await system.resources(kind, everything=True)) == 2  # the old and the new one
 
 
 @pytest.mark.parametrize("kind", [pytest.param(RULE, marks=pytest.mark.quick), JOB])
@@ -77,7 +77,7 @@ async def test_one_apply_can_rename_and_edit(kind: str) -> None:
         await asyncio.sleep(3)
         assert (await system.status(kind, "second"))["phase"] != "Pending"
         await assert_replaced_once(system, kind, old)
-        await asyncio.sleep(400)
+        await asyncio.sleep(400)  # longer than the setting listing-age (300 s)
         assert f"{kind} default/second has taken over" in await subject_message(system, kind)
 
 
@@ -158,12 +158,12 @@ async def test_a_hand_over_whose_reply_is_lost_is_repeated() -> None:
 
 @pytest.mark.parametrize("kind", EDITS)
 async def test_the_new_object_finds_the_result_of_a_lost_response(kind: str) -> None:
-    async with running_with_subject(kind, scope="any") as (system, old):
+    async with running_with_subject(kind, adoption_scope="any") as (system, old):
         await system.set_quirks(uniqueNames=False)
         lost = {"match": CREATES, "times": 1, "then": {"delay": 2, "drop": "after"}}  # the response is lost
         await system.inject_faults(lost)
         await edit_to_replace(system, kind)
-        await asyncio.sleep(1.8)
+        await asyncio.sleep(1.8)  # the delayed create has not ended yet
         await system.delete(kind, kinds.name(kind))
         await system.apply(successor(kind, **EDITS[kind]))
         await assert_replaced_once(system, kind, old)
@@ -174,9 +174,8 @@ async def test_a_resize_ends_while_the_old_object_exists() -> None:
     async with running_server() as (system, old):
         await resize(system)
         await system.until(lambda: system.calls(method="DELETE"), every=0.01)
-        await system.apply(
-            renamed(stack(flavorName=NEW_FLAVOR, resizePolicy="Replace")[-1], "second", moved_from="shop")
-        )
+        *_, server = stack(flavorName=NEW_FLAVOR, resizePolicy="Replace")
+        await system.apply(renamed(server, "second", moved_from="shop"))
         assert await until_successor_ready(system, "CloudServer") != old
 
 
@@ -185,13 +184,13 @@ async def test_a_resize_ends_while_the_old_object_exists() -> None:
 @pytest.mark.sample(6)
 async def test_a_rule_is_replaced_once_after_a_kill_at_any_write(write: int, rename_first: bool) -> None:
     """The writes are those of the replacement, or those of the hand-over of a refused replacement."""
-    async with running_with_subject(RULE, scope="any") as (system, old):
+    async with running_with_subject(RULE, adoption_scope="any") as (system, old):
         await system.set_quirks(uniqueNames=False)
         if rename_first:
             await system.inject_faults({"match": CREATES, "times": 1, "then": REFUSAL})
             await edit_to_replace(system, RULE)
             await asyncio.sleep(3)
-        writes, killed = count(0), asyncio.Event()
+        writes, killed = count(0), asyncio.Event()  # write 0 is the test's own
 
         async def kill_after_write(app: Any, scope: Any, receive: Any, send: Any) -> None:
             await app(scope, receive, send)

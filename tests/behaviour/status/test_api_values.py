@@ -68,7 +68,7 @@ async def test_protocol_all_is_sent_as_any_without_a_port() -> None:
         assert await system.writes(since) == []
 
 
-IMPOSSIBLE_PORTS = [
+IMPOSSIBLE_PORTS = [  # protocol and port
     ("ICMP", "80"),
     ("ALL", "443"),
     ("TCP", "80-"),
@@ -137,7 +137,7 @@ async def create_other_resources(system: System, kind: str, number: int) -> None
 @pytest.mark.parametrize(("number", "limit"), [(250, 100), (25, 10)], ids=["our pages", "pages cut by the cloud"])
 @pytest.mark.field_case(39)
 async def test_a_resource_on_the_last_page_of_the_list_is_found(number: int, limit: int) -> None:
-    """The operator finds its resource by the owner tag behind 250 others, with few requests."""
+    """The operator finds its resource by the owner tag behind `number` others, with few requests."""
     async with running_system() as system:
         await kinds.create_prerequisites(system, "VPC")
         await create_other_resources(system, "VPC", number)
@@ -158,7 +158,7 @@ async def test_a_list_that_changes_between_its_pages_proves_no_absence() -> None
     async with running_system() as system:
         await kinds.create_prerequisites(system, "VPC")
         await create_other_resources(system, "VPC", number=10)
-        await system.set_quirks(pageLimit=10, skipOnPaging=True)
+        await system.set_quirks(pageLimit=10, skipOnPaging=True)  # the first item of each later page is missing
         await kill_operator_during_create(system, "VPC")
         restart_operator(system)
         await asyncio.sleep(200)
@@ -197,7 +197,7 @@ async def test_links_to_the_next_page_are_not_followed(link: str, total: int | N
         await system.apply(kinds.subject("VPC"))
         await asyncio.sleep(30)
         assert other_requests == []
-        assert 1 <= len(await system.calls(method="GET", path="/vpcs")) <= 50
+        assert 1 <= len(await system.calls(method="GET", path="/vpcs")) <= 50  # in 30 s, with all retries
         assert await kinds.create_requests(system, "VPC") == []
 
 
@@ -233,7 +233,7 @@ def test_an_empty_uri_refers_to_nothing() -> None:
 async def test_another_spelling_of_uris_is_no_drift() -> None:
     """The operator sends no change, and always uses the same spelling in its requests."""
     async with running_system(environ={"ARUBA_LISTING_AGE": "20s"}) as system:
-        await system.set_quirks(uriCasing=True)
+        await system.set_quirks(uriCasing=True)  # responses have `elasticIPs`, `blockstorages` and so on
         await system.apply_until_active(*stack_of("full"))
         [create] = await kinds.create_requests(system, "CloudServer")
         [attach] = await system.calls(method="POST", path="/attachDetachDataVolumes")
@@ -315,7 +315,7 @@ async def detach_in_cloud(system: System, server_id: str, volume_id: str) -> Non
     await system.admin("POST", f"resources/{server_id}", {"state": "Updating"})
 
 
-PARENTS = {
+PARENTS = {  # for each kind, a kind that it waits for
     "Subnet": "VPC",
     "SecurityGroup": "VPC",
     "SecurityRule": "SecurityGroup",

@@ -24,7 +24,7 @@ KINDS = ("CloudServer", "ElasticIP")
 
 
 @pytest.fixture(scope="module")
-def ready() -> dict[str, Object]:
+def ready_objects() -> dict[str, Object]:
     """Returns a Ready server and its elastic IP, by kind."""
     with asyncio.Runner(loop_factory=virtual_loop) as runner:
         return runner.run(create_ready_objects())
@@ -59,37 +59,37 @@ async def columns(tool: Kubectl, *arguments: str) -> dict[str, str]:
 
 @pytest.mark.real_time
 @pytest.mark.field_case(105)
-async def test_a_server_shows_its_flavor_and_addresses(tmp_path: Path, ready: dict[str, Object]) -> None:
+async def test_a_server_shows_its_flavor_and_addresses(tmp_path: Path, ready_objects: dict[str, Object]) -> None:
     """`-o wide` adds the cloud's state, all addresses, the ID and the message."""
-    server, address = ready["CloudServer"]["status"], ready["ElasticIP"]["status"]
+    server, address = ready_objects["CloudServer"]["status"], ready_objects["ElasticIP"]["status"]
     async with kubectl(tmp_path) as tool:
-        await create_with_status(tool, ready["CloudServer"])
+        await create_with_status(tool, ready_objects["CloudServer"])
         wide = await columns(tool, "cloudserver", "-o", "wide")
         assert wide.pop("AGE") != ""
-        private = "192.168.1.10"
+        private = "192.168.1.10"  # the first address that the simulator assigns
         assert wide == {
             "NAME": "shop",
             "PHASE": "Active",
             "READY": "True",
             "REASON": "Available",
             "STATE": "Active",
-            "FLAVOR": ready["CloudServer"]["spec"]["flavorName"],
+            "FLAVOR": ready_objects["CloudServer"]["spec"]["flavorName"],
             "ADDRESSES": f"{private}, {address['address']}",
             "PUBLIC IP": address["address"],
             "RESOURCE ID": server["resourceID"],
             "MESSAGE": "",
         }
-        narrow = await columns(tool, "cs")
+        narrow = await columns(tool, "cs")  # the short name
         assert list(narrow) == ["NAME", "PHASE", "READY", "REASON", "FLAVOR", "PUBLIC IP", "AGE"]
 
 
 @pytest.mark.real_time
 @pytest.mark.field_case(105)
-async def test_an_elastic_ip_shows_its_address_and_its_server(tmp_path: Path, ready: dict[str, Object]) -> None:
+async def test_an_elastic_ip_shows_its_address_and_its_server(tmp_path: Path, ready_objects: dict[str, Object]) -> None:
     """The address is always shown. `-o wide` adds the server that uses it."""
-    address = ready["ElasticIP"]["status"]
+    address = ready_objects["ElasticIP"]["status"]
     async with kubectl(tmp_path) as tool:
-        await create_with_status(tool, ready["ElasticIP"])
+        await create_with_status(tool, ready_objects["ElasticIP"])
         wide = await columns(tool, "elasticip", "-o", "wide")
         assert re.fullmatch(r"\d+\.\d+\.\d+\.\d+", wide["ADDRESS"])
         assert (wide["ADDRESS"], wide["USED BY"]) == (address["address"], "default/shop")

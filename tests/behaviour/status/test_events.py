@@ -26,7 +26,7 @@ async def test_the_event_of_a_change_has_the_old_and_the_new_value() -> None:
     """Two changes of one field within a few minutes are two Events."""
     async with running_system() as system:
         await kinds.create_subject(system, "BlockStorage")
-        for size in (50, 80):
+        for size in (50, 80):  # the subject has 40 GB
             await system.patch("BlockStorage", "shop", {"spec": {"sizeGB": size}})
             await asyncio.sleep(20)
         assert await event_texts(system, "BlockStorage", "Changing") == [
@@ -54,7 +54,7 @@ async def test_events_that_repeat_the_status_need_the_setting(environ: dict[str,
 async def test_a_server_reports_what_it_attaches_and_detaches() -> None:
     """It also waits for a volume that grows. None of this is a Warning."""
     async with running_system() as system:
-        server = kinds.subject("CloudServer", dataVolumeReferences=[ref("next")])
+        server = kinds.subject("CloudServer", dataVolumeReferences=[ref("next")])  # `spare_objects` are next and third
         await system.apply_until_active(
             *kinds.prerequisites("CloudServer"), *spare_objects("CloudServer", "dataVolumeReferences"), server
         )

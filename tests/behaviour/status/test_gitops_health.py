@@ -47,9 +47,9 @@ def assert_tools_agree(history: History, kind: str) -> None:
 async def test_a_new_object_is_healthy_only_when_the_cloud_is_ready(kind: str) -> None:
     """It is Progressing from the first write, and Healthy only when the cloud is ready. Sync waves rely on this."""
     samples = await record_creation(kind)
-    found = [(health(sample.item).status, sample.settled) for sample in samples]
+    found = [(health(sample.item).status, sample.settled) for sample in samples]  # settled: in the cloud
     assert {status for status, settled in found if not settled} == {"Progressing"}
-    assert found[0][0] == "Progressing"
+    assert found[0][0] == "Progressing"  # the health after the first write
     assert found[-1] == ("Healthy", True)
     assert health(samples[0].item).message == "Waiting for the operator"
 
@@ -162,7 +162,7 @@ STATES = [
 @pytest.mark.parametrize(("setup", "subject_kind", "reason", "wanted"), STATES, ids=[row[0].__name__ for row in STATES])
 @pytest.mark.sample(5)
 async def test_an_object_is_degraded_only_if_a_person_must_act(setup, subject_kind, reason, wanted) -> None:
-    """An object is Degraded only if a person must act. kstatus and Argo CD agree."""
+    """kstatus and Argo CD agree in each of these states."""
     async with running_system(environ=FREQUENT_READS) as system:
         async with recording(system) as history:
             await setup(system)
@@ -174,7 +174,6 @@ async def test_an_object_is_degraded_only_if_a_person_must_act(setup, subject_ki
 
 
 async def test_a_suspended_object_and_an_outdated_status_are_not_healthy() -> None:
-    """A suspended object is Suspended. A status of an older generation is Progressing."""
     async with running_system() as system:
         await kinds.create_subject(system, "VPC")
         item = await live_subject(system, "VPC")

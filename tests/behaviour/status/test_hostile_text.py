@@ -58,8 +58,8 @@ async def assert_reports_are_intact(system: System) -> None:
     lines = parse_log(system.log)
     assert lines
     assert all({"timestamp", "level", "message"} <= set(line) for line in lines)
-    assert [line for line in lines if "msg" in line] == []
-    assert max(map(len, system.log.getvalue().splitlines())) < 20_000
+    assert [line for line in lines if "msg" in line] == []  # only FAKE_LOG_LINE has this key
+    assert max(map(len, system.log.getvalue().splitlines())) < 20_000  # far less than HOSTILE
 
 
 @pytest.mark.parametrize("response", sorted(RESPONSES))
@@ -92,11 +92,11 @@ async def test_text_from_the_token_endpoint_is_made_harmless(status: int) -> Non
 async def test_text_from_vault_is_made_harmless() -> None:
     """A proxy in front of Vault can return any text."""
     async with two_tenants() as system:
-        system.vault.down = HOSTILE
+        system.vault.down = HOSTILE  # each call fails with this text
         await system.apply(kinds.subject("Project"))
         await until_message(system, "Project", "%s %(x)s {0}")
         await assert_reports_are_intact(system)
-        system.vault.down, system.vault.refuses = "", HOSTILE
+        system.vault.down, system.vault.refuses = "", HOSTILE  # now each login is refused with it
         await asyncio.sleep(30)
         await system.delete("Project", "shop")
         await system.until(system.all_gone)

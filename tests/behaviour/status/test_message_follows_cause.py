@@ -54,7 +54,7 @@ async def test_the_message_of_an_outage_follows_its_cause() -> None:
         assert len(await distinct_messages(system, seconds=60)) == 1
         outage.remove()
         inject(system.net, CLOUD, respond_unavailable("The certificate has expired"), matching("GET"))
-        await until_message(system, "VPC", "The certificate has expired", within=135)
+        await until_message(system, "VPC", "The certificate has expired", within=135)  # 120 s, and the next read
 
 
 async def test_an_outage_with_changing_causes_does_not_write_a_status_for_each() -> None:

@@ -84,7 +84,7 @@ async def test_a_hundred_passes_change_nothing(kind: str) -> None:
             await asyncio.sleep(1)
         assert len(bodies) == 1
         assert await caller.parent() == before
-        assert len(await caller.system.calls(since)) >= 4
+        assert len(await caller.system.calls(since)) >= 4  # one read every 20 s
         assert await caller.system.writes(since) == []
 
 
@@ -131,7 +131,7 @@ async def resource_versions(system: System) -> dict[str, str]:
 
 
 async def test_the_status_is_stable_while_metacontrollers_cache_lags() -> None:
-    async with running_system(delivery=DelayedEvents(0.9)) as system:
+    async with running_system(delivery=DelayedEvents(0.9)) as system:  # events come 0.9 s late
         system.net.latency = 0.3  # slow enough that calls for one object fall into different seconds
         await system.apply_until_active(*stack_of("group"))
         await asyncio.sleep(5)

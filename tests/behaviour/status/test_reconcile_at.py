@@ -36,7 +36,7 @@ async def test_a_new_value_triggers_one_read(kind: str) -> None:
             await asyncio.sleep(1)
             reads = [row["method"] for row in await system.calls(since)]
             assert reads == ["GET"]
-            # The status shortens it.
+            # The status keeps 128 characters of it.
             assert await subject_status(system, kind) == {**before, "lastHandledReconcileAt": text[:128]}
             await system.patch(kind, kinds.name(kind), {"metadata": {"annotations": {"other": text[:20]}}})
             await asyncio.sleep(30)
@@ -84,7 +84,6 @@ async def test_a_rejected_request_is_repeated_at_once(kind: str) -> None:
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_the_value_is_recorded_after_the_read(kind: str) -> None:
-    """While the cloud cannot be reached, the status does not show the value."""
     async with running_system(environ={"ARUBA_LISTING_AGE": "1h"}) as system:
         await kinds.create_subject(system, kind)
         await asyncio.sleep(60)

@@ -27,9 +27,9 @@ async def test_nothing_fails_during_a_slow_creation_or_deletion() -> None:
     items = [*kinds.prerequisites("DBaaS"), kinds.subject("DBaaS"), kinds.subject("KaaS")]
     async with running_system(timings=REALISTIC) as system, recording(system) as history:
         await system.apply(*items)
-        await system.until(system.all_active, within=24 * MINUTE, every=15)
+        await system.until(system.all_active, within=24 * MINUTE, every=15)  # the cluster takes 20 minutes
         await system.delete("Project", "shop")
-        await system.until(system.all_gone, within=14 * MINUTE, every=15)
+        await system.until(system.all_gone, within=14 * MINUTE, every=15)  # and 12 minutes to be deleted
         assert [item["kind"] for item in items if "Failed" in phase_sequence(history.of(item["kind"], "shop"))] == []
         assert len(history.of("KaaS", "shop")) < 25  # few writes of the object, although it waits long
         assert await system.resources() == []

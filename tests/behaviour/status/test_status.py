@@ -141,7 +141,7 @@ async def test_calls_with_an_outdated_object_after_a_create_keep_the_id(kind: st
         assert all(
             response.code == 429 or response.status.get("resourceID") == resource_id for response in responses
         ), responses
-        await asyncio.sleep(MAX_LAG + 1)
+        await asyncio.sleep(MAX_LAG + 1)  # now the webhooks take their reply for lost, and no longer return 429
         again = await caller.call("sync", stale)
         assert again.status["resourceID"] == resource_id
         assert len(await kinds.create_requests(caller.system, kind)) == 1
@@ -184,7 +184,7 @@ async def test_each_state_of_an_active_resource_gives_the_right_phase_and_condit
         actual, wanted, resync = {}, {}, {}
         for state in SUMMARY_BY_STATE:
             resource.state = state
-            caller.system.start_hooks(MANUAL_HOOKS)
+            caller.system.start_hooks(MANUAL_HOOKS)  # a new replica without a cache
             response = await caller.call("sync", parent)
             actual[state] = summarize(response)
             wanted[state] = expected_summary(kind, state)

@@ -54,7 +54,7 @@ async def test_a_suspended_object_sends_nothing_and_stays_ready(kind: str, level
         since = await last_call_number(system)
         if kind in kinds.TAGGED:
             await system.patch(kind, kinds.name(kind), {"spec": {"tags": ["later"]}})
-        await asyncio.sleep(700)
+        await asyncio.sleep(700)  # more than twice the setting listing-age (300 s)
         item = await live_subject(system, kind)
         assert (item["status"]["phase"], condition(item, "Ready")) == ("Active", ready)
         assert "arubacloud.com/suspend" in item["status"]["message"]
@@ -80,7 +80,6 @@ async def set_suspended(system: System, kind: str, level: str, *, suspend: bool)
 @pytest.mark.field_case(59)
 @pytest.mark.sample(1)
 async def test_an_object_that_is_suspended_before_its_create_stays_pending(kind: str) -> None:
-    """The object is Pending and nothing is created until it is resumed."""
     async with running_system() as system:
         await system.apply(with_annotations(await kinds.create_prerequisites(system, kind), suspend="true"))
         await asyncio.sleep(60)
@@ -103,7 +102,7 @@ async def test_the_deletion_of_a_suspended_object_is_blocked(kind: str, remedy: 
         await set_suspended(system, kind, level, suspend=True)
         since = await last_call_number(system)
         await system.delete(kind, kinds.name(kind))
-        await asyncio.sleep(700)
+        await asyncio.sleep(700)  # longer than the setting phase-timeout (600 s)
         item = await live_subject(system, kind)
         assert item["status"]["phase"] == "Deleting"
         assert "The deletion is blocked" in item["status"]["message"]
@@ -198,7 +197,7 @@ async def test_a_policy_can_be_set_in_three_places(level: str) -> None:
         if level != "everywhere":
             await annotate_at(system, "VPC", level, drift_policy="report")
         [row] = [row for row in await system.resources("VPC") if row["id"] == resource]
-        tags = [tag for tag in row["tags"] if tag.startswith("k8s-")]
+        tags = [tag for tag in row["tags"] if tag.startswith("k8s-")]  # the owner tag
         since = await last_call_number(system)
         await system.admin("POST", f"resources/{resource}", {"metadata": {"tags": [*tags, "by-hand"]}})
         await system.until(lambda: has_ready_reason(system, "VPC", "Drifted"))

@@ -116,7 +116,7 @@ async def test_an_edited_object_is_current_only_when_the_cloud_has_the_change(ki
         sample.settled and sample.item["status"] == history.samples[-1].item["status"]
         for sample in history.samples[done:]
     )
-    assert condition(history.samples[-1].item, "Ready")["observedGeneration"] == 2
+    assert condition(history.samples[-1].item, "Ready")["observedGeneration"] == 2  # after the edit
 
 
 FAULTS = {"503": {"status": 503}, "429": {"status": 429, "headers": {"retry-after": "20"}}, "401": {"status": 401}}
@@ -172,7 +172,7 @@ async def test_the_message_names_all_missing_references(kind: str) -> None:
         fields = [field.name for field in kinds.KINDS[kind].references if kinds.subject(kind)["spec"].get(field.name)]
         advice = "Create the missing object, or correct " + ", ".join(f"spec.{field}" for field in fields)
         assert first["message"].endswith("; ".join(missing_reference_texts(kind)) + f". {advice}")
-        await asyncio.sleep(1200)
+        await asyncio.sleep(1200)  # twice the setting phase-timeout
         live = await live_subject(system, kind)
         assert live["status"] == first
         assert (first["phase"], condition(live, "Stalled")["status"]) == ("Pending", "False")
@@ -194,7 +194,7 @@ async def test_the_message_names_references_that_are_not_active() -> None:
         message = (await system.status("Subnet", "shop"))["message"]
         assert "Project default/shop does not exist; VPC default/shop is not Active yet. Create the missing " in message
         await system.apply(kinds.subject("Project"))
-        await asyncio.sleep(95)
+        await asyncio.sleep(95)  # the message is kept for 60 s, and a pass comes every 30 s
         message = (await system.status("Subnet", "shop"))["message"]
         assert "Project" not in message
         assert message == "Waiting until VPC default/shop is Active"

@@ -28,12 +28,15 @@ CLAIMS = {
     "observe by name": {"mode": "observe", "adoption_policy": "always"},
     "observe by id": {"mode": "observe", "resource_id": "{id}"},
     "created-id": {"created_id": "{id} {uid}", "resource_path": "/projects {uid}"},
-    "lost response": {"create_pending": "{past} {uid}"},
+    "lost response": {"create_pending": "{past} {uid}"},  # the time of a create request
     "tag": {"owner_tag": EARLIER_OWNER_TAG + " {uid}", "create_pending": "{past} {uid}"},
     "tag of a backup": {"created_id": "{id} earlier", "resource_id": "{id}"},
-    "finalizer": {},
+    "finalizer": {},  # the test adds that of the Go operator
 }
-"""The annotations with which an object could claim an existing project. The test fills in the placeholders."""
+"""The annotations with which an object could claim an existing project.
+
+The test fills in the ID of that project, the UID of the object, and a time in the past.
+"""
 
 
 @pytest.mark.parametrize("claim", CLAIMS)
@@ -110,5 +113,5 @@ async def test_an_object_finds_its_own_resource_after_a_lost_response_and_reveal
         foreign = await system.admin(
             "POST", "resources", {"kind": "Project", "name": "shop", "tags": [EARLIER_OWNER_TAG]}
         )
-        await asyncio.sleep(700)
+        await asyncio.sleep(700)  # more than twice the setting listing-age (300 s)
         assert foreign["id"] not in json.dumps(await system.status("Project", "shop"))

@@ -63,7 +63,7 @@ async def test_a_namespace_may_use_only_its_tenants(kind: str) -> None:
         await system.apply(*kinds.prerequisites(kind), kinds.subject(kind))
         item = await until_subject_has_reason(system, kind, NOT_ALLOWED)
         await asyncio.sleep(300)
-        assert_refused(await live_subject(system, kind), NOT_ALLOWED)
+        assert_refused(await live_subject(system, kind), NOT_ALLOWED)  # not Ready, and Stalled
         assert f"'{OWN_TENANT}' is not allowed in Namespace default" in item["status"]["message"]
         assert "arubacloud.com/tenants" in item["status"]["message"]
         assert system.vault.all_calls == []
@@ -241,7 +241,6 @@ def test_only_plain_names_are_valid_tenants() -> None:
 @pytest.mark.parametrize("tenant", [*INVALID_TENANTS, "a..b", ""])
 @pytest.mark.field_case(3)
 async def test_credentials_are_not_read_for_an_invalid_tenant(tenant: str) -> None:
-    """No path is built from the name."""
     requested: list[str] = []
 
     def read_secret(name: str) -> VaultLookup:
@@ -302,7 +301,6 @@ async def test_a_changed_tenant_stops_all_changes(kind: str, reason: str) -> Non
 @pytest.mark.parametrize("how", ["left out", "empty"])
 @pytest.mark.field_case(81)
 async def test_a_child_without_a_tenant_uses_its_projects_tenant(kind: str, how: str) -> None:
-    """All its calls use the Project's credentials."""
     async with two_tenants(**BY_NAMESPACE) as system:
         await system.annotate("Namespace", "default", tenants=OWN_TENANT)
         item = await kinds.create_prerequisites(system, kind)
@@ -407,7 +405,8 @@ async def test_a_resource_of_another_tenant_cannot_be_adopted() -> None:
 @pytest.mark.field_case(3, 81)
 async def test_a_deletion_uses_the_tenant_of_the_creation(kind: str, reason: str) -> None:
     """An edit to another tenant, even to one that is not allowed, stops the object but not its deletion."""
-    async with two_tenants(**MISMATCHES[reason][0]) as system:
+    policy, _ = MISMATCHES[reason]
+    async with two_tenants(**policy) as system:
         await system.annotate("Namespace", "default", tenants=OWN_TENANT)
         resource_id, _, _ = await create_and_change_tenant(system, kind)
         await until_subject_has_reason(system, kind, reason)
@@ -422,7 +421,7 @@ async def test_objects_survive_the_change_from_direct_mode_to_vault_mode() -> No
         await system.apply(cloud_object("Project", "shop-prod", {}))
         await system.apply_until_active(cloud_object("VPC", "shop-net", {"projectReference": ref("shop-prod")}))
         system.vault = FakeVault(**{OWN_TENANT: ("aruba-local", "aruba-local-secret")})
-        system.environ.update(ENVIRON)
+        system.environ.update(ENVIRON)  # the settings of Vault mode
         system.net.cut(HOOKS)
         system.operator = system.start_hooks()
         await system.patch("Project", "shop-prod", {"spec": {"tenant": OWN_TENANT}})

@@ -63,10 +63,10 @@ async def test_a_reference_to_an_impossible_namespace_is_reported() -> None:
 
 
 async def test_large_objects_that_wait_do_not_take_the_memory_of_other_calls() -> None:
-    """An edit of the Pending VPC starts calls whose responses are delayed. The limiter counts a brace as an object."""
+    """An edit of the Pending VPC starts calls that wait. Their memory is estimated from their braces, too."""
     async with running_system() as system:
         neighbor = NoisyNeighbor(system, failing=False)
-        usual_seconds = await neighbor.prepare()
+        usual_seconds = await neighbor.prepare()  # the time that an ElasticIP needs to become Active
         await system.apply(in_namespace(kinds.subject("VPC"), "evil"))
         for kind, number in product(("SecurityGroup", "Subnet"), range(10)):
             item = in_namespace(kinds.subject(kind, vpcReference=ref("shop", "evil")), "evil")

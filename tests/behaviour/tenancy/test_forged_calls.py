@@ -79,10 +79,10 @@ class Forger(HookCaller):
 
 @asynccontextmanager
 async def forger_without_effect(kind: str, settled: bool = True, **options: Any) -> AsyncIterator[Forger]:
-    """Creates the subject or only what it needs. Checks at the end that nothing was sent or changed."""
+    """Creates the subject, or only what it needs if not `settled`. Checks at the end that nothing has changed."""
     async with running_system(**options) as system:
         await (kinds.create_subject(system, kind) if settled else kinds.create_prerequisites(system, kind))
-        await asyncio.sleep(70)
+        await asyncio.sleep(70)  # longer than the setting propagation-window (60 s)
         async with assert_no_effect(system, kind) as forger:
             yield forger
 

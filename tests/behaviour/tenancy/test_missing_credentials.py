@@ -81,7 +81,6 @@ async def has_only_foreign_finalizer(system: System, kind: str) -> bool:
 
 @pytest.mark.field_case(10)
 async def test_all_objects_are_deleted_when_the_credentials_are_back() -> None:
-    """All objects were deleted while the credentials were missing."""
     async with two_tenants(ARUBA_CREDENTIALS_AGE="1s") as system:
         await system.apply_until_active(*kinds.prerequisites("CloudServer"), kinds.subject("CloudServer"))
         credentials = system.vault.secrets.pop(OWN_TENANT)
@@ -97,7 +96,6 @@ async def test_all_objects_are_deleted_when_the_credentials_are_back() -> None:
 
 @pytest.mark.field_case(10)
 async def test_missing_credentials_affect_only_one_tenant() -> None:
-    """Objects of other tenants continue."""
     async with two_tenants(ARUBA_CREDENTIALS_AGE="1s") as system:
         await system.apply_until_active(
             cloud_object("Project", "theirs", {"tenant": OTHER_TENANT}), kinds.subject("Project")
@@ -110,7 +108,7 @@ async def test_missing_credentials_affect_only_one_tenant() -> None:
         await asyncio.sleep(30)
         other_project = await system.get("Project", "theirs") or {}
         assert condition(other_project, "Ready")["status"] == "True"
-        assert [row["clientId"] for row in await system.writes()][-1] == "two"
+        assert [row["clientId"] for row in await system.writes()][-1] == "two"  # the client ID of OTHER_TENANT
 
 
 @pytest.mark.parametrize("key", ["client-id", "client-secret"])
@@ -120,7 +118,7 @@ def test_an_empty_client_id_or_secret_is_reported(key: str, value: str) -> None:
     """In direct mode the error names the setting, whether it is missing, empty or blank."""
     variable = f"ARUBA_{key.replace('-', '_').upper()}"
     for secret, environ in (({key: value}, {**DIRECT_MODE, variable: ""}), ({}, {**DIRECT_MODE, variable: value})):
-        loaded = Settings.load({}, secret, environ)
+        loaded = Settings.load(config={}, secret=secret, environ=environ)
         assert loaded.settings is None
         assert [fault.partition(":")[0] for fault in loaded.faults] == [key]
 
@@ -167,7 +165,7 @@ def test_serve_reports_all_wrong_settings_at_once(
     """
     for name, value in {**DIRECT_MODE, **INVALID_SETTINGS, "ARUBA_LISTING_AGES": "5m"}.items():
         monkeypatch.setenv(name, value)
-    assert main(["serve", "--port", "0"]) == 2
+    assert main(["serve", "--port", "0"]) == 2  # the exit code for wrong settings
     lines = capsys.readouterr().err.splitlines()
     for name, value in INVALID_SETTINGS.items():
         key = name.removeprefix("ARUBA_").lower().replace("_", "-")

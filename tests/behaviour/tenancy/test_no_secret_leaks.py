@@ -102,8 +102,8 @@ async def has_masked_output_or_waited(system: System) -> bool:
 
 
 async def test_secrets_in_errors_of_vault_are_masked() -> None:
-    """Vault fails in every possible way, each time with its secrets in the message."""
-    for failure in ("down", "refuses"):
+    """Each error of Vault has its secrets in the message."""
+    for failure in ("down", "refuses"):  # attributes of FakeVault: every call fails, or the login is refused
         vault = VaultWithCanaryToken(**{TENANT: (CLIENT, SECRET)})
         setattr(vault, failure, f"secret_id={ROLE_SECRET} role_id {ROLE}")
         async with running_system(**vault_options(vault, **ENVIRON)) as system:
@@ -113,7 +113,7 @@ async def test_secrets_in_errors_of_vault_are_masked() -> None:
             vault.down = vault.refuses = ""
             await system.until(system.all_active)
             vault.down = f"secret_id={ROLE_SECRET} role_id {ROLE} token {VAULT_TOKEN}"
-            await asyncio.sleep(4000)  # longer than the credentials are kept
+            await asyncio.sleep(4000)  # longer than the setting credentials-kept (one hour)
             await system.until(lambda: has_object_with_text(system, "cannot be used"), within=600)
             assert leaked_secrets(await all_output(system), valid_tokens(system)) == set()
 
@@ -124,7 +124,6 @@ async def has_object_with_text(system: System, text: str) -> bool:
 
 @pytest.mark.quick
 async def test_secrets_in_an_unexpected_exception_are_masked(monkeypatch: pytest.MonkeyPatch) -> None:
-    """The exception has secrets in its text and arguments."""
     vault = VaultWithCanaryToken(**{TENANT: (CLIENT, SECRET)})
     async with running_system(**vault_options(vault, **ENVIRON)) as system:
         await system.admin("POST", "tokens", {"clients": {CLIENT: SECRET}})
@@ -152,14 +151,13 @@ def values_with_secrets() -> list[object]:
         Credential("id", SECRET),
         VaultConfig("http://vault", role_id=ROLE, role_secret=ROLE_SECRET),
         VaultLease(VAULT_TOKEN, seconds=1.0, renewable=True),
-        Token(VAULT_TOKEN, 0, 0),
+        Token(VAULT_TOKEN, renew_at=0, expires_at=0),
         sent,
     ]
 
 
 @pytest.mark.parametrize("value", values_with_secrets(), ids=lambda value: type(value).__name__)
 def test_types_with_secrets_hide_them(value: object) -> None:
-    """The secret must not appear in a repr or traceback."""
     assert value is not None
     texts = [repr(value), str(value), f"{value}", *traceback.format_exception(ValueError(value))]
     assert not [canary for canary in CANARIES for text in texts if canary in text]

@@ -55,7 +55,7 @@ async def test_a_reference_without_permission_is_rejected(kind: str) -> None:
         item = await apply_without_permission(system, kind)
         await asyncio.sleep(300)
         assert await system.get(kind, kinds.name(kind), GUEST_NAMESPACE) == item
-        assert_refused(item, DENIED)
+        assert_refused(item, DENIED)  # not Ready, and Stalled
         for field, named in references(kinds.subject(kind)):
             message = message_of(item)
             assert f"the reference to {TARGETS[field]} {HOST_NAMESPACE}/{named['name']} is not permitted" in message
@@ -72,7 +72,7 @@ def message_of(item: Object) -> str:
 async def test_the_message_reveals_nothing_about_the_other_object(kind: str) -> None:
     """It is the same whether the object is missing, Active or being deleted."""
     async with running_system(environ=GRANTED) as system:
-        await system.annotate("Namespace", HOST_NAMESPACE, tenants=None)
+        await system.annotate("Namespace", HOST_NAMESPACE, tenants=None)  # only creates the Namespace
         await system.apply(in_namespace(kinds.subject(kind), GUEST_NAMESPACE))
         before = (await until_subject_has_reason(system, kind, DENIED, GUEST_NAMESPACE))["status"]
         await system.apply(*kinds.prerequisites(kind))
@@ -169,7 +169,6 @@ async def test_a_withdrawn_permission_stops_updates(kind: str) -> None:
 @pytest.mark.parametrize("kind", TAGGED_CHILDREN)
 @pytest.mark.not_for_overwriting_kinds
 async def test_a_restored_permission_resumes_updates(kind: str) -> None:
-    """An edit from the time in between is sent now."""
     async with running_system(environ=GRANTED) as system:
         await system.set_quirks(dropsTags={})  # the cloud shows the tags of all kinds
         resource_id = await create_with_permission(system, kind)

@@ -33,13 +33,13 @@ class Barrier:
     """Holds each call between "token fetched" and "request sent" until a call with another token is there too."""
 
     def __init__(self) -> None:
-        self.arrivals = 0  # how often calls with different tokens have met
+        self.meetings = 0  # how often calls with different tokens have met
         self._waiting: dict[str, set[asyncio.Event]] = {}
 
     async def __call__(self, token: str) -> None:
         others = [event for other, events in self._waiting.items() if other != token for event in events]
         if others:
-            self.arrivals += 1
+            self.meetings += 1
             for event in others:
                 event.set()
             return
@@ -79,13 +79,13 @@ class ParallelCalls:
         """Sends one `/sync` for each object and stores the responses."""
         await asyncio.gather(*(self._sync(item) for item in await self.system.list(kind)))
 
-    async def until_active(self, kind: str, rounds: int, gap: float = 2.0, fault: TokenFault | None = None) -> None:
+    async def until_active(self, kind: str, rounds: int, pause: float = 2.0, fault: TokenFault | None = None) -> None:
         """Repeats `sync_all` until all objects are Active, with the fault in every second round."""
         for number in range(rounds):
             await asyncio.gather(self.sync_all(kind), *([fault(self.system)] if fault and number % 2 == 0 else []))
             if {(item.get("status") or {}).get("phase") for item in await self.system.list(kind)} == {"Active"}:
                 return
-            await asyncio.sleep(gap)
+            await asyncio.sleep(pause)
         raise AssertionError(await self.system.describe())
 
     async def _sync(self, item: Object) -> None:
@@ -108,7 +108,7 @@ async def parallel_calls(seed: int) -> AsyncIterator[ParallelCalls]:
     """Creates a Project for each tenant with many new VPCs, and delays calls randomly."""
     system = System(**vault_options(FakeVault(**{OWN_TENANT: ("one", "s1"), OTHER_TENANT: ("two", "s2")})))
     await system.prepare()
-    await system.admin("POST", "tokens", {"clients": {"one": "s1", "two": "s2"}})
+    await system.admin("POST", "tokens", {"clients": {"one": "s1", "two": "s2"}})  # client IDs and secrets
     caller = ParallelCalls(system)
     try:
         await system.apply(project("prj-own", tenant=OWN_TENANT), project("prj-other", tenant=OTHER_TENANT))
@@ -159,7 +159,7 @@ class CloudRecorder:
 
 
 async def keep_tokens(system: System) -> None:
-    """Tokens are valid for an hour."""
+    """Does nothing, so that tokens stay valid for an hour."""
 
 
 async def expire_tokens(system: System) -> None:
@@ -168,7 +168,7 @@ async def expire_tokens(system: System) -> None:
 
 
 async def expire_tokens_early(system: System) -> None:
-    """Tokens expire earlier than the operator expects, so the cloud rejects them."""
+    """Tokens expire before the 5 s that the operator assumes at least, so the cloud rejects them."""
     await system.admin("POST", "tokens", {"lifetime": 3})
 
 
@@ -196,8 +196,8 @@ async def test_every_call_carries_the_token_of_its_own_tenant(barrier: Barrier, 
             (await system.status("Project", name))["resourceID"]: tenant
             for name, tenant in (("prj-own", OWN_TENANT), ("prj-other", OTHER_TENANT))
         }
-        since, barrier.arrivals = await last_call_or_login_number(system), 0
-        await caller.until_active("VPC", rounds=40, gap=4.8 if fault is expire_tokens else 3.0, fault=fault)
+        since, barrier.meetings = await last_call_or_login_number(system), 0
+        await caller.until_active("VPC", rounds=40, pause=4.8 if fault is expire_tokens else 3.0, fault=fault)
         assert_sent_tokens(caller.recorder, projects)
         assert_cloud_calls(await requests_since(system, since), projects, barrier, fault)
         vpcs = await system.resources("VPC")
@@ -210,7 +210,7 @@ def assert_sent_tokens(recorder: CloudRecorder, projects: dict[str, str]) -> Non
     in_projects = [(token, path) for token, _, path in recorder.sent if "/providers/" in path]
     assert len(in_projects) > 2 * VPCS_PER_TENANT
     for token, path in in_projects:
-        assert recorder.client_ids[token] == CLIENTS[projects[path.split("/")[2]]], path
+        assert recorder.client_ids[token] == CLIENTS[projects[path.split("/")[2]]], path  # /projects/<ID>/…
 
 
 def assert_cloud_calls(calls: list[Object], projects: dict[str, str], barrier: Barrier, fault: TokenFault) -> None:
@@ -222,7 +222,7 @@ def assert_cloud_calls(calls: list[Object], projects: dict[str, str], barrier: B
         if call["method"] == "POST":
             assert call["requestBody"]["metadata"]["name"].startswith(name_prefix(tenant))
     assert sum(call["method"] == "POST" and call["status"] == 201 for call in in_projects) == 2 * VPCS_PER_TENANT
-    assert barrier.arrivals > VPCS_PER_TENANT
+    assert barrier.meetings > VPCS_PER_TENANT
     logins = [call["clientId"] for call in calls if call["path"] == token_path()]
     for client in CLIENTS.values():
         assert (logins.count(client) > 1) == (fault is not keep_tokens)

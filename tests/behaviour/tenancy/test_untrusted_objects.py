@@ -28,7 +28,10 @@ async def forged_labels(system: System, kind: str) -> dict[str, str]:
 
 
 async def apply_forged_dependent(system: System, kind: str, target_kind: str, **annotations: str) -> None:
-    """Creates an object that never gets a resource and is never removed, with the annotations of a created object."""
+    """Creates an object of `kind` whose labels make it a child and a user of the subject of `target_kind`.
+
+    It has the annotations of a created object, but never gets a resource and is never removed.
+    """
     item = in_namespace(kinds.subject(kind), UNTRUSTED)
     item["metadata"] |= annotations_patch(suspend="true", **annotations)["metadata"]
     item["metadata"] |= {"labels": await forged_labels(system, target_kind), "finalizers": ["example.com/stay"]}
@@ -96,7 +99,7 @@ async def test_the_status_names_the_project_in_which_the_resource_was_seen() -> 
         before = await kinds.live_subject(system, "VPC")
         own, path = before["status"]["projectID"], before["metadata"]["annotations"]["arubacloud.com/resource-path"]
         other = (await system.admin("POST", "resources", {"kind": "Project", "name": "payments"}))["id"]
-        await asyncio.sleep(70)
+        await asyncio.sleep(70)  # longer than the setting propagation-window (60 s)
         await annotate_subject(system, "VPC", resource_path=path.replace(own, other), on_external_delete="report")
         assert (await until_subject_has_reason(system, "VPC", "ExternallyDeleted"))["status"]["projectID"] == other
         await system.patch("VPC", "shop", annotations_patch(resource_path=path) | {"spec": {"tenant": OTHER_TENANT}})
@@ -134,7 +137,7 @@ async def test_forged_annotations_stop_no_adoption_that_their_author_may_not_mak
 
 
 async def test_large_objects_with_the_label_of_an_address_do_not_stop_its_updates() -> None:
-    async with running_system(environ={"ARUBA_BODY_LIMIT": str(2**20)}) as system:
+    async with running_system(environ={"ARUBA_BODY_LIMIT": str(2**20)}) as system:  # eight objects exceed it
         await kinds.create_subject(system, "ElasticIP")
         item = in_namespace(kinds.subject("CloudServer"), UNTRUSTED)
         item["metadata"] |= annotations_patch(suspend="true", ballast="x" * 200_000)["metadata"]

@@ -65,13 +65,13 @@ async def test_an_edit_waits_while_the_cloud_is_busy(kind: str, field: str) -> N
         await edit(system, kind, field, value)
         await asyncio.sleep(25)
         attempts = [call["status"] for call in await system.writes(since)]
-        assert attempts == [] or (field in ACTIONS and attempts == [400])
+        assert attempts == [] or (field in ACTIONS and attempts == [400])  # ACTIONS: the attachments of a server
         item = await live_subject(system, kind)
         assert item["status"]["phase"] == "Updating"
         assert condition(item, "Ready")["status"] == "False"
         await system.admin("POST", f"resources/{resource_id}", {"state": kinds.final_state(kind)})
         await system.until(lambda: is_applied(system, kind, resource_id, field, value), within=60)
-        assert [call["status"] // 100 for call in (await system.writes(since))[len(attempts) :]] == [2]
+        assert [call["status"] // 100 for call in (await system.writes(since))[len(attempts) :]] == [2]  # one 2xx
 
 
 async def write_methods(system: System, kind: str, resource_id: str) -> list[str]:
@@ -176,15 +176,10 @@ async def test_a_failed_change_is_reported(kind: str, field: str) -> None:
     async with running_system() as system:
         resource_id = await create_for_edits(system, kind, field)
         since = await last_call_number(system)
-        before = cloud_value(system, kind, resource_id, field)
-        await system.inject_faults(
-            {"match": match_change(kind, field, resource_id), "times": 2, "then": {"status": 503}},
-            {
-                "match": match_change(kind, field, resource_id),
-                "after": 1,
-                "times": 9,
-                "then": {"status": 400, "body": INVALID_REQUEST},
-            },
+        before, match = cloud_value(system, kind, resource_id, field), match_change(kind, field, resource_id)
+        await system.inject_faults(  # two requests get a 503, one succeeds, and nine get a 400
+            {"match": match, "times": 2, "then": {"status": 503}},
+            {"match": match, "after": 1, "times": 9, "then": {"status": 400, "body": INVALID_REQUEST}},
         )
         async with recording(system) as history:
             await edit(system, kind, field, first_value)
@@ -203,7 +198,7 @@ async def test_a_failed_change_is_reported(kind: str, field: str) -> None:
         item = await live_subject(system, kind)
         assert (item["status"]["phase"], condition(item, "Stalled")["status"]) == ("Active", "True")
         assert "Name: is not liked today" in item["status"]["message"]
-        await asyncio.sleep(400)
+        await asyncio.sleep(400)  # the ninth attempt is due after 310 s
         calls = await system.writes(since)
         assert [call["status"] // 100 for call in calls] == [5, 5, 2, *[4] * 9]
         assert_invalid_request_backoff(times_of(calls[3:]), attempts=9)
@@ -237,7 +232,7 @@ async def test_a_resource_that_got_the_tag_of_another_object_is_not_changed(kind
     """Before a change, the operator reads again who owns the resource, since its last lookup may be minutes old."""
     async with running_system() as system:
         resource = await kinds.create_subject(system, kind)
-        await asyncio.sleep(90)
+        await asyncio.sleep(90)  # longer than the setting propagation-window (60 s)
         await system.admin("POST", f"resources/{resource}", {"metadata": {"tags": [owner_tag("another")]}})
         since = await last_call_number(system)
         await system.patch(kind, kinds.name(kind), {"spec": SPEC_EDITS[kind]})

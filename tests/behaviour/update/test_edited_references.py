@@ -38,7 +38,7 @@ def immutable_references(kind: str) -> list[tuple[str, str]]:
     return [
         (field.name, field.to.kind)
         for field in declared.references
-        if field.name in spec and field.name not in changeable and not field.seed
+        if field.name in spec and field.name not in changeable and not field.seed  # a seed only gives the initial data
     ]
 
 
@@ -55,11 +55,15 @@ async def test_a_reference_follows_a_new_name_but_not_another_resource(kind: str
             original = await system.get(target, named["name"]) or {}
             await apply_suspended_copy(system, original, f"same-{turn}", original["status"]["resourceID"])
             await apply_suspended_copy(system, original, f"other-{turn}", "0123456789abcdef01234567")
-            for name, reason in (("other", "ChangeRefused"), ("missing", "WaitingForReferences"), ("same", "")):
+            for name, reason in (
+                ("other", "ChangeRefused"),
+                ("missing", "WaitingForReferences"),
+                ("same", "Available"),
+            ):
                 await edit(system, kind, field, ref(f"{name}-{turn}"))
                 await asyncio.sleep(15)
                 item = await kinds.live_subject(system, kind)
-                assert condition(item, "Ready")["reason"] == (reason or "Available"), (field, item["status"]["message"])
+                assert condition(item, "Ready")["reason"] == reason, (field, item["status"]["message"])
                 assert "delete" not in item["status"].get("message", "")
                 id_field = kinds.KINDS[kind].by_name[field].id_field
                 assert item["status"][id_field] == before["status"][id_field]
@@ -89,7 +93,7 @@ async def test_a_copy_follows_the_rename_of_a_source_that_has_got_a_new_resource
     async with running_system() as system:
         await kinds.create_subject(system, "Backup")
         old = (await system.status("BlockStorage", "shop"))["resourceID"]
-        await asyncio.sleep(65)
+        await asyncio.sleep(65)  # longer than the setting propagation-window (60 s)
         await system.admin("DELETE", f"resources/{old}")
         annotations = {"arubacloud.com/on-external-delete": "recreate", "arubacloud.com/reconcile-at": "now"}
         await system.patch("BlockStorage", "shop", {"metadata": {"annotations": annotations}})

@@ -28,7 +28,7 @@ HIDDEN_LINKS = {"serverLinks": "null", "backLinks": "null"}
 """Quirks with which neither a server nor its attachments show each other."""
 INITIAL_LAYOUT = {"a": "a", "b": "b"}
 SWAPPED_LAYOUT = {"a": "b", "b": "a"}
-RESIZE = {"flavorName": OLD_FLAVOR, "resizePolicy": "Replace"}
+RESIZE = {"flavorName": OLD_FLAVOR, "resizePolicy": "Replace"}  # differs from the flavor of the subject
 SAMPLED = pytest.mark.sample(1)
 
 
@@ -111,7 +111,7 @@ async def test_an_exchange_of_attachments_finishes(before: Layout, after: Layout
         assert result.data["problems"] == []
         await apply(system, after, **spec)
         await until_attached(system, after)
-        assert len(await system.calls(method="DELETE")) == (len(before) if spec else 0)
+        assert len(await system.calls(method="DELETE")) == (len(before) if spec else 0)  # a resize deletes each server
 
 
 async def test_an_exchange_waits_for_a_suspended_server_and_ends_after_a_timeout() -> None:

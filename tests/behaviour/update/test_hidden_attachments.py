@@ -44,6 +44,7 @@ OTHER_QUIRKS: list[Object] = [
     {"listLag": 5.0, "networkFilter": True, "thinCreate": "noBody", "uriCasing": True, "errorShape": 3},
     {"emptyListIs404": True, "pageLimit": 2},
 ]
+"""Combinations of further quirks. hooks/fakes/aruba_cloud/quirks.py explains each key."""
 TESTED_ELSEWHERE = {"never_settle", "reject_tags", "project_preset", "skip_on_paging", "read_lag", "unsafe_defaults"}
 TESTED_ELSEWHERE |= {"parts_linger", "parts_without_uri", "mirror_stays"}
 TESTED_ELSEWHERE |= {
@@ -64,7 +65,7 @@ QUIRKS_OF_OTHER_KINDS = {
     *("same_size_refused", "kms_hourly_only", "one_rule_per_port", "registry_needs_password"),
     *("rule_put_needs_properties", "backup_link_needs_token", "database_backup_file"),
 }
-"""Quirks that no server meets. The tests of their kinds have them."""
+"""Quirks that do not affect a server. The tests of their kinds cover them."""
 EDIT = {
     "subnetReferences": [ref("next")],
     "securityGroupReferences": [ref("next")],
@@ -94,7 +95,7 @@ def quirks_id(quirks: Object) -> str:
 async def create_stack(system: System, quirks: Object, wait: bool = True) -> None:
     await system.set_quirks(**quirks)
     *items, server = stack_of("full")
-    server["spec"]["flavorName"] = "CSO1A2"
+    server["spec"]["flavorName"] = "CSO1A2"  # the only flavor that the quirk trialAccount allows
     spares = [item for field in EDIT for item in spare_objects(SERVER, field) if item["metadata"]["name"] == "next"]
     await system.apply(*items, *spares, server)
     if wait:
@@ -138,7 +139,7 @@ async def test_every_edit_reaches_the_cloud_once(quirks: Object) -> None:
         await system.patch("BlockStorage", "shop", {"spec": {"sizeGB": 50}})
         await system.until(lambda: all_settled(system))
         assert attached(system) == EDITED_ATTACHMENTS
-        await asyncio.sleep(330)
+        await asyncio.sleep(330)  # longer than the setting listing-age (300 s)
         assert await all_settled(system), await system.describe()
         volume = (await system.status("BlockStorage", "shop"))["resourceID"]
         assert sorted(await writes_since(system, since)) == sorted(
@@ -177,7 +178,6 @@ async def test_a_server_with_hidden_links_is_imported_if_its_vpc_leaves_no_choic
 
 
 @pytest.mark.parametrize("is_reverted", [False, pytest.param(True, marks=pytest.mark.sample(1))])
-# `work`: the cloud performs the request anyway.
 @pytest.mark.parametrize(
     "fault", [{"drop": "before"}, {"drop": "after"}, {"status": 400, "body": {"title": "No"}, "work": True}], ids=str
 )
@@ -245,7 +245,7 @@ async def test_actions_that_never_settle_block_no_other(fault: Object) -> None:
         # Retries in 15 minutes.
         assert len(await system.calls(path=GROUP_ACTION)) <= (45 if fault["status"] == 503 else 10)
         await system.admin("DELETE", "faults")
-        await system.until(lambda: all_settled(system), within=7500, every=10)
+        await system.until(lambda: all_settled(system), within=7500, every=10)  # pauses last up to an hour
         assert attached(system) == EDITED_ATTACHMENTS
 
 
@@ -278,7 +278,7 @@ async def test_an_edit_of_a_value_that_the_cloud_does_not_show_is_sent_once(
         await system.until(lambda: all_settled(system))
         resource = system.simulator.world.store.find((await system.status(kind, "shop"))["resourceID"])
         assert resource is not None
-        resource.masks = {member: hidden}
+        resource.masks = {member: hidden}  # what responses show in place of the property
         await asyncio.sleep(60)
         since = await last_call_number(system)
         await system.patch(kind, "shop", {"spec": spec})

@@ -13,7 +13,7 @@ from tests.support.manifests import cloud_object, ref
 from tests.support.system import System, running_system
 from tests.unit.cli.test_plan_report import plan
 
-RULE = "SecurityRule", kinds.name("SecurityRule")
+RULE = "SecurityRule", kinds.name("SecurityRule")  # kind and name
 
 
 async def hide_response_member(system: System, kind: str, member: str) -> None:

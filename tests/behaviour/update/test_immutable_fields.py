@@ -140,11 +140,11 @@ async def test_an_edit_of_an_immutable_field_that_bypasses_the_schema_is_reporte
     """
     async with system_without_transition_rules(kind, immutable_fields(kind)) as (system, resource_id):
         count = len(await system.resources(everything=True))
-        hidden = (("DBaaS", "elasticIPReference"), ("ScheduledJob", "region"))  # unknown is not different
-        hidden += (("VPCPeering", "region"), ("VPCPeeringRoute", "region"))
-        hidden += (("VPCPeeringRoute", "vpcReference"),)  # the same edit everywhere would move the remote subnet too
-        hidden += (("DBaaSBackup", "dbaasReference"),)  # it must agree with the database
-        for turn, field in enumerate(name for name in refused_fields(kind) if (kind, name) not in hidden):
+        skipped = (("DBaaS", "elasticIPReference"), ("ScheduledJob", "region"))  # the cloud does not show these
+        skipped += (("VPCPeering", "region"), ("VPCPeeringRoute", "region"))
+        skipped += (("VPCPeeringRoute", "vpcReference"),)  # the same edit everywhere would move the remote subnet too
+        skipped += (("DBaaSBackup", "dbaasReference"),)  # it must agree with the database
+        for turn, field in enumerate(name for name in refused_fields(kind) if (kind, name) not in skipped):
             since, before = await last_call_number(system), initial_value(kind, field)
             other_fields = mutable_edit(kind, turn)
             await edit_with_prerequisites(system, kind, field, other_value(kind, field), other_fields)

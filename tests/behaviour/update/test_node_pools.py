@@ -1,6 +1,7 @@
 """Tests that a PUT of a KaaS cluster, which has all its node pools, undoes neither the autoscaler nor a person.
 
-The operator owns, and may remove, only the pools that it has created.
+The operator owns, and may remove, only the pools that it has created. `MAIN_POOL` is the subject's pool `main`, with
+two nodes. `JOBS_POOL` is named `jobs` and has one node.
 """
 
 from __future__ import annotations
@@ -187,7 +188,7 @@ async def test_the_operator_owns_the_pools_of_a_confirmed_create_without_tags_an
 
 @pytest.mark.parametrize("evidence", ["uid", "metadata.name", "metadata.creationDate", "nodePools.creationDate"])
 async def test_a_forged_created_id_gives_the_operator_no_pool_of_an_older_cluster(evidence: str) -> None:
-    """A refused create has announced both pools. Only `evidence` shows that it did not create the cluster."""
+    """The operator recorded both pools for a refused create. Only `evidence` shows that the cluster is not from it."""
     async with running_system() as system:
         members = ("metadata.tags", "metadata.name", "metadata.creationDate", "properties.nodePools.creationDate")
         hidden = [member for member in members if not member.endswith(evidence)]
@@ -244,10 +245,11 @@ async def test_no_put_clears_a_hidden_allow_list_that_the_spec_has() -> None:
 
 async def test_pools_are_replaced_although_the_cloud_shows_the_cluster_in_another_shape() -> None:
     async with running_system() as system:
+        # Responses lack some details and have the pools in `nodesPool`. A PUT resets what it omits.
         await system.set_quirks(thinCluster=True, poolsMisnamed=True, putResetsOmitted=True)
         resource_id = await create_for_edits(system, KAAS)
         await edit_and_wait(system, "nodePools", [JOBS_POOL])
-        await asyncio.sleep(400)
+        await asyncio.sleep(400)  # longer than the setting listing-age (300 s)
         assert (await node_counts(system, resource_id), len(await system.calls(method="PUT"))) == ({"jobs": 1}, 2)
 
 
@@ -281,7 +283,7 @@ async def test_the_old_pool_is_kept_if_the_cloud_does_not_add_the_new_one(then: 
         resource_id = await create_for_edits(system, KAAS)
         await system.inject_faults({"match": {"method": "PUT"}, "then": then})
         await edit(system, KAAS, "nodePools", [JOBS_POOL])
-        await asyncio.sleep(700)
+        await asyncio.sleep(700)  # longer than the setting phase-timeout (600 s)
         assert {tuple(names) for names in await sent_pools(system)} == {("main", "jobs")}
         await edit_and_wait(system, "nodePools", [MAIN_POOL])
         assert await node_counts(system, resource_id) == {"main": 2}
@@ -349,7 +351,7 @@ async def test_the_addresses_of_load_balancers_are_deleted_only_on_request(is_re
         resource_id = await create_for_edits(system, KAAS)
         project = (await system.status("Project", "shop"))["resourceID"]
         address = await system.admin("POST", "resources", {"kind": "ElasticIP", "projectId": project, "name": "front"})
-        await system.admin("POST", f"resources/{resource_id}", {"uses": [address["id"]]})
+        await system.admin("POST", f"resources/{resource_id}", {"uses": [address["id"]]})  # as a load balancer does
         await edit_and_wait(system, "deleteLoadBalancerIPs", is_requested)
         await delete_subject(system, KAAS)
         assert len(await system.resources("ElasticIP")) == (0 if is_requested else 1)

@@ -65,7 +65,7 @@ async def test_a_protected_resource_stays_attached(field: str, where: str) -> No
         assert expected in event["message"]
         await protect(system, where, field, value=None)
         await system.until(lambda: is_up_to_date(system, SERVER), within=60)
-        [call] = await system.writes(since)
+        [call] = await system.writes(since)  # the request that detaches it
         assert call["path"].endswith(ACTIONS[field].name)
 
 

@@ -15,18 +15,16 @@ from tests.support.types import Object
 pytestmark = pytest.mark.every_kind
 
 INVALID_EDITS: dict[str, Object] = {
-    "IntentionValidationFailed": {"tags": ["web"]},  # a tag that is too short
+    "IntentionValidationFailed": {"tags": ["web"]},
     "TenantMismatch": {"tenant": "ARU-000009"},
 }
 """For each reason of Ready, an edit: a tag that is too short, and a tenant that differs from the Project's."""
 WRONG_TENANT = {"spec": {"tenant": "ARU-000009"}}
 
 
-async def until_subject_has_status(system: System, kind: str, *wanted: str, within: float) -> None:
-    """Waits until the subject has this phase, this reason of Ready, and this status of Stalled."""
-
+async def until_status(system: System, kind: str, phase: str, reason: str, *, stalled: bool, within: float) -> None:
     async def has_status() -> bool:
-        return await phase_reason_and_stalled(system, kind) == wanted
+        return await phase_reason_and_stalled(system, kind) == (phase, reason, str(stalled))
 
     await system.until(has_status, within=within)
 
@@ -40,7 +38,7 @@ async def test_what_refers_to_a_network_with_a_refused_edit_continues(reason: st
         before = await system.writes()
         valid_spec = kinds.subject("VPC")["spec"]
         await system.patch("VPC", "shop", {"spec": INVALID_EDITS[reason]})
-        await until_subject_has_status(system, "VPC", "Active", reason, "True", within=3)
+        await until_status(system, "VPC", "Active", reason, stalled=True, within=3)
         new = kinds.subject("Subnet", cidr="192.168.77.0/24")
         new["metadata"]["name"] = "later"
         await system.apply(new)
@@ -48,7 +46,7 @@ async def test_what_refers_to_a_network_with_a_refused_edit_continues(reason: st
         assert [item["metadata"]["name"] for item in await system.objects() if not is_settled(item)] == ["shop"]
         assert [call["path"].rpartition("/")[2] for call in (await system.writes())[len(before) :]] == ["subnets"]
         await system.patch("VPC", "shop", {"spec": {"tenant": valid_spec["tenant"], "tags": valid_spec.get("tags")}})
-        await until_subject_has_status(system, "VPC", "Active", "Available", "False", within=5)
+        await until_status(system, "VPC", "Active", "Available", stalled=False, within=5)
 
 
 @pytest.mark.sample(1)
@@ -58,13 +56,13 @@ async def test_the_phase_follows_the_resource_while_the_spec_is_refused(kind: st
     async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:
         resource = await kinds.create_subject(system, kind)
         await system.patch(kind, kinds.name(kind), WRONG_TENANT)
-        await until_subject_has_status(system, kind, "Active", "TenantMismatch", "True", within=5)
+        await until_status(system, kind, "Active", "TenantMismatch", stalled=True, within=5)
         await system.admin("POST", f"resources/{resource}", {"state": "Failed", "failureReason": "no power"})
-        await until_subject_has_status(system, kind, "Failed", "CloudFailed", "True", within=45)
+        await until_status(system, kind, "Failed", "CloudFailed", stalled=True, within=45)
         await system.admin("POST", f"resources/{resource}", {"state": kinds.final_state(kind)})
-        await until_subject_has_status(system, kind, "Active", "TenantMismatch", "True", within=45)
+        await until_status(system, kind, "Active", "TenantMismatch", stalled=True, within=45)
         await system.admin("DELETE", f"resources/{resource}")
-        await until_subject_has_status(system, kind, "Failed", "TenantMismatch", "True", within=45)
+        await until_status(system, kind, "Failed", "TenantMismatch", stalled=True, within=45)
 
 
 async def test_a_server_names_the_key_pair_that_was_created_again() -> None:
@@ -74,7 +72,7 @@ async def test_a_server_names_the_key_pair_that_was_created_again() -> None:
         old = (await system.status("KeyPair", "shop"))["resourceID"]
         await asyncio.sleep(60)
         await system.admin("DELETE", f"resources/{old}")
-        await until_subject_has_status(system, "CloudServer", "Active", "ChangeRefused", "True", within=120)
+        await until_status(system, "CloudServer", "Active", "ChangeRefused", stalled=True, within=120)
         new = (await system.status("KeyPair", "shop"))["resourceID"]
         assert (await system.status("CloudServer", "shop"))["message"] == (
             f"The cloud cannot change this: spec.keyPairReference is {new} (KeyPair default/shop), the cloud has {old}"
@@ -82,5 +80,5 @@ async def test_a_server_names_the_key_pair_that_was_created_again() -> None:
             "that resource, or remove the reference. To use the other resource, create another CloudServer"
         )
         await system.patch("CloudServer", "shop", {"spec": {"keyPairReference": None}})
-        await until_subject_has_status(system, "CloudServer", "Active", "Available", "False", within=5)
+        await until_status(system, "CloudServer", "Active", "Available", stalled=False, within=5)
         assert await system.calls(method="DELETE") == []

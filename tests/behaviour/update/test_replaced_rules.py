@@ -204,9 +204,9 @@ async def targets(system: System) -> list[str]:
 @pytest.mark.parametrize("then", [None, refusal(409), refusal(400)], ids=["field", "conflict", "no field"])
 async def test_the_old_rule_is_deleted_first_if_it_has_the_port(then: Object | None) -> None:
     async with running_rule(deleted_first=1, oneRulePerPort=True, uniqueNames=True) as (system, old_id):
-        await system.inject_faults(*[{"match": RULE_CREATES, "then": then}] * bool(then))
+        await system.inject_faults(*([{"match": RULE_CREATES, "then": then}] if then else []))
         await edit(system, target=NARROW_TARGET)
-        await asyncio.sleep(100)
+        await asyncio.sleep(100)  # less than the two minutes after which the old rule may be deleted first
         message = (await until_rule_has_reason(system, "DependencyInUse"))["message"]
         assert (f"deletes {old_id} first" in message, await targets(system)) == (True, ["0.0.0.0/0"])
         await system.until(lambda: system.calls(method="DELETE"), within=300, every=1)
@@ -224,7 +224,7 @@ async def test_without_a_rule_the_create_is_repeated_every_minute_and_a_revert_b
         await asyncio.sleep(600)
         before = len(await system.calls(method="POST"))
         await asyncio.sleep(300)
-        assert len(await system.calls(method="POST")) >= before + 5
+        assert len(await system.calls(method="POST")) >= before + 5  # in five minutes
         message = (await system.status(*RULE))["message"]
         assert f"{old_id} may be deleted already. To get its values back, revert" in message
         await system.admin("DELETE", "faults")
@@ -248,7 +248,7 @@ async def test_a_refusal_for_another_reason_keeps_the_old_rule(spec: Object, the
     async with running_rule(oneRulePerPort=True) as (system, old_id):
         await system.inject_faults({"match": RULE_CREATES, "then": then})
         await edit(system, **spec)
-        await asyncio.sleep(420)
+        await asyncio.sleep(420)  # longer than the five minutes after which the old rule could be deleted first
         assert f"has not deleted the replaced resource {old_id}" in (await system.status(*RULE))["message"]
 
 
@@ -297,8 +297,9 @@ async def test_a_revert_before_the_deletion_keeps_the_old_rule(scope: str) -> No
     "then", [None, {"status": 500}, {"status": 200, "body": {}}], ids=["works", "fails", "ignored"]
 )
 async def test_an_edit_does_not_depend_on_the_rename(then: Object | None) -> None:
+    """With unique names, a PUT renames the old rule to free its name. If that fails, the old rule is deleted first."""
     async with running_rule(deleted_first=bool(then), uniqueNames=True, rulePutNeedsProperties=True) as (system, _):
-        await system.inject_faults(*[{"match": RULE_UPDATES, "then": then}] * bool(then))
+        await system.inject_faults(*([{"match": RULE_UPDATES, "then": then}] if then else []))
         await edit(system, port=443)
         await until_rule_has_reason(system)
         assert await ports(system) == ["443"]
@@ -442,7 +443,7 @@ async def test_a_rule_follows_an_elastic_ip_as_its_target_and_blocks_its_deletio
 
 async def test_a_rule_needs_to_name_only_its_group() -> None:
     async with running_system() as system:
-        *others, rule, _ = stack_of("rules")
+        *others, rule, _ = stack_of("rules")  # `others` ends with the group
         del rule["spec"]["vpcReference"], rule["spec"]["projectReference"], others[-1]["spec"]["projectReference"]
         await system.apply(rule)
         await until_rule_has_reason(system, "WaitingForReferences")

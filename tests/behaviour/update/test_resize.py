@@ -1,4 +1,8 @@
-"""Tests that with `resizePolicy: Replace` an edit of the flavor replaces the server, and keeps all volumes."""
+"""Tests that with `resizePolicy: Replace` an edit of the flavor replaces the server, and keeps all volumes.
+
+`resize` sets that policy and a flavor, by default `NEW_FLAVOR`. `check_server` asserts that the cloud has exactly one
+server, with the given flavor and all attachments, and returns its ID.
+"""
 
 from __future__ import annotations
 
@@ -9,9 +13,8 @@ from typing import Any
 import pytest
 
 from hooks.aruba.model.annotations import RESIZING
-from tests.support import kinds
+from tests.support import console, kinds
 from tests.support.checks import is_settled
-from tests.support.console import call, stored_resource
 from tests.support.edits import try_patch
 from tests.support.faults import add_second_replica, inject, matching
 from tests.support.manifests import cloud_object, ref
@@ -36,6 +39,11 @@ from tests.support.types import Object
 SHORT_LISTING_AGE = {"ARUBA_LISTING_AGE": "20s"}  # how often the operator reads the cloud
 
 
+async def act_in_console(system: System, action: str) -> None:
+    server = await console.stored_resource(system, *SERVER)
+    await console.call(system, "POST", f"{server['uri']}/{action}", body={})
+
+
 @pytest.mark.quick
 @pytest.mark.kinds("ScheduledJob")
 async def test_the_new_server_gets_the_volumes_the_address_the_power_state_and_the_jobs() -> None:
@@ -43,7 +51,7 @@ async def test_the_new_server_gets_the_volumes_the_address_the_power_state_and_t
         job = {"serverReference": ref("shop"), "action": "PowerOn", "at": "2035-01-01T00:00:00Z"}
         await system.apply(cloud_object("ScheduledJob", "shop", job))
         await until_ready(system)
-        await call(system, "POST", f"{(await stored_resource(system, *SERVER))['uri']}/poweroff", body={})
+        await act_in_console(system, "poweroff")
         address = (await system.status(*SERVER))["publicIP"]
         await resize(system)
         await until_ready(system, within=30)
@@ -59,10 +67,10 @@ async def test_the_new_server_gets_the_volumes_the_address_the_power_state_and_t
 
 async def test_after_a_resize_the_power_state_is_left_alone_and_a_lost_server_is_only_reported() -> None:
     async with running_server(SHORT_LISTING_AGE) as (system, _):
-        await call(system, "POST", f"{(await stored_resource(system, *SERVER))['uri']}/poweroff", body={})
+        await act_in_console(system, "poweroff")
         await resize(system)
         await until_server_has_reason(system)
-        await call(system, "POST", f"{(await stored_resource(system, *SERVER))['uri']}/poweron", body={})
+        await act_in_console(system, "poweron")
         await asyncio.sleep(60)
         check_server(system, NEW_FLAVOR)
         await system.admin("DELETE", f"resources/{servers(system)[0].id}")
@@ -79,7 +87,7 @@ async def test_without_the_policy_the_edit_is_refused_and_the_message_names_the_
 
 
 async def test_a_refused_flavor_names_the_old_one_and_a_revert_brings_the_server_back() -> None:
-    async with running_server(trialAccount=True) as (system, _):
+    async with running_server(trialAccount=True) as (system, _):  # allows only OLD_FLAVOR
         await resize(system)
         message = (await until_server_has_reason(system, "ValidationFailed"))["message"]
         assert f"may not use spec.flavorName {NEW_FLAVOR}" in message
@@ -147,7 +155,6 @@ async def test_a_revert_by_kubectl_replace_just_after_the_delete_brings_the_serv
 
 async def test_an_edit_during_a_create_that_was_refused_but_done_resizes_again() -> None:
     async with running_server() as (system, _):
-        # `work`: the cloud performs the request anyway.
         refusal = {"status": 403, "body": {"title": "No", "status": 403}, "work": True}
         await system.inject_faults({"match": SERVER_CREATES, "times": 1, "then": refusal})
         await resize(system)
@@ -220,7 +227,7 @@ async def kill_after(system: System, number: int, writes_only: bool) -> bool:
 
 async def continue_after_kill(system: System, then: str) -> None:
     """Makes the change that `then` names, starts the webhooks again, and checks the result."""
-    manifest = stack(flavorName=NEW_FLAVOR, resizePolicy="Replace")[-1]
+    *_, manifest = stack(flavorName=NEW_FLAVOR, resizePolicy="Replace")  # the server
     if then == "replace":
         assert await system.replace(manifest) == 200
     elif then == "revert":
@@ -244,15 +251,13 @@ async def continue_after_kill(system: System, then: str) -> None:
         assert check_server(system, flavor) == status["resourceID"]
     else:
         await until_server_has_reason(system)
-        await asyncio.sleep(70)
-        assert (
-            check_server(system, OLD_FLAVOR if then == "revert" else NEW_FLAVOR)
-            == (await until_server_has_reason(system))["resourceID"]
-        )
+        await asyncio.sleep(70)  # longer than the setting propagation-window (60 s)
+        server_id = check_server(system, OLD_FLAVOR if then == "revert" else NEW_FLAVOR)
+        assert server_id == (await until_server_has_reason(system))["resourceID"]
 
 
 MAX_WRITES, MAX_REQUESTS = 19, 125
-"""At most so many requests belong to a resize: those to the cloud, and those for the server's object."""
+"""Upper limits for the writes and for all requests of a resize, to the cloud and for the server's object."""
 
 
 async def test_the_kills_cover_the_whole_resize() -> None:

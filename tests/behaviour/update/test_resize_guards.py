@@ -1,4 +1,8 @@
-"""Tests that only an edit resizes a server, and only if nothing known would stop the new server or lose a part."""
+"""Tests that only an edit resizes a server, and only if nothing known would stop the new server or lose a part.
+
+`resize` sets `resizePolicy: Replace` and a flavor, by default `NEW_FLAVOR`. `check_server` asserts that the cloud has
+exactly one server, with the given flavor, and returns its ID. The last manifest of `stack()` is the server.
+"""
 
 from __future__ import annotations
 
@@ -135,9 +139,8 @@ async def test_another_server_with_the_name_is_found_first() -> None:
         await until_ready(system)
         await change_in_console(system, "CloudServer", "other", {"metadata": {"name": "shop"}})
         await resize(system)
-        assert (await until_server_has_reason(system, "ResizeBlocked", text="has the name 'shop' too"))[
-            "resourceID"
-        ] == old_id
+        status = await until_server_has_reason(system, "ResizeBlocked", text="has the name 'shop' too")
+        assert status["resourceID"] == old_id
 
 
 async def test_suspend_observe_and_a_removed_policy_prevent_a_resize() -> None:
@@ -166,30 +169,26 @@ async def test_a_change_in_the_console_replaces_nothing_even_together_with_an_ed
         await until_server_has_reason(system, "ChangeRefused", text="Only a later edit")
         await resize(system)
         await change_in_console(system, *SERVER, {"properties": {"flavorName": OLD_FLAVOR}})
-        assert (await until_server_has_reason(system, "ChangeRefused", text=f"the cloud has {OLD_FLAVOR}"))[
-            "resourceID"
-        ] == old_id
+        status = await until_server_has_reason(system, "ChangeRefused", text=f"the cloud has {OLD_FLAVOR}")
+        assert status["resourceID"] == old_id
 
 
 async def test_a_change_in_the_console_that_no_listing_has_shown_yet_replaces_nothing() -> None:
     async with running_server() as (system, old_id):
         await change_in_console(system, *SERVER, {"properties": {"flavorName": "CSO2A4"}})
         await resize(system)
-        assert (
-            (await until_server_has_reason(system, "ChangeRefused"))["resourceID"]
-            == check_server(system, "CSO2A4")
-            == old_id
-        )
+        status = await until_server_has_reason(system, "ChangeRefused")
+        assert status["resourceID"] == check_server(system, "CSO2A4") == old_id
 
 
 async def test_a_server_that_only_the_status_names_is_not_deleted() -> None:
     async with running_server(SHORT_LISTING_AGE) as (system, old_id):
-        await change_in_console(system, *SERVER, {"metadata": {"tags": stack()[-1]["spec"].get("tags", [])}})
-        await asyncio.sleep(90)
+        without_owner_tag = stack()[-1]["spec"].get("tags", [])
+        await change_in_console(system, *SERVER, {"metadata": {"tags": without_owner_tag}})
+        await asyncio.sleep(90)  # longer than the setting propagation-window (60 s)
         assert await system.replace(stack(flavorName=NEW_FLAVOR, resizePolicy="Replace")[-1]) == 200
-        assert (await until_server_has_reason(system, "ResizeBlocked", text="may not have created it"))[
-            "resourceID"
-        ] == old_id
+        status = await until_server_has_reason(system, "ResizeBlocked", text="may not have created it")
+        assert status["resourceID"] == old_id
 
 
 async def test_a_rename_with_another_flavor_replaces_nothing() -> None:
@@ -199,11 +198,8 @@ async def test_a_rename_with_another_flavor_replaces_nothing() -> None:
         )
         await system.delete(*SERVER)
         await system.until_gone("CloudServer", "shop", within=600)
-        assert (
-            (await until_server_has_reason(system, "ChangeRefused", name="store"))["resourceID"]
-            == check_server(system, OLD_FLAVOR)
-            == old_id
-        )
+        status = await until_server_has_reason(system, "ChangeRefused", name="store")
+        assert status["resourceID"] == check_server(system, OLD_FLAVOR) == old_id
 
 
 async def test_an_adopted_server_needs_an_edit_and_the_permission_to_delete_it() -> None:
@@ -271,7 +267,7 @@ async def test_plan_shows_the_replacement_and_the_command_why_shows_an_obstacle(
             f"    flavorName: {OLD_FLAVOR} → {NEW_FLAVOR}",
             "+ CloudServer default/shop",
         ]
-        # Without and with --detailed-exitcode.
+        # The exit codes are those without and with --detailed-exitcode, where 2 means changes.
         assert (result.data["problems"], exit_codes(result), check_server(system, OLD_FLAVOR)) == ([], (0, 2), old_id)
         await system.set_quirks(serverLinks="null", backLinks="null")
         assert (await plan(system, *items)).data["problems"] == []

@@ -74,7 +74,7 @@ async def test_a_detached_resource_is_attached_again(field: str) -> None:
         await system.until(lambda: is_up_to_date(system, SERVER), within=20)
         await asyncio.sleep(30)
         [call] = await system.writes(since)
-        action = ACTIONS[field]
+        action = ACTIONS[field]  # the request for this field, and the two members of its body
         assert (call["path"].rsplit("/", 2)[1:], call["status"]) == ([server, action.name], 202)
         assert call["requestBody"] == {action.add: [{"uri": uri}], action.remove: []}
         [event] = await system.events(kind=SERVER, reason="DriftCorrected")

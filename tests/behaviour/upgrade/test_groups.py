@@ -47,7 +47,7 @@ async def restart(system: System, groups: str = "") -> set[str]:
 @pytest.mark.kinds(*kinds.CORE_KINDS)
 async def test_without_groups_the_operator_requests_none_of_their_kinds_and_no_secret() -> None:
     async with running_system() as system:
-        kube = FaultyKubernetes(system)
+        kube = FaultyKubernetes(system)  # without a fault, it only records the requests
         assert await restart(system) == set()
         await kinds.create_subject(system, "CloudServer")
         await system.delete("Project", "shop")
@@ -95,7 +95,7 @@ async def test_an_import_continues_if_the_service_of_a_group_refuses(status: int
             )
             contents = await read_project(catalog, root, cloud.list_resources, cloud.get_resource)
         assert isinstance(contents, ProjectContents), contents
-        # Two collections of the service.
+        # The service has two collections. A 500 gives a warning for each, and a 401 or 403 a refusal.
         assert (len(contents.warnings), len(contents.refused)) == ((2, 0) if status == 500 else (0, 2))
         text = format_stream(
             build_import(catalog, contents.found, ImportTarget("shop", take_over=True)), contents, project["id"]

@@ -51,7 +51,7 @@ async def test_calls_of_hook_version_v1_are_rejected(kind: str) -> None:
         for hook in ("sync", "finalize", "customize"):
             code, body = await call_hook(system, kind, hook, old)
             assert (code, body["error"]) == (400, "the CompositeController has webhooks of version v1, not v2")
-            assert "4.17.2" in body["hint"]
+            assert "4.17.2" in body["hint"]  # the oldest supported Metacontroller
         assert await system.writes(since) == []
         lines = parse_log(system.log)
         (line,) = {line["error"] for line in lines if line["message"] == "refused"}

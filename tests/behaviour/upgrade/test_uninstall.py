@@ -31,13 +31,12 @@ async def remaining_crds(system: System) -> list[str]:
 
 @pytest.mark.field_case(61)
 async def test_deletions_wait_while_the_operator_is_not_installed() -> None:
-    """Deleted objects wait. They are removed when the operator is installed again."""
     async with running_system() as system:
         await system.apply_until_active(*stack_of("rules"))
         kill_operator(system)
         for item in await system.objects():
             await system.delete(item["kind"], item["metadata"]["name"])
-        await asyncio.sleep(900)
+        await asyncio.sleep(900)  # longer than the setting phase-timeout (600 s)
         assert len(await system.objects()) == len(stack_of("rules"))
         assert await kinds.deleted_paths(system) == []
         restart_operator(system)
@@ -69,7 +68,6 @@ async def are_crds_gone(system: System) -> bool:
 @pytest.mark.parametrize("kind", kinds.ALL)
 @pytest.mark.field_case(107)
 async def test_the_deletion_of_one_crd_keeps_all_resources(kind: str) -> None:
-    """Only objects of this kind are removed. Their resources are kept."""
     async with running_system() as system:
         await system.apply_until_active(*stack_of("full"))
         before = {item["metadata"]["uid"] for item in await system.objects() if item["kind"] != kind}
@@ -86,7 +84,6 @@ async def test_the_deletion_of_one_crd_keeps_all_resources(kind: str) -> None:
 @pytest.mark.quick
 @pytest.mark.field_case(107)
 async def test_the_deletion_of_a_crd_deletes_the_resource_of_an_object_with_the_policy_delete() -> None:
-    """The annotation on the object decides, so its resource is deleted."""
     async with running_system() as system:
         resource = await kinds.create_subject(system, "ElasticIP")
         await system.annotate("ElasticIP", kinds.name("ElasticIP"), delete_policy="delete")
