@@ -68,7 +68,7 @@ async def test_a_dependency_is_deleted_after_its_depender(cluster, user, way) ->
     await user.until_gone("ConfigMap", "db", within=1)
 
 
-async def test_a_depender_that_comes_during_the_deletion_is_polled(user) -> None:
+async def test_a_depender_that_comes_during_the_deletion_holds_it_too(user) -> None:
     await user.apply(*component_depending_on("db"), *component_depending_on("web", "db"))
     await user.until_state("Ready", "web")
     await user.delete("Component", "db")

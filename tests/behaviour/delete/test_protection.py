@@ -104,7 +104,7 @@ async def test_children_inherit_delete_policy_orphan(parent: str) -> None:
     """All descendants are removed and all resources are kept, even if a child has `delete-policy: delete`."""
     async with running_system() as system:
         since = await create_stack_without(system, *(() if parent == "Project" else ("CloudServer",)))
-        min_removed = {"Project": 8, "VPC": 4, "SecurityGroup": 2}[parent]  # of the parent and its descendants
+        removed = {"Project": 10, "VPC": 5, "SecurityGroup": 3}[parent]  # the parent and its descendants
         await system.annotate("SecurityRule", kinds.name("SecurityRule"), delete_policy="delete")
         resources = await resource_ids(system)
         objects = len(await system.objects())
@@ -112,7 +112,7 @@ async def test_children_inherit_delete_policy_orphan(parent: str) -> None:
         await delete_subject(system, parent, within=120)
         assert await system.writes(since) == []
         assert await resource_ids(system) == resources
-        assert objects - len(await system.objects()) >= min_removed
+        assert objects - len(await system.objects()) == removed
 
 
 @pytest.mark.sample(1)

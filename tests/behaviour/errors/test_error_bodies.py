@@ -143,7 +143,7 @@ async def test_any_error_body_of_a_failed_read_becomes_a_readable_message() -> N
     """An Active object shows the same message and keeps its ID."""
     async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:
         resource = await kinds.create_subject(system, "VPC")
-        cloud = StubbedCloud(system)
+        cloud, since = StubbedCloud(system), await last_call_number(system)
         for name, then in all_responses().items():
             cloud.reads = then  # the response to every GET
             await asyncio.sleep(12)  # longer than ARUBA_LISTING_AGE
@@ -152,7 +152,7 @@ async def test_any_error_body_of_a_failed_read_becomes_a_readable_message() -> N
             assert (item["status"]["phase"], item["status"]["resourceID"]) == ("Active", resource), name
             cloud.reads = None
             await system.until(lambda: is_available(system), within=30, every=1)
-        assert await system.writes(await last_call_number(system)) == []
+        assert await system.writes(since) == []
         await assert_events_and_log_are_clean(system)
 
 

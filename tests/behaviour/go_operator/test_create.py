@@ -30,7 +30,7 @@ from tests.support.tag_in_name import metadata
 
 pytestmark = [pytest.mark.every_kind, pytest.mark.sample(1)]
 
-READY_AT_ONCE = ("Project", "KeyPair", "SecurityRule", "Subnet", "SecurityGroup")
+READY_AT_ONCE = ("Project", "KeyPair", "SecurityRule", "SecurityGroup")
 """Kinds that are expected to be ready at the first read, so that they skip Provisioning."""
 
 
@@ -40,9 +40,9 @@ READY_AT_ONCE = ("Project", "KeyPair", "SecurityRule", "Subnet", "SecurityGroup"
 async def test_a_new_object_passes_the_phases_to_active(kind: str) -> None:
     """Each phase has the message OK. A Project waits for nothing and starts in Creating."""
     async with running_system(timings=REALISTIC) as system:
-        item = await kinds.create_prerequisites(system, kind)
+        await system.apply_until_active(*kinds.prerequisites(kind), within=900)
         async with recording(system) as history:
-            await system.apply_until_active(item, within=300)
+            await system.apply_until_active(kinds.subject(kind), within=300)
     versions = history.of(kind, kinds.name(kind))
     pending = [] if kind == "Project" else ["Pending/Synchronized"]
     provisioning = [] if kind in READY_AT_ONCE else ["Provisioning/Synchronizing"]

@@ -148,7 +148,7 @@ async def test_a_forged_status_that_says_deleted_releases_nothing(kind: str) -> 
         deleting = {"type": "Deleting", "status": "True", "reason": "Synchronizing", "message": ""}
         for status in ({"phase": "Deleted"}, {"phase": "Deleting", "conditions": [deleting]}, {}):
             response = await forger.post("finalize", {**parent, "status": {**parent["status"], **status}})
-            assert response.code == 429 or response.body["finalized"] in (True, False)
+            assert response.code in (200, 429)
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
@@ -156,7 +156,7 @@ async def test_a_forged_spec_changes_nothing(kind: str) -> None:
     """The body changes fields of an Active object. No update is sent."""
     async with forger_without_effect(kind) as forger:
         parent = await forger.parent()
-        changed = {"tags": ["forged"], "description": "forged", "billingPeriod": "Hour", "sizeGb": 400}
+        changed = {"tags": ["forged"], "description": "forged", "billingPeriod": "Hour", "sizeGB": 400}
         spec = {name: value for name, value in changed.items() if name in kinds.KINDS[kind].by_name}
         meta = {**parent["metadata"], "generation": parent["metadata"]["generation"] + 1}
         await forger.repeat("sync", {**parent, "spec": {**parent["spec"], **spec}, "metadata": meta})

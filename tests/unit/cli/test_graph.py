@@ -52,7 +52,7 @@ def with_phase(item: Object, phase: str) -> Object:
     return {**item, "status": {"phase": phase}}
 
 
-async def test_all_nine_kinds_with_every_reference() -> None:
+async def test_all_kinds_with_every_reference() -> None:
     graph = await read_graph(installation_with(*SUBJECTS.values()))
     named = {
         ObjectKey(kind, item["metadata"]["namespace"], item["metadata"]["name"]) for kind, item in SUBJECTS.items()

@@ -209,7 +209,6 @@ async def test_a_project_is_read_from_the_list_of_projects():
     assert [request.path for request in harness.api.requests] == ["/projects"]
 
 
-async def test_a_reading_names_the_account() -> None:
-    """The account depends on the client ID, and not on the secret."""
+async def test_the_account_depends_on_the_client_id_and_not_on_the_secret() -> None:
     key, renewed, other = Credential("key", "one"), Credential("key", "two"), Credential("other", "one")
     assert key.account == renewed.account != other.account
