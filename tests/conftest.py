@@ -13,7 +13,7 @@ from typing import Any
 import pytest
 from hypothesis import settings
 
-from tests.selection import LONGEST, OPERATOR_TESTS, WHOLE_SYSTEM, concerns_other_operator, few, sample
+from tests.selection import OPERATOR_TESTS, SLOWEST_FILE, SWEEP_FOLDERS, concerns_other_operator, few, sample
 from tests.support import skips
 from tests.support.system import DEFAULT_KINDS, PLURALS, SERVER_KINDS, System
 from tests.support.time import virtual_loop
@@ -36,11 +36,11 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 def pytest_configure(config: pytest.Config) -> None:
     config.pluginmanager.register(skips)
     for line in (
-        "real_time: needs real sockets or processes, so real time",
+        "real_time: needs real sockets or processes, so it does not run in virtual time",
         "every_kind(*preferred): applies to every kind; three kinds stand for all, except in `make all-kinds`",
         "kinds(*names): the kinds that its systems start, besides its parameter `kind`",
-        "not_for_privileged_kinds: adopts or refers across Namespaces without a grant, which they need",
-        "not_for_overwriting_kinds: creates twice or under another name, for which a restore needs a new consent",
+        "not_for_privileged_kinds: adopts or refers across Namespaces without the grant that such kinds need",
+        "not_for_overwriting_kinds: creates twice or under another name, which a restore does only with a new consent",
         "needs_tags_or_region: is left out for kinds whose API has no tags, region or reason of failure",
         "not_for_kinds_named_by_cloud: finds a resource by the name of its object",
         "sample(count): is slow, so the CI runs only this number of its cases, and `make exhaustive` runs all",
@@ -59,7 +59,7 @@ def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool 
     return True if operator and concerns_other_operator(collection_path, operator) else None
 
 
-def _does_not_apply(item: pytest.Item) -> bool:
+def _is_marked_as_unfit(item: pytest.Item) -> bool:
     if (name := _kind(item)) is None:
         return False
     kind, marked = System.catalog[name], item.get_closest_marker
@@ -84,28 +84,28 @@ def pytest_pycollect_makeitem(collector: pytest.Collector) -> Generator[None, An
     made = yield
     if not isinstance(made, list) or not all(isinstance(item, pytest.Function) for item in made):
         return made
-    made = [item for item in made if not _does_not_apply(item)]
+    made = [item for item in made if not _is_marked_as_unfit(item)]
     if asked := collector.config.getoption("kind"):
         return [item for item in made if _kind(item) and asked in ("all", _kind(item))]
-    cases = list(_staged(made))
-    return cases if collector.config.getoption("exhaustive") else _sampled(cases)
+    cases = list(_assign_to_stages(made))
+    return cases if collector.config.getoption("exhaustive") else _keep_samples(cases)
 
 
-def _staged(cases: list[pytest.Function]) -> Iterator[pytest.Function]:
-    """Drops the kinds that a test of the engine does not need, and marks what belongs to the sweep."""
+def _assign_to_stages(cases: list[pytest.Function]) -> Iterator[pytest.Function]:
+    """Keeps only a few kinds of a test with the marker `every_kind`, and marks the cases of `make sweep`."""
     offered = {kind for item in cases if (kind := _kind(item))}
     for item in cases:
-        kind, engine = _kind(item), item.get_closest_marker("every_kind")
-        chosen = few(item.originalname, offered, engine.args if engine else ())
-        if kind and engine and kind not in chosen:
+        kind, every_kind = _kind(item), item.get_closest_marker("every_kind")
+        chosen = few(item.originalname, offered, every_kind.args if every_kind else ())
+        if kind and every_kind and kind not in chosen:
             continue
         quick = item.get_closest_marker("quick") and (kind is None or kind == chosen[0])
-        if item.nodeid.startswith(WHOLE_SYSTEM) and not quick:
+        if item.nodeid.startswith(SWEEP_FOLDERS) and not quick:
             item.add_marker(pytest.mark.sweep)
         yield item
 
 
-def _sampled(cases: list[pytest.Function]) -> list[pytest.Function]:
+def _keep_samples(cases: list[pytest.Function]) -> list[pytest.Function]:
     """Keeps the cases of `make test`, and as many of the others as the marker `sample` says, if they have it."""
     marked = [item for item in cases if item.get_closest_marker("sample")]
     if not marked:
@@ -126,7 +126,7 @@ def _needed_kinds(request: pytest.FixtureRequest) -> Iterator[None]:
 
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     """Starts the longest test first, so that no worker is still busy with it when the others have finished."""
-    items.sort(key=lambda item: not item.nodeid.startswith(LONGEST))
+    items.sort(key=lambda item: not item.nodeid.startswith(SLOWEST_FILE))
 
 
 def pytest_collection_finish() -> None:
@@ -152,7 +152,7 @@ def pytest_pyfunc_call(pyfuncitem: pytest.Function) -> bool | None:
 
 @pytest.fixture
 def failed_socks_handshake() -> Iterator[None]:
-    """The HTTP library leaves the socket of such a handshake to the garbage collector, which warns."""
+    """Ignores the ResourceWarning for the socket that the HTTP library leaves open after a failed SOCKS handshake."""
     with warnings.catch_warnings():
         warnings.simplefilter("ignore", ResourceWarning)
         yield

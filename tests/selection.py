@@ -10,10 +10,10 @@ from zlib import crc32
 from tests.support.system import SERVER_KINDS
 
 CORE = ("BlockStorage", "Project")
-"""One kind that keeps data, and one without a parent."""
-FEW = 3
-"""Kinds on which a test of the engine runs, outside of `make all-kinds`."""
-WHOLE_SYSTEM = tuple(
+"""The kinds that each test with the marker `every_kind` runs for: one that keeps data, and one without a parent."""
+KINDS_PER_TEST = 3
+"""The number of kinds for which such a test runs, except in `make all-kinds`."""
+SWEEP_FOLDERS = tuple(
     f"tests/{name}/" for name in "advice/follow behaviour component kinds process promise properties".split()
 )
 """The folders of which `make test` runs only the tests with the marker `quick`."""
@@ -25,17 +25,17 @@ OPERATOR_TESTS = {
     "component": "advice/follow/test_component.py component manifests/component unit/component".split(),
 }
 """The paths below tests/ that concern only one operator. All other tests concern both."""
-LONGEST = "tests/properties/test_no_dead_ends.py"
+SLOWEST_FILE = "tests/properties/test_no_dead_ends.py"
 
 
 def few(test: str, offered: Collection[str], preferred: Sequence[str] = ()) -> list[str]:
-    """Returns the kinds for a test of the engine: the preferred ones, CORE, and others that follow from its name.
+    """Returns the kinds for a test with `every_kind`: the preferred ones, CORE, and others by a hash of its name.
 
-    A kind outside of STACK is only taken if the test prefers it or has too few others.
+    A kind outside of SERVER_KINDS is only taken if the test prefers it or has too few others.
     """
     others = sorted(offered, key=lambda kind: (kind not in SERVER_KINDS, crc32(f"{kind} {test}".encode())))
     ranked = [kind for kind in dict.fromkeys((*preferred, *CORE, *others)) if kind in offered]
-    return ranked[: max(FEW, len(preferred))]
+    return ranked[: max(KINDS_PER_TEST, len(preferred))]
 
 
 def concerns_other_operator(path: Path, operator: str) -> bool:

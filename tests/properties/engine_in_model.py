@@ -1,7 +1,8 @@
 """Lets the real engine make the decisions of the hook calls in the model of create_protocol.py.
 
 One tick of the model is 15 seconds, so its window of 4 ticks is the real 60 seconds. Results are cached: the search
-asks a few thousand different questions millions of times.
+asks a few thousand different questions millions of times. The *mark* is the annotation create-pending, and the *fence*
+is the conditional PATCH that writes it before a POST.
 """
 
 from __future__ import annotations
@@ -44,7 +45,7 @@ from tests.properties.create_protocol import (
     Rules,
     State,
     Version,
-    amend,
+    amend_last_write,
     delete_resource,
     end_call,
     has_version,
@@ -106,7 +107,7 @@ def at_tick(tick: int) -> datetime:
 
 
 class OneListing(CloudWithoutLimits):
-    """A cloud with one listing that started at a given tick. `required_start` is the freshness that was asked.
+    """A cloud with one listing that started at a given tick. `required_start` is the earliest that the engine accepts.
 
     A second, newer listing has the same content. This makes the search stricter than the real cloud.
     """
@@ -120,7 +121,7 @@ class OneListing(CloudWithoutLimits):
         self, tenant: str, path: str, since: datetime, deadline: Deadline, *, proof: bool
     ) -> Listing:
         self.required_start = self.required_start or since
-        return Listing(self.rows, True, self.started)
+        return Listing(self.rows, complete=True, started=self.started)
 
     async def get_resource(
         self, tenant: str, path: str, resource_id: str, since: datetime, deadline: Deadline, *, proof: bool
@@ -267,7 +268,7 @@ def _record_intent(state: State, index: int, rules: Rules, decision: Decision) -
     if not (after := write_mark(state, index, INTENT, rules) if needs_mark else state):
         return end_call(state, index)
     old = (decision.found_id,) * decision.needs_replacement
-    after = amend(after, to_delete=decision.to_delete + old) if old else after
+    after = amend_last_write(after, to_delete=decision.to_delete + old) if old else after
     return reply(after, index, "Creating", None, decision.replaces + old)
 
 

@@ -2,7 +2,7 @@
 
 The manifests contain the object `a`, then `b` instead, then `a` again. The Component can be deleted at any time, and
 somebody can delete one of its objects or give it to another owner. Each hook call reads the Component and the live
-objects, and then plans and writes in turn. Its caller can die at every point. The next caller then starts a new pass,
+objects, and then plans and writes in turn. Its caller, Metacontroller, can die at any point. A new pass then starts,
 while writes that the old pass has already sent can still take effect for `MAX_WRITE_DELAY` seconds. That includes an
 update of any object that it has read.
 
@@ -31,8 +31,7 @@ from tests.properties.exploration import without_garbage_collection
 from tests.support.time import EPOCH
 from tests.unit.component.engine.manifests import applied_object, config_map, inventory_entry, valid_dependents
 
-# Two Components in the Namespace `home`.
-OWNER, OTHER = owner_id("cluster", "home", "app"), owner_id("cluster", "home", "other")
+OWNER, OTHER = owner_id("cluster", "home", "app"), owner_id("cluster", "home", "other")  # two Components
 DEPENDENTS = {name: valid_dependents(config_map(name))[0] for name in "ab"}
 DELETED = 0
 WANTED = {1: ("a",), 2: ("b",), 3: ("a",), DELETED: ()}
@@ -42,7 +41,7 @@ MAX_WRITE_DELAY = 2
 MAX_PASS_SECONDS = 1
 """Seconds that a pass takes at most if its caller lives. Nothing depends on the length of a pass."""
 MAX_AGE = 3
-"""Greater ages of records are all the same to the engine."""
+"""Seconds, equal to `SETTLE_TIME`. Greater ages of records are all the same to the engine."""
 
 
 class Rules(NamedTuple):
@@ -61,7 +60,7 @@ class Record(NamedTuple):
     name: str
     age: int | None
     written: bool
-    settled: bool = False
+    settled: bool = False  # no longer needed, and no earlier request can create it again
 
 
 Inventory = tuple[Record, ...]
@@ -158,7 +157,7 @@ def decide(component: Component, seen: tuple[ReadObject, ...], settled: frozense
     live = {
         DEPENDENTS[item.name].key: applied_object(DEPENDENTS[item.name], OWNER if item.ours else OTHER) for item in seen
     }
-    view = Snapshot(dependents, live, OWNER, deleting, (), EPOCH, settled=settled)
+    view = Snapshot(dependents, live, OWNER, deleting, additional_types=(), now=EPOCH, settled=settled)
     planned = engine.plan_waves([_item(record) for record in component.inventory], view)
     by_name = {item.name: item for item in seen}
     writes = ((Write(step.action, step.item.name, by_name.get(step.item.name)), step.item) for step in planned.steps)
@@ -242,8 +241,7 @@ def disturbances(state: State, rules: Rules) -> Iterator[State]:
     """
     current = state.component
     if current is not None and current.generation != DELETED and state.running is None:
-        # 3 is the last generation in `WANTED`.
-        for generation in {DELETED, min(current.generation + 1, 3)} - {current.generation}:
+        for generation in {DELETED, min(current.generation + 1, max(WANTED))} - {current.generation}:
             yield _store(state, current._replace(generation=generation), rules)
     if state.running is not None:
         if rules.pass_ends_with_caller:

@@ -120,14 +120,14 @@ class SimulatedRun(CloudWithoutLimits):
 
     async def _settle(self) -> None:
         """Runs passes, the youngest object first. After a round without changes, it skips the create window."""
-        quiet = 0
+        quiet = 0  # rounds in a row without a change
         while quiet < 2 and self.time < START + timedelta(hours=3):
             before = [self.kube.get(key) for key in self.keys]
             for key in reversed(self.keys):
                 with suppress(KilledError):
                     await self._pass(key)
             quiet = quiet + 1 if before == [self.kube.get(key) for key in self.keys] and not self.killed else 0
-            # 130 s are more than the create window.
+            # 130 s are more than two create windows of 60 s.
             self.time, self.killed = self.time + timedelta(seconds=130 if quiet else 2), False
 
     async def _pass(self, key: tuple[str, str, str]) -> None:
@@ -136,8 +136,8 @@ class SimulatedRun(CloudWithoutLimits):
         parent, self.actor = Parent.model_validate(item), key[2]  # the key ends with the object's name
         related = self.kube.watch_related(key, parent)
         call = SyncCall(parent=parent, related=related, finalizing=key in self.kube.deleted)
-        # A deadline that never comes.
-        reply = await reconcile(self.kind, CATALOG, call, Ports(self, self.kube, self), SETTINGS, Deadline(1e12))
+        ports, never = Ports(self, self.kube, self), Deadline(1e12)
+        reply = await reconcile(self.kind, CATALOG, call, ports, SETTINGS, never)
         if isinstance(reply, FinalizeReply) and reply.finalized:
             self.kube.remove(key)
         elif not isinstance(reply, RetryLater) and reply.status != item.get("status"):
@@ -185,7 +185,7 @@ class SimulatedRun(CloudWithoutLimits):
         self.request_time = self.time  # from here on, a pass that dies leaves the result of its request unknown
 
     async def list_resources(self, _tenant: str, path: str, *_: object, proof: bool) -> Listing:
-        listing = Listing(tuple(filter(None, [self._live(path)])), True, self.time)
+        listing = Listing(tuple(filter(None, [self._live(path)])), complete=True, started=self.time)
         self.reach_point("GET", path)  # a shared reading can be out of date
         return listing
 

@@ -16,15 +16,15 @@ from hooks.fakes.aruba_cloud import token_path
 from tests.kinds.data import kind_data
 from tests.support import kinds
 from tests.support.checks import is_settled
-from tests.support.console import TOKEN_FORM
+from tests.support.console import TOKEN_FORM, last_call_number
 from tests.support.databases import set_password, valid_password
 from tests.support.edits import as_cloud_value, cloud_value, nest_value, spare_objects
 from tests.support.system import System
 from tests.support.types import Object
 
-RESPONSES = ("create", "read", "list")
+RESPONSE_TYPES = ("create", "read", "list")
 STEP_TIMEOUT = 200
-"""Seconds after which a step counts as stopped. That is more than two create windows."""
+"""Seconds after which a step counts as stopped. That is more than two create windows of 60 seconds."""
 
 
 def members_of(body: Any, prefix: str = "") -> Iterator[str]:
@@ -71,8 +71,7 @@ class ObjectLifecycle:
         self.stops: list[str] = []
         self._known = {resource.id for resource in system.simulator.world.store}
         self._since = 0  # the number of the last cloud call before the create
-        # The number of creates; an action, such as a restore, has none in its collection.
-        self._expected = 0 if kinds.KINDS[kind].invocation else 1
+        self._expected_creates = 0 if kinds.KINDS[kind].invocation else 1  # a DBaaSRestore creates no resource
 
     async def run(self, omitted: list[Object], *, lose_response: bool = False) -> None:
         await self.system.set_quirks(omitted=omitted)
@@ -84,16 +83,16 @@ class ObjectLifecycle:
         await self.delete()
 
     async def create(self, lose_response: bool = False) -> None:
-        self._since = max((call["n"] for call in await self.system.calls()), default=0)  # `n` is the number of a call
+        self._since = await last_call_number(self.system)
         item = kinds.subject(self.kind)
         item["metadata"]["name"] = self.name
-        if kinds.KINDS[self.kind].output:
+        if kinds.KINDS[self.kind].output:  # the kind can write a connection Secret
             item["spec"]["connectionSecret"] = {"name": self.name}
         if lose_response:
             match = {"method": "POST", "path": kinds.collection_pattern(self.kind)}
             await self.system.inject_faults({"match": match, "times": 1, "then": {"drop": "after"}})
             item["metadata"]["annotations"] = {"arubacloud.com/delete-policy": "delete"}
-        if target := kinds.KINDS[self.kind].overwrites:
+        if target := kinds.KINDS[self.kind].overwrites:  # the target of a restore must allow it
             await self.system.annotate(target.to.kind, item["spec"][target.name]["name"], allow_restore=self.name)
         await self.system.apply(item)
         await self._wait(self._is_ready)
@@ -107,10 +106,10 @@ class ObjectLifecycle:
         posts = await self.system.calls(self._since, method="POST")
         accepted = [call for call in posts if (call["status"] or 0) < 300]
         creates = [call for call in accepted if kinds.KINDS[self.kind].collection.has(call["path"])]
-        assert len(creates) == self._expected, "created more than once"
+        assert len(creates) == self._expected_creates, "created more than once"
 
     async def _reconcile_without_edit(self) -> None:
-        since = (await self.system.calls())[-1]["n"]
+        since = await last_call_number(self.system)
         await self.system.annotate(self.kind, self.name, reconcile_at="1")
         await asyncio.sleep(2)  # for the pass that the annotation starts
         await self._wait(self._is_ready)
@@ -133,13 +132,11 @@ class ObjectLifecycle:
 
     async def _replace(self) -> None:
         fixed = kind_data(self.kind).immutable
-        # Edits at most one field whose change replaces the resource.
-        for field in [name for name in kinds.KINDS[self.kind].replace.fields if name in fixed and fixed[name].valid][
-            :1
-        ]:
+        replacing = [name for name in kinds.KINDS[self.kind].replace.fields if name in fixed and fixed[name].valid]
+        for field in replacing[:1]:  # one is enough
             await self.system.patch(self.kind, self.name, {"spec": nest_value(field, fixed[field].valid)})
             await self._wait(self._is_ready)
-            self._expected += 1
+            self._expected_creates += 1
 
     async def _wait(self, is_done: Callable[[], Awaitable[bool]]) -> None:
         try:

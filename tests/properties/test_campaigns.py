@@ -1,4 +1,10 @@
-"""The campaigns notice each planted fault, repeat exactly, and pass with seeds that the CI's `make campaign` lacks."""
+"""The campaigns notice each planted fault, repeat exactly, and pass with seeds that the CI's `make campaign` lacks.
+
+A *seed* is one random run, and a *variant* is a value of `make campaign OPERATOR=`. The *plan* of a seed has its
+*stack* (a named set of objects), its kinds of faults, and its *extras* (optional actions, such as `kubectl replace`).
+In `data` and `together`, the extras are *episodes*: tasks of the user, such as a rename. A planted fault removes a
+check from an operator, and its *finding* matches the problem that the seed must report. A *trace* hashes all requests.
+"""
 
 from __future__ import annotations
 
@@ -20,7 +26,7 @@ from tests.properties.data_campaign import stacks as data_stacks
 from tests.properties.data_campaign.components import seeds as together
 from tests.properties.data_campaign.repository import DATA_KINDS
 from tests.properties.driver.planted import plant
-from tests.properties.driver.run import VARIANTS, command, run
+from tests.properties.driver.run import VARIANTS, command_line, run
 from tests.properties.exploration import only_exhaustive
 from tests.support.databases import DBAAS_CHILD_KINDS
 from tests.support.kinds import KINDS
@@ -41,11 +47,11 @@ RARE_DATA_EPISODES = [  # an episode of the data campaign, and its stack
 
 def assert_passes(variant, seed, **options):
     result = run(variant, seed, **options)
-    assert not result.problems, result.report() + ("" if options else f"\nagain: {command(variant)} --seed {seed}")
+    assert not result.problems, result.report() + ("" if options else f"\nagain: {command_line(variant)} --seed {seed}")
 
 
 def first_data_seed(episode, stack):
-    plans = ((seed, data.draw_plan(seed)) for seed in filterfalse(data.runs_copies, range(1, 10_000)))
+    plans = ((seed, data.draw_plan(seed)) for seed in filterfalse(data.runs_copies_variant, range(1, 10_000)))
     return next(seed for seed, plan in plans if (plan.objects, plan.extras) == (stack, (episode,)))
 
 
@@ -54,7 +60,7 @@ def test_a_seed_notices_a_planted_fault(variant, name):
     fault = PLANTED[variant, name]
     with plant(fault.target, fault.replace):
         result = run(variant, fault.seed)
-    search = command(variant, f'--plant "{name}" --seeds 1000')
+    search = command_line(variant, f'--plant "{name}" --seeds 1000')
     assert any(re.search(fault.finding, text) for text in result.problems), f"{result}\nfind another seed: {search}"
 
 
@@ -144,7 +150,8 @@ def test_the_seeds_of_the_ci_contain_every_fault_and_all_frequent_stacks_and_epi
     words = {word for plan in map(draw_plan, in_ci["aruba"]) for word in (plan.objects, *plan.faults, *plan.extras)}
     # The shares are per 1,000 seeds, so these stacks are expected at least once.
     assert words >= {*(name for name, share in STACKS.items() if share * len(in_ci["aruba"]) >= 1000), *FAULTS, *EXTRAS}
-    episodes = {name for seed in filterfalse(data.runs_copies, in_ci["data"]) for name in data.draw_plan(seed).extras}
+    data_seeds = filterfalse(data.runs_copies_variant, in_ci["data"])
+    episodes = {name for seed in data_seeds for name in data.draw_plan(seed).extras}
     # An episode with a weight above 5 counts as frequent.
     assert episodes | dict(RARE_DATA_EPISODES).keys() >= {name for name, weight in data.EPISODES.items() if weight > 5}
     episodes = {name for seed in in_ci["together"] for name in together.draw_plan(seed).extras}

@@ -1,4 +1,8 @@
-"""`plan_waves` keeps the promise of docs/background/component-inventory.md for random manifests and live objects."""
+"""`plan_waves` keeps the promise of docs/background/component-inventory.md for random manifests and live objects.
+
+A *dependent* is an object that a Component applies, and the *inventory* in its status has a *record* for each.
+Dependents are applied in *waves*, by their apply-order. One with a purge-order is deleted again after it has completed.
+"""
 
 from __future__ import annotations
 
@@ -28,8 +32,7 @@ from tests.unit.component.engine.manifests import (
     widget,
 )
 
-# Two Components in the Namespace `home`.
-OWNER, OTHER = owner_id("cluster", "home", "app"), owner_id("cluster", "home", "other")
+OWNER, OTHER = owner_id("cluster", "home", "app"), owner_id("cluster", "home", "other")  # two Components
 ORDERS = st.sampled_from(("0", "1", "2"))
 PHASES_WITHOUT_PURGE = (Phase.SCHEDULED_FOR_APPLICATION, Phase.CREATING, Phase.UPDATING, Phase.READY)
 MAX_PASSES = 20
@@ -67,10 +70,9 @@ def situations(draw: st.DrawFn) -> tuple[tuple[Item, ...], Snapshot]:
     for key, dependent in (wanted | before).items():
         if key in before and draw(st.integers(0, 5)):  # most earlier objects have a record
             seconds = draw(st.sampled_from((None, None, 0, 2, 10)))  # for how long nothing has needed the object
+            phases = PHASES_WITHOUT_PURGE if dependent.purge_order is None else tuple(Phase)
             changes = {
-                "phase": draw(
-                    st.sampled_from(tuple(Phase) if dependent.purge_order is not None else PHASES_WITHOUT_PURGE)
-                ),
+                "phase": draw(st.sampled_from(phases)),
                 "lastAppliedAt": draw(st.sampled_from((None, EPOCH))),
                 "since": None if seconds is None else EPOCH - timedelta(seconds=seconds),
             }
@@ -80,7 +82,8 @@ def situations(draw: st.DrawFn) -> tuple[tuple[Item, ...], Snapshot]:
         if owner is not None:
             found = applied_object(dependent, OWNER if owner == "nobody" else owner)
             live[key] = _as_established(dependent.body if owner == "nobody" else found)
-    return tuple(inventory), Snapshot(wanted, live, OWNER, not wanted and draw(st.booleans()), (), EPOCH)
+    deleting = not wanted and draw(st.booleans())
+    return tuple(inventory), Snapshot(wanted, live, OWNER, deleting, additional_types=(), now=EPOCH)
 
 
 @settings(max_examples=400)
@@ -103,7 +106,7 @@ def test_planning_ends_and_writes_only_recorded_objects_and_deletes_only_owned_o
 
 
 def _run_pass(inventory: tuple[Item, ...], view: Snapshot) -> Plan:
-    """Plans and makes the steps in turn, as `advance` does, and changes `view.live`."""
+    """Plans and performs steps in turn, as `Rollout.apply_waves` does, and changes `view.live`."""
     recorded = {item.key for item in inventory if item.since is None}
     while (planned := plan_waves(inventory, view)).steps:
         _check_steps(planned.steps, recorded, {item.key for item in inventory if item.lastAppliedAt}, view)
@@ -115,7 +118,7 @@ def _run_pass(inventory: tuple[Item, ...], view: Snapshot) -> Plan:
 def _check_steps(steps: Sequence[Step], recorded: set[Key], applied: set[Key], view: Snapshot) -> None:
     for step in steps:
         live = view.live.get(step.item.key)
-        if step.action is WriteAction.RELEASE:
+        if step.action is WriteAction.RELEASE:  # removes the operator's finalizer, which has the name of SAP's
             assert live is not None
             assert SAP_OPERATOR_NAME in live["metadata"]["finalizers"]
         elif step.action is WriteAction.DELETE:

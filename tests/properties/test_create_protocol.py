@@ -1,4 +1,8 @@
-"""The exhaustive search of the create protocol: with the engine as it is, and without each of its protections."""
+"""The exhaustive search of the create protocol: with the engine as it is, and without each of its protections.
+
+The *mark* is the annotation create-pending, which records the *intent* to create, and then each attempt. No create is
+repeated in the *window* of 60 seconds after an attempt. A *tick* is the model's unit of time, 15 seconds.
+"""
 
 from __future__ import annotations
 
@@ -53,9 +57,7 @@ FAULTS = {
     "a deletion does not wait for a create": (
         "new",
         DECIDE,
-        choose(
-            Step.DONE, lambda situation: situation.goal is Goal.DELETE and situation.resource is ResourceState.NOT_FOUND
-        ),
+        choose(Step.DONE, lambda case: case.goal is Goal.DELETE and case.resource is ResourceState.NOT_FOUND),
     ),
     "nobody looks for the owner tag": ("new", "aruba.engine.observe.resource:_match_by_tag", always(None)),
     "an old listing proves absence": ("new", *accept_older_listing(CreateMark.EXPIRED)),

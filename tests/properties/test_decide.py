@@ -1,4 +1,9 @@
-"""`decide` for all combinations of its inputs, about 550,000: it always returns a step, and never a dangerous one."""
+"""`decide` for all combinations of its inputs, about 550,000: it always returns a step, and never a dangerous one.
+
+A `Situation` has what a pass knows: the `goal` (keep, delete, orphan or release), whether the object has its ownership
+metadata (`claimed`), the annotation create-pending (`mark`), and what the status says of the resource (`history`).
+A release removes the finalizer. A phase is `overdue` after its timeout.
+"""
 
 from __future__ import annotations
 
@@ -71,10 +76,8 @@ def test_delete_needs_an_unwanted_existing_resource_without_dependents(by_step: 
 
 def test_an_object_is_released_only_if_nothing_of_it_is_left(by_step: SituationsByStep) -> None:
     for case in by_step[Step.RELEASE]:
-        foreign = case.resource is ResourceState.NOT_OURS and case.dependents in (
-            DependentState.NONE,
-            DependentState.IN_USE,
-        )
+        has_no_children = case.dependents in (DependentState.NONE, DependentState.IN_USE)
+        foreign = case.resource is ResourceState.NOT_OURS and has_no_children
         orphaned = case.goal is Goal.ORPHAN and case.dependents not in (DependentState.CHILDREN, DependentState.UNKNOWN)
         gone = case.goal is Goal.DELETE and (case.history is History.DELETED or foreign)
         assert case.goal is Goal.RELEASE or orphaned or gone
@@ -103,17 +106,13 @@ def test_a_lost_create_mark_never_leads_to_a_new_creation(by_step: SituationsByS
 def test_a_resource_that_the_cloud_never_showed_is_awaited(by_step: SituationsByStep) -> None:
     """Neither a new creation nor the end of a deletion comes before the timeout of the phase."""
     for step in (Step.CREATE, Step.RECORD_INTENT, Step.DONE):
-        early = [
-            case for case in by_step[step] if case.history is History.CREATED and case.resource is ResourceState.GONE
-        ]
-        assert all(case.overdue for case in early)
+        created = (case for case in by_step[step] if case.history is History.CREATED)
+        assert all(case.overdue for case in created if case.resource is ResourceState.GONE)
 
 
 def test_resources_of_other_owners_and_ambiguous_ones_are_not_changed(by_step: SituationsByStep) -> None:
     for step in (Step.CREATE, Step.UPDATE, Step.RECORD_INTENT):
-        assert not [
-            case for case in by_step[step] if case.resource in (ResourceState.NOT_OURS, ResourceState.AMBIGUOUS)
-        ]
+        assert not {case.resource for case in by_step[step]} & {ResourceState.NOT_OURS, ResourceState.AMBIGUOUS}
     assert not [case for case in by_step[Step.DELETE] if case.resource is ResourceState.NOT_OURS]
 
 

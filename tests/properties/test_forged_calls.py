@@ -1,4 +1,4 @@
-"""No forged hook call causes a 5xx or a write to the cloud."""
+"""No forged hook call, a recorded call with random changes, causes a 5xx or a write to the cloud."""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""The exhaustive search of the inventory protocol: with the engine's `plan_waves`, and with each rule removed."""
+"""The exhaustive search of the inventory protocol: with the engine's `plan_waves`, and with each rule removed.
+
+The *inventory* in a Component's status must have a *record* for each of its objects. An object is *settled* when it has
+existed for `SETTLE_TIME`, after which no create of a killed pass can still arrive. The Component settles if nothing is
+left to do. The *rules* are the protocol's protections outside of `plan_waves`.
+"""
 
 from __future__ import annotations
 

@@ -1,8 +1,9 @@
 """Random histories of objects of nine kinds with the whole operator, and checks after each of them.
 
-A machine edits, annotates, creates, deletes and replaces objects, changes resources in the console, makes calls fail,
-lets the cloud behave oddly, and lets time pass. Then all faults end. Now each object must match the cloud or have a
-true message why not. No resource may be duplicated, left over or lost, and the operator must not make needless calls.
+A *history* is a sequence of steps of a Hypothesis state machine: it edits, annotates, creates, deletes and replaces
+objects, changes resources in the console, makes calls fail, sets quirks, and lets time pass. Then all faults end. Now
+each object must match the cloud or have a true message why not. No resource may be duplicated, left over or lost, and
+the operator must not make needless calls. `eip-a` is an ElasticIP and `net-a` a VPC: see lifecycle/choices.py.
 
 Every test run has the same few histories. `SEEDS=N` in the environment sets the number of seeds. A failing test
 shows its seed and the steps of the failed history.

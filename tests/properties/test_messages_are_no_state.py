@@ -1,5 +1,6 @@
 """With nonsense in place of every stored message, the campaigns send the same writes.
 
+So no decision reads a message. A *variant* is a value of `make campaign OPERATOR=`, and a *seed* is one random run.
 More seeds: `python -m tests.properties.campaign --operator data --nonsense --seeds 100`.
 """
 

@@ -1,4 +1,8 @@
-"""The exhaustive search of identity by name: with the engine as it is, and without each of its rules."""
+"""The exhaustive search of identity by name: with the engine as it is, and without each of its rules.
+
+Databases and their users have no tags, so an object finds its resource by name. A `Scenario` runs with up to `depth`
+disturbances, such as a kill, or a *person* who takes the name in the console. The *fence* is the patch before a POST.
+"""
 
 from __future__ import annotations
 
@@ -16,7 +20,7 @@ DATABASE, USER = Scenario(), Scenario("DBaaSUser")
 SKIP = AsyncMock(return_value=None)  # replaces a check, which then never objects
 SAME_SERVICE, TWO_SERVICES = Scenario(services=("one", "one"), depth=1), Scenario(services=("one", "two"), depth=1)
 SCENARIOS = [DATABASE, USER, SAME_SERVICE, SAME_SERVICE._replace(kind="DBaaSUser"), TWO_SERVICES]
-AT_ANY_DISTANCE = [DATABASE._replace(max_distance=None), USER._replace(max_distance=None)]
+AT_ANY_DISTANCE = [DATABASE._replace(max_distance=None), USER._replace(max_distance=None)]  # between two disturbances
 
 
 @pytest.mark.parametrize("scenario", [*SCENARIOS, *map(only_exhaustive, AT_ANY_DISTANCE)], ids=str)
@@ -54,4 +58,5 @@ RULES = {
 async def test_without_a_rule_the_search_finds_a_violation(rule: str, monkeypatch: pytest.MonkeyPatch) -> None:
     scenario, *patch = RULES[rule]
     monkeypatch.setattr(*patch)
-    assert (await search(scenario))[1] is not None  # the violation
+    _, violation = await search(scenario)
+    assert violation is not None

@@ -2,7 +2,8 @@
 
 The test runs the real `reconcile` with a small cloud in memory. It starts from every step of a lifecycle and tries
 everything that can happen: each result of each call of a pass, time, changes in the cloud, edits, changes of referenced
-objects, lost metadata or status, and deletion. The user does only what the message asks for.
+objects, lost metadata or status, and deletion. The user does only what the message asks for. A *reason* is that
+of the condition Ready, and a `Pair` is a phase with a reason.
 """
 
 from __future__ import annotations

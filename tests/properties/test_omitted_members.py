@@ -1,19 +1,21 @@
-"""Responses may lack any member. An object then works, or says which member it needs (`hooks.aruba.needs`)."""
+"""Responses may lack any member. An object then works, or says which member it needs (`hooks.aruba.needs`).
+
+A *member* is a field of a response, by its dotted path. `stops` has the message of each step that waited for a member.
+"""
 
 from __future__ import annotations
 
 import pytest
 
 from tests.kinds.data import SHOP
-from tests.properties.omissions import RESPONSES, ObjectLifecycle, is_needed, prepare, response_members
+from tests.properties.omissions import RESPONSE_TYPES, ObjectLifecycle, is_needed, prepare, response_members
 from tests.support import kinds
 from tests.support.adoption import annotations_patch
 from tests.support.checks import assert_no_leftovers
 from tests.support.manifests import cloud_object
 from tests.support.system import System, running_system
 
-# Not the actions, such as a restore.
-WITH_RESPONSES = [name for name, kind in kinds.KINDS.items() if not kind.invocation]
+WITH_RESPONSES = [name for name, kind in kinds.KINDS.items() if not kind.invocation]  # all but DBaaSRestore
 
 
 async def members_by_kind(system: System, kind: str) -> dict[str, list[str]]:
@@ -40,7 +42,7 @@ async def test_the_members_in_the_table_of_needs_are_enough(kind: str) -> None:
         lifecycle = ObjectLifecycle(system, kind, number=1)
         await lifecycle.run(omitted)
         assert lifecycle.stops == []
-        if kind in ("VPCPeeringRoute", "VPNRoute"):  # a Project needs a name or a link to recognise a mirror or a part
+        if kind in ("VPCPeeringRoute", "VPNRoute"):  # the Project needs members to find what the cloud has added
             await system.set_quirks(omitted=[])
         if kind != "Project":
             await system.delete("Project", "shop")
@@ -49,7 +51,7 @@ async def test_the_members_in_the_table_of_needs_are_enough(kind: str) -> None:
 
 
 @pytest.mark.sample(1)
-@pytest.mark.parametrize("responses", [*RESPONSES, "create-read-list"])
+@pytest.mark.parametrize("responses", [*RESPONSE_TYPES, "create-read-list"])
 @pytest.mark.parametrize("kind", WITH_RESPONSES)
 async def test_a_lifecycle_works_without_a_member_or_names_it(
     kind: str, responses: str, subtests: pytest.Subtests
@@ -91,7 +93,7 @@ async def test_a_lost_response_and_a_missing_member_never_give_two_resources(
     ],
 )
 async def test_an_object_names_the_member_that_it_needs_of_another_kind(needed_kind, member, kind, spec) -> None:
-    async def is_named() -> bool:
+    async def message_names_member() -> bool:
         return member in (await system.status(kind, kinds.name(kind))).get("message", "")
 
     async with running_system() as system:
@@ -99,23 +101,22 @@ async def test_an_object_names_the_member_that_it_needs_of_another_kind(needed_k
         await prepare(system, kind)
         missing = [] if await kinds.live_subject(system, needed_kind) else [kinds.subject(needed_kind)]
         await system.apply(*missing, kinds.subject(kind, **spec))
-        await system.until(is_named)
+        await system.until(message_names_member)
 
 
 @pytest.mark.parametrize(
     ("kind", "member"), [("Snapshot", "properties.volume.uri"), ("Backup", "properties.sourceVolume.uri")]
 )
 async def test_a_volume_waits_for_a_copy_with_an_unknown_source_until_a_person_allows_it(kind, member) -> None:
-    async def is_named() -> bool:
+    async def message_names_member() -> bool:
         return member in (await system.status("BlockStorage", "other")).get("message", "")
 
     async with running_system() as system:
         await system.set_quirks(omitted=[{"kind": kind, "member": member}])
         await kinds.create_subject(system, kind)
-        await system.apply(cloud_object("BlockStorage", "other", kinds.subject("BlockStorage")["spec"]))
-        await system.until(system.all_active)
+        await system.apply_until_active(cloud_object("BlockStorage", "other", kinds.subject("BlockStorage")["spec"]))
         await system.delete("BlockStorage", "other")
-        await system.until(is_named)
+        await system.until(message_names_member)
         assert await kinds.deleted_paths(system) == []
         await system.patch("BlockStorage", "other", annotations_patch(allow_delete="other"))
         await system.until(lambda: kinds.deleted_paths(system))

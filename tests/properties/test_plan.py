@@ -38,6 +38,7 @@ from tests.support.stacks import stack_of
 from tests.support.system import System, running_system
 from tests.support.types import Object
 
+LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 EDITS: dict[str, list[Object]] = {
     "Project": [{"description": "edited"}, {"tags": ["edited"]}],
     "VPC": [{"tags": ["edited"]}],
@@ -71,10 +72,10 @@ async def make_plan(system: System, manifests: list[Object]) -> Plan:
     async with RetryingCloud(settings, AsyncClient(transport=system.net), system.clock, "", lambda text: None) as cloud:
         resources = ShadowCloud(catalog, cloud.for_tenant, time)
         affected = objects.with_referrers(keys)
-        planned, ends = await simulate(catalog, objects, resources, time, engine_settings(settings), affected)
+        planned, statuses = await simulate(catalog, objects, resources, time, engine_settings(settings), affected)
     found = [(objects.get(item) or {}) for item in affected]
     ids = {(item["kind"], namespaced_name(item)): (item.get("status") or {}).get("resourceID", "") for item in found}
-    return Plan(planned, ends, ids)
+    return Plan(planned, statuses, ids)
 
 
 def namespaced_name(item: Object) -> str:
@@ -117,13 +118,8 @@ async def create_initial_state(system: System, rng: Random, items: list[Object])
         ids = await create_orphaned_resources(system, *deepcopy(items))
         return [with_resource_id(item, ids[kind_and_name(item)]) for item in items]
     if initial != "empty":
-        part = (
-            items
-            if initial == "all"
-            else [item for item in items if item["kind"] in ("Project", "VPC", "BlockStorage")]
-        )
-        await system.apply(*map(with_last_applied, deepcopy(part)))
-        await system.until(system.all_active)
+        part = [item for item in items if initial == "all" or item["kind"] in ("Project", "VPC", "BlockStorage")]
+        await system.apply_until_active(*map(with_last_applied, deepcopy(part)))
         await asyncio.sleep(5)
     return items
 
@@ -131,7 +127,7 @@ async def create_initial_state(system: System, rng: Random, items: list[Object])
 def with_last_applied(item: Object) -> Object:
     """Adds the annotation that `kubectl apply` writes."""
     applied = json.dumps({"metadata": {}, "spec": item["spec"]})
-    item["metadata"].setdefault("annotations", {})["kubectl.kubernetes.io/last-applied-configuration"] = applied
+    item["metadata"].setdefault("annotations", {})[LAST_APPLIED] = applied
     return item
 
 
@@ -157,7 +153,7 @@ async def test_a_plan_matches_the_calls_and_results_that_follow(seed: int) -> No
         manifests = edit_randomly(rng, await create_initial_state(system, rng, items))
         for item in manifests:
             await system.ensure_namespace(item["metadata"]["namespace"])
-        since = max((call["n"] for call in await system.calls()), default=0)  # the number of the last call
+        since = await last_call_number(system)
         plan = await make_plan(system, deepcopy(manifests))
         assert await system.writes(since) == []
         await _apply(system, manifests)
@@ -166,9 +162,10 @@ async def test_a_plan_matches_the_calls_and_results_that_follow(seed: int) -> No
         accepted = [row for row in await system.writes(since) if row["status"] < 300]
         actual = [(row["method"], row["path"], row["requestBody"]) for row in accepted]
         assert _group_by_resource(actual, names={}) == planned_calls(plan, real), plan.report()
-        for end in plan.final_statuses:
-            status = await system.status(end.kind, end.path.split("/")[1], end.path.split("/")[0])  # namespace/name
-            assert status["phase"] == end.phase, (end, status)
+        for planned in plan.final_statuses:
+            namespace, name = planned.path.split("/")
+            status = await system.status(planned.kind, name, namespace)
+            assert status["phase"] == planned.phase, (planned, status)
 
 
 async def test_a_plan_follows_short_references_and_hides_user_data() -> None:
@@ -179,7 +176,7 @@ async def test_a_plan_follows_short_references_and_hides_user_data() -> None:
             item["spec"]["target"] = {"type": "SecurityGroup", "securityGroupReference": {"name": "shop-web"}}
     async with running_system() as system:
         plan = await make_plan(system, items)
-    assert [end.phase for end in plan.final_statuses] == ["Active"] * len(items), plan.final_statuses
+    assert [final.phase for final in plan.final_statuses] == ["Active"] * len(items), plan.final_statuses
     assert "nginx" in str(items)  # a word from the server's user data
     assert "nginx" not in plan.report()
 
@@ -193,11 +190,10 @@ async def test_a_plan_matches_the_changes_of_a_cluster_and_a_database_server() -
     ]
     async with running_system() as system:
         first = await make_plan(system, deepcopy(items))
-        assert {end.phase for end in first.final_statuses} == {"Active"}
+        assert {final.phase for final in first.final_statuses} == {"Active"}
         assert "nodePools[jobs].flavorName" in first.report()
-        assert [field for item in items for field in unpublished(item["spec"])] == []
-        await system.apply(*items)
-        await system.until(system.all_active)
+        assert [field for item in items for field in unpublished(item["spec"])] == []  # all values are in the catalog
+        await system.apply_until_active(*items)
         cluster = (await system.status("KaaS", "shop"))["resourceID"]
         await system.admin("POST", f"resources/{cluster}/pools", {"name": "theirs"})  # a pool from the console
         items[-2]["spec"] |= {"sizeGB": 60, "autoscaling": {"enabled": True, "freeGB": 2, "stepGB": 9}}  # the DBaaS
@@ -225,7 +221,5 @@ async def _apply(system: System, manifests: list[Object]) -> None:
 
 
 def _last_applied_spec(live: Object) -> Object:
-    annotation = (live["metadata"].get("annotations") or {}).get(
-        "kubectl.kubernetes.io/last-applied-configuration", "{}"
-    )
+    annotation = (live["metadata"].get("annotations") or {}).get(LAST_APPLIED, "{}")
     return dict(json.loads(annotation).get("spec", {}))

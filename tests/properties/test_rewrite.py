@@ -1,4 +1,4 @@
-"""The operator's rewriting of a Helm template never changes what the template renders, and keeps its lines."""
+"""The operator's rewriting of a Helm template (custom functions, other delimiters) keeps its output and its lines."""
 
 from __future__ import annotations
 

@@ -55,7 +55,7 @@ def test_every_time_and_duration_that_is_read_can_be_used(text: str) -> None:
 
 
 @pytest.mark.parametrize("key", [annotations.CREATED_ID, annotations.RESOURCE_PATH, annotations.OWNER_TAG])
-async def test_an_invalid_record_counts_as_missing(key: str) -> None:
+async def test_an_invalid_record_counts_as_missing(key: str) -> None:  # a record is an annotation of the operator
     async with running_system() as system:
         await kinds.create_subject(system, "Project")
         uid = (await kinds.live_subject(system, "Project"))["metadata"]["uid"]
@@ -84,7 +84,7 @@ async def write_random_texts(system: System, rng: Random, keys: list[str]) -> No
         await system.kube.patch(url, json={"metadata": patch}, headers=MERGE_PATCH_HEADERS)
     patch = {"annotations": {key: text("") for key in keys}}
     await system.kube.patch("/api/v1/namespaces/default", json={"metadata": patch}, headers=MERGE_PATCH_HEADERS)
-    await asyncio.sleep(2)
+    await asyncio.sleep(2)  # for the passes that the patches start
 
 
 @pytest.mark.parametrize("seed", [*map(only_exhaustive, range(6)), *range(6, 12)])
@@ -95,7 +95,7 @@ async def test_no_text_raises_an_exception(seed: int) -> None:
     pausing = (annotations.SUSPEND, annotations.MODE, annotations.INSTALLATION)
     async with running_system(environ=STRICT_POLICIES if seed >= 6 else {}) as system:
         await kinds.create_subject(system, "VPC")
-        await asyncio.sleep(61)  # beyond the create window
+        await asyncio.sleep(61)  # beyond the create window of 60 seconds
         await system.apply(kinds.subject("Subnet"))
         for round_number in range(6):  # the last two rounds run during the deletion
             if round_number == 4:

@@ -13,7 +13,7 @@ from tests.support.databases import set_password, valid_password
 from tests.support.edits import nest_value, referenced_uris
 from tests.support.stacks import stack_of
 from tests.support.system import SERVER_KINDS, System
-from tests.support.types import Object
+from tests.support.types import MERGE_PATCH_HEADERS, Object
 
 Key = tuple[str, str]
 """Kind and name."""
@@ -25,8 +25,7 @@ async def create_orphaned_resources(system: System, *items: Object, keep_tags: b
     The operator's tags are removed too, unless `keep_tags` is set.
     """
     items = items or tuple(stack_of("full"))
-    await system.apply(*items)
-    await system.until(system.all_active)
+    await system.apply_until_active(*items)
     ids = {kind_and_name(item): item["status"]["resourceID"] for item in await system.objects()}
     [project] = [item for item in items if item["kind"] == "Project"]
     await system.patch("Project", project["metadata"]["name"], annotations_patch(delete_policy="orphan"))
@@ -45,8 +44,8 @@ async def allow_adoption(system: System, *adopting: str, namespace: str = "defau
     if any(kinds.KINDS[kind].privileged for kind in adopting):
         await system.ensure_namespace(namespace)
         projects = ",".join(row["id"] for row in await system.resources("Project"))
-        patch, merge = {"metadata": {"annotations": {ADOPTION_GRANTS: projects}}}, "application/merge-patch+json"
-        await system.kube.patch(f"/api/v1/namespaces/{namespace}", json=patch, headers={"Content-Type": merge})
+        patch = {"metadata": {"annotations": {ADOPTION_GRANTS: projects}}}
+        await system.kube.patch(f"/api/v1/namespaces/{namespace}", json=patch, headers=MERGE_PATCH_HEADERS)
 
 
 def kind_and_name(item: Object) -> Key:
@@ -72,27 +71,26 @@ def with_resource_id(item: Object, resource_id: str, **annotations: str) -> Obje
 
 async def adopt_subject(system: System, kind: str) -> str:
     """Lets the subject and everything it needs adopt existing resources. Returns the ID of the subject's resource."""
-    ids = await create_orphaned_resources(system, *kinds.prerequisites(kind), kinds.subject(kind))
     items = [*kinds.prerequisites(kind), kinds.subject(kind)]
-    await system.apply(*(with_resource_id(item, ids[kind_and_name(item)]) for item in items))
-    await system.until(system.all_active)
+    ids = await create_orphaned_resources(system, *deepcopy(items))
+    await system.apply_until_active(*(with_resource_id(item, ids[kind_and_name(item)]) for item in items))
     return ids[kind, kinds.name(kind)]
 
 
 async def set_tunnel_key(system: System, kind: str) -> None:
-    """Lets an adopted tunnel get the key of its Secret, without which it refuses changes."""
+    """For a VPNTunnel, writes a new pre-shared key into its Secret. An adopted tunnel refuses changes until then."""
     if kind == "VPNTunnel":
         await set_password(system, valid_password(1))
-        await asyncio.sleep(60)
+        await asyncio.sleep(60)  # for the operator to send the key
 
 
 def _server_properties(rows: list[Object], boot: Object) -> Object:
     """Returns the properties of a server in the existing network, with its own boot volume."""
 
-    def of(kind: str) -> Object:
+    def uri_of(kind: str) -> Object:
         return {"uri": next(row["uri"] for row in rows if row["kind"] == kind)}
 
-    network = {"vpc": of("VPC"), "subnets": [of("Subnet")], "securityGroups": [of("SecurityGroup")]}
+    network = {"vpc": uri_of("VPC"), "subnets": [uri_of("Subnet")], "securityGroups": [uri_of("SecurityGroup")]}
     return {"dataCenter": "ITBG-1", "flavorName": "CSO2A4", "bootVolume": {"uri": boot["uri"]}, **network}
 
 
@@ -104,7 +102,7 @@ async def _tunnel_properties(system: System) -> Object:
     address = await system.admin("POST", "resources", new)
     subnet = {"name": "other-tunnel", "cidr": f"172.20.{len(rows)}.0/24"}
     place = {"vpc": {"uri": vpc["uri"]}, "publicIp": {"uri": address["uri"]}, "subnet": subnet}
-    return kind_data("VPNTunnel").put({}) | {"ipConfigurations": place}
+    return kind_data("VPNTunnel").put({}) | {"ipConfigurations": place}  # `put` returns the properties of a PUT
 
 
 async def properties_of(system: System, kind: str) -> Object:
@@ -139,7 +137,7 @@ async def properties_of(system: System, kind: str) -> Object:
     if kind == "DBaaSBackup":
         service = {"uri": (await referenced_uris(system, "dbaasReference", spec["dbaasReference"]))[0]}
         return {"dataCenter": spec["zone"], "dbaas": service, "database": {"name": "shop"}}
-    for field in kinds.KINDS[kind].fields:
+    for field in kinds.KINDS[kind].fields:  # `at` is its place in the API, and `to` the target of a reference
         if field.at is not None and field.name in spec and field.name not in ("bootable", "image"):
             value = spec[field.name]
             found |= nest_value(

@@ -94,7 +94,7 @@ def minimal_crd(kind: str) -> str:
 
 
 class Repository(NamedTuple):
-    """A source of Flux, and what it fetches from."""
+    """Identifies a source object of Flux, and the server from which it fetches."""
 
     name: str
     kind: str = "GitRepository"
@@ -127,7 +127,7 @@ Meanwhile = Callable[[], Awaitable[Any]] | None
 class FakeSourceController:
     """Simulates the source controller and the servers behind it. Without `definitions`, it installs minimal CRDs.
 
-    `scenarios_sources.statuses_of_flux` holds for this class and for the real controller.
+    The scenario `scenarios_sources.statuses_of_flux` checks that this class and the real controller behave alike.
     """
 
     interval = "1m"
@@ -190,7 +190,7 @@ class FakeSourceController:
             stored = {"url": self.artifacts.put(f"/{path}", data), "path": path, "digest": digest_of(data)}
             rest["artifact"] = {**stored, "revision": revision, "lastUpdateTime": time}
         else:
-            stalls = kind == "HelmChart"  # only then has a failed attempt observed the generation
+            stalls = kind == "HelmChart"  # only a stalled source reports the generation of a failed attempt
             earlier = [
                 item for item in live.get("status", {}).get("conditions", ()) if item["type"] == "ArtifactInStorage"
             ]

@@ -12,13 +12,13 @@ from itertools import combinations
 from tests.support.system import System
 from tests.support.types import Object
 
-OWNER_TAG = re.compile(r"k8s-[a-z0-9]{16}")
+OWNER_TAG = re.compile(r"k8s-[a-z0-9]{16}")  # the tag by which an object finds its resource
 FOREVER = "9999"
 """A year later than all others: the deletion time of a resource that still exists."""
 
 
 def owner_tags(row: Object) -> set[str]:
-    """Returns the owner tags of a resource, also those of its create that the cloud has dropped."""
+    """Returns the owner tags of a resource, including those that its create had but the cloud did not store."""
     return {tag for tag in (*row["tags"], *row.get("droppedTags", ())) if OWNER_TAG.fullmatch(tag)}
 
 
@@ -51,6 +51,10 @@ async def rejected_writes(system: System) -> list[Object]:
 async def assert_no_rejected_writes(system: System) -> None:
     found = [(row["method"], row["path"], row["status"]) for row in await rejected_writes(system)]
     assert not found, found
+
+
+def is_deleting(item: Object) -> bool:
+    return "deletionTimestamp" in item["metadata"]
 
 
 def phase_conditions(item: Object) -> dict[str, Object]:

@@ -51,7 +51,7 @@ async def set_in_cloud(system: System, kind: str, field: str, value: Any) -> Non
         owner = [tag for tag in found["tags"] if OWNER_TAG.fullmatch(tag)]
         await system.admin("POST", f"resources/{found['id']}", {"metadata": {"tags": [*value, *owner]}})
         return
-    at = kinds.KINDS[kind].by_name[field].at
+    at = kinds.KINDS[kind].by_name[field].at  # where the API has this field, below `properties`
     assert at is not None
     first, _, rest = at.path.partition(".")
     resource = system.simulator.world.store.find(found["id"])

@@ -46,8 +46,8 @@ async def set_password(system: System, text: str, namespace: str = "default", ki
 
 
 async def allow_any_adoption(system: System) -> None:
-    change, merge = {"annotations": {ADOPTION_GRANTS: "*"}}, MERGE_PATCH_HEADERS
-    await system.kube.patch("/api/v1/namespaces/default", json={"metadata": change}, headers=merge)
+    patch = {"metadata": {"annotations": {ADOPTION_GRANTS: "*"}}}
+    await system.kube.patch("/api/v1/namespaces/default", json=patch, headers=MERGE_PATCH_HEADERS)
 
 
 async def create_dbaas(system: System, *items: Object) -> None:

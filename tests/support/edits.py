@@ -60,7 +60,7 @@ ACTIONS = {
 """The request that changes each list of references of a server."""
 
 
-def _disk() -> Object:
+def _data_volume_spec() -> Object:
     spec = {**kinds.subject("BlockStorage")["spec"], "bootable": False}
     spec.pop("image")
     return spec
@@ -74,22 +74,20 @@ def spare_objects(kind: str, *fields: str) -> list[Object]:
         ],
         "securityGroupReferences": [cloud_object("SecurityGroup", "next", kinds.subject("SecurityGroup")["spec"])],
         "elasticIPReference": [cloud_object("ElasticIP", "next", kinds.subject("ElasticIP")["spec"])],
-        "dataVolumeReferences": [cloud_object("BlockStorage", name, _disk()) for name in ("next", "third")],
+        "dataVolumeReferences": [cloud_object("BlockStorage", name, _data_volume_spec()) for name in ("next", "third")],
     }
     return [item for field in fields if kind == "CloudServer" for item in found.get(field, ())]
 
 
 async def prepare_for_edits(system: System, kind: str, *fields: str) -> Object:
     """Creates everything that the subject and edits of these fields need. Returns the subject, not yet applied."""
-    await system.apply(*kinds.prerequisites(kind), *spare_objects(kind, *fields))
-    await system.until(system.all_active)
+    await system.apply_until_active(*kinds.prerequisites(kind), *spare_objects(kind, *fields))
     return kinds.subject(kind)
 
 
 async def create_for_edits(system: System, kind: str, *fields: str) -> str:
     """Creates the subject and everything that edits of these fields need. Returns the ID of the subject's resource."""
-    await system.apply(await prepare_for_edits(system, kind, *fields))
-    await system.until(system.all_active)
+    await system.apply_until_active(await prepare_for_edits(system, kind, *fields))
     return str((await system.status(kind, kinds.name(kind)))["resourceID"])
 
 
@@ -125,7 +123,7 @@ def as_list(value: Any) -> list[Any]:
 
 def cloud_value(system: System, kind: str, resource_id: str, field: str) -> Any:
     """Returns the value of a field as the simulated cloud stores it. Tags and references come as sorted lists."""
-    system.simulator.world.settle()
+    system.simulator.world.settle()  # completes the operations that are due
     resource = system.simulator.world.store.find(resource_id)
     assert resource is not None
     if field == "tags":

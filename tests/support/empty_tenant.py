@@ -14,24 +14,23 @@ PROBLEM = {"type": "https://tools.ietf.org/html/rfc9110#section-15.5.5", "title"
 NOT_FOUND = {"status": 404, "body": PROBLEM, "headers": {"content-type": "application/problem+json"}}
 HTML = {"status": 404, "text": "<html><body><h1>404 page not found</h1></body></html>"}
 EMPTY = {"status": 200, "body": {"total": 0, "values": []}}
-ITEM = "/[0-9a-f]{24}$"
+ITEM_PATH = "/[0-9a-f]{24}$"
 """A pattern for the path of a single resource, which ends with its ID."""
 EMPTY_TENANT: dict[str, list[Object]] = {
     "html": [{"match": {"path": "/projects"}, "then": HTML}],
     "problem": [{"match": {"path": "/projects"}, "then": NOT_FOUND}],
     "bare": [{"match": {"path": "/projects"}, "then": {"status": 404}}],
     "empty lists": [
-        {"match": {"method": "GET", "path": ITEM}, "then": NOT_FOUND},
+        {"match": {"method": "GET", "path": ITEM_PATH}, "then": NOT_FOUND},
         {"match": {"method": "GET", "path": "/projects"}, "then": EMPTY},
     ],
 }
 """The faults for each variant. With `empty lists`, writes would still succeed."""
-REASON = {"html": "ApiUnreachable", "problem": "TenantUnreadable", "bare": "TenantUnreadable"}
 
 
 def expected_reason(variant: str) -> str:
     """Returns the reason of the condition Ready for a variant of `EMPTY_TENANT`."""
-    return REASON.get(variant, "TenantUnreadable")
+    return "ApiUnreachable" if variant == "html" else "TenantUnreadable"
 
 
 async def faults_hiding_project(system: System) -> list[Object]:
@@ -52,8 +51,7 @@ async def create_with_contents(system: System, kind: str, *more: Object) -> Obje
     """Creates the subject in a project that contains something, since an empty project could really be gone."""
     item = await kinds.create_prerequisites(system, kind)
     vpc = [kinds.subject("VPC")] if kind == "Project" else []
-    await system.apply(item, *vpc, *more)
-    await system.until(system.all_active)
+    await system.apply_until_active(item, *vpc, *more)
     return await system.get(kind, kinds.name(kind)) or {}
 
 

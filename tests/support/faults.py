@@ -29,7 +29,7 @@ Scope = dict[str, Any]
 Fault = Callable[[App, Scope, Any, Any], Awaitable[None]]
 WRITES, READS = frozenset({"POST", "PUT", "PATCH", "DELETE"}), frozenset({"GET"})
 LATENCY = 1 / 256
-"""Seconds that each request takes, so that a loop without a pause takes time at all."""
+"""Seconds that each request takes, so that virtual time advances even in a retry loop without a pause."""
 
 
 class RecordedRequest(NamedTuple):
@@ -210,7 +210,7 @@ def respond_with_status(
     is_performed: bool = False,
     retry_after: str = "",
 ) -> Fault:
-    """Responds with a Status that has `message`, or with the `text` of a proxy, to requests with these methods."""
+    """Responds to these methods with a Status, or a proxy's `text`. With `is_performed`, the request takes effect."""
     status = {"kind": "Status", "apiVersion": "v1", "status": "Failure", "code": code, "reason": reason, "details": {}}
     body = (text or json.dumps({**status, "message": message})).encode()
     headers = [(b"content-type", b"text/html" if text else b"application/json")]

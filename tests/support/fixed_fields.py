@@ -38,7 +38,10 @@ IMMUTABLE_FIELDS = [
     and not (field.supplies or field.confidential or field.seed or field.on_delete)
     and (field.name in kind_data(kind).spec or field.name not in kind_data(kind).paired)
 ]
-"""Every field of every kind that the cloud shows and that no request can change."""
+"""Every field of every kind that the cloud shows and that no request can change.
+
+The last condition leaves out optional fields that the subject lacks and that the schema accepts only in pairs.
+"""
 
 
 def immutable_fields(kind: str) -> list[str]:
@@ -52,23 +55,21 @@ def refused_fields(kind: str) -> list[str]:
 
 def other_value(kind: str, field: str) -> Any:
     """Returns another value that the schema accepts. References stay within the tenant."""
-    wrong, good = kind_data(kind).immutable[field]
-    if good is not None:
-        return good
-    return SECOND if field in TARGETS else wrong.value
+    invalid, valid = kind_data(kind).immutable[field]
+    if valid is not None:
+        return valid
+    return SECOND if field in TARGETS else invalid.value  # SECOND is a reference to the object `second`
 
 
 def extra_objects(kind: str, field: str, name: str) -> list[Object]:
     """Returns the objects that a reference to `name` needs. `second` is a copy of the subject, `elsewhere` is in
     another tenant, and `plain` is a volume that is not bootable.
     """
-    if field not in TARGETS:
-        return []
-    return _subject_copy_with_needs(TARGETS[field], name)
+    return _subject_copy_with_needs(TARGETS[field], name) if field in TARGETS else []
 
 
 def _subject_copy_with_needs(kind: str, name: str) -> list[Object]:
-    """Returns an object with this name and its needs. `elsewhere` belongs to another tenant."""
+    """Returns the objects that a copy of the subject needs, followed by that copy, which has this name."""
     item = deepcopy(kinds.subject(kind))
     item["metadata"]["name"] = name
     before: list[Object] = []

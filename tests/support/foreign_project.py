@@ -11,6 +11,7 @@ from typing import Any
 
 from hooks.common.http import AsyncClient
 from hooks.fakes.aruba_cloud import ADMIN_PATH, token_path
+from tests.support.console import TOKEN_FORM
 from tests.support.types import Object
 
 DISK = {"sizeGb": 30, "billingPeriod": "Hour", "dataCenter": "ITBG-2", "type": "Performance"}
@@ -46,12 +47,7 @@ class ForeignProject:
 
     async def call(self, path: str, body: Object) -> None:
         """Sends a write through the public API."""
-        form = {
-            "grant_type": "client_credentials",
-            "client_id": "aruba-local",
-            "client_secret": "aruba-local-secret",
-        }
-        token = (await self.http.post(token_path(), data=form)).json()["access_token"]
+        token = (await self.http.post(token_path(), data=TOKEN_FORM)).json()["access_token"]
         response = await self.http.post(path, json=body, headers={"authorization": f"Bearer {token}"})
         assert response.status_code < 300, response.text
 
@@ -110,4 +106,4 @@ async def _create_server(project: ForeignProject) -> None:
     await project.call(
         f"{row['uri']}/attachDetachDataVolumes", {"volumesToAttach": [project.uri("BlockStorage", "Web1-Data")]}
     )
-    await asyncio.sleep(5)
+    await asyncio.sleep(5)  # for the cloud to attach the volume

@@ -27,7 +27,7 @@ REFUSED = {  # each invalid argument with a part of the error message
     "a=one,two": "KEY=VALUE at character 7",
     "a={1,2": "the list for a is not closed",
     "a[-1]=1": "[-1] is not a valid index",
-    "a[65537]=1": "[65537] is not a valid index",
+    "a[65537]=1": "[65537] is not a valid index",  # Helm allows indexes up to 65536
     "text.a=1": "text already has a value that is not an object",
     "map[0]=1": "map already has a value that is not a list",
     "a." * 31 + "a=1": "more than 30 levels",

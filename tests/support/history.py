@@ -13,10 +13,10 @@ from collections.abc import AsyncIterator, Iterator
 from contextlib import asynccontextmanager
 from dataclasses import dataclass, field
 from datetime import datetime
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
-from hooks.fakes.loopback import App
 from tests.support.checks import phase_conditions
+from tests.support.faults import delay_request, inject
 from tests.support.system import API, CLOUD, System
 from tests.support.types import Object
 
@@ -115,10 +115,10 @@ def arrival_time(call: Object) -> datetime:
 @asynccontextmanager
 async def recording(system: System) -> AsyncIterator[History]:
     """Records until the end of the block. `calls` and `resources` are filled at the end."""
-    system.net.hosts[CLOUD] = _with_latency(system.net.hosts[CLOUD])
+    inject(system.net, CLOUD, delay_request(LATENCY))
     history = History()
     tasks = [asyncio.ensure_future(_follow(system, plural, history)) for plural in system.plurals.values()]
-    await asyncio.sleep(0.1)
+    await asyncio.sleep(0.1)  # for the watches to start
     try:
         yield history
     finally:
@@ -127,14 +127,6 @@ async def recording(system: System) -> AsyncIterator[History]:
         await asyncio.gather(*tasks, return_exceptions=True)
         history.calls = await system.calls()
         history.resources = await system.resources(everything=True)
-
-
-def _with_latency(cloud: App) -> App:
-    async def app(*exchange: Any) -> None:
-        await asyncio.sleep(LATENCY)
-        await cloud(*exchange)
-
-    return app
 
 
 async def _follow(system: System, plural: str, history: History) -> None:

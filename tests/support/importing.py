@@ -58,12 +58,13 @@ async def check_adoption(system: System, items: list[Object]) -> None:
     await system.apply(*reversed(items))
     await system.until(lambda: all_settled(system))
     ids = {item["status"]["resourceID"] for item in await system.objects()}
+    # The cloud creates some resources with others, such as the mirror of a peering. They get no object.
     originals = (entry for entry in system.simulator.world.store if not entry.hidden.get("mirror"))
     implicit_ids = {own.id for original in originals for own in original.hidden.get("own", ())}
     rows = {key: row for key, row in before.items() if key not in implicit_ids}
     named = {key: row["name"] for key, row in rows.items() if system.catalog[row["kind"]].collection.by_name}
     assert set(map(strip_id_suffix, ids)) == {named.get(key, key) for key in rows}
-    await asyncio.sleep(400)  # longer than the interval between two reads
+    await asyncio.sleep(400)  # longer than ARUBA_LISTING_AGE (5 minutes), so the operator reads the cloud again
     assert await all_settled(system), await system.describe()
     for item in await system.objects():
         await system.delete(item["kind"], item["metadata"]["name"], item["metadata"]["namespace"])

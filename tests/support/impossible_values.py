@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from hooks.aruba.kinds import discover
+from tests.support.manifests import ref
 
 CATALOG = discover()
 
@@ -19,10 +20,6 @@ def _field_cases(kind, field, wrong, right, change=None):
     return [(kind, change(item), field) for item in wrong] + [(kind, change(item), "") for item in right]
 
 
-def _ref(name):
-    return {"name": name, "namespace": "default"}
-
-
 def _dhcp_cases(field, wrong, right):
     return _field_cases("Subnet", f"dhcp.{field}", wrong, right, lambda value: {"dhcp": {field: value}})
 
@@ -34,7 +31,7 @@ def _range(start, count):
 CASES = [
     *((kind.names.kind, change, "") for kind in CATALOG for change in ({}, dict(kind.full_sample))),
     *(
-        (kind.names.kind, {field.name: [_ref("My_Net")] if field.many else _ref("My_Net")}, field.name)
+        (kind.names.kind, {field.name: [ref("My_Net")] if field.many else ref("My_Net")}, field.name)
         for kind in CATALOG
         for field in kind.references
         if "." not in field.name
@@ -74,13 +71,13 @@ CASES = [
     ("BlockStorage", {"bootable": True}, "image"),
     ("BlockStorage", {"bootable": True, "image": ""}, "image"),
     ("BlockStorage", {"bootable": False, "image": "LU24-001"}, "bootable"),
-    ("BlockStorage", {"bootable": True, "snapshotReference": _ref("a")}, ""),
-    ("BlockStorage", {"backupReference": _ref("a"), "snapshotReference": _ref("a")}, "backupReference"),
+    ("BlockStorage", {"bootable": True, "snapshotReference": ref("a")}, ""),
+    ("BlockStorage", {"backupReference": ref("a"), "snapshotReference": ref("a")}, "backupReference"),
     *_field_cases("BlockStorage", "billingPeriod", ["Month"], ["Hour"]),
     *_field_cases(
-        "CloudServer", "dataVolumeReferences", [[_ref("shop-web1-boot")], [_ref("a")] * 2], [[_ref("a"), _ref("b")]]
+        "CloudServer", "dataVolumeReferences", [[ref("shop-web1-boot")], [ref("a")] * 2], [[ref("a"), ref("b")]]
     ),
-    *_field_cases("CloudServer", "elasticIPReference", wrong=[], right=[_ref(name="")]),
+    *_field_cases("CloudServer", "elasticIPReference", wrong=[], right=[ref(name="")]),
     *_field_cases(
         "DBaaS", "autoscaling", [{}, {"freeGB": 2}, {"enabled": True}], [{"enabled": False}, {"freeGB": 2, "stepGB": 5}]
     ),
@@ -92,14 +89,14 @@ CASES = [
         lambda size: {"nodePools": [{"name": "main", "flavorName": "K2A4", "zone": "ITBG-1", **size}]},
     ),
     *_field_cases("ContainerRegistry", "adminUsername", ["admin", "Admin"], ["admin2"]),
-    ("VPCPeering", {"remoteVpcReference": _ref("shop-net")}, "remoteVpcReference"),
+    ("VPCPeering", {"remoteVpcReference": ref("shop-net")}, "remoteVpcReference"),
     *(
         (kind, {field: wrong, reference: None}, field)
         for kind, field, reference in (
             ("VPCPeeringRoute", "localCIDR", "localSubnetReference"),
             ("VPCPeeringRoute", "remoteCIDR", "remoteSubnetReference"),
             ("VPNRoute", "localCIDR", "subnetReference"),
-            ("VPNTunnel", "cidr", "tags"),
+            ("VPNTunnel", "cidr", "tags"),  # it has no reference to remove, so `tags` stands in
         )
         for wrong in ("10.0.300.0/24", "10.0.0.1/24", "8.8.8.0/24")
     ),
@@ -110,7 +107,7 @@ CASES = [
     *_field_cases("VPNTunnel", "psk", [{"cloudSite": "a", "onPremSite": "b"}], right=[]),
     *_field_cases("DBaaSDatabase", "name", ["shop-db", "Shop", "1st"], ["app", "app_db"]),
     *_field_cases("DBaaSUser", "username", ["shop-db", "Shop"], ["app_1"]),
-    *_field_cases("VPC", "projectReference", [_ref(name="")], right=[]),
+    *_field_cases("VPC", "projectReference", [ref(name="")], right=[]),
     *_field_cases(
         "KeyPair", "value", ["~/.ssh/id_rsa.pub", "AAAAC3Nz", "-----BEGIN"], ["ecdsa-sha2-nistp256 AAAAE2Vj\n"]
     ),

@@ -21,9 +21,9 @@ CRD_COUNT = len(KINDS) + 1
 BY_NAME = sorted(name for name, kind in KINDS.items() if kind.collection.by_name)
 """Kinds whose resources have no tags and are found by their name. tests/behaviour/databases has their tests."""
 ALL = sorted(name for name, kind in KINDS.items() if name not in BY_NAME and not kind.invocation)
-"""Kinds with a resource that has an ID."""
+"""Kinds with a resource that has an ID. An `invocation`, such as DBaaSRestore, is only a request."""
 CORE_KINDS = sorted(name for name, kind in KINDS.items() if not kind.group)
-"""The kinds of an installation without groups."""
+"""The kinds that an installation serves if no optional group of kinds is enabled."""
 CHILDREN = [name for name in ALL if name != "Project"]  # kinds that are inside a project
 STATEFUL = [name for name in ALL if kind_data(name).ready_state is not None]
 """Kinds whose resources report a state. The others are ready as soon as they exist."""
@@ -62,7 +62,7 @@ def _referenced(item: Object) -> Iterator[Object]:
                 if (changes := deepcopy(kind_data(item["kind"]).separate_objects.get(field.name))) is not None:
                     spec = {key: value for key, value in (target["spec"] | changes).items() if value is not None}
                     target = cloud_object(field.to.kind, entry["name"], spec)
-                if field.overwrites:
+                if field.overwrites:  # the target of a restore must allow it
                     target["metadata"]["annotations"] = {"arubacloud.com/allow-restore": item["metadata"]["name"]}
                 yield target
 
@@ -79,15 +79,13 @@ def collection_pattern(kind: str) -> str:
 
 async def create_prerequisites(system: System, kind: str) -> Object:
     """Creates everything that the subject needs. Returns the subject, which is not applied yet."""
-    await system.apply(*prerequisites(kind))
-    await system.until(system.all_active)
+    await system.apply_until_active(*prerequisites(kind))
     return subject(kind)
 
 
 async def create_subject(system: System, kind: str) -> str:
     """Creates the subject and waits until it is Active. Returns the ID of its resource."""
-    await system.apply(await create_prerequisites(system, kind))
-    await system.until(system.all_active)
+    await system.apply_until_active(await create_prerequisites(system, kind))
     return str((await system.status(kind, name(kind)))["resourceID"])
 
 

@@ -74,10 +74,8 @@ class HookCaller:
         """Returns all objects. The webhooks pick the ones they need."""
         group: dict[str, dict[str, Object]] = {}
         for item in await self.system.objects():
-            meta = item["metadata"]
-            group.setdefault(f"{item['kind']}.arubacloud.com/v1alpha1", {})[f"{meta['namespace']}/{meta['name']}"] = (
-                item
-            )
+            key = f"{item['metadata']['namespace']}/{item['metadata']['name']}"
+            group.setdefault(f"{item['kind']}.arubacloud.com/v1alpha1", {})[key] = item
         return group
 
 

@@ -30,7 +30,7 @@ class NoisyNeighbor:
 
     async def __call__(self, scope: Any, receive: Any, send: Any) -> None:
         self.requests += 1
-        inbox = [await receive()]
+        inbox = [await receive()]  # the request body, which the cloud must get again
         if self.failing and scope["method"] == "POST" and b'"crowd-' in inbox[0]["body"]:
             await asyncio.sleep(self._delay)
             await send({"type": "http.response.start", "status": 503, "headers": []})
@@ -45,8 +45,7 @@ class NoisyNeighbor:
     async def prepare(self, projects: int = 1) -> float:
         """Creates `prj-other`, and `prj-0`, `prj-1`, … for the noisy Namespace. Returns the usual time to Active."""
         self._projects = [f"prj-{at}" for at in range(projects)]
-        await self.system.apply(*map(project, ("prj-other", *self._projects)))
-        await self.system.until(self.system.all_active)
+        await self.system.apply_until_active(*map(project, ("prj-other", *self._projects)))
         await asyncio.sleep(2)
         usual = await self.time_to_active()
         await asyncio.sleep(1)  # these requests must not count for the next address

@@ -40,7 +40,7 @@ def _mount_commands(folders: set[Path]) -> list[str]:
     In the command's own mount namespace, an empty folder covers the private one. Nothing else in it becomes visible.
     """
     hidden = {folder: parent for folder in sorted(folders) if (parent := _private_parent(folder))}
-    numbered = list(enumerate(hidden, start=10))
+    numbered = list(enumerate(hidden, start=10))  # a file descriptor keeps each folder reachable meanwhile
     commands = [f"exec {number}<{join([str(folder)])}" for number, folder in numbered]
     commands += [join(["mount", "-t", "tmpfs", "-o", "mode=755", "tmpfs", str(path)]) for path in {*hidden.values()}]
     for number, folder in numbered:

@@ -1,4 +1,7 @@
-"""All quirks that a working live cloud may have at the same time, with `lag` seconds for each delay."""
+"""All quirks that a working live cloud may have at the same time, with `lag` seconds for each delay.
+
+hooks/fakes/aruba_cloud/quirks.py explains each name and value.
+"""
 
 from typing import Any
 

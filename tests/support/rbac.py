@@ -42,7 +42,7 @@ def username(account: str, namespace: str = "default") -> str:
 
 
 async def check_rbac_responses(user: User) -> None:
-    """Compares the responses to a ServiceAccount's dry runs with those of Kubernetes. Leaves the Namespace `rbac`."""
+    """Compares the responses to a ServiceAccount's dry runs with those of Kubernetes. The Namespace `rbac` remains."""
     me, core, roles = username("probe"), "/api/v1/namespaces/rbac", f"/apis/{GROUP}/v1/namespaces/rbac"
 
     async def ask(method: str, path: str, body: Object | None = None) -> str:

@@ -85,9 +85,9 @@ def run_render_job(job: RenderJob, files: Files | None = None) -> RenderResult:
 
 def _answer_file_query(files: Files, subject: str, *paths: str) -> Any:
     """Answers a query about the source's files. Any other query finds nothing."""
-    return (
-        select_path(files, *paths) if subject == "files" else select_files(files, paths) if subject == "named" else []
-    )
+    if subject == "files":
+        return select_path(files, *paths)
+    return select_files(files, paths) if subject == "named" else []
 
 
 def render_objects(files: Files, **spec: Any) -> list[dict[str, Any]]:

@@ -31,8 +31,7 @@ async def running_server(environ: dict[str, str] | None = None, **quirks: Any) -
     """Yields the system and the server's ID. Fails if a volume or the address was deleted or created again."""
     async with running_system(environ=environ) as system:
         await system.set_quirks(**quirks)
-        await system.apply(*stack())
-        await system.until(system.all_active, within=300)
+        await system.apply_until_active(*stack(), within=300)
         old, kept = (await until_server_has_reason(system))["resourceID"], await data_resource_ids(system)
         yield system, old
         assert kept <= await data_resource_ids(system)

@@ -3,9 +3,9 @@
 The result consists of the cloud's resources and writes, and the phases of every object. `python -m
 tests.support.results --write` updates the file from a run in the simulated system.
 
-The result must be the same on every backend, so only what the contract fixes is compared: which writes, not when; no
-phases that a fast cloud can skip. A server's own updates are left out: whether its volume is detached first depends on
-which of two deletions is seen first.
+The result must be the same on every backend, so it has neither the times of the writes nor the phases that a fast cloud
+can skip. It also lacks the phase Updating of a server: whether its volume is detached first depends on which of two
+deletions the operator sees first.
 """
 
 from __future__ import annotations

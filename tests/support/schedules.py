@@ -14,7 +14,7 @@ SCHEDULE = "BackupSchedule"
 KINDS = ("VolumeRestore", "Snapshot")
 """The kinds to start. A kind of the group `operations` brings BackupSchedule with it."""
 RESYNC = 330
-"""Seconds after which every object has had a pass."""
+"""Seconds after which every object has had a pass. Metacontroller's resync period is 300 seconds."""
 
 
 def schedule(name: str = "nightly", kind: str = "Backup", copy: Object | None = None, **spec) -> Object:
@@ -27,10 +27,9 @@ def schedule(name: str = "nightly", kind: str = "Backup", copy: Object | None = 
 async def create_schedule(system: System, item: Object | None = None) -> None:
     """Creates the source, and then the schedule."""
     item = item or schedule()
-    await system.apply(*kinds.prerequisites(item["spec"]["template"]["kind"]))
-    await system.until(system.all_active, within=600)
+    await system.apply_until_active(*kinds.prerequisites(item["spec"]["template"]["kind"]), within=600)
     await system.apply(item)
-    await asyncio.sleep(2)
+    await asyncio.sleep(2)  # for the schedule's first pass
 
 
 def skip_to(system: System, time: datetime | str) -> None:
@@ -41,7 +40,7 @@ def skip_to(system: System, time: datetime | str) -> None:
 async def run_nights(system: System, *days: int) -> None:
     """Lets the runs at 02:30 UTC of these days of July 2026 happen."""
     for day in days:
-        skip_to(system, f"2026-07-{day:02}T02:24:00Z")
+        skip_to(system, f"2026-07-{day:02}T02:24:00Z")  # more than RESYNC before the run, so that a pass sets the timer
         await asyncio.sleep(2 * RESYNC)
 
 

@@ -5,10 +5,8 @@ from __future__ import annotations
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 
-from tests.support.system import CLOUD, PLURALS, System, running_system
+from tests.support.system import CLOUD, GROUP, PLURALS, System, running_system
 from tests.support.types import MERGE_PATCH_HEADERS, Object
-
-GROUP = "arubacloud.com"
 
 
 @asynccontextmanager

@@ -66,7 +66,7 @@ async def create_and_delete_shuffled(system: System, items: list[Object], seed: 
     await delete_all(system, rng)
     await assert_no_rejected_writes(system)
     posts = [c for c in await system.writes() if c["method"] == "POST" and not c["path"].endswith("Volumes")]
-    assert len(posts) == len(items), "one POST each, and none more"
+    assert len(posts) == len(items), "one POST for each object, besides the attachment of volumes"
 
 
 def acceptance_test(name: str) -> list[Object]:
@@ -81,8 +81,7 @@ async def apply_one_by_one(system: System, items: list[Object]) -> None:
         await system.apply(item)
         await _until_active(system, item)
     for item in reversed(items):
-        await system.delete(item["kind"], name_of(item), item["metadata"]["namespace"])
-        await system.until(lambda item=item: _is_gone(system, item), within=120)
+        await system.delete_and_wait(item["kind"], name_of(item), item["metadata"]["namespace"], within=120)
     await until_all_deleted(system)
 
 
@@ -105,10 +104,6 @@ async def _until_active(system: System, item: Object) -> None:
 
     await system.until(active, within=120)
     assert (await system.status(item["kind"], name_of(item), namespace))["resourceID"]
-
-
-async def _is_gone(system: System, item: Object) -> bool:
-    return await system.get(item["kind"], name_of(item), item["metadata"]["namespace"]) is None
 
 
 async def full_stack(system: System) -> None:
@@ -156,8 +151,7 @@ async def edit_specs(system: System) -> None:
     (write,) = (await system.writes())[before:]
     assert (write["method"], write["requestBody"]["metadata"]["tags"][0]) == ("PUT", "edited-tag")
     url = f"{system.path({'kind': 'Subnet', 'metadata': {}})}/shop"
-    headers = MERGE_PATCH_HEADERS
-    response = await system.kube.patch(url, json={"spec": {"cidr": "10.99.0.0/24"}}, headers=headers)
+    response = await system.kube.patch(url, json={"spec": {"cidr": "10.99.0.0/24"}}, headers=MERGE_PATCH_HEADERS)
     assert response.status_code == 422, response.text
     assert "spec.cidr" in response.json()["message"]
     await delete_all(system, seeded_random(17))
@@ -172,4 +166,4 @@ SCENARIOS: dict[str, Scenario] = {
     "namespace alone": delete_only_the_namespace,
     "changes": edit_specs,
 }
-"""By name, for the test of each backend."""
+"""The scenarios by their names in results.json."""

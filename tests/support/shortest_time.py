@@ -10,7 +10,7 @@ from hooks.fakes.aruba_cloud.transitions import AfterSeconds
 from tests.support.manifests import TARGETS, name_of, references
 from tests.support.types import Object
 
-Key = tuple[str, str, str]
+Key = tuple[str, str, str]  # kind, Namespace and name
 
 
 def seconds(timings: Timings, kind: str, operation: str) -> float:
@@ -44,9 +44,8 @@ def seconds_to_active(items: list[Object], timings: Timings) -> float:
         if item_key not in active_at:
             item = known[item_key]
             operation = "createBootable" if item["spec"].get("bootable") else "create"
-            active_at[item_key] = max(map(finish_time, dependencies(item)), default=0.0) + seconds(
-                timings, item_key[0], operation
-            )
+            start = max(map(finish_time, dependencies(item)), default=0.0)
+            active_at[item_key] = start + seconds(timings, item["kind"], operation)
         return active_at[item_key]
 
     def with_attachments(item_key: Key) -> float:

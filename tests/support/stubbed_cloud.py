@@ -14,15 +14,12 @@ from starlette.responses import JSONResponse, Response
 
 from tests.support import kinds, tag_in_name
 from tests.support.checks import condition
+from tests.support.faults import DroppedConnectionError
 from tests.support.manifests import cloud_object, ref
 from tests.support.system import CLOUD, System
 from tests.support.types import Object
 
 WRITES = ("POST", "PUT", "DELETE")
-
-
-class DroppedConnectionError(Exception):
-    """Ends the connection without a response."""
 
 
 class StubbedCloud:
@@ -100,8 +97,7 @@ class ObjectPerResponse:
         await kinds.create_prerequisites(self.system, self.kind)
         await self.system.apply(*addresses(self.kind, len(self.names)))
         if self.kind == "CloudServer":
-            await self.system.apply(another_subnet(), *map(boot_volume, range(len(self.names))))
-        await self.system.until(self.system.all_active)
+            await self.system.apply_until_active(another_subnet(), *map(boot_volume, range(len(self.names))))
         await self.system.apply(*(numbered_subject(self.kind, number) for number in range(len(self.names))))
 
     async def start_responding(self, by_id: bool) -> None:
@@ -110,7 +106,7 @@ class ObjectPerResponse:
             self.cloud_stub.responses[await self.id(case) if by_id else name] = self.responses[case]
 
     async def edit(self, case: str, text: str = "first") -> None:
-        """Makes a change that the cloud would accept: `text` becomes the tag, or a server gets another subnet."""
+        """Sets the tag `text`. A server gets a second subnet for `first` instead, and loses it for any other text."""
         refs = kinds.subject("CloudServer")["spec"]["subnetReferences"]
         more = [*refs, {**refs[0], "name": "shop-two"}] if text == "first" else refs
         spec = {"subnetReferences": more} if self.kind == "CloudServer" else {"tags": [text]}

@@ -53,8 +53,8 @@ _ALL = discover()
 PLURALS = {kind.names.kind: kind.names.plural for kind in _ALL}
 _WITH_SCHEDULE = PLURALS | {SCHEDULE.kind: SCHEDULE.plural}
 SERVER_KINDS = tuple("Project VPC Subnet SecurityGroup SecurityRule KeyPair ElasticIP BlockStorage CloudServer".split())
-"""The kinds of a server and its network. A new kind does not join them, so it costs other tests nothing."""
-DEFAULT_KINDS: ContextVar[Iterable[str]] = ContextVar("NEEDED", default=SERVER_KINDS)
+"""The kinds of a server and its network. Do not add a new kind, because most tests would then start it."""
+DEFAULT_KINDS: ContextVar[Iterable[str]] = ContextVar("DEFAULT_KINDS", default=SERVER_KINDS)
 """The kinds that a system starts by default. tests/conftest.py sets them for each test."""
 ALL_EVENTS = {"ARUBA_EVENTS": "all"}
 """An `environ` with which the operator also writes the Events of routine steps."""
@@ -86,8 +86,8 @@ class System(Waiting):
         self.vault = vault
         self.seed = seed
         self.simulator = Simulator(self.clock, seed=seed, timings=timings)
-        no_rule_tags: dict[str, TagLoss] = {"SecurityRule": "always"}  # in no response, which is the hardest case
-        # A cloud that refuses a second resource with the same name would hide a create that was sent twice.
+        no_rule_tags: dict[str, TagLoss] = {"SecurityRule": "always"}  # no response shows their tags
+        # With `unsafe_defaults`, a flag that a request omits counts as true. `unique_names` would hide a second create.
         self.simulator.world.set_quirks(Quirks(unsafe_defaults=True, unique_names=False, drops_tags=no_rule_tags))
         self.kubernetes = kubernetes or KubernetesApi(self.clock, seeded_random(seed))
         self.net = Loopback({CLOUD: self.simulator.app, DIRECT_CLOUD: self.simulator.app, KUBE: self.kubernetes.app})
@@ -153,7 +153,7 @@ class System(Waiting):
             )
             await self.ensure_namespace(item["metadata"].setdefault("namespace", "default"))
             if item["kind"] == "VPNTunnel":
-                await self._tunnel_key(item)
+                await self._create_tunnel_secret(item)
             response = await self.kube.post(_path(item["kind"], item["metadata"]["namespace"]), json=item)
             assert response.status_code == 201, response.text
 
@@ -162,7 +162,7 @@ class System(Waiting):
         await self.apply(*objects)
         await self.until(self.all_active, within)
 
-    async def _tunnel_key(self, tunnel: Object) -> None:
+    async def _create_tunnel_secret(self, tunnel: Object) -> None:
         """Creates the Secret that a tunnel names, if it is missing, so that tests of any kind need not know of it."""
         if named := tunnel["spec"]["psk"].get("secretFrom", {}).get("secretKeyRef"):
             data = {named["key"]: b64encode(b"Canary-0-word").decode()}
@@ -187,8 +187,7 @@ class System(Waiting):
         return (await self.kube.get(f"{API}/{_WITH_SCHEDULE[kind]}")).json()["items"]
 
     async def patch(self, kind: str, name: str, patch: Object, namespace: str = "default") -> Object:
-        headers = MERGE_PATCH_HEADERS
-        response = await self.kube.patch(f"{_path(kind, namespace)}/{name}", json=patch, headers=headers)
+        response = await self.kube.patch(f"{_path(kind, namespace)}/{name}", json=patch, headers=MERGE_PATCH_HEADERS)
         assert response.status_code == 200, response.text
         return response.json()
 
@@ -357,7 +356,7 @@ class _LoopGuard:
     """
 
     CALLS_PER_OBJECT = 15
-    """Objects need less than half of this. Fewer than ten objects count as ten."""
+    """The limit at one moment, which is more than twice the need. A system with fewer than ten objects gets 150."""
 
     def __init__(self, system: System) -> None:
         self.first_rejection = ""

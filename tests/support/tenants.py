@@ -1,4 +1,4 @@
-"""A system in Vault mode with two tenants that have their own credentials, and annotations for their Namespaces."""
+"""A system in Vault mode with two tenants that have their own credentials, and checks of what the operator refuses."""
 
 from __future__ import annotations
 
@@ -16,7 +16,6 @@ from tests.support.vault import FakeVault, vault_options
 OWN_TENANT, OTHER_TENANT = "ARU-000001", "t-200"
 """The tenant of the subjects in `kinds`, and another one."""
 CLIENTS = {OWN_TENANT: "one", OTHER_TENANT: "two"}  # the client ID of each tenant
-TENANTS_ANNOTATION, REFERENCE_GRANT_ANNOTATION = "arubacloud.com/tenants", "arubacloud.com/allow-references-from"
 
 
 @asynccontextmanager
@@ -63,7 +62,7 @@ async def requests_since(system: System, n: int) -> list[Object]:
 def assert_refused(item: Object, reason: str) -> None:
     """Checks that the operator refused the spec before any request and that a person must act.
 
-    Only an object without a resource fails.
+    An object without a resource has the phase Failed, and one with a resource stays Active.
     """
     phase = "Active" if item["status"].get("resourceID") else "Failed"
     assert item["status"]["phase"] == phase

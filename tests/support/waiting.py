@@ -40,7 +40,7 @@ def until_blocking(
     every: float | None = None,
     describe: Callable[[], Any] = str,
 ) -> Any:
-    """Is `until` for code that is not asynchronous. It always waits in real time."""
+    """Works like `until`, for code that is not asynchronous. It always waits in real time."""
     began = time.monotonic()
     while not (result := condition()):
         waited = time.monotonic() - began

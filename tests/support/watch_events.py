@@ -39,7 +39,7 @@ async def watching(system: System) -> AsyncIterator[list[Event]]:
     tasks = [asyncio.ensure_future(_follow(system, plural, start, seen)) for plural, start in starts.items()]
 
     async def caught_up() -> bool:
-        """Raises the exception of a watch that has ended, instead of waiting for its events."""
+        """Whether the deletion of each missing object was seen. Raises the exception of a watch that has ended."""
         for task in tasks:
             if task.done():
                 task.result()

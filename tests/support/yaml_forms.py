@@ -6,7 +6,7 @@ import json
 
 HEAD = "apiVersion: example.com/v1\nkind: Thing\nmetadata:\n  name: a\n"
 THING = {"apiVersion": "example.com/v1", "kind": "Thing", "metadata": {"name": "a"}}
-BOM = "\ufeff"
+BOM = "\ufeff"  # the byte order mark
 
 SCALARS = """
 12:30 1:2:3 -12:30 12:30.5 0 -0 +1 007 010 08 0.0 0o17 0O17 0x1F 0X1f -0x10 0b101 -0b11 0b2 0x 0o 1_000 1__0 _1 1_ 0_7

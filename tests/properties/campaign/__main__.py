@@ -16,7 +16,7 @@ from functools import partial
 from hashlib import sha256
 from multiprocessing import get_context
 
-from tests.properties.driver.run import VARIANTS, command, run_from_flags
+from tests.properties.driver.run import VARIANTS, command_line, run_from_flags
 
 
 def run_many(args: argparse.Namespace) -> int:
@@ -31,7 +31,7 @@ def run_many(args: argparse.Namespace) -> int:
             traces.update(result.digest.encode())
             if result.problems:
                 failed += 1
-                print(f"{result}\n  again: {command(args.operator, *flags)} --seed {result.seed}", flush=True)
+                print(f"{result}\n  again: {command_line(args.operator, *flags)} --seed {result.seed}", flush=True)
             if done % max(100, count // 20) == 0 and done < count:
                 print(f"{done} of {count} seeds, {failed} failed, {time.monotonic() - began:.0f} s", flush=True)
     print(

@@ -1,7 +1,7 @@
 """Injects a random schedule of faults that depends only on the seed.
 
 All faults stay within the operator's assumptions: a POST and a listing together are delayed by less than the
-propagation window.
+create window, the 60 seconds for which the operator does not repeat a create.
 """
 
 from __future__ import annotations
@@ -18,20 +18,20 @@ from hooks.aruba.model.annotations import CREATED_ID
 from hooks.common.http import Request
 from hooks.fakes.aruba_cloud import token_path
 from tests.properties.campaign.harness import ArubaHarness
-from tests.properties.driver.traffic import MOMENTS
+from tests.properties.driver.traffic import WRITE_MOMENTS
 from tests.support.system import CLOUD, KUBE
 from tests.support.types import Object
 
 MAX_POST_DELAY = 28.0
 MAX_LIST_LAG = 20.0
 LAG_AFTER_REFUSAL = 15.0
-"""Seconds that the operator waits for listings after a refusal that names no faulty field."""
+"""Seconds that the operator waits for listings after a refusal that names no field: a quarter of the window."""
 HTML = "<html><body><h1>502 Bad Gateway</h1></body></html>"
 INCOMPLETE_CREATE_RESPONSES = (None, None, None, "noUri", "noStatus", "noBody", "204")
 COPIED_KINDS = ("ElasticIP", "KeyPair", "BlockStorage")
 REQUEST_FAULTS = ("slow_post", "lost_call", "error_response", "done_but_refused", "throttled", "lists_fail")
 RESOURCE_FAULTS = ("removed_in_console", "copied_in_console", "tags_removed", "moved_in_console")
-"""RESOURCE_FAULTS need a resource, which often does not exist yet at a write."""
+"""These faults need a resource, which often does not exist yet at a write. So they come at any time more often."""
 COLLECTIONS = (
     "(projects|resources|vpcs|subnets|securityGroups|securityRules|elasticIps|blockStorages|cloudServers|keyPairs"
     "|dbaas|databases|users|grants|password|kaas|snapshots|backups|restores?|jobs|registries|kms|keys|kmip"
@@ -81,12 +81,12 @@ class Chaos:
         await asyncio.sleep(max(0.0, end - self._system.clock.monotonic()))
 
     async def _wait_for_target(self, kind: str, pause: float) -> None:
-        """Waits for a write or for the pause. It often skips a write, or all faults would hit the first object."""
+        """Waits for a write or for the pause. It often skips a write, so that not all faults hit the first object."""
         self._target = None
         if self._rng.random() < (0.75 if kind in RESOURCE_FAULTS else 0.25):
             await asyncio.sleep(pause)
             return
-        moment = "request" if kind in REQUEST_FAULTS else self._rng.choice(MOMENTS)
+        moment = "request" if kind in REQUEST_FAULTS else self._rng.choice(WRITE_MOMENTS)
         for _ in range(self._rng.choice((1, 1, 2))):
             write = await self._traffic.wait_for(moment, pause)
         self._target = write if moment == "request" else None
@@ -108,8 +108,8 @@ class Chaos:
             "readLag": self._rng.choice((0.0, 3.0)) if lags else 0.0,
             "thinCreate": self._rng.choice(INCOMPLETE_CREATE_RESPONSES),  # what the response to a create lacks
             "errorShape": self._rng.choice((None, 1, 2, 3, 4)),  # the simulator's formats of an error body
-            "uriCasing": self._rng.random() < 0.3,
-            "networkFilter": self._rng.random() < 0.5,
+            "uriCasing": self._rng.random() < 0.3,  # URIs in responses differ in case
+            "networkFilter": self._rng.random() < 0.5,  # lists of the network service apply `filter`
             "secondDelete": self._rng.choice((None, 202, 400, 404)),  # the status of a repeated DELETE
         }
         self._lag = max(quirks["listLag"], quirks["readLag"])
@@ -254,7 +254,7 @@ class Chaos:
         self._replicas.ensure_running()
 
     async def remove_foreign(self) -> set[str]:
-        """Removes the foreign resources, because they would keep their project. Returns those that were missing."""
+        """Removes the foreign resources, which would block their project. Returns those that were missing."""
         existing = {row["id"] for row in await self._system.resources()} & self.foreign
         missing = self.foreign - existing
         self.foreign.clear()

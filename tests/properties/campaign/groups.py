@@ -22,7 +22,7 @@ from tests.properties.campaign.harness import ArubaHarness, describe_duplicates,
 from tests.properties.campaign.plan import Plan, draw_extras, draw_faults
 from tests.properties.campaign.user import User
 from tests.properties.driver.result import Result, run_concurrently
-from tests.properties.driver.traffic import MOMENTS
+from tests.properties.driver.traffic import WRITE_MOMENTS
 from tests.support import kinds
 from tests.support.adoption import kind_and_name, properties_of
 from tests.support.checks import condition
@@ -54,18 +54,19 @@ SUBJECTS = {
 FAULTS = managed.FAULTS | {"removed_in_console": 4}
 EXTRAS = {"lag": 0.5, "replace": 0.5, "delete": 0.4, "cold_start": 0.1, "foreign": 0.4, "edit": 0.5, "rotate": 0.5}
 EXTRAS |= {"copied": 0.5, "restored": 0.15, "second_cluster": 0.05, "no_consent": 0.2}
-"""With `cold_start`, the prerequisites are created during the faults. With `no_consent`, the consent comes later."""
+"""Extras besides those of `plan` and `managed`. `copied` applies a restore again, `restored` applies all objects in a
+second cluster, and `no_consent` sets the consent (the annotation allow-restore) only when the status asks for it."""
 LASTING_QUIRKS: dict[str, tuple[object, ...]] = {
-    "cloudSubnet": ("text", "resource", "flat"),
-    "deletedJob": ("Deleted", "Deleting"),
+    "cloudSubnet": ("text", "resource", "flat"),  # the form of this member of a VPN route
+    "deletedJob": ("Deleted", "Deleting"),  # a deleted job stays listed, with this state
     "databaseLag": (20.0,),  # seconds until the backup service knows a new database
     **dict.fromkeys(("mirrorsHaveTags", "databaseBackupDropsTags", "kmipDeleteErrs"), (True,)),
-    "silentDatabaseRestore": (True,),
+    "silentDatabaseRestore": (True,),  # a DBaaS stays Active during a restore
 }
 FOREIGN_KINDS = ("Backup", "DBaaSBackup", "KMS", JOB)
 """Kinds of which a person can create a resource that needs nothing but the project."""
 REFUSAL_STATUSES = (401, 403, 429)
-"""These responses say that the request was not carried out. Only a record in the cloud confirms it."""
+"""After these responses, a VolumeRestore may be sent again, because the cloud would list one that it has started."""
 
 
 def draw_plan(seed: int) -> Plan:
@@ -92,9 +93,9 @@ class RecordedRemovalChaos(Chaos):
 
 
 class ConsentingUser(User):
-    """Agrees to one restore only. `allowed` has the UID of each object, and each consent to replace a lost resource."""
+    """Agrees to one restore only. `allowed` has one entry for each resource that the operator may create."""
 
-    allowed: frozenset[tuple[str, str]] = frozenset()
+    allowed: frozenset[tuple[str, str]] = frozenset()  # the kind, and the UID of an object or the ID of a lost resource
 
     async def follow_advice(self) -> None:
         await super().follow_advice()
@@ -148,9 +149,7 @@ async def _scenario(harness: ArubaHarness) -> None:
     await set_password(system, valid_password())
     subjects = plan.objects.split("+")
     items = _manifests(subjects, with_consent="no_consent" not in plan.extras)
-    is_cold_start = (
-        "cold_start" in plan.extras and "DBaaS" not in plan.objects
-    )  # `managed` creates databases during faults
+    is_cold_start = "cold_start" in plan.extras and "DBaaS" not in plan.objects  # `managed` covers that for a DBaaS
     ready = [] if is_cold_start else [item for item in items if item["kind"] not in SUBJECTS]
     if ready:
         await system.apply(*ready)
@@ -200,7 +199,7 @@ async def _create_all(harness: ArubaHarness, person: managed.ConsoleUser, foreig
 
     async def create_foreign(seconds: float) -> None:
         for kind, properties in bodies.items():
-            await harness.traffic.wait_for(harness.rng.choice(MOMENTS), seconds / 2)
+            await harness.traffic.wait_for(harness.rng.choice(WRITE_MOMENTS), seconds / 2)
             [project] = await system.resources("Project")
             new = {"kind": kind, "name": "theirs", "projectId": project["id"], "properties": properties}
             if (response := await system.cloud.post(f"{ADMIN_PATH}/resources", json=new)).is_success:
@@ -238,8 +237,8 @@ async def _apply_from_backups(harness: ArubaHarness, manifests: list[Object]) ->
     if "second_cluster" in extras:
         await harness.check_restored_cluster()
     if "restored" in extras or (restore and harness.rng.random() < 0.3):
-        # The plan has only one kind.
-        from_git = restore and "+" not in harness.plan.objects and harness.rng.random() < 0.5
+        has_one_subject = "+" not in harness.plan.objects
+        from_git = restore and has_one_subject and harness.rng.random() < 0.5
         harness.log(f"a second cluster gets the objects from {'Git' if from_git else 'a backup'}")
         items = [item for item in (manifests if from_git else saved) if "deletionTimestamp" not in item["metadata"]]
         async with harness.second_cluster(("POST", "DELETE"), ARUBA_ADOPTION_POLICY="always") as second:

@@ -12,7 +12,7 @@ from hooks.fakes.aruba_cloud import token_path
 from tests.properties.campaign.plan import Plan, draw_lasting_quirks
 from tests.properties.driver.replicas import DelayedDelivery, Replicas
 from tests.properties.driver.result import SETTLE_TIMEOUT, Result, run_concurrently
-from tests.properties.driver.traffic import MOMENTS, Traffic
+from tests.properties.driver.traffic import WRITE_MOMENTS, Traffic
 from tests.support.checks import find_duplicates
 from tests.support.second_cluster import restore_etcd_snapshot, second_cluster
 from tests.support.system import CLOUD, System, running_system
@@ -23,7 +23,7 @@ if TYPE_CHECKING:
     from tests.properties.campaign.user import User
 
 ENVIRON = {"ARUBA_LISTING_AGE": "30s"}
-"""The operator soon notices resources that were removed in the console."""
+"""The operator reads the cloud every 30 seconds, so it soon notices resources that were removed in the console."""
 
 
 class ArubaHarness:
@@ -49,7 +49,7 @@ class ArubaHarness:
 
     async def pause_until_write(self, max_seconds: float) -> None:
         """Waits for a random moment of the operator's next write, or for a random time."""
-        await self.traffic.wait_for(self.rng.choice(MOMENTS), self.rng.uniform(0.0, max_seconds))
+        await self.traffic.wait_for(self.rng.choice(WRITE_MOMENTS), self.rng.uniform(0.0, max_seconds))
 
     async def create_under_faults(
         self,
@@ -124,7 +124,7 @@ def cloud_property(system: System, row: Object, name: str) -> Any:
 
 
 def describe_duplicates(system: System, rows: list[Object], differing_in: str = "") -> list[str]:
-    """A replacement exists beside its predecessor for a moment, but differs from it in the property `differing_in`."""
+    """Ignores pairs that differ in the property `differing_in`: a replacement briefly exists beside the old one."""
     values = {row["id"]: cloud_property(system, row, differing_in) for row in rows}
     pairs = ((a, b) for a, b in find_duplicates(rows) if values[a["id"]] == values[b["id"]])
     return [f"duplicates {a['kind']} {a['id']} {b['id']}" for a, b in pairs]

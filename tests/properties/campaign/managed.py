@@ -43,14 +43,15 @@ from tests.support.types import Object
 CONTESTED = "blog"
 """A database that both an object and the person want."""
 FAULTS = {name: weight for name, weight in ALL_FAULTS.items() if not name.endswith(("_in_console", "_removed"))}
-"""These kinds have no tags to copy or remove, so `ConsoleUser` replaces the faults in the console."""
+"""Databases and their users have no tags to copy or remove, so `ConsoleUser` replaces the faults in the console."""
 EXTRAS = {"lag": 0.5, "replace": 0.3, "delete": 0.4, "cold_start": 0.3, "foreign": 0.5, "same_name": 0.6, "rotate": 0.6}
-"""With `cold_start`, the service or cluster is created during the faults too. The last three are for `ConsoleUser`."""
+"""Extras besides those of `plan`. `cold_start` also creates the prerequisites during the faults. The person creates a
+resource (`foreign`), creates the database `CONTESTED` (`same_name`), or changes the password (`rotate`)."""
 CLUSTER_SHARE = 0.25
 """The share of seeds with a KaaS in place of the databases."""
 CONNECTION_SECRET = {"connectionSecret": {"name": "out"}}
 LASTING_QUIRKS: dict[str, tuple[object, ...]] = {
-    "flatDates": ("seconds", "noZone"),
+    "flatDates": ("seconds", "noZone"),  # creation dates have whole seconds, or no time zone
     "secondCreate": (409,),  # the status of a repeated create
     "usersLag": (45.0,),  # seconds in which a new DBaaS refuses every password
     **dict.fromkeys(("grantsGoAlong", "namesIgnoreCase", "emptyListIs404", "refusalQuotesPassword"), (True,)),
@@ -244,9 +245,8 @@ async def _is_gone_or_asks_for_consent(system: System, owner: User, replaced: bo
 async def _created_twice(system: System) -> list[str]:
     """Nobody deletes a service, a database or a user before the end, so each can have existed only once."""
     ever = await system.resources(everything=True)
-    times = Counter(  # of the child kinds, the first two are databases and users
-        (row["kind"], row["name"]) for row in ever if row["kind"] in (*DBAAS_CHILD_KINDS[:2], "DBaaS", "KaaS")
-    )
+    created_once = ("DBaaSDatabase", "DBaaSUser", "DBaaS", "KaaS")
+    times = Counter((row["kind"], row["name"]) for row in ever if row["kind"] in created_once)
     repeated = [f"{kind} {name} was created {number} times" for (kind, name), number in times.items() if number > 1]
     return repeated + describe_duplicates(system, ever)
 

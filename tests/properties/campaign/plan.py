@@ -1,4 +1,4 @@
-"""What a seed is about: which objects, and which kinds of faults.
+"""The plan of a seed: its stack (a set of objects), its kinds of faults, and its extras (optional actions).
 
 Most seeds have few objects and few kinds of faults (swarm testing). They are cheap, and their faults meet the same
 object again and again instead of hiding each other. Some seeds have a whole stack, or all kinds of faults.
@@ -20,8 +20,8 @@ STACKS = {
     "volume": 160,  # ... with a BlockStorage
     "vpc": 80,  # ... with a VPC
     "subnet": 25,  # ... and a Subnet
-    "rules": 52,  # ... or a SecurityGroup and a SecurityRule
-    "network": 4,  # ... or all three
+    "rules": 52,  # ... or a SecurityGroup with two SecurityRules
+    "network": 4,  # ... or the Subnet, the SecurityGroup and its rules
     "no-server": 3,  # every kind but the server
     "server": 8,  # every kind
     "full": 8,  # ... and a data volume
@@ -33,9 +33,9 @@ FAULTS = {
     "error_response": 3,
     "done_but_refused": 4,
     "throttled": 2,
-    "revoked": 2,
+    "revoked": 2,  # all access tokens become invalid
     "token_endpoint_down": 1,
-    "restart": 3,
+    "restart": 3,  # of the webhooks
     "second_replica": 2,
     "cloud_outage": 1,
     "kube_outage": 2,
@@ -48,28 +48,28 @@ FAULTS = {
 }
 """The faults, each a method of `Chaos`, with their weights."""
 EXTRAS = {
-    "lag": 0.5,
-    "replace": 0.5,
-    "delete": 0.5,
-    "second_cluster": 0.06,
-    "deleted_in_use": 0.5,
-    "late_protection": 0.05,
-    "edit_rule": 0.8,
-    "edit_server": 0.8,
+    "lag": 0.5,  # the cloud's lists and reads show a new resource late
+    "replace": 0.5,  # `kubectl replace`, which removes the annotations and the finalizer of the operator
+    "delete": 0.5,  # an object is deleted and later applied again
+    "second_cluster": 0.06,  # a snapshot of etcd is restored in a second cluster
+    "deleted_in_use": 0.5,  # the objects that the server uses are deleted first
+    "late_protection": 0.05,  # the Project is protected just after its deletion
+    "edit_rule": 0.8,  # a rule gets another port, which replaces its resource
+    "edit_server": 0.8,  # the server gets another subnet or security group
 }
-"""What else a seed may contain, with its probability. `lag` delays the cloud's reads; the rest are user actions."""
+"""What else a seed may contain, with its probability."""
 LASTING_QUIRKS: dict[str, tuple[object, ...]] = {
-    "serverInterfaces": ("withSubnet", "empty", "noSubnet"),
-    "serverLinks": ("noGroups", "noVolumes", "noAddress", "empty", "null"),
-    "backLinks": ("empty", "null"),
-    "deletedRead": ("Deleted",),
-    "portlessRules": ("null", "*"),
+    "serverInterfaces": ("withSubnet", "empty", "noSubnet"),  # what `networkInterfaces` of a server shows
+    "serverLinks": ("noGroups", "noVolumes", "noAddress", "empty", "null"),  # what its `linkedResources` lacks
+    "backLinks": ("empty", "null"),  # `linkedResources` of the resources that a server uses
+    "deletedRead": ("Deleted",),  # a deleted resource stays readable, with this state
+    "portlessRules": ("null", "*"),  # the `port` of rules for ANY and ICMP
     "pageLimit": (1, 2),
     **dict.fromkeys(("thinServerList", "earlyActive", "refuseSecondAssociate", "listsOmitTags"), (True,)),
     **dict.fromkeys(("deletedListed", "firstSubnetDefault", "firstGroupDefault", "volumeLinksCopies"), (True,)),
     "uniqueNames": (True,),
 }
-"""Quirks that the cloud of a seed may have from start to end. `Chaos` sets those that come and go."""
+"""Quirks of hooks/fakes/aruba_cloud/quirks.py that a seed may have from start to end. `Chaos` sets temporary ones."""
 
 
 def draw_lasting_quirks(seed: int) -> dict[str, object]:
@@ -88,7 +88,7 @@ class Plan(NamedTuple):
 
 
 def draw_faults(rng: Random, weights: dict[str, int]) -> tuple[str, ...]:
-    """Returns a few kinds of faults, or with 100 draws nearly all."""
+    """Returns a few kinds of faults. One seed in eight draws 100 times, and so gets nearly all kinds."""
     return tuple(rng.choices(list(weights), list(weights.values()), k=rng.choice((1, 2, 2, 3, 3, 4, 6, 100))))
 
 

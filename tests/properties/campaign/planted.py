@@ -1,4 +1,7 @@
-"""Faults that the default variant must notice. Each takes one guard out of the Aruba operator."""
+"""Faults that the default variant must notice. Each takes one guard out of the Aruba operator.
+
+The *fence* is the patch that writes the *mark*, the annotation create-pending, before each create.
+"""
 
 from __future__ import annotations
 
@@ -13,9 +16,7 @@ from tests.support.time import EPOCH
 
 HARM = "^(duplicates|left over|not all gone)"
 """A resource exists twice, or has lost its object. In a project, it then also blocks the project's deletion."""
-_NOT_SENT = wrong_result(
-    lambda failure, *_: failure._replace(sent=False)
-)  # as if the request was refused or never left
+_NOT_SENT = wrong_result(lambda failure, *_: failure._replace(sent=False))  # as if refused, or never sent
 FAULTS = {
     "the fence records no attempt": PlantedFault(
         "aruba.model.annotations:mark_attempt", always({}), seed=272, finding=HARM

@@ -14,7 +14,7 @@ from tests.properties.campaign.harness import ArubaHarness, run_plan
 from tests.properties.campaign.plan import draw_plan
 from tests.properties.campaign.user import User
 from tests.properties.driver.result import Result, run_concurrently
-from tests.properties.driver.traffic import MOMENTS
+from tests.properties.driver.traffic import WRITE_MOMENTS
 from tests.support.checks import condition
 from tests.support.console import call, stored_resource
 from tests.support.manifests import cloud_object, ref
@@ -47,7 +47,7 @@ class ResizingUser(User):
         await self.set_flavor(rng.choice(FLAVORS[1:]))  # any flavor but the original
         for _ in range(rng.choice((0, 1, 2, 4))):
             pause = rng.uniform(0.0, seconds / 2)
-            await (traffic.wait_for(rng.choice(MOMENTS), pause) if rng.random() < 0.7 else asyncio.sleep(pause))
+            await (traffic.wait_for(rng.choice(WRITE_MOMENTS), pause) if rng.random() < 0.7 else asyncio.sleep(pause))
             if "replace" in self._extras and rng.random() < 0.5:
                 await self._replace(self.wanted[-1])
             else:
@@ -68,7 +68,7 @@ class ResizingUser(User):
 async def _scenario(harness: ArubaHarness) -> None:
     system, rng, problems = harness.system, harness.rng, harness.problems
     wanted = [cloud_object("ScheduledJob", "shop", JOB), *stack(resizePolicy="Replace")]
-    await harness.set_lasting_quirks(more={}, trialAccount=rng.random() < 0.2)
+    await harness.set_lasting_quirks(more={}, trialAccount=rng.random() < 0.2)  # refuses all flavors but OLD_FLAVOR
     state = rng.choice(("Active", "Stopped"))
     harness.log(f"the server is {state}")
     chaos = harness.chaos = Chaos(harness)

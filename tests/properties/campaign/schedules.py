@@ -21,8 +21,9 @@ from tests.support.schedules import KINDS, RESYNC, SCHEDULE, create_schedule, sc
 from tests.support.system import CLOUD, System, running_system
 
 ROME = ZoneInfo("Europe/Rome")
-DST_CHANGES = (date(2026, 10, 25), date(2027, 3, 28))  # in autumn, and in spring
+AUTUMN_CHANGE, SPRING_CHANGE = date(2026, 10, 25), date(2027, 3, 28)  # of daylight saving time
 FAULTS = ("kill", "operator_down", "kube_down", "lost_replies", "cloud_down", "refused", "failed", "reapplied")
+"""The cloud has `refused` or `failed` a backup. `reapplied` deletes the schedule and applies it again."""
 LONG_SEED_INTERVAL = 50
 """Every seed that is a multiple of this has 60 nights. The others have 8."""
 NIGHTS_WITHOUT_FAULTS = 2
@@ -32,7 +33,7 @@ LEAD_SECONDS = 5
 
 def scheduled_time(day: date) -> datetime:
     """Returns 02:30 in Rome: the first one if there are two, and 03:00 if there is none."""
-    hour, minute = (3, 0) if day == DST_CHANGES[1] else (2, 30)  # in spring, the clocks skip 02:30
+    hour, minute = (3, 0) if day == SPRING_CHANGE else (2, 30)  # the clocks skip 02:30
     return datetime(day.year, day.month, day.day, hour, minute, tzinfo=ROME).astimezone(UTC)
 
 
@@ -44,7 +45,7 @@ class NightlyScheduleHarness:
     def __init__(self, system: System, seed: int) -> None:
         self.system, self.rng, self.result = system, seeded_random(seed), Result(seed, "schedule")
         count = 8 if seed % LONG_SEED_INTERVAL else 60  # nights
-        first = self.rng.choice(DST_CHANGES) - timedelta(days=self.rng.randrange(1, count))
+        first = self.rng.choice((AUTUMN_CHANGE, SPRING_CHANGE)) - timedelta(days=self.rng.randrange(1, count))
         self.days = [first + timedelta(days=number) for number in range(count + NIGHTS_WITHOUT_FAULTS)]
         self.keep = self.rng.choice((1, 2, 3) if count < 60 else (3, 7))
         copy = self.rng.choice(({}, {"retentionDays": self.keep + 2}))
@@ -86,7 +87,7 @@ class NightlyScheduleHarness:
             await self._check_retention(3 * RESYNC, lambda: name in self.complete)  # the backoff of earlier faults
             if name not in self.complete:
                 self.result.problems.append(f"no copy for {due}\n{await system.describe()}")
-        if day == DST_CHANGES[0]:  # the same local time comes again
+        if day == AUTUMN_CHANGE:  # the same local time comes again
             await self._skip_to(due + timedelta(hours=1))
             await self._check_retention(seconds=20)
         if self.complete and self.rng.random() < 0.05:
@@ -116,7 +117,7 @@ class NightlyScheduleHarness:
         if "refused" in faults:
             status = self.rng.choice((400, 403, 500))
             await system.inject_faults({"match": {"method": "POST", "path": "/backups$"}, "then": {"status": status}})
-        await system.set_quirks(copyFails="failed" in faults)
+        await system.set_quirks(copyFails="failed" in faults)  # a new backup ends in the state Failed
 
     async def _expire(self) -> None:
         """Deletes the backups whose retention has ended, as the cloud does."""

@@ -1,4 +1,4 @@
-"""The default variant: creates and deletes a stack of objects during two periods with faults."""
+"""The default variant: creates and deletes a stack (a set of objects from `plan`) during two periods with faults."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ async def _scenario(harness: ArubaHarness) -> None:
     chaos = harness.chaos = Chaos(harness, leaf_kinds)
     user = harness.user = User(harness, wanted, leaf_kinds)
     await harness.create_under_faults(durations=(8.0, 8.0, 20.0, 20.0, 45.0, 90.0), max_faults=4 + len(wanted))
-    copies = set(chaos.foreign)
+    copies = set(chaos.foreign)  # the resources that a person has copied in the console, with their owner tags
     problems += await _resources_without_object(system, copies)
     await harness.expect(lambda: _all_have_resources(system, user, copies), "not all Active")
     problems += await _duplicates_and_untagged(system, chaos, copies)

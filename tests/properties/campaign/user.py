@@ -12,7 +12,7 @@ from typing import Any
 from hooks.aruba.model.annotations import DELETE_POLICY, PROTECTION, RECONCILE_AT, RESOURCE_ID
 from hooks.common.http import HTTPError
 from tests.properties.campaign.harness import ArubaHarness
-from tests.properties.driver.traffic import MOMENTS
+from tests.properties.driver.traffic import WRITE_MOMENTS
 from tests.support.checks import condition, is_settled
 from tests.support.manifests import name_of
 from tests.support.types import MERGE_PATCH_HEADERS, Object
@@ -26,7 +26,7 @@ SWAPPED_FIELDS = {"subnetReferences": "Subnet", "securityGroupReferences": "Secu
 
 
 class User:
-    """`wanted` must exist in the end. No object refers to one of `leaf_kinds`, so the user can delete those alone."""
+    """`wanted` has the manifests. No object refers to one of `leaf_kinds`, so the user can delete those alone."""
 
     def __init__(self, harness: ArubaHarness, wanted: list[Object], leaf_kinds: frozenset[str] = frozenset()) -> None:
         self.wanted, self._leaf_kinds = wanted, leaf_kinds
@@ -46,7 +46,7 @@ class User:
     async def edit_randomly(self, seconds: float, times: int) -> None:
         """Replaces random objects, deletes them for a while, or edits some. Often at a write of the operator."""
         for _ in range(times):
-            pause, moment = self._rng.uniform(0.0, 2 * seconds / times), self._rng.choice(MOMENTS)
+            pause, moment = self._rng.uniform(0.0, 2 * seconds / times), self._rng.choice(WRITE_MOMENTS)
             await (self._harness.traffic.wait_for(moment, pause) if self._rng.random() < 0.5 else asyncio.sleep(pause))
             item = self._rng.choice(self.wanted)
             may_be_missing = item["kind"] in self._leaf_kinds or len(self.wanted) == 1
@@ -164,7 +164,7 @@ class User:
         await self._send("POST", self._system.path(item), expected=(201, 409), json=item)
 
     async def _delete(self, item: Object) -> None:
-        """Waits until a finalizer removed by a replace is back: the operator would miss the deletion."""
+        """First waits for finalizers that a replace has removed. Without them, the operator would miss the deletion."""
         await self._system.until(self._all_have_finalizers, every=0.5)
         self._log(f"delete {item['kind']} {name_of(item)}")
         await self._send("DELETE", f"{self._system.path(item)}/{name_of(item)}", expected=(200, 202, 404))

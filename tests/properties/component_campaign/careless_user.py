@@ -21,7 +21,7 @@ from tests.support.types import MERGE_PATCH_HEADERS, Object
 MOVING_PVC = Key("", "PersistentVolumeClaim", "default", "data")
 RIGHT_KEY = "k" * 32  # the key from which the operator derives the random values of templates
 MAIN_ACTIONS = ("damage", "policy", "keep", "foreign objects", "move", "key", "api", "separator")
-"""Each seed begins with one of these actions, and repeats it more often than the others."""
+"""Each seed begins with one of these actions, and repeats it more often. `actions` below has them in this order."""
 
 
 class CarelessUser(User):
@@ -30,7 +30,7 @@ class CarelessUser(User):
     def __init__(self, *args: Any, main_action: str) -> None:
         super().__init__(*args)
         rng = self._rng
-        needs_chart = main_action == "api"
+        needs_chart = main_action == "api"  # only a chart can ask whether an API group is served
         self._sources = {name: SourceFiles(name, rng, needs_chart or rng.random() < 0.3) for name in self._names}
         self._specs: dict[str, Object] = {name: {} for name in self._names}
         self._drawn: dict[str, list[Object]] = {}  # the last random manifests of each Component
@@ -66,7 +66,7 @@ class CarelessUser(User):
 
     async def edit(self, seconds: float) -> None:
         await self._main_action(self._rng.choice(self._names))
-        await self._cluster.clock.sleep(seconds / 2)  # or the next action would often repair it before any pass
+        await self._cluster.clock.sleep(seconds / 2)  # so that a pass sees the change before the next action
         count = self._rng.randint(2, 7)
         for action in self._rng.choices(self._actions, k=count):
             await action(self._rng.choice(self._names))

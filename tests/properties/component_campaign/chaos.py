@@ -70,9 +70,9 @@ class ComponentChaos(RestartableOperator):
         super().__init__(cluster, replicas, delivery, rng, log)
         self._clusters, self._order, self._observer = clusters, clusters.order, clusters.local
         self._requests_until_kill: int | None = None
-        """Requests until the hooks die in the middle of one."""
+        """How many more requests the webhooks send until they are killed in the middle of one."""
         self._kills_next_creator = False
-        """The sender of the next create dies, and the user edits or deletes before the create takes effect."""
+        """Whether the sender of the next create is killed. The user then acts before the create takes effect."""
         self._creator_killed = asyncio.Event()
         self._faults_active = False
         self._api_down = False
@@ -117,7 +117,7 @@ class ComponentChaos(RestartableOperator):
                 await self._write("DELETE", key)
 
     async def pause(self, seconds: float) -> None:
-        """Waits for this time, or until a pass has lost its caller in the middle of a create."""
+        """Waits for this time, or until the webhooks or Metacontroller are killed in the middle of a create."""
         self._creator_killed.clear()
         with suppress(TimeoutError):
             async with asyncio.timeout(seconds):

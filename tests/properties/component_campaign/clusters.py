@@ -50,7 +50,7 @@ class Clusters:
         return self.remote if "kubeConfig" in self.access[name] else self.local
 
     def check_request(self, name: str, observer: InventoryObserver, impersonated: str, request: str) -> None:
-        """Records a problem if a pass reads or writes a dependent in the wrong cluster, or as the wrong user."""
+        """Records a problem if a pass reads or writes an object in the wrong cluster, or as the wrong user."""
         live = self.local.components.get(self.local.label("default", name))
         if request == "GET /api/v1/namespaces/default" and (live is None or "deletionTimestamp" in live["metadata"]):
             return  # a deletion without permissions asks whether the Component's own Namespace is being deleted

@@ -23,6 +23,7 @@ from tests.properties.component_campaign.inventory_observer import (
     owner_of,
 )
 from tests.properties.component_campaign.manifests import PASSWORD_SUFFIX, is_purged, key_of
+from tests.support.checks import is_deleting
 from tests.support.types import Object
 
 KEPT_BY_HAND = "is kept by hand"
@@ -58,7 +59,7 @@ class DeletionObserver:
     ) -> None:
         self._observer = observer
         self._intended = intended
-        self._requests: dict[str, list[Request]] = defaultdict(lambda: [Request({}, {})])
+        self._requests: dict[str, list[Request]] = defaultdict(lambda: [Request(manifests={}, spec={})])
         self._start = ContextVar[PassStart]("start")
         self._keep_reasons: dict[str, str] = {}
         """By UID, why an object must never be deleted."""
@@ -101,20 +102,20 @@ class DeletionObserver:
                 self._keep_reasons[uid] = KEPT_BY_HAND
             elif key.kind == "Namespace" and change.old is None:
                 self._keep_reasons[uid] = "existed before"
-        elif change.old and (change.verb == "DELETED" or _is_deleting(live)) and not _is_deleting(change.old):
+        elif change.old and (change.verb == "DELETED" or is_deleting(live)) and not is_deleting(change.old):
             self._check_deletion(actor["name"], key, change.old)
         elif self._keep_reasons.get(uid) == KEPT_BY_HAND and is_kept(change.old) and not is_kept(live):
             self._observer.problems.append(f"{actor['name']} removed the annotation of {key}, which {KEPT_BY_HAND}")
 
     def _check_deletion(self, name: str, key: Key, live: Object) -> None:
         objects, problems = self._observer.objects, self._observer.problems
-        if any(_is_deleting(objects[container]) for container in containers_of(key) if container in objects):
+        if any(is_deleting(objects[container]) for container in containers_of(key) if container in objects):
             return  # it was judged together with its container
         if reason := self._reason_to_keep(name, key, live):
             problems.append(f"{name} deleted {key}, which {reason}")
         for inner, content in objects.items():
             before = self._start.get().objects.get(inner)
-            if key not in containers_of(inner) or before is None or _is_deleting(content):
+            if key not in containers_of(inner) or before is None or is_deleting(content):
                 continue
             if before["metadata"]["uid"] != content["metadata"]["uid"]:
                 continue
@@ -123,7 +124,7 @@ class DeletionObserver:
                 problems.append(f"{name} deleted {key} and with it {inner}, which {reason}")
 
     def _reason_to_keep(self, name: str, key: Key, live: Object) -> str:
-        """Says why the object may not be deleted. A DELETE names its version, so its own annotations count at once."""
+        """Says why the object may not be deleted. A DELETE is conditional, so its latest annotations always count."""
         if owner_of(live) != self._observer.label("default", name):
             return "is foreign"
         if reason := self._keep_reasons.get(live["metadata"]["uid"], "is kept" if is_kept(live) else ""):
@@ -175,7 +176,3 @@ def _objection(key: Key, manifest: Object | None, request: Request) -> str:
     if is_recreated and key.kind not in WITH_DATA:
         return orphan
     return "is still wanted"
-
-
-def _is_deleting(live: Object) -> bool:
-    return "deletionTimestamp" in live["metadata"]

@@ -15,7 +15,7 @@ from tests.support.component.running import ComponentSystem
 from tests.support.faults import KUBE_FOR_HOOKS
 
 MAX_WRITE_DELAY = 2.5
-"""Seconds. A write takes effect within `SETTLE_TIME` of its sender's death, as the inventory protocol assumes."""
+"""Seconds. It is less than `SETTLE_TIME` (3 s), within which the operator expects the writes of a killed pass."""
 
 UNAVAILABLE = JSONResponse({"kind": "Status", "status": "Failure", "code": 503}, 503)
 

@@ -1,6 +1,7 @@
 """Watches every write to the Kubernetes API, and checks the promise of docs/background/component-inventory.md.
 
 Each object with a Component's owner label must be in the stored inventory, unless it was left behind on purpose.
+A *record* is an entry of the inventory. A *container* is a Namespace or CRD, whose deletion deletes other objects too.
 """
 
 from __future__ import annotations
@@ -17,7 +18,7 @@ from hooks.fakes.kubernetes.registry.store import Store, StoreEvent
 from tests.support.types import Object
 
 MAX_REVISIONS = 4
-"""No user keeps more than three, and a new one is stored before the oldest is deleted."""
+"""`spec.rollback.history` is at most 3 here, and a new revision is stored before the oldest is deleted."""
 OPERATOR_KINDS = {"Event", "Lease", "Component", "Blueprint", "BlueprintVersion"}
 """Kinds that are never objects of a Component in this campaign."""
 KEEP_ANNOTATIONS = ((DELETE_POLICY, "orphan"), (RESOURCE_POLICY, "keep"))
@@ -36,7 +37,7 @@ class InventoryObserver:
         self._released: set[Key] = set()
         """Objects that were left behind because their delete policy says so."""
         self._taken_over: dict[str, set[Key]] = defaultdict(set)
-        """Objects that existed before their record, or were not the Component's for a while. A rollback leaves them."""
+        """Objects that existed before they were in the inventory, or were foreign for a time. A rollback keeps them."""
         self._kept_containers: set[str] = set()
         """UIDs of Namespaces and CRDs that had no owner, held a kept or foreign object, or were left behind."""
         self._orphaning: set[str] = set()

@@ -6,11 +6,12 @@ from contextvars import ContextVar
 
 from hooks.component.model.resources import COMPONENT
 from hooks.fakes.kubernetes.registry.store import StoreEvent
+from tests.support.checks import is_deleting
 from tests.support.component.running import ComponentSystem
 from tests.support.types import Object
 
 Components = dict[str, Object]
-_PASS_START = ContextVar[int]("began")
+_PASS_START = ContextVar[int]("pass_start")
 """The place in the history at which the running pass began."""
 
 
@@ -28,10 +29,10 @@ class OrderObserver:
         _PASS_START.set(len(self.history) - 1)
 
     def check_write(self, name: str, request: str) -> None:
-        """Is called in a pass that writes a dependent."""
+        """Checks a write of this Component to one of the objects that it applies."""
         seen = self.history[_PASS_START.get() :]
         ready = {other for state in seen for other, live in state.items() if _is_ready(live)}
-        versions = [state[name] for state in seen if name in state and not _is_deleting(state[name])]
+        versions = [state[name] for state in seen if name in state and not is_deleting(state[name])]
         if name not in self._unneeded and not any(_dependencies(live) <= ready for live in versions):
             self.problems.append(f"{name} sent {request} before its dependencies or dependers allowed it")
 
@@ -52,9 +53,9 @@ class OrderObserver:
         self.history.append(now)
         for candidate, live in now.items():
             in_deleted_cycle = (
-                _is_deleting(now[other]) and candidate in _dependers(other, now) for other in _dependers(candidate, now)
+                is_deleting(now[other]) and candidate in _dependers(other, now) for other in _dependers(candidate, now)
             )
-            if _is_deleting(live) and all(in_deleted_cycle):
+            if is_deleting(live) and all(in_deleted_cycle):
                 self._unneeded.add(candidate)
 
 
@@ -68,10 +69,6 @@ def _dependers(name: str, components: Components) -> set[str]:
 
 def _dependencies(live: Object) -> set[str]:
     return {ref["name"] for ref in live["spec"].get("dependencies", ())}
-
-
-def _is_deleting(live: Object) -> bool:
-    return "deletionTimestamp" in live["metadata"]
 
 
 def _is_ready(live: Object) -> bool:

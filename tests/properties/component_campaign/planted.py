@@ -1,4 +1,4 @@
-"""Faults that the observers of the Component operator must notice. Each takes one guard out of the operator."""
+"""Faults that the variants `component` and `transitions` must notice. Each takes one guard out of the operator."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ FAULTS = {
         seed=118,
         finding="deleted Namespace .* and with it",
     ),
-    "the Lease of the cascade is not read": PlantedFault(
+    "the Lease of the cascade is not read": PlantedFault(  # a Lease of each Component shows `--cascade=orphan`
         "component.controllers.stores.cascade:CascadeDetector.read_propagation",
         wrong_result(_propagation_from_finalizer),
         seed=8,
@@ -60,7 +60,7 @@ FAULTS = {
         seed=44,
         finding="-optional, which is still wanted",
     ),
-    "the fingerprint fits every key": PlantedFault(
+    "the fingerprint fits every key": PlantedFault(  # the key from which random values are derived
         "component.controllers.desired.random_seed:RandomSeed._sign",
         wrong_result(lambda _, seed, key, uid: f"{uid}.0"),
         seed=170,
@@ -71,7 +71,7 @@ FAULTS = {
     ),
 }
 TRANSITION_FAULTS = {
-    "the data rule allows every deletion": PlantedFault(
+    "the data rule allows every deletion": PlantedFault(  # the rule for objects that hold data
         "component.engine.decide.protection:_passes_data_rule",
         always(True),
         seed=27,

@@ -14,7 +14,7 @@ from tests.properties.driver.result import Result, ViolationError, until_no_prob
 from tests.properties.driver.traffic import Traffic
 from tests.support.component.running import ComponentSystem
 
-COMPONENTS = "components.core.cs.sap.com"
+COMPONENTS_TABLE = "components.core.cs.sap.com"  # in the store of the simulated API server
 
 
 class _InlineExecutor(ThreadPoolExecutor):
@@ -51,7 +51,7 @@ async def check_reapply(cluster: ComponentSystem, namespace: str, name: str) -> 
     await cluster.user().patch("Component", name, {"metadata": {"annotations": {RECONCILE_AT: request}}}, namespace)
 
     def find_problem() -> str | None:
-        status = cluster.api._store.get(COMPONENTS, (namespace, name))["status"]
+        status = cluster.api._store.get(COMPONENTS_TABLE, (namespace, name))["status"]
         is_due = any(item.get("due") for item in status.get("inventory", ()))
         if status.get("lastHandledReconcileAt") == request and status["state"] == "Ready" and not is_due:
             return None

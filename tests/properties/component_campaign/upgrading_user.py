@@ -33,9 +33,7 @@ class UpgradingUser(User):
     async def edit(self, seconds: float) -> None:
         count = self._rng.randint(1, 4)
         for _ in range(count):
-            action = self._rng.choice(
-                (self._write_manifests, self._write_manifests, self._write_manifests, self._request_rollback)
-            )
+            action = self._rng.choice((*[self._write_manifests] * 3, self._request_rollback))
             await action(self._rng.choice(self._names))
             await self._cluster.clock.sleep(self._rng.uniform(0.0, 2 * seconds / count))
 
@@ -55,9 +53,8 @@ class UpgradingUser(User):
             # Generations count from 1; without a rollback, the index is -1, the last version.
             manifests = self._versions[name][(generation_in_use(live) or 0) - 1]
             recorded = {(item["kind"], item["name"]) for item in status["inventory"]}
-            if self._differences(name, manifests) or recorded != {
-                (key.kind, key.name) for key in map(key_of, manifests)
-            }:
+            wanted = {(key.kind, key.name) for key in map(key_of, manifests)}
+            if self._differences(name, manifests) or recorded != wanted:
                 return False
         return True
 

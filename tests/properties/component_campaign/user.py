@@ -112,7 +112,7 @@ class User:
         await self._kubectl.apply(component(name, **self._clusters.access[name], dependencies=dependencies))
 
     def _draw_dependencies(self, name: str, final: bool) -> list[str]:
-        """A final dependency has a later name, because the first Component may wait until the others drop `shared`."""
+        """With `final`, only later Components are drawn: the first may wait until the others give up `shared`."""
         if self._clusters.has_no_dependencies:
             return []
         if final:

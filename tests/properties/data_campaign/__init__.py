@@ -3,4 +3,8 @@
 `seeds` runs one seed as a series of episodes. An episode is one task of the user, such as a rename, with its checks.
 The episodes are in `renames`, `restores` and `removals`. `expectations` says what a removal asks for, and `observer`
 compares that with the simulated cloud. Neither uses the engine.
+
+`harness.git` is the user's repository. Each `Entry` in it is a manifest with its resource, and has a *role*, such as
+`volume`, that survives renames. A *guard* is an annotation that protects, orphans or suspends. In a *hand-over*, a
+renamed object takes over the resource of the old one. A *released* resource stays although its object is deleted.
 """

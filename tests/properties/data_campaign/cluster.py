@@ -23,7 +23,7 @@ FAULTS = {"restart": 6, "lost_call": 4, "error_response": 1, "second_replica": 1
 """The faults of `Chaos` that this campaign uses, with their weights."""
 
 USERS_API = "behind.kube.test"
-"""A second host name of the Kubernetes API. An outage must not stretch the user's commit."""
+"""A second host name of the Kubernetes API, without outages, so that the user's requests are never delayed."""
 USER_ANNOTATIONS = ("moved-from", "resource-name", "resource-id", "delete-policy", "deletion-protection")
 
 
@@ -37,7 +37,7 @@ class DataCluster:
 
     @asynccontextmanager
     async def with_faults(self, seconds: float) -> AsyncIterator[None]:
-        """Causes faults for about this time. In one case of five, the webhooks are also down during the block."""
+        """Runs the block during `seconds` of faults. One time in five, it runs before them, with the webhooks down."""
         down = self.rng.random() < 0.2
         if down:
             self.log("the webhooks are down")

@@ -1,4 +1,4 @@
-"""A DBaaSRestore that stays in Git with its consent, through renames and the loss of the cluster. It may run once."""
+"""A DBaaSRestore and its consent (allow-restore) stay in Git through renames and a lost cluster. It may run once."""
 
 from __future__ import annotations
 
@@ -22,8 +22,8 @@ async def run_once(harness: DataHarness) -> None:
         harness.observer.allowed_restores = 1
         async with harness.cluster.with_faults(seconds=8.0):
             await harness.annotate(harness.git.entries["database"], {"allow-restore": NAME})
-        await _until_reason(harness, FINAL_REASONS[:2])  # any but ConsentMissing
-    harness.observer.allowed_restores = harness.observer.restores()
+        await _until_reason(harness, ("Available", "MayHaveRun"))
+    harness.observer.allowed_restores = harness.observer.restore_request_count()
     if not harness.observer.allowed_restores:  # a kill before the request: the user gives up
         await harness.annotate(harness.git.entries["database"], {"allow-restore": None})
 
@@ -55,7 +55,7 @@ async def _until_reason(harness: DataHarness, reasons: tuple[str, ...]) -> None:
     async def find_problem() -> str | None:
         live = (await harness.cluster.objects()).get(identity(_manifest(harness)))
         reason = condition(live, "Ready").get("reason")
-        if reason == "Available" and not harness.observer.restores():
+        if reason == "Available" and not harness.observer.restore_request_count():
             raise ViolationError("the restore is Ready, but was never sent")
         return None if reason in reasons else f"the restore shows {reason}"
 

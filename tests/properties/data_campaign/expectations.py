@@ -1,7 +1,8 @@
 """What a user asks for by deleting objects, as docs/reference/annotations.md promises it.
 
 It looks at a whole commit and knows no order, no times and no status. A resource must be kept, must be deleted, or
-neither: where the documentation leaves the result open, both results are accepted.
+neither: where the documentation leaves the result open, both results are accepted. A *tree* is an owner with all that
+belongs to it. A *container* is a DBaaS or KMS, and its *contents* are its databases or keys.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""What all episodes of a seed share: the repository, the present cluster, the observer, and the ways to wait."""
+"""What all episodes (tasks of the user) of a seed share: the repository, the cluster, the observer, and the waits."""
 
 from __future__ import annotations
 
@@ -25,7 +25,8 @@ from tests.support.time import LoopClock
 from tests.support.types import Object
 
 COMMIT_SECONDS = 2.9
-"""Seconds within which the requests of a commit must arrive if a deletion comes first."""
+"""Seconds within which all requests of a commit arrive if a deletion comes first. The deletion delay is longer."""
+BEYOND_DELETION_DELAY = 6.0  # seconds; the operator waits 5 seconds (ARUBA_DELETION_DELAY) before it deletes
 DELETION_START_SECONDS = 50.0
 """Seconds after which a deletion that nothing blocks has started. It is more than all documented delays together."""
 # The keys that the connection Secret of each kind must have.
@@ -45,7 +46,7 @@ class DataHarness:
         self.rng, self.log = seeded_random(seed), self.result.log
         self.clock = LoopClock()
         self.cloud = Simulator(self.clock, seed=seed, timings=FAST)
-        self.cloud.world.set_quirks(Quirks(unsafe_defaults=True))
+        self.cloud.world.set_quirks(Quirks(unsafe_defaults=True))  # a flag that a request omits counts as true
         self.observer = CloudObserver(self.cloud.world)
         self.git = repository_of(plan.objects, self.rng)
         if self.sometimes(0.1):

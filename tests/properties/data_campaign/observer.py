@@ -56,8 +56,8 @@ class CloudObserver:
 
     def check(self) -> None:
         self._world.settle()
-        if self.restores() > self.allowed_restores:
-            raise ViolationError(f"a restore was sent {self.restores()} times, with {self.allowed_restores} consents")
+        if (sent := self.restore_request_count()) > self.allowed_restores:
+            raise ViolationError(f"a restore was sent {sent} times, with {self.allowed_restores} consents")
         for resource in self._world.store:
             if resource.id in self._must_stay and (not resource.alive or resource.state == "Deleting"):
                 raise ViolationError(f"destroyed {_describe(resource)}, although {self._must_stay[resource.id]}")
@@ -68,7 +68,7 @@ class CloudObserver:
             self._expected.remove(entry)
             self._watch(entry, resource)
 
-    def restores(self) -> int:  # how many requests to restore a database the cloud has got
+    def restore_request_count(self) -> int:
         return sum(call["path"].endswith("/restore") for call in self._world.calls.since(0))
 
     def call_count(self) -> int:

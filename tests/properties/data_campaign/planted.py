@@ -60,7 +60,7 @@ SCHEDULE_FAULTS = {
 _PLANNER = "component.engine.decide.removal:_RemovalPlanner"
 _ROLLBACK, _UNCHANGED = "component.engine.decide.irreversible", stub(lambda dependent, *_, **__: dependent)
 COMPONENT_FAULTS = {
-    "no annotation is an instruction": PlantedFault(
+    "no annotation is an instruction": PlantedFault(  # an annotation that the Component keeps if it was set by hand
         "component.model.descriptions:Kinds.instructions",
         lambda _: (),
         seed=11,

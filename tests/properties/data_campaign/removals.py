@@ -1,4 +1,4 @@
-"""The last episode of each seed: the user deletes objects, resolves what waits, and may then delete the rest."""
+"""The last episode (task) of each seed: the user deletes objects, resolves what waits, and may then delete the rest."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ import asyncio
 
 from tests.properties.data_campaign import console, situations
 from tests.properties.data_campaign.expectations import Removal
-from tests.properties.data_campaign.harness import DataHarness
+from tests.properties.data_campaign.harness import BEYOND_DELETION_DELAY, DataHarness
 from tests.properties.data_campaign.repository import (
     OTHER_TENANT,
     TENANT,
@@ -71,7 +71,7 @@ async def _await_result(harness: DataHarness, removal: Removal) -> None:
     if not all(map(removal.must_be_deleted, removal.deleted)):
         await harness.wait_and_check()
     await harness.until(find_problem)
-    await harness.wait_and_check(seconds=6.0)
+    await harness.wait_and_check(BEYOND_DELETION_DELAY)
     if "user" in git.entries and harness.password_in_cloud() != valid_password():
         raise ViolationError("the password of the application has changed")
 

@@ -1,11 +1,11 @@
-"""Episodes in which the user renames objects in Git. Each ends when the cluster matches Git again."""
+"""Episodes (tasks of the user) that rename objects in Git. Each ends when the cluster matches Git again."""
 
 from __future__ import annotations
 
 import asyncio
 from contextlib import nullcontext
 
-from tests.properties.data_campaign.harness import COMMIT_SECONDS, DataHarness
+from tests.properties.data_campaign.harness import BEYOND_DELETION_DELAY, COMMIT_SECONDS, DataHarness
 from tests.properties.data_campaign.repository import (
     DATA_KINDS,
     DATABASE_LOGIN_KINDS,
@@ -82,9 +82,8 @@ async def forget_annotation(harness: DataHarness) -> None:
     by_id = subject.kind == "DBaaSBackup" or "resource-id" in subject.annotations or harness.sometimes(0.3)
     before, old = git.manifests(), {entry: git.manifest(entry) for entry in renamed}
     if by_id:
-        subject.annotations["resource-id"] = (await harness.cluster.system.status(*identity(old[subject])))[
-            "resourceID"
-        ]
+        status = await harness.cluster.system.status(*identity(old[subject]))
+        subject.annotations["resource-id"] = status["resourceID"]
     for entry in renamed:
         reverts_name = entry.name != entry.cloud_name and entry.kind not in NAMED_IN_SPEC and harness.sometimes(0.5)
         entry.name, entry.former_name = entry.cloud_name if reverts_name else unused_name(harness, entry), None
@@ -197,8 +196,9 @@ async def _commit(harness: DataHarness, changes: list[Change]) -> None:
 
 
 async def _finish_hand_over(harness: DataHarness, since: int) -> None:
+    """Checks that the new objects have taken over the resources, without any write to the cloud."""
     await harness.until(harness.find_difference)
-    await harness.wait_and_check(seconds=6.0)
+    await harness.wait_and_check(BEYOND_DELETION_DELAY)
     await harness.until(harness.find_difference)
     harness.observer.check_no_writes(since)
 
@@ -248,7 +248,7 @@ def _choose_entries(harness: DataHarness) -> list[Entry]:
 
 
 def _deleted_with_object(harness: DataHarness) -> list[Entry]:
-    """Returns the entries whose old object cannot be released. After a release, the new object needs an adoption."""
+    """Returns the entries that are neither orphaned nor adopted. A successor of the others would need an adoption."""
     git = harness.git
     return [
         entry

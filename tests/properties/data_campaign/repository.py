@@ -10,7 +10,7 @@ from typing import NamedTuple
 from tests.support.manifests import cloud_object, ref
 from tests.support.types import Object
 
-PREFIX = "arubacloud.com/"
+PREFIX = "arubacloud.com/"  # of the Aruba operator's annotations
 KINDS_INSIDE_SERVICE = ("DBaaSDatabase", "KMSKey", "KMIP")
 """The data inside a DBaaS or KMS."""
 DATABASE_LOGIN_KINDS = ("DBaaSUser", "DBaaSGrant")
@@ -19,7 +19,7 @@ DATA_KINDS = (
     *KINDS_INSIDE_SERVICE,
 )
 TENANT, OTHER_TENANT = "ARU-000001", "ARU-000002"
-NAMED_IN_SPEC = ("DBaaSDatabase", *DATABASE_LOGIN_KINDS)
+NAMED_IN_SPEC = ("DBaaSDatabase", *DATABASE_LOGIN_KINDS)  # the spec gives their cloud name
 
 
 @dataclass(eq=False)
@@ -43,7 +43,6 @@ class Entry:
     adopted: bool = False
     has_manifest: bool = True
     """False for a resource that was made in the console and has no object."""
-
     other_namespace: str | None = None
     """Set for the object of another team, which the user cannot delete."""
 

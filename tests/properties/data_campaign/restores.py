@@ -1,4 +1,4 @@
-"""Episodes in which the user loses the cluster and follows the guide docs/operate/restore-cloud.md."""
+"""Episodes (tasks of the user) that lose the cluster and follow the guide docs/operate/restore-cloud.md."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from copy import deepcopy
 from typing import NamedTuple
 
 from tests.properties.data_campaign import renames
-from tests.properties.data_campaign.harness import DataHarness
+from tests.properties.data_campaign.harness import BEYOND_DELETION_DELAY, DataHarness
 from tests.properties.data_campaign.repository import Repository, identity
 from tests.support.checks import condition
 from tests.support.types import Object
@@ -55,7 +55,7 @@ async def restore_from(harness: DataHarness, backup: Backup, source: str) -> Non
     await forbid_adoption(harness)
     if source == "Git" and policy == "always":
         await _count_as_adopted(harness)
-    await harness.wait_and_check(seconds=6.0)
+    await harness.wait_and_check(BEYOND_DELETION_DELAY)
     await harness.until(harness.find_difference)
 
 

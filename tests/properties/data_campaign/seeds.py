@@ -1,4 +1,4 @@
-"""One seed: creates a stack without faults, runs the episodes of its plan, and ends with a removal."""
+"""One seed: creates a stack (a set of objects), runs the episodes (tasks of the user), and ends with a removal."""
 
 from __future__ import annotations
 
@@ -33,13 +33,13 @@ def draw_plan(seed: int) -> Plan:
     return Plan(stack, tuple(faults), tuple(rng.choices(list(EPISODES), list(EPISODES.values()), k=count)))
 
 
-def runs_copies(seed: int) -> bool:
+def runs_copies_variant(seed: int) -> bool:
     """Whether this seed runs the variant `copies`. That is rare, because its seeds cost twice as much."""
     return seed % 8 == 6
 
 
 async def run_seed(seed: int) -> Result:
-    if runs_copies(seed):
+    if runs_copies_variant(seed):
         return await copies.run_seed(seed)
     harness = DataHarness(draw_plan(seed), seed)
     return await harness.run(_scenario(harness))

@@ -105,9 +105,7 @@ async def _owner_with_an_obstacle(harness: DataHarness) -> Prune:
         await console.create_unmanaged(harness, tree)
     elif obstacle == "copy":
         await _let_another_team_copy(harness)
-    elif inside := [
-        entry for entry in tree if entry is not owner and entry.kind in (*DATA_KINDS, *DATABASE_LOGIN_KINDS)
-    ]:
+    elif inside := [item for item in tree if item is not owner and item.kind in (*DATA_KINDS, *DATABASE_LOGIN_KINDS)]:
         await harness.annotate(harness.rng.choice(inside), obstacle)
     return Prune([owner])
 

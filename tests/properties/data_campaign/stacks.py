@@ -47,7 +47,7 @@ ROLES = {
     "database": Role("DBaaSDatabase", "server", spec={"name": "shop"}),
     "user": Role("DBaaSUser", "server", spec={"username": "shop", "passwordFrom": PASSWORD_FROM}),
     "grant": Role("DBaaSGrant", "database", ("user",), _connection("login")),
-    "dump": Role("DBaaSBackup", "project", uses=("database", "server")),
+    "dump": Role("DBaaSBackup", "project", uses=("database", "server")),  # a backup of the database
     "second-dump": Role("DBaaSBackup", "project", uses=("database", "server")),
     "cluster": Role("KaaS", "project", NETWORK[:2], _connection("kubeconfig")),  # needs no security group
     "registry": Role("ContainerRegistry", "project", (*NETWORK, "address", "volume"), needs=("https", "egress")),

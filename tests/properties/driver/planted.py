@@ -15,7 +15,7 @@ Replace = Callable[[Any], Any]
 
 
 class PlantedFault(NamedTuple):
-    """A missing guard, and a seed that passes with the guard and fails without it."""
+    """A check (guard) that is removed from an operator, and a seed that passes with it and fails without it."""
 
     target: str
     """The function or constant as `module:name`, relative to the package `hooks`."""

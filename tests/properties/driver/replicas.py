@@ -13,7 +13,7 @@ from tests.support.system import HOOKS
 
 Message = MutableMapping[str, Any]
 MAX_CALLS_PER_SECOND = 600
-"""Calls within one second of virtual time. A dozen objects never need so many."""
+"""The limit for hook calls in one second of virtual time. Only an endless loop reaches it."""
 
 
 class DelayedDelivery:
@@ -38,7 +38,7 @@ class Replicas:
     def __init__(self, system: Any, rng: Random) -> None:
         self.responses: Counter[int] = Counter()
         self.busy_loops = 0
-        self._second = (0, 0)  # the present second, and its number of calls
+        self._second = self._calls_in_second = 0
         self._system = system
         self._rng = rng
         self._killed: list[OperatorApp] = []
@@ -57,11 +57,11 @@ class Replicas:
         await self._rng.choice(self._running).app(scope, receive, count_response)
 
     async def _throttle(self) -> None:
-        now, (second, calls) = int(self._system.clock.monotonic()), self._second
-        self._second = (now, calls + 1 if now == second else 1)
-        if self._second[1] == MAX_CALLS_PER_SECOND:
+        now = int(self._system.clock.monotonic())
+        self._second, self._calls_in_second = now, self._calls_in_second + 1 if now == self._second else 1
+        if self._calls_in_second == MAX_CALLS_PER_SECOND:
             self.busy_loops += 1
-        if self._second[1] >= MAX_CALLS_PER_SECOND:
+        if self._calls_in_second >= MAX_CALLS_PER_SECOND:
             await asyncio.sleep(1.0)
 
     def add(self) -> None:

@@ -15,7 +15,7 @@ from tests.support.waiting import until
 Log = Callable[[str], None]
 """Adds a line to the timeline of a seed."""
 SETTLE_TIMEOUT = 900.0
-"""Seconds without faults after which all must be correct. It is more than any backoff, and the timeout of a phase."""
+"""Seconds without faults after which all checks must pass. It exceeds the usual backoffs and the timeout of a phase."""
 
 
 class ViolationError(Exception):
@@ -33,7 +33,7 @@ class Result:
     """The user's actions and the faults, with their virtual times."""
     statistics: str = ""
     digest: str = ""
-    """A hash of all requests. The same seed has the same digest in every process."""
+    """A hash of all requests, printed as `trace`. The same seed has the same digest in every process."""
 
     def log(self, text: str) -> None:
         self.timeline.append(f"{asyncio.get_running_loop().time():8.2f} {text}")

@@ -26,7 +26,7 @@ class Variant(NamedTuple):
     module: str
     """The module with the function `run_seed`, relative to tests.properties."""
     faults: str = ""
-    """The table of its planted faults."""
+    """The dict of its planted faults, as `module:name`."""
     seeds_in_ci: range = range(0)
     """The seeds that `.ci/run` runs with `make campaign`."""
 
@@ -81,6 +81,6 @@ def run_from_flags(args: Namespace, seed: int) -> Result:
         return (run_with_nonsense if args.nonsense else run)(args.operator, seed)
 
 
-def command(variant: str, *flags: str) -> str:
+def command_line(variant: str, *flags: str) -> str:
     """Returns the command line that runs a variant, for the message of a failure."""
     return " ".join([os.path.relpath(sys.executable), "-m tests.properties.campaign --operator", variant, *flags])

@@ -10,7 +10,7 @@ from hooks.fakes.aruba_cloud import token_path
 from hooks.fakes.loopback import Loopback
 from tests.support.system import CLOUD
 
-MOMENTS = ("request", "response", "patch")
+WRITE_MOMENTS = ("request", "response", "patch")
 """A write is about to reach the cloud, its response is on the way back, or a patch is about to reach an object."""
 HOLD_SECONDS = 0.002
 """A request or response at which a fault is aimed waits this long, so that the fault comes first."""
@@ -29,7 +29,7 @@ class Traffic:
         return self._trace.hexdigest()[:12]
 
     async def wait_for(self, moment: str, within: float) -> Request | None:
-        """Waits for one of `MOMENTS`, and returns None if it does not come in time."""
+        """Waits for one of `WRITE_MOMENTS`, and returns None if it does not come in time."""
         future: asyncio.Future[Request] = asyncio.get_running_loop().create_future()
         self._waiting.setdefault(moment, []).append(future)
         try:

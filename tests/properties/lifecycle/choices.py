@@ -106,15 +106,15 @@ FAULTS: dict[str, Object] = {
 WRITE_ONLY_FAULTS = ("invalid", "not ready", "not found")
 """Responses that only writes get. For a read they would be false information, which no client can detect."""
 QUIRKS: dict[str, tuple[Any, ...]] = {
-    "readLag": (0.0, 3.0, 15.0),
+    "readLag": (0.0, 3.0, 15.0),  # seconds until a read shows a new resource
     "listLag": (0.0, 3.0, 20.0),
     "emptyListIs404": (False, True),
     "pageLimit": (None, 1, 2),
-    "secondDelete": (None, 202, 400, 404),
-    "thinCreate": (None, "noUri", "noStatus", "noBody", "204"),
-    "uriCasing": (False, True),
+    "secondDelete": (None, 202, 400, 404),  # the status of a repeated DELETE
+    "thinCreate": (None, "noUri", "noStatus", "noBody", "204"),  # what the response to a create lacks
+    "uriCasing": (False, True),  # URIs in responses differ in case
     "errorShape": (None, 2, 4),  # the simulator's formats of an error body
-    "neverSettle": (None, "VPC", "BlockStorage", "CloudServer"),
+    "neverSettle": (None, "VPC", "BlockStorage", "CloudServer"),  # operations on this kind never end
 }
 NO_QUIRKS: Object = {name: values[0] for name, values in QUIRKS.items()}  # the first value of each quirk turns it off
 CONSOLE_EDITS: dict[str, Object] = {

@@ -7,7 +7,7 @@ from datetime import datetime
 from typing import Any, NamedTuple
 
 from hooks.fakes.aruba_cloud.resource import Resource
-from tests.support.checks import OWNER_TAG, condition
+from tests.support.checks import OWNER_TAG, condition, is_deleting
 from tests.support.manifests import TARGETS
 from tests.support.types import Object
 
@@ -89,7 +89,7 @@ def linked_ids(server: Resource, field: str) -> set[str]:
 
 
 DETACHABLE = ("dataVolumeReferences", "elasticIPReference")
-"""References that a server gives up while it is being deleted."""
+"""References whose target a server detaches as soon as that target is being deleted."""
 
 
 class ObservedObject(NamedTuple):
@@ -137,7 +137,3 @@ class ObservedObject(NamedTuple):
         found = [self.objects[kind, ref["name"]] for ref in refs if (kind, ref["name"]) in self.objects]
         wanted = [item for item in found if field not in DETACHABLE or not is_deleting(item)]
         return {item["status"]["resourceID"] for item in wanted if item.get("status", {}).get("resourceID")}
-
-
-def is_deleting(item: Object) -> bool:
-    return "deletionTimestamp" in item["metadata"]

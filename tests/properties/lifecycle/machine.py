@@ -27,7 +27,7 @@ from tests.support.time import virtual_loop
 from tests.support.types import MERGE_PATCH_HEADERS, Object
 from tests.support.waiting import until
 
-STEPS = 14
+STEPS = 14  # in each history
 SETTLE_TIMEOUT = 2400.0
 """Seconds without faults after which all objects must be correct. It covers the timeout and the longest backoff."""
 IDLE_SECONDS = 150.0
@@ -255,7 +255,7 @@ class LifecycleMachine(RuleBasedStateMachine):
     @precondition(lambda self: self._long_waits < 3)  # long waits are expensive
     @rule()
     def wait_long(self) -> None:
-        """Waits longer than the timeout of a phase."""
+        """Waits longer than the timeout of a phase, which is 10 minutes."""
         self._long_waits += 1
         self.wait(seconds=700.0)
 
@@ -288,8 +288,8 @@ class LifecycleMachine(RuleBasedStateMachine):
         before, calls = await self._objects(), self._counter.calls.copy()
         first_minute = int(self.system.clock.monotonic() // 60)
         await asyncio.sleep(IDLE_SECONDS)
-        # A key is a name and a minute.
-        idle_calls = {key: count for key, count in (self._counter.calls - calls).items() if key[1] > first_minute}
+        new_calls = (self._counter.calls - calls).items()
+        idle_calls = {(name, minute): count for (name, minute), count in new_calls if minute > first_minute}
         assert not _above(MAX_IDLE_CALLS_PER_MINUTE, idle_calls, "hook calls while idle")
         for name, item in (await self._objects()).items():
             if condition(item, "Ready")["status"] == "True":

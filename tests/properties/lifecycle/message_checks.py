@@ -13,8 +13,8 @@ from typing import Any
 from hooks.common.times import parse_duration
 from hooks.fakes.aruba_cloud.resource import UNUSABLE_STATES
 from tests.properties.lifecycle.choices import has_foreign_tag
-from tests.properties.lifecycle.comparison import ObservedObject, is_deleting, linked_ids
-from tests.support.checks import condition, owner_tags
+from tests.properties.lifecycle.comparison import ObservedObject, linked_ids
+from tests.support.checks import condition, is_deleting, owner_tags
 
 WAITING_FOR = re.compile(r"(\w+) default/([\w-]+) (does not exist|is being deleted|has failed|is not Active yet)")
 REFERENCE = re.compile(r"(\w+) \(([A-Z]\w+) default/([\w-]+)\)")
@@ -186,9 +186,8 @@ def _check_already_exists(observed: ObservedObject) -> Iterator[str]:
 
 
 def _check_externally_deleted(observed: ObservedObject) -> Iterator[str]:
-    policy = observed.annotation("on-external-delete") or (
-        "recreate" if observed.kind in RECREATED_BY_DEFAULT else "report"
-    )
+    default = "recreate" if observed.kind in RECREATED_BY_DEFAULT else "report"
+    policy = observed.annotation("on-external-delete") or default
     if observed.resource is not None:
         yield "its resource exists"
     if policy == "recreate":
@@ -196,12 +195,9 @@ def _check_externally_deleted(observed: ObservedObject) -> Iterator[str]:
 
 
 def _check_cloud_failed(observed: ObservedObject) -> Iterator[str]:
-    if (
-        observed.resource is None
-        or observed.resource.state not in UNUSABLE_STATES
-        or observed.resource.state not in observed.message
-    ):
-        yield f"its resource is {observed.resource and observed.resource.state}"
+    state = observed.resource and observed.resource.state
+    if state not in UNUSABLE_STATES or state not in observed.message:
+        yield f"its resource is {state}"
 
 
 def _check_unknown_state(observed: ObservedObject) -> Iterator[str]:

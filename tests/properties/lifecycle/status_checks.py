@@ -11,9 +11,9 @@ from typing import Any
 
 from hooks.fakes.aruba_cloud.resource import Resource
 from tests.properties.lifecycle.choices import has_foreign_tag
-from tests.properties.lifecycle.comparison import ObservedObject, is_deleting
+from tests.properties.lifecycle.comparison import ObservedObject
 from tests.properties.lifecycle.message_checks import CHECKS_BY_REASON
-from tests.support.checks import condition, find_duplicates
+from tests.support.checks import condition, find_duplicates, is_deleting
 from tests.support.system import System
 
 

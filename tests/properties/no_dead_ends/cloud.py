@@ -21,7 +21,7 @@ from tests.support.time import EPOCH
 from tests.support.types import Object
 
 READ_LAG = 20.0
-"""The longest delay until reads show a new resource, which is shorter than the propagation window."""
+"""The most seconds until reads show a new resource, which is less than the create window of 60 seconds."""
 
 
 class CallResults(NamedTuple):
@@ -87,7 +87,7 @@ class FakeCloud(Port, CloudWithoutLimits):
             return failure
         is_hidden = path != "/projects" and self._visibility() is not ProjectVisibility.PROJECT_EXISTS
         rows = () if is_hidden else tuple(as_api_resource(row) for row in self._resources_at(path))
-        return Listing(rows, self._results.read != "incomplete", self.now())
+        return Listing(rows, complete=self._results.read != "incomplete", started=self.now())
 
     async def get_resource(
         self, tenant: str, path: str, resource_id: str, *_: object, proof: bool

@@ -248,7 +248,7 @@ Either the recorded resource belongs to another object now, or an immutable valu
 
 
 Visit = Callable[[State], bool]
-"""Is called with each state of a recovery. It returns True if the rest of the way has been checked before."""
+"""Is called with each state of a recovery. It returns True if a recovery from that state has succeeded before."""
 
 
 def recover_to_active(state: State, visit: Visit) -> str:
@@ -343,7 +343,7 @@ def _has_attachments(state: State, spec: Object, row: Object) -> bool:
     address = spec.get("elasticIPReference")
     wanted = [*(spec.get("dataVolumeReferences") or ()), *([address] if address else [])]
     staying = [item for item in wanted if "deletionTimestamp" not in state.others[item["name"]]["metadata"]]
-    return {f"of-{item['name']}" for item in staying} <= links
+    return {f"of-{item['name']}" for item in staying} <= links  # `of-NAME` is the ID of the resource of NAME
 
 
 def _describe(state: State) -> str:

@@ -35,7 +35,7 @@ FAULTS = {
 }
 """The possible results of each type of call, besides success."""
 AGE_BOUNDARIES = (-1800.0, -300.0, -30.0, 0.0, 2.2, 10.0, 60.0, 600.0, 3600.0)
-"""Seconds. Two times count as equal if their ages lie between the same boundaries."""
+"""Seconds, near the engine's delays and timeouts. Two ages between the same boundaries count as equal."""
 _TIME = re.compile(r"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?Z")
 _ID = re.compile(r"\bid\d+\b")
 

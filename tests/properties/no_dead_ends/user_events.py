@@ -1,7 +1,7 @@
 """The user's changes to the subject of a `State`, to the objects that it refers to, and to its dependent.
 
-A dependent is a child of the subject, or a server that uses the subject. Every event changes the state in place, and
-returns whether it was possible.
+The subject is the object under test, `unit-a`. A dependent is its child, or a server that uses it. Every event changes
+the state in place, and returns whether it was possible.
 """
 
 from __future__ import annotations

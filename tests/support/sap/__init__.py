@@ -27,7 +27,7 @@ DEPENDENTS = {
     "shown": "ConfigMap",
     "fixed": "ConfigMap",
 }
-"""The kinds by name. The Jobs pre-install and pre-upgrade are purged."""
+"""The kind of each object of the Component, by name. The Jobs pre-install and pre-upgrade are already deleted."""
 
 
 def recorded(kind: str, name: str) -> Object:
@@ -67,7 +67,7 @@ async def _create(user: User, item: Object) -> None:
 
 
 async def dependents(user: User) -> dict[str, Object]:
-    """Returns all of each dependent that an operator can change. A restart would show in `generation`."""
+    """Returns the objects in `DEPENDENTS` without their volatile fields. A restart would show in `generation`."""
     found = {name: await user.live(kind, name) for name, kind in DEPENDENTS.items()}
     for item in found.values():
         item.pop("status", None)

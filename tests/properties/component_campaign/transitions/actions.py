@@ -1,4 +1,7 @@
-"""What the user does with a running application, in random order, and how the user deletes it."""
+"""What the user does with a running application, in random order, and how the user deletes it.
+
+A *volume* is a PVC, or a StatefulSet or Database whose controller creates PVCs. A *version* is one state of the source.
+"""
 
 from __future__ import annotations
 
@@ -9,7 +12,7 @@ from hooks.common.clock import Random
 from hooks.component.model.names import RECONCILE_AT, ROLLBACK
 from tests.properties.component_campaign.system import check_reapply
 from tests.properties.component_campaign.transitions.harness import TransitionHarness
-from tests.properties.component_campaign.transitions.observer import IN_FLIGHT
+from tests.properties.component_campaign.transitions.observer import IN_FLIGHT_SECONDS
 from tests.properties.component_campaign.transitions.source import (
     KEEP_ANNOTATIONS,
     LOOKUP_TARGET,
@@ -47,7 +50,7 @@ class UserActions:
         if step := self._volume_rng.choice((None, None, self._replace_by_hand, self._revert_growth)):
             await step()
         if self._rng.random() < 0.6:
-            await self._settle()
+            await self._repair_and_check()
         self._arm_faults()
         await self._delete(self._rng.choice(("Background", "Foreground", "Namespace", "Orphan", "Orphan")))
 
@@ -80,7 +83,7 @@ class UserActions:
     async def _roll_back(self) -> None:
         if history := self._harness.component()["status"].get("history"):
             revision = self._rng.choice(history[:-1] or history)["revision"]  # an earlier one, if any exists
-            self._observer.amend(rolls_back=True)
+            self._observer.amend_request(rolls_back=True)
             self._needs_repair = True
             await self._harness.annotate(ROLLBACK, f"{revision}@{self._harness.cluster.clock.monotonic()}")
 
@@ -90,14 +93,14 @@ class UserActions:
         self._harness.log(f"spec.updatePolicy is {spec['updatePolicy']}")
         await self._harness.write_spec()
 
-    async def _settle(self) -> None:
+    async def _repair_and_check(self) -> None:
         """Repairs the source. The Component must then be Ready, prune what was removed, and survive a reapply."""
         harness = self._harness
         if self._needs_repair:
             self._needs_repair = False
-            self._observer.amend(rolls_back=False)
+            self._observer.amend_request(rolls_back=False)
             await harness.annotate(ROLLBACK, None)
-            await self._sleep(IN_FLIGHT)
+            await self._sleep(IN_FLIGHT_SECONDS)
             await harness.publish(harness.version.volumes)
         await harness.expect(harness.is_ready, "the Component becomes Ready")
         # A PVC that a lookup has removed from the render waits for consent.
@@ -107,12 +110,12 @@ class UserActions:
             await harness.confirm()  # the data that a rollback has brought back
         await harness.expect(lambda: not harness.leftovers(removed, deleting=False), f"{sorted(removed)} are pruned")
         await check_reapply(harness.cluster, NAMESPACE, "app")
-        await self._sleep(IN_FLIGHT)
+        await self._sleep(IN_FLIGHT_SECONDS)
 
     async def _keep_by_hand(self) -> None:
         """Annotates the first PVC of an owner, which no scaling deletes."""
         if owners := self._volumes(lambda volume: volume.kind != PVC):
-            await self._settle()
+            await self._repair_and_check()
             name, annotation = f"data-{self._rng.choice(owners).name}-0", self._rng.choice(KEEP_ANNOTATIONS)
             self._harness.log(f"{name} gets {'='.join(annotation)} by hand")
             await self._harness.kubectl.patch(PVC, name, {"metadata": {"annotations": dict([annotation])}}, NAMESPACE)
@@ -120,14 +123,14 @@ class UserActions:
 
     async def _scale_by_hand(self) -> None:
         if stateful_sets := self._volumes(lambda volume: volume.kind == "StatefulSet"):
-            await self._settle()
+            await self._repair_and_check()
             await scale_up(self._harness, self._rng.choice(stateful_sets).name)
             await self._harness.annotate(RECONCILE_AT, str(self._harness.cluster.clock.monotonic()))
 
     async def _replace_by_hand(self) -> None:
         """Scales a StatefulSet, and deletes it as the status advises before any pass has seen the new number."""
         if stateful_sets := self._volumes(lambda volume: volume.kind == "StatefulSet"):
-            await self._settle()
+            await self._repair_and_check()
             self._arm_faults()
             name = self._volume_rng.choice(stateful_sets).name
             await scale_up(self._harness, name)
@@ -142,24 +145,24 @@ class UserActions:
         harness = self._harness
         growing = self._volumes(lambda item: item.kind != "Database" and not item.recreate and not item.hidden_by)
         if growing and "rollback" in harness.spec and harness.spec.get("updatePolicy") != "Recreate":
-            await self._settle()
+            await self._repair_and_check()
             self._arm_faults()
             volume, volumes = self._volume_rng.choice(growing), harness.version.volumes
             revision = harness.component()["status"]["history"][-1]["revision"]
             harness.log(f"{volume.name} grows")
             await harness.publish(volumes | {volume.name: volume._replace(gibibytes=2)})
             await self._sleep(self._volume_rng.choice((0.2, 2.0, 30.0)))
-            self._observer.amend(rolls_back=True)
+            self._observer.amend_request(rolls_back=True)
             await harness.annotate(ROLLBACK, f"{revision}@growth")  # the text after @ makes the request unique
             await harness.expect(lambda: harness.condition().get("reason") == "RolledBack", "the rollback completes")
             await harness.publish(volumes)
-            await self._settle()
+            await self._repair_and_check()
 
     async def _create_lookup_target(self) -> None:
         """Removes PVCs from the render without any edit."""
         hidden = "ConfigMap", LOOKUP_TARGET
         if self._volumes(lambda volume: volume.hidden_by == LOOKUP_TARGET):
-            await self._settle()
+            await self._repair_and_check()
             self._harness.log("somebody creates the Secret that the lookups ask for")
             await self._harness.apply(secret(LOOKUP_TARGET))
             await self._harness.expect(lambda: hidden not in self._observer.objects, "the render follows the lookup")
@@ -167,7 +170,7 @@ class UserActions:
     async def _move(self) -> None:
         harness = self._harness
         if claims := self._volumes(lambda volume: volume.kind == PVC and not volume.hidden_by):
-            await self._settle()
+            await self._repair_and_check()
             volume = self._rng.choice(claims)
             harness.log(f"{volume.name} moves to another Component")
             await harness.publish(harness.version.volumes | {volume.name: volume._replace(moved=True)})
@@ -178,11 +181,11 @@ class UserActions:
     async def _restore(self) -> None:
         """Deletes the Component with `--cascade=orphan`, and creates it again over its objects."""
         harness = self._harness
-        await self._settle()
+        await self._repair_and_check()
         await self._delete("Orphan", may_confirm=False)
         harness.unmanaged |= {name for name, volume in harness.known.items() if volume.hidden_by}
         harness.log("the Component is created again")
-        self._observer.amend(deletion="")
+        self._observer.amend_request(deletion="")
         await harness.write_spec()
         await harness.expect(harness.is_ready, "the new Component becomes Ready")
 

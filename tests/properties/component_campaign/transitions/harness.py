@@ -1,4 +1,7 @@
-"""The user's requests to the cluster. Each request is recorded for the observer before it is sent."""
+"""The user's requests to the cluster. Each request is recorded for the observer before it is sent.
+
+A *volume* is a PVC, or a StatefulSet or Database whose controller creates PVCs. A *version* is one state of the source.
+"""
 
 from __future__ import annotations
 
@@ -6,7 +9,7 @@ from collections.abc import Callable
 
 from hooks.common.clock import Random
 from hooks.component.model.names import API_VERSION, CONFIRM
-from tests.properties.component_campaign.system import COMPONENTS
+from tests.properties.component_campaign.system import COMPONENTS_TABLE
 from tests.properties.component_campaign.transitions.observer import Request, VolumeObserver
 from tests.properties.component_campaign.transitions.source import NAMESPACE, PVC, Version, Volume, draw_volume, is_kept
 from tests.properties.driver.result import Log, until_no_problem
@@ -62,14 +65,14 @@ class TransitionHarness:
         added = volumes.keys() - before.version.volumes.keys()
         self.known |= volumes
         self.log(f"version {version.number}{', which is broken,' * broken} has {', '.join(volumes)}")
-        self.observer.amend(version=version, rolls_back=False, scaled=before.scaled | edited | added)
+        self.observer.amend_request(version=version, rolls_back=False, scaled=before.scaled | edited | added)
         await self.write_source()
 
     async def write_source(self) -> None:
         await self.apply(blueprint("app") | {"spec": {"files": self.version.files()}})
 
     async def write_spec(self) -> None:
-        self.observer.amend(rolls_back=False)
+        self.observer.amend_request(rolls_back=False)
         await self.apply(component("app", **self.spec))
 
     async def annotate(self, name: str, value: str | None) -> None:
@@ -84,7 +87,7 @@ class TransitionHarness:
 
     async def delete(self, propagation: str) -> None:
         self.log(f"deletion: {propagation}")
-        self.observer.amend(deletion=propagation)
+        self.observer.amend_request(deletion=propagation)
         path, options = f"/api/v1/namespaces/{NAMESPACE}", {}
         if propagation != "Namespace":
             path = f"/apis/{API_VERSION}/namespaces/{NAMESPACE}/components/app"
@@ -92,13 +95,13 @@ class TransitionHarness:
         response = await self.cluster.client.request("DELETE", path, json=options)
         assert response.is_success, response.text
 
-    async def lose_lease(self) -> None:
+    async def lose_lease(self) -> None:  # the Lease by which the operator detects `--cascade=orphan`
         self.log("the Lease is lost")
         name = f"component-{self.component()['metadata']['uid']}"
         await self.cluster.client.delete(f"/apis/coordination.k8s.io/v1/namespaces/{NAMESPACE}/leases/{name}")
 
     def component(self, name: str = "app") -> Object:
-        return self.cluster.api._store.get(COMPONENTS, (NAMESPACE, name)) or {}
+        return self.cluster.api._store.get(COMPONENTS_TABLE, (NAMESPACE, name)) or {}
 
     def condition(self, name: str = "app") -> Object:
         return next(iter(self.component(name).get("status", {}).get("conditions", ())), {})

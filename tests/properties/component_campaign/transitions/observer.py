@@ -15,7 +15,7 @@ from tests.properties.driver.result import Log
 from tests.support.component.running import ComponentSystem
 from tests.support.types import Object
 
-IN_FLIGHT = 20.0
+IN_FLIGHT_SECONDS = 20.0
 """Seconds for which a pass that has begun may still follow a request that the user has replaced."""
 APPLICATION_KINDS = (PVC, "StatefulSet", "Database", "ConfigMap", "Job")
 
@@ -61,7 +61,7 @@ class VolumeObserver:
             self._requests[-1] = self.request, self._clock.monotonic()
         self._requests.append((request, inf))
 
-    def amend(self, **changes: object) -> None:
+    def amend_request(self, **changes: object) -> None:
         self.record(self.request._replace(**changes))
 
     def claims(self, volume: str) -> list[Object]:
@@ -94,7 +94,7 @@ class VolumeObserver:
             self.problems.append(f"the take-over has written {name}, although it had to stop")
 
     def _check_deletion(self, claim: Object) -> None:
-        name, since = claim["metadata"]["name"], self._clock.monotonic() - IN_FLIGHT
+        name, since = claim["metadata"]["name"], self._clock.monotonic() - IN_FLIGHT_SECONDS
         self._log(f"PVC {name} is deleted")
         objections = [self._objection(claim, request) for request, until in self._requests if until >= since]
         if all(objections):

@@ -32,8 +32,8 @@ async def _take_over(harness: TransitionHarness) -> None:
     await _install(harness, manager, other_chart=difference == "chart")
     if difference == "chart":
         await harness.write_spec()
-        # 1 is the first version of the source.
-        await harness.expect(lambda: 1 in harness.observer.hook_succeeded, "another chart runs its upgrade hook")
+        number = harness.version.number
+        await harness.expect(lambda: number in harness.observer.hook_succeeded, "another chart runs its upgrade hook")
         return
     if difference == "values":
         harness.observer.takeover, harness.spec["values"] = "blocked", {"level": "debug"}
@@ -63,7 +63,7 @@ async def _install(harness: TransitionHarness, manager: str, other_chart: bool) 
 async def scale_up(harness: TransitionHarness, name: str) -> None:
     """Adds replicas as an autoscaler does. Local mode has no subresource `scale`."""
     harness.log(f"{name} is scaled to 4 replicas by hand")
-    harness.observer.amend(scaled=harness.observer.request.scaled - {name})
+    harness.observer.amend_request(scaled=harness.observer.request.scaled - {name})
     url = f"/apis/apps/v1/namespaces/{NAMESPACE}/statefulsets/{name}?fieldManager=autoscaler"
     response = await harness.cluster.client.patch(url, json={"spec": {"replicas": 4}}, headers=MERGE_PATCH_HEADERS)
     assert response.is_success, response.text

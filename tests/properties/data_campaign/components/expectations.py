@@ -2,6 +2,8 @@
 
 It states the rules of docs/reference/component-operator/deletion.md, and knows no order, no times and no status.
 A Component either stops and deletes nothing, or finishes. Then each resource must stay, or must be deleted.
+A *kept* object stays in the cluster. A *released* object is deleted, but its resource stays. The *parts* of an object
+are those that it owns, and a *placeholder* is a manifest with the annotation `moved`.
 """
 
 from __future__ import annotations
@@ -12,7 +14,7 @@ from functools import cached_property
 from tests.properties.data_campaign.components.sources import Sources
 from tests.properties.data_campaign.repository import KINDS_INSIDE_SERVICE, Entry
 
-GUARDS = ("deletion-protection", "suspend")
+BLOCKING_GUARDS = ("deletion-protection", "suspend")
 
 
 def obstacles_of(git: Sources, deleted: list[str]) -> dict[str, str]:
@@ -132,9 +134,12 @@ class ComponentRemoval:
 
     def _deleter(self, entry: Entry) -> str | None:
         """Returns the Component that deletes the entry. The data in a server is deleted with that server."""
-        # The slice has the direct owner of a database or key, and is empty for other kinds.
-        affected = [*self.git.owners(entry)[: entry.kind in KINDS_INSIDE_SERVICE], entry]
+        affected = [*self._service_of(entry), entry]
         return next((self.git.placement(item).component for item in affected if item in self.leaving), None)
+
+    def _service_of(self, entry: Entry) -> list[Entry]:
+        """Returns the DBaaS or KMS of a database or key, and nothing for other kinds."""
+        return self.git.owners(entry)[:1] if entry.kind in KINDS_INSIDE_SERVICE else []
 
     def _is_kept(self, entry: Entry) -> bool:
         """An object that is still in the source of the Component is not kept. It is an obstacle."""
@@ -146,14 +151,12 @@ class ComponentRemoval:
     def _is_released(self, entry: Entry) -> bool:
         """Whether the deletion of the object leaves its resource in the cloud."""
         owners, relevant = self.git.owners(entry), self._relevant_needs(entry)
-        owners = owners[: entry.kind in KINDS_INSIDE_SERVICE] + [  # the slice is as in `_deleter`
-            item for item in owners if item in self.leaving and item in relevant
-        ]
+        owners = self._service_of(entry) + [item for item in owners if item in self.leaving and item in relevant]
         return entry.is_kept_as_adopted or any(
             self.git.policy(item, "delete-policy") == "orphan" for item in (entry, *owners)
         )
 
     def _is_guarded(self, entry: Entry) -> bool:
-        affected = [entry, *self.git.owners(entry)[: entry.kind in KINDS_INSIDE_SERVICE]]
+        affected = [entry, *self._service_of(entry)]
         is_protected = any(self.git.policy(item, "deletion-protection") for item in affected)
         return is_protected or bool(self.git.policy(entry, "suspend"))

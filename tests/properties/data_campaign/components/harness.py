@@ -11,9 +11,9 @@ from hooks.common.clock import seeded_random
 from tests.properties.campaign.plan import Plan
 from tests.properties.component_campaign.faults import RequestFaults
 from tests.properties.component_campaign.manifests import core_object
-from tests.properties.component_campaign.system import COMPONENTS
+from tests.properties.component_campaign.system import COMPONENTS_TABLE
 from tests.properties.data_campaign.components.expectations import ComponentRemoval
-from tests.properties.data_campaign.components.sources import FIRST, KEEP_ANNOTATIONS, SECOND, Sources
+from tests.properties.data_campaign.components.sources import BASE_COMPONENT, DATA_COMPONENT, KEEP_ANNOTATIONS, Sources
 from tests.properties.data_campaign.harness import DELETION_START_SECONDS, DataHarness
 from tests.properties.data_campaign.repository import DATA_KINDS, PREFIX, Change, Entry, identity
 from tests.properties.driver.replicas import DelayedDelivery
@@ -26,7 +26,7 @@ from tests.support.system import GROUP
 from tests.support.types import Object
 
 CLOUD_DELETE_SECONDS = 12.0
-"""Seconds in which the deletion of an object would reach the cloud."""
+"""Seconds in which the deletion of an object would reach the cloud, including the deletion delay of 5 seconds."""
 DELETE_POLICY = operator_annotations({"delete-policy": "delete"})
 CORRECT_DRIFT = operator_annotations({"drift": "correct"})
 UPDATE_POLICIES = {None: 4, "Replace": 3, "Recreate": 2, "SsaMerge": 1}  # with their weights
@@ -51,12 +51,13 @@ class ComponentsHarness(DataHarness):
     def __init__(self, plan: Plan, seed: int) -> None:
         super().__init__(plan, seed)
         self.git = Sources(self.git.entries, namespace_annotations=self.git.namespace_annotations)
-        names = (FIRST, SECOND) if "hand_over" in plan.extras or self.sometimes(0.25) else (FIRST,)
+        has_two = "hand_over" in plan.extras or self.sometimes(0.25)
+        names = (BASE_COMPONENT, DATA_COMPONENT) if has_two else (BASE_COMPONENT,)
         self.git.specs = {name: self._draw_spec() for name in names}
         self._corrects_drift = self.sometimes(0.2)
         for entry in self.git:
-            if SECOND in names and self.sometimes(0.4 if entry.kind in DATA_KINDS else 0.1):
-                self.git.placement(entry).component = SECOND
+            if DATA_COMPONENT in names and self.sometimes(0.4 if entry.kind in DATA_KINDS else 0.1):
+                self.git.placement(entry).component = DATA_COMPONENT
         if self.sometimes(0.25):
             self.git.namespace_manifest_annotations = self.rng.choice(({}, DELETE_POLICY))
         self.versions: dict[str, Version] = {}
@@ -179,7 +180,7 @@ class ComponentsHarness(DataHarness):
         return self._stored(f"{plural}.{GROUP}", entry.name, self.git.namespace)
 
     def component(self, name: str) -> Object:
-        return self._stored(COMPONENTS, name)
+        return self._stored(COMPONENTS_TABLE, name)
 
     def status(self, name: str) -> Object:
         """Returns the status of a Component if it describes the present spec."""

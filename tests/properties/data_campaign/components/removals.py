@@ -1,4 +1,4 @@
-"""Episodes in which the user removes manifests or deletes Components, and then deals with what has stopped."""
+"""Episodes (tasks of the user) that remove manifests or delete Components, and then deal with what has stopped."""
 
 from __future__ import annotations
 
@@ -10,8 +10,9 @@ from unittest.mock import patch
 
 from tests.properties.data_campaign import console
 from tests.properties.data_campaign.components import upgrades
-from tests.properties.data_campaign.components.expectations import GUARDS, ComponentRemoval, obstacles_of
+from tests.properties.data_campaign.components.expectations import BLOCKING_GUARDS, ComponentRemoval, obstacles_of
 from tests.properties.data_campaign.components.harness import CLOUD_DELETE_SECONDS, ComponentsHarness
+from tests.properties.data_campaign.harness import BEYOND_DELETION_DELAY
 from tests.properties.data_campaign.repository import (
     DATA_KINDS,
     DATABASE_LOGIN_KINDS,
@@ -86,7 +87,7 @@ async def _undelete(harness: ComponentsHarness, names: list[str]) -> None:
             await Commands(harness.kubectl)(f"component undelete {name}")
 
     await harness.until(lambda: next(filter(None, map(harness.find_unapplied, names)), None))
-    await harness.wait_and_check(seconds=6.0)
+    await harness.wait_and_check(BEYOND_DELETION_DELAY)
     for name in names:
         _check_intact(harness, name)
     harness.observer.check_no_writes(since)
@@ -94,16 +95,16 @@ async def _undelete(harness: ComponentsHarness, names: list[str]) -> None:
 
 async def _lift_guards(harness: ComponentsHarness, stopped: list[str]) -> None:
     git = harness.git
-    guarded = [entry for entry in git if entry.annotations.keys() & GUARDS]
-    if not (guarded or git.namespace_annotations.keys() & GUARDS):
+    guarded = [entry for entry in git if entry.annotations.keys() & BLOCKING_GUARDS]
+    if not (guarded or git.namespace_annotations.keys() & BLOCKING_GUARDS):
         return
     for policies in (git.namespace_annotations, *(entry.annotations for entry in guarded)):
-        for name in GUARDS:
+        for name in BLOCKING_GUARDS:
             policies.pop(name, None)
     async with _deletion(harness, stopped):
         for entry in guarded:
-            await harness.annotate_by_hand(entry, {PREFIX + name: None for name in GUARDS})
-        await harness.cluster.annotate_namespace(git.namespace, dict.fromkeys(GUARDS))
+            await harness.annotate_by_hand(entry, {PREFIX + name: None for name in BLOCKING_GUARDS})
+        await harness.cluster.annotate_namespace(git.namespace, dict.fromkeys(BLOCKING_GUARDS))
 
 
 async def _add_obstacles(harness: ComponentsHarness, name: str) -> None:

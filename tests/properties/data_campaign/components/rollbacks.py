@@ -1,4 +1,4 @@
-"""Episodes with a rollback. It must finish, delete nothing in the cloud, and keep all names and protections."""
+"""Episodes (tasks of the user) with a rollback. It must finish, delete no resource, and keep names and protections."""
 
 from __future__ import annotations
 

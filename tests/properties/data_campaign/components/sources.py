@@ -13,18 +13,18 @@ from tests.support.component.app import deployment
 from tests.support.component.user import operator_annotations
 from tests.support.types import Object
 
-FIRST, SECOND = "base", "data"  # the names of the Components
+BASE_COMPONENT, DATA_COMPONENT = "base", "data"
 KEEP_ANNOTATIONS = (operator_annotations({"delete-policy": "orphan"}), {"helm.sh/resource-policy": "keep"})
 """The annotations with which a Component keeps an object."""
 NEVER_READY = yaml.safe_load(deployment("broken"))
-WITHOUT_RESOURCE = ("BackupSchedule", "DBaaSRestore")
+KINDS_WITHOUT_RESOURCE = ("BackupSchedule", "DBaaSRestore")
 
 
 @dataclass
 class Placement:
     """How one entry gets into the cluster."""
 
-    component: str | None = FIRST
+    component: str | None = BASE_COMPONENT
     """None for an object that a person or a schedule has created, or that a Component has left behind."""
     keep: dict[str, str] = field(default_factory=dict)
     """One of `KEEP_ANNOTATIONS`, or nothing."""
@@ -38,7 +38,7 @@ class Placement:
 class Sources(Repository):
     """The annotations of an entry are all that the user has set, in its manifest or by hand.
 
-    `managed` has the cloud resources of Components. The others lack `has_manifest`, so no episode renames them.
+    `managed` has the cloud resources of Components. For other entries, `has_manifest` is False, so none is renamed.
     """
 
     specs: dict[str, Object] = field(default_factory=dict)
@@ -56,7 +56,7 @@ class Sources(Repository):
         return [entry for entry in self if self.placement(entry).component == component]
 
     def resources(self) -> list[Entry]:
-        return [entry for entry in self if entry.kind not in WITHOUT_RESOURCE]
+        return [entry for entry in self if entry.kind not in KINDS_WITHOUT_RESOURCE]
 
     def parts(self, entry: Entry) -> list[Entry]:
         """A schedule counts as a part of its volume."""
@@ -84,7 +84,7 @@ class Sources(Repository):
         """Includes scheduled copies, so that a restore waits for them too."""
         return [self.manifest(entry) for entry in self.resources()]
 
-    def instructions(self, entry: Entry) -> dict[str, str]:
+    def instructions(self, entry: Entry) -> dict[str, str]:  # the user's annotations, with their full names
         return {PREFIX + name: value for name, value in entry.annotations.items()} | self.placement(entry).keep
 
     def forget(self, entry: Entry) -> None:
@@ -95,7 +95,7 @@ class Sources(Repository):
         manifests = [self._in_source(entry, component) for entry in self.inside(component)]
         places = map(self.placement, self)
         manifests += [placement.placeholders[component] for placement in places if component in placement.placeholders]
-        if component == FIRST and self.namespace_manifest_annotations is not None:
+        if component == BASE_COMPONENT and self.namespace_manifest_annotations is not None:
             manifests.append(core_object("Namespace", self.namespace, self.namespace_manifest_annotations))
         if component == self.broken:
             manifests.append(NEVER_READY)

@@ -1,4 +1,4 @@
-"""Episodes in which the user changes the sources, or annotates objects. Each ends when all Components are Ready."""
+"""Episodes (tasks of the user) that edit the sources or annotate objects. Each ends with all Components Ready."""
 
 from __future__ import annotations
 
@@ -7,15 +7,15 @@ from dataclasses import replace
 
 from tests.properties.data_campaign import renames, restores
 from tests.properties.data_campaign.components.harness import ComponentsHarness
-from tests.properties.data_campaign.components.sources import FIRST, KEEP_ANNOTATIONS, SECOND
+from tests.properties.data_campaign.components.sources import BASE_COMPONENT, DATA_COMPONENT, KEEP_ANNOTATIONS
+from tests.properties.data_campaign.harness import BEYOND_DELETION_DELAY
 from tests.properties.data_campaign.repository import DATA_KINDS, PREFIX, Entry
 from tests.properties.data_campaign.situations import GUARD_WEIGHTS, ORPHAN, PROTECT
 from tests.support.component.user import operator_annotations
 
 PAUSING_INSTRUCTIONS = ({"suspend": "true"}, {"mode": "observe"})
 HARMLESS_INSTRUCTIONS = ({"drift-policy": "report"}, {"timeout": "30m"}, {"on-external-delete": "report"})
-# Repeated ones are likelier.
-GUARDS = (PROTECT, PROTECT, PROTECT, ORPHAN, ORPHAN, *KEEP_ANNOTATIONS, KEEP_ANNOTATIONS[0])
+GUARDS = (PROTECT, PROTECT, PROTECT, ORPHAN, ORPHAN, *KEEP_ANNOTATIONS, KEEP_ANNOTATIONS[0])  # repeated for weight
 DUPLICATED_KINDS = ("BlockStorage", "ElasticIP", "Snapshot", "Backup", "KMSKey")
 """The kinds of which an upgrade adds another object."""
 
@@ -28,14 +28,14 @@ async def upgrade(harness: ComponentsHarness) -> None:
 
 
 async def reapply(harness: ComponentsHarness) -> None:
-    """Sets an instruction by hand, and lets the Component apply everything again. That may not write to the cloud."""
+    """Sets an instruction (an annotation of the Aruba operator) by hand. A reapply may not write to the cloud."""
     entry, since = harness.rng.choice(harness.git.managed()), harness.observer.call_count()
     instruction = harness.rng.choice((*PAUSING_INSTRUCTIONS, *HARMLESS_INSTRUCTIONS))
     if not instruction.keys() & entry.annotations.keys():
         await harness.annotate_by_hand(entry, {PREFIX + name: value for name, value in instruction.items()})
     for name in harness.git.specs:
         await _reconcile(harness, name)
-    await harness.wait_and_check(seconds=6.0)
+    await harness.wait_and_check(BEYOND_DELETION_DELAY)
     if instruction in PAUSING_INSTRUCTIONS:
         await harness.annotate_by_hand(entry, {PREFIX + name: None for name in instruction})
     await harness.settle()
@@ -74,12 +74,12 @@ async def guard(harness: ComponentsHarness) -> None:
 
 
 async def hand_over(harness: ComponentsHarness) -> None:
-    """Moves objects to the other Component. The placeholders stay in half of the cases."""
+    """Moves objects to the other Component. Their placeholders, manifests marked `moved`, stay in half of the cases."""
     git, since = harness.git, harness.observer.call_count()
     entries = git.managed()
     subject = harness.choose_entry(entries, DATA_KINDS)
     old = git.placement(subject).component
-    new = FIRST if old == SECOND else SECOND
+    new = BASE_COMPONENT if old == DATA_COMPONENT else DATA_COMPONENT
     tree = git.subtree(subject) if harness.sometimes(0.4) else [subject]
     moved = [entry for entry in tree if git.placement(entry).component == old]
     for entry in moved:
@@ -125,7 +125,8 @@ async def restore_database(harness: ComponentsHarness) -> None:
     """Commits a DBaaSRestore with its consent, and removes both when it has run."""
     git = harness.git
     references = {"backupReference": "dump", "databaseReference": "database"}
-    entry = Entry("restore", "DBaaSRestore", "undo", "", None, {}, references, ("dump", "database"), has_manifest=False)
+    entry = Entry("restore", "DBaaSRestore", "undo", cloud_name="", references=references, has_manifest=False)
+    entry.uses = ("dump", "database")
     git.entries[entry.role] = entry
     git.placement(entry).component = git.placement(git.entries["database"]).component
     harness.observer.allowed_restores = 1

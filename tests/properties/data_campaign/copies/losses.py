@@ -1,4 +1,4 @@
-"""Episodes in which the source or the cluster is lost."""
+"""Episodes (tasks of the user) in which the cluster is lost, or the source: the volume or database that is copied."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from tests.properties.data_campaign.copies import recovery, runs
 from tests.properties.data_campaign.copies.harness import CopiesHarness
 from tests.support.checks import condition
 
-SOURCES = ("Git", "Git", "saved objects", "saved objects with status")
+RESTORE_ORIGINS = ("Git", "Git", "saved objects", "saved objects with status")
 
 
 async def lose_source(harness: CopiesHarness) -> None:
@@ -45,7 +45,7 @@ async def recreate_source(harness: CopiesHarness) -> None:
 
 async def lose_cluster(harness: CopiesHarness, with_source: bool = False) -> None:
     """Restores the cluster from Git alone, or from saved objects that may be some nights old."""
-    source = harness.rng.choice(SOURCES)
+    source = harness.rng.choice(RESTORE_ORIGINS)
     saved = deepcopy([*await harness.cluster.system.objects(), *harness.live_schedules()])
     if source != "Git":
         await runs.run_nights(harness, harness.rng.choice((0, 1, 2)))

@@ -33,7 +33,7 @@ class Copy:
         return self.resource.alive and self.resource.state in ("Active", "Updating")
 
     @property
-    def shown_name(self) -> str:
+    def shown_name(self) -> str:  # the cloud gives a database backup a name of its own
         return self.resource.overrides.get("name", self.resource.name)
 
     def __str__(self) -> str:

@@ -6,7 +6,7 @@ from tests.properties.data_campaign.copies.harness import CopiesHarness
 from tests.properties.data_campaign.copies.observer import Copy
 from tests.properties.data_campaign.repository import Change, Entry, identity
 from tests.properties.data_campaign.situations import ORPHAN
-from tests.support.manifests import cloud_object, ref
+from tests.support.manifests import cloud_object, name_of, ref
 from tests.support.types import Object
 
 
@@ -58,12 +58,12 @@ async def _adopt(harness: CopiesHarness, copy: Copy) -> Object:
 
 
 async def _restore_volume(harness: CopiesHarness, copy: Copy, item: Object) -> None:
-    """Deletes the new volume afterwards, because it would keep the copy from retention."""
+    """Deletes the new volume afterwards, so that it cannot keep the schedule from deleting the copy."""
     git, name = harness.git, f"restored-{next(harness.numbers)}"
-    references = {"projectReference": git.entries["project"].name, f"{git.kind.lower()}Reference": identity(item)[1]}
+    references = {"projectReference": git.entries["project"].name, f"{git.kind.lower()}Reference": name_of(item)}
     spec = git.source.spec | {field: ref(target, git.namespace) for field, target in references.items()}
     volume = cloud_object("BlockStorage", name, spec, git.namespace, adoption_policy="never")
-    entry = Entry(name, "BlockStorage", name, name)
+    entry = Entry(role=name, kind="BlockStorage", name=name, cloud_name=name)
     harness.observer.expect_creation(entry)
     await harness.cluster.send(Change(before=None, after=volume))
     await harness.until_ready(volume, f"not usable: the volume from {copy}")

@@ -1,4 +1,4 @@
-"""Episodes in which the user deletes objects. Only `delete_copy` and `delete_everything` ask to destroy a copy."""
+"""Episodes (tasks of the user) that delete objects. Only `delete_copy` and `delete_everything` may destroy a copy."""
 
 from __future__ import annotations
 
@@ -97,7 +97,8 @@ async def orphan_what_waits(harness: CopiesHarness, namespace: str) -> None:
 async def delete_adopted_project(harness: CopiesHarness) -> None:
     """After a restore with the policy `always`, only the new copies would be deleted with the Project's object."""
     git = harness.git
-    await restores.replace_cluster(harness, restores.Backup(git, [], []), "Git", policy="always")
+    only_git = restores.Backup(git, objects=[], connection_secrets=[])
+    await restores.replace_cluster(harness, only_git, "Git", policy="always")
     for entry in git:
         entry.adopted = True
     await harness.settle()

@@ -1,4 +1,4 @@
-"""Episodes in which the user renames a source or a schedule."""
+"""Episodes (tasks of the user) that rename a schedule or its source, the volume or database that it copies."""
 
 from __future__ import annotations
 

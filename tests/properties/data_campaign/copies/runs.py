@@ -1,4 +1,4 @@
-"""Episodes in which the schedules run."""
+"""Episodes (tasks of the user) in which the BackupSchedules run."""
 
 from __future__ import annotations
 
@@ -42,7 +42,7 @@ async def repeat_request(harness: CopiesHarness) -> None:
 
 async def fail_run(harness: CopiesHarness) -> None:
     """The cloud fails to make the copies of one or two nights. The condition LastRunFailed must report that."""
-    await harness.cluster.system.set_quirks(createFails=harness.git.kind)
+    await harness.cluster.system.set_quirks(createFails=harness.git.kind)  # new copies end in the state Failed
     for _ in range(harness.rng.choice((1, 2))):
         earlier_count = len(harness.observer.copies)
         await _skip_to_next_run(harness)
