@@ -159,12 +159,12 @@ def run_all() -> list[Entry]:
     """Runs every situation in its own installation, in virtual time and on all processors."""
     indexes = [(chapter, at) for chapter, found in enumerate(CHAPTERS) for at in range(len(found.situations))]
     with ProcessPoolExecutor() as pool:
-        return list(pool.map(_run_at, indexes))
+        return list(pool.map(_run_at, *zip(*indexes, strict=True)))
 
 
-def _run_at(index: tuple[int, int]) -> Entry:  # positions of the chapter and of its situation
-    chapter = CHAPTERS[index[0]]
-    return run_one(chapter.title, chapter.situations[index[1]])
+def _run_at(chapter_index: int, situation_index: int) -> Entry:
+    chapter = CHAPTERS[chapter_index]
+    return run_one(chapter.title, chapter.situations[situation_index])
 
 
 def main() -> None:

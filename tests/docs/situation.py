@@ -37,8 +37,6 @@ Setup = Callable[[System], Awaitable[str | Subject]]
 
 
 class Situation(NamedTuple):
-    """A situation that leads to a message."""
-
     title: str
     reason: str
     """The reason of the condition Ready."""

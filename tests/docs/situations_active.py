@@ -7,8 +7,7 @@ from typing import Any
 
 from hooks.fakes.aruba_cloud import FAST, Timings
 from hooks.fakes.aruba_cloud.transitions import AfterSeconds
-from tests.behaviour.delete.test_still_needed import create_first_server
-from tests.docs.situation import Setup, Situation, Subject
+from tests.docs.situation import Setup, Situation
 from tests.docs.situations_creating import (
     BILLING_ERROR,
     FAST_POLLING,
@@ -16,6 +15,7 @@ from tests.docs.situations_creating import (
     NOT_READY_ERROR,
     THROTTLED_ERROR,
     VALIDATION_ERROR,
+    used_by_another_server,
 )
 from tests.support import kinds
 from tests.support.console import change_attachments, set_in_cloud
@@ -28,17 +28,17 @@ from tests.support.types import Object
 SHORT_TIMEOUT = {"arubacloud.com/timeout": "1m"}
 
 
-def tags_edited(then: Object | None = None, kind: str = "VPC") -> Setup:
-    """The tags are edited, and the PUT gets the response `then`. Without one, the update never finishes."""
+def tags_edited(then: Object | None = None) -> Setup:
+    """The VPC's tags are edited, and the PUT gets the response `then`. Without one, the update never finishes."""
 
     async def setup(system: System) -> str:
-        resource = await kinds.create_subject(system, kind)
+        resource = await kinds.create_subject(system, "VPC")
         if then is None:
-            await system.set_quirks(neverSettle=kind)  # its operations never finish
+            await system.set_quirks(neverSettle="VPC")  # its operations never finish
         else:
             await system.inject_faults({"match": {"method": "PUT", "path": f"/{resource}$"}, "then": then})
-        await system.patch(kind, kinds.name(kind), {"spec": {"tags": ["from-owner"]}})
-        return kind
+        await system.patch("VPC", "shop", {"spec": {"tags": ["from-owner"]}})
+        return "VPC"
 
     return setup
 
@@ -60,8 +60,7 @@ async def lost_with_parent(system: System) -> str:
     """The VPC is deleted in the console while its Subnet is so new that a read may not show it."""
     subnet = await kinds.create_prerequisites(system, "Subnet")
     await asyncio.sleep(65)  # the VPC is then older than the create window of 60 s
-    await system.apply(subnet)
-    await system.until(system.all_active)
+    await system.apply_until_active(subnet)
     await system.admin("DELETE", f"resources/{(await system.status('VPC', 'shop'))['resourceID']}")
     await system.annotate("VPC", "shop", reconcile_at="now")
     return "Subnet"
@@ -110,8 +109,7 @@ async def drift_being_corrected(system: System) -> str:
 
 async def group_attached_in_cloud(system: System) -> str:
     await kinds.create_subject(system, "CloudServer")
-    await system.apply(*spare_objects("CloudServer", "securityGroupReferences"))
-    await system.until(system.all_active)
+    await system.apply_until_active(*spare_objects("CloudServer", "securityGroupReferences"))
     await change_attachments(system, "securityGroupReferences", add=("next",))  # the name of the spare security group
     return "CloudServer"
 
@@ -120,13 +118,6 @@ async def invalid_annotations(system: System) -> str:
     await kinds.create_subject(system, "VPC")
     await system.annotate("VPC", "shop", delete_policy="keep", timeout="soon")
     return "VPC"
-
-
-async def volume_in_use(system: System) -> Subject:
-    second, _ = await create_first_server(system, "dataVolumeReferences")
-    await asyncio.sleep(20)
-    await system.apply(second)
-    return Subject(second["kind"], second["metadata"]["name"])
 
 
 async def moved_to_other_project(system: System) -> str:
@@ -178,7 +169,7 @@ async def api_unreachable(system: System) -> str:
 
 async def secret_is_wrong(system: System) -> str:
     await kinds.create_subject(system, "VPC")
-    await system.admin("POST", "tokens", {"clients": {"aruba-local": "another"}, "revoke": "all"})
+    await system.admin("POST", "tokens", {"clients": {"aruba-local": "another"}, "revoke": "all"})  # changes the secret
     return "VPC"
 
 
@@ -218,9 +209,10 @@ async def attach_timeout(system: System) -> str:
 SLOW_ATTACH = Timings(
     {**FAST.durations, "CloudServer": {**FAST.durations["CloudServer"], "attach": AfterSeconds(9000)}}
 )
+VOLUME_IN_USE = used_by_another_server("dataVolumeReferences")
 GROUPS_FIELD = "spec.securityGroupReferences"
 PROXY_ERROR, NO_PROJECTS = reads_fail(*EMPTY_TENANT["html"]), reads_fail(*EMPTY_TENANT["problem"])
-CHANGES = [  # each situation: title, reason of Ready, setup, and what the message must name
+CHANGES = [  # title, reason of Ready, setup, what the message must name, and a part of it to wait for
     Situation("The cloud is applying a change", "Updating", tags_edited(), must_name="spec.tags"),
     Situation(
         "The operator corrects drift", "Updating", drift_being_corrected, "spec.sizeGB", "spec", options=FAST_POLLING
@@ -261,7 +253,7 @@ CHANGES = [  # each situation: title, reason of Ready, setup, and what the messa
         options=FAST_POLLING,
     ),
     Situation(
-        "Another resource uses the volume to attach", "DependencyInUse", volume_in_use, "BlockStorage default/next"
+        "Another resource uses the volume to attach", "DependencyInUse", VOLUME_IN_USE, "BlockStorage default/next"
     ),
 ]
 

@@ -29,9 +29,8 @@ PROTECTED = {"deletion_protection": "true"}
 
 
 def annotated_subject(kind: str, **annotations: str) -> Object:
-    return kinds.subject(kind) | {
-        "metadata": kinds.subject(kind)["metadata"] | annotations_patch(**annotations)["metadata"]
-    }
+    item = kinds.subject(kind)
+    return item | {"metadata": item["metadata"] | annotations_patch(**annotations)["metadata"]}
 
 
 # Adoption
@@ -155,7 +154,7 @@ async def tags_and_response_lost(system: System) -> str:
     await system.until(lambda: kinds.resources_ever_created(system, "VPC"), within=20, every=0.1)
     [created] = await kinds.resources_ever_created(system, "VPC")
     await system.admin("POST", f"resources/{created['id']}", {"metadata": {"tags": []}})
-    await asyncio.sleep(60)
+    await asyncio.sleep(60)  # the create window, in which the operator waits for a resource with its tag
     return "VPC"
 
 
@@ -172,7 +171,7 @@ POLICY = "arubacloud.com/adoption-policy=always"
 FOREIGN_TAG_TEXT = "tag of an object outside this cluster"
 FOREIGN_BY_NAME = existing_vpcs(FOREIGN_TAGS)
 FOREIGN_BY_ID = existing_vpcs(FOREIGN_TAGS, by_id=True)
-ADOPTION = [  # each situation: title, reason of Ready, setup, and what the message must name
+ADOPTION = [  # title, reason of Ready, setup, what the message must name, and a part of it to wait for
     Situation(
         "The Namespace may not adopt",
         "AdoptionNotAllowed",

@@ -55,7 +55,7 @@ async def added_subnet_missing(system: System) -> str:
 
 WAITING_REASON = "WaitingForReferences"
 VPC = "VPC default/shop"
-WAITING = [  # each situation: title, reason of Ready, setup, and what the message must name
+WAITING = [  # title, reason of Ready, setup, what the message must name, and a part of it to wait for
     Situation("A referenced object does not exist", WAITING_REASON, vpc_missing, VPC),
     Situation("A referenced object is not Active yet", WAITING_REASON, vpc_not_ready, VPC, "Waiting until"),
     Situation("A referenced object has failed", "DependencyFailed", vpc_failed, VPC),
@@ -98,8 +98,7 @@ async def not_bootable(system: System) -> str:
     await kinds.create_prerequisites(system, "CloudServer")
     spec = {**kinds.subject("BlockStorage")["spec"], "bootable": False}
     del spec["image"]
-    await system.apply(cloud_object("BlockStorage", "shop-data", spec))
-    await system.until(system.all_active)
+    await system.apply_until_active(cloud_object("BlockStorage", "shop-data", spec))
     await system.apply(kinds.subject("CloudServer", bootVolumeReference=ref("shop-data")))
     return "CloudServer"
 
@@ -114,8 +113,7 @@ async def overlapping_subnet(system: System) -> Subject:
 
 async def another_project(system: System) -> str:
     await kinds.create_prerequisites(system, "Subnet")
-    await system.apply(cloud_object("Project", "other-shop", {"tenant": "ARU-000001"}))
-    await system.until(system.all_active)
+    await system.apply_until_active(cloud_object("Project", "other-shop", {"tenant": "ARU-000001"}))
     await system.apply(kinds.subject("Subnet", projectReference=ref("other-shop")))
     return "Subnet"
 
@@ -206,10 +204,8 @@ BY_NAMESPACE = {"environ": {"ARUBA_TENANT_POLICY": "namespace"}}
 GRANTED = {"environ": {"ARUBA_REFERENCE_POLICY": "granted"}}
 SAME_TENANT = {"environ": {"ARUBA_REFERENCE_POLICY": "same-tenant"}}
 NOT_ALLOWED, DENIED, NO_CREDENTIALS = "TenantNotAllowed", "ReferenceNotPermitted", "CredentialsUnavailable"
-LOGIN_REFUSED, CONNECTION_REFUSED = (
-    "the login at auth/approle is refused: invalid role or secret ID",
-    "the connection was refused",
-)
+LOGIN_REFUSED = "the login at auth/approle is refused: invalid role or secret ID"
+CONNECTION_REFUSED = "the connection was refused"
 TENANCY = [
     Situation(
         "The Namespace does not allow the tenant", NOT_ALLOWED, tenant_not_allowed, "'ARU-000001'", options=BY_NAMESPACE

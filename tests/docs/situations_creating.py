@@ -63,8 +63,8 @@ async def api_unreachable(system: System) -> str:
     return "VPC"
 
 
-async def response_lost(system: System) -> str:
-    """The POST succeeded, but the operator was killed before the response, and no list shows the resource yet."""
+async def kill_during_create(system: System) -> None:
+    """The POST for the VPC succeeds, but the operator is killed before the response. No list shows the VPC yet."""
     item = await kinds.create_prerequisites(system, "VPC")
     await system.set_quirks(listLag=50)  # seconds until a new resource appears in lists
     fault = {"match": {"method": "POST", "path": "/vpcs$"}, "times": 1, "then": {"delay": 1}}
@@ -73,6 +73,10 @@ async def response_lost(system: System) -> str:
     await system.until(lambda: kinds.create_requests(system, "VPC"))
     kill_operator(system)
     await asyncio.sleep(3)  # the POST, which is delayed by 1 s, is processed meanwhile
+
+
+async def response_lost(system: System) -> str:
+    await kill_during_create(system)
     restart_operator(system)
     return "VPC"
 
@@ -129,11 +133,16 @@ async def foreign_owner_tag(system: System) -> str:
     return "VPC"
 
 
-async def address_in_use(system: System) -> Subject:
-    second, _ = await create_first_server(system, "elasticIPReference")
-    await asyncio.sleep(20)
-    await system.apply(second)
-    return Subject(second["kind"], second["metadata"]["name"])
+def used_by_another_server(field: str) -> Setup:
+    """A second server refers in this field to an object that the first server uses."""
+
+    async def setup(system: System) -> Subject:
+        second_server, _ = await create_first_server(system, field)
+        await asyncio.sleep(20)
+        await system.apply(second_server)
+        return Subject("CloudServer", second_server["metadata"]["name"])
+
+    return setup
 
 
 async def just_applied(system: System) -> str:
@@ -171,7 +180,8 @@ NOT_READY_ERROR = problem(400, "CloudServer.Create.InvalidStatus", detail="bootV
 THROTTLED_ERROR = {**problem(429, "Too Many Requests"), "headers": {"retry-after": "30"}}
 FORBIDDEN_ERROR = problem(403, "Forbidden", detail="User is not authorized to perform the operation on the resource.")
 VALIDATION_ERROR = field_error("Name", "is not liked")
-CREATING = [  # each situation: title, reason of Ready, setup, and what the message must name
+ADDRESS_IN_USE = used_by_another_server("elasticIPReference")
+CREATING = [  # title, reason of Ready, setup, what the message must name, and a part of it to wait for
     Situation("The operator is about to create it", "Creating", just_applied),
     Situation("The cloud has just accepted the request", "Created", in_state("InCreation")),
     Situation("The cloud is creating it", "Provisioning", in_state("InCreation"), must_name="InCreation"),
@@ -218,7 +228,7 @@ CREATING = [  # each situation: title, reason of Ready, setup, and what the mess
     Situation(
         "The resource has another object's tag", "AlreadyExists", foreign_owner_tag, "<id>", "tag", options=FAST_POLLING
     ),
-    Situation("Another resource uses a dependency", "DependencyInUse", address_in_use, "ElasticIP default/next"),
+    Situation("Another resource uses a dependency", "DependencyInUse", ADDRESS_IN_USE, "ElasticIP default/next"),
     Situation("The volume does not allow the restore", "ConsentMissing", no_consent, "allow-restore", options=RESTORES),
     Situation(
         "The result of a restore is unknown",

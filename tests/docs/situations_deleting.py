@@ -13,12 +13,13 @@ from tests.docs.situations_creating import (
     FORBIDDEN_ERROR,
     THROTTLED_ERROR,
     VALIDATION_ERROR,
+    kill_during_create,
     problem,
 )
 from tests.support import kinds
 from tests.support.empty_tenant import EMPTY_TENANT, another_project, faults_hiding_project
 from tests.support.faults import forbid, is_selection
-from tests.support.manual_calls import kill_operator, restart_operator
+from tests.support.manual_calls import restart_operator
 from tests.support.system import CLOUD, System
 from tests.support.types import Object
 
@@ -115,13 +116,7 @@ async def takes_too_long(system: System) -> str:
 
 async def create_outcome_unknown(system: System) -> str:
     """The response to the POST was lost, and then the object was deleted."""
-    item = await kinds.create_prerequisites(system, "VPC")
-    await system.set_quirks(listLag=50)  # seconds until a new resource appears in lists
-    await system.inject_faults({"match": {"method": "POST", "path": "/vpcs$"}, "times": 1, "then": {"delay": 1}})
-    await system.apply(item)
-    await system.until(lambda: kinds.create_requests(system, "VPC"))
-    kill_operator(system)
-    await asyncio.sleep(3)  # the POST, which is delayed by 1 s, is processed meanwhile
+    await kill_during_create(system)
     await system.delete("VPC", "shop")
     restart_operator(system)
     return "VPC"
@@ -146,7 +141,7 @@ async def no_projects_listed(system: System) -> str:
     await system.apply(another_project())
     await kinds.create_subject(system, "VPC")
     await asyncio.sleep(20)
-    await system.inject_faults(*EMPTY_TENANT["problem"])
+    await system.inject_faults(*EMPTY_TENANT["problem"])  # each request gets a 404 in the API's format
     await system.delete("VPC", "shop")
     return "VPC"
 
@@ -169,7 +164,7 @@ async def lists_are_refused(system: System) -> str:
 
 
 DEFAULT_VPC_ERROR = problem(400, "Bad Request", detail="cannot delete default VPC")
-DELETING = [  # each situation: title, reason of Ready, setup, and what the message must name
+DELETING = [  # title, reason of Ready, setup, what the message must name, and a part of it to wait for
     Situation("Dependents are deleted first", "ChildrenExist", has_children, must_name="Subnet default/shop"),
     Situation("Its owner must wait", "WaitingForOwner", is_deleted_with_its_owner, must_name="VPC default/shop"),
     Situation("Its source must wait", "WaitingForSource", is_deleted_with_its_source, "BlockStorage default/"),

@@ -15,9 +15,8 @@ ANNOTATE_COMMAND = re.compile(r"kubectl .*\bannotate .*(?:arubacloud\.com|cs\.sa
 
 def test_temporary_annotations_have_a_field_manager_that_flux_keeps() -> None:
     (flag,) = Applier(Tool.FLUX).kubectl_flags
-    pages = {str(path.relative_to(TOP)) for pattern in PAGES for path in TOP.glob(pattern)} - set(
-        PAGES_WITH_LASTING_POLICIES
-    )
+    pages = {str(path.relative_to(TOP)) for pattern in PAGES for path in TOP.glob(pattern)}
+    pages -= set(PAGES_WITH_LASTING_POLICIES)
     blocks = (step.text.replace("\\\n", "") for page in pages for step in steps(page))
     commands = [command for block in blocks for command in ANNOTATE_COMMAND.findall(block)]
     assert commands

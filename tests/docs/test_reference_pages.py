@@ -29,7 +29,10 @@ def page(kind: str) -> str:
 
 
 def rows(text: str, title: str) -> dict[str, list[str]]:
-    """The table below a heading, by its first cell. That cell and the column "Can it change?" lose their links."""
+    """Returns the table below a heading, by its first cell. That cell and the column "Can it change?" lose their links.
+
+    In the Spec of a cloud kind, the other cells are the type (0), "Can it change?" (1) and the description (2).
+    """
     section = text.split(f"## {title}\n")[1].split("\n## ", maxsplit=1)[0]
     cells = [
         [c.strip() for c in re.split(r"(?<!\\)\|", line)[1:-1]] for line in section.splitlines() if line[:1] == "|"
@@ -77,7 +80,7 @@ def test_every_field_has_its_row(kind):
 
 def test_a_row_shows_type_default_requirement_and_mutability():
     spec = documented_rows("BlockStorage", "Spec")
-    assert spec["sizeGB"][:2] == ["int32, default `20`", "increase only"]  # the cells: type, mutability, description
+    assert spec["sizeGB"][:2] == ["int32, default `20`", "increase only"]
     assert spec["sizeGB"][2].endswith("16384)")  # the maximum
     assert spec["type"][:2] == ["`Standard` or `Performance`", "until created"]
     assert spec["projectReference"][:2] == ["[Project](project.md), required", "rename only"]

@@ -37,6 +37,9 @@ class Browser:
         assert response.is_success, response.text
         return response.json()["value"]
 
+    async def visit(self, url: str) -> None:
+        await self.post("url", url=url)
+
     async def evaluate(self, expression: str) -> Any:
         return await self.post("execute/sync", script=f"return {expression}", args=[])
 

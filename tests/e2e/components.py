@@ -25,6 +25,7 @@ from hooks.component.render.pool import WorkerPool
 from hooks.component.settings import Settings
 from hooks.manifests import all_controllers
 from hooks.server import assembly
+from hooks.server.lifecycle import DRAIN_TIMEOUT
 from tests.e2e.controlplane.cluster import ControlPlane, merge_patch
 from tests.e2e.metacontroller import install_operator, metacontroller, serving
 from tests.support.component.app import AppUser
@@ -50,9 +51,9 @@ class Replica:
         self._operator = self._assemble(**settings)
 
     async def stop(self) -> None:
-        await self._operator.limiter.drain(2.0)
+        await self._operator.limiter.drain(DRAIN_TIMEOUT)
         for close in self._operator.closing:
-            await close(Deadline(SystemClock().monotonic() + 2.0))
+            await close(Deadline(SystemClock().monotonic() + DRAIN_TIMEOUT))
 
     def _assemble(self, **settings: Any) -> assembly.OperatorApp:
         kube, http = self._clients

@@ -2,19 +2,20 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection
 from functools import partial
 
 from tests.e2e.install_environment import InstallEnvironment, replace_metacontroller_chart
-from tests.e2e.pages import skip_command, walk
+from tests.e2e.pages import follow_page, skip_command
 
 HELM_GUIDE = "docs/operate/install-with-helm.md"
-GUIDE = "docs/operate/install.md"
-REFERENCE = "docs/reference/installation.md"
-UPGRADE = "docs/operate/upgrade.md"
-UNINSTALL = "docs/operate/uninstall.md"
+INSTALL_GUIDE = "docs/operate/install.md"
+INSTALL_REFERENCE = "docs/reference/installation.md"
+UPGRADE_GUIDE = "docs/operate/upgrade.md"
+UNINSTALL_GUIDE = "docs/operate/uninstall.md"
 INSTALL_SECTION = ["1. Install the Aruba operator"]
 BUNDLED_METACONTROLLER = "metacontroller:\n  enabled: true\n"
-TREE = """
+PROJECT_TREE = """
 apiVersion: arubacloud.com/v1alpha1
 kind: Project
 metadata: {name: shop, namespace: default}
@@ -32,32 +33,33 @@ spec: {tenant: ARU-000001, region: ITBG-Bergamo, projectReference: {name: shop, 
 """
 """A Project with two cloud resources in it."""
 TREE_KINDS = "projects,vpcs,elasticips"
+INSTALLING_COMMANDS = ("helm install aruba", "rollout status", "aruba-hooks doctor")
+"""Without these commands, the guide only prepares Metacontroller, the Secrets and aruba-values.yaml."""
 
 
-async def install_with_helm(env: InstallEnvironment, *without: str) -> str:
+async def install_with_helm(env: InstallEnvironment, skip: Collection[str] = ()) -> str:
     """Installs the Aruba operator and a separate Metacontroller, and returns the output of the guide's commands.
 
-    Commands that contain one of the texts in `without` are left out.
+    Commands that contain one of the texts in `skip` are left out.
     """
-    await walk(env, REFERENCE, ["Use your own Metacontroller"], {"oci://": partial(replace_metacontroller_chart, env)})
-    instead, sections = dict.fromkeys(without, skip_command), [*INSTALL_SECTION, "Check the result"]
-    return await walk(
-        env,
-        HELM_GUIDE,
-        sections,
-        instead,
-        edit=lambda _name, text: env.with_simulator_url(text.replace(BUNDLED_METACONTROLLER, "")),
-    )
+    instead = {"oci://": partial(replace_metacontroller_chart, env)}
+    await follow_page(env, INSTALL_REFERENCE, ["Use your own Metacontroller"], instead)
+
+    def edit_values(_name: str, text: str) -> str:
+        return env.with_simulator_url(text.replace(BUNDLED_METACONTROLLER, ""))
+
+    sections = [*INSTALL_SECTION, "Check the result"]
+    return await follow_page(env, HELM_GUIDE, sections, dict.fromkeys(skip, skip_command), edit_values)
 
 
 async def upgrade_with_helm(env: InstallEnvironment, skipped: str = "component-operator") -> None:
     """Follows the upgrade guide for one operator. `skipped` is the release of the other."""
-    await walk(env, UPGRADE, ["Upgrade with Helm instead"], {f"helm upgrade {skipped} ": skip_command})
+    await follow_page(env, UPGRADE_GUIDE, ["Upgrade with Helm instead"], {f"helm upgrade {skipped} ": skip_command})
 
 
-async def create_objects_and_wait(env: InstallEnvironment) -> None:
-    """Creates a Project with a VPC and an ElasticIP from the file tree.yaml, and waits until they are Ready."""
-    env.write("tree.yaml", TREE)
+async def create_project_tree(env: InstallEnvironment) -> None:
+    """Writes PROJECT_TREE to the file tree.yaml, applies it, and waits until the objects are Ready."""
+    env.write("tree.yaml", PROJECT_TREE)
     await env.sh("kubectl apply -f tree.yaml && kubectl wait --for=condition=Ready -f tree.yaml --timeout=90s")
 
 

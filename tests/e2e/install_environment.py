@@ -31,17 +31,17 @@ from tests.support.types import Object
 from tests.support.waiting import REAL_TIMEOUT, Waiting
 from tools.charts import merge_values
 
-DEFINITIONS = os.environ.get("METACONTROLLER_CRDS") or str(
+METACONTROLLER_CRDS = os.environ.get("METACONTROLLER_CRDS") or str(
     TOP / "helm/aruba-cloud-operator/charts/metacontroller/crds/kinds.yaml"
 )
-KEYS = {"client-id": "aruba-local", "client-secret": "aruba-local-secret"}  # the simulated cloud's API key
+API_KEY = {"client-id": "aruba-local", "client-secret": "aruba-local-secret"}  # of the simulated cloud
 
 
 FAST_FLAGS = ["--discovery-interval=1s", "--client-go-qps=500", "--client-go-burst=1000", "--workers=20"]
 """Flags with which Metacontroller does not slow the tests down."""
 
 
-METACONTROLLER = """
+METACONTROLLER_MANIFESTS = """
 apiVersion: v1
 kind: Namespace
 metadata: {name: metacontroller, labels: {pod-security.kubernetes.io/enforce: restricted}}
@@ -144,7 +144,7 @@ class InstallEnvironment(AdminShell):
         self.cloud = cloud
         self.kube = node.kube
         self.simulator_client = AsyncClient(base_url=f"{cloud}{ADMIN_PATH}", timeout=30)
-        write_files(folder, KEYS)
+        write_files(folder, API_KEY)
 
     def read_logs(self) -> str:
         """Returns the end of the log of each Pod."""
@@ -184,8 +184,8 @@ async def install_environment(folder: Path) -> AsyncIterator[InstallEnvironment]
 
 async def install_metacontroller(env: InstallEnvironment, flags: list[str] = FAST_FLAGS) -> None:
     """Installs what Metacontroller's own chart does: CRDs, an account with all permissions, and a StatefulSet."""
-    await env.sh(f"kubectl apply --server-side -f {DEFINITIONS}")
-    env.write("metacontroller.yaml", METACONTROLLER.replace("FLAGS", json.dumps(flags)))
+    await env.sh(f"kubectl apply --server-side -f {METACONTROLLER_CRDS}")
+    env.write("metacontroller.yaml", METACONTROLLER_MANIFESTS.replace("FLAGS", json.dumps(flags)))
     await env.sh("kubectl apply -f metacontroller.yaml && kubectl -n metacontroller rollout status sts/metacontroller")
 
 

@@ -15,7 +15,7 @@ Replacements = Mapping[str, Callable[[str], Awaitable[str]]]
 """For a part of a command's text, the function that runs in its place and returns the output."""
 
 
-async def walk(
+async def follow_page(
     env: AdminShell,
     page: str,
     sections: list[str],

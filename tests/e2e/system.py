@@ -24,6 +24,7 @@ from hooks.common.telemetry.log import create_logger
 from hooks.common.telemetry.metrics import Metrics
 from hooks.fakes.aruba_cloud import FAST, Simulator
 from hooks.manifests import composite_controllers, metacontroller_rbac, webhooks_rbac
+from hooks.server.lifecycle import DRAIN_TIMEOUT
 from tests.e2e.controlplane.cluster import ControlPlane
 from tests.e2e.metacontroller import install_operator, metacontroller
 from tests.process.local.system import RealTimeSystem
@@ -104,7 +105,7 @@ async def _start_webhooks(stack: AsyncExitStack, system: RealSystem) -> str:
         telemetry=Telemetry(create_logger(system.log, "info", system.clock.now), Metrics("aruba")),
     )
     system.operator = operator
-    stack.push_async_callback(operator.limiter.drain, 2.0)
+    stack.push_async_callback(operator.limiter.drain, DRAIN_TIMEOUT)
 
     async def count_passes(scope: Any, receive: Any, send: Any) -> None:
         body = bytearray()

@@ -26,8 +26,8 @@ from tests.e2e.test_deploy_published import (
     WRONG_PASSWORD,
     ChartClient,
     basic_auth,
+    isolate_helm_configuration,
     published_charts,
-    use_own_configuration,
 )
 from tests.support.waiting import until
 
@@ -50,7 +50,7 @@ async def type_into_helm(line: str, user: str = "") -> None:
 @asynccontextmanager
 async def failed_download(remedy: Remedy, _tool: Tool) -> AsyncIterator[ScriptedProblem]:
     with TemporaryDirectory() as folder, pytest.MonkeyPatch.context() as monkeypatch:
-        async with published_charts(shell := use_own_configuration(Path(folder), monkeypatch)):
+        async with published_charts(shell := isolate_helm_configuration(Path(folder), monkeypatch)):
             is_registry = remedy is remedies.LOG_IN_TO_REGISTRY
             source = f"oci://{shell.registry}/charts/web --plain-http" if is_registry else "ours/web --version 1.0.0"
             if remedy is remedies.PULL_CHART:
@@ -64,7 +64,7 @@ async def failed_download(remedy: Remedy, _tool: Tool) -> AsyncIterator[Scripted
                 return read_printed(printed[0], [remedy])
 
             async def run(line: str) -> None:
-                await type_into_helm(line, f"{USER}\n" * is_registry)
+                await type_into_helm(line, user=f"{USER}\n" if is_registry else "")
                 next_source = "web-1.0.0.tgz" if remedy is remedies.PULL_CHART else source
                 printed[0] = await shell.run_cli(f"deploy web {next_source} -o yaml")
 

@@ -13,6 +13,7 @@ from contextlib import asynccontextmanager
 from contextvars import ContextVar
 from functools import partial
 from pathlib import Path
+from typing import NamedTuple
 
 import pytest
 import yaml
@@ -35,6 +36,7 @@ HELM = (
     "helm upgrade --install component-operator helm/component-operator -n ops --create-namespace --force-conflicts "
     f"{VALUES},metacontroller.enabled=true,image.repository=component-operator,hookAuth.mode=none"
 )
+"""Ends with the list of `--set`, so that a case can append values."""
 WEBHOOKS = "-n ops deployment/component-operator-hooks"
 SELECTOR = "-n ops -l app.kubernetes.io/component=hooks"
 DEPLOY_SHOP = f"""kubectl apply -f - <<'END'
@@ -151,13 +153,17 @@ def refusal(remedy: Remedy, title: str, prepare: str, command: str, check: str, 
     return Case(remedy, title, partial(refusal_problem, prepare, command, remedy, check, **options))
 
 
-SHORT_TIMEOUT = "-p 'spec: {hooks: {finalize: {webhook: {timeout: 1s}}}}'"
-EDITED = (f"kubectl patch compositecontroller components.core.cs.sap.com --type=merge {SHORT_TIMEOUT}", "a timeout of")
-"""This and the following pairs have a command that causes a problem, and a part of the finding of `doctor`."""
-OBSERVING = (f"kubectl set env {WEBHOOKS} COMPONENT_MODE=observe", "mode is observe")
-STOPPED = (f"kubectl scale {WEBHOOKS} --replicas=0", "scaled to 0")
-NO_ROLE = ("kubectl delete clusterrolebinding component-operator-hooks", "of the operator lacks")
-NO_IMAGE = (f"kubectl set image {WEBHOOKS} hooks=missing && kubectl delete rs {SELECTOR}", "Pods are not ready")
+class Damage(NamedTuple):
+    command: str
+    symptom: str  # a part of the finding of `doctor`
+
+
+SHORT_TIMEOUT = "--type=merge -p 'spec: {hooks: {finalize: {webhook: {timeout: 1s}}}}'"
+EDITED = Damage(f"kubectl patch compositecontroller components.core.cs.sap.com {SHORT_TIMEOUT}", "a timeout of")
+OBSERVING = Damage(f"kubectl set env {WEBHOOKS} COMPONENT_MODE=observe", "mode is observe")
+STOPPED = Damage(f"kubectl scale {WEBHOOKS} --replicas=0", "scaled to 0")
+NO_ROLE = Damage("kubectl delete clusterrolebinding component-operator-hooks", "of the operator lacks")
+NO_IMAGE = Damage(f"kubectl set image {WEBHOOKS} hooks=missing && kubectl delete rs {SELECTOR}", "Pods are not ready")
 NEW_TOKEN = f"""
 kubectl -n ops patch secret component-hook-token -p "stringData: {{token: t$(openssl rand -hex 32)}}"
 kubectl delete pods {SELECTOR} && kubectl rollout status {WEBHOOKS}
@@ -180,16 +186,16 @@ UNSERVED_GROUP = """aruba-hooks install --operator aruba --registry registry.exa
   --client-id-file client-id --client-secret-file client-secret --set enableGroups.keys=true
 kubectl -n aruba-system set env deployment/aruba-cloud-operator-hooks ARUBA_KIND_GROUPS=none"""
 """Enables the group `keys` in the chart, and then turns all groups off in the webhooks alone."""
-SEQUENCES = {
+SEQUENCES = {  # see `finding` and `refusal` for the order of the arguments
     "other context": [
-        finding(remedies.RUN_HELM, "setting", f"{HELM},options.mode=observe\n{OTHER_CONTEXT}", OBSERVING[1],
+        finding(remedies.RUN_HELM, "setting", f"{HELM},options.mode=observe\n{OTHER_CONTEXT}", OBSERVING.symptom,
               flags="--kubeconfig other --context prod"),
-        finding(remedies.RUN_INSTALL, "edited", f"aruba-hooks install\n{EDITED[0]}", EDITED[1]),
+        finding(remedies.RUN_INSTALL, "edited", f"aruba-hooks install\n{EDITED.command}", EDITED.symptom),
     ],
     "helm": [
-        finding(remedies.RUN_HELM, "edited", f"{HELM}\n{EDITED[0]}", EDITED[1]),
+        finding(remedies.RUN_HELM, "edited", f"{HELM}\n{EDITED.command}", EDITED.symptom),
         finding(remedies.RUN_HELM, "stopped", *STOPPED),
-        finding(remedies.RUN_HELM, "paused", f"{HELM},controller.replicas=0", STOPPED[1]),
+        finding(remedies.RUN_HELM, "paused", f"{HELM},controller.replicas=0", STOPPED.symptom),
         finding(remedies.RUN_HELM, "role", *NO_ROLE),
         finding(remedies.RUN_HELM, "inactive", f"{HELM},compositeControllers.enabled=false",
                 "Controller .* is missing"),
@@ -211,7 +217,8 @@ SEQUENCES = {
         finding(remedies.INSTALL, "uninstalled", "", "operators are not installed", flags=""),
     ],
     "install": [
-        finding(remedies.RUN_INSTALL, "setting", f"{INSTALL}\n{DEPLOY_SHOP}{OBSERVING[0]}\n{CONFLICT}", OBSERVING[1]),
+        finding(remedies.RUN_INSTALL, "setting", f"{INSTALL}\n{DEPLOY_SHOP}{OBSERVING.command}\n{CONFLICT}",
+                OBSERVING.symptom),
         finding(remedies.RUN_INSTALL, "stopped", *STOPPED),
         finding(remedies.RUN_INSTALL, "metacontroller", "kubectl -n ops delete sts metacontroller", "was not found"),
         finding(remedies.DESCRIBE_PODS, "image", *NO_IMAGE, shows="ImagePull", repair=f"{INSTALL} --force-conflicts"),

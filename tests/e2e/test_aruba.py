@@ -19,13 +19,14 @@ from tests.support.schedules import SCHEDULE, copy_names, schedule
 from tests.support.shared_scenarios import SCENARIOS
 
 pytestmark = pytest.mark.real_time
+NO_CHANGES, ERROR, CHANGES = 0, 1, 2  # the exit codes of `plan --detailed-exitcode`
 
 
 @pytest.mark.parametrize("name", SCENARIOS)
 @pytest.mark.sample(3)
 async def test_the_scenario_passes(name: str, cluster: ControlPlane, tmp_path: Path) -> None:
     async with real_system(cluster, tmp_path) as system:
-        await check_result(system, name)
+        await check_result(system, name)  # runs it, and compares with results.json
         assert "refused a request" not in system.log.getvalue()
 
 
@@ -64,7 +65,7 @@ def project(tenant="ARU-1", **metadata):
 
 
 async def test_plan_reports_the_results_of_dry_runs(cluster, tmp_path, capsys, monkeypatch):
-    async def plan(exit_code_wanted, items, *more):  # 0: no changes, 1: an error, 2: changes
+    async def plan(exit_code_wanted, items, *more):
         file = tmp_path / "plan.json"
         file.write_text(json.dumps({"kind": "List", "items": items}))
         arguments = ["plan", "-f", str(file), "--kubeconfig", str(cluster.admin), "--detailed-exitcode", *more]
@@ -77,14 +78,13 @@ async def test_plan_reports_the_results_of_dry_runs(cluster, tmp_path, capsys, m
         for name, value in system.environ.items():
             monkeypatch.setenv(name, value)
         namespace = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "not-yet"}}
-        assert "1 to add" in await plan(2, [namespace, project(namespace="not-yet")])
-        assert '"not-yet" not found' in await plan(1, [project(namespace="not-yet")])
+        assert "1 to add" in await plan(CHANGES, [namespace, project(namespace="not-yet")])
+        assert '"not-yet" not found' in await plan(ERROR, [project(namespace="not-yet")])
         assert await system.get("Project", "planned") is None
-        await system.apply(project())
-        await system.until(system.all_active)
-        assert "No changes" in await plan(0, [project()])
-        assert "immutable" in await plan(1, [project("ARU-2")])
-        output = await plan(1, [project(lables={"a": "b"})])  # a deliberate typo
+        await system.apply_until_active(project())
+        assert "No changes" in await plan(NO_CHANGES, [project()])
+        assert "immutable" in await plan(ERROR, [project("ARU-2")])
+        output = await plan(ERROR, [project(lables={"a": "b"})])  # a deliberate typo
         assert ("metadata.lables" in output, "ARU-1" in output) == (True, False)
-        assert "1 to destroy" in await plan(2, [project()], "--delete")
+        assert "1 to destroy" in await plan(CHANGES, [project()], "--delete")
         assert "deletionTimestamp" not in (await system.get("Project", "planned"))["metadata"]

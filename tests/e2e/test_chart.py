@@ -43,12 +43,12 @@ REFUSED = [
 
 
 async def test_all_objects_are_accepted_and_the_policies_are_enforced(cluster: ControlPlane) -> None:
-    # ON enables the chart's optional objects.
+    # BASE has the values that the chart requires, and ON enables its optional objects.
     items = [item for item in render(merge_values(BASE, ON)) if item["kind"] not in WITHOUT_CRD]
     async with cluster.client() as kube:
-        await install(kube)
+        await install(kube)  # the Aruba operator's CRDs and roles
         for item in items:
-            await apply(kube, _collection_of(item), item, "helm")
+            await apply(kube, _collection_of(item), item, manager="helm")
         try:
             for item in items:
                 if item["kind"] == "ValidatingAdmissionPolicy":
@@ -68,11 +68,11 @@ async def test_the_objects_of_every_way_to_install_are_accepted(cluster: Control
         for namespace in ("platform", "aruba-system"):
             await apply(kube, PATHS["Namespace"], bare_object("Namespace", namespace))
         seen = set()
-        for values in MODES.values():
+        for values in MODES.values():  # the values of each way to install
             for item in render(values):
                 text = json.dumps(item, sort_keys=True)
                 if item["kind"] not in WITHOUT_CRD and text not in seen:
-                    await apply(kube, _collection_of(item), item, "helm", dry=True)
+                    await apply(kube, _collection_of(item), item, manager="helm", dry=True)
                 seen.add(text)
         assert len(seen) > 60  # the modes really differ
 

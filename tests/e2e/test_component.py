@@ -14,7 +14,7 @@ from hooks.component.model.names import API_VERSION
 from tests.e2e.components import install_components, real_components, run_concurrently
 from tests.e2e.controlplane.cluster import ControlPlane
 from tests.e2e.controlplane.kubelet import kubelet
-from tests.e2e.histories.kills import Router
+from tests.e2e.histories.kills import ReplicaRouter
 from tests.e2e.metacontroller import BINARY
 from tests.support import skips
 from tests.support.component import (
@@ -65,7 +65,7 @@ async def test_values_that_python_cannot_parse_are_refused(cluster: ControlPlane
     """Needs the real Metacontroller, because the simulated one is written in Python too."""
     async with real_components(cluster, tmp_path) as user:
         await scenarios_limits.deep_values(user, levels=1200)  # beyond Python's default recursion limit of 1000
-        await scenarios_limits.deep_values(user, levels=3000, padding=200_000)
+        await scenarios_limits.deep_values(user, levels=3000, padding=200_000)  # the call then exceeds SMALL_BODY
 
 
 async def test_the_largest_status_that_is_accepted_can_be_stored(cluster: ControlPlane, tmp_path: Path) -> None:
@@ -109,8 +109,7 @@ async def test_a_component_with_all_fields_waits_and_can_be_deleted(cluster: Con
         await user.apply(deepcopy(BLUEPRINTS["full"]), deepcopy(COMPONENTS["full"]))
         await user.until_state("Pending/Retrying", "component-sample", "default/database is not found")
         for kind in ("Component", "Blueprint"):
-            await user.delete(kind, f"{kind.lower()}-sample")
-            await user.until_gone(kind, f"{kind.lower()}-sample")
+            await user.delete_and_wait(kind, f"{kind.lower()}-sample")
 
 
 async def test_a_refused_change_of_a_claim_loses_nothing(cluster: ControlPlane, tmp_path: Path) -> None:
@@ -145,7 +144,7 @@ async def test_ordinary_edits_are_applied_or_come_with_advice(cluster: ControlPl
 async def test_rollbacks_and_ignored_fields_work_while_webhooks_are_killed(
     cluster: ControlPlane, tmp_path: Path
 ) -> None:
-    router = Router(cluster)
+    router = ReplicaRouter(cluster)
     async with real_components(cluster, tmp_path, router.with_default) as user, kubelet(cluster):
         async with router.killing("default", seed=1) as killed:
             await run_concurrently(user, scenarios_daily.SCENARIOS)
@@ -165,6 +164,4 @@ async def test_the_events_of_a_component_and_its_objects_are_accepted(cluster: C
         await user.restart_hooks(events="all")
         await user.apply(blueprint("reported", config_map("reported"), role), component("reported"))
         await user.until(recorded)
-        for kind in ("Component", "Blueprint"):
-            await user.delete(kind, "reported")
-            await user.until_gone(kind, "reported")
+        await remove(user, "reported")

@@ -44,8 +44,8 @@ async def test_objects_are_applied_in_a_remote_cluster_with_a_token(
 ) -> None:
     async with audited_components(cluster, tmp_path) as audited, remote_cluster.client() as admin:
         remote = User(admin, SystemClock())
-        # Without a Namespace: a ClusterRoleBinding.
-        await remote.apply(bare_object("ServiceAccount", "guest"), binding("guest", "", cluster_role="cluster-admin"))
+        cluster_role_binding = binding("guest", namespace="", cluster_role="cluster-admin")
+        await remote.apply(bare_object("ServiceAccount", "guest"), cluster_role_binding)
         kubeconfig = await remote_cluster.account_kubeconfig("default", "guest")
         await scenarios.objects_in_a_remote_cluster(audited, remote, kubeconfig.read_text())
 
@@ -60,13 +60,13 @@ async def test_lookups_reach_a_remote_cluster_with_a_client_certificate(
         await scenarios.lookups_in_two_clusters(audited, remote, remote_cluster.user_kubeconfig("visitor", "visitors"))
 
 
-async def _walk(cluster: ControlPlane, folder: Path, page: str) -> None:
-    await asyncio.to_thread(GuideReader(folder, KUBECONFIG=str(cluster.admin)).walk, page)
+async def _follow_page(cluster: ControlPlane, folder: Path, page: str) -> None:
+    await asyncio.to_thread(GuideReader(folder, KUBECONFIG=str(cluster.admin)).follow_page, page)
 
 
 async def test_the_page_on_teams_works(cluster: ControlPlane, tmp_path: Path) -> None:
     async with real_components(cluster, tmp_path):
-        await _walk(cluster, tmp_path, "docs/operate/teams-components.md")
+        await _follow_page(cluster, tmp_path, "docs/operate/teams-components.md")
 
 
 @pytest.mark.sample(0)
@@ -80,5 +80,5 @@ async def test_the_page_on_remote_clusters_works(
 ) -> None:
     (tmp_path / "admin.kubeconfig").symlink_to(remote_cluster.admin)
     async with real_components(cluster, tmp_path) as user, remote_cluster.client() as admin:
-        await _walk(cluster, tmp_path, "docs/apps/other-cluster.md")
+        await _follow_page(cluster, tmp_path, "docs/apps/other-cluster.md")
         assert await User(admin, user.clock).get("ConfigMap", "greeting", "shop") is None

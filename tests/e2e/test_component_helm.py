@@ -13,7 +13,7 @@ from tests.e2e.controlplane.cluster import ControlPlane
 from tests.e2e.controlplane.kubelet import Kubelet, kubelet
 from tests.e2e.histories.compare import compare_histories
 from tests.e2e.install_environment import AdminShell
-from tests.e2e.pages import walk
+from tests.e2e.pages import follow_page
 from tests.support.artifacts import ArtifactServer, serving_artifacts
 from tests.support.component.app import AppUser, deployment, manifest
 from tests.support.component.runs import with_helm_annotations
@@ -130,12 +130,12 @@ class ShopRelease(AdminShell):
     async def pod_templates(self) -> list[Object]:
         return [(await self.live(kind))["spec"]["template"] for kind in ("Deployment", "StatefulSet")]
 
-    async def variables(self) -> set[str]:
+    async def env_names(self) -> set[str]:
         return {item["name"] for pod in await self.pod_templates() for item in pod["spec"]["containers"][0]["env"]}
 
 
 async def test_a_release_is_taken_over_and_given_back(cluster: ControlPlane, tmp_path: Path) -> None:
-    # The second case is like Helm 3, and has no values.
+    # A template would print this size with an exponent if it were a float. The second case is like Helm 3.
     cases = {"server-side": "--set size=20260101", "client-side": "--server-side=false"}
     async with real_components(cluster, tmp_path) as user, kubelet(cluster) as node, serving_artifacts() as server:
         shops = {ShopRelease(cluster, tmp_path / name, user, node): flags for name, flags in cases.items()}
@@ -154,25 +154,25 @@ async def _take_over_and_give_back(shop: ShopRelease, flags: str, server: Artifa
     await shop.sh(f"kubectl create namespace {shop.namespace}")
     await until(lambda: shop.user.get("ServiceAccount", "default", shop.namespace))
     await shop.sh(f"helm install shop {url} {flags} && helm upgrade shop {url} {flags}")
-    before = await shop.passwords(), await shop.pod_templates()
+    passwords, templates = await shop.passwords(), await shop.pod_templates()
 
-    await walk(shop, PAGE, TAKEOVER_SECTIONS)
-    assert (await shop.passwords(), await shop.pod_templates()) == before
+    await follow_page(shop, PAGE, TAKEOVER_SECTIONS)
+    assert (await shop.passwords(), await shop.pod_templates()) == (passwords, templates)
     assert shop.hook_runs() == ["install", "upgrade"]
 
     await shop.sh(f"kubectl component deploy shop {url} --reuse-values --set debug=false")
-    assert await shop.variables() == {"MODE", "TRACE"}
+    assert await shop.env_names() == {"MODE", "TRACE"}
     assert list((await shop.live("Secret", "generated"))["data"]) == ["password"]
     # Helm made the revisions 1 and 2.
     assert {pod["metadata"]["annotations"]["revision"] for pod in await shop.pod_templates()} == {"3"}
-    assert await shop.passwords() == before[0]
+    assert await shop.passwords() == passwords
 
     shop.write("values.yaml", {"debug": False})
-    await walk(shop, PAGE, ["Undo"], {"charts.example": lambda command: shop.sh(with_local_url(command))})
-    # Only the password that `lookup` finds survives an upgrade by Helm.
-    assert (await shop.passwords())[0] == before[0][0]
+    await follow_page(shop, PAGE, ["Undo"], {"charts.example": lambda command: shop.sh(with_local_url(command))})
+    # Only the first password, which `lookup` finds, survives an upgrade by Helm.
+    assert (await shop.passwords())[0] == passwords[0]
     await shop.sh(f"helm upgrade shop {url} --set debug=false,trace=false")
-    assert await shop.variables() == {"MODE"}
+    assert await shop.env_names() == {"MODE"}
     assert shop.hook_runs() == ["install", *["upgrade"] * 4]  # three upgrades by Helm, and one by the Component
     assert "component-hooks" not in await shop.sh("kubectl get secrets")
     await shop.user.delete("Namespace", shop.namespace)
@@ -186,7 +186,7 @@ async def test_a_webhook_and_a_token_come_after_what_they_need(cluster: ControlP
         token | {"metadata": {"name": name, "annotations": {"kubernetes.io/service-account.name": name}}}
         for name in accounts
     ]
-    files = chart(
+    files = chart(  # in the order of these file names, the installation would fail
         a=WEBHOOK,
         b=yaml.safe_dump_all(tokens),
         c="---\n".join(manifest("ServiceAccount", name) for name in accounts),

@@ -8,9 +8,9 @@ import pytest
 import yaml
 
 from hooks.component.names import ACCOUNT, KEY_SECRET, NAMESPACE
-from tests.e2e.helm_installation import GUIDE, HELM_GUIDE, UNINSTALL, upgrade_with_helm
+from tests.e2e.helm_installation import HELM_GUIDE, INSTALL_GUIDE, UNINSTALL_GUIDE, upgrade_with_helm
 from tests.e2e.install_environment import InstallEnvironment, install_environment, install_metacontroller
-from tests.e2e.pages import skip_command, walk
+from tests.e2e.pages import follow_page, skip_command
 from tests.support.pages import TOP
 from tests.support.releases import RELEASES, extract_release
 
@@ -34,37 +34,37 @@ async def test_the_guides_install_restrict_upgrade_and_uninstall(tmp_path: Path)
     """One cluster for the whole page, because each way to uninstall must leave it fit for the next installation."""
     async with install_environment(tmp_path) as env:
         await install_metacontroller(env)
-        await walk(env, HELM_GUIDE, ["2. Install the Component operator"], edit=_for_this_cluster)
+        await follow_page(env, HELM_GUIDE, ["2. Install the Component operator"], edit=_for_this_cluster)
         await _deploy_first_component(env)
-        await walk(env, "docs/reference/security.md", ["Run the Component operator without cluster-admin"])
+        await follow_page(env, "docs/reference/security.md", ["Run the Component operator without cluster-admin"])
         await env.sh(f"kubectl -n {NAMESPACE} rollout status deployment/{ACCOUNT}")
         await _check_restricted_operator(env)
         password = await env.sh(GET_PASSWORD)
 
         refusal = await env.sh(f"helm uninstall {RELEASE}", fails=True)
         # The page quotes the message.
-        assert (TOP / UNINSTALL).read_text().split("```text\n")[1].split("```")[0].strip() in refusal
-        await walk(env, UNINSTALL, ["If Helm refuses to uninstall"])
+        assert (TOP / UNINSTALL_GUIDE).read_text().split("```text\n")[1].split("```")[0].strip() in refusal
+        await follow_page(env, UNINSTALL_GUIDE, ["If Helm refuses to uninstall"])
         await upgrade_with_helm(env, skipped="aruba")
-        await walk(env, UNINSTALL, ["Component operator: keep the applications"])
+        await follow_page(env, UNINSTALL_GUIDE, ["Component operator: keep the applications"])
         assert await env.sh("kubectl get -f shop.yaml -o jsonpath='{..metadata.finalizers}'") == ""
         assert await env.sh(GET_PASSWORD) == password
 
         await env.sh("kubectl -n shop delete secret database")
-        await walk(env, WITHOUT_HELM, ["3. Install the Component operator"], edit=_for_this_cluster)
+        await follow_page(env, WITHOUT_HELM, ["3. Install the Component operator"], edit=_for_this_cluster)
         # Metacontroller's calls failed until the Pod was ready. A new label ends its backoff.
         wake_and_read = (
             f"kubectl -n shop label component shop --overwrite wake=$RANDOM > /dev/null; sleep 1; {GET_PASSWORD}"
         )
         assert await env.until(lambda: env.sh(wake_and_read)) == password, "the key has outlived the release"
         await env.sh("kubectl delete -f shop.yaml")
-        await walk(env, WITHOUT_HELM, ["Undo"], {"delete -k aruba": skip_command})
+        await follow_page(env, WITHOUT_HELM, ["Undo"], {"delete -k aruba": skip_command})
         assert await env.sh(GET_PASSWORD) == ""
 
         await env.sh(f"helm install {RELEASE} ./helm/component-operator --values component-values.yaml --wait")
         await env.sh("kubectl apply -f shop.yaml")
         await env.until(lambda: env.sh(GET_PASSWORD))
-        await walk(env, UNINSTALL, ["Component operator: delete the applications"])
+        await follow_page(env, UNINSTALL_GUIDE, ["Component operator: delete the applications"])
         assert await env.sh(GET_PASSWORD) == ""
         remaining = await env.sh("kubectl get crd,compositecontrollers,clusterroles,roles,deployments -A -o name")
         assert "component" not in remaining
@@ -73,12 +73,12 @@ async def test_the_guides_install_restrict_upgrade_and_uninstall(tmp_path: Path)
 async def prepare_installation(env: InstallEnvironment) -> None:
     """Creates the Namespace, the token and the values, but installs nothing."""
     skipped = {"helm install": skip_command, "rollout status": skip_command}
-    await walk(env, HELM_GUIDE, ["2. Install the Component operator"], skipped, _for_this_cluster)
+    await follow_page(env, HELM_GUIDE, ["2. Install the Component operator"], skipped, _for_this_cluster)
 
 
 async def _deploy_first_component(env: InstallEnvironment) -> None:
-    await walk(env, HELM_GUIDE, ["3. Prepare a Namespace for Components"])
-    await walk(env, GUIDE, ["Deploy a first Component"])
+    await follow_page(env, HELM_GUIDE, ["3. Prepare a Namespace for Components"])
+    await follow_page(env, INSTALL_GUIDE, ["Deploy a first Component"])
 
 
 def _for_this_cluster(name: str, text: str) -> str:
@@ -141,25 +141,25 @@ spec: {sourceRef: {blueprint: {name: chart}}}
 async def test_the_released_version_is_upgraded_in_place(tmp_path: Path) -> None:
     """Its chart and its webhooks install two Components. The new ones continue both, and write to no object."""
     old = extract_release(RELEASES[-1], tmp_path / "old", "helm", "hooks")
-    source = [{"name": "PYTHONSAFEPATH", "value": "1"}, {"name": "PYTHONPATH", "value": str(old)}]
+    use_old_code = [{"name": "PYTHONSAFEPATH", "value": "1"}, {"name": "PYTHONPATH", "value": str(old)}]
     versions = "kubectl -n shop get secrets,configmaps -o jsonpath='{..metadata.resourceVersion}'"
     operations = "kubectl -n shop get components -o jsonpath='{..status.operation.stage}'"
     async with install_environment(tmp_path) as env:
         await install_metacontroller(env)
         await prepare_installation(env)
-        env.write("source.yaml", {"controller": {"extraEnv": source}})
+        env.write("old.yaml", {"controller": {"extraEnv": use_old_code}})
         await env.sh(
-            f"helm install {RELEASE} {old}/helm/component-operator -f component-values.yaml -f source.yaml --wait"
+            f"helm install {RELEASE} {old}/helm/component-operator -f component-values.yaml -f old.yaml --wait"
         )
         await _deploy_first_component(env)
         env.write("chart.yaml", CHART)
         await env.sh("kubectl apply -f chart.yaml")
         await env.sh("kubectl -n shop wait --for=condition=Ready components --all --timeout=120s")
         before = await env.sh(versions)
-        assert await env.sh(operations) == "", "the old webhooks run"  # they write no status.operation
+        assert await env.sh(operations) == "", "only the new webhooks write status.operation"
 
-        without_old_source = "--set-json 'controller.extraEnv=[]'"
-        await env.sh(f"helm upgrade {RELEASE} ./helm/component-operator --reuse-values {without_old_source} --wait")
+        without_old_code = "--set-json 'controller.extraEnv=[]'"
+        await env.sh(f"helm upgrade {RELEASE} ./helm/component-operator --reuse-values {without_old_code} --wait")
         wake_and_read = (
             f"kubectl -n shop label components --all --overwrite wake=$RANDOM > /dev/null; sleep 1; {operations}"
         )

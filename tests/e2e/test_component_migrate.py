@@ -19,7 +19,7 @@ from hooks.component.manifests import crds
 from hooks.component.model.names import SAP_OPERATOR_NAME
 from tests.e2e.controlplane.processes import background_process
 from tests.e2e.install_environment import InstallEnvironment, install_environment, install_metacontroller
-from tests.e2e.pages import walk
+from tests.e2e.pages import follow_page
 from tests.e2e.test_component_install import prepare_installation
 from tests.support import sap
 from tests.support.component.app import AppUser
@@ -30,7 +30,7 @@ from tests.support.waiting import REAL_TIMEOUT, until
 pytestmark = pytest.mark.real_time
 
 PAGE = "docs/apps/from-sap.md"
-BINARY = os.environ.get("SAP_OPERATOR", "")
+SAP_BINARY = os.environ.get("SAP_OPERATOR", "")
 DELETE = "kubectl delete component/{0} blueprint/{0} --timeout=60s"
 
 
@@ -39,32 +39,32 @@ async def test_the_migration_and_its_undo_change_no_object(tmp_path: Path) -> No
         user = AppUser(env.kube, SystemClock(), env.read_logs, restart_hooks=None)
         await _install_sap_crds(env)
         with _running_sap_operator(env):
-            await (_roll_out(env, user) if BINARY else sap.create_recorded_objects(user, _disable_job_controller))
+            await (_roll_out(env, user) if SAP_BINARY else sap.create_recorded_objects(user, _disable_job_controller))
             await env.sh("kubectl rollout status deployment/web")
             before = await _snapshot(user)
             await install_metacontroller(env)
             await prepare_installation(env)
-            await walk(
+            await follow_page(
                 env, PAGE, ["1. Replace the CRDs", "2. Install this operator in observe mode"], edit=_one_replica
             )
-            await env.until(lambda: sap.forecasts(user))
-            await walk(env, PAGE, ["3. Read the forecast"])
+            await env.until(lambda: sap.forecasts(user))  # the Events that say what the operator would do
+            await follow_page(env, PAGE, ["3. Read the forecast"])
             assert "releaseService" not in await user.status()
-            if BINARY:
+            if SAP_BINARY:
                 await _deploy_component(user, "beside")
                 await env.sh(DELETE.format("beside"))
-        await walk(env, PAGE, ["4. Stop SAP's operator", "5. Switch this operator on", "Check the result"])
+        await follow_page(env, PAGE, ["4. Stop SAP's operator", "5. Switch this operator on", "Check the result"])
         await user.until_status("Ready", "All objects are ready", REAL_TIMEOUT)
         assert await _snapshot(user) == before
         await _reapply(env, user)
         before["records"] = (await _snapshot(user))["records"]  # the reapply has changed their times
         await _deploy_component(user, "new")
 
-        await walk(env, PAGE, ["Undo"])
+        await follow_page(env, PAGE, ["Undo"])
         finalizers = await env.sh("kubectl get components,blueprints -o jsonpath='{.items[*].metadata.finalizers[*]}'")
         assert finalizers.split() == [SAP_OPERATOR_NAME] * 4  # two Components and their Blueprints
         with _running_sap_operator(env):
-            if BINARY:
+            if SAP_BINARY:
                 await user.until_status("Ready", "successfully reconciled", REAL_TIMEOUT)
                 await env.sh(DELETE.format("new"))
                 assert await user.get("ConfigMap", "new") is None
@@ -117,8 +117,8 @@ async def _install_sap_crds(env: InstallEnvironment) -> None:
 
 
 def _running_sap_operator(env: InstallEnvironment) -> AbstractContextManager[object]:
-    command = BINARY, "--metrics-bind-address=0", "--health-probe-bind-address=0"
-    return background_process(command, env.folder / "sap.log", env=env.environ) if BINARY else nullcontext()
+    command = SAP_BINARY, "--metrics-bind-address=0", "--health-probe-bind-address=0"
+    return background_process(command, env.folder / "sap.log", env=env.environ) if SAP_BINARY else nullcontext()
 
 
 async def _complete_job(env: InstallEnvironment, job: str) -> None:

@@ -41,14 +41,13 @@ async def test_components_follow_flux_and_http_sources(
         chosen = real_flux(user, artifacts, definitions, cluster, tmp_path) if BINARY else nullcontext(simulated)
         async with chosen as flux:
             await scenarios.flux_comes_later(flux)
-            async with asyncio.TaskGroup() as group:
+            async with asyncio.TaskGroup() as group:  # FORGED needs statuses that only the simulated controller writes
                 for group_of_scenarios, controller in ((scenarios.WITH_FLUX, flux), (scenarios.FORGED, simulated)):
                     for scenario in group_of_scenarios:
                         group.create_task(scenario(controller), name=scenario.__name__)
 
             for name in (yaml.safe_load(text)["metadata"]["name"] for text in definitions):
-                await user.delete("CustomResourceDefinition", name)
-                await user.until_gone("CustomResourceDefinition", name)
+                await user.delete_and_wait("CustomResourceDefinition", name)
         deleted = await user.client.delete("/apis/core.cs.sap.com/v1alpha1/namespaces/default/components")
         for item in deleted.json()["items"]:
             await user.until_gone("Component", item["metadata"]["name"])

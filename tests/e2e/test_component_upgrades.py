@@ -9,6 +9,7 @@ import asyncio
 from collections.abc import Awaitable, Callable
 from contextlib import AsyncExitStack
 from pathlib import Path
+from typing import NamedTuple
 
 import pytest
 import yaml
@@ -43,7 +44,7 @@ from tests.support.waiting import REAL_TIMEOUT, until
 
 pytestmark = pytest.mark.real_time
 
-RANDOM = "{{ randAlphaNum 8 | lower }}"
+RANDOM_TEXT = "{{ randAlphaNum 8 | lower }}"
 DELETES_CLAIMS = {"persistentVolumeClaimRetentionPolicy": {"whenDeleted": "Delete", "whenScaled": "Delete"}}
 SHORT_TIMEOUT = "3s"
 """Helm's timeout for what never becomes ready."""
@@ -60,7 +61,7 @@ class Release:
         self.is_helm = namespace.startswith("helm-")
         self._cluster, self._folder = cluster, folder / namespace
         self._count = 0
-        self.spec: Object = {}
+        self.component_spec: Object = {}
 
     async def deploy(self, *manifests: str, helm_timeout: str = "", **annotations: str) -> str:
         """Installs or upgrades a chart with these templates. Returns the error, or an empty text."""
@@ -96,8 +97,8 @@ class Release:
         await until(is_reported)
 
     async def _deploy_component(self, source: Object, annotations: Object) -> str:
-        meta = {"name": "app", "namespace": self.namespace}
-        await self.user.apply(component("app", **self.spec) | {"metadata": meta | {"annotations": annotations}})
+        meta = {"name": "app", "namespace": self.namespace, "annotations": annotations}
+        await self.user.apply(component("app", **self.component_spec) | {"metadata": meta})
 
         async def result() -> list[str] | None:
             status = (await self.get("Component", "app")).get("status", {})
@@ -123,7 +124,7 @@ class Release:
 
 async def random_triggers(release: Release) -> object:
     """Returns the number of ReplicaSets after an upgrade with random values, and whether a new Job has run."""
-    manifests = workload("web", pod_annotations={"rollme": RANDOM}), job(f"migrate-{RANDOM}")
+    manifests = workload("web", pod_annotations={"rollme": RANDOM_TEXT}), job(f"migrate-{RANDOM_TEXT}")
     assert not await release.deploy(*manifests)
     jobs = await release.uids("jobs", "/apis/batch/v1")
     assert not await release.deploy(*manifests)
@@ -179,7 +180,7 @@ async def larger_volumes(release: Release) -> object:
 
 
 async def refused_volumes(release: Release) -> object:
-    """Returns whether each error explains the refusal, and the size that the other objects have got."""
+    """Returns whether each error explains the refusal, and the last size that reached the ConfigMap."""
     deploy = await _deploy_database(release, "fixed")
     advice = ["cannot shrink" in await deploy("1Gi"), "StorageClass fixed of" in await deploy("3Gi")]
     return advice, (await release.get("ConfigMap", "conf"))["data"]["text"]
@@ -235,7 +236,7 @@ async def _claims_of_successor(release: Release, old_uid: str) -> set[str]:
 
 
 async def advised_replacement(release: Release) -> None:
-    """The Component is suspended, so that no pass sees the third replica."""
+    """The user deletes the StatefulSet as advised. The Component is suspended while the third replica is added."""
     user, namespace = release.user, release.namespace
     assert not await release.deploy(database(replicas=1, **DELETES_CLAIMS))
     assert "--cascade=orphan" in await release.deploy(database(replicas=1, serviceName="other", **DELETES_CLAIMS))
@@ -264,7 +265,7 @@ async def advised_replacement_with_pods(release: Release) -> None:
 async def rollback_during_a_growth(release: Release) -> None:
     """A finalizer holds the old StatefulSet until the rollback is requested."""
     user, namespace = release.user, release.namespace
-    release.spec = {"rollback": {"history": 5, "automatic": False}}
+    release.component_spec = {"rollback": {"history": 5, "automatic": False}}
     for replicas in (2, 4):
         assert not await release.deploy(database("1Gi", "expands", replicas=replicas, **DELETES_CLAIMS))
     before, old = await _bind_claims(release, count=4), await release.get("StatefulSet", "db")
@@ -288,18 +289,25 @@ async def rollback_during_a_growth(release: Release) -> None:
 
 REPLACEMENTS = (advised_replacement, advised_replacement_with_pods, rollback_during_a_growth)
 """Cases that Helm does not have."""
+
+
+class Outcomes(NamedTuple):
+    helm: object
+    component: object
+
+
 CASES = {
-    random_triggers: ((2, True), (2, True)),
-    renamed_under_a_quota: ((["", ""], 1), (["", ""], 1)),
-    chart_tests: (True, True),
-    new_config: (1, 3),
-    new_autoscaler: (1, 3),
-    larger_volumes: (([True, True], ["2Gi", "2Gi"]), ([False, False], ["3Gi", "3Gi"])),
-    refused_volumes: (([False, False], "3Gi"), ([True, True], "2Gi")),
-    claim_without_a_pod: (True, False),
-    rollouts_that_wait_for_a_person: (True, False),
+    random_triggers: Outcomes(helm=(2, True), component=(2, True)),
+    renamed_under_a_quota: Outcomes(helm=(["", ""], 1), component=(["", ""], 1)),
+    chart_tests: Outcomes(helm=True, component=True),
+    new_config: Outcomes(helm=1, component=3),
+    new_autoscaler: Outcomes(helm=1, component=3),
+    larger_volumes: Outcomes(helm=([True, True], ["2Gi", "2Gi"]), component=([False, False], ["3Gi", "3Gi"])),
+    refused_volumes: Outcomes(helm=([False, False], "3Gi"), component=([True, True], "2Gi")),
+    claim_without_a_pod: Outcomes(helm=True, component=False),
+    rollouts_that_wait_for_a_person: Outcomes(helm=True, component=False),
 }
-"""What each case returns with Helm, and with a Component."""
+"""What each case must return. Its docstring says what the values mean."""
 
 
 async def test_a_component_upgrades_as_helm_does_or_better(tmp_path: Path) -> None:

@@ -31,9 +31,9 @@ async def test_a_removed_api_version_blocks_nothing(cluster: ControlPlane, tmp_p
         await take_over(Gadgets(user, name), partial(install, name, CHART, flags))
 
     async def corrected_chart(user: AppUser, name: str) -> None:
-        gadgets = Gadgets(user, name)
+        gadgets = Gadgets(user, name)  # a CRD of this scenario, with the API versions OLD and NEW
         await gadgets.install()
-        await install(name, chart(old=gadgets.manifest(OLD, "a")), "", {})
+        await install(name, chart(old=gadgets.manifest(OLD, "a")), flags="", values={})
         await gadgets.remove_old_version()
         await gadgets.deploy(1, gadgets.manifest(NEW, "a", {"extra": 2}))  # as revision 1
         assert await gadgets.spec("a") == {"extra": 2, "mode": "auto"}

@@ -63,10 +63,9 @@ async def test_an_update_that_arrives_after_the_deletion_creates_nothing(policy:
         clock = SystemClock()
         client, deadline = DynamicClient(kube, clock, "component-operator.cs.sap.com"), Deadline(clock.monotonic() + 60)
         served = await client.resources(deadline)
-        writer = DependentWriter(
-            client, served, owner_id("cluster", "default", "app"), False, clock, deadline, Advisor(), default_kinds()
-        )  # False is `create_namespaces`
-        create = Step(WriteAction.CREATE, build_record(role), (), role)
+        owner, create_namespaces = owner_id("cluster", "default", "app"), False
+        writer = DependentWriter(client, served, owner, create_namespaces, clock, deadline, Advisor(), default_kinds())
+        create = Step(WriteAction.CREATE, build_record(role), dependent=role)
         live, kind = (await writer.apply([create])).live[role.key], served.find(*role.key[:2])  # by group and kind
         assert not isinstance(await client.delete(kind, live, deadline), Stale)
         result = await writer.apply([create._replace(action=WriteAction.UPDATE, live=live)])

@@ -25,8 +25,8 @@ from tests.support.waiting import until
 
 pytestmark = pytest.mark.real_time
 
-GROUP = "whole-status.example"
-"""No other test of the shared cluster uses these kinds."""
+COPY_GROUP = "whole-status.example"
+"""The API group of the copies of our CRDs, so that changing them affects no other test of the shared cluster."""
 ATOMIC_STATUS: Object = {"f:status": {}}
 KINDS = [  # the file of a CRD, a valid spec, and a text field of the status
     ("crds/projects.yaml", {"tenant": "ARU-000001"}, "resourceID"),
@@ -39,16 +39,16 @@ class StoredObject:
 
     def __init__(self, kube: AsyncClient, definition: Object, spec: Object) -> None:
         names = definition["spec"]["names"]
-        self.kube, self.path = kube, f"/apis/{GROUP}/v1alpha1/namespaces/default/{names['plural']}/shop"
-        self.header = {"apiVersion": f"{GROUP}/v1alpha1", "kind": names["kind"], "metadata": {"name": "shop"}}
+        self.kube, self.path = kube, f"/apis/{COPY_GROUP}/v1alpha1/namespaces/default/{names['plural']}/shop"
+        self.header = {"apiVersion": f"{COPY_GROUP}/v1alpha1", "kind": names["kind"], "metadata": {"name": "shop"}}
         self.manifest = {**self.header, "spec": spec}
 
     async def live(self) -> Object:
         return dict((await self.kube.get(self.path)).json())
 
-    async def apply(self, item: Object, manager: str, part: str = "", **params: str) -> Response:
+    async def apply(self, item: Object, manager: str, subresource: str = "", **params: str) -> Response:
         headers, params = {"Content-Type": "application/apply-patch+yaml"}, {"fieldManager": manager, **params}
-        return await self.kube.patch(self.path + part, params=params, content=json.dumps(item), headers=headers)
+        return await self.kube.patch(self.path + subresource, params=params, content=json.dumps(item), headers=headers)
 
     async def create(self) -> None:
         """Applies the manifest, as soon as the new CRD is served."""
@@ -65,10 +65,10 @@ class StoredObject:
 
 
 async def install_crd_copy(kube: AsyncClient, text: str) -> Object:
-    """Installs a CRD in the API group of these tests, and returns it."""
+    """Installs a CRD in COPY_GROUP, and returns it."""
     definition = yaml.safe_load(text)
-    definition["metadata"]["name"] = f"{definition['spec']['names']['plural']}.{GROUP}"
-    definition["spec"]["group"] = GROUP
+    definition["metadata"]["name"] = f"{definition['spec']['names']['plural']}.{COPY_GROUP}"
+    definition["spec"]["group"] = COPY_GROUP
     definition["spec"]["names"] |= {"shortNames": [], "categories": []}
     return await apply(kube, PATHS["CustomResourceDefinition"], definition)
 
@@ -98,7 +98,7 @@ async def test_an_object_of_an_earlier_release_keeps_its_status(
                 response = await stored.apply(manifest, "gitops")
                 assert (response.status_code, response.json()["status"]) == (200, first), response.text
 
-            # A part cannot replace the record of the resource by mistake.
+            # A partial status cannot replace the record of the resource by mistake.
             part = {**stored.header, "status": {"observedGeneration": 1}}
             assert (await stored.apply(part, "other", "/status")).status_code == 409
 

@@ -13,7 +13,7 @@ from hooks.aruba.schedules.times import parse_timetable
 from tests.e2e.controlplane.cluster import ControlPlane
 from tests.e2e.metacontroller import until_found
 from tests.e2e.oracles import ask_oracle
-from tests.e2e.test_crds import GROUP, install_crd_copy
+from tests.e2e.test_crds import COPY_GROUP, install_crd_copy
 from tests.support.pages import TOP
 from tests.support.schedules import schedule
 
@@ -55,7 +55,7 @@ def test_the_times_are_those_of_the_library_of_cronjob() -> None:
     outputs = ask_oracle("cron", expressions)
     for expression, response in zip(expressions, outputs, strict=True):
         expected, timetable = json.loads(response), parse_timetable(expression, "UTC")
-        if expected:
+        if expected:  # the library returns no times for an invalid expression
             assert not isinstance(timetable, str), timetable
             times = islice(timetable.times_after(START), len(expected))
             assert [time.timestamp() for time in times] == expected, expression
@@ -67,10 +67,10 @@ async def test_the_api_server_admits_what_works_and_explains_a_refusal(cluster: 
     job = {"jobTemplate": {"spec": {"template": {"spec": pod}}}}
     async with cluster.client() as kube:
         await install_crd_copy(kube, (TOP / "crds/operations/backupschedules.yaml").read_text())
-        path = f"/apis/{GROUP}/v1alpha1/namespaces/default/backupschedules"
+        path = f"/apis/{COPY_GROUP}/v1alpha1/namespaces/default/backupschedules"
 
         async def try_schedule(expression: str):
-            item = schedule(schedule=expression) | {"apiVersion": f"{GROUP}/v1alpha1"}
+            item = schedule(schedule=expression) | {"apiVersion": f"{COPY_GROUP}/v1alpha1"}
             return await kube.post(path, json=item | {"metadata": {"name": "a"}}, params={"dryRun": "All"})
 
         await until_found(kube, path)

@@ -10,7 +10,7 @@ import pytest
 
 from tests.e2e.browser import chromium
 from tests.process.local.conftest import checkout, new_reader, reader_type
-from tests.process.local.reader import STATE, GuideReader
+from tests.process.local.reader import STATE_FOLDER, GuideReader
 
 __all__ = ["checkout", "new_reader", "reader_type"]
 pytestmark = pytest.mark.real_time
@@ -72,7 +72,7 @@ def fail_in_the_cloud(reader: GuideReader, name: str, reason: str) -> None:
 async def test_the_page_follows_a_stack_from_apply_to_deletion(new_reader, second_reader, tmp_path):
     new_reader.start_local_mode()
     async with chromium(tmp_path) as page:
-        await page.post("url", url=page_url(new_reader))
+        await page.visit(page_url(new_reader))
         await page.until_text("#note", "No objects yet")
         new_reader.run(f"{CREATE_SERVER}\n{CREATE_FAILING_SUBNET}")
         await page.until_text("#summary", "9 of 10 ready, 1 failed")
@@ -86,19 +86,19 @@ async def test_the_page_follows_a_stack_from_apply_to_deletion(new_reader, secon
         for part in ("#objects", "#events"):
             await page.until_text(part, "<img src=x")
         assert await page.evaluate("document.querySelectorAll('main img, main script').length") == 0
-        for name, *window in (("phone", 390, 1400), ("projector", 1024, 768, "dark")):
-            await page.screenshot(tmp_path / f"{name}.png", *window)
+        for name, width, height, scheme in (("phone", 390, 1400, "light"), ("projector", 1024, 768, "dark")):
+            await page.screenshot(tmp_path / f"{name}.png", width, height, scheme)
             assert not await page.evaluate(SCROLLS_SIDEWAYS), name
         await page.type("#filter", "failed subnet")
         await page.until_text("#objects", "^Subnet shop-back Failed")
         # A script error or a blocked request to another host would be in the browser's log.
         assert await page.post("se/log", type="browser") == []
 
-        second_reader.start(f"source ~/{STATE}/env\naruba-hooks dashboard")
+        second_reader.start(f"source ~/{STATE_FOLDER}/env\naruba-hooks dashboard")
         # The page must refuse another host name, as in DNS rebinding.
-        await page.post("url", url=page_url(second_reader).replace("127.0.0.1", "rebound.example") + "/state")
+        await page.visit(page_url(second_reader).replace("127.0.0.1", "rebound.example") + "/state")
         await page.until_text("body", "^Open this page at")
-        await page.post("url", url=page_url(second_reader))
+        await page.visit(page_url(second_reader))
         await page.until_text("#summary", "8 of 10 ready")
         new_reader.run("kubectl delete subnets.arubacloud.com/shop-back projects.arubacloud.com/shop-prod")
         await page.until_text("#note", "No objects yet")
@@ -114,7 +114,7 @@ async def test_a_component_has_its_own_view_with_an_address(new_reader, tmp_path
     new_reader.start_local_mode()
     new_reader.run(CREATE_COMPONENTS)
     async with chromium(tmp_path) as page:
-        await page.post("url", url=f"{page_url(new_reader)}/#component=default/nothing")
+        await page.visit(f"{page_url(new_reader)}/#component=default/nothing")
         await page.until_text("#note", "^There is no Component default/nothing")
         await page.click("#back")
         await page.until_text("#objects", "^Component zebra Error .* Component hello Ready")
@@ -140,11 +140,11 @@ async def test_a_component_has_its_own_view_with_an_address(new_reader, tmp_path
         assert await page.evaluate("document.querySelectorAll('main img').length") == 0
         # The passwords, also in Base64.
         assert not re.search("example-[12]|ZXhhbXBsZS0", await page.evaluate("document.body.innerHTML"))
-        for name, *window in (("one-phone", 390, 1400), ("one", 1400, 900, "dark")):
-            await page.screenshot(tmp_path / f"{name}.png", *window)
+        for name, width, height, scheme in (("one-phone", 390, 1400, "light"), ("one", 1400, 900, "dark")):
+            await page.screenshot(tmp_path / f"{name}.png", width, height, scheme)
             assert not await page.evaluate(SCROLLS_SIDEWAYS), name
 
-        await page.post("back")
+        await page.post("back")  # the browser's button
         await page.until_text("#title", "^Aruba Cloud and")
         await page.until_text("#objects", "^Component hello")
         assert await page.evaluate("[filter.value, document.activeElement.innerText]") == ["hello", "hello"]

@@ -7,9 +7,9 @@ from pathlib import Path
 
 import pytest
 
-from tests.e2e.helm_installation import GUIDE, HELM_GUIDE, INSTALL_SECTION
+from tests.e2e.helm_installation import HELM_GUIDE, INSTALL_GUIDE, INSTALL_SECTION
 from tests.e2e.install_environment import InstallEnvironment, install_environment
-from tests.e2e.pages import walk
+from tests.e2e.pages import follow_page
 from tests.manifests.chart.rendering import BASE
 from tests.support.pages import steps
 from tests.support.releases import extract_release
@@ -25,8 +25,8 @@ DISABLE_DATABASES = f"{UPGRADE} --set enableGroups.databases=false"
 
 async def install_with_network(env: InstallEnvironment) -> None:
     """Installs the operator, and creates the project and the network of the tutorial."""
-    await walk(env, HELM_GUIDE, INSTALL_SECTION, edit=lambda _, text: env.with_simulator_url(text))
-    await walk(env, "docs/cloud/tutorial.md", ["2. Create the project and its network"])
+    await follow_page(env, HELM_GUIDE, INSTALL_SECTION, edit=lambda _, text: env.with_simulator_url(text))
+    await follow_page(env, "docs/cloud/tutorial.md", ["2. Create the project and its network"])
     await env.sh("kubectl wait --for=condition=Ready -f website/ --timeout=5m")
 
 
@@ -66,19 +66,19 @@ async def test_a_database_works_until_its_group_is_disabled(tmp_path: Path) -> N
         await install_with_network(env)
         assert "dbaas" not in await env.sh("kubectl get crd -o name")
 
-        printed = await walk(env, GUIDE, [MORE_KINDS])
-        printed += await walk(env, PAGE, ["1. Create a password", "2. Create the database", "Check the result"])
+        printed = await follow_page(env, INSTALL_GUIDE, [MORE_KINDS])
+        printed += await follow_page(env, PAGE, ["1. Create a password", "2. Create the database", "Check the result"])
         assert "Warning" not in printed
         assert await is_password_in_sync(env)
         assert "ok    the group databases is enabled" in await env.sh("aruba-hooks doctor")
-        await walk(env, PAGE, ["Change the password"])
+        await follow_page(env, PAGE, ["Change the password"])
         await env.sh("kubectl annotate dbaasuser shop arubacloud.com/reconcile-at=now")  # saves the wait for a poll
         await env.until(lambda: is_password_in_sync(env))
         rename = """kubectl patch dbaasgrant shop --type=merge -p '{"spec":{"connectionSecret":{"name":"renamed"}}}'"""
         await env.sh(f"{rename} && kubectl wait --for=delete secret/shop-database --timeout=60s")
         assert "kindGroups lacks databases, but the cluster has objects" in await env.sh(DISABLE_DATABASES, fails=True)
 
-        await walk(env, PAGE, ["Undo"])
+        await follow_page(env, PAGE, ["Undo"])
         await env.sh("kubectl wait --for=delete secret/renamed --timeout=60s")
         assert sorted(row["kind"] for row in await env.cloud_resources()) == ["Project", "Subnet", "VPC"]
         await env.sh(DISABLE_DATABASES)
@@ -94,13 +94,13 @@ WITH_BOTH_FIELDS = "sed 's|  remoteCIDR|  localCIDR: 10.20.1.0/24\\n&|; s/^metad
 
 
 async def test_the_guides_connect_two_vpcs_and_an_office(tmp_path: Path) -> None:
-    enable, binding = (step.text for step in steps(GUIDE) if step.section == MORE_KINDS)
+    enable, binding = (step.text for step in steps(INSTALL_GUIDE) if step.section == MORE_KINDS)
     async with install_environment(tmp_path) as env:
         await install_with_network(env)
         printed = await env.sh(enable.replace("databases", "connectivity"))
-        printed += await walk(env, "docs/cloud/peering.md", PEERING)
+        printed += await follow_page(env, "docs/cloud/peering.md", PEERING)
         await env.sh(binding)
-        printed += await walk(env, "docs/cloud/vpn.md", VPN)
+        printed += await follow_page(env, "docs/cloud/vpn.md", VPN)
         assert "Warning" not in printed
         address = await env.sh("kubectl get elasticip office -o jsonpath={.status.address}")
         assert address.strip() in await env.sh("kubectl get vpntunnel office")

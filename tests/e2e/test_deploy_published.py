@@ -63,11 +63,10 @@ class ChartClient:
 
 @pytest.fixture
 def shell(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> ChartClient:
-    return use_own_configuration(tmp_path, monkeypatch)
+    return isolate_helm_configuration(tmp_path, monkeypatch)
 
 
-def use_own_configuration(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> ChartClient:
-    """Gives Helm a configuration of its own."""
+def isolate_helm_configuration(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> ChartClient:
     monkeypatch.chdir(tmp_path)
     for name in ("HELM_CONFIG_HOME", "HELM_CACHE_HOME", "HELM_DATA_HOME", "DOCKER_CONFIG", "HELM_REGISTRY_CONFIG"):
         monkeypatch.setenv(name, str(tmp_path / name))

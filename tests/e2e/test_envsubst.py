@@ -19,7 +19,7 @@ from hooks.component.render.fault import BadInput
 from hooks.component.render.flux_substitution import substitute_as_flux
 from tests.e2e.oracles import ask_oracle
 
-TEXTS = 20_000
+TEXT_COUNT = 20_000
 NAMES = ("a", "B_1", "n", "unknown")
 SYMBOLS = (*"aabbB./\\$*?[]^-:#%{}=, \n", "$$", "${", "\\\\", "\\/")
 PATTERNS = (*"ab.**?[]\\", "[ab]", "[^a]", "[a-c]", "[c-a]", "[^c-a]", "]ba[", "[a-]", "[\\]]", "[^]", "\\*", "[*]")
@@ -28,7 +28,7 @@ NUMBERS = ("0", "1", "2", "+3", "9", "-1", "-2", "-9", " 1", "x", "${n}")
 
 def test_generated_texts_expand_as_in_the_library() -> None:
     rng = random.Random(1)  # noqa: S311 - repeatable test data
-    cases = [(random_text(rng), random_variables(rng)) for _ in range(TEXTS)]
+    cases = [(random_text(rng), random_variables(rng)) for _ in range(TEXT_COUNT)]
     inputs = ({"text": text, "variables": variables} for text, variables in cases)
     outputs = list(map(json.loads, ask_oracle("envsubst", inputs)))
     for (text, variables), (outcome, expected) in zip(cases, outputs, strict=True):
@@ -39,7 +39,7 @@ def test_generated_texts_expand_as_in_the_library() -> None:
         assert found == (expected if outcome == "text" else None), (text, variables)
     outcomes = Counter(outcome for outcome, _ in outputs)
     # The generated texts have a useful mix of outcomes.
-    assert outcomes["text"] > TEXTS / 2 > outcomes["error"] > outcomes["panic"] > 0
+    assert outcomes["text"] > TEXT_COUNT / 2 > outcomes["error"] > outcomes["panic"] > 0
 
 
 def _random_string(rng: random.Random, parts: tuple[str, ...], max_parts: int) -> str:
@@ -87,7 +87,7 @@ def _expression(rng: random.Random) -> str:
     return f"${{{body}}}"
 
 
-OBJECTS = 1500
+OBJECT_COUNT = 1500
 EXPRESSIONS = ("${v}", "${v}", "${q}${v}${q}", "${#v}", "${v:1}", "${v:0:2}", "${v^^}", "${none:=a b}", "$${v}", "$v")
 WORDS = (*" \n\t'\"#:é😀", " ", " ", ": ", " #", "- ", "C:\\\\tmp", "a\\/b", "$$", "word", "long " * 9, "012")
 VALUES = (
@@ -98,7 +98,7 @@ VALUES = (
 
 def test_generated_objects_are_substituted_as_in_flux() -> None:
     rng = random.Random(1)  # noqa: S311 - repeatable test data
-    cases = [(_random_object(rng), _flux_variables(rng)) for _ in range(OBJECTS)]
+    cases = [(_random_object(rng), _flux_variables(rng)) for _ in range(OBJECT_COUNT)]
     inputs = ({"object": obj, "variables": variables} for obj, variables in cases)
     outputs = list(map(json.loads, ask_oracle("fluxsubst", inputs)))
     for (obj, variables), expected in zip(cases, outputs, strict=True):
@@ -107,7 +107,7 @@ def test_generated_objects_are_substituted_as_in_flux() -> None:
         except BadInput:
             found = None
         assert found == expected, (obj, variables)
-    assert OBJECTS / 2 > outputs.count(None) > OBJECTS / 20  # some objects are refused, but not most
+    assert OBJECT_COUNT / 2 > outputs.count(None) > OBJECT_COUNT / 20  # some objects are refused, but not most
 
 
 def _flux_variables(rng: random.Random) -> dict[str, str]:

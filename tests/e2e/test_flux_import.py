@@ -61,4 +61,4 @@ async def test_nested_kustomizations_render_what_flux_builds(tmp_path) -> None:
         with_source = isinstance(content, dict) and content | {"spec": content["spec"] | {"sourceRef": source}}
         path.write_text(yaml.safe_dump(with_source) if with_source else content)
     results = await Comparison(tmp_path / "repository", "cluster", tmp_path).run()
-    assert list(results.values()) == [(EQUAL, "")] * 2
+    assert list(results.values()) == [(EQUAL, "")] * 2  # the verdict and its details, for `apps` and `shop`

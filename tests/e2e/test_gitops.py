@@ -34,12 +34,10 @@ PRUNING = {"server-side": "foreground", "client-side": "background"}
 """Argo CD prunes in the foreground, Flux in the background."""
 DELETE = ("delete", "--wait", f"--timeout={REAL_TIMEOUT:.0f}s")
 DIFF_RUNS = 5
-DEFAULTED_FIELDS = ("region", "zone", "billingPeriod", "tags", "description", "type")
+DEFAULTED_FIELDS = ("region", "zone", "billingPeriod", "tags", "description")
 
 
 class KubectlUser:
-    """A user with manifests and kubectl."""
-
     def __init__(self, system: RealSystem, folder: Path, tree: list[Object], mode: str) -> None:
         self.system = system
         self.mode = mode
@@ -125,13 +123,11 @@ async def test_omitted_fields_are_no_difference(mode: str, cluster: ControlPlane
 
 def _without_defaults(item: Object) -> Object:
     """Removes the fields that have a default or come from the Project."""
-    dropped = (
-        DEFAULTED_FIELDS
-        if item["kind"] == "BlockStorage"
-        else tuple(name for name in DEFAULTED_FIELDS if name != "type")
-    )
+    dropped = list(DEFAULTED_FIELDS)
+    if item["kind"] == "BlockStorage":
+        dropped.append("type")
     if item["kind"] != "Project":
-        dropped = (*dropped, "tenant")
+        dropped.append("tenant")
     return {**item, "spec": {name: value for name, value in item["spec"].items() if name not in dropped}}
 
 

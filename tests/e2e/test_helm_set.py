@@ -22,5 +22,6 @@ def test_helm_reads_and_refuses_the_same_arguments(tmp_path):
 
     for line in REFUSED:
         assert "failed parsing --set" in template("--set", line).stderr, line
+    # READ and OTHER_OPTIONS map valid arguments to the values that they set on top of the file VALUES.
     for options, values in ({("--set", line): values for line, values in READ.items()} | OTHER_OPTIONS).items():
         assert json.loads(template(*options).stdout.strip().splitlines()[-1]) == yaml.safe_load(VALUES) | values

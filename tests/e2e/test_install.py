@@ -8,12 +8,12 @@ from pathlib import Path
 import pytest
 
 from tests.e2e.helm_installation import (
-    GUIDE,
     HELM_GUIDE,
+    INSTALL_GUIDE,
     INSTALL_SECTION,
     TREE_KINDS,
-    UNINSTALL,
-    create_objects_and_wait,
+    UNINSTALL_GUIDE,
+    create_project_tree,
     edit_vpc_and_wait,
     install_with_helm,
     is_token_refused,
@@ -22,7 +22,7 @@ from tests.e2e.helm_installation import (
     upgrade_with_helm,
 )
 from tests.e2e.install_environment import InstallEnvironment, install_environment
-from tests.e2e.pages import walk
+from tests.e2e.pages import follow_page
 
 pytestmark = pytest.mark.real_time
 
@@ -32,12 +32,12 @@ HELM_INSTALL = "helm install aruba ./helm/aruba-cloud-operator --namespace aruba
 @pytest.mark.sample(0)
 async def test_one_helm_install_leads_from_an_empty_cluster_to_a_vpc(tmp_path: Path) -> None:
     async with install_environment(tmp_path) as env:
-        await walk(env, HELM_GUIDE, INSTALL_SECTION, edit=lambda _name, text: env.with_simulator_url(text))
-        await walk(env, GUIDE, ["Create a first VPC"])
+        await follow_page(env, HELM_GUIDE, INSTALL_SECTION, edit=lambda _name, text: env.with_simulator_url(text))
+        await follow_page(env, INSTALL_GUIDE, ["Create a first VPC"])
         assert await env.sh("kubectl get vpc first -o jsonpath={.status.phase}") == "Active"
         await env.sh("kubectl -n aruba-system rollout status statefulset/metacontroller")
-        assert "Metacontroller is running" in await walk(env, HELM_GUIDE, ["Check the result"])
-        await walk(env, "docs/operate/monitor.md", ["2. Export the state of cloud objects"])
+        assert "Metacontroller is running" in await follow_page(env, HELM_GUIDE, ["Check the result"])
+        await follow_page(env, "docs/operate/monitor.md", ["2. Export the state of cloud objects"])
         await env.sh("kubectl auth can-i watch vpcs -A --as system:serviceaccount:monitoring:kube-state-metrics")
 
         second = "second helm/component-operator --set image.repository=component-operator,hookAuth.mode=none"
@@ -58,7 +58,7 @@ async def _troubleshoot(env: InstallEnvironment) -> None:
         assert port in await env.sh(f"kubectl -n aruba-system get service {service} -o jsonpath={{..ports..name}}")
         return ""
 
-    await walk(
+    await follow_page(
         env, "docs/troubleshooting.md", ["The operator is down"], {" logs ": without_logs, "--raw": without_proxy}
     )
 
@@ -68,11 +68,11 @@ async def test_an_upgrade_a_rotation_and_a_reinstallation_lose_nothing(tmp_path:
     async with install_environment(tmp_path) as env:
         printed = await install_with_helm(env)
         assert "fail" not in printed.partition("aruba-hooks doctor")[2]
-        await create_objects_and_wait(env)
+        await create_project_tree(env)
         await upgrade_with_helm(env)
         await _rotate_credentials(env)
         before, calls = await read_uids(env), await env.cloud_writes()
-        await walk(env, UNINSTALL, ["Keep everything"])
+        await follow_page(env, UNINSTALL_GUIDE, ["Keep everything"])
         assert await read_uids(env) == before
         assert await env.sh("kubectl get compositecontrollers -o name") == ""
         await env.until_prints("kubectl -n aruba-system get pods", "No resources found")  # a stopping Pod would respond
@@ -82,8 +82,8 @@ async def test_an_upgrade_a_rotation_and_a_reinstallation_lose_nothing(tmp_path:
         await env.sh("kubectl wait --for=delete -f tree.yaml --timeout=90s")
         # The three objects of tree.yaml.
         assert [call.split()[0] for call in (await env.cloud_writes())[len(calls) :]] == ["DELETE"] * 3
-        await create_objects_and_wait(env)
-        await walk(env, UNINSTALL, ["Aruba operator: delete the cloud resources"])
+        await create_project_tree(env)
+        await follow_page(env, UNINSTALL_GUIDE, ["Aruba operator: delete the cloud resources"])
         assert await env.cloud_resources() == []
         assert "arubacloud.com" not in await env.sh("kubectl get crd -o name")
 
@@ -91,7 +91,7 @@ async def test_an_upgrade_a_rotation_and_a_reinstallation_lose_nothing(tmp_path:
 async def _rotate_credentials(env: InstallEnvironment) -> None:
     """Follows the guide, and checks that the old token is rejected and that the operator works with the new token."""
     old = await read_hook_token(env)
-    await walk(env, "docs/operate/rotate.md", ["The API key", "The webhook token"])
+    await follow_page(env, "docs/operate/rotate.md", ["The API key", "The webhook token"])
     await env.sh("kubectl -n aruba-system rollout status deployment/aruba-cloud-operator-hooks --timeout=60s")
     await env.until(lambda: is_token_refused(env, old))
     await env.sh("kubectl annotate vpc shop arubacloud.com/reconcile-at=now")

@@ -10,9 +10,9 @@ from pathlib import Path
 import pytest
 import yaml
 
-from tests.e2e.helm_installation import GUIDE
+from tests.e2e.helm_installation import INSTALL_GUIDE
 from tests.e2e.install_environment import FAST_FLAGS, InstallEnvironment, install_environment, install_metacontroller
-from tests.e2e.pages import walk
+from tests.e2e.pages import follow_page
 from tests.supply.test_image_runs import build_wheel, install
 from tests.support.component.user import blueprint, component, config_map
 from tests.support.ordinary_user import as_ordinary_user
@@ -21,8 +21,8 @@ from tests.support.releases import extract_release
 
 pytestmark = pytest.mark.real_time
 
-KEY_FLAGS = "--client-id-file client-id --client-secret-file client-secret"
-INSTALL = f"aruba-hooks install --registry registry.example/team --values settings.yaml {KEY_FLAGS}"
+API_KEY_FLAGS = "--client-id-file client-id --client-secret-file client-secret"
+INSTALL = f"aruba-hooks install --registry registry.example/team --values settings.yaml {API_KEY_FLAGS}"
 ONE_REPLICA = {"controller": {"replicas": 1}}
 OBJECTS = """
 {apiVersion: arubacloud.com/v1alpha1, kind: Project, metadata: {name: first}, spec: {}}
@@ -69,7 +69,7 @@ async def packaged_environment(folder: Path) -> AsyncIterator[InstallEnvironment
         yield env
 
 
-def write_settings(env: InstallEnvironment, **aruba: object) -> None:
+def write_settings_file(env: InstallEnvironment, **aruba: object) -> None:
     cloud = yaml.safe_load(env.with_simulator_url("{}"))
     env.write("settings.yaml", {"aruba": cloud | ONE_REPLICA | aruba, "component": dict(ONE_REPLICA)})
 
@@ -100,15 +100,17 @@ async def assert_teams_are_separated(env: InstallEnvironment) -> None:
 
 async def test_install_can_be_repeated_and_a_reinstallation_keeps_everything(tmp_path: Path) -> None:
     async with packaged_environment(tmp_path) as env:
-        write_settings(env, metacontroller={"args": FAST_FLAGS})
+        write_settings_file(env, metacontroller={"args": FAST_FLAGS})
         env.write("wrong", "not-the-secret")
         assert "refuses the API key" in await env.sh(INSTALL.replace("file client-secret", "file wrong"), fails=True)
         assert "-system" not in (await env.sh("kubectl get namespaces -o name")).replace("kube-system", "")
 
-        build, command = (step for step in steps(GUIDE) if step.section in ("1. Build the images", "2. Install"))
+        sections = "1. Build the images", "2. Install"
+        build, command = (step for step in steps(INSTALL_GUIDE) if step.section in sections)
         assert len(f"{build.text}\n{command.text}".splitlines()) == 2  # the guide needs only two commands
         databases = "--databases-in shop --databases-in default"
-        check_output(command, output := await env.sh(f"{command.text} {databases} --values settings.yaml {KEY_FLAGS}"))
+        output = await env.sh(f"{command.text} {databases} --values settings.yaml {API_KEY_FLAGS}")
+        check_output(command, output)
         await env.sh("aruba-hooks install --restrict-to default")
         assert "aruba-local-secret" not in output + await env.sh("helm get all aruba -n aruba-system")
         await env.sh(f"kubectl apply -f objects.yaml && {WAIT_UNTIL_READY}")
@@ -170,7 +172,7 @@ async def test_install_upgrades_the_charts_of_an_earlier_release(tmp_path: Path)
         values = "helm get values cloud -n ops && helm get values apps -n ops"
         before = await env.sh(values), await secrets(env), await env.cloud_writes()
 
-        output = await walk(env, "docs/operate/upgrade.md", ["1. Upgrade"])
+        output = await follow_page(env, "docs/operate/upgrade.md", ["1. Upgrade"])
         assert "Components are not restricted" in output
         assert (await env.sh(LIST_RELEASES)).split() == ["apps", "cloud"]
         pods = await env.sh(f"{GET_POD_UIDS} --field-selector status.phase=Running")
@@ -188,7 +190,7 @@ async def test_install_upgrades_the_charts_of_an_earlier_release(tmp_path: Path)
 @pytest.mark.sample(0)
 async def test_each_problem_has_a_message_and_the_same_command_finishes_later(tmp_path: Path) -> None:
     async with packaged_environment(tmp_path) as env:
-        write_settings(env)
+        write_settings_file(env)
         env.write("visitor", env.cluster.user_kubeconfig("visitor", "visitors"))
         assert "you lack the permission" in await env.sh(f"{INSTALL} --kubeconfig visitor", fails=True)
 
@@ -199,17 +201,18 @@ async def test_each_problem_has_a_message_and_the_same_command_finishes_later(tm
         assert "too old" in await env.sh(INSTALL, fails=True)
         await env.sh(f"{image.format('4.17.2')} && {rollout}")
 
-        for signal, operation, helm in (("INT", "install", ""), ("KILL", "upgrade", "$(cat /proc/$!/task/*/children)")):
+        helm_pids = "$(cat /proc/$!/task/*/children)"
+        for signal, operation, other_pids in (("INT", "install", ""), ("KILL", "upgrade", helm_pids)):
             await env.sh(f"""
                 set -m
                 {INSTALL} --set aruba.image.repository=missing > log 2>&1 &
                 until kubectl -n aruba-system get secrets -l status=pending-{operation} -o name | grep -q .
                 do kill -0 $!; done
-                kill -{signal} $! {helm}; wait $! || true
+                kill -{signal} $! {other_pids}; wait $! || true
             """)
             assert ("interrupted" in await env.sh("cat log")) == (signal == "INT")
         assert "is running, or was killed" in await env.sh(INSTALL, fails=True)
-        await env.sh(_AGE_THE_RELEASE)  # `install` then takes the pending upgrade for a killed one
+        await env.sh(_AGE_THE_RELEASE)  # beyond ABANDONED_AFTER, so `install` takes the upgrade for a killed one
 
         broken = await env.sh(f"{INSTALL} --set aruba.image.repository=missing --timeout 10s", fails=True)
         assert "missing:" in broken

@@ -14,7 +14,7 @@ from hooks.component.model.status import Readiness
 from tests.e2e.oracles import ask_oracle
 from tests.support.ready_objects import READY, ready_object
 
-OBJECTS = 50_000
+OBJECT_COUNT = 50_000
 CONDITION = {
     "type": [
         *("Ready", "Reconciling", "Stalled", "Available", "Progressing", "ReplicaFailure", "PodScheduled"),
@@ -56,7 +56,7 @@ def test_random_objects_have_the_readiness_that_the_library_computes() -> None:
 
 def _objects(rng: random.Random) -> Iterator[Any]:
     kinds = list(READY)
-    for _ in range(OBJECTS):
+    for _ in range(OBJECT_COUNT):
         obj = ready_object(rng.choice(kinds))
         if rng.random() < 0.3:
             condition = {field: rng.choice(values) for field, values in CONDITION.items()}

@@ -11,16 +11,16 @@ import yaml
 from hooks.aruba.model.groups import GROUPS
 from tests.e2e.helm_installation import (
     HELM_GUIDE,
-    REFERENCE,
-    TREE,
-    create_objects_and_wait,
+    INSTALL_REFERENCE,
+    PROJECT_TREE,
+    create_project_tree,
     edit_vpc_and_wait,
     is_token_refused,
     read_hook_token,
     read_uids,
 )
 from tests.e2e.install_environment import InstallEnvironment, install_environment, install_metacontroller
-from tests.e2e.pages import skip_command, walk
+from tests.e2e.pages import follow_page, skip_command
 from tests.support.pages import steps
 
 pytestmark = [pytest.mark.real_time, pytest.mark.sample(0)]
@@ -38,12 +38,12 @@ async def test_the_guide_installs_upgrades_and_uninstalls_without_helm(tmp_path:
         _leave_observe_mode(env)
         await _add_groups(env)
         # Only the installation of the operator, again.
-        await walk(env, PAGE, STEPS[1:2], edit=lambda name, _: (env.folder / name).read_text())
+        await follow_page(env, PAGE, STEPS[1:2], edit=lambda name, _: (env.folder / name).read_text())
         assert (await env.sh("aruba-hooks doctor")).count("ok    the group") == len(GROUPS)
-        await create_objects_and_wait(env)
+        await create_project_tree(env)
         await _rotate_token(env)
         before, calls = await read_uids(env), await env.cloud_writes()
-        await walk(env, PAGE, ["Undo"], {"delete -k component": skip_command})
+        await follow_page(env, PAGE, ["Undo"], {"delete -k component": skip_command})
         assert (await read_uids(env), await env.cloud_writes()) == (before, calls)
         await env.sh("kubectl -n aruba-system get secret aruba-operator-secret aruba-hook-token")
         await env.sh("kubectl delete project shop --wait=false && kubectl apply -k aruba")
@@ -58,15 +58,15 @@ async def _install(env: InstallEnvironment) -> None:
         await install_metacontroller(env, yaml.safe_load(patch["patch"])[0]["value"])
         return ""
 
-    env.write("tree.yaml", TREE)
-    await walk(
+    env.write("tree.yaml", PROJECT_TREE)
+    await follow_page(
         env,
         HELM_GUIDE,
         ["1. Install the Aruba operator"],
         {"helm install": skip_command, "rollout status": skip_command},
     )
     instead = {"kubectl apply -k engine": replace_manifests}
-    printed = await walk(env, PAGE, STEPS, instead, lambda name, text: _with_cloud(env, name, text))
+    printed = await follow_page(env, PAGE, STEPS, instead, lambda name, text: _with_cloud(env, name, text))
     assert "fail" not in printed.partition("aruba-hooks doctor")[2]
 
 
@@ -102,7 +102,8 @@ async def _add_groups(env: InstallEnvironment) -> None:
 async def _rotate_token(env: InstallEnvironment) -> None:
     """Checks that the new token works and that the old one is rejected."""
     old = await read_hook_token(env)
-    without_helm = (step.text for step in steps(REFERENCE) if step.section == "Rotating the token with kustomize")
+    section = "Rotating the token with kustomize"
+    without_helm = (step.text for step in steps(INSTALL_REFERENCE) if step.section == section)
     for step in steps("docs/operate/rotate.md"):
         if step.section == "The webhook token":
             await env.sh(re.sub("helm upgrade.*", lambda _: next(without_helm), step.text))

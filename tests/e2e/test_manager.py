@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.e2e.helm_installation import create_objects_and_wait, install_with_helm
+from tests.e2e.helm_installation import create_project_tree, install_with_helm
 from tests.e2e.install_environment import InstallEnvironment, install_environment
 from tests.support.pages import TOP
 
@@ -26,7 +26,7 @@ async def test_the_pods_are_ready_and_serve_the_documented_metrics(tmp_path: Pat
         pods = "kubectl -n aruba-system get pods -l app.kubernetes.io/component=hooks"
         assert len((await env.sh(f"{pods} --field-selector=status.phase=Running -o name")).split()) == 2
         await env.until(lambda: _have_both_endpoints(env))
-        await create_objects_and_wait(env)
+        await create_project_tree(env)
         await _check_aggregated_roles(env)
         served: set[str] = set()
         await env.until(lambda: _collect_metrics(env, served))

@@ -52,7 +52,7 @@ async def test_other_names_tags_and_impossible_values_cause_a_warning_and_stay_v
     # The name is too short for the cloud, and one tag has a space.
     wrong = cloud_object("Project", "db", {"tags": ["fine", "a b"]})
     async with cluster.client() as kube:
-        await install(kube)
+        await install(kube)  # the Aruba operator's CRDs and roles
         for kind, path in ADMISSION.items():
             await apply(kube, path, only(kind, render(BASE | {"kindGroups": list(GROUPS)}), POLICY))
 
@@ -76,12 +76,13 @@ async def test_other_names_tags_and_impossible_values_cause_a_warning_and_stay_v
 
 
 async def _check_impossible_values(kube: AsyncClient) -> None:
-    for kind, change, field in CASES:
+    for kind, change, invalid_field in CASES:
         url = f"{API}/namespaces/default/{discover()[kind].names.plural}"
         response = await kube.post(url, json=changed_sample(kind, change), params=DRY_RUN)
-        assert bool(count_warnings(response)) == bool(field), change
+        assert bool(count_warnings(response)) == bool(invalid_field), change
     url = f"{API}/namespaces/default/blockstorages"
     response = await kube.post(url, json=changed_sample("BlockStorage", {}))
+    # A volume cannot be billed by the month. Only the change that asks for it warns.
     for change, count in (({"billingPeriod": "Month"}, 1), ({"sizeGB": 50}, 0), ({"billingPeriod": "Hour"}, 0)):
         old = response.json()
         response = await merge_patch(kube, f"{url}/sample", {"spec": change})
@@ -97,9 +98,9 @@ async def test_a_cluster_keeps_its_pools_by_name_and_its_version_only_goes_up(cl
         assert (await kube.post(url, json=item)).is_success
         status = {"status": {"resourceID": "abc", "kubernetesVersion": "1.9.1"}}
         assert (await merge_patch(kube, f"{url}/shop/status", status)).is_success
-        for field, value, refusal in (
+        for field, value, refusal in (  # an empty refusal means that the change is accepted
             ("kubernetesVersion", "1.10.0", ""),
-            ("kubernetesVersion", "1.9.1", ""),
+            ("kubernetesVersion", "1.9.1", ""),  # back to the version in the status
             ("kubernetesVersion", "1.9.4", "kubernetesVersion can only be raised"),
             ("kubernetesVersion", "latest", "should match"),
             ("highAvailability", False, "highAvailability can only be turned on"),
@@ -152,7 +153,7 @@ async def test_the_samples_become_active_once_the_chart_allows_the_secret(
         for item in chart:
             await apply(system.kube, f"{rbac_url}/{item['kind'].lower()}s", item)
         await system.until(lambda: all_settled(system))
-        await delete_all(system, seeded_random(1))
+        await delete_all(system, seeded_random(1))  # in a random order
         for item in chart:
             await system.kube.delete(f"{rbac_url}/{item['kind'].lower()}s/{name_of(item)}")
 

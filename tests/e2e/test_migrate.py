@@ -7,20 +7,26 @@ necessary.
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
 from functools import partial
 from pathlib import Path
-from types import MappingProxyType
 
 import pytest
 
 from tests.behaviour.go_operator.test_takeover import go_operator_finalizer
 from tests.e2e.controlplane.cluster import merge_patch
-from tests.e2e.gooperator.baseline import KINDS, Baseline, crd_uids, create_baseline, objects, read_states
-from tests.e2e.gooperator.install import CHART, chart, kustomization
+from tests.e2e.gooperator.baseline import (
+    CRD_NAMES,
+    Baseline,
+    ReportedState,
+    crd_uids,
+    create_baseline,
+    list_objects,
+    read_states,
+)
+from tests.e2e.gooperator.install import GO_CHART, write_go_chart, write_go_kustomization
 from tests.e2e.gooperator.objects import create_objects, sample_objects
-from tests.e2e.install_environment import KEYS, InstallEnvironment, install_environment, replace_metacontroller_chart
-from tests.e2e.pages import walk
+from tests.e2e.install_environment import API_KEY, InstallEnvironment, install_environment, replace_metacontroller_chart
+from tests.e2e.pages import follow_page
 from tests.support.adoption import Key, kind_and_name
 from tests.support.checks import is_current
 from tests.support.system import API, GROUP, PLURALS
@@ -28,8 +34,7 @@ from tests.support.system import API, GROUP, PLURALS
 pytestmark = pytest.mark.real_time
 
 PAGE = "docs/cloud/from-go-operator.md"
-WAITING: Key = ("ElasticIP", "waiting")
-GO_RELEASE = f"arubacloud-operator {CHART} --namespace aruba-system"
+GO_RELEASE = f"arubacloud-operator {GO_CHART} --namespace aruba-system"
 INSTALL_GO = f"helm install {GO_RELEASE} --create-namespace --values its-values.yaml"
 UPGRADE_GO = f"helm upgrade {GO_RELEASE}"
 INSTALL_OURS = "helm install aruba ./helm/aruba-cloud-operator --namespace aruba-system --values values.yaml"
@@ -40,19 +45,19 @@ async def migrate_to_observe_mode(baseline: Baseline, section: str) -> str:
     """Runs the page's steps until the operator observes. Returns the output of step 4."""
     env = baseline.env
 
-    report = await walk(env, PAGE, ["1. Check the cluster"], {"doctor": partial(env.sh, fails=True)})
+    report = await follow_page(env, PAGE, ["1. Check the cluster"], {"doctor": partial(env.sh, fails=True)})
     assert "the Go operator is running" in report
-    await walk(env, PAGE, [section])
+    await follow_page(env, PAGE, [section])
     third = ["3. Install this operator in observe mode"]
     instead = {"oci://": partial(replace_metacontroller_chart, env)}
-    await walk(env, PAGE, third, instead, lambda _name, text: env.with_simulator_url(text))
+    await follow_page(env, PAGE, third, instead, lambda _name, text: env.with_simulator_url(text))
     await env.until(lambda: _are_all_observed(baseline))
-    return await walk(env, PAGE, ["4. Check the result"])
+    return await follow_page(env, PAGE, ["4. Check the result"])
 
 
-async def _are_all_claimed(env: InstallEnvironment) -> bool:
+async def _are_all_taken_over(env: InstallEnvironment) -> bool:
     """Checks that each object has Metacontroller's finalizer and the label of its owner."""
-    found = [item["metadata"] for item in await objects(env)]
+    found = [item["metadata"] for item in await list_objects(env)]
     have_finalizer = [
         any(name.startswith("metacontroller.io/") for name in meta.get("finalizers", ())) for meta in found
     ]
@@ -62,14 +67,13 @@ async def _are_all_claimed(env: InstallEnvironment) -> bool:
 
 async def _are_all_observed(baseline: Baseline) -> bool:
     """Checks that each object was reconciled and shows what the operator would do."""
-    now = await read_states(baseline.env)
-    return (
-        {name: state[:2] for name, state in now.items()}
-        == {  # the phase and the reason
-            kind_and_name(entry.item): EXPECTED_STATES.get(kind_and_name(entry.item), AT_REST)[:2]
-            for entry in baseline.go_objects
-        }
-    )
+    now, keys = await read_states(baseline.env), [kind_and_name(entry.item) for entry in baseline.go_objects]
+    return now.keys() == set(keys) and all(_has_expected_phase_and_reason(key, now[key]) for key in keys)
+
+
+def _has_expected_phase_and_reason(key: Key, found: ReportedState) -> bool:
+    expected = EXPECTED_STATES.get(key, IDLE)
+    return (found.phase, found.reason) == (expected.phase, expected.reason)
 
 
 def check_report(report: str) -> None:
@@ -85,23 +89,20 @@ async def check_observe_mode(baseline: Baseline) -> None:
     await baseline.assert_unchanged()
     assert await baseline.env.cloud_writes() == []
     now = await read_states(baseline.env)
-    for entry in baseline.go_objects:
-        found, expected = now[kind_and_name(entry.item)], EXPECTED_STATES.get(kind_and_name(entry.item), AT_REST)
-        assert found[:2] == expected[:2], (entry.item, found)
-        assert found[2].startswith(expected[2]), found
+    for key in (kind_and_name(entry.item) for entry in baseline.go_objects):
+        assert _has_expected_phase_and_reason(key, now[key]), (key, now[key])
+        assert now[key].message.startswith(EXPECTED_STATES.get(key, IDLE).message), now[key]
 
 
-AT_REST = ("Active", "Available", "")
-EXPECTED_STATES: Mapping[Key, tuple[str, str, str]] = MappingProxyType(
-    {
-        WAITING: ("Pending", "Observing", "Would send POST"),
-        ("ElasticIP", "half-way"): ("Pending", "Observing", "Would adopt"),
-        ("BlockStorage", "late"): ("Pending", "Observing", "Would adopt"),
-        ("ElasticIP", "going"): ("Deleting", "Observing", "Would send DELETE"),
-        ("CloudServer", "shop"): ("Active", "Drifted", "Drift: spec.dataVolumeReferences"),
-    }
-)
-"""The phase, the reason and the start of the message in observe mode. All other objects have those of AT_REST.
+IDLE = ReportedState("Active", "Available")
+EXPECTED_STATES: dict[Key, ReportedState] = {
+    ("ElasticIP", "waiting"): ReportedState("Pending", "Observing", "Would send POST"),
+    ("ElasticIP", "half-way"): ReportedState("Pending", "Observing", "Would adopt"),
+    ("BlockStorage", "late"): ReportedState("Pending", "Observing", "Would adopt"),
+    ("ElasticIP", "going"): ReportedState("Deleting", "Observing", "Would send DELETE"),
+    ("CloudServer", "shop"): ReportedState("Active", "Drifted", "Drift: spec.dataVolumeReferences"),
+}
+"""The states in observe mode, with only the start of each message. All other objects are IDLE.
 
 The Go operator never attached the server's data volume.
 """
@@ -115,11 +116,11 @@ async def leave_observe_mode(baseline: Baseline) -> None:
         await env.until(lambda: _are_all_active(env, len(baseline.go_objects) - 1))  # the object in deletion disappears
         return await env.sh(command)
 
-    await walk(
+    await follow_page(
         env, PAGE, ["5. Let the operator manage the resources"], {"helm upgrade aruba": after_the_first_namespace}
     )
-    await baseline.assert_unchanged(gone=True)  # objects that were in deletion are gone now
-    now = {kind_and_name(item): item for item in await objects(env)}
+    await baseline.assert_unchanged(deletions_finished=True)
+    now = {kind_and_name(item): item for item in await list_objects(env)}
     for entry in baseline.go_objects:
         if entry.state.has_resource and not entry.is_deleting:
             status = now[kind_and_name(entry.item)]["status"]
@@ -138,7 +139,7 @@ async def leave_observe_mode(baseline: Baseline) -> None:
 
 async def _are_all_active(env: InstallEnvironment, count: int) -> bool:
     """Checks that all objects are Active and that their origin is recorded."""
-    found = await objects(env)
+    found = await list_objects(env)
     done = [item for item in found if item["status"]["phase"] == "Active" and "origin" in item["status"]]
     return len(found) == len(done) == count and all(map(is_current, done))
 
@@ -146,7 +147,7 @@ async def _are_all_active(env: InstallEnvironment, count: int) -> bool:
 async def test_the_migration_from_a_helm_release_and_its_undo_lose_nothing(tmp_path: Path) -> None:
     """At the end, deleting the Project deletes everything, as with the Go operator."""
     async with install_environment(tmp_path) as env:
-        chart(env.folder)
+        write_go_chart(env.folder)
         write_go_values(env)
         await env.sh(f"{INSTALL_GO} && {WAIT_FOR_DEPLOYMENTS}")
         baseline = await create_baseline(env)
@@ -158,13 +159,13 @@ async def test_the_migration_from_a_helm_release_and_its_undo_lose_nothing(tmp_p
         await leave_observe_mode(baseline)
         await undo_migration(baseline, "Undo: restart the Go operator")
         await env.sh(f"{UPGRADE_GO} --reuse-values --set controller.replicas=0 && {INSTALL_OURS}")
-        await env.until(lambda: _are_all_claimed(env))
-        await walk(env, PAGE, ["6. Remove the Go operator"])
-        await baseline.assert_unchanged(gone=True)  # objects that were in deletion are gone now
+        await env.until(lambda: _are_all_taken_over(env))
+        await follow_page(env, PAGE, ["6. Remove the Go operator"])
+        await baseline.assert_unchanged(deletions_finished=True)
         assert await env.sh("helm list -A --short") == "aruba\n"
         assert len(await env.cloud_writes()) == 3, "one create, one deletion and the edit"
         await env.sh("kubectl delete project shop --timeout=90s")
-        assert await objects(env) == []
+        assert await list_objects(env) == []
         assert await env.cloud_resources() == []
         await check_separate_crd_release(env)
         await check_uninstall_without_the_guide(env)
@@ -174,11 +175,11 @@ async def undo_migration(baseline: Baseline, section: str) -> None:
     """The Go operator runs again and no other finalizer is left. The test adds those of the Go operator."""
     env = baseline.env
     writes = await env.cloud_writes()
-    printed = await walk(env, PAGE, ["Undo", section])
+    printed = await follow_page(env, PAGE, ["Undo", section])
     assert "Not released" not in printed
     await env.sh(WAIT_FOR_DEPLOYMENTS)
-    await baseline.assert_unchanged(gone=True)  # objects that were in deletion are gone now
-    for item in await objects(env):
+    await baseline.assert_unchanged(deletions_finished=True)
+    for item in await list_objects(env):
         assert item["status"]["phase"] == "Active"
         assert not item["metadata"].get("finalizers"), item["metadata"]
         patch = {"metadata": {"finalizers": [go_operator_finalizer(item["kind"])]}}
@@ -191,7 +192,7 @@ async def check_separate_crd_release(env: InstallEnvironment) -> None:
     """If the CRDs are a separate release, Helm forgets the release and the CRDs stay."""
     await env.sh("helm uninstall aruba --namespace aruba-system")
     uids_before = await crd_uids(env)
-    await env.sh(f"helm install its-kinds {CHART}-crd --namespace aruba-system --take-ownership")
+    await env.sh(f"helm install its-kinds {GO_CHART}-crd --namespace aruba-system --take-ownership")
     await env.sh("kubectl -n aruba-system delete secret --selector owner=helm,name=its-kinds")
     assert await env.sh("helm list -A --short") == ""
     assert await crd_uids(env) == uids_before
@@ -201,8 +202,8 @@ async def check_uninstall_without_the_guide(env: InstallEnvironment) -> None:
     """Without the steps, uninstalling the Go operator deletes the CRDs and all objects, despite the annotation."""
     await env.sh(f"{INSTALL_GO} --take-ownership")
     await create_objects(env, sample_objects()[:1], {("Project", "shop"): "any"})  # only the Project
-    await objects(env)  # wait until every kind is served again, since deleting a CRD takes long otherwise
-    await env.sh(f"kubectl annotate crd {' '.join(KINDS)} helm.sh/resource-policy=keep --overwrite")
+    await list_objects(env)  # wait until every kind is served again, since deleting a CRD takes long otherwise
+    await env.sh(f"kubectl annotate crd {' '.join(CRD_NAMES)} helm.sh/resource-policy=keep --overwrite")
     await env.sh("helm uninstall arubacloud-operator --namespace aruba-system")
     await env.until(lambda: _are_being_deleted(env))
 
@@ -213,7 +214,7 @@ async def _are_being_deleted(env: InstallEnvironment) -> bool:
     Only its finalizer still holds the Project. The Go operator would delete its resource now.
     """
     items = await env.items("crd")
-    remaining = [item for item in items if item["metadata"]["name"] in KINDS]
+    remaining = [item for item in items if item["metadata"]["name"] in CRD_NAMES]
     (project,) = await env.items("projects -A")
     return all(item["metadata"].get("deletionTimestamp") for item in [*remaining, project])
 
@@ -221,7 +222,7 @@ async def _are_being_deleted(env: InstallEnvironment) -> bool:
 @pytest.mark.sample(0)
 async def test_the_migration_from_a_kustomization_and_its_undo_lose_nothing(tmp_path: Path) -> None:
     async with install_environment(tmp_path) as env:
-        kustomization(env.folder)
+        write_go_kustomization(env.folder)
         write_go_settings(env)
         await env.sh(f"kubectl apply -k gooperator && {WAIT_FOR_DEPLOYMENTS}")
         baseline = await create_baseline(env)
@@ -229,17 +230,17 @@ async def test_the_migration_from_a_kustomization_and_its_undo_lose_nothing(tmp_
         await check_observe_mode(baseline)
         await leave_observe_mode(baseline)
         await undo_migration(baseline, "With kustomize: restart the Go operator")
-        await walk(env, PAGE, ["With kustomize: remove the Go operator"])
-        await baseline.assert_unchanged(gone=True)  # objects that were in deletion are gone now
+        await follow_page(env, PAGE, ["With kustomize: remove the Go operator"])
+        await baseline.assert_unchanged(deletions_finished=True)
         remaining = await env.sh(f"kubectl get -k gooperator --ignore-not-found -o name | grep -v {GROUP}")
         assert remaining == "namespace/aruba-system\n"
         await env.sh("kubectl -n aruba-system get secret aruba-operator-secret aruba-hook-token")
         await env.sh(f"kubectl apply -k gooperator && {WAIT_FOR_DEPLOYMENTS}")
-        await baseline.assert_unchanged(gone=True)  # objects that were in deletion are gone now
+        await baseline.assert_unchanged(deletions_finished=True)
 
 
 def write_go_values(env: InstallEnvironment) -> None:
-    single = {"clientId": KEYS["client-id"], "clientSecret": KEYS["client-secret"]}
+    single = {"clientId": API_KEY["client-id"], "clientSecret": API_KEY["client-secret"]}
     auth = {"idp": f"{env.cloud}/auth", "single": single}
     env.write("its-values.yaml", {"config": {"gateway": env.cloud, "auth": auth}})
 
@@ -249,4 +250,4 @@ def write_go_settings(env: InstallEnvironment) -> None:
     # cmp-new-apikey is the default realm.
     lines = [f"api-gateway={env.cloud}", f"keycloak-url={env.cloud}/auth", "realm-api=cmp-new-apikey"]
     env.write("gooperator/config.env", "\n".join(lines) + "\n")
-    env.write("gooperator/secrets.env", "".join(f"{name}={text}\n" for name, text in KEYS.items()))
+    env.write("gooperator/secrets.env", "".join(f"{name}={text}\n" for name, text in API_KEY.items()))

@@ -18,7 +18,7 @@ import pytest
 from hooks import __version__
 from hooks.cli.usage import COMMANDS
 from hooks.common.http import AsyncClient
-from tests.e2e.debian import BASE, engine
+from tests.e2e import debian
 from tests.e2e.programs import binary
 from tests.e2e.registry import running_registry
 from tests.supply.test_image_runs import build_wheel, read_url, write_mounted_files
@@ -39,7 +39,7 @@ def run(*arguments, cwd=TOP) -> str:
 
 @pytest.fixture
 def buildah(tmp_path, monkeypatch):
-    for name, value in engine(tmp_path).items():
+    for name, value in debian.engine(tmp_path).items():
         monkeypatch.setenv(name, value)
     yield
     run("buildah", "rm", "--all")
@@ -93,8 +93,9 @@ class Checkout:
 
         buildah runs as the user of the tests, because an ordinary user needs an entry in /etc/subuid for it.
         """
-        argv = ["make", f"VENV={sys.prefix}", f"--assume-old={sys.prefix}/.test", "ENGINE=buildah", f"BASE={BASE}"]
-        argv += [f"TAG={TAG}", f"REGISTRY={self.location.upper()}", *arguments]
+        argv = ["make", f"VENV={sys.prefix}", f"--assume-old={sys.prefix}/.test", "ENGINE=buildah"]
+        registry = self.location.upper()  # the release must turn it into lower case
+        argv += [f"BASE={debian.BASE}", f"TAG={TAG}", f"REGISTRY={registry}", *arguments]
         trust = ["GIT_CONFIG_COUNT=1", "GIT_CONFIG_KEY_0=safe.directory", f"GIT_CONFIG_VALUE_0={self.folder}"]
         argv = ["env", "MAKEFLAGS=", *trust, *argv] if builds_images else self._as_user(*argv)
         result = subprocess.run(argv, cwd=self.folder, capture_output=True, text=True, check=False)
@@ -107,13 +108,13 @@ async def test_a_published_release_has_images_that_serve_and_charts_that_name_th
     checkout = Checkout(tmp_path / "home", location := f"{registry}/owner/project")
     checkout.make("release", builds_images=True)
     built, published = checkout.folder / f"dist/release-{__version__}", checkout.folder / "dist/publish"
-    # All files but the checksum file itself.
+    # The notes, the wheel, and for each operator the image, the bill of materials and the chart in two formats.
     assert run("sha256sum", "--check", CHECKSUM_FILE, cwd=built).count(": OK") == len(list(built.iterdir())) - 1 == 10
     assert "run `make release-images` on an amd64 machine" in checkout.make("release-charts", code=2)
     checkout.make("release-check", "release-images", f"ARCHIVES={built}")
     push_empty_arm64_image(f"{location}/aruba-cloud-operator:commit-{checkout.revision}-arm64", checkout.revision)
     assert f"left out {location}/component-operator for arm64: " in checkout.make("release-charts")
-    assert run("sha256sum", "--check", CHECKSUM_FILE, cwd=published).count(": OK") == 7
+    assert run("sha256sum", "--check", CHECKSUM_FILE, cwd=published).count(": OK") == 7  # OCI-DIGESTS, no OCI archives
     assert f"## {__version__} " in (published / "NOTES.md").read_text()
     # An attempt with another commit has left a chart under the version's name, and a draft.
     earlier = f"oci-archive:{built}/component-operator-{__version__}.chart.oci.tar"
@@ -185,16 +186,8 @@ async def check_image_serves(container: str, operator: str, mounts: Path) -> Non
     """Starts the image's entry point as the image's user, calls it, and stops it."""
     options = [word.replace(str(mounts), "/pod") for word in write_mounted_files(mounts)]
     config = json.loads(run("buildah", "inspect", container))["OCIv1"]["config"]
-    arguments = [
-        "buildah",
-        "run",
-        f"--volume={mounts}:/pod:ro",
-        container,
-        "sh",
-        "-c",
-        'echo $$ $(id -u); exec "$@"',
-        "-",
-    ]
+    print_pid_and_user = ["sh", "-c", 'echo $$ $(id -u); exec "$@"', "-"]
+    arguments = ["buildah", "run", f"--volume={mounts}:/pod:ro", container, *print_pid_and_user]
     arguments += [*config["Entrypoint"], *config["Cmd"], *options, f"--operator={operator}"]
     pipe = subprocess.PIPE
     process = await asyncio.create_subprocess_exec(*arguments, stdin=subprocess.DEVNULL, stdout=pipe, stderr=pipe)
@@ -219,7 +212,8 @@ def test_the_wheel_brings_all_that_its_commands_need_to_a_machine_with_only_pyth
     sources = {str(file.relative_to(TOP)) for file in TOP.glob("hooks/**/*.*") if "__pycache__" not in file.parts}
     with zipfile.ZipFile(wheel) as archive:
         assert sources <= set(archive.namelist())
-    shell = ["buildah", "run", f"--volume={wheel.parent}:/wheel:ro", run("buildah", "from", BASE), "sh", "-ec"]
+    container = run("buildah", "from", debian.BASE)  # an image with only Python
+    shell = ["buildah", "run", f"--volume={wheel.parent}:/wheel:ro", container, "sh", "-ec"]
     run(*shell, "python -m pip install --no-compile /wheel/*.whl")
     assert run(*shell, "kubectl aruba --version") == f"kubectl aruba {__version__}"
     run(*shell, "; ".join(f"aruba-hooks {command} --help" for command in COMMANDS))

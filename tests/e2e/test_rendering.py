@@ -18,10 +18,10 @@ from typing import Any
 import pytest
 
 from hooks.cli.deploy.packing import pack_files
-from hooks.common.parsing import parser as of_commands
+from hooks.common.parsing import parser as command_parser
 from hooks.common.parsing.documents import read_values
 from hooks.component.archive import unpack
-from hooks.component.render import parser as of_worker
+from hooks.component.render import parser as worker_parser
 from hooks.component.render.documents import read_objects
 from hooks.component.render.helm.charts import chart_files, render_chart
 from hooks.component.render.helm.engine import HelmEngine
@@ -29,7 +29,15 @@ from hooks.component.render.job import RenderContext
 from hooks.component.render.sandbox import kubectl_path
 from tests.e2e.programs import binary
 from tests.e2e.rendering.charts import CHARTS, hook
-from tests.e2e.rendering.compare import DIFFERENT, EQUAL, INVALID, RANDOM, WorkerRenderer, compare, running_renderer
+from tests.e2e.rendering.compare import (
+    BOTH_REFUSE,
+    DIFFERENT,
+    EQUAL,
+    EQUAL_BUT_RANDOM,
+    WorkerRenderer,
+    compare,
+    running_renderer,
+)
 from tests.e2e.rendering.trees import TREES
 from tests.support.artifacts import pack, tar_entry
 from tests.support.offline import write_files
@@ -58,10 +66,10 @@ def test_a_chart_has_the_objects_of_helm_template(name, operator, helm, tmp_path
 @pytest.mark.parametrize(
     ("template", "verdict"),
     [
-        (config_map_template("randAlphaNum 32"), RANDOM),
+        (config_map_template("randAlphaNum 32"), EQUAL_BUT_RANDOM),
         # No cluster serves this version any more.
         (config_map_template('.Capabilities.APIVersions.Has "extensions/v1beta1"'), DIFFERENT),
-        (config_map_template('fail "no"'), INVALID),
+        (config_map_template('fail "no"'), BOTH_REFUSE),
         (hook("job", "pre-delete"), EQUAL),
         (hook("job", "post-delete"), EQUAL),
     ],
@@ -194,9 +202,9 @@ def test_a_tree_has_the_objects_of_kubectl_kustomize(name, operator, tmp_path):
 
 
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig"])
-@pytest.mark.parametrize("parse", [of_commands.parse, of_worker.parse], ids=["commands", "worker"])
+@pytest.mark.parametrize("parse", [command_parser.parse, worker_parser.parse], ids=["commands", "worker"])
 def test_values_files_are_read_and_merged_as_by_helm(encoding, parse, helm, tmp_path):
-    texts = {name: f"'{name}':\n" + indent(body, "  ") for name, body in BODIES.items()}
+    texts = {name: f"'{name}':\n" + indent(body, "  ") for name, body in BODIES.items()}  # many ways to write YAML
     texts["first"] = "m: {a: 1, b: [1], c: {d: 1}}\nz: {a: 1}\n"
     texts["JSON"] = json.dumps({"m": {"c": {"e": "è"}}}, indent="\t")
     texts["documents"] = "m: {b: [2]}\nz: 1\n---\n# empty\n---\nm: {f: 2}\nz: {b: 2}\n"
@@ -207,7 +215,5 @@ def test_values_files_are_read_and_merged_as_by_helm(encoding, parse, helm, tmp_
     arguments = [helm, "template", folder, *(f"--values={path}" for path in files)]
     (rendered,) = read_objects({"helm": subprocess.run(arguments, capture_output=True, check=True).stdout})
     (by_helm,) = rendered["data"].values()
-    # Helm has only floats.
-    assert json.loads(json.dumps(read_values(files, parse)), parse_int=float) == json.loads(
-        b64decode(by_helm), parse_int=float
-    )
+    ours = json.dumps(read_values(files, parse))
+    assert json.loads(ours, parse_int=float) == json.loads(b64decode(by_helm), parse_int=float)  # Helm has only floats

@@ -10,6 +10,7 @@ from pathlib import Path
 import pytest
 
 from hooks.common.http import AsyncClient, HTTPError
+from hooks.server.lifecycle import SHUTDOWN_DELAY
 from tests.e2e.helm_installation import install_with_helm, read_hook_token
 from tests.e2e.install_environment import InstallEnvironment, install_environment
 from tests.process.serve.process import CALL
@@ -18,10 +19,8 @@ from tests.support.manifests import cloud_object
 pytestmark = [pytest.mark.real_time, pytest.mark.sample(0)]
 
 HOOK = "http://aruba-cloud-operator-hooks.aruba-system.svc:8080/v2/vpcs/customize"
-CALLERS = 12
-PROJECTS = 24  # created during the rollout
-IDLE_SECONDS = 1.0
-"""Seconds for which a stopping replica answers on open connections."""
+CALLER_COUNT = 12
+PROJECT_COUNT = 24  # created during the rollout
 
 
 class LoadGenerator:
@@ -35,7 +34,7 @@ class LoadGenerator:
 
     async def run(self) -> None:
         # Every third caller opens a new connection for each call.
-        await asyncio.gather(*(self._calls(keep_alive=number % 3 != 0) for number in range(CALLERS)))
+        await asyncio.gather(*(self._calls(keep_alive=number % 3 != 0) for number in range(CALLER_COUNT)))
 
     def end(self) -> None:
         self._stopped.set()
@@ -49,12 +48,12 @@ class LoadGenerator:
     async def _on_one_connection(self, client: AsyncClient, *, keep_alive: bool) -> None:
         """A stopping replica must close idle connections in the end, and HTTP cannot announce that.
 
-        So a lost call is no fault if a busy machine left its connection idle for as long as the replica waits.
+        So a lost call is no fault if a busy machine left its connection idle for the replica's SHUTDOWN_DELAY.
         """
         now, last_used = asyncio.get_running_loop().time, math.inf
         while not self._stopped.is_set():
             began, result = now(), await self._call(client)
-            if result.isdecimal() or now() - last_used < IDLE_SECONDS:  # a number is an HTTP status
+            if result.isdecimal() or now() - last_used < SHUTDOWN_DELAY:  # a number is an HTTP status
                 self.results[result] += 1
             last_used = began if result.isdecimal() else math.inf
             await asyncio.sleep(0.05)
@@ -63,7 +62,7 @@ class LoadGenerator:
 
     async def _call(self, client: AsyncClient) -> str:
         try:
-            response = await client.post(HOOK, content=CALL)
+            response = await client.post(HOOK, content=CALL)  # a valid call for a VPC
         except HTTPError as lost:
             return repr(lost)
         return f"{response.status_code}"
@@ -76,14 +75,14 @@ async def test_a_rollout_under_load_loses_no_call(tmp_path: Path) -> None:
         await install_with_helm(env)
         load = LoadGenerator(env.node.proxy, await read_hook_token(env))
         running = asyncio.ensure_future(load.run())
-        names = [f"p-{number:02}" for number in range(PROJECTS)]
+        names = [f"p-{number:02}" for number in range(PROJECT_COUNT)]
         creating = asyncio.ensure_future(_create_projects(env, names))
         restart = "kubectl -n aruba-system rollout restart deployment/aruba-cloud-operator-hooks"
         await env.sh(f"{restart} && {restart.replace('restart', 'status', 1)} --timeout=120s")
         await creating
         await env.sh("kubectl wait --for=condition=Ready projects --all --timeout=120s")
         await env.until(lambda: _are_pods_replaced(env))
-        await env.until(lambda: load.results.total() > 500)  # on a busy machine, this takes longer than the rollout
+        await env.until(lambda: load.results.total() > 500)  # enough calls, also on a busy machine
         load.end()
         await running
         assert set(load.results) == {"200"}, load.results
@@ -91,7 +90,6 @@ async def test_a_rollout_under_load_loses_no_call(tmp_path: Path) -> None:
 
 
 async def _create_projects(env: InstallEnvironment, names: list[str]) -> None:
-    """Creates the Projects one after the other during the rollout."""
     for name in names:
         url = "/apis/arubacloud.com/v1alpha1/namespaces/default/projects"
         response = await env.kube.post(url, json=cloud_object("Project", name, {"tenant": "ARU-000001"}))
@@ -109,7 +107,7 @@ async def _assert_nothing_lost(env: InstallEnvironment, names: list[str]) -> Non
     """Checks that each Project was created once, no call of Metacontroller failed, and no Pod crashed."""
     assert sorted(resource["name"] for resource in await env.cloud_resources()) == names
     posts = [call for call in await env.cloud_writes() if call.startswith("POST")]
-    assert len(posts) == PROJECTS
+    assert len(posts) == PROJECT_COUNT
     events = (await env.kube.get("/api/v1/events")).json()["items"]
     failed = [
         f"{event['reason']}: {event['message']}"

@@ -18,9 +18,9 @@ from hooks.common.clock import SystemClock
 from hooks.fakes.source_controller import SourceController
 from tests.e2e.flux.definitions import flux_definitions
 from tests.e2e.install_environment import FAST_FLAGS, InstallEnvironment, install_environment
-from tests.e2e.pages import walk
+from tests.e2e.pages import follow_page
 from tests.e2e.test_databases import DISABLE_DATABASES, KUBECTL_AS_OPERATOR
-from tests.e2e.test_install_command import KEY_FLAGS, write_settings
+from tests.e2e.test_install_command import API_KEY_FLAGS, write_settings_file
 from tests.support.pages import TOP
 
 pytestmark = pytest.mark.real_time
@@ -41,12 +41,12 @@ async def install(env: InstallEnvironment, stack: AsyncExitStack) -> None:
         return ""
 
     async def install_operators(command: str) -> str:
-        return await env.sh(f"{command} --values settings.yaml {KEY_FLAGS}")
+        return await env.sh(f"{command} --values settings.yaml {API_KEY_FLAGS}")
 
     shutil.copytree(TOP / "examples/shop", env.folder / "shop")
-    write_settings(env, metacontroller={"args": FAST_FLAGS})
+    write_settings_file(env, metacontroller={"args": FAST_FLAGS})
     instead = {"flux install": install_flux, "aruba-hooks install": install_operators}
-    await walk(env, PAGE, ["2. Move it to a cluster", "Check the result"], instead)
+    await follow_page(env, PAGE, ["2. Move it to a cluster", "Check the result"], instead)
 
 
 async def assert_the_access_to_secrets_is_narrow(env: InstallEnvironment) -> None:
@@ -96,7 +96,7 @@ async def lose_and_restore_data(env: InstallEnvironment, project: str) -> None:
         database.hidden["data"] = "nothing"
         return await env.sh(command)
 
-    await walk(env, PAGE, ["Restore the database"], {"kind: DBaaSRestore": restore_after_a_loss})
+    await follow_page(env, PAGE, ["Restore the database"], {"kind: DBaaSRestore": restore_after_a_loss})
     assert database.hidden["data"] == "orders"
 
 
@@ -109,21 +109,21 @@ async def test_the_guide_to_the_shop_works_and_loses_no_data(tmp_path: Path) -> 
         created, writes = await resources_of(env, project), await env.cloud_writes()
 
         edit_prod(env, image="nginx:1.29")
-        await walk(env, PAGE, ["Promote a version"])
+        await follow_page(env, PAGE, ["Promote a version"])
         await wait_for(env, "shop-prod", "shop", "Ready")
         promoted = await pods(env)
         assert list(promoted.values()) == ["nginx:1.29"] * 2  # prod has two replicas
 
         edit_prod(env, image="misspelt:1.30")
         await env.until_prints("kubectl component why shop -n shop-prod", "ImagePullBackOff")
-        await walk(env, PAGE, ["Roll back"])
+        await follow_page(env, PAGE, ["Roll back"])
         assert await pods(env) == promoted
         edit_prod(env, image="nginx:1.29")
         await wait_for(env, "shop-prod", "shop", "Ready")
         assert [write for write in (await env.cloud_writes())[len(writes) :] if project in write] == []
 
         old_password = await env.secret_value("shop-prod", "shop-database", "password")
-        await walk(env, PAGE, ["Change the password"])
+        await follow_page(env, PAGE, ["Change the password"])
 
         await env.sh("mv shop/environments/prod.yaml .")  # an accidental removal must not delete prod
         await wait_for(env, "default", "environments", "Error")
@@ -131,7 +131,7 @@ async def test_the_guide_to_the_shop_works_and_loses_no_data(tmp_path: Path) -> 
         await wait_for(env, "default", "environments", "Ready")
 
         assert await resource_ids(env, "shop-dev", "dbaasbackups")
-        await asyncio.gather(lose_and_restore_data(env, project), walk(env, PAGE, ["Remove an environment"]))
+        await asyncio.gather(lose_and_restore_data(env, project), follow_page(env, PAGE, ["Remove an environment"]))
         remaining = {row["id"]: row["kind"] for row in await env.cloud_resources()}
         [backup] = await resource_ids(env, "shop-prod", "dbaasbackups")
         assert remaining == created | {backup: "DBaaSBackup"}

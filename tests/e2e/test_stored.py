@@ -101,7 +101,7 @@ async def test_objects_stored_before_the_installation_work_or_report_why_not(
     """Valid objects become Active. The others name the violated rule, send nothing, and can be edited and deleted."""
     good = _with_unknown_fields(stack_of("full"))
     async with cluster.client() as kube:
-        await install(kube)
+        await install(kube)  # the Aruba operator's CRDs and roles
         await loosen(kube)
         for item in [*good, *(item for item, _ in BROKEN), _without_spec()]:
             response = await kube.post(f"{API}/namespaces/default/{PLURALS[item['kind']]}", json=item)
@@ -212,9 +212,8 @@ def _without_spec() -> Object:
 
 async def _have_expected_statuses(system: RealSystem) -> bool:
     """Checks that valid objects are Ready and that the others show what is wrong."""
-    expected = {display_name(item): text for item, text in BROKEN} | {
-        "VPC without-spec": f"{UNREADABLE}projectReference"
-    }
+    expected = {display_name(item): text for item, text in BROKEN}
+    expected["VPC without-spec"] = f"{UNREADABLE}projectReference"
     for item in await system.objects():
         text = expected.get(display_name(item))
         if not (is_settled(item) if text is None else _reports(item, text)):

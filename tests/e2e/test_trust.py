@@ -8,9 +8,9 @@ from pathlib import Path
 import pytest
 import trustme
 
-from tests.e2e.helm_installation import create_objects_and_wait, install_with_helm, read_hook_token
+from tests.e2e.helm_installation import create_project_tree, install_with_helm, read_hook_token
 from tests.e2e.install_environment import InstallEnvironment, install_environment
-from tests.e2e.pages import walk
+from tests.e2e.pages import follow_page
 
 pytestmark = [pytest.mark.real_time, pytest.mark.sample(0)]
 
@@ -21,9 +21,9 @@ async def test_the_webhooks_require_a_client_certificate_and_a_token(tmp_path: P
     """Everything works with certificates. Calls without one are rejected."""
     async with install_environment(tmp_path) as env:
         write_certificates(env.folder)
-        await install_with_helm(env, "aruba-hooks doctor")  # without this command of the guide
-        await walk(env, "docs/operate/tls.md", ["1. Create the Secrets", "2. Upgrade the release"])
-        await create_objects_and_wait(env)
+        await install_with_helm(env, skip=["aruba-hooks doctor"])
+        await follow_page(env, "docs/operate/tls.md", ["1. Create the Secrets", "2. Upgrade the release"])
+        await create_project_tree(env)
         report = await env.sh("aruba-hooks doctor")
         assert "fail" not in report
         await _check_unauthenticated_calls(env)

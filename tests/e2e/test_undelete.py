@@ -9,7 +9,7 @@ import pytest
 from tests.component.test_undelete import GENERATED, chart
 from tests.e2e.components import real_components
 from tests.e2e.controlplane.cluster import ControlPlane
-from tests.e2e.helm_installation import TREE, install_with_helm
+from tests.e2e.helm_installation import PROJECT_TREE, install_with_helm
 from tests.e2e.install_environment import install_environment
 from tests.support.component.commands import Commands
 from tests.support.component.runs import with_helm_annotations
@@ -23,9 +23,10 @@ UNDELETE = "XDG_STATE_HOME=$PWD aruba-hooks undelete"
 
 async def test_an_undeleted_project_keeps_its_resources_and_can_be_deleted_later(tmp_path: Path) -> None:
     async with install_environment(tmp_path) as env:
-        await install_with_helm(env, "doctor")  # without this command of the guide
+        await install_with_helm(env, skip=["doctor"])
         await env.sh("kubectl create namespace shop")
-        tree = TREE.replace("namespace: default", "namespace: shop").replace("spec: {", "spec: {tags: [first], ")
+        tree = PROJECT_TREE.replace("namespace: default", "namespace: shop")
+        tree = tree.replace("spec: {", "spec: {tags: [first], ")
         env.write("tree.yaml", tree)
         await env.sh(f"kubectl apply --server-side -f tree.yaml && {WAIT_UNTIL_READY}")
         writes = await env.cloud_writes()
@@ -53,7 +54,8 @@ async def test_a_component_keeps_its_secrets_despite_the_garbage_collector(
     monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
     async with real_components(cluster, tmp_path) as user:
         kubectl, manifest = Commands(user), component("app", rollback={"history": 3})
-        await user.apply(chart(GENERATED, with_helm_annotations(config_map("farewell"), hook="pre-delete")), manifest)
+        hook = with_helm_annotations(config_map("farewell"), hook="pre-delete")
+        await user.apply(chart(GENERATED, hook), manifest)  # GENERATED is the template of the Secret `generated`
         await user.until_state("Ready", "app")
         await user.apply(component("app", rollback={"history": 3}, values={"version": 2}))  # for the rollback below
         await user.apply(blueprint("user", config_map("b")), component("user", dependencies=[{"name": "app"}]))
@@ -65,6 +67,5 @@ async def test_a_component_keeps_its_secrets_despite_the_garbage_collector(
         assert (await user.live("Secret", "generated"), await user.get("ConfigMap", "farewell")) == (secret, None)
         await kubectl("component rollback app")
         await user.delete("Component", "user")
-        await user.delete("Component", "app")
-        await user.until_gone("Component", "app")
+        await user.delete_and_wait("Component", "app")
         assert await user.get("ConfigMap", "farewell")

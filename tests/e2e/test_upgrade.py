@@ -11,18 +11,19 @@ import yaml
 
 from hooks.aruba.model.annotations import REQUESTED
 from tests.e2e.helm_installation import (
-    REFERENCE,
-    TREE,
+    INSTALL_REFERENCE,
+    INSTALLING_COMMANDS,
+    PROJECT_TREE,
     TREE_KINDS,
-    UNINSTALL,
-    create_objects_and_wait,
+    UNINSTALL_GUIDE,
+    create_project_tree,
     install_with_helm,
     read_uids,
     upgrade_with_helm,
 )
 from tests.e2e.install_environment import InstallEnvironment, install_environment
 from tests.e2e.loose_schemas import loosen
-from tests.e2e.pages import walk
+from tests.e2e.pages import follow_page
 from tests.support.releases import RELEASES, extract_release
 from tests.support.stacks import stack_of
 from tools.charts import CHART
@@ -30,7 +31,7 @@ from tools.charts import CHART
 pytestmark = pytest.mark.real_time
 
 TYPE_OF_TAGS = "{.spec.versions[0].schema.openAPIV3Schema.properties.spec.properties.tags.type}"
-LENGTH_TO_SECONDS = len("2026-01-01T00:00:00")
+WITHOUT_FRACTION = slice(len("2026-01-01T00:00:00"))
 NEW_IMAGE = "registry.example/team/aruba-cloud-operator:0.1.0"
 INVALID_OBJECT = (
     "metadata: {name: outdated, namespace: default}\nspec: {tenant: ARU-000001, tags: [UPPER CASE, UPPER CASE]}\n"
@@ -59,8 +60,8 @@ async def test_an_upgrade_keeps_the_stored_objects(tmp_path: Path) -> None:
     async with install_environment(tmp_path) as env:
         (env.folder / "helm").unlink()
         write_older_chart(env.folder / "helm" / "aruba-cloud-operator")
-        await install_with_helm(env, "aruba-hooks doctor")  # without `doctor`, which would report the old CRDs
-        await create_objects_and_wait(env)
+        await install_with_helm(env, skip=["aruba-hooks doctor"])  # it would report the old CRDs
+        await create_project_tree(env)
         env.write("invalid.yaml", f"apiVersion: arubacloud.com/v1alpha1\nkind: ElasticIP\n{INVALID_OBJECT}")
         await env.sh("kubectl apply -f invalid.yaml")
         before, calls = await read_uids(env), await env.cloud_writes()
@@ -91,15 +92,15 @@ async def test_an_upgrade_keeps_the_stored_objects(tmp_path: Path) -> None:
 async def test_a_released_version_is_upgraded_in_place(tmp_path: Path, commit: str) -> None:
     """Its chart and its webhooks create a stack. The upgrade changes nothing, and one command deletes the stack."""
     old = extract_release(commit, tmp_path / "old", "helm", "hooks", "crds")
-    source = [{"name": "PYTHONSAFEPATH", "value": "1"}, {"name": "PYTHONPATH", "value": str(old)}]
+    use_old_code = [{"name": "PYTHONSAFEPATH", "value": "1"}, {"name": "PYTHONPATH", "value": str(old)}]
     async with install_environment(tmp_path) as env:
-        await install_with_helm(env, "helm install aruba", "rollout status", "aruba-hooks doctor")  # skips these
-        env.write("source.yaml", {"controller": {"extraEnv": source}})
-        await env.sh(f"helm install aruba {old}/helm/{CHART.name} -n aruba-system -f aruba-values.yaml -f source.yaml")
+        await install_with_helm(env, skip=INSTALLING_COMMANDS)
+        env.write("old.yaml", {"controller": {"extraEnv": use_old_code}})
+        await env.sh(f"helm install aruba {old}/helm/{CHART.name} -n aruba-system -f aruba-values.yaml -f old.yaml")
         env.write("stack.yaml", yaml.safe_dump_all(stack_of("full")))
         await env.sh("kubectl wait --for=condition=Established crd --all && kubectl apply -f stack.yaml")
         await env.sh("kubectl wait --for=condition=Ready -f stack.yaml --timeout=90s")
-        assert REQUESTED not in await env.sh("kubectl get securityrules -o yaml"), "the old webhooks run"
+        assert REQUESTED not in await env.sh("kubectl get securityrules -o yaml"), "only the new webhooks write it"
         calls = await env.cloud_writes()
 
         await env.sh(f"helm upgrade aruba {CHART} -n aruba-system --reuse-values --set-json 'controller.extraEnv=[]'")
@@ -123,7 +124,7 @@ async def _timeouts(env: InstallEnvironment) -> set[str]:
 async def _time_of_last_controller_write(env: InstallEnvironment) -> str:
     """Returns the second in which the last CompositeController was written."""
     items = await env.items("compositecontrollers --show-managed-fields")
-    return max(entry["time"][:LENGTH_TO_SECONDS] for item in items for entry in item["metadata"]["managedFields"])
+    return max(entry["time"][WITHOUT_FRACTION] for item in items for entry in item["metadata"]["managedFields"])
 
 
 async def _time_of_first_serving(env: InstallEnvironment, image: str) -> str:
@@ -132,7 +133,7 @@ async def _time_of_first_serving(env: InstallEnvironment, image: str) -> str:
     names = [pod["metadata"]["name"] for pod in pods if pod["spec"]["containers"][0]["image"] == image]
     assert len(names) == 2
     lines = [json.loads(line) for name in names for line in env.node.logs(name).splitlines() if line[0] == "{"]
-    return min(line["timestamp"][:LENGTH_TO_SECONDS] for line in lines if line["message"] == "serving")
+    return min(line["timestamp"][WITHOUT_FRACTION] for line in lines if line["message"] == "serving")
 
 
 async def _has_sent_one_put(env: InstallEnvironment, since: int) -> bool:
@@ -143,18 +144,18 @@ async def test_kinds_that_were_applied_are_taken_over_with_their_objects(tmp_pat
     """The CRDs were installed with `kubectl apply -k crds`. The Helm release takes them over and changes no object."""
     async with install_environment(tmp_path) as env:
         await env.sh("kubectl apply -k crds && kubectl wait --for=condition=Established crd --all")
-        await install_with_helm(env, "helm install aruba", "rollout status", "aruba-hooks doctor")  # skips these
-        await env.sh(f"kubectl create -f - <<'END'\n{TREE.partition('---')[0]}END")
+        await install_with_helm(env, skip=INSTALLING_COMMANDS)
+        await env.sh(f"kubectl create -f - <<'END'\n{PROJECT_TREE.partition('---')[0]}END")
         before = await read_uids(env)
         refused = await env.sh(
             "helm install aruba ./helm/aruba-cloud-operator -n aruba-system -f aruba-values.yaml", fails=True
         )
         assert "cannot be imported into the current release" in refused
-        await walk(env, REFERENCE, ["Take over existing CRDs"])
+        await follow_page(env, INSTALL_REFERENCE, ["Take over existing CRDs"])
         await env.sh("kubectl wait --for=condition=Ready project/shop --timeout=90s")
         assert await read_uids(env) == before
         calls, resources = await env.cloud_writes(), await env.cloud_resources()
-        await walk(env, UNINSTALL, ["Aruba operator: keep only the cloud resources"])
+        await follow_page(env, UNINSTALL_GUIDE, ["Aruba operator: keep only the cloud resources"])
         assert "arubacloud.com" not in await env.sh("kubectl get crd -o name")
         assert (await env.cloud_writes(), await env.cloud_resources()) == (calls, resources)
         assert len(resources) == 1

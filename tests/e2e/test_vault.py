@@ -10,9 +10,9 @@ from pathlib import Path
 import pytest
 import yaml
 
-from tests.e2e.helm_installation import create_objects_and_wait, install_with_helm
+from tests.e2e.helm_installation import INSTALLING_COMMANDS, create_project_tree, install_with_helm
 from tests.e2e.install_environment import InstallEnvironment, install_environment
-from tests.e2e.pages import walk
+from tests.e2e.pages import follow_page
 from tests.process.vault.bao import running_dev_server
 from tests.support.pages import steps
 
@@ -29,14 +29,16 @@ async def test_the_webhooks_log_in_to_vault_with_their_service_account(tmp_path:
     with running_dev_server(tmp_path / "bao") as server:
         async with install_environment(tmp_path) as env:
             env.environ |= {"BAO_ADDR": server.url, "BAO_TOKEN": server.token}
-            await install_with_helm(env, "helm install aruba", "rollout status", "aruba-hooks doctor")  # skips these
+            await install_with_helm(env, skip=INSTALLING_COMMANDS)
             await _configure_vault(env)
-            await walk(env, VAULT, ["4. Configure the operator"], edit=lambda _, text: _with_bao(env, server.url, text))
+            await follow_page(
+                env, VAULT, ["4. Configure the operator"], edit=lambda _, text: _with_bao(env, server.url, text)
+            )
             await env.sh("kubectl annotate namespace default arubacloud.com/tenants=ARU-000001")
             await env.sh("kubectl create namespace team-blue && kubectl create namespace team-green")
-            await walk(env, TEAMS, list(dict.fromkeys(step.section for step in steps(TEAMS))))
+            await follow_page(env, TEAMS, list(dict.fromkeys(step.section for step in steps(TEAMS))))
             await env.sh("kubectl -n aruba-system rollout status deployment/aruba-cloud-operator-hooks --timeout=90s")
-            await create_objects_and_wait(env)
+            await create_project_tree(env)
             env.write("other.yaml", f"{OTHER_PROJECT}spec: {{tenant: ARU-000002}}\n")
             assert "ARU-000002" in await env.sh("kubectl apply -f other.yaml", fails=True)
             report = await env.sh("aruba-hooks doctor")
@@ -56,7 +58,7 @@ async def _configure_vault(env: InstallEnvironment) -> None:
 
     (env.folder / "ca.crt").write_bytes((env.cluster.folder / "ca.crt").read_bytes())
     sections = ["1. Store the API keys", "2. Create a read-only policy", "3. Let the operator log in"]
-    await walk(env, VAULT, sections, {"kubernetes_host=": with_cluster_url, "bao kv put": with_simulator_key})
+    await follow_page(env, VAULT, sections, {"kubernetes_host=": with_cluster_url, "bao kv put": with_simulator_key})
 
 
 def _with_bao(env: InstallEnvironment, url: str, text: str) -> str:

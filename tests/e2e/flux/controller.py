@@ -18,9 +18,9 @@ from tests.support.types import Object
 from tests.support.waiting import until
 
 BINARY = os.environ.get("SOURCE_CONTROLLER", "")
-LABEL = "real-flux"
+REAL_FLUX_LABEL = "real-flux"
 """The controller leaves sources without this label to the simulated controller. Their URLs are not on this machine."""
-FLAGS = ("--metrics-addr=0", "--health-addr=0", "--max-retry-delay=1s", f"--watch-label-selector={LABEL}")
+FLAGS = ("--metrics-addr=0", "--health-addr=0", "--max-retry-delay=1s", f"--watch-label-selector={REAL_FLUX_LABEL}")
 
 
 class RealFlux(FakeSourceController):
@@ -63,7 +63,7 @@ class RealFlux(FakeSourceController):
         await super().select(source, tag)
 
     async def fetch(self, source: Repository, meanwhile: Meanwhile = None) -> None:
-        """Waits for the result. Nothing can hold the real controller between its writes, so `meanwhile` never runs."""
+        """Waits for the result. The real controller cannot pause between its writes, so `meanwhile` never runs."""
         tag = self._available(source)  # empty if the fetch must fail
 
         async def is_fetched() -> bool:
@@ -84,7 +84,7 @@ class RealFlux(FakeSourceController):
         chart = {"chart": source.name, "sourceRef": {"kind": "HelmRepository", "name": source.name}}
         found = chart if source.kind == "HelmChart" else self.servers.spec(source)
         manifest = super()._manifest(source, {**spec, **found})
-        manifest["metadata"]["labels"] = {LABEL: "true"}
+        manifest["metadata"]["labels"] = {REAL_FLUX_LABEL: "true"}
         return manifest
 
 

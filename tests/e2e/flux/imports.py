@@ -29,8 +29,8 @@ from tests.e2e.programs import binary
 from tests.support.component.flux_objects import GROUPS, flux_object
 from tests.support.rendering import EPOCH
 
-EQUAL, NAMED, OTHER_SOURCE, ENCRYPTED, FAULT = "equal", "named by import", "in another source", "encrypted", "FAULT"
-"""The verdicts. NAMED is a difference that `import` has reported as an error or as left out."""
+EQUAL, REPORTED, OTHER_SOURCE, ENCRYPTED, FAULT = "equal", "named by import", "in another source", "encrypted", "FAULT"
+"""The verdicts. REPORTED is a difference that `import` has reported as an error or as left out."""
 
 
 def parse(text: bytes) -> list[dict]:
@@ -95,7 +95,7 @@ class Comparison:
         if not (file := self._output / f"{namespace}_{name}.yaml").exists():
             left_out = self._output / "left-out.txt"
             is_named = left_out.exists() and f"Kustomization {namespace}/{name} is left out" in left_out.read_text()
-            return (NAMED if is_named else FAULT), "no Component"
+            return (REPORTED if is_named else FAULT), "no Component"
         notes = re.findall(r"(?m)^# (?:error|note): (.*)", file.read_text())
         if any("are not here" in note for note in notes):
             return OTHER_SOURCE, ""
@@ -104,21 +104,20 @@ class Comparison:
         manifests = read_manifests([("", obj) for obj in (*parse(file.read_bytes()), *variables)])
         if kustomization["spec"].get("decryption"):
             return ENCRYPTED, ""
-        offline = await load_offline(manifests, self._files, ClusterFacts(KUBE_VERSION, [], 1, b"seed", EPOCH))
+        facts = ClusterFacts(KUBE_VERSION, api_versions=[], revision=1, seed=b"seed", now=EPOCH)
+        offline = await load_offline(manifests, self._files, facts)
         if isinstance(fault := await offline.preview(renderer), Fault) or isinstance(wanted, str):
             problem = fault.text if isinstance(fault, Fault) else f"only Flux fails: {wanted}"
         else:
             ours, theirs = by_name((await offline.render(renderer)).objects), by_name(wanted)
             problem = ", ".join(sorted(key for key in ours | theirs if ours.get(key) != theirs.get(key)))
-        return (EQUAL if not problem else NAMED if "# error:" in file.read_text() else FAULT), problem
+        return (EQUAL if not problem else REPORTED if "# error:" in file.read_text() else FAULT), problem
 
     def _build_with_variables(self, kustomization: dict) -> tuple[list[dict] | str, list[dict]]:
         """Returns Flux's objects, and the ConfigMaps and Secrets with the variables that it got."""
         spec, namespace = kustomization["spec"], kustomization["metadata"]["namespace"]
-        folder, post_build = (
-            self._source(spec["sourceRef"]) / spec.get("path", "").strip("/"),
-            spec.get("postBuild", {}),
-        )
+        folder = self._source(spec["sourceRef"]) / spec.get("path", "").strip("/")
+        post_build = spec.get("postBuild", {})
         if not post_build.get("substituteFrom"):
             return flux_build(kustomization, folder, self._scratch), []
         plain = flux_build(kustomization | {"spec": spec | {"postBuild": None}}, folder, self._scratch)

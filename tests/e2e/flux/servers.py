@@ -46,8 +46,10 @@ class RepositoryServers:
         if source.kind == "GitRepository":
             return await self._commit(_name(source), tag, archive)
         if source.kind == "OCIRepository":
-            return self._push(_name(source), tag, archive)
-        return self._upload(_name(source), archive) if source.kind == "Bucket" else self._index(source, tag, archive)
+            return self._push_to_registry(_name(source), tag, archive)
+        if source.kind == "Bucket":
+            return self._upload_to_bucket(_name(source), archive)
+        return self._add_to_chart_index(source, tag, archive)
 
     async def __call__(self, scope: Any, receive: Any, send: Any) -> None:
         await (await self._respond(Request(scope, receive)))(scope, receive, send)
@@ -86,7 +88,7 @@ class RepositoryServers:
         assert process.returncode == 0, error
         return printed
 
-    def _push(self, name: str, tag: str, archive: bytes) -> str:
+    def _push_to_registry(self, name: str, tag: str, archive: bytes) -> str:
         def blob(data: bytes, media: str) -> Object:
             self._responses[f"v2/{name}/blobs/{digest_of(data)}"] = Response(data)
             return {"mediaType": f"application/vnd.cncf.flux.{media}", "digest": digest_of(data), "size": len(data)}
@@ -98,7 +100,7 @@ class RepositoryServers:
             self._responses[f"v2/{name}/manifests/{reference}"] = response
         return digest_of(manifest)
 
-    def _upload(self, name: str, archive: bytes) -> str:
+    def _upload_to_bucket(self, name: str, archive: bytes) -> str:
         listed, index = "", ""
         for path, content in sorted(_files(archive).items()):
             etag = hashlib.sha256(content).hexdigest()
@@ -110,7 +112,7 @@ class RepositoryServers:
         self._responses.setdefault(f"{name}/.sourceignore", Response(missing, status_code=404))
         return digest_of(index.encode())
 
-    def _index(self, source: Repository, tag: str, archive: bytes) -> str:
+    def _add_to_chart_index(self, source: Repository, tag: str, archive: bytes) -> str:
         folder, version = f"charts/{_name(source)}", chart_version(tag)
         chart = {"apiVersion": "v2", "name": source.name, "version": version, "urls": [f"{version}.tgz"]}
         self._charts.setdefault(source, []).append(chart)

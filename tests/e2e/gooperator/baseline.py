@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+from typing import NamedTuple
 
 from tests.e2e.gooperator.objects import GoObject, create_objects, make_resources, sample_objects
 from tests.e2e.install_environment import InstallEnvironment
@@ -12,7 +13,13 @@ from tests.support.kinds import GO_OPERATOR_KINDS
 from tests.support.system import GROUP, PLURALS
 from tests.support.types import Object
 
-KINDS = [f"{PLURALS[kind]}.{GROUP}" for kind in GO_OPERATOR_KINDS]
+CRD_NAMES = [f"{PLURALS[kind]}.{GROUP}" for kind in GO_OPERATOR_KINDS]
+
+
+class ReportedState(NamedTuple):
+    phase: str
+    reason: str  # of the condition Ready
+    message: str = ""
 
 
 class Baseline:
@@ -26,31 +33,27 @@ class Baseline:
         self.crd_uids = ""
 
     async def record(self) -> None:
-        self.uids = {kind_and_name(item): item["metadata"]["uid"] for item in await objects(self.env)}
+        self.uids = {kind_and_name(item): item["metadata"]["uid"] for item in await list_objects(self.env)}
         self.crd_uids = await crd_uids(self.env)
 
-    async def assert_unchanged(self, *, gone: bool = False) -> None:
-        """Checks that CRDs, objects and IDs are unchanged. With `gone`, objects in deletion must have disappeared."""
+    async def assert_unchanged(self, *, deletions_finished: bool = False) -> None:
+        """Checks that CRDs, objects and IDs are unchanged, apart from the objects whose deletion has finished."""
         assert await crd_uids(self.env) == self.crd_uids
-        now = {kind_and_name(item): item for item in await objects(self.env)}
-        remaining = [stored for stored in self.go_objects if not (gone and stored.is_deleting)]
-        assert {name: item["metadata"]["uid"] for name, item in now.items()} == {
-            kind_and_name(item.item): self.uids[kind_and_name(item.item)] for item in remaining
-        }
-        for entry in remaining:
-            resource_id = now[kind_and_name(entry.item)]["status"].get("resourceID")
-            assert resource_id == self.ids.get(kind_and_name(entry.item)) or not entry.state.has_id, now[
-                kind_and_name(entry.item)
-            ]["status"]
+        now = {kind_and_name(item): item for item in await list_objects(self.env)}
+        remaining = (entry for entry in self.go_objects if not (deletions_finished and entry.is_deleting))
+        states = {kind_and_name(entry.item): entry.state for entry in remaining}
+        assert {key: item["metadata"]["uid"] for key, item in now.items()} == {key: self.uids[key] for key in states}
+        for key, state in states.items():
+            assert now[key]["status"].get("resourceID") == self.ids.get(key) or not state.has_id, now[key]["status"]
 
 
-async def objects(env: InstallEnvironment) -> list[Object]:
-    return list(await env.items(f"{','.join(KINDS)} -A"))
+async def list_objects(env: InstallEnvironment) -> list[Object]:
+    return list(await env.items(f"{','.join(CRD_NAMES)} -A"))
 
 
 async def crd_uids(env: InstallEnvironment) -> str:
     """Returns the UIDs of the CRDs. Fails if a CRD is missing or being deleted."""
-    found = await env.sh(f"kubectl get crd {' '.join(KINDS)} -o json")
+    found = await env.sh(f"kubectl get crd {' '.join(CRD_NAMES)} -o json")
     items = json.loads(found)["items"]
     assert not [item for item in items if item["metadata"].get("deletionTimestamp")], found
     return " ".join(item["metadata"]["uid"] for item in items)
@@ -65,10 +68,10 @@ async def create_baseline(env: InstallEnvironment) -> Baseline:
     return baseline
 
 
-async def read_states(env: InstallEnvironment) -> dict[Key, tuple[str, str, str]]:
-    """Returns phase, reason of Ready and message of each object, empty if they are not set yet."""
+async def read_states(env: InstallEnvironment) -> dict[Key, ReportedState]:
+    """A field is empty if the status does not have it yet."""
     now = {}
-    for item in await objects(env):
-        status, ready = item["status"], condition(item, "Ready")
-        now[kind_and_name(item)] = (status.get("phase", ""), ready.get("reason", ""), status.get("message", ""))
+    for item in await list_objects(env):
+        status, reason = item["status"], condition(item, "Ready").get("reason", "")
+        now[kind_and_name(item)] = ReportedState(status.get("phase", ""), reason, status.get("message", ""))
     return now

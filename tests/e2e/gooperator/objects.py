@@ -20,8 +20,6 @@ TARGETS = {"vpcReference": "VPC", "securityGroupReference": "SecurityGroup", "pr
 
 
 class GoObject(NamedTuple):
-    """An object, the state it was left in, and whether it is being deleted."""
-
     item: Object
     state: GoState
     is_deleting: bool = False
@@ -29,7 +27,7 @@ class GoObject(NamedTuple):
 
 def sample_objects() -> list[GoObject]:
     """Returns a complete idle Project, with other objects in it that are incomplete, failed or being deleted."""
-    pending = (("Pending", "Synchronized"),)
+    pending = (("Pending", "Synchronized"),)  # a GoState has the phases that the object has passed, with their reasons
     creating = (*pending, ("Creating", "Synchronizing"))
     return [
         *(GoObject(item, ACTIVE) for item in stack_of("full")),

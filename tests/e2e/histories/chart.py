@@ -8,15 +8,15 @@ import yaml
 
 from hooks.fakes.kubernetes.kinds.readiness import READY_AFTER
 from tests.e2e.controlplane.kubelet import EXIT_CODE
-from tests.e2e.histories.generator import ALWAYS, FIRST, MISSING, RUNNING, ChartObject, History, in_steps
+from tests.e2e.histories.generator import ALWAYS, FIRST_VALUE, IF_MISSING, RUNNING_KINDS, ChartObject, History, in_steps
 from tests.support.component.user import crd_manifest
 from tests.support.types import Object
 
-LABEL, TEXT = "example.org/compared", "example.org/text"
-"""Each object has the label, and its content in the annotation."""
-KEEP, POLICY = "helm.sh/resource-policy", "helm.sh/hook-delete-policy"
+COMPARED_LABEL, TEXT_KEY = "example.org/compared", "example.org/text"
+"""Each object has the label, and its content in the annotation TEXT_KEY."""
+RESOURCE_POLICY, DELETE_POLICY = "helm.sh/resource-policy", "helm.sh/hook-delete-policy"
 # Each step writes its number into one of these values.
-HEAD = "{{- $step := max .Values.files .Values.values | int }}\n"
+DEFINE_STEP = "{{- $step := max .Values.files .Values.values | int }}\n"
 VERSIONS = {
     "Job": "batch/v1",
     "Deployment": "apps/v1",
@@ -32,10 +32,9 @@ def files_of(history: History, namespace: str, number: int) -> dict[str, str]:
         "values.yaml": f"{{files: {number}, values: 0}}\n",
         **{f"templates/{at}.yaml": _template(item) for at, item in enumerate(history.objects)},
     }
-    if history.broken:
-        files["templates/check.yaml"] = (
-            HEAD + f'{{{{ if {in_steps(history.broken)} }}}}{{{{ fail "broken" }}}}{{{{ end }}}}\n'
-        )
+    if history.broken_steps:
+        is_broken = in_steps(history.broken_steps)
+        files["templates/check.yaml"] = DEFINE_STEP + f'{{{{ if {is_broken} }}}}{{{{ fail "broken" }}}}{{{{ end }}}}\n'
     if history.has_crds:
         files["crds/widgets.yaml"] = crd_manifest(f"{namespace}.example.org")
     return files
@@ -43,34 +42,35 @@ def files_of(history: History, namespace: str, number: int) -> dict[str, str]:
 
 def _template(item: ChartObject) -> str:
     found = f'lookup "v1" "{item.kind}" .Release.Namespace "{item.name}"'
-    text = f'{found} | dig "metadata" "annotations" "{TEXT}" $step' if item.text == FIRST else item.text
+    text = f'{found} | dig "metadata" "annotations" "{TEXT_KEY}" $step' if item.text == FIRST_VALUE else item.text
     lines = [
         f"{{{{- $text := {text} | toString }}}}",
         *([f"{{{{- $code := {in_steps(item.fails)} | ternary 1 0 }}}}"] if item.fails else []),
         yaml.safe_dump(_manifest(item), default_flow_style=None, sort_keys=False, width=1000).rstrip(),
     ]
     if item.when != ALWAYS:
-        lines = [f"{{{{- if {f'not ({found})' if item.when == MISSING else item.when} }}}}", *lines, "{{- end }}"]
-    return HEAD + "\n".join(lines) + "\n"
+        lines = [f"{{{{- if {f'not ({found})' if item.when == IF_MISSING else item.when} }}}}", *lines, "{{- end }}"]
+    return DEFINE_STEP + "\n".join(lines) + "\n"
 
 
 def _manifest(item: ChartObject) -> Object:
     annotations = {
-        TEXT: "{{ $text }}",
+        TEXT_KEY: "{{ $text }}",
         "helm.sh/hook": ",".join(item.events),
         "helm.sh/hook-weight": "" if item.weight is None else json.dumps(item.weight),
-        POLICY: ",".join(item.policies),
-        KEEP: "keep" if item.keep else "",
+        DELETE_POLICY: ",".join(item.policies),
+        RESOURCE_POLICY: "keep" if item.keep else "",
         **(_behaviour(item) if item.kind == "Pod" else {}),
     }
-    meta = {"name": item.name, "labels": {LABEL: "yes"}, "annotations": {k: v for k, v in annotations.items() if v}}
+    annotations = {key: value for key, value in annotations.items() if value}
+    meta = {"name": item.name, "labels": {COMPARED_LABEL: "yes"}, "annotations": annotations}
     return {"apiVersion": VERSIONS.get(item.kind, "v1"), "kind": item.kind, "metadata": meta, **_body(item)}
 
 
 def _body(item: ChartObject) -> Object:
     pod = {
         "containers": [{"name": "main", "image": "example.org/app:1"}],
-        "restartPolicy": "Never" if item.kind in RUNNING else "Always",
+        "restartPolicy": "Never" if item.kind in RUNNING_KINDS else "Always",
     }
     template = {"metadata": {"labels": {"app": item.name}, "annotations": _behaviour(item)}, "spec": pod}
     ttl = {} if item.ttl is None else {"ttlSecondsAfterFinished": item.ttl}
@@ -95,7 +95,7 @@ def _body(item: ChartObject) -> Object:
 def _behaviour(item: ChartObject) -> Object:
     """Returns the annotations that tell the simulated kubelet how a Pod runs."""
     annotations = {
-        TEXT: "{{ $text }}",
+        TEXT_KEY: "{{ $text }}",
         READY_AFTER: item.duration,
         **({EXIT_CODE: "{{ $code }}"} if item.fails else {}),
     }

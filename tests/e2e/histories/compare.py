@@ -20,7 +20,7 @@ from tests.e2e.histories.chart import files_of
 from tests.e2e.histories.deployers import DONE, FAILED, ComponentDeployer, Deployer, HelmDeployer
 from tests.e2e.histories.generator import History, generate_history
 from tests.e2e.histories.journal import Journal, is_hook, is_lasting, progress, stable_name, text_of
-from tests.e2e.histories.kills import Router
+from tests.e2e.histories.kills import ReplicaRouter
 from tests.e2e.metacontroller import PATHS, until_found
 from tests.support.types import Object
 from tests.support.waiting import REAL_TIMEOUT, until
@@ -30,7 +30,7 @@ QUIET_SECONDS = 90.0
 
 
 class Result(NamedTuple):
-    """`difference` is the report for a person, or empty. `history` has a line for each step."""
+    """`difference` is the report for a person, or empty. `history` has a line for each step. The rest are counts."""
 
     seed: int
     difference: str
@@ -41,14 +41,12 @@ class Result(NamedTuple):
 
 @dataclass(frozen=True)
 class SharedParts:
-    """What all comparisons share: the cluster, its kubelet, the record of changes, and the webhooks."""
-
     cluster: ControlPlane
     folder: Path
     kube: AsyncClient
     node: Kubelet
     journal: Journal
-    router: Router
+    router: ReplicaRouter
 
 
 async def compare_histories(
@@ -70,7 +68,7 @@ async def compare_histories(
 
 @asynccontextmanager
 async def _start_shared_parts(cluster: ControlPlane, folder: Path) -> AsyncIterator[SharedParts]:
-    router, journal = Router(cluster), Journal()
+    router, journal = ReplicaRouter(cluster), Journal()
     async with (
         real_components(cluster, folder, router.with_default) as user,
         kubelet(cluster) as node,
@@ -91,7 +89,7 @@ class Comparison:
         self._helm = HelmDeployer(history, f"helm-{history.seed}", shared.kube, shared.journal)
         self._ours = ComponentDeployer(history, f"component-{history.seed}", shared.kube, shared.journal)
         self._steps_taken: list[str] = []
-        self._rendered = self._deleted = False
+        self._rendered = self._deleted = False  # whether a render has succeeded, and whether the deletion has begun
 
     async def run(self) -> Result:
         seed, kube = self._history.seed, self._shared.kube
@@ -110,8 +108,8 @@ class Comparison:
     async def _run_steps(self) -> list[str]:
         """Returns the first difference."""
         for step in self._history.steps:
-            self._rendered |= step.number not in self._history.broken
-            title = f"step {step.number}, through the {step.through}"
+            self._rendered |= step.number not in self._history.broken_steps
+            title = f"step {step.number}, through the {step.changed_in}"
             if lines := await self._run_and_compare(
                 title, self._ours.deploy(step), self._helm.deploy(step, self._shared.cluster, self._shared.folder)
             ):
@@ -167,10 +165,9 @@ class Comparison:
         """Returns all that is compared: the hooks since the first step, and the present objects."""
         timeline = self._shared.journal.timeline(side.namespace)
         lines = [f"outcome: {side.outcome}", *self._runs(side)]
-        for number, (text, beside) in enumerate(timeline.hooks):
-            seen = (
-                f"{key}={state}" for key, state in beside.items() if key not in self._helm.forgotten.get(number, ())
-            )
+        for number, (text, others) in enumerate(timeline.hooks):
+            untracked = self._helm.untracked.get(number, ())
+            seen = (f"{key}={state}" for key, state in others.items() if key not in untracked)
             lines.append(f"{text}, beside: {', '.join(seen)}")
         for key, item in sorted(timeline.objects.items()):
             creations = "" if is_hook(item) else f", created {timeline.creations[key]} times"

@@ -28,19 +28,18 @@ DONE, FAILED = "succeeded", "failed"
 
 
 class Deployer:
-    """Deploys the steps of a history in one Namespace."""
-
     def __init__(self, history: History, namespace: str, kube: AsyncClient, journal: Journal) -> None:
         self.history = history
         self.namespace = namespace
         self._kube = kube
         self._journal = journal
-        self._numbers = {"files": 0, "values": 0}
+        self._last_changes = {"files": 0, "values": 0}  # the number of the last step that has changed each
 
     def _advance(self, step: Step) -> tuple[dict[str, str], Object]:
         """Returns the files and the values."""
-        self._numbers[step.through] = step.number
-        return files_of(self.history, self.namespace, self._numbers["files"]), {"values": self._numbers["values"]}
+        self._last_changes[step.changed_in] = step.number
+        files = files_of(self.history, self.namespace, self._last_changes["files"])
+        return files, {"values": self._last_changes["values"]}
 
 
 class HelmDeployer(Deployer):
@@ -49,8 +48,8 @@ class HelmDeployer(Deployer):
     def __init__(self, history: History, namespace: str, kube: AsyncClient, journal: Journal) -> None:
         super().__init__(differences.for_helm(history), namespace, kube, journal)
         self.outcome = self.message = ""
-        self.forgotten: dict[int, list[str]] = {}
-        """The objects that Helm had lost track of, by the number of the write of a hook that has seen them."""
+        self.untracked: dict[int, list[str]] = {}
+        """For each index in `Timeline.hooks`, the objects that Helm had lost track of. The comparison ignores them."""
         self._installed = False
 
     async def deploy(self, step: Step, cluster: ControlPlane, folder: Path) -> None:
@@ -61,12 +60,12 @@ class HelmDeployer(Deployer):
         await self._helm(cluster, *verb, NAME, str(chart), *flags)
         self._installed |= self.outcome == DONE
         if self.outcome == DONE or re.search("post-(install|upgrade)", self.message):  # Helm has applied the objects
-            await self._remove_forgotten(await self._objects_of_last_release())
+            await self._delete_untracked(await self._objects_of_last_release())
 
     async def delete(self, cluster: ControlPlane, *, hooks: bool) -> None:
         await self._helm(cluster, "uninstall", NAME, "--ignore-not-found", *(() if hooks else ("--no-hooks",)))
         if not await self._releases():
-            await self._remove_forgotten(released=set())
+            await self._delete_untracked(released=set())
 
     async def _helm(self, cluster: ControlPlane, *arguments: str) -> None:
         result = await run_helm(cluster.admin, *arguments, f"--namespace={self.namespace}", "--wait", "--timeout=120s")
@@ -83,11 +82,11 @@ class HelmDeployer(Deployer):
         items = filter(None, yaml.safe_load_all(text))
         return {f"{item['kind']}/{stable_name(item['metadata']['name'], item)}" for item in items}
 
-    async def _remove_forgotten(self, released: set[str]) -> None:
+    async def _delete_untracked(self, released: set[str]) -> None:
         """Deletes the objects that Helm has lost track of, as a Component does."""
         timeline = self._journal.timeline(self.namespace)
         keys = differences.untracked_objects(timeline.objects, released)
-        self.forgotten = dict.fromkeys(range(len(timeline.hooks)), keys) | self.forgotten
+        self.untracked = dict.fromkeys(range(len(timeline.hooks)), keys) | self.untracked
         for key in keys:
             kind, name = timeline.objects[key]["kind"], timeline.objects[key]["metadata"]["name"]
             group, _, plural = PATHS[kind].rpartition("/")
@@ -101,7 +100,7 @@ class ComponentDeployer(Deployer):
     _generation = 0
     _revision = ""
     _deleted = False
-    _request: str | None = None
+    _reconcile_at: str | None = None
 
     async def deploy(self, step: Step) -> None:
         files, values = self._advance(step)
@@ -111,8 +110,8 @@ class ComponentDeployer(Deployer):
         self._generation = stored["metadata"]["generation"]
 
     async def reapply(self, step: Step) -> None:
-        self._request = f"after step {step.number}"
-        change = {"metadata": {"annotations": {RECONCILE_AT: self._request}}}
+        self._reconcile_at = f"after step {step.number}"
+        change = {"metadata": {"annotations": {RECONCILE_AT: self._reconcile_at}}}
         path = f"{self._path('components')}/{NAME}"
         (await merge_patch(self._kube, path, change)).raise_for_status()
 
@@ -121,8 +120,7 @@ class ComponentDeployer(Deployer):
         if hooks:
             response = await self._kube.delete(path)
         else:
-            change = {"spec": {"skipHooks": True}}
-            response = await merge_patch(self._kube, path, change)
+            response = await merge_patch(self._kube, path, {"spec": {"skipHooks": True}})
         self._generation = response.json().get("metadata", {}).get("generation", 0)
 
     @property
@@ -144,10 +142,9 @@ class ComponentDeployer(Deployer):
             return ""
         if self._deleted:
             return FAILED if self.status["conditions"][0]["reason"] == Reason.DELETION_BLOCKED else ""
-        is_due = self.status["state"] == State.READY and any(
-            item.get("due") for item in self.status.get("inventory", ())
-        )
-        if is_due or self.status.get("lastHandledReconcileAt") != self._request:
+        inventory = self.status.get("inventory", ())  # `due` marks an object that has not been reapplied yet
+        is_reapplying = self.status["state"] == State.READY and any(item.get("due") for item in inventory)
+        if is_reapplying or self.status.get("lastHandledReconcileAt") != self._reconcile_at:
             return ""
         return {State.READY: DONE, State.ERROR: FAILED}.get(self.status["state"], "")
 

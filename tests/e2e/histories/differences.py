@@ -1,6 +1,6 @@
 """The intended differences between a Component and Helm. All else must be equal.
 
-The histories avoid these, so nothing has to make up for them:
+The histories avoid these, so the comparison need not compensate for them:
 
 - `.Release.Revision` of an upgrade can skip numbers. No template uses it.
 - Random values repeat, unless they force a restart or a new run. No template uses any others.
@@ -9,7 +9,7 @@ The histories avoid these, so nothing has to make up for them:
 - A plain Job that its time to live has removed does not run again. Each step has its own.
 - The definitions in crds/ are updated. They do not change.
 
-Each function below makes up for one more.
+Each function below compensates for one more difference.
 """
 
 from __future__ import annotations
@@ -17,8 +17,8 @@ from __future__ import annotations
 from dataclasses import replace
 
 from hooks.component.model.names import PREFIX
-from tests.e2e.histories.chart import KEEP, POLICY
-from tests.e2e.histories.generator import BEFORE, FAILED, RUNNING, ChartObject, History
+from tests.e2e.histories.chart import DELETE_POLICY, RESOURCE_POLICY
+from tests.e2e.histories.generator import BEFORE_CREATION, ON_FAILURE, RUNNING_KINDS, ChartObject, History
 from tests.e2e.histories.journal import is_hook
 from tests.support.types import Object
 
@@ -34,25 +34,26 @@ def for_helm(history: History) -> History:
 
 def _with_replace_policy(hook: ChartObject) -> ChartObject:
     """A Job or Pod that is left from an earlier run is always replaced. Helm would fail, or not run it."""
-    lacking = hook.kind in RUNNING and hook.policies and BEFORE not in hook.policies
-    return replace(hook, policies=(BEFORE, *hook.policies)) if lacking else hook
+    lacking = hook.kind in RUNNING_KINDS and hook.policies and BEFORE_CREATION not in hook.policies
+    return replace(hook, policies=(BEFORE_CREATION, *hook.policies)) if lacking else hook
 
 
 def _without_replace_policy(hook: ChartObject) -> ChartObject:
     """A hook that holds data is updated in place. Helm would delete it before each run."""
     if hook.kind != "PersistentVolumeClaim":
         return hook
-    return replace(hook, policies=tuple(policy for policy in hook.policies if policy != BEFORE) or (FAILED,))
+    others = tuple(policy for policy in hook.policies if policy != BEFORE_CREATION)
+    return replace(hook, policies=others or (ON_FAILURE,))
 
 
 def _with_keep_policy(hook: ChartObject) -> ChartObject:
     """No delete policy removes a hook that has `keep`, unless it is a Job or Pod. Helm ignores `keep` on hooks."""
-    return replace(hook, policies=(FAILED,)) if hook.keep and hook.kind not in RUNNING else hook
+    return replace(hook, policies=(ON_FAILURE,)) if hook.keep and hook.kind not in RUNNING_KINDS else hook
 
 
 def without_own_metadata(metadata: Object) -> Object:
     """Each side has its own labels and annotations. The operator's Secret with the hooks is not compared either."""
-    prefixes = (PREFIX, "meta.helm.sh/", "app.kubernetes.io/managed-by", POLICY)
+    prefixes = (PREFIX, "meta.helm.sh/", "app.kubernetes.io/managed-by", DELETE_POLICY)
     return {name: text for name, text in metadata.items() if not name.startswith(prefixes)}
 
 
@@ -61,8 +62,8 @@ def untracked_objects(objects: dict[str, Object], released: set[str]) -> list[st
 
     `released` has the objects of the release that Helm has just applied, and none after the deletion.
     """
-    ordinary = (key for key, item in objects.items() if not is_hook(item))
-    return [key for key in ordinary if key not in released and KEEP not in objects[key]["metadata"]["annotations"]]
+    untracked = (key for key, item in objects.items() if not is_hook(item) and key not in released)
+    return [key for key in untracked if RESOURCE_POLICY not in objects[key]["metadata"]["annotations"]]
 
 
 def compares_definitions(*, rendered: bool, deleted: bool) -> bool:

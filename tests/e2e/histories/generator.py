@@ -9,15 +9,15 @@ from dataclasses import dataclass, replace
 from random import Random
 
 EVENTS = tuple(f"{when}-{what}" for what in ("install", "upgrade", "delete") for when in ("pre", "post"))
-IGNORED = ("test", "pre-rollback")  # events that no history causes
-BEFORE, SUCCEEDED, FAILED = "before-hook-creation", "hook-succeeded", "hook-failed"
+IGNORED_EVENTS = ("test", "pre-rollback")  # no history causes them
+BEFORE_CREATION, ON_SUCCESS, ON_FAILURE = "before-hook-creation", "hook-succeeded", "hook-failed"  # delete policies
 HOOK_KINDS = {"Job": 8, "Pod": 4, "ConfigMap": 2, "Secret": 2, "ServiceAccount": 1, "PersistentVolumeClaim": 1}
 """The kinds of hooks, each with its relative frequency."""
-RUNNING = ("Job", "Pod")  # the kinds of hooks that run a container
-ALWAYS, MISSING = "true", "missing"
-"""Conditions of an object. With MISSING, `lookup` must not find it."""
-STEP, CONSTANT, FIRST = "$step", '"constant"', "first"
-"""Contents of an object. With FIRST, `lookup` keeps the one that it was created with."""
+RUNNING_KINDS = ("Job", "Pod")  # the kinds of hooks that run a container
+ALWAYS, IF_MISSING = "true", "missing"
+"""Conditions of an object. With IF_MISSING, `lookup` must not find it."""
+STEP, CONSTANT, FIRST_VALUE = "$step", '"constant"', "first"
+"""Contents of an object. With FIRST_VALUE, `lookup` keeps the one that it was created with."""
 RANDOM_PREFIX = "random-"
 """The rest of such a name differs between Helm and the Component."""
 OPERATION = 'printf "%d %t %t" $step .Release.IsInstall .Release.IsUpgrade'
@@ -41,16 +41,15 @@ class ChartObject:
     duration: str = "0s"  # how long its Pod runs, or takes to become ready
     fails: tuple[int, ...] = ()
     """The steps in whose render it gets an exit code other than 0."""
-    has_random_annotation: bool = False
-    """Its Pod template has a random annotation."""
+    has_random_annotation: bool = False  # on its Pod template
 
 
 @dataclass(frozen=True)
 class Step:
-    """`through` says where the number is changed: in the `values` or in the `files`."""
+    """`changed_in` says where the number is changed: in the `values` or in the `files`."""
 
     number: int
-    through: str
+    changed_in: str
 
 
 @dataclass(frozen=True)
@@ -60,14 +59,13 @@ class History:
     seed: int
     objects: tuple[ChartObject, ...]
     steps: tuple[Step, ...]
-    broken: tuple[int, ...]
+    broken_steps: tuple[int, ...]
     """The steps in which the render fails."""
     kills: bool
     """Whether the webhooks are killed at random."""
 
     @property
     def has_crds(self) -> bool:
-        """Whether the chart has the folder crds."""
         return any(item.kind == "Widget" for item in self.objects)
 
 
@@ -92,7 +90,8 @@ def generate_history(seed: int) -> History:
         namesake = _hook(rng, names[0], common_event, numbers)
         hooks += [replace(namesake, weight=hooks[0].weight)] if namesake.kind != hooks[0].kind else []
     if rng.random() < 0.1:  # a copy of an ordinary object, for the hooks that run before that exists
-        hooks.append(ChartObject("ConfigMap", "conf", events=("pre-install",), weight=-9, policies=(BEFORE, SUCCEEDED)))
+        policies = (BEFORE_CREATION, ON_SUCCESS)
+        hooks.append(ChartObject("ConfigMap", "conf", events=("pre-install",), weight=-9, policies=policies))
     objects = [*hooks, *_ordinary_objects(rng, numbers)]
     rng.shuffle(objects)
     cases = [item for item in _UPGRADE_CASES if rng.random() < 0.25]
@@ -105,20 +104,20 @@ def _hook(rng: Random, name: str, common_event: str, numbers: range) -> ChartObj
     (kind,) = rng.choices(list(HOOK_KINDS), list(HOOK_KINDS.values()))
     events = rng.sample(EVENTS, rng.choice((1, 1, 2, 3)))
     events += [common_event] if rng.random() < 0.5 else []
-    events += [rng.choice(IGNORED)] if rng.random() < 0.1 else []
-    conditions = (".Release.IsInstall", ".Release.IsUpgrade", _in_some_steps(rng, numbers), MISSING)
+    events += [rng.choice(IGNORED_EVENTS)] if rng.random() < 0.1 else []
+    conditions = (".Release.IsInstall", ".Release.IsUpgrade", _in_some_steps(rng, numbers), IF_MISSING)
     hook = ChartObject(
         kind,
         name,
-        # A Job or Pod never gets MISSING.
-        when=rng.choice(conditions[: 3 if kind in RUNNING else 4]) if rng.random() < 0.35 else ALWAYS,
+        # A Job or Pod never gets the last condition, IF_MISSING.
+        when=rng.choice(conditions[: 3 if kind in RUNNING_KINDS else 4]) if rng.random() < 0.35 else ALWAYS,
         text=rng.choice((STEP, CONSTANT, OPERATION, LOOKED_UP)),
         keep=rng.random() < 0.1,
         events=tuple(dict.fromkeys(events)),
         weight=rng.choice((None, None, 0, -5, 2, 10)),
-        policies=tuple(policy for policy in (BEFORE, SUCCEEDED, FAILED) if rng.random() < 0.4),
+        policies=tuple(policy for policy in (BEFORE_CREATION, ON_SUCCESS, ON_FAILURE) if rng.random() < 0.4),
     )
-    if kind not in RUNNING:
+    if kind not in RUNNING_KINDS:
         return hook
     return replace(
         hook,
@@ -133,7 +132,7 @@ def _ordinary_objects(rng: Random, numbers: range) -> list[ChartObject]:
         return rng.choice((_in_some_steps(rng, numbers), _in_some_steps(rng, numbers), ".Release.IsInstall"))
 
     others = (
-        (0.4, ChartObject("Secret", "key", text=FIRST, keep=rng.random() < 0.3)),
+        (0.4, ChartObject("Secret", "key", text=FIRST_VALUE, keep=rng.random() < 0.3)),
         (0.5, ChartObject("ConfigMap", "extra", when=sometimes(), text=rng.choice((STEP, CONSTANT)))),
         (0.3, ChartObject("ConfigMap", "kept", when=rng.choice((ALWAYS, sometimes())), keep=True)),
         (0.25, ChartObject("Deployment", "web", text=rng.choice((STEP, CONSTANT)), duration="300ms")),

@@ -11,7 +11,7 @@ from typing import NamedTuple
 from hooks.common.http import AsyncClient
 from hooks.component.model.names import API_VERSION
 from tests.e2e.controlplane.watching import changes
-from tests.e2e.histories.chart import LABEL, TEXT
+from tests.e2e.histories.chart import COMPARED_LABEL, TEXT_KEY
 from tests.e2e.histories.generator import RANDOM_PREFIX
 from tests.support.types import Object
 
@@ -36,17 +36,17 @@ class Change(NamedTuple):
     item: Object | None
 
 
-class Write(NamedTuple):
+class HookWrite(NamedTuple):
     """The write of a hook, and the state of each other object at that time."""
 
     text: str
-    beside: dict[str, str]
+    others: dict[str, str]
 
 
 class Timeline(NamedTuple):
     """The result of all changes in a Namespace so far. Objects are named `Kind/name`."""
 
-    hooks: list[Write]
+    hooks: list[HookWrite]
     objects: dict[str, Object]
     creations: Counter[str]
     rollouts: Counter[str]
@@ -74,13 +74,13 @@ class Journal:
             if before and item["kind"] in WORKLOADS:
                 timeline.rollouts[key] += before["spec"]["template"] != item["spec"]["template"]
             if is_hook(item) and (before is None or text_of(before) != text_of(item)):
-                beside = {name: _state(entry) for name, entry in sorted(timeline.objects.items()) if is_lasting(entry)}
-                timeline.hooks.append(Write(f"{'updates' if before else 'creates'} {key}={text_of(item)}", beside))
+                others = {name: _state(entry) for name, entry in sorted(timeline.objects.items()) if is_lasting(entry)}
+                timeline.hooks.append(HookWrite(f"{'updates' if before else 'creates'} {key}={text_of(item)}", others))
             timeline.objects[key] = item
         return timeline
 
     async def _follow(self, kube: AsyncClient, kind: str) -> None:
-        async for change, item in changes(kube, PATHS[kind], labelSelector=LABEL):
+        async for change, item in changes(kube, PATHS[kind], labelSelector=COMPARED_LABEL):
             meta, current = item["metadata"], None if change == "DELETED" else item | {"kind": kind}
             entry = Change(int(meta["resourceVersion"]), f"{kind}/{stable_name(meta['name'], item)}", current)
             insort(self.changes[meta["namespace"]], entry, key=lambda other: other.version)
@@ -102,12 +102,12 @@ def is_hook(item: Object) -> bool:
 
 
 def text_of(item: Object) -> str:
-    return str(item["metadata"]["annotations"][TEXT])
+    return str(item["metadata"]["annotations"][TEXT_KEY])
 
 
 def is_lasting(item: Object) -> bool:
     """Says whether an object is certain to remain. A deleted object or an expiring Job disappears at a random time."""
-    # The generated values are 0, 1 and 600.
+    # 60 separates the generated times to live: 0 and 1 s end during a step, and 600 s does not.
     expires_soon = item.get("spec", {}).get("ttlSecondsAfterFinished", 60) < 60 and progress(item) != "running"
     return not expires_soon and "deletionTimestamp" not in item["metadata"]
 

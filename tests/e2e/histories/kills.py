@@ -12,7 +12,7 @@ from typing import Any
 from starlette.responses import Response
 
 from hooks.common.http import AsyncClient, clients
-from hooks.common.http import Response as Answer
+from hooks.common.http import Response as KubeResponse
 from hooks.component.names import ACCOUNT, NAMESPACE
 from tests.e2e.components import Replica
 from tests.e2e.controlplane.cluster import ControlPlane
@@ -43,7 +43,7 @@ class KilledReplica:
         for message in reply:
             await send(message)
 
-    async def _send_and_die(self, method: str, *request: Any) -> Answer:
+    async def _send_and_die(self, method: str, *request: Any) -> KubeResponse:
         response = await self._send(method, *request)
         if method != "GET" and await self._kill(AFTER_A_WRITE):
             await asyncio.sleep(0)  # the pass ends here, and does not see the response
@@ -57,7 +57,7 @@ class KilledReplica:
         return True
 
 
-class Router:
+class ReplicaRouter:
     """An ASGI app that passes each call to the killed replica of its Namespace, or else to the default webhooks."""
 
     def __init__(self, cluster: ControlPlane) -> None:
@@ -65,7 +65,7 @@ class Router:
         self._default: Any = None
         self._killed: dict[str, KilledReplica] = {}
 
-    def with_default(self, default: Replica) -> Router:
+    def with_default(self, default: Replica) -> ReplicaRouter:
         self._default = default
         return self
 

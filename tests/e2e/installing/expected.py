@@ -14,7 +14,7 @@ from tests.e2e.controlplane.processes import run_helm
 from tests.support.offline import write_files
 from tests.support.types import Object
 
-RUNNING = ("Job", "Pod")  # the kinds of hooks that run a container
+RUNNING_KINDS = ("Job", "Pod")  # the kinds of hooks that run a container
 
 
 class Loader(yaml.CSafeLoader):
@@ -50,7 +50,7 @@ def runs(objects: list[Object], operation: str) -> list[str]:
     def rank(item: Object) -> tuple[int, str]:
         return int(_annotations(item).get("helm.sh/hook-weight", 0)), item["metadata"]["name"]
 
-    hooks = sorted((item for item in objects if item["kind"] in RUNNING and events(item)), key=rank)
+    hooks = sorted((item for item in objects if item["kind"] in RUNNING_KINDS and events(item)), key=rank)
     return [key(item) for when in ("pre", "post") for item in hooks if f"{when}-{operation}" in events(item)]
 
 

@@ -60,9 +60,8 @@ async def run(kube: AsyncClient, controllers: list[Object]) -> None:
     groups: dict[str, list[Object]] = {}
     for item in controllers:
         webhook = item["spec"]["hooks"]["sync"]["webhook"]
-        groups.setdefault(json.dumps([webhook.get(name) for name in CREDENTIAL_FIELDS], sort_keys=True), []).append(
-            item
-        )
+        credentials = json.dumps([webhook.get(name) for name in CREDENTIAL_FIELDS], sort_keys=True)
+        groups.setdefault(credentials, []).append(item)
     async with asyncio.TaskGroup() as tasks:
         for group in groups.values():
             tasks.create_task(run_group(kube, group))

@@ -16,18 +16,20 @@ from hooks.common.http import AsyncClient
 from tests.support.types import Object
 
 HOST = "127.0.0.1"
-LAG = 1.0
+ENDPOINT_LAG = 1.0
 """Seconds for which a list of endpoints is cached."""
 _HEAD = re.compile(rb"^(\S+) (?:https?://)?([^/: ]+)(?::(\d+))?")  # the method, the host and the port
 _REQUEST = re.compile(rb"[A-Z]+ http://([^/: ]+)\S* HTTP/1.1\r\n")
 _SERVICE = re.compile(r"([-a-z0-9]+)\.([-a-z0-9]+)\.svc(?:\.cluster\.local)?\.?")
 SLICES = "/apis/discovery.k8s.io/v1/namespaces/{}/endpointslices"
-Streams = tuple[asyncio.StreamReader, asyncio.StreamWriter]  # [0] reads, [1] writes
+
+
+class Streams(NamedTuple):
+    reader: asyncio.StreamReader
+    writer: asyncio.StreamWriter
 
 
 class Target(NamedTuple):
-    """An address that can be connected to."""
-
     host: str
     port: int
 
@@ -58,41 +60,41 @@ class Network:
         await asyncio.gather(*self._open, return_exceptions=True)
 
     def _serve(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
-        task = asyncio.ensure_future(self._handle((reader, writer)))
+        task = asyncio.ensure_future(self._handle(Streams(reader, writer)))
         self._open.add(task)
         task.add_done_callback(self._open.discard)
 
     async def _handle(self, caller: Streams) -> None:
         """Reads the destination, connects to it, and copies all data in both directions."""
         try:
-            head = await caller[0].readuntil(b"\r\n\r\n")
+            head = await caller.reader.readuntil(b"\r\n\r\n")
             while head:
                 head = await self._relay(caller, head)
         except (OSError, asyncio.IncompleteReadError):
             pass
         finally:
-            caller[1].close()
+            caller.writer.close()
 
     async def _relay(self, caller: Streams, head: bytes) -> bytes:
         """Returns the start of a request for another host: Go uses one connection to a proxy for all of them."""
         method, host, port = _HEAD.match(head).groups()  # type: ignore[union-attr]
         target = await self._resolve(host.decode(), int(port or 80))
         if target is None:
-            caller[1].write(b"HTTP/1.1 502 No endpoint\r\nContent-Length: 0\r\nConnection: close\r\n\r\n")
+            caller.writer.write(b"HTTP/1.1 502 No endpoint\r\nContent-Length: 0\r\nConnection: close\r\n\r\n")
             return b""
-        called = await asyncio.open_connection(*target)
+        called = Streams(*await asyncio.open_connection(*target))
         if method == b"CONNECT":
-            caller[1].write(b"HTTP/1.1 200 OK\r\n\r\n")
+            caller.writer.write(b"HTTP/1.1 200 OK\r\n\r\n")
         else:
-            called[1].write(head)
-        replies = asyncio.ensure_future(_copy(called[0], caller[1]))
+            called.writer.write(head)
+        replies = asyncio.ensure_future(_copy(called.reader, caller.writer))
         try:
-            if not (following := await _copy(caller[0], called[1], b"" if method == b"CONNECT" else host)):
+            if not (following := await _copy(caller.reader, called.writer, b"" if method == b"CONNECT" else host)):
                 await replies
             return following
         finally:
             replies.cancel()
-            called[1].close()
+            called.writer.close()
 
     async def _resolve(self, host: str, port: int) -> Target | None:
         if host in self._pods:
@@ -122,7 +124,7 @@ class Network:
             query = {"labelSelector": f"kubernetes.io/service-name={name}"}
             slices = (await self._kube.get(SLICES.format(namespace), params=query)).json().get("items", [])
             service = (await self._kube.get(f"/api/v1/namespaces/{namespace}/services/{name}")).json()
-            cached = self._cache[namespace, name] = (now + LAG, slices, service)
+            cached = self._cache[namespace, name] = (now + ENDPOINT_LAG, slices, service)
         return cached[1], cached[2]
 
 

@@ -88,10 +88,9 @@ class Node:
     def _address(self) -> Address:
         """Returns a loopback address that only this test process uses."""
         self._address_count += 1
-        at, pid = divmod(self._address_count, 200), os.getpid()  # the process ID keeps parallel test processes apart
-        address = Address(
-            f"10.244.{at[0]}.{at[1] + 2}", f"127.{pid // 250 % 250 + 1}.{pid % 250 + 1}.{self._address_count % 250 + 2}"
-        )
+        count, pid = self._address_count, os.getpid()  # the process ID keeps parallel test processes apart
+        loopback = f"127.{pid // 250 % 250 + 1}.{pid % 250 + 1}.{count % 250 + 2}"  # each part stays below 255
+        address = Address(f"10.244.{count // 200}.{count % 200 + 2}", loopback)
         self.addresses[address.ip] = address.loopback
         return address
 

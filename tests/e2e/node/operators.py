@@ -10,7 +10,7 @@ import trustme
 import yaml
 
 from hooks.cli.shared.operators import ARUBA, CHARTS, OperatorChart
-from tests.e2e.install_environment import KEYS
+from tests.e2e.install_environment import API_KEY
 from tests.e2e.node.images import REGISTRY
 from tests.e2e.node.shell import NodeShell
 from tests.e2e.node.testbed import CLOUD
@@ -51,7 +51,7 @@ def install_operators(shell: NodeShell) -> None:
     literals = " ".join(f"--from-literal={name}={value}" for name, value in CLOUD_SETTINGS.items())
     shell.run(f"kubectl -n {ARUBA.namespace} create configmap simulator {literals}")
     values["aruba"]["config"] = {"existingConfigMap": "simulator"}
-    for name, text in (KEYS | {"values.yaml": yaml.safe_dump(values)}).items():
+    for name, text in (API_KEY | {"values.yaml": yaml.safe_dump(values)}).items():
         (shell.workdir / name).write_text(text)
     shell.run(f"{INSTALL} 2>&1 | tee install.log")
 

@@ -10,7 +10,7 @@ from pathlib import Path
 
 from hooks.component.render.fault import BadInput
 from tests.e2e.programs import Unavailable, binary
-from tests.e2e.rendering.compare import DIFFERENT, UNSTABLE, charts_below, compare, running_renderer
+from tests.e2e.rendering.compare import DIFFERENT, NOT_REPEATABLE, charts_below, compare, running_renderer
 
 
 def main() -> int:
@@ -36,7 +36,7 @@ def main() -> int:
             verdicts[verdict] += 1
             print(": ".join(filter(None, (str(chart), verdict, reason))), flush=True)
     print("; ".join(f"{count} {verdict}" for verdict, count in verdicts.most_common()))
-    return int(DIFFERENT in verdicts or UNSTABLE in verdicts)
+    return int(DIFFERENT in verdicts or NOT_REPEATABLE in verdicts)
 
 
 if __name__ == "__main__":

@@ -54,7 +54,7 @@ _LIBRARY = chart("lib", {"type": "library"}, ignored=CONFIG_MAP) | {
     "templates/_name.tpl": '{{ define "lib.name" }}{{ tpl "{{ .Release.Name }}" . }}-{{ .Chart.Name }}{{ end }}'
 }
 
-CHARTS = {  # the number in each Case is how many objects the chart has
+CHARTS = {  # each Case has the files, the number of objects that they render, and the values
     "install": _RELEASE,
     "upgrade": _RELEASE._replace(revision=2),
     "metadata": _case_showing(".Chart | toJson", ".Template.Name", ".Template.BasePath", ".Release.Revision"),

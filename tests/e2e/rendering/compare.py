@@ -22,8 +22,9 @@ from hooks.component.render.process import RenderResult, WorkerProcess
 from hooks.component.render.renderer import Renderer
 from tests.support.offline import KUBE_VERSION, load_component
 
-EQUAL, RANDOM, REFUSED, INVALID = "equal", "equal but for random text", "refused", "refused by Helm too"
-DIFFERENT, UNSTABLE = "different", "not repeatable"
+EQUAL, EQUAL_BUT_RANDOM = "equal", "equal but for random text"
+ONLY_WE_REFUSE, BOTH_REFUSE = "refused", "refused by Helm too"
+DIFFERENT, NOT_REPEATABLE = "different", "not repeatable"
 TIMEOUT = 120.0
 
 
@@ -48,36 +49,34 @@ def running_renderer() -> Iterator[WorkerRenderer]:
 
 def compare(operator: WorkerRenderer, helm: Path, chart: Path, values: Raw, revision: int = 1) -> tuple[str, str]:
     """Returns the verdict and its reason. A field is random if it differs between two runs of Helm."""
-    ours, theirs = (
-        operator.render(SourceFolder(chart), values=values, revision=revision),
-        _helm(helm, chart, values, revision),
-    )
+    ours = operator.render(SourceFolder(chart), values=values, revision=revision)
+    theirs = _helm(helm, chart, values, revision)
     if ours.fault:
-        return INVALID if isinstance(theirs, str) else REFUSED, ours.fault
+        return BOTH_REFUSE if isinstance(theirs, str) else ONLY_WE_REFUSE, ours.fault
     if isinstance(theirs, str):
         return DIFFERENT, f"only Helm refuses it: {theirs}"
     again = operator.render(SourceFolder(chart), values=values, revision=revision)
     if again.objects != ours.objects:
-        return UNSTABLE, again.fault or _summarise(_differences(ours.objects, again.objects))
+        return NOT_REPEATABLE, again.fault or _summarise(_differences(ours.objects, again.objects))
     differences = _differences(ours.objects, theirs)
     if not differences:
         return EQUAL, ""
     second = _helm(helm, chart, values, revision)
     assert not isinstance(second, str), second
     random = _differences(theirs, second) & _fields(ours.objects).keys()
-    return (DIFFERENT, _summarise(differences - random)) if differences - random else (RANDOM, _summarise(differences))
+    if differences - random:
+        return DIFFERENT, _summarise(differences - random)
+    return EQUAL_BUT_RANDOM, _summarise(differences)
 
 
 def _helm(helm: Path, chart: Path, values: Raw, revision: int) -> list[Raw] | str:
     """Returns the objects without the hooks that the operator drops, or the error."""
     command = [str(helm), "template", "app", str(chart), "--namespace=shop", "--include-crds", "--values=-"]
     command += [f"--kube-version={KUBE_VERSION}", *["--is-upgrade"] * (revision > 1)]
-    for group in OfflineCluster((), (), "").api_resources():
+    for group in OfflineCluster(manifests=(), api_versions=(), default_namespace="").api_resources():
         version = group["GroupVersion"]
-        command += [
-            "--api-versions",
-            ",".join([version, *(f"{version}/{apiresource['Kind']}" for apiresource in group["APIResources"])]),
-        ]
+        kinds = (f"{version}/{resource['Kind']}" for resource in group["APIResources"])
+        command += ["--api-versions", ",".join([version, *kinds])]
     result = subprocess.run(
         command, input=json.dumps(values).encode(), capture_output=True, check=False, timeout=TIMEOUT
     )

@@ -20,7 +20,7 @@ from tests.e2e.switching.generated import generated_case
 from tests.e2e.switching.switch import Result, Switch, Verdict
 
 AT_ONCE = 4  # cases that run at the same time
-API_SERVER_FLAGS = (WITHOUT_WEBHOOKS, "--audit-log-maxsize=100000")
+API_SERVER_FLAGS = (WITHOUT_WEBHOOKS, "--audit-log-maxsize=100000")  # in MB; the cases need a log that never rotates
 
 
 def main() -> int:
@@ -39,10 +39,10 @@ def main() -> int:
     tools = [HELM_CLIENT, HELM_SERVER, HELM_CONTROLLER]
     of_charts = [case for number, chart in enumerate(found) for case in chart_cases(chart, tools, number)]
     cases += sorted(of_charts, key=lambda case: case.tool)  # cases of the same chart would wait for each other
-    for side in CONTROLLERS:
-        needing = [case for case in cases if any(obj["kind"] == side.KIND for obj in case.flux_objects)]
-        if needing and not os.environ.get(side.VARIABLE):
-            print(f"{side.VARIABLE} is not set, so the {len(needing)} cases with a {side.KIND} are left out")
+    for reconciler in CONTROLLERS:
+        needing = [case for case in cases if any(obj["kind"] == reconciler.KIND for obj in case.flux_objects)]
+        if needing and not os.environ.get(reconciler.VARIABLE):
+            print(f"{reconciler.VARIABLE} is not set, so {len(needing)} cases with a {reconciler.KIND} are left out")
             cases = [case for case in cases if case not in needing]
     if not controller.BINARY:
         print("SOURCE_CONTROLLER is not set, so a stand-in publishes the artifacts", flush=True)

@@ -12,7 +12,7 @@ import yaml
 
 from hooks.component.render.kustomize_paths import KUSTOMIZATION_FILES
 from tests.bench.rivals.flux import HelmReleases, Kustomizations
-from tests.e2e.flux.controller import LABEL
+from tests.e2e.flux.controller import REAL_FLUX_LABEL
 from tests.support.types import Object
 
 Files = dict[str, bytes]
@@ -53,7 +53,7 @@ class Commit(NamedTuple):
 class Case:
     title: str
     tool: str
-    home: str
+    namespace: str
     """The Namespace of Flux's objects or of Helm's release, and so of the Components."""
     commits: tuple[Commit, ...]
     """The first commit is installed before the switch."""
@@ -61,7 +61,7 @@ class Case:
     """The Kustomizations or HelmReleases. The first is APP."""
     parent: Object | None = None
     """A Kustomization that applies the others from the repository."""
-    provided: tuple[Object, ...] = ()
+    prerequisites: tuple[Object, ...] = ()
     """What the administrator creates beforehand."""
     values: Object = field(default_factory=dict)
     edits: tuple[Edit, ...] = ()
@@ -78,7 +78,7 @@ class Case:
 
     @property
     def target(self) -> str:
-        return self.spec.get("targetNamespace", self.home)
+        return self.spec.get("targetNamespace", self.namespace)
 
     @property
     def is_generated(self) -> bool:
@@ -99,7 +99,7 @@ def kustomization(name: str, namespace: str, path: str, **spec: object) -> Objec
 
 def helm_release(name: str, namespace: str, chart: str, *, from_oci: bool = False, **spec: object) -> Object:
     reference = {"chart": chart, "sourceRef": {"kind": "HelmRepository", "name": chart}}
-    template = {"chart": {"metadata": {"labels": {LABEL: "true"}}, "spec": reference}}
+    template = {"chart": {"metadata": {"labels": {REAL_FLUX_LABEL: "true"}}, "spec": reference}}
     source = {"chartRef": {"kind": "OCIRepository", "name": chart}} if from_oci else template
     spec = {"interval": "1h", "timeout": TIMEOUT, **source, **spec}
     return manifest(HelmReleases.API, HelmReleases.KIND, name, namespace, spec=spec)

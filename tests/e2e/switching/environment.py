@@ -31,6 +31,7 @@ from tests.support.waiting import REAL_TIMEOUT, until
 FLAGS = ("--metrics-addr=0", "--health-addr=0", "--max-retry-delay=5s", "--requeue-dependency=1s")
 """With these addresses, a controller listens on no socket."""
 CONTROLLERS = {Kustomizations: ("--no-remote-bases", f"--override-manager={SAP_OPERATOR_NAME}"), HelmReleases: ()}
+"""The flags of Flux's controllers. Each class has the KIND, and the environment VARIABLE that names the program."""
 LASTING_ERROR = 20.0
 """Seconds after which an error counts as final."""
 EVERYTHING = "*"
@@ -68,8 +69,6 @@ class Reservations:
 
 
 class TakeoverEnvironment(NamedTuple):
-    """What all cases share: the cluster, Flux's sources, the kubelet, and the reservations of names."""
-
     cluster: ControlPlane
     kube: AsyncClient
     admin: Admin
@@ -161,11 +160,11 @@ async def takeover_environment(cluster: ControlPlane) -> AsyncIterator[TakeoverE
         admin = Admin(kube)
         flux = await stack.enter_async_context(_sources(admin, cluster))
         environ = {"KUBECONFIG": str(cluster.admin), "HOME": str(cluster.folder), "TMPDIR": str(cluster.folder)}
-        for side, flags in CONTROLLERS.items():  # the classes that describe Flux's controllers
-            if program := os.environ.get(side.VARIABLE):
-                await admin.apply(*(definitions(f"{side.VARIABLE}_CRDS") or flux_definitions(side.KIND)))
-                await admin.until_served(side.KIND)
-                log = cluster.folder / f"{side.KIND.lower()}.log"
+        for reconciler, flags in CONTROLLERS.items():
+            if program := os.environ.get(reconciler.VARIABLE):
+                await admin.apply(*(definitions(f"{reconciler.VARIABLE}_CRDS") or flux_definitions(reconciler.KIND)))
+                await admin.until_served(reconciler.KIND)
+                log = cluster.folder / f"{reconciler.KIND.lower()}.log"
                 await stack.enter_async_context(running([program, *FLAGS, *flags], log, environ=environ))
         node = await stack.enter_async_context(kubelet(cluster))
         await stack.enter_async_context(running_stand_ins(cluster))

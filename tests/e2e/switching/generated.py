@@ -17,7 +17,7 @@ from tests.support.types import Object
 T = TypeVar("T")
 PARENT_FOLDER = "cluster"
 _DEPENDENCY, _ACCOUNT = "base", "deployer"
-_NARROW_RULE = {
+_ACCOUNT_RULE = {
     "apiGroups": ["", "apps", "batch"],
     "resources": [
         *("configmaps", "secrets", "services", "persistentvolumeclaims", "pods"),
@@ -38,8 +38,6 @@ def generated_case(seed: int) -> Case:
 
 
 class _Generator:
-    """Chooses the settings of one seed."""
-
     def __init__(self, seed: int) -> None:
         self._rng = random.Random(seed)  # noqa: S311 - repeatable test data
         self._seed, self._home = seed, f"seed-{seed}"  # the Namespace of the case
@@ -64,19 +62,19 @@ class _Generator:
 
     def with_helm_release(self) -> Case:
         home, settings = self._home, self._common_settings()
-        target, is_narrow = settings.get("targetNamespace"), "serviceAccountName" in settings
+        target, has_account = settings.get("targetNamespace"), "serviceAccountName" in settings
         settings |= self._one_of("releaseName", None, "renamed")
         settings |= self._one_of("storageNamespace", None, None, target, f"{home}-records")
         settings |= self._one_of("test", None, {"enable": True}) | self._post_renderers() | self._operations()
         values, provided = self._values()
-        with_crd = not is_narrow
+        with_crd = not has_account
         if with_crd and settings.get("install", {}).get("crds") == "Skip":
             provided.append(widget_definition(home, version=1))
         applied = [helm_release(APP, home, CHART, from_oci=self._pick("source", False, True), **settings, **values)]
         applied += [helm_release(_DEPENDENCY, home, _DEPENDENCY)] * ("dependsOn" in settings)
         base = {_DEPENDENCY: small_chart(_DEPENDENCY)} if "dependsOn" in settings else {}
-        # With a narrow ServiceAccount, a third version removes the ClusterRole.
-        charts = (self._chart(version, with_crd) for version in range(1, 3 + is_narrow))
+        # With a ServiceAccount, which may not create it, a third version removes the ClusterRole.
+        charts = (self._chart(version, with_crd) for version in range(1, 3 + has_account))
         commits = [Commit({}, {CHART: chart} | base) for chart in charts]
         return self._flux_case(cases.HELM_CONTROLLER, commits, applied, provided)
 
@@ -117,7 +115,7 @@ class _Generator:
             yield manifest("v1", "Namespace", namespace)
             if "serviceAccountName" in spec:
                 subject, role = {"kind": "ServiceAccount", "name": _ACCOUNT, "namespace": home}, {"kind": "Role"}
-                yield manifest(RBAC, "Role", _ACCOUNT, namespace, rules=[_NARROW_RULE])
+                yield manifest(RBAC, "Role", _ACCOUNT, namespace, rules=[_ACCOUNT_RULE])
                 binding = {"subjects": [subject], "roleRef": role | {"name": _ACCOUNT}}
                 yield manifest(RBAC, "RoleBinding", _ACCOUNT, namespace, **binding)
         if "serviceAccountName" in spec:
@@ -171,7 +169,7 @@ class _Generator:
         return {} if value is None else {name: value}
 
     def _pick(self, name: str, *values: T) -> T:
-        """Takes all values in a random order before it repeats one, so that a few seeds have each of them."""
+        """Makes the choice `name`. Consecutive seeds get all values, in a random order, before one repeats."""
         cycle, position = divmod(self._sequence_number, len(values))
         rng = random.Random(f"{name} {len(values)} {cycle} {self._seed % 5 % 2}")  # noqa: S311 - repeatable test data
         return rng.sample(values, len(values))[position]

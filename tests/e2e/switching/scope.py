@@ -17,7 +17,7 @@ from tests.support.waiting import until
 SYSTEM_NAMESPACES = ("default", "kube-system", "kube-public")
 _DERIVED_KINDS = ("Namespace", "Pod", "ReplicaSet", "ControllerRevision", "PersistentVolumeClaim", "Secret")
 """Kinds of which a case has objects that its manifests do not describe."""
-_MANAGERS = {"Component": API_VERSION, **{side.KIND: side.API for side in CONTROLLERS}}
+_MANAGERS = {"Component": API_VERSION, **{reconciler.KIND: reconciler.API for reconciler in CONTROLLERS}}
 
 
 class Checkpoint(NamedTuple):
@@ -35,8 +35,6 @@ class AfterCommit(NamedTuple):
 
 
 class Scope:
-    """The Namespaces and cluster-scoped objects of one case."""
-
     def __init__(self, env: TakeoverEnvironment, case: Case, kinds: Kinds, manifests: list[Object]) -> None:
         """`manifests` are those of all commits."""
         self._env, self._case, self._kinds = env, case, kinds
@@ -47,8 +45,8 @@ class Scope:
         self._keys = {self.key(obj) for obj in manifests}
         self._hooks = {self.key(obj): hook_events(obj) for obj in manifests}
         places = (key.name if key.kind == "Namespace" else key.namespace for key in self._keys)
-        provided = (obj["metadata"]["name"] for obj in case.provided if obj["kind"] == "Namespace")
-        self._namespaces = {case.home, *places, *provided} - {""}
+        provided = (obj["metadata"]["name"] for obj in case.prerequisites if obj["kind"] == "Namespace")
+        self._namespaces = {case.namespace, *places, *provided} - {""}
 
     @property
     def reserved(self) -> set[object]:
@@ -63,13 +61,12 @@ class Scope:
         return Key(group, kind, (meta.get("namespace") or self._case.target) if namespaced else "", meta["name"])
 
     def path(self, key: Key) -> str:
-        return self._kinds[key[:2]].path(key.namespace, key.name)  # by group and kind
+        return self._kinds[key.group, key.kind].path(key.namespace, key.name)
 
     async def create_prerequisites(self) -> None:
-        """Creates the namespaces and objects that the case needs before its installation."""
         for name in self._namespaces - {key.name for key in self._keys if key.kind == "Namespace"}:
             await self._env.admin.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}})
-        await self._env.admin.apply(*self._case.provided)
+        await self._env.admin.apply(*self._case.prerequisites)
 
     async def until_stable(self) -> Checkpoint:
         """Waits until nothing is starting or ending, and two snapshots in a row are equal."""
@@ -78,7 +75,7 @@ class Scope:
         async def find_checkpoint() -> Checkpoint | None:
             nonlocal earlier
             kinds = await self._compared_kinds()
-            objects = await snapshots.take(self._env.kube, kinds, self._case.home, self._namespaces, self._keys)
+            objects = await snapshots.take(self._env.kube, kinds, self._case.namespace, self._namespaces, self._keys)
             is_equal, earlier = earlier is not None and not differences(earlier, objects, exact=True), objects
             checkpoint = Checkpoint(objects, len(self._env.node.runs), self._env.audit_position())
             return checkpoint if is_equal and snapshots.is_quiet(objects) else None
@@ -93,7 +90,7 @@ class Scope:
         if not self._case.is_generated:
             return await snapshots.discover(self._env.kube)
         names = {*_DERIVED_KINDS, *(key.kind for key in self._keys)}
-        return {key: kind for key, kind in self._kinds.items() if key[1] in names}
+        return {(group, name): kind for (group, name), kind in self._kinds.items() if name in names}
 
     def started_between(self, before: Checkpoint, after: Checkpoint) -> list[Key]:
         """Returns the owner of each Pod that has started."""
@@ -144,7 +141,7 @@ class Scope:
         env, no_finalizers = self._env, {"metadata": {"finalizers": None}}
         managers = []
         for kind, api_version in _MANAGERS.items():
-            listed = await env.kube.get(f"/apis/{api_version}/namespaces/{self._case.home}/{kind.lower()}s")
+            listed = await env.kube.get(f"/apis/{api_version}/namespaces/{self._case.namespace}/{kind.lower()}s")
             managers += map(path_of, listed.json()["items"] if listed.is_success else ())
         for path in managers:
             with suppress(StepFailed):
@@ -154,7 +151,7 @@ class Scope:
             with suppress(StepFailed):
                 await env.patch(path, no_finalizers)
         namespaces = [f"/api/v1/namespaces/{name}" for name in self._namespaces - {*SYSTEM_NAMESPACES}]
-        served = (key for key in self._keys if key[:2] in self._kinds)
+        served = (key for key in self._keys if (key.group, key.kind) in self._kinds)
         shared = [self.path(key) for key in served if key.namespace in ("", *SYSTEM_NAMESPACES)]
         for path in (*shared, *namespaces):
             await env.kube.delete(path)

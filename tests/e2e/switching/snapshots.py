@@ -59,7 +59,7 @@ class Change(Enum):
 
 class Difference(NamedTuple):
     key: Key
-    event: Change
+    change: Change
     text: str
     hook: str = ""
     """The events, if the object is a Helm hook."""
@@ -68,7 +68,7 @@ class Difference(NamedTuple):
 
 
 Snapshot = dict[Key, Object]
-Kinds = dict[tuple[str, str], Kind]
+Kinds = dict[tuple[str, str], Kind]  # by API group and name of the kind, which are also the start of a Key
 
 
 async def discover(kube: AsyncClient) -> Kinds:
@@ -93,7 +93,7 @@ async def take(
     snapshot: Snapshot = {}
 
     async def read(group: str, name: str, kind: Kind, namespace: str) -> None:
-        wanted = {key for key in described if key[:3] == (group, name, namespace)}
+        wanted = {key for key in described if (key.group, key.kind, key.namespace) == (group, name, namespace)}
         if name in _NOT_COMPARED and not wanted:
             return
         response = await kube.get(

@@ -43,8 +43,6 @@ class Result(NamedTuple):
 
 
 class Switch:
-    """Runs the steps of one case. `run` returns the verdict."""
-
     def __init__(self, env: TakeoverEnvironment, case: Case) -> None:
         self._env, self._case = env, case
         self._tool = (FluxControllers if case.applied else Helm)(env, case)
@@ -88,7 +86,7 @@ class Switch:
 
     async def _switch(self, control: list[AfterCommit]) -> Result:
         await self._install()
-        await self._tool.save_records()
+        await self._tool.save_helm_releases()
         before = await self._scope.until_stable()
         self._step = "import"
         imported = await run_import(self._tool)

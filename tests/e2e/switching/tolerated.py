@@ -20,14 +20,14 @@ class Tolerance(NamedTuple):
 TOLERANCES = (
     Tolerance(
         "also keeps the objects that a commit removes",
-        lambda found: found.event is Change.ADDED and found.existed_earlier,
+        lambda found: found.change is Change.ADDED and found.existed_earlier,
     ),
     Tolerance(
         "also updates the chart's CRDs",
-        lambda found: found.event is Change.CHANGED and found.key.kind == "CustomResourceDefinition",
+        lambda found: found.change is Change.CHANGED and found.key.kind == "CustomResourceDefinition",
     ),
-    Tolerance("also changes the chart's hooks", lambda found: found.event is Change.CHANGED and bool(found.hook)),
-    Tolerance("also skips the chart's tests", lambda found: found.event is Change.NOT_RUN and found.hook == "test"),
+    Tolerance("also changes the chart's hooks", lambda found: found.change is Change.CHANGED and bool(found.hook)),
+    Tolerance("also skips the chart's tests", lambda found: found.change is Change.NOT_RUN and found.hook == "test"),
 )
 
 

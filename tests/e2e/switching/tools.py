@@ -48,12 +48,12 @@ class Tool(ABC):
 
     def __init__(self, env: TakeoverEnvironment, case: Case) -> None:
         self.env, self.case = env, case
-        self.folder = env.cluster.folder / case.home
+        self.folder = env.cluster.folder / case.namespace
         self.folder.mkdir()
         self.commit = 0
         """The index of the newest published commit."""
         self._archives: list[dict[str, Path]] = []
-        self._records: list[Object] = []
+        self._helm_releases: list[Object] = []
 
     async def prepare(self) -> list[list[Object]]:
         """Returns the manifests of APP in each commit, without variables and patches. It changes no object."""
@@ -84,12 +84,13 @@ class Tool(ABC):
 
     @abstractmethod
     async def take_back(self) -> None:
-        """Takes the steps after the Components are deleted."""
+        """Lets the tool manage the objects again, after the Components are deleted."""
 
-    async def save_records(self) -> None:
-        path = f"/api/v1/namespaces/{self.case.spec.get('storageNamespace', self.case.home)}/secrets"
-        for place in {path, f"/api/v1/namespaces/{self.case.home}/secrets"}:
-            self._records += (await self.env.kube.get(place, params={"labelSelector": "owner=helm"})).json()["items"]
+    async def save_helm_releases(self) -> None:
+        for namespace in {self.case.spec.get("storageNamespace", self.case.namespace), self.case.namespace}:
+            path = f"/api/v1/namespaces/{namespace}/secrets"
+            response = await self.env.kube.get(path, params={"labelSelector": "owner=helm"})
+            self._helm_releases += response.json()["items"]
 
     async def manifests_of_upgrade(self) -> list[Object]:
         """Returns the manifests with which Helm itself changes objects in each upgrade.
@@ -106,11 +107,11 @@ class Tool(ABC):
 
     async def run_cli(self, *arguments: str | Path, exit_codes: Container[int] = (0,)) -> str:
         """Runs a command of `kubectl component`, and returns its messages."""
-        command = sys.executable, "-m", "hooks", *arguments, f"--namespace={self.case.home}"
+        command = sys.executable, "-m", "hooks", *arguments, f"--namespace={self.case.namespace}"
         return await self._run(*command, exit_codes=exit_codes, returns_stderr=True)
 
-    async def _restore_records(self) -> None:
-        for record in self._records:
+    async def _restore_helm_releases(self) -> None:
+        for record in self._helm_releases:
             metadata = {name: record["metadata"][name] for name in ("name", "labels")}
             path = f"/api/v1/namespaces/{record['metadata']['namespace']}/secrets"
             (await self.env.kube.post(path, json=record | {"metadata": metadata})).raise_for_status()
@@ -126,7 +127,7 @@ class Tool(ABC):
             command = "kustomize", "--load-restrictor=LoadRestrictionsNone", path
             manifests += objects_in(path.read_bytes() if path.is_file() else await self.run_kubectl(*command))
         if not any("namespace" in obj["metadata"] for obj in manifests):
-            spec.setdefault("targetNamespace", self.case.home)  # Flux has no default Namespace
+            spec.setdefault("targetNamespace", self.case.namespace)  # Flux has no default Namespace
         for obj in manifests if "targetNamespace" in spec else ():
             obj["metadata"]["namespace"] = spec["targetNamespace"]
         return manifests
@@ -166,7 +167,7 @@ class Helm(Tool):
         await self.run_cli("deploy", APP, self._chart_and_values(commit)[0], "--reuse-values", "--delete-data")
 
     async def take_back(self) -> None:
-        await self._restore_records()
+        await self._restore_helm_releases()
         await self._release("upgrade", "--take-ownership", "--server-side=false")
 
     async def _release(self, verb: str, *flags: str) -> None:
@@ -199,7 +200,7 @@ class FluxControllers(Tool):
             await self._until_applied([obj for obj in imported if obj["kind"] == "Component"])
 
     async def take_back(self) -> None:
-        await self._restore_records()
+        await self._restore_helm_releases()
         applied = deepcopy(self.case.applied)
         for release in (obj for obj in applied if obj["kind"] == "HelmRelease"):
             release["spec"].setdefault("upgrade", {})["serverSideApply"] = "disabled"
@@ -213,16 +214,16 @@ class FluxControllers(Tool):
 
     async def _publish(self) -> None:
         """Publishes the present commit, with the manifests that the parent applies."""
-        publish, tag = partial(self.env.flux.publish, namespace=self.case.home), f"v{self.commit + 1}"
+        publish, tag = partial(self.env.flux.publish, namespace=self.case.namespace), f"v{self.commit + 1}"
         children = {f"{PARENT_FOLDER}/children.yaml": yaml.safe_dump_all(self._in_git)} if self._in_git else {}
         if files := self.case.commits[self.commit].files | children:
             await publish(REPOSITORY, pack(files), tag)
-            self._revision = self.env.flux.revision(Repository(REPOSITORY, namespace=self.case.home), tag)
+            self._revision = self.env.flux.revision(Repository(REPOSITORY, namespace=self.case.namespace), tag)
         for number, (name, archive) in enumerate(self._archives[self.commit].items()):
             kind = "OCIRepository" if "chartRef" in self.case.applied[number]["spec"] else "HelmChart"
             await publish(name, archive.read_bytes(), tag if number == 0 else "v1", kind)
             if number == 0:
-                self._chart_revision = self.env.flux.revision(Repository(name, kind, self.case.home), tag)
+                self._chart_revision = self.env.flux.revision(Repository(name, kind, self.case.namespace), tag)
 
     async def _until_applied(self, objects: list[Object]) -> None:
         """Waits for Kustomizations, HelmReleases or Components. APP must fail with a forbidden commit."""

@@ -17,8 +17,6 @@ ECDSA_WITH_SHA256 = bytes.fromhex("300a06082a8648ce3d040302")
 
 
 class Certificate(NamedTuple):
-    """A certificate in PEM format, with its subject and its private key."""
-
     name: x509.Name
     private: Any
     pem: str

@@ -57,12 +57,10 @@ def with_two_files(listed: str, first: str, second: str, refusal: str = "", **fi
 BOTH_FILES = "$DIR/config:$DIR/other/config"
 PROXY = f"http://{PROXY_LOGIN}@$HTTP"
 INTERMEDIATE, CLIENT_INTERMEDIATE = issue("middle", CA, ca=True), issue("middle", CLIENT_CA, ca=True)
-SERVER_OF_INTERMEDIATE, CLIENT_OF_INTERMEDIATE = (
-    issue("apiserver", INTERMEDIATE, hosts=HOSTS),
-    issue("chained", CLIENT_INTERMEDIATE),
-)
+SERVER_OF_INTERMEDIATE = issue("apiserver", INTERMEDIATE, hosts=HOSTS)
+CLIENT_OF_INTERMEDIATE = issue("chained", CLIENT_INTERMEDIATE)
 SELF_SIGNED, FOREIGN = issue("apiserver", hosts=HOSTS), issue("kubernetes", ca=True)
-V1_CA, V1_CLIENT = issue("old", version_1=True), issue("old", CLIENT_CA, version_1=True)
+X509_V1_CA, X509_V1_CLIENT = issue("old", version_1=True), issue("old", CLIENT_CA, version_1=True)
 RSA_CLIENT = issue("rsa", CLIENT_CA, with_rsa=True)
 BY_NAME = issue("apiserver", CA, hosts=("kube.test",))
 BROKEN = "-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n"
@@ -72,14 +70,14 @@ CLUSTER_INFO = 'for part in "https://127.0.0.1:$PORT" audience-x authority-data;
 CLUSTER_INFO += 'echo "$KUBERNETES_EXEC_INFO" | grep -q "$part" || exit 1; done'
 EXTENSION = {"extensions": [{"name": "client.authentication.k8s.io/exec", "extension": {"for": "audience-x"}}]}
 
-VARIANTS = {
+VARIANTS = {  # `workstation` replaces $DIR, $PORT, and the addresses of its proxies: $HTTP, $TLS_PROXY and $SOCKS
     "a CA without keyUsage and key identifiers": Variant(),
     "a foreign CA of the same name": trusting(FOREIGN.pem, refusal="not signed by a trusted CA"),
     "no CA": Variant(kubeconfig({CA_DATA: None}), "not signed by a trusted CA"),
     "an intermediate as the CA": trusting(INTERMEDIATE.pem, chain=(SERVER_OF_INTERMEDIATE,)),
     "an intermediate from the server": Variant(chain=(SERVER_OF_INTERMEDIATE, INTERMEDIATE)),
     "a self-signed server as the CA": trusting(SELF_SIGNED.pem, chain=(SELF_SIGNED,)),
-    "a CA of version 1": trusting(V1_CA.pem, chain=(issue("apiserver", V1_CA, hosts=HOSTS),)),
+    "a CA of version 1": trusting(X509_V1_CA.pem, chain=(issue("apiserver", X509_V1_CA, hosts=HOSTS),)),
     "a bundle with other things": trusting(
         "# è\n", BROKEN, INTERMEDIATE.key(), CLIENT_CA.pem, CA.pem.replace("\n", "\r\n")
     ),
@@ -103,8 +101,8 @@ VARIANTS = {
         CLIENT_OF_INTERMEDIATE.key("TraditionalOpenSSL"),
     ),
     "a PKCS#1 key": with_certificate(RSA_CLIENT.pem.strip(), RSA_CLIENT.key("TraditionalOpenSSL")),
-    "a client of version 1": with_certificate(V1_CLIENT.pem, V1_CLIENT.key()),
-    "another key": with_certificate(CLIENT.pem, V1_CLIENT.key(), refusal="cannot be used with its key"),
+    "a client of version 1": with_certificate(X509_V1_CLIENT.pem, X509_V1_CLIENT.key()),
+    "another key": with_certificate(CLIENT.pem, X509_V1_CLIENT.key(), refusal="cannot be used with its key"),
     "no key": with_certificate(CLIENT.pem, "", refusal="cannot be used with its key"),
     "a path prefix": Variant(kubeconfig({"server": "https://127.0.0.1:$PORT/k8s/clusters/c-1/?a=b"})),
     "a port that is too large": Variant(kubeconfig({"server": "https://127.0.0.1:99999"}), "not a valid URL"),
@@ -174,7 +172,7 @@ VARIANTS = {
 async def test_kubectl_agrees(name: str, tmp_path, request) -> None:
     variant = VARIANTS[name]
     if "SOCKS" in name and variant.refusal:
-        request.getfixturevalue("failed_socks_handshake")
+        request.getfixturevalue("failed_socks_handshake")  # ignores the warning about its unclosed socket
     with workstation(
         tmp_path, {"config": variant.config, **dict(variant.files)}, variant.environ, variant.chain
     ) as station:

@@ -63,7 +63,7 @@ class Workstation(NamedTuple):
     api: RecordingServer
 
     def access(self, clock: Clock | None = None) -> ClusterAccess:
-        return resolve_access(None, "", self.environ, clock or SystemClock())
+        return resolve_access(explicit=None, context="", environ=self.environ, clock=clock or SystemClock())
 
     async def call(self, *, lean: bool = False) -> str:
         """Sends one request as a command does. Returns the error, or an empty text."""

@@ -33,7 +33,7 @@ def follow_guide(reader: GuideReader) -> None:
         crds = "crds.yaml"
         reader.follow(Step(section="", text="---\n".join(crd_manifest(GROUP, kind) for kind in KINDS), file=crds))
     reader.run(f"kubectl create -f {crds}; kubectl wait --for=condition=Established -f {crds}")
-    reader.walk(PAGE)
+    reader.follow_page(PAGE)
 
     # A kept Pooler keeps the Cluster that it uses, and so its Database. A ScheduledBackup is not the Cluster's data.
     reader.follow(Step(section="", text=DEPENDENTS, file="postgres/users.yaml"))

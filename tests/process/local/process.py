@@ -60,7 +60,6 @@ class LocalModeProcess:
         return self.wait_for_exit()
 
     def wait_for_exit(self) -> int:
-        """Waits for the end of the process and returns its exit code."""
         self.process.communicate(timeout=REAL_TIMEOUT)
         return self.process.returncode
 

@@ -17,7 +17,7 @@ from hooks.common.http import AsyncClient
 from tests.support.foreign_project import ForeignProject
 from tests.support.pages import Step, check_output, steps
 
-STATE = ".local/state/aruba-hooks/local"
+STATE_FOLDER = ".local/state/aruba-hooks/local"
 
 
 class GuideReader:
@@ -34,7 +34,7 @@ class GuideReader:
         # The workers of pytest-xdist inherit a width of 80 columns, at which tables leave out their messages.
         self._environ = {**inherited, **variables, "KUBECONFIG": "/nonexistent", "COLUMNS": "120", **environ}
         self._exports = ""
-        self._reader = Thread(target=self._read_output, daemon=True)
+        self._output_thread = Thread(target=self._read_output, daemon=True)
 
     def start_local_mode(self) -> None:
         """Starts local mode and prepares the second terminal, as the manual says."""
@@ -45,7 +45,7 @@ class GuideReader:
     @property
     def cloud(self) -> str:
         """The address of the simulated cloud."""
-        return json.loads((self._folder / STATE / "endpoints.json").read_text())["cloud"]
+        return json.loads((self._folder / STATE_FOLDER / "endpoints.json").read_text())["cloud"]
 
     def simulator(self, method: str, path: str, body: Any = None) -> Any:
         """Calls the admin API of the simulated cloud."""
@@ -78,7 +78,7 @@ class GuideReader:
             line = self._foreground.stdout.readline()
             assert line, self.output
             self.output += line
-        self._reader.start()
+        self._output_thread.start()
 
     def _read_output(self) -> None:
         """Reads the output, because a full pipe would block the operator."""
@@ -100,7 +100,7 @@ class GuideReader:
         check_output(step, printed)
         return printed
 
-    def walk(self, page: str, *sections: str) -> str:
+    def follow_page(self, page: str, *sections: str) -> str:
         """Follows the sections of a page whose titles begin with these words, or all. Returns the output."""
         chosen = [step for step in steps(page) if step.section.startswith(sections or "")]
         assert chosen, f"{page} has nothing to do under {sections}"
@@ -125,8 +125,8 @@ class GuideReader:
         """Presses Ctrl-C in the first terminal and waits until all its processes have ended."""
         os.killpg(self._foreground.pid, signal.SIGINT)
         self._foreground.wait(timeout=90)
-        self._reader.join(timeout=90)
-        assert not self._reader.is_alive(), "a process still has the terminal open"
+        self._output_thread.join(timeout=90)
+        assert not self._output_thread.is_alive(), "a process still has the terminal open"
 
     def close(self) -> None:
         if self._foreground is not None and self._foreground.poll() is None:

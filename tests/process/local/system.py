@@ -16,6 +16,7 @@ from hooks.common.http import AsyncClient
 from hooks.kube import connect
 from tests.e2e.controlplane.cluster import merge_patch
 from tests.process.local.process import LocalModeProcess
+from tests.support.console import last_call_number
 from tests.support.system import PLURALS, System
 from tests.support.types import Object
 
@@ -48,20 +49,19 @@ class RealTimeSystem(System):
 class LocalSystem(RealTimeSystem):
     """A system in a process that has run other scenarios before. It ignores their calls and resources."""
 
-    before: tuple[int, frozenset[str]] = (0, frozenset())
-    """The number of the last cloud call of earlier scenarios, and the IDs of their cloud resources."""
+    _last_earlier_call = 0
+    _earlier_resource_ids: frozenset[str] = frozenset()
 
-    async def begin(self) -> None:
-        """Remembers the existing calls and resources."""
-        calls = max((row["n"] for row in await self.calls()), default=0)  # the number of the last call
-        self.before = (calls, frozenset(row["id"] for row in await self.resources(everything=True)))
+    async def remember_existing(self) -> None:
+        self._last_earlier_call = await last_call_number(self)
+        self._earlier_resource_ids = frozenset(row["id"] for row in await self.resources(everything=True))
 
     async def calls(self, since: int = 0, method: str = "", path: str = "") -> list[Object]:
-        return await super().calls(max(since, self.before[0]), method, path)
+        return await super().calls(max(since, self._last_earlier_call), method, path)
 
     async def resources(self, kind: str = "", everything: bool = False) -> list[Object]:
         rows = await super().resources(kind, everything)
-        return [row for row in rows if row["id"] not in self.before[1]]
+        return [row for row in rows if row["id"] not in self._earlier_resource_ids]
 
     async def clean_up(self) -> None:
         await super().clean_up()
@@ -87,7 +87,7 @@ async def local_system(local: LocalModeProcess) -> AsyncIterator[LocalSystem]:
         cloud = await stack.enter_async_context(AsyncClient(base_url=local.endpoints["cloud"], timeout=30))
         kube = await stack.enter_async_context(connect(Path(local.endpoints["kubeconfig"]), "test"))
         system = LocalSystem(cloud, kube, _Errors(local))
-        await system.begin()
+        await system.remember_existing()
         try:
             yield system
         finally:

@@ -18,7 +18,7 @@ GET_IMAGE = "kubectl get deployment myapp -o jsonpath='{.spec.template.spec.cont
 LIST_ALL_OBJECTS = (
     "kubectl get aruba,components,blueprints,blueprintversions,deployments,services,pvc,secrets --all-namespaces"
 )
-PULL = """
+FAKE_CHART_DOWNLOAD = """
 cp -r myapp podinfo
 sed -i s/Values.replicas/Values.replicaCount/ podinfo/templates/web.yaml
 tar czf podinfo-6.9.2.tgz podinfo
@@ -28,28 +28,28 @@ tar czf podinfo-6.9.2.tgz podinfo
 
 @pytest.mark.quick
 def test_the_tutorial_can_be_followed(reader: GuideReader) -> None:
-    reader.walk("docs/start/local-mode.md", "Check")
-    reader.walk(TUTORIAL)
+    reader.follow_page("docs/start/local-mode.md", "Check")
+    reader.follow_page(TUTORIAL)
     assert reader.run(LIST_ALL_OBJECTS) == ""
     reader.interrupt()
     reader.run("! kubectl get components --request-timeout=5s 2>/dev/null")
 
 
 def test_the_guides_about_changes_can_be_followed(reader: GuideReader) -> None:
-    reader.walk(TUTORIAL, "1.", "2.")
-    reader.walk("docs/apps/preview.md")
-    reader.walk("docs/apps/drift.md")
-    reader.walk("docs/apps/rollback.md")
+    reader.follow_page(TUTORIAL, "1.", "2.")
+    reader.follow_page("docs/apps/preview.md")
+    reader.follow_page("docs/apps/drift.md")
+    reader.follow_page("docs/apps/rollback.md")
     assert reader.run(GET_IMAGE) == "nginx:1.29"
 
 
 def test_the_guides_about_deploying_can_be_followed(reader: GuideReader) -> None:
-    reader.walk(TUTORIAL, "1.")
-    reader.run(PULL)
+    reader.follow_page(TUTORIAL, "1.")
+    reader.run(FAKE_CHART_DOWNLOAD)
     for step in steps("docs/apps/helm-chart.md"):
         reader.follow(step if step.file else step._replace(text=f"chart=podinfo-6.9.2.tgz\n{step.text}"))
     for page in ("kustomize", "order", "protect-data"):
-        reader.walk(f"docs/apps/{page}.md")
+        reader.follow_page(f"docs/apps/{page}.md")
     assert reader.run(LIST_ALL_OBJECTS) == ""
 
 
@@ -69,15 +69,15 @@ def test_the_guide_about_other_operators_can_be_followed(reader: GuideReader) ->
 
 def test_the_guide_to_the_environment_can_be_followed(reader: GuideReader) -> None:
     page = "docs/together/environment.md"
-    reader.walk(page, "1.", "2.", "Check")
+    reader.follow_page(page, "1.", "2.", "Check")
     assert reader.run("kubectl get aruba").count(" Active ") == 9  # all cloud objects of the page
     # This must succeed: the admission policy refuses --cascade=orphan only for the kinds of the Aruba operator.
     reader.run("kubectl delete component shop --cascade=orphan --dry-run=server")
-    reader.walk(page, "Undo")
+    reader.follow_page(page, "Undo")
     assert reader.run(LIST_ALL_OBJECTS) == ""
 
 
 @pytest.mark.sample(0)
 def test_the_guide_to_the_platform_can_be_followed(reader: GuideReader) -> None:
-    assert " Active " in reader.walk("docs/together/platform.md")
+    assert " Active " in reader.follow_page("docs/together/platform.md")
     assert reader.run("kubectl get aruba,components,blueprints") == ""

@@ -27,7 +27,7 @@ ssh() { echo ssh "$@"; }
 type ssh-keygen >/dev/null || ssh-keygen() { grep -o 'ssh-ed.*' docs/reference/samples/keypairs* >website-key.pub; }
 """
 """Replaces the commands that need a real server, and ssh-keygen if it is not installed."""
-SHORT_NAME = '{"apiVersion": "arubacloud.com/v1alpha1", "kind": "Project", "metadata": {"name": "db"}, "spec": {}}'
+TOO_SHORT_NAME = '{"apiVersion": "arubacloud.com/v1alpha1", "kind": "Project", "metadata": {"name": "db"}, "spec": {}}'
 
 
 def for_both_readers(sampled: int = 0) -> pytest.MarkDecorator:
@@ -53,13 +53,7 @@ def apply_diffs(page: str, file: Path) -> None:
         file.write_text(file.read_text().replace(old, new))
 
 
-@pytest.mark.parametrize(
-    "reader_type",
-    [
-        pytest.param(GuideReader, id="kubectl"),
-        pytest.param(ComponentReader, id="component", marks=pytest.mark.sample(0)),
-    ],
-)
+@for_both_readers()
 def test_the_tutorial_can_be_followed(reader: GuideReader) -> None:
     printed = follow_tutorial(reader, "")  # "" matches every section
     assert "Warning" not in printed
@@ -78,8 +72,8 @@ def test_the_tutorial_works_with_all_plausible_quirks(reader: GuideReader) -> No
 
 @pytest.mark.sample(0)
 def test_the_samples_become_ready_and_an_invalid_name_warns(reader: GuideReader) -> None:
-    reader.walk("docs/reference/manifests.md", "Samples")
-    warned = reader.run(f"! kubectl apply --dry-run=server --warnings-as-errors -f - 2>&1 <<<'{SHORT_NAME}'")
+    reader.follow_page("docs/reference/manifests.md", "Samples")
+    warned = reader.run(f"! kubectl apply --dry-run=server --warnings-as-errors -f - 2>&1 <<<'{TOO_SHORT_NAME}'")
     assert "Warning: Project db: the name 'db' is invalid in the cloud" in warned
 
 
@@ -87,11 +81,11 @@ def test_the_samples_become_ready_and_an_invalid_name_warns(reader: GuideReader)
 def test_the_guides_that_change_the_server_can_be_followed(reader: GuideReader, checkout: Path) -> None:
     follow_tutorial(reader, "1.", "2.", "3.", "4.")
     apply_diffs("docs/cloud/resize-server.md", checkout / "website/server.yaml")
-    reader.walk("docs/cloud/resize-server.md")
+    reader.follow_page("docs/cloud/resize-server.md")
     before = reader.resource_ids()
-    reader.walk("docs/cloud/undelete.md")
+    reader.follow_page("docs/cloud/undelete.md")
     apply_diffs("docs/cloud/rename.md", checkout / "website/server.yaml")
-    reader.walk("docs/cloud/rename.md")
+    reader.follow_page("docs/cloud/rename.md")
     assert set(reader.run(GET_RESOURCE_IDS).split()) == reader.resource_ids() == before
 
 
@@ -106,16 +100,16 @@ def test_the_guides_that_add_resources_also_remove_them(reader: GuideReader, gui
     follow_tutorial(reader, "1.", "2.", "3.", "4.")
     before = reader.resource_ids()
     for guide in guides:
-        assert "Warning" not in reader.walk(f"docs/cloud/{guide}.md")
+        assert "Warning" not in reader.follow_page(f"docs/cloud/{guide}.md")
         assert reader.resource_ids() == before, guide
 
 
 @for_both_readers(sampled=1)
 def test_the_guide_to_backups_can_be_followed(reader: GuideReader) -> None:
     follow_tutorial(reader, "1.", "2.", "3.", "4.")
-    reader.walk("docs/cloud/database.md", "1.", "2.")
+    reader.follow_page("docs/cloud/database.md", "1.", "2.")
     before = reader.resource_ids()
-    assert "Warning" not in reader.walk("docs/cloud/backups.md")
+    assert "Warning" not in reader.follow_page("docs/cloud/backups.md")
     assert reader.resource_ids() == before
     calls = reader.simulator("GET", "calls")
     assert [call["method"] for call in calls if call["path"].endswith("/restore")] == ["POST"]
@@ -124,8 +118,8 @@ def test_the_guide_to_backups_can_be_followed(reader: GuideReader) -> None:
 
 def follow_guide_to_downloads(reader: GuideReader) -> None:
     """Downloads by name, and again after the loss of the server and without a cluster. `mysql` prints its input."""
-    reader.walk("docs/cloud/database.md", "Back up")
-    reader.walk(DOWNLOADS, "1.", "Undo")
+    reader.follow_page("docs/cloud/database.md", "Back up")
+    reader.follow_page(DOWNLOADS, "1.", "Undo")
     rows = reader.simulator("GET", "state")["resources"]
     ids = {row["kind"]: row["id"] for row in rows}
     reader.simulator("DELETE", f"resources/{ids['DBaaS']}")
@@ -135,7 +129,7 @@ def follow_guide_to_downloads(reader: GuideReader) -> None:
     *_, loaded = (
         reader.follow(step._replace(text=f"{variables}; mysql() {{ cat; }}\n{step.text}"))
         for step in steps(DOWNLOADS)
-        if step.section.startswith(("If", "2."))
+        if step.section.startswith(("If the cluster is lost", "2."))
     )
     assert ids["DBaaSDatabase"] in loaded
 
@@ -149,7 +143,7 @@ def test_a_project_is_imported_and_then_taken_over_from_terraform(reader: GuideR
     assert reader.resource_ids() == before
 
     reader.follow(Step("", "kubectl apply -f shop/\nkubectl wait --for=condition=Ready -f shop/ --timeout=1m"))
-    reader.walk("docs/cloud/from-terraform.md")
+    reader.follow_page("docs/cloud/from-terraform.md")
     assert set(reader.run(GET_RESOURCE_IDS).split()) == before
     reader.follow(Step("", "kubectl delete -f shop/elasticip-spare-ip.yaml"))
     assert before - reader.resource_ids() == {foreign.id("ElasticIP", "Spare-Ip")}

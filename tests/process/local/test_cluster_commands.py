@@ -61,9 +61,9 @@ def test_graph_shows_the_objects(capsys: pytest.CaptureFixture[str]) -> None:
     ("query", "names"),
     [
         (NameQuery("OBJECT"), "project/shop vpc/net-a"),
-        (NameQuery("OBJECT", "n"), "net-a project/shop shop vpc/net-a"),
-        (NameQuery("OBJECT", "aruvpc/"), "aruvpc/net-a"),
-        (NameQuery("OBJECT", first="VPCs.arubacloud.com"), "net-a"),
+        (NameQuery("OBJECT", word="n"), "net-a project/shop shop vpc/net-a"),
+        (NameQuery("OBJECT", word="aruvpc/"), "aruvpc/net-a"),
+        (NameQuery("OBJECT", first="VPCs.arubacloud.com"), "net-a"),  # the first argument names the kind
         (NameQuery("OBJECT", kind="component"), ""),
         (NameQuery("OBJECT", namespace="kube-system"), ""),
     ],

@@ -31,24 +31,24 @@ def test_generated_passwords_survive_a_restore(
     new_reader.start_local_mode()
     new_reader.run(f"kubectl create namespace shop; kubectl -n shop create -f shop.json; {WAIT_UNTIL_READY}")
     password, uids = new_reader.run(GET_PASSWORD), new_reader.run(GET_UIDS).split()
-    new_reader.walk(PAGE, "1.")
+    new_reader.follow_page(PAGE, "1.")
     new_reader.interrupt()
 
     second_cluster = GuideReader(checkout)
     request.addfinalizer(second_cluster.close)
     second_cluster.start_local_mode()
     second_cluster.run("kubectl create namespace component-system")  # as the installation does
-    second_cluster.walk(PAGE, "2.")
+    second_cluster.follow_page(PAGE, "2.")
     (step,) = (step for step in steps(PAGE) if step.section.startswith("3."))
     create, fingerprints = step.text.split("\n", 1)  # the first line, and the loop that restores the fingerprints
     second_cluster.run(f"{create}; {WAIT_UNTIL_ERROR}")
     assert second_cluster.run(GET_PASSWORD) == password
     second_cluster.run(fingerprints)
-    second_cluster.walk(PAGE, "4.")
+    second_cluster.follow_page(PAGE, "4.")
     assert not set(second_cluster.run(GET_UIDS).split()) & set(uids)  # it really is another cluster
     assert second_cluster.run(GET_PASSWORD) == password
 
-    second_cluster.walk(PAGE, "If only the key")
+    second_cluster.follow_page(PAGE, "If only the key")
     second_cluster.run(
         "kubectl -n shop delete secret db; kubectl -n shop annotate component db component-operator.cs.sap.com/confirm-"
     )

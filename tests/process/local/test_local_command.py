@@ -84,20 +84,20 @@ def test_invalid_manifests_are_rejected_with_a_useful_message(local: LocalModePr
 
 
 @pytest.mark.parametrize(
-    ("body", "status", "message"),
+    ("body", "message"),
     [
-        (b'{"parent": {"apiVersion": "aru', 400, "JSON"),
-        (b"", 400, ""),
-        (b"[" * 100_000, 400, ""),
-        (b'{"parent": {"kind": "Project", "apiVersion": "arubacloud.com/v1alpha1"}}', 400, "metadata"),
-        (b'{"parent": {"kind": "VPC", "apiVersion": "v9", "metadata": {"name": "x", "uid": "u"}}}', 400, ""),
-        (b'{"parent": {"kind": "VPC", "metadata": {"name": "x"}, "pad": "' + b"x" * 10_000_000 + b'"}}', 400, ""),
+        (b'{"parent": {"apiVersion": "aru', "JSON"),
+        (b"", ""),
+        (b"[" * 100_000, ""),
+        (b'{"parent": {"kind": "Project", "apiVersion": "arubacloud.com/v1alpha1"}}', "metadata"),
+        (b'{"parent": {"kind": "VPC", "apiVersion": "v9", "metadata": {"name": "x", "uid": "u"}}}', ""),
+        (b'{"parent": {"kind": "VPC", "metadata": {"name": "x"}, "pad": "' + b"x" * 10_000_000 + b'"}}', ""),
     ],
 )
-def test_an_invalid_webhook_call_is_rejected(local: LocalModeProcess, body: bytes, status: int, message: str) -> None:
+def test_an_invalid_webhook_call_is_rejected(local: LocalModeProcess, body: bytes, message: str) -> None:
     before = len(local.get("admin", "/calls").json())
     response = local.post("hooks", "/v2/vpcs/sync", body)
-    assert response.status_code == status
+    assert response.status_code == 400
     assert message in response.text
     assert set(response.json()) == {"error", "hint"}
     assert len(local.get("admin", "/calls").json()) == before

@@ -44,7 +44,7 @@ def test_the_printed_commands_lead_to_a_running_server(laptop, checkout):
     laptop.run(delete)
     laptop.interrupt()
     assert "CloudServer default/shop-web" in laptop.output
-    assert '"level"' not in laptop.output
+    assert '"level"' not in laptop.output  # the JSON lines go only to the file
     log = [json.loads(line) for line in (checkout / ".local-state/aruba/log").read_text().splitlines()]
     assert "INFO" in {line["level"] for line in log}
 

@@ -33,12 +33,12 @@ def test_a_server_survives_a_restore_and_a_move(reader: GuideReader) -> None:
     openshift = [step for step in steps("docs/reference/installation.md") if step.section == "OpenShift"]
     assert "Active" in reader.follow(openshift[-1])
 
-    reader.walk(RESTORE, "1.")
+    reader.follow_page(RESTORE, "1.")
     reader.run(LOSE_THE_OBJECTS)
-    reader.walk(RESTORE, "3.", "4.", "5.")
+    reader.follow_page(RESTORE, "3.", "4.", "5.")
     reader.run(TWO_CONTEXTS)
-    reader.walk("docs/operate/move-project.md")
-    reader.walk("docs/reference/restores.md")
+    reader.follow_page("docs/operate/move-project.md")
+    reader.follow_page("docs/reference/restores.md")
     assert reader.run(GET_RESOURCE_IDS).split() == before
 
     assert set(before) <= reader.resource_ids()
@@ -48,11 +48,11 @@ def test_a_server_survives_a_restore_and_a_move(reader: GuideReader) -> None:
 
 def test_a_project_is_restored_from_git(reader: GuideReader) -> None:
     project = "{apiVersion: arubacloud.com/v1alpha1, kind: Project, metadata: {name: shop}, spec: {tenant: mine}}"
-    reader.walk(RESTORE, "1.")
+    reader.follow_page(RESTORE, "1.")
     reader.run(f"printf -- '---\\n{project}' > backup.yaml\nkubectl create -f backup.yaml\n{WAIT_UNTIL_READY}")
     created = reader.run(GET_RESOURCE_IDS)
     reader.run(LOSE_THE_OBJECTS)
-    reader.walk(RESTORE, "3.", "4.", "5.")
+    reader.follow_page(RESTORE, "3.", "4.", "5.")
     assert reader.run(GET_RESOURCE_IDS) == created
     reader.run(DELETE)
     assert created not in reader.resource_ids()

@@ -17,5 +17,5 @@ pytestmark = pytest.mark.real_time
 async def test_the_scenario_passes(name: str, local: LocalModeProcess) -> None:
     """One process runs all scenarios, so each must leave it empty."""
     async with local_system(local) as system:
-        await check_result(system, name)
+        await check_result(system, name)  # runs it, and compares with results.json
         assert (await system.objects(), await system.resources()) == ([], [])

@@ -24,9 +24,9 @@ def test_the_shop_becomes_ready_and_follows_its_files(new_reader: GuideReader) -
     new_reader.start(start.text)
     new_reader.follow(apply)
     new_reader.export(apply.text.splitlines()[0])  # later commands need the variables of its first line
-    new_reader.walk(PAGE, "Check")
+    new_reader.follow_page(PAGE, "Check")
     new_reader.run("sed -i s/1.28/1.29/ shop/environments/prod.yaml")
-    new_reader.walk(PAGE, "Promote")
+    new_reader.follow_page(PAGE, "Promote")
 
 
 def test_check_accepts_the_shop_and_finds_misspelt_values(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:

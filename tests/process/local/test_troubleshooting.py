@@ -37,9 +37,9 @@ def until_kubectl_shows(reader: GuideReader, name: str, text: str) -> None:
 
 
 def test_the_entries_about_cloud_objects_work_as_printed(reader: GuideReader) -> None:
-    reader.walk("docs/cloud/tutorial.md", "1.", "2.", "3.", "4.")
+    reader.follow_page("docs/cloud/tutorial.md", "1.", "2.", "3.", "4.")
     reader.run(SUBNET_WITH_TYPO)
-    reader.walk(PAGE, "An object is not Ready", "Credentials are refused", "Requests to the cloud fail")
+    reader.follow_page(PAGE, "An object is not Ready", "Credentials are refused", "Requests to the cloud fail")
 
     reader.run("kubectl delete blockstorages.arubacloud.com web-boot --wait=false")
     until_kubectl_shows(reader, "blockstorage/web-boot", "InUse")
@@ -54,19 +54,19 @@ def test_the_entries_about_cloud_objects_work_as_printed(reader: GuideReader) ->
 
 
 def test_the_entries_about_components_work_as_printed(reader: GuideReader) -> None:
-    reader.walk("docs/apps/tutorial.md", "1.")
+    reader.follow_page("docs/apps/tutorial.md", "1.")
     reader.run(f"{DEPLOY}\nkubectl set image deployment/myapp web=nginx:hotfix")
     follow_entry(reader, "Somebody edited a live object", "myapp")
     assert reader.run(GET_IMAGE) == "nginx:1.28"
 
     reader.run("echo '{apiVersion: v1, kind: ConfigMop, metadata: {name: a}}' > myapp/templates/typo.yaml")
     reader.run(f"! {DEPLOY}\nrm myapp/templates/typo.yaml")
-    reader.walk(PAGE, "A Component is not Ready")
+    reader.follow_page(PAGE, "A Component is not Ready")
 
     reader.run("sed -i '/^metadata:/a\\  annotations: {simulated/ready-after: never}' myapp/templates/web.yaml")
     reader.run(f"{DEPLOY} --set image=nginx:typo --timeout 0s")
     until_kubectl_shows(reader, "component/myapp", "Deployment default/myapp is not ready")
-    reader.walk(PAGE, "A rollout is stuck")
+    reader.follow_page(PAGE, "A rollout is stuck")
     assert reader.run(GET_IMAGE) == "nginx:1.28"
 
     reader.run("""kubectl patch deployment myapp -p '{"metadata": {"finalizers": ["example.com/backup"]}}'""")

@@ -26,7 +26,7 @@ def test_the_bearer_token_rotates_without_a_restart(start_serve):
     assert 401 not in [serve.request(SYNC, token=token).status for token in (FIRST_TOKEN, SECOND_TOKEN)]
     (serve.secret / "hook-token").write_text(f"{SECOND_TOKEN}\n")
     assert serve.request(SYNC, token=FIRST_TOKEN).status == 401
-    (serve.secret / "hook-token").write_text("too short\n")
+    (serve.secret / "hook-token").write_text("too short\n")  # a token needs 16 characters
     assert serve.request(SYNC, token=SECOND_TOKEN).status != 401, "the last valid token stays in use"
     assert any(note.startswith("hook-token: (hidden)") for note in serve.readiness().json["notes"])
     (serve.secret / "hook-token").unlink()
@@ -89,7 +89,7 @@ def test_large_and_deeply_nested_bodies_are_rejected(start_serve):
     """The process answers with an error and keeps running."""
     serve = start_serve(ARUBA_BODY_LIMIT="2000")
     serve.wait_until_serving()
-    deep = b'{"parent": ' + b'{"a":' * 300 + b"1" + b"}" * 301
+    deep = b'{"parent": ' + b'{"a":' * 300 + b"1" + b"}" * 301  # deeper than MAX_DEPTH, which is 200
     for body, status in ((b"[" * 1500, 400), (deep, 400), (b" " * 2001, 413)):  # only the last is over the limit
         response = serve.request(SYNC, body=body)
         assert response.status == status, response

@@ -20,15 +20,15 @@ def bao(tmp_path_factory: pytest.TempPathFactory) -> Iterator[OpenBao]:
 
 
 @pytest.fixture(scope="session")
-def numbers() -> Iterator[int]:
+def mount_numbers() -> Iterator[int]:
     """Numbers that make the names of mounts unique on the shared server."""
     return itertools.count(1)
 
 
 @pytest.fixture
-def mounts(bao: OpenBao, numbers: Iterator[int]) -> VaultMounts:
+def mounts(bao: OpenBao, mount_numbers: Iterator[int]) -> VaultMounts:
     """Separate mounts with the credentials of two tenants."""
-    number = next(numbers)
+    number = next(mount_numbers)
     return VaultMounts(bao, f"kv{number}", f"approle{number}").create()
 
 

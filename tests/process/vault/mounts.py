@@ -7,6 +7,7 @@ from typing import Any
 
 from hooks.aruba.credentials import vault
 from hooks.aruba.credentials.credential import Credential
+from hooks.aruba.credentials.tenant_cache import CacheAges, TenantCredentialCache, ThreadedRunner
 from hooks.aruba.credentials.vault_reader import VaultReader
 from hooks.aruba.credentials.vault_types import VaultConfig
 from tests.process.vault.bao import OpenBao
@@ -73,11 +74,11 @@ class VaultMounts:
         """Deletes the latest version, like `kv delete`."""
         self.call("DELETE", f"{self.mount}/data/{self._secret_path(tenant)}")
 
-    def destroy(self, tenant: str, *versions: int) -> None:
-        self.call("PUT", f"{self.mount}/destroy/{self._secret_path(tenant)}", {"versions": list(versions)})
+    def destroy(self, tenant: str, version: int) -> None:
+        self.call("PUT", f"{self.mount}/destroy/{self._secret_path(tenant)}", {"versions": [version]})
 
-    def undelete(self, tenant: str, *versions: int) -> None:
-        self.call("POST", f"{self.mount}/undelete/{self._secret_path(tenant)}", {"versions": list(versions)})
+    def undelete(self, tenant: str, version: int) -> None:
+        self.call("POST", f"{self.mount}/undelete/{self._secret_path(tenant)}", {"versions": [version]})
 
     def _secret_path(self, tenant: str) -> str:
         return f"{self.prefix}/{tenant}" if self.prefix else tenant
@@ -114,6 +115,11 @@ class VaultMounts:
             "CLIENT_SECRET": "",
         }
         return {f"ARUBA_{key}": text for key, text in {**settings, **other}.items()}
+
+
+def credential_cache(reader: VaultReader, clock: AdjustableClock, **ages: float) -> TenantCredentialCache:
+    """Returns the operator's cache in front of a reader. `ages` are fields of `CacheAges`."""
+    return TenantCredentialCache(reader.look_up, lambda: CacheAges(**ages), clock, ThreadedRunner())
 
 
 def reader_for(config: VaultConfig, clock: AdjustableClock | None = None) -> VaultReader:

@@ -1,4 +1,4 @@
-"""A proxy in front of the real server. It records requests, and can hold or replace responses."""
+"""A proxy in front of the real server. It records requests, and can withhold or replace responses."""
 
 from __future__ import annotations
 
@@ -11,12 +11,10 @@ import requests
 
 from tests.process.http_server import Handler, Server
 
-LONGEST_HOLD = 30.0
+MAX_SILENCE = 30.0  # seconds after which an unanswered request is dropped
 
 
 class LoggedRequest(NamedTuple):
-    """One request as it arrived, with the status of its response."""
-
     method: str
     path: str
     namespace: str
@@ -34,7 +32,7 @@ class FakeResponse(NamedTuple):
 
 
 class Proxy(Server):
-    """`held_path` and `replacement` have patterns for paths. A held request never gets a response.
+    """Requests that match `unanswered_path` get no response. `replacement` has a pattern and the response for it.
 
     `arrived` has the path of every request, and `answered` has the requests that got a response.
     """
@@ -42,7 +40,7 @@ class Proxy(Server):
     def __init__(self, upstream: str) -> None:
         super().__init__(_ProxyHandler)
         self.upstream = upstream
-        self.held_path = ""
+        self.unanswered_path = ""
         self.replacement: tuple[str, FakeResponse] | None = None
         self.answered: list[LoggedRequest] = []
         self.arrived: list[str] = []
@@ -69,11 +67,11 @@ class _ProxyHandler(Handler):
     def _handle(self) -> None:
         proxy, body = self.server, self.read_body()
         proxy.arrived.append(self.path)
-        if proxy.held_path and re.search(proxy.held_path, self.path):
-            proxy.stopped.wait(LONGEST_HOLD)
+        if proxy.unanswered_path and re.search(proxy.unanswered_path, self.path):
+            proxy.stopped.wait(MAX_SILENCE)
             return
-        is_replaced = proxy.replacement and re.search(proxy.replacement[0], self.path)
-        status, text, content_type, location = proxy.replacement[1] if is_replaced else self._forward(body)
+        pattern, fake = proxy.replacement or ("", None)
+        status, text, content_type, location = fake if fake and re.search(pattern, self.path) else self._forward(body)
         headers = self.headers.get("X-Vault-Namespace", ""), self.headers.get("X-Vault-Token", "")
         proxy.answered.append(LoggedRequest(self.command, self.path, *headers, status))
         self.respond(status, text.encode(), content_type, location)

@@ -9,7 +9,7 @@ from typing import NamedTuple
 import pytest
 import trustme
 
-from hooks.aruba.credentials.vault_reader import LookupOutcome, VaultLookup
+from hooks.aruba.credentials.vault_reader import DOWN_BACKOFF, LookupOutcome, VaultLookup
 from tests.process.vault.bao import OpenBao, running_tls_server
 from tests.process.vault.clock import AdjustableClock
 from tests.process.vault.mounts import CREDENTIAL, VaultMounts
@@ -18,8 +18,6 @@ UNTRUSTED = "certificate is not signed by a trusted CA (vault-ca-file, vault-add
 
 
 class TlsVault(NamedTuple):
-    """Mounts on a server with TLS, and the folder with its certificates."""
-
     bao: OpenBao
     mounts: VaultMounts
     folder: Path
@@ -83,5 +81,5 @@ def test_a_changed_ca_file_applies_to_the_next_call(tls_vault: TlsVault, tmp_pat
     reader = tls_vault.mounts.reader(clock=(clock := AdjustableClock()), ca_file=str(file))
     assert reader.look_up("t-100").outcome is LookupOutcome.DOWN
     file.write_bytes(file.read_bytes() + (tls_vault.folder / "ca.crt").read_bytes())
-    clock.offset += 3  # past the delay after a failure
+    clock.offset += DOWN_BACKOFF
     assert reader.look_up("t-100").credential == CREDENTIAL

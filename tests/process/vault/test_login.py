@@ -27,9 +27,9 @@ from tests.process.vault.token_review import token_review_server
 @pytest.mark.parametrize("prefix", ["", "aruba/prod"])
 @pytest.mark.field_case(71)
 def test_login_and_read_work_with_every_mount_path_and_namespace(
-    bao: OpenBao, numbers: Iterator[int], mount: str, path: str, namespace: str, prefix: str
+    bao: OpenBao, mount_numbers: Iterator[int], mount: str, path: str, namespace: str, prefix: str
 ) -> None:
-    number = next(numbers)
+    number = next(mount_numbers)
     mounts = VaultMounts(
         bao, f"{mount}{number}", f"{path}{number}", prefix, namespace and f"{namespace}{number}"
     ).create()

@@ -11,11 +11,11 @@ import pytest
 
 from hooks.aruba.credentials import vault, vault_reader
 from hooks.aruba.credentials.tenant_cache import CacheAges, TenantCredentialCache, ThreadedRunner
-from hooks.aruba.credentials.vault_reader import LookupOutcome, VaultReader
+from hooks.aruba.credentials.vault_reader import DOWN_BACKOFF, LookupOutcome, VaultReader
 from hooks.aruba.model.failure import Failure
 from tests.process.vault.bao import OpenBao
 from tests.process.vault.clock import AdjustableClock
-from tests.process.vault.mounts import CREDENTIAL, OTHER_CREDENTIAL, VaultMounts, reader_for
+from tests.process.vault.mounts import CREDENTIAL, OTHER_CREDENTIAL, VaultMounts, credential_cache, reader_for
 from tests.process.vault.proxy import FakeResponse, Proxy
 
 FOREIGN_RESPONSES = {
@@ -43,7 +43,7 @@ def test_reads_fail_while_vault_is_sealed_and_work_afterwards(private_bao: OpenB
     assert lookup.outcome is LookupOutcome.DOWN
     assert lookup.text == f"Vault at {private_bao.url} cannot be used: Vault is sealed"
     private_bao.unseal()
-    clock.offset += 3  # past the delay after a failure
+    clock.offset += DOWN_BACKOFF
     assert reader.look_up("t-100").credential == CREDENTIAL
     private_bao.seal()
     assert reader.look_up("t-100").outcome is LookupOutcome.DOWN
@@ -75,7 +75,7 @@ def test_a_response_that_is_not_from_vault_counts_as_an_outage(mounts: VaultMoun
     proxy.replacement = ("/login$", FOREIGN_RESPONSES[name])
     assert reader.look_up("t-100").outcome is LookupOutcome.DOWN
     proxy.replacement = None
-    clock.offset += 3  # past the delay after a failure
+    clock.offset += DOWN_BACKOFF
     assert reader.look_up("t-100").credential == CREDENTIAL
     proxy.replacement = ("/data/", FOREIGN_RESPONSES[name])
     lookup = reader.look_up("t-100")
@@ -100,7 +100,7 @@ def test_many_calls_share_one_timeout_of_vault(
 ) -> None:
     monkeypatch.setattr(vault, "REQUEST_TIMEOUT", 2.5)
     monkeypatch.setattr(vault_reader, "DOWN_BACKOFF", 2.0)  # shorter than the timeout itself
-    proxy.held_path = "/login$"
+    proxy.unanswered_path = "/login$"
     reader = mounts.reader(proxy.url)
     with ThreadPoolExecutor(16) as pool:
         result = list(pool.map(reader.look_up, [f"t-{number}" for number in range(48)]))
@@ -117,7 +117,7 @@ def test_a_token_renewal_without_an_answer_blocks_only_one_call(
     reader = mounts.reader(proxy.url, clock := AdjustableClock())
     reader.look_up("t-100")  # logs in
     clock.offset = 0.9 * 32 * 24 * 3600  # near the end of a token's default life of 32 days
-    proxy.held_path = "renew-self"
+    proxy.unanswered_path = "renew-self"
     with ThreadPoolExecutor(8) as pool:
         result = list(pool.map(reader.look_up, ["t-100", "t-200"] * 8))
     assert {lookup.outcome for lookup in result} == {LookupOutcome.OK}
@@ -135,7 +135,7 @@ async def test_cached_credentials_are_used_for_a_limited_time(private_bao: OpenB
         lambda: CacheAges(refresh_after=10, expire_after=100),
         clock,
         ThreadedRunner(),
-        lambda *report: outcomes.append(report[0]),
+        lambda outcome, _: outcomes.append(outcome),
     )
     assert await tenants.get_credential("t-100") == CREDENTIAL
     private_bao.seal()
@@ -159,8 +159,8 @@ async def test_cached_credentials_are_used_for_a_limited_time(private_bao: OpenB
 async def test_a_slow_secret_blocks_only_its_tenant(mounts: VaultMounts, proxy: Proxy, monkeypatch: Any) -> None:
     monkeypatch.setattr(vault, "REQUEST_TIMEOUT", 3.0)
     clock = AdjustableClock()
-    tenants = TenantCredentialCache(mounts.reader(proxy.url, clock).look_up, CacheAges, clock, ThreadedRunner())
-    proxy.held_path = "/data/t-100$"
+    tenants = credential_cache(mounts.reader(proxy.url, clock), clock)
+    proxy.unanswered_path = "/data/t-100$"
     slow = asyncio.gather(*(tenants.get_credential("t-100") for _ in range(50)))
     await asyncio.sleep(0)  # lets the slow calls start first
     assert await tenants.get_credential("t-200") == OTHER_CREDENTIAL

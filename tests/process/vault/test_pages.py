@@ -77,7 +77,7 @@ async def test_the_pages_for_setup_and_rotation_work(private_bao: OpenBao, tmp_p
     shell.run(ROTATION)
     private_bao.call("GET", "kv/data/aruba/ARU-000001?version=2")  # fails unless the rotation has written it
     current = settings(private_bao, role_id=role, role_secret=shell.read("role-secret.new"))
-    clock.offset = 301  # the cached credential is no longer fresh
+    clock.offset = 301  # just past credentials-age, which is 5 minutes by default
     result = await source.get_credential("ARU-000001")
     assert isinstance(result, Credential)
     fresh = credential_source(lambda: current, AdjustableClock())
@@ -113,13 +113,8 @@ def test_every_message_of_the_table_exists_in_the_code() -> None:
     code = code.replace("{_NOT_KV2}", vault._NOT_KV2).replace("{state}", "deleted")
     code += "".join((HOOKS / "common" / name).read_text() for name in ("parsing/files.py", "http/errors.py"))
     messages_of_vault = ("Vault is sealed", "invalid role or secret ID")
-    table = (
-        (TOP / "docs/reference/outages.md")
-        .read_text()
-        .split("## Vault errors")[1]
-        .split("| The message says |")[1]
-        .split("\n\n")[0]
-    )
+    section = (TOP / "docs/reference/outages.md").read_text().split("## Vault errors")[1]
+    table = section.split("| The message says |")[1].split("\n\n")[0]
     first_cells = [line.split(" | ")[0] for line in table.splitlines() if line.startswith("| `")]
     messages = [message for first in first_cells for message in re.findall(r"`(.+?)`", first)]
     assert len(messages) > 12  # the table was found

@@ -8,13 +8,12 @@ import pytest
 
 from hooks.aruba.credential_selection import credential_source
 from hooks.aruba.credentials import vault
-from hooks.aruba.credentials.tenant_cache import CacheAges, TenantCredentialCache, ThreadedRunner
 from hooks.aruba.credentials.vault_reader import REFUSED_BACKOFF, LookupOutcome, VaultReader
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.settings import Settings
 from hooks.common.settings import SettingsWatcher
 from tests.process.vault.clock import AdjustableClock
-from tests.process.vault.mounts import CREDENTIAL, OTHER_CREDENTIAL, VaultMounts, reader_for
+from tests.process.vault.mounts import CREDENTIAL, OTHER_CREDENTIAL, VaultMounts, credential_cache, reader_for
 from tests.process.vault.proxy import Proxy
 
 pytestmark = pytest.mark.real_time
@@ -43,7 +42,7 @@ async def test_the_secret_id_rotates_without_a_restart(
 ) -> None:
     clock, lookups, secret_id = AdjustableClock(), [], mounts.new_secret_id()
     watcher = mounted_settings(tmp_path, mounts, proxy.url, secret_id, key)
-    source = credential_source(lambda: current(watcher), clock, on_lookup=lambda *report: lookups.append(report[0]))
+    source = credential_source(lambda: current(watcher), clock, on_lookup=lambda outcome, _: lookups.append(outcome))
     assert await source.get_credential("t-100") == CREDENTIAL
     (tmp_path / key).write_text(mounts.new_secret_id())
     mounts.revoke(secret_id)
@@ -71,17 +70,17 @@ async def test_a_revoked_secret_id_is_reported(mounts: VaultMounts, proxy: Proxy
     clock, lookups, secret_id = AdjustableClock(), [], mounts.new_secret_id()
     mounts.revoke(secret_id)
     watcher = mounted_settings(tmp_path, mounts, proxy.url, secret_id)
-    source = credential_source(lambda: current(watcher), clock, on_lookup=lambda *report: lookups.append(report))
+    source = credential_source(lambda: current(watcher), clock, on_lookup=lambda outcome, _: lookups.append(outcome))
     for _ in range(50):
         failure = await source.get_credential("t-100")
         assert isinstance(failure, Failure)
         assert failure.cause is Cause.CREDENTIALS
     assert f"tenant t-100: Vault at {proxy.url}: the login at auth/{mounts.path} is refused: invalid" in failure.text
     assert secret_id not in failure.text
-    assert lookups[0][0] is LookupOutcome.REFUSED
+    assert lookups[0] is LookupOutcome.REFUSED
     assert proxy.logins == 1
     (tmp_path / "role-secret").write_text(mounts.new_secret_id())
-    clock.offset += 60  # past the first delay after a refused login
+    clock.offset += 60  # past FAILED_BACKOFF, during which the cache repeats the failure
     assert await source.get_credential("t-100") == CREDENTIAL
 
 
@@ -103,12 +102,7 @@ def test_rejected_logins_are_repeated_at_growing_intervals(mounts: VaultMounts, 
 async def test_cached_credentials_are_used_while_the_login_is_rejected(mounts: VaultMounts, proxy: Proxy) -> None:
     clock, secret_id = AdjustableClock(), mounts.new_secret_id()
     config = mounts.config(proxy.url, secret_id)
-    tenants = TenantCredentialCache(
-        reader_for(config, clock).look_up,
-        lambda: CacheAges(refresh_after=10, expire_after=100),
-        clock,
-        ThreadedRunner(),
-    )
+    tenants = credential_cache(reader_for(config, clock), clock, refresh_after=10, expire_after=100)
     assert await tenants.get_credential("t-100") == CREDENTIAL
     mounts.revoke(secret_id)
     mounts.call("POST", "auth/token/revoke", {"token": proxy.answered[-1].token})  # forces a new login

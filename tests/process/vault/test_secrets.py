@@ -11,7 +11,7 @@ from hooks.aruba.credentials.tenant_cache import CacheAges, TenantCredentialCach
 from hooks.aruba.credentials.vault_reader import LookupOutcome, VaultLookup, VaultReader
 from hooks.aruba.model.failure import Cause, Failure
 from tests.process.vault.clock import AdjustableClock
-from tests.process.vault.mounts import CREDENTIAL, OTHER_CREDENTIAL, VaultMounts
+from tests.process.vault.mounts import CREDENTIAL, OTHER_CREDENTIAL, VaultMounts, credential_cache
 from tests.process.vault.proxy import Proxy
 from tests.support.waiting import until
 
@@ -38,7 +38,7 @@ def test_a_deleted_secret_is_reported_and_works_again_after_undelete(mounts: Vau
     assert lookup.outcome is LookupOutcome.MISSING
     assert f"the latest version of {mounts.mount}/t-100 is deleted" in lookup.text
     assert other_tenant_works(reader)
-    mounts.undelete("t-100", 1)  # version 1
+    mounts.undelete("t-100", version=1)
     assert reader.look_up("t-100").outcome is LookupOutcome.OK
 
 
@@ -70,7 +70,7 @@ def test_missing_and_empty_keys_are_named(mounts: VaultMounts, values: dict[str,
 def test_a_destroyed_or_missing_secret_is_reported(mounts: VaultMounts, tenant: str, text: str) -> None:
     """An older version does not replace a destroyed version."""
     mounts.put("t-100", "id-101", "secret-101")
-    mounts.destroy("t-100", 2)  # version 2
+    mounts.destroy("t-100", version=2)
     lookup = (reader := mounts.reader()).look_up(tenant)
     assert (lookup.outcome, lookup.credential) == (LookupOutcome.MISSING, None)
     assert text in lookup.text
@@ -155,12 +155,7 @@ async def test_an_invalid_tenant_is_not_sent_to_vault(mounts: VaultMounts, proxy
 async def test_cached_credentials_of_a_deleted_secret_are_dropped(mounts: VaultMounts) -> None:
     """This differs from an outage: Vault itself says that the secret is gone."""
     clock = AdjustableClock()
-    tenants = TenantCredentialCache(
-        mounts.reader(clock=clock).look_up,
-        lambda: CacheAges(refresh_after=10, expire_after=1000),
-        clock,
-        ThreadedRunner(),
-    )
+    tenants = credential_cache(mounts.reader(clock=clock), clock, refresh_after=10, expire_after=1000)
     assert isinstance(await tenants.get_credential("t-100"), Credential)
     mounts.delete("t-100")
     clock.offset += 11  # just after refresh_after

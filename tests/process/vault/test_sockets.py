@@ -86,7 +86,7 @@ async def test_a_missing_answer_of_vault_blocks_only_one_tenant(
 ) -> None:
     """Fifty objects wait for a secret that Vault never returns. `/healthz` and other tenants still work."""
     monkeypatch.setattr(vault, "REQUEST_TIMEOUT", 8.0)
-    proxy.held_path = "/data/t-100$"
+    proxy.unanswered_path = "/data/t-100$"
     async with (
         run_local(LocalOptions(tmp_path), mounts.environ(proxy.url)) as endpoints,
         AsyncClient(timeout=30) as http,

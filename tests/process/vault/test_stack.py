@@ -13,6 +13,8 @@ from hooks.fakes.aruba_cloud import token_path
 from tests.process.vault.bao import OpenBao
 from tests.process.vault.mounts import VaultMounts
 from tests.process.vault.proxy import FakeResponse, Proxy
+from tests.support.checks import condition
+from tests.support.console import last_call_number
 from tests.support.manifests import cloud_object, project, ref, vpc
 from tests.support.system import HOOKS, System, running_system
 from tests.support.types import Object
@@ -37,24 +39,24 @@ def vpc_in_project(name: str, project_name: str, tenant: str, **annotations: str
 async def read_state(system: System, kind: str, name: str) -> tuple[str, str, str]:
     """Returns the phase, the reason of Ready and the message."""
     status = await system.status(kind, name)
-    conditions = {condition["type"]: condition for condition in status.get("conditions", [])}
-    return status.get("phase", ""), conditions.get("Ready", {}).get("reason", ""), status.get("message", "")
+    return status.get("phase", ""), await reason(system, kind, name), status.get("message", "")
 
 
 async def reason(system: System, kind: str, name: str) -> str:
-    return (await read_state(system, kind, name))[1]
+    return condition(await system.get(kind, name) or {}, "Ready").get("reason", "")
 
 
 async def has_reason(system: System, kind: str, name: str, expected: str) -> bool:
     return await reason(system, kind, name) == expected
 
 
-async def read_readiness(system: System) -> tuple[int, dict[str, Any]]:
-    """Returns the status code of `/readyz`, and what it says about the servers that the operator calls."""
+async def read_vault_health(system: System) -> dict[str, Any]:
+    """Returns what `/readyz` says about Vault. The operator must be alive and ready in any case."""
     async with AsyncClient(transport=system.net, base_url=f"http://{HOOKS}") as client:
         assert (await client.get("/healthz")).status_code == 200
         response = await client.get("/readyz")
-        return response.status_code, response.json()["peers"]
+        assert response.status_code == 200
+        return response.json()["peers"]["vault"]
 
 
 async def count_lookups(system: System, outcome: str) -> float:
@@ -71,13 +73,12 @@ async def test_each_tenant_uses_its_own_credentials(mounts: VaultMounts) -> None
     async with system_with_vault(mounts) as system:
         await register_credentials(system)
         await system.apply(project("prj-1", tenant="t-100"), vpc_in_project("net-1", "prj-1", "t-100"))
-        await system.apply(project("prj-2", tenant="t-200"), vpc_in_project("net-2", "prj-2", "t-200"))
-        await system.until(system.all_active)
+        await system.apply_until_active(project("prj-2", tenant="t-200"), vpc_in_project("net-2", "prj-2", "t-200"))
         ids = {(await system.status("Project", f"prj-{n}"))["resourceID"]: f"id-{n}00" for n in (1, 2)}
         for call in await system.calls(path="/providers/"):
             assert call["clientId"] == ids[call["path"].split("/")[2]]  # the path starts with /projects/ID
         assert await count_lookups(system, "found") == 2
-        assert (await read_readiness(system))[1]["vault"]["state"] == "ok"
+        assert (await read_vault_health(system))["state"] == "ok"
 
 
 @pytest.mark.field_case(75)
@@ -90,16 +91,15 @@ async def test_the_operator_starts_while_vault_is_sealed(private_bao: OpenBao) -
         await register_credentials(system)
         await system.apply(project(tenant="t-100"))
         await system.until_reason("Project", "prj-a", "CredentialsUnavailable")
-        message = (await read_state(system, "Project", "prj-a"))[2]
+        _, _, message = await read_state(system, "Project", "prj-a")
         assert f"tenant t-100: Vault at {private_bao.url} cannot be used: Vault is sealed" in message
-        status, seen = await read_readiness(system)
-        assert status == 200
-        assert (seen["vault"]["state"], "Vault is sealed" in seen["vault"]["detail"]) == ("failing", True)
+        health = await read_vault_health(system)
+        assert (health["state"], "Vault is sealed" in health["detail"]) == ("failing", True)
         assert await count_lookups(system, "unreachable") >= 1
         assert await system.calls() == []
         private_bao.unseal()
         await system.until(system.all_active, within=180)
-        assert (await read_readiness(system))[1]["vault"]["state"] == "ok"
+        assert (await read_vault_health(system))["state"] == "ok"
 
 
 @pytest.mark.field_case(75)
@@ -108,8 +108,7 @@ async def test_cached_credentials_last_for_a_limited_outage(private_bao: OpenBao
     ages = {"CREDENTIALS_AGE": "1m", "CREDENTIALS_KEPT": "20m", "LISTING_AGE": "30s"}
     async with system_with_vault(mounts, **ages) as system:
         await register_credentials(system)
-        await system.apply(project("prj-1", tenant="t-100"), project("prj-2", tenant="t-200"))
-        await system.until(system.all_active)
+        await system.apply_until_active(project("prj-1", tenant="t-100"), project("prj-2", tenant="t-200"))
         private_bao.seal()
         began = system.clock.monotonic()
         await system.apply(vpc_in_project("net-1", "prj-1", "t-100"), project("prj-3", tenant="t-300"))
@@ -149,8 +148,7 @@ async def test_rotated_credentials_are_read_once(mounts: VaultMounts) -> None:
         # Both keys have access to this Project.
         existing = await system.admin("POST", "resources", {"kind": "Project", "name": "prj-a"})
         owned = cloud_object("Project", "prj-a", {"tenant": "t-100"}, resource_id=existing["id"])
-        await system.apply(owned, vpc_in_project("net-a", "prj-a", "t-100"))
-        await system.until(system.all_active)
+        await system.apply_until_active(owned, vpc_in_project("net-a", "prj-a", "t-100"))
         await system.clock.sleep(30)
         mounts.put("t-100", "id-101", "secret-101")
         await register_credentials(system, id_100="another", id_101="secret-101")
@@ -172,22 +170,20 @@ async def test_rotated_credentials_are_read_once(mounts: VaultMounts) -> None:
         assert [row["clientId"] for row in token_requests if row["status"] == 200] == ["id-101"]
         good = [call["clientId"] for call in await system.calls(since) if call["status"] < 300]
         assert set(good) == {"id-101"}
-        events = [event["message"] for event in await system.events()]
-        assert not [message for message in events if "refuses the API key" in message]
+        assert not [message for message in await system.event_messages() if "refuses the API key" in message]
 
 
 @pytest.mark.field_case(10)
 async def test_deletions_wait_for_missing_credentials(mounts: VaultMounts) -> None:
     async with system_with_vault(mounts, CREDENTIALS_AGE="10s", CREDENTIALS_KEPT="10s") as system:
         await register_credentials(system)
-        await system.apply(project(tenant="t-100"), vpc_in_project("net-a", "prj-a", "t-100"))
-        await system.until(system.all_active)
+        await system.apply_until_active(project(tenant="t-100"), vpc_in_project("net-a", "prj-a", "t-100"))
         mounts.delete("t-100")
         await system.clock.sleep(30)  # the cached credentials expire
         for kind, name in (("VPC", "net-a"), ("Project", "prj-a")):
             await system.delete(kind, name)
         await system.until_reason("VPC", "net-a", "CredentialsUnavailable")
-        since = (await system.calls())[-1]["n"]  # the number of the last call
+        since = await last_call_number(system)
         await system.clock.sleep(1800)
         phase, ready_reason, message = await read_state(system, "VPC", "net-a")
         assert (phase, ready_reason) in {("Deleting", "CredentialsUnavailable"), ("Failed", "Timeout")}
@@ -196,8 +192,8 @@ async def test_deletions_wait_for_missing_credentials(mounts: VaultMounts) -> No
         assert "arubacloud.com/delete-policy=orphan" in message
         assert "secret-100" not in message
         assert await system.calls(since) == []
-        assert await count_lookups(system, "missing") < 60  # a missing secret is not read on every pass
-        mounts.undelete("t-100", 1)  # version 1
+        assert await count_lookups(system, "missing") < 60  # in 30 minutes, as FAILED_BACKOFF grows to 60 s
+        mounts.undelete("t-100", version=1)
         await system.until(system.all_gone, within=300)
         assert await system.resources() == []
 
@@ -207,20 +203,16 @@ async def test_orphan_releases_an_object_without_any_call(mounts: VaultMounts) -
     """Without credentials the deletion waits, until the user sets the delete policy `orphan`."""
     async with system_with_vault(mounts, CREDENTIALS_AGE="10s", CREDENTIALS_KEPT="10s") as system:
         await register_credentials(system)
-        await system.apply(project(tenant="t-100"), vpc_in_project("net-a", "prj-a", "t-100"))
-        await system.until(system.all_active)
+        await system.apply_until_active(project(tenant="t-100"), vpc_in_project("net-a", "prj-a", "t-100"))
         mounts.delete("t-100")
         await system.clock.sleep(30)  # the cached credentials expire
-        since = (await system.calls())[-1]["n"]  # the number of the last call
+        since = await last_call_number(system)
         await system.delete("VPC", "net-a")
         await system.until_reason("VPC", "net-a", "CredentialsUnavailable")
         annotations = {"arubacloud.com/delete-policy": "orphan"}
         await system.patch("VPC", "net-a", {"metadata": {"annotations": annotations}})
 
-        async def is_deleted() -> bool:
-            return await system.get("VPC", "net-a") is None
-
-        await system.until(is_deleted, within=30)
+        await system.until_gone("VPC", "net-a", within=30)
         assert await system.calls(since) == []
         assert [resource["name"] for resource in await system.resources("VPC")] == ["net-a"]
         remaining_project = await system.get("Project", "prj-a")
@@ -234,7 +226,7 @@ async def test_an_empty_client_secret_is_reported(mounts: VaultMounts) -> None:
     async with system_with_vault(mounts) as system:
         await system.apply(project(tenant="t-100"))
         await system.until_reason("Project", "prj-a", "CredentialsUnavailable")
-        message = (await read_state(system, "Project", "prj-a"))[2]
+        _, _, message = await read_state(system, "Project", "prj-a")
         assert f"the secret {mounts.mount}/t-100 lacks client-secret" in message
         assert (await system.calls(), await token_calls(system)) == ([], [])
 
@@ -245,9 +237,8 @@ async def test_objects_stay_available_while_a_proxy_answers_in_place_of_vault(
     """Cached credentials stay in use for the twenty minutes of the fault."""
     async with system_with_vault(mounts, proxy.url, CREDENTIALS_AGE="1m", LISTING_AGE="1m") as system:
         await register_credentials(system)
-        await system.apply(project(tenant="t-100"), vpc(tenant="t-100"))
-        await system.until(system.all_active)
+        await system.apply_until_active(project(tenant="t-100"), vpc(tenant="t-100"))
         proxy.replacement = ("", FakeResponse(404, "<html>404 page not found</html>"))  # for every path
         await system.clock.sleep(1200)
         assert await reason(system, "VPC", "net-a") == "Available"
-        assert (await read_readiness(system))[1]["vault"]["state"] == "failing"
+        assert (await read_vault_health(system))["state"] == "failing"

@@ -8,11 +8,10 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
-from hooks.aruba.credentials.tenant_cache import CacheAges, TenantCredentialCache, ThreadedRunner
 from hooks.aruba.credentials.vault_reader import MIN_AGE_FOR_RELOGIN, LookupOutcome, VaultReader
 from hooks.common.clock import SystemClock
 from tests.process.vault.clock import AdjustableClock
-from tests.process.vault.mounts import VaultMounts
+from tests.process.vault.mounts import VaultMounts, credential_cache
 from tests.process.vault.proxy import Proxy
 
 pytestmark = pytest.mark.real_time
@@ -30,7 +29,7 @@ async def outcomes_during(reader: VaultReader, seconds: float, every: float = 0.
 
 @pytest.mark.field_case(72)
 async def test_a_token_is_replaced_at_the_end_of_its_life(mounts: VaultMounts, proxy: Proxy) -> None:
-    """Tokens are valid for 2 s and can be renewed up to 3 s. The test lasts longer than that."""
+    """Tokens are valid for 2 s and can be renewed up to 3 s, so the 5 s of reads need at least two logins."""
     mounts.configure_role(token_ttl="2s", token_max_ttl="3s")
     assert await outcomes_during(mounts.reader(proxy.url), seconds=5) == {LookupOutcome.OK}
     assert proxy.count_responses(403) <= 1
@@ -43,13 +42,13 @@ async def test_a_token_is_renewed(mounts: VaultMounts, proxy: Proxy) -> None:
     mounts.configure_role(token_ttl="2s", token_max_ttl="1h")
     assert await outcomes_during(mounts.reader(proxy.url), seconds=3.2) == {LookupOutcome.OK}  # outlasts token_ttl
     assert proxy.logins == 1
-    assert 1 <= len(proxy.paths("renew-self")) <= 3
+    assert 1 <= len(proxy.paths("renew-self")) <= 3  # one renewal after each two thirds of token_ttl
     assert proxy.count_responses(403) == 0
 
 
 @pytest.mark.field_case(72)
 async def test_a_token_that_cannot_be_renewed_is_replaced(mounts: VaultMounts, proxy: Proxy) -> None:
-    """Vault counts the life of a batch token in whole seconds, so it can be one second shorter. Four are enough."""
+    """The second login comes after two thirds of 4 s. Vault counts whole seconds, so the token may end after 3 s."""
     mounts.configure_role(token_type="batch", token_ttl="4s")
     assert await outcomes_during(mounts.reader(proxy.url), seconds=3.5) == {LookupOutcome.OK}
     assert proxy.count_responses(403) == 0
@@ -89,7 +88,7 @@ def test_parallel_reads_with_a_revoked_token_share_one_login(mounts: VaultMounts
 @pytest.mark.field_case(72)
 async def test_parallel_calls_read_each_secret_once(mounts: VaultMounts, proxy: Proxy) -> None:
     clock = AdjustableClock()
-    tenants = TenantCredentialCache(mounts.reader(proxy.url, clock).look_up, CacheAges, clock, ThreadedRunner())
+    tenants = credential_cache(mounts.reader(proxy.url, clock), clock)
     credentials = await asyncio.gather(*(tenants.get_credential(f"t-{number % 2 + 1}00") for number in range(50)))
     assert {credential.client_id for credential in credentials} == {"id-100", "id-200"}
     assert (proxy.logins, len(proxy.paths("/data/"))) == (1, 2)
