@@ -66,7 +66,7 @@ def main() -> int:
                 sys.exit(f"bench: {name} cannot run: set {unset}")
             print(f"bench: skipped {name}, which needs {unset}")
             continue
-        real = bool(BINARY) and SCENARIOS[name].either_plane
+        real = bool(BINARY) and SCENARIOS[name].accepts_real
         series = f"real_{name}" if real else name
         figures = measure(SCENARIOS[name], size, real)
         prefix = f"{series}_{size}_" if size else f"{series}_" * bool(SCENARIOS[name].needs)

@@ -45,7 +45,7 @@ atexit.register(lambda: print(open("/proc/self/status").read(), file=sys.stderr)
 sys.exit(main())
 """
 """The command prints its own peak memory, because the figure that its parent gets includes the parent's memory."""
-NOISE_FLOOR = 0.3, 5.0
+CPU_NOISE, MEMORY_NOISE = 0.3, 5.0
 """CPU seconds and MB that cannot be told from the start of a process."""
 CHANGES = 20  # status changes that the dashboard must show
 
@@ -84,13 +84,13 @@ async def commands(size: int) -> list[Figure]:
             small, large = [await costs(env, shape(env, stack, item)) for item in (size // 10, size)]
             for name, cost in large.items():
                 start = await run(env.folder, arguments="", only_import=name.partition("_")[0])
-                # The CPU time and the memory.
-                growth = [(cost[n] - start[n]) / max(small[name][n] - start[n], NOISE_FLOOR[n]) / 10 for n in (0, 1)]
+                cpu_growth = (cost.cpu - start.cpu) / max(small[name].cpu - start.cpu, CPU_NOISE) / 10
+                memory_growth = (cost.memory - start.memory) / max(small[name].memory - start.memory, MEMORY_NOISE) / 10
                 found = [
                     Figure("cpu", cost.cpu, "seconds"),
-                    Figure("cpu_growth", growth[0], "times", limit=1.5),
+                    Figure("cpu_growth", cpu_growth, "times", limit=1.5),
                     Figure("memory", cost.memory, "MB"),
-                    Figure("memory_growth", growth[1], "times", limit=1.5),
+                    Figure("memory_growth", memory_growth, "times", limit=1.5),
                     *cost.more,
                 ]
                 figures += [item._replace(name=f"{shape.__name__}_{name}_{item.name}") for item in found]
@@ -144,7 +144,8 @@ async def run(folder: Path, arguments: str, only_import: str = "") -> Cost:
     )
     before = sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2])  # the time in user and in kernel mode
     child = await _start(folder, arguments, DEVNULL, script)
-    errors, _, status = (await child.communicate())[1].decode().rpartition("Name:")
+    _, stderr = await child.communicate()
+    errors, _, status = stderr.decode().rpartition("Name:")  # the first line of /proc/self/status
     expected = int(arguments == "doctor")  # `doctor` exits with 1, because the cluster has no Metacontroller
     assert (child.returncode, errors) == (expected, ""), f"{arguments} ended with {child.returncode}: {errors}"
     cpu = sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2]) - before

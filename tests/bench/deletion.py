@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import time
 
+from tests.bench.copies import PROJECTS, create_originals, store_copies
 from tests.bench.environment import BenchEnvironment, Hooks, bench_environment
-from tests.bench.families import PROJECTS, create_families, store_copies
 from tests.bench.figures import Figure
 from tests.bench.objects import for_each
 from tests.support.types import Object
@@ -15,15 +15,15 @@ from tests.support.waiting import until
 async def delete_all(size: int, real: bool = False) -> list[Figure]:
     """Deletes all objects of several Projects, and the Projects, at once."""
     async with bench_environment(real) as env:
-        items = await store_copies(env, await create_families(env, PROJECTS), size)
+        items = await store_copies(env, await create_originals(env, PROJECTS), size)
         return await _delete(env, items, items)
 
 
 async def delete_project(children: int, real: bool = False) -> list[Figure]:
     """Deletes only the Project. The operator deletes its children."""
     async with bench_environment(real) as env:
-        families = await create_families(env, count=1)
-        return await _delete(env, [families[0].project], await store_copies(env, families, 1 + children))
+        originals = await create_originals(env, count=1)
+        return await _delete(env, [originals[0].project], await store_copies(env, originals, 1 + children))
 
 
 async def _delete(env: BenchEnvironment, deleted: list[Object], items: list[Object]) -> list[Figure]:

@@ -25,8 +25,8 @@ from tests.support.offline import write_files
 from tests.support.types import Object
 from tests.support.waiting import until
 
-CALLS = "aruba_hook_duration_seconds_count"
-KUBERNETES = "aruba_kubernetes_request_duration_seconds_count"
+HOOK_CALLS = "aruba_hook_duration_seconds_count"
+KUBE_REQUESTS = "aruba_kubernetes_request_duration_seconds_count"
 
 
 class CountingCloud:
@@ -35,13 +35,13 @@ class CountingCloud:
     def __init__(self) -> None:
         self.simulator = Simulator(SystemClock(), timings=FAST)
         self.limit: TokenBucket | None = None
-        self.broken: str | None = None
+        self.failing_project: str | None = None
         """The ID of a project in which each create fails with 503."""
         self.calls = self.throttled = 0
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         self.calls += 1
-        if self.broken and scope["method"] == "POST" and self.broken in scope["path"]:
+        if self.failing_project and scope["method"] == "POST" and self.failing_project in scope["path"]:
             await Response(status_code=503)(scope, receive, send)
         elif self.limit is None or self.limit.allow(time.monotonic()):
             await self.simulator.app(scope, receive, send)
@@ -51,14 +51,14 @@ class CountingCloud:
 
 
 class Work(NamedTuple):
-    """What the webhooks have done so far. `bench_cpu` is that of this process, with the fakes."""
+    """What the webhooks have done so far. `bench_cpu` is the CPU time of this process, which runs the fakes."""
 
     cpu: float
     bench_cpu: float
     cloud_calls: float
     passes: float
-    busy: float
-    reads: float
+    passes_with_429: float
+    reads: float  # this and `writes` count requests to the Kubernetes API
     writes: float
 
     def since(self, before: Work) -> Work:
@@ -74,10 +74,11 @@ class Hooks(NamedTuple):
 
     async def work(self) -> Work:
         cpu, metrics = self.process.cpu(), await self.process.metrics()
-        passes = metrics.total(CALLS, hook="sync finalize")
-        busy = metrics.total(CALLS, hook="sync finalize", outcome="busy limited overlap")
-        reads = metrics.total(KUBERNETES, verb="GET")
-        return Work(cpu, time.process_time(), self.cloud.calls, passes, busy, reads, metrics.total(KUBERNETES) - reads)
+        passes = metrics.total(HOOK_CALLS, hook="sync finalize")  # a space means "or"
+        busy = metrics.total(HOOK_CALLS, hook="sync finalize", outcome="busy limited overlap")  # all with status 429
+        reads = metrics.total(KUBE_REQUESTS, verb="GET")
+        writes = metrics.total(KUBE_REQUESTS) - reads
+        return Work(cpu, time.process_time(), self.cloud.calls, passes, busy, reads, writes)
 
     async def _finished_work(self) -> Work:
         """Waits for the queued Events. A busy API server gets them long after their passes."""
@@ -104,7 +105,7 @@ class Hooks(NamedTuple):
             Figure("kubernetes_reads", work.reads / objects, "per-object"),
             Figure("kubernetes_writes", work.writes / objects, "per-object"),
             Figure("passes", work.passes / objects, "per-object"),
-            Figure("passes_with_429", 100 * work.busy / work.passes, "percent"),
+            Figure("passes_with_429", 100 * work.passes_with_429 / work.passes, "percent"),
             Figure("cloud_calls", work.cloud_calls, "calls"),
             Figure("slowest_customize", max(seconds), "seconds", limit=1),
             Figure("bench_cpu", work.bench_cpu, "seconds"),

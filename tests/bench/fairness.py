@@ -1,4 +1,4 @@
-"""Measures how long a new address needs while another Namespace has 1,500 addresses whose creates fail."""
+"""Measures how long a new ElasticIP (an address) needs while another Namespace has 1,500 whose creates fail."""
 
 from __future__ import annotations
 
@@ -15,9 +15,9 @@ from tests.support.noisy_neighbor import NOISY_NAMESPACE, NoisyNeighbor, address
 from tests.support.system import running_system
 
 FAILING = 1500
-ARRIVALS = (0.0, 3.0, 7.5, 15.0, 30.0, 45.3, 60.5, 64.0)
+ARRIVAL_TIMES = (0.0, 3.0, 7.5, 15.0, 30.0, 45.3, 60.5, 64.0)
 """Seconds after the failing addresses at which an address arrives. After a minute, the first creates are repeated."""
-LATER = 8
+LATER_ADDRESSES = 8
 """Addresses that arrive in real time, ten seconds apart, once each failing address has had its first passes."""
 
 
@@ -29,7 +29,7 @@ async def fairness() -> list[Figure]:
         began, before = system.clock.monotonic(), neighbour.requests
         await neighbour.apply_addresses(FAILING)
         times = []
-        for at in ARRIVALS:
+        for at in ARRIVAL_TIMES:
             await asyncio.sleep(max(0.0, began + at - system.clock.monotonic()))
             times.append(await neighbour.time_to_active())
         rate = (neighbour.requests - before) / (system.clock.monotonic() - began)
@@ -50,10 +50,10 @@ async def noisy_neighbour(size: int, real: bool = False) -> list[Figure]:
         env.plane.metacontroller(hooks.port),
         env.objects.watching(),
     ):
-        projects = [project("broken"), project("sound")]
+        projects = [project("broken"), project("healthy")]
         await for_each(projects, env.objects.create)
         await env.objects.until_active(projects)
-        env.cloud.broken = (await env.objects.get(projects[0]))["status"]["resourceID"]
+        env.cloud.failing_project = (await env.objects.get(projects[0]))["status"]["resourceID"]
         usual = median([await _time_to_active(env, f"usual-{number}", after=1) for number in range(3)])
 
         kube, path = env.plane.kube, PATHS["ElasticIP"].replace("/default/", f"/{NOISY_NAMESPACE}/")
@@ -66,7 +66,7 @@ async def noisy_neighbour(size: int, real: bool = False) -> list[Figure]:
 
         await for_each(range(size), create)
         behind = await _time_to_active(env, "behind", after=0)  # it arrives behind all failing addresses in the queue
-        later = [await _time_to_active(env, f"later-{number}", after=10) for number in range(LATER)]
+        later = [await _time_to_active(env, f"later-{number}", after=10) for number in range(LATER_ADDRESSES)]
     return [
         Figure("objects", size, "objects"),
         Figure("usual_to_active", usual, "seconds"),
@@ -78,7 +78,7 @@ async def noisy_neighbour(size: int, real: bool = False) -> list[Figure]:
 
 async def _time_to_active(env: BenchEnvironment, name: str, after: float) -> float:
     await asyncio.sleep(after)
-    item, began = address(name, "default", "sound"), time.monotonic()
+    item, began = address(name, "default", "healthy"), time.monotonic()
     await env.objects.create(item)
     await env.objects.until_active([item])
     return time.monotonic() - began

@@ -50,8 +50,8 @@ def _is_id(word: str) -> bool:
 def purposes(calls: list[Object], deleting_from: int) -> Counter[str]:
     """Counts the calls by purpose. `deleting_from` is the number of the first call of the deletion.
 
-    A list before a create is a `look`, a read without a result after a DELETE is a `proof`, and every other read is a
-    `poll`.
+    A list before a create is a `look` for an existing resource. During the deletion, a 404 or a list of the projects
+    is a `proof` that a resource is gone. Every other read is a `poll`.
     """
     return Counter(_purpose(call, calls[i + 1 :], call["n"] >= deleting_from) for i, call in enumerate(calls))
 

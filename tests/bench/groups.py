@@ -16,7 +16,7 @@ from tests.support.system import CLOUD, KUBE, running_system
 
 SEEDS = range(2)
 IDLE_SECONDS = 5700.0
-"""Whole periods of the resync, 300 s, and of the lookups, 285 s. So the start of the idle time does not matter."""
+"""A multiple of the resync period (300 s) and of the time between checks (285 s, which is 95 % of listing-age)."""
 HOSTS = {KUBE: "kubernetes", CLOUD: "cloud"}
 
 
@@ -55,10 +55,10 @@ async def _count_for_one_stack(names: list[str], seed: int) -> Counter[str]:
         await asyncio.sleep(30)  # the requests of the start do not count
         system.kube.headers["x-user"] = "yes"  # marks the test's own requests, which do not count
         system.net.handle_async_request = counted
-        phase = "life"
+        phase = "life"  # creation and deletion
         await system.apply(*items)
         await system.until(lambda: all_settled(system), within=600, every=5)
-        await asyncio.sleep(60)
+        await asyncio.sleep(60)  # late requests still count for the creation
         phase = "rest"
         await asyncio.sleep(IDLE_SECONDS)
         phase = "life"

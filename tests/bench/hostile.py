@@ -29,9 +29,9 @@ from tests.support import kinds
 from tests.support.forged_calls import HookCall, HookCallRecorder, mutated_calls
 from tests.support.system import DIRECT_CLOUD, KUBE, System
 
-BODIES = 10_000
+FORGED_CALLS = 10_000
 SLOW_CONNECTIONS = 300
-CALLERS = 8
+PARALLEL_CALLERS = 8
 TOKEN = "token-of-the-bench-0123456789abcdef"
 INCOMPLETE_REQUESTS = (
     b"GET /healthz HTTP/1.1\r\nSlow: ",
@@ -49,6 +49,7 @@ class Target(NamedTuple):
     real: list[HookCall]
 
     def megabytes(self, name: str = "VmRSS") -> float:
+        """Returns the resident memory of `serve`, or with `VmHWM` its peak."""
         return int(Path(f"/proc/{self.serve.child.pid}/status").read_text().split(f"{name}:")[1].split()[0]) / 1024
 
 
@@ -63,7 +64,7 @@ async def hostile() -> list[Figure]:
                 group.create_task(_send_slowly(urls[n % 2], INCOMPLETE_REQUESTS[n % 3]))
                 for n in range(SLOW_CONNECTIONS)
             ]
-            codes = await _send(target, mutated_calls(target.real, BODIES))
+            codes = await _send(target, mutated_calls(target.real, FORGED_CALLS))
             after = target.megabytes()
             for task in slow:
                 task.cancel()
@@ -121,7 +122,7 @@ async def _target() -> AsyncIterator[Target]:
 
 
 async def _send_slowly(url: str, beginning: bytes) -> None:
-    """Sends a byte a second, and comes back whenever it is dropped."""
+    """Sends one byte a second, and connects again whenever the server closes the connection."""
     address = urlsplit(url)
     while True:
         reader, writer = await asyncio.open_connection(address.hostname, address.port)
@@ -142,7 +143,7 @@ async def _send(target: Target, calls: Iterable[HookCall]) -> Counter[int]:
             response = await target.client.post(path, content=body)
             codes[response.status_code] += 1
 
-    await asyncio.gather(*(caller() for _ in range(CALLERS)))
+    await asyncio.gather(*(caller() for _ in range(PARALLEL_CALLERS)))
     return codes
 
 

@@ -1,4 +1,4 @@
-"""The cost of lookups in which each name comes from the answer before, in a real worker process."""
+"""The cost of lookups in which each name comes from the result of the previous lookup, in a real worker process."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ async def lookups() -> list[Figure]:
     async with aclosing(WorkerPool([worker := WorkerProcess()])) as pool:
         # The start of the process does not count.
         await pool.run(build_render_job(chained_lookups("chart", count=1)), answer_chained_lookup)
-        for kind in CHAINS:
+        for kind in CHAINS:  # the forms of a source, such as a chart or a folder
             few, many = [await _cpu(pool, worker, kind, count) for count in (MAX_LOOKUPS // 10, MAX_LOOKUPS)]
             figures += [
                 Figure(f"lookups_{kind}_{MAX_LOOKUPS}_cpu", many, "seconds", limit=RENDER_TIMEOUT),

@@ -33,13 +33,13 @@ Report = Callable[[], Awaitable[list[Figure]]]
 """Returns the figures of Metacontroller since its start."""
 WORKERS = workers("aruba-cloud-operator")
 FLAGS = ("--zap-log-level=4", *metacontroller_flags("aruba-cloud-operator"))
-"""At this level, the log tells when Metacontroller has started."""
+"""At log level 4, the log shows when Metacontroller has started."""
 FAILED_CALL = re.compile("http error:|unsupported status code:|can't read response body|webhookResponse")
 SECRET = SecretLocation(NAMESPACE, "aruba-hook-token", "token")
 
 
 class SmallPlane:
-    """`kube` is an administrator's client, and `kubeconfig` is for the webhooks."""
+    """The fakes in this process. `kube` is an administrator's client, and `kubeconfig` is for the webhooks."""
 
     def __init__(self, kube: AsyncClient, config: Path) -> None:
         self.kube, self.kubeconfig = kube, config

@@ -1,4 +1,4 @@
-"""The platform of `make demo-platform` at realistic timings: up, new passwords, and down."""
+"""Creates the platform of `make demo-platform` at realistic timings, changes its password, and deletes it."""
 
 from __future__ import annotations
 
@@ -24,18 +24,18 @@ async def platform() -> list[Figure]:
         system, managed_cluster = running.system, await running.new_cluster()
         await running.user.apply(MANIFESTS.read_text())
         to_ready = await running.until_ready()
-        items, arrivals = await system.objects(), []
+        items, password_delays = await system.objects(), []
         for number in range(CHANGES):
             await asyncio.sleep(7 * number)  # each change meets another moment of the polls
-            arrivals.append(await running.change_password(managed_cluster, valid_password(number)))
+            password_delays.append(await running.change_password(managed_cluster, valid_password(number)))
         to_gone = await running.remove()
         figures = [
             Figure("apply_to_ready", to_ready, "seconds"),
             Figure(
                 "apply_to_ready_ratio", to_ready / shortest_time.seconds_to_active(items, REALISTIC), "of-critical-path"
             ),
-            Figure("password_mean", sum(arrivals) / CHANGES, "seconds"),
-            Figure("password_slowest", max(arrivals), "seconds"),
+            Figure("password_mean", sum(password_delays) / CHANGES, "seconds"),
+            Figure("password_slowest", max(password_delays), "seconds"),
             Figure("delete_to_gone", to_gone, "seconds"),
             Figure(
                 "delete_to_gone_ratio",

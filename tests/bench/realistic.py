@@ -49,7 +49,7 @@ async def realistic_stack() -> list[Figure]:
     figures += _figures_of("hook_calls", by_hook)
     figures += _figures_of("cloud_calls_by_method", Counter(call["method"] for call in calls))
     figures += _figures_of("cloud_calls_by_collection", Counter(collection(call["path"]) for call in calls))
-    return [*limited(figures, **LIMITS), *_figures_of("cloud_calls_for", purposes(calls, before + 1))]
+    return [*limited(figures, **LIMITS), *_figures_of("cloud_calls_for", purposes(calls, deleting_from=before + 1))]
 
 
 def _figures_of(name: str, counts: Counter[str]) -> Iterator[Figure]:

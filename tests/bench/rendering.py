@@ -50,8 +50,11 @@ async def rendering() -> list[Figure]:
 
 
 async def kustomizing() -> list[Figure]:
-    """The stated limits must be within the time for one render."""
-    built = {"all.yaml": _apps(KUSTOMIZE_CAPACITY), "kustomization.yaml": "{resources: [all.yaml], namePrefix: a-}"}
+    """The documented numbers of objects must be built and patched within RENDER_TIMEOUT."""
+    built = {
+        "all.yaml": _manifests(KUSTOMIZE_CAPACITY),
+        "kustomization.yaml": "{resources: [all.yaml], namePrefix: a-}",
+    }
     patch = {"target": {"kind": "Deployment"}, "patch": "{kind: Deployment, metadata: {name: a}, spec: {replicas: 2}}"}
     changes = {"patches": [patch], "images": [{"name": "web", "newTag": "2"}]}
     async with aclosing(WorkerPool([WorkerProcess()], 10 * RENDER_TIMEOUT)) as pool:
@@ -60,7 +63,7 @@ async def kustomizing() -> list[Figure]:
             await _timed(
                 f"patch_{MAX_OBJECTS}_objects",
                 pool,
-                {"all.yaml": _apps(MAX_OBJECTS)},
+                {"all.yaml": _manifests(MAX_OBJECTS)},
                 MAX_OBJECTS,
                 times=1,
                 postBuild=changes,
@@ -69,7 +72,7 @@ async def kustomizing() -> list[Figure]:
     return [figure._replace(limit=1000 * RENDER_TIMEOUT) for figure in figures]
 
 
-def _apps(objects: int) -> str:
+def _manifests(objects: int) -> str:
     return "".join(map((PLAIN + DEPLOYMENT).format, range(objects // 2)))
 
 

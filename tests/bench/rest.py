@@ -1,4 +1,4 @@
-"""The cost of idle objects: cloud calls per period, and the work of one reconcile without changes."""
+"""The scenario `idle`: the cloud calls per period for idle objects, and the cost of one pass without changes."""
 
 from __future__ import annotations
 
@@ -53,18 +53,18 @@ async def _idle_pass(system: System) -> list[Figure]:
     related = {"Project.arubacloud.com/v1alpha1": {"default/prj-a": owner}}
     call = {"controller": {}, "parent": parent, "children": {}, "related": related, "finalizing": False}
     body = json.dumps(call).encode()
-    passes = await _timed_passes(system.net.hosts[HOOKS], "/v2/elasticips/sync", body)
+    pass_seconds = await _seconds_per_pass(system.net.hosts[HOOKS], "/v2/elasticips/sync", body)
     began = time.process_time()
     for _ in range(ROUNDS):
         json.loads(body)
     decode_seconds = (time.process_time() - began) / ROUNDS
     return [
-        Figure("idle_pass", passes * 1e6, "microseconds"),
-        Figure("idle_pass_ratio", passes / decode_seconds, "of-plain-json-decode"),
+        Figure("idle_pass", pass_seconds * 1e6, "microseconds"),
+        Figure("idle_pass_ratio", pass_seconds / decode_seconds, "of-plain-json-decode"),
     ]
 
 
-async def _timed_passes(app: App, path: str, body: bytes) -> float:
+async def _seconds_per_pass(app: App, path: str, body: bytes) -> float:
     statuses = [await _post(app, path, body) for _ in range(3)]  # a warm-up, which is not timed
     assert set(statuses) == {200}, statuses
     began = time.process_time()

@@ -1,4 +1,7 @@
-"""Many objects at rest, and webhooks that have just started. The benchmark itself makes Metacontroller's calls."""
+"""The scenario `rest`: many idle objects, and webhooks that have just started.
+
+The benchmark itself makes Metacontroller's calls. The "first wave" is the first call for each object.
+"""
 
 from __future__ import annotations
 
@@ -14,8 +17,8 @@ from hooks.aruba.model.phases import API_VERSION
 from hooks.aruba.settings import Settings
 from hooks.fakes.metacontroller.token_bucket import TokenBucket
 from tests.bench.caller import Caller
+from tests.bench.copies import PROJECTS, copy_address, create_originals, missing_copies, objects_of
 from tests.bench.environment import BenchEnvironment, bench_environment
-from tests.bench.families import PROJECTS, copy_address, create_families, members, missing_copies
 from tests.bench.figures import Figure, limited
 from tests.bench.objects import for_each
 from tests.bench.planes import WORKERS
@@ -23,9 +26,9 @@ from tests.support.manifests import name_of
 from tests.support.types import Object
 
 LIMITS = {10_000: {"hooks_memory": 100, "first_wave_cloud_calls": 222}}
-"""By the number of objects. Listing 10,000 resources takes 200 pages, and the limit allows 11% more calls."""
+"""By the number of objects. Listing 10,000 resources takes 200 pages of 50, and the limit allows 11% more calls."""
 PASSES = 2_000
-"""The passes after the first wave. Few would not do: the kernel reports CPU time in steps of 10 ms."""
+"""The passes after the first wave. They must be many, because the kernel reports CPU time in steps of 10 ms."""
 BURST = 20
 """The cloud accepts the default `rate-limit`, and this many calls at once. The real one documents no limit."""
 ATTEMPTS = 30  # for each call that gets a 429
@@ -34,7 +37,7 @@ ATTEMPTS = 30  # for each call that gets a 429
 class Call(NamedTuple):
     path: str
     body: bytes
-    status: Object
+    status: Object  # the status that the reply must repeat
 
 
 async def restart(size: int) -> list[Figure]:
@@ -65,8 +68,8 @@ async def restart(size: int) -> list[Figure]:
 
 async def _calls(env: BenchEnvironment, size: int) -> list[Call]:
     """Returns one call for each object. The copies are not in the cluster, since an idle pass does not read it."""
-    families = await create_families(env, PROJECTS)
-    projects = {name_of(family.project): family.project for family in families}
+    originals = await create_originals(env, PROJECTS)
+    projects = {name_of(pair.project): pair.project for pair in originals}
     namespace = (await env.plane.kube.get("/api/v1/namespaces/default")).json()
 
     def call(item: Object) -> Call:
@@ -79,9 +82,9 @@ async def _calls(env: BenchEnvironment, size: int) -> list[Call]:
 
     copies = (
         copy_address(env, *wanted, str(UUID(int=number)))
-        for number, wanted in enumerate(missing_copies(families, size))
+        for number, wanted in enumerate(missing_copies(originals, size))
     )
-    return [*map(call, members(families)), *map(call, copies)]
+    return [*map(call, objects_of(originals)), *map(call, copies)]
 
 
 async def _call_all(caller: Caller, calls: list[Call]) -> float:

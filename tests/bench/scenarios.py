@@ -30,10 +30,10 @@ class Scenario(NamedTuple):
     sizes: tuple[int, ...] = ()
     """`measure` is called once with each size; without sizes, once without an argument."""
     virtual_time: bool = False
-    either_plane: bool = False
-    """`measure` accepts `real=True`."""
+    accepts_real: bool = False
+    """With `real=True`, `measure` uses the real control plane and Metacontroller in place of the fakes."""
     default: bool = True
-    """Otherwise it runs only when it is named."""
+    """Whether it runs without ONLY."""
     needs: tuple[str, ...] = ()
     """The environment variables without which it cannot run."""
 
@@ -44,12 +44,12 @@ SCENARIOS = {
     "platform": Scenario(platform, virtual_time=True),
     "idle": Scenario(at_rest, virtual_time=True),
     "groups": Scenario(groups, virtual_time=True),
-    "life": Scenario(stacks, (1, 5, 20), either_plane=True),
+    "life": Scenario(stacks, (1, 5, 20), accepts_real=True),
     "rest": Scenario(restart, (100, 1_000, 10_000)),
-    "delete_all": Scenario(delete_all, (2_000,), either_plane=True, default=False),
-    "delete_project": Scenario(delete_project, (5_000,), either_plane=True, default=False),
+    "delete_all": Scenario(delete_all, (2_000,), accepts_real=True, default=False),
+    "delete_project": Scenario(delete_project, (5_000,), accepts_real=True, default=False),
     "fairness": Scenario(fairness, virtual_time=True),
-    "crowd": Scenario(noisy_neighbour, (FAILING,), either_plane=True, default=False),
+    "crowd": Scenario(noisy_neighbour, (FAILING,), accepts_real=True, default=False),
     "hostile": Scenario(hostile),
     "components": Scenario(many_components, (500,)),
     "neighbours": Scenario(neighbours),

@@ -12,15 +12,15 @@ from uuid import NAMESPACE_URL, uuid5
 
 from hooks.aruba.model.annotations import owner_tag, user_label
 from hooks.fakes.aruba_cloud.resource import Resource, link
+from tests.bench.copies import copy_address
 from tests.bench.environment import BenchEnvironment
-from tests.bench.families import copy_address
 from tests.support.component.user import blueprint, component, config_map
 from tests.support.manifests import name_of
 from tests.support.stacks import stack_of
 from tests.support.types import Object
 
-INVENTORY = 10  # the number of objects in each Component's inventory
-RECORD = {"adoptionPolicy": "IfUnowned", "reconcilePolicy": "OnObjectChange", "updatePolicy": "SsaOverride"} | {
+INVENTORY_SIZE = 10  # the number of objects in each Component's inventory
+ENTRY_DEFAULTS = {"adoptionPolicy": "IfUnowned", "reconcilePolicy": "OnObjectChange", "updatePolicy": "SsaOverride"} | {
     "deletePolicy": "Delete",
     "applyOrder": 0,
     "deleteOrder": 0,
@@ -46,7 +46,7 @@ def stacks(env: BenchEnvironment, stack: list[Object], size: int) -> Shape:
 
 def project(env: BenchEnvironment, stack: list[Object], size: int) -> Shape:
     """One Project with thousands of addresses."""
-    owner, *addresses = _family(env, stack, f"wide-{size}", size)
+    owner, *addresses = _project_with_addresses(env, stack, f"wide-{size}", size)
     new = [_manifest(entry, name=f"new-{number}") for number, entry in enumerate(addresses)]
     commands = {"plan_new": "plan -f new", "plan_delete": "plan --delete -f owner"}
     commands["import"] = f"import --no-cluster --take-over --tenant t-100 --project {owner['status']['resourceID']}"
@@ -55,22 +55,24 @@ def project(env: BenchEnvironment, stack: list[Object], size: int) -> Shape:
 
 def failing(env: BenchEnvironment, stack: list[Object], size: int) -> Shape:
     """One Component whose addresses all wait, half for a failed Project and half for missing ones."""
-    owner, *addresses = _family(env, stack, f"failing-{size}", size - 1)
-    _report(owner, "Failed", "CloudFailed", "The cloud reports a failure.")
+    owner, *addresses = _project_with_addresses(env, stack, f"failing-{size}", size - 1)
+    _set_not_ready(owner, "Failed", "CloudFailed", "The cloud reports a failure.")
     for number, entry in enumerate(addresses):
         wanted = entry["spec"]["projectReference"]
         wanted["name"] += f"-{number}" * (number % 2)  # every second address names a missing Project
-        _report(entry, "Pending", "WaitingForReferences", f"Waiting: Project {wanted['namespace']}/{wanted['name']}")
+        _set_not_ready(
+            entry, "Pending", "WaitingForReferences", f"Waiting: Project {wanted['namespace']}/{wanted['name']}"
+        )
     holder = _component("shop", [], [owner, *addresses])
     return Shape([holder, owner, *addresses], {}, {"why": "why shop", "why_json": "why shop -o json"})
 
 
 def components(env: BenchEnvironment, stack: list[Object], size: int) -> Shape:
-    """A fifth as many Components, which all wait. Half form one chain, and the others need its first."""
+    """`size // 5` waiting Components. Half form a chain of dependencies, and the others depend on its first member."""
     objects = []
     for number in range(count := size // 5):
         needed = [f"app-{number - 1 if number < count // 2 else 0}"] * bool(number)
-        names = (f"app-{number}-{part}" for part in range(INVENTORY))
+        names = (f"app-{number}-{part}" for part in range(INVENTORY_SIZE))
         parts = [{"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": name}} for name in names]
         objects.append(_component(f"app-{number}", needed, parts))
     source = {"blueprint": {"name": "app"}}
@@ -99,6 +101,7 @@ def _copy(env: BenchEnvironment, stack: list[Object], name: str) -> list[Object]
     new: dict[str, Resource] = {}
     for entry in old:
         fields = renamed({part: getattr(entry, part) for part in ("id", "name", "tags", "properties")})
+        # `hidden` refers to other resources. The memo makes deepcopy put their copies in their place.
         fields["hidden"] = deepcopy(entry.hidden, {id(world.store.find(key)): copy for key, copy in new.items()})
         new[entry.id] = replace(entry, parent=entry.parent and new[entry.parent.id], links={}, **fields)
         world.store.add(new[entry.id])
@@ -107,7 +110,7 @@ def _copy(env: BenchEnvironment, stack: list[Object], name: str) -> list[Object]
     return json.loads(re.sub(r'(?<="namespace": ")default|\bdefault(?=/)', name, json.dumps(renamed(stack))))
 
 
-def _family(env: BenchEnvironment, stack: list[Object], name: str, size: int) -> Iterator[Object]:
+def _project_with_addresses(env: BenchEnvironment, stack: list[Object], name: str, size: int) -> Iterator[Object]:
     """Yields a Project, and then its addresses."""
     owner, address = _copy(env, [item for item in stack if item["kind"] in ("Project", "ElasticIP")], name)
     yield from (owner, address)
@@ -124,7 +127,7 @@ def _manifest(item: Object, **changed: str) -> Object:
     return {part: item[part] for part in ("apiVersion", "kind", "spec")} | {"metadata": metadata}
 
 
-def _report(item: Object, phase: str, reason: str, message: str) -> None:
+def _set_not_ready(item: Object, phase: str, reason: str, message: str) -> None:
     conditions = [{"type": "Ready", "status": "False", "reason": reason, "message": message}]
     item["status"] |= {"phase": phase, "message": message, "conditions": conditions}
 
@@ -135,7 +138,7 @@ def _component(name: str, needed: list[str], parts: list[Object]) -> Object:
     inventory = [
         dict(zip(("group", "version"), part["apiVersion"].rpartition("/")[::2], strict=True))
         | {"kind": part["kind"], "namespace": part["metadata"].get("namespace", "default"), "name": name_of(part)}
-        | {"phase": "Creating", "status": "InProgress", **RECORD}
+        | {"phase": "Creating", "status": "InProgress", **ENTRY_DEFAULTS}
         for part in parts
     ]
     ready = {"type": "Ready", "status": "False", "reason": "Processing", "message": "Waiting for its objects"}

@@ -1,4 +1,4 @@
-"""Creates and deletes several stacks at once, in real time. A stack is a server and all that it needs."""
+"""The scenario `life`: creates and deletes stacks at once, in real time. A stack is a server and all that it needs."""
 
 from __future__ import annotations
 

@@ -9,10 +9,10 @@ import shutil
 from pathlib import Path
 from subprocess import DEVNULL
 
+from tests.bench import shapes
 from tests.bench.commands import filled_cluster
 from tests.bench.environment import bench_environment
 from tests.bench.figures import Figure
-from tests.bench.shapes import SHAPES
 from tests.bench.shipped import PYTHON, ROOT
 from tests.support.stacks import stack_of
 
@@ -24,7 +24,7 @@ COMMANDS = {
     "why": (("why", "-n", "team-0", "cloudserver/shop"), None),
     "tree": (("tree", "-n", "team-0"), None),
 }
-"""The arguments and the limit."""
+"""The arguments of each command, and the highest acceptable multiple of the baseline."""
 RUNS = 5
 
 
@@ -32,8 +32,7 @@ async def startup() -> list[Figure]:
     figures = []
     async with (
         bench_environment() as env,
-        # The shape `stacks`, with 100 objects.
-        filled_cluster(env, SHAPES[0](env, await env.create_active(stack_of("full")), 100)) as cluster,
+        filled_cluster(env, shapes.stacks(env, await env.create_active(stack_of("full")), size=100)) as cluster,
     ):
         baseline = await _least_cpu(env.folder, "-c", "import argparse, asyncio, ssl")
         for name, (arguments, limit) in COMMANDS.items():
@@ -59,7 +58,7 @@ async def _check(folder: Path, baseline: float) -> list[Figure]:
 
 
 async def _least_cpu(folder: Path, *arguments: str) -> float:
-    """The first run may compile the modules, as an installation does."""
+    """Returns the lowest CPU time of RUNS runs. The first run may compile the modules, as an installation does."""
     env = os.environ | {"KUBECONFIG": "kubeconfig", "PYTHONPATH": str(ROOT), "PYTHONDONTWRITEBYTECODE": ""}
     seconds = []
     for _ in range(RUNS):

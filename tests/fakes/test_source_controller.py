@@ -17,6 +17,7 @@ FIRST, SECOND = {"a.yaml": b"1"}, {"a.yaml": b"2"}
 
 
 async def test_only_settled_and_readable_files_become_the_artifact():
+    """The controller reads the files once in each round. They are settled when two reads in a row are equal."""
     clock, seen = SystemClock(), []
     api = KubernetesApi(clock, seeded_random(0))
     net = Loopback({"kubernetes": api.app})

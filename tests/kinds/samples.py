@@ -8,8 +8,8 @@ from tests.support.kinds import KINDS
 from tests.support.manifests import TARGETS, cloud_object, references
 from tests.support.types import Object
 
-BOOT = "shop-web1-boot"
-"""The only reference to a volume that the minimal sample does not satisfy."""
+BOOT_VOLUME = "shop-web1-boot"
+"""This volume must be bootable, so it is built from the full sample. All other dependencies use the minimal one."""
 
 
 def sample(kind: str, full: bool = False, name: str = "sample") -> Object:
@@ -27,15 +27,15 @@ def sample_with_dependencies(kind: str, full: bool = False, name: str = "sample"
         for field, ref in references(item):
             target = TARGETS[field]
             if (target, ref["name"]) not in found:
-                needed = sample(target, full=ref["name"] == BOOT, name=ref["name"])
+                needed = sample(target, full=ref["name"] == BOOT_VOLUME, name=ref["name"])
                 needed["spec"] |= deepcopy(KINDS[item["kind"]].sample_needs.get(field, {}))
                 add(needed)
             if KINDS[item["kind"]].by_name[field].overwrites:
                 found[target, ref["name"]]["metadata"]["annotations"] = {"arubacloud.com/allow-restore": name}
         for prerequisite in KINDS[item["kind"]].prerequisites:
-            inside = sample(prerequisite.kind, name=prerequisite.test.__name__.replace("_", "-"))
-            inside["spec"] |= prerequisite.sample
-            add(inside)
+            needed = sample(prerequisite.kind, name=prerequisite.test.__name__.replace("_", "-"))
+            needed["spec"] |= prerequisite.sample
+            add(needed)
         found[item["kind"], item["metadata"]["name"]] = item
 
     add(sample(kind, full, name))

@@ -30,7 +30,7 @@ from tests.support.manifests import TARGETS, ref
 from tests.support.system import System, running_system
 from tests.support.types import Object
 
-FAST_POLLING = {"ARUBA_LISTING_AGE": "10s"}  # how often the operator reads the cloud
+FAST_POLLING = {"ARUBA_LISTING_AGE": "10s"}  # the longest time between two checks of an idle object
 OPTIONAL_FIELDS = [
     (kind, field.name)
     for kind in kinds.ALL
@@ -40,12 +40,11 @@ OPTIONAL_FIELDS = [
     if field.name not in kind_data(kind).paired
 ]
 """Every field of every kind that a manifest can omit, and that the operator compares with the cloud."""
-OTHER_REGION = {"metadata": {"location": {"value": "ITMI-Milan"}}}
 CONSOLE_CHANGES: dict[Any, Object] = {
     "tags": {"metadata": {"tags": ["from-console", "not-in-git"]}},
-    "region": OTHER_REGION,
+    "region": {"metadata": {"location": {"value": "ITMI-Milan"}}},
 }
-"""Other values of the fields that most kinds have. Servers have their references from the start."""
+"""Changes in the cloud for the fields that most kinds have. `non_default_values` has those of the other fields."""
 
 
 def stored_resource(system: System, resource_id: str) -> Object:
@@ -68,11 +67,11 @@ async def adopt_without_field(system: System, kind: str, field: str) -> str:
     """Adopts a resource that has a value for this field, with a manifest that omits it. Returns the resource's ID."""
     subject = kinds.subject(kind)
     if field == "dataVolumeReferences":
-        subject["spec"][field] = [ref("next")]
+        subject["spec"][field] = [ref("next")]  # one of the `spare_objects`
     items = [*kinds.prerequisites(kind), *spare_objects(kind, *({field} & set(TARGETS))), subject]
     ids = await create_orphaned_resources(system, *items)
     resource_id = ids[kind, kinds.name(kind)]
-    if field not in TARGETS:
+    if field not in TARGETS:  # it is no reference
         await system.admin(
             "POST", f"resources/{resource_id}", CONSOLE_CHANGES.get(field) or kind_data(kind).non_default_values[field]
         )
@@ -110,17 +109,11 @@ async def check_omitted_field(kind: str, field: str) -> None:
     """Neither the adoption nor a PUT for an edit of another field changes the omitted field."""
     async with running_system(environ=FAST_POLLING) as system:
         resource_id = await adopt_without_field(system, kind, field)
-        await set_tunnel_key(system, kind)
+        await set_tunnel_key(system, kind)  # an adopted tunnel refuses changes without its key
         before = stored_resource(system, resource_id)
         for other in sorted(kinds.KINDS[kind].mutable - {field} - set(TARGETS)):
-            await edit(
-                system,
-                kind,
-                other,
-                next(iter(edit_values(kind, other)), initial_value(kind, other))
-                if other != "billingPeriod"
-                else "Hour",
-            )
+            value = next(iter(edit_values(kind, other)), initial_value(kind, other))  # the first new value, if any
+            await edit(system, kind, other, "Hour" if other == "billingPeriod" else value)
             await system.until(lambda: is_up_to_date(system, kind), within=20)
         now, member = stored_resource(system, resource_id), member_of(kind, field)
         assert now[member] == before[member]

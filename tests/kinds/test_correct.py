@@ -28,14 +28,14 @@ async def create_objects_for(system: System, kind: str, field: str) -> None:
     names = {value["name"] for value in values_of(kind, field) if isinstance(value, dict)}
     found = [item for name in sorted(names) for item in extra_objects(kind, field, name)]
     if "second" in names:  # a registry needs certain rules in its security group, so the second group gets them too
-        inside = [
+        rules = [
             item
             for item in kind_data(kind).unreferenced_needs
             if field in item["spec"] and field == "securityGroupReference"
         ]
         found += [
             cloud_object(item["kind"], f"{item['metadata']['name']}-2", item["spec"] | {field: SECOND})
-            for item in inside
+            for item in rules
         ]
     await system.apply(*kinds.prerequisites(kind), *found)
     await system.until(system.all_active)
@@ -71,7 +71,7 @@ class SubjectEditor:
 
     async def check_failed(self, reason: str, message: str) -> None:
         """Checks that the object failed for this reason, and that the operator's own validation prevents the POST."""
-        self.refused += reason == "ValidationFailed"
+        self.refused += reason == "ValidationFailed"  # the reason for a rejection by the cloud
 
         async def failed() -> bool:
             status = (await live_subject(self.system, self.kind)).get("status", {})
@@ -79,18 +79,18 @@ class SubjectEditor:
 
         await self.system.until(failed, within=20)
         assert await phase_and_reason(self.system, self.kind) == f"Failed/{reason}"
-        assert [call["status"] for call in await kinds.create_requests(self.system, self.kind)] == [400] * self.refused
+        assert await self.create_statuses() == [400] * self.refused
 
     async def check_created(self) -> None:
         await self.system.until(lambda: is_up_to_date(self.system, self.kind), within=20)
         item = await live_subject(self.system, self.kind)
         assert item["metadata"]["uid"] == self.uid
-        assert [row["id"] for row in await kinds.resources_ever_created(self.system, self.kind)] == [
-            item["status"]["resourceID"]
-        ]
-        assert [call["status"] for call in await kinds.create_requests(self.system, self.kind)] == [
-            400
-        ] * self.refused + [201]
+        [resource] = await kinds.resources_ever_created(self.system, self.kind)
+        assert resource["id"] == item["status"]["resourceID"]
+        assert await self.create_statuses() == [400] * self.refused + [201]
+
+    async def create_statuses(self) -> list[int]:
+        return [call["status"] for call in await kinds.create_requests(self.system, self.kind)]
 
 
 @pytest.mark.parametrize("kind", kinds.CHILDREN)

@@ -27,10 +27,9 @@ async def create_until_active(system: System, items: list[Object]) -> Object:
     return live
 
 
-async def row_of(system: System, live: Object) -> Object:
-    rows = [row for row in await system.resources(live["kind"]) if row["id"] == live["status"]["resourceID"]]
-    assert len(rows) == 1
-    return rows[0]
+def expected_resources(items: list[Object]) -> int:
+    """Returns the number of cloud resources for these objects."""
+    return sum(1 + kind_data(item["kind"]).extra_resources for item in items)
 
 
 @pytest.mark.parametrize("full", [False, True], ids=["minimal", "full"])
@@ -40,11 +39,12 @@ async def test_an_object_is_created_and_deleted(kind: str, full: bool) -> None:
     items = sample_with_dependencies(kind, full)
     async with running_system() as system:
         live = await create_until_active(system, items)
-        row = await row_of(system, live)
+        [row] = [row for row in await system.resources(kind) if row["id"] == live["status"]["resourceID"]]
         assert row["name"] == name_of(live)
         assert len(owner_tags(row)) == 1
-        assert {*row["tags"], *row.get("droppedTags", ())} - owner_tags(row) == set(live["spec"].get("tags", ()))
-        assert len(await system.resources()) == sum(1 + kind_data(item["kind"]).extra_resources for item in items)
+        sent_tags = {*row["tags"], *row.get("droppedTags", ())}  # the cloud drops the tags of a SecurityRule
+        assert sent_tags - owner_tags(row) == set(live["spec"].get("tags", ()))
+        assert len(await system.resources()) == expected_resources(items)
         await assert_no_rejected_writes(system)
         await delete_all(system, seeded_rng(1))  # in a random order
 
@@ -57,7 +57,7 @@ async def test_an_object_waits_for_its_references(kind: str) -> None:
     named = [f"{TARGETS[field]} default/{ref['name']}" for field, ref in references(items[-1])]
     async with running_system() as system:
         await system.apply(items[-1])
-        await asyncio.sleep(40)
+        await asyncio.sleep(40)  # time for a wrong request
         status = await system.status(kind, name_of(items[-1]))
         assert (status["phase"], status.get("resourceID")) == ("Pending", None)
         assert [need for need in named if need not in status["message"]] == []
@@ -101,7 +101,7 @@ async def test_a_crash_after_the_post_creates_no_second_resource(kind: str) -> N
         replica = system.start_hooks()
         await system.until(lambda: all_settled(system), within=120)
         assert len(await kinds.create_requests(system, kind)) == 1
-        assert len(await system.resources()) == sum(1 + kind_data(item["kind"]).extra_resources for item in items)
+        assert len(await system.resources()) == expected_resources(items)
         await assert_no_duplicates(system)
         replica.limiter.cancel_all()
 
@@ -118,11 +118,10 @@ async def test_create_and_delete_contain_every_flag_that_the_api_declares(kind: 
         deletes = [call for call in await system.writes(since) if call["method"] == "DELETE"]
         assert (len(posts), len(deletes)) == (1, 1)
         for call in (*posts, *deletes):
-            members, query = declared_flags(call["method"], call["path"])
+            members, query = declared_flags(call["method"], call["path"])  # the booleans in the OpenAPI files
             sent = (call["requestBody"] or {}).get("properties", {})
-            assert {name: sent.get(name) for name in members - set(kind_data(kind).flags)} == dict.fromkeys(
-                members - set(kind_data(kind).flags), False
-            )
+            unset = members - set(kind_data(kind).flags_from_spec)
+            assert {name: sent.get(name) for name in unset} == dict.fromkeys(unset, False)
             assert {name: call["query"].get(name) for name in query} == dict.fromkeys(query, "false")
 
 
@@ -132,6 +131,6 @@ async def test_all_kinds_are_created_and_deleted_together() -> None:
     items = list({(item["kind"], name_of(item)): item for item in needed}.values())
     async with running_system() as system:
         await apply_all(system, items, seeded_rng(2))
-        assert len(await system.resources()) == sum(1 + kind_data(item["kind"]).extra_resources for item in items)
+        assert len(await system.resources()) == expected_resources(items)
         await delete_all(system, seeded_rng(3))
         await assert_no_rejected_writes(system)

@@ -13,12 +13,9 @@ from tests.support.checks import assert_no_duplicates, assert_no_rejected_writes
 from tests.support.manifests import name_of
 from tests.support.system import System, running_system
 
-FAST_POLLING = {"ARUBA_LISTING_AGE": "30s"}  # how often the operator reads the cloud
-"""Each object is read again within this time plus a tenth."""
+FAST_POLLING = {"ARUBA_LISTING_AGE": "30s"}  # the longest time between two checks of an idle object
 POLICY = "arubacloud.com/on-external-delete"
-SERVER = "CloudServer default/shop"
-IN_USE = {(kind, "shop"): SERVER for kind in ("VPC", "Subnet", "SecurityGroup", "KeyPair", "BlockStorage", "ElasticIP")}
-"""The objects that a server needs, and the object that their message must name."""
+USED_BY_SERVER = ("VPC", "Subnet", "SecurityGroup", "KeyPair", "BlockStorage", "ElasticIP")
 
 
 async def delete_in_cloud(system: System, kind: str) -> str:
@@ -94,13 +91,13 @@ async def test_deletions_wait_for_the_server_that_needs_the_resources() -> None:
         await system.apply(*items)
         await system.until(lambda: all_settled(system))
         writes, resources = len(await system.writes()), len(await system.resources())
-        for kind, name in IN_USE:
-            await system.delete(kind, name)
-        await asyncio.sleep(40)
-        for (kind, name), blocker in IN_USE.items():
-            status = await system.status(kind, name)
+        for kind in USED_BY_SERVER:
+            await system.delete(kind, "shop")
+        await asyncio.sleep(40)  # time for a wrong DELETE
+        for kind in USED_BY_SERVER:
+            status = await system.status(kind, "shop")
             assert status["phase"] == "Deleting", (kind, status)
-            assert blocker in status["message"], (kind, status["message"])
+            assert "CloudServer default/shop" in status["message"], (kind, status["message"])
         assert (len(await system.writes()), len(await system.resources())) == (writes, resources)
         await system.delete("CloudServer", "shop")
         await system.until(lambda: is_only_project_left(system), within=60)

@@ -16,7 +16,7 @@ from tests.support.manual_calls import HookCaller, manual_calls
 from tests.support.system import running_system
 from tests.support.types import Object
 
-FAST_POLLING = {"ARUBA_LISTING_AGE": "10s"}  # how often the operator reads the cloud
+FAST_POLLING = {"ARUBA_LISTING_AGE": "10s"}  # the longest time between two checks of an idle object
 WITH_PUT = [kind for kind in kinds.ALL if kind_data(kind).put is not None]
 SYNCS = 100  # passes, each with a read of the cloud
 
@@ -57,7 +57,7 @@ async def test_another_spelling_is_no_drift(kind: str) -> None:
         await system.admin("POST", f"resources/{resource_id}", spelled)
         since = await last_call_number(system)
         status = await sync_repeatedly(caller, SYNCS)
-        assert len(await system.calls(since)) >= SYNCS / 2
+        assert len(await system.calls(since)) >= SYNCS / 2  # the passes have really read the cloud
         assert await system.writes(since) == []
         assert is_settled({"status": status})
         assert (await caller.parent())["spec"] == spec
@@ -81,7 +81,7 @@ NULLABLE = ("description", "folderId", "dataCenter")
 def changes_hiding_fields(kind: str) -> list[Object]:
     """Returns one change for each member of the kind's requests that hides its value."""
     requested = {field.at.path.split(".")[0] for field in kinds.KINDS[kind].fields if field.at is not None}
-    members = sorted({*requested, *kind_data(kind).put({})} - {*NULLABLE, *kind_data(kind).never_hidden})
+    members = sorted({*requested, *kind_data(kind).put({})} - {*NULLABLE, *kind_data(kind).required_for_put})
     metadata = ["name", "location"] if kind_data(kind).put_has_region else ["name"]
     return [{"properties": {name: None}} for name in members] + [{"metadata": {name: None}} for name in metadata]
 
@@ -119,11 +119,9 @@ async def check_hidden_field(kind: str, change: Object) -> None:
         [put] = await system.writes(since)
         body = put["requestBody"]
         assert nulls_in(body) == []
-        assert set(body.get("properties", {})) == {*kind_data(kind).put({}), *kind_data(kind).put_repeats}
-        assert (body["metadata"]["name"], "location" in body["metadata"]) == (
-            kinds.name(kind),
-            kind_data(kind).put_has_region,
-        )
+        assert set(body.get("properties", {})) == {*kind_data(kind).put({}), *kind_data(kind).put_copies_from_create}
+        assert body["metadata"]["name"] == kinds.name(kind)
+        assert ("location" in body["metadata"]) == kind_data(kind).put_has_region
         assert [tag for tag in body["metadata"]["tags"] if not OWNER_TAG.fullmatch(tag)] == ["new-tag"]
         assert body.get("properties", {}).get("default") in (None, False)
 
@@ -172,7 +170,7 @@ async def test_values_that_the_platform_chose(kind: str) -> None:
         again = await system.get(kind, "sample") or {}
         assert is_settled(again)
         assert (again["spec"], again["metadata"]["generation"]) == (item["spec"], 1)
-        assert not set(item["spec"]) & set(chosen) - {"dhcp"}
+        assert not set(item["spec"]) & set(chosen) - {"dhcp"}  # the sample leaves these fields to the platform
 
 
 @pytest.mark.field_case(65)

@@ -31,7 +31,7 @@ from tests.support.kinds import live_subject
 from tests.support.system import System, running_system
 from tests.support.types import Object
 
-FAST_POLLING = {"ARUBA_LISTING_AGE": "10s"}  # how often the operator reads the cloud
+FAST_POLLING = {"ARUBA_LISTING_AGE": "10s"}  # the longest time between two checks of an idle object
 BERGAMO = {"value": "ITBG-Bergamo"}
 NAME_FROM_CONSOLE = "named-at-console"
 
@@ -56,7 +56,7 @@ async def change_in_console(system: System, kind: str, resource_id: str) -> None
     """Changes the resource long after the operator last read it."""
     if kind_data(kind).put is None:
         return
-    await asyncio.sleep(400)  # the operator reads the cloud every 300 s
+    await asyncio.sleep(400)  # longer than the default listing-age of 300 s
     change = {"metadata": {"name": NAME_FROM_CONSOLE}, "properties": kind_data(kind).console_properties}
     await system.admin("POST", f"resources/{resource_id}", change)
 
@@ -66,27 +66,20 @@ async def check_request(system: System, kind: str, field: str, before: Any, call
     item = await system.get(kind, kinds.name(kind)) or {}
     resource_id = item["status"]["resourceID"]
     if field == "powerState":
-        assert (call["path"].rsplit("/", 2)[1:], call["status"]) == (
-            [resource_id, f"power{item['spec'][field].lower()}"],
-            202,
-        )
+        assert call["path"].endswith(f"/{resource_id}/power{item['spec'][field].lower()}")
+        assert call["status"] == 202
         return
-    if field not in ACTIONS:
+    if field not in ACTIONS:  # ACTIONS has the fields of a server that a POST of their own changes
         assert (call["method"], call["path"].rsplit("/", 1)[1], call["status"] < 300) == ("PUT", resource_id, True)
         created = (await kinds.create_requests(system, kind))[-1]["requestBody"]["properties"]
-        repeated = {name: created[name] for name in kind_data(kind).put_repeats}
+        repeated = {name: created[name] for name in kind_data(kind).put_copies_from_create}
         assert without_owner_tag(call["requestBody"]) == put_body(kind, item["spec"], repeated)
         return
     action = ACTIONS[field]
-    assert (call["method"], call["path"].rsplit("/", 2)[1:], call["status"]) == (
-        "POST",
-        [resource_id, action.name],
-        202,
-    )
-    old_uris, new_uris = (
-        set(await referenced_uris(system, field, before)),
-        set(await referenced_uris(system, field, item["spec"].get(field))),
-    )
+    assert (call["method"], call["status"]) == ("POST", 202)
+    assert call["path"].endswith(f"/{resource_id}/{action.name}")
+    old_uris = set(await referenced_uris(system, field, before))
+    new_uris = set(await referenced_uris(system, field, item["spec"].get(field)))
     body = {name: sorted(member["uri"] for member in members) for name, members in call["requestBody"].items()}
     assert body == {action.add: sorted(new_uris - old_uris), action.remove: sorted(old_uris - new_uris)}
 
@@ -144,7 +137,7 @@ async def test_another_order_of_a_list_sends_nothing(kind: str, field: str) -> N
         async with recording(system) as history:
             await edit(system, kind, field, list(reversed(several)))
             await system.until(lambda: is_up_to_date(system, kind), within=5)
-            await asyncio.sleep(60)
+            await asyncio.sleep(60)  # time for a wrong request
         assert phase_sequence(history.of(kind, kinds.name(kind))) == ["Active"]
         assert (await system.status(kind, kinds.name(kind)))["observedGeneration"] == 3  # the creation and two edits
         assert await system.writes(since) == []
@@ -198,7 +191,9 @@ async def test_kinds_without_put_never_send_one(kind: str) -> None:
 def refused_by_schema(kind: str, name: str, value: Any) -> bool:
     """For a reference, the schema checks only that it is not added or removed. The operator checks its target."""
     field = kinds.KINDS[kind].by_name[name]
-    return field.to is None or (field.inherited is None and None in (value, initial_value(kind, name)))
+    if field.to is None:  # it is no reference
+        return True
+    return field.inherited is None and None in (value, initial_value(kind, name))  # an inherited one may be omitted
 
 
 @pytest.mark.quick
@@ -215,7 +210,7 @@ async def test_the_api_server_rejects_an_edit_of_an_immutable_field(kind: str) -
             (f, None) for f, _ in edits if kinds.KINDS[kind].by_name[f].optional and initial_value(kind, f) is not None
         ]
         edits = [(f, value) for f, value in edits if refused_by_schema(kind, f, value)]
-        # A volume cannot shrink from 40.
+        # A Project cannot change its tenant, and a volume cannot shrink from the subject's 40 GB.
         edits += {"Project": [("tenant", "ARU-000002")], "BlockStorage": [("sizeGB", 39)]}.get(kind, [])
         for field, value in edits:
             if value is None and initial_value(kind, field) == kinds.KINDS[kind].by_name[field].default:

@@ -24,7 +24,7 @@ def run(command: ModuleType, *words: str) -> int:
     return command.run(parser.parse_args(words))
 
 
-def checkout(folder: Path) -> Path:
+def empty_checkout(folder: Path) -> Path:
     """Creates a folder that looks like a checkout without any kinds."""
     (folder / "hooks" / "aruba" / "kinds").mkdir(parents=True)
     return folder

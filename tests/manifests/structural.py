@@ -16,20 +16,20 @@ Node = dict[str, Any]
 
 RULES = "x-kubernetes-validations"
 PRESERVE_UNKNOWN = "x-kubernetes-preserve-unknown-fields"
-MAP = "x-kubernetes-map-type"
+MAP_TYPE = "x-kubernetes-map-type"
 KEYWORDS = {
     "string": {"minLength", "maxLength", "pattern", "enum", "format"},
     "integer": {"minimum", "maximum", "exclusiveMinimum", "exclusiveMaximum", "multipleOf", "enum", "format"},
     "number": {"minimum", "maximum", "exclusiveMinimum", "exclusiveMaximum", "multipleOf", "enum", "format"},
     "boolean": {"enum"},
     "array": {"items", "minItems", "maxItems", "x-kubernetes-list-type", "x-kubernetes-list-map-keys"},
-    "object": {"properties", "additionalProperties", "required", "minProperties", "maxProperties", MAP},
+    "object": {"properties", "additionalProperties", "required", "minProperties", "maxProperties", MAP_TYPE},
 }
 INT_OR_STRING = "x-kubernetes-int-or-string"
 COMMON_KEYWORDS = {"type", "description", "default", "nullable", RULES}
 REASONS = {"FieldValueInvalid", "FieldValueForbidden", "FieldValueRequired", "FieldValueDuplicate"}
-VERSION_FUNCTIONS = {"int", "split"}
-CORE_FUNCTIONS = {"has", "matches", "size"}
+VERSION_FUNCTIONS = {"int", "split"}  # for the rules that compare version numbers
+CORE_FUNCTIONS = {"has", "matches", "size"}  # the only other CEL functions that our rules may use
 PYTHON_TYPES = {"string": str, "integer": int, "number": (int, float), "boolean": bool, "array": list, "object": dict}
 
 
@@ -80,7 +80,7 @@ def _values(node: Node, path: str) -> Iterator[str]:
         or node.get("enum") == []
     ):
         yield f"{path}: the enum does not fit"
-    if re.search(r"\(\?[=!<]|\\[1-9]", node.get("pattern", "")):
+    if re.search(r"\(\?[=!<]|\\[1-9]", node.get("pattern", "")):  # lookarounds and backreferences
         yield f"{path}: the pattern is not RE2"
 
 
@@ -102,12 +102,9 @@ def _rules(node: Node, path: str) -> Iterator[str]:
     for rule in node.get(RULES, ()):
         where = f"{path}: rule {rule.get('rule', '')[:30]!r}"
         program = cel.compile(rule["rule"])
-        if (
-            named := {keyword for keyword in program.functions() if keyword.isidentifier() and keyword[0] != "_"}
-            - CORE_FUNCTIONS
-            - VERSION_FUNCTIONS
-        ):
-            yield f"{where}: outside the common core: {named}"
+        called = {name for name in program.functions() if name.isidentifier() and name[0] != "_"}  # without operators
+        if others := called - CORE_FUNCTIONS - VERSION_FUNCTIONS:
+            yield f"{where}: outside the common core: {others}"
         if rule.get("reason", "FieldValueInvalid") not in REASONS:
             yield f"{where}: reason {rule['reason']}"
         if not rule.get("message", "").strip() or "\n" in rule["message"]:

@@ -6,7 +6,7 @@ import pytest
 import yaml
 
 from hooks.cli import generate
-from tests.manifests.commands import add_kind, checkout, run
+from tests.manifests.commands import add_kind, empty_checkout, run
 
 TOY = '''
 """Toy: a kind that a test adds."""
@@ -57,7 +57,7 @@ TOY = Kind(
 
 @pytest.mark.sweep
 def test_one_file_adds_a_kind(tmp_path, monkeypatch):
-    root = checkout(tmp_path / "top")
+    root = empty_checkout(tmp_path / "top")
     folder = tmp_path / "more"
     folder.mkdir()
     (folder / "toy.py").write_text(TOY)

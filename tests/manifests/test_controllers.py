@@ -1,4 +1,4 @@
-"""CompositeControllers and RBAC follow Metacontroller's pitfall checklist and grant no further rights."""
+"""The Aruba operator's CompositeControllers have the right settings, and its roles have no needless permissions."""
 
 from __future__ import annotations
 

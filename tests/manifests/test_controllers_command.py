@@ -16,6 +16,7 @@ BASE = "https://hooks.test:8443"
 
 
 def run_controllers(capsys, *words):
+    """Returns the printed CompositeControllers, and the printed ClusterRoles."""
     assert main(["controllers", *words]) == 0
     items = list(yaml.safe_load_all(capsys.readouterr().out))
     return tuple([item for item in items if item["kind"] == kind] for kind in ("CompositeController", "ClusterRole"))
@@ -90,7 +91,7 @@ def test_the_commands_in_the_documentation_work(capsys, ca, monkeypatch):
     monkeypatch.chdir(ca.parent)
     lines = [line.strip(" `$").partition("|")[0] for line in text.splitlines()]
     found = [line.split()[1:] for line in lines if line.startswith("aruba-hooks controllers -")]
-    assert len(found) == 2
+    assert len(found) == 2  # the examples on these pages
     for words in found:
         assert main(words) == 0
         assert "CompositeController" in capsys.readouterr().out

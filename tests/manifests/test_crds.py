@@ -24,6 +24,7 @@ def test_a_crd_is_valid_and_complete(catalog, crd_of, kind):
     assert [name for name, node in (*spec.items(), *status.items()) if not node.get("description", "").strip()] == []
     assert status["conditions"]["x-kubernetes-list-type"] == "map"
     assert status["conditions"]["x-kubernetes-list-map-keys"] == ["type"]
+    # The status has the ID of each reference, except for a seed, which only provides the initial data.
     for field in (reference for reference in catalog[kind].references if not reference.seed):
         assert status[field.id_field]["type"] == ("array" if field.many else "string")
 

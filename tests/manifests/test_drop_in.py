@@ -28,11 +28,15 @@ class GoField(NamedTuple):
     limits: Mapping[str, Any] = MappingProxyType({})
 
 
-TEXT, REQUIRED_TEXT, TEXTS = GoField("string"), GoField("string", required=True), GoField("array")
-REF, OPTIONAL_REF = GoField("object", required=True), GoField("object")
-REQUIRED_REFS = GoField("array", required=True, limits={"minItems": 1})
-COMMON = {"tenant": TEXT, "tags": TEXTS}
-REGIONAL = {**COMMON, "region": GoField("string", required=True, default="ITBG-Bergamo"), "projectReference": REF}
+TEXT, REQUIRED_TEXT, LIST = GoField("string"), GoField("string", required=True), GoField("array")
+REQUIRED_OBJECT, OBJECT = GoField("object", required=True), GoField("object")
+REQUIRED_LIST = GoField("array", required=True, limits={"minItems": 1})
+COMMON = {"tenant": TEXT, "tags": LIST}
+REGIONAL = {
+    **COMMON,
+    "region": GoField("string", required=True, default="ITBG-Bergamo"),
+    "projectReference": REQUIRED_OBJECT,
+}
 ZONE = GoField("string", required=True, default="ITBG-1")
 PERIOD = GoField("string", required=True, default="Hour", enum=("Hour", "Month"))
 
@@ -43,21 +47,21 @@ SPECS: dict[str, dict[str, GoField]] = {
         **REGIONAL,
         "type": GoField("string", required=True, enum=("Advanced", "Basic")),
         "cidr": GoField("string", required=True, limits={"pattern": CIDR}),
-        "dhcp": REF,
+        "dhcp": REQUIRED_OBJECT,
         "dhcp.enabled": GoField("boolean", required=True),
-        "vpcReference": REF,
+        "vpcReference": REQUIRED_OBJECT,
     },
-    "SecurityGroup": {**REGIONAL, "vpcReference": REF},
+    "SecurityGroup": {**REGIONAL, "vpcReference": REQUIRED_OBJECT},
     "SecurityRule": {
         **REGIONAL,
         "protocol": GoField("string", required=True, enum=("TCP", "UDP", "ICMP", "ALL")),
         "port": REQUIRED_TEXT,
         "direction": GoField("string", required=True, enum=("Ingress", "Egress")),
-        "target": REF,
+        "target": REQUIRED_OBJECT,
         "target.type": GoField("string", required=True, enum=("Ip", "SecurityGroup")),
         "target.value": REQUIRED_TEXT,
-        "securityGroupReference": REF,
-        "vpcReference": REF,
+        "securityGroupReference": REQUIRED_OBJECT,
+        "vpcReference": REQUIRED_OBJECT,
     },
     "KeyPair": {**REGIONAL, "value": GoField("string", required=True, limits={"minLength": 1})},
     "ElasticIP": {**REGIONAL, "billingPeriod": PERIOD},
@@ -74,13 +78,13 @@ SPECS: dict[str, dict[str, GoField]] = {
         **REGIONAL,
         "zone": ZONE,
         "flavorName": REQUIRED_TEXT,
-        "vpcReference": REF,
-        "subnetReferences": REQUIRED_REFS,
-        "securityGroupReferences": REQUIRED_REFS,
-        "keyPairReference": REF,
-        "bootVolumeReference": REF,
-        "dataVolumeReferences": TEXTS,
-        "elasticIPReference": OPTIONAL_REF,
+        "vpcReference": REQUIRED_OBJECT,
+        "subnetReferences": REQUIRED_LIST,
+        "securityGroupReferences": REQUIRED_LIST,
+        "keyPairReference": REQUIRED_OBJECT,
+        "bootVolumeReference": REQUIRED_OBJECT,
+        "dataVolumeReferences": LIST,
+        "elasticIPReference": OBJECT,
     },
 }
 STATUS = "phase message resourceID observedGeneration phaseStartTime conditions".split()

@@ -11,7 +11,7 @@ from hooks.aruba.kinds import discover
 from hooks.aruba.manifests.samples import stack_samples
 from hooks.cli import generate
 from hooks.manifests.yaml_writer import is_generated
-from tests.manifests.commands import checkout, run
+from tests.manifests.commands import empty_checkout, run
 from tests.support import kinds
 
 pytestmark = pytest.mark.sweep  # `make check` compares the committed files too
@@ -29,7 +29,7 @@ def _same_files(monkeypatch):
 
 @pytest.fixture
 def generated_root(tmp_path):
-    root = checkout(tmp_path)
+    root = empty_checkout(tmp_path)
     assert run(generate, "--root", str(root)) == 0
     return root
 

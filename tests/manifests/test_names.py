@@ -37,7 +37,7 @@ TAKEN = {
     "Config Connector": "kmscryptokey kmskeyring gcpkmscryptokey computevpntunnel computeroute cloudschedulerjob",
     "External Secrets, Kyverno": "externalsecret es secretstore ss pushsecret password policy pol clusterpolicy cpol",
 }
-RELEASED = {"backup", "cs", "eip", "project", "sg", "snapshot", "subnet", "vpc"}
+RELEASED_CLASHES = {"backup", "cs", "eip", "project", "sg", "snapshot", "subnet", "vpc"}
 """Older kinds keep their names. The docs use their short names with `aru`, and `doctor` reports a clash."""
 
 
@@ -45,7 +45,7 @@ def test_no_name_hides_a_well_known_kind():
     taken = {name for names in TAKEN.values() for name in names.split()}
     plurals = {form: name for name in taken for form in (name, f"{name}s", f"{name}es", f"{name[:-1]}ies")}
     clashes = {plurals[name.lower()] for kind in discover() for name in kind.names if name.lower() in plurals}
-    assert clashes == RELEASED
+    assert clashes == RELEASED_CLASHES
     assert [kind for kind in discover() if kind.group and {name.lower() for name in kind.names} & plurals.keys()] == []
 
 

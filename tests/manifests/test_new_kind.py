@@ -12,7 +12,7 @@ import pytest
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crd
 from hooks.cli import generate, new_kind
-from tests.manifests.commands import add_kind, checkout, run
+from tests.manifests.commands import add_kind, empty_checkout, run
 from tests.manifests.objects import schema_of, validation_errors
 from tests.manifests.structural import structural_errors
 
@@ -21,7 +21,7 @@ TOP = Path(__file__).parents[2]
 
 @pytest.fixture
 def root(tmp_path):
-    return checkout(tmp_path)
+    return empty_checkout(tmp_path)
 
 
 @pytest.mark.sweep
@@ -68,15 +68,15 @@ def test_the_new_file_passes_ruff(root):
 
 
 @pytest.mark.parametrize(
-    ("name", "names"),
+    ("name", "plural_and_short_names"),
     [
         ("LoadBalancer", ("loadbalancers", "lb", "arulb")),
         ("Registry", ("registries", "reg", "arureg")),
         ("Bus", ("buses", "bus", "arubus")),
     ],
 )
-def test_default_names_are_like_those_of_kubernetes(name, names):
-    assert new_kind.derive_names(name)[1:] == names
+def test_default_names_are_like_those_of_kubernetes(name, plural_and_short_names):
+    assert new_kind.derive_names(name)[1:] == plural_and_short_names
 
 
 def test_names_can_be_given():

@@ -8,7 +8,7 @@ import pytest
 import yaml
 
 from tests.docs.test_links import anchors
-from tests.manifests.chart.rendering import BASE, IMAGE, TOKEN, merged, nested, only, render
+from tests.manifests.chart.rendering import BASE, HOOK_TOKEN, IMAGE, merged, nested, only, render
 from tests.support.pages import TOP, steps
 from tools.charts import COMPONENT, Object
 
@@ -18,7 +18,7 @@ TROUBLESHOOTING = "docs/troubleshooting.md"
 
 def rendered(chart: str, values: Object) -> list[Object]:
     if chart == "component-operator":
-        return render(merged(IMAGE | TOKEN, values), *COMPONENT)
+        return render(merged(IMAGE | HOOK_TOKEN, values), *COMPONENT)
     return render(merged(BASE, values))
 
 

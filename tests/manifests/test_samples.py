@@ -22,8 +22,9 @@ def test_the_samples_are_valid_and_the_full_one_has_every_field(crd_of, kind):
         assert [error for check in CATALOG[kind].checks if (error := check.test(read))] == []
     spec = top_level_schema(crd_of[kind], "spec")
     full_spec = samples(CATALOG[kind])["full"]["spec"]
-    excluded = {"userDataFrom", "snapshotReference", "backupReference"}  # by userData, and by image
-    excluded |= {field.supplies.field for field in CATALOG[kind].references if field.supplies}
-    excluded |= {"at", "powerState"}  # by cron, and by the job that switches the server
+    # Fields that cannot be combined with another field of the samples.
+    excluded = {"userDataFrom", "snapshotReference", "backupReference"}  # the samples have userData and image
+    excluded |= {field.supplies.field for field in CATALOG[kind].references if field.supplies}  # set by a reference
+    excluded |= {"at", "powerState"}  # the sample job has `cron`, and it switches the power of the server
     assert set(full_spec) == set(spec["properties"]) - (excluded - set(spec.get("required", ())))
     assert all(node_at(spec, field.name) for field in CATALOG[kind].fields)

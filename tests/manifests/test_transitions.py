@@ -79,12 +79,11 @@ def test_the_immutable_fields_have_a_rule_with_a_message(crd_of, kind):
     }
     references = {field.name for field in CATALOG[kind].references}
     growing = {"sizeGB": "grow", "kubernetesVersion": "be raised", "highAvailability": "be turned on or raised"}
-    assert set(rules) - set(growing) - references == set(kind_data(kind).immutable) - references - set(
-        CATALOG[kind].replace.fields
-    )
+    replacing = set(CATALOG[kind].replace.fields)  # an edit of these fields replaces the resource
+    assert set(rules) - set(growing) - references == set(kind_data(kind).immutable) - references - replacing
     for name, rule in rules.items():
         end = f"can only {growing[name]}" if name in growing else "cannot be changed"
-        if name in references:
+        if name in references:  # a seed is a reference that only provides the initial data, so it may be removed
             end = "cannot be added" if CATALOG[kind].by_name[name].seed else "cannot be added or removed"
         assert rule["message"].startswith(f"{name} {end} once the resource exists")
         assert ("Do not use --force" in rule["message"]) == (kind != "DBaaSGrant")
@@ -101,14 +100,14 @@ def test_the_rules_refuse_only_edits_of_immutable_fields(crd_of, kind, subtests)
                 continue  # the kind's own rules apply, which have their own tests
             if mutability_of(CATALOG[kind], field) in (Mutability.FREE, Mutability.REPLACES):
                 check_mutable(crd_of[kind], kind, field.name)
-            elif field.to is not None:
-                check_renamable(crd_of[kind], kind, field.name)
+            elif field.to is not None:  # a reference
+                check_reference_can_be_renamed(crd_of[kind], kind, field.name)
                 if field.optional and field.inherited is None:
-                    check_presence_is_fixed(crd_of[kind], kind, field.name)
+                    check_cannot_be_added_or_removed(crd_of[kind], kind, field.name)
             elif mutability_of(CATALOG[kind], field) in (Mutability.BOUND, Mutability.RESIZES):
                 check_immutable_once_created(crd_of[kind], kind, field.name)
                 if field.optional:
-                    check_presence_is_fixed(crd_of[kind], kind, field.name)
+                    check_cannot_be_added_or_removed(crd_of[kind], kind, field.name)
     bare = {"apiVersion": "arubacloud.com/v1alpha1", "kind": kind, "metadata": {}, "status": {"resourceID": "abc"}}
     for old in (bare, {**bare, "spec": {}}):
         assert rejected_fields(crd_of[kind], old, copy.deepcopy(old)) == [], "a stored object with an incomplete spec"
@@ -126,7 +125,7 @@ def check_immutable_once_created(crd, kind, name):
         assert rejected_fields(crd, old, with_field(old, name, other_value(crd, old, name))) == refused
 
 
-def check_renamable(crd, kind, name):
+def check_reference_can_be_renamed(crd, kind, name):
     old = with_field(active_object(kind, resourceID="abc"), name, {"name": "before"})
     assert rejected_fields(crd, old, with_field(old, name, OTHER_VALUES["object"])) == []
 
@@ -138,13 +137,13 @@ def check_mutable(crd, kind, name):
         assert rejected_fields(crd, new, old) == []
 
 
-def check_presence_is_fixed(crd, kind, name):
+def check_cannot_be_added_or_removed(crd, kind, name):
     full = active_object(kind, resourceID="abc")
-    less = with_field(full, name, None)
-    full = with_field(full, name, other_value(crd, less, name))
-    assert rejected_fields(crd, full, less) == ([] if CATALOG[kind].by_name[name].seed else [f".spec.{name}"])
-    assert rejected_fields(crd, less, full) == [f".spec.{name}"]
-    assert rejected_fields(crd, less, less) == []
+    without = with_field(full, name, None)
+    full = with_field(full, name, other_value(crd, without, name))
+    assert rejected_fields(crd, full, without) == ([] if CATALOG[kind].by_name[name].seed else [f".spec.{name}"])
+    assert rejected_fields(crd, without, full) == [f".spec.{name}"]
+    assert rejected_fields(crd, without, without) == []
 
 
 def test_an_existing_volume_can_grow_but_not_shrink(crd_of):

@@ -39,7 +39,7 @@ NAMED = re.compile(
 
 UUID = re.compile(r"[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}\Z", re.IGNORECASE)
 HEX = re.compile(r"(?:0x)?[0-9a-f]{16,}\Z", re.IGNORECASE)
-MIXED = re.compile(r"(?=.*[0-9])(?=.*[A-Za-z])[A-Za-z0-9+/=_-]+\Z")
+LETTERS_AND_DIGITS = re.compile(r"(?=.*[0-9])(?=.*[A-Za-z])[A-Za-z0-9+/=_-]+\Z")
 
 
 MADE_UP = re.compile(
@@ -87,7 +87,7 @@ def random_looking(value: str) -> bool:
         return entropy(value) > 2.5
     if HEX.match(value):
         return entropy(value) > 3.0
-    if not MIXED.match(value):
+    if not LETTERS_AND_DIGITS.match(value):
         return False
     kinds = ["d" if letter.isdigit() else "u" if letter.isupper() else "l" for letter in value if letter.isalnum()]
     changes = sum(one != other for one, other in itertools.pairwise(kinds))  # between digit, upper and lower case

@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import re
 import threading
+from dataclasses import replace
 from functools import cache
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
@@ -23,6 +24,7 @@ OUTPUT_WHEN_UNREACHABLE = ("", "Traceback\nConnectionError: could not resolve os
 
 @cache
 def versions():
+    """Returns the pinned versions by requirements file ("list") and package."""
     return {pinned.file: {pin.name: pin.version for pin in pinned.pins} for pinned in offline.read_pin_lists(ROOT)}
 
 
@@ -32,7 +34,7 @@ def installed_package(name):
     listed = versions()
     optional = listed["audit.txt"] | listed["docs.txt"]
     if name in optional and (name not in listed["test.txt"] or name == "colorama"):  # tests need it only on Windows
-        return InstalledPackage(optional[name], "MIT", "", ())
+        return InstalledPackage(optional[name], "MIT", python="", requirements=())
     return find_installed(name)
 
 
@@ -62,7 +64,7 @@ VULNERABILITY = {"id": "PYSEC-2026-1", "fix_versions": ["9.9"], "aliases": ["CVE
 
 
 def run_audit(capsys, outputs, lookup=installed_package, **environ):
-    """Runs the audit. Returns its exit code, its output and the commands it ran."""
+    """Runs the audit, whose calls of pip-audit get `outputs` in turn. Returns its exit code, lines and commands."""
     commands = []
 
     def run(words):
@@ -108,7 +110,7 @@ def test_a_known_vulnerability_is_reported_with_its_fix(capsys):
 @pytest.mark.parametrize(("strict", "code"), [("", 0), ("0", 0), ("1", 1)])
 def test_packages_that_were_not_checked_appear_in_the_last_line(capsys, strict, code):
     got, lines, commands = run_audit(capsys, [OUTPUT_WHEN_UNREACHABLE, OUTPUT_WHEN_UNREACHABLE], AUDIT_STRICT=strict)
-    assert (got, len(commands)) == (code, 2)
+    assert (got, len(commands)) == (code, 2)  # it has asked both services
     number = len(scanned_versions())
     assert lines[-1] == (
         f"audit: pins ok; vulnerabilities NOT checked: {number} of {number} distributions;"
@@ -159,8 +161,9 @@ def test_a_package_missing_in_the_answer_counts_as_not_checked(capsys):
 def test_problems_of_an_installed_package_are_reported(capsys, change, words):
     def changed_package(name):
         found = installed_package(name)
-        kept = {"version": found.version, "licence": found.licence, "python": found.python, "requirements": ()}
-        return found if name != "h11" else change if change is None else InstalledPackage(**{**kept, **change})
+        if name != "h11":
+            return found
+        return None if change is None else replace(found, requirements=(), **change)
 
     code, lines, _ = run_audit(capsys, [pip_audit_output()], lookup=changed_package)
     assert code == 1

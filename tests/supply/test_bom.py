@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import tomllib
+from dataclasses import replace
 from importlib.metadata import files
 from pathlib import Path
 
@@ -49,7 +50,7 @@ def test_it_has_exactly_the_packages_of_the_image(document):
     parts = {part["name"]: part for part in document["components"]}
     assert parts.keys() == pins.keys()
     assert {"pydantic", "uvloop"} <= parts.keys()
-    assert "httpx2-jsfetch" not in parts, "that one is for browsers"
+    assert "httpx2-jsfetch" not in parts, "that package is only for browsers"
     for name, part in parts.items():
         assert part["version"] == pins[name].version
         assert part["purl"] == f"pkg:pypi/{name}@{pins[name].version}"
@@ -75,8 +76,7 @@ def test_it_is_reproducible(text, document):
     assert "timestamp" not in document["metadata"]
 
     def relicensed(name):
-        found = find_installed(name)
-        return InstalledPackage(found.version, "ISC", found.python, found.requirements)
+        return replace(find_installed(name), licence="ISC")
 
     assert json.loads(sbom.build_sbom(ROOT, lookup=relicensed))["serialNumber"] != document["serialNumber"]
 

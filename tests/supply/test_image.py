@@ -54,7 +54,7 @@ def test_an_engine_without_its_daemon_is_reported(capsys, engine, find):
 def test_the_first_working_engine_is_used(engine, find):
     engine("docker", "exit 1")
     podman = engine("podman", "exit 0")
-    assert find_engine(find) == (podman, "")
+    assert find_engine(find) == (podman, "")  # no error message
 
 
 def test_it_builds_with_the_given_name_and_base(capfd, engine, find):

@@ -141,13 +141,12 @@ async def test_the_wheel_runs_read_only(public_folder):
     tree, mounts = public_folder / "tree", public_folder / "mounts"
     mounts.mkdir()
     python = install(tree, build_wheel(public_folder / "wheel"))
-    words = [RUNTIME.words("CMD")[0], *write_mounted_files(mounts)]
+    words = [RUNTIME.words("CMD")[0], *write_mounted_files(mounts)]  # `serve` and its arguments
     environ = {**RUNTIME.pairs("ENV"), "TMPDIR": str(mounts / "temporary")}
     with read_only(tree), read_only(mounts):
         command_prefix = unprivileged(python)
-        assert cannot_write(command_prefix, python, tree / "x") or not (command_prefix or os.geteuid()), (
-            "the tree is not read-only"
-        )
+        stays_root = os.geteuid() == 0 and not command_prefix  # root can always write
+        assert cannot_write(command_prefix, python, tree / "x") or stays_root, "the tree is not read-only"
         (tree / "x").unlink(missing_ok=True)
         before = snapshot(tree, mounts)
         script = tree / "bin" / RUNTIME.words("ENTRYPOINT")[0]
@@ -187,7 +186,7 @@ for package in packages.split():
     for found in pkgutil.walk_packages(import_module(f"hooks.{package}").__path__, f"hooks.{package}."):
         import_module(found.name)
 """
-"""Imports everything that `serve` can need. Other commands run on a person's machine."""
+"""Imports everything that `serve` can need, while the packages in its arguments cannot be imported."""
 
 
 def test_serve_needs_only_the_packages_of_the_image():

@@ -11,6 +11,13 @@ from tests.support.pages import TOP
 from tools.release.release import build_release, release_notes
 
 
+def with_failing_docker(folder):
+    """Returns a replacement for `shutil.which`. Its docker passes the check `version`, and fails to build."""
+    (folder / "docker").write_text('#!/bin/sh\ntest "$1" = version\n')
+    (folder / "docker").chmod(0o755)
+    return lambda name: shutil.which(name, path=folder)
+
+
 def test_a_chart_of_another_version_is_refused(tmp_path, capsys):
     (tmp_path / "pyproject.toml").write_text('[project]\nversion = "9.0.0"')
     (tmp_path / "helm").symlink_to(TOP / "helm")
@@ -19,10 +26,7 @@ def test_a_chart_of_another_version_is_refused(tmp_path, capsys):
 
 
 def test_a_failed_build_leaves_nothing(tmp_path):
-    engine = tmp_path / "docker"
-    engine.write_text('#!/bin/sh\ntest "$1" = version\n')  # passes the check `version`, and fails to build
-    engine.chmod(0o755)
-    assert build_release(TOP, tmp_path / "dist", find=lambda name: shutil.which(name, path=tmp_path)) == 1
+    assert build_release(TOP, tmp_path / "dist", find=with_failing_docker(tmp_path)) == 1
     assert list((tmp_path / "dist").iterdir()) == []
 
 
@@ -40,9 +44,6 @@ def test_a_version_without_notes_is_refused(tmp_path, capsys, changelog):
     (tmp_path / "pyproject.toml").write_text('[project]\nversion = "9.0.0"')
     if changelog is not None:
         (tmp_path / "CHANGELOG.md").write_text(changelog)
-    engine = tmp_path / "docker"
-    engine.write_text('#!/bin/sh\ntest "$1" = version\n')  # passes the check `version`, and fails to build
-    engine.chmod(0o755)
-    assert build_release(tmp_path, tmp_path / "dist", find=lambda name: shutil.which(name, path=tmp_path)) == 1
+    assert build_release(tmp_path, tmp_path / "dist", find=with_failing_docker(tmp_path)) == 1
     assert "CHANGELOG.md has no notes for 9.0.0: write them below a heading `## 9.0.0`" in capsys.readouterr().err
     assert list((tmp_path / "dist").iterdir()) == []

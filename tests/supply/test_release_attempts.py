@@ -47,7 +47,7 @@ class FakeRelease:
             image = {"architecture": architecture, "config": {"Labels": {registry.REVISION_LABEL: self.commit}}}
             for _, name, _ in OPERATORS:
                 (self.root / f"{name}-{VERSION}.image.oci.tar").write_text(json.dumps(image))
-            publish.push_images(self.root, VERSION, LOCATION, None, None, self.root)
+            publish.push_images(self.root, VERSION, LOCATION, base=None, find=None, archives=self.root)
         publish.publish_charts(self.root, VERSION, LOCATION, self.root / "publish")
 
     def promote(self):
@@ -85,7 +85,7 @@ class FakeRelease:
         return content
 
     def visible(self):
-        """Returns what users can find by the version."""
+        """Returns what users can find by the version: the registry's tags, and GitHub's release pages as JSON."""
         tags = {name: content for name, content in self.manifests.items() if f":{VERSION}" in name}
         return tags, json.dumps(self.github["pages"])
 

@@ -28,9 +28,7 @@ def findings(names: list[str]) -> Iterator[Finding]:
 
 def test_no_file_contains_a_secret():
     names = tracked_files()
-    assert {"README.md", "hooks/common/http/__init__.py", "requirements/runtime.txt"} <= set(names), (
-        "it looks at the right files"
-    )
+    assert {"README.md", "hooks/common/http/__init__.py", "requirements/runtime.txt"} <= set(names)
     found = [str(finding) for finding in findings(names)]
     assert found == [], "remove the value, or mark it as invented (MADE_UP in tests/supply/scanner.py)"
 

@@ -35,7 +35,7 @@ from tests.support.waiting import REAL_TIMEOUT, until
 CHART = "component-operator"
 WORKERS = workers(CHART)
 """The number of parallel workers that each compared tool gets."""
-CONTROLLERS = ("garbage-collector-controller", "clusterrole-aggregation-controller")
+CONTROLLERS = ("garbage-collector-controller", "clusterrole-aggregation-controller")  # of kube-controller-manager
 AUDIT = """
 apiVersion: audit.k8s.io/v1
 kind: Policy
@@ -43,7 +43,7 @@ omitStages: [RequestReceived, ResponseStarted]
 rules: [{level: Metadata, userGroups: ["system:serviceaccounts"]}]
 """
 """Logs the requests of ServiceAccounts, which only the compared tools use."""
-QUIET = 0.4
+QUIET_SECONDS = 0.4
 """Seconds without a request after which a side has sent its queued Events."""
 LONGEST_WAIT = 60
 """Seconds to wait for that. Thousands of Components are never quiet, because each is checked every ten minutes."""
@@ -126,9 +126,14 @@ class BenchCluster:
 
     async def requests(self) -> Counter[tuple[str, str, str]]:
         """Waits until the sides are quiet. Returns their requests since the last call, by user, verb and resource."""
-        sizes = [-1]  # the sizes of the audit log; it is quiet when two in a row are equal
+        sizes = [-1]  # of the audit log
+
+        def is_quiet() -> bool:
+            sizes.append(self._audit.stat().st_size)
+            return sizes[-1] == sizes[-2]
+
         with suppress(AssertionError):
-            await until(lambda: sizes.append(self._audit.stat().st_size) or sizes[-1] == sizes[-2], LONGEST_WAIT, QUIET)
+            await until(is_quiet, within=LONGEST_WAIT, every=QUIET_SECONDS)
         with self._audit.open("rb") as log:
             log.seek(self._read)
             text = log.read().rpartition(b"\n")[0]
@@ -151,7 +156,7 @@ def definitions(variable: str) -> list[str]:
 
 @asynccontextmanager
 async def bench_cluster(start_time: float = 0) -> AsyncIterator[BenchCluster]:
-    """`start_time` are the seconds that each workload needs to become ready."""
+    """Starts the control plane. Each workload needs `start_time` seconds to become ready."""
     async with AsyncExitStack() as stack:
         folder = Path(stack.enter_context(TemporaryDirectory(prefix="bench-")))
         (folder / "everybody.yaml").write_text(AUDIT)

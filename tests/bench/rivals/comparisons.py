@@ -24,10 +24,10 @@ RUNS = int(os.environ.get("RUNS") or 3)
 PHASES = ("apply", "change", "delete")
 FLUX_LIMITS = {"apply": 0.51, "change": 0.51}
 """The highest acceptable ratio of our time to that of Flux, by phase."""
-DELETE_LIMIT = {"delete": 1.2}
+DELETE_LIMIT = {"delete": 1.2}  # the same ratio, in the scenarios that limit it for the deletion too
 START_TIME = 20
-"""Seconds that a workload needs to become ready in the scenarios that are not only about overhead."""
-SLOW_LIMITS = {"apply": 1, "change": 1}
+"""Seconds that a workload needs to become ready in the scenarios `slow` and `slow_chart`."""
+SLOW_LIMITS = {"apply": 1, "change": 1}  # in place of FLUX_LIMITS in those scenarios
 SLOW_WORKERS = 100
 """Flux's workers in those scenarios. With 200, Flux can stall for minutes."""
 FEW = 200  # the number of Components with which `one_change` compares
@@ -132,7 +132,7 @@ async def slow(count: int) -> list[Figure]:
 
 
 async def growth(count: int) -> list[Figure]:
-    """Compares the CPU time for each Component, with sources and dependencies, with that at a tenth of their number."""
+    """Compares the CPU time per Component at `count` and at a tenth of it. They have Blueprints and dependencies."""
     sizes = {"tenth": max(1, count // 10), "all": count}
 
     async def once() -> Run:
@@ -164,7 +164,7 @@ async def one_change(count: int) -> list[Figure]:
                     began = time.monotonic()
                     await side.roll_out(load._replace(folders=[folder]), loads.SECOND, revision="")
                     seconds.append(time.monotonic() - began)
-                    await asyncio.sleep(1)  # its depending Component follows
+                    await asyncio.sleep(1)  # time for the pass of the Component that depends on it
                 run.add(name, [Figure(f"memory_{part}", peak, "MB") for part, peak in side.memory().items()])
         run.note(f"{name}_change", median(seconds), "seconds")
     run.ratio("many_to_few", ["many_change"], ["few_change"], limit=1.5)

@@ -46,7 +46,7 @@ class HelmReleases(Operator):
         return [resource_manifest(self.API, self.KIND, load.name, values=load.values(version), **spec)]
 
     def has_revision(self, _status: Object, _revision: str) -> bool:
-        """Only the values change, and the generation follows them."""
+        """The chart stays the same and only the values change, so `observedGeneration` is enough."""
         return True
 
 

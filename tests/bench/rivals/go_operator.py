@@ -65,7 +65,7 @@ async def _measure_go_operator(count: int) -> list[Figure]:
 
         began, cpu, plane_cpu = time.monotonic(), process.cpu(), sum(map(cpu_seconds, cluster.pids))
         await for_each(items, create)
-        active = await time_when_all(_is_up)
+        active = await time_when_all(_is_ready)
         await for_each(items, admin.remove)
         gone = await time_when_all(lambda item: item is None)
         return [
@@ -81,12 +81,9 @@ async def _measure_go_operator(count: int) -> list[Figure]:
 async def _start(stack: AsyncExitStack, cluster: ControlPlane, kube: AsyncClient) -> Process:
     """Starts the operator, with the simulator in place of all addresses of the cloud."""
     admin, cloud, crds = Admin(kube), await serve_app(stack, CountingCloud()), definitions("GO_OPERATOR_CRDS")
-    # The realm of Aruba's API keys.
-    settings = {"api-gateway": cloud, "keycloak-url": f"{cloud}/auth", "realm-api": "cmp-new-apikey"}
-    key, meta = (
-        {"client-id": "aruba-local", "client-secret": "aruba-local-secret"},
-        {"name": NAME, "namespace": NAMESPACE},
-    )
+    settings = {"api-gateway": cloud, "keycloak-url": f"{cloud}/auth", "realm-api": "cmp-new-apikey"}  # Aruba's realm
+    key = {"client-id": "aruba-local", "client-secret": "aruba-local-secret"}
+    meta = {"name": NAME, "namespace": NAMESPACE}
     await admin.apply(
         *crds,
         {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NAMESPACE}},
@@ -107,7 +104,7 @@ def _path(kind: str) -> str:
     return f"/apis/{API_VERSION}/namespaces/default/{kind.lower()}s"
 
 
-def _is_up(item: Object | None) -> bool:
+def _is_ready(item: Object | None) -> bool:
     status = (item or {}).get("status", {})
     return status.get("phase") == "Created" and (item["kind"] != "CloudServer" or bool(status.get("dataVolumeIDs")))
 

@@ -14,7 +14,7 @@ from tests.support.component.user import operator_annotations
 from tests.support.types import Object
 
 NAMESPACE = "bench"
-FIRST, SECOND = "v1", "v2"
+FIRST, SECOND = "v1", "v2"  # the version that is installed, and the version after the change
 WAVES = 10
 
 
@@ -61,7 +61,6 @@ class Chart(NamedTuple):
     name: str
     files: dict[str, bytes]
     user_values: Object
-    """The user's values."""
 
     @property
     def source(self) -> Repository:
@@ -91,10 +90,8 @@ def waves(count: int) -> Manifests:
     """ConfigMaps in ten waves. All of them change."""
 
     def wave(number: int) -> Folder:
-        names, order = (
-            [f"map-{item}" for item in range(number, count, WAVES)],
-            operator_annotations({"apply_order": number}),
-        )
+        names = [f"map-{item}" for item in range(number, count, WAVES)]
+        order = operator_annotations({"apply_order": number})
         after = f"wave-{number - 1}" if number else ""
         return Folder(f"wave-{number}", lambda version: [_config_map(name, version, order) for name in names], after)
 

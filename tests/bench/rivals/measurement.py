@@ -89,7 +89,7 @@ class Measurement:
         for item, live in await self._with_live_objects(version):
             if not expected.events(item):  # it is no Helm hook
                 assert live, f"{expected.key(item)} is missing"
-                # A chart may generate values, and the API server rewrites some of its fields.
+                # A chart may generate values, and the API server rewrites some. Only our added ConfigMap is compared.
                 is_comparable = not isinstance(self._load, Chart) or item["metadata"]["name"].endswith("-bench")
                 assert not is_comparable or _contains(live, item), f"{expected.key(item)} is not at {version}: {live}"
 
@@ -118,6 +118,7 @@ async def prepare_measurement(bench: BenchCluster, load: Load) -> Measurement:
 
 
 def _may_stay(item: Object) -> bool:
+    """Helm leaves objects with the resource policy `keep`, hooks and CRDs."""
     return expected.is_kept(item) or bool(expected.events(item)) or item["kind"] == "CustomResourceDefinition"
 
 

@@ -40,7 +40,7 @@ Start = Callable[[BenchCluster], AbstractAsyncContextManager[Side]]
 
 
 class Operator(ABC):
-    """A side that is given objects, and says in their status when they are ready. `pids` has its programs."""
+    """A side that reconciles custom objects and reports in their status. `pids` has the processes of each program."""
 
     def __init__(self, bench: BenchCluster, watched: WatchedCollection, pids: dict[str, list[int]]) -> None:
         self._admin, self._watched, self._pids = bench.admin, watched, pids

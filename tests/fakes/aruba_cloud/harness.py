@@ -57,11 +57,18 @@ class CloudClient:
         }
         response = await self.call("POST", path, body, **query)
         assert response.status_code == 201, response.text
-        await asyncio.sleep(1)  # with the timings FAST, every transition takes less
+        await self.finish_transitions()
         return str(response.json()["metadata"].get("uri") or f"/projects/{response.json()['metadata']['id']}")
 
+    async def finish_transitions(self) -> None:
+        await asyncio.sleep(1)  # with the timings FAST, every transition takes less
+
+    async def resources(self) -> Any:
+        """Returns a summary of each resource that exists."""
+        return (await self.admin("GET", "/state"))["resources"]
+
     async def set_quirks(self, **quirks: Any) -> None:
-        """Chooses among the behaviours that the real cloud may have; see `hooks.aruba.simulator`."""
+        """Chooses among the behaviours that the real cloud may have; see hooks/fakes/aruba_cloud/quirks.py."""
         await self.admin("POST", "/quirks", quirks)
 
     async def admin(self, method: str, path: str, body: Any = None) -> Any:
@@ -72,7 +79,7 @@ class CloudClient:
 
 
 async def logged_in_client(timings: Timings = FAST, **options: Any) -> CloudClient:
-    """Returns a client of a new fake cloud, logged in with the client ID `one`."""
+    """Returns a client of a new simulated cloud, logged in with the client ID `one`."""
     cloud = CloudClient(timings, **options)
     await cloud.login("one", "secret-1")
     return cloud
@@ -97,17 +104,21 @@ class Project:
         return {"uri": self.uris[name]}
 
     def server_properties(self, **changes: Any) -> dict[str, Any]:
-        return {
-            "dataCenter": "ITBG-1",
-            "flavorName": "CSO2A4",
-            "vpc": self.ref("vpc"),
-            "bootVolume": self.ref("boot"),
-            "keyPair": self.ref("key"),
-            "elasticIp": self.ref("ip"),
-            "subnets": [self.ref("subnet")],
-            "securityGroups": [self.ref("group")],
-            **changes,
-        }
+        return server_properties(self.uris, **changes)
+
+
+def server_properties(uris: dict[str, str], **changes: Any) -> dict[str, Any]:
+    return {
+        "dataCenter": "ITBG-1",
+        "flavorName": "CSO2A4",
+        "vpc": {"uri": uris["vpc"]},
+        "bootVolume": {"uri": uris["boot"]},
+        "keyPair": {"uri": uris["key"]},
+        "elasticIp": {"uri": uris["ip"]},
+        "subnets": [{"uri": uris["subnet"]}],
+        "securityGroups": [{"uri": uris["group"]}],
+        **changes,
+    }
 
 
 def dbaas_properties(uris: dict[str, str], **changes: Any) -> dict[str, Any]:

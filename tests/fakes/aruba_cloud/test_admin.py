@@ -27,15 +27,15 @@ async def test_the_state_lists_deleted_resources_only_on_request() -> None:
         "id": id_of(uri),
         "projectId": id_of(uri),
         "name": "demo",
-        "tags": ["demo-tag"],
+        "tags": ["demo-tag"],  # `create` sets this tag
         "state": "Active",
         "uri": uri,
-        "createdAt": "2026-07-01T08:00:00.000000Z",
+        "createdAt": "2026-07-01T08:00:00.000000Z",  # the start of the virtual clock; `create` then waits for 1 s
         "deletedAt": None,
     }
     assert await cloud.admin("GET", "/state") == {"now": "2026-07-01T08:00:01.000000Z", "resources": [row]}
     await cloud.call("DELETE", uri)
-    assert (await cloud.admin("GET", "/state"))["resources"] == []
+    assert await cloud.resources() == []
     deleted_row = row | {"state": "Deleted", "deletedAt": "2026-07-01T08:00:01.000000Z"}
     assert (await cloud.admin("GET", "/state?all=1"))["resources"] == [deleted_row]
 
@@ -55,11 +55,11 @@ async def test_calls_are_logged_without_secrets() -> None:
         "query": {},
         "status": 200,
         "ms": 0.0,
-        "clientId": "one",
+        "clientId": "one",  # the ID with which the test has logged in
         "requestBody": form,
     }
     assert (calls[1]["path"], calls[1]["query"]) == ("/Projects/x", {"api-version": "1.1"})
-    assert (calls[1]["status"], calls[1]["clientId"]) == (405, "one")  # "one" is the client ID
+    assert (calls[1]["status"], calls[1]["clientId"]) == (405, "one")
     assert calls[1]["requestBody"]["properties"] == {"userData": "***", "deep": [{"password": "***"}]}
     assert await cloud.admin("GET", "/calls?since=1") == calls[1:]
     assert await cloud.admin("GET", "/calls?since=2") == []
@@ -83,7 +83,7 @@ async def test_a_reset_restores_the_initial_state() -> None:
     assert await cloud.admin("GET", "/calls") == []
     assert await cloud.admin("GET", "/faults") == []
     assert (await cloud.admin("GET", "/quirks"))["listLag"] == 0
-    assert (await cloud.client.get("/projects")).status_code == 401
+    assert (await cloud.client.get("/projects")).status_code == 401  # the token is forgotten too
     await cloud.admin("POST", "/reset", {"seed": 5})
     await cloud.login("one", "secret-1")
     assert await cloud.create("/projects", "demo", {}, has_location=False) == first, "ids follow from the seed"
@@ -110,7 +110,7 @@ async def test_a_state_set_by_hand_cancels_the_transition() -> None:
     await cloud.call("DELETE", project["ip"])
     await cloud.admin("POST", f"/resources/{id_of(project['ip'])}", {"properties": {"address": "192.0.2.9"}})
     await cloud.admin("POST", f"/resources/{id_of(project['ip'])}", {"state": "Disabled", "reasons": ["NoCredit"]})
-    await asyncio.sleep(10)
+    await asyncio.sleep(10)  # the deletion would have ended long ago
     resource = await cloud.get(project["ip"])
     assert (resource["status"]["state"], resource["properties"]["address"]) == ("Disabled", "192.0.2.9")
     disabled = resource["status"]["disableStatusInfo"]
@@ -126,7 +126,7 @@ async def test_the_admin_api_deletes_a_resource_as_the_console_does() -> None:
     assert (await cloud.get(project["boot"]))["status"]["state"] == "NotUsed"
     await cloud.admin("DELETE", f"/resources/{id_of(project['vpc'])}")
     assert (await cloud.call("GET", project["subnet"])).status_code == 404
-    kinds = {row["kind"] for row in (await cloud.admin("GET", "/state"))["resources"]}
+    kinds = {row["kind"] for row in await cloud.resources()}
     assert kinds == {"Project", "ElasticIP", "KeyPair", "BlockStorage"}
 
 

@@ -53,10 +53,8 @@ async def test_transitions_follow_the_simulated_time() -> None:
     project = Project(f"/projects/{response.json()['metadata']['id']}")
     disk = await cloud.create(f"{project.storage}/blockStorages", "disk", VOLUME)
     assert (await cloud.get(disk))["status"]["state"] == "InCreation"
-    assert await cloud.admin("POST", "/clock", {"advance": 5}) == {  # the time that a new volume takes
-        "now": "2026-07-01T08:00:05.000000Z",
-        "mode": "manual",
-    }
+    clock = await cloud.admin("POST", "/clock", {"advance": 5})  # the time that a new volume takes
+    assert clock == {"now": "2026-07-01T08:00:05.000000Z", "mode": "manual"}
     assert (await cloud.get(disk))["status"]["state"] == "NotUsed"
 
 
@@ -84,7 +82,7 @@ def test_the_timings_fast_and_realistic_are_built_in() -> None:
         for duration in durations.values()
         if isinstance(duration, AfterSeconds)
     )
-    assert longest < 1
+    assert longest < 1  # `CloudClient.finish_transitions` relies on this
 
 
 def test_a_file_overrides_single_timings(tmp_path: Path) -> None:

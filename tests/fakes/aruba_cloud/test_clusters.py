@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import asyncio
 from base64 import b64decode
 from typing import Any
 
@@ -26,13 +25,13 @@ async def project_with_cluster(**quirks: Any) -> tuple[CloudClient, Project, str
     return cloud, project, await cloud.create(project.kaas, "apps", kaas_properties(project.uris))
 
 
-async def put_status(cloud: CloudClient, kaas: str, version: str = "1.33.2", **changes: Any) -> int:
+async def status_of_put(cloud: CloudClient, kaas: str, version: str = "1.33.2", **changes: Any) -> int:
     properties = {"kubernetesVersion": {"value": version}, "nodePools": [NODE_POOL], **changes}
     return (await cloud.call("PUT", kaas, {"metadata": {"name": "apps"}, "properties": properties})).status_code
 
 
 async def resource_names(cloud: CloudClient) -> list[str]:
-    return [row["name"] for row in (await cloud.admin("GET", "/state"))["resources"]]
+    return [row["name"] for row in await cloud.resources()]
 
 
 async def download_kubeconfig(cloud: CloudClient, kaas: str) -> str:
@@ -42,14 +41,13 @@ async def download_kubeconfig(cloud: CloudClient, kaas: str) -> str:
 @pytest.mark.parametrize("cascade", [False, True])
 async def test_a_cluster_is_deleted_with_its_own_subnet_and_security_group(cascade: bool) -> None:
     cloud, project, kaas = await project_with_cluster()
-    await cloud.admin("POST", f"/resources/{id_of(kaas)}", {"uses": [id_of(project["ip"])]})
+    await cloud.admin("POST", f"/resources/{id_of(kaas)}", {"uses": [id_of(project["ip"])]})  # named public-ip
     node_subnet = (await cloud.get(kaas))["properties"]["nodecidr"]["uri"]
-    assert {
-        (await cloud.call("DELETE", uri)).status_code for uri in (node_subnet, project["subnet"], project["ip"])
-    } == {400}
+    in_use = node_subnet, project["subnet"], project["ip"]
+    assert {(await cloud.call("DELETE", uri)).status_code for uri in in_use} == {400}
     assert (await resource_names(cloud)).count("nodes") == 2  # the cluster's own subnet and security group
     await cloud.call("DELETE", kaas, deleteOnCascade=cascade)
-    await asyncio.sleep(1)
+    await cloud.finish_transitions()
     assert {"nodes", "public-ip"} & set(await resource_names(cloud)) == (set() if cascade else {"public-ip"})
 
 
@@ -73,13 +71,13 @@ async def test_an_invalid_cluster_is_refused(changes: dict[str, Any]) -> None:
 async def test_the_version_can_only_increase_and_is_shown_after_the_update() -> None:
     cloud, _, kaas = await project_with_cluster()
     first = await download_kubeconfig(cloud, kaas)
-    assert await put_status(cloud, kaas, nodePools=None) == 500  # as the real cloud does without pools
-    assert await put_status(cloud, kaas, "1.32.3") == 400  # the cluster has 1.33.2
-    assert await put_status(cloud, kaas, "1.34.1") == 200
+    assert await status_of_put(cloud, kaas, nodePools=None) == 500  # as the real cloud does without pools
+    assert await status_of_put(cloud, kaas, "1.32.3") == 400  # the cluster has 1.33.2
+    assert await status_of_put(cloud, kaas, "1.34.1") == 200
     for expected in (("Updating", "1.33.2"), ("Active", "1.34.1")):
         body = await cloud.get(kaas)
         assert (body["status"]["state"], body["properties"]["kubernetesVersion"]["value"]) == expected
-        await asyncio.sleep(1)
+        await cloud.finish_transitions()
     assert await download_kubeconfig(cloud, kaas) != first
 
 
@@ -89,7 +87,7 @@ async def test_a_put_overwrites_changes_of_the_autoscaler_and_pools_added_by_han
     pools = f"/resources/{id_of(kaas)}/pools"
     await cloud.admin("POST", pools, {"name": "main", "nodes": 5})
     assert [pool["nodes"] for pool in await cloud.admin("POST", pools, {"name": "extra"})] == [5, 1]
-    await put_status(cloud, kaas)
+    await status_of_put(cloud, kaas)  # sends only the pool `main`, with 2 nodes
     assert [pool["nodes"] for pool in await cloud.admin("GET", pools)] == ([2, 1] if keeps_pools else [2])
 
 

@@ -33,27 +33,21 @@ async def create_server(cloud: CloudClient, project: Project, **changes: Any) ->
 
 
 async def test_a_new_server_uses_its_boot_volume_and_address_at_once() -> None:
-    cloud, project = await project_with_prerequisites(serverInterfaces="noSubnet")
+    cloud, project = await project_with_prerequisites(serverInterfaces="noSubnet")  # they show `subnet: null`
     response = await create_server(cloud, project)
     assert response.status_code == 201
     uri = response.json()["metadata"]["uri"]
     assert state(response.json()) == "InCreation"
-    assert response.json()["properties"]["networkInterfaces"][0]["ips"] == ["203.0.113.1"]
+    assert response.json()["properties"]["networkInterfaces"][0]["ips"] == ["203.0.113.1"]  # its elastic IP
     for name in ("boot", "ip"):
         resource = await cloud.get(project[name])
         assert (state(resource), linked_uris(resource)) == ("Used", [uri])
-    await asyncio.sleep(1)
+    await cloud.finish_transitions()
     server = await cloud.get(uri)
     assert state(server) == "Active"
     assert linked_uris(server) == [project["group"], project["ip"], project["boot"]]
-    assert server["properties"]["flavor"] | {"id": ""} == {
-        "id": "",
-        "name": "CSO2A4",
-        "category": "cloudServer",
-        "cpu": 2,
-        "ram": 4,
-        "hd": 0,
-    }
+    flavor = {"name": "CSO2A4", "category": "cloudServer", "cpu": 2, "ram": 4, "hd": 0}
+    assert server["properties"]["flavor"] | {"id": ""} == flavor | {"id": ""}  # with any ID
     assert server["properties"]["networkInterfaces"] == [
         {
             "subnet": None,
@@ -182,11 +176,11 @@ async def test_subnets_groups_and_addresses_change_by_actions() -> None:
     ):
         response = await cloud.call("POST", f"{project['server']}/{action}", body)
         assert response.status_code == 202, response.text
-        await asyncio.sleep(1)
-    await cloud.set_quirks(serverInterfaces="withSubnet")
+        await cloud.finish_transitions()
+    await cloud.set_quirks(serverInterfaces="withSubnet")  # `networkInterfaces` names the subnets
     server = await cloud.get(project["server"])
     assert server["properties"]["networkInterfaces"][0]["subnet"] == back
-    assert server["properties"]["networkInterfaces"][0]["ips"] == ["192.168.0.10", "203.0.113.2"]
+    assert server["properties"]["networkInterfaces"][0]["ips"] == ["192.168.0.10", "203.0.113.2"]  # both are new
     assert linked_uris(server) == [project["group"], extra, ip, project["boot"]]
     assert [state(await cloud.get(item)) for item in (ip, project["ip"])] == ["Used", "NotUsed"]
     last = await cloud.call(
@@ -200,7 +194,7 @@ async def test_power_goes_off_and_on() -> None:
     assert (await cloud.call("POST", f"{project['server']}/poweron")).status_code == 400
     for action, final_state in (("poweroff", "Stopped"), ("poweron", "Active")):
         assert state((await cloud.call("POST", f"{project['server']}/{action}")).json()) == "Updating"
-        await asyncio.sleep(1)
+        await cloud.finish_transitions()
         assert state(await cloud.get(project["server"])) == final_state
 
 

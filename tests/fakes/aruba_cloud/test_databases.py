@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import asyncio
 from typing import Any
 
 import pytest
@@ -34,7 +33,7 @@ async def create_contents(cloud: CloudClient, dbaas: str) -> dict[str, str]:
     """Creates a database, a user and a grant. Returns the IDs of the admin API by kind."""
     for path, body in (("databases", {"name": "shop"}), ("users", USER), ("databases/shop/grants", GRANT)):
         assert (await cloud.call("POST", f"{dbaas}/{path}", body)).status_code == 201
-    return {row["kind"]: row["id"] for row in (await cloud.admin("GET", "/state"))["resources"]}
+    return {row["kind"]: row["id"] for row in await cloud.resources()}
 
 
 async def test_a_dbaas_blocks_the_deletion_of_its_network_and_is_deleted_with_its_contents() -> None:
@@ -43,13 +42,12 @@ async def test_a_dbaas_blocks_the_deletion_of_its_network_and_is_deleted_with_it
     listed = [value["metadata"]["uri"] for value in (await cloud.get(f"{project.uri}/resources"))["values"]]
     assert [uri for uri in listed if "Aruba.Database" in uri] == [dbaas]
     assert (await cloud.get(dbaas))["properties"]["privateIpAddress"].startswith("10.0.1.")
+    network = [project[name] for name in ("subnet", "group", "ip")]
     for status in (400, 202):  # before and after the DBaaS is deleted
-        assert {(await cloud.call("DELETE", project[name])).status_code for name in ("subnet", "group", "ip")} == {
-            status
-        }
+        assert {(await cloud.call("DELETE", uri)).status_code for uri in network} == {status}
         await cloud.call("DELETE", dbaas)
-        await asyncio.sleep(1)
-    assert not [row for row in (await cloud.admin("GET", "/state"))["resources"] if "DBaaS" in row["kind"]]
+        await cloud.finish_transitions()
+    assert not [row for row in await cloud.resources() if "DBaaS" in row["kind"]]
 
 
 @pytest.mark.parametrize(
@@ -58,7 +56,7 @@ async def test_a_dbaas_blocks_the_deletion_of_its_network_and_is_deleted_with_it
         ({}, {}, 200),
         ({}, {"engine": None}, 400),
         ({}, {"dataCenter": None}, 400),
-        ({}, {"storage": {"sizeGb": 19}}, 400),  # the storage cannot shrink
+        ({}, {"storage": {"sizeGb": 19}}, 400),  # the storage cannot shrink from 20 GB
         ({}, {"flavor": {"name": "DBO4A8"}}, 400),
         ({"flavorChange": "works"}, {"flavor": {"name": "DBO4A8"}}, 200),
         ({}, {"storage": None}, 400),
@@ -76,7 +74,7 @@ async def test_a_put_must_be_complete_and_valid(quirks: dict[str, Any], changes:
     ("quirks", "method", "path", "body", "status"),
     [
         ({}, "POST", "databases", {"name": "shop"}, 400),  # it exists already
-        ({"secondCreate": 201}, "POST", "databases", {"name": "shop"}, 201),
+        ({"secondCreate": 201}, "POST", "databases", {"name": "shop"}, 201),  # the status of a repeated create
         ({}, "POST", "databases/shop/grants", GRANT, 400),
         ({}, "POST", "databases", {"name": "a-b"}, 400),
         ({"hyphensAllowed": True}, "POST", "databases", {"name": "a-b"}, 201),
@@ -85,16 +83,16 @@ async def test_a_put_must_be_complete_and_valid(quirks: dict[str, Any], changes:
         ({}, "PUT", "databases/shop", {"name": "shop"}, 405),
         ({}, "DELETE", "databases/shop", None, 409),  # it still has a grant
         ({}, "DELETE", "users/shop", None, 409),
-        ({"grantsGoAlong": True}, "DELETE", "users/shop", None, 204),
+        ({"grantsGoAlong": True}, "DELETE", "users/shop", None, 204),  # the grants are deleted with the user
         ({}, "PUT", "users/shop/password", {"password": STRONG_PASSWORD}, 400),  # not in base64
         ({}, "PUT", "users/shop/password", {"password": base64_text("Zz9#" * 4)}, 204),
-        ({}, "PUT", "users/shop/password", {"password": base64_text("Zz9#" * 6)}, 400),  # too long
+        ({}, "PUT", "users/shop/password", {"password": base64_text("Zz9#" * 6)}, 400),  # over 20 characters
         ({}, "PUT", "users/shop/password", {"password": base64_text("Zz9#" * 8)}, 400),
         ({}, "PUT", "users/shop/password", {"password": base64_text("Zz9z" * 3)}, 400),  # no special character
         ({"longestPassword": 32}, "PUT", "users/shop/password", {"password": base64_text("Zz9#" * 8)}, 204),
         ({"plainPasswords": True}, "PUT", "users/shop/password", {"password": STRONG_PASSWORD}, 204),
-        ({"noPasswordCall": 405}, "PUT", "users/shop/password", USER, 405),
-        ({"usersLag": 60.0}, "POST", "users", USER | {"username": "other"}, 400),  # the DBaaS is only 1 s old
+        ({"noPasswordCall": 405}, "PUT", "users/shop/password", USER, 405),  # the cloud cannot change passwords
+        ({"usersLag": 60.0}, "POST", "users", USER | {"username": "other"}, 400),  # no users in the first 60 s
         ({"usersLag": 0.1}, "POST", "users", USER | {"username": "other"}, 201),
     ],
 )
@@ -121,7 +119,7 @@ async def test_a_user_that_is_dropped_and_created_again_has_no_grants() -> None:
     cloud, project, dbaas = await project_with_dbaas()
     ids, before = await create_contents(cloud, dbaas), await cloud.get(f"{dbaas}/users/shop")
     await cloud.admin("DELETE", f"/resources/{ids['DBaaSUser']}")
-    await asyncio.sleep(1)
+    await cloud.finish_transitions()
     await cloud.admin("POST", "/resources", {"kind": "DBaaSUser", "projectId": id_of(project.uri), "name": "shop"})
     assert (await cloud.get(f"{dbaas}/users/shop"))["creationDate"] > before["creationDate"]
     assert (await cloud.get(f"{dbaas}/databases/shop/grants"))["values"] == []

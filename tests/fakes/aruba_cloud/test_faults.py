@@ -19,10 +19,6 @@ async def add_project_fault(cloud: CloudClient, then: Any, **others: Any) -> Non
     await cloud.admin("POST", "/faults", [{"match": {"method": "POST", "path": "^/projects$"}, "then": then, **others}])
 
 
-async def count_resources(cloud: CloudClient) -> int:
-    return len((await cloud.admin("GET", "/state"))["resources"])
-
-
 async def test_a_fault_returns_its_response_and_the_request_is_not_processed() -> None:
     cloud = await logged_in_client()
     then = {"status": 429, "body": {"slow": "down"}, "headers": {"Retry-After": "7"}}
@@ -30,7 +26,7 @@ async def test_a_fault_returns_its_response_and_the_request_is_not_processed() -
     assert (await cloud.call("POST", "/projects", PROJECT)).status_code == 201
     response = await cloud.call("POST", "/projects", PROJECT)
     assert (response.status_code, response.json(), response.headers["retry-after"]) == (429, {"slow": "down"}, "7")
-    assert await count_resources(cloud) == 1
+    assert len(await cloud.resources()) == 1
     assert (await cloud.call("POST", "/projects", PROJECT | {"metadata": {"name": "other"}})).status_code == 201
     assert (await cloud.admin("GET", "/faults"))[0]["struck"] == 1  # how often the fault has fired
 
@@ -39,12 +35,9 @@ async def test_a_fault_can_let_the_request_be_processed() -> None:
     cloud = await logged_in_client()
     await add_project_fault(cloud, {"status": 502, "text": "<html>", "work": True})
     response = await cloud.call("POST", "/projects", PROJECT)
-    assert (response.status_code, response.text, response.headers["content-type"]) == (
-        502,
-        "<html>",
-        "text/html; charset=utf-8",
-    )
-    assert await count_resources(cloud) == 1
+    assert (response.status_code, response.text) == (502, "<html>")
+    assert response.headers["content-type"] == "text/html; charset=utf-8"
+    assert len(await cloud.resources()) == 1
 
 
 async def test_a_status_alone_has_no_body() -> None:
@@ -60,7 +53,7 @@ async def test_a_connection_is_dropped_before_or_after_processing(drop: str, pro
     await add_project_fault(cloud, {"drop": drop}, times=1)
     with pytest.raises(ReadError):
         await cloud.call("POST", "/projects", PROJECT)
-    assert await count_resources(cloud) == project_count
+    assert len(await cloud.resources()) == project_count
     [*_, call] = (await cloud.client.get(f"{ADMIN_PATH}/calls")).json()
     assert (call["method"], call["status"], call["ms"]) == ("POST", None, 0.0)
 
@@ -70,7 +63,7 @@ async def test_a_delay_postpones_the_processing() -> None:
     await add_project_fault(cloud, {"delay": 2.5})
     task = asyncio.create_task(cloud.call("POST", "/projects", PROJECT))
     await asyncio.sleep(2.4)
-    assert await count_resources(cloud) == 0, "the request is processed after the delay"
+    assert len(await cloud.resources()) == 0, "the request is processed after the delay"
     assert (await cloud.client.get(f"{ADMIN_PATH}/calls?since=1")).json()[0]["status"] is None  # call 1: login
     assert (await task).status_code == 201
     [call] = (await cloud.client.get(f"{ADMIN_PATH}/calls?since=1")).json()
@@ -91,7 +84,7 @@ async def test_a_delay_follows_the_simulated_clock() -> None:
 async def test_the_first_match_wins_and_passes_on_when_used_up() -> None:
     cloud = await logged_in_client()
     await add_project_fault(cloud, {"status": 500}, times=1)
-    await cloud.admin("POST", "/faults", [{"then": {"status": 501}}])
+    await cloud.admin("POST", "/faults", [{"then": {"status": 501}}])  # without `match`, it affects every request
     statuses = [(await cloud.call("POST", "/projects", PROJECT)).status_code for _ in range(3)]
     assert statuses == [500, 501, 501]
     await cloud.admin("DELETE", "/faults")
@@ -100,9 +93,10 @@ async def test_the_first_match_wins_and_passes_on_when_used_up() -> None:
 
 async def test_faults_affect_the_token_endpoint_but_not_the_admin_api() -> None:
     cloud = await logged_in_client()
-    await cloud.admin("POST", "/faults", [{"match": {"path": "realms|_simulator"}, "then": {"status": 503}}])
+    token_or_admin = {"path": "realms|_simulator"}
+    await cloud.admin("POST", "/faults", [{"match": token_or_admin, "then": {"status": 503}}])
     assert (await cloud.client.post(token_path(), data={})).status_code == 503
-    assert await count_resources(cloud) == 0
+    assert len(await cloud.resources()) == 0
 
 
 @pytest.mark.parametrize(

@@ -63,7 +63,7 @@ async def test_a_preset_vpc_has_a_subnet_and_a_group_and_a_default_vpc_cannot_be
     assert (await cloud.call("DELETE", rules[0]["metadata"]["uri"])).json()["detail"] == "security rule is unremovable"
     for item in (rules[1], group, subnet):
         assert (await cloud.call("DELETE", item["metadata"]["uri"])).status_code == 202
-        await asyncio.sleep(1)
+        await cloud.finish_transitions()
     assert "indicate a new default VPC" in (await cloud.call("DELETE", vpc)).json()["errors"][0]["message"]
     other = await cloud.create(f"{project.network}/vpcs", "other", {"default": False})
     assert (await cloud.call("DELETE", vpc, newDefaultVpc=other)).status_code == 202
@@ -77,19 +77,17 @@ async def test_a_vpc_has_one_default_subnet() -> None:
     )
     await cloud.call("PUT", project["subnet"], {"metadata": {"name": "front"}, "properties": {"default": True}})
     assert (await cloud.get(other))["properties"]["default"] is False
-    await asyncio.sleep(1)
-    assert (
-        "indicate a new default subnet"
-        in (await cloud.call("DELETE", project["subnet"])).json()["errors"][0]["message"]
-    )
+    await cloud.finish_transitions()
+    refused = await cloud.call("DELETE", project["subnet"])
+    assert "indicate a new default subnet" in refused.json()["errors"][0]["message"]
     assert (await cloud.call("DELETE", project["subnet"], newDefaultSubnet=other)).status_code == 202
 
 
 @pytest.mark.parametrize(
     ("network", "message"),
     [
-        ("8.8.8.0/24", "a CIDR inside"),
-        ("10.0.0.1/24", "a CIDR inside"),
+        ("8.8.8.0/24", "a CIDR inside"),  # not a private range
+        ("10.0.0.1/24", "a CIDR inside"),  # not the first address of the range
         ("10.0.0.0", "a CIDR inside"),
         ("rubbish", "a CIDR inside"),
         ("10.0.1.128/25", "subnet.cidr overlaps with an existing subnet"),
@@ -134,7 +132,7 @@ async def test_a_subnet_put_changes_dhcp_as_a_whole_and_ignores_the_network() ->
         {"range": {"start": "10.0.2.5", "count": 2}},  # outside the network
         {"range": {"start": "10.1.0.5", "count": 0}},
         {"dns": ["nowhere"]},
-        {"routes": [{"address": "10.9.0.0/24", "gateway": "10.1.0.1"}]},
+        {"routes": [{"address": "10.9.0.0/24", "gateway": "10.1.0.1"}]},  # outside the network
     ],
 )
 async def test_dhcp_must_fit_the_network(dhcp: Any) -> None:

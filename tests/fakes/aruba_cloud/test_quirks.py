@@ -5,7 +5,6 @@ The defaults follow reports from the live cloud (aruba-api.md §14).
 
 from __future__ import annotations
 
-import asyncio
 from base64 import b64encode
 from typing import Any
 
@@ -27,6 +26,7 @@ async def properties_of(cloud: CloudClient, uri: str) -> Any:
 
 
 def linked_names(project: Project, properties: Any) -> list[str] | None:
+    """Returns `linkedResources` as keys of `project`, such as `boot`."""
     names = {uri: name for name, uri in project.uris.items()}
     found = properties["linkedResources"]
     return None if found is None else [names[item["uri"]] for item in found]
@@ -56,9 +56,8 @@ async def test_the_linked_resources_of_a_server_may_be_incomplete(quirk: str, ex
 async def test_a_server_and_its_resources_may_both_omit_their_links(quirk: str, expected: Any) -> None:
     cloud, project = await project_with_server(serverInterfaces=quirk, backLinks=quirk)
     assert (await properties_of(cloud, project["server"]))["networkInterfaces"] == expected
-    assert [
-        linked_names(project, await properties_of(cloud, project[name])) for name in ("subnet", "group", "ip", "boot")
-    ] == [expected] * 4
+    for name in ("subnet", "group", "ip", "boot"):  # `backLinks` is about their links to the server
+        assert linked_names(project, await properties_of(cloud, project[name])) == expected
 
 
 async def test_a_list_may_show_less_than_a_get() -> None:
@@ -66,19 +65,16 @@ async def test_a_list_may_show_less_than_a_get() -> None:
     [row] = (await cloud.get(f"{project.compute}/cloudServers"))["values"]
     server = await cloud.get(project["server"])
     assert (row["metadata"]["tags"], linked_names(project, row["properties"])) == (None, None)
-    assert (server["metadata"]["tags"], linked_names(project, server["properties"])) == (
-        ["demo-tag"],
-        ["group", "ip", "boot"],
-    )
+    assert server["metadata"]["tags"] == ["demo-tag"]
+    assert linked_names(project, server["properties"]) == ["group", "ip", "boot"]
 
 
 @pytest.mark.parametrize(("keeps_range", "expected"), [(False, "192.168.0.0/24"), (True, "192.168.99.0/24")])
 async def test_the_platform_chooses_the_range_of_a_basic_subnet(keeps_range: bool, expected: str) -> None:
     cloud, project = await project_with_prerequisites(basicKeepsRange=keeps_range)
     requested = {"type": "Basic", "network": {"address": "192.168.99.0/24"}}
-    assert (await post(cloud, f"{project['vpc']}/subnets", requested)).json()["properties"]["network"][
-        "address"
-    ] == expected
+    response = await post(cloud, f"{project['vpc']}/subnets", requested)
+    assert response.json()["properties"]["network"]["address"] == expected
 
 
 @pytest.mark.parametrize(("quirk", "expected"), [(None, ["*", None]), ("null", [None, None]), ("*", ["*", "*"])])
@@ -98,11 +94,11 @@ async def test_quirks_restrict_backups_and_delete_them_with_their_volume() -> No
     assert early.json()["errors"] == [{"field": "Type", "message": "invalid"}]
     assert (await post(cloud, path, source | {"retentionDays": 8})).status_code == 400
     project.uris["full"] = await cloud.create(path, "full", source | {"billingPeriod": "Monthly"})
-    assert linked_names(project, await properties_of(cloud, project["data"])) == ["full"]
+    assert linked_names(project, await properties_of(cloud, project["data"])) == ["full"]  # volumeLinksCopies
     assert (await post(cloud, path, source | {"type": "Incremental"})).status_code == 201
     await cloud.set_quirks(volumeTakesBackups=True)
     await cloud.call("DELETE", project["data"])
-    await asyncio.sleep(1)
+    await cloud.finish_transitions()
     assert (await cloud.get(path))["values"] == []
 
 
@@ -110,23 +106,22 @@ async def test_quirks_restrict_backups_and_delete_them_with_their_volume() -> No
 async def test_the_status_for_a_deleted_resource_depends_on_the_quirk(quirk: Any, status: int) -> None:
     cloud, project = await project_with_prerequisites(deletedRead=quirk, deletedListed=True, secondDelete=204)
     await cloud.call("DELETE", project["ip"])
-    await asyncio.sleep(1)
+    await cloud.finish_transitions()
     assert (await cloud.call("GET", project["ip"])).status_code == status
     assert (await cloud.call("DELETE", project["ip"])).status_code == 204
-    assert [row["status"]["state"] for row in (await cloud.get(f"{project.network}/elasticIps"))["values"]] == [
-        "Deleted"
-    ]
+    listed = (await cloud.get(f"{project.network}/elasticIps"))["values"]
+    assert [row["status"]["state"] for row in listed] == ["Deleted"]
 
 
 @pytest.mark.parametrize(("plain_user_data", "final_state"), [(False, "Stopped"), (True, "Active")])
 async def test_a_new_server_may_look_active_and_cloud_init_can_stop_it(plain_user_data: bool, final_state: str) -> None:
+    """With `earlyActive`, the first read says Active. With `plainUserData`, user data in base64 does not run."""
     cloud, project = await project_with_prerequisites(earlyActive=True, plainUserData=plain_user_data)
     data = b64encode(b"#cloud-config\npower_state: {mode: poweroff}\n").decode()
-    uri = (await post(cloud, f"{project.compute}/cloudServers", project.server_properties(userData=data))).json()[
-        "metadata"
-    ]["uri"]
+    response = await post(cloud, f"{project.compute}/cloudServers", project.server_properties(userData=data))
+    uri = response.json()["metadata"]["uri"]
     assert [(await cloud.get(uri))["status"]["state"] for _ in range(2)] == ["Active", "InCreation"]
-    await asyncio.sleep(1)
+    await cloud.finish_transitions()
     assert (await cloud.get(uri))["status"]["state"] == final_state
 
 
@@ -146,6 +141,6 @@ async def test_the_first_resources_may_become_defaults_and_a_server_may_take_its
     assert [(await properties_of(cloud, project[name]))["default"] for name in ("subnet", "group")] == [True, True]
     await cloud.call("DELETE", project["server"], deleteBootVolumeOnCascade="false")
     for _ in range(2):  # first the server is deleted, then its volume
-        await asyncio.sleep(1)
+        await cloud.finish_transitions()
         response = await cloud.call("GET", project["boot"])
     assert response.status_code == 404

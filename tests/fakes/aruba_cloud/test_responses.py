@@ -118,7 +118,7 @@ async def test_an_unreadable_filter_is_refused() -> None:
 async def test_network_lists_ignore_filters_by_default() -> None:
     cloud, project = await project_with_prerequisites()
     assert names(await cloud.get(f"{project.network}/elasticIps", filter='name:eq("no")')) == ["public-ip"]
-    await cloud.set_quirks(networkFilter=True)
+    await cloud.set_quirks(networkFilter=True)  # the network service applies filters
     assert names(await cloud.get(f"{project.network}/elasticIps", filter='name:eq("no")')) == []
 
 
@@ -213,7 +213,7 @@ async def test_a_second_delete(quirk: int | None, while_deleting: int, after_del
     await cloud.set_quirks(secondDelete=quirk)
     assert (await cloud.call("DELETE", project["ip"])).status_code == 202
     assert (await cloud.call("DELETE", project["ip"])).status_code == while_deleting
-    await asyncio.sleep(1)
+    await cloud.finish_transitions()
     assert (await cloud.call("DELETE", project["ip"])).status_code == after_deletion
 
 
@@ -231,7 +231,7 @@ async def test_paging_may_repeat_and_skip_items() -> None:
     await create_project(cloud)
     for number in range(4):
         await cloud.create("/projects", f"more-{number}", {}, has_location=False)
-    await cloud.set_quirks(skipOnPaging=True, pageLimit=2)
+    await cloud.set_quirks(skipOnPaging=True, pageLimit=2)  # the last item of a page replaces the first of the next
     pages = [await cloud.get("/projects", offset=offset, limit=50) for offset in (0, 2, 4)]
     assert [page["total"] for page in pages] == [5, 5, 5]
     assert [names(page) for page in pages] == [["demo", "more-0"], ["more-0", "more-2"], ["more-2"]]
@@ -278,7 +278,7 @@ async def test_a_new_project_may_contain_a_preset_vpc() -> None:
     cloud = await logged_in_client()
     await cloud.set_quirks(projectPreset=True)
     project = await create_project(cloud)
-    kinds = [row["kind"] for row in (await cloud.admin("GET", "/state"))["resources"]]
+    kinds = [row["kind"] for row in await cloud.resources()]
     assert kinds == ["Project", "VPC", "Subnet", "SecurityGroup", "SecurityRule", "SecurityRule"]
     assert (await cloud.call("DELETE", project.uri)).status_code == 400
 
@@ -289,7 +289,7 @@ async def test_a_deleted_rule_may_be_shown_for_a_while() -> None:
     rule = {"direction": "Egress", "protocol": "ANY", "target": {"kind": "Ip", "value": "0.0.0.0/0"}}
     uri = await cloud.create(f"{project['group']}/securityRules", "egress", rule, has_location=False)
     await cloud.call("DELETE", uri)
-    await asyncio.sleep(1)
+    await cloud.finish_transitions()
     assert (await cloud.get(uri))["status"]["state"] == "Deleted"
     assert names(await cloud.get(f"{project['group']}/securityRules")) == []
     await asyncio.sleep(60)
@@ -297,7 +297,7 @@ async def test_a_deleted_rule_may_be_shown_for_a_while() -> None:
 
 
 async def test_a_callback_can_choose_the_final_state_of_a_resource() -> None:
-    def fail_volumes(kind: str, identity: str, state: str) -> str | None:
+    def fail_volumes(kind: str, resource_id: str, state: str) -> str | None:
         return "Failed" if kind == "BlockStorage" else None
 
     cloud = await logged_in_client(spontaneous=fail_volumes)

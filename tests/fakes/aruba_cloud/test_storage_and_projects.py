@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import asyncio
 from typing import Any
 
 import pytest
@@ -28,7 +27,7 @@ from tests.fakes.aruba_cloud.harness import (
         ({"dataCenter": "ITBG-7"}, "DataCenter"),
         ({"type": "Floppy"}, "Type"),
         ({"bootable": True, "image": "BEOS"}, "Image"),
-        ({"image": "LU24-001"}, "Image"),
+        ({"image": "LU24-001"}, "Image"),  # only a bootable volume has an image
     ],
 )
 async def test_a_wrong_volume_is_refused(changes: Any, field: str) -> None:
@@ -43,7 +42,7 @@ async def test_a_volume_grows_but_changes_nothing_else() -> None:
     cloud, project = await project_with_prerequisites()
 
     async def put(**properties: Any) -> Any:
-        await asyncio.sleep(1)  # an earlier update ends
+        await cloud.finish_transitions()
         return await cloud.call("PUT", project["data"], {"metadata": {"name": "data"}, "properties": properties})
 
     assert (await put(sizeGb=40)).json()["errors"] == [{"field": "SizeGb", "message": "size cannot be decreased"}]
@@ -53,7 +52,7 @@ async def test_a_volume_grows_but_changes_nothing_else() -> None:
     assert (response.status_code, response.json()["status"]["state"]) == (202, "Updating")
     again = await cloud.call("PUT", project["data"], {"metadata": {"name": "data"}, "properties": {}})
     assert again.json()["errors"] == [{"fieldName": "Status", "errorMessage": "Invalid status"}]
-    await asyncio.sleep(1)
+    await cloud.finish_transitions()
     resource = await cloud.get(project["data"])
     assert resource["status"]["state"] == "NotUsed"
     wanted = {"sizeGb": 80, "billingPeriod": "Month", "dataCenter": "ITBG-1", "type": "Standard", "bootable": False}
@@ -63,7 +62,7 @@ async def test_a_volume_grows_but_changes_nothing_else() -> None:
 async def test_a_used_volume_goes_back_to_used() -> None:
     cloud, project = await project_with_server()
     await cloud.call("PUT", project["boot"], {"metadata": {"name": "boot"}, "properties": {"sizeGb": 60}})
-    await asyncio.sleep(1)
+    await cloud.finish_transitions()
     assert (await cloud.get(project["boot"]))["status"]["state"] == "Used"
 
 
@@ -78,7 +77,7 @@ async def test_a_snapshot_blocks_the_deletion_of_its_volume() -> None:
     copy = await cloud.create(f"{project.storage}/blockStorages", "copy", BOOT_VOLUME | {"snapshot": {"uri": snapshot}})
     assert (await cloud.get(copy))["status"]["state"] == "NotUsed"
     assert (await cloud.call("DELETE", snapshot)).status_code == 202
-    await asyncio.sleep(1)
+    await cloud.finish_transitions()
     assert (await cloud.call("DELETE", project["data"])).status_code == 202
 
 
@@ -91,7 +90,7 @@ async def test_a_project_is_there_at_once_without_a_state() -> None:
     assert set(resource) == {"metadata", "properties"}
     assert set(resource["metadata"]) == {"id", "name", "tags", "createdBy", "creationDate", "ownerId"}
     assert resource["metadata"]["creationDate"] == "2026-07-01T08:00:00.000000Z"
-    folder = {"folderId": "5f0000000000000000000001"}
+    folder = {"folderId": "5f0000000000000000000001"}  # the cloud chooses it
     assert resource["properties"] == {"description": "text", "default": False, "resourcesNumber": 0, **folder}
     uri = f"/projects/{resource['metadata']['id']}"
     await cloud.call("PUT", uri, {"metadata": {"name": "new"}, "properties": {"default": True}})
@@ -114,7 +113,7 @@ async def test_a_project_cannot_be_deleted_while_it_has_resources() -> None:
     refused = await cloud.call("DELETE", project.uri)
     assert refused.json()["detail"] == "project can't be deleted due to the presence of resources"
     assert "errors" not in refused.json()
-    await asyncio.sleep(1)
+    await cloud.finish_transitions()
     assert (await cloud.call("DELETE", project.uri)).status_code == 204
 
 
@@ -122,7 +121,7 @@ async def test_deleted_resources_are_returned_on_request() -> None:
     cloud, project = await project_with_prerequisites()
     for name, flag in (("data", "includeDeleted"), ("ip", "ignoreDeletedStatus")):
         await cloud.call("DELETE", project[name])
-        await asyncio.sleep(1)
+        await cloud.finish_transitions()
         gone = await cloud.call("GET", project[name])
         assert (gone.status_code, gone.json()["title"]) == (404, "Not Found")
         assert len(gone.json()["traceId"]) == 55  # the length of a W3C traceparent

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import asyncio
-
 from tests.fakes.aruba_cloud.harness import LOCATION, UNKNOWN_ID, CloudClient
 
 
@@ -19,7 +17,7 @@ async def use_peerings_and_tunnels(cloud: CloudClient, uris: dict[str, str]) -> 
         "vpnType": "Site-To-Site",
         "vpnClientProtocol": "ikev2",
         "ipConfigurations": addresses | {"subnet": {"name": "tunnel", "cidr": "10.0.9.0/24"}},
-        "vpnClientSettings": {"peerClientPublicIp": "203.0.113.1", "psk": {"secret": "Canary"}},
+        "vpnClientSettings": {"peerClientPublicIp": "203.0.113.1", "psk": {"secret": "Canary"}},  # never shown
     }
     tunnel = await cloud.create(f"{network}/vpnTunnels", "office", settings)
     ranges = {"cloudSubnet": "10.0.1.0/24", "onPremSubnet": "192.168.129.0/24"}
@@ -36,8 +34,8 @@ async def use_peerings_and_tunnels(cloud: CloudClient, uris: dict[str, str]) -> 
         assert (await cloud.call("POST", collection, {"metadata": {"name": "empty"}})).status_code == 400
         for method, body in (("PUT", {"metadata": {"name": "other", **LOCATION}}), ("DELETE", None)):
             assert (await cloud.call(method, uri, body)).is_success
-            await asyncio.sleep(1)
+            await cloud.finish_transitions()
     assert (await cloud.get(f"{remote}/vpcPeerings"))["values"] == []
     for uri in (tools, remote):
         assert (await cloud.call("DELETE", uri)).is_success
-        await asyncio.sleep(1)
+        await cloud.finish_transitions()

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import asyncio
-
 from tests.fakes.aruba_cloud.harness import LOCATION, UNKNOWN_ID, CloudClient
 
 
@@ -25,7 +23,7 @@ async def use_job_and_backup(cloud: CloudClient, uris: dict[str, str]) -> None:
     added = await add_job_and_backup(cloud, uris)
     paused = {"metadata": {"name": "night", **LOCATION}, "properties": _job(uris) | {"enabled": False}}
     assert (await cloud.call("PUT", added["job"], paused)).is_success
-    await asyncio.sleep(1)
+    await cloud.finish_transitions()
     job = await cloud.get(added["job"])
     actual = job["status"]["state"], job["properties"]["scheduleAt"], job["properties"]["steps"][0]["actionUri"]
     assert actual == ("Disabled", "2099-01-01T00:00:00+00:00", "/poweroff")

@@ -6,6 +6,7 @@ import asyncio
 from typing import Any
 
 from tests.fakes.aruba_cloud.harness import (
+    BOOT_VOLUME,
     LOCATION,
     NODE_POOL,
     STRONG_PASSWORD,
@@ -16,6 +17,7 @@ from tests.fakes.aruba_cloud.harness import (
     dbaas_properties,
     id_of,
     kaas_properties,
+    server_properties,
 )
 from tests.fakes.contract.connectivity import use_peerings_and_tunnels
 from tests.fakes.contract.jobs_and_backups import use_job_and_backup
@@ -42,7 +44,6 @@ async def create_resources(cloud: CloudClient) -> dict[str, str]:
     project = await cloud.create("/projects", "demo", {"description": "d", "default": True}, has_location=False)
     network, compute = f"{project}/providers/Aruba.Network", f"{project}/providers/Aruba.Compute"
     storage = f"{project}/providers/Aruba.Storage"
-    disk = {"sizeGb": 50, "billingPeriod": "Hour", "dataCenter": "ITBG-1"}
     vpc = await cloud.create(f"{network}/vpcs", "main", {"default": False, "preset": True})
     subnet = {"type": "Advanced", "network": {"address": "10.0.1.0/24"}, "dhcp": {"enabled": True}}
     uris = {
@@ -54,8 +55,8 @@ async def create_resources(cloud: CloudClient) -> dict[str, str]:
         "ip": await cloud.create(f"{network}/elasticIps", "public-ip", {"billingPlan": {"billingPeriod": "Hour"}}),
         "ip2": await cloud.create(f"{network}/elasticIps", "second-ip", {}),
         "key": await cloud.create(f"{compute}/keyPairs", "key-1", {"value": "ssh-ed25519 AAAA me"}),
-        "boot": await cloud.create(f"{storage}/blockStorages", "boot", disk | {"bootable": True, "image": "LU24-001"}),
-        "data": await cloud.create(f"{storage}/blockStorages", "data", disk),
+        "boot": await cloud.create(f"{storage}/blockStorages", "boot", BOOT_VOLUME),
+        "data": await cloud.create(f"{storage}/blockStorages", "data", VOLUME),
     }
     uris["snapshot"] = await cloud.create(
         f"{storage}/snapshots", "snap", {"billingPeriod": "Hour", "volume": {"uri": uris["data"]}}
@@ -64,11 +65,12 @@ async def create_resources(cloud: CloudClient) -> dict[str, str]:
         f"{storage}/backups", "kept", {"type": "Full", "retentionDays": 7, "sourceVolume": {"uri": uris["data"]}}
     )
     rule = {"direction": "Ingress", "protocol": "TCP", "port": "22"}
-    for number, target in enumerate(({"kind": "Ip", "value": "0.0.0.0/0"}, _group_target(uris["group"]))):
+    targets = {"kind": "Ip", "value": "0.0.0.0/0"}, {"kind": "SecurityGroup", "value": uris["group"]}
+    for number, target in enumerate(targets):
         uris[f"rule{number}"] = await cloud.create(
             f"{uris['group']}/securityRules", "ssh-in", rule | {"target": target}, has_location=False
         )
-    server = _server(uris)
+    server = server_properties(uris, userData=base64_text("#cloud-config"))
     uris["server"] = await cloud.create(f"{compute}/cloudServers", "web-1", server, api_version="1.1")
     return uris
 
@@ -111,7 +113,7 @@ async def _use_services(cloud: CloudClient, uris: dict[str, str]) -> None:
         (f"{kaas}/nodePools/main", {"properties": {"nodes": 3}}),
     ):
         await cloud.call("PUT", uri, body)
-        await asyncio.sleep(1)
+        await cloud.finish_transitions()
     for uri in (database, user, grant, database, user, dbaas, kaas):  # the grant blocks the first two DELETEs
         await cloud.call("DELETE", uri)
 
@@ -130,9 +132,9 @@ async def add_keys_and_registry(cloud: CloudClient, uris: dict[str, str]) -> dic
     }
     properties = {name: {"uri": uri} for name, uri in uses.items()} | {"adminUser": {"username": "keeper"}}
     registry = await cloud.create(f"{providers}/Aruba.Container/registries", "images", properties)
-    await cloud.admin("POST", f"/resources/{id_of(registry)}", {"state": "Active"})  # its group lacks the rules
-    assert (await cloud.call("GET", registry)).status_code == 404
-    cloud.responses.pop()  # keeps this 404 out of the recorded responses
+    await cloud.admin("POST", f"/resources/{id_of(registry)}", {"state": "Active"})  # it failed for lack of rules
+    assert (await cloud.call("GET", registry)).status_code == 404  # the URI in the response is not the real path
+    cloud.responses.pop()  # the OpenAPI files do not declare that path
     return added | {"registry": registry.replace("/containerRegistries/", "/registries/")}
 
 
@@ -144,31 +146,13 @@ async def _use_keys_and_registry(cloud: CloudClient, added: dict[str, str]) -> N
         await cloud.call("POST", _collection(uri), {})
         renamed = {"name": "other-name"}
         await cloud.call("PUT", uri, renamed if name in ("keys", "kmip") else {"metadata": renamed})
-        await asyncio.sleep(1)
+        await cloud.finish_transitions()
     statuses = []
     for name in ("kms", "keys", "kmip", "kms", "registry"):  # the keys block the first DELETE of the KMS
         deleted = await cloud.call("DELETE", added[name])
-        await asyncio.sleep(1)
+        await cloud.finish_transitions()
         statuses.append((deleted.status_code, (await cloud.call("GET", added[name])).status_code))
     assert statuses == [(400, 200), (202, 404), (202, 200), (202, 404), (202, 404)]  # of the DELETE and a later GET
-
-
-def _group_target(group: str) -> dict[str, str]:
-    return {"kind": "SecurityGroup", "value": group}
-
-
-def _server(uris: dict[str, str]) -> dict[str, Any]:
-    return {
-        "dataCenter": "ITBG-1",
-        "flavorName": "CSO2A4",
-        "vpc": {"uri": uris["vpc"]},
-        "bootVolume": {"uri": uris["boot"]},
-        "keyPair": {"uri": uris["key"]},
-        "elasticIp": {"uri": uris["ip"]},
-        "subnets": [{"uri": uris["subnet"]}],
-        "securityGroups": [{"uri": uris["group"]}],
-        "userData": "I2Nsb3VkLWNvbmZpZw==",  # "#cloud-config" in base64
-    }
 
 
 def _collection(uri: str) -> str:
@@ -183,7 +167,8 @@ async def _read_resources(cloud: CloudClient, uris: dict[str, str]) -> None:
         await cloud.call("GET", _collection(uri), limit=1, offset=1)
     await cloud.call("GET", "/projects/resources")
     await cloud.call("GET", f"{uris['project']}/resources")
-    await cloud.call("GET", uris["vpc"].upper().replace(id_of(uris["vpc"]).upper(), id_of(uris["vpc"])))
+    vpc_id = id_of(uris["vpc"])
+    await cloud.call("GET", uris["vpc"].upper().replace(vpc_id.upper(), vpc_id))  # in capitals, except for the VPC's ID
 
 
 async def _update_resources(cloud: CloudClient, uris: dict[str, str]) -> None:
@@ -192,17 +177,17 @@ async def _update_resources(cloud: CloudClient, uris: dict[str, str]) -> None:
         await cloud.call("PUT", uris[name], new | {"properties": {}})
     await cloud.call("PUT", uris["data"], new | {"properties": {"sizeGb": 60, "dataCenter": "ITBG-1"}})
     await cloud.call("PUT", uris["vpc"], new)
-    await asyncio.sleep(1)
+    await cloud.finish_transitions()
     for action, body in _actions(uris):
         await cloud.call("POST", f"{uris['server']}/{action}", body)
         await cloud.call("GET", uris["server"])
-        await asyncio.sleep(1)
+        await cloud.finish_transitions()
         await cloud.call("GET", uris["server"])
     await cloud.call("POST", f"{uris['server']}/password", {"password": "secret"})
-    identity = id_of(uris["server"])
-    await cloud.admin("POST", f"/resources/{identity}", {"state": "Disabled", "reasons": ["NoCredit"]})
+    server_id = id_of(uris["server"])
+    await cloud.admin("POST", f"/resources/{server_id}", {"state": "Disabled", "reasons": ["NoCredit"]})
     await cloud.call("GET", uris["server"])
-    await cloud.admin("POST", f"/resources/{identity}", {"state": "Active"})
+    await cloud.admin("POST", f"/resources/{server_id}", {"state": "Active"})
 
 
 def _actions(uris: dict[str, str]) -> list[tuple[str, Any]]:
@@ -241,22 +226,22 @@ async def _send_invalid_requests(cloud: CloudClient, uris: dict[str, str]) -> No
     for action, body in _actions(uris):
         await cloud.call("POST", f"{uris['server']}/{action}".replace(id_of(uris["server"]), UNKNOWN_ID), body)
         await cloud.call("POST", f"{uris['server']}/{action}", {"volumeToRestore": 1})
-    for name in ("project", "vpc", "subnet", "group", "ip2", "boot", "data", "key"):
+    for name in ("project", "vpc", "subnet", "group", "ip2", "boot", "data", "key"):  # each is still in use
         await cloud.call("DELETE", uris[name])
 
 
 async def _delete_resources(cloud: CloudClient, uris: dict[str, str]) -> None:
     await cloud.call("DELETE", uris["server"], deleteBootVolumeOnCascade="true")
     await cloud.call("DELETE", uris["server"])  # a second DELETE while the first one runs
-    await asyncio.sleep(2)
-    preset = await cloud.admin("GET", "/state")
-    rules = [row["uri"] for row in preset["resources"] if row["kind"] == "SecurityRule"]
-    groups = [row["uri"] for row in preset["resources"] if row["kind"] == "SecurityGroup"]
-    subnets = [row["uri"] for row in preset["resources"] if row["kind"] == "Subnet"]
+    await asyncio.sleep(2)  # time for the deletion of the server
+    remaining = await cloud.resources()  # includes the subnet, group and rules that the VPC got from `preset`
+    rules = [row["uri"] for row in remaining if row["kind"] == "SecurityRule"]
+    groups = [row["uri"] for row in remaining if row["kind"] == "SecurityGroup"]
+    subnets = [row["uri"] for row in remaining if row["kind"] == "Subnet"]
     others = [uris[name] for name in ("snapshot", "data", "backup", "ip", "ip2", "key", "vpc", "project")]
     for uri in (*rules, *groups, *subnets, *others):
         await cloud.call("DELETE", uri)
-        await asyncio.sleep(1)
+        await cloud.finish_transitions()
         await cloud.call("GET", uri)
         await cloud.call("GET", uri, ignoreDeletedStatus="true", includeDeleted="true")
 

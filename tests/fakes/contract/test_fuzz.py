@@ -33,7 +33,7 @@ EXCLUDED_PATHS = re.compile(
     r"loadBalancers|vpcPeerings|vpnTunnels|restores|resetAdminPassword|tach$|(Id}|Name})/backups"
     r"|Database/backups/{id}/|plannings|executions|backupPolic"
 )
-"""The paths whose operations are not fuzzed."""
+"""The paths whose operations are not fuzzed. `tach$` matches attach and detach."""
 
 
 @pytest.fixture(scope="module")
@@ -53,7 +53,7 @@ def test_every_response_is_declared_or_a_known_difference(shard: int, operations
 
 
 def test_all_implemented_operations_are_fuzzed(operations: list[Any]) -> None:
-    assert len(operations) == 119  # the operations of the OpenAPI documents that the fake implements
+    assert len(operations) == 119  # the operations of FILES below /projects, without EXCLUDED_PATHS
 
 
 def _fuzz(operation: Any) -> None:
@@ -89,7 +89,7 @@ async def _cloud_with_every_kind() -> tuple[CloudClient, dict[str, str]]:
 def _ids(path: str, uris: Mapping[str, str]) -> dict[str, str]:
     """Returns the IDs of existing resources for the placeholders of a path."""
     collection = path.rstrip("/").rpartition("/{")[0].rpartition("/")[2]
-    resource_by_collection = {
+    resource_by_collection = {  # the values here and in `names` are keys of `uris`
         "vpcs": "vpc",
         "subnets": "subnet",
         "securityGroups": "group",
@@ -112,7 +112,7 @@ def _ids(path: str, uris: Mapping[str, str]) -> dict[str, str]:
 
 
 async def _send(cloud: CloudClient, case: Any, ids: Mapping[str, str]) -> Response:
-    await asyncio.sleep(1)  # the transition that the last request started ends
+    await cloud.finish_transitions()
     case.path_parameters = {name: ids.get(name, value) for name, value in (case.path_parameters or {}).items()}
     body = None if case.body is NOT_SET else case.body
     content = {} if body is None else {"json": body}

@@ -42,4 +42,4 @@ def test_invalid_responses_are_reported() -> None:
     assert {violation.problem for violation in bad} == {"metadata/id: type", "metadata: additionalProperties"}
     assert [violation.problem for violation in find_violations("GET", "/projects/1", 418, b"")] == ["undeclared status"]
     assert [violation.problem for violation in find_violations("PATCH", "/projects/1", 200, b"")] == ["undeclared call"]
-    assert len(operations()) == 183  # all that the OpenAPI documents declare
+    assert len(operations()) == 183  # all that the implemented OpenAPI files declare

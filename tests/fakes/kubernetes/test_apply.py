@@ -1,4 +1,4 @@
-"""Server-side apply and managed fields."""
+"""Server-side apply and managed fields. `a` and `b` are field managers. `widget()` always sets `spec.region`."""
 
 from __future__ import annotations
 
@@ -9,12 +9,11 @@ import pytest
 
 from tests.fakes.kubernetes.widgets import WIDGET, WIDGETS, create_widget, merge_patch, widget, widget_api
 
+APPLY = {"content-type": "application/apply-patch+yaml"}
+
 
 async def apply(client, manager, body, path=WIDGET, **params):
-    headers = {"content-type": "application/apply-patch+yaml"}
-    return await client.patch(
-        path, content=json.dumps(body), headers=headers, params={"fieldManager": manager, **params}
-    )
+    return await client.patch(path, content=json.dumps(body), headers=APPLY, params={"fieldManager": manager, **params})
 
 
 def owners(obj):
@@ -107,10 +106,10 @@ async def test_an_empty_map_that_gets_entries_stays():
 
 async def test_an_applied_null_is_refused():
     async with widget_api() as client:
-        null = "spec.labels in body must be of type object"
-        assert null in (await apply(client, "a", widget(labels=None))).text
+        type_error = "spec.labels in body must be of type object"
+        assert type_error in (await apply(client, "a", widget(labels=None))).text
         await apply(client, "a", widget(labels={"x": "1"}))
-        assert null in (await apply(client, "a", widget(labels={}))).text, (
+        assert type_error in (await apply(client, "a", widget(labels={}))).text, (
             "the map becomes null when it loses all entries"
         )
 
@@ -162,17 +161,16 @@ async def test_apply_is_validated_and_keeps_rules():
         await apply(client, "a", widget())
         other = widget()
         other["spec"]["region"] = "de"
-        assert (await apply(client, "a", other)).status_code == 422
+        assert (await apply(client, "a", other)).status_code == 422  # a CEL rule forbids another region
         strict = await apply(client, "a", widget(foo=1), fieldValidation="Strict")
         assert ".spec.foo: field not declared in schema" in strict.json()["message"]
 
 
 async def test_apply_needs_a_manager_and_the_right_name():
     async with widget_api() as client:
-        headers = {"content-type": "application/apply-patch+yaml"}
-        nameless = await client.patch(WIDGET, content=json.dumps(widget()), headers=headers)
+        nameless = await client.patch(WIDGET, content=json.dumps(widget()), headers=APPLY)
         assert nameless.status_code == 422
-        assert (await apply(client, "a", widget("two"))).status_code == 400
+        assert (await apply(client, "a", widget("two"))).status_code == 400  # the path names `one`
         assert (await apply(client, "a", widget(), path=f"{WIDGET}/status")).status_code == 404
 
 
@@ -246,8 +244,7 @@ async def test_an_apply_is_read_as_yaml_like_kubernetes_does():
           free: {on: y, time: 12:30, day: 2026-01-01, mode: 0644, version: 1.2.3, half: .5, none: ~}
     """
     async with widget_api() as client:
-        headers = {"content-type": "application/apply-patch+yaml"}
-        response = await client.patch(WIDGET, content=body, headers=headers, params={"fieldManager": "a"})
+        response = await client.patch(WIDGET, content=body, headers=APPLY, params={"fieldManager": "a"})
         spec = response.json()["spec"]
         assert spec["share"] == 1e-05
         assert spec["free"] == {

@@ -127,7 +127,7 @@ async def test_typed_clients_send_protobuf():
         + protobuf_field(11, protobuf_field(1, b"x") + protobuf_field(2, b"y"))  # a label: key, value
         + protobuf_field(11, protobuf_field(1, b"z") + protobuf_field(2, b""))
     )
-    data = protobuf_field(2, protobuf_field(1, b"k") + protobuf_field(2, b"v"))
+    data = protobuf_field(2, protobuf_field(1, b"k") + protobuf_field(2, b"v"))  # an entry of `data`: key, value
     inner = protobuf_field(1, meta) + data + bytes([4 << 3, 1])  # field 4 is `immutable`
     body = (
         b"k8s\x00"

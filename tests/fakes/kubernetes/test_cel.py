@@ -43,7 +43,7 @@ def validation_errors(schema, new, old=None):
             "2025-02-01T00:00:00Z",
         ),
         (
-            "has(self.a__dash__b) && self.__in__ == 1",
+            "has(self.a__dash__b) && self.__in__ == 1",  # Kubernetes' escapes for a hyphen and a reserved word
             {"type": "object", "properties": {"a-b": {"type": "string"}, "in": {"type": "integer"}}},
             {"a-b": "x", "in": 1},
             {"in": 1},

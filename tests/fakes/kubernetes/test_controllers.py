@@ -100,21 +100,20 @@ class TestNamespaces:
         async with widget_api() as client:
             await client.post(NAMESPACES, json=namespace("other"))
             assert (await client.put(f"{NAMESPACES}/other", json=namespace("other"))).json()["spec"]["finalizers"]
-            other_namespace = WIDGETS.replace("default", "other")
-            await client.post(other_namespace, json=widget("one", metadata=WITH_FINALIZER))
-            await client.post(other_namespace, json=widget("two"))
+            widgets_in_other = WIDGETS.replace("default", "other")
+            await client.post(widgets_in_other, json=widget("one", metadata=WITH_FINALIZER))
+            await client.post(widgets_in_other, json=widget("two"))
             unrelated = await create_widget(client)
             assert (await client.delete(f"{NAMESPACES}/other")).status_code == 200
             terminating = (await client.get(f"{NAMESPACES}/other")).json()
             assert terminating["status"]["phase"] == "Terminating"
-            remaining = (await client.get(other_namespace)).json()["items"]
-            assert [(item["metadata"]["name"], "deletionTimestamp" in item["metadata"]) for item in remaining] == [
-                ("one", True)
-            ]
-            refused = await client.post(other_namespace, json=widget("three"))
+            remaining = (await client.get(widgets_in_other)).json()["items"]
+            assert [item["metadata"]["name"] for item in remaining] == ["one"]
+            assert "deletionTimestamp" in remaining[0]["metadata"]
+            refused = await client.post(widgets_in_other, json=widget("three"))
             assert (refused.status_code, refused.json()["reason"]) == (403, "Forbidden")
             assert refused.json()["details"]["causes"][0]["reason"] == "NamespaceTerminating"
-            await merge_patch(client, f"{other_namespace}/one", {"metadata": {"finalizers": None}})
+            await merge_patch(client, f"{widgets_in_other}/one", {"metadata": {"finalizers": None}})
             assert (await client.get(f"{NAMESPACES}/other")).status_code == 404
             assert (await client.get(f"{WIDGETS}/one")).json() == unrelated
 
@@ -135,7 +134,7 @@ class TestNamespaces:
 
 
 class TestOwners:
-    def owned(self, name, owner, **more):
+    def owned_widget(self, name, owner, **more):
         meta = owner["metadata"]
         reference = {
             "apiVersion": f"{GROUP}/v1",
@@ -153,15 +152,15 @@ class TestOwners:
     async def test_dependents_are_deleted_with_their_only_owner(self):
         async with widget_api() as client:
             owner = await create_widget(client, "owner")
-            child = (await client.post(WIDGETS, json=self.owned("child", owner))).json()
-            await client.post(WIDGETS, json=self.owned("grandchild", child))
+            child = (await client.post(WIDGETS, json=self.owned_widget("child", owner))).json()
+            await client.post(WIDGETS, json=self.owned_widget("grandchild", child))
             await client.delete(f"{WIDGETS}/owner")
             assert await self.names(client) == []
 
     async def test_the_policy_orphan_keeps_the_dependents(self):
         async with widget_api() as client:
             owner = await create_widget(client, "owner")
-            await client.post(WIDGETS, json=self.owned("child", owner))
+            await client.post(WIDGETS, json=self.owned_widget("child", owner))
             await client.request("DELETE", f"{WIDGETS}/owner", json={"propagationPolicy": "Orphan"})
             assert await self.names(client) == ["child"]
             assert "ownerReferences" not in (await client.get(f"{WIDGETS}/child")).json()["metadata"]
@@ -169,7 +168,7 @@ class TestOwners:
     async def test_in_the_foreground_the_owner_waits_for_its_children(self):
         async with widget_api() as client:
             owner = await create_widget(client, "owner")
-            await client.post(WIDGETS, json=self.owned("child", owner, **WITH_FINALIZER))
+            await client.post(WIDGETS, json=self.owned_widget("child", owner, **WITH_FINALIZER))
             await client.request("DELETE", f"{WIDGETS}/owner", json={"propagationPolicy": "Foreground"})
             assert await self.names(client) == ["child", "owner"]
             waiting = (await client.get(f"{WIDGETS}/owner")).json()["metadata"]

@@ -1,4 +1,4 @@
-"""Create, read, update and delete custom resources."""
+"""Create, read, update and delete custom resources. WIDGET is the path of the Widget `one`, of region `it`."""
 
 from __future__ import annotations
 
@@ -126,7 +126,7 @@ async def test_the_main_resource_ignores_status_and_status_ignores_the_rest():
         assert status["status"] == {"phase": "Active"}
         assert status["spec"]["sizeGB"] == 30
         assert status["metadata"]["labels"] == {"a": "b"}
-        assert status["metadata"]["generation"] == 2
+        assert status["metadata"]["generation"] == 2  # from the first patch
         assert int(status["metadata"]["resourceVersion"]) > int(created["metadata"]["resourceVersion"])
 
 
@@ -156,7 +156,7 @@ async def test_a_put_of_another_object_of_that_name_is_refused():
 
 async def test_answers_are_dated_by_the_same_clock_as_the_objects():
     async with widget_api() as client:
-        await asyncio.sleep(61)
+        await asyncio.sleep(61)  # the virtual clock starts at 08:00:00
         response = await client.post(WIDGETS, json=widget())
         assert response.headers["date"] == "Wed, 01 Jul 2026 08:01:01 GMT"
         assert response.json()["metadata"]["creationTimestamp"] == "2026-07-01T08:01:01Z"
@@ -277,19 +277,19 @@ async def test_bodies_that_cannot_be_read_are_400():
     ],
 )
 async def test_a_malformed_object_is_a_client_error(body):
-    head = {"apiVersion": "toys.example.com/v1", "kind": "Widget"}
+    type_meta = {"apiVersion": "toys.example.com/v1", "kind": "Widget"}
     whole = {**widget(), **body} if isinstance(body, dict) else body
     async with widget_api() as client:
         await create_widget(client)
         responses = [
             await client.post(WIDGETS, json=whole),
-            await client.put(WIDGET, json={**head, **body} if isinstance(body, dict) else body),
+            await client.put(WIDGET, json={**type_meta, **body} if isinstance(body, dict) else body),
             await merge_patch(client, WIDGET, body),
             await merge_patch(client, f"{WIDGET}/status", body),
             await client.patch(WIDGET, json=body, headers={"content-type": "application/json-patch+json"}),
             await client.patch(
                 WIDGET,
-                json={**head, **body} if isinstance(body, dict) else body,
+                json={**type_meta, **body} if isinstance(body, dict) else body,
                 headers={"content-type": "application/apply-patch+yaml"},
                 params={"fieldManager": "m", "force": "true"},
             ),

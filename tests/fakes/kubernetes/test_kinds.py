@@ -78,7 +78,7 @@ class TestMerging:
             body = manifest("Deployment", WORKLOAD_SPEC)
             await apply(client, body)
             before = (await client.get(path("Deployment", "web"))).json()
-            await asyncio.sleep(5)
+            await asyncio.sleep(5)  # a write would now get another time in managedFields
             assert (await apply(client, body)).json() == before
 
     async def test_types_are_checked_where_people_make_mistakes(self):
@@ -113,9 +113,8 @@ class TestFixedFields:
             assert refused.status_code == 422
             assert f"{field}: Invalid value" in refused.json()["message"]
             assert "field is immutable" in refused.json()["message"]
-            assert (
-                await merge_patch(client, path(kind, "web"), {"metadata": {"labels": {"a": "b"}}})
-            ).status_code == 200
+            labelled = await merge_patch(client, path(kind, "web"), {"metadata": {"labels": {"a": "b"}}})
+            assert labelled.status_code == 200
 
 
 async def test_a_service_keeps_its_address():
@@ -175,4 +174,4 @@ async def test_the_entries_of_a_config_map_are_counted():
         assert (await client.post("/api/v1/namespaces/default/configmaps", json=body)).status_code == 201
         accept = {"accept": "application/json;as=Table;v=v1;g=meta.k8s.io"}
         table = (await client.get("/api/v1/namespaces/default/configmaps", headers=accept)).json()
-        assert [row["cells"][:2] for row in table["rows"]] == [["two", 2]]
+        assert [row["cells"][:2] for row in table["rows"]] == [["two", 2]]  # the columns Name and Data

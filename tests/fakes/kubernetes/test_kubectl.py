@@ -1,4 +1,4 @@
-"""The real kubectl, with validation on, works with the local API."""
+"""The real kubectl, with validation on, works with the local API. `wd` is the short name of the kind Widget."""
 
 from __future__ import annotations
 
@@ -68,9 +68,9 @@ async def test_diff_is_a_dry_run(tmp_path):
 async def test_get_in_every_form(tmp_path):
     async with kubectl(tmp_path) as tool:
         await tool.ok("create", "-f", "-", stdin=widget(metadata={"labels": {"team": "a"}}))
-        table = (await tool.ok("get", "wd")).splitlines()  # `wd` is the short name of Widget
+        table = (await tool.ok("get", "wd")).splitlines()
         assert table[0].split() == ["NAME", "REGION", "SIZE", "READY", "AGE"]
-        assert table[1].split()[:3] == ["one", "it", "10"]  # `it` is the region
+        assert table[1].split()[:3] == ["one", "it", "10"]  # the default region and size
         assert "PHASE" in await tool.ok("get", "widgets", "-o", "wide")
         assert "one" in await tool.ok("get", "toys", "-A")  # a category
         assert await tool.ok("get", "widget", "one", "-o", "jsonpath={.spec.region}") == "it"
@@ -96,7 +96,7 @@ async def test_changes_by_hand(tmp_path):
         found = await tool.json("get", "wd", "one")
         assert found["metadata"]["labels"] == {"a": "b"}
         assert found["metadata"]["annotations"] == {"c": "d"}
-        assert found["spec"] == {"region": "it", "sizeGB": 77, "code": "ab", "hint": "none"}
+        assert found["spec"] == {"region": "it", "sizeGB": 77, "code": "ab", "hint": "none"}  # `hint` has its default
         await tool.ok("replace", "-f", "-", stdin=widget(sizeGB=12))
         await tool.ok("replace", "--force", "-f", "-", stdin=widget(sizeGB=13))
         again = await tool.json("get", "wd", "one")

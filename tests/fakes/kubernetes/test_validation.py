@@ -1,4 +1,4 @@
-"""Schema validation, with the API server's error messages."""
+"""Schema validation, with the API server's error messages. widgets.py has the schema and its CEL rules."""
 
 from __future__ import annotations
 
@@ -147,10 +147,8 @@ class TestUnknownFields:
     async def test_annotations_have_256_kib_together(self):
         async with widget_api() as client:
             await create_widget(client)
-            assert (
-                # With the key, this is exactly 256 KiB, since è has two bytes.
-                await merge_patch(client, WIDGET, {"metadata": {"annotations": {"a": "è" * 131071 + "x"}}})
-            ).is_success
+            largest = {"a": "è" * 131071 + "x"}  # with the key, this is exactly 256 KiB, since è has two bytes
+            assert (await merge_patch(client, WIDGET, {"metadata": {"annotations": largest}})).is_success
             response = await merge_patch(client, WIDGET, {"metadata": {"annotations": {"b": ""}}})
             assert response.status_code == 422
             assert "metadata.annotations: Too long: may not be more than 262144 bytes" in response.json()["message"]
@@ -169,7 +167,7 @@ class TestRules:
     async def test_a_root_rule_sees_the_stored_status(self):
         async with widget_api() as client:
             await create_widget(client, sizeGB=20)
-            assert (await merge_patch(client, WIDGET, {"spec": {"sizeGB": 15}})).status_code == 200
+            assert (await merge_patch(client, WIDGET, {"spec": {"sizeGB": 15}})).status_code == 200  # no resourceID yet
             await merge_patch(client, f"{WIDGET}/status", {"status": {"resourceID": "r-1"}})
             response = await merge_patch(client, WIDGET, {"spec": {"sizeGB": 12}})
             assert response.json()["details"]["causes"] == [

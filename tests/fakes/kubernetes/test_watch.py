@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-import json
 
 from hooks.common.clock import seeded_random
 from hooks.common.http import AsyncClient
@@ -170,7 +169,7 @@ async def test_lists_are_sorted_selected_and_paged():
         rest = (await client.get(WIDGETS, params={"limit": "9", "continue": first["metadata"]["continue"]})).json()
         assert [item["metadata"]["name"] for item in rest["items"]] == ["w3", "w4", "w5"]
         assert rest["metadata"] == {"resourceVersion": first["metadata"]["resourceVersion"]}
-        assert json.dumps(first["kind"]) == '"WidgetList"'
+        assert first["kind"] == "WidgetList"
 
 
 async def test_a_watch_that_is_over_takes_no_more_changes():
@@ -192,4 +191,4 @@ async def test_closing_the_api_ends_its_watches():
         assert (await running).text.count('"ADDED"') == 2  # the namespaces default and kube-system
         later = await client.get("/api/v1/namespaces", params={"watch": "1"})
         assert later.text.count('"ADDED"') == 2
-    assert asyncio.get_running_loop().time() < 2
+    assert asyncio.get_running_loop().time() < 2  # neither watch has waited for a timeout

@@ -1,4 +1,4 @@
-"""Workloads become ready: at once, after a time, or never."""
+"""Workloads become ready: at once, after a time, or never. `ready_after` sets an annotation that chooses which."""
 
 from __future__ import annotations
 
@@ -189,6 +189,6 @@ async def test_closing_the_api_ends_what_is_pending():
     async with AsyncClient(transport=Loopback({"k8s": api.app}), base_url="http://k8s") as client:
         before = asyncio.all_tasks()
         await apply(client, manifest("Deployment", WORKLOAD_SPEC, ready_after="1h"))
-        assert len(asyncio.all_tasks() - before) == 1
+        assert len(asyncio.all_tasks() - before) == 1  # the timer
         await api.aclose()
         assert asyncio.all_tasks() == before

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
-import json
+from typing import NamedTuple
 
 from starlette.applications import Starlette
 from starlette.requests import Request
@@ -40,11 +40,16 @@ def composite(plural="vpcs", hooks=("sync", "finalize"), parent=None, **spec):
     }
 
 
+class HookCall(NamedTuple):
+    at: float  # seconds since the start of the test
+    hook: str
+    body: dict
+
+
 class MetacontrollerHarness:
     """Runs the local Metacontroller. A test sets `hook`, which handles all webhook calls.
 
-    `async def hook(hook_name, body)` returns a dict, raw bytes or a Response. `calls` lists the seconds since the
-    start, the hook's name and the request body of each call.
+    `async def hook(hook_name, body)` returns a dict, raw bytes or a Response. `calls` has a `HookCall` for each call.
     """
 
     def __init__(self, *controllers, kubernetes=None, **options):
@@ -62,7 +67,7 @@ class MetacontrollerHarness:
     async def _serve(self, request: Request) -> Response:
         body = await request.json()
         hook_name = request.path_params["hook"]
-        self.calls.append((now(), hook_name, body))
+        self.calls.append(HookCall(now(), hook_name, body))
         response = await self.hook(hook_name, body)
         if isinstance(response, Response):
             return response
@@ -89,15 +94,12 @@ class MetacontrollerHarness:
                     await task
 
     def calls_to(self, hook_name, name=None):
-        """Returns the time and the request body of each call to a hook, optionally only for the parent `name`."""
-        return [
-            (at, body)
-            for at, hook, body in self.calls
-            if hook == hook_name and name in (None, body["parent"]["metadata"]["name"])
-        ]
+        """Returns the calls to a hook, optionally only those for the parent `name`."""
+        calls = (call for call in self.calls if call.hook == hook_name)
+        return [call for call in calls if name in (None, call.body["parent"]["metadata"]["name"])]
 
     def sync_requests(self):
-        return [body for _, body in self.calls_to("sync")]
+        return [call.body for call in self.calls_to("sync")]
 
     def stored(self, plural="vpcs", namespace="a", name="one"):
         return self.kube.objects.get((plural, namespace, name))
@@ -116,5 +118,9 @@ def vpc(name="one", namespace="a", **more):
     return {"metadata": meta, "spec": {"size": 1}} | more
 
 
-def dumps(value):
-    return json.dumps(value).encode()
+async def sync_only_harness(*vpcs, spec=None, **options):
+    """Returns a harness with these VPCs, whose controller has only the hook `sync`, and these fields in its spec."""
+    harness = MetacontrollerHarness(composite(hooks=("sync",), **(spec or {})), **options)
+    for item in vpcs:
+        await harness.kube.put("vpcs", item)
+    return harness

@@ -152,8 +152,8 @@ class FakeKubernetes:
         stamp = {"deletionTimestamp": "2026-07-01T08:00:00Z", "generation": generation}
         return await self.change(plural, namespace, name, metadata=stamp)
 
-    async def send_watch_event(self, plural, kind, item):
-        self.history.append((self.version, plural, {"type": kind, "object": item}))
+    async def send_watch_event(self, plural, event_type, item):
+        self.history.append((self.version, plural, {"type": event_type, "object": item}))
         async with self.changed:
             self.changed.notify_all()
 

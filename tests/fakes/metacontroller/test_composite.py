@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import copy
 from pathlib import Path
 
 import pytest
@@ -76,7 +75,7 @@ def test_a_resync_is_at_least_a_second():
     ],
 )
 def test_unsupported_settings_are_refused(change, message):
-    raw = copy.deepcopy(composite())
+    raw = composite()
     change(raw["spec"])
     with pytest.raises(UnsupportedError, match=r"vpcs.net.example.com: .*" + message):
         Composite.parse(raw)

@@ -1,4 +1,7 @@
-"""The caches: watches, lost watches and delayed events (metacontroller.md §3.1, §3.5); start and stop."""
+"""The caches: watches, lost watches and delayed events (metacontroller.md §3.1, §3.5); start and stop.
+
+`vpc()` is the object `one` in the Namespace `a`. The cache flush syncs every cached object once in 1800 s.
+"""
 
 from __future__ import annotations
 
@@ -7,18 +10,13 @@ import asyncio
 import pytest
 
 from hooks.fakes.metacontroller import UnsupportedError
-from tests.fakes.metacontroller.harness import MetacontrollerHarness, composite, vpc
+from tests.fakes.metacontroller.harness import MetacontrollerHarness, composite, sync_only_harness, vpc
 from tests.fakes.metacontroller.kubernetes import FakeKubernetes
-
-
-def sync_only_harness(**options):
-    return MetacontrollerHarness(composite(hooks=("sync",), **options.pop("spec", {})), **options)
 
 
 async def test_a_lost_watch_resumes_at_its_last_version():
     """The cache misses no event and does not list again."""
-    harness = sync_only_harness()
-    await harness.kube.put("vpcs", vpc())
+    harness = await sync_only_harness(vpc())
     async with harness.running():
         await asyncio.sleep(1)
         harness.net.cut("kube")
@@ -30,14 +28,12 @@ async def test_a_lost_watch_resumes_at_its_last_version():
         assert harness.calls_to("sync", "two")
     lists = [path for method, path in harness.kube.requests if method == "GET" and path.endswith("/v1/vpcs")]
     assert len(lists) == 1 + harness.kube.watches  # one list; watches use the same path
-    assert harness.kube.watches == 2
+    assert harness.kube.watches == 2  # the lost watch and the resumed one
 
 
 async def test_a_version_too_old_makes_it_list_again():
     """After error 410 the cache lists again, removes deleted objects and adds new ones."""
-    harness = sync_only_harness()
-    for name in ("one", "two"):
-        await harness.kube.put("vpcs", vpc(name))
+    harness = await sync_only_harness(vpc("one"), vpc("two"))
     async with harness.running():
         await asyncio.sleep(1)
         harness.net.cut("kube")
@@ -48,15 +44,14 @@ async def test_a_version_too_old_makes_it_list_again():
         await asyncio.sleep(5)
         assert harness.calls_to("sync", "three")
         calls = len(harness.calls_to("sync", "one"))
-        await asyncio.sleep(2000)  # the cache flush calls the hook for every cached object
+        await asyncio.sleep(2000)  # includes a cache flush
         assert len(harness.calls_to("sync", "one")) == calls
-        assert len(harness.calls_to("sync", "two")) > 2
+        assert len(harness.calls_to("sync", "two")) > 2  # its first sync and its status write cause two
     assert harness.events() == []
 
 
 async def test_an_error_inside_the_watch_makes_it_list_again_too():
-    harness = sync_only_harness()
-    await harness.kube.put("vpcs", vpc())
+    harness = await sync_only_harness(vpc())
     async with harness.running():
         await asyncio.sleep(1)
         calls = len(harness.calls)
@@ -69,7 +64,7 @@ async def test_an_error_inside_the_watch_makes_it_list_again_too():
 
 async def test_repeated_error_410_causes_backoff():
     """Pauses as in client-go: 0.8 s, then doubled up to 30 s."""
-    harness = sync_only_harness()
+    harness = await sync_only_harness()
     harness.net.latency = 0.01  # otherwise a loop without pauses would take no time and never end
     harness.kube.oldest_version = 10**9  # every watch gets error 410
     await harness.kube.put("vpcs", vpc())
@@ -85,7 +80,7 @@ async def test_repeated_error_410_causes_backoff():
 
 async def test_a_text_may_hold_any_line_separator():
     """Only a newline ends an event, unlike in `str.splitlines`."""
-    harness = sync_only_harness()
+    harness = await sync_only_harness()
     text = "one\u2028two\u0085three\x0bfour"
     async with harness.running():
         await harness.kube.put("vpcs", vpc(metadata={"annotations": {"note": text}}))
@@ -95,8 +90,7 @@ async def test_a_text_may_hold_any_line_separator():
 
 
 async def test_bookmarks_move_the_version_and_change_nothing():
-    harness = sync_only_harness()
-    await harness.kube.put("vpcs", vpc())
+    harness = await sync_only_harness(vpc())
     async with harness.running():
         await asyncio.sleep(1)
         calls = len(harness.calls)
@@ -118,54 +112,50 @@ async def test_bookmarks_move_the_version_and_change_nothing():
 async def test_the_delivery_can_delay_watch_events():
     """metacontroller.md §3.5: `Delivery` can hold an event back; later events wait behind it."""
 
-    class Gate:
+    class BlockedDelivery:
         def __init__(self):
-            self.open = asyncio.Event()
+            self.released = asyncio.Event()
             self.seen = []
 
         async def deliver(self, resource, event):
             self.seen.append((resource.plural, event["type"], event["object"]["metadata"]["name"]))
-            await self.open.wait()
+            await self.released.wait()
 
-    gate = Gate()
-    harness = sync_only_harness(delivery=gate)
+    delivery = BlockedDelivery()
+    harness = await sync_only_harness(delivery=delivery)
     async with harness.running():
         await harness.kube.put("vpcs", vpc())
         await harness.kube.change("vpcs", "a", "one", spec={"size": 2})
         await asyncio.sleep(5)
-        assert gate.seen == [("vpcs", "ADDED", "one")]
+        assert delivery.seen == [("vpcs", "ADDED", "one")]
         assert harness.calls == []
-        gate.open.set()
+        delivery.released.set()
         await asyncio.sleep(1)
-        assert harness.calls[0][2]["parent"]["spec"] == {"size": 2}
+        assert harness.calls[0].body["parent"]["spec"] == {"size": 2}
 
 
 async def test_the_resync_period_calls_for_all_parents_at_once():
-    harness = sync_only_harness(spec={"resyncPeriodSeconds": 300})
-    for name in ("one", "two"):
-        await harness.kube.put("vpcs", vpc(name))
+    harness = await sync_only_harness(vpc("one"), vpc("two"), spec={"resyncPeriodSeconds": 300})
     async with harness.running():
         await asyncio.sleep(10)
         before = len(harness.calls)
         await asyncio.sleep(600)
-        assert [round(at) for at, _, _ in harness.calls[before:]] == [300, 300, 600, 600]
+        assert [round(call.at) for call in harness.calls[before:]] == [300, 300, 600, 600]
 
 
 @pytest.mark.parametrize("resync", [None, 4000])
 async def test_the_cache_flush_syncs_all_parents_without_a_shorter_resync_period(resync):
     """metacontroller.md §1.1: a resync period longer than the flush has no effect."""
-    harness = sync_only_harness(spec={} if resync is None else {"resyncPeriodSeconds": resync})
-    await harness.kube.put("vpcs", vpc())
+    harness = await sync_only_harness(vpc(), spec={} if resync is None else {"resyncPeriodSeconds": resync})
     async with harness.running():
         await asyncio.sleep(10)
         before = len(harness.calls)
         await asyncio.sleep(5000)
-        assert [round(at) for at, _, _ in harness.calls[before:]] == [1800, 3600]  # a flush every 30 minutes
+        assert [round(call.at) for call in harness.calls[before:]] == [1800, 3600]
 
 
 async def test_cancelling_ends_everything():
-    harness = sync_only_harness()
-    await harness.kube.put("vpcs", vpc())
+    harness = await sync_only_harness(vpc())
 
     async def hook(hook_name, body):
         await asyncio.sleep(5)
@@ -184,8 +174,7 @@ async def test_cancelling_ends_everything():
 
 
 async def test_a_restart_calls_for_all_parents_again():
-    harness = sync_only_harness()
-    await harness.kube.put("vpcs", vpc())
+    harness = await sync_only_harness(vpc())
     async with harness.running():
         await asyncio.sleep(1)
     before = len(harness.calls)
@@ -209,7 +198,7 @@ async def test_a_definition_that_comes_late_is_waited_for():
 
     async def define():
         await asyncio.sleep(5.5)  # the controller looks for its CRD every second, so it finds it at 6 s
-        assert {body["parent"]["kind"] for _, _, body in harness.calls} == {"Subnet"}
+        assert {call.body["parent"]["kind"] for call in harness.calls} == {"Subnet"}
         harness.kube.missing_crds = set()
 
     harness.hook = hook
@@ -217,12 +206,12 @@ async def test_a_definition_that_comes_late_is_waited_for():
     async with harness.running():
         await asyncio.sleep(1)
         await later
-    assert next(round(at) for at, _, body in harness.calls if body["parent"]["kind"] == "Vpc") == 6
+    assert next(round(call.at) for call in harness.calls if call.body["parent"]["kind"] == "Vpc") == 6
     assert harness.stored()["status"] == {"observedGeneration": 1}
 
 
 async def test_a_crd_without_a_status_subresource_is_refused():
-    harness = sync_only_harness(kubernetes=FakeKubernetes(subresources=()))
+    harness = await sync_only_harness(kubernetes=FakeKubernetes(subresources=()))
     with pytest.raises(ExceptionGroup) as raised:
         async with asyncio.timeout(5), harness.running():
             pass

@@ -83,7 +83,7 @@ async def test_an_object_is_synced_updated_and_finalized():
             live = await api.call("GET", f"{ROOT}/namespaces/a/vpcs/one")
             assert live["metadata"]["finalizers"] == [FINALIZER]
             assert live["status"] == {"phase": "Active", "observedGeneration": 1}
-            assert 2 <= len(harness.calls_to("sync")) <= 3
+            assert 2 <= len(harness.calls_to("sync")) <= 3  # the writes of finalizer and status may cause one each
             calls = len(harness.calls)
             await api.call("PATCH", f"{ROOT}/namespaces/a/vpcs/one", {"spec": {"size": 2}})
             await asyncio.sleep(5)
@@ -91,7 +91,7 @@ async def test_an_object_is_synced_updated_and_finalized():
             await api.call("DELETE", f"{ROOT}/namespaces/a/vpcs/one")
             await asyncio.sleep(5)
             await api.call("GET", f"{ROOT}/namespaces/a/vpcs/one", expected=(404,))
-        assert [body["finalizing"] for _, body in harness.calls_to("finalize")] == [True]
+        assert [call.body["finalizing"] for call in harness.calls_to("finalize")] == [True]
         listed = await api.call("GET", "/api/v1/namespaces/a/events")
         assert listed["items"] == []
 

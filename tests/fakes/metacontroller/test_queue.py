@@ -122,6 +122,6 @@ async def test_closing_leaves_no_timer():
 
 
 def test_a_bucket_gives_its_burst_and_then_one_an_interval():
-    bucket = TokenBucket(300, 25)  # one token every 300 s, a burst of 25
-    assert [bucket.allow(0) for _ in range(26)] == [True] * 25 + [False]  # the argument is the time
-    assert [bucket.allow(at) for at in (299, 300, 301, 600, 600)] == [False, True, False, True, False]
+    bucket = TokenBucket(interval=300, burst=25)
+    assert [bucket.allow(now=0) for _ in range(26)] == [True] * 25 + [False]
+    assert [bucket.allow(now=at) for at in (299, 300, 301, 600, 600)] == [False, True, False, True, False]

@@ -8,27 +8,20 @@ import pytest
 from starlette.responses import Response
 
 from hooks.fakes.metacontroller.reply import RelatedRule, parse_customize_reply
-from tests.fakes.metacontroller.harness import ACTIVE_RESPONSE, MetacontrollerHarness, composite, dumps, vpc
+from tests.fakes.metacontroller.harness import ACTIVE_RESPONSE, MetacontrollerHarness, composite, vpc
 
 VPCS = {"apiVersion": "net.example.com/v1", "resource": "vpcs"}
 NAMESPACES = {"apiVersion": "v1", "resource": "namespaces"}
 
 
-def harness_with_rules(*rules, **options):
-    """Returns a harness for Subnets whose customize hook returns `harness.rules`."""
-    harness = MetacontrollerHarness(composite("subnets", hooks=("sync", "customize")), **options)
-    harness.rules = list(rules)
+async def harness_with_vpcs(*rules):
+    """Returns a harness whose parent is the Subnet a/s, with these rules. The Namespaces `a` and `b` have two VPCs."""
+    harness = MetacontrollerHarness(composite("subnets", hooks=("sync", "customize")))
 
     async def hook(hook_name, body):
-        return {"relatedResources": harness.rules} if hook_name == "customize" else ACTIVE_RESPONSE
+        return {"relatedResources": list(rules)} if hook_name == "customize" else ACTIVE_RESPONSE
 
     harness.hook = hook
-    return harness
-
-
-async def harness_with_vpcs(*rules):
-    """Returns a harness with the Subnet a/s, and with two VPCs in each of the Namespaces `a` and `b`."""
-    harness = harness_with_rules(*rules)
     await harness.kube.put("namespaces", {"metadata": {"name": "a", "labels": {"team": "x"}}})
     for namespace, name, color in (
         ("a", "one", "red"),
@@ -102,7 +95,7 @@ async def test_the_customize_request_has_two_fields():
     harness = await harness_with_vpcs(VPCS)
     async with harness.running():
         await asyncio.sleep(1)
-    assert set(harness.calls_to("customize")[0][1]) == {"controller", "parent"}
+    assert set(harness.calls_to("customize")[0].body) == {"controller", "parent"}
 
 
 @pytest.mark.parametrize("selector", [{}, {"matchLabels": {"a": "b"}}])
@@ -161,7 +154,7 @@ async def test_the_rules_of_a_generation_last_20_minutes():
         for n in range(14):  # 1400 s, so the rules expire once
             await harness.kube.change("subnets", "a", "s", metadata={"labels": {"n": str(n)}})
             await asyncio.sleep(100)
-    assert [round(at) for at, _ in harness.calls_to("customize")] == [0, 1200]
+    assert [round(call.at) for call in harness.calls_to("customize")] == [0, 1200]
 
 
 async def test_an_error_of_customize_is_not_remembered():
@@ -175,7 +168,7 @@ async def test_an_error_of_customize_is_not_remembered():
     harness.hook = hook
     async with harness.running():
         await asyncio.sleep(1)
-    assert [round(at, 3) for at, _ in harness.calls_to("customize")] == [0, 0.005, 0.015]  # backoff: 5, 10 ms
+    assert [round(call.at, 3) for call in harness.calls_to("customize")] == [0, 0.005, 0.015]  # backoff: 5, 10 ms
     assert harness.calls_to("sync")
     assert len(harness.events()) == 2
 
@@ -190,7 +183,7 @@ async def test_429_of_customize_waits_without_an_event():
     harness.hook = hook
     async with harness.running():
         await asyncio.sleep(10)
-    assert [round(at, 3) for at, _ in harness.calls_to("customize")] == [0, 4]
+    assert [round(call.at, 3) for call in harness.calls_to("customize")] == [0, 4]
     assert harness.events() == []
 
 
@@ -235,7 +228,7 @@ async def test_a_wake_up_is_lost_when_customize_fails():
     harness = await harness_with_vpcs(VPCS | {"namespace": "c"})
     async with harness.running():
         await asyncio.sleep(1)
-        await asyncio.sleep(1300)  # the cached rules expire
+        await asyncio.sleep(1300)  # the cached rules expire after 1200 s
         before = len(harness.calls_to("sync"))
 
         async def broken(hook_name, body):
@@ -259,11 +252,11 @@ async def test_a_slow_customize_delays_every_controller_of_that_kind():
         composite("subnets", hooks=("sync", "customize")), composite("vpcs", hooks=("sync",))
     )
     await harness.kube.put("subnets", vpc("s"))
-    slow = []
+    customize_seconds = 0
 
     async def hook(hook_name, body):
         if hook_name == "customize":
-            await asyncio.sleep(15 if slow else 0)
+            await asyncio.sleep(customize_seconds)
             return {"relatedResources": [VPCS]}
         return ACTIVE_RESPONSE
 
@@ -272,16 +265,16 @@ async def test_a_slow_customize_delays_every_controller_of_that_kind():
         await asyncio.sleep(1)
         await harness.kube.put("vpcs", vpc("quick"))
         await asyncio.sleep(1)
-        assert len(harness.calls_to("sync", "quick")) == 2  # the other controller also receives the event
+        assert len(harness.calls_to("sync", "quick")) == 2  # for the new VPC, and for its status write
         assert related_names(harness) == ["a/quick"]
-        slow.append(1)  # from now on, `customize` takes 15 s
+        customize_seconds = 15
         await harness.kube.put("subnets", vpc("new"))
         await asyncio.sleep(0.1)
         await harness.kube.put("vpcs", vpc("first"))
         await harness.kube.put("vpcs", vpc("second"))
         await asyncio.sleep(40)
-    assert round(harness.calls_to("sync", "first")[0][0]) in (2, 17)  # depends on the order of the handlers
-    assert round(harness.calls_to("sync", "second")[0][0]) == 17  # queued at 2 s, and 15 s of waiting
+    assert round(harness.calls_to("sync", "first")[0].at) in (2, 17)  # depends on the order of the handlers
+    assert round(harness.calls_to("sync", "second")[0].at) == 17  # queued at 2 s, and 15 s of waiting
 
 
 async def test_only_the_kind_the_namespace_and_the_name_of_a_rule_wake():
@@ -315,6 +308,6 @@ async def test_listing_related_objects_again_wakes_nobody():
 
 def test_a_rule_without_selector_and_names_is_everything():
     """metacontroller.md §4.2: it selects all objects of the kind."""
-    (rule,) = parse_customize_reply(dumps({"relatedResources": [{"apiVersion": "v1", "resource": "namespaces"}]}))
-    assert rule == RelatedRule("v1", "namespaces", "", frozenset(), None)
+    (rule,) = parse_customize_reply(b'{"relatedResources": [{"apiVersion": "v1", "resource": "namespaces"}]}')
+    assert rule == RelatedRule("v1", "namespaces", namespace="", names=frozenset(), selector=None)
     assert rule.matches({"metadata": {"name": "any"}})

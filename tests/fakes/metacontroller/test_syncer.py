@@ -1,13 +1,17 @@
-"""The sync loop (metacontroller.md §3): order of the steps, stale caches, status writes, finalizers."""
+"""The sync loop (metacontroller.md §3): order of the steps, stale caches, status writes, finalizers.
+
+`vpc()` is the object `one` in the Namespace `a`, which `harness.stored()` reads. Times are in seconds.
+"""
 
 from __future__ import annotations
 
 import asyncio
 import itertools
 
-from tests.fakes.metacontroller.harness import ACTIVE_RESPONSE, MetacontrollerHarness, composite, vpc
+from tests.fakes.metacontroller.harness import ACTIVE_RESPONSE, MetacontrollerHarness, composite, sync_only_harness, vpc
 
 FINALIZER = "metacontroller.io/compositecontroller-vpcs.net.example.com"
+ONLY_MANAGED = {"labelSelector": {"matchLabels": {"managed": "yes"}}}
 
 
 async def test_the_finalizer_is_stored_before_the_first_hook_call():
@@ -22,8 +26,7 @@ async def test_the_finalizer_is_stored_before_the_first_hook_call():
 
 
 async def test_the_request_has_exactly_the_five_fields():
-    harness = MetacontrollerHarness(composite(hooks=("sync",)))
-    await harness.kube.put("vpcs", vpc())
+    harness = await sync_only_harness(vpc())
     async with harness.running():
         await asyncio.sleep(1)
     body = harness.sync_requests()[0]
@@ -70,8 +73,7 @@ async def test_status_is_replaced_whole_and_carries_the_generation_that_was_show
 
 
 async def test_an_unchanged_status_costs_one_get_and_no_put():
-    harness = MetacontrollerHarness(composite(hooks=("sync",)))
-    await harness.kube.put("vpcs", vpc(status=ACTIVE_RESPONSE["status"] | {"observedGeneration": 1}))
+    harness = await sync_only_harness(vpc(status=ACTIVE_RESPONSE["status"] | {"observedGeneration": 1}))
     async with harness.running():
         await asyncio.sleep(1)
     assert len(harness.calls) == 1
@@ -81,8 +83,7 @@ async def test_an_unchanged_status_costs_one_get_and_no_put():
 
 async def test_a_float_is_never_equal_to_the_stored_integer():
     """metacontroller.md §3.4: a status that the API server changes costs one PUT per sync, but causes no loop."""
-    harness = MetacontrollerHarness(composite(hooks=("sync",)))
-    await harness.kube.put("vpcs", vpc(status={"size": 1, "observedGeneration": 1}))
+    harness = await sync_only_harness(vpc(status={"size": 1, "observedGeneration": 1}))
 
     async def hook(hook_name, body):
         return b'{"status": {"size": 1.0}, "children": []}'
@@ -112,25 +113,21 @@ async def test_a_reply_without_status_wipes_it():
 
 async def test_a_stale_answer_overwrites_a_newer_status():
     """metacontroller.md §3.4: Metacontroller compares only the UID, not the version that the hook received."""
-    harness = MetacontrollerHarness(composite(hooks=("sync",)))
-    await harness.kube.put("vpcs", vpc())
+    harness = await sync_only_harness(vpc())
 
     async def hook(hook_name, body):
         if len(harness.calls) == 1:
             await harness.kube.change("vpcs", "a", "one", status={"phase": "Newer"})
-        return (
-            {"status": {"phase": f"call {len(harness.calls)}"}, "children": []}
-            if len(harness.calls) == 1
-            else ACTIVE_RESPONSE
-        )
+            return {"status": {"phase": "call 1"}, "children": []}
+        return ACTIVE_RESPONSE
 
     harness.hook = hook
     seen = []
 
-    async def before(path):  # runs before each PUT
+    async def before_put(path):
         seen.append(harness.stored()["status"]["phase"])
 
-    harness.kube.before_put = before
+    harness.kube.before_put = before_put
     async with harness.running():
         await asyncio.sleep(1)
     assert seen[0] == "Newer"
@@ -139,8 +136,7 @@ async def test_a_stale_answer_overwrites_a_newer_status():
 
 async def test_an_object_of_the_same_name_keeps_its_own_status():
     """metacontroller.md §3.4: the UID protects the new object. That the old one is gone is no error."""
-    harness = MetacontrollerHarness(composite(hooks=("sync",)))
-    await harness.kube.put("vpcs", vpc(metadata={"uid": "first"}))
+    harness = await sync_only_harness(vpc(metadata={"uid": "first"}))
 
     async def hook(hook_name, body):
         if body["parent"]["metadata"]["uid"] == "first":
@@ -160,28 +156,26 @@ async def test_an_object_of_the_same_name_keeps_its_own_status():
 async def test_a_status_conflict_is_tried_four_times():
     """Pauses of 10, 50 and 250 ms. After the fourth conflict the sync still counts as a success."""
     for refusals, stored in ((3, True), (4, False)):
-        harness = MetacontrollerHarness(composite(hooks=("sync",)))
-        await harness.kube.put("vpcs", vpc())
+        harness = await sync_only_harness(vpc())
         harness.kube.failures = [("PUT", "/status", 409)] * refusals
         async with harness.running():
             await asyncio.sleep(5)
         assert len(harness.puts("/status")) == 4
         assert ("status" in harness.stored()) == stored
-        assert len(harness.calls) == (2 if stored else 1)
+        assert len(harness.calls) == (2 if stored else 1)  # a stored status causes another call
         assert harness.events() == []
 
 
 async def test_the_pauses_of_a_status_conflict():
-    harness = MetacontrollerHarness(composite(hooks=("sync",)))
-    await harness.kube.put("vpcs", vpc())
+    harness = await sync_only_harness(vpc())
     put_times = []
 
-    async def before(path):  # runs before each PUT
+    async def before_put(path):
         put_times.append(asyncio.get_running_loop().time())
         if len(put_times) < 4:
             await harness.kube.change("vpcs", "a", "one", metadata={"labels": {"n": str(len(put_times))}})
 
-    harness.kube.before_put = before
+    harness.kube.before_put = before_put
     async with harness.running():
         await asyncio.sleep(5)
     gaps = [round(later - before, 3) for before, later in itertools.pairwise(put_times[:4])]
@@ -190,8 +184,7 @@ async def test_the_pauses_of_a_status_conflict():
 
 async def test_a_status_that_is_refused_for_another_reason_fails_the_sync():
     """metacontroller.md §3.3 step 8: only 404 and 409 are ignored."""
-    harness = MetacontrollerHarness(composite(hooks=("sync",)))
-    await harness.kube.put("vpcs", vpc())
+    harness = await sync_only_harness(vpc())
     harness.kube.failures = [("PUT", "/status", 422)]
     async with harness.running():
         await asyncio.sleep(1)
@@ -231,9 +224,9 @@ async def test_the_finalizer_stays_until_the_hook_returns_finalized():
         await asyncio.sleep(1)
         await harness.kube.delete("vpcs", "a", "one")
         await asyncio.sleep(60)
-        assert harness.stored()["status"] == {"phase": "Active", "observedGeneration": 2}
-        # the status write after the first call causes the second one
-        assert [(at < 1.1, body["finalizing"]) for at, body in harness.calls_to("finalize")] == [(True, True)] * 2
+        assert harness.stored()["status"] == {"phase": "Active", "observedGeneration": 2}  # a deletion increases it
+        # The deletion at 1 s causes the first call, and its status write causes the second one.
+        assert [(call.at < 1.1, call.body["finalizing"]) for call in harness.calls_to("finalize")] == [(True, True)] * 2
         await harness.kube.change("vpcs", "a", "one", metadata={"labels": {"done": "1"}})
         await asyncio.sleep(1)
         assert harness.stored() is None
@@ -253,7 +246,7 @@ async def test_finalize_is_called_again_after_true_while_another_finalizer_holds
         await harness.kube.change("vpcs", "a", "one", metadata={"labels": {"done": "2"}})
         await asyncio.sleep(1)
         assert len(harness.calls_to("finalize")) == before + 1
-    assert before >= 2
+    assert before >= 2  # the removal of the finalizer has already caused a second call
     assert harness.calls_to("sync") == []
 
 
@@ -271,7 +264,7 @@ async def test_a_deleting_object_never_gets_the_finalizer_but_is_finalized():
 
 async def test_an_object_whose_labels_stop_matching_is_finalized():
     """metacontroller.md §1.1, §3.7: only while it has the finalizer. Afterwards the controller ignores it."""
-    harness = MetacontrollerHarness(composite(parent={"labelSelector": {"matchLabels": {"managed": "yes"}}}))
+    harness = MetacontrollerHarness(composite(parent=ONLY_MANAGED))
     await harness.kube.put("vpcs", vpc(metadata={"labels": {"managed": "yes"}}))
     await harness.kube.put("vpcs", vpc("unselected"))
 
@@ -289,13 +282,13 @@ async def test_an_object_whose_labels_stop_matching_is_finalized():
         await asyncio.sleep(1)
     assert len(harness.calls) == calls
     assert len(harness.calls_to("finalize")) == 1
-    assert harness.calls_to("finalize")[0][1]["finalizing"] is True
+    assert harness.calls_to("finalize")[0].body["finalizing"] is True
     assert not harness.calls_to("sync", "unselected")
 
 
 async def test_labels_that_changed_in_the_queue_are_read_when_its_turn_comes():
     """metacontroller.md §3.3 step 1: an object that no longer matches gets neither a finalizer nor a call."""
-    harness = MetacontrollerHarness(composite(parent={"labelSelector": {"matchLabels": {"managed": "yes"}}}), workers=1)
+    harness = MetacontrollerHarness(composite(parent=ONLY_MANAGED), workers=1)
     for name in ("one", "two"):
         await harness.kube.put("vpcs", vpc(name, metadata={"labels": {"managed": "yes"}}))
 
@@ -309,14 +302,12 @@ async def test_labels_that_changed_in_the_queue_are_read_when_its_turn_comes():
         await harness.kube.change("vpcs", "a", "two", metadata={"labels": {}})
         await asyncio.sleep(60)
     assert "finalizers" not in harness.stored(name="two")["metadata"]
-    assert {body["parent"]["metadata"]["name"] for _, _, body in harness.calls} == {"one"}
+    assert {call.body["parent"]["metadata"]["name"] for call in harness.calls} == {"one"}
 
 
 async def test_an_unselected_object_only_loses_our_finalizer_when_nobody_finalizes():
     """metacontroller.md §3.3 step 2: the selector is checked again after the finalizer was removed."""
-    harness = MetacontrollerHarness(
-        composite(hooks=("sync",), parent={"labelSelector": {"matchLabels": {"managed": "yes"}}})
-    )
+    harness = MetacontrollerHarness(composite(hooks=("sync",), parent=ONLY_MANAGED))
     await harness.kube.put("vpcs", vpc(metadata={"finalizers": [FINALIZER]}))
     async with harness.running():
         await asyncio.sleep(1)
@@ -336,10 +327,10 @@ async def test_the_status_after_finalizing_has_the_latest_generation():
             await harness.kube.change("vpcs", "a", "one", spec={"size": 2})
         return ACTIVE_RESPONSE | {"finalized": True}
 
-    async def before(path):  # runs before each PUT
+    async def before_put(path):
         written.append((path.rpartition("/")[2], harness.stored()["metadata"]["generation"]))
 
-    harness.hook, harness.kube.before_put = hook, before
+    harness.hook, harness.kube.before_put = hook, before_put
     async with harness.running():
         await asyncio.sleep(1)
     assert written == [("one", 2), ("status", 2)]  # the PUTs of finalizer and status, each with the generation
@@ -363,8 +354,7 @@ async def test_finalized_from_sync_removes_the_finalizer_and_the_next_sync_adds_
 
 async def test_without_a_finalize_hook_our_old_finalizer_is_dropped():
     """metacontroller.md §3.7: in the next sync."""
-    harness = MetacontrollerHarness(composite(hooks=("sync",)))
-    await harness.kube.put("vpcs", vpc(metadata={"finalizers": [FINALIZER, "example.com/other"]}))
+    harness = await sync_only_harness(vpc(metadata={"finalizers": [FINALIZER, "example.com/other"]}))
     async with harness.running():
         await asyncio.sleep(1)
     assert harness.stored()["metadata"]["finalizers"] == ["example.com/other"]
@@ -382,8 +372,7 @@ async def test_without_a_finalize_hook_a_deleting_parent_is_synced():
 
 
 async def test_a_parent_that_vanished_causes_no_call():
-    harness = MetacontrollerHarness(composite(hooks=("sync",)))
-    await harness.kube.put("vpcs", vpc())
+    harness = await sync_only_harness(vpc())
     async with harness.running():
         await asyncio.sleep(1)
         calls = len(harness.calls)
@@ -395,8 +384,7 @@ async def test_a_parent_that_vanished_causes_no_call():
 
 async def test_any_change_of_the_parent_causes_a_call():
     """metacontroller.md §3.1: status written by anyone, labels, annotations, finalizers."""
-    harness = MetacontrollerHarness(composite(hooks=("sync",)))
-    await harness.kube.put("vpcs", vpc())
+    harness = await sync_only_harness(vpc())
     async with harness.running():
         await asyncio.sleep(1)
         for part in ({"labels": {"a": "b"}}, {"annotations": {"a": "b"}}, {"finalizers": ["x.y/z"]}):
@@ -422,8 +410,7 @@ async def test_with_ignore_status_changes_only_other_changes_cause_a_call():
 
 
 async def test_one_parent_is_never_synced_twice_at_once_and_events_coalesce():
-    harness = MetacontrollerHarness(composite(hooks=("sync",)))
-    await harness.kube.put("vpcs", vpc())
+    harness = await sync_only_harness(vpc())
     running = []
 
     async def hook(hook_name, body):
@@ -439,7 +426,7 @@ async def test_one_parent_is_never_synced_twice_at_once_and_events_coalesce():
             await asyncio.sleep(0.5)
             await harness.kube.change("vpcs", "a", "one", metadata={"labels": {"n": str(n)}})
         await asyncio.sleep(30)
-    assert [round(at) for at, _ in harness.calls_to("sync")] == [0, 5, 10]  # all changes cause one call
+    assert [round(call.at) for call in harness.calls_to("sync")] == [0, 5, 10]  # start, all changes, status write
     assert harness.sync_requests()[1]["parent"]["metadata"]["labels"] == {"n": "7"}
 
 
@@ -457,5 +444,5 @@ async def test_workers_bound_the_calls_of_a_controller():
     harness.hook = hook
     async with harness.running():
         await asyncio.sleep(25)
-        assert [round(at) for at, _, _ in harness.calls] == [0] * 4 + [10] * 4 + [20] * 4  # 2 controllers, 2 workers
+        assert [round(call.at) for call in harness.calls] == [0] * 4 + [10] * 4 + [20] * 4  # 2 controllers, 2 workers
         assert harness.metacontroller.calls == {("vpcs", "sync"): 6, ("subnets", "sync"): 6}

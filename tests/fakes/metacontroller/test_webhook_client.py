@@ -1,21 +1,28 @@
-"""Webhook calls (metacontroller.md §2.1, §2.4-2.6): valid responses, and the effects of failures."""
+"""Webhook calls (metacontroller.md §2.1, §2.4-2.6): valid responses, and the effects of failures.
+
+`vpc()` is the object `one` in the Namespace `a`, which `harness.stored()` reads. Times are in seconds.
+"""
 
 from __future__ import annotations
 
 import asyncio
 
 import pytest
-from starlette.responses import Response
+from starlette.responses import Response, StreamingResponse
 
 from hooks.fakes.metacontroller.errors import UnsupportedError, WebhookError
 from hooks.fakes.metacontroller.reply import parse_composite_reply, parse_customize_reply
-from tests.fakes.metacontroller.harness import ACTIVE_RESPONSE, MetacontrollerHarness, composite, now, vpc
+from tests.fakes.metacontroller.harness import (
+    ACTIVE_RESPONSE,
+    now,
+    sync_only_harness,
+    vpc,
+)
 
 
 async def harness_with_responses(*responses, **options):
     """Returns a harness with one object. The webhook gives these responses, and repeats the last one."""
-    harness = MetacontrollerHarness(composite(hooks=("sync",)), **options)
-    await harness.kube.put("vpcs", vpc())
+    harness = await sync_only_harness(vpc(), **options)
     waiting = list(responses)
 
     async def hook(hook_name, body):
@@ -26,7 +33,7 @@ async def harness_with_responses(*responses, **options):
 
 
 def sync_times(harness):
-    return [round(at, 3) for at, _ in harness.calls_to("sync")]
+    return [round(call.at, 3) for call in harness.calls_to("sync")]
 
 
 @pytest.mark.parametrize("code", [201, 202, 204, 304, 400, 404, 412, 500, 503])
@@ -59,13 +66,13 @@ async def test_a_redirect_is_followed():
     )
     async with harness.running():
         await asyncio.sleep(1)
-    assert [hook_name for _, hook_name, _ in harness.calls[:2]] == ["sync", "elsewhere"]
-    assert harness.calls[0][2] == harness.calls[1][2]
+    assert [call.hook for call in harness.calls[:2]] == ["sync", "elsewhere"]
+    assert harness.calls[0].body == harness.calls[1].body
     assert harness.stored()["status"]["phase"] == "Active"
 
 
 @pytest.mark.parametrize(
-    ("header", "second"),
+    ("header", "retry_at"),
     [
         ("3", 3),
         ("Wed, 01 Jul 2026 08:00:07 GMT", 7),  # the virtual clock starts at 08:00:00
@@ -77,13 +84,13 @@ async def test_a_redirect_is_followed():
         (None, 0),
     ],
 )
-async def test_429_is_retried_after_the_time_in_retry_after(header, second):
+async def test_429_is_retried_after_the_time_in_retry_after(header, retry_at):
     """metacontroller.md §2.6: an integer or a date; other values mean at once. No Event, and nothing is written."""
     throttled = Response(b"{}", 429, {} if header is None else {"Retry-After": header})
     harness = await harness_with_responses(throttled, ACTIVE_RESPONSE)
     async with harness.running():
         await asyncio.sleep(20)
-    assert sync_times(harness)[:2] == [0, second]
+    assert sync_times(harness)[:2] == [0, retry_at]
     assert harness.events() == []
 
 
@@ -126,7 +133,7 @@ async def test_resync_after_seconds_comes_as_asked():
     harness = await harness_with_responses(
         ACTIVE_RESPONSE | {"resyncAfterSeconds": 2.5}, ACTIVE_RESPONSE | {"resyncAfterSeconds": -1}
     )
-    harness.kube.objects["vpcs", "a", "one"]["status"] = ACTIVE_RESPONSE["status"] | {"observedGeneration": 1}
+    harness.stored()["status"] = ACTIVE_RESPONSE["status"] | {"observedGeneration": 1}  # so no status write follows
     async with harness.running():
         await asyncio.sleep(60)
     assert sync_times(harness) == [0, 2.5]
@@ -172,8 +179,8 @@ async def test_a_time_out_covers_the_whole_call_and_leaves_the_handler_running()
         await asyncio.sleep(19.9)  # just before the webhook's timeout of 20 s
         assert len(harness.calls) == 1
         await asyncio.sleep(40)
-    assert [round(at, 3) for at in sync_times(harness)][:2] == [0, 20.005]  # the timeout and the first backoff
-    assert (0, 30) in [(round(a), round(b)) for a, b in done]
+    assert sync_times(harness)[:2] == [0, 20.005]  # the timeout and the first backoff
+    assert (0, 30) in [(round(start), round(end)) for start, end in done]
     assert "no answer from http://hooks/vpcs/sync in 20 s" in harness.events()[0]["message"]
 
 
@@ -184,8 +191,6 @@ async def test_a_slow_body_is_cut_off_by_the_same_timeout():
         for part in (b'{"status"', b": {}", b', "children": []', b"}"):
             await asyncio.sleep(6)  # 24 s for all parts; the timeout is 20 s
             yield part
-
-    from starlette.responses import StreamingResponse
 
     harness = await harness_with_responses(StreamingResponse(slowly()), ACTIVE_RESPONSE)
     async with harness.running():

@@ -15,17 +15,17 @@ from tests.support.manifests import ref
 from tests.support.types import Object
 
 SHOP = ref("shop")
-"""A reference to the test object of another kind. All test objects have this name."""
+"""A reference to the subject of another kind, which has this name unless its `KindData.name` differs."""
 SECOND, ELSEWHERE = ref("second"), ref("elsewhere")
-"""Copies of that subject, which tests create when a value names them. `elsewhere` belongs to another tenant."""
+"""References to copies of that subject, which tests create on demand. `elsewhere` belongs to another tenant."""
 IN_PROJECT = {"tenant": "ARU-000001", "region": "ITBG-Bergamo", "projectReference": SHOP}
 TAGS = (["blue-tag", "green-tag"], ["green-tag"])  # two new values for an edit of the tags
-LOWER_CASE_REGION = {"metadata": {"location": {"value": "itbg-bergamo"}}}
-CONSOLE_TAGS = {"metadata": {"tags": ["console"]}}
+LOWER_CASE_REGION = {"metadata": {"location": {"value": "itbg-bergamo"}}}  # a change in the cloud
+CONSOLE_TAGS = {"metadata": {"tags": ["console"]}}  # a change in the cloud
 
 
 class InvalidValue(NamedTuple):
-    """A value that is rejected before creation: with which reason of the phase, and with which text in the message."""
+    """A value that is rejected before creation, with the reason of the failure and a part of its message."""
 
     value: Any
     reason: str
@@ -48,7 +48,7 @@ class ImmutableValues(NamedTuple):
 
 
 UNKNOWN_REGION = ImmutableValues(rejected_by_cloud("ITBG-Other", "Location Value: ITBG-Other not found"))
-OTHER_TENANT = rejected_by_rule(ELSEWHERE, "TenantMustMatchProject")
+OTHER_TENANT = rejected_by_rule(ELSEWHERE, "TenantMustMatchProject")  # for a projectReference
 
 
 @dataclass(frozen=True)
@@ -69,29 +69,29 @@ class KindData:
     put: Callable[[Object], Object] | None = None
     """Returns the properties of the PUT for a spec, including `console_properties`. None if the API has no PUT."""
     put_has_region: bool = False
-    put_repeats: tuple[str, ...] = ()
+    put_copies_from_create: tuple[str, ...] = ()
     """Further properties of a PUT, which must be as in the create."""
     console_properties: Object = field(default_factory=dict)
     """Properties that somebody may set in the console, and that a PUT must keep."""
     non_default_values: Mapping[str, Object] = field(default_factory=dict)
     """For each optional field but tags, region and references: a change in the cloud away from its default."""
     paired: tuple[str, ...] = ()
-    """Optional fields that the schema lets nobody add or remove alone."""
-    never_hidden: tuple[str, ...] = ()
-    """Properties without which the operator sends no PUT, or one with other members."""
+    """Optional fields that the schema allows to be added or removed only together with another field."""
+    required_for_put: tuple[str, ...] = ()
+    """Properties that the cloud must show. Without them, the operator sends no PUT, or a PUT with other members."""
     extra_resources: int = 0
     """How many resources the cloud makes with this one."""
     read_properties: tuple[str, ...] = ()
     """For a kind without PUT: the properties that the operator reads."""
-    flags: tuple[str, ...] = ()
+    flags_from_spec: tuple[str, ...] = ()
     """Flags of the create that the spec sets. The operator must send all others as false."""
     ready_state: str | None = "Active"
     """The final state of an unused resource. None if the API shows no state."""
     in_path: tuple[str, ...] = ("projectReference",)
     """The references that are part of the resource's URL."""
     columns: tuple[tuple[str, str, int], ...] = ()
-    """The kind's own columns of `kubectl get`: name, path and priority."""
-    name: str = "shop"
+    """The kind's own columns of `kubectl get`: name, JSONPath and priority. Priority 1 needs `-o wide`."""
+    name: str = "shop"  # of the subject
     separate_objects: Mapping[str, Object] = field(default_factory=dict)
     """References that name a separate test object, with the changes of its spec. None removes a field."""
     unreferenced_needs: tuple[Object, ...] = ()

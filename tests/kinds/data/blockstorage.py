@@ -10,7 +10,7 @@ from tests.kinds.data import (
     rejected_by_rule,
 )
 
-DATA = KindData(  # the class explains each field
+DATA = KindData(  # __init__.py explains the fields and the imported constants
     plural="blockstorages",
     spec={
         **IN_PROJECT,
@@ -46,7 +46,7 @@ DATA = KindData(  # the class explains each field
         "image": {"properties": {"image": "alma9"}},
         "billingPeriod": {"properties": {"billingPeriod": "Month"}},
     },
-    flags=("bootable",),
+    flags_from_spec=("bootable",),
     ready_state="NotUsed",
     columns=(("Size", ".status.sizeGB", 0), ("Used By", ".status.usedBy", 1)),  # name, JSONPath, priority
 )

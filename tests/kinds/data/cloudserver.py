@@ -13,7 +13,7 @@ from tests.kinds.data import (
 from tests.support.manifests import ref
 
 NEXT, THIRD = ref("next"), ref("third")  # spare objects that the tests create for edits
-DATA = KindData(  # the class explains each field
+DATA = KindData(  # __init__.py explains the fields and the imported constants
     plural="cloudservers",
     spec={
         **IN_PROJECT,
@@ -35,6 +35,7 @@ DATA = KindData(  # the class explains each field
         "flavorName": ImmutableValues(rejected_by_cloud("CSO9A9", "Product not found in catalog"), valid="CSO2A4"),
         "vpcReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "VPCMustMatchAllSubnets")),
         "keyPairReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchKeyPair"), valid=SECOND),
+        # The tests create `plain`, a volume that is not bootable.
         "bootVolumeReference": ImmutableValues(rejected_by_rule(ref("plain"), "BootVolumeMustBeBootable"), SECOND),
         "userData": ImmutableValues(),
         "userDataFrom.secretKeyRef": ImmutableValues(),

@@ -19,7 +19,7 @@ RULE = {
     "vpcReference": ref("shop"),
 }
 
-DATA = KindData(  # the class explains each field
+DATA = KindData(  # __init__.py explains the fields and the imported constants
     plural="containerregistries",
     spec={
         **IN_PROJECT,
@@ -47,6 +47,7 @@ DATA = KindData(  # the class explains each field
         "subnetReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchSubnet"), valid=SECOND),
         "securityGroupReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchSecurityGroup"), SECOND),
         "elasticIPReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchElasticIP"), valid=SECOND),
+        # The tests create `second`, a bootable volume, and `plain`, which is not bootable.
         "volumeReference": ImmutableValues(rejected_by_rule(SECOND, "VolumeMustNotBeBootable"), valid=ref("plain")),
     },
     edits={"tags": TAGS, "billingPeriod": ("Month", "Year")},
@@ -55,7 +56,7 @@ DATA = KindData(  # the class explains each field
     recreated=False,
     put=lambda spec: {"billingPlan": {"billingPeriod": spec.get("billingPeriod", "Hour")}},
     put_has_region=True,
-    put_repeats=("publicIp",),
+    put_copies_from_create=("publicIp",),
     non_default_values={
         "size": {"properties": {"size": "Medium"}},
         "billingPeriod": {"properties": {"billingPlan": {"billingPeriod": "Month"}}},

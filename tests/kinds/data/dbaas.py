@@ -30,7 +30,7 @@ def put_properties(spec: Object) -> Object:
     }
 
 
-DATA = KindData(  # the class explains each field
+DATA = KindData(  # __init__.py explains the fields and the imported constants
     plural="dbaases",
     spec={
         **IN_PROJECT,
@@ -66,13 +66,14 @@ DATA = KindData(  # the class explains each field
         "autoscaling.freeGB": (3, 4),
         "autoscaling.stepGB": (10, 20),
     },
+    # A larger size is no drift either, because spec.sizeGB is a minimum.
     other_spelling={"properties": {"dataCenter": "itbg-1", "storage": {"sizeGb": 45}}, **LOWER_CASE_REGION},
-    drift=({"properties": {"autoscaling": {"status": "Disabled"}}}, "PUT"),  # a change, and the reaction
+    drift=({"properties": {"autoscaling": {"status": "Disabled"}}}, "PUT"),  # a change in the cloud, and the reaction
     recreated=False,
     put=put_properties,
     put_has_region=True,
-    never_hidden=("billingPlan", "storage"),
-    put_repeats=("networking",),
+    required_for_put=("billingPlan", "storage"),
+    put_copies_from_create=("networking",),
     non_default_values={
         "zone": {"properties": {"dataCenter": "ITBG-3"}},
         "sizeGB": {"properties": {"storage": {"sizeGb": 7}}},

@@ -9,7 +9,7 @@ from tests.kinds.data import (
     rejected_by_rule,
 )
 
-DATA = KindData(  # the class explains each field
+DATA = KindData(  # __init__.py explains the fields and the imported constants
     plural="dbaasbackups",
     spec={**IN_PROJECT, "tags": ["nightly"], "databaseReference": SHOP, "dbaasReference": SHOP, "zone": "ITBG-1"},
     immutable={

@@ -1,6 +1,6 @@
 from tests.kinds.data import SECOND, SHOP, ImmutableValues, KindData
 
-DATA = KindData(  # the class explains each field
+DATA = KindData(  # __init__.py explains the fields and the imported constants
     plural="dbaasgrants",
     spec={
         "tenant": "ARU-000001",

@@ -51,7 +51,7 @@ def put_properties(given: Object) -> Object:
     }
 
 
-DATA = KindData(  # the class explains each field
+DATA = KindData(  # __init__.py explains the fields and the imported constants
     plural="kaases",
     spec=SPEC,
     immutable={
@@ -75,11 +75,12 @@ DATA = KindData(  # the class explains each field
         "apiServer.private": (True, False),
     },
     other_spelling={"properties": {"kubernetesVersion": {"value": "v1.32.3"}}, **LOWER_CASE_REGION},
+    # The change makes the cloud lose the allowed ranges of the API server, and the operator reacts with a PUT.
     drift=({"properties": {"kubernetesVersion": {"value": "1.32.3"}, "apiServerAccessProfile": {"x": 1}}}, "PUT"),
     recreated=False,
     put=put_properties,
     put_has_region=True,
-    never_hidden=("nodePools",),
+    required_for_put=("nodePools",),
     non_default_values={
         "podCIDR": {"properties": {"podcidr": {"address": "10.9.0.0/16"}}},
         "highAvailability": {"properties": {"ha": True}},

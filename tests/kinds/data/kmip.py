@@ -1,6 +1,6 @@
 from tests.kinds.data import ELSEWHERE, OTHER_TENANT, SECOND, SHOP, ImmutableValues, KindData, rejected_by_rule
 
-DATA = KindData(  # the class explains each field
+DATA = KindData(  # __init__.py explains the fields and the imported constants
     plural="kmips",
     spec={"tenant": "ARU-000001", "projectReference": SHOP, "kmsReference": SHOP},
     immutable={

@@ -10,7 +10,7 @@ from tests.kinds.data import (
     KindData,
 )
 
-DATA = KindData(  # the class explains each field
+DATA = KindData(  # __init__.py explains the fields and the imported constants
     plural="kmses",
     spec={**IN_PROJECT, "tags": ["keys"], "billingPeriod": "Hour"},
     immutable={
@@ -19,7 +19,7 @@ DATA = KindData(  # the class explains each field
     },
     edits={"tags": TAGS, "billingPeriod": ("Month", "Year")},
     other_spelling=LOWER_CASE_REGION,
-    drift=(CONSOLE_TAGS, "PUT"),  # a change, and the reaction
+    drift=(CONSOLE_TAGS, "PUT"),  # a change in the cloud, and the reaction
     recreated=False,
     put=lambda spec: {"billingPeriod": spec.get("billingPeriod", "Hour")},
     put_has_region=True,

@@ -12,7 +12,7 @@ from tests.kinds.data import (
 
 UNTIL = "2099-12-31T00:00:00Z"
 
-DATA = KindData(  # the class explains each field
+DATA = KindData(  # __init__.py explains the fields and the imported constants
     plural="scheduledjobs",
     spec={
         **IN_PROJECT,
@@ -33,7 +33,7 @@ DATA = KindData(  # the class explains each field
     },
     edits={"tags": TAGS, "enabled": (False, True)},
     other_spelling={"properties": {"executeUntil": "2099-12-31T01:00:00.000+01:00"}},
-    drift=({"properties": {"enabled": False}}, "PUT"),  # a change, and the reaction
+    drift=({"properties": {"enabled": False}}, "PUT"),  # a change in the cloud, and the reaction
     recreated=True,
     put=lambda spec: {
         "enabled": spec.get("enabled", True),
@@ -42,8 +42,8 @@ DATA = KindData(  # the class explains each field
         "executeUntil": UNTIL,
     },
     put_has_region=True,
-    put_repeats=("steps",),
-    flags=("enabled",),
+    put_copies_from_create=("steps",),
+    flags_from_spec=("enabled",),
     paired=("cron", "until", "at"),
     non_default_values={"enabled": {"state": "Disabled", "properties": {"enabled": False}}},
     columns=(  # name, JSONPath, priority

@@ -12,7 +12,7 @@ from tests.kinds.data import (
     rejected_by_rule,
 )
 
-DATA = KindData(  # the class explains each field
+DATA = KindData(  # __init__.py explains the fields and the imported constants
     plural="securitygroups",
     spec={**IN_PROJECT, "tags": ["firewall", "front-end"], "vpcReference": SHOP},
     immutable={
@@ -22,7 +22,7 @@ DATA = KindData(  # the class explains each field
     },
     edits={"tags": TAGS},
     other_spelling=LOWER_CASE_REGION,
-    drift=(CONSOLE_TAGS, "PUT"),  # a change, and the reaction
+    drift=(CONSOLE_TAGS, "PUT"),  # a change in the cloud, and the reaction
     recreated=True,
     put=lambda _: {"default": True},
     console_properties={"default": True},

@@ -10,7 +10,7 @@ from tests.kinds.data import (
     rejected_by_rule,
 )
 
-DATA = KindData(  # the class explains each field
+DATA = KindData(  # __init__.py explains the fields and the imported constants
     plural="securityrules",
     name="egress-shop",
     spec={
@@ -48,8 +48,8 @@ DATA = KindData(  # the class explains each field
     drift=({"properties": {"protocol": "UDP"}}, "spec.protocol"),  # a change, and a part of the message
     recreated=True,
     put=lambda _: {"target": {"kind": "IP", "value": "0.0.0.0/0"}},
-    put_repeats=("direction", "protocol", "port"),
-    never_hidden=("target", "direction", "protocol", "port"),
+    put_copies_from_create=("direction", "protocol", "port"),
+    required_for_put=("target", "direction", "protocol", "port"),
     non_default_values={"port": {"properties": {"port": "8000-8100"}}},
     in_path=("projectReference", "vpcReference", "securityGroupReference"),
     columns=(  # name, JSONPath, priority

@@ -15,7 +15,7 @@ DHCP = {
     "routes": [{"address": "192.168.1.0/28", "gateway": "192.168.1.1"}],
     "dns": ["192.168.1.53"],
 }
-DATA = KindData(  # the class explains each field
+DATA = KindData(  # __init__.py explains the fields and the imported constants
     plural="subnets",
     spec={
         **IN_PROJECT,

@@ -1,6 +1,8 @@
 from tests.kinds.data import (
+    CONSOLE_TAGS,
     ELSEWHERE,
     IN_PROJECT,
+    LOWER_CASE_REGION,
     OTHER_TENANT,
     SECOND,
     SHOP,
@@ -11,7 +13,7 @@ from tests.kinds.data import (
 )
 from tests.support.manifests import ref
 
-DATA = KindData(  # the class explains each field
+DATA = KindData(  # __init__.py explains the fields and the imported constants
     plural="volumerestores",
     spec={**IN_PROJECT, "tags": ["undo", "of-the-shop"], "backupReference": SHOP, "volumeReference": ref("scratch")},
     separate_objects={"volumeReference": {"bootable": None, "image": None}},
@@ -22,8 +24,8 @@ DATA = KindData(  # the class explains each field
         "volumeReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchVolume")),
     },
     edits={"tags": TAGS},
-    other_spelling={"metadata": {"location": {"value": "itbg-bergamo"}}},
-    drift=({"metadata": {"tags": ["console"]}}, "PUT"),  # a change, and the reaction
+    other_spelling=LOWER_CASE_REGION,
+    drift=(CONSOLE_TAGS, "PUT"),  # a change in the cloud, and the reaction
     recreated=False,
     put=lambda _: {},
     put_has_region=True,

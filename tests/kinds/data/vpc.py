@@ -10,13 +10,13 @@ from tests.kinds.data import (
     KindData,
 )
 
-DATA = KindData(  # the class explains each field
+DATA = KindData(  # __init__.py explains the fields and the imported constants
     plural="vpcs",
     spec={**IN_PROJECT, "tags": ["network", "backbone"]},
     immutable={"region": UNKNOWN_REGION, "projectReference": ImmutableValues(OTHER_TENANT, valid=SECOND)},
     edits={"tags": TAGS},
     other_spelling=LOWER_CASE_REGION,
-    drift=(CONSOLE_TAGS, "PUT"),  # a change, and the reaction
+    drift=(CONSOLE_TAGS, "PUT"),  # a change in the cloud, and the reaction
     recreated=True,
     put=lambda _: {"default": True, "preset": False},
     put_has_region=True,

@@ -12,7 +12,7 @@ from tests.kinds.data import (
 )
 from tests.support.manifests import ref
 
-DATA = KindData(  # the class explains each field
+DATA = KindData(  # __init__.py explains the fields and the imported constants
     plural="vpcpeerings",
     spec={**IN_PROJECT, "tags": ["backbone"], "vpcReference": SHOP, "remoteVpcReference": ref("remote")},
     separate_objects={"remoteVpcReference": {}},
@@ -23,7 +23,7 @@ DATA = KindData(  # the class explains each field
         "remoteVpcReference": ImmutableValues(valid=SECOND),
     },
     edits={"tags": TAGS},
-    drift=(CONSOLE_TAGS, "PUT"),  # a change, and the reaction
+    drift=(CONSOLE_TAGS, "PUT"),  # a change in the cloud, and the reaction
     recreated=True,
     put=lambda _: {},
     extra_resources=1,  # the reverse peering

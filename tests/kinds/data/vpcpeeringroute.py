@@ -11,7 +11,7 @@ from tests.kinds.data import (
 )
 from tests.support.manifests import ref
 
-DATA = KindData(  # the class explains each field
+DATA = KindData(  # __init__.py explains the fields and the imported constants
     plural="vpcpeeringroutes",
     spec={
         **IN_PROJECT,
@@ -39,7 +39,7 @@ DATA = KindData(  # the class explains each field
     recreated=True,
     put=lambda _: {},
     non_default_values={"billingPeriod": {"properties": {"billingPlan": {"billingPeriod": "Month"}}}},
-    extra_resources=1,
+    extra_resources=1,  # the reverse route
     in_path=("projectReference", "vpcReference", "peeringReference"),
     columns=(  # name, JSONPath, priority
         ("Peering", ".spec.peeringReference.name", 0),

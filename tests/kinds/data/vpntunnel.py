@@ -35,12 +35,12 @@ SPEC = {
 def put_properties(given: Object) -> Object:
     """Returns the properties of the PUT for `SPEC` with the `given` fields."""
     spec = SPEC | given
-    psk = {name: spec["psk"][name] for name in SITES} | {"secret": "***"}  # as the log of calls has it
+    psk = {name: spec["psk"][name] for name in SITES} | {"secret": "***"}  # the simulator's log hides it
     settings = {"peerClientPublicIp": spec["peerAddress"], "ike": spec["ike"], "esp": spec["esp"], "psk": psk}
     return {"vpnType": "Site-To-Site", "vpnClientProtocol": "ikev2", "vpnClientSettings": settings}
 
 
-DATA = KindData(  # the class explains each field
+DATA = KindData(  # __init__.py explains the fields and the imported constants
     plural="vpntunnels",
     spec=SPEC,
     separate_objects={"elasticIPReference": {}},
@@ -60,11 +60,11 @@ DATA = KindData(  # the class explains each field
         **dict.fromkeys(("psk.cloudSite", "psk.onPremSite", "psk.secretFrom.secretKeyRef"), ()),
     },
     other_spelling=LOWER_CASE_REGION,
-    drift=(CONSOLE_TAGS, "PUT"),  # a change, and the reaction
+    drift=(CONSOLE_TAGS, "PUT"),  # a change in the cloud, and the reaction
     recreated=True,
     put=put_properties,
     put_has_region=True,
     non_default_values={"billingPeriod": {"properties": {"billingPlan": {"billingPeriod": "Month"}}}},
-    extra_resources=1,
+    extra_resources=1,  # the tunnel's own subnet
     columns=(("Peer", ".spec.peerAddress", 0), ("Public IP", ".status.publicIP", 0)),  # name, JSONPath, priority
 )

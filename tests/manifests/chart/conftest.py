@@ -10,11 +10,11 @@ from hooks.aruba.model.catalog import Catalog
 
 @pytest.fixture(scope="session")
 def catalog() -> Catalog:
-    return discover(())
+    return discover(())  # only the core kinds, without any group
 
 
-ALWAYS_TESTED_MODES = ("token", "on", "approle", "upstream single")
-"""Installations that are tested with every change, the others only with `make sweep`."""
+ALWAYS_TESTED_MODES = ("token", "options on", "approle", "go chart")
+"""The keys of `rendering.MODES` that `make test` covers. The others run only in `make sweep`."""
 
 
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:

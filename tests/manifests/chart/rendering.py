@@ -16,7 +16,7 @@ import yaml
 from hooks.aruba.kinds import discover
 from tools.charts import CHART, NAMESPACE, Object, merge_values, render_chart
 
-NAME = "aruba-cloud-operator-hooks"
+HOOKS_NAME = "aruba-cloud-operator-hooks"  # of the Deployment and of most other objects
 PEM = "-----BEGIN CERTIFICATE-----\nMIIB\n-----END CERTIFICATE-----\n"
 
 
@@ -37,25 +37,25 @@ def base_with(path: str, value: Any) -> Object:
 
 
 IMAGE = {"image": {"repository": "registry.example/team/aruba"}}
-TOKEN = {"hookAuth": {"token": {"existingSecret": "hook-token"}}}  # Metacontroller sends it to the webhooks
-KEYS = {"config": {"existingSecret": "aruba-keys"}}  # the API key of Aruba Cloud
+HOOK_TOKEN = {"hookAuth": {"token": {"existingSecret": "hook-token"}}}  # Metacontroller sends it to the webhooks
+API_KEY = {"config": {"existingSecret": "aruba-keys"}}  # the API key of Aruba Cloud
 TLS = {"tls": {"existingSecret": "hooks-tls", "ca": PEM}}
-CLIENT = {"hookAuth": {"clientCertificate": {"existingSecret": "hook-client", "ca": {"configMap": "client-ca"}}}}
-BASE = merged(IMAGE, TOKEN, KEYS)
+CLIENT_CERT = {"hookAuth": {"clientCertificate": {"existingSecret": "hook-client", "ca": {"configMap": "client-ca"}}}}
+BASE = merged(IMAGE, HOOK_TOKEN, API_KEY)
 """The smallest set of values that the chart accepts."""
 
 
 def vault(**more: Any) -> Object:
     """Returns the values of an installation that reads its credentials from Vault."""
     settings = {"address": "https://vault.example:8200", **more}
-    return merged(IMAGE, TOKEN, {"config": {"auth": {"mode": "multi", "multi": {"vault": settings}}}})
+    return merged(IMAGE, HOOK_TOKEN, {"config": {"auth": {"mode": "multi", "multi": {"vault": settings}}}})
 
 
 ROLE_FROM = {
     "roleIdFrom": {"secretKeyRef": {"name": "vault-role", "key": "id"}},
     "roleSecretFrom": {"secretKeyRef": {"name": "vault-secret", "key": "secret"}},
 }
-OFF = {  # turns the optional objects off
+OPTIONS_OFF = {
     "crds": {"enabled": False},
     "compositeControllers": {"enabled": False},
     "rbac": {"create": False, "aggregate": False},
@@ -89,7 +89,7 @@ ON = {  # turns the optional settings on
     "serviceAccount": {"annotations": {"who": "hooks"}},
     "settings": {"rate-limit": 20, "body-limit": 67108864, "tenant-policy": "namespace", "listing-age": "10m"},
 }
-UPSTREAM_SINGLE = """
+GO_CHART_VALUES = """
 crds: {enabled: true}
 config:
   gateway: https://api.arubacloud.com
@@ -122,7 +122,7 @@ serviceAccount: {annotations: {}, automount: true, create: true, name: ""}
 vault: {enabled: false}
 """
 """A values file for the Go operator's chart (go-operator.md §3.5) with this operator's image."""
-UPSTREAM_MULTI = {  # "upstream" is the Go operator's chart, and "multi" its mode with Vault
+GO_CHART_VAULT_VALUES = {  # "multi" is that chart's mode with Vault
     "config": {
         "auth": {
             "mode": "multi",
@@ -134,25 +134,25 @@ UPSTREAM_MULTI = {  # "upstream" is the Go operator's chart, and "multi" its mod
 
 
 def _modes() -> dict[str, Object]:
-    upstream = merged(yaml.safe_load(UPSTREAM_SINGLE), TOKEN)
+    go_chart = merged(yaml.safe_load(GO_CHART_VALUES), HOOK_TOKEN)
     direct = {"config": {"auth": {"single": {"clientId": "cmp-key", "clientSecret": "not-a-secret"}}}}
     return {
         "token": BASE,
-        "keys in values": merged(IMAGE, TOKEN, direct),
-        "open": merged(IMAGE, KEYS, {"hookAuth": {"mode": "none"}}),  # without authentication of the callers
-        "approle": vault(roleId="role", roleSecret="secret"),
+        "keys in values": merged(IMAGE, HOOK_TOKEN, direct),
+        "no authentication": merged(IMAGE, API_KEY, {"hookAuth": {"mode": "none"}}),
+        "approle": vault(roleId="role", roleSecret="secret"),  # this and the next four differ in the login to Vault
         "approle from secrets": vault(**ROLE_FROM, kvPrefix="aruba", roleNamespace="platform"),
-        "approle existing": merged(vault(), KEYS),
+        "approle existing": merged(vault(), API_KEY),
         "kubernetes": vault(auth="kubernetes", role="aruba", ca={"configMap": "vault-ca"}),
         "token file": vault(auth="token", tokenFile="/vault/secrets/token", ca={"secret": "vault-ca", "key": "ca.pem"}),
         "tls": merged(BASE, TLS),
-        "client certificate": merged(IMAGE, KEYS, TLS, CLIENT),
-        "all trust": merged(BASE, TLS, CLIENT, {"hookAuth": {"edition": 2}}),  # token, TLS and client certificate
+        "client certificate": merged(IMAGE, API_KEY, TLS, CLIENT_CERT),
+        "token and client certificate": merged(BASE, TLS, CLIENT_CERT, {"hookAuth": {"edition": 2}}),
         "existing config": merged(BASE, {"config": {"existingConfigMap": "aruba-config"}}),
-        "off": merged(BASE, OFF),
-        "on": merged(BASE, TLS, CLIENT, ON),
-        "upstream single": upstream,
-        "upstream multi": merged(upstream, UPSTREAM_MULTI),
+        "options off": merged(BASE, OPTIONS_OFF),
+        "options on": merged(BASE, TLS, CLIENT_CERT, ON),
+        "go chart": go_chart,
+        "go chart with vault": merged(go_chart, GO_CHART_VAULT_VALUES),
         "groups": merged(BASE, {"kindGroups": list(discover().groups)}),
         "one replica": merged(BASE, {"controller": {"replicas": 1}}),
         "stopped": merged(BASE, {"controller": {"replicas": 0}}),

@@ -12,13 +12,12 @@ from hooks.aruba.engine.read.status import ADOPTED, CREATED, Origin
 from hooks.aruba.engine.read.tenancy import ALLOWED_TENANTS
 from hooks.aruba.model.annotations import DELETE_POLICY, PROTECTION, USED_BY
 from hooks.common.kube_types.object_meta import ObjectMeta
-from tests.manifests.chart.rendering import MODES, NAME, of_kind, only, render
+from tests.manifests.chart.rendering import HOOKS_NAME, MODES, of_kind, only, render
 from tools.charts import NAMESPACE
 
 PROTECTED, TENANTS = "deletion-protection.arubacloud.com", "tenants.arubacloud.com"
 IN_USE, CASCADE = "in-use.arubacloud.com", "cascade-orphan.arubacloud.com"
 NAMES = "names.arubacloud.com"
-KEY = PROTECTION  # the annotation deletion-protection
 WEB = "CloudServer shop-app/web1"  # a value of the annotation USED_BY
 
 
@@ -26,17 +25,17 @@ class Policy:
     """Evaluates a policy like the API server: conditions, then variables, then validations."""
 
     def __init__(self, name: str) -> None:
-        self.spec = only("ValidatingAdmissionPolicy", render(MODES["on"]), name)["spec"]
+        self.spec = only("ValidatingAdmissionPolicy", render(MODES["options on"]), name)["spec"]
 
     def rejection(
         self,
-        old: Any,
-        new: Any,
-        namespace_annotations: dict[str, str],
+        old: Any = None,
+        new: Any = None,
+        namespace_annotations: dict[str, str] | None = None,
         username: str = "jane",
         options: dict[str, Any] | None = None,
     ) -> str | None:
-        """Returns the message of the rejection, or None. `new` is None in a DELETE, and `old` in a CREATE."""
+        """Returns the message of the rejection, or None. A DELETE has only `old`, and a CREATE has only `new`."""
         namespace = {
             "metadata": {"name": "team", **({"annotations": namespace_annotations} if namespace_annotations else {})}
         }
@@ -71,44 +70,43 @@ def cloud_object(
 @pytest.mark.parametrize("namespace_annotations", [None, "true", "false", "yes"])
 def test_the_policy_and_the_webhooks_protect_the_same_objects(own, namespace_annotations):
     """The object's annotation has priority over the Namespace's. An invalid value counts as protected."""
-    annotations = {} if own is None else {KEY: own}
-    inherited = {} if namespace_annotations is None else {KEY: namespace_annotations}
+    annotations = {} if own is None else {PROTECTION: own}
+    inherited = {} if namespace_annotations is None else {PROTECTION: namespace_annotations}
     meta = ObjectMeta.model_validate({"name": "net-a", "namespace": "team", "uid": "u", "annotations": annotations})
-    message = Policy(PROTECTED).rejection(cloud_object(annotations), None, inherited)
+    message = Policy(PROTECTED).rejection(cloud_object(annotations), namespace_annotations=inherited)
     assert (message is not None) == read_policies(meta, inherited, {}).protected
 
 
 def test_the_rejection_names_the_annotation_and_what_to_do():
-    assert Policy(PROTECTED).rejection(cloud_object({KEY: "true"}), None, {}) == (
-        f"net-a is protected by the annotation {KEY} on it: set {KEY}=false on the object to delete it"
+    assert Policy(PROTECTED).rejection(cloud_object({PROTECTION: "true"})) == (
+        f"net-a is protected by the annotation {PROTECTION} on it: set {PROTECTION}=false on the object to delete it"
     )
-    assert "on its Namespace" in str(Policy(PROTECTED).rejection(cloud_object(), None, {KEY: "true"}))
+    assert "on its Namespace" in str(
+        Policy(PROTECTED).rejection(cloud_object(), namespace_annotations={PROTECTION: "true"})
+    )
 
 
 def test_objects_in_deletion_are_not_rejected():
-    assert (
-        Policy(PROTECTED).rejection(cloud_object({KEY: "true"}, deletionTimestamp="2026-01-01T00:00:00Z"), None, {})
-        is None
-    )
+    deleting = cloud_object({PROTECTION: "true"}, deletionTimestamp="2026-01-01T00:00:00Z")
+    assert Policy(PROTECTED).rejection(deleting) is None
 
 
 @pytest.mark.parametrize(("uid", "rejected"), [("its-uid", False), ("copied-uid", True)])
 def test_the_old_object_of_a_rename_can_be_pruned(uid, rejected):
-    old = cloud_object({KEY: "true", "arubacloud.com/handed-over": f"shop/new {uid}"}, uid="its-uid")
-    assert bool(Policy(PROTECTED).rejection(old, None, {})) is rejected
+    """The annotation names the new object and the old object's UID, so a copy of the annotation has no effect."""
+    old = cloud_object({PROTECTION: "true", "arubacloud.com/handed-over": f"shop/new {uid}"}, uid="its-uid")
+    assert bool(Policy(PROTECTED).rejection(old)) is rejected
 
 
 def test_the_rejection_for_an_object_in_use_names_its_user_and_the_alternative():
-    message = Policy(IN_USE).rejection(cloud_object({USED_BY: WEB}), None, {})
+    message = Policy(IN_USE).rejection(cloud_object({USED_BY: WEB}))
     assert message == (
         f"net-a is in use by {WEB}: first delete the user, or remove the reference from its spec. To delete only the "
         f"object and keep the cloud resource, set {DELETE_POLICY}=orphan on it"
     )
-    assert Policy(IN_USE).rejection(cloud_object(), None, {}) is None
-    assert (
-        Policy(IN_USE).rejection(cloud_object({USED_BY: WEB}, deletionTimestamp="2026-01-01T00:00:00Z"), None, {})
-        is None
-    )
+    assert Policy(IN_USE).rejection(cloud_object()) is None
+    deleting = cloud_object({USED_BY: WEB}, deletionTimestamp="2026-01-01T00:00:00Z")
+    assert Policy(IN_USE).rejection(deleting) is None
 
 
 @pytest.mark.parametrize(
@@ -117,13 +115,13 @@ def test_the_rejection_for_an_object_in_use_names_its_user_and_the_alternative()
         "system:kube-controller-manager",
         "system:serviceaccount:kube-system:namespace-controller",
         "system:serviceaccount:kube-system:generic-garbage-collector",
-        f"system:serviceaccount:{NAMESPACE}:{NAME}",
+        f"system:serviceaccount:{NAMESPACE}:{HOOKS_NAME}",
     ],
 )
 def test_controllers_that_delete_whole_hierarchies_may_delete_objects_in_use(username):
-    """Namespaces, Projects and Kubernetes' owners delete the users too."""
-    assert Policy(IN_USE).rejection(cloud_object({USED_BY: WEB}), None, {}, username) is None
-    assert Policy(IN_USE).rejection(cloud_object({USED_BY: WEB}), None, {}, f"{username}-2") is not None
+    """The deletion of a Namespace, a Project or an owner also deletes the objects that use this object."""
+    assert Policy(IN_USE).rejection(cloud_object({USED_BY: WEB}), username=username) is None
+    assert Policy(IN_USE).rejection(cloud_object({USED_BY: WEB}), username=f"{username}-2") is not None
 
 
 @pytest.mark.parametrize("own", [None, "delete", "orphan", "wrong"])
@@ -137,7 +135,8 @@ def test_an_object_in_use_can_be_deleted_if_its_resource_stays(own, namespace_an
     is_kept = keeps_resource(
         read_policies(meta, inherited, {}), Origin.ADOPTED if origin == ADOPTED else Origin.CREATED
     )
-    message = Policy(IN_USE).rejection(cloud_object(annotations) | {"status": {"origin": origin}}, None, inherited)
+    item = cloud_object(annotations) | {"status": {"origin": origin}}
+    message = Policy(IN_USE).rejection(item, namespace_annotations=inherited)
     assert (message is None) == is_kept
 
 
@@ -153,7 +152,7 @@ def test_an_object_in_use_can_be_deleted_if_its_resource_stays(own, namespace_an
 )
 def test_cascade_orphan_is_rejected_and_names_the_annotation(options, allowed):
     """Otherwise all children would be deleted, although the user asked to keep them."""
-    message = Policy(CASCADE).rejection(cloud_object(), None, {}, options=options)
+    message = Policy(CASCADE).rejection(cloud_object(), options=options)
     assert (message is None) == allowed
     assert allowed or f"set {DELETE_POLICY}=orphan on it" in str(message)
 
@@ -172,25 +171,22 @@ def test_cascade_orphan_is_rejected_and_names_the_annotation(options, allowed):
     ],
 )
 def test_a_namespace_allows_only_its_tenants(listed, tenant, allowed):
-    message = Policy(TENANTS).rejection(
-        None, cloud_object(tenant=tenant), {} if listed is None else {ALLOWED_TENANTS: listed}
-    )
+    annotations = {} if listed is None else {ALLOWED_TENANTS: listed}
+    message = Policy(TENANTS).rejection(new=cloud_object(tenant=tenant), namespace_annotations=annotations)
     assert (message is None) == allowed
     assert allowed or f"tenant '{tenant}' is not allowed in Namespace team" in str(message)
 
 
 def test_existing_objects_can_be_updated_with_any_tenant():
     """Metacontroller removes finalizers with an update. If that was rejected, the object could never be deleted."""
-    assert Policy(TENANTS).rejection(cloud_object(tenant="t-1"), cloud_object(tenant="t-1"), {}) is None
-    assert (
-        Policy(TENANTS).rejection(cloud_object(tenant="t-1"), cloud_object(tenant="t-2"), {ALLOWED_TENANTS: "t-1"})
-        is not None
-    )
-    assert Policy(TENANTS).rejection(cloud_object(tenant="t-1"), cloud_object(), {}) is None
+    old = cloud_object(tenant="t-1")
+    assert Policy(TENANTS).rejection(old, new=cloud_object(tenant="t-1")) is None
+    assert Policy(TENANTS).rejection(old, cloud_object(tenant="t-2"), {ALLOWED_TENANTS: "t-1"}) is not None
+    assert Policy(TENANTS).rejection(old, new=cloud_object()) is None
 
 
 def test_each_policy_is_bound_and_covers_the_core_kinds(catalog):
-    found = render(MODES["on"])
+    found = render(MODES["options on"])
     plurals = [kind.names.plural for kind in catalog]
     operations_of = {name: ["DELETE"] for name in (PROTECTED, IN_USE, CASCADE)} | {
         name: ["CREATE", "UPDATE"] for name in (TENANTS, NAMES)

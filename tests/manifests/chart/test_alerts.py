@@ -7,7 +7,7 @@ import re
 
 import yaml
 
-from tests.manifests.chart.rendering import BASE, NAME, merged, only, render
+from tests.manifests.chart.rendering import BASE, HOOKS_NAME, merged, only, render
 from tests.support.alerts import check_names, queries
 from tests.support.pages import steps
 from tools.charts import CHART, REPO_ROOT
@@ -19,21 +19,23 @@ def test_the_values_of_the_page_install_its_alerts_and_the_dashboard():
     found = render(merged(BASE, yaml.safe_load(steps(PAGE)[0].text)))
     (group,) = only("PrometheusRule", found)["spec"]["groups"]
     assert all(rule["annotations"]["runbook_url"].startswith("https://") for rule in group["rules"])
-    assert json.loads(only("ConfigMap", found, f"{NAME}-dashboard")["data"]["aruba-cloud-operator.json"])["panels"]
+    dashboard = only("ConfigMap", found, f"{HOOKS_NAME}-dashboard")["data"]["aruba-cloud-operator.json"]
+    assert json.loads(dashboard)["panels"]
 
 
 def test_queries_name_only_metrics_and_labels_that_exist():
     """Another test compares the reference page with the process."""
     rows = re.findall(r"\n\| `(aruba_\w+)` \| (\w+) \|(.*?)\|", (REPO_ROOT / "docs/reference/metrics.md").read_text())
-    served = {}
+    served = {}  # the labels of each metric
     for name, kind, text in rows:
         labels = set(re.findall(r"\w+", text))
         served |= (
             {f"{name}_count": labels, f"{name}_bucket": labels | {"le"}} if kind == "histogram" else {name: labels}
         )
+    # The metrics that kube-state-metrics derives from the objects.
     resource = yaml.safe_load((CHART / "generated/groups.yaml").read_text())["groups"]["operations"]["metrics"][0]
     for metric in resource["metrics"]:
         served[f"aruba_{metric['name']}"] = {"customresource_kind", *resource["labelsFromPath"]}
     served["aruba_object_phase"].add("phase")
-    for query, shown in queries(CHART / "monitoring"):
-        check_names(query, shown, served)
+    for query, labels_in_texts in queries(CHART / "monitoring"):
+        check_names(query, labels_in_texts, served)

@@ -5,7 +5,6 @@ from __future__ import annotations
 import re
 
 import pytest
-import yaml
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests.chart import FOLDER, chart_files
@@ -15,7 +14,6 @@ from hooks.manifests import WEBHOOK_TIMEOUT
 from tests.manifests.chart.rendering import (
     BASE,
     MODES,
-    UPSTREAM_SINGLE,
     base_with,
     merged,
     notes,
@@ -60,12 +58,11 @@ def test_the_crds_stay_after_an_uninstallation():
 
 @pytest.mark.field_case(107)
 def test_no_value_removes_the_resource_policy():
-    assert [
-        value for value in (CHART / "values.yaml").read_text().splitlines() if "keep" in value.partition(":")[0]
-    ] == []
+    keys = [line.partition(":")[0] for line in (CHART / "values.yaml").read_text().splitlines()]
+    assert [key for key in keys if "keep" in key] == []
 
 
-CREDENTIAL_VALUES = {
+CREDENTIAL_VALUES = {  # "single" is one API key, and "multi" reads the keys from Vault
     "single": MODES["keys in values"],
     "multi direct": vault(roleId="r", roleSecret="s"),
     "multi by Secret": MODES["approle from secrets"],
@@ -121,11 +118,8 @@ def test_the_documentation_of_the_values_is_current():
 def test_defaults_are_those_of_the_settings():
     values, ours = load_chart().values, Settings()
     auth = values["config"]["auth"]
-    assert (values["config"]["gateway"], auth["idp"], auth["realm"]) == (
-        ours.api_gateway,
-        ours.keycloak_url,
-        ours.realm_api,
-    )
+    assert values["config"]["gateway"] == ours.api_gateway
+    assert (auth["idp"], auth["realm"]) == (ours.keycloak_url, ours.realm_api)
     vault = auth["multi"]["vault"]
     assert (vault["kvMount"], vault["rolePath"], vault["auth"]) == (ours.kv_mount, ours.role_path, ours.vault_auth)
     assert values["image"] == {
@@ -163,7 +157,7 @@ def test_the_image_is_never_latest():
         assert re.search(r"[:@]\S+$", image)
 
 
-@pytest.mark.parametrize("mode", ["token", "all trust", "on"])
+@pytest.mark.parametrize("mode", ["token", "token and client certificate", "options on"])
 @pytest.mark.field_case(112)
 def test_all_controllers_use_hook_version_2_and_the_right_timeout(mode):
     for item in of_kind("CompositeController", render(MODES[mode])):
@@ -193,7 +187,7 @@ def test_an_upgrade_includes_the_crds():
 
 
 def test_a_values_file_of_the_go_operators_chart_works():
-    values = merged(yaml.safe_load(UPSTREAM_SINGLE), {"hookAuth": {"token": {"existingSecret": "hook-token"}}})
+    values = MODES["go chart"]
     deployment = only("Deployment", render(values))["spec"]
     pod = deployment["template"]["spec"]
     assert deployment["replicas"] == 1
@@ -208,7 +202,7 @@ def test_the_notes_are_complete(mode):
     assert "<no value>" not in text
     assert "{{" not in text
     assert "aruba-hooks doctor" in text
-    assert ("WARNING: hookAuth.mode is none" in text) == (mode == "open")
+    assert ("WARNING: hookAuth.mode is none" in text) == (mode == "no authentication")
 
 
 @pytest.mark.parametrize(

@@ -15,7 +15,7 @@ from hooks.aruba.names import operator_names
 from hooks.cli import manifests
 from hooks.cli.doctor.permissions import permissions_in
 from hooks.manifests import metacontroller_rbac, webhooks_rbac
-from tests.manifests.chart.rendering import BASE, NAME, of_kind, only, pod_spec, render, render_error
+from tests.manifests.chart.rendering import BASE, HOOKS_NAME, of_kind, only, pod_spec, render, render_error
 from tests.manifests.commands import kustomize, run
 from tests.support.releases import extract_release
 from tools.charts import CHART, REPO_ROOT
@@ -33,10 +33,9 @@ def names(kind, found):
     return sorted(item["metadata"]["name"] for item in of_kind(kind, found))
 
 
-def rights(found, name):
-    return set(
-        permissions_in(item for item in of_kind("ClusterRole", found) if item["metadata"]["name"].startswith(name))
-    )
+def rights(found, role_prefix):
+    roles = (item for item in of_kind("ClusterRole", found) if item["metadata"]["name"].startswith(role_prefix))
+    return set(permissions_in(roles))
 
 
 def kind_groups_setting(found):
@@ -61,7 +60,7 @@ def test_a_group_selects_all_that_its_kinds_need(groups):
     expected = operator_names(catalog)
     for kind in ("CustomResourceDefinition", "CompositeController"):
         assert names(kind, found) == [f"{plural}.arubacloud.com" for plural in expected.plurals]
-    assert rights(found, NAME) == set(permissions_in(webhooks_rbac(expected)))
+    assert rights(found, HOOKS_NAME) == set(permissions_in(webhooks_rbac(expected)))
     assert rights(found, expected.metacontroller_role) >= set(permissions_in(metacontroller_rbac(expected)))
     assert {right.resource for right in rights(found, "aruba-cloud-operator-edit") if right.verb == "create"} == {
         *expected.plurals
@@ -69,7 +68,7 @@ def test_a_group_selects_all_that_its_kinds_need(groups):
     for policy in of_kind("ValidatingAdmissionPolicy", found):
         (rule,) = policy["spec"]["matchConstraints"]["resourceRules"]
         assert sorted(rule["resources"]) in (list(expected.plurals), ["secrets"])
-    metrics = yaml.safe_load(only("ConfigMap", found, f"{NAME}-kube-state-metrics")["data"]["config.yaml"])
+    metrics = yaml.safe_load(only("ConfigMap", found, f"{HOOKS_NAME}-kube-state-metrics")["data"]["config.yaml"])
     by_plural = sorted(metrics["spec"]["resources"], key=lambda resource: resource["resourcePlural"])
     assert by_plural == kube_state_metrics(catalog)["spec"]["resources"]
     assert kind_groups_setting(found) == groups
@@ -105,7 +104,7 @@ def test_the_components_of_an_overlay_do_the_same(groups, tmp_path):
     (tmp_path / "kustomization.yaml").write_text(yaml.safe_dump(own))
     found, expected = kustomize(tmp_path), with_groups(groups, OVERLAYS["direct"])
     assert kind_groups_setting(found) == groups
-    assert rights(found, "") == rights(expected, "")
+    assert rights(found, role_prefix="") == rights(expected, role_prefix="")
     for kind in ("CompositeController", "ValidatingAdmissionPolicy"):
         assert names(kind, found) == names(kind, expected)
     for item in (

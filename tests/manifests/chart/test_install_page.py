@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
+import json
 import re
 
 import pytest
 import yaml
 
 from hooks.__main__ import main
-from tests.manifests.chart.rendering import MODES, NAME, merged, nested, notes, only, render, render_error
+from tests.manifests.chart.rendering import HOOKS_NAME, MODES, merged, nested, notes, only, render, render_error
 from tests.support.pages import steps
 from tools.charts import CHART, REPO_ROOT
 
@@ -28,7 +29,7 @@ VALUES = {
 def test_the_values_of_the_page_render(file):
     values = merged(VALUES["aruba-values.yaml"], VALUES[file])
     assert render_error(values) == ""
-    assert only("Deployment", render(values))["metadata"]["name"] == NAME
+    assert only("Deployment", render(values))["metadata"]["name"] == HOOKS_NAME
 
 
 def values_in(text: str) -> list[str]:
@@ -39,10 +40,8 @@ def values_in(text: str) -> list[str]:
     "page", ["docs/operate/install.md", "docs/operate/rotate.md", "helm/aruba-cloud-operator/README.md"]
 )
 def test_commands_set_only_existing_values(page):
-    import json
-
     schema = json.loads((CHART / "values.schema.json").read_text())
-    words = [word for word in values_in((REPO_ROOT / page).read_text()) if word != "commandArgs"]  # Metacontroller's
+    words = set(values_in((REPO_ROOT / page).read_text())) - {"commandArgs"}  # a value of Metacontroller's own chart
     assert words
     for word in words:
         node = schema
@@ -61,15 +60,15 @@ def test_the_command_of_the_readme_renders():
 def test_the_pages_use_the_charts_names():
     operate = (REPO_ROOT / "docs" / "operate" / "monitor.md").read_text()
     found = render(MODES["token"])
-    for name in (f"{NAME}-kube-state-metrics", "aruba-cloud-operator-view", NAME):
+    for name in (f"{HOOKS_NAME}-kube-state-metrics", "aruba-cloud-operator-view", HOOKS_NAME):
         assert name in operate + PAGE
         assert [item for item in found if item["metadata"]["name"] == name]
-    assert f"deployment/{NAME}" in PAGE
+    assert f"deployment/{HOOKS_NAME}" in PAGE
 
 
 @pytest.mark.parametrize("command", ["doctor", "finalizers", "controllers"])
 def test_the_commands_of_page_and_notes_exist(command, capsys):
-    texts = PAGE + notes(MODES["token"]) + notes(MODES["off"])
+    texts = PAGE + notes(MODES["token"]) + notes(MODES["options off"])
     assert f"aruba-hooks {command}" in texts or f"kubectl aruba {command}" in texts
     with pytest.raises(SystemExit) as exited:
         main([command, "--help"])

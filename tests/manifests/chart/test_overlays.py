@@ -12,7 +12,7 @@ import pytest
 import yaml
 
 from hooks.cli import generate
-from tests.manifests.chart.rendering import NAME, merged, of_kind, only, pod_spec, render
+from tests.manifests.chart.rendering import HOOKS_NAME, of_kind, only, pod_spec, render
 from tests.manifests.chart.test_render import CLUSTER_WIDE, KINDS_WITHOUT_SCHEMA, schema_errors
 from tests.manifests.commands import kustomize
 from tests.support.pages import steps
@@ -22,16 +22,16 @@ from tools.charts import NAMESPACE, REPO_ROOT
 
 GUIDE = "docs/operate/install-without-helm.md"
 PAGE = "".join((REPO_ROOT / page).read_text() for page in (GUIDE, "docs/reference/installation.md"))
-BLOCKS = dict(re.findall(r"```yaml\n# (\S+/kustomization\.yaml)\n(.*?)```", PAGE, re.DOTALL))
+PAGE_KUSTOMIZATIONS = dict(re.findall(r"```yaml\n# (\S+/kustomization\.yaml)\n(.*?)```", PAGE, re.DOTALL))
 HELM_LABELS = {"app.kubernetes.io/managed-by", "helm.sh/chart"}
 FOR_EACH_OVERLAY = pytest.mark.parametrize("overlay", overlays.OVERLAYS)
 
 
 @pytest.fixture
 def workspace(tmp_path: Path) -> Path:
-    """Creates a folder with the overlays and the page's kustomizations."""
+    """Creates a folder with the overlays and the page's kustomizations, such as `aruba` and `elsewhere`."""
     shutil.copytree(REPO_ROOT / overlays.FOLDER, tmp_path / overlays.FOLDER)
-    for path, text in BLOCKS.items():
+    for path, text in PAGE_KUSTOMIZATIONS.items():
         (tmp_path / path).parent.mkdir()
         (tmp_path / path).write_text(text)
     return tmp_path
@@ -138,13 +138,13 @@ def test_a_user_can_set_image_and_settings(workspace):
     found = kustomize(workspace / "aruba")
     (container,) = pod_spec(found)["containers"]
     assert container["image"] == "registry.example/team/aruba-cloud-operator:0.1.0"
-    before = only("ConfigMap", kustomize(REPO_ROOT / overlays.FOLDER / "direct"), NAME)["data"]
-    assert only("ConfigMap", found, NAME)["data"] == {**before, "mode": "observe"}
+    before = only("ConfigMap", kustomize(REPO_ROOT / overlays.FOLDER / "direct"), HOOKS_NAME)["data"]
+    assert only("ConfigMap", found, HOOKS_NAME)["data"] == {**before, "mode": "observe"}
 
 
 def test_the_page_has_the_current_version():
     chart = yaml.safe_load((REPO_ROOT / "helm" / "aruba-cloud-operator" / "Chart.yaml").read_text())
-    (image,) = yaml.safe_load(BLOCKS["aruba/kustomization.yaml"])["images"]
+    (image,) = yaml.safe_load(PAGE_KUSTOMIZATIONS["aruba/kustomization.yaml"])["images"]
     assert image["name"] == overlays.IMAGE_NAME
     assert image["newTag"] == chart["appVersion"]
 
@@ -153,7 +153,7 @@ def test_another_namespace_gives_the_same_result_as_the_chart(workspace):
     """The old name of the Namespace appears nowhere, not even in URLs."""
     found = kustomize(workspace / "elsewhere")
     assert not [text for item in found for text in texts(item) if NAMESPACE in text]
-    expected = render(merged(overlays.OVERLAYS["direct"], {}), namespace="clouds")  # as the page's kustomization has
+    expected = render(overlays.OVERLAYS["direct"], namespace="clouds")  # as the page's kustomization has
     spec = {
         name: item["spec"] for (kind, name), item in by_kind_and_name(expected).items() if kind == "CompositeController"
     }
@@ -203,9 +203,9 @@ def commands() -> list[str]:
 
 def test_the_page_applies_existing_folders_in_the_right_order(workspace):
     folders = [line.split()[-1] for line in commands() if line.startswith("kubectl apply -k")]
-    assert folders == ["engine", "crds", "aruba", "component-operator/crds", "component"]
+    assert folders == ["engine", "crds", "aruba", "component-operator/crds", "component"]  # engine: Metacontroller
     for folder in folders:
-        assert (REPO_ROOT / folder).is_dir() or f"{folder}/kustomization.yaml" in BLOCKS
+        assert (REPO_ROOT / folder).is_dir() or f"{folder}/kustomization.yaml" in PAGE_KUSTOMIZATIONS
     deletions = [line for line in commands() if " delete " in line]
     assert [line.split()[-1] for line in deletions] == ["aruba", "component"], "the CRDs are kept"
 

@@ -12,7 +12,7 @@ from tests.support.pages import steps
 @pytest.mark.parametrize("file", ["proxy.yaml", "inspecting-proxy.yaml"])
 def test_the_values_reach_the_container(file):
     (values,) = [yaml.safe_load(step.text) for step in steps("docs/operate/proxy.md") if step.file == file]
-    pod = only("Deployment", render(merged(next(iter(MODES.values())), values)))["spec"]["template"]["spec"]
+    pod = only("Deployment", render(merged(MODES["token"], values)))["spec"]["template"]["spec"]
     container = pod["containers"][0]
     present = [*container["env"], *container["volumeMounts"], *pod["volumes"]]
     assert all(item in present for items in values["controller"].values() for item in items)

@@ -5,13 +5,13 @@ from __future__ import annotations
 import pytest
 
 from tests.manifests.chart.rendering import (
+    API_KEY,
     BASE,
-    CLIENT,
+    CLIENT_CERT,
+    HOOK_TOKEN,
     IMAGE,
-    KEYS,
     PEM,
     TLS,
-    TOKEN,
     base_with,
     merged,
     nested,
@@ -31,10 +31,10 @@ def test_without_values_all_missing_ones_are_named():
 
 
 REFUSED = {
-    "no image": (merged(TOKEN, KEYS), "image.repository is required"),
-    "no callers": (merged(IMAGE, KEYS), "hookAuth: no authentication is set"),
+    "no image": (merged(HOOK_TOKEN, API_KEY), "image.repository is required"),
+    "no callers": (merged(IMAGE, API_KEY), "hookAuth: no authentication is set"),
     "open and token": (base_with("hookAuth.mode", "none"), "hookAuth.mode: none disables authentication"),
-    "certificate without tls": (merged(BASE, CLIENT), "hookAuth.clientCertificate requires TLS"),
+    "certificate without tls": (merged(BASE, CLIENT_CERT), "hookAuth.clientCertificate requires TLS"),
     "certificate without ca": (
         merged(BASE, TLS, nested("hookAuth.clientCertificate.existingSecret", "c")),
         "hookAuth.clientCertificate: the CA is missing",
@@ -44,7 +44,7 @@ REFUSED = {
         "hookAuth.clientCertificate: existingSecret is missing",
     ),
     "two cas": (
-        merged(BASE, TLS, CLIENT, nested("hookAuth.clientCertificate.ca.secret", "c")),
+        merged(BASE, TLS, CLIENT_CERT, nested("hookAuth.clientCertificate.ca.secret", "c")),
         "hookAuth.clientCertificate.ca: configMap and secret are both set",
     ),
     "ca without tls": (base_with("tls.ca", PEM), "tls.ca is set without tls.existingSecret"),
@@ -53,15 +53,15 @@ REFUSED = {
         "tls.ca contains no certificate in PEM format",
     ),
     "only an accepted key": (
-        merged(IMAGE, KEYS, nested("hookAuth.mode", "none"), nested("hookAuth.token.acceptedKey", "all")),
+        merged(IMAGE, API_KEY, nested("hookAuth.mode", "none"), nested("hookAuth.token.acceptedKey", "all")),
         "hookAuth.token.acceptedKey is set without",
     ),
     "only a client ID": (
-        merged(IMAGE, TOKEN, nested("config.auth.single.clientId", "i")),
+        merged(IMAGE, HOOK_TOKEN, nested("config.auth.single.clientId", "i")),
         "config.auth.single: clientSecret missing",
     ),
     "only a client secret": (
-        merged(IMAGE, TOKEN, nested("config.auth.single.clientSecret", "s")),
+        merged(IMAGE, HOOK_TOKEN, nested("config.auth.single.clientSecret", "s")),
         "config.auth.single: clientId missing",
     ),
     "value and reference": (
@@ -78,7 +78,9 @@ REFUSED = {
         "settings.mode has no effect together with config.existingConfigMap",
     ),
     "the Go operator's image": (
-        merged(TOKEN, KEYS, nested("controller.manager.image.repository", "ghcr.io/a/arubacloud-resource-operator")),
+        merged(
+            HOOK_TOKEN, API_KEY, nested("controller.manager.image.repository", "ghcr.io/a/arubacloud-resource-operator")
+        ),
         "is the Go operator's image",
     ),
     "the Go operator's arguments": (

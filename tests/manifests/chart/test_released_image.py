@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from hooks import __version__
-from tests.manifests.chart.rendering import KEYS, TOKEN, nested, render
+from tests.manifests.chart.rendering import API_KEY, HOOK_TOKEN, nested, render
 from tools.charts import REPO_ROOT
 from tools.release.chart_archive import copy_with_image
 
@@ -36,7 +36,7 @@ def chart(request, tmp_path_factory):
     ],
 )
 def test_every_pod_gets_the_selected_image(chart, values, expected):
-    required = TOKEN | KEYS if chart.name == "aruba-cloud-operator" else TOKEN
+    required = HOOK_TOKEN | API_KEY if chart.name == "aruba-cloud-operator" else HOOK_TOKEN
     found = [item for item in render(required | values, chart=chart) if item["kind"] in ("Deployment", "Job", "Pod")]
     pods = [item["spec"].get("template", item)["spec"] for item in found]
     assert {container["image"] for pod in pods for container in pod["containers"]} == {expected}

@@ -5,11 +5,23 @@ from __future__ import annotations
 import json
 from functools import cache
 
+import helm_python
 import kubernetes_validate
 import pytest
 import yaml
 
-from tests.manifests.chart.rendering import BASE, MODES, OFF, PEM, base_with, merged, of_kind, only, pod_spec, render
+from tests.manifests.chart.rendering import (
+    BASE,
+    MODES,
+    OPTIONS_OFF,
+    PEM,
+    base_with,
+    merged,
+    of_kind,
+    only,
+    pod_spec,
+    render,
+)
 from tests.support import kinds
 from tools.charts import CHART, NAMESPACE, load_chart, render_chart
 
@@ -78,7 +90,7 @@ def test_every_object_is_unique_and_in_the_right_namespace(mode):
 
 
 def test_templates_use_no_random_values_and_no_lookups():
-    """They would differ between `helm template`, a GitOps tool and the cluster. One lookup can only refuse."""
+    """They would differ between `helm template`, a GitOps tool and the cluster. The one lookup only rejects values."""
     words = ("rand", "genCA", "genSelfSigned", "genPrivateKey", "uuidv4", "now", "lookup", "htpasswd", "bcrypt")
     for template in load_chart().templates:
         calls = [part.partition("}}")[0].split() for part in template["data"].split("{{")[1:]]
@@ -87,7 +99,7 @@ def test_templates_use_no_random_values_and_no_lookups():
 
 
 def test_without_options_only_the_webhooks_remain():
-    kinds = sorted(item["kind"] for item in render(merged(BASE, OFF)))
+    kinds = sorted(item["kind"] for item in render(merged(BASE, OPTIONS_OFF)))
     assert kinds == ["ConfigMap", "Deployment", "Service", "Service"]
 
 
@@ -112,7 +124,7 @@ def test_another_release_name_and_namespace():
 
 
 def test_all_selectors_match():
-    found = render(MODES["on"])
+    found = render(MODES["options on"])
     labels = only("Deployment", found)["spec"]["template"]["metadata"]["labels"]
     for service in of_kind("Service", found):
         assert service["spec"]["selector"].items() <= labels.items()
@@ -163,8 +175,6 @@ def test_the_image_follows_the_charts_version_by_default():
 
 
 def test_helm_lint_reports_nothing():
-    import helm_python
-
     report = helm_python.lint(str(CHART), merged(BASE, {"tls": {"existingSecret": "t", "ca": PEM}}), strict=True)
     assert report["errors"] == []
     assert [m for m in report["messages"] if m["severity"] > 1] == []  # 1 is info, 2 a warning, 3 an error

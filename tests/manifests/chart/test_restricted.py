@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from hooks.server.lifecycle import SHUTDOWN_TIMEOUT
 from tests.manifests.chart.rendering import BASE, MODES, merged, only, pod_spec, render
 
 VOLUMES = {"configMap", "csi", "downwardAPI", "emptyDir", "ephemeral", "persistentVolumeClaim", "projected", "secret"}
@@ -73,13 +74,13 @@ def test_user_and_group_can_be_removed():
 
 
 def test_only_the_group_can_read_secrets():
-    volumes = {v["name"]: v for v in pod(MODES["all trust"])["volumes"]}
+    volumes = {v["name"]: v for v in pod(MODES["token and client certificate"])["volumes"]}
     assert volumes["secret"]["projected"]["defaultMode"] == 0o440
     assert volumes["tls"]["secret"]["defaultMode"] == 0o440
 
 
 def test_probes_and_metrics_need_no_token():
-    container = pod(MODES["all trust"])["containers"][0]
+    container = pod(MODES["token and client certificate"])["containers"][0]
     ports = {port["name"]: port["containerPort"] for port in container["ports"]}
     assert ports == {"hooks": 8443, "metrics": 8081}
     for probe, path in (("readinessProbe", "/readyz"), ("livenessProbe", "/healthz")):
@@ -94,10 +95,8 @@ def test_a_slow_start_is_not_killed_and_each_probe_has_a_value(kind, section):
     )
     [container] = only(kind, render(changed))["spec"]["template"]["spec"]["containers"]
     assert container["startupProbe"]["failureThreshold"] * container["startupProbe"]["periodSeconds"] == 600  # seconds
-    assert (container["livenessProbe"]["periodSeconds"], container["livenessProbe"]["httpGet"]["path"]) == (
-        77,
-        "/healthz",
-    )
+    assert container["livenessProbe"]["periodSeconds"] == 77
+    assert container["livenessProbe"]["httpGet"]["path"] == "/healthz"  # the rest of the default stays
     assert "httpGet" not in container["readinessProbe"]
     assert container["terminationMessagePolicy"] == "FallbackToLogsOnError"
     assert "memory" in container["resources"]["limits"]
@@ -110,8 +109,6 @@ def test_a_memory_request_of_the_user_gets_no_lower_limit():
 
 
 def test_the_grace_period_is_long_enough():
-    from hooks.server.lifecycle import SHUTDOWN_TIMEOUT
-
     spec = pod(BASE)
     pause = spec["containers"][0]["lifecycle"]["preStop"]["sleep"]["seconds"]
     assert pause > 0

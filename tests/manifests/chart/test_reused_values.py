@@ -7,35 +7,35 @@ import shutil
 import pytest
 import yaml
 
-from tests.manifests.chart.rendering import BASE, IMAGE, TOKEN, base_with, merged, nested, only, render
+from tests.manifests.chart.rendering import BASE, HOOK_TOKEN, IMAGE, base_with, merged, nested, only, render
 from tests.support.releases import extract_release
 from tools.charts import CHART, COMPONENT
 
-UNSET = nested("options.httpSources", None)
-"""A new list stays unset, and the process then has the same default."""
+_, _, COMPONENT_CHART = COMPONENT
+NO_HTTP_SOURCES = nested("options.httpSources", None)
+"""The release lacks this list. It stays unset in an upgrade, and the process has the same default as the chart."""
 TOKEN_HOST = nested("config.auth.idp", "https://mylogin.aruba.it/auth")
 """The value that the upgrade guide tells users to set, because the old default names a host that Aruba has left."""
 
 
 @pytest.mark.parametrize(
-    ("commit", "chart", "values"),
-    [("d35a473", CHART, BASE), ("166ccbf", CHART, BASE), ("166ccbf", COMPONENT[2], IMAGE | TOKEN)],  # older releases
+    ("commit", "chart", "values"),  # the commits are older releases
+    [("d35a473", CHART, BASE), ("166ccbf", CHART, BASE), ("166ccbf", COMPONENT_CHART, IMAGE | HOOK_TOKEN)],
 )
 def test_the_values_of_a_release_give_the_same_objects(tmp_path, commit, chart, values):
     file = f"helm/{chart.name}/values.yaml"
     reused = shutil.copytree(chart, tmp_path / "new" / chart.name)
     shutil.copy(extract_release(commit, tmp_path, file) / file, reused)
     values = merged(values, TOKEN_HOST) if chart == CHART else values
-    assert render(values, chart=reused) == render(values if chart == CHART else values | UNSET, chart=chart)
+    assert render(values, chart=reused) == render(values if chart == CHART else values | NO_HTTP_SOURCES, chart=chart)
 
 
-@pytest.mark.parametrize("chart", [CHART, COMPONENT[2]])  # COMPONENT is Namespace, release and chart
+@pytest.mark.parametrize("chart", [CHART, COMPONENT_CHART])
 def test_each_template_fills_in_the_defaults(chart):
-    """Helm promises no order of templates."""
+    """Helm promises no order of templates, so each must begin by including the helper `defaults`."""
     templates = (chart / "templates").rglob("[!_]*.*")
-    assert [
-        file.name for file in templates if '.defaults" . -}}' not in "".join(file.read_text().splitlines()[:2])
-    ] == []
+    beginnings = {file: "".join(file.read_text().splitlines()[:2]) for file in templates}
+    assert [file.name for file, text in beginnings.items() if '.defaults" . -}}' not in text] == []
     assert "required" not in yaml.safe_load((chart / "values.schema.json").read_text())
 
 

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import tomllib
+
 import pytest
 import yaml
 
@@ -10,23 +12,23 @@ from hooks.aruba.names import operator_names
 from hooks.manifests import composite_controllers, metacontroller_rbac, metacontroller_secrets, webhooks_rbac
 from hooks.manifests.chart_templates import KEEP_ANNOTATION
 from hooks.manifests.controllers import SecretLocation, WebhookAuth
-from tests.manifests.chart.rendering import BASE, MODES, NAME, PEM, base_with, of_kind, only, render
+from tests.manifests.chart.rendering import BASE, HOOKS_NAME, MODES, PEM, base_with, of_kind, only, render
 from tools.charts import NAMESPACE, REPO_ROOT
 
 BEARER = SecretLocation(NAMESPACE, "hook-token", "token")
 CLIENT_SECRET = SecretLocation(NAMESPACE, "hook-client")
-HTTP, HTTPS = (f"{scheme}://{NAME}.{NAMESPACE}.svc:{port}" for scheme, port in (("http", 8080), ("https", 8443)))
+HTTP, HTTPS = (f"{scheme}://{HOOKS_NAME}.{NAMESPACE}.svc:{port}" for scheme, port in (("http", 8080), ("https", 8443)))
 
 
 @pytest.mark.parametrize(
     ("mode", "base", "auth"),
     [
         ("token", HTTP, WebhookAuth(bearer=BEARER)),
-        ("open", HTTP, WebhookAuth()),
+        ("no authentication", HTTP, WebhookAuth()),
         ("tls", HTTPS, WebhookAuth(ca=PEM, bearer=BEARER)),
         ("client certificate", HTTPS, WebhookAuth(ca=PEM, client=CLIENT_SECRET)),
-        ("all trust", HTTPS, WebhookAuth(ca=PEM, bearer=BEARER, client=CLIENT_SECRET, edition="2")),
-        ("upstream single", f"http://{NAME}.{NAMESPACE}.svc.cluster.local:8080", WebhookAuth(bearer=BEARER)),
+        ("token and client certificate", HTTPS, WebhookAuth(ca=PEM, bearer=BEARER, client=CLIENT_SECRET, edition="2")),
+        ("go chart", f"http://{HOOKS_NAME}.{NAMESPACE}.svc.cluster.local:8080", WebhookAuth(bearer=BEARER)),
     ],
 )
 def test_the_controllers_are_the_generated_ones(catalog, mode, base, auth):
@@ -69,7 +71,7 @@ def test_the_roles_are_the_generated_ones(catalog):
 
 
 def test_metacontroller_reads_secrets_only_if_a_controller_names_one():
-    assert "aruba-cloud-operator-metacontroller-secrets" not in roles(render(MODES["open"]))
+    assert "aruba-cloud-operator-metacontroller-secrets" not in roles(render(MODES["no authentication"]))
     assert "aruba-cloud-operator-metacontroller-secrets" in roles(render(MODES["client certificate"]))
 
 
@@ -96,7 +98,7 @@ def test_the_roles_view_and_edit_include_the_operators_kinds(catalog):
 
 
 def test_metacontrollers_account_gets_its_roles(catalog):
-    found = render(MODES["on"])
+    found = render(MODES["options on"])
     bindings = {item["metadata"]["name"]: item for item in of_kind("ClusterRoleBinding", found)}
     for name in ("aruba-cloud-operator-metacontroller", "aruba-cloud-operator-metacontroller-secrets"):
         assert bindings[name]["roleRef"]["name"] == name
@@ -106,15 +108,13 @@ def test_metacontrollers_account_gets_its_roles(catalog):
 
 
 def test_the_configuration_of_kube_state_metrics(catalog):
-    text = only("ConfigMap", render(BASE), f"{NAME}-kube-state-metrics")["data"]["config.yaml"]
+    text = only("ConfigMap", render(BASE), f"{HOOKS_NAME}-kube-state-metrics")["data"]["config.yaml"]
     assert yaml.safe_load(text) == kube_state_metrics(catalog)
     kinds = {item["groupVersionKind"]["kind"] for item in yaml.safe_load(text)["spec"]["resources"]}
     assert kinds == {str(kind) for kind in catalog}
 
 
 def test_the_versions_match_the_project():
-    import tomllib
-
     chart = yaml.safe_load((REPO_ROOT / "helm" / "aruba-cloud-operator" / "Chart.yaml").read_text())
     version = tomllib.loads((REPO_ROOT / "pyproject.toml").read_text())["project"]["version"]
     assert chart["version"] == chart["appVersion"] == version

@@ -14,13 +14,13 @@ from hooks.aruba.settings import Settings
 from hooks.cli.usage import usage_of
 from tests.manifests.chart.rendering import (
     BASE,
-    CLIENT,
+    CLIENT_CERT,
+    HOOK_TOKEN,
+    HOOKS_NAME,
     IMAGE,
     MODES,
-    NAME,
     ROLE_FROM,
     TLS,
-    TOKEN,
     base_with,
     merged,
     nested,
@@ -32,18 +32,18 @@ from tests.manifests.chart.rendering import (
     vault,
 )
 from tests.manifests.chart.test_common_values import ALL_OPTIONS
-from tools.charts import REPO_ROOT
+from tools.charts import CHART, REPO_ROOT
 
 VAULT = "config.auth.multi.vault"
 APPROLE = vault(roleId="r", roleSecret="s")
-MUTUAL_TLS = merged(BASE, TLS, CLIENT)
-SINGLE = merged(IMAGE, TOKEN, {"config": {"auth": {"single": {"clientId": "i", "clientSecret": "s"}}}})
+MUTUAL_TLS = merged(BASE, TLS, CLIENT_CERT)
+SINGLE = merged(IMAGE, HOOK_TOKEN, {"config": {"auth": {"single": {"clientId": "i", "clientSecret": "s"}}}})
 MONITORED = base_with("serviceMonitor.enabled", True)
 ROLE_FROM_SECRETS = vault(**ROLE_FROM)
 VAULT_CA = vault(roleId="r", roleSecret="s", ca={"configMap": "c"})
 VOLUME = {"name": "held", "emptyDir": {}}
 
-CHANGED = {
+CHANGED = {  # for each value: an installation that uses it, and another valid value
     "image.repository": (BASE, "other"),
     "image.tag": (BASE, "9"),
     "image.digest": (BASE, f"sha256:{'c' * 64}"),
@@ -174,7 +174,6 @@ CHANGED = {
     "prometheusRule.docsURL": (base_with("prometheusRule.enabled", True), "https://git.example/docs"),
     "prometheusRule.labels": (base_with("prometheusRule.enabled", True), {"a": "b"}),
 }
-"""For each value: an installation that uses it, and another valid value."""
 READ_BY_HELM = {"enabled", "metacontroller.global"}  # the templates do not use these
 ONLY_REFUSED = {"controller.manager.args", "metricsService.ports", "vault", f"{VAULT}.auto", "config.auth.multi.setup"}
 """Values of the Go operator's chart that exist only for a useful error message (test_refusals.py)."""
@@ -232,7 +231,7 @@ def test_the_operator_accepts_the_charts_settings(mode):
     found = render(MODES[mode])
     loaded = Settings.load(*process_inputs(found))
     assert loaded.faults == ()
-    old_host = mode.startswith("upstream")  # the values of the Go operator's chart
+    old_host = mode.startswith("go chart")  # those values name a login host that Aruba has left
     assert [warning.partition(":")[0] for warning in loaded.warnings] == (["keycloak-url"] if old_host else [])
 
 
@@ -267,17 +266,14 @@ def settings_of(values) -> Settings:
 def test_the_settings_for_vault():
     settings = settings_of(MODES["approle from secrets"])
     assert settings.vault_enabled
-    assert (settings.vault_address, settings.kv_mount, settings.kv_prefix) == (
-        "https://vault.example:8200",
-        "kv",
-        "aruba",
-    )
+    assert settings.vault_address == "https://vault.example:8200"
+    assert (settings.kv_mount, settings.kv_prefix) == ("kv", "aruba")
     assert (settings.role_namespace, settings.role_id) == ("platform", "made-up-id-0123456789")
     assert settings_of(MODES["kubernetes"]).vault_ca_file == "/etc/aruba/vault-ca/ca.crt"
 
 
 def test_numbers_and_durations_keep_their_values():
-    settings = settings_of(MODES["on"])
+    settings = settings_of(MODES["options on"])
     assert (settings.rate_limit, settings.body_limit, settings.replicas) == (20.0, 67108864, 3)
     assert settings.listing_age == timedelta(minutes=10)
     assert settings.tenant_policy == "namespace"
@@ -304,7 +300,7 @@ def test_every_other_setting_can_be_set(key):
         assert Settings.load({key: "nonsense", **EXISTING_SECRET_DATA}, {}, {}).faults
 
 
-EXAMPLE_VALUES = {
+EXAMPLE_VALUES = {  # for the settings that are no enum, and for which "5m" does not fit
     "rate-limit": 10,
     "body-limit": 1024,
     "in-flight": 5,
@@ -337,8 +333,6 @@ def test_only_settings_that_need_a_restart_cause_one():
 
 
 def test_the_templates_have_the_same_list_of_these_settings():
-    from tools.charts import CHART
-
     text = (CHART / "templates" / "_helpers.tpl").read_text().partition('define "aruba.atStart"')[2]
     assert tuple(text.partition("{{ list ")[2].partition("|")[0].replace('"', "").split()) == STARTUP_SETTINGS
 
@@ -349,7 +343,7 @@ def test_the_configured_hook_token_has_priority():
         for volume in pod_spec(render(BASE))["volumes"]
         for source in volume.get("projected", {}).get("sources", [])
     ]
-    assert sources == ["aruba-keys", "hook-token"]
+    assert sources == ["aruba-keys", "hook-token"]  # in a projected volume, the later source wins
 
 
 def test_a_second_key_can_hold_both_tokens_during_a_rotation():
@@ -370,8 +364,5 @@ def test_a_second_key_can_hold_both_tokens_during_a_rotation():
 def test_secret_values_appear_only_in_the_secret(mode):
     for item in render(MODES[mode]):
         if item["kind"] != "Secret":
-            assert "not-a-secret" not in str(item)
-    assert (
-        len([i for i in render(MODES["keys in values"]) if i["kind"] == "Secret" and i["metadata"]["name"] == NAME])
-        == 1
-    )
+            assert "not-a-secret" not in str(item)  # the clientSecret in MODES
+    assert only("Secret", render(MODES["keys in values"]), HOOKS_NAME)

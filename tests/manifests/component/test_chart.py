@@ -17,10 +17,10 @@ from hooks.component.names import ACCOUNT, METACONTROLLER_ROLE, operator_names
 from hooks.component.settings import Settings
 from hooks.manifests import all_controllers
 from tests.manifests.chart.rendering import (
-    CLIENT,
+    CLIENT_CERT,
+    HOOK_TOKEN,
     IMAGE,
     TLS,
-    TOKEN,
     merged,
     nested,
     of_kind,
@@ -33,9 +33,9 @@ from tests.manifests.chart.test_restricted import pod_security_violations
 from tests.support.pages import steps
 from tools.charts import COMPONENT, REPO_ROOT, render_chart
 
-CHART = COMPONENT[2]  # COMPONENT is Namespace, release and chart
-BASE = IMAGE | TOKEN
-PAGE = {
+CHART = COMPONENT[2]  # COMPONENT is the Namespace, the release name and the chart's folder
+BASE = IMAGE | HOOK_TOKEN
+PAGE = {  # the values files in the guides, by name
     step.file: yaml.safe_load(step.text)
     for page in ("operate/install-with-helm", "operate/monitor", "reference/security")
     for step in steps(f"docs/{page}.md")
@@ -43,7 +43,7 @@ PAGE = {
 }
 RESTRICTED = PAGE["component-values.yaml"] | PAGE["namespaces.yaml"] | {"metacontroller": {}}
 MONITORING = merged(PAGE["monitoring.yaml"], nested("prometheusRule.docsURL", ""))
-EVERYTHING = merged(RESTRICTED | MONITORING | TLS, CLIENT | nested("rbac.aggregate", True))
+EVERYTHING = merged(RESTRICTED | MONITORING | TLS, CLIENT_CERT | nested("rbac.aggregate", True))
 CHANGED = {  # another value than the default for each setting
     "mode": "observe",
     "default_service_account": "deployer",
@@ -121,9 +121,10 @@ def test_only_tmp_is_writable():
 
 
 def test_no_release_can_replace_the_key_or_delete_the_crds():
+    """The operator creates the Secret with its random key itself."""
     assert render_chart(EVERYTHING, *COMPONENT) == render_chart(EVERYTHING, *COMPONENT)
     assert of_kind("Secret", installed(EVERYTHING)) == []
-    crds = of_kind("CustomResourceDefinition", installed({}))
+    crds = of_kind("CustomResourceDefinition", installed({}))  # Component, Blueprint and BlueprintVersion
     assert [crd["metadata"]["annotations"]["helm.sh/resource-policy"] for crd in crds] == ["keep"] * 3
     assert of_kind("CustomResourceDefinition", installed(nested("crds.install", False))) == []
 

@@ -13,7 +13,7 @@ def test_components_and_blueprints_have_a_controller():
     assert components["metadata"]["name"] == "components.core.cs.sap.com"
     assert components["spec"] == {
         "generateSelector": True,
-        "resyncPeriodSeconds": 86_400,
+        "resyncPeriodSeconds": 86_400,  # a day, because each Component has its own requeueInterval
         "parentResource": {
             "apiVersion": "core.cs.sap.com/v1alpha1",
             "resource": "components",

@@ -23,12 +23,10 @@ async def refusals(*resources: dict[str, Any]) -> list[str]:
 
 @pytest.mark.component_scenario(1)
 async def test_one_source_is_accepted():
-    content = {source: {"name": "shop"} for source in SOURCES} | {
-        "httpRepository": {"url": "https://example.com/a.tgz"}
-    }
-    assert await refusals(*(component(sourceRef={source: content[source]}) for source in SOURCES)) == [""] * len(
-        SOURCES
-    )
+    content = {source: {"name": "shop"} for source in SOURCES}
+    content["httpRepository"] = {"url": "https://example.com/a.tgz"}
+    resources = [component(sourceRef={source: content[source]}) for source in SOURCES]
+    assert await refusals(*resources) == [""] * len(SOURCES)
 
 
 @pytest.mark.component_scenario(1)

@@ -17,31 +17,31 @@ from tests.support.types import Object
 PROJECTS = 10
 
 
-class Family(NamedTuple):
-    """A Project and its one address, which is the original of the copies."""
+class Originals(NamedTuple):
+    """The pair of objects that the operator has really created: a Project, and the address that is copied."""
 
     project: Object
     address: Object
 
 
-async def create_families(env: BenchEnvironment, count: int) -> list[Family]:
+async def create_originals(env: BenchEnvironment, count: int) -> list[Originals]:
     """Returns Active Projects with one address each. Their webhooks and their Metacontroller have stopped."""
-    families = []
+    originals = []
     for number in range(count):
         spec = {"tenant": "t-100", "projectReference": ref(f"project-{number}")}
-        families.append(Family(project(f"project-{number}"), cloud_object("ElasticIP", f"address-{number}", spec)))
-    await env.create_active(members(families))
-    return [Family(*[await env.objects.get(item) for item in family]) for family in families]
+        originals.append(Originals(project(f"project-{number}"), cloud_object("ElasticIP", f"address-{number}", spec)))
+    await env.create_active(objects_of(originals))
+    return [Originals(*[await env.objects.get(item) for item in pair]) for pair in originals]
 
 
-def members(families: list[Family]) -> list[Object]:
-    return [item for family in families for item in family]
+def objects_of(originals: list[Originals]) -> list[Object]:
+    return [item for pair in originals for item in pair]
 
 
-def missing_copies(families: list[Family], total: int) -> list[tuple[Object, str]]:
+def missing_copies(originals: list[Originals], total: int) -> list[tuple[Object, str]]:
     """Returns the original and the name of each copy that is needed for `total` objects."""
-    numbers = range(2 * len(families), total)  # each family already has two objects
-    return [(families[number % len(families)].address, f"address-{number}") for number in numbers]
+    numbers = range(2 * len(originals), total)  # each pair already has two objects
+    return [(originals[number % len(originals)].address, f"address-{number}") for number in numbers]
 
 
 def copy_address(env: BenchEnvironment, original: Object, name: str, uid: str) -> Object:
@@ -58,9 +58,9 @@ def copy_address(env: BenchEnvironment, original: Object, name: str, uid: str) -
     return copy
 
 
-async def store_copies(env: BenchEnvironment, families: list[Family], total: int) -> list[Object]:
+async def store_copies(env: BenchEnvironment, originals: list[Originals], total: int) -> list[Object]:
     """Stores copies in the cluster until there are `total` objects. Returns all of them."""
-    items = members(families)
+    items = objects_of(originals)
 
     async def store(wanted: tuple[Object, str]) -> None:
         original, name = wanted
@@ -72,5 +72,5 @@ async def store_copies(env: BenchEnvironment, families: list[Family], total: int
             response.raise_for_status()
         items.append(item)
 
-    await for_each(missing_copies(families, total), store)
+    await for_each(missing_copies(originals, total), store)
     return items
