@@ -13,7 +13,7 @@ from typing import Any
 import pytest
 from hypothesis import settings
 
-from tests.selection import OPERATOR_TESTS, SLOWEST_FILE, SWEEP_FOLDERS, concerns_other_operator, few, sample
+from tests.selection import OPERATOR_TESTS, SLOWEST_FILE, SWEEP_FOLDERS, choose_kinds, concerns_other_operator, sample
 from tests.support import skips
 from tests.support.system import DEFAULT_KINDS, PLURALS, SERVER_KINDS, System
 from tests.support.time import virtual_loop
@@ -96,7 +96,7 @@ def _assign_to_stages(cases: list[pytest.Function]) -> Iterator[pytest.Function]
     offered = {kind for item in cases if (kind := _kind(item))}
     for item in cases:
         kind, every_kind = _kind(item), item.get_closest_marker("every_kind")
-        chosen = few(item.originalname, offered, every_kind.args if every_kind else ())
+        chosen = choose_kinds(item.originalname, offered, every_kind.args if every_kind else ())
         if kind and every_kind and kind not in chosen:
             continue
         quick = item.get_closest_marker("quick") and (kind is None or kind == chosen[0])

@@ -28,7 +28,7 @@ OPERATOR_TESTS = {
 SLOWEST_FILE = "tests/properties/test_no_dead_ends.py"
 
 
-def few(test: str, offered: Collection[str], preferred: Sequence[str] = ()) -> list[str]:
+def choose_kinds(test: str, offered: Collection[str], preferred: Sequence[str] = ()) -> list[str]:
     """Returns the kinds for a test with `every_kind`: the preferred ones, CORE, and others by a hash of its name.
 
     A kind outside of SERVER_KINDS is only taken if the test prefers it or has too few others.

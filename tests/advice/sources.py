@@ -20,7 +20,7 @@ from hooks.common.kube_types import tool_keys
 from hooks.common.parsing.documents import merge_values
 from tests.e2e.controlplane.cluster import apply
 from tests.fakes.kubernetes.real_kubectl import KUBECTL
-from tests.support.pages import TOP
+from tests.support.pages import REPO_ROOT
 from tests.support.types import Object
 
 HELM_RELEASE = "/apis/helm.toolkit.fluxcd.io/v2/namespaces/flux/helmreleases/ops"
@@ -141,7 +141,7 @@ def _export(operator: str, values: tuple[str, ...]) -> list[Object]:
 def kustomize(text: str) -> list[Object]:
     with TemporaryDirectory() as folder:
         for name in ("crds", "metacontroller", "component-operator"):
-            Path(folder, name).symlink_to(TOP / name)
+            Path(folder, name).symlink_to(REPO_ROOT / name)
         Path(folder, "kustomization.yaml").write_text(text)
         built = subprocess.run([KUBECTL, "kustomize", folder], capture_output=True, text=True, check=False)
     assert built.returncode == 0, built.stderr

@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.advice.catalog import PAGE, TOP, cases, page, remedies
+from tests.advice.catalog import PAGE, REPO_ROOT, cases, page, remedies
 
 FOLDERS_WITHOUT_ADVICE = (
     "hooks/fakes",
@@ -74,15 +74,15 @@ def test_the_reference_is_fresh():
     assert PAGE.read_text() == page(), "run python -m tests.advice.catalog --write"
 
 
-@pytest.mark.parametrize("package", sorted(path.parent.name for path in TOP.glob("hooks/*/__init__.py")))
+@pytest.mark.parametrize("package", sorted(path.parent.name for path in REPO_ROOT.glob("hooks/*/__init__.py")))
 def test_no_advice_is_written_outside_of_the_remedies(package):
-    paths = sorted(TOP.glob(f"hooks/{package}/**/*.py"))
+    paths = sorted(REPO_ROOT.glob(f"hooks/{package}/**/*.py"))
     assert [found for path in paths for found in undeclared_advice(path)] == []
 
 
 def undeclared_advice(path: Path) -> Iterator[str]:
     """Yields the texts of a module that name a command or tell the reader to change an annotation."""
-    file = str(path.relative_to(TOP))
+    file = str(path.relative_to(REPO_ROOT))
     if file.startswith(FOLDERS_WITHOUT_ADVICE) or path.name == "remedies.py":
         return
     tree, names = ast.parse(path.read_text()), vars(import_module(file.removesuffix(".py").replace("/", ".")))

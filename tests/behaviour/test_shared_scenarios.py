@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from tests.support.results import check_result, expected
+from tests.support.results import expected, run_and_check_scenario
 from tests.support.shared_scenarios import SCENARIOS
 from tests.support.system import running_system
 
@@ -13,7 +13,7 @@ from tests.support.system import running_system
 @pytest.mark.parametrize("name", SCENARIOS)
 async def test_a_scenario_has_its_recorded_result(name: str) -> None:
     async with running_system() as system:
-        await check_result(system, name)
+        await run_and_check_scenario(system, name)
 
 
 def test_every_scenario_has_a_result_without_leftovers() -> None:

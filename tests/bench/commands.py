@@ -31,7 +31,7 @@ from tests.bench.figures import Figure
 from tests.bench.process import cpu_seconds, peak_memory
 from tests.bench.shapes import SHAPES, Shape
 from tests.bench.shipped import PYTHON
-from tests.e2e.metacontroller import PATHS
+from tests.e2e.metacontroller import COLLECTION_PATHS
 from tests.support.rbac import bare_object
 from tests.support.stacks import stack_of
 from tests.support.types import Object
@@ -116,7 +116,7 @@ async def filled_cluster(env: BenchEnvironment, shape: Shape) -> AsyncIterator[C
         (env.folder / "kubeconfig").write_text(kubeconfig(url))
         async with AsyncClient(base_url=url, timeout=None, trust_env=False) as kube:
             for item in cluster.definitions.values():
-                (await kube.post(PATHS[item["kind"]], json=item)).raise_for_status()
+                (await kube.post(COLLECTION_PATHS[item["kind"]], json=item)).raise_for_status()
             for name in {item["metadata"]["namespace"] for item in shape.objects} - {"default"}:
                 (await kube.post("/api/v1/namespaces", json=bare_object("Namespace", name))).raise_for_status()
         for item in shape.objects:

@@ -10,7 +10,7 @@ from hooks.component.render.process import WorkerProcess
 from hooks.component.render.renderer import MAX_LOOKUPS, Renderer
 from tests.bench.figures import Figure
 from tests.bench.process import cpu_seconds
-from tests.support.rendering import CHAINS, answer_chained_lookup, build_render_job, chained_lookups
+from tests.support.rendering import LOOKUP_FUNCTION_BY_SOURCE, answer_chained_lookup, build_render_job, chained_lookups
 
 REPETITIONS = 5
 
@@ -20,7 +20,7 @@ async def lookups() -> list[Figure]:
     async with aclosing(WorkerPool([worker := WorkerProcess()])) as pool:
         # The start of the process does not count.
         await pool.run(build_render_job(chained_lookups("chart", count=1)), answer_chained_lookup)
-        for kind in CHAINS:  # the forms of a source, such as a chart or a folder
+        for kind in LOOKUP_FUNCTION_BY_SOURCE:  # the forms of a source, such as a chart or a folder
             few, many = [await _cpu(pool, worker, kind, count) for count in (MAX_LOOKUPS // 10, MAX_LOOKUPS)]
             figures += [
                 Figure(f"lookups_{kind}_{MAX_LOOKUPS}_cpu", many, "seconds", limit=RENDER_TIMEOUT),

@@ -26,7 +26,7 @@ from tests.bench.figures import Figure
 from tests.bench.process import Process, cpu_seconds, running
 from tests.bench.shipped import metacontroller_flags, workers
 from tests.e2e.controlplane.cluster import ControlPlane, apply, free_ports
-from tests.e2e.metacontroller import BINARY, MC_ACCOUNT, MC_NAMESPACE, PATHS, install_controllers
+from tests.e2e.metacontroller import BINARY, COLLECTION_PATHS, MC_ACCOUNT, MC_NAMESPACE, install_controllers
 from tests.e2e.system import install
 
 Report = Callable[[], Awaitable[list[Figure]]]
@@ -52,7 +52,7 @@ class SmallPlane:
         direct = LeanClient(base_url="http://kubernetes", transport=Loopback({"kubernetes": api.app}), timeout=None)
         kube = await stack.enter_async_context(direct)
         for item in crds(discover()):
-            await apply(kube, PATHS[item["kind"]], item)
+            await apply(kube, COLLECTION_PATHS[item["kind"]], item)
         return cls(kube, config)
 
     @asynccontextmanager
@@ -115,7 +115,7 @@ async def _share_token(kube: AsyncClient) -> None:
         "subjects": [{"kind": "ServiceAccount", "name": MC_ACCOUNT, "namespace": MC_NAMESPACE}],
     }
     (await kube.post(f"/api/v1/namespaces/{NAMESPACE}/secrets", json=secret)).raise_for_status()
-    (await kube.post(PATHS["ClusterRoleBinding"], json=binding)).raise_for_status()
+    (await kube.post(COLLECTION_PATHS["ClusterRoleBinding"], json=binding)).raise_for_status()
 
 
 async def _report(process: Process, began: float) -> list[Figure]:

@@ -11,7 +11,7 @@ import pytest
 from hooks.__main__ import main
 from hooks.cli import check
 from hooks.cli.check import schemas
-from tests.support.pages import TOP
+from tests.support.pages import REPO_ROOT
 from tests.support.rendering import InProcessWorker
 from tests.support.sops import age_key, encrypted
 from tools import kubernetes_fields
@@ -57,7 +57,7 @@ def run(tmp_path, monkeypatch, capsys):
 
 
 def copy_example(case: str) -> None:
-    shutil.copytree(TOP / "tests/inputs" / case, ".", dirs_exist_ok=True)
+    shutil.copytree(REPO_ROOT / "tests/inputs" / case, ".", dirs_exist_ok=True)
 
 
 def git_component(name: str, path: str, source: str = "all", **spec) -> str:

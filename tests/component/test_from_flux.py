@@ -11,7 +11,7 @@ from hooks.component.importing.switch import import_flux
 from hooks.component.model.names import OWNER_ID
 from tests.support.artifacts import ArtifactServer, FakeSourceController, pack
 from tests.support.component.app import confirm_as_advised
-from tests.support.component.flux_objects import GROUPS, flux_object, installed_by_flux
+from tests.support.component.flux_objects import FLUX_GROUPS, flux_object, installed_by_flux
 from tests.support.component.helm_releases import HELM_CHART, INSTALLED_CONFIG_MAP, apply_as_helm, release_secret
 from tests.support.component.scenarios_rendering import until_rendered_text
 from tests.support.component.user import blueprint, component, config_map, crd_manifest, secret
@@ -172,7 +172,7 @@ async def test_a_target_path_sets_one_value_that_overrides_all_others_and_stays_
 
 async def test_import_notes_secret_values_that_a_parent_component_substitutes(user) -> None:
     child = flux_object("Kustomization", "child", postBuild={"substitute": {"A": "${PASSWORD}"}})
-    await user.install_crd(crd_manifest(GROUPS["Kustomization"], "Kustomization"))
+    await user.install_crd(crd_manifest(FLUX_GROUPS["Kustomization"], "Kustomization"))
     await user.apply(secret("variables", PASSWORD="example"))
     await user.install(yaml.safe_dump(child), postBuild={"substituteFrom": [{"name": "variables"}]})
     setup = await read_cluster(ApiClient(user.client, user.clock), "")
@@ -180,7 +180,7 @@ async def test_import_notes_secret_values_that_a_parent_component_substitutes(us
     assert "values from a Secret in plain text" in result.notes[0].text
 
 
-@pytest.mark.parametrize("kind", GROUPS)
+@pytest.mark.parametrize("kind", FLUX_GROUPS)
 async def test_a_parent_prunes_an_active_object_of_flux_only_if_no_component_has_replaced_it(user, kind) -> None:
     await installed_by_flux(user, kind, config_map("a"), name="child")
     await user.apply(blueprint("child", config_map("a")), component("child"))

@@ -14,10 +14,10 @@ from tests.support.component.monitoring import metric_values, scrape
 from tests.support.component.running import HOOKS, running_components
 from tests.support.component.user import blueprint, component, config_map
 from tests.support.faults import KUBE_FOR_HOOKS
-from tests.support.pages import TOP
+from tests.support.pages import REPO_ROOT
 
-MONITORING = TOP / "helm/component-operator/monitoring"
-PAGE = TOP / "docs/reference/component-operator/metrics.md"
+MONITORING = REPO_ROOT / "helm/component-operator/monitoring"
+PAGE = REPO_ROOT / "docs/reference/component-operator/metrics.md"
 
 
 async def test_a_replica_without_passes_shows_the_same_components_and_none_that_is_gone(cluster, user) -> None:
@@ -80,7 +80,7 @@ async def test_page_dashboard_and_alerts_name_only_metrics_and_labels_that_exist
     }
     served = {sample.name: set(sample.labels) for family in page for sample in family.samples}
     (group,) = yaml.safe_load((MONITORING / "alerts.yaml").read_text())["groups"]
-    guide = (TOP / "docs/operate/monitor.md").read_text()
+    guide = (REPO_ROOT / "docs/operate/monitor.md").read_text()
     assert [rule["alert"] for rule in group["rules"]] == re.findall(r"\n\| \[`(Component\w+)`", guide)
     for query, legend_labels in queries(MONITORING):
         check_names(query, legend_labels, served)

@@ -11,7 +11,7 @@ from hooks.cli.demo.platform import MANIFESTS, PROPAGATION_TIMEOUT
 from hooks.component.model.names import ROLLBACK
 from tests.support.checks import assert_no_leftovers
 from tests.support.databases import delete_in_console, password_in_cloud, valid_password
-from tests.support.platform import running_platform, value_of
+from tests.support.platform import running_platform, secret_value
 
 
 async def test_a_new_password_reaches_the_application_which_is_deleted_before_its_cluster() -> None:
@@ -19,7 +19,7 @@ async def test_a_new_password_reaches_the_application_which_is_deleted_before_it
         (_, user, system), remote = platform, await platform.new_cluster()
         await user.apply(MANIFESTS.read_text())
         await platform.until_ready()
-        assert await value_of(remote, "database", "password") == await password_in_cloud(system)
+        assert await secret_value(remote, "database", "password") == await password_in_cloud(system)
         assert await platform.change_password(remote, valid_password()) <= PROPAGATION_TIMEOUT
         reconcile_request = {"component-operator.cs.sap.com/reconcile-at": "now"}
         await user.annotate("Component", "shop", reconcile_request)
@@ -85,7 +85,7 @@ async def test_wordpress_starts_with_the_login_of_its_database() -> None:
         await user.apply(MANIFESTS.with_name("wordpress.yaml").read_text())
         await platform.until_ready("blog")
         assert await system.all_active()
-        start = yaml.safe_load(await value_of(user, "blog-start", "userData"))
+        start = yaml.safe_load(await secret_value(user, "blog-start", "userData"))
         assert dict(line.split("=", 1) for line in start["write_files"][0]["content"].split()) == {
             "WORDPRESS_DB_HOST": f"{(await system.status('ElasticIP', 'blog-db'))['address']}:3306",
             "WORDPRESS_DB_NAME": "wordpress",

@@ -15,13 +15,13 @@ from hooks.common.clock import seeded_random
 from hooks.fakes.kubernetes import KubernetesApi
 from tests.advice.shell import run_line
 from tests.support.databases import password_in_cloud
-from tests.support.pages import TOP, steps
-from tests.support.platform import ManagedPlatform, running_platform, value_of
+from tests.support.pages import REPO_ROOT, steps
+from tests.support.platform import ManagedPlatform, running_platform, secret_value
 from tests.support.system import CLOUD, DIRECT_CLOUD
 
 pytestmark = [pytest.mark.sweep, pytest.mark.usefixtures("_in_empty_folder")]
 
-BACKUP_TEXT, RESTORE_TEXT = (TOP / "docs/operate/restore-both.md").read_text().split("## The order")
+BACKUP_TEXT, RESTORE_TEXT = (REPO_ROOT / "docs/operate/restore-both.md").read_text().split("## The order")
 PROTECTION = "arubacloud.com/deletion-protection"
 COMPONENTS = ("shop", "shop-app")
 
@@ -71,7 +71,7 @@ async def test_a_platform_continues_in_another_cluster(event: str) -> None:
                 {item["status"]["resourceID"] for item in await platform.system.objects()},
                 {row["id"] for row in await platform.system.resources()},
                 await password_in_cloud(platform.system),
-                await value_of(remote, "database", "password"),
+                await secret_value(remote, "database", "password"),
                 (await remote.live("Deployment", "web"))["metadata"]["uid"],
                 (await platform.user.live("DBaaS", "shop"))["metadata"]["annotations"].get(PROTECTION),
             )
@@ -97,7 +97,7 @@ async def test_a_platform_continues_in_another_cluster(event: str) -> None:
 
 @pytest.mark.sample(0)
 async def test_a_changed_password_is_kept_although_the_source_has_its_secret() -> None:
-    (annotation,) = re.findall(r"```yaml\n(.*)\n```", (TOP / "docs/cloud/with-gitops.md").read_text())
+    (annotation,) = re.findall(r"```yaml\n(.*)\n```", (REPO_ROOT / "docs/cloud/with-gitops.md").read_text())
     async with running_platform() as platform:
         await platform.new_cluster()
         await platform.user.apply(re.sub(r"\S+/reconcile-policy: once", annotation, MANIFESTS.read_text()))
@@ -105,5 +105,7 @@ async def test_a_changed_password_is_kept_although_the_source_has_its_secret() -
         first = await password_in_cloud(platform.system)
         await run_guide(platform, "docs/cloud/database.md", "Change the password")
         await reapply(platform)
-        assert await password_in_cloud(platform.system) == await value_of(platform.user, "shop-password", "password")
+        assert await password_in_cloud(platform.system) == await secret_value(
+            platform.user, "shop-password", "password"
+        )
         assert await password_in_cloud(platform.system) != first

@@ -6,9 +6,9 @@ import pytest
 
 from hooks.component.model import names
 from hooks.component.model.status import Reason, State
-from tests.support.pages import TOP
+from tests.support.pages import REPO_ROOT
 
-PAGES = TOP / "docs/reference/component-operator"
+PAGES = REPO_ROOT / "docs/reference/component-operator"
 
 
 @pytest.mark.quick

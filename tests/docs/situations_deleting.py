@@ -18,7 +18,7 @@ from tests.docs.situations_creating import (
 )
 from tests.support import kinds
 from tests.support.empty_tenant import EMPTY_TENANT, another_project, faults_hiding_project
-from tests.support.faults import forbid, is_selection
+from tests.support.faults import forbid, has_label_selector
 from tests.support.manual_calls import restart_operator
 from tests.support.system import CLOUD, System
 from tests.support.types import Object
@@ -158,7 +158,7 @@ async def project_is_missing(system: System) -> str:
 async def lists_are_refused(system: System) -> str:
     """Kubernetes refuses the requests with which the operator lists the VPC's children."""
     await kinds.create_subject(system, "VPC")
-    forbid(system, is_selection)
+    forbid(system, has_label_selector)
     await system.delete("VPC", "shop")
     return "VPC"
 

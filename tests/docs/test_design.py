@@ -7,14 +7,14 @@ import tomllib
 
 from packaging.requirements import Requirement
 
-from tests.support.pages import TOP
+from tests.support.pages import REPO_ROOT
 
 
 def test_the_table_of_dependencies_matches_pyproject() -> None:
-    declared = tomllib.loads((TOP / "pyproject.toml").read_text())
+    declared = tomllib.loads((REPO_ROOT / "pyproject.toml").read_text())
     project = declared["project"]
     groups = {"": project["dependencies"], **project["optional-dependencies"], **declared["dependency-groups"]}
-    section = (TOP / "docs/design.md").read_text().split("\n## Dependencies\n")[1]
+    section = (REPO_ROOT / "docs/design.md").read_text().split("\n## Dependencies\n")[1]
     rows = re.findall(r"^\| (.+?) \| (.+?) \| .+ \|$", section, re.MULTILINE)[1:]  # without the head of the table
     listed = {
         (name, user.strip("`") if user.startswith("`") else "")

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 
 from hooks.common.advice.subject import Applier, Tool
-from tests.support.pages import TOP, steps
+from tests.support.pages import REPO_ROOT, steps
 
 PAGES = ("docs/cloud/*.md", "docs/together/*.md", "docs/operate/*.md", "docs/troubleshooting.md")
 PAGES_WITH_LASTING_POLICIES = ("docs/cloud/from-terraform.md", "docs/operate/teams-cloud.md")
@@ -15,7 +15,7 @@ ANNOTATE_COMMAND = re.compile(r"kubectl .*\bannotate .*(?:arubacloud\.com|cs\.sa
 
 def test_temporary_annotations_have_a_field_manager_that_flux_keeps() -> None:
     (flag,) = Applier(Tool.FLUX).kubectl_flags
-    pages = {str(path.relative_to(TOP)) for pattern in PAGES for path in TOP.glob(pattern)}
+    pages = {str(path.relative_to(REPO_ROOT)) for pattern in PAGES for path in REPO_ROOT.glob(pattern)}
     pages -= set(PAGES_WITH_LASTING_POLICIES)
     blocks = (step.text.replace("\\\n", "") for page in pages for step in steps(page))
     commands = [command for block in blocks for command in ANNOTATE_COMMAND.findall(block)]

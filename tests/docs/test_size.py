@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from tests.support.pages import TOP
+from tests.support.pages import REPO_ROOT
 
 GUIDES = ("README.md", "troubleshooting.md", "start/*.md", "cloud/*.md", "apps/*.md", "together/*.md", "operate/*.md")
 
 
 def count_words(*patterns: str) -> int:
-    return sum(len(page.read_text().split()) for pattern in patterns for page in (TOP / "docs").glob(pattern))
+    return sum(len(page.read_text().split()) for pattern in patterns for page in (REPO_ROOT / "docs").glob(pattern))
 
 
 def test_tutorials_guides_and_explanations():

@@ -17,7 +17,7 @@ from functools import partial
 from pathlib import Path
 
 from tests.e2e.programs import cache_home
-from tests.support.pages import TOP
+from tests.support.pages import REPO_ROOT
 
 BASE = "localhost/debian-python"
 SUITE, PYTHON = "bookworm", "3.11"
@@ -67,7 +67,7 @@ def _base() -> Path:
 
 def _volumes() -> list[str]:
     """Returns the volumes with the wheels."""
-    lists = [TOP / "requirements" / f"{name}.txt" for name in ("build", "component")]
+    lists = [REPO_ROOT / "requirements" / f"{name}.txt" for name in ("build", "component")]
     return [f"{_cached(pins, partial(_download, pins), 'wheels')}:/mnt/{pins.stem}:ro" for pins in lists]
 
 

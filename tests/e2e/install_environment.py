@@ -26,13 +26,13 @@ from tests.e2e.machine.node import Node, running_node
 from tests.e2e.metacontroller import serving
 from tests.e2e.programs import binary
 from tests.support.offline import write_files
-from tests.support.pages import TOP
+from tests.support.pages import REPO_ROOT
 from tests.support.types import Object
 from tests.support.waiting import REAL_TIMEOUT, Waiting
 from tools.charts import merge_values
 
 METACONTROLLER_CRDS = os.environ.get("METACONTROLLER_CRDS") or str(
-    TOP / "helm/aruba-cloud-operator/charts/metacontroller/crds/kinds.yaml"
+    REPO_ROOT / "helm/aruba-cloud-operator/charts/metacontroller/crds/kinds.yaml"
 )
 API_KEY = {"client-id": "aruba-local", "client-secret": "aruba-local-secret"}  # of the simulated cloud
 
@@ -86,7 +86,7 @@ class AdminShell(Waiting):
         self.folder = folder
         folder.mkdir(exist_ok=True)
         for name in ("helm", "crds", "metacontroller", "component-operator"):  # the pages assume a checkout
-            (folder / name).symlink_to(TOP / name)
+            (folder / name).symlink_to(REPO_ROOT / name)
         self.write("bin/aruba-hooks", f'#!/bin/sh\nexec {sys.executable} -m hooks "$@"\n')
         (folder / "bin/aruba-hooks").chmod(0o755)
         folders = [folder / "bin", Path(sys.executable).parent, binary("helm").parent]
@@ -96,7 +96,7 @@ class AdminShell(Waiting):
             "PATH": ":".join([*map(str, folders), os.environ["PATH"]]),
             "KUBECONFIG": str(cluster.admin),
             "HOME": str(folder),
-            "PYTHONPATH": str(TOP),
+            "PYTHONPATH": str(REPO_ROOT),
         }
 
     async def sh(self, text: str, *, fails: bool = False) -> str:

@@ -28,7 +28,7 @@ from tests.support.waiting import until
 
 BINARY, DEFINITIONS = os.environ.get("METACONTROLLER", ""), os.environ.get("METACONTROLLER_CRDS", "")
 RBAC = "/apis/rbac.authorization.k8s.io/v1"
-PATHS = {
+COLLECTION_PATHS = {
     "Namespace": "/api/v1/namespaces",
     "ServiceAccount": "/api/v1/namespaces/{}/serviceaccounts",
     "CustomResourceDefinition": "/apis/apiextensions.k8s.io/v1/customresourcedefinitions",
@@ -45,8 +45,8 @@ async def install_operator(
     kube: AsyncClient, names: OperatorNames, crds: list[Object], rbac_objects: list[Object]
 ) -> None:
     """Installs what `kubectl apply -k` does with the generated files. Metacontroller gets only the generated role."""
-    await apply(kube, PATHS["Namespace"], bare_object("Namespace", names.namespace))
-    await apply(kube, PATHS["Namespace"], bare_object("Namespace", MC_NAMESPACE))
+    await apply(kube, COLLECTION_PATHS["Namespace"], bare_object("Namespace", names.namespace))
+    await apply(kube, COLLECTION_PATHS["Namespace"], bare_object("Namespace", MC_NAMESPACE))
     account = bare_object("ServiceAccount", MC_ACCOUNT, MC_NAMESPACE)
     binding = {
         **bare_object("ClusterRoleBinding", names.metacontroller_role, api_version="rbac.authorization.k8s.io/v1"),
@@ -54,7 +54,7 @@ async def install_operator(
         "subjects": [{"kind": "ServiceAccount", "name": MC_ACCOUNT, "namespace": MC_NAMESPACE}],
     }
     for item in [*crds, *rbac_objects, account, binding]:
-        await apply(kube, PATHS[item["kind"]].format(item["metadata"].get("namespace", "")), item)
+        await apply(kube, COLLECTION_PATHS[item["kind"]].format(item["metadata"].get("namespace", "")), item)
     await _until_established(kube, crds)
     for item in crds:  # after a change of its schema, an established kind responds with 429 for a short time
         await until_found(kube, f"/apis/{names.group}/{names.version}/{item['spec']['names']['plural']}")
@@ -64,10 +64,10 @@ async def install_controllers(kube: AsyncClient, controllers: list[Object]) -> N
     """Installs the CRDs of a real Metacontroller, and these controllers."""
     theirs = documents(await asyncio.to_thread(Path(DEFINITIONS).read_text))
     for item in theirs:
-        await apply(kube, PATHS[item["kind"]], item)
+        await apply(kube, COLLECTION_PATHS[item["kind"]], item)
     await _until_established(kube, theirs)
     for item in controllers:
-        await apply(kube, PATHS[item["kind"]], item)
+        await apply(kube, COLLECTION_PATHS[item["kind"]], item)
 
 
 @asynccontextmanager
@@ -106,7 +106,7 @@ async def serving(app: Any, port: int = 0) -> AsyncIterator[Server]:
 
 async def _until_established(kube: AsyncClient, crds: list[Object]) -> None:
     async def is_established(name: str) -> bool:
-        crd = (await kube.get(f"{PATHS['CustomResourceDefinition']}/{name}")).json()
+        crd = (await kube.get(f"{COLLECTION_PATHS['CustomResourceDefinition']}/{name}")).json()
         conditions = {item["type"]: item["status"] for item in crd.get("status", {}).get("conditions") or ()}
         assert conditions.get("NonStructuralSchema") != "True", crd
         return conditions.get("Established") == "True"

@@ -10,7 +10,7 @@ import yaml
 
 from tests.e2e.debian import promtool
 from tests.support.alerts import queries
-from tests.support.pages import TOP
+from tests.support.pages import REPO_ROOT
 
 VPC = 'customresource_kind="VPC",namespace="shop",name="main"'
 FAILED, READY = f'aruba_object_phase{{{VPC},phase="Failed"}}', f"aruba_object_ready{{{VPC}}}"
@@ -59,14 +59,14 @@ def test_only_the_right_alert_fires(tmp_path, series, alert):
         "input_series": [{"series": name, "values": values} for name, values in (HEALTHY | series).items()],
         "promql_expr_test": [{"expr": firing, "eval_time": "69m", "exp_samples": expected}],
     }
-    rules = str(TOP / "helm/aruba-cloud-operator/monitoring/alerts.yaml")
+    rules = str(REPO_ROOT / "helm/aruba-cloud-operator/monitoring/alerts.yaml")
     (tmp_path / "test.yaml").write_text(json.dumps({"rule_files": [rules], "tests": [test]}))
     subprocess.run([promtool(), "test", "rules", tmp_path / "test.yaml"], check=True)
 
 
 @pytest.mark.parametrize("chart", ["aruba-cloud-operator", "component-operator"])
 def test_prometheus_accepts_all_rules_and_queries(tmp_path, chart):
-    folder = TOP / "helm" / chart / "monitoring"
+    folder = REPO_ROOT / "helm" / chart / "monitoring"
     expressions = [
         query.replace("$__rate_interval", "5m") for query, _ in queries(folder) if "label_values" not in query
     ]

@@ -14,7 +14,7 @@ from tests.e2e.controlplane.cluster import ControlPlane
 from tests.e2e.system import real_system
 from tests.support import kinds
 from tests.support.manifests import cloud_object
-from tests.support.results import check_result
+from tests.support.results import run_and_check_scenario
 from tests.support.schedules import SCHEDULE, copy_names, schedule
 from tests.support.shared_scenarios import SCENARIOS
 
@@ -26,7 +26,7 @@ NO_CHANGES, ERROR, CHANGES = 0, 1, 2  # the exit codes of `plan --detailed-exitc
 @pytest.mark.sample(3)
 async def test_the_scenario_passes(name: str, cluster: ControlPlane, tmp_path: Path) -> None:
     async with real_system(cluster, tmp_path) as system:
-        await check_result(system, name)  # runs it, and compares with results.json
+        await run_and_check_scenario(system, name)  # runs it, and compares with results.json
         assert "refused a request" not in system.log.getvalue()
 
 

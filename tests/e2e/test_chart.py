@@ -8,9 +8,9 @@ import pytest
 
 from hooks.common.http import AsyncClient, Response
 from tests.e2e.controlplane.cluster import ControlPlane, apply, merge_patch
-from tests.e2e.metacontroller import PATHS as OPERATOR_PATHS
+from tests.e2e.metacontroller import COLLECTION_PATHS as OPERATOR_PATHS
 from tests.e2e.system import install
-from tests.manifests.chart.rendering import BASE, MODES, ON, render
+from tests.manifests.chart.rendering import INSTALLATIONS, MINIMAL_VALUES, OPTIONS_ON, render
 from tests.support.manifests import cloud_object
 from tests.support.rbac import bare_object
 from tests.support.system import API
@@ -21,7 +21,7 @@ from tools.charts import merge_values
 pytestmark = pytest.mark.real_time
 
 ADMISSION = "/apis/admissionregistration.k8s.io/v1"
-PATHS = {
+COLLECTION_PATHS = {
     **OPERATOR_PATHS,
     "ConfigMap": "/api/v1/namespaces/{}/configmaps",
     "Secret": "/api/v1/namespaces/{}/secrets",
@@ -43,8 +43,7 @@ REFUSED = [
 
 
 async def test_all_objects_are_accepted_and_the_policies_are_enforced(cluster: ControlPlane) -> None:
-    # BASE has the values that the chart requires, and ON enables its optional objects.
-    items = [item for item in render(merge_values(BASE, ON)) if item["kind"] not in WITHOUT_CRD]
+    items = [item for item in render(merge_values(MINIMAL_VALUES, OPTIONS_ON)) if item["kind"] not in WITHOUT_CRD]
     async with cluster.client() as kube:
         await install(kube)  # the Aruba operator's CRDs and roles
         for item in items:
@@ -58,7 +57,7 @@ async def test_all_objects_are_accepted_and_the_policies_are_enforced(cluster: C
         finally:
             for item in items:
                 if item["kind"].startswith("ValidatingAdmission"):
-                    await kube.delete(f"{PATHS[item['kind']]}/{item['metadata']['name']}")
+                    await kube.delete(f"{COLLECTION_PATHS[item['kind']]}/{item['metadata']['name']}")
 
 
 async def test_the_objects_of_every_way_to_install_are_accepted(cluster: ControlPlane) -> None:
@@ -66,9 +65,9 @@ async def test_the_objects_of_every_way_to_install_are_accepted(cluster: Control
     async with cluster.client() as kube:
         await install(kube)
         for namespace in ("platform", "aruba-system"):
-            await apply(kube, PATHS["Namespace"], bare_object("Namespace", namespace))
+            await apply(kube, COLLECTION_PATHS["Namespace"], bare_object("Namespace", namespace))
         seen = set()
-        for values in MODES.values():  # the values of each way to install
+        for values in INSTALLATIONS.values():  # the values of each way to install
             for item in render(values):
                 text = json.dumps(item, sort_keys=True)
                 if item["kind"] not in WITHOUT_CRD and text not in seen:
@@ -78,14 +77,14 @@ async def test_the_objects_of_every_way_to_install_are_accepted(cluster: Control
 
 
 def _collection_of(item: Object) -> str:
-    return PATHS[item["kind"]].format(item["metadata"].get("namespace", "aruba-system"))
+    return COLLECTION_PATHS[item["kind"]].format(item["metadata"].get("namespace", "aruba-system"))
 
 
 async def _assert_well_typed(kube: AsyncClient, name: str) -> None:
     """Waits until the controller manager has checked each expression against the schemas."""
 
     async def read_checked_status() -> Object | None:
-        found = (await kube.get(f"{PATHS['ValidatingAdmissionPolicy']}/{name}")).json()
+        found = (await kube.get(f"{COLLECTION_PATHS['ValidatingAdmissionPolicy']}/{name}")).json()
         status = found.get("status", {})
         return status if status.get("observedGeneration") == found["metadata"]["generation"] else None
 
@@ -97,7 +96,7 @@ async def _check_tenant_policy(kube: AsyncClient) -> None:
     """A Namespace names its tenants. The API server rejects others as soon as the policy is active."""
     namespace = bare_object("Namespace", "team-blue")
     namespace["metadata"]["annotations"] = {TENANTS: "t-100"}
-    await apply(kube, PATHS["Namespace"], namespace)
+    await apply(kube, COLLECTION_PATHS["Namespace"], namespace)
     url = f"{API}/namespaces/team-blue/projects"
     other = cloud_object("Project", "other", {"tenant": "t-200"}, "team-blue")
 

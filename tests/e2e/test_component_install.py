@@ -11,7 +11,7 @@ from hooks.component.names import ACCOUNT, KEY_SECRET, NAMESPACE
 from tests.e2e.helm_installation import HELM_GUIDE, INSTALL_GUIDE, UNINSTALL_GUIDE, upgrade_with_helm
 from tests.e2e.install_environment import InstallEnvironment, install_environment, install_metacontroller
 from tests.e2e.pages import follow_page, skip_command
-from tests.support.pages import TOP
+from tests.support.pages import REPO_ROOT
 from tests.support.releases import RELEASES, extract_release
 
 pytestmark = pytest.mark.real_time
@@ -43,7 +43,7 @@ async def test_the_guides_install_restrict_upgrade_and_uninstall(tmp_path: Path)
 
         refusal = await env.sh(f"helm uninstall {RELEASE}", fails=True)
         # The page quotes the message.
-        assert (TOP / UNINSTALL_GUIDE).read_text().split("```text\n")[1].split("```")[0].strip() in refusal
+        assert (REPO_ROOT / UNINSTALL_GUIDE).read_text().split("```text\n")[1].split("```")[0].strip() in refusal
         await follow_page(env, UNINSTALL_GUIDE, ["If Helm refuses to uninstall"])
         await upgrade_with_helm(env, skipped="aruba")
         await follow_page(env, UNINSTALL_GUIDE, ["Component operator: keep the applications"])

@@ -41,8 +41,11 @@ async def test_components_follow_flux_and_http_sources(
         chosen = real_flux(user, artifacts, definitions, cluster, tmp_path) if BINARY else nullcontext(simulated)
         async with chosen as flux:
             await scenarios.flux_comes_later(flux)
-            async with asyncio.TaskGroup() as group:  # FORGED needs statuses that only the simulated controller writes
-                for group_of_scenarios, controller in ((scenarios.WITH_FLUX, flux), (scenarios.FORGED, simulated)):
+            async with asyncio.TaskGroup() as group:
+                for group_of_scenarios, controller in (
+                    (scenarios.WITH_FLUX, flux),
+                    (scenarios.WITH_FAKE_CONTROLLER_ONLY, simulated),
+                ):
                     for scenario in group_of_scenarios:
                         group.create_task(scenario(controller), name=scenario.__name__)
 

@@ -17,8 +17,8 @@ from hooks.common.advice import ObjectName, Subject
 from hooks.common.http import AsyncClient, Response
 from tests.e2e.controlplane.cluster import ControlPlane, apply, merge_patch
 from tests.e2e.install_environment import AdminShell
-from tests.e2e.metacontroller import PATHS, until_found
-from tests.support.pages import TOP
+from tests.e2e.metacontroller import COLLECTION_PATHS, until_found
+from tests.support.pages import REPO_ROOT
 from tests.support.releases import RELEASES, extract_release
 from tests.support.types import Object
 from tests.support.waiting import until
@@ -70,7 +70,7 @@ async def install_crd_copy(kube: AsyncClient, text: str) -> Object:
     definition["metadata"]["name"] = f"{definition['spec']['names']['plural']}.{COPY_GROUP}"
     definition["spec"]["group"] = COPY_GROUP
     definition["spec"]["names"] |= {"shortNames": [], "categories": []}
-    return await apply(kube, PATHS["CustomResourceDefinition"], definition)
+    return await apply(kube, COLLECTION_PATHS["CustomResourceDefinition"], definition)
 
 
 @pytest.mark.parametrize(("file", "spec", "field"), KINDS, ids=["aruba", "component"])
@@ -89,7 +89,7 @@ async def test_an_object_of_an_earlier_release_keeps_its_status(
             await stored.create()
             assert f"f:{field}" in (await stored.write_status(first))["f:status"]
             before = await stored.live()
-            await install_crd_copy(kube, (TOP / file).read_text())
+            await install_crd_copy(kube, (REPO_ROOT / file).read_text())
             await until(is_upgraded, describe=lambda: "the status is not one field")
             assert await stored.live() == before
 
@@ -111,7 +111,7 @@ async def test_an_object_of_an_earlier_release_keeps_its_status(
             assert await stored.write_status(second) == ATOMIC_STATUS
             assert (await stored.live())["metadata"]["generation"] == 1
         finally:
-            await kube.delete(f"{PATHS['CustomResourceDefinition']}/{definition['metadata']['name']}")
+            await kube.delete(f"{COLLECTION_PATHS['CustomResourceDefinition']}/{definition['metadata']['name']}")
 
 
 async def test_a_fixed_field_can_be_edited_only_while_the_cloud_differs(cluster: ControlPlane) -> None:

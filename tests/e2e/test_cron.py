@@ -14,7 +14,7 @@ from tests.e2e.controlplane.cluster import ControlPlane
 from tests.e2e.metacontroller import until_found
 from tests.e2e.oracles import ask_oracle
 from tests.e2e.test_crds import COPY_GROUP, install_crd_copy
-from tests.support.pages import TOP
+from tests.support.pages import REPO_ROOT
 from tests.support.schedules import schedule
 
 START = datetime(2027, 1, 1, tzinfo=UTC)
@@ -66,7 +66,7 @@ async def test_the_api_server_admits_what_works_and_explains_a_refusal(cluster: 
     pod = {"restartPolicy": "Never", "containers": [{"name": "a", "image": "a"}]}
     job = {"jobTemplate": {"spec": {"template": {"spec": pod}}}}
     async with cluster.client() as kube:
-        await install_crd_copy(kube, (TOP / "crds/operations/backupschedules.yaml").read_text())
+        await install_crd_copy(kube, (REPO_ROOT / "crds/operations/backupschedules.yaml").read_text())
         path = f"/apis/{COPY_GROUP}/v1alpha1/namespaces/default/backupschedules"
 
         async def try_schedule(expression: str):

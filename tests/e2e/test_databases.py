@@ -10,7 +10,7 @@ import pytest
 from tests.e2e.helm_installation import HELM_GUIDE, INSTALL_GUIDE, INSTALL_SECTION
 from tests.e2e.install_environment import InstallEnvironment, install_environment
 from tests.e2e.pages import follow_page
-from tests.manifests.chart.rendering import BASE
+from tests.manifests.chart.rendering import MINIMAL_VALUES
 from tests.support.pages import steps
 from tests.support.releases import extract_release
 
@@ -42,7 +42,7 @@ async def test_groups_are_enabled_one_at_a_time_on_a_release_that_has_the_list(t
     folder = "helm/aruba-cloud-operator"
     async with install_environment(tmp_path) as env:
         values = tmp_path / "base.json"
-        values.write_text(json.dumps(BASE | {"compositeControllers": {"enabled": False}}))
+        values.write_text(json.dumps(MINIMAL_VALUES | {"compositeControllers": {"enabled": False}}))
         # A commit whose chart lacks `enableGroups`.
         chart = extract_release("dc96a66", tmp_path / "released", folder) / folder
         await env.sh(

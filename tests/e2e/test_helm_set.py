@@ -8,7 +8,7 @@ import subprocess
 import yaml
 
 from tests.e2e.programs import binary
-from tests.support.helm_set import OTHER_OPTIONS, READ, REFUSED, VALUES
+from tests.support.helm_set import ERROR_BY_ARGUMENT, OTHER_OPTIONS, VALUES, VALUES_BY_ARGUMENT
 
 
 def test_helm_reads_and_refuses_the_same_arguments(tmp_path):
@@ -20,8 +20,10 @@ def test_helm_reads_and_refuses_the_same_arguments(tmp_path):
         arguments = [binary("helm"), "template", tmp_path, "--values=-", *options]
         return subprocess.run(arguments, input=VALUES, capture_output=True, encoding="utf-8", check=False)
 
-    for line in REFUSED:
+    for line in ERROR_BY_ARGUMENT:
         assert "failed parsing --set" in template("--set", line).stderr, line
-    # READ and OTHER_OPTIONS map valid arguments to the values that they set on top of the file VALUES.
-    for options, values in ({("--set", line): values for line, values in READ.items()} | OTHER_OPTIONS).items():
+    # Both tables map valid arguments to the values that they set on top of the file VALUES.
+    for options, values in (
+        {("--set", line): values for line, values in VALUES_BY_ARGUMENT.items()} | OTHER_OPTIONS
+    ).items():
         assert json.loads(template(*options).stdout.strip().splitlines()[-1]) == yaml.safe_load(VALUES) | values

@@ -9,7 +9,7 @@ import pytest
 
 from tests.e2e.helm_installation import create_project_tree, install_with_helm
 from tests.e2e.install_environment import InstallEnvironment, install_environment
-from tests.support.pages import TOP
+from tests.support.pages import REPO_ROOT
 
 pytestmark = [pytest.mark.real_time, pytest.mark.sample(0)]
 
@@ -69,7 +69,7 @@ async def _collect_metrics(env: InstallEnvironment, families: set[str]) -> bool:
 
 def _documented_metrics(whose: str) -> set[str]:
     """Returns the names in docs/reference/metrics.md: ours, or controller-runtime's that are missing here."""
-    ours, _, theirs = (TOP / "docs" / "reference" / "metrics.md").read_text().partition("## Coming")
+    ours, _, theirs = (REPO_ROOT / "docs" / "reference" / "metrics.md").read_text().partition("## Coming")
     if whose == "ours":
         return {name.removesuffix("_total") for name in re.findall(r"^\| `(aruba_\w+)`", ours, re.MULTILINE)}
     rows = re.findall(r"^\| (`.*?`) \|", theirs, re.MULTILINE)

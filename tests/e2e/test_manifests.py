@@ -19,7 +19,7 @@ from hooks.common.http import AsyncClient, Response
 from tests.behaviour.operations.test_jobs import ACCEPTED, REFUSED
 from tests.e2e.controlplane.cluster import ControlPlane, apply, merge_patch
 from tests.e2e.system import install, real_system
-from tests.manifests.chart.rendering import BASE, only, render
+from tests.manifests.chart.rendering import MINIMAL_VALUES, only, render
 from tests.support import kinds
 from tests.support.apply_and_delete import all_settled, delete_all
 from tests.support.conditional_patch import check_conditional_patch
@@ -54,7 +54,7 @@ async def test_other_names_tags_and_impossible_values_cause_a_warning_and_stay_v
     async with cluster.client() as kube:
         await install(kube)  # the Aruba operator's CRDs and roles
         for kind, path in ADMISSION.items():
-            await apply(kube, path, only(kind, render(BASE | {"kindGroups": list(GROUPS)}), POLICY))
+            await apply(kube, path, only(kind, render(MINIMAL_VALUES | {"kindGroups": list(GROUPS)}), POLICY))
 
         async def is_enforced() -> bool:
             return "warning" in (await kube.post(PROJECTS, json=wrong, params=DRY_RUN)).headers
@@ -133,7 +133,11 @@ async def test_the_samples_become_active_once_the_chart_allows_the_secret(
     text = server["spec"].pop("userData")
     source = server["spec"]["userDataFrom"] = {"secretKeyRef": {"name": "init", "key": "text"}}
     allowed = {"rbac": {"userDataSecrets": {"default": ["init"], "none": []}}, "serviceAccount": {"name": ACCOUNT}}
-    chart = [item for item in render(merge_values(BASE, allowed), NAMESPACE) if name_of(item).endswith("-user-data")]
+    chart = [
+        item
+        for item in render(merge_values(MINIMAL_VALUES, allowed), NAMESPACE)
+        if name_of(item).endswith("-user-data")
+    ]
     assert [(rule["verbs"], rule["resourceNames"]) for rule in only("Role", chart)["rules"]] == [(["get"], ["init"])]
     async with real_system(cluster, tmp_path) as system:
         for item in (

@@ -14,7 +14,7 @@ from hooks.cli.deploy.bundle import MAX_BLUEPRINT_BYTES
 from tests.e2e.install_environment import install_environment
 from tests.e2e.programs import binary
 from tests.supply.test_image_runs import build_wheel, install
-from tests.support.pages import TOP
+from tests.support.pages import REPO_ROOT
 from tests.support.waiting import REAL_TIMEOUT
 
 pytestmark = [pytest.mark.real_time, pytest.mark.sample(0)]
@@ -50,7 +50,7 @@ def sh(script: str, folder: Path, environ: dict[str, str] | None = None) -> str:
 
 def test_from_a_git_url_three_commands_lead_to_a_ready_component(tmp_path: Path) -> None:
     """The repository has only the files of the sdist, so that must be complete too."""
-    sh(f"{sys.executable} -m hatchling build --target sdist --directory {tmp_path}", TOP)
+    sh(f"{sys.executable} -m hatchling build --target sdist --directory {tmp_path}", REPO_ROOT)
     commit = "git -c user.name=test -c user.email=test@example.com commit -qm all"
     sh(f"mkdir git; cd git; tar xf ../*.tar.gz --strip-components=1; git init -q; git add -f .; {commit}", tmp_path)
     python = install(tmp_path / "venv", f"git+file://{tmp_path}/git")

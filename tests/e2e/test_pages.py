@@ -6,7 +6,7 @@ import re
 
 import pytest
 
-from tests.support.pages import TOP, steps
+from tests.support.pages import REPO_ROOT, steps
 
 PAGES = {
     "docs/operate/install.md": (
@@ -27,7 +27,7 @@ PAGES = {
 
 @pytest.mark.parametrize("page", PAGES)
 def test_every_section_with_a_command_is_walked(page: str) -> None:
-    code = "".join((TOP / "tests" / "e2e" / f"{name}.py").read_text() for name in PAGES[page])
+    code = "".join((REPO_ROOT / "tests" / "e2e" / f"{name}.py").read_text() for name in PAGES[page])
     named = set(re.findall(r'"([^"\n]+)"', code))
     with_commands = {step.section for step in steps(page) if not step.file}
     assert with_commands

@@ -23,7 +23,7 @@ from tests.e2e.programs import binary
 from tests.e2e.registry import running_registry
 from tests.supply.test_image_runs import build_wheel, read_url, write_mounted_files
 from tests.support.ordinary_user import as_ordinary_user
-from tests.support.pages import TOP
+from tests.support.pages import REPO_ROOT
 from tests.support.waiting import REAL_TIMEOUT
 from tools.release.release import CHECKSUM_FILE, OPERATORS
 
@@ -31,7 +31,7 @@ pytestmark = pytest.mark.real_time
 TAG = f"v{__version__}"
 
 
-def run(*arguments, cwd=TOP) -> str:
+def run(*arguments, cwd=REPO_ROOT) -> str:
     result = subprocess.run(arguments, cwd=cwd, stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
     assert result.returncode == 0, result.stdout[-3000:] + result.stderr[-3000:]
     return result.stdout.strip()
@@ -59,11 +59,11 @@ class Checkout:
         self.home, self.location = home, location
         self.folder = folder = home / "checkout"
         for name in run("git", "ls-files", "--cached", "--others", "--exclude-standard").splitlines():
-            if (TOP / name).is_file() and not name.startswith("tests/"):
+            if (REPO_ROOT / name).is_file() and not name.startswith("tests/"):
                 (folder / name).parent.mkdir(parents=True, exist_ok=True)
-                shutil.copy2(TOP / name, folder / name)
+                shutil.copy2(REPO_ROOT / name, folder / name)
         (home / "bin").mkdir()
-        (home / "bin/gh").write_text(f"#!{sys.executable}\n{(TOP / 'tests/support/fake_gh.py').read_text()}")
+        (home / "bin/gh").write_text(f"#!{sys.executable}\n{(REPO_ROOT / 'tests/support/fake_gh.py').read_text()}")
         (home / "bin/gh").chmod(0o755)
         self.github = home / "github.json"
         self.github.write_text(json.dumps({"tags": {}, "pages": []}))
@@ -209,7 +209,9 @@ async def check_image_serves(container: str, operator: str, mounts: Path) -> Non
 @pytest.mark.sample(0)
 def test_the_wheel_brings_all_that_its_commands_need_to_a_machine_with_only_python(tmp_path):
     wheel = build_wheel(tmp_path / "wheel")
-    sources = {str(file.relative_to(TOP)) for file in TOP.glob("hooks/**/*.*") if "__pycache__" not in file.parts}
+    sources = {
+        str(file.relative_to(REPO_ROOT)) for file in REPO_ROOT.glob("hooks/**/*.*") if "__pycache__" not in file.parts
+    }
     with zipfile.ZipFile(wheel) as archive:
         assert sources <= set(archive.namelist())
     container = run("buildah", "from", debian.BASE)  # an image with only Python

@@ -13,7 +13,7 @@ from hooks.common.http import AsyncClient, HTTPError
 from hooks.server.lifecycle import SHUTDOWN_DELAY
 from tests.e2e.helm_installation import install_with_helm, read_hook_token
 from tests.e2e.install_environment import InstallEnvironment, install_environment
-from tests.process.serve.process import CALL
+from tests.process.serve.process import CALL_BODY
 from tests.support.manifests import cloud_object
 
 pytestmark = [pytest.mark.real_time, pytest.mark.sample(0)]
@@ -62,7 +62,7 @@ class LoadGenerator:
 
     async def _call(self, client: AsyncClient) -> str:
         try:
-            response = await client.post(HOOK, content=CALL)  # a valid call for a VPC
+            response = await client.post(HOOK, content=CALL_BODY)  # a valid call for a VPC
         except HTTPError as lost:
             return repr(lost)
         return f"{response.status_code}"

@@ -21,7 +21,7 @@ from tests.e2e.install_environment import FAST_FLAGS, InstallEnvironment, instal
 from tests.e2e.pages import follow_page
 from tests.e2e.test_databases import DISABLE_DATABASES, KUBECTL_AS_OPERATOR
 from tests.e2e.test_install_command import API_KEY_FLAGS, write_settings_file
-from tests.support.pages import TOP
+from tests.support.pages import REPO_ROOT
 
 pytestmark = pytest.mark.real_time
 
@@ -43,7 +43,7 @@ async def install(env: InstallEnvironment, stack: AsyncExitStack) -> None:
     async def install_operators(command: str) -> str:
         return await env.sh(f"{command} --values settings.yaml {API_KEY_FLAGS}")
 
-    shutil.copytree(TOP / "examples/shop", env.folder / "shop")
+    shutil.copytree(REPO_ROOT / "examples/shop", env.folder / "shop")
     write_settings_file(env, metacontroller={"args": FAST_FLAGS})
     instead = {"flux install": install_flux, "aruba-hooks install": install_operators}
     await follow_page(env, PAGE, ["2. Move it to a cluster", "Check the result"], instead)

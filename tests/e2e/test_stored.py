@@ -17,7 +17,7 @@ from hooks.aruba.manifests import crds
 from hooks.common.clock import seeded_random
 from hooks.common.http import AsyncClient
 from tests.e2e.controlplane.cluster import ControlPlane, apply
-from tests.e2e.metacontroller import PATHS
+from tests.e2e.metacontroller import COLLECTION_PATHS
 from tests.e2e.system import RealSystem, display_name, install, real_system
 from tests.support import kinds
 from tests.support.apply_and_delete import all_settled, delete_all
@@ -185,7 +185,7 @@ async def tighten(kube: AsyncClient) -> None:
 async def _install(kube: AsyncClient, definitions: list[Object], probe_status: int) -> None:
     """Applies the CRDs and waits until the API server uses them, which a test request shows."""
     for item in definitions:
-        await apply(kube, PATHS["CustomResourceDefinition"], item)
+        await apply(kube, COLLECTION_PATHS["CustomResourceDefinition"], item)
     for kind, plural in PLURALS.items():
         url, probe = f"{API}/namespaces/default/{plural}", cloud_object(kind, "probe", PROBE)
 

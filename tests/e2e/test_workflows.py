@@ -7,15 +7,15 @@ import pytest
 import yaml
 
 from tests.e2e.programs import binary
-from tests.support.pages import TOP
+from tests.support.pages import REPO_ROOT
 
-WORKFLOWS = sorted(TOP.glob(".github/workflows/*.yml"))
-EXAMPLE = TOP / "examples/shop/.github/workflows/check.yaml"
+WORKFLOWS = sorted(REPO_ROOT.glob(".github/workflows/*.yml"))
+EXAMPLE = REPO_ROOT / "examples/shop/.github/workflows/check.yaml"
 
 
 def test_actionlint_finds_nothing():
     result = subprocess.run(
-        [binary("actionlint"), *WORKFLOWS, EXAMPLE], cwd=TOP, capture_output=True, text=True, check=False
+        [binary("actionlint"), *WORKFLOWS, EXAMPLE], cwd=REPO_ROOT, capture_output=True, text=True, check=False
     )
     assert result.returncode == 0, result.stdout + result.stderr
 
@@ -23,7 +23,7 @@ def test_actionlint_finds_nothing():
 @pytest.mark.parametrize("file", WORKFLOWS, ids=lambda file: file.name)
 def test_jobs_name_their_permissions_and_run_only_make_targets_and_first_party_actions(file):
     workflow = yaml.safe_load(file.read_text())
-    targets = "|".join(re.findall(r"^([-a-z0-9]+):", (TOP / "Makefile").read_text(), re.MULTILINE))
+    targets = "|".join(re.findall(r"^([-a-z0-9]+):", (REPO_ROOT / "Makefile").read_text(), re.MULTILINE))
     assert workflow["permissions"] == {}
     for job in workflow["jobs"].values():
         assert "permissions" in job

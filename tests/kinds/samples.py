@@ -5,7 +5,7 @@ from __future__ import annotations
 from copy import deepcopy
 
 from tests.support.kinds import KINDS
-from tests.support.manifests import TARGETS, cloud_object, references
+from tests.support.manifests import KIND_BY_REFERENCE_FIELD, cloud_object, references
 from tests.support.types import Object
 
 BOOT_VOLUME = "shop-web1-boot"
@@ -25,7 +25,7 @@ def sample_with_dependencies(kind: str, full: bool = False, name: str = "sample"
 
     def add(item: Object) -> None:
         for field, ref in references(item):
-            target = TARGETS[field]
+            target = KIND_BY_REFERENCE_FIELD[field]
             if (target, ref["name"]) not in found:
                 needed = sample(target, full=ref["name"] == BOOT_VOLUME, name=ref["name"])
                 needed["spec"] |= deepcopy(KINDS[item["kind"]].sample_needs.get(field, {}))

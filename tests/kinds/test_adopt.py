@@ -26,14 +26,14 @@ from tests.support.edits import (
 from tests.support.fixed_fields import supplied_fields
 from tests.support.importing import check_adoption, run_import
 from tests.support.kinds import live_subject
-from tests.support.manifests import TARGETS, ref
+from tests.support.manifests import KIND_BY_REFERENCE_FIELD, ref
 from tests.support.system import System, running_system
 from tests.support.types import Object
 
 FAST_POLLING = {"ARUBA_LISTING_AGE": "10s"}  # the longest time between two checks of an idle object
 OPTIONAL_FIELDS = [
     (kind, field.name)
-    for kind in kinds.ALL
+    for kind in kinds.WITH_ID
     for field in kinds.KINDS[kind].fields
     if field.optional and field.compared and "." not in field.name  # the tests remove whole members of a spec
     if field.name not in supplied_fields(kind)
@@ -68,10 +68,10 @@ async def adopt_without_field(system: System, kind: str, field: str) -> str:
     subject = kinds.subject(kind)
     if field == "dataVolumeReferences":
         subject["spec"][field] = [ref("next")]  # one of the `spare_objects`
-    items = [*kinds.prerequisites(kind), *spare_objects(kind, *({field} & set(TARGETS))), subject]
+    items = [*kinds.prerequisites(kind), *spare_objects(kind, *({field} & set(KIND_BY_REFERENCE_FIELD))), subject]
     ids = await create_orphaned_resources(system, *items)
     resource_id = ids[kind, kinds.name(kind)]
-    if field not in TARGETS:  # it is no reference
+    if field not in KIND_BY_REFERENCE_FIELD:  # it is no reference
         await system.admin(
             "POST", f"resources/{resource_id}", CONSOLE_CHANGES.get(field) or kind_data(kind).non_default_values[field]
         )
@@ -85,7 +85,7 @@ async def adopt_without_field(system: System, kind: str, field: str) -> str:
     return resource_id
 
 
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.sample(8)
 async def test_an_imported_resource_is_adopted_without_a_write(kind: str) -> None:
     async with running_system() as system:
@@ -97,7 +97,7 @@ async def test_an_imported_resource_is_adopted_without_a_write(kind: str) -> Non
 
 
 @pytest.mark.quick
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.sample(3)
 async def test_adoption_changes_no_field_that_the_manifest_omits(kind: str, subtests: pytest.Subtests) -> None:
     for field in (field for field_kind, field in OPTIONAL_FIELDS if field_kind == kind):
@@ -111,7 +111,7 @@ async def check_omitted_field(kind: str, field: str) -> None:
         resource_id = await adopt_without_field(system, kind, field)
         await set_tunnel_key(system, kind)  # an adopted tunnel refuses changes without its key
         before = stored_resource(system, resource_id)
-        for other in sorted(kinds.KINDS[kind].mutable - {field} - set(TARGETS)):
+        for other in sorted(kinds.KINDS[kind].mutable - {field} - set(KIND_BY_REFERENCE_FIELD)):
             value = next(iter(edit_values(kind, other)), initial_value(kind, other))  # the first new value, if any
             await edit(system, kind, other, "Hour" if other == "billingPeriod" else value)
             await system.until(lambda: is_up_to_date(system, kind), within=20)
@@ -121,8 +121,8 @@ async def check_omitted_field(kind: str, field: str) -> None:
 
 def member_of(kind: str, field: str) -> str:
     """Returns the member of `stored_resource` that holds this field."""
-    if field in TARGETS or field == "powerState":
-        return "links" if field in TARGETS else "state"
+    if field in KIND_BY_REFERENCE_FIELD or field == "powerState":
+        return "links" if field in KIND_BY_REFERENCE_FIELD else "state"
     if field == "podCIDR":
         return "podcidr"
     at = kinds.KINDS[kind].by_name[field].at

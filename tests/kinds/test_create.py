@@ -13,7 +13,7 @@ from tests.support.apply_and_delete import all_settled, apply_all, delete_all, s
 from tests.support.checks import assert_no_duplicates, assert_no_rejected_writes, condition, owner_tags
 from tests.support.console import last_call_number
 from tests.support.declared_flags import declared_flags
-from tests.support.manifests import TARGETS, cloud_object, name_of, ref, references
+from tests.support.manifests import KIND_BY_REFERENCE_FIELD, cloud_object, name_of, ref, references
 from tests.support.system import HOOKS, System, running_system
 from tests.support.types import Object
 
@@ -33,7 +33,7 @@ def expected_resources(items: list[Object]) -> int:
 
 
 @pytest.mark.parametrize("full", [False, True], ids=["minimal", "full"])
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.sample(16)
 async def test_an_object_is_created_and_deleted(kind: str, full: bool) -> None:
     items = sample_with_dependencies(kind, full)
@@ -54,7 +54,7 @@ async def test_an_object_is_created_and_deleted(kind: str, full: bool) -> None:
 async def test_an_object_waits_for_its_references(kind: str) -> None:
     """The object is Pending, names what is missing, and sends nothing. It continues soon after the references exist."""
     items = [*kinds.prerequisites(kind), kinds.subject(kind)]
-    named = [f"{TARGETS[field]} default/{ref['name']}" for field, ref in references(items[-1])]
+    named = [f"{KIND_BY_REFERENCE_FIELD[field]} default/{ref['name']}" for field, ref in references(items[-1])]
     async with running_system() as system:
         await system.apply(items[-1])
         await asyncio.sleep(40)  # time for a wrong request
@@ -82,7 +82,7 @@ async def test_a_failed_data_volume_is_not_the_reason_of_a_wait_for_a_subnet() -
 
 
 @pytest.mark.quick
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 async def test_a_crash_after_the_post_creates_no_second_resource(kind: str) -> None:
     """The response is lost and the process dies. The next replica finds the resource and creates no other."""
     items = [*kinds.prerequisites(kind), kinds.subject(kind)]
@@ -106,7 +106,7 @@ async def test_a_crash_after_the_post_creates_no_second_resource(kind: str) -> N
         replica.limiter.cancel_all()
 
 
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 async def test_create_and_delete_contain_every_flag_that_the_api_declares(kind: str) -> None:
     """The operator leaves no dangerous default to the cloud (aruba-api.md §8.10)."""
     async with running_system() as system:
@@ -125,9 +125,9 @@ async def test_create_and_delete_contain_every_flag_that_the_api_declares(kind: 
             assert {name: call["query"].get(name) for name in query} == dict.fromkeys(query, "false")
 
 
-@pytest.mark.kinds(*kinds.ALL)
+@pytest.mark.kinds(*kinds.WITH_ID)
 async def test_all_kinds_are_created_and_deleted_together() -> None:
-    needed = (item for kind in kinds.ALL for item in (*kinds.prerequisites(kind), kinds.subject(kind)))
+    needed = (item for kind in kinds.WITH_ID for item in (*kinds.prerequisites(kind), kinds.subject(kind)))
     items = list({(item["kind"], name_of(item)): item for item in needed}.values())
     async with running_system() as system:
         await apply_all(system, items, seeded_rng(2))

@@ -38,7 +38,7 @@ async def has_new_resource(system: System, kind: str, old_id: str) -> bool:
     return live is not None and is_settled(live) and live["status"]["resourceID"] != old_id
 
 
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.not_for_overwriting_kinds
 @pytest.mark.sample(6)
 async def test_a_lost_resource_is_recreated(kind: str) -> None:
@@ -52,7 +52,7 @@ async def test_a_lost_resource_is_recreated(kind: str) -> None:
 
 
 @pytest.mark.quick
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.not_for_overwriting_kinds
 @pytest.mark.sample(6)
 async def test_a_lost_resource_is_reported(kind: str) -> None:
@@ -73,7 +73,7 @@ async def test_a_lost_resource_is_reported(kind: str) -> None:
         await system.until(lambda: has_new_resource(system, kind, lost_id), within=120)
 
 
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.sample(6)
 async def test_an_object_whose_resource_is_lost_can_be_deleted(kind: str) -> None:
     async with running_system() as system:

@@ -17,7 +17,7 @@ from tests.support.system import running_system
 from tests.support.types import Object
 
 FAST_POLLING = {"ARUBA_LISTING_AGE": "10s"}  # the longest time between two checks of an idle object
-WITH_PUT = [kind for kind in kinds.ALL if kind_data(kind).put is not None]
+WITH_PUT = [kind for kind in kinds.WITH_ID if kind_data(kind).put is not None]
 SYNCS = 100  # passes, each with a read of the cloud
 
 
@@ -44,7 +44,7 @@ async def sync_repeatedly(caller: HookCaller, times: int) -> Object:
     return status
 
 
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.sample(6)
 @pytest.mark.field_case(15)
 async def test_another_spelling_is_no_drift(kind: str) -> None:
@@ -126,7 +126,7 @@ async def check_hidden_field(kind: str, change: Object) -> None:
         assert body.get("properties", {}).get("default") in (None, False)
 
 
-@pytest.mark.parametrize("kind", sorted(set(kinds.ALL) - set(WITH_PUT)))
+@pytest.mark.parametrize("kind", sorted(set(kinds.WITH_ID) - set(WITH_PUT)))
 @pytest.mark.field_case(16)
 async def test_a_field_that_the_cloud_does_not_show_for_kinds_without_put(kind: str) -> None:
     """The operator sends nothing, and the status keeps all IDs."""
@@ -153,7 +153,7 @@ PLATFORM_VALUES: dict[str, Object] = {
 
 
 @pytest.mark.every_kind("Project", "Subnet", "BlockStorage")
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.field_case(63)
 async def test_values_that_the_platform_chose(kind: str) -> None:
     """The operator neither copies these values into the spec nor changes them in the cloud."""

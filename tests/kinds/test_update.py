@@ -86,7 +86,7 @@ async def check_request(system: System, kind: str, field: str, before: Any, call
 
 @pytest.mark.quick
 def test_the_test_data_has_every_mutable_field() -> None:
-    for kind in kinds.ALL:
+    for kind in kinds.WITH_ID:
         assert set(kind_data(kind).edits) == kinds.KINDS[kind].mutable, kind
     assert all(len(edit_values(kind, field)) >= 2 for kind, field in EDITABLE_FIELDS)
 
@@ -170,7 +170,7 @@ async def _is_stalled(system: System) -> bool:
     return condition(await system.get("BlockStorage", "shop") or {}, "Stalled")["status"] == "True"
 
 
-@pytest.mark.parametrize("kind", [kind for kind in kinds.ALL if kind_data(kind).put is None])
+@pytest.mark.parametrize("kind", [kind for kind in kinds.WITH_ID if kind_data(kind).put is None])
 async def test_kinds_without_put_never_send_one(kind: str) -> None:
     """Neither an edit nor a change in the cloud causes a PUT."""
     fields = sorted(kinds.KINDS[kind].mutable)
@@ -197,7 +197,7 @@ def refused_by_schema(kind: str, name: str, value: Any) -> bool:
 
 
 @pytest.mark.quick
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.field_case(69)
 async def test_the_api_server_rejects_an_edit_of_an_immutable_field(kind: str) -> None:
     """It answers 422 with the field's name, also if the value is removed. Nothing is sent."""

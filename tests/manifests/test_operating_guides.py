@@ -8,8 +8,8 @@ import pytest
 import yaml
 
 from tests.docs.test_links import anchors
-from tests.manifests.chart.rendering import BASE, HOOK_TOKEN, IMAGE, merged, nested, only, render
-from tests.support.pages import TOP, steps
+from tests.manifests.chart.rendering import HOOK_TOKEN, IMAGE, MINIMAL_VALUES, merged, nested, only, render
+from tests.support.pages import REPO_ROOT, steps
 from tools.charts import COMPONENT, Object
 
 BOTH_CHARTS = pytest.mark.parametrize("chart", ["aruba-cloud-operator", "component-operator"])
@@ -19,7 +19,7 @@ TROUBLESHOOTING = "docs/troubleshooting.md"
 def rendered(chart: str, values: Object) -> list[Object]:
     if chart == "component-operator":
         return render(merged(IMAGE | HOOK_TOKEN, values), *COMPONENT)
-    return render(merged(BASE, values))
+    return render(merged(MINIMAL_VALUES, values))
 
 
 def runbooks(chart: str, docs_url: str) -> dict[str, str]:
@@ -30,7 +30,7 @@ def runbooks(chart: str, docs_url: str) -> dict[str, str]:
 
 @BOTH_CHARTS
 def test_each_alert_links_to_an_entry_that_lists_it(chart: str) -> None:
-    text = (TOP / TROUBLESHOOTING).read_text()
+    text = (REPO_ROOT / TROUBLESHOOTING).read_text()
     for alert, url in runbooks(chart, "").items():
         page, anchor = url.split("#")
         assert page == TROUBLESHOOTING
@@ -39,7 +39,7 @@ def test_each_alert_links_to_an_entry_that_lists_it(chart: str) -> None:
 
 
 def test_the_monitoring_guide_lists_all_alerts_with_the_same_links() -> None:
-    listed = re.findall(r"\n\| \[`(\w+)`\]\(\.\./(.*?)\)", (TOP / "docs/operate/monitor.md").read_text())
+    listed = re.findall(r"\n\| \[`(\w+)`\]\(\.\./(.*?)\)", (REPO_ROOT / "docs/operate/monitor.md").read_text())
     expected = runbooks("aruba-cloud-operator", "") | runbooks("component-operator", "")
     assert [(alert, f"docs/{link}") for alert, link in listed] == list(expected.items())
 

@@ -10,7 +10,7 @@ import pytest
 from tests.promise.histories import until_phase
 from tests.promise.test_conditions import create_and_delete_times
 from tests.support.history import History, first_in_phase
-from tests.support.manifests import TARGETS, project, references, vpc
+from tests.support.manifests import KIND_BY_REFERENCE_FIELD, project, references, vpc
 from tests.support.stacks import stack_of
 from tests.support.system import running_system
 from tests.support.types import Object
@@ -30,7 +30,9 @@ def active_time(lifecycle: History, kind: str, name: str = "shop") -> datetime:
 def dependencies_of(item: Object) -> list[tuple[str, str]]:
     """Returns kind and name of what must be Active before the object is created. Data volumes are attached later."""
     return [
-        (TARGETS[field], reference["name"]) for field, reference in references(item) if field != "dataVolumeReferences"
+        (KIND_BY_REFERENCE_FIELD[field], reference["name"])
+        for field, reference in references(item)
+        if field != "dataVolumeReferences"
     ]
 
 

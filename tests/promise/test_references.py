@@ -13,7 +13,7 @@ from tests.promise.test_ownership import schemas
 from tests.support.checks import condition, phase_conditions
 from tests.support.history import History, first_in_phase
 from tests.support.manifests import (
-    TARGETS,
+    KIND_BY_REFERENCE_FIELD,
     cloud_object,
     name_of,
     project,
@@ -48,7 +48,7 @@ async def test_a_reference_is_a_name_and_a_namespace() -> None:
             assert set(schema["properties"]) == {"name", "namespace"}
             assert schema["required"] == ["name"]
             seen.add(name)
-    assert seen == {name for name in TARGETS if "." not in name}  # without nested fields
+    assert seen == {name for name in KIND_BY_REFERENCE_FIELD if "." not in name}  # without nested fields
 
 
 def _references(spec: Object) -> dict[str, Object]:
@@ -88,7 +88,11 @@ def test_the_referenced_resource_id_goes_into_the_call(lifecycle: History) -> No
             continue
         kind, name = collections[call["path"]], call["requestBody"]["metadata"]["name"]
         item = lifecycle.of(kind, name)[0].object
-        wanted = {(TARGETS[f], reference["name"]) for f, reference in references(item) if f != "dataVolumeReferences"}
+        wanted = {
+            (KIND_BY_REFERENCE_FIELD[f], reference["name"])
+            for f, reference in references(item)
+            if f != "dataVolumeReferences"
+        }
         text = f"{call['path']} {json.dumps(call['requestBody'])}"
         used = {key for key, resource_id in ids.items() if resource_id in text}
         assert used == wanted, f"{kind} {name}"

@@ -4,7 +4,7 @@ import subprocess
 
 import pytest
 
-from tests.support.pages import TOP
+from tests.support.pages import REPO_ROOT
 from tools.release import publish
 from tools.release.architectures import find_missing_wheel
 from tools.release.release import ReleaseError
@@ -12,7 +12,7 @@ from tools.release.release import ReleaseError
 
 def test_a_tag_of_another_version_is_refused():
     with pytest.raises(ReleaseError, match="but the project's version is"):
-        publish.check_tag(TOP, "v99.0.0")
+        publish.check_tag(REPO_ROOT, "v99.0.0")
 
 
 @pytest.mark.parametrize("text", ["", "team/project", "https://registry.example/team", "registry.example/team:1"])
@@ -25,4 +25,4 @@ def test_an_outage_of_the_package_index_does_not_drop_an_architecture(monkeypatc
     failed = subprocess.CompletedProcess([], 1, "Could not fetch URL x", "No matching distribution found for a==1")
     monkeypatch.setattr(subprocess, "run", lambda *_, **__: failed)
     with pytest.raises(ReleaseError, match="try again: Could not fetch URL"):
-        find_missing_wheel(TOP, extra="", architecture="arm64")
+        find_missing_wheel(REPO_ROOT, extra="", architecture="arm64")

@@ -7,7 +7,7 @@ import shutil
 import pytest
 
 from hooks import __version__
-from tests.support.pages import TOP
+from tests.support.pages import REPO_ROOT
 from tools.release.release import build_release, release_notes
 
 
@@ -20,13 +20,13 @@ def with_failing_docker(folder):
 
 def test_a_chart_of_another_version_is_refused(tmp_path, capsys):
     (tmp_path / "pyproject.toml").write_text('[project]\nversion = "9.0.0"')
-    (tmp_path / "helm").symlink_to(TOP / "helm")
+    (tmp_path / "helm").symlink_to(REPO_ROOT / "helm")
     assert build_release(tmp_path, tmp_path / "dist", find=lambda _name: None) == 1
     assert "but pyproject.toml has 9.0.0" in capsys.readouterr().err
 
 
 def test_a_failed_build_leaves_nothing(tmp_path):
-    assert build_release(TOP, tmp_path / "dist", find=with_failing_docker(tmp_path)) == 1
+    assert build_release(REPO_ROOT, tmp_path / "dist", find=with_failing_docker(tmp_path)) == 1
     assert list((tmp_path / "dist").iterdir()) == []
 
 
@@ -36,7 +36,7 @@ def test_notes_come_from_the_changelog(tmp_path):
 
 
 def test_the_changelog_has_the_present_version():
-    assert release_notes(TOP, __version__).startswith(f"## {__version__}")
+    assert release_notes(REPO_ROOT, __version__).startswith(f"## {__version__}")
 
 
 @pytest.mark.parametrize("changelog", [None, "## 9.0.0-rc1\nnew\n", "### 9.0.0\nnew\n", "## 9.0.0\n\n## 8.0.0\nold\n"])

@@ -9,11 +9,11 @@ from hooks.common.http import Response
 from tests.kinds.data import kind_data
 from tests.support import kinds
 from tests.support.checks import OWNER_TAG, is_settled
-from tests.support.manifests import TARGETS, cloud_object
+from tests.support.manifests import KIND_BY_REFERENCE_FIELD, cloud_object
 from tests.support.system import System
 from tests.support.types import MERGE_PATCH_HEADERS, Object
 
-MUTABLE_FIELDS = [(kind, field) for kind in kinds.ALL for field in sorted(kinds.KINDS[kind].mutable)]
+MUTABLE_FIELDS = [(kind, field) for kind in kinds.WITH_ID for field in sorted(kinds.KINDS[kind].mutable)]
 """Every field of every kind that a request can change."""
 EDITABLE_FIELDS = [(kind, field) for kind, field in MUTABLE_FIELDS if kind_data(kind).edits.get(field) != ()]
 """The mutable fields that have more than one valid value."""
@@ -110,7 +110,7 @@ async def is_up_to_date(system: System, kind: str) -> bool:
 
 async def referenced_uris(system: System, field: str, value: Any) -> list[str]:
     """Returns the cloud paths of the referenced objects' resources, sorted."""
-    target = TARGETS[field]
+    target = KIND_BY_REFERENCE_FIELD[field]
     ids = [(await system.status(target, item["name"]))["resourceID"] for item in as_list(value)]
     return sorted(row["uri"] for row in await system.resources(target) if row["id"] in ids)
 
@@ -130,8 +130,8 @@ def cloud_value(system: System, kind: str, resource_id: str, field: str) -> Any:
         return sorted(tag for tag in resource.tags or () if not OWNER_TAG.fullmatch(tag))
     if field == "powerState":
         return {"Active": "On", "Stopped": "Off"}[resource.state]
-    if field in TARGETS:
-        held = resource.linked(TARGETS[field])
+    if field in KIND_BY_REFERENCE_FIELD:
+        held = resource.linked(KIND_BY_REFERENCE_FIELD[field])
         return sorted(other.uri for other in held if other is not resource.hidden["boot"])
     if field == "nodePools":
         names = ("name", "flavorName", "zone", "nodes")
@@ -151,4 +151,4 @@ async def as_cloud_value(system: System, field: str, value: Any) -> Any:
     """Returns a value of the spec in the form that `cloud_value` returns."""
     if field == "tags":
         return sorted(value)
-    return await referenced_uris(system, field, value) if field in TARGETS else value
+    return await referenced_uris(system, field, value) if field in KIND_BY_REFERENCE_FIELD else value

@@ -277,6 +277,6 @@ def forbid(system: System, when: Callable[[Scope], object]) -> Injection:
     return inject(system.net, KUBE, respond_with_status(403, "Forbidden", message="may not"), when)
 
 
-def is_selection(scope: Scope) -> bool:
+def has_label_selector(scope: Scope) -> bool:
     """Whether the request lists objects by label."""
     return "labelSelector" in query(scope)

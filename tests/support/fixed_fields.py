@@ -10,7 +10,7 @@ from typing import Any
 
 from tests.kinds.data import SECOND, kind_data
 from tests.support import kinds
-from tests.support.manifests import TARGETS, references
+from tests.support.manifests import KIND_BY_REFERENCE_FIELD, references
 from tests.support.system import System
 from tests.support.types import Object
 
@@ -29,7 +29,7 @@ def supplied_fields(kind: str) -> list[str]:
 
 IMMUTABLE_FIELDS = [
     (kind, field.name)
-    for kind in kinds.ALL
+    for kind in kinds.WITH_ID
     for field in kinds.KINDS[kind].fields
     if field.name not in kinds.KINDS[kind].mutable
     and field.name not in (IGNORED_FIELD, "connectionSecret.name", "resizePolicy")
@@ -58,14 +58,14 @@ def other_value(kind: str, field: str) -> Any:
     invalid, valid = kind_data(kind).immutable[field]
     if valid is not None:
         return valid
-    return SECOND if field in TARGETS else invalid.value  # SECOND is a reference to the object `second`
+    return SECOND if field in KIND_BY_REFERENCE_FIELD else invalid.value  # SECOND is a reference to the object `second`
 
 
 def extra_objects(kind: str, field: str, name: str) -> list[Object]:
     """Returns the objects that a reference to `name` needs. `second` is a copy of the subject, `elsewhere` is in
     another tenant, and `plain` is a volume that is not bootable.
     """
-    return _subject_copy_with_needs(TARGETS[field], name) if field in TARGETS else []
+    return _subject_copy_with_needs(KIND_BY_REFERENCE_FIELD[field], name) if field in KIND_BY_REFERENCE_FIELD else []
 
 
 def _subject_copy_with_needs(kind: str, name: str) -> list[Object]:
@@ -77,7 +77,11 @@ def _subject_copy_with_needs(kind: str, name: str) -> list[Object]:
         item["spec"]["tenant"] = "ARU-000002"
         for reference, found in references(item):
             found["name"] = name
-            before += [entry for entry in _subject_copy_with_needs(TARGETS[reference], name) if entry not in before]
+            before += [
+                entry
+                for entry in _subject_copy_with_needs(KIND_BY_REFERENCE_FIELD[reference], name)
+                if entry not in before
+            ]
     if name == "plain":
         item["spec"] = {key: value for key, value in item["spec"].items() if key not in ("bootable", "image")}
     if kind == "DBaaSDatabase":
@@ -96,7 +100,7 @@ def _subject_copy_with_needs(kind: str, name: str) -> list[Object]:
 
 async def resource_of(system: System, field: str, reference: Object) -> str:
     """Returns the ID of the referenced object's resource."""
-    return str((await system.status(TARGETS[field], reference["name"]))["resourceID"])
+    return str((await system.status(KIND_BY_REFERENCE_FIELD[field], reference["name"]))["resourceID"])
 
 
 def subject_with(kind: str, field: str, value: Any) -> Object:

@@ -2,7 +2,7 @@
 
 VALUES = "{map: {a: 1}, list: [1, {a: 2}], text: t}"
 """The values file that each argument overrides."""
-READ = {  # each argument with the values that it sets
+VALUES_BY_ARGUMENT = {  # each argument with the values that it sets
     "a=1,b=-07,c=007,d=0,e=1.5,f=1e3,g=9223372036854775808": {
         "a": 1, "b": -7, "c": "007", "d": 0, "e": "1.5", "f": "1e3", "g": "9223372036854775808",
     },
@@ -22,7 +22,7 @@ OTHER_OPTIONS = {  # the same for --set-json, --set-literal and --set-string
     (r"--set-literal=a,b\.c[1]={x},y=\z",): {"a,b\\": {"c": [None, r"{x},y=\z"]}},
     ("--set-literal=a=1", "--set-string=a=2,b=2", "--set=b=3,c=3", "--set-json=c=4"): {"a": "1", "b": "2", "c": 3},
 }  # fmt: skip
-REFUSED = {  # each invalid argument with a part of the error message
+ERROR_BY_ARGUMENT = {  # each invalid argument with a part of the error message
     "a": "KEY=VALUE at character 1",
     "a=one,two": "KEY=VALUE at character 7",
     "a={1,2": "the list for a is not closed",

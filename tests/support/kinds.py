@@ -20,14 +20,14 @@ CRD_COUNT = len(KINDS) + 1
 """The kinds of cloud resources, and BackupSchedule."""
 BY_NAME = sorted(name for name, kind in KINDS.items() if kind.collection.by_name)
 """Kinds whose resources have no tags and are found by their name. tests/behaviour/databases has their tests."""
-ALL = sorted(name for name, kind in KINDS.items() if name not in BY_NAME and not kind.invocation)
+WITH_ID = sorted(name for name, kind in KINDS.items() if name not in BY_NAME and not kind.invocation)
 """Kinds with a resource that has an ID. An `invocation`, such as DBaaSRestore, is only a request."""
 CORE_KINDS = sorted(name for name, kind in KINDS.items() if not kind.group)
 """The kinds that an installation serves if no optional group of kinds is enabled."""
-CHILDREN = [name for name in ALL if name != "Project"]  # kinds that are inside a project
-STATEFUL = [name for name in ALL if kind_data(name).ready_state is not None]
+CHILDREN = [name for name in WITH_ID if name != "Project"]  # kinds that are inside a project
+STATEFUL = [name for name in WITH_ID if kind_data(name).ready_state is not None]
 """Kinds whose resources report a state. The others are ready as soon as they exist."""
-TAGGED = [name for name in ALL if "tags" in kind_data(name).edits]
+TAGGED = [name for name in WITH_ID if "tags" in kind_data(name).edits]
 """Kinds whose tags can be changed."""
 GO_OPERATOR_KINDS = sorted(SERVER_KINDS)
 """The kinds that the Go operator has."""

@@ -7,7 +7,9 @@ from typing import Any
 from hooks.aruba.kinds import discover
 from tests.support.types import Object
 
-TARGETS = {field.name: field.to.kind for kind in discover() for field in kind.references if field.to is not None}
+KIND_BY_REFERENCE_FIELD = {
+    field.name: field.to.kind for kind in discover() for field in kind.references if field.to is not None
+}
 """The kind that each reference field names."""
 
 
@@ -37,7 +39,7 @@ def spread_over_namespaces(items: list[Object], namespaces: list[str]) -> list[O
     for item in items:
         item["metadata"]["namespace"] = namespace_of[item["kind"], name_of(item)]
         for field, found in references(item):
-            found["namespace"] = namespace_of[TARGETS[field], found["name"]]
+            found["namespace"] = namespace_of[KIND_BY_REFERENCE_FIELD[field], found["name"]]
     return items
 
 
@@ -45,7 +47,7 @@ def references(item: Object) -> list[tuple[str, Object]]:
     """Returns every reference of an object with the name of its field."""
     found: list[tuple[str, Object]] = []
     for field, value in item["spec"].items():
-        if field in TARGETS:
+        if field in KIND_BY_REFERENCE_FIELD:
             found += [(field, entry) for entry in (value if isinstance(value, list) else [value])]
     return found
 

@@ -6,7 +6,7 @@ import re
 from pathlib import Path
 from typing import NamedTuple
 
-TOP = Path(__file__).parents[2]
+REPO_ROOT = Path(__file__).parents[2]
 _BLOCK = re.compile(r"^```(\w+)\n(.*?)^```", re.DOTALL | re.MULTILINE)
 _VARIABLE = re.compile(  # what differs from run to run
     r"\d{4}-\d\d-\d\dT[\d:]+Z"  # a time
@@ -31,7 +31,7 @@ class Step(NamedTuple):
 def steps(page: str) -> list[Step]:
     """Returns all steps in the order of the page. `page` is a path relative to the repository."""
     found: list[Step] = []
-    for section in re.split(r"^## ", (TOP / page).read_text(), flags=re.MULTILINE)[1:]:
+    for section in re.split(r"^## ", (REPO_ROOT / page).read_text(), flags=re.MULTILINE)[1:]:
         title = section.partition("\n")[0]
         previous = ""
         for language, content in _BLOCK.findall(section):

@@ -46,13 +46,13 @@ class ManagedPlatform(NamedTuple):
         """Changes the password, and returns the seconds until the second cluster has the new one."""
 
         async def arrived() -> bool:
-            return await value_of(remote, "database", "password") == password
+            return await secret_value(remote, "database", "password") == password
 
         await self.user.patch("Secret", "shop-password", {"stringData": {"password": password}})
         return await self.system.seconds_until(arrived, within=900, every=1)
 
 
-async def value_of(user: User, secret: str, key: str) -> str:
+async def secret_value(user: User, secret: str, key: str) -> str:
     return b64decode((await user.live("Secret", secret))["data"][key]).decode()
 
 

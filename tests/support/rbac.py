@@ -8,7 +8,7 @@ from tests.support.component.user import User
 from tests.support.types import Object
 
 GROUP = "rbac.authorization.k8s.io"
-WRITE = "get list create patch update delete"  # the verbs that the operator needs for an object
+WRITE_VERBS = "get list create patch update delete"  # the verbs that the operator needs for an object
 
 
 def bare_object(kind: str, name: str, namespace: str = "", api_version: str = "v1") -> Object:
@@ -16,7 +16,7 @@ def bare_object(kind: str, name: str, namespace: str = "", api_version: str = "v
     return {"apiVersion": api_version, "kind": kind, "metadata": metadata}
 
 
-def rule(resources: str, verbs: str = WRITE, group: str = "") -> Object:
+def rule(resources: str, verbs: str = WRITE_VERBS, group: str = "") -> Object:
     return {"apiGroups": [group], "resources": resources.split(), "verbs": verbs.split()}
 
 

@@ -118,13 +118,13 @@ def config_map_template(pipeline: str, name: str = "shown") -> str:
     return f"{head}  text: {{{{ {pipeline} | toString | toJson }}}}\n"
 
 
-CHAINS = {"must": "mustLookup", "folder": "lookup", "chart": "lookup"}
+LOOKUP_FUNCTION_BY_SOURCE = {"must": "mustLookup", "folder": "lookup", "chart": "lookup"}
 """The lookup function for each form of source of `chained_lookups`."""
 
 
 def chained_lookups(kind: str, count: int) -> dict[str, str]:
     """Returns a source in which each lookup takes its name from the answer before. It shows the last name."""
-    step = f'{{{{ $name = ({CHAINS[kind]} "v1" "Secret" "a" $name).data.next }}}}'
+    step = f'{{{{ $name = ({LOOKUP_FUNCTION_BY_SOURCE[kind]} "v1" "Secret" "a" $name).data.next }}}}'
     text = f'{{{{ $name := "0" }}}}{{{{ range {count} }}}}{step}{{{{ end }}}}{config_map_template("$name")}'
     return chart(a=text) if kind == "chart" else {"a.yaml": text}
 

@@ -77,7 +77,7 @@ async def until_replaced(system: System, old: str) -> str:
     return (await others())[0]
 
 
-def check_server(system: System, flavor: str, state: str = "Active") -> str:
+def assert_only_server(system: System, flavor: str, state: str = "Active") -> str:
     """Checks that exactly one server exists, with all its attachments, and returns its ID."""
     [server] = servers(system)
     assert (server.properties["flavorName"], server.state) == (flavor, state)

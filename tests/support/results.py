@@ -30,7 +30,7 @@ COMPARED_PHASES = ("Creating", "Active", "Updating", "Deleting", "Deleted", "Fai
 UNCOMPARED_KIND_AND_PHASE = ("CloudServer", "Updating")
 
 
-async def check_result(system: System, name: str) -> None:
+async def run_and_check_scenario(system: System, name: str) -> None:
     """Runs one scenario and compares its result with results.json."""
     found = await result(system, name)
     assert found == expected()[name], json.dumps(found, indent=1)

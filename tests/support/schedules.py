@@ -13,7 +13,7 @@ from tests.support.types import Object
 SCHEDULE = "BackupSchedule"
 KINDS = ("VolumeRestore", "Snapshot")
 """The kinds to start. A kind of the group `operations` brings BackupSchedule with it."""
-RESYNC = 330
+RESYNC_SECONDS = 330
 """Seconds after which every object has had a pass. Metacontroller's resync period is 300 seconds."""
 
 
@@ -40,8 +40,8 @@ def skip_to(system: System, time: datetime | str) -> None:
 async def run_nights(system: System, *days: int) -> None:
     """Lets the runs at 02:30 UTC of these days of July 2026 happen."""
     for day in days:
-        skip_to(system, f"2026-07-{day:02}T02:24:00Z")  # more than RESYNC before the run, so that a pass sets the timer
-        await asyncio.sleep(2 * RESYNC)
+        skip_to(system, f"2026-07-{day:02}T02:24:00Z")  # early enough for a resync to set the timer
+        await asyncio.sleep(2 * RESYNC_SECONDS)
 
 
 async def copy_names(system: System, kind: str = "Backup") -> list[str]:

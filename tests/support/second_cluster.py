@@ -24,7 +24,7 @@ async def restore_etcd_snapshot(source: System, target: System, saved: list[Obje
         target.kubernetes._store.put(f"{PLURALS[item['kind']]}.{GROUP}", item)
 
 
-async def apply_backup(source: list[Object], target: System) -> None:
+async def apply_saved_objects(source: list[Object], target: System) -> None:
     """Applies what `kubectl get -o yaml` showed: Kubernetes gives each object a new UID and no status."""
     for item in source:
         kept = {key: item["metadata"].get(key, {}) for key in ("name", "namespace", "annotations", "labels")}

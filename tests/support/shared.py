@@ -10,9 +10,9 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.pages import TOP
+from tests.support.pages import REPO_ROOT
 
-SHARED, DOWNLOADS = TOP.parent / "shared", TOP / ".downloads"
+SHARED, DOWNLOADS = REPO_ROOT.parent / "shared", REPO_ROOT / ".downloads"
 REQUIRED = "REQUIRE_SHARED"
 """The variable that `.ci/run` sets if ../shared exists, so that no test is skipped there for a missing file."""
 SKIP_REASONS = {

@@ -13,7 +13,7 @@ from hooks.common.clock import seeded_random
 from tests.support.apply_and_delete import apply_all, delete_all, until_all_deleted
 from tests.support.checks import assert_no_rejected_writes, is_settled
 from tests.support.go_samples import sample_sets, samples
-from tests.support.manifests import TARGETS, name_of, references, spread_over_namespaces
+from tests.support.manifests import KIND_BY_REFERENCE_FIELD, name_of, references, spread_over_namespaces
 from tests.support.stacks import stack_of
 from tests.support.system import System
 from tests.support.types import MERGE_PATCH_HEADERS, Object
@@ -47,7 +47,7 @@ async def assert_status_ids(system: System) -> None:
         assert [name for name in STATUS_IDS[item["kind"]] if not item["status"].get(name)] == [], item["kind"]
         wanted: dict[str, set[str]] = {}
         for field, ref in references(item):
-            target = known[TARGETS[field], ref["namespace"], ref["name"]]
+            target = known[KIND_BY_REFERENCE_FIELD[field], ref["namespace"], ref["name"]]
             wanted.setdefault(field.replace("Reference", "ID"), set()).add(target)
         assert {name: _as_set(item["status"].get(name)) for name in wanted} == wanted, item["kind"]
         assert len(set(known.values())) == len(items), "no two objects share a resource"

@@ -9,7 +9,7 @@ from typing import Any
 
 from tests.support.checks import condition
 from tests.support.databases import database, dbaas_user, grant, password_in_cloud, set_password, valid_password
-from tests.support.manifests import TARGETS, cloud_object, ref
+from tests.support.manifests import KIND_BY_REFERENCE_FIELD, cloud_object, ref
 from tests.support.system import System
 from tests.support.types import Object
 
@@ -105,7 +105,7 @@ def with_references(spec: Any, names: dict[tuple[str, str], str], field: str = "
         return [with_references(entry, names, field) for entry in spec]
     if not isinstance(spec, dict):
         return spec
-    kind = next((kind for path, kind in TARGETS.items() if path.rpartition(".")[2] == field), None)
+    kind = next((kind for path, kind in KIND_BY_REFERENCE_FIELD.items() if path.rpartition(".")[2] == field), None)
     if kind is not None:
         return spec | {"name": names.get((kind, spec["name"]), spec["name"])}
     return {name: with_references(value, names, name) for name, value in spec.items()}

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from hooks.fakes.aruba_cloud import Timings
 from hooks.fakes.aruba_cloud.transitions import AfterSeconds
-from tests.support.manifests import TARGETS, name_of, references
+from tests.support.manifests import KIND_BY_REFERENCE_FIELD, name_of, references
 from tests.support.types import Object
 
 Key = tuple[str, str, str]  # kind, Namespace and name
@@ -26,7 +26,7 @@ def key(item: Object) -> Key:
 def dependencies(item: Object, late: bool = False) -> set[Key]:
     """Returns what must exist before the object is created or, with `late`, what is attached afterwards."""
     return {
-        (TARGETS[field], ref["namespace"], ref["name"])
+        (KIND_BY_REFERENCE_FIELD[field], ref["namespace"], ref["name"])
         for field, ref in references(item)
         if (field == "dataVolumeReferences") is late
     }

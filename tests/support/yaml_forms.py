@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 
-HEAD = "apiVersion: example.com/v1\nkind: Thing\nmetadata:\n  name: a\n"
+VALID_OBJECT = "apiVersion: example.com/v1\nkind: Thing\nmetadata:\n  name: a\n"
 THING = {"apiVersion": "example.com/v1", "kind": "Thing", "metadata": {"name": "a"}}
 BOM = "\ufeff"  # the byte order mark
 
@@ -31,28 +31,28 @@ BODIES = {
     "tabs": "a:\t1\t# comment\nb: x\tz\t\n",
     "comments": "# one\na: 1 # two\n  # three\n",
 }
-"""YAML texts that follow `HEAD` in a manifest, by what they test."""
+"""YAML texts that follow `VALID_OBJECT` in a manifest, by what they test."""
 
-_TWO_DOCUMENTS = f"{HEAD}a: caffè 😀\nb: |\n  x\n  z\n---\n{HEAD}"
+_TWO_DOCUMENTS = f"{VALID_OBJECT}a: caffè 😀\nb: |\n  x\n  z\n---\n{VALID_OBJECT}"
 _THING_WITH_ODD_VALUES = THING | {"a": ["è😀/\x7f\x85\u2028\t", "12:30", 1.0, 1e-7, 2**62, None, True], "y": {"": {}}}
 MANIFESTS = {
-    **{name: (HEAD + body).encode() for name, body in BODIES.items()},
+    **{name: (VALID_OBJECT + body).encode() for name, body in BODIES.items()},
     **{name: (BOM + _TWO_DOCUMENTS.replace("\n", "\r\n")).encode(name) for name in ("utf-8", "utf-16-le", "utf-16-be")},
-    "marks in each document": f"{BOM}{HEAD}---\n{BOM}{HEAD}---\n{BOM}# c\n{HEAD}".encode(),
-    "markers": f"---\n# c\n---\n{HEAD}--- # c\n\n---\t\n{HEAD}...\n---\nnull\n---\n{HEAD}---".encode(),
-    "no last line end": f"{HEAD}a: 1".encode(),
-    "indented": "".join(f"  {row}\n" for row in HEAD.splitlines()).encode(),
-    "Latin-1 in a comment": f"# caffè\n{HEAD}a: 1 # però\n".encode("latin-1"),
+    "marks in each document": f"{BOM}{VALID_OBJECT}---\n{BOM}{VALID_OBJECT}---\n{BOM}# c\n{VALID_OBJECT}".encode(),
+    "markers": f"---\n# c\n---\n{VALID_OBJECT}--- # c\n\n---\t\n{VALID_OBJECT}...\n---\nnull\n---\n{VALID_OBJECT}---".encode(),
+    "no last line end": f"{VALID_OBJECT}a: 1".encode(),
+    "indented": "".join(f"  {row}\n" for row in VALID_OBJECT.splitlines()).encode(),
+    "Latin-1 in a comment": f"# caffè\n{VALID_OBJECT}a: 1 # però\n".encode("latin-1"),
     "JSON": json.dumps(_THING_WITH_ODD_VALUES).replace("/", "\\/").encode(),
     "JSON with tabs": json.dumps(_THING_WITH_ODD_VALUES, indent="\t", ensure_ascii=False).encode(),
     "JSON with odd blanks": ("\t" + json.dumps(_THING_WITH_ODD_VALUES, separators=("\r\n,", "\n\t:"))).encode(),
     "JSON in UTF-16": json.dumps(_THING_WITH_ODD_VALUES, indent=4).encode("utf-16"),
     "JSON with a mark": json.dumps(_THING_WITH_ODD_VALUES).encode("utf-8-sig"),
     "JSON documents": (json.dumps(THING) * 2 + "\n" + json.dumps(_THING_WITH_ODD_VALUES, indent=1)).encode(),
-    "JSON between markers": f"---\n{json.dumps(THING, indent=2)}\n---\n{HEAD}".encode(),
+    "JSON between markers": f"---\n{json.dumps(THING, indent=2)}\n---\n{VALID_OBJECT}".encode(),
     "flow style": b"{apiVersion: example.com/v1, kind: Thing, metadata: {name: a}, a: 010}\n",
     "List": json.dumps({"apiVersion": "v1", "kind": "List", "items": [THING, _THING_WITH_ODD_VALUES]}).encode(),
     "List of a kind": b"apiVersion: example.com/v1\nkind: ThingList\nitems:\n- metadata: {name: a}\n",
-    "empty List": f"apiVersion: v1\nkind: List\nitems: []\n---\n{HEAD}".encode(),
+    "empty List": f"apiVersion: v1\nkind: List\nitems: []\n---\n{VALID_OBJECT}".encode(),
 }
 """Files that kubectl accepts."""

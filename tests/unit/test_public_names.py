@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from hooks.aruba import model
-from tests.support.pages import TOP
+from tests.support.pages import REPO_ROOT
 from tests.support.releases import extract_release
 
 DECLARATIONS = """
@@ -30,7 +30,7 @@ def test_the_model_exports_exactly_the_promised_declarations():
 
 
 def test_every_class_of_the_declaration_modules_is_exported():
-    defined = {name for module in ("kind", "marks") for name in classes(TOP / f"hooks/aruba/model/{module}.py")}
+    defined = {name for module in ("kind", "marks") for name in classes(REPO_ROOT / f"hooks/aruba/model/{module}.py")}
     assert defined <= set(DECLARATIONS)
 
 
@@ -56,9 +56,9 @@ def test_every_released_import_path_into_the_model_still_works(tmp_path):
 def test_no_public_class_name_is_defined_twice(packages):
     files = defaultdict(list)
     for package in packages:
-        for file in (TOP / "hooks" / package).rglob("*.py"):
+        for file in (REPO_ROOT / "hooks" / package).rglob("*.py"):
             for name in classes(file):
-                files[name].append(str(file.relative_to(TOP)))
+                files[name].append(str(file.relative_to(REPO_ROOT)))
     assert len(files) > 10
     assert {name: found for name, found in files.items() if len(found) > 1} == {}
 

@@ -18,7 +18,7 @@ from hooks.component.model.names import APPLY_ORDER, CONFIRM, DISABLE_SUBSTITUTI
 from hooks.component.names import KEY_SECRET, NAMESPACE
 from hooks.component.render.remedies import ESCAPE_VARIABLE
 from hooks.fakes.kubernetes import kubeconfig
-from tests.advice.catalog import TOP
+from tests.advice.catalog import REPO_ROOT
 from tests.advice.component import OTHER_CLUSTER, ComponentProblem, Row, as_cases
 from tests.advice.harness import follow, parameters
 from tests.advice.shell import run_line
@@ -148,7 +148,7 @@ def disk(size: int) -> str:  # a volume of Aruba Cloud, with its size in GB
 
 
 async def install_cloud_kind(problem: Problem) -> None:
-    await problem.user.apply((TOP / "crds" / "blockstorages.yaml").read_text())
+    await problem.user.apply((REPO_ROOT / "crds" / "blockstorages.yaml").read_text())
     await problem.user.until_served("BlockStorage")
 
 
@@ -282,7 +282,7 @@ async def unknown_kind(problem: Problem) -> None:
 
 
 async def disabled_cloud_kind(problem: Problem) -> None:
-    await problem.user.apply((TOP / "crds" / "projects.yaml").read_text())
+    await problem.user.apply((REPO_ROOT / "crds" / "projects.yaml").read_text())
     await problem.user.until_served("Project")
     await problem.deploy(cloud_manifest("KMS", projectReference="shop"))
     await problem.user.until_status("Error", "enableGroups.keys=true")

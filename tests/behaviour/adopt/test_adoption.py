@@ -45,7 +45,7 @@ async def adopt_prerequisites(system: System, kind: str, **options: Any) -> dict
 
 
 @pytest.mark.quick
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.field_case(20)
 async def test_an_adopted_resource_is_deleted_only_with_delete_policy_delete(kind: str) -> None:
     async with running_system() as system:
@@ -67,7 +67,7 @@ async def test_an_adopted_resource_is_updated_and_gets_no_owner_tag(kind: str) -
         assert [row["method"] for row in await system.writes(since)] == ["PUT"]
 
 
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.parametrize("policy", ["if-unowned", "always"])
 @pytest.mark.not_for_kinds_named_by_cloud
 @pytest.mark.sample(3)
@@ -84,7 +84,7 @@ async def test_a_resource_of_the_same_name_is_adopted_if_the_policy_allows_it(ki
         assert await system.events(kind=kind, reason="Adopted")
 
 
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.parametrize("policy", ["never", "if-unowned", "always"])
 @pytest.mark.not_for_kinds_named_by_cloud
 @pytest.mark.sample(4)
@@ -108,7 +108,7 @@ async def test_a_resource_with_the_owner_tag_of_a_deleted_object_is_adopted_only
         assert await system.writes(since) == []
 
 
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.field_case(20)
 async def test_an_id_to_adopt_that_does_not_exist_is_reported_and_nothing_is_created(kind: str) -> None:
     """The operator creates nothing and the message names the annotation. A correct ID is adopted at once."""
@@ -127,7 +127,7 @@ async def test_an_id_to_adopt_that_does_not_exist_is_reported_and_nothing_is_cre
         assert await system.writes(since) == []
 
 
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.not_for_privileged_kinds
 async def test_only_one_of_two_objects_adopts_a_resource_at_the_same_time(kind: str) -> None:
     """One object gets the resource. The other fails and names the first. Nothing is written."""
@@ -150,7 +150,7 @@ async def test_only_one_of_two_objects_adopts_a_resource_at_the_same_time(kind: 
 
 
 @pytest.mark.quick
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.not_for_kinds_named_by_cloud
 async def test_two_resources_of_the_same_name_are_ambiguous(kind: str) -> None:
     """Even with the policy `always`, the operator adopts neither of them. The message names both; an ID decides."""
@@ -168,7 +168,7 @@ async def test_two_resources_of_the_same_name_are_ambiguous(kind: str) -> None:
         assert await system.writes(since) == []
 
 
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.not_for_privileged_kinds
 @pytest.mark.not_for_overwriting_kinds
 @pytest.mark.sample(1)
@@ -204,7 +204,7 @@ async def test_two_objects_of_one_name_that_are_created_at_the_same_time_keep_th
 
 
 @pytest.mark.quick
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.not_for_overwriting_kinds
 @pytest.mark.sample(1)
 async def test_a_lost_adopted_resource_is_recreated_only_if_the_policy_allows_it(kind: str) -> None:

@@ -455,7 +455,7 @@ async def test_objects_of_one_name_in_two_namespaces_never_adopt_each_others_res
 
 @pytest.mark.quick
 @pytest.mark.parametrize("origin", ["created", "adopted"])
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.not_for_privileged_kinds
 @pytest.mark.field_case(20)
 @pytest.mark.sample(2)
@@ -620,7 +620,7 @@ async def delete_crd(system: System, plural: str) -> None:
 
 
 @pytest.mark.quick
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 async def test_deleting_the_crd_of_an_active_object_keeps_its_resource(kind: str) -> None:
     """The object is removed and its resource stays, even if the object is protected or suspended."""
     async with running_system() as system:

@@ -42,7 +42,7 @@ async def copy_in_console(system: System, kind: str, name: str = "") -> str:
 
 
 @pytest.mark.quick
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 async def test_a_copy_outlives_the_object_of_the_original(kind: str) -> None:
     async with running_system() as system:
         original = await kinds.create_subject(system, kind)
@@ -52,7 +52,7 @@ async def test_a_copy_outlives_the_object_of_the_original(kind: str) -> None:
         assert original not in await resource_ids(system)
 
 
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.not_for_overwriting_kinds
 @pytest.mark.not_for_kinds_named_by_cloud
 async def test_a_copy_with_another_name_replaces_nothing(kind: str) -> None:
@@ -76,7 +76,7 @@ async def has_noticed_loss(system: System, kind: str, original: str) -> bool:
 
 
 @pytest.mark.quick
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 async def test_a_copy_with_the_same_name_makes_the_object_ambiguous(kind: str) -> None:
     """The copy could be a replacement that the operator has created. A deletion waits until a person decides."""
     async with running_system() as system:
@@ -99,7 +99,7 @@ async def test_a_copy_with_the_same_name_makes_the_object_ambiguous(kind: str) -
 
 
 @pytest.mark.quick
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 async def test_a_resource_with_a_computed_tag_is_not_taken(kind: str) -> None:
     """Somebody made it before the object could create its own. The operator neither uses nor deletes it."""
     async with running_system() as system:
@@ -116,7 +116,7 @@ async def test_a_resource_with_a_computed_tag_is_not_taken(kind: str) -> None:
         assert foreign_id in await resource_ids(system)
 
 
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.needs_tags_or_region
 async def test_tags_of_the_operators_form_are_refused(kind: str) -> None:
     async with running_system() as system:
@@ -128,7 +128,7 @@ async def test_tags_of_the_operators_form_are_refused(kind: str) -> None:
 
 
 @pytest.mark.quick
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 async def test_a_resource_whose_tag_was_replaced_just_before_the_deletion_is_kept(kind: str) -> None:
     """The last lookup is minutes old. The resource belongs to another object now and stays."""
     async with running_system() as system:
@@ -139,7 +139,7 @@ async def test_a_resource_whose_tag_was_replaced_just_before_the_deletion_is_kep
         assert resource in await resource_ids(system)
 
 
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.not_for_overwriting_kinds
 @pytest.mark.sample(1)
 async def test_an_object_keeps_its_present_resource_if_a_restored_status_has_an_older_id(kind: str) -> None:

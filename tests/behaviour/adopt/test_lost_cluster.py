@@ -11,7 +11,7 @@ from tests.support import kinds
 from tests.support.console import last_call_number
 from tests.support.databases import set_password, until_reason_message, valid_password
 from tests.support.samples import all_samples, sample_secrets
-from tests.support.second_cluster import apply_backup, restore_status, second_cluster
+from tests.support.second_cluster import apply_saved_objects, restore_status, second_cluster
 from tests.support.shop import (
     KINDS,
     apply_and_wait,
@@ -52,7 +52,7 @@ async def restore(
 ) -> None:
     """Follows the guide: allows the adoption, applies the objects, waits, and withdraws the permission."""
     await target.annotate("Namespace", "default", adoption_policy=policy, allow_adoption_in="*")
-    await (target.apply(*deepcopy(manifests)) if source == "git" else apply_backup(saved, target))
+    await (target.apply(*deepcopy(manifests)) if source == "git" else apply_saved_objects(saved, target))
     for item in saved if source == "status" else ():
         await restore_status(item, target)
         await asyncio.sleep(0.05)  # so that the operator is ahead for some objects
@@ -161,7 +161,7 @@ async def test_each_message_first_names_the_advice_that_keeps_the_data(source):
         await apply_and_wait(first, *manifests)
         saved = await lose_cluster(first)
         async with second_cluster(first) as second:
-            await (second.apply(*manifests) if source == "git" else apply_backup(saved, second))
+            await (second.apply(*manifests) if source == "git" else apply_saved_objects(saved, second))
             for item in saved if source == "status" else ():
                 await restore_status(item, second)
             message = await until_reason_message(second, "Project", "AlreadyExists")
@@ -201,9 +201,9 @@ async def test_a_backup_from_between_a_rename_and_its_prune_is_restored_without_
         ]
         async with second_cluster(first) as second:
             await second.annotate("Namespace", "default", adoption_policy="restore")
-            await apply_backup([item for item in saved if item not in late], second)
+            await apply_saved_objects([item for item in saved if item not in late], second)
             await asyncio.sleep(10)
-            await apply_backup(late, second)
+            await apply_saved_objects(late, second)
             await until_reason_message(second, "BlockStorage", "Moved")
             await second.delete("BlockStorage", "shop")
             await until_ready(second)

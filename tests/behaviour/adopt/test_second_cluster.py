@@ -14,7 +14,7 @@ from tests.support.adoption import adopt_subject
 from tests.support.checks import condition
 from tests.support.console import last_call_number
 from tests.support.kinds import delete_subject, subject_message
-from tests.support.second_cluster import GROUP, apply_backup, restore_etcd_snapshot, second_cluster
+from tests.support.second_cluster import GROUP, apply_saved_objects, restore_etcd_snapshot, second_cluster
 from tests.support.stacks import stack_of
 from tests.support.system import System, running_system
 
@@ -105,7 +105,7 @@ async def test_a_backup_of_manifests_adopts_all_resources_after_one_annotation_o
         await first.apply_until_active(*stack_of("full"))
         since = await last_call_number(first)
         async with second_cluster(first) as second:
-            await apply_backup(await first.objects(), second)  # with new UIDs and without a status
+            await apply_saved_objects(await first.objects(), second)  # with new UIDs and without a status
             await second.until_reason("Project", "shop", "AlreadyExists", within=60)
             assert "annotate namespace/default" in (await second.list("Project"))[0]["status"]["message"]
             await second.annotate("Namespace", "default", adoption_policy="always")
@@ -118,7 +118,7 @@ async def test_a_backup_of_manifests_adopts_all_resources_after_one_annotation_o
             assert await first.resources() == []
 
 
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.not_for_privileged_kinds
 async def test_the_manifest_of_an_adopted_object_changes_nothing_in_a_second_cluster(kind: str) -> None:
     """The copy has the annotations `resource-id` and `adoption-policy`, and an old spec. It changes nothing until the
@@ -129,7 +129,7 @@ async def test_the_manifest_of_an_adopted_object_changes_nothing_in_a_second_clu
         await annotate_all(first, adoption_policy="always")
         since = await last_call_number(first)
         async with second_cluster(first) as second:
-            await apply_backup(await first.objects(), second)
+            await apply_saved_objects(await first.objects(), second)
             await second.until_reason("Project", "shop", "AlreadyExists", within=60)
             await second.annotate("Namespace", "default", adoption_policy="always")
             await second.until(second.all_active, within=200)

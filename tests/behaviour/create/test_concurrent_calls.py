@@ -31,7 +31,7 @@ CREATE_TAKES_LONG = {"delay": 40}
 """Longer than a webhook call may last (30 s), shorter than the setting propagation-window (60 s)."""
 
 
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.parametrize("replicas", [1, 2])
 @pytest.mark.field_case(1, 49)
 @pytest.mark.sample(3)
@@ -47,7 +47,7 @@ async def test_one_resource_is_created_if_the_post_takes_longer_than_the_webhook
         assert 15_000 < max(durations_ms) < 1000 * WEBHOOK_TIMEOUT  # a call waited long, but ended in time
 
 
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.field_case(1)
 async def test_one_resource_is_created_if_metacontroller_drops_the_response_with_the_id(kind: str) -> None:
     """The POST succeeded, but its ID was in a response that came too late."""
@@ -68,7 +68,7 @@ async def test_one_resource_is_created_if_metacontroller_drops_the_response_with
         await assert_created_once(system, kind)
 
 
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.field_case(1)
 async def test_a_second_call_during_the_post_gets_a_429(kind: str) -> None:
     """A 200 without the ID could overwrite the status that the first call returns (create-protocol.md §6)."""
@@ -131,7 +131,7 @@ async def test_two_replicas_with_stale_caches_create_no_duplicates() -> None:
 
 
 @pytest.mark.quick
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.field_case(49)
 async def test_only_one_of_two_replicas_with_the_same_call_creates_the_resource(kind: str) -> None:
     """Both replicas get the same version of the object at the same moment."""
@@ -146,7 +146,7 @@ async def test_only_one_of_two_replicas_with_the_same_call_creates_the_resource(
 
 @pytest.mark.quick
 @pytest.mark.parametrize(("delay", "replicas"), [(10, 1), (40, 1), (40, 2)])
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.field_case(51)
 @pytest.mark.sample(3)
 async def test_the_resource_of_an_object_that_is_deleted_during_the_post_is_deleted(

@@ -67,7 +67,7 @@ async def rejection_message(system: System, kind: str, name: str, phase: str = "
     return str(live["status"]["message"])
 
 
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.not_for_overwriting_kinds
 @pytest.mark.needs_tags_or_region
 @pytest.mark.field_case(25)
@@ -106,7 +106,7 @@ async def test_invalid_names_and_tags_are_reported_before_any_call(kind: str) ->
         assert [row["status"] for row in await system.writes() if row["status"] >= 400] == []
 
 
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.not_for_overwriting_kinds
 @pytest.mark.field_case(25)
 async def test_the_name_rule_applies_only_to_creates(kind: str) -> None:

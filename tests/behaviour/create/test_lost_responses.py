@@ -35,7 +35,7 @@ pytestmark = pytest.mark.every_kind
 
 
 @pytest.mark.quick
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.field_case(41)
 async def test_the_resource_is_found_by_its_tag_if_the_response_to_the_post_is_lost(kind: str) -> None:
     async with running_system() as system:
@@ -65,7 +65,7 @@ async def test_the_resource_is_found_by_its_tag_after_half_a_response_to_the_pos
 
 
 @pytest.mark.quick
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.not_for_overwriting_kinds
 @pytest.mark.parametrize("with_crash", [False, True])
 @pytest.mark.field_case(2, 41)
@@ -105,7 +105,7 @@ class RefusedConnections:
         return await self._pass_on(request)
 
 
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.field_case(41)
 async def test_a_refused_connection_is_retried_without_the_propagation_window(kind: str) -> None:
     """A refused connection proves that no POST was sent. The operator retries with pauses, without the window."""
@@ -126,7 +126,7 @@ async def test_a_refused_connection_is_retried_without_the_propagation_window(ki
         assert [row["status"] for row in await kinds.create_requests(system, kind)] == [201]
 
 
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.field_case(41)
 async def test_updates_and_deletes_with_lost_responses_are_not_repeated(kind: str) -> None:
     """The cloud performs each PUT, action and DELETE. The operator reads the result and does not repeat the request."""
@@ -145,7 +145,7 @@ async def test_updates_and_deletes_with_lost_responses_are_not_repeated(kind: st
 
 
 @pytest.mark.parametrize("omission", ["noUri", "noStatus", "noBody", "204"])
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.field_case(43)
 @pytest.mark.sample(4)
 async def test_a_response_to_the_post_without_some_fields_causes_no_second_post(kind: str, omission: str) -> None:
@@ -179,7 +179,7 @@ def respond_with_wrong_values(state: str | None) -> Fault:
 
 
 @pytest.mark.parametrize("state", ["", "Active", None], ids=["empty", "active", "null"])
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.field_case(43)
 @pytest.mark.sample(3)
 async def test_wrong_values_in_the_response_to_the_post_never_reach_the_status(kind: str, state: str | None) -> None:

@@ -10,7 +10,7 @@ from tests.support import kinds
 from tests.support.apply_and_delete import until_all_deleted
 from tests.support.edits import is_up_to_date
 from tests.support.kinds import apply_with_create_fault, delete_subject, subject_status
-from tests.support.second_cluster import apply_backup, second_cluster
+from tests.support.second_cluster import apply_saved_objects, second_cluster
 from tests.support.system import System, running_system
 
 RULE = "SecurityRule"
@@ -41,7 +41,7 @@ async def create_rule_in_console(system: System, **properties: object) -> str:
 @pytest.mark.every_kind(RULE, "Snapshot", "VPCPeering")
 @pytest.mark.needs_tags_or_region
 @pytest.mark.parametrize("loss", ["always", "untilUpdate"])
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.sample(2)
 async def test_a_resource_without_a_tag_is_owned_if_the_cloud_confirmed_its_create(kind: str, loss: str) -> None:
     async with running_system(environ=NO_ADOPTION) as system:
@@ -154,7 +154,7 @@ async def test_a_rule_counts_as_created_after_the_loss_of_the_cluster(source: st
         await kinds.create_subject(first, RULE)
         saved = await first.objects() if source == "backup" else [*kinds.prerequisites(RULE), kinds.subject(RULE)]
         async with second_cluster(first, ARUBA_ADOPTION_POLICY="restore") as second:
-            await apply_backup(saved, second)
+            await apply_saved_objects(saved, second)
             await second.until(second.all_active)
             assert (await second.status(RULE, NAME))["origin"] == "Created"
             await delete_subject(second, RULE)

@@ -12,7 +12,7 @@ from hooks.fakes.aruba_cloud.transitions import AfterSeconds
 from tests.support import kinds
 from tests.support.history import History, recording
 from tests.support.kinds import live_subject, subject_message, subject_status
-from tests.support.manifests import TARGETS, name_of, references
+from tests.support.manifests import KIND_BY_REFERENCE_FIELD, name_of, references
 from tests.support.reports import parse_log
 from tests.support.system import System, running_system
 from tests.support.types import Object
@@ -53,7 +53,7 @@ def prerequisites_in_other_namespace(kind: str) -> list[Object]:
 def reference_names(kind: str) -> list[str]:
     """Returns the subject's references in the form in which a message names them."""
     return [
-        f"{TARGETS[field]} {OTHER_NAMESPACE}/{found['name']}"
+        f"{KIND_BY_REFERENCE_FIELD[field]} {OTHER_NAMESPACE}/{found['name']}"
         for field, found in references(refer_to_other_namespace(kinds.subject(kind)))
     ]
 
@@ -62,7 +62,7 @@ async def referenced_ids(system: System, kind: str, namespace: str) -> set[str]:
     """Returns the IDs of the subject's references in this Namespace."""
     named, fields = references(kinds.subject(kind)), kinds.KINDS[kind].by_name
     # `within` marks the subnets of a route, of which a request has the range and not the ID.
-    found = [(TARGETS[field], target["name"]) for field, target in named if not fields[field].within]
+    found = [(KIND_BY_REFERENCE_FIELD[field], target["name"]) for field, target in named if not fields[field].within]
     return {str((await system.status(target, name, namespace))["resourceID"]) for target, name in found}
 
 

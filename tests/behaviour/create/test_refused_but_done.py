@@ -44,7 +44,7 @@ REFUSALS = {
 }
 
 
-CASES = [(kind, "409") for kind in kinds.ALL] + [("ElasticIP", refusal) for refusal in REFUSALS if refusal != "409"]
+CASES = [(kind, "409") for kind in kinds.WITH_ID] + [("ElasticIP", refusal) for refusal in REFUSALS if refusal != "409"]
 """One refusal for every kind, and every refusal for one kind."""
 
 
@@ -93,7 +93,7 @@ async def test_one_resource_is_created_if_lists_show_the_result_of_a_refused_req
         assert bool(resource.get("deletedAt")) == (action == "delete")
 
 
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 async def test_a_resource_of_somebody_else_in_the_response_is_not_taken(kind: str) -> None:
     """The response has neither the object's name nor its owner tag, so the operator searches for the real resource."""
     async with running_system() as system:
@@ -129,7 +129,7 @@ async def test_the_operator_waits_for_a_new_resource_that_is_invisible_for_80_se
         assert (bool(resource["deletedAt"]), len(await kinds.create_requests(system, kind))) == (is_deleted, 1)
 
 
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.not_for_privileged_kinds
 @pytest.mark.sample(1)
 async def test_the_object_is_ambiguous_if_the_response_and_the_tags_are_lost(kind: str) -> None:

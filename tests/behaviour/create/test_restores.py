@@ -14,7 +14,7 @@ from tests.support.apply_and_delete import until_all_deleted
 from tests.support.checks import assert_no_rejected_writes
 from tests.support.faults import DelayedEvents
 from tests.support.manifests import cloud_object, ref
-from tests.support.second_cluster import apply_backup, restore_etcd_snapshot, second_cluster
+from tests.support.second_cluster import apply_saved_objects, restore_etcd_snapshot, second_cluster
 from tests.support.system import running_system
 from tests.unit.cli.test_plan_report import exit_codes, plan
 
@@ -198,7 +198,7 @@ async def test_a_copy_of_the_object_does_not_run_on_a_new_volume():
         copy = await system.get(KIND, "undo")
         copy["metadata"]["name"], copy["spec"]["volumeReference"] = "again", ref("second")
         await system.apply(cloud_object(VOLUME, "second", {"projectReference": ref("shop")}, allow_restore="again"))
-        await apply_backup([copy], system)
+        await apply_saved_objects([copy], system)
         await until_restore_has_reason(system, "ConsentMissing", name="again")
         assert len(await restore_requests(system)) == 1
 
@@ -227,7 +227,7 @@ async def test_a_restored_cluster_does_not_repeat_the_restore(source, reason):
         if reason != "Available":
             await delete_record_in_cloud(first)
         async with second_cluster(first, ARUBA_ADOPTION_POLICY="always") as second:
-            await apply_backup(saved[source], second)
+            await apply_saved_objects(saved[source], second)
             await until_restore_has_reason(second, reason)
             await asyncio.sleep(LONG_WAIT)
             assert len(await restore_requests(first)) == 1

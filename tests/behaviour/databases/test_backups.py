@@ -19,7 +19,7 @@ from tests.support.databases import (
 )
 from tests.support.history import phase_sequence, recording
 from tests.support.manifests import cloud_object, ref
-from tests.support.second_cluster import apply_backup, second_cluster
+from tests.support.second_cluster import apply_saved_objects, second_cluster
 from tests.support.system import System, running_system
 from tests.support.types import Object
 from tests.unit.cli.test_plan_report import plan
@@ -158,7 +158,7 @@ async def test_a_restored_cluster_finds_its_backup_and_makes_no_other(reason: st
             await delete_in_console(system, BACKUP)
         async with second_cluster(system, ARUBA_ADOPTION_POLICY="always") as second:
             await allow_any_adoption(second)
-            await apply_backup(saved, second)
+            await apply_saved_objects(saved, second)
             await until_reason_message(second, BACKUP, reason)
         assert len(await kinds.create_requests(system, BACKUP)) == 1
 

@@ -13,7 +13,7 @@ from tests.support.apply_and_delete import until_all_deleted
 from tests.support.checks import assert_no_rejected_writes
 from tests.support.databases import allow_any_adoption, create_in_console, delete_in_console
 from tests.support.manifests import cloud_object, ref
-from tests.support.second_cluster import apply_backup, restore_status, second_cluster
+from tests.support.second_cluster import apply_saved_objects, restore_status, second_cluster
 from tests.support.system import running_system
 from tests.unit.cli.test_plan_report import exit_codes, plan
 
@@ -253,7 +253,7 @@ async def test_a_restored_cluster_does_not_repeat_the_restore(source):
         await asyncio.sleep(5)
         async with second_cluster(first, ARUBA_ADOPTION_POLICY="always") as second:
             await allow_any_adoption(second)
-            await apply_backup(objects, second)
+            await apply_saved_objects(objects, second)
             for item in objects if source == "backup with status" else ():
                 await restore_status(item, second)
             await until_object_has_reason(second, "ConsentMissing")
@@ -269,7 +269,7 @@ async def test_with_the_restore_policy_a_finished_restore_is_ready_again():
         await asyncio.sleep(5)
         async with second_cluster(first, ARUBA_ADOPTION_POLICY="restore") as second:
             await allow_any_adoption(second)
-            await apply_backup(objects, second)
+            await apply_saved_objects(objects, second)
             await until_object_has_reason(second, "Available")
             await asyncio.sleep(LONG_WAIT)
             await second.delete("DBaaSRestore", "undo")

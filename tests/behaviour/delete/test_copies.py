@@ -12,7 +12,7 @@ from tests.support import kinds
 from tests.support.apply_and_delete import all_settled
 from tests.support.manifests import cloud_object, ref
 from tests.support.pages import steps
-from tests.support.second_cluster import apply_backup, second_cluster
+from tests.support.second_cluster import apply_saved_objects, second_cluster
 from tests.support.stacks import stack_of
 from tests.support.system import SERVER_KINDS, System, running_system
 
@@ -164,7 +164,7 @@ async def test_a_cluster_restore_creates_no_new_copy_under_an_old_name() -> None
         async with second_cluster(first) as second:
             for key in (SNAPSHOT, BACKUP):
                 await delete_in_console(first, key)
-            await apply_backup(saved, second)
+            await apply_saved_objects(saved, second)
             await second.annotate("Namespace", "default", adoption_policy="always")
             for key in (SNAPSHOT, BACKUP):
                 assert "it would not have the same data" in await until_object_has_reason(

@@ -30,7 +30,7 @@ def slow_deletion(*names: str) -> Timings:
 
 
 @pytest.mark.quick
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.field_case(5)
 async def test_the_object_stays_until_its_resource_is_gone(kind: str) -> None:
     """The operator sends one DELETE and keeps the object until a read shows that the resource is gone."""
@@ -61,7 +61,7 @@ RESPONSE_PAIRS = [("202", "problem"), ("204", "empty"), ("404", "Deleted"), ("40
 """Keys of `DELETE_RESPONSES` and `GONE_RESPONSES`. Each response occurs at least once."""
 
 
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.not_for_overwriting_kinds
 @pytest.mark.needs_tags_or_region
 @pytest.mark.field_case(6)
@@ -104,7 +104,7 @@ INVALID_IDS = ["", ".", "..", "a/b", "../x", "a b", "%2e%2e", "a?b", "a#b", "\n"
 
 
 @pytest.mark.quick
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.field_case(9)
 async def test_an_invalid_id_in_the_status_causes_no_wrong_delete(kind: str) -> None:
     """The status has an ID that cannot name a resource. Finalize must not send a DELETE to another path."""
@@ -131,7 +131,7 @@ def test_paths_with_invalid_segments_are_rejected(invalid_id: str) -> None:
 
 
 @pytest.mark.quick
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.field_case(11)
 async def test_finalize_without_a_deletion_timestamp_releases_the_object(kind: str) -> None:
     """The labels no longer match. The operator releases the object without a call and keeps its status."""

@@ -38,7 +38,7 @@ async def assert_deletion_waits(system: System, kind: str, reason: str = "Tenant
 
 
 @pytest.mark.quick
-@pytest.mark.parametrize(("kind", "variant"), [*((kind, "problem") for kind in kinds.ALL), ("VPC", "bare")])
+@pytest.mark.parametrize(("kind", "variant"), [*((kind, "problem") for kind in kinds.WITH_ID), ("VPC", "bare")])
 async def test_a_deletion_waits_while_the_whole_tenant_looks_empty(kind: str, variant: str) -> None:
     """The object is kept for two propagation windows. If the tenant is visible again, the resource is deleted."""
     async with running_system(environ=SHORT_LISTING_AGE) as system:
@@ -55,7 +55,7 @@ async def test_a_deletion_waits_while_the_whole_tenant_looks_empty(kind: str, va
         assert await deleted_ids(system, since) == [resource]
 
 
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 async def test_an_empty_tenant_is_believed_after_two_windows(kind: str) -> None:
     async with running_system(environ=SHORT_LISTING_AGE) as system:
         await system.apply(another_project())

@@ -37,7 +37,7 @@ async def create_owned_secret(system: System, kind: str) -> None:
 
 @pytest.mark.sample(3)
 @pytest.mark.parametrize("policy", ["Foreground", "Orphan"])
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.field_case(60)
 async def test_the_cascade_option_affects_only_kubernetes_objects(kind: str, policy: str) -> None:
     """With `--cascade=foreground` and `=orphan` the cloud resource is deleted once. Only the owned Secret differs."""
@@ -57,7 +57,7 @@ async def test_the_cascade_option_affects_only_kubernetes_objects(kind: str, pol
 
 
 @pytest.mark.sample(1)
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.field_case(60)
 async def test_another_finalizer_keeps_the_object_for_an_hour(kind: str) -> None:
     """The object is edited in the meantime. The operator sends one DELETE and creates nothing.

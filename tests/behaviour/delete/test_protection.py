@@ -10,7 +10,7 @@ from hooks.fakes.aruba_cloud import REALISTIC
 from tests.support import kinds
 from tests.support.checks import condition
 from tests.support.console import last_call_number
-from tests.support.faults import forbid, is_selection, matching
+from tests.support.faults import forbid, has_label_selector, matching
 from tests.support.kinds import delete_subject, has_ready_reason, is_subject_gone, live_subject, subject_message
 from tests.support.manifests import project, vpc
 from tests.support.shop import resource_ids
@@ -51,7 +51,7 @@ async def assert_deletion_is_blocked(system: System, parent: str, since: int, *t
 
 
 @pytest.mark.quick
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 async def test_a_protected_object_is_not_deleted(kind: str) -> None:
     async with running_system() as system:
         await kinds.create_subject(system, kind)
@@ -116,7 +116,7 @@ async def test_children_inherit_delete_policy_orphan(parent: str) -> None:
 
 
 @pytest.mark.sample(1)
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 async def test_orphan_releases_an_object_without_credentials(kind: str) -> None:
     """The deletion cannot get a token. The object waits, and its message advises the policy `orphan`."""
     async with running_system() as system:
@@ -153,7 +153,7 @@ async def test_a_deletion_waits_while_kubernetes_denies_its_lists() -> None:
         await system.apply(project(), vpc())
         await asyncio.sleep(5.2)  # the resource is ready in the cloud, but the object does not show it yet
         assert (await system.status("VPC", "net-a"))["phase"] == "Provisioning"
-        injection = forbid(system, is_selection)  # lists with a label selector
+        injection = forbid(system, has_label_selector)  # lists with a label selector
         await system.delete("VPC", "net-a")
         await asyncio.sleep(90)
         item = await system.get("VPC", "net-a")

@@ -145,7 +145,7 @@ GO_OPERATOR_MESSAGE = (
 
 @pytest.mark.go_scenario(12)
 @pytest.mark.sample(1)
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.field_case(29)
 async def test_a_delete_that_is_rejected_with_field_errors_is_reported_and_retried(kind: str) -> None:
     """The message has field and text at once. The operator retries at growing intervals until the DELETE succeeds."""

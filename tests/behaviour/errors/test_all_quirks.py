@@ -10,19 +10,19 @@ import yaml
 from tests.support import kinds
 from tests.support.apply_and_delete import all_settled
 from tests.support.checks import assert_no_leftovers
-from tests.support.pages import TOP
+from tests.support.pages import REPO_ROOT
 from tests.support.plausible_quirks import plausible_quirks
 from tests.support.system import running_system
 
 
 def tutorial_manifests() -> str:
-    text = (TOP / "docs/cloud/tutorial.md").read_text()  # TOP is the root of the repository
+    text = (REPO_ROOT / "docs/cloud/tutorial.md").read_text()
     blocks = re.findall(r"^(apiVersion:.*?)^(?:```|YAML)$", text, re.DOTALL | re.MULTILINE)
     return "---\n".join(blocks).replace("$(cat website-key.pub)", kinds.subject("KeyPair")["spec"]["value"])
 
 
 def demo_manifests() -> str:
-    return (TOP / "hooks/cli/demo/shop.yaml").read_text()
+    return (REPO_ROOT / "hooks/cli/demo/shop.yaml").read_text()
 
 
 PRESET = {"projectPreset": True}  # a new project contains a default VPC

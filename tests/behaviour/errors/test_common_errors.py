@@ -29,7 +29,7 @@ RETRY_AFTER = 7  # seconds
 
 
 @pytest.mark.quick
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 async def test_a_429_pauses_the_requests(kind: str) -> None:
     """The operator sends nothing until the time in `Retry-After` is over, and then continues."""
     async with running_system() as system:
@@ -80,7 +80,7 @@ async def keep_revoking(system: System) -> None:
 
 
 @pytest.mark.quick
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 async def test_an_object_recovers_when_wrong_credentials_are_corrected(kind: str) -> None:
     async with running_system() as system:
         item = await kinds.create_prerequisites(system, kind)
@@ -96,7 +96,7 @@ async def test_an_object_recovers_when_wrong_credentials_are_corrected(kind: str
         await assert_no_duplicates(system)
 
 
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 async def test_a_create_waits_while_the_cloud_is_unreachable(kind: str) -> None:
     """The object shows `ApiUnreachable` and becomes Active about a minute after the cloud is back."""
     async with running_system() as system:
@@ -132,7 +132,7 @@ async def test_readyz_shows_rejected_credentials() -> None:
         assert (await token_endpoint_health())["state"] == "ok"
 
 
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 async def test_an_object_stays_ready_and_can_be_deleted_while_lists_fail(kind: str) -> None:
     """Only the lookup before a create needs a list."""
     async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:

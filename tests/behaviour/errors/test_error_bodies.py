@@ -165,7 +165,7 @@ BILLING_ERROR = ("Ecommerce.SubscriptionServices.OrderId", "invalid")
 
 
 @pytest.mark.sample(1)
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.not_for_overwriting_kinds
 @pytest.mark.field_case(36)
 async def test_a_create_waits_while_the_account_has_a_billing_problem(kind: str) -> None:

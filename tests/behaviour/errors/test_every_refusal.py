@@ -159,7 +159,7 @@ class ErrorResponseHarness(ObjectPerResponse):
         return not any([await self.live_object(case) for case in self.expected])
 
 
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.not_for_overwriting_kinds
 @pytest.mark.needs_tags_or_region
 async def test_every_error_response_to_a_create_is_shown_and_retried(kind: str) -> None:
@@ -179,7 +179,7 @@ async def test_every_error_response_to_a_create_is_shown_and_retried(kind: str) 
         assert await kinds.deleted_paths(system) == []
 
 
-@pytest.mark.parametrize("kind", [kind for kind in kinds.ALL if kinds.KINDS[kind].mutable])
+@pytest.mark.parametrize("kind", [kind for kind in kinds.WITH_ID if kinds.KINDS[kind].mutable])
 @pytest.mark.not_for_overwriting_kinds
 @pytest.mark.needs_tags_or_region
 async def test_every_error_response_to_an_update_is_shown_and_retried(kind: str) -> None:
@@ -198,7 +198,7 @@ async def test_every_error_response_to_an_update_is_shown_and_retried(kind: str)
         assert [path.rpartition("/")[2] for path in await kinds.deleted_paths(system)] == [deleted_id]
 
 
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.not_for_overwriting_kinds
 async def test_every_error_response_to_a_delete_is_shown_and_retried(kind: str) -> None:
     """The operator always retries. A resource that the API still shows contradicts a 404, and the object says so."""

@@ -29,7 +29,9 @@ FAULT_SECONDS = 150.0
 """More than twice the minute for which reads of the cloud may lag behind its writes."""
 READY = ("Active", "True", "Available", "False")
 """The phase, the status and reason of Ready, and the status of Stalled."""
-RECREATED = [kind for kind in kinds.ALL if kinds.KINDS[kind].recreate]  # by default, after a deletion in the console
+RECREATED = [
+    kind for kind in kinds.WITH_ID if kinds.KINDS[kind].recreate
+]  # by default, after a deletion in the console
 
 
 async def has_status(system: System, kind: str, wanted: tuple[str, str, str, str]) -> bool:
@@ -54,7 +56,7 @@ async def assert_survives_empty_tenant(system: System, kind: str, variant: str) 
 @pytest.mark.sample(1)
 @pytest.mark.kinds("VPC")
 @pytest.mark.parametrize(
-    ("kind", "has_other_project"), [*((kind, False) for kind in kinds.ALL), ("Project", True), ("VPC", True)]
+    ("kind", "has_other_project"), [*((kind, False) for kind in kinds.WITH_ID), ("Project", True), ("VPC", True)]
 )
 async def test_a_tenant_that_looks_empty_is_not_believed(kind: str, has_other_project: bool) -> None:
     """The object stays Active with Ready Unknown. The reason is `ApiUnreachable` or `TenantUnreadable`.
@@ -72,7 +74,7 @@ async def test_a_tenant_that_looks_empty_is_not_believed(kind: str, has_other_pr
 
 @pytest.mark.quick
 @pytest.mark.kinds("VPC")
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 async def test_a_restart_while_all_lists_are_empty_recreates_nothing(kind: str) -> None:
     """A new replica without a cache must not recreate anything, even with the policy `recreate`."""
     async with running_system(environ=SHORT_LISTING_AGE) as system:
@@ -104,7 +106,7 @@ async def collection_writes(system: System, kind: str, since: int) -> list[tuple
 
 @pytest.mark.sample(2)
 @pytest.mark.kinds("VPC")
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.not_for_overwriting_kinds
 async def test_a_resource_that_is_really_lost_after_the_fault_is_noticed(kind: str) -> None:
     """The rest of the project still responds. The policy of the kind decides, and at most one resource is created."""

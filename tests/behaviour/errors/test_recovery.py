@@ -35,7 +35,7 @@ async def fail_creates_until_timeout(system: System, kind: str, then: Object) ->
 
 @pytest.mark.sample(2)
 @pytest.mark.parametrize("edited", [False, True], ids=["untouched", "edited"])
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.needs_tags_or_region
 async def test_a_failed_create_recovers(kind: str, edited: bool) -> None:
     """The cloud allows the create again. The operator retries after its pause, or at once if the spec is edited."""
@@ -80,7 +80,7 @@ async def test_an_object_that_timed_out_is_deleted(kind: str) -> None:
         assert [row["deletedAt"] is None for row in await kinds.resources_ever_created(system, kind)] == [False]
 
 
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.not_for_overwriting_kinds
 async def test_a_failed_object_without_a_resource_is_deleted(kind: str) -> None:
     """The operator searches the cloud for the owner tag, finds nothing, and sends no DELETE."""
@@ -94,7 +94,7 @@ async def test_a_failed_object_without_a_resource_is_deleted(kind: str) -> None:
         assert await kinds.resources_ever_created(system, kind) == []
 
 
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 async def test_a_failed_object_with_an_unknown_resource_is_deleted(kind: str) -> None:
     """The create succeeded, but no list is available. The object is kept until its resource is found and deleted."""
     async with running_system() as system:

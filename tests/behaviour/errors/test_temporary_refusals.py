@@ -83,7 +83,7 @@ THROTTLED_REQUESTS = {"reads": {"method": "GET", "path": "/projects"}, "everythi
 
 @pytest.mark.sample(3)
 @pytest.mark.parametrize("where", sorted(THROTTLED_REQUESTS))
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.field_case(104)
 async def test_a_429_does_not_change_ready(kind: str, where: str) -> None:
     """Reads get a 429 for some minutes, also after a restart. Ready stays True with the same reason.
@@ -158,7 +158,7 @@ async def test_a_429_pauses_an_update_or_a_delete(kind: str) -> None:
         assert len(await kinds.deleted_paths(system, kind)) == 2
 
 
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.not_for_privileged_kinds
 @pytest.mark.not_for_overwriting_kinds
 @pytest.mark.field_case(7)

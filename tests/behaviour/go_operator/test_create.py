@@ -78,7 +78,7 @@ async def test_a_child_waits_until_its_parent_is_ready(kind: str) -> None:
     assert 0 < (arrival_time(post) - ready).total_seconds() < 3
 
 
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.go_scenario(3)
 async def test_a_create_that_is_rejected_with_field_errors_fails_the_object(kind: str) -> None:
     """The message is that of the Go operator. The request is repeated with pauses of up to an hour."""
@@ -97,7 +97,7 @@ async def test_a_create_that_is_rejected_with_field_errors_fails_the_object(kind
         assert_invalid_request_backoff(times_of(await kinds.create_requests(system, kind)), attempts=14)
 
 
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.needs_tags_or_region
 @pytest.mark.go_scenario(4)
 async def test_a_corrected_spec_is_sent_at_once_after_a_rejected_create(kind: str) -> None:
@@ -119,7 +119,7 @@ async def test_a_corrected_spec_is_sent_at_once_after_a_rejected_create(kind: st
         assert len(await kinds.resources_ever_created(system, kind)) == 1
 
 
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.not_for_overwriting_kinds
 @pytest.mark.go_scenario(5)
 async def test_a_create_that_is_rejected_without_field_errors_is_retried(kind: str) -> None:
@@ -139,7 +139,7 @@ async def test_a_create_that_is_rejected_without_field_errors_is_retried(kind: s
     assert [15 <= (later - before).total_seconds() < 30 for before, later in pairwise(times)] == [True, True]
 
 
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.not_for_overwriting_kinds
 @pytest.mark.go_scenario(6)
 async def test_a_create_that_gets_a_503_is_retried_after_a_search(kind: str) -> None:
@@ -160,7 +160,7 @@ async def test_a_create_that_gets_a_503_is_retried_after_a_search(kind: str) -> 
     assert 60 <= (again - once).total_seconds() < 75  # lists may lag for 60 s
 
 
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.not_for_overwriting_kinds
 @pytest.mark.go_scenario(7)
 async def test_a_create_times_out_after_ten_minutes(kind: str) -> None:
@@ -186,7 +186,7 @@ async def test_a_create_times_out_after_ten_minutes(kind: str) -> None:
         assert len(await kinds.resources_ever_created(system, kind)) == 1
 
 
-@pytest.mark.parametrize("kind", [kind for kind in kinds.ALL if kind != "Project"])
+@pytest.mark.parametrize("kind", [kind for kind in kinds.WITH_ID if kind != "Project"])
 @pytest.mark.needs_tags_or_region
 @pytest.mark.go_scenario(8)
 async def test_an_object_fails_and_recovers_with_its_resource(kind: str) -> None:

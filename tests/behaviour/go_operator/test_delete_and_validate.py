@@ -49,7 +49,7 @@ async def test_an_object_is_deleted_while_pending(kind: str) -> None:
         assert [row["kind"] for row in await system.resources(everything=True)] == ["Project"]
 
 
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.go_scenario(10)
 async def test_an_object_is_deleted_while_active(kind: str) -> None:
     """The operator sends one DELETE and removes the object when a read shows that the resource is gone.
@@ -89,7 +89,10 @@ FAILURES = {
 }
 """For each reason: the function that causes it, and the number of DELETEs that the deletion must send."""
 FAILURE_CASES = [
-    (kind, reason) for kind in kinds.ALL for reason in FAILURES if (kind, reason) != ("Project", "PostValidationFailed")
+    (kind, reason)
+    for kind in kinds.WITH_ID
+    for reason in FAILURES
+    if (kind, reason) != ("Project", "PostValidationFailed")
 ]
 """A Project is in no other project, so this validation does not apply to it."""
 

@@ -23,7 +23,7 @@ from tests.support.tag_in_name import metadata
 pytestmark = [pytest.mark.every_kind, pytest.mark.sample(1)]
 
 
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.not_for_kinds_named_by_cloud
 @pytest.mark.go_scenario(22)
 async def test_two_resources_with_the_name_of_an_object_are_left_alone(kind: str) -> None:
@@ -43,7 +43,7 @@ async def test_two_resources_with_the_name_of_an_object_are_left_alone(kind: str
         assert {row["id"] for row in await system.resources(kind)} >= set(ids)
 
 
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.go_scenario(22)
 async def test_two_resources_with_the_owner_tag_of_an_object_are_ambiguous(kind: str) -> None:
     """The operator reports `Ambiguous` and chooses neither. When one of them is gone, the object gets the other."""

@@ -134,7 +134,7 @@ def start_webhooks(system: System) -> None:
 
 @pytest.mark.sample(5)
 @pytest.mark.parametrize("go_state", WITH_ID)
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 async def test_an_object_with_an_id_is_taken_over(kind: str, go_state: str) -> None:
     async with left_by_go(kind, WITH_ID[go_state]) as (system, resource, since):
         start_webhooks(system)
@@ -148,7 +148,7 @@ async def test_an_object_with_an_id_is_taken_over(kind: str, go_state: str) -> N
 
 @pytest.mark.sample(4)
 @pytest.mark.parametrize("go_state", WITHOUT_ID)
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.not_for_kinds_named_by_cloud
 async def test_an_object_without_an_id_gets_the_resource_of_its_name(kind: str, go_state: str) -> None:
     async with left_by_go(kind, WITHOUT_ID[go_state]) as (system, resource, since):
@@ -160,7 +160,7 @@ async def test_an_object_without_an_id_gets_the_resource_of_its_name(kind: str, 
 
 
 @pytest.mark.quick
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.not_for_kinds_named_by_cloud
 async def test_an_object_without_an_id_fails_if_two_resources_have_its_name(kind: str) -> None:
     async with left_by_go(kind, WITHOUT_ID["creating, Synchronizing"]) as (system, resource, since):
@@ -176,7 +176,7 @@ async def test_an_object_without_an_id_fails_if_two_resources_have_its_name(kind
         assert await system.writes(since) == []
 
 
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.not_for_overwriting_kinds
 async def test_an_object_without_a_resource_creates_one(kind: str) -> None:
     """The Go operator may have sent a POST just before it stopped, so the webhooks wait until lists have caught up."""
@@ -231,7 +231,7 @@ DELETED_STATES = {
 
 @pytest.mark.sample(5)
 @pytest.mark.parametrize("go_state", DELETED_STATES)
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.not_for_kinds_named_by_cloud
 async def test_an_object_in_deletion_is_removed_with_its_resource(kind: str, go_state: str) -> None:
     async with left_by_go(kind, DELETED_STATES[go_state]) as (system, resource, since):
@@ -242,7 +242,7 @@ async def test_an_object_in_deletion_is_removed_with_its_resource(kind: str, go_
         assert resource not in await resource_ids(system)
 
 
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 async def test_an_object_in_deletion_without_a_resource_is_removed(kind: str) -> None:
     for go_state in (
         GoState((("Pending", "Synchronized"),), has_id=False, has_resource=False),

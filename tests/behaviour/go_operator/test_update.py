@@ -23,7 +23,7 @@ from tests.support.system import running_system
 
 pytestmark = [pytest.mark.every_kind, pytest.mark.sample(1)]
 
-TAGGED = [kind for kind in kinds.ALL if "tags" in kinds.KINDS[kind].mutable]
+TAGGED = [kind for kind in kinds.WITH_ID if "tags" in kinds.KINDS[kind].mutable]
 
 
 @pytest.mark.parametrize("kind", TAGGED)
@@ -88,7 +88,7 @@ async def test_a_volume_can_grow_and_not_shrink() -> None:
         assert len(await system.writes(since)) == 1
 
 
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.go_scenario(20)
 async def test_a_new_generation_without_a_difference_sends_nothing(kind: str) -> None:
     """The edit only writes down a value that already applies. Only observedGeneration changes; no PUT is sent."""

@@ -45,7 +45,7 @@ async def token_calls(system: System, since: int = 0) -> list[Object]:
 
 
 @pytest.mark.parametrize(("retry_after", "min_seconds", "max_seconds"), PAUSES)
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.field_case(89)
 @pytest.mark.sample(4)
 async def test_a_throttled_create_waits_as_long_as_the_cloud_asks(
@@ -154,7 +154,7 @@ async def test_one_new_token_serves_all_objects_after_a_revocation() -> None:
         assert await system.list("KeyPair") == []
 
 
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.field_case(77)
 @pytest.mark.sample(1)
 async def test_retries_are_limited_if_the_cloud_refuses_every_token(kind: str) -> None:
@@ -171,7 +171,7 @@ async def test_retries_are_limited_if_the_cloud_refuses_every_token(kind: str) -
         assert len(await system.calls(since)) <= 40 + 40 * len(await system.objects())  # its owners are read too
 
 
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.field_case(88)
 @pytest.mark.sample(1)
 async def test_hundreds_of_cancelled_calls_create_one_resource(kind: str) -> None:

@@ -1,7 +1,7 @@
 """A copy (a backup or snapshot) of a BackupSchedule outlives its source, its schedule, its Namespace and its cluster.
 
 The numbers in `run_nights` and `copy_name` are days of July 2026. `schedule()` is named `nightly` and keeps two copies.
-Within `RESYNC` seconds, every object gets a pass.
+Within `RESYNC_SECONDS` seconds, every object gets a pass.
 """
 
 from __future__ import annotations
@@ -22,7 +22,7 @@ from tests.support.kinds import delete_subject
 from tests.support.manifests import cloud_object, name_of, ref
 from tests.support.schedules import (
     KINDS,
-    RESYNC,
+    RESYNC_SECONDS,
     SCHEDULE,
     copy_name,
     copy_names,
@@ -33,7 +33,7 @@ from tests.support.schedules import (
     schedule,
     skip_to,
 )
-from tests.support.second_cluster import apply_backup, second_cluster
+from tests.support.second_cluster import apply_saved_objects, second_cluster
 from tests.support.shop import resource_ids, until_ready
 from tests.support.system import running_system
 
@@ -56,7 +56,7 @@ async def restore(system, *manifests, saved=()):
     """Follows the guide to restoring a cluster: allows the adoption, and applies manifests and saved objects."""
     await system.annotate("Namespace", "default", adoption_policy="restore", allow_adoption_in="*")
     await system.apply(*deepcopy(manifests))
-    await apply_backup(list(saved), system)
+    await apply_saved_objects(list(saved), system)
     await asyncio.sleep(90)
 
 
@@ -152,7 +152,7 @@ async def test_a_schedule_is_not_ready_until_its_copies_are_reconnected():
             reason, message = await reason_and_message(second)
             assert (reason, "cloud cannot be read" in message) == ("Recovering", True)
             await first.admin("DELETE", "faults")
-            await asyncio.sleep(RESYNC)
+            await asyncio.sleep(RESYNC_SECONDS)
             assert await reason_and_message(second) == ("Available", "")
             assert await copy_names(second) == copy_names_of_days(2)
 
@@ -168,7 +168,7 @@ async def test_saved_objects_that_arrive_last_keep_their_protection():
             await second.annotate("Namespace", "default", adoption_policy="restore")
             await second.apply(*kinds.prerequisites("Backup"), schedule())
             await asyncio.sleep(12)  # less than the 15 s that a schedule waits for saved copies
-            await apply_backup(saved, second)  # fails if the name is taken
+            await apply_saved_objects(saved, second)  # fails if the name is taken
 
 
 async def test_copies_without_the_tags_of_a_schedule_are_found_by_name_or_mentioned():
@@ -242,14 +242,14 @@ async def test_a_copy_belongs_to_the_resource_of_its_source_and_not_to_the_name(
         spec = kinds.subject("BlockStorage")["spec"]
         await system.apply(cloud_object("BlockStorage", "data", spec, moved_from="shop", deletion_protection="true"))
         await system.delete("BlockStorage", "shop")
-        await asyncio.sleep(RESYNC)
+        await asyncio.sleep(RESYNC_SECONDS)
         await system.annotate("BlockStorage", "data", moved_from=None, resource_name="shop")
         await system.patch(SCHEDULE, "nightly", {"spec": {"template": {"spec": {"volumeReference": {"name": "data"}}}}})
-        await asyncio.sleep(RESYNC)
+        await asyncio.sleep(RESYNC_SECONDS)
         assert await ready_reasons(system, "Backup") == {copy_name(2): "Available"}
 
         await system.apply(cloud_object("BlockStorage", "shop", spec, resource_name="unrelated"))
-        await asyncio.sleep(RESYNC)
+        await asyncio.sleep(RESYNC_SECONDS)
         assert await ready_reasons(system, "Backup") == {copy_name(2): "Available"}
         assert "copy of another or an earlier resource" in (await system.status("Backup", copy_name(2)))["message"]
         await delete_subject(system, "BlockStorage")
@@ -299,7 +299,7 @@ async def test_deleting_a_namespace_deletes_the_copies_only_together_with_their_
         await run_nights(system, 2)
         await system.kube.delete("/api/v1/namespaces/team")
         if project_namespace == "default":
-            await asyncio.sleep(RESYNC)
+            await asyncio.sleep(RESYNC_SECONDS)
             assert len(await resource_ids(system, "Backup")) == 1
             assert len(await resource_ids(system, "BlockStorage")) == 1
             await system.annotate("BlockStorage", "shop", namespace="team", allow_delete="shop")
@@ -339,7 +339,7 @@ async def test_an_existing_copy_needs_no_source(kind, way):
                 await second.apply(*(await run_import(first, project, take_over=True))[1])
             elif way == "saved":
                 saved[-1]["spec"] = {field: ref("gone")}  # the copy
-                await apply_backup(saved, second)
+                await apply_saved_objects(saved, second)
             else:
                 annotations = {} if way == "name" else {"resource_id": copy_id}
                 await second.apply(kinds.subject("Project"), cloud_object(kind, "shop", spec, **annotations))
@@ -428,7 +428,7 @@ async def test_a_restore_does_not_repeat_a_rename_whose_old_name_is_in_use_again
         await rename_schedule(system, "nightly", "daily")
         await end_restore(system)
         skip_to(system, "2026-07-02T01:00:00Z")
-        await asyncio.sleep(RESYNC)
+        await asyncio.sleep(RESYNC_SECONDS)
         assert (await reason_and_message(system))[0] != "Moved"
         await system.annotate("Namespace", "default", adoption_policy="restore")  # the policy was not removed
         await rename_schedule(system, "nightly", "later")

@@ -1,7 +1,7 @@
 """A BackupSchedule makes a copy (a backup or snapshot) each night, and deletes only the copies beyond `keep`.
 
 The numbers in `run_nights` and `copy_name` are days of July 2026. `schedule()` is named `nightly`, runs at 02:30 and
-keeps two copies. Within `RESYNC` seconds, every object gets a pass.
+keeps two copies. Within `RESYNC_SECONDS` seconds, every object gets a pass.
 
 tests/properties/campaign/schedules.py adds random faults.
 """
@@ -21,7 +21,7 @@ from tests.support.faults import forbid, inject, matching, pass_through, respond
 from tests.support.manifests import cloud_object
 from tests.support.schedules import (
     KINDS,
-    RESYNC,
+    RESYNC_SECONDS,
     SCHEDULE,
     copy_name,
     copy_names,
@@ -32,7 +32,7 @@ from tests.support.schedules import (
     schedule,
     skip_to,
 )
-from tests.support.second_cluster import apply_backup, restore_status
+from tests.support.second_cluster import apply_saved_objects, restore_status
 from tests.support.system import HOOKS, running_system
 from tests.unit.cli.test_plan_report import plan
 
@@ -114,7 +114,7 @@ async def test_a_protected_copy_and_one_that_a_restore_uses_are_kept(operator_is
         assert f"{copy_name(3)} (used by VolumeRestore default/undo)" in message
 
         await system.delete("VolumeRestore", "undo")
-        await asyncio.sleep(2 * RESYNC)
+        await asyncio.sleep(2 * RESYNC_SECONDS)
         assert await cloud_names(system) == copy_names_of_days(2, 4)
 
 
@@ -219,10 +219,10 @@ async def test_after_a_restore_of_the_cluster_the_schedule_continues(with_status
         await allow_any_adoption(system)
         await system.annotate("Namespace", "default", adoption_policy="restore")
         for item in reversed(saved):
-            await apply_backup([item], system)
+            await apply_saved_objects([item], system)
             if with_status:
                 await restore_status(item, system)
-        await asyncio.sleep(RESYNC)
+        await asyncio.sleep(RESYNC_SECONDS)
         assert await copy_names(system) == await cloud_names(system) == copy_names_of_days(2, 3)
         await system.annotate("Namespace", "default", adoption_policy=None)
         await run_nights(system, 4)
@@ -239,8 +239,8 @@ async def test_a_restored_copy_that_has_not_adopted_its_resource_yet_is_kept(mis
         await system.annotate("Backup", copy_name(2), delete_policy="orphan")
         await system.delete("Backup", copy_name(2))
         await asyncio.sleep(60)
-        await apply_backup([old], system)
-        await asyncio.sleep(RESYNC)
+        await apply_saved_objects([old], system)
+        await asyncio.sleep(RESYNC_SECONDS)
         assert await copy_names(system) == copy_names_of_days(2, 3)
 
 
@@ -248,10 +248,10 @@ async def test_an_outage_is_followed_by_one_run_and_a_deleted_copy_is_not_made_a
     async with running_system() as system:
         await create_schedule(system, schedule(keep=9))
         skip_to(system, "2026-07-09T11:00:00Z")
-        await asyncio.sleep(RESYNC)
+        await asyncio.sleep(RESYNC_SECONDS)
         assert await cloud_names(system) == copy_names_of_days(9)
         await system.delete("Backup", copy_name(9))
-        await asyncio.sleep(2 * RESYNC)
+        await asyncio.sleep(2 * RESYNC_SECONDS)
         assert await copy_names(system) == []
 
 
@@ -265,7 +265,7 @@ async def test_an_annotation_runs_the_schedule_now_and_once():
             assert len(await cloud_names(system)) == count
         status = await system.status(SCHEDULE, "nightly")
         await system.delete("Backup", status["lastCopy"])
-        await asyncio.sleep(2 * RESYNC)
+        await asyncio.sleep(2 * RESYNC_SECONDS)
         assert (len(await copy_names(system)), status["lastHandledRunAt"]) == (5, value)
 
 
@@ -282,7 +282,7 @@ async def test_copies_that_the_cloud_lets_expire_do_not_count():
         assert await cloud_names(system) == copy_names_of_days(2, 3, 4)
         expired = await system.status("Backup", copy_name(3))
         await system.admin("DELETE", f"resources/{expired['resourceID']}")
-        await asyncio.sleep(3 * RESYNC)
+        await asyncio.sleep(3 * RESYNC_SECONDS)
         assert await copy_names(system) == copy_names_of_days(2, 4)
 
 

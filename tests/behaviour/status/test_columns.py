@@ -15,7 +15,7 @@ from hooks.aruba.manifests import crds
 from tests.fakes.kubernetes.real_kubectl import Kubectl, kubectl
 from tests.support import kinds
 from tests.support.kinds import live_subject
-from tests.support.pages import TOP
+from tests.support.pages import REPO_ROOT
 from tests.support.system import running_system
 from tests.support.time import virtual_loop
 from tests.support.types import Object
@@ -105,7 +105,7 @@ async def test_the_stack_of_the_demo_fits_120_columns_while_it_waits(tmp_path: P
     ready = {"type": "Ready", "status": "False", "reason": "WaitingForReferences", "message": ""}
     status = {"message": "x" * 200, "resourceID": "0" * 24, "address": "203.100.113.100", "publicIP": "203.100.113.100"}
     conditions = [{**ready, "lastTransitionTime": "2026-01-01T00:00:00Z"}]
-    items = list(yaml.safe_load_all((TOP / "hooks/cli/demo/shop.yaml").read_text()))
+    items = list(yaml.safe_load_all((REPO_ROOT / "hooks/cli/demo/shop.yaml").read_text()))
     for item in items:
         phase = "WaitingCondition" if item["kind"] == "CloudServer" else "Provisioning"
         item["status"] = {**status, "phase": phase, "conditions": conditions}

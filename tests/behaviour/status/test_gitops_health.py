@@ -43,7 +43,7 @@ def assert_tools_agree(history: History, kind: str) -> None:
 
 
 @pytest.mark.quick
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 async def test_a_new_object_is_healthy_only_when_the_cloud_is_ready(kind: str) -> None:
     """It is Progressing from the first write, and Healthy only when the cloud is ready. Sync waves rely on this."""
     samples = await record_creation(kind)
@@ -54,7 +54,7 @@ async def test_a_new_object_is_healthy_only_when_the_cloud_is_ready(kind: str) -
     assert health(samples[0].item).message == "Waiting for the operator"
 
 
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 async def test_a_deleted_object_is_progressing_until_it_is_gone(kind: str) -> None:
     """It is Progressing until it is gone, even if the cloud rejects the DELETE."""
     async with running_system() as system:

@@ -63,7 +63,7 @@ async def assert_reports_are_intact(system: System) -> None:
 
 
 @pytest.mark.parametrize("response", sorted(RESPONSES))
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.sample(5)
 async def test_text_in_a_response_of_the_cloud_is_made_harmless(kind: str, response: str) -> None:
     """The message shows the text on one line, shortened. Format strings in it stay unchanged."""

@@ -19,7 +19,7 @@ pytestmark = [pytest.mark.every_kind, pytest.mark.field_case(67)]
 INVALID = {"title": "Bad Request", "status": 400, "errors": [{"field": "Name", "message": "is not liked"}]}
 
 
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 async def test_a_new_value_triggers_one_read(kind: str) -> None:
     """Any new value triggers one read within a second and is recorded in the status. The same value triggers none.
 
@@ -61,7 +61,7 @@ async def test_a_change_in_the_cloud_is_found_at_once(kind: str) -> None:
         assert is_settled(await live_subject(system, kind))
 
 
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.sample(1)
 async def test_a_rejected_request_is_repeated_at_once(kind: str) -> None:
     """Each new value of the annotation repeats an invalid request once, long before its next attempt is due."""
@@ -82,7 +82,7 @@ async def test_a_rejected_request_is_repeated_at_once(kind: str) -> None:
         await assert_no_duplicates(system)
 
 
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 async def test_the_value_is_recorded_after_the_read(kind: str) -> None:
     async with running_system(environ={"ARUBA_LISTING_AGE": "1h"}) as system:
         await kinds.create_subject(system, kind)

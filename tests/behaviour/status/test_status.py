@@ -92,7 +92,7 @@ async def _start_fault(caller: HookCaller, where: str, then: Object) -> None:
 
 
 @pytest.mark.parametrize("finalizing", [False, True], ids=["sync", "finalize"])
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.field_case(12)
 @pytest.mark.sample(2)
 async def test_no_error_erases_an_id_from_the_status(kind: str, finalizing: bool) -> None:
@@ -127,7 +127,7 @@ def keeps_ids(response: HookResponse, before: Object) -> bool:
     return {key: response.status.get(key) for key in kept} == kept
 
 
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.field_case(12)
 async def test_calls_with_an_outdated_object_after_a_create_keep_the_id(kind: str) -> None:
     """There is no second POST. No response is a 200 with a status without the ID (create-protocol.md §6)."""
@@ -172,7 +172,7 @@ def expected_summary(kind: str, state: str | None) -> Summary:
     return SUMMARY_BY_STATE[state]
 
 
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.field_case(33)
 @pytest.mark.sample(1)
 async def test_each_state_of_an_active_resource_gives_the_right_phase_and_conditions(kind: str) -> None:

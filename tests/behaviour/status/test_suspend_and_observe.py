@@ -42,7 +42,7 @@ async def annotate_at(system: System, kind: str, level: str, **annotations: str 
 
 
 @pytest.mark.parametrize("level", ["object", "namespace"])
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.field_case(59)
 @pytest.mark.sample(3)
 async def test_a_suspended_object_sends_nothing_and_stays_ready(kind: str, level: str) -> None:
@@ -76,7 +76,7 @@ async def set_suspended(system: System, kind: str, level: str, *, suspend: bool)
     await system.until(has_followed, within=5)
 
 
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.field_case(59)
 @pytest.mark.sample(1)
 async def test_an_object_that_is_suspended_before_its_create_stays_pending(kind: str) -> None:
@@ -91,7 +91,7 @@ async def test_an_object_that_is_suspended_before_its_create_stays_pending(kind:
 
 @pytest.mark.quick
 @pytest.mark.parametrize("remedy", ["orphan", "resume"])
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.field_case(59)
 @pytest.mark.sample(2)
 async def test_the_deletion_of_a_suspended_object_is_blocked(kind: str, remedy: str) -> None:
@@ -118,7 +118,7 @@ async def test_the_deletion_of_a_suspended_object_is_blocked(kind: str, remedy: 
 # Observed objects
 
 
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 async def test_an_observed_object_reports_its_create_without_sending_it(kind: str) -> None:
     async with running_system() as system:
         item = await kinds.create_prerequisites(system, kind)

@@ -80,7 +80,7 @@ async def record_creation(kind: str) -> list[Sample]:
     return history.samples
 
 
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.field_case(96)
 async def test_an_object_is_current_only_when_the_cloud_is_ready(kind: str) -> None:
     """Every status has the condition Ready, and every condition has the generation that it describes."""

@@ -54,7 +54,7 @@ async def client_ids(system: System, since: int = 0) -> set[str]:
 
 
 @pytest.mark.quick
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.field_case(3)
 async def test_a_namespace_may_use_only_its_tenants(kind: str) -> None:
     """The object fails with `TenantNotAllowed` and without any call. It continues when the tenant is allowed."""
@@ -109,7 +109,7 @@ async def test_a_namespace_without_the_annotation_may_use_no_tenant() -> None:
         assert system.vault.all_calls == []
 
 
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.field_case(3)
 async def test_a_forged_tenant_annotation_gives_no_access(kind: str) -> None:
     """A user writes another tenant into the annotations of an Active object. The operator sends nothing as this tenant.
@@ -143,7 +143,7 @@ async def test_a_forged_tenant_annotation_gives_no_access(kind: str) -> None:
         assert resource_id in await resource_ids(system)
 
 
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.field_case(3)
 async def test_forged_annotations_on_a_new_object_give_no_access(kind: str) -> None:
     """They claim an earlier create and an ID to adopt, under a tenant that is not allowed."""
@@ -169,7 +169,7 @@ async def test_forged_annotations_on_a_new_object_give_no_access(kind: str) -> N
 
 @pytest.mark.sample(3)
 @pytest.mark.parametrize("status", [403, 503])
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.field_case(3)
 async def test_a_namespace_that_cannot_be_read_allows_no_tenant(kind: str, status: int) -> None:
     """The operator reports a 403 and retries after a 503. In the meantime it sends nothing.
@@ -195,7 +195,7 @@ async def test_a_namespace_that_cannot_be_read_allows_no_tenant(kind: str, statu
 
 
 @pytest.mark.sample(5)
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.parametrize("tenant", INVALID_TENANTS)
 @pytest.mark.field_case(3)
 async def test_the_schema_rejects_an_invalid_tenant(kind: str, tenant: str) -> None:
@@ -211,7 +211,7 @@ async def test_the_schema_rejects_an_invalid_tenant(kind: str, tenant: str) -> N
 
 
 @pytest.mark.sample(6)
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.parametrize("tenant", [*INVALID_TENANTS, "a..b", "..", "t-200\n"])
 @pytest.mark.field_case(3)
 async def test_an_invalid_tenant_that_bypassed_the_schema_is_not_used(kind: str, tenant: str) -> None:

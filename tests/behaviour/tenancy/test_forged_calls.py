@@ -116,7 +116,7 @@ def with_status_id(parent: Object, resource_id: str, **more: Any) -> Object:
 
 
 @pytest.mark.quick
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 async def test_a_forged_deletion_timestamp_deletes_nothing(kind: str) -> None:
     """The object is real, but only the request body has a deletionTimestamp."""
     async with forger_without_effect(kind) as forger:
@@ -124,7 +124,7 @@ async def test_a_forged_deletion_timestamp_deletes_nothing(kind: str) -> None:
 
 
 @pytest.mark.quick
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 async def test_a_forged_id_in_a_real_deletion_deletes_nothing(kind: str) -> None:
     """The object is really being deleted, but the status in the body has the ID of another resource.
 
@@ -140,7 +140,7 @@ async def test_a_forged_id_in_a_real_deletion_deletes_nothing(kind: str) -> None
             await forger.repeat("finalize", with_annotations(body, resource_id=forged_id, delete_policy="delete"))
 
 
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 async def test_a_forged_status_that_says_deleted_releases_nothing(kind: str) -> None:
     """The body says that the DELETE was sent or that the resource is gone. The real object keeps its finalizer."""
     async with forger_without_effect(kind) as forger:
@@ -151,7 +151,7 @@ async def test_a_forged_status_that_says_deleted_releases_nothing(kind: str) -> 
             assert response.code in (200, 429)
 
 
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 async def test_a_forged_spec_changes_nothing(kind: str) -> None:
     """The body changes fields of an Active object. No update is sent."""
     async with forger_without_effect(kind) as forger:
@@ -162,7 +162,7 @@ async def test_a_forged_spec_changes_nothing(kind: str) -> None:
         await forger.repeat("sync", {**parent, "spec": {**parent["spec"], **spec}, "metadata": meta})
 
 
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 async def test_a_call_for_an_object_that_does_not_exist_has_no_effect(kind: str) -> None:
     """The body has a UID that Kubernetes does not know."""
     async with forger_without_effect(kind, settled=False) as forger:
@@ -185,7 +185,7 @@ async def test_a_call_for_an_object_that_does_not_exist_has_no_effect(kind: str)
             await forger.repeat(hook, with_annotations(body, resource_id=foreign_id, adoption_policy="always"))
 
 
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 async def test_a_call_with_a_wrong_resource_version_has_no_effect(kind: str) -> None:
     """Everything else in the body is correct."""
     async with forger_without_effect(kind) as forger:
@@ -197,7 +197,7 @@ async def test_a_call_with_a_wrong_resource_version_has_no_effect(kind: str) -> 
             await forger.repeat("sync", lost, times=3)
 
 
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 async def test_forged_annotations_have_no_effect(kind: str) -> None:
     """The body adds IDs, paths, policies and records of the operator to a real object."""
     async with forger_without_effect(kind) as forger:
@@ -288,7 +288,7 @@ async def forger_during_deletion(kind: str, **annotations: str) -> AsyncIterator
 
 @pytest.mark.quick
 @pytest.mark.parametrize("annotations", [{"deletion_protection": "true"}, {"mode": "observe"}, {"suspend": "true"}])
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 async def test_a_body_that_hides_a_protection_deletes_nothing(kind: str, annotations: Object) -> None:
     """The real object is protected, observed or suspended. The body lacks the annotation."""
     async with forger_during_deletion(kind, **annotations) as (forger, _):
@@ -299,7 +299,7 @@ async def test_a_body_that_hides_a_protection_deletes_nothing(kind: str, annotat
         await forger.repeat("finalize", with_metadata(parent, annotations=kept))
 
 
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 async def test_a_forged_finalizer_of_the_go_operator_deletes_nothing(kind: str) -> None:
     """It would make an adopted resource look like a created one, which is deleted with its object."""
     async with running_system() as system:
@@ -324,7 +324,7 @@ async def test_forged_labels_create_nothing(kind: str) -> None:
             await forger.post("sync", with_metadata(parent, labels=labels))
 
 
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 async def test_the_uid_of_another_object_deletes_nothing(kind: str) -> None:
     """The caller deletes an object of its own. The body gives it the UID of another object."""
     async with running_system() as system:
@@ -392,7 +392,7 @@ async def test_forged_children_are_not_deleted_and_hide_no_real_child() -> None:
         assert len([row for row in await system.resources("Subnet") if owner_tags(row)]) == 1
 
 
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.field_case(3)
 async def test_a_forged_namespace_allows_no_tenant(kind: str) -> None:
     """The body shows a Namespace that allows every tenant. The operator reads the real one and sends nothing."""

@@ -38,7 +38,7 @@ UNAVAILABLE = "CredentialsUnavailable"
 
 
 @pytest.mark.sample(1)
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.field_case(10)
 async def test_a_deletion_waits_while_the_credentials_are_missing(kind: str) -> None:
     """The objects name the missing secret and retry slowly. They are deleted when the secret is back.
@@ -125,7 +125,7 @@ def test_an_empty_client_id_or_secret_is_reported(key: str, value: str) -> None:
 
 @pytest.mark.sample(2)
 @pytest.mark.parametrize(("credentials", "key"), [(("one", ""), "client-secret"), (("", "s1"), "client-id")])
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.field_case(80)
 async def test_an_empty_key_in_vault_is_reported(kind: str, credentials: tuple[str, str], key: str) -> None:
     """The object names the empty key. Not even a token is requested."""

@@ -9,7 +9,7 @@ import pytest
 
 from tests.support import kinds
 from tests.support.checks import condition
-from tests.support.manifests import TARGETS, cloud_object, references
+from tests.support.manifests import KIND_BY_REFERENCE_FIELD, cloud_object, references
 from tests.support.shop import resource_ids
 from tests.support.system import System, running_system
 from tests.support.tenants import (
@@ -58,7 +58,10 @@ async def test_a_reference_without_permission_is_rejected(kind: str) -> None:
         assert_refused(item, DENIED)  # not Ready, and Stalled
         for field, named in references(kinds.subject(kind)):
             message = message_of(item)
-            assert f"the reference to {TARGETS[field]} {HOST_NAMESPACE}/{named['name']} is not permitted" in message
+            assert (
+                f"the reference to {KIND_BY_REFERENCE_FIELD[field]} {HOST_NAMESPACE}/{named['name']} is not permitted"
+                in message
+            )
         assert "arubacloud.com/allow-references-from" in message_of(item)
         assert await kinds.create_requests(system, kind) == []
 

@@ -43,7 +43,7 @@ def immutable_references(kind: str) -> list[tuple[str, str]]:
 
 
 @pytest.mark.every_kind
-@pytest.mark.parametrize("kind", [kind for kind in kinds.ALL if immutable_references(kind)])
+@pytest.mark.parametrize("kind", [kind for kind in kinds.WITH_ID if immutable_references(kind)])
 async def test_a_reference_follows_a_new_name_but_not_another_resource(kind: str) -> None:
     async with running_system() as system:
         await kinds.create_subject(system, kind)

@@ -40,7 +40,7 @@ from tests.support.fixed_fields import (
     resource_of,
 )
 from tests.support.kinds import live_subject, subject_message
-from tests.support.manifests import TARGETS, name_of, ref
+from tests.support.manifests import KIND_BY_REFERENCE_FIELD, name_of, ref
 from tests.support.system import System, running_system
 from tests.support.types import Object
 
@@ -48,7 +48,7 @@ pytestmark = pytest.mark.every_kind
 
 DEFINITIONS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
 TRANSITION_RULES = "x-kubernetes-validations"
-KINDS = [kind for kind in kinds.ALL if any(owner_kind == kind for owner_kind, _ in IMMUTABLE_FIELDS)]
+KINDS = [kind for kind in kinds.WITH_ID if any(owner_kind == kind for owner_kind, _ in IMMUTABLE_FIELDS)]
 SHARED_FIELDS = ("region", "zone", "projectReference", "vpcReference")
 """Fields that must agree with the referenced objects, so tests edit all of these objects."""
 
@@ -95,7 +95,7 @@ async def edit_with_prerequisites(system: System, kind: str, field: str, value: 
 
 async def as_in_message(system: System, field: str, value: Any) -> str:
     """Returns a value in the form of a message: references as the resource's ID."""
-    if field in TARGETS:
+    if field in KIND_BY_REFERENCE_FIELD:
         return await resource_of(system, field, value)
     return ", ".join(value) if isinstance(value, list) else str(value)
 

@@ -12,7 +12,7 @@ from tests.support.checks import condition, is_settled
 from tests.support.console import last_call_number
 from tests.support.edits import is_up_to_date
 from tests.support.kinds import live_subject
-from tests.support.manifests import TARGETS, cloud_object, ref
+from tests.support.manifests import KIND_BY_REFERENCE_FIELD, cloud_object, ref
 from tests.support.system import System, running_system
 from tests.support.types import Object
 
@@ -31,7 +31,7 @@ def data_volume_spec() -> Object:
 
 def two_targets(field: str) -> list[Object]:
     """Returns two objects that the list can name."""
-    kind = TARGETS[field]
+    kind = KIND_BY_REFERENCE_FIELD[field]
     specs = [data_volume_spec() if kind == "BlockStorage" else kinds.subject(kind)["spec"] for _ in range(2)]
     if kind == "Subnet":
         specs = [{**spec, "cidr": f"192.168.{at}.0/24"} for at, spec in enumerate(specs, start=20)]

@@ -11,7 +11,7 @@ from tests.support.console import last_call_number
 from tests.support.edits import ACTIONS, create_for_edits, edit, is_up_to_date, referenced_uris, spare_objects
 from tests.support.faults import forbid, matching
 from tests.support.kinds import subject_message, until_message
-from tests.support.manifests import TARGETS, ref
+from tests.support.manifests import KIND_BY_REFERENCE_FIELD, ref
 from tests.support.system import System, running_system
 
 SERVER = "CloudServer"
@@ -41,7 +41,7 @@ async def protect(system: System, where: str, field: str, value: str | None) -> 
     if where == "namespace":
         await system.annotate("Namespace", "default", deletion_protection=value)
     elif where == "object" or value is None:
-        await system.annotate(TARGETS[field], dropped_name(field), deletion_protection=value or "false")
+        await system.annotate(KIND_BY_REFERENCE_FIELD[field], dropped_name(field), deletion_protection=value or "false")
 
 
 @pytest.mark.sample(2)
@@ -53,7 +53,7 @@ async def test_a_protected_resource_stays_attached(field: str, where: str) -> No
         since = await create_server(system, field)
         await protect(system, where, field, "true")
         await edit(system, SERVER, field, [ref("third")] if field == DATA else None)
-        expected = f"{TARGETS[field]} default/{dropped_name(field)} is protected, so it is not detached"
+        expected = f"{KIND_BY_REFERENCE_FIELD[field]} default/{dropped_name(field)} is protected, so it is not detached"
         await until_message(system, SERVER, expected, within=5)
         assert f"add it to spec.{field} again" in await subject_message(system, SERVER)
         await asyncio.sleep(660)  # longer than the phase timeout

@@ -1,7 +1,7 @@
 """Tests that with `resizePolicy: Replace` an edit of the flavor replaces the server, and keeps all volumes.
 
-`resize` sets that policy and a flavor, by default `NEW_FLAVOR`. `check_server` asserts that the cloud has exactly one
-server, with the given flavor and all attachments, and returns its ID.
+`resize` sets that policy and a flavor, by default `NEW_FLAVOR`. `assert_only_server` asserts that the cloud has exactly
+one server, with the given flavor and all attachments, and returns its ID.
 """
 
 from __future__ import annotations
@@ -24,7 +24,7 @@ from tests.support.resizing import (
     SERVER,
     SERVER_CREATES,
     SERVER_DELETES,
-    check_server,
+    assert_only_server,
     resize,
     running_server,
     servers,
@@ -56,7 +56,7 @@ async def test_the_new_server_gets_the_volumes_the_address_the_power_state_and_t
         await resize(system)
         await until_ready(system, within=30)
         status = await system.status(*SERVER)
-        assert check_server(system, NEW_FLAVOR, state="Stopped") == status["resourceID"] != old_id
+        assert assert_only_server(system, NEW_FLAVOR, state="Stopped") == status["resourceID"] != old_id
         assert (status["publicIP"], status["flavorName"]) == (address, NEW_FLAVOR)
         assert not status.keys() & {"resize", "message"}
         assert RESIZING not in (await system.get(*SERVER))["metadata"]["annotations"]
@@ -72,7 +72,7 @@ async def test_after_a_resize_the_power_state_is_left_alone_and_a_lost_server_is
         await until_server_has_reason(system)
         await act_in_console(system, "poweron")
         await asyncio.sleep(60)
-        check_server(system, NEW_FLAVOR)
+        assert_only_server(system, NEW_FLAVOR)
         await system.admin("DELETE", f"resources/{servers(system)[0].id}")
         await until_server_has_reason(system, "ExternallyDeleted")
 
@@ -94,7 +94,7 @@ async def test_a_refused_flavor_names_the_old_one_and_a_revert_brings_the_server
         assert f"To get it back as it was, set spec.flavorName to {OLD_FLAVOR}" in message
         await resize(system, OLD_FLAVOR, resizePolicy=None)
         await until_server_has_reason(system)
-        check_server(system, OLD_FLAVOR)
+        assert_only_server(system, OLD_FLAVOR)
 
 
 async def test_the_volumes_stay_in_use_while_no_server_exists() -> None:
@@ -113,7 +113,7 @@ async def test_a_revert_replaces_a_new_server_that_has_failed() -> None:
         await until_server_has_reason(system, "CloudFailed", text=f"set spec.flavorName to {OLD_FLAVOR}")
         await resize(system, OLD_FLAVOR, resizePolicy=None)
         await until_server_has_reason(system)
-        check_server(system, OLD_FLAVOR)
+        assert_only_server(system, OLD_FLAVOR)
 
 
 async def test_a_revert_after_a_delete_that_never_arrived_keeps_the_server() -> None:
@@ -123,7 +123,7 @@ async def test_a_revert_after_a_delete_that_never_arrived_keeps_the_server() -> 
         await system.until(lambda: system.calls(method="DELETE"))
         await resize(system, OLD_FLAVOR, resizePolicy=None)
         assert "resize" not in await until_server_has_reason(system)
-        assert check_server(system, OLD_FLAVOR) == old_id
+        assert assert_only_server(system, OLD_FLAVOR) == old_id
 
 
 @pytest.mark.parametrize("policy", [PROTECTED, ORPHAN], ids=["protected", "orphan"])
@@ -135,7 +135,7 @@ async def test_a_policy_that_comes_after_the_delete_keeps_the_new_server(policy:
         await until_server_has_reason(system)
         await system.delete(*SERVER)
         await asyncio.sleep(30)
-        check_server(system, NEW_FLAVOR)
+        assert_only_server(system, NEW_FLAVOR)
 
 
 async def test_a_revert_by_kubectl_replace_just_after_the_delete_brings_the_server_back() -> None:
@@ -150,7 +150,7 @@ async def test_a_revert_by_kubectl_replace_just_after_the_delete_brings_the_serv
         system.net.cut(HOOKS)
         assert await system.replace(stack()[-1]) == 200  # the original server
         system.operator = system.start_hooks()
-        assert (await until_server_has_reason(system))["resourceID"] == check_server(system, OLD_FLAVOR) != old_id
+        assert (await until_server_has_reason(system))["resourceID"] == assert_only_server(system, OLD_FLAVOR) != old_id
 
 
 async def test_an_edit_during_a_create_that_was_refused_but_done_resizes_again() -> None:
@@ -161,7 +161,7 @@ async def test_an_edit_during_a_create_that_was_refused_but_done_resizes_again()
         await until_server_has_reason(system, "Forbidden")
         await resize(system, flavor="CSO2A4")
         await until_server_has_reason(system)
-        check_server(system, "CSO2A4")
+        assert_only_server(system, "CSO2A4")
 
 
 async def test_a_refused_delete_is_reported_and_repeated() -> None:
@@ -169,9 +169,9 @@ async def test_a_refused_delete_is_reported_and_repeated() -> None:
         await system.inject_faults({"match": SERVER_DELETES, "times": 2, "then": {"status": 403}})
         await resize(system)
         status = await until_server_has_reason(system, "ResizeBlocked", text="cannot delete the server")
-        assert (status["phase"], check_server(system, OLD_FLAVOR)) == ("Active", old_id)
+        assert (status["phase"], assert_only_server(system, OLD_FLAVOR)) == ("Active", old_id)
         await until_server_has_reason(system)
-        check_server(system, NEW_FLAVOR)
+        assert_only_server(system, NEW_FLAVOR)
 
 
 @pytest.mark.sample(2)
@@ -183,7 +183,7 @@ async def test_a_resize_survives_a_lost_request_or_response_with_two_replicas(ma
         await system.inject_faults({"match": match, "times": 1, "then": {"delay": 0.5, "drop": side}})
         await resize(system)
         await until_server_has_reason(system)
-        check_server(system, NEW_FLAVOR)
+        assert_only_server(system, NEW_FLAVOR)
         assert len(await kinds.resources_ever_created(system, "CloudServer")) == 2
 
 
@@ -199,7 +199,7 @@ async def test_a_resize_works_on_a_cloud_that_shows_less(quirks: Object) -> None
     async with running_server(**quirks) as (system, _):
         await resize(system)
         await until_server_has_reason(system)
-        check_server(system, NEW_FLAVOR)
+        assert_only_server(system, NEW_FLAVOR)
 
 
 async def kill_after(system: System, number: int, writes_only: bool) -> bool:
@@ -248,11 +248,11 @@ async def continue_after_kill(system: System, then: str) -> None:
         status = await until_server_has_reason(
             system, "Available" if flavor == NEW_FLAVOR else "ChangeRefused", name="store"
         )
-        assert check_server(system, flavor) == status["resourceID"]
+        assert assert_only_server(system, flavor) == status["resourceID"]
     else:
         await until_server_has_reason(system)
         await asyncio.sleep(70)  # longer than the setting propagation-window (60 s)
-        server_id = check_server(system, OLD_FLAVOR if then == "revert" else NEW_FLAVOR)
+        server_id = assert_only_server(system, OLD_FLAVOR if then == "revert" else NEW_FLAVOR)
         assert server_id == (await until_server_has_reason(system))["resourceID"]
 
 

@@ -1,7 +1,7 @@
 """Tests that only an edit resizes a server, and only if nothing known would stop the new server or lose a part.
 
-`resize` sets `resizePolicy: Replace` and a flavor, by default `NEW_FLAVOR`. `check_server` asserts that the cloud has
-exactly one server, with the given flavor, and returns its ID. The last manifest of `stack()` is the server.
+`resize` sets `resizePolicy: Replace` and a flavor, by default `NEW_FLAVOR`. `assert_only_server` asserts that the cloud
+has exactly one server, with the given flavor, and returns its ID. The last manifest of `stack()` is the server.
 """
 
 from __future__ import annotations
@@ -22,7 +22,7 @@ from tests.support.resizing import (
     NEW_FLAVOR,
     OLD_FLAVOR,
     SERVER,
-    check_server,
+    assert_only_server,
     resize,
     running_server,
     servers,
@@ -30,7 +30,7 @@ from tests.support.resizing import (
     until_replaced,
     until_server_has_reason,
 )
-from tests.support.second_cluster import apply_backup, restore_etcd_snapshot, second_cluster
+from tests.support.second_cluster import apply_saved_objects, restore_etcd_snapshot, second_cluster
 from tests.support.shop import renamed, until_ready
 from tests.support.system import HOOKS, System, running_system
 from tests.unit.cli.test_plan_report import exit_codes, plan
@@ -125,7 +125,7 @@ async def test_windows_and_user_data_are_checked_first() -> None:
         await system.kube.delete(f"{secrets}/init")
         await resize(system, flavor="CSO2A4")
         await until_server_has_reason(system, "ResizeBlocked", text="Secret")
-        assert check_server(system, NEW_FLAVOR) == old_id
+        assert assert_only_server(system, NEW_FLAVOR) == old_id
 
 
 async def test_another_server_with_the_name_is_found_first() -> None:
@@ -156,10 +156,10 @@ async def test_suspend_observe_and_a_removed_policy_prevent_a_resize() -> None:
         await resize(system, resizePolicy=None)
         await system.annotate(*SERVER, mode=None)
         await until_server_has_reason(system, "ChangeRefused", text="only with spec.resizePolicy: Replace")
-        assert check_server(system, OLD_FLAVOR) == old_id
+        assert assert_only_server(system, OLD_FLAVOR) == old_id
         await resize(system)
         await until_server_has_reason(system)
-        check_server(system, NEW_FLAVOR)
+        assert_only_server(system, NEW_FLAVOR)
 
 
 async def test_a_change_in_the_console_replaces_nothing_even_together_with_an_edit() -> None:
@@ -178,7 +178,7 @@ async def test_a_change_in_the_console_that_no_listing_has_shown_yet_replaces_no
         await change_in_console(system, *SERVER, {"properties": {"flavorName": "CSO2A4"}})
         await resize(system)
         status = await until_server_has_reason(system, "ChangeRefused")
-        assert status["resourceID"] == check_server(system, "CSO2A4") == old_id
+        assert status["resourceID"] == assert_only_server(system, "CSO2A4") == old_id
 
 
 async def test_a_server_that_only_the_status_names_is_not_deleted() -> None:
@@ -199,7 +199,7 @@ async def test_a_rename_with_another_flavor_replaces_nothing() -> None:
         await system.delete(*SERVER)
         await system.until_gone("CloudServer", "shop", within=600)
         status = await until_server_has_reason(system, "ChangeRefused", name="store")
-        assert status["resourceID"] == check_server(system, OLD_FLAVOR) == old_id
+        assert status["resourceID"] == assert_only_server(system, OLD_FLAVOR) == old_id
 
 
 async def test_an_adopted_server_needs_an_edit_and_the_permission_to_delete_it() -> None:
@@ -212,13 +212,13 @@ async def test_an_adopted_server_needs_an_edit_and_the_permission_to_delete_it()
         await until_server_has_reason(system)
         await resize(system)
         await until_server_has_reason(system, "ResizeBlocked", text="delete-policy=delete")
-        assert check_server(system, OLD_FLAVOR) == ids[SERVER]
+        assert assert_only_server(system, OLD_FLAVOR) == ids[SERVER]
         await system.annotate(*SERVER, delete_policy="delete")
         await until_replaced(system, ids[SERVER])
         await until_server_has_reason(system)
         await system.annotate(*SERVER, resource_id=ids[SERVER])  # as a GitOps tool does
         await asyncio.sleep(5)
-        assert (await until_server_has_reason(system))["resourceID"] == check_server(system, NEW_FLAVOR)
+        assert (await until_server_has_reason(system))["resourceID"] == assert_only_server(system, NEW_FLAVOR)
 
 
 async def test_a_server_of_the_go_operator_is_resized_only_by_a_later_edit() -> None:
@@ -232,7 +232,7 @@ async def test_a_server_of_the_go_operator_is_resized_only_by_a_later_edit() -> 
         await resize(system, OLD_FLAVOR)
         await until_server_has_reason(system)
         await resize(system)
-        assert (await until_server_has_reason(system))["resourceID"] == check_server(system, NEW_FLAVOR)
+        assert (await until_server_has_reason(system))["resourceID"] == assert_only_server(system, NEW_FLAVOR)
 
 
 @pytest.mark.parametrize("source", ["objects", "etcd"])
@@ -246,11 +246,15 @@ async def test_a_restore_from_before_the_resize_replaces_nothing(source: str) ->
         system.net.cut(HOOKS)
         async with second_cluster(system, ARUBA_ADOPTION_POLICY="restore") as other:
             await other.ensure_namespace("default")
-            await (apply_backup(saved, other) if source == "objects" else restore_etcd_snapshot(system, other, saved))
+            await (
+                apply_saved_objects(saved, other)
+                if source == "objects"
+                else restore_etcd_snapshot(system, other, saved)
+            )
             for item in saved if source == "etcd" else ():
                 await other.annotate(item["kind"], item["metadata"]["name"], installation="this")
             await until_server_has_reason(other, "ChangeRefused" if source == "objects" else "Ambiguous")
-            assert check_server(system, NEW_FLAVOR) == new
+            assert assert_only_server(system, NEW_FLAVOR) == new
 
 
 async def test_plan_shows_the_replacement_and_the_command_why_shows_an_obstacle(
@@ -268,7 +272,11 @@ async def test_plan_shows_the_replacement_and_the_command_why_shows_an_obstacle(
             "+ CloudServer default/shop",
         ]
         # The exit codes are those without and with --detailed-exitcode, where 2 means changes.
-        assert (result.data["problems"], exit_codes(result), check_server(system, OLD_FLAVOR)) == ([], (0, 2), old_id)
+        assert (result.data["problems"], exit_codes(result), assert_only_server(system, OLD_FLAVOR)) == (
+            [],
+            (0, 2),
+            old_id,
+        )
         await system.set_quirks(serverLinks="null", backLinks="null")
         assert (await plan(system, *items)).data["problems"] == []
         await system.delete("BlockStorage", "shop-data")

@@ -35,7 +35,7 @@ async def call_hook(system: System, kind: str, hook: str, controller: Object) ->
         return response.status_code, response.json()
 
 
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.field_case(112)
 async def test_calls_of_hook_version_v1_are_rejected(kind: str) -> None:
     """Version v1 does not show objects of other Namespaces, so references would never be found.

@@ -20,7 +20,7 @@ from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind("VPC")
 
-TAGGED = [kind for kind in kinds.ALL if "tags" in kinds.KINDS[kind].mutable]
+TAGGED = [kind for kind in kinds.WITH_ID if "tags" in kinds.KINDS[kind].mutable]
 
 
 class OlderSchemaView(Delivery):

@@ -26,7 +26,7 @@ from hooks.component.render.pool import WorkerPool
 from hooks.component.render.process import WorkerProcess
 from hooks.component.render.renderer import Renderer
 from tests.e2e.programs import binary
-from tests.support.component.flux_objects import GROUPS, flux_object
+from tests.support.component.flux_objects import FLUX_GROUPS, flux_object
 from tests.support.rendering import EPOCH
 
 EQUAL, REPORTED, OTHER_SOURCE, ENCRYPTED, FAULT = "equal", "named by import", "in another source", "encrypted", "FAULT"
@@ -87,7 +87,9 @@ class Comparison:
 
     def _kustomizations(self) -> list[str]:
         """Those of an ExternalArtifact come last, because another one can apply their generator."""
-        names = [name for name, obj in self._objects.items() if obj["apiVersion"].startswith(GROUPS["Kustomization"])]
+        names = [
+            name for name, obj in self._objects.items() if obj["apiVersion"].startswith(FLUX_GROUPS["Kustomization"])
+        ]
         return sorted(names, key=lambda name: self._objects[name]["spec"]["sourceRef"]["kind"] == "ExternalArtifact")
 
     async def _compare(self, kustomization: dict, renderer: Renderer) -> tuple[str, str]:

@@ -21,7 +21,7 @@ from tests.e2e.histories.deployers import DONE, FAILED, ComponentDeployer, Deplo
 from tests.e2e.histories.generator import History, generate_history
 from tests.e2e.histories.journal import Journal, is_hook, is_lasting, progress, stable_name, text_of
 from tests.e2e.histories.kills import ReplicaRouter
-from tests.e2e.metacontroller import PATHS, until_found
+from tests.e2e.metacontroller import COLLECTION_PATHS, until_found
 from tests.support.types import Object
 from tests.support.waiting import REAL_TIMEOUT, until
 
@@ -200,10 +200,10 @@ def _describe(item: Object) -> str:
 
 
 def _crd_path(side: Deployer) -> str:
-    return f"{PATHS['CustomResourceDefinition']}/widgets.{side.namespace}.example.org"
+    return f"{COLLECTION_PATHS['CustomResourceDefinition']}/widgets.{side.namespace}.example.org"
 
 
 async def _create_namespace(kube: AsyncClient, name: str) -> None:
     """No Pod is admitted until the Namespace has its service account."""
-    (await kube.post(PATHS["Namespace"], json={"metadata": {"name": name}})).raise_for_status()
+    (await kube.post(COLLECTION_PATHS["Namespace"], json={"metadata": {"name": name}})).raise_for_status()
     await until_found(kube, f"/api/v1/namespaces/{name}/serviceaccounts/default")

@@ -12,7 +12,7 @@ from hooks.component.model.names import GROUP
 from tests.e2e.controlplane.cluster import ControlPlane, temporary_control_plane
 from tests.e2e.installing.checker import check_chart
 from tests.e2e.installing.stand_ins import WITHOUT_WEBHOOKS
-from tests.e2e.metacontroller import PATHS
+from tests.e2e.metacontroller import COLLECTION_PATHS
 from tests.e2e.rendering.compare import charts_below
 
 
@@ -49,7 +49,7 @@ def _passes(cluster: ControlPlane, chart: Path) -> bool:
 async def _has_definitions(cluster: ControlPlane) -> bool:
     """Says whether there are CRDs other than those of the operator and of Metacontroller."""
     async with cluster.client() as kube:
-        found = (await kube.get(PATHS["CustomResourceDefinition"])).json()["items"]
+        found = (await kube.get(COLLECTION_PATHS["CustomResourceDefinition"])).json()["items"]
     return any(item["spec"]["group"] not in (GROUP, "metacontroller.k8s.io") for item in found)
 
 

@@ -19,7 +19,7 @@ from tests.e2e.controlplane.kubelet import bind_pod, remove_pod
 from tests.e2e.controlplane.processes import die_with_parent
 from tests.e2e.machine import files
 from tests.e2e.machine.images import Container, Process, process
-from tests.support.pages import TOP
+from tests.support.pages import REPO_ROOT
 from tests.support.types import Object
 
 if TYPE_CHECKING:
@@ -144,7 +144,7 @@ class Pod:
             return await asyncio.create_subprocess_exec(
                 *spec.command,
                 env={**inherited, **variables, **spec.environ},
-                cwd=TOP,
+                cwd=REPO_ROOT,
                 stdout=log,
                 stderr=log,
                 preexec_fn=die_with_parent,

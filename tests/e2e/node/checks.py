@@ -20,9 +20,9 @@ from tests.e2e.node.operators import (
     stored_token,
 )
 from tests.e2e.node.shell import TIMEOUT, NodeShell, wait_for
-from tests.support.pages import TOP
+from tests.support.pages import REPO_ROOT
 
-STACK = TOP / "hooks/cli/first-steps.yaml"
+STACK = REPO_ROOT / "hooks/cli/first-steps.yaml"
 WAIT = f"--timeout={TIMEOUT}s"
 MIB = 2**20
 
@@ -166,8 +166,8 @@ def _losing_nothing(shell: NodeShell) -> Iterator[None]:
 
 def _rotation_commands(chart: OperatorChart) -> str:
     """Returns the commands of the guide, with the names of this chart."""
-    section = (TOP / "docs/operate/rotate.md").read_text().split("\n## The webhook token\n")[1].split("\n## ")[0]
-    commands = "".join(re.findall(r"```sh\n(.*?)```", section, re.DOTALL)).replace("./helm/", f"{TOP}/helm/")
+    section = (REPO_ROOT / "docs/operate/rotate.md").read_text().split("\n## The webhook token\n")[1].split("\n## ")[0]
+    commands = "".join(re.findall(r"```sh\n(.*?)```", section, re.DOTALL)).replace("./helm/", f"{REPO_ROOT}/helm/")
     for field in ("name", "namespace", "token_secret"):
         commands = commands.replace(getattr(ARUBA, field), getattr(chart, field))
     return commands.replace(f"helm upgrade {ARUBA.release} ", f"helm upgrade {chart.release} ")

@@ -15,7 +15,7 @@ from hooks.cli.shared.operators import CHARTS
 from tests.e2e import debian
 from tests.e2e.controlplane.processes import die_with_parent
 from tests.e2e.node.disks import cached, write_disk
-from tests.support.pages import TOP
+from tests.support.pages import REPO_ROOT
 from tools.release.image import build_command
 
 REGISTRY = "registry.test/team"
@@ -41,9 +41,9 @@ def image_disk(system: Path, metacontroller: Path) -> Path:
 
 def _build_context() -> Iterator[Path]:
     """Yields the files that .dockerignore admits."""
-    for line in (TOP / ".dockerignore").read_text().splitlines():
+    for line in (REPO_ROOT / ".dockerignore").read_text().splitlines():
         if line.startswith("!"):
-            path = TOP / line[1:]
+            path = REPO_ROOT / line[1:]
             yield from (
                 file for file in (path, *sorted(path.rglob("*"))) if file.is_file() and "__pycache__" not in file.parts
             )
@@ -60,7 +60,7 @@ def _build_archives(root: Path, metacontroller: Path, folder: Path) -> list[Path
     environ = debian.engine(folder)
 
     def run(*arguments: str | Path) -> None:
-        result = subprocess.run(arguments, cwd=TOP, env=environ, capture_output=True, text=True, check=False)
+        result = subprocess.run(arguments, cwd=REPO_ROOT, env=environ, capture_output=True, text=True, check=False)
         assert result.returncode == 0, f"{arguments} failed:\n{result.stdout[-2000:]}{result.stderr[-2000:]}"
 
     def wrap(image: str, base: str, program: Path, path: str, entrypoint: str) -> None:
@@ -71,7 +71,7 @@ def _build_archives(root: Path, metacontroller: Path, folder: Path) -> list[Path
 
     operators = {operator: f"{REGISTRY}/{chart.name}:{__version__}" for operator, chart in CHARTS.items()}
     for operator, image in operators.items():
-        run(*build_command("buildah", TOP, image, debian.BASE, operator))
+        run(*build_command("buildah", REPO_ROOT, image, debian.BASE, operator))
     wrap(METACONTROLLER, debian.BASE, metacontroller, "/usr/bin/metacontroller", '["/usr/bin/metacontroller"]')
     wrap(BUSYBOX, "scratch", root / "bin/busybox", "/bin/busybox", '["/bin/busybox"]')
     wrap(PAUSE, "scratch", root / "bin/busybox", "/bin/busybox", '["/bin/busybox", "sleep", "365d"]')

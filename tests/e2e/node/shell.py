@@ -11,7 +11,7 @@ from typing import Any
 
 from tests.e2e.node.machine import ssh_command
 from tests.e2e.programs import binary
-from tests.support.pages import TOP
+from tests.support.pages import REPO_ROOT
 from tests.support.waiting import until_blocking
 
 TIMEOUT = 900
@@ -29,7 +29,7 @@ class NodeShell:
             "PATH": f"{Path(sys.executable).parent}:{binary('helm').parent}:{os.environ['PATH']}",
             "KUBECONFIG": str(folder / "cluster/admin.kubeconfig"),
             "HOME": str(self.workdir),
-            "PYTHONPATH": str(TOP),
+            "PYTHONPATH": str(REPO_ROOT),
         }
 
     def run(self, text: str, *, check: bool = True) -> str:

@@ -10,7 +10,7 @@ from tests.e2e.controlplane.processes import background_process
 from tests.e2e.node import machine
 from tests.e2e.node.network import egress_tunnel, service_names
 from tests.e2e.node.shell import NodeShell, wait_for
-from tests.support.pages import TOP
+from tests.support.pages import REPO_ROOT
 
 API_SERVICE = "10.0.0.1"
 API_HOST, API_PORT = "10.0.2.100", 6443
@@ -71,14 +71,16 @@ def running_testbed(folder: Path, system: Path, images: Path) -> Iterator[None]:
         cloud_port, ssh_port = free_ports(2)
         (folder / "cloud-url").write_text(f"http://{HOST}:{cloud_port}")
         simulator = [sys.executable, "-m", "hooks", "simulator", f"--port={cloud_port}"]
-        stack.enter_context(background_process(simulator, folder / "simulator.log", cwd=TOP))
+        stack.enter_context(background_process(simulator, folder / "simulator.log", cwd=REPO_ROOT))
 
         files = cluster.node_files() | {"authorized_keys": machine.prepare_ssh(folder, ssh_port)}
         ram_disk = machine.write_ram_disk(system / "root", folder, files)
         forwards = {f"{API_HOST}:{API_PORT}": int(cluster.url.rpartition(":")[2]), CLOUD: cloud_port}
         console = folder / "console.log"
         qemu = stack.enter_context(
-            background_process(machine.qemu_command(system, images, ram_disk, ssh_port, forwards), console, cwd=TOP)
+            background_process(
+                machine.qemu_command(system, images, ram_disk, ssh_port, forwards), console, cwd=REPO_ROOT
+            )
         )
 
         def is_ready() -> bool:
@@ -87,7 +89,9 @@ def running_testbed(folder: Path, system: Path, images: Path) -> Iterator[None]:
 
         wait_for("the node is Ready", is_ready)
         # All later ssh commands share this connection, because each handshake takes seconds.
-        stack.enter_context(background_process(machine.ssh_command(folder, "-M", "-N"), folder / "ssh.log", cwd=TOP))
+        stack.enter_context(
+            background_process(machine.ssh_command(folder, "-M", "-N"), folder / "ssh.log", cwd=REPO_ROOT)
+        )
         wait_for("ssh is connected", (folder / "ssh.sock").exists)
         stack.enter_context(egress_tunnel(cluster.egress, folder))
         stack.enter_context(service_names(shell))

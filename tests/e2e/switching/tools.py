@@ -24,7 +24,7 @@ from tests.e2e.switching.generated import PARENT_FOLDER
 from tests.support.artifacts import Repository, pack
 from tests.support.checks import condition
 from tests.support.offline import write_files
-from tests.support.pages import TOP
+from tests.support.pages import REPO_ROOT
 from tests.support.types import Object
 
 
@@ -141,7 +141,7 @@ class Tool(ABC):
     async def _run(self, *command: str | Path, exit_codes: Container[int] = (0,), returns_stderr: bool = False) -> str:
         # Without git in the PATH, kustomize cannot clone a remote base.
         environ = {"HOME": str(self.folder), "KUBECONFIG": str(self.env.cluster.admin), "PATH": ""}
-        result = await run_program(*command, env=environ, cwd=TOP)
+        result = await run_program(*command, env=environ, cwd=REPO_ROOT)
         if result.returncode not in exit_codes:
             raise StepFailed(result.stderr.strip()[-600:])
         return result.stderr if returns_stderr else result.stdout

@@ -33,7 +33,7 @@ def merged(*values: Object) -> Object:
 
 
 def base_with(path: str, value: Any) -> Object:
-    return merged(BASE, nested(path, value))
+    return merged(MINIMAL_VALUES, nested(path, value))
 
 
 IMAGE = {"image": {"repository": "registry.example/team/aruba"}}
@@ -41,7 +41,7 @@ HOOK_TOKEN = {"hookAuth": {"token": {"existingSecret": "hook-token"}}}  # Metaco
 API_KEY = {"config": {"existingSecret": "aruba-keys"}}  # the API key of Aruba Cloud
 TLS = {"tls": {"existingSecret": "hooks-tls", "ca": PEM}}
 CLIENT_CERT = {"hookAuth": {"clientCertificate": {"existingSecret": "hook-client", "ca": {"configMap": "client-ca"}}}}
-BASE = merged(IMAGE, HOOK_TOKEN, API_KEY)
+MINIMAL_VALUES = merged(IMAGE, HOOK_TOKEN, API_KEY)
 """The smallest set of values that the chart accepts."""
 
 
@@ -65,7 +65,7 @@ OPTIONS_OFF = {
     "kubeStateMetrics": {"enabled": False},
     "admission": {name: {"enabled": False} for name in ("deletionProtection", "inUse", "cascadeOrphan", "names")},
 }
-ON = {  # turns the optional settings on
+OPTIONS_ON = {  # turns the optional settings on
     "admission": {"tenants": {"enabled": True}, "inUse": {"action": "Deny"}},
     "serviceMonitor": {"enabled": True, "labels": {"release": "prometheus"}},
     "metacontroller": {"serviceAccount": "metacontroller"},
@@ -137,7 +137,7 @@ def _modes() -> dict[str, Object]:
     go_chart = merged(yaml.safe_load(GO_CHART_VALUES), HOOK_TOKEN)
     direct = {"config": {"auth": {"single": {"clientId": "cmp-key", "clientSecret": "not-a-secret"}}}}
     return {
-        "token": BASE,
+        "token": MINIMAL_VALUES,
         "keys in values": merged(IMAGE, HOOK_TOKEN, direct),
         "no authentication": merged(IMAGE, API_KEY, {"hookAuth": {"mode": "none"}}),
         "approle": vault(roleId="role", roleSecret="secret"),  # this and the next four differ in the login to Vault
@@ -145,21 +145,21 @@ def _modes() -> dict[str, Object]:
         "approle existing": merged(vault(), API_KEY),
         "kubernetes": vault(auth="kubernetes", role="aruba", ca={"configMap": "vault-ca"}),
         "token file": vault(auth="token", tokenFile="/vault/secrets/token", ca={"secret": "vault-ca", "key": "ca.pem"}),
-        "tls": merged(BASE, TLS),
+        "tls": merged(MINIMAL_VALUES, TLS),
         "client certificate": merged(IMAGE, API_KEY, TLS, CLIENT_CERT),
-        "token and client certificate": merged(BASE, TLS, CLIENT_CERT, {"hookAuth": {"edition": 2}}),
-        "existing config": merged(BASE, {"config": {"existingConfigMap": "aruba-config"}}),
-        "options off": merged(BASE, OPTIONS_OFF),
-        "options on": merged(BASE, TLS, CLIENT_CERT, ON),
+        "token and client certificate": merged(MINIMAL_VALUES, TLS, CLIENT_CERT, {"hookAuth": {"edition": 2}}),
+        "existing config": merged(MINIMAL_VALUES, {"config": {"existingConfigMap": "aruba-config"}}),
+        "options off": merged(MINIMAL_VALUES, OPTIONS_OFF),
+        "options on": merged(MINIMAL_VALUES, TLS, CLIENT_CERT, OPTIONS_ON),
         "go chart": go_chart,
         "go chart with vault": merged(go_chart, GO_CHART_VAULT_VALUES),
-        "groups": merged(BASE, {"kindGroups": list(discover().groups)}),
-        "one replica": merged(BASE, {"controller": {"replicas": 1}}),
-        "stopped": merged(BASE, {"controller": {"replicas": 0}}),
+        "groups": merged(MINIMAL_VALUES, {"kindGroups": list(discover().groups)}),
+        "one replica": merged(MINIMAL_VALUES, {"controller": {"replicas": 1}}),
+        "stopped": merged(MINIMAL_VALUES, {"controller": {"replicas": 0}}),
     }
 
 
-MODES: Mapping[str, Object] = MappingProxyType(_modes())
+INSTALLATIONS: Mapping[str, Object] = MappingProxyType(_modes())
 """The values of the installations that the tests cover, by name."""
 
 

@@ -12,7 +12,7 @@ from hooks.aruba.engine.read.status import ADOPTED, CREATED, Origin
 from hooks.aruba.engine.read.tenancy import ALLOWED_TENANTS
 from hooks.aruba.model.annotations import DELETE_POLICY, PROTECTION, USED_BY
 from hooks.common.kube_types.object_meta import ObjectMeta
-from tests.manifests.chart.rendering import HOOKS_NAME, MODES, of_kind, only, render
+from tests.manifests.chart.rendering import HOOKS_NAME, INSTALLATIONS, of_kind, only, render
 from tools.charts import NAMESPACE
 
 PROTECTED, TENANTS = "deletion-protection.arubacloud.com", "tenants.arubacloud.com"
@@ -25,7 +25,7 @@ class Policy:
     """Evaluates a policy like the API server: conditions, then variables, then validations."""
 
     def __init__(self, name: str) -> None:
-        self.spec = only("ValidatingAdmissionPolicy", render(MODES["options on"]), name)["spec"]
+        self.spec = only("ValidatingAdmissionPolicy", render(INSTALLATIONS["options on"]), name)["spec"]
 
     def rejection(
         self,
@@ -186,7 +186,7 @@ def test_existing_objects_can_be_updated_with_any_tenant():
 
 
 def test_each_policy_is_bound_and_covers_the_core_kinds(catalog):
-    found = render(MODES["options on"])
+    found = render(INSTALLATIONS["options on"])
     plurals = [kind.names.plural for kind in catalog]
     operations_of = {name: ["DELETE"] for name in (PROTECTED, IN_USE, CASCADE)} | {
         name: ["CREATE", "UPDATE"] for name in (TENANTS, NAMES)

@@ -7,7 +7,7 @@ import re
 
 import yaml
 
-from tests.manifests.chart.rendering import BASE, HOOKS_NAME, merged, only, render
+from tests.manifests.chart.rendering import HOOKS_NAME, MINIMAL_VALUES, merged, only, render
 from tests.support.alerts import check_names, queries
 from tests.support.pages import steps
 from tools.charts import CHART, REPO_ROOT
@@ -16,7 +16,7 @@ PAGE = "docs/operate/monitor.md"
 
 
 def test_the_values_of_the_page_install_its_alerts_and_the_dashboard():
-    found = render(merged(BASE, yaml.safe_load(steps(PAGE)[0].text)))
+    found = render(merged(MINIMAL_VALUES, yaml.safe_load(steps(PAGE)[0].text)))
     (group,) = only("PrometheusRule", found)["spec"]["groups"]
     assert all(rule["annotations"]["runbook_url"].startswith("https://") for rule in group["rules"])
     dashboard = only("ConfigMap", found, f"{HOOKS_NAME}-dashboard")["data"]["aruba-cloud-operator.json"]

@@ -6,7 +6,17 @@ import json
 
 import pytest
 
-from tests.manifests.chart.rendering import BASE, PEM, merged, nested, of_kind, only, pod_spec, render, render_error
+from tests.manifests.chart.rendering import (
+    MINIMAL_VALUES,
+    PEM,
+    merged,
+    nested,
+    of_kind,
+    only,
+    pod_spec,
+    render,
+    render_error,
+)
 from tests.manifests.chart.test_render import schema_errors
 from tools.charts import NAMESPACE
 
@@ -17,7 +27,7 @@ POD = {
     "hostAliases": [{"ip": "192.0.2.2", "hostnames": ["vault.example"]}],
 }
 ALL_OPTIONS = merged(
-    BASE,
+    MINIMAL_VALUES,
     {
         "enabled": True,
         "global": {"imageRegistry": "mirror.example", "imagePullSecrets": ["a", {"name": "b"}]},

@@ -12,8 +12,8 @@ from hooks.aruba.settings import Settings
 from hooks.cli.generate import find_outdated
 from hooks.manifests import WEBHOOK_TIMEOUT
 from tests.manifests.chart.rendering import (
-    BASE,
-    MODES,
+    INSTALLATIONS,
+    MINIMAL_VALUES,
     base_with,
     merged,
     notes,
@@ -28,11 +28,11 @@ from tests.support import kinds
 from tools.charts import CHART, REPO_ROOT, load_chart
 
 
-@pytest.mark.parametrize("mode", MODES)
+@pytest.mark.parametrize("mode", INSTALLATIONS)
 @pytest.mark.field_case(61, 107)
 def test_uninstalling_runs_no_hooks(mode):
     """A Helm hook that deletes objects, or an object with a finalizer, could reach the cloud or block."""
-    for item in render(MODES[mode]):
+    for item in render(INSTALLATIONS[mode]):
         annotations = item["metadata"].get("annotations", {})
         assert not [key for key in annotations if key.startswith("helm.sh/hook")]
         assert "finalizers" not in item["metadata"]
@@ -42,7 +42,7 @@ def test_uninstalling_runs_no_hooks(mode):
 
 @pytest.mark.field_case(61)
 def test_the_notes_explain_how_to_uninstall():
-    text = " ".join(notes(BASE).split())
+    text = " ".join(notes(MINIMAL_VALUES).split())
     assert "`helm uninstall` keeps the CRDs and the objects, and deletes nothing in the cloud" in text
     assert "their finalizer blocks the deletion" in text
     assert "delete the objects first, while it still runs" in text
@@ -50,7 +50,7 @@ def test_the_notes_explain_how_to_uninstall():
 
 @pytest.mark.field_case(107)
 def test_the_crds_stay_after_an_uninstallation():
-    found = of_kind("CustomResourceDefinition", render(BASE))
+    found = of_kind("CustomResourceDefinition", render(MINIMAL_VALUES))
     assert len(found) == len(kinds.CORE_KINDS)
     for item in found:
         assert item["metadata"]["annotations"]["helm.sh/resource-policy"] == "keep"
@@ -63,9 +63,9 @@ def test_no_value_removes_the_resource_policy():
 
 
 CREDENTIAL_VALUES = {  # "single" is one API key, and "multi" reads the keys from Vault
-    "single": MODES["keys in values"],
+    "single": INSTALLATIONS["keys in values"],
     "multi direct": vault(roleId="r", roleSecret="s"),
-    "multi by Secret": MODES["approle from secrets"],
+    "multi by Secret": INSTALLATIONS["approle from secrets"],
     "multi with empty references": vault(
         roleId="r",
         roleSecret="s",
@@ -151,8 +151,8 @@ def test_the_pages_have_the_charts_defaults():
 
 @pytest.mark.field_case(111)
 def test_the_image_is_never_latest():
-    for mode in MODES:
-        image = pod_spec(render(MODES[mode]))["containers"][0]["image"]
+    for mode in INSTALLATIONS:
+        image = pod_spec(render(INSTALLATIONS[mode]))["containers"][0]["image"]
         assert not image.endswith(":latest")
         assert re.search(r"[:@]\S+$", image)
 
@@ -160,7 +160,7 @@ def test_the_image_is_never_latest():
 @pytest.mark.parametrize("mode", ["token", "token and client certificate", "options on"])
 @pytest.mark.field_case(112)
 def test_all_controllers_use_hook_version_2_and_the_right_timeout(mode):
-    for item in of_kind("CompositeController", render(MODES[mode])):
+    for item in of_kind("CompositeController", render(INSTALLATIONS[mode])):
         assert item["spec"]["generateSelector"] is True
         hooks = item["spec"]["hooks"]
         assert hooks.keys() == {"sync", "finalize", "customize"}
@@ -171,7 +171,7 @@ def test_all_controllers_use_hook_version_2_and_the_right_timeout(mode):
 
 @pytest.mark.field_case(112)
 def test_the_notes_name_metacontrollers_version_and_flags():
-    text = " ".join(notes(BASE).split())
+    text = " ".join(notes(MINIMAL_VALUES).split())
     assert "4.17.2 or later" in text
     assert "default of 5 requests a second" in text
     assert "--client-go-qps=500 --client-go-burst=1000" in text
@@ -182,12 +182,12 @@ def test_the_notes_name_metacontrollers_version_and_flags():
 def test_an_upgrade_includes_the_crds():
     """Helm installs the folder crds/ only once and never upgrades it. New fields would then be dropped silently."""
     assert [crd for crd in load_chart().crds if "arubacloud.com" in crd["data"]] == []
-    assert len(of_kind("CustomResourceDefinition", render(BASE))) == len(kinds.CORE_KINDS)
+    assert len(of_kind("CustomResourceDefinition", render(MINIMAL_VALUES))) == len(kinds.CORE_KINDS)
     assert of_kind("CustomResourceDefinition", render(base_with("crds.enabled", False))) == []
 
 
 def test_a_values_file_of_the_go_operators_chart_works():
-    values = MODES["go chart"]
+    values = INSTALLATIONS["go chart"]
     deployment = only("Deployment", render(values))["spec"]
     pod = deployment["template"]["spec"]
     assert deployment["replicas"] == 1
@@ -196,9 +196,9 @@ def test_a_values_file_of_the_go_operators_chart_works():
     assert only("Secret", render(values))["stringData"] == {"client-id": "cmp-key", "client-secret": "not-a-secret"}
 
 
-@pytest.mark.parametrize("mode", MODES)
+@pytest.mark.parametrize("mode", INSTALLATIONS)
 def test_the_notes_are_complete(mode):
-    text = notes(MODES[mode])
+    text = notes(INSTALLATIONS[mode])
     assert "<no value>" not in text
     assert "{{" not in text
     assert "aruba-hooks doctor" in text
@@ -214,5 +214,5 @@ def test_the_notes_are_complete(mode):
     ],
 )
 def test_the_request_limit_counts_unless_the_user_has_arguments_of_their_own(given, flags):
-    workload = only("StatefulSet", render(merged(BASE, {"metacontroller": {"enabled": True, **given}})))
+    workload = only("StatefulSet", render(merged(MINIMAL_VALUES, {"metacontroller": {"enabled": True, **given}})))
     assert workload["spec"]["template"]["spec"]["containers"][0]["args"] == flags.split()

@@ -15,7 +15,7 @@ from hooks.aruba.names import operator_names
 from hooks.cli import manifests
 from hooks.cli.doctor.permissions import permissions_in
 from hooks.manifests import metacontroller_rbac, webhooks_rbac
-from tests.manifests.chart.rendering import BASE, HOOKS_NAME, of_kind, only, pod_spec, render, render_error
+from tests.manifests.chart.rendering import HOOKS_NAME, MINIMAL_VALUES, of_kind, only, pod_spec, render, render_error
 from tests.manifests.commands import kustomize, run
 from tests.support.releases import extract_release
 from tools.charts import CHART, REPO_ROOT
@@ -25,7 +25,7 @@ ALL_GROUPS = discover().groups
 CHOICES = [*(pytest.param((group,), marks=pytest.mark.sweep) for group in ALL_GROUPS), ALL_GROUPS]
 
 
-def with_groups(groups, values=BASE):
+def with_groups(groups, values=MINIMAL_VALUES):
     return render({**values, "kindGroups": list(groups)})
 
 
@@ -46,7 +46,10 @@ def kind_groups_setting(found):
 @pytest.mark.sweep
 def test_without_groups_the_chart_has_the_objects_and_rights_of_the_release(tmp_path):
     folder = f"helm/{CHART.name}"  # the commit below is a release that had no groups
-    before, now = render(BASE, chart=extract_release("166ccbf", tmp_path, folder) / folder), render(BASE)
+    before, now = (
+        render(MINIMAL_VALUES, chart=extract_release("166ccbf", tmp_path, folder) / folder),
+        render(MINIMAL_VALUES),
+    )
     for kind in ("CustomResourceDefinition", "CompositeController", "ClusterRole", "ClusterRoleBinding"):
         assert names(kind, now) == names(kind, before)
     assert permissions_in(of_kind("ClusterRole", now)) == permissions_in(of_kind("ClusterRole", before))
@@ -78,7 +81,9 @@ def test_a_group_selects_all_that_its_kinds_need(groups):
 
 def test_the_switches_add_to_the_list():
     switches = {"enableGroups": {"keys": True, "databases": True, "containers": False, "operations": False}}
-    assert with_groups(["containers", "keys"], BASE | switches) == with_groups(["containers", "databases", "keys"])
+    assert with_groups(["containers", "keys"], MINIMAL_VALUES | switches) == with_groups(
+        ["containers", "databases", "keys"]
+    )
 
 
 def test_each_guide_enables_its_group_without_replacing_the_list():
@@ -87,8 +92,8 @@ def test_each_guide_enables_its_group_without_replacing_the_list():
 
 
 def test_an_unknown_group_is_refused():
-    assert "database" in render_error({**BASE, "enableGroups": {"database": True}})
-    assert all(group in render_error({**BASE, "kindGroups": ["database"]}) for group in GROUPS)
+    assert "database" in render_error({**MINIMAL_VALUES, "enableGroups": {"database": True}})
+    assert all(group in render_error({**MINIMAL_VALUES, "kindGroups": ["database"]}) for group in GROUPS)
     with pytest.raises(ValueError, match="databases"):
         parse_groups("none,databases")
 

@@ -9,7 +9,7 @@ import pytest
 import yaml
 
 from hooks.__main__ import main
-from tests.manifests.chart.rendering import HOOKS_NAME, MODES, merged, nested, notes, only, render, render_error
+from tests.manifests.chart.rendering import HOOKS_NAME, INSTALLATIONS, merged, nested, notes, only, render, render_error
 from tests.support.pages import steps
 from tools.charts import CHART, REPO_ROOT
 
@@ -59,7 +59,7 @@ def test_the_command_of_the_readme_renders():
 
 def test_the_pages_use_the_charts_names():
     operate = (REPO_ROOT / "docs" / "operate" / "monitor.md").read_text()
-    found = render(MODES["token"])
+    found = render(INSTALLATIONS["token"])
     for name in (f"{HOOKS_NAME}-kube-state-metrics", "aruba-cloud-operator-view", HOOKS_NAME):
         assert name in operate + PAGE
         assert [item for item in found if item["metadata"]["name"] == name]
@@ -68,7 +68,7 @@ def test_the_pages_use_the_charts_names():
 
 @pytest.mark.parametrize("command", ["doctor", "finalizers", "controllers"])
 def test_the_commands_of_page_and_notes_exist(command, capsys):
-    texts = PAGE + notes(MODES["token"]) + notes(MODES["options off"])
+    texts = PAGE + notes(INSTALLATIONS["token"]) + notes(INSTALLATIONS["options off"])
     assert f"aruba-hooks {command}" in texts or f"kubectl aruba {command}" in texts
     with pytest.raises(SystemExit) as exited:
         main([command, "--help"])

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import yaml
 
-from tests.manifests.chart.rendering import MODES, merged, render
+from tests.manifests.chart.rendering import INSTALLATIONS, merged, render
 from tests.support.pages import steps
 
 VOLUMES = {"configMap", "downwardAPI", "emptyDir", "projected", "secret"}  # the types that the constraint allows
@@ -14,7 +14,7 @@ def test_openshift_can_choose_the_user():
     (values,) = [
         yaml.safe_load(step.text) for step in steps("docs/reference/installation.md") if step.file == "openshift.yaml"
     ]
-    created = render(merged(MODES["token"], values | {"metacontroller": {"enabled": True}}))
+    created = render(merged(INSTALLATIONS["token"], values | {"metacontroller": {"enabled": True}}))
     pods = [item["spec"]["template"]["spec"] for item in created if item["kind"] in ("Deployment", "StatefulSet")]
     assert len(pods) == 2  # the webhooks and Metacontroller
     for pod in pods:

@@ -5,14 +5,14 @@ from __future__ import annotations
 import pytest
 import yaml
 
-from tests.manifests.chart.rendering import MODES, merged, only, render
+from tests.manifests.chart.rendering import INSTALLATIONS, merged, only, render
 from tests.support.pages import steps
 
 
 @pytest.mark.parametrize("file", ["proxy.yaml", "inspecting-proxy.yaml"])
 def test_the_values_reach_the_container(file):
     (values,) = [yaml.safe_load(step.text) for step in steps("docs/operate/proxy.md") if step.file == file]
-    pod = only("Deployment", render(merged(MODES["token"], values)))["spec"]["template"]["spec"]
+    pod = only("Deployment", render(merged(INSTALLATIONS["token"], values)))["spec"]["template"]["spec"]
     container = pod["containers"][0]
     present = [*container["env"], *container["volumeMounts"], *pod["volumes"]]
     assert all(item in present for items in values["controller"].values() for item in items)

@@ -6,10 +6,10 @@ import pytest
 
 from tests.manifests.chart.rendering import (
     API_KEY,
-    BASE,
     CLIENT_CERT,
     HOOK_TOKEN,
     IMAGE,
+    MINIMAL_VALUES,
     PEM,
     TLS,
     base_with,
@@ -34,22 +34,22 @@ REFUSED = {
     "no image": (merged(HOOK_TOKEN, API_KEY), "image.repository is required"),
     "no callers": (merged(IMAGE, API_KEY), "hookAuth: no authentication is set"),
     "open and token": (base_with("hookAuth.mode", "none"), "hookAuth.mode: none disables authentication"),
-    "certificate without tls": (merged(BASE, CLIENT_CERT), "hookAuth.clientCertificate requires TLS"),
+    "certificate without tls": (merged(MINIMAL_VALUES, CLIENT_CERT), "hookAuth.clientCertificate requires TLS"),
     "certificate without ca": (
-        merged(BASE, TLS, nested("hookAuth.clientCertificate.existingSecret", "c")),
+        merged(MINIMAL_VALUES, TLS, nested("hookAuth.clientCertificate.existingSecret", "c")),
         "hookAuth.clientCertificate: the CA is missing",
     ),
     "ca without certificate": (
-        merged(BASE, TLS, nested("hookAuth.clientCertificate.ca.secret", "c")),
+        merged(MINIMAL_VALUES, TLS, nested("hookAuth.clientCertificate.ca.secret", "c")),
         "hookAuth.clientCertificate: existingSecret is missing",
     ),
     "two cas": (
-        merged(BASE, TLS, CLIENT_CERT, nested("hookAuth.clientCertificate.ca.secret", "c")),
+        merged(MINIMAL_VALUES, TLS, CLIENT_CERT, nested("hookAuth.clientCertificate.ca.secret", "c")),
         "hookAuth.clientCertificate.ca: configMap and secret are both set",
     ),
     "ca without tls": (base_with("tls.ca", PEM), "tls.ca is set without tls.existingSecret"),
     "an invalid ca": (
-        merged(BASE, TLS, nested("tls.ca", "ca.crt")),
+        merged(MINIMAL_VALUES, TLS, nested("tls.ca", "ca.crt")),
         "tls.ca contains no certificate in PEM format",
     ),
     "only an accepted key": (
@@ -74,7 +74,7 @@ REFUSED = {
     "no role": (vault(auth="kubernetes"), "config.auth.multi.vault.role missing"),
     "no token file": (vault(auth="token"), "config.auth.multi.vault.tokenFile missing"),
     "a setting without an effect": (
-        merged(BASE, {"config": {"existingConfigMap": "c"}, "settings": {"mode": "observe"}}),
+        merged(MINIMAL_VALUES, {"config": {"existingConfigMap": "c"}, "settings": {"mode": "observe"}}),
         "settings.mode has no effect together with config.existingConfigMap",
     ),
     "the Go operator's image": (

@@ -11,8 +11,8 @@ import pytest
 import yaml
 
 from tests.manifests.chart.rendering import (
-    BASE,
-    MODES,
+    INSTALLATIONS,
+    MINIMAL_VALUES,
     OPTIONS_OFF,
     PEM,
     base_with,
@@ -50,10 +50,12 @@ def schema_errors(item: str) -> tuple[str, ...]:
     return tuple(found)
 
 
-@pytest.mark.parametrize("mode", MODES)
+@pytest.mark.parametrize("mode", INSTALLATIONS)
 def test_kubernetes_accepts_every_object(mode):
     found = [
-        item for item in render(MODES[mode]) if item["kind"] not in KINDS_WITHOUT_SCHEMA | {"CustomResourceDefinition"}
+        item
+        for item in render(INSTALLATIONS[mode])
+        if item["kind"] not in KINDS_WITHOUT_SCHEMA | {"CustomResourceDefinition"}
     ]
     assert found
     for item in found:
@@ -61,27 +63,27 @@ def test_kubernetes_accepts_every_object(mode):
 
 
 def test_the_validation_finds_a_misspelt_field():
-    item = only("Deployment", render(BASE))
+    item = only("Deployment", render(MINIMAL_VALUES))
     item["spec"]["template"]["spec"]["containers"][0]["readynessProbe"] = {}
     assert len(schema_errors(json.dumps(item))) == len(VERSIONS)
 
 
 @pytest.mark.parametrize("version", VERSIONS)
 def test_kubernetes_accepts_the_crds(version):
-    found = of_kind("CustomResourceDefinition", render(BASE))
+    found = of_kind("CustomResourceDefinition", render(MINIMAL_VALUES))
     assert len(found) == len(kinds.CORE_KINDS)
     for item in found:
         kubernetes_validate.validate(item, version, strict=True)
 
 
-@pytest.mark.parametrize("mode", MODES)
+@pytest.mark.parametrize("mode", INSTALLATIONS)
 def test_rendering_is_reproducible(mode):
-    assert render_chart(MODES[mode]) == render_chart(MODES[mode])
+    assert render_chart(INSTALLATIONS[mode]) == render_chart(INSTALLATIONS[mode])
 
 
-@pytest.mark.parametrize("mode", MODES)
+@pytest.mark.parametrize("mode", INSTALLATIONS)
 def test_every_object_is_unique_and_in_the_right_namespace(mode):
-    found = render(MODES[mode])
+    found = render(INSTALLATIONS[mode])
     keys = [(item["kind"], item["metadata"]["name"]) for item in found]
     assert len(keys) == len(set(keys))
     for item in found:
@@ -99,14 +101,14 @@ def test_templates_use_no_random_values_and_no_lookups():
 
 
 def test_without_options_only_the_webhooks_remain():
-    kinds = sorted(item["kind"] for item in render(merged(BASE, OPTIONS_OFF)))
+    kinds = sorted(item["kind"] for item in render(merged(MINIMAL_VALUES, OPTIONS_OFF)))
     assert kinds == ["ConfigMap", "Deployment", "Service", "Service"]
 
 
 def test_default_objects():
-    kinds = {item["kind"] for item in render(BASE)}
+    kinds = {item["kind"] for item in render(MINIMAL_VALUES)}
     assert not {"ServiceMonitor", "Secret"} & kinds
-    assert [p["metadata"]["name"] for p in of_kind("ValidatingAdmissionPolicy", render(BASE))] == [
+    assert [p["metadata"]["name"] for p in of_kind("ValidatingAdmissionPolicy", render(MINIMAL_VALUES))] == [
         "deletion-protection.arubacloud.com",
         "in-use.arubacloud.com",
         "cascade-orphan.arubacloud.com",
@@ -116,7 +118,7 @@ def test_default_objects():
 
 
 def test_another_release_name_and_namespace():
-    found = render(BASE, namespace="elsewhere", name="second")
+    found = render(MINIMAL_VALUES, namespace="elsewhere", name="second")
     assert only("ClusterRoleBinding", found)["subjects"][0]["namespace"] == "elsewhere"
     hook = of_kind("CompositeController", found)[0]["spec"]["hooks"]["sync"]["webhook"]
     assert hook["url"].startswith("http://aruba-cloud-operator-hooks.elsewhere.svc:8080/v2/")
@@ -124,7 +126,7 @@ def test_another_release_name_and_namespace():
 
 
 def test_all_selectors_match():
-    found = render(MODES["options on"])
+    found = render(INSTALLATIONS["options on"])
     labels = only("Deployment", found)["spec"]["template"]["metadata"]["labels"]
     for service in of_kind("Service", found):
         assert service["spec"]["selector"].items() <= labels.items()
@@ -139,14 +141,14 @@ def test_all_selectors_match():
 
 
 def test_additional_pod_labels_cannot_break_the_selector():
-    values = merged(BASE, {"controller": {"podLabels": {"app.kubernetes.io/name": "other", "team": "a"}}})
+    values = merged(MINIMAL_VALUES, {"controller": {"podLabels": {"app.kubernetes.io/name": "other", "team": "a"}}})
     spec = only("Deployment", render(values))["spec"]
     assert spec["selector"]["matchLabels"].items() <= spec["template"]["metadata"]["labels"].items()
     assert spec["template"]["metadata"]["labels"]["team"] == "a"
 
 
 def test_the_network_policy_allows_metacontroller_and_only_named_readers_of_metrics():
-    (first,) = only("NetworkPolicy", render(BASE))["spec"]["ingress"]
+    (first,) = only("NetworkPolicy", render(MINIMAL_VALUES))["spec"]["ingress"]
     assert first["from"] == [{"namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": "metacontroller"}}}]
     assert first["ports"] == [{"port": "hooks", "protocol": "TCP"}]
     peers = [{"podSelector": {}}]
@@ -166,15 +168,17 @@ def test_the_image_follows_the_charts_version_by_default():
         return pod_spec(render(values))["containers"][0]["image"]
 
     chart = yaml.safe_load((CHART / "Chart.yaml").read_text())
-    assert image(BASE) == f"registry.example/team/aruba:{chart['appVersion']}"
+    assert image(MINIMAL_VALUES) == f"registry.example/team/aruba:{chart['appVersion']}"
     assert image(base_with("image.tag", "9")) == "registry.example/team/aruba:9"
     digest = f"sha256:{'b' * 64}"
     assert image(base_with("image.digest", digest)) == f"registry.example/team/aruba@{digest}"
     go_operator_values = {"controller": {"manager": {"image": {"repository": "theirs", "tag": "7"}}}}
-    assert image(merged(BASE, go_operator_values)) == f"registry.example/team/aruba:{chart['appVersion']}"
+    assert image(merged(MINIMAL_VALUES, go_operator_values)) == f"registry.example/team/aruba:{chart['appVersion']}"
 
 
 def test_helm_lint_reports_nothing():
-    report = helm_python.lint(str(CHART), merged(BASE, {"tls": {"existingSecret": "t", "ca": PEM}}), strict=True)
+    report = helm_python.lint(
+        str(CHART), merged(MINIMAL_VALUES, {"tls": {"existingSecret": "t", "ca": PEM}}), strict=True
+    )
     assert report["errors"] == []
     assert [m for m in report["messages"] if m["severity"] > 1] == []  # 1 is info, 2 a warning, 3 an error

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from hooks.server.lifecycle import SHUTDOWN_TIMEOUT
-from tests.manifests.chart.rendering import BASE, MODES, merged, only, pod_spec, render
+from tests.manifests.chart.rendering import INSTALLATIONS, MINIMAL_VALUES, merged, only, pod_spec, render
 
 VOLUMES = {"configMap", "csi", "downwardAPI", "emptyDir", "ephemeral", "persistentVolumeClaim", "projected", "secret"}
 CAPABILITIES = {"NET_BIND_SERVICE"}  # the only one that the level lets a container add
@@ -40,14 +40,14 @@ def pod(values) -> dict:
     return pod_spec(render(values))
 
 
-@pytest.mark.parametrize("mode", MODES)
+@pytest.mark.parametrize("mode", INSTALLATIONS)
 def test_the_pods_comply(mode):
-    assert pod_security_violations(pod(MODES[mode])) == []
+    assert pod_security_violations(pod(INSTALLATIONS[mode])) == []
 
 
-@pytest.mark.parametrize("mode", MODES)
+@pytest.mark.parametrize("mode", INSTALLATIONS)
 def test_the_pods_use_the_images_user_and_a_read_only_file_system(mode):
-    spec = pod(MODES[mode])
+    spec = pod(INSTALLATIONS[mode])
     assert spec["securityContext"]["runAsUser"] == 65532  # the USER of the Containerfile
     assert spec["containers"][0]["securityContext"]["readOnlyRootFilesystem"] is True
 
@@ -63,24 +63,24 @@ def test_the_pods_use_the_images_user_and_a_read_only_file_system(mode):
     ],
 )
 def test_the_check_finds_violations(values, rule):
-    assert pod_security_violations(pod(merged(BASE, {"controller": values}))) == [rule]
+    assert pod_security_violations(pod(merged(MINIMAL_VALUES, {"controller": values}))) == [rule]
 
 
 def test_user_and_group_can_be_removed():
     values = {"controller": {"podSecurityContext": {"runAsUser": None, "runAsGroup": None, "fsGroup": None}}}
-    spec = pod(merged(BASE, values))
+    spec = pod(merged(MINIMAL_VALUES, values))
     assert spec["securityContext"].keys() == {"runAsNonRoot", "seccompProfile"}
     assert pod_security_violations(spec) == []
 
 
 def test_only_the_group_can_read_secrets():
-    volumes = {v["name"]: v for v in pod(MODES["token and client certificate"])["volumes"]}
+    volumes = {v["name"]: v for v in pod(INSTALLATIONS["token and client certificate"])["volumes"]}
     assert volumes["secret"]["projected"]["defaultMode"] == 0o440
     assert volumes["tls"]["secret"]["defaultMode"] == 0o440
 
 
 def test_probes_and_metrics_need_no_token():
-    container = pod(MODES["token and client certificate"])["containers"][0]
+    container = pod(INSTALLATIONS["token and client certificate"])["containers"][0]
     ports = {port["name"]: port["containerPort"] for port in container["ports"]}
     assert ports == {"hooks": 8443, "metrics": 8081}
     for probe, path in (("readinessProbe", "/readyz"), ("livenessProbe", "/healthz")):
@@ -89,7 +89,7 @@ def test_probes_and_metrics_need_no_token():
 
 @pytest.mark.parametrize(("kind", "section"), [("Deployment", "controller"), ("StatefulSet", "metacontroller")])
 def test_a_slow_start_is_not_killed_and_each_probe_has_a_value(kind, section):
-    values = merged(BASE, {"metacontroller": {"enabled": True}})
+    values = merged(MINIMAL_VALUES, {"metacontroller": {"enabled": True}})
     changed = merged(
         values, {section: {"livenessProbe": {"periodSeconds": 77}, "readinessProbe": {"exec": {"command": ["true"]}}}}
     )
@@ -104,12 +104,12 @@ def test_a_slow_start_is_not_killed_and_each_probe_has_a_value(kind, section):
 
 def test_a_memory_request_of_the_user_gets_no_lower_limit():
     own = {"metacontroller": {"enabled": True, "resources": {"requests": {"memory": "4Gi"}}}}
-    [container] = only("StatefulSet", render(merged(BASE, own)))["spec"]["template"]["spec"]["containers"]
+    [container] = only("StatefulSet", render(merged(MINIMAL_VALUES, own)))["spec"]["template"]["spec"]["containers"]
     assert "limits" not in container["resources"]
 
 
 def test_the_grace_period_is_long_enough():
-    spec = pod(BASE)
+    spec = pod(MINIMAL_VALUES)
     pause = spec["containers"][0]["lifecycle"]["preStop"]["sleep"]["seconds"]
     assert pause > 0
     assert spec["terminationGracePeriodSeconds"] >= pause + SHUTDOWN_TIMEOUT * 2

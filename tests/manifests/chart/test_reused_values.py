@@ -7,7 +7,7 @@ import shutil
 import pytest
 import yaml
 
-from tests.manifests.chart.rendering import BASE, HOOK_TOKEN, IMAGE, base_with, merged, nested, only, render
+from tests.manifests.chart.rendering import HOOK_TOKEN, IMAGE, MINIMAL_VALUES, base_with, merged, nested, only, render
 from tests.support.releases import extract_release
 from tools.charts import CHART, COMPONENT
 
@@ -20,7 +20,11 @@ TOKEN_HOST = nested("config.auth.idp", "https://mylogin.aruba.it/auth")
 
 @pytest.mark.parametrize(
     ("commit", "chart", "values"),  # the commits are older releases
-    [("d35a473", CHART, BASE), ("166ccbf", CHART, BASE), ("166ccbf", COMPONENT_CHART, IMAGE | HOOK_TOKEN)],
+    [
+        ("d35a473", CHART, MINIMAL_VALUES),
+        ("166ccbf", CHART, MINIMAL_VALUES),
+        ("166ccbf", COMPONENT_CHART, IMAGE | HOOK_TOKEN),
+    ],
 )
 def test_the_values_of_a_release_give_the_same_objects(tmp_path, commit, chart, values):
     file = f"helm/{chart.name}/values.yaml"
@@ -41,7 +45,7 @@ def test_each_template_fills_in_the_defaults(chart):
 
 @pytest.mark.parametrize("path", ["controller", "config.auth.multi", "hookAuth.clientCertificate.ca", "config.gateway"])
 def test_an_empty_section_has_its_defaults(path):
-    assert render(base_with(path, None)) == render(BASE)
+    assert render(base_with(path, None)) == render(MINIMAL_VALUES)
 
 
 def test_a_mapping_that_the_user_removed_is_not_restored():

@@ -12,7 +12,16 @@ from hooks.aruba.names import operator_names
 from hooks.manifests import composite_controllers, metacontroller_rbac, metacontroller_secrets, webhooks_rbac
 from hooks.manifests.chart_templates import KEEP_ANNOTATION
 from hooks.manifests.controllers import SecretLocation, WebhookAuth
-from tests.manifests.chart.rendering import BASE, HOOKS_NAME, MODES, PEM, base_with, of_kind, only, render
+from tests.manifests.chart.rendering import (
+    HOOKS_NAME,
+    INSTALLATIONS,
+    MINIMAL_VALUES,
+    PEM,
+    base_with,
+    of_kind,
+    only,
+    render,
+)
 from tools.charts import NAMESPACE, REPO_ROOT
 
 BEARER = SecretLocation(NAMESPACE, "hook-token", "token")
@@ -32,7 +41,7 @@ HTTP, HTTPS = (f"{scheme}://{HOOKS_NAME}.{NAMESPACE}.svc:{port}" for scheme, por
     ],
 )
 def test_the_controllers_are_the_generated_ones(catalog, mode, base, auth):
-    found = of_kind("CompositeController", render(MODES[mode]))
+    found = of_kind("CompositeController", render(INSTALLATIONS[mode]))
     expected = composite_controllers(operator_names(catalog, base), auth=auth)
     for item in found:
         assert item["metadata"].pop("labels")["app.kubernetes.io/managed-by"] == "Helm"
@@ -45,7 +54,7 @@ def test_the_resync_period_can_be_set(catalog):
 
 
 def test_the_crds_are_the_generated_ones(catalog):
-    found = of_kind("CustomResourceDefinition", render(BASE))
+    found = of_kind("CustomResourceDefinition", render(MINIMAL_VALUES))
     for kind in catalog:
         committed = yaml.safe_load((REPO_ROOT / "crds" / f"{kind.names.plural}.yaml").read_text())
         item = only("CustomResourceDefinition", found, committed["metadata"]["name"])
@@ -59,25 +68,25 @@ def roles(found):
 
 
 def test_the_roles_are_the_generated_ones(catalog):
-    found = roles(render(BASE))
+    found = roles(render(MINIMAL_VALUES))
     account, hooks, binding = webhooks_rbac(operator_names(catalog))
     (metacontroller,) = metacontroller_rbac(operator_names(catalog))
     for expected in (hooks, metacontroller, metacontroller_secrets(operator_names(catalog))):
         assert found[expected["metadata"]["name"]] == expected["rules"]
-    created = only("ClusterRoleBinding", render(BASE))
+    created = only("ClusterRoleBinding", render(MINIMAL_VALUES))
     assert created["roleRef"] == binding["roleRef"]
     assert created["subjects"] == binding["subjects"]
-    assert only("ServiceAccount", render(BASE))["metadata"]["name"] == account["metadata"]["name"]
+    assert only("ServiceAccount", render(MINIMAL_VALUES))["metadata"]["name"] == account["metadata"]["name"]
 
 
 def test_metacontroller_reads_secrets_only_if_a_controller_names_one():
-    assert "aruba-cloud-operator-metacontroller-secrets" not in roles(render(MODES["no authentication"]))
-    assert "aruba-cloud-operator-metacontroller-secrets" in roles(render(MODES["client certificate"]))
+    assert "aruba-cloud-operator-metacontroller-secrets" not in roles(render(INSTALLATIONS["no authentication"]))
+    assert "aruba-cloud-operator-metacontroller-secrets" in roles(render(INSTALLATIONS["client certificate"]))
 
 
-@pytest.mark.parametrize("mode", MODES)
+@pytest.mark.parametrize("mode", INSTALLATIONS)
 def test_no_role_has_wildcards_and_the_webhooks_cannot_read_secrets(mode):
-    for item in of_kind("ClusterRole", render(MODES[mode])):
+    for item in of_kind("ClusterRole", render(INSTALLATIONS[mode])):
         words = {word for rule in item["rules"] for words in rule.values() for word in words}
         assert "*" not in words
         if not item["metadata"]["name"].endswith("-secrets"):
@@ -85,7 +94,7 @@ def test_no_role_has_wildcards_and_the_webhooks_cannot_read_secrets(mode):
 
 
 def test_the_roles_view_and_edit_include_the_operators_kinds(catalog):
-    found = {item["metadata"]["name"]: item for item in of_kind("ClusterRole", render(BASE))}
+    found = {item["metadata"]["name"]: item for item in of_kind("ClusterRole", render(MINIMAL_VALUES))}
     plurals = {kind.names.plural for kind in catalog}
     for role, labels in (("view", {"view"}), ("edit", {"edit", "admin"})):
         item = found[f"aruba-cloud-operator-{role}"]
@@ -98,7 +107,7 @@ def test_the_roles_view_and_edit_include_the_operators_kinds(catalog):
 
 
 def test_metacontrollers_account_gets_its_roles(catalog):
-    found = render(MODES["options on"])
+    found = render(INSTALLATIONS["options on"])
     bindings = {item["metadata"]["name"]: item for item in of_kind("ClusterRoleBinding", found)}
     for name in ("aruba-cloud-operator-metacontroller", "aruba-cloud-operator-metacontroller-secrets"):
         assert bindings[name]["roleRef"]["name"] == name
@@ -108,7 +117,7 @@ def test_metacontrollers_account_gets_its_roles(catalog):
 
 
 def test_the_configuration_of_kube_state_metrics(catalog):
-    text = only("ConfigMap", render(BASE), f"{HOOKS_NAME}-kube-state-metrics")["data"]["config.yaml"]
+    text = only("ConfigMap", render(MINIMAL_VALUES), f"{HOOKS_NAME}-kube-state-metrics")["data"]["config.yaml"]
     assert yaml.safe_load(text) == kube_state_metrics(catalog)
     kinds = {item["groupVersionKind"]["kind"] for item in yaml.safe_load(text)["spec"]["resources"]}
     assert kinds == {str(kind) for kind in catalog}

@@ -13,12 +13,12 @@ from hooks.aruba.model.groups import GROUPS
 from hooks.aruba.settings import Settings
 from hooks.cli.usage import usage_of
 from tests.manifests.chart.rendering import (
-    BASE,
     CLIENT_CERT,
     HOOK_TOKEN,
     HOOKS_NAME,
     IMAGE,
-    MODES,
+    INSTALLATIONS,
+    MINIMAL_VALUES,
     ROLE_FROM,
     TLS,
     base_with,
@@ -36,7 +36,7 @@ from tools.charts import CHART, REPO_ROOT
 
 VAULT = "config.auth.multi.vault"
 APPROLE = vault(roleId="r", roleSecret="s")
-MUTUAL_TLS = merged(BASE, TLS, CLIENT_CERT)
+MUTUAL_TLS = merged(MINIMAL_VALUES, TLS, CLIENT_CERT)
 SINGLE = merged(IMAGE, HOOK_TOKEN, {"config": {"auth": {"single": {"clientId": "i", "clientSecret": "s"}}}})
 MONITORED = base_with("serviceMonitor.enabled", True)
 ROLE_FROM_SECRETS = vault(**ROLE_FROM)
@@ -44,24 +44,24 @@ VAULT_CA = vault(roleId="r", roleSecret="s", ca={"configMap": "c"})
 VOLUME = {"name": "held", "emptyDir": {}}
 
 CHANGED = {  # for each value: an installation that uses it, and another valid value
-    "image.repository": (BASE, "other"),
-    "image.tag": (BASE, "9"),
-    "image.digest": (BASE, f"sha256:{'c' * 64}"),
-    "image.pullPolicy": (BASE, "Always"),
-    "image.pullSecrets": (BASE, [{"name": "registry"}]),
-    "crds.enabled": (BASE, False),
-    "kindGroups": (BASE, ["databases"]),
-    **{f"enableGroups.{group}": (BASE, True) for group in GROUPS},
-    "admission.connectionSecrets.enabled": (merged(BASE, {"kindGroups": ["databases"]}), False),
-    "nameOverride": (BASE, "other"),
-    "kubernetesClusterDomain": (BASE, "cluster.local"),
-    "config.existingConfigMap": (BASE, "other"),
-    "config.existingSecret": (BASE, "other"),
-    "config.gateway": (BASE, "https://api.example"),
-    "config.auth.idp": (BASE, "https://login.example"),
-    "config.auth.realm": (BASE, "other"),
+    "image.repository": (MINIMAL_VALUES, "other"),
+    "image.tag": (MINIMAL_VALUES, "9"),
+    "image.digest": (MINIMAL_VALUES, f"sha256:{'c' * 64}"),
+    "image.pullPolicy": (MINIMAL_VALUES, "Always"),
+    "image.pullSecrets": (MINIMAL_VALUES, [{"name": "registry"}]),
+    "crds.enabled": (MINIMAL_VALUES, False),
+    "kindGroups": (MINIMAL_VALUES, ["databases"]),
+    **{f"enableGroups.{group}": (MINIMAL_VALUES, True) for group in GROUPS},
+    "admission.connectionSecrets.enabled": (merged(MINIMAL_VALUES, {"kindGroups": ["databases"]}), False),
+    "nameOverride": (MINIMAL_VALUES, "other"),
+    "kubernetesClusterDomain": (MINIMAL_VALUES, "cluster.local"),
+    "config.existingConfigMap": (MINIMAL_VALUES, "other"),
+    "config.existingSecret": (MINIMAL_VALUES, "other"),
+    "config.gateway": (MINIMAL_VALUES, "https://api.example"),
+    "config.auth.idp": (MINIMAL_VALUES, "https://login.example"),
+    "config.auth.realm": (MINIMAL_VALUES, "other"),
     "config.auth.mode": (
-        merged(BASE, {"config": {"auth": {"multi": {"vault": {"address": "https://v"}}}}}),
+        merged(MINIMAL_VALUES, {"config": {"auth": {"multi": {"vault": {"address": "https://v"}}}}}),
         "multi",
     ),
     "config.auth.single.clientId": (SINGLE, "other"),
@@ -83,11 +83,11 @@ CHANGED = {  # for each value: an installation that uses it, and another valid v
     f"{VAULT}.ca.configMap": (VAULT_CA, "other"),
     f"{VAULT}.ca.secret": (APPROLE, "other"),
     f"{VAULT}.ca.key": (VAULT_CA, "other"),
-    "settings": (BASE, {"mode": "observe"}),
+    "settings": (MINIMAL_VALUES, {"mode": "observe"}),
     "hookAuth.mode": (merged(IMAGE, nested("config.existingSecret", "k")), "none"),
-    "hookAuth.token.existingSecret": (BASE, "other"),
-    "hookAuth.token.key": (BASE, "other"),
-    "hookAuth.token.acceptedKey": (BASE, "all"),
+    "hookAuth.token.existingSecret": (MINIMAL_VALUES, "other"),
+    "hookAuth.token.key": (MINIMAL_VALUES, "other"),
+    "hookAuth.token.acceptedKey": (MINIMAL_VALUES, "all"),
     "hookAuth.clientCertificate.existingSecret": (MUTUAL_TLS, "other"),
     "hookAuth.clientCertificate.ca.configMap": (MUTUAL_TLS, "other"),
     "hookAuth.clientCertificate.ca.secret": (
@@ -95,64 +95,64 @@ CHANGED = {  # for each value: an installation that uses it, and another valid v
         "other",
     ),
     "hookAuth.clientCertificate.ca.key": (MUTUAL_TLS, "other"),
-    "hookAuth.edition": (BASE, "2"),
-    "tls.existingSecret": (BASE, "other"),
+    "hookAuth.edition": (MINIMAL_VALUES, "2"),
+    "tls.existingSecret": (MINIMAL_VALUES, "other"),
     "tls.ca": (MUTUAL_TLS, "-----BEGIN CERTIFICATE-----\nother\n-----END CERTIFICATE-----\n"),
-    "metacontroller.namespace": (BASE, "other"),
-    "metacontroller.serviceAccount": (BASE, "other"),
-    "compositeControllers.enabled": (BASE, False),
-    "compositeControllers.resyncPeriodSeconds": (BASE, 600),
-    "controller.replicas": (BASE, 5),
-    "controller.host": (BASE, "::"),
-    "controller.manager.resources": (BASE, {"limits": {"memory": "1Gi"}}),
-    "controller.manager.containerSecurityContext": (BASE, {"runAsUser": 7}),
-    "controller.podSecurityContext": (BASE, {"runAsUser": 7}),
-    "controller.nodeSelector": (BASE, {"a": "b"}),
-    "controller.tolerations": (BASE, [{"operator": "Exists"}]),
-    "controller.affinity": (BASE, {"podAffinity": {}}),
-    "controller.topologySpreadConstraints": (BASE, [{"maxSkew": 2}]),
-    "controller.priorityClassName": (BASE, "high"),
-    "controller.podAnnotations": (BASE, {"a": "b"}),
-    "controller.podLabels": (BASE, {"a": "b"}),
-    "controller.extraEnv": (BASE, [{"name": "A", "value": "b"}]),
-    "controller.extraVolumes": (BASE, [VOLUME]),
-    "controller.extraVolumeMounts": (BASE, [{"name": "held", "mountPath": "/x"}]),
-    "podDisruptionBudget.enabled": (BASE, False),
-    "serviceAccount.create": (BASE, False),
-    "serviceAccount.name": (BASE, "other"),
-    "serviceAccount.annotations": (BASE, {"a": "b"}),
-    "serviceAccount.automount": (BASE, False),
-    "rbac.create": (BASE, False),
-    "rbac.aggregate": (BASE, False),
-    "networkPolicy.enabled": (BASE, False),
-    "networkPolicy.hooksFrom": (BASE, [{"podSelector": {}}]),
-    "networkPolicy.metricsFrom": (BASE, [{"podSelector": {}}]),
-    "metricsService.type": (BASE, "NodePort"),
-    "serviceMonitor.enabled": (BASE, True),
+    "metacontroller.namespace": (MINIMAL_VALUES, "other"),
+    "metacontroller.serviceAccount": (MINIMAL_VALUES, "other"),
+    "compositeControllers.enabled": (MINIMAL_VALUES, False),
+    "compositeControllers.resyncPeriodSeconds": (MINIMAL_VALUES, 600),
+    "controller.replicas": (MINIMAL_VALUES, 5),
+    "controller.host": (MINIMAL_VALUES, "::"),
+    "controller.manager.resources": (MINIMAL_VALUES, {"limits": {"memory": "1Gi"}}),
+    "controller.manager.containerSecurityContext": (MINIMAL_VALUES, {"runAsUser": 7}),
+    "controller.podSecurityContext": (MINIMAL_VALUES, {"runAsUser": 7}),
+    "controller.nodeSelector": (MINIMAL_VALUES, {"a": "b"}),
+    "controller.tolerations": (MINIMAL_VALUES, [{"operator": "Exists"}]),
+    "controller.affinity": (MINIMAL_VALUES, {"podAffinity": {}}),
+    "controller.topologySpreadConstraints": (MINIMAL_VALUES, [{"maxSkew": 2}]),
+    "controller.priorityClassName": (MINIMAL_VALUES, "high"),
+    "controller.podAnnotations": (MINIMAL_VALUES, {"a": "b"}),
+    "controller.podLabels": (MINIMAL_VALUES, {"a": "b"}),
+    "controller.extraEnv": (MINIMAL_VALUES, [{"name": "A", "value": "b"}]),
+    "controller.extraVolumes": (MINIMAL_VALUES, [VOLUME]),
+    "controller.extraVolumeMounts": (MINIMAL_VALUES, [{"name": "held", "mountPath": "/x"}]),
+    "podDisruptionBudget.enabled": (MINIMAL_VALUES, False),
+    "serviceAccount.create": (MINIMAL_VALUES, False),
+    "serviceAccount.name": (MINIMAL_VALUES, "other"),
+    "serviceAccount.annotations": (MINIMAL_VALUES, {"a": "b"}),
+    "serviceAccount.automount": (MINIMAL_VALUES, False),
+    "rbac.create": (MINIMAL_VALUES, False),
+    "rbac.aggregate": (MINIMAL_VALUES, False),
+    "networkPolicy.enabled": (MINIMAL_VALUES, False),
+    "networkPolicy.hooksFrom": (MINIMAL_VALUES, [{"podSelector": {}}]),
+    "networkPolicy.metricsFrom": (MINIMAL_VALUES, [{"podSelector": {}}]),
+    "metricsService.type": (MINIMAL_VALUES, "NodePort"),
+    "serviceMonitor.enabled": (MINIMAL_VALUES, True),
     "serviceMonitor.interval": (MONITORED, "1m"),
     "serviceMonitor.labels": (MONITORED, {"a": "b"}),
-    "kubeStateMetrics.enabled": (BASE, False),
-    "admission.deletionProtection.enabled": (BASE, False),
-    "admission.inUse.enabled": (BASE, False),
-    "admission.inUse.action": (BASE, "Deny"),
-    "admission.names.enabled": (BASE, False),
-    "rbac.userDataSecrets": (BASE, {"shop": ["web-init"]}),
-    "admission.cascadeOrphan.enabled": (BASE, False),
-    "admission.tenants.enabled": (BASE, True),
+    "kubeStateMetrics.enabled": (MINIMAL_VALUES, False),
+    "admission.deletionProtection.enabled": (MINIMAL_VALUES, False),
+    "admission.inUse.enabled": (MINIMAL_VALUES, False),
+    "admission.inUse.action": (MINIMAL_VALUES, "Deny"),
+    "admission.names.enabled": (MINIMAL_VALUES, False),
+    "rbac.userDataSecrets": (MINIMAL_VALUES, {"shop": ["web-init"]}),
+    "admission.cascadeOrphan.enabled": (MINIMAL_VALUES, False),
+    "admission.tenants.enabled": (MINIMAL_VALUES, True),
     "controller.manager.image": (base_with("image.repository", ""), {"repository": "theirs"}),
-    "image.registry": (BASE, "other"),
-    "fullnameOverride": (BASE, "other"),
-    "commonLabels": (BASE, {"a": "b"}),
-    "extraObjects": (BASE, [{"kind": "Extra"}]),
-    "controller.runtimeClassName": (BASE, "other"),
-    "controller.dnsPolicy": (BASE, "Default"),
-    "controller.dnsConfig": (BASE, {"searches": ["a"]}),
-    "controller.hostAliases": (BASE, [{"ip": "::1"}]),
-    "controller.revisionHistoryLimit": (BASE, 1),
-    "controller.deploymentAnnotations": (BASE, {"a": "b"}),
-    "metacontroller.enabled": (BASE, True),
-    "prometheusRule.enabled": (BASE, True),
-    "dashboard.enabled": (BASE, True),
+    "image.registry": (MINIMAL_VALUES, "other"),
+    "fullnameOverride": (MINIMAL_VALUES, "other"),
+    "commonLabels": (MINIMAL_VALUES, {"a": "b"}),
+    "extraObjects": (MINIMAL_VALUES, [{"kind": "Extra"}]),
+    "controller.runtimeClassName": (MINIMAL_VALUES, "other"),
+    "controller.dnsPolicy": (MINIMAL_VALUES, "Default"),
+    "controller.dnsConfig": (MINIMAL_VALUES, {"searches": ["a"]}),
+    "controller.hostAliases": (MINIMAL_VALUES, [{"ip": "::1"}]),
+    "controller.revisionHistoryLimit": (MINIMAL_VALUES, 1),
+    "controller.deploymentAnnotations": (MINIMAL_VALUES, {"a": "b"}),
+    "metacontroller.enabled": (MINIMAL_VALUES, True),
+    "prometheusRule.enabled": (MINIMAL_VALUES, True),
+    "dashboard.enabled": (MINIMAL_VALUES, True),
     "metacontroller.image.repository": (ALL_OPTIONS, "other"),
     "metacontroller.image.tag": (ALL_OPTIONS, "other"),
     "metacontroller.args": (ALL_OPTIONS, ["--workers=1"]),
@@ -166,7 +166,10 @@ CHANGED = {  # for each value: an installation that uses it, and another valid v
     "metacontroller.image.registry": (base_with("metacontroller.enabled", True), "other"),
     "tls.certManager.enabled": (merged(ALL_OPTIONS, nested("tls.certManager.enabled", False)), True),
     "dashboard.labels": (base_with("dashboard.enabled", True), {"a": "b"}),
-    **{f"controller.{kind}Probe": (BASE, {"periodSeconds": 7}) for kind in ("startup", "liveness", "readiness")},
+    **{
+        f"controller.{kind}Probe": (MINIMAL_VALUES, {"periodSeconds": 7})
+        for kind in ("startup", "liveness", "readiness")
+    },
     **{
         f"metacontroller.{kind}Probe": (base_with("metacontroller.enabled", True), {"periodSeconds": 7})
         for kind in ("startup", "liveness", "readiness")
@@ -225,19 +228,19 @@ def process_inputs(found) -> tuple[dict, dict, dict]:
 EXISTING_SECRET_DATA = dict.fromkeys(("client-id", "client-secret", "role-id", "role-secret"), "made-up")
 
 
-@pytest.mark.parametrize("mode", MODES)
+@pytest.mark.parametrize("mode", INSTALLATIONS)
 @pytest.mark.field_case(109)
 def test_the_operator_accepts_the_charts_settings(mode):
-    found = render(MODES[mode])
+    found = render(INSTALLATIONS[mode])
     loaded = Settings.load(*process_inputs(found))
     assert loaded.faults == ()
     old_host = mode.startswith("go chart")  # those values name a login host that Aruba has left
     assert [warning.partition(":")[0] for warning in loaded.warnings] == (["keycloak-url"] if old_host else [])
 
 
-@pytest.mark.parametrize("mode", MODES)
+@pytest.mark.parametrize("mode", INSTALLATIONS)
 def test_the_arguments_are_valid_and_their_folders_are_mounted(mode):
-    found = render(MODES[mode])
+    found = render(INSTALLATIONS[mode])
     command, *words = container(found)["args"]
     assert command == "serve"
     parser = argparse.ArgumentParser()
@@ -264,37 +267,37 @@ def settings_of(values) -> Settings:
 
 
 def test_the_settings_for_vault():
-    settings = settings_of(MODES["approle from secrets"])
+    settings = settings_of(INSTALLATIONS["approle from secrets"])
     assert settings.vault_enabled
     assert settings.vault_address == "https://vault.example:8200"
     assert (settings.kv_mount, settings.kv_prefix) == ("kv", "aruba")
     assert (settings.role_namespace, settings.role_id) == ("platform", "made-up-id-0123456789")
-    assert settings_of(MODES["kubernetes"]).vault_ca_file == "/etc/aruba/vault-ca/ca.crt"
+    assert settings_of(INSTALLATIONS["kubernetes"]).vault_ca_file == "/etc/aruba/vault-ca/ca.crt"
 
 
 def test_numbers_and_durations_keep_their_values():
-    settings = settings_of(MODES["options on"])
+    settings = settings_of(INSTALLATIONS["options on"])
     assert (settings.rate_limit, settings.body_limit, settings.replicas) == (20.0, 67108864, 3)
     assert settings.listing_age == timedelta(minutes=10)
     assert settings.tenant_policy == "namespace"
-    off = merged(BASE, {"settings": {"suspend": False, "rate-limit": 0.5}})
+    off = merged(MINIMAL_VALUES, {"settings": {"suspend": False, "rate-limit": 0.5}})
     assert (settings_of(off).suspend, settings_of(off).rate_limit) == ("false", 0.5)
 
 
 def test_empty_values_select_the_defaults():
     empty = {"config": {"gateway": "", "auth": {"idp": ""}}, "settings": {"cluster-name": ""}}
-    assert settings_of(merged(BASE, empty)) == settings_of(BASE)
+    assert settings_of(merged(MINIMAL_VALUES, empty)) == settings_of(MINIMAL_VALUES)
 
 
 def test_the_setting_replicas_is_at_least_one():
-    assert settings_of(MODES["stopped"]).replicas == 1
+    assert settings_of(INSTALLATIONS["stopped"]).replicas == 1
 
 
 @pytest.mark.parametrize("key", SETTINGS)
 def test_every_other_setting_can_be_set(key):
     words = SETTINGS[key].get("enum") or [EXAMPLE_VALUES.get(key, "5m")]
     for word in words:
-        settings = settings_of(merged(BASE, {"settings": {key: word}}))
+        settings = settings_of(merged(MINIMAL_VALUES, {"settings": {key: word}}))
         assert getattr(settings, key.replace("-", "_")) is not None
     if "enum" in SETTINGS[key]:
         assert Settings.load({key: "nonsense", **EXISTING_SECRET_DATA}, {}, {}).faults
@@ -318,7 +321,7 @@ def test_only_settings_that_need_a_restart_cause_one():
 
     for key, schema in SETTINGS.items():
         word = (schema.get("enum") or [EXAMPLE_VALUES.get(key, "5m")])[0]
-        changed = pod(merged(BASE, {"settings": {key: word}})) != pod(BASE)
+        changed = pod(merged(MINIMAL_VALUES, {"settings": {key: word}})) != pod(MINIMAL_VALUES)
         assert changed == (key in STARTUP_SETTINGS), key
     page = (
         (REPO_ROOT / "docs" / "reference" / "settings.md")
@@ -328,8 +331,8 @@ def test_only_settings_that_need_a_restart_cause_one():
     )
     named = set(page.split("`")[1::2])  # the words in backticks
     assert named == {*STARTUP_SETTINGS, "replicas", "hook-auth", "kind-groups"}
-    assert pod(base_with("config.gateway", "https://api.example")) == pod(BASE)
-    assert "annotations" not in pod(BASE)["metadata"]
+    assert pod(base_with("config.gateway", "https://api.example")) == pod(MINIMAL_VALUES)
+    assert "annotations" not in pod(MINIMAL_VALUES)["metadata"]
 
 
 def test_the_templates_have_the_same_list_of_these_settings():
@@ -340,7 +343,7 @@ def test_the_templates_have_the_same_list_of_these_settings():
 def test_the_configured_hook_token_has_priority():
     sources = [
         source["secret"]["name"]
-        for volume in pod_spec(render(BASE))["volumes"]
+        for volume in pod_spec(render(MINIMAL_VALUES))["volumes"]
         for source in volume.get("projected", {}).get("sources", [])
     ]
     assert sources == ["aruba-keys", "hook-token"]  # in a projected volume, the later source wins
@@ -360,9 +363,9 @@ def test_a_second_key_can_hold_both_tokens_during_a_rotation():
     assert hook["authorization"]["secretRef"]["key"] == "token"
 
 
-@pytest.mark.parametrize("mode", MODES)
+@pytest.mark.parametrize("mode", INSTALLATIONS)
 def test_secret_values_appear_only_in_the_secret(mode):
-    for item in render(MODES[mode]):
+    for item in render(INSTALLATIONS[mode]):
         if item["kind"] != "Secret":
-            assert "not-a-secret" not in str(item)  # the clientSecret in MODES
-    assert only("Secret", render(MODES["keys in values"]), HOOKS_NAME)
+            assert "not-a-secret" not in str(item)  # the clientSecret in INSTALLATIONS
+    assert only("Secret", render(INSTALLATIONS["keys in values"]), HOOKS_NAME)

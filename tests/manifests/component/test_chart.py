@@ -43,7 +43,7 @@ PAGE = {  # the values files in the guides, by name
 }
 RESTRICTED = PAGE["component-values.yaml"] | PAGE["namespaces.yaml"] | {"metacontroller": {}}
 MONITORING = merged(PAGE["monitoring.yaml"], nested("prometheusRule.docsURL", ""))
-EVERYTHING = merged(RESTRICTED | MONITORING | TLS, CLIENT_CERT | nested("rbac.aggregate", True))
+VALUES_WITH_ALL_FEATURES = merged(RESTRICTED | MONITORING | TLS, CLIENT_CERT | nested("rbac.aggregate", True))
 CHANGED = {  # another value than the default for each setting
     "mode": "observe",
     "default_service_account": "deployer",
@@ -74,12 +74,12 @@ def settings(found):
 
 
 def test_kubernetes_and_helm_lint_accept_everything():
-    found = installed(EVERYTHING)
+    found = installed(VALUES_WITH_ALL_FEATURES)
     for item in found:
         if item["kind"] not in KINDS_WITHOUT_SCHEMA | {"PrometheusRule", "CustomResourceDefinition"}:
             assert schema_errors(json.dumps(item, sort_keys=True)) == (), item["kind"]
     assert pod_security_violations(pod_spec(found)) == pod_security_violations(only("Pod", found)["spec"]) == []
-    assert helm_python.lint(str(CHART), EVERYTHING, strict=True)["errors"] == []
+    assert helm_python.lint(str(CHART), VALUES_WITH_ALL_FEATURES, strict=True)["errors"] == []
 
 
 def test_the_defaults_are_those_of_the_process_and_the_key_is_beside_the_release():
@@ -122,8 +122,8 @@ def test_only_tmp_is_writable():
 
 def test_no_release_can_replace_the_key_or_delete_the_crds():
     """The operator creates the Secret with its random key itself."""
-    assert render_chart(EVERYTHING, *COMPONENT) == render_chart(EVERYTHING, *COMPONENT)
-    assert of_kind("Secret", installed(EVERYTHING)) == []
+    assert render_chart(VALUES_WITH_ALL_FEATURES, *COMPONENT) == render_chart(VALUES_WITH_ALL_FEATURES, *COMPONENT)
+    assert of_kind("Secret", installed(VALUES_WITH_ALL_FEATURES)) == []
     crds = of_kind("CustomResourceDefinition", installed({}))  # Component, Blueprint and BlueprintVersion
     assert [crd["metadata"]["annotations"]["helm.sh/resource-policy"] for crd in crds] == ["keep"] * 3
     assert of_kind("CustomResourceDefinition", installed(nested("crds.install", False))) == []
@@ -159,7 +159,7 @@ def test_no_service_selects_the_check_before_an_uninstallation():
 
 def test_monitoring_is_optional_and_has_the_files_unchanged():
     assert not {"ServiceMonitor", "PrometheusRule", "ConfigMap"} & {item["kind"] for item in installed({})}
-    found = installed(EVERYTHING)
+    found = installed(VALUES_WITH_ALL_FEATURES)
     assert only("PrometheusRule", found)["spec"] == yaml.safe_load((CHART / "monitoring/alerts.yaml").read_text())
     assert list(only("ConfigMap", found)["data"].values()) == [(CHART / "monitoring/dashboard.json").read_text()]
     assert only("ServiceMonitor", found)["spec"]["endpoints"][0]["honorLabels"], "the alerts name the Namespace"

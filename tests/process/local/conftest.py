@@ -11,14 +11,14 @@ import pytest
 
 from tests.process.local.process import LocalModeProcess, running_local_mode
 from tests.process.local.reader import GuideReader
-from tests.support.pages import TOP
+from tests.support.pages import REPO_ROOT
 
 
 @pytest.fixture
 def checkout(tmp_path: Path) -> Path:
     """Links to this repository, with its own state. Tools are not installed again."""
     for name in (".ci", "Makefile", "docs", "hooks", "pyproject.toml", "requirements"):
-        (tmp_path / name).symlink_to(TOP / name)
+        (tmp_path / name).symlink_to(REPO_ROOT / name)
     (tmp_path / ".venv").symlink_to(sys.prefix)
     for stamp in (".local", ".component"):  # so make takes these tools for installed
         (Path(sys.prefix) / stamp).touch()

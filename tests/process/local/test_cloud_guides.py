@@ -13,7 +13,7 @@ import pytest
 from tests.process.local.component_reader import ComponentReader
 from tests.process.local.reader import GuideReader
 from tests.support.foreign_project import make_foreign_project
-from tests.support.pages import TOP, Step, steps
+from tests.support.pages import REPO_ROOT, Step, steps
 from tests.support.plausible_quirks import plausible_quirks
 
 pytestmark = pytest.mark.real_time
@@ -47,7 +47,7 @@ def follow_tutorial(reader: GuideReader, *sections: str) -> str:
 
 def apply_diffs(page: str, file: Path) -> None:
     """Makes the edits that the page shows in `diff` blocks."""
-    for block in re.findall(r"^```diff\n(.*?)^```", (TOP / page).read_text(), re.DOTALL | re.MULTILINE):
+    for block in re.findall(r"^```diff\n(.*?)^```", (REPO_ROOT / page).read_text(), re.DOTALL | re.MULTILINE):
         old, new = ("".join(line[1:] for line in block.splitlines(keepends=True) if line[0] != sign) for sign in "+-")
         assert old in file.read_text()
         file.write_text(file.read_text().replace(old, new))

@@ -10,7 +10,7 @@ import pytest
 
 from tests.process.local.process import LocalModeProcess
 from tests.support import kinds
-from tests.support.pages import TOP
+from tests.support.pages import REPO_ROOT
 from tests.support.waiting import until_blocking
 
 PROJECT = """
@@ -27,7 +27,7 @@ spec: {tenant: t-100, region: ITBG-Bergamo, projectReference: {name: shop, names
 """
 LIST = "apiVersion: v1\nkind: List\nitems:\n-"
 
-METACONTROLLER_CRDS = (TOP / "helm/aruba-cloud-operator/charts/metacontroller/crds/kinds.yaml").read_text()
+METACONTROLLER_CRDS = (REPO_ROOT / "helm/aruba-cloud-operator/charts/metacontroller/crds/kinds.yaml").read_text()
 
 
 def test_local_mode_writes_all_endpoints(local: LocalModeProcess) -> None:

@@ -6,7 +6,7 @@ import pytest
 
 from tests.process.local.process import LocalModeProcess
 from tests.process.local.system import local_system
-from tests.support.results import check_result
+from tests.support.results import run_and_check_scenario
 from tests.support.shared_scenarios import SCENARIOS
 
 pytestmark = pytest.mark.real_time
@@ -17,5 +17,5 @@ pytestmark = pytest.mark.real_time
 async def test_the_scenario_passes(name: str, local: LocalModeProcess) -> None:
     """One process runs all scenarios, so each must leave it empty."""
     async with local_system(local) as system:
-        await check_result(system, name)  # runs it, and compares with results.json
+        await run_and_check_scenario(system, name)  # runs it, and compares with results.json
         assert (await system.objects(), await system.resources()) == ([], [])

@@ -10,12 +10,12 @@ import pytest
 from hooks.__main__ import main
 from hooks.cli.local.repository import read_repository
 from tests.process.local.reader import GuideReader
-from tests.support.pages import TOP, steps
+from tests.support.pages import REPO_ROOT, steps
 
 pytestmark = pytest.mark.real_time
 
 PAGE = "docs/start/shop.md"
-EXAMPLE = TOP / "examples/shop"
+EXAMPLE = REPO_ROOT / "examples/shop"
 
 
 @pytest.mark.sweep

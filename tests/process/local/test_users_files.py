@@ -11,9 +11,9 @@ import pytest
 
 from hooks.__main__ import main
 from tests.support.offline import write_files
-from tests.support.pages import TOP
+from tests.support.pages import REPO_ROOT
 
-INPUTS = TOP / "tests/inputs/saved-files"
+INPUTS = REPO_ROOT / "tests/inputs/saved-files"
 PROJECT_TEMPLATE = (
     "apiVersion: arubacloud.com/v1alpha1\nkind: Project\nmetadata: {{name: {}}}\nspec: {{description: {}}}\n"
 )

@@ -25,7 +25,7 @@ users: [{name: none, user: {}}]
 """
 """Leads to a closed port on loopback, for tests that need no cluster."""
 API_KEY = {"client-id": "id-of-the-test", "client-secret": "secret-of-the-test"}
-CALL = json.dumps(
+CALL_BODY = json.dumps(
     {
         "parent": {
             "apiVersion": "arubacloud.com/v1alpha1",
@@ -97,7 +97,12 @@ class ServeProcess:
         return self.urls
 
     def request(
-        self, path: str, server=WEBHOOK_SERVER, tls: ssl.SSLContext | None = None, token: str = "", body: bytes = CALL
+        self,
+        path: str,
+        server=WEBHOOK_SERVER,
+        tls: ssl.SSLContext | None = None,
+        token: str = "",
+        body: bytes = CALL_BODY,
     ) -> Reply:
         """Sends a GET, or a POST with a webhook call if the path belongs to a webhook."""
         headers = {"Authorization": f"Bearer {token}"} if token else {}

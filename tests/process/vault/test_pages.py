@@ -16,9 +16,9 @@ from hooks.aruba.credentials.credential import Credential
 from hooks.aruba.settings import Settings
 from tests.process.vault.bao import BAO, OpenBao
 from tests.process.vault.clock import AdjustableClock
-from tests.support.pages import TOP, steps
+from tests.support.pages import REPO_ROOT, steps
 
-HOOKS = TOP / "hooks"
+HOOKS = REPO_ROOT / "hooks"
 
 
 def bao_commands(page: str) -> list[str]:
@@ -113,7 +113,7 @@ def test_every_message_of_the_table_exists_in_the_code() -> None:
     code = code.replace("{_NOT_KV2}", vault._NOT_KV2).replace("{state}", "deleted")
     code += "".join((HOOKS / "common" / name).read_text() for name in ("parsing/files.py", "http/errors.py"))
     messages_of_vault = ("Vault is sealed", "invalid role or secret ID")
-    section = (TOP / "docs/reference/outages.md").read_text().split("## Vault errors")[1]
+    section = (REPO_ROOT / "docs/reference/outages.md").read_text().split("## Vault errors")[1]
     table = section.split("| The message says |")[1].split("\n\n")[0]
     first_cells = [line.split(" | ")[0] for line in table.splitlines() if line.startswith("| `")]
     messages = [message for first in first_cells for message in re.findall(r"`(.+?)`", first)]

@@ -28,7 +28,7 @@ from tests.support.adoption import kind_and_name, properties_of
 from tests.support.checks import condition
 from tests.support.databases import allow_any_adoption, set_password, valid_password
 from tests.support.manifests import name_of
-from tests.support.second_cluster import apply_backup
+from tests.support.second_cluster import apply_saved_objects
 from tests.support.system import DEFAULT_KINDS, System
 from tests.support.types import Object
 
@@ -243,12 +243,12 @@ async def _apply_from_backups(harness: ArubaHarness, manifests: list[Object]) ->
         items = [item for item in (manifests if from_git else saved) if "deletionTimestamp" not in item["metadata"]]
         async with harness.second_cluster(("POST", "DELETE"), ARUBA_ADOPTION_POLICY="always") as second:
             await allow_any_adoption(second)
-            await apply_backup(items, second)
+            await apply_saved_objects(items, second)
             await asyncio.sleep(80)  # time for the second cluster to send a forbidden request
     if restore and "copied" in extras:
         harness.log("the restore is copied, and then deleted and applied again")
         kind = restore["kind"]
-        await apply_backup([restore | {"metadata": restore["metadata"] | {"name": "again"}}], system)
+        await apply_saved_objects([restore | {"metadata": restore["metadata"] | {"name": "again"}}], system)
         await system.delete(kind, name_of(restore))
         await harness.expect(lambda: kinds.is_subject_gone(system, kind), "not all gone")
         if harness.problems:

@@ -17,7 +17,7 @@ from hooks.fakes.aruba_cloud.resource import Resource
 from tests.properties.driver.replicas import Replicas
 from tests.properties.driver.result import Result
 from tests.support.faults import FaultyKubernetes, drop_connection, lose_response, pass_through
-from tests.support.schedules import KINDS, RESYNC, SCHEDULE, create_schedule, schedule, skip_to
+from tests.support.schedules import KINDS, RESYNC_SECONDS, SCHEDULE, create_schedule, schedule, skip_to
 from tests.support.system import CLOUD, System, running_system
 
 ROME = ZoneInfo("Europe/Rome")
@@ -65,7 +65,7 @@ class NightlyScheduleHarness:
                 count = self.rng.choice((0, 1, 1, 2))
                 faults = self.rng.sample(FAULTS, count if day < self.days[-NIGHTS_WITHOUT_FAULTS] else 0)
             await self._run_night(day, faults)
-        await self._check_retention(3 * RESYNC, is_done=lambda: not self._surplus())
+        await self._check_retention(3 * RESYNC_SECONDS, is_done=lambda: not self._surplus())
         await self._check_end()
 
     async def _run_night(self, day: date, faults: list[str]) -> None:
@@ -84,7 +84,9 @@ class NightlyScheduleHarness:
         await self._check_retention(self.rng.choice((20, 20, 20, 150)) if faults else 20)
         if not faults:
             name = f"nightly-{due:%Y%m%d-%H%M}"  # the name of this night's backup
-            await self._check_retention(3 * RESYNC, lambda: name in self.complete)  # the backoff of earlier faults
+            await self._check_retention(
+                3 * RESYNC_SECONDS, lambda: name in self.complete
+            )  # the backoff of earlier faults
             if name not in self.complete:
                 self.result.problems.append(f"no copy for {due}\n{await system.describe()}")
         if day == AUTUMN_CHANGE:  # the same local time comes again

@@ -31,7 +31,7 @@ from tests.properties.driver.replicas import DelayedDelivery, Replicas
 from tests.properties.driver.result import Log
 from tests.support.component.running import ComponentSystem
 from tests.support.faults import KUBE_FOR_HOOKS
-from tests.support.rbac import WRITE
+from tests.support.rbac import WRITE_VERBS
 from tests.support.types import MERGE_PATCH_HEADERS
 
 OTHER_OWNER = "somebody-else"
@@ -189,7 +189,7 @@ class ComponentChaos(RestartableOperator):
 
     async def _change_permissions(self) -> None:
         share = self._rng.choice((0.0, 0.7, 0.7, 1.0))  # the probability that the account keeps a verb
-        verbs = " ".join(verb for verb in WRITE.split() if self._rng.random() < share)
+        verbs = " ".join(verb for verb in WRITE_VERBS.split() if self._rng.random() < share)
         self._log(f"the account may {verbs or 'do nothing'}")
         await self._clusters.grant(verbs)
 

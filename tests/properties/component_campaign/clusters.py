@@ -9,7 +9,7 @@ from tests.properties.component_campaign.inventory_observer import InventoryObse
 from tests.properties.component_campaign.order_observer import OrderObserver
 from tests.support.component.running import ComponentSystem
 from tests.support.component.user import secret
-from tests.support.rbac import WRITE, binding, role, rule, username
+from tests.support.rbac import WRITE_VERBS, binding, role, rule, username
 from tests.support.types import Object
 
 REMOTE = "far.test"
@@ -60,7 +60,7 @@ class Clusters:
         if observer is not self.observer(name) or impersonated != expected:
             observer.problems.append(f"{name} with {self.access[name]} sent {request} as {impersonated!r}")
 
-    async def grant(self, verbs: str = WRITE) -> None:
+    async def grant(self, verbs: str = WRITE_VERBS) -> None:
         # Without a Namespace: for the whole cluster.
         await self._admin.apply(role(ACCOUNT, "", rule("*", verbs, "*")), binding(ACCOUNT, "", ACCOUNT))
 

@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 from hooks.common.clock import Random
 from tests.properties.data_campaign.repository import Entry, Repository
 from tests.support import kinds
-from tests.support.manifests import TARGETS
+from tests.support.manifests import KIND_BY_REFERENCE_FIELD
 
 PASSWORD_FROM = {"secretKeyRef": {"name": "password", "key": "password"}}
 
@@ -93,10 +93,10 @@ def repository_of(stack: str, rng: Random) -> Repository:
         targets |= {ROLES[role].kind: role for role in entry.uses}
         if entry.kind == "DBaaSGrant":
             entry.cloud_name = repository.entries["user"].cloud_name
-        for name in [name for name in entry.spec if name in TARGETS]:
+        for name in [name for name in entry.spec if name in KIND_BY_REFERENCE_FIELD]:
             del entry.spec[name]
-            if has_all_references or TARGETS[name] not in INHERITED_REFERENCES.get(entry.kind, ()):
-                entry.references[name] = targets[TARGETS[name]]
+            if has_all_references or KIND_BY_REFERENCE_FIELD[name] not in INHERITED_REFERENCES.get(entry.kind, ()):
+                entry.references[name] = targets[KIND_BY_REFERENCE_FIELD[name]]
     return repository
 
 

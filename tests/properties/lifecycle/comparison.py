@@ -8,7 +8,7 @@ from typing import Any, NamedTuple
 
 from hooks.fakes.aruba_cloud.resource import Resource
 from tests.support.checks import OWNER_TAG, condition, is_deleting
-from tests.support.manifests import TARGETS
+from tests.support.manifests import KIND_BY_REFERENCE_FIELD
 from tests.support.types import Object
 
 ReferencedIds = Callable[[str, Any], set[str]]
@@ -132,7 +132,7 @@ class ObservedObject(NamedTuple):
 
     def ids(self, field: str, value: Any) -> set[str]:
         """Returns the resource IDs of the objects that a reference field names."""
-        kind = TARGETS[field]
+        kind = KIND_BY_REFERENCE_FIELD[field]
         refs = value if isinstance(value, list) else [value] if value else []
         found = [self.objects[kind, ref["name"]] for ref in refs if (kind, ref["name"]) in self.objects]
         wanted = [item for item in found if field not in DETACHABLE or not is_deleting(item)]

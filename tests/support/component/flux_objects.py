@@ -8,7 +8,7 @@ from tests.support.component.app import AppUser
 from tests.support.component.user import User, crd_manifest
 from tests.support.types import MERGE_PATCH_HEADERS, Object
 
-GROUPS = {"Kustomization": "kustomize.toolkit.fluxcd.io", "HelmRelease": "helm.toolkit.fluxcd.io"}
+FLUX_GROUPS = {"Kustomization": "kustomize.toolkit.fluxcd.io", "HelmRelease": "helm.toolkit.fluxcd.io"}
 _REQUIRED = {
     "Kustomization": {"prune": True, "sourceRef": {"kind": "GitRepository", "name": "apps"}},
     "HelmRelease": {"chartRef": {"kind": "OCIRepository", "name": "chart"}},
@@ -20,14 +20,14 @@ def flux_object(kind: str, name: str = "app", namespace: str = "default", **spec
     fields = {"interval": "10m"} | _REQUIRED[kind] | spec
     spec = {field: value for field, value in fields.items() if value is not None}
     metadata = {"name": name, "namespace": namespace}
-    return {"apiVersion": f"{GROUPS[kind]}/v1", "kind": kind, "metadata": metadata, "spec": spec}
+    return {"apiVersion": f"{FLUX_GROUPS[kind]}/v1", "kind": kind, "metadata": metadata, "spec": spec}
 
 
 async def installed_by_flux(
     user: AppUser, kind: str, *manifests: str, name: str = "app", namespace: str = "default", **spec
 ) -> None:
     """Applies the manifests with Flux's labels, and creates the suspended object with its inventory."""
-    group, entries = GROUPS[kind], []
+    group, entries = FLUX_GROUPS[kind], []
     controller = User(user.client, user.clock, manager=f"{group.partition('.')[0]}-controller")
     for obj in map(yaml.safe_load, manifests):
         obj["metadata"]["labels"] = {f"{group}/name": name, f"{group}/namespace": namespace}

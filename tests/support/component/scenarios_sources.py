@@ -297,5 +297,5 @@ WITH_FLUX = (
     url_is_down,
 )
 """The scenarios that also run with the real source controller."""
-FORGED = (ready_for_an_older_spec, no_artifact, dangerous_paths)
+WITH_FAKE_CONTROLLER_ONLY = (ready_for_an_older_spec, no_artifact, dangerous_paths)
 """These need a status or an archive that the real source controller does not make on demand."""

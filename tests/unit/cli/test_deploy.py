@@ -17,7 +17,7 @@ from hooks.cli.shared.local_cluster import default_state_dir, lock_state_dir
 from hooks.common.parsing.errors import InvalidFileError
 from tests.support.artifacts import pack
 from tests.support.component.user import config_map
-from tests.support.helm_set import OTHER_OPTIONS, READ, REFUSED, VALUES
+from tests.support.helm_set import ERROR_BY_ARGUMENT, OTHER_OPTIONS, VALUES, VALUES_BY_ARGUMENT
 
 CHART = {"app/Chart.yaml": "{apiVersion: v2, name: app, version: 1.0.0}", "app/templates/a.yaml": config_map("a")}
 LARGE_SUBCHARTS = dict.fromkeys(["app/charts/a.tgz", "app/charts/b.tgz"], pack(CHART | {"app/big": bytes(17 << 20)}))
@@ -56,16 +56,16 @@ def deploy(tmp_path, monkeypatch, capsys):
     return run
 
 
-@pytest.mark.parametrize("line", [*READ, *REFUSED], ids=lambda line: line[:20])
+@pytest.mark.parametrize("line", [*VALUES_BY_ARGUMENT, *ERROR_BY_ARGUMENT], ids=lambda line: line[:20])
 def test_set_is_read_as_helm_does(line, tmp_path):
-    """`READ` has the values that each --set adds to the file `VALUES`. `REFUSED` has the error of each invalid one."""
+    """Each --set adds its values to those of the file `VALUES`, or fails with its error."""
     (file := tmp_path / "values.yaml").write_text(VALUES)
-    if line in READ:
-        assert merge_values([str(file)], [line], [], []) == yaml.safe_load(VALUES) | READ[line]
+    if line in VALUES_BY_ARGUMENT:
+        assert merge_values([str(file)], [line], [], []) == yaml.safe_load(VALUES) | VALUES_BY_ARGUMENT[line]
         return
     with pytest.raises(InvalidFileError) as refused:
         merge_values([str(file)], [line], [], [])
-    assert REFUSED[line] in str(refused.value)
+    assert ERROR_BY_ARGUMENT[line] in str(refused.value)
 
 
 def test_values_are_merged_in_the_order_of_helm(deploy):

@@ -17,7 +17,7 @@ from hooks.component.manifests import crds as component_crds
 from tests.component.test_hooks_of_older_release import recorded_objects, restore_objects
 from tests.support.component.runs import hook_job, running_operator_and_job_recorder, touch_component
 from tests.support.component.user import config_map
-from tests.support.pages import TOP
+from tests.support.pages import REPO_ROOT
 from tests.support.releases import extract_release
 from tests.support.time import LoopClock
 from tests.unit.cli.installed import ARUBA_API, InstalledCluster, status
@@ -83,7 +83,7 @@ async def test_a_downgrade_is_checked_for_both_operators(checkout, folder, level
 
 @pytest.mark.parametrize("chart", ["aruba-cloud", "component"])
 def test_the_older_chart_has_the_value_that_the_page_gives(checkout, chart) -> None:
-    page = (TOP / "docs/operate/upgrade.md").read_text().replace("\\\n", "")
+    page = (REPO_ROOT / "docs/operate/upgrade.md").read_text().replace("\\\n", "")
     [value] = re.findall(rf"older/helm/{chart}-operator .*--set crds\.(\w+)=false", page)
     schema = json.loads((checkout / f"helm/{chart}-operator/values.schema.json").read_text())
     assert value in schema["properties"]["crds"]["properties"]

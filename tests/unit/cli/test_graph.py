@@ -23,13 +23,12 @@ from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.object_client import ObjectClient
 from hooks.cli.shared.views import ObjectKey
 from tests.support import kinds
-from tests.support.manifests import TARGETS as KIND_BY_REFERENCE_FIELD
-from tests.support.manifests import project, references, vpc
+from tests.support.manifests import KIND_BY_REFERENCE_FIELD, project, references, vpc
 from tests.support.time import LoopClock
 from tests.support.types import Object
 from tests.unit.cli.installed import ARUBA_API, InstalledCluster, status
 
-SUBJECTS = {kind: kinds.subject(kind) for kind in kinds.ALL}
+SUBJECTS = {kind: kinds.subject(kind) for kind in kinds.WITH_ID}
 
 
 def installation_with(*items: Object) -> InstalledCluster:

@@ -206,7 +206,7 @@ async def test_a_new_object_with_the_same_name_is_not_changed() -> None:
 
 
 @pytest.mark.every_kind
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
 async def test_after_the_release_the_cloud_resource_remains_without_its_object(kind: str) -> None:
     """Everything that the running operator wrote is removed. The object can be deleted without any cloud call."""
     async with system_without_operator() as system:

@@ -8,11 +8,13 @@ from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crds
 from hooks.common.kube_types.kind_description import KIND_DESCRIPTION, KindDescription
 from hooks.component.model.descriptions import Kinds
-from tests.support.pages import TOP
+from tests.support.pages import REPO_ROOT
 
 
 def test_no_module_of_the_component_operator_names_the_cloud_group():
-    assert [path.name for path in (TOP / "hooks/component").rglob("*.py") if "arubacloud" in path.read_text()] == []
+    assert [
+        path.name for path in (REPO_ROOT / "hooks/component").rglob("*.py") if "arubacloud" in path.read_text()
+    ] == []
 
 
 def test_each_field_that_a_description_names_is_in_the_schema():

@@ -13,7 +13,7 @@ import trustme
 from hooks.server import Server
 from hooks.server.connections import PortLimits
 from tests.process.serve.certificates import trusting
-from tests.process.serve.process import CALL as CALL_BODY
+from tests.process.serve.process import CALL_BODY
 from tests.unit.server.harness import WebhookHarness
 
 pytestmark = pytest.mark.real_time

@@ -13,7 +13,7 @@ import pytest
 
 from tests.support import shared
 from tests.support.offline import write_files
-from tests.support.pages import TOP
+from tests.support.pages import REPO_ROOT
 
 SKIPPING_TESTS = """
 import pytest
@@ -74,7 +74,7 @@ def test_make_openapi_gets_the_pinned_revision_and_keeps_it_if_a_download_fails(
     pinned = run("git", "rev-parse", "HEAD~", cwd=origin).stdout.strip()
     for revision, succeeds in ((pinned, True), (pinned, True), ("1" * 40, False)):
         source = f"OPENAPI_URL={origin}", f"OPENAPI_REVISION={revision}"
-        done = run("make", "-f", TOP / "Makefile", "openapi", *source, cwd=tmp_path)
+        done = run("make", "-f", REPO_ROOT / "Makefile", "openapi", *source, cwd=tmp_path)
         assert (done.returncode == 0) is succeeds, done.stderr
         assert (tmp_path / shared.DOWNLOADS.name / "openapi/project.json").read_text() == "pinned"
 
@@ -82,7 +82,7 @@ def test_make_openapi_gets_the_pinned_revision_and_keeps_it_if_a_download_fails(
 def test_a_run_with_workers_ends_with_one_line_for_each_reason_to_skip(tmp_path, pytestconfig):
     assert pytestconfig.pluginmanager.has_plugin("tests.support.skips")
     write_files(tmp_path, {"test_skipping.py": SKIPPING_TESTS})
-    environ = {"PYTHONPATH": str(TOP), "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"}
+    environ = {"PYTHONPATH": str(REPO_ROOT), "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"}
     done = run(sys.executable, "-m", "pytest", "-pxdist", "-ptests.support.skips", "-n1", cwd=tmp_path, **environ)
     assert done.stdout.splitlines()[-3:-1] == [
         "    3 skipped: needs a file: download it",
@@ -96,7 +96,7 @@ def ci_run(tmp_path):
     make = 'echo "make $* required=${REQUIRE_SHARED:-0}"; test "$1" != "${FAILING:-}"'
     for name, text in {"make": make, "micromamba": "", "python3": ""}.items():
         (write_files(tmp_path / "bin", {name: f"#!/bin/sh\n{text}\n"}) / name).chmod(0o755)
-    shutil.copytree(TOP / ".ci", tmp_path / "clone/.ci")
+    shutil.copytree(REPO_ROOT / ".ci", tmp_path / "clone/.ci")
     environ = {"PATH": f"{tmp_path / 'bin'}:{os.environ['PATH']}", "HOME": str(tmp_path)}
     return lambda *words, **more: run(tmp_path / "clone/.ci/run", *words, cwd=tmp_path, **environ, **more)
 
@@ -110,7 +110,7 @@ def test_the_jobs_of_the_workflow_together_run_each_stage_once(ci_run):
     jobs = [targets(ci_run(group)) for group in json.loads(ci_run("--groups").stdout.removeprefix("groups="))]
     assert {job[0] for job in jobs} == {install}
     assert [stage for job in jobs for stage in job[1:]] == stages
-    assert len(stages) + 1 == (TOP / ".ci/run").read_text().count("stage make "), "a group is not in the list"
+    assert len(stages) + 1 == (REPO_ROOT / ".ci/run").read_text().count("stage make "), "a group is not in the list"
 
 
 def test_the_ci_stops_at_a_failed_stage_and_refuses_an_unknown_group(ci_run):

@@ -6,7 +6,7 @@ import sys
 import pytest
 
 from tests.e2e.programs import ORACLES, PACKAGES, Unavailable, binary, cache_home, install
-from tests.support.pages import TOP
+from tests.support.pages import REPO_ROOT
 
 MICROMAMBA = """#!{python}
 import pathlib, sys
@@ -39,7 +39,7 @@ def micromamba(folder, end=""):
 def command(*names):
     """Runs the module without any installed package."""
     words = [sys.executable, "-S", "-m", "tests.e2e.programs", *names]
-    return subprocess.run(words, cwd=TOP, capture_output=True, text=True, check=False)
+    return subprocess.run(words, cwd=REPO_ROOT, capture_output=True, text=True, check=False)
 
 
 def test_a_program_in_the_folder_wins_and_the_others_are_installed(tmp_path, monkeypatch):

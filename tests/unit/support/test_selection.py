@@ -9,25 +9,26 @@ from functools import cache
 
 import pytest
 
-from tests.selection import CORE, OPERATOR_TESTS, concerns_other_operator
-from tests.selection import few as choose_kinds
-from tests.support.kinds import ALL
-from tests.support.pages import TOP
+from tests.selection import CORE, OPERATOR_TESTS, choose_kinds, concerns_other_operator
+from tests.support.kinds import WITH_ID
+from tests.support.pages import REPO_ROOT
 from tests.support.system import SERVER_KINDS, System
 
 
 def test_the_engine_is_tested_on_the_core_kinds_and_one_more():
-    chosen = [choose_kinds(f"test_{number}", ALL) for number in range(100)]
+    chosen = [choose_kinds(f"test_{number}", WITH_ID) for number in range(100)]
     assert {tuple(kinds[:2]) for kinds in chosen} == {CORE}
     assert {kind for _, _, kind in chosen} == set(SERVER_KINDS) - set(CORE)
 
 
 def test_a_new_kind_changes_no_choice():
-    assert all(choose_kinds(f"test_{n}", [*ALL, "Registry"]) == choose_kinds(f"test_{n}", ALL) for n in range(100))
+    assert all(
+        choose_kinds(f"test_{n}", [*WITH_ID, "Registry"]) == choose_kinds(f"test_{n}", WITH_ID) for n in range(100)
+    )
 
 
 def test_preferred_kinds_come_first_and_only_offered_ones_are_taken():
-    assert choose_kinds("test", ALL, preferred=["Snapshot"]) == ["Snapshot", *CORE]
+    assert choose_kinds("test", WITH_ID, preferred=["Snapshot"]) == ["Snapshot", *CORE]
     assert choose_kinds("test", ["VPC", "Snapshot"], preferred=["Subnet"]) == ["VPC", "Snapshot"]
 
 
@@ -37,8 +38,10 @@ async def test_a_system_starts_only_what_the_test_needs(kind):
 
 
 def test_one_operator_leaves_out_only_the_tests_of_the_other():
-    assert [path for paths in OPERATOR_TESTS.values() for path in paths if not (TOP / "tests" / path).exists()] == []
-    files = [TOP / "tests/unit" / name / "test_any.py" for name in ("aruba", "component", "cli")]
+    assert [
+        path for paths in OPERATOR_TESTS.values() for path in paths if not (REPO_ROOT / "tests" / path).exists()
+    ] == []
+    files = [REPO_ROOT / "tests/unit" / name / "test_any.py" for name in ("aruba", "component", "cli")]
     assert [concerns_other_operator(file, "aruba") for file in files] == [False, True, False]
 
 
@@ -46,14 +49,14 @@ def test_one_operator_leaves_out_only_the_tests_of_the_other():
 def collected(*options):
     """Returns the IDs of the tests that pytest selects with these options."""
     words = [sys.executable, "-m", "pytest", "--collect-only", "--verbosity=-1", *options]
-    return {line for line in subprocess.check_output(words, cwd=TOP, text=True).split("\n") if "::" in line}
+    return {line for line in subprocess.check_output(words, cwd=REPO_ROOT, text=True).split("\n") if "::" in line}
 
 
 @pytest.mark.sweep
 def test_a_further_kind_has_fewer_than_30_cases_and_all_kinds_has_the_rest():
     """The tests of renames are not counted: they list their kinds, so a further kind adds no case to them."""
     cases = [case for case in collected() if not case.startswith("tests/behaviour/rename/test_moved_from.py")]
-    for kind in set(ALL) - set(SERVER_KINDS):
+    for kind in set(WITH_ID) - set(SERVER_KINDS):
         own = [case for case in cases if re.search(rf"\[{kind}\b|kinds/{kind.lower()}\.md", case)]
         assert 5 < len(own) < 30, "\n".join(own)  # the lower bound shows that the pattern still matches
     product = collected("--kind=all", "tests/behaviour/delete/test_deletion.py")

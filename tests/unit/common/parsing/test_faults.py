@@ -12,7 +12,7 @@ from hooks.component.render import parser as worker_parser
 from hooks.component.render.fault import BadInput
 from hooks.component.render.pipeline import combine_values
 from tests.support.rendering import build_render_job
-from tests.support.yaml_forms import HEAD as VALID_OBJECT
+from tests.support.yaml_forms import VALID_OBJECT
 
 ALIAS_BOMB = "a0: &a0 [x, x]\n" + "".join(f"a{n}: &a{n} [*a{n - 1}, *a{n - 1}]\n" for n in range(1, 40))
 

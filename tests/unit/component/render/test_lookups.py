@@ -16,7 +16,7 @@ from hooks.component.render.pool import ANSWER_WAIT, BORROW_SECONDS, WorkerPool
 from hooks.component.render.process import TOO_SLOW, RenderResult, WorkerProcess, WorkerQuery, WorkerStopped
 from hooks.component.render.renderer import MAX_LOOKUPS, Renderer
 from tests.support.rendering import (
-    CHAINS,
+    LOOKUP_FUNCTION_BY_SOURCE,
     answer_chained_lookup,
     build_render_job,
     chained_lookups,
@@ -41,13 +41,13 @@ class CountingWorker(WorkerProcess):
 async def test_all_allowed_lookups_need_one_run():
     async with aclosing(CountingWorker()) as worker:
         renderer = Renderer(WorkerPool([worker], TIMEOUT))
-        for name in CHAINS:  # the forms of a source
+        for name in LOOKUP_FUNCTION_BY_SOURCE:  # the forms of a source
             count = MAX_LOOKUPS if name == "chart" else 20
             result = await renderer.render(
                 name, build_render_job(chained_lookups(name, count))._replace(answers={}), answer_chained_lookup
             )
             assert [obj["data"]["text"] for obj in result.objects] == [str(count)], result.fault
-        assert worker.jobs == len(CHAINS)
+        assert worker.jobs == len(LOOKUP_FUNCTION_BY_SOURCE)
 
 
 @pytest.mark.real_time
