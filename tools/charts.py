@@ -13,7 +13,7 @@ import helm_python
 REPO_ROOT = Path(__file__).parents[1]
 CHART = REPO_ROOT / "helm" / "aruba-cloud-operator"
 NAMESPACE = "aruba-system"
-COMPONENT = ("component-system", "component-operator", REPO_ROOT / "helm" / "component-operator")
+COMPONENT_RELEASE = ("component-system", "component-operator", REPO_ROOT / "helm" / "component-operator")
 """Namespace, release and chart of the Component operator, as arguments of `render_chart`."""
 
 Object = dict[str, Any]

@@ -21,7 +21,7 @@ import yaml
 
 from hooks.aruba.kinds import discover
 from hooks.manifests.yaml_writer import to_yaml
-from tools.charts import COMPONENT, REPO_ROOT, Object, merge_values, render_chart
+from tools.charts import COMPONENT_RELEASE, REPO_ROOT, Object, merge_values, render_chart
 
 FOLDER = "metacontroller/overlays"
 IMAGE_NAME = "aruba-cloud-operator"
@@ -69,7 +69,7 @@ def generate_files() -> dict[str, str]:
     """Returns the text of each file by its path in the repository."""
     generated = {}
     folders = {f"{FOLDER}/{name}": render_chart(values) for name, values in OVERLAYS.items()}
-    folders[COMPONENT_FOLDER] = render_chart(COMPONENT_VALUES, *COMPONENT)
+    folders[COMPONENT_FOLDER] = render_chart(COMPONENT_VALUES, *COMPONENT_RELEASE)
     for folder, templates in folders.items():
         generated[f"{folder}/kustomization.yaml"] = BANNER + KUSTOMIZATION
         generated[f"{folder}/operator.yaml"] = BANNER + "---\n".join(_ordered_documents(templates))

@@ -35,7 +35,7 @@ class ScriptedProblem:
         await until(condition, within, every=0.5, describe=self.message)
 
 
-def read_printed(text: str, remedies: Iterable[Remedy]) -> Message:
+def parse_advice(text: str, remedies: Iterable[Remedy]) -> Message:
     """Returns the advice in the output of a command as a user reads it: a sentence, and the command that it quotes."""
     advice = []
     for remedy in remedies:

@@ -10,7 +10,7 @@ from hooks.common.http import Request, Response
 from hooks.fakes.aruba_cloud import REALISTIC
 from tests.bench.figures import Figure
 from tests.support import kinds
-from tests.support.apply_and_delete import all_settled
+from tests.support.apply_and_delete import all_active_and_ready
 from tests.support.stacks import stack_of
 from tests.support.system import CLOUD, KUBE, running_system
 
@@ -57,7 +57,7 @@ async def _count_for_one_stack(names: list[str], seed: int) -> Counter[str]:
         system.net.handle_async_request = counted
         phase = "life"  # creation and deletion
         await system.apply(*items)
-        await system.until(lambda: all_settled(system), within=600, every=5)
+        await system.until(lambda: all_active_and_ready(system), within=600, every=5)
         await asyncio.sleep(60)  # late requests still count for the creation
         phase = "rest"
         await asyncio.sleep(IDLE_SECONDS)

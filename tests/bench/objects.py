@@ -11,7 +11,7 @@ from typing import TypeVar
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.phases import API_VERSION
 from hooks.common.http import AsyncClient
-from tests.support.checks import is_settled
+from tests.support.checks import is_active_and_ready
 from tests.support.manifests import name_of
 from tests.support.types import Object
 
@@ -93,7 +93,7 @@ class Objects:
                     self._note(event["type"], event["object"])
 
     def _note(self, change: str, item: Object) -> None:
-        if change == "DELETED" or is_settled(item):
+        if change == "DELETED" or is_active_and_ready(item):
             (self._gone if change == "DELETED" else self._active).add(path_of(item))
             self._progress.set()
         else:

@@ -43,7 +43,7 @@ async def platform() -> list[Figure]:
                 "of-critical-path",
             ),
             Figure("cloud_calls", len(await system.calls()), "calls"),
-            Figure("duplicates", len(find_duplicates(await system.resources(everything=True))), "pairs"),
+            Figure("duplicates", len(find_duplicates(await system.resources(include_deleted=True))), "pairs"),
             Figure("leftovers", len(await system.resources()), "resources"),
         ]
     return [

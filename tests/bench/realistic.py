@@ -40,7 +40,7 @@ async def realistic_stack() -> list[Figure]:
             ),
             Figure("cloud_calls", len(calls), "calls"),
             Figure("cloud_calls_refused", len(await rejected_writes(system)), "calls"),
-            Figure("duplicates", len(find_duplicates(await system.resources(everything=True))), "pairs"),
+            Figure("duplicates", len(find_duplicates(await system.resources(include_deleted=True))), "pairs"),
             Figure("hook_calls", system.metacontroller.calls.total(), "calls"),
         ]
         by_hook: Counter[str] = Counter()

@@ -11,7 +11,7 @@ import pytest
 from hooks.component.controllers.stores import helm_hooks
 from tests.support.artifacts import ArtifactServer, pack
 from tests.support.component.app import AppUser, manifest
-from tests.support.component.runs import hook_job, touch_component, with_helm_annotations
+from tests.support.component.runs import hook_job, start_new_revision, with_helm_annotations
 from tests.support.component.scenarios_transitions import delete_component
 from tests.support.component.user import component, config_map
 from tests.support.rendering import chart
@@ -67,7 +67,7 @@ async def test_a_failed_delete_hook_blocks_the_deletion_and_the_message_says_how
     await user.delete("Component", "app")
     assert (await user.until_status("Deleting/DeletionBlocked", " failed (")).endswith(SKIP_HOOKS_ADVICE)
     await asyncio.sleep(40)
-    await touch_component(user)  # a change of the Component runs the failed hook again
+    await start_new_revision(user)  # a change of the Component runs the failed hook again
     await asyncio.sleep(40)
     assert runs.take_started() == ["hook", "hook"]
     assert bool(await user.get("ConfigMap", "a")) == (event == "pre-delete")

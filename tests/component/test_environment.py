@@ -58,7 +58,7 @@ async def test_a_component_is_ready_after_its_cloud_resources_and_deletes_them_i
 
         await assert_no_leftovers(system)
         assert [call["status"] for call in await rejected_writes(system)] == [503], "only the injected fault"
-        kinds = {row["id"]: row["kind"] for row in await system.resources(everything=True)}
+        kinds = {row["id"]: row["kind"] for row in await system.resources(include_deleted=True)}
         order = [kinds[call["path"].rpartition("/")[2]] for call in await system.calls(method="DELETE")]
         assert len(order) == len(kinds) == RESOURCE_COUNT
         assert all(order.index(kind) < order.index(used) for kind in USES for used in USES[kind]), order

@@ -14,7 +14,7 @@ from tests.support.component.rollbacks import claim
 from tests.support.component.running import HOOKS
 from tests.support.component.runs import (
     hook_job,
-    touch_component,
+    start_new_revision,
     wave_patch,
     with_helm_annotations,
     with_ttl,
@@ -185,7 +185,7 @@ async def test_a_failed_hook_runs_again_after_a_correction(cluster, user, runs, 
     assert await user.get("ServiceAccount", "account") is await user.get("ConfigMap", "shown") is None
 
     cluster.requests.clear()
-    await touch_component(user)  # a change of the Component runs the failed hook again
+    await start_new_revision(user)  # a change of the Component runs the failed hook again
     await asyncio.sleep(20)
     assert runs.take_started() == ["init"]
     assert ("POST", "/api/v1/namespaces/default/serviceaccounts") in cluster.requests
@@ -313,7 +313,7 @@ async def test_a_failed_plain_job_with_a_time_to_live_waits_for_a_change(user, r
     await user.deploy(with_ttl(job("once", ready_after="failed"), ttl))
     await asyncio.sleep(70)
     await user.until_status("Processing", "Job default/once failed", within=0)
-    await touch_component(user)
+    await start_new_revision(user)
     await asyncio.sleep(15)
     assert runs.take_started() == ["once", "once"]
     await user.set_manifests(with_ttl(job("once", "mended"), ttl))

@@ -10,7 +10,7 @@ from hooks.component.model.names import CLUSTER
 from tests.component.test_delete_hooks import DELETE_HOOKS_CHART  # ConfigMap `a`, hook Jobs `before` and `after`
 from tests.support.component.app import AppUser, deployment, job, manifest
 from tests.support.component.remote import KUBECONFIG_REF, add_cluster, kubeconfig
-from tests.support.component.runs import hook_job, running_operator_and_job_recorder, touch_component, with_ttl
+from tests.support.component.runs import hook_job, running_operator_and_job_recorder, start_new_revision, with_ttl
 from tests.support.component.scenarios_transitions import delete_component
 from tests.support.component.user import blueprint, component, config_map, secret
 from tests.support.rbac import binding, role, rule
@@ -147,7 +147,7 @@ async def test_an_interruption_repeats_no_hook(user, runs, stage, edit) -> None:
     await user.deploy_files(files)
     await user.until_status("Processing", stage)
     if edit == "annotate":
-        await touch_component(user)
+        await start_new_revision(user)
     else:
         await user.deploy_files(
             files, **({"suspend": True} if edit == "suspend" else {"dependencies": [{"name": "x"}]})

@@ -15,7 +15,7 @@ from tests.support.component.app import AppUser, deployment
 from tests.support.component.commands import Commands
 from tests.support.component.plans import plan
 from tests.support.component.rollbacks import config_map_text, deploy_versions, until_rolled_back, version_manifests
-from tests.support.component.upgrades import autoscaler, changed_database, database
+from tests.support.component.upgrades import autoscaler, changed_database, database_stateful_set
 from tests.support.component.user import User, blueprint, config_map, secret
 from tests.support.types import Object
 
@@ -173,7 +173,9 @@ async def test_scaling_by_hand_is_reverted_unless_an_autoscaler_decides(user) ->
 
 async def test_replicas_that_are_kept_for_their_volumes_are_not_called_reverted(user) -> None:
     kubectl = Commands(user)
-    await user.install(database(replicas=1, persistentVolumeClaimRetentionPolicy={"whenScaled": "Delete"}), **HISTORY)
+    await user.install(
+        database_stateful_set(replicas=1, persistentVolumeClaimRetentionPolicy={"whenScaled": "Delete"}), **HISTORY
+    )
     await as_manager(user, "kubectl").patch("StatefulSet", "db", {"spec": {"replicas": 5}})
     predicted, text = await will_be_reverted(kubectl), await kubectl("component reconcile app")
     assert ("keeps its 5 replicas" in unwrapped(text), "Reverted" in text) == (True, False)
@@ -182,10 +184,10 @@ async def test_replicas_that_are_kept_for_their_volumes_are_not_called_reverted(
 
 @pytest.mark.parametrize("cause", ["refused", "too small", "paused"])
 async def test_what_a_plan_proposes_but_does_not_write_is_no_edit(user, cause) -> None:
-    await user.install(database())
+    await user.install(database_stateful_set())
     if cause == "paused":
         pause = {"metadata": {"annotations": {"kustomize.toolkit.fluxcd.io/reconcile": "disabled"}}}
         await as_manager(user, "flux-controller").patch("StatefulSet", "db", pause)
-    proposed = changed_database(database("1Mi" if cause == "too small" else "1Gi"), {"tier": "data"})
+    proposed = changed_database(database_stateful_set("1Mi" if cause == "too small" else "1Gi"), {"tier": "data"})
     output = await plan(user, blueprint("app", proposed))
     assert (output.code, output.says("was edited")) == (int(cause != "paused"), False), output.text

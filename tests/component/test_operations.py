@@ -8,7 +8,7 @@ import pytest
 
 from tests.support.component.app import deployment
 from tests.support.component.rollbacks import config_map_text
-from tests.support.component.runs import hook_job, touch_component
+from tests.support.component.runs import hook_job, start_new_revision
 from tests.support.component.scenarios_rendering import until_rendered_text
 from tests.support.component.user import config_map, secret
 from tests.support.rendering import chart, config_map_template, in_folder
@@ -65,7 +65,7 @@ async def test_only_other_values_or_files_start_an_upgrade(user, runs, is_chart)
     assert started == hooks_of_upgrade
     files |= {"docs/readme.txt": "more"} | ({"app/README.md": "ignored"} if is_chart else {})
     assert await text_and_hooks_after(user.deploy_files(files, **spec)) == (text, [])
-    assert await text_and_hooks_after(touch_component(user)) == (text, [])
+    assert await text_and_hooks_after(start_new_revision(user)) == (text, [])
     assert await text_and_hooks_after(suspend_and_resume()) == (text, [])
     assert await text_and_hooks_after(user.apply(secret("values", values="# the same\n{a: 2}"))) == (text, [])
     assert await text_and_hooks_after(user.deploy_files(files, **spec, timeout="1h")) == (text, [])

@@ -11,7 +11,13 @@ from hooks.component.model.names import PARENT_ROLLBACK
 from tests.component.test_stateful_sets import db, spec_of  # both are about the StatefulSet `db`
 from tests.support.component.app import AppUser, confirm_as_advised
 from tests.support.component.commands import Commands
-from tests.support.component.rollbacks import ROLLBACK_TIMEOUT, WITH_HISTORY, claim, request_rollback, until_rolled_back
+from tests.support.component.rollbacks import (
+    ROLLBACK_TIMEOUT,
+    ROLLS_BACK_SOON,
+    claim,
+    request_rollback,
+    until_rolled_back,
+)
 from tests.support.component.upgrades import PVC, size_of
 from tests.support.component.user import blueprint, component, config_map
 
@@ -94,7 +100,7 @@ async def test_a_change_that_reaches_a_child_in_parts_prunes_nothing_that_the_ro
 
 async def test_data_that_only_a_rollback_has_brought_back_waits_for_confirmation_after_it(user) -> None:
     for revision, manifests in enumerate(([claim("files"), config_map("old")], []), 1):
-        await user.install(config_map("a"), *manifests, as_revision=revision, **WITH_HISTORY)
+        await user.install(config_map("a"), *manifests, as_revision=revision, **ROLLS_BACK_SOON)
     await request_rollback(user, value="1")
     await until_rolled_back(user, state="Pending")
     await request_rollback(user, value=None)

@@ -129,7 +129,7 @@ async def test_the_shared_scenario_for_a_changing_or_failing_source_succeeds(
 @pytest.mark.component_scenario(13)
 async def test_flux_is_installed_later_and_polled_until_it_is_watched() -> None:
     async with running_flux(installed=False) as flux:
-        await scenarios.flux_comes_later(flux)
+        await scenarios.flux_is_installed_after_the_component(flux)
         await flux.publish("cs13", config_map_archive("cs13", "two"), "v2")
         await until_applied(flux, "cs13", text="two", revision=2, within=31)  # it is polled every 30 seconds
 

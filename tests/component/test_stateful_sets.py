@@ -9,10 +9,10 @@ from hooks.component.model.names import RECONCILE_AT, ROLLBACK
 from tests.support.component.app import WIDGET_GROUP, AppUser, manifest
 from tests.support.component.commands import Commands
 from tests.support.component.plans import plan
-from tests.support.component.rollbacks import WITH_HISTORY, roll_back
+from tests.support.component.rollbacks import ROLLS_BACK_SOON, roll_back
 from tests.support.component.scenarios_protection import change_manifests, deploy, uid
 from tests.support.component.scenarios_transitions import delete_component, reapply, with_metadata
-from tests.support.component.upgrades import PVC, autoscaler, claim_spec, database, scale, size_of
+from tests.support.component.upgrades import PVC, autoscaler, claim_spec, database_stateful_set, scale, size_of
 from tests.support.component.user import component, crd_manifest
 from tests.support.faults import KUBE_FOR_HOOKS, inject, matching, respond_with_status
 from tests.support.rbac import binding, role, rule
@@ -24,7 +24,7 @@ DELETE_WHEN_SCALED = {"persistentVolumeClaimRetentionPolicy": {"whenScaled": "De
 
 def db(replicas: int, size: str = "1Gi", start: int = 0, **spec: object) -> str:
     """Returns the StatefulSet `db`, which deletes PVCs when it is scaled down. `start` is its first ordinal."""
-    return database(
+    return database_stateful_set(
         size, replicas=replicas, **DELETE_WHEN_SCALED, **({"ordinals": {"start": start}} if start else {}), **spec
     )
 
@@ -78,14 +78,32 @@ REPLACEMENTS = {
     "lowered, but scaled up unseen": (db(3), db(2), range(4), range(4), range(4)),
     "a PVC of an earlier scale-down": (db(2), db(2), (0, 1, 7), range(2), range(2)),
     "a gap and a copy": (db(1), db(1), (0, 3, 2024), (), range(4)),  # data-db-2024 is a manual copy, not a replica
-    "replicas removed from the manifest": (db(3), database(**DELETE_WHEN_SCALED), range(3), range(3), range(3)),
-    "replaced by an older operator": (database(replicas=1), database(replicas=1), (), (), range(3)),
+    "replicas removed from the manifest": (
+        db(3),
+        database_stateful_set(**DELETE_WHEN_SCALED),
+        range(3),
+        range(3),
+        range(3),
+    ),
+    "replaced by an older operator": (
+        database_stateful_set(replicas=1),
+        database_stateful_set(replicas=1),
+        (),
+        (),
+        range(3),
+    ),
     "another first ordinal": (db(2, start=5), db(2, start=5), range(5, 8), (), range(5, 8)),
     "moved unseen": (db(2), db(2), (4, 5), (4, 5), range(4, 6)),
     "the first replica is lost": (db(2), db(2), (1, 2), (1, 2), range(3)),
     "moved in the manifest": (db(2), db(2, start=1), range(2), range(2), range(1, 3)),
-    "retained, without replicas": (database(), database(), range(5), range(3), range(3)),
-    "retained, with replicas": (database(replicas=1), database(replicas=1), range(3), range(3), range(1)),
+    "retained, without replicas": (database_stateful_set(), database_stateful_set(), range(5), range(3), range(3)),
+    "retained, with replicas": (
+        database_stateful_set(replicas=1),
+        database_stateful_set(replicas=1),
+        range(3),
+        range(3),
+        range(1),
+    ),
 }
 
 
@@ -140,7 +158,7 @@ async def test_nothing_is_created_while_a_listing_fails(cluster, user) -> None:
 
 
 async def test_kept_replicas_are_no_drift(user) -> None:
-    await deploy(user, "app", database(**DELETE_WHEN_SCALED), annotations={"drift": "correct"})
+    await deploy(user, "app", database_stateful_set(**DELETE_WHEN_SCALED), annotations={"drift": "correct"})
     await scale(user, "statefulsets", "db", replicas=3)
     before = (await user.inventory_entry("db"))["lastAppliedAt"]
     await user.clock.sleep(700)  # longer than the default requeue interval
@@ -148,7 +166,7 @@ async def test_kept_replicas_are_no_drift(user) -> None:
 
 
 async def test_an_autoscaler_outside_the_manifests_keeps_the_recorded_replicas_of_a_replacement(user) -> None:
-    await deploy(user, "app", database(replicas=1))
+    await deploy(user, "app", database_stateful_set(replicas=1))
     await user.apply(autoscaler("db", "StatefulSet"))
     await scale(user, "statefulsets", "db", replicas=3)
     await reapply(user, "app")
@@ -183,12 +201,12 @@ async def test_no_update_policy_resets_replicas_that_the_manifest_lacks(user, po
         f"{PATH}?fieldManager=kubectl-edit", json={"spec": {"replicas": 3}}, headers=MERGE_PATCH_HEADERS
     )
     await create_claims_and_pods(user, claims=(0, 1, 2, 7))
-    await change_manifests(user, "app", database(minReadySeconds=1, **DELETE_WHEN_SCALED))
+    await change_manifests(user, "app", database_stateful_set(minReadySeconds=1, **DELETE_WHEN_SCALED))
     assert await ordinals(user) == range(3)
 
 
 async def test_the_end_of_an_autoscaler_or_of_a_rollback_is_no_scale_down(user) -> None:
-    await deploy(user, "app", db(replicas=2), **WITH_HISTORY)
+    await deploy(user, "app", db(replicas=2), **ROLLS_BACK_SOON)
     await change_manifests(user, "app", db(replicas=3), autoscaler("db", "StatefulSet"))
     await scale(user, "statefulsets", "db", replicas=5)
     await change_manifests(user, "app", db(replicas=3, minReadySeconds=1), autoscaler("db", "StatefulSet"))
@@ -203,7 +221,7 @@ async def test_the_end_of_an_autoscaler_or_of_a_rollback_is_no_scale_down(user) 
 
 
 async def test_a_rollback_keeps_the_first_ordinal(user) -> None:
-    await deploy(user, "app", db(replicas=2, start=2), **WITH_HISTORY)
+    await deploy(user, "app", db(replicas=2, start=2), **ROLLS_BACK_SOON)
     await change_manifests(user, "app", db(replicas=2))
     assert "it keeps its first ordinal 0" in await Commands(user)("component rollback app --dry-run")
     assert "keeps 0 in spec.ordinals.start" in await roll_back(user)
@@ -214,7 +232,7 @@ async def test_a_rollback_keeps_the_first_ordinal(user) -> None:
 
 @pytest.mark.quick
 async def test_a_rollback_in_the_middle_of_a_growth_keeps_replicas_and_size(user) -> None:
-    await deploy(user, "app", db(replicas=2), **WITH_HISTORY)
+    await deploy(user, "app", db(replicas=2), **ROLLS_BACK_SOON)
     await change_manifests(user, "app", db(replicas=4))
     await create_claims_and_pods(user, claims=range(4))
     await user.patch("StatefulSet", "db", {"metadata": {"finalizers": ["example.org/hold"]}})
@@ -252,7 +270,7 @@ async def test_what_a_rollback_has_kept_does_not_fail_at_the_next_reapply(user) 
         crd["spec"]["versions"] = [first | {"name": name, "storage": name == versions[-1]} for name in versions]
         return [db(replicas=1, size=size), manifest(PVC, "logs", spec=claim_spec(size)), yaml.safe_dump(crd)]
 
-    await deploy(user, "app", *manifests("1Gi", "v1"), **WITH_HISTORY)
+    await deploy(user, "app", *manifests("1Gi", "v1"), **ROLLS_BACK_SOON)
     await change_manifests(user, "app", *manifests("2048Mi", "v1", "v2"))
     await roll_back(user)
     await change_manifests(

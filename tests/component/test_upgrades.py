@@ -10,15 +10,15 @@ from hooks.component.controllers.customize import CONFIG_POLL
 from hooks.component.model.names import CONFIG_DIGESTS, RESTART_POLICY
 from tests.support.component.app import WIDGET_GROUP, AppUser, job, manifest, widget
 from tests.support.component.plans import plan
-from tests.support.component.rollbacks import WITH_HISTORY, roll_back
-from tests.support.component.runs import hook_job, touch_component
+from tests.support.component.rollbacks import ROLLS_BACK_SOON, roll_back
+from tests.support.component.runs import hook_job, start_new_revision
 from tests.support.component.scenarios_protection import change_manifests, deploy, uid
 from tests.support.component.scenarios_transitions import create_owned_claim, reapply
 from tests.support.component.upgrades import (
     PVC,
     autoscaler,
     claim_spec,
-    database,
+    database_stateful_set,
     pod_mounting,
     pod_using,
     scale,
@@ -56,14 +56,14 @@ async def forget_rules_version(user: AppUser) -> None:
 async def test_random_triggers_change_with_each_upgrade_and_passwords_do_not(user, runs) -> None:
     templates, passwords = [], []
     for number in (1, 2, 3):
-        await user.install_files(CHART_WITH_RANDOM_VALUES, as_revision=number, values={"n": number}, **WITH_HISTORY)
+        await user.install_files(CHART_WITH_RANDOM_VALUES, as_revision=number, values={"n": number}, **ROLLS_BACK_SOON)
         templates.append(str(await pod_template(user)))
         passwords.append(str((await user.live("Secret", "key"))["data"]))
     # Distinct Pod templates, passwords and Job names.
     assert (len(set(templates)), len(set(passwords)), len(set(runs.take_started()))) == (3, 1, 3)
 
     await user.restart_hooks()
-    await touch_component(user)
+    await start_new_revision(user)
     await user.until_ready(revision=4)
     assert (str(await pod_template(user)), runs.take_started()) == (templates[-1], [])
     await roll_back(user, revision=2)
@@ -117,7 +117,7 @@ async def test_config_of_a_rollback_and_an_optional_secret_restart_the_workload(
         workload(name, pod_using(config_map="conf", secret="late", optional=True)) for name in ("web", "exempt")
     )
     exempt = exempt.replace("annotations: {}\n  name:", f"annotations: {{{RESTART_POLICY}: never}}\n  name:")
-    await deploy(user, "app", config_map("conf"), web, exempt, **RESTART_ON_CONFIG_CHANGE, **WITH_HISTORY)
+    await deploy(user, "app", config_map("conf"), web, exempt, **RESTART_ON_CONFIG_CHANGE, **ROLLS_BACK_SOON)
     pod_templates = [await pod_template(user)]
     await change_manifests(user, "app", config_map("conf", text="new"), web, exempt)
     pod_templates.append(await pod_template(user))
@@ -149,7 +149,7 @@ async def test_an_autoscaler_owns_the_replicas_from_its_first_upgrade_to_its_las
 
 
 async def test_an_autoscaler_outside_the_manifests_counts_as_long_as_it_exists(user) -> None:
-    await deploy(user, "app", workload("web", spec={"replicas": 2}), **WITH_HISTORY)
+    await deploy(user, "app", workload("web", spec={"replicas": 2}), **ROLLS_BACK_SOON)
     await user.apply(autoscaler("web"))
     await scale(user, "deployments", "web", replicas=6)
     await change_manifests(user, "app", workload("web", pod_using(image="2"), spec={"replicas": 2}))
@@ -162,7 +162,7 @@ async def test_an_autoscaler_outside_the_manifests_counts_as_long_as_it_exists(u
 
 async def deploy_scaled_database(user: AppUser, **spec: object) -> None:
     """Deploys a StatefulSet that deletes its PVCs, and that somebody has scaled and restarted."""
-    await deploy(user, "app", database(**DELETES_CLAIMS), config_map("conf"), **spec)
+    await deploy(user, "app", database_stateful_set(**DELETES_CLAIMS), config_map("conf"), **spec)
     await scale(user, "statefulsets", "db", replicas=2)
     path = "/apis/apps/v1/namespaces/default/statefulsets/db?fieldManager=reloader"
     restart = {"spec": {"template": {"metadata": {"annotations": {"restartedAt": "noon"}}}}}
@@ -178,15 +178,17 @@ async def claim_sizes(user: AppUser) -> list[str]:
 
 @pytest.mark.quick
 async def test_volumes_grow_and_a_rollback_keeps_their_size(user) -> None:
-    await deploy_scaled_database(user, **WITH_HISTORY)
+    await deploy_scaled_database(user, **ROLLS_BACK_SOON)
     before = await spec_of(user, "db", "StatefulSet")
-    output = await plan(user, blueprint("app", database("2Gi", **DELETES_CLAIMS), config_map("conf")))
+    output = await plan(user, blueprint("app", database_stateful_set("2Gi", **DELETES_CLAIMS), config_map("conf")))
     assert (output.code, output.verbs) == (0, {"db": "re-create"})
     assert output.says("keeps its Pods and PersistentVolumeClaims")
     assert await claim_sizes(user) == ["1Gi"] * 4
 
-    await change_manifests(user, "app", database("2Gi", **DELETES_CLAIMS), config_map("conf"))
-    await change_manifests(user, "app", database("2Gi", minReadySeconds=5, **DELETES_CLAIMS), config_map("other"))
+    await change_manifests(user, "app", database_stateful_set("2Gi", **DELETES_CLAIMS), config_map("conf"))
+    await change_manifests(
+        user, "app", database_stateful_set("2Gi", minReadySeconds=5, **DELETES_CLAIMS), config_map("other")
+    )
     await roll_back(user)
     after = await spec_of(user, "db", "StatefulSet")
     assert await claim_sizes(user) == ["2Gi", "2Gi", "2Gi", "1Gi"]
@@ -203,7 +205,7 @@ async def test_a_replacement_keeps_the_replicas_after_a_kill_at_any_request(clus
             kills.append(asyncio.ensure_future(user.restart_hooks()))
 
     cluster.api._store.observers.append(kill)
-    await change_manifests(user, "app", database("2Gi", **DELETES_CLAIMS))
+    await change_manifests(user, "app", database_stateful_set("2Gi", **DELETES_CLAIMS))
     await asyncio.gather(*kills)
     await reapply(user, "app")
     after = await spec_of(user, "db", "StatefulSet")
@@ -215,14 +217,21 @@ async def test_a_replacement_keeps_the_replicas_after_a_kill_at_any_request(clus
 @pytest.mark.parametrize(
     ("manifest", "text"),
     [
-        pytest.param(database("500Mi"), "cannot shrink: set it to at least 1Gi", marks=pytest.mark.quick, id="smaller"),
-        pytest.param(database("2Gi", serviceName="other"), "a field cannot be changed", id="other field"),
-        pytest.param(database("2Gi", minReadySeconds=5), "would reset a field in spec.ignoreFields", id="ignored"),
+        pytest.param(
+            database_stateful_set("500Mi"),
+            "cannot shrink: set it to at least 1Gi",
+            marks=pytest.mark.quick,
+            id="smaller",
+        ),
+        pytest.param(database_stateful_set("2Gi", serviceName="other"), "a field cannot be changed", id="other field"),
+        pytest.param(
+            database_stateful_set("2Gi", minReadySeconds=5), "would reset a field in spec.ignoreFields", id="ignored"
+        ),
     ],
 )
 async def test_volumes_that_cannot_grow_are_left_alone(user, manifest, text) -> None:
     ignored = [{"paths": ["/spec/minReadySeconds"]}]
-    await deploy(user, "app", database(minReadySeconds=1), config_map("conf"), ignoreFields=ignored)
+    await deploy(user, "app", database_stateful_set(minReadySeconds=1), config_map("conf"), ignoreFields=ignored)
     before = await user.live("StatefulSet", "db")
     await create_owned_claim(user, "data-db-0", before)
     manifest = manifest if "minReady" in manifest else manifest + "  minReadySeconds: 1\n"  # the installed value
@@ -263,7 +272,7 @@ async def test_the_predecessor_serves_while_the_new_pods_can_start_beside_it(use
 @pytest.mark.parametrize("case", ["data", "kept", "delete order", "finalizer", "older operator"])
 async def test_nothing_is_pruned_early_that_may_still_be_needed(user, case) -> None:
     old = {
-        "data": [database(**DELETES_CLAIMS)],
+        "data": [database_stateful_set(**DELETES_CLAIMS)],
         "kept": [workload("db", delete_policy="orphan")],
         "delete order": [workload("db", delete_order=1), config_map("first")],
         "finalizer": [workload("db"), widget("served")],

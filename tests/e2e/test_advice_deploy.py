@@ -18,7 +18,7 @@ import pytest
 from hooks.cli.deploy import remedies, remote
 from hooks.common.advice import Message, Remedy, Tool
 from tests.advice.harness import Case, follow, parameters
-from tests.advice.scripted import ScriptedProblem, read_printed
+from tests.advice.scripted import ScriptedProblem, parse_advice
 from tests.e2e.programs import binary
 from tests.e2e.test_deploy_published import (
     PASSWORD,
@@ -61,7 +61,7 @@ async def failed_download(remedy: Remedy, _tool: Tool) -> AsyncIterator[Scripted
             printed = [await shell.run_cli(f"deploy web {source} -o yaml", code=2)]
 
             async def message() -> Message:
-                return read_printed(printed[0], [remedy])
+                return parse_advice(printed[0], [remedy])
 
             async def run(line: str) -> None:
                 await type_into_helm(line, user=f"{USER}\n" if is_registry else "")

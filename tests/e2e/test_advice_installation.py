@@ -23,7 +23,7 @@ from hooks.cli.shared import remedies as shared
 from hooks.cli.shared.setup import remedies
 from hooks.common.advice import Advice, Message, Remedy, Tool
 from tests.advice.harness import Case, follow
-from tests.advice.scripted import ScriptedProblem, read_printed
+from tests.advice.scripted import ScriptedProblem, parse_advice
 from tests.e2e.install_environment import InstallEnvironment, install_environment
 from tests.support.component.user import blueprint, component, config_map
 
@@ -102,7 +102,7 @@ async def refusal_problem(
     offered = (remedies.REMOVE_FINALIZERS, remedies.KEEP_OPERATOR, remedy)
 
     async def message() -> Message:
-        return read_printed("".join(printed), offered)
+        return parse_advice("".join(printed), offered)
 
     async def run(line: str) -> None:
         await env.sh(f"{manual_step}\n{line}")
@@ -127,7 +127,7 @@ async def auth_provider_problem(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
     async def message() -> Message:
         printed = await env.sh(f"aruba-hooks doctor --kubeconfig {kubeconfig[0]} || true")
         assert "auth-provider" in printed or "the Kubernetes API responds" in printed
-        return read_printed(printed, [shared.START_PROXY])
+        return parse_advice(printed, [shared.START_PROXY])
 
     async def run(line: str) -> None:
         options = {"cwd": env.folder, "env": env.environ, "stdout": asyncio.subprocess.PIPE}

@@ -40,7 +40,7 @@ async def test_components_follow_flux_and_http_sources(
         simulated = FakeSourceController(user, artifacts, definitions)
         chosen = real_flux(user, artifacts, definitions, cluster, tmp_path) if BINARY else nullcontext(simulated)
         async with chosen as flux:
-            await scenarios.flux_comes_later(flux)
+            await scenarios.flux_is_installed_after_the_component(flux)
             async with asyncio.TaskGroup() as group:
                 for group_of_scenarios, controller in (
                     (scenarios.WITH_FLUX, flux),

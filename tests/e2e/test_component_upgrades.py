@@ -28,7 +28,7 @@ from tests.support.component.upgrades import (
     autoscaler,
     changed_database,
     claim_spec,
-    database,
+    database_stateful_set,
     pod_using,
     scale,
     set_phase,
@@ -161,7 +161,7 @@ async def new_autoscaler(release: Release) -> object:
 
 async def _deploy_database(release: Release, class_name: str) -> Callable[[str], Awaitable[str]]:
     def deploy(size: str) -> Awaitable[str]:
-        return release.deploy(database(size, class_name, **DELETES_CLAIMS), config_map("conf", text=size))
+        return release.deploy(database_stateful_set(size, class_name, **DELETES_CLAIMS), config_map("conf", text=size))
 
     assert not await deploy("2Gi")
     await scale(release.user, "statefulsets", "db", replicas=2, namespace=release.namespace)
@@ -238,8 +238,10 @@ async def _claims_of_successor(release: Release, old_uid: str) -> set[str]:
 async def advised_replacement(release: Release) -> None:
     """The user deletes the StatefulSet as advised. The Component is suspended while the third replica is added."""
     user, namespace = release.user, release.namespace
-    assert not await release.deploy(database(replicas=1, **DELETES_CLAIMS))
-    assert "--cascade=orphan" in await release.deploy(database(replicas=1, serviceName="other", **DELETES_CLAIMS))
+    assert not await release.deploy(database_stateful_set(replicas=1, **DELETES_CLAIMS))
+    assert "--cascade=orphan" in await release.deploy(
+        database_stateful_set(replicas=1, serviceName="other", **DELETES_CLAIMS)
+    )
     await release.set_suspended(True)
     await scale(user, "statefulsets", "db", replicas=3, namespace=namespace)
     before, old = await _bind_claims(release, count=3), await release.get("StatefulSet", "db")
@@ -252,7 +254,7 @@ async def advised_replacement(release: Release) -> None:
 
 async def advised_replacement_with_pods(release: Release) -> None:
     """The volumes grow, and the selector no longer matches the Pods."""
-    small, large = (database(size, "expands", replicas=2, **DELETES_CLAIMS) for size in ("1Gi", "2Gi"))
+    small, large = (database_stateful_set(size, "expands", replicas=2, **DELETES_CLAIMS) for size in ("1Gi", "2Gi"))
     assert not await release.deploy(small)
     before, old = await _bind_claims(release, count=2), await release.get("StatefulSet", "db")
     message = await release.deploy(changed_database(large, {"tier": "data"}))
@@ -267,11 +269,11 @@ async def rollback_during_a_growth(release: Release) -> None:
     user, namespace = release.user, release.namespace
     release.component_spec = {"rollback": {"history": 5, "automatic": False}}
     for replicas in (2, 4):
-        assert not await release.deploy(database("1Gi", "expands", replicas=replicas, **DELETES_CLAIMS))
+        assert not await release.deploy(database_stateful_set("1Gi", "expands", replicas=replicas, **DELETES_CLAIMS))
     before, old = await _bind_claims(release, count=4), await release.get("StatefulSet", "db")
     first = (await release.get("Component", "app"))["status"]["history"][0]["revision"]
     await user.patch("StatefulSet", "db", {"metadata": {"finalizers": ["example.org/hold"]}}, namespace)
-    await release.set_manifests(database("2Gi", "expands", replicas=4, **DELETES_CLAIMS))
+    await release.set_manifests(database_stateful_set("2Gi", "expands", replicas=4, **DELETES_CLAIMS))
 
     async def is_orphaned() -> bool:
         meta = (await release.get("StatefulSet", "db"))["metadata"]

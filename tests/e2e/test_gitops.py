@@ -18,9 +18,9 @@ from tests.behaviour.status.test_while_waiting import kstatus
 from tests.e2e.controlplane.cluster import ControlPlane
 from tests.e2e.controlplane.processes import run_program
 from tests.e2e.system import RealSystem, display_name, real_system
-from tests.support.apply_and_delete import all_settled, until_all_deleted
+from tests.support.apply_and_delete import all_active_and_ready, until_all_deleted
 from tests.support.argo import health
-from tests.support.checks import assert_no_rejected_writes, is_settled
+from tests.support.checks import assert_no_rejected_writes, is_active_and_ready
 from tests.support.stacks import stack_of
 from tests.support.types import Object
 from tests.support.waiting import REAL_TIMEOUT
@@ -91,9 +91,9 @@ async def test_a_stack_is_applied_again_and_pruned_with_correct_health(
             await user.apply()
             await system.until(lambda: _is_waiting_for_vpc(system))
             await user.apply_again()
-            assert not await all_settled(system)
+            assert not await all_active_and_ready(system)
             await system.set_quirks(neverSettle=None)
-            await system.until(lambda: all_settled(system))
+            await system.until(lambda: all_active_and_ready(system))
             await user.apply_again()
             await user.assert_no_diff()
             code, printed = await user.kubectl(*DELETE, f"--cascade={PRUNING[mode]}")
@@ -113,7 +113,7 @@ async def test_omitted_fields_are_no_difference(mode: str, cluster: ControlPlane
     async with real_system(cluster, tmp_path) as system:
         user = KubectlUser(system, tmp_path, tree, mode)
         await user.apply()
-        await system.until(lambda: all_settled(system))
+        await system.until(lambda: all_active_and_ready(system))
         await user.apply_again()
         await user.assert_no_diff()
         code, printed = await user.kubectl(*DELETE)
@@ -149,7 +149,7 @@ def _check_health_of_each_write(events: list[Event]) -> None:
 
     Argo CD must agree after every write.
     """
-    results = [(kstatus(event.item), is_settled(event.item)) for event in events]
+    results = [(kstatus(event.item), is_active_and_ready(event.item)) for event in events]
     assert results[0] == ("InProgress", False), events[0]
     first_deleting = next(n for n, event in enumerate(events) if event.item["metadata"].get("deletionTimestamp"))
     assert events[-1].verb == "DELETED"

@@ -21,7 +21,7 @@ from tests.e2e.controlplane.cluster import ControlPlane, apply, merge_patch
 from tests.e2e.system import install, real_system
 from tests.manifests.chart.rendering import MINIMAL_VALUES, only, render
 from tests.support import kinds
-from tests.support.apply_and_delete import all_settled, delete_all
+from tests.support.apply_and_delete import all_active_and_ready, delete_all
 from tests.support.conditional_patch import check_conditional_patch
 from tests.support.impossible_values import CASES, changed_sample
 from tests.support.manifests import cloud_object, name_of
@@ -156,7 +156,7 @@ async def test_the_samples_become_active_once_the_chart_allows_the_secret(
         rbac_url = "/apis/rbac.authorization.k8s.io/v1/namespaces/default"
         for item in chart:
             await apply(system.kube, f"{rbac_url}/{item['kind'].lower()}s", item)
-        await system.until(lambda: all_settled(system))
+        await system.until(lambda: all_active_and_ready(system))
         await delete_all(system, seeded_random(1))  # in a random order
         for item in chart:
             await system.kube.delete(f"{rbac_url}/{item['kind'].lower()}s/{name_of(item)}")

@@ -20,8 +20,8 @@ from tests.e2e.controlplane.cluster import ControlPlane, apply
 from tests.e2e.metacontroller import COLLECTION_PATHS
 from tests.e2e.system import RealSystem, display_name, install, real_system
 from tests.support import kinds
-from tests.support.apply_and_delete import all_settled, delete_all
-from tests.support.checks import condition, is_current, is_settled
+from tests.support.apply_and_delete import all_active_and_ready, delete_all
+from tests.support.checks import condition, is_active_and_ready, is_current
 from tests.support.manifests import cloud_object, name_of, ref
 from tests.support.stacks import stack_of
 from tests.support.system import API, PLURALS
@@ -114,7 +114,7 @@ async def test_objects_stored_before_the_installation_work_or_report_why_not(
         await system.assert_idle()
         assert await _have_expected_statuses(system)
         await delete_all(system, seeded_random(113))  # any seed; it chooses the order
-        created = {f"{row['kind']} {row['name']}" for row in await system.resources(everything=True)}
+        created = {f"{row['kind']} {row['name']}" for row in await system.resources(include_deleted=True)}
         assert created == {f"{item['kind']} {name_of(item)}" for item in good}
         # Without the call that attaches the data volume.
         posts = [call for call in await system.calls(method="POST") if not call["path"].endswith("Volumes")]
@@ -128,12 +128,12 @@ async def test_active_objects_survive_stricter_schemas(cluster: ControlPlane, tm
     async with real_system(cluster, tmp_path) as system:
         await loosen(system.kube)
         await system.apply(*_with_unknown_fields(stack_of("full")))
-        await system.until(lambda: all_settled(system))
+        await system.until(lambda: all_active_and_ready(system))
         before, writes = {display_name(item): item for item in await system.objects()}, len(await system.writes())
         assert all(item["spec"].get("colour") == "blue" for item in before.values())
         await tighten(system.kube)
         await _label_all(system)
-        await system.until(lambda: all_settled(system))
+        await system.until(lambda: all_active_and_ready(system))
         await system.assert_idle()
         assert len(await system.writes()) == writes
         for item in await system.objects():
@@ -141,9 +141,9 @@ async def test_active_objects_survive_stricter_schemas(cluster: ControlPlane, tm
             assert item["spec"] == {key: value for key, value in earlier["spec"].items() if key not in UNKNOWN_FIELDS}
             assert item["status"]["resourceID"] == earlier["status"]["resourceID"]
             assert item["metadata"]["annotations"].items() >= earlier["metadata"]["annotations"].items()
-            assert is_settled(item)
+            assert is_active_and_ready(item)
         await system.patch("VPC", "shop", {"spec": {"tags": ["after-upgrade"]}})
-        await system.until(lambda: all_settled(system))
+        await system.until(lambda: all_active_and_ready(system))
         (write,) = (await system.writes())[writes:]
         assert (write["method"], write["requestBody"]["metadata"]["tags"][0]) == ("PUT", "after-upgrade")
         await delete_all(system, seeded_random(114))
@@ -154,7 +154,7 @@ async def test_objects_with_unreadable_specs_keep_their_resources(cluster: Contr
     """Objects whose spec has become unreadable keep their resources, say so, and can be deleted with them."""
     async with real_system(cluster, tmp_path) as system:
         await system.apply(*stack_of("full"))
-        await system.until(lambda: all_settled(system))
+        await system.until(lambda: all_active_and_ready(system))
         await loosen(system.kube)
         writes = len(await system.writes())
         ids = {display_name(item): item["status"]["resourceID"] for item in await system.objects()}
@@ -216,7 +216,7 @@ async def _have_expected_statuses(system: RealSystem) -> bool:
     expected["VPC without-spec"] = f"{UNREADABLE}projectReference"
     for item in await system.objects():
         text = expected.get(display_name(item))
-        if not (is_settled(item) if text is None else _reports(item, text)):
+        if not (is_active_and_ready(item) if text is None else _reports(item, text)):
             return False
     return True
 

@@ -12,7 +12,7 @@ from tests.kinds.data import kind_data
 from tests.kinds.test_drift import nulls_in
 from tests.support import kinds
 from tests.support.adoption import create_orphaned_resources, kind_and_name, set_tunnel_key, with_resource_id
-from tests.support.checks import is_settled
+from tests.support.checks import is_active_and_ready
 from tests.support.console import last_call_number
 from tests.support.edits import (
     cloud_value,
@@ -80,7 +80,7 @@ async def adopt_without_field(system: System, kind: str, field: str) -> str:
     await system.apply(*(with_resource_id(item, ids[kind_and_name(item)]) for item in items))
     await system.until(system.all_active)
     await asyncio.sleep(30)  # time for a wrong write
-    assert is_settled(await live_subject(system, kind)), (await live_subject(system, kind))["status"]
+    assert is_active_and_ready(await live_subject(system, kind)), (await live_subject(system, kind))["status"]
     assert (await system.writes(since), stored_resource(system, resource_id)) == ([], before)
     return resource_id
 
@@ -149,7 +149,7 @@ async def test_removing_a_field_from_the_manifest_changes_nothing_in_the_cloud(k
         await system.admin("POST", f"resources/{resource_id}", console)
         await asyncio.sleep(30)  # time for a wrong write
         assert await system.writes(since) == []
-        assert is_settled(await live_subject(system, kind))
+        assert is_active_and_ready(await live_subject(system, kind))
         empty: Any = [] if field == "tags" else ""
         await edit(system, kind, field, empty)
         await system.until(lambda: is_up_to_date(system, kind), within=20)

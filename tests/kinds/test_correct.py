@@ -50,7 +50,7 @@ def values_of(kind: str, field: str) -> list[Any]:
 @pytest.mark.quick
 def test_the_test_data_has_a_value_for_every_immutable_field() -> None:
     assert [(kind, field) for kind, field in IMMUTABLE_FIELDS if not values_of(kind, field)] == []
-    assert {kind for kind, _ in IMMUTABLE_FIELDS} == set(kinds.CHILDREN)
+    assert {kind for kind, _ in IMMUTABLE_FIELDS} == set(kinds.IN_A_PROJECT)
 
 
 class SubjectEditor:
@@ -93,7 +93,7 @@ class SubjectEditor:
         return [call["status"] for call in await kinds.create_requests(self.system, self.kind)]
 
 
-@pytest.mark.parametrize("kind", kinds.CHILDREN)
+@pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)
 @pytest.mark.sample(3)
 async def test_a_rejected_value_can_be_corrected(kind: str, subtests: pytest.Subtests) -> None:
     for field in immutable_fields(kind):

@@ -9,7 +9,7 @@ import pytest
 from tests.kinds.data import kind_data
 from tests.kinds.samples import sample_with_dependencies
 from tests.support import kinds
-from tests.support.apply_and_delete import all_settled, apply_all, delete_all, seeded_rng
+from tests.support.apply_and_delete import all_active_and_ready, apply_all, delete_all, seeded_rng
 from tests.support.checks import assert_no_duplicates, assert_no_rejected_writes, condition, owner_tags
 from tests.support.console import last_call_number
 from tests.support.declared_flags import declared_flags
@@ -21,7 +21,7 @@ from tests.support.types import Object
 async def create_until_active(system: System, items: list[Object]) -> Object:
     """Creates the objects and waits until all are Active. Returns the last one."""
     await system.apply(*items)
-    await system.until(lambda: all_settled(system))
+    await system.until(lambda: all_active_and_ready(system))
     live = await system.get(items[-1]["kind"], name_of(items[-1]))
     assert live is not None
     return live
@@ -50,7 +50,7 @@ async def test_an_object_is_created_and_deleted(kind: str, full: bool) -> None:
 
 
 @pytest.mark.quick
-@pytest.mark.parametrize("kind", kinds.CHILDREN)
+@pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)
 async def test_an_object_waits_for_its_references(kind: str) -> None:
     """The object is Pending, names what is missing, and sends nothing. It continues soon after the references exist."""
     items = [*kinds.prerequisites(kind), kinds.subject(kind)]
@@ -63,7 +63,7 @@ async def test_an_object_waits_for_its_references(kind: str) -> None:
         assert [need for need in named if need not in status["message"]] == []
         assert await system.calls() == []
         await system.apply(*items[:-1])
-        await system.until(lambda: all_settled(system), within=30)
+        await system.until(lambda: all_active_and_ready(system), within=30)
         assert len(await kinds.create_requests(system, kind)) == 1
         await assert_no_rejected_writes(system)
 
@@ -99,7 +99,7 @@ async def test_a_crash_after_the_post_creates_no_second_resource(kind: str) -> N
         system.operator.limiter.cancel_all()  # ends the running passes, as the death of the process does
         await asyncio.sleep(3)
         replica = system.start_hooks()
-        await system.until(lambda: all_settled(system), within=120)
+        await system.until(lambda: all_active_and_ready(system), within=120)
         assert len(await kinds.create_requests(system, kind)) == 1
         assert len(await system.resources()) == expected_resources(items)
         await assert_no_duplicates(system)

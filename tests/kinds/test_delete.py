@@ -8,8 +8,8 @@ import pytest
 
 from tests.kinds.data import kind_data
 from tests.support import kinds
-from tests.support.apply_and_delete import all_settled, until_all_deleted
-from tests.support.checks import assert_no_duplicates, assert_no_rejected_writes, condition, is_settled
+from tests.support.apply_and_delete import all_active_and_ready, until_all_deleted
+from tests.support.checks import assert_no_duplicates, assert_no_rejected_writes, condition, is_active_and_ready
 from tests.support.manifests import name_of
 from tests.support.system import System, running_system
 
@@ -30,16 +30,16 @@ async def create_with_policy(system: System, kind: str, policy: str = "") -> Non
     if policy:
         items[-1]["metadata"]["annotations"] = {POLICY: policy}
     await system.apply(*items)
-    await system.until(lambda: all_settled(system))
+    await system.until(lambda: all_active_and_ready(system))
 
 
 async def has_new_resource(system: System, kind: str, old_id: str) -> bool:
     live = await system.get(kind, kinds.name(kind))
-    return live is not None and is_settled(live) and live["status"]["resourceID"] != old_id
+    return live is not None and is_active_and_ready(live) and live["status"]["resourceID"] != old_id
 
 
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
-@pytest.mark.not_for_overwriting_kinds
+@pytest.mark.not_for_restores
 @pytest.mark.sample(6)
 async def test_a_lost_resource_is_recreated(kind: str) -> None:
     """This is the default if no data is lost with the resource. For other kinds the annotation asks for it."""
@@ -53,7 +53,7 @@ async def test_a_lost_resource_is_recreated(kind: str) -> None:
 
 @pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
-@pytest.mark.not_for_overwriting_kinds
+@pytest.mark.not_for_restores
 @pytest.mark.sample(6)
 async def test_a_lost_resource_is_reported(kind: str) -> None:
     """The message has the lost ID and nothing is created. With the annotation, the operator creates a new resource."""
@@ -89,7 +89,7 @@ async def test_deletions_wait_for_the_server_that_needs_the_resources() -> None:
     async with running_system() as system:
         items = [*kinds.prerequisites("CloudServer"), kinds.subject("CloudServer")]
         await system.apply(*items)
-        await system.until(lambda: all_settled(system))
+        await system.until(lambda: all_active_and_ready(system))
         writes, resources = len(await system.writes()), len(await system.resources())
         for kind in USED_BY_SERVER:
             await system.delete(kind, "shop")

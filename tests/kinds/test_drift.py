@@ -10,7 +10,7 @@ import pytest
 from tests.kinds.data import kind_data
 from tests.kinds.samples import sample_with_dependencies
 from tests.support import kinds
-from tests.support.checks import OWNER_TAG, condition, is_settled
+from tests.support.checks import OWNER_TAG, condition, is_active_and_ready
 from tests.support.console import last_call_number
 from tests.support.manual_calls import HookCaller, manual_calls
 from tests.support.system import running_system
@@ -59,7 +59,7 @@ async def test_another_spelling_is_no_drift(kind: str) -> None:
         status = await sync_repeatedly(caller, SYNCS)
         assert len(await system.calls(since)) >= SYNCS / 2  # the passes have really read the cloud
         assert await system.writes(since) == []
-        assert is_settled({"status": status})
+        assert is_active_and_ready({"status": status})
         assert (await caller.parent())["spec"] == spec
 
         change, reaction = kind_data(kind).drift
@@ -112,7 +112,7 @@ async def check_hidden_field(kind: str, change: Object) -> None:
         await system.admin("POST", f"resources/{resource_id}", change)
         await asyncio.sleep(35)  # about three reads of the cloud
         assert await system.writes(since) == []
-        assert is_settled(await system.get(kind, kinds.name(kind)) or {})
+        assert is_active_and_ready(await system.get(kind, kinds.name(kind)) or {})
         await system.inject_faults({"match": {"method": "PUT"}, "times": 1, "then": {"status": 202, "body": {}}})
         await system.patch(kind, kinds.name(kind), {"spec": {"tags": ["new-tag"]}})
         await asyncio.sleep(3)  # the operator sends the PUT, which the fault accepts without applying it
@@ -139,7 +139,7 @@ async def test_a_field_that_the_cloud_does_not_show_for_kinds_without_put(kind: 
             await asyncio.sleep(12)  # the next read of the cloud
             assert await system.writes(since) == []
             item = await system.get(kind, kinds.name(kind)) or {}
-            assert is_settled(item)
+            assert is_active_and_ready(item)
             ids = {key: value for key, value in before.items() if key.endswith(("ID", "IDs"))}
             assert {key: item["status"].get(key) for key in ids} == ids
 
@@ -168,7 +168,7 @@ async def test_values_that_the_platform_chose(kind: str) -> None:
         await asyncio.sleep(25)  # two reads of the cloud
         assert await system.writes(since) == []
         again = await system.get(kind, "sample") or {}
-        assert is_settled(again)
+        assert is_active_and_ready(again)
         assert (again["spec"], again["metadata"]["generation"]) == (item["spec"], 1)
         assert not set(item["spec"]) & set(chosen) - {"dhcp"}  # the sample leaves these fields to the platform
 
@@ -183,6 +183,6 @@ async def test_power_state_is_no_drift() -> None:
             await system.admin("POST", f"resources/{resource_id}", {"state": state})
             await asyncio.sleep(12)  # the next read of the cloud
             item = await system.get("CloudServer", "shop") or {}
-            assert is_settled(item)
+            assert is_active_and_ready(item)
             assert item["status"]["cloudState"] == state
         assert await system.writes(since) == []

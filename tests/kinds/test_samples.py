@@ -6,7 +6,7 @@ import pytest
 
 from hooks.fakes.aruba_cloud import FAST, REALISTIC
 from tests.support import kinds
-from tests.support.apply_and_delete import all_settled, seeded_rng, until_all_deleted
+from tests.support.apply_and_delete import all_active_and_ready, seeded_rng, until_all_deleted
 from tests.support.checks import assert_no_rejected_writes
 from tests.support.samples import all_samples, sample_secrets
 from tests.support.system import running_system
@@ -24,7 +24,7 @@ async def test_the_samples_become_ready_in_any_order_and_are_deleted_with_their_
             (await system.kube.post("/api/v1/namespaces/default/secrets", json=secret)).raise_for_status()
         seeded_rng(seed).shuffle(items)
         await system.apply(*items)
-        await system.until(lambda: all_settled(system), within=7200, every=1 if timings is FAST else 60)
+        await system.until(lambda: all_active_and_ready(system), within=7200, every=1 if timings is FAST else 60)
         assert await system.events(reason="Timeout") == []
         for project in await system.list("Project"):
             await system.delete("Project", project["metadata"]["name"])

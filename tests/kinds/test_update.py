@@ -12,7 +12,7 @@ from tests.support import kinds
 from tests.support.checks import OWNER_TAG, condition
 from tests.support.console import last_call_number
 from tests.support.edits import (
-    ACTIONS,
+    ACTION_BY_REFERENCE_FIELD,
     EDITABLE_FIELDS,
     as_cloud_value,
     cloud_value,
@@ -69,13 +69,13 @@ async def check_request(system: System, kind: str, field: str, before: Any, call
         assert call["path"].endswith(f"/{resource_id}/power{item['spec'][field].lower()}")
         assert call["status"] == 202
         return
-    if field not in ACTIONS:  # ACTIONS has the fields of a server that a POST of their own changes
+    if field not in ACTION_BY_REFERENCE_FIELD:  # ACTIONS has the fields of a server that a POST of their own changes
         assert (call["method"], call["path"].rsplit("/", 1)[1], call["status"] < 300) == ("PUT", resource_id, True)
         created = (await kinds.create_requests(system, kind))[-1]["requestBody"]["properties"]
         repeated = {name: created[name] for name in kind_data(kind).put_copies_from_create}
         assert without_owner_tag(call["requestBody"]) == put_body(kind, item["spec"], repeated)
         return
-    action = ACTIONS[field]
+    action = ACTION_BY_REFERENCE_FIELD[field]
     assert (call["method"], call["status"]) == ("POST", 202)
     assert call["path"].endswith(f"/{resource_id}/{action.name}")
     old_uris = set(await referenced_uris(system, field, before))

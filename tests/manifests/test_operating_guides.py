@@ -10,7 +10,7 @@ import yaml
 from tests.docs.test_links import anchors
 from tests.manifests.chart.rendering import HOOK_TOKEN, IMAGE, MINIMAL_VALUES, merged, nested, only, render
 from tests.support.pages import REPO_ROOT, steps
-from tools.charts import COMPONENT, Object
+from tools.charts import COMPONENT_RELEASE, Object
 
 BOTH_CHARTS = pytest.mark.parametrize("chart", ["aruba-cloud-operator", "component-operator"])
 TROUBLESHOOTING = "docs/troubleshooting.md"
@@ -18,7 +18,7 @@ TROUBLESHOOTING = "docs/troubleshooting.md"
 
 def rendered(chart: str, values: Object) -> list[Object]:
     if chart == "component-operator":
-        return render(merged(IMAGE | HOOK_TOKEN, values), *COMPONENT)
+        return render(merged(IMAGE | HOOK_TOKEN, values), *COMPONENT_RELEASE)
     return render(merged(MINIMAL_VALUES, values))
 
 

@@ -15,7 +15,7 @@ from hooks.common.parsing.documents import merge_values
 from hooks.fakes.aruba_cloud import token_path
 from tests.kinds.data import kind_data
 from tests.support import kinds
-from tests.support.checks import is_settled
+from tests.support.checks import is_active_and_ready
 from tests.support.console import TOKEN_FORM, last_call_number
 from tests.support.databases import set_password, valid_password
 from tests.support.edits import as_cloud_value, cloud_value, nest_value, spare_objects
@@ -148,7 +148,7 @@ class ObjectLifecycle:
             await self.system.until(is_done, within=STEP_TIMEOUT, every=1)
 
     async def _is_ready(self) -> bool:
-        return is_settled(await self.system.get(self.kind, self.name) or {})
+        return is_active_and_ready(await self.system.get(self.kind, self.name) or {})
 
     async def _is_gone(self) -> bool:
         return await self.system.get(self.kind, self.name) is None

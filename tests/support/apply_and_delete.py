@@ -6,7 +6,7 @@ The behaviour tests and the benchmark use it.
 from __future__ import annotations
 
 from hooks.common.clock import Random, seeded_random
-from tests.support.checks import assert_no_duplicates, assert_no_leftovers, is_settled
+from tests.support.checks import assert_no_duplicates, assert_no_leftovers, is_active_and_ready
 from tests.support.manifests import name_of
 from tests.support.system import System
 from tests.support.types import Object
@@ -23,11 +23,11 @@ async def apply_all(system: System, items: list[Object], rng: Random, within: fl
     shuffled = [*items]
     rng.shuffle(shuffled)
     await system.apply(*shuffled)
-    return await system.seconds_until(lambda: all_settled(system), within)
+    return await system.seconds_until(lambda: all_active_and_ready(system), within)
 
 
-async def all_settled(system: System) -> bool:
-    return all(is_settled(item) for item in await system.objects())
+async def all_active_and_ready(system: System) -> bool:
+    return all(is_active_and_ready(item) for item in await system.objects())
 
 
 async def delete_all(system: System, rng: Random, within: float = 180.0) -> float:

@@ -35,7 +35,7 @@ def _overlap(a: Object, b: Object) -> bool:
 
 
 async def assert_no_duplicates(system: System) -> None:
-    rows = await system.resources(everything=True)
+    rows = await system.resources(include_deleted=True)
     assert not find_duplicates(rows), find_duplicates(rows)
 
 
@@ -81,7 +81,7 @@ def is_current(item: Object) -> bool:
     return observed == {item.get("metadata", {}).get("generation", status.get("observedGeneration"))}
 
 
-def is_settled(item: Object) -> bool:
+def is_active_and_ready(item: Object) -> bool:
     """Checks that the object is Active, Synchronized and Ready for the current generation."""
     true_reasons = {name: c["reason"] for name, c in phase_conditions(item).items() if c["status"] == "True"}
     active = item.get("status", {}).get("phase") == "Active" and true_reasons == {"Active": "Synchronized"}

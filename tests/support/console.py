@@ -8,7 +8,7 @@ from typing import Any
 from hooks.fakes.aruba_cloud import token_path
 from tests.support import kinds
 from tests.support.checks import OWNER_TAG
-from tests.support.edits import ACTIONS
+from tests.support.edits import ACTION_BY_REFERENCE_FIELD
 from tests.support.manifests import KIND_BY_REFERENCE_FIELD
 from tests.support.system import System
 from tests.support.types import Object
@@ -35,7 +35,7 @@ async def change_attachments(
     system: System, field: str, add: tuple[str, ...] = (), remove: tuple[str, ...] = ()
 ) -> None:
     """Attaches the resources of these objects to the server `shop`, or detaches them, and waits until it is done."""
-    action, kind = ACTIONS[field], KIND_BY_REFERENCE_FIELD[field]
+    action, kind = ACTION_BY_REFERENCE_FIELD[field], KIND_BY_REFERENCE_FIELD[field]
     body = {
         side: [{"uri": (await stored_resource(system, kind, name))["uri"]} for name in names]
         for side, names in ((action.add, add), (action.remove, remove))

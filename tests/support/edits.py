@@ -8,7 +8,7 @@ from typing import Any, NamedTuple
 from hooks.common.http import Response
 from tests.kinds.data import kind_data
 from tests.support import kinds
-from tests.support.checks import OWNER_TAG, is_settled
+from tests.support.checks import OWNER_TAG, is_active_and_ready
 from tests.support.manifests import KIND_BY_REFERENCE_FIELD, cloud_object
 from tests.support.system import System
 from tests.support.types import MERGE_PATCH_HEADERS, Object
@@ -47,7 +47,7 @@ class Action(NamedTuple):
     remove: str
 
 
-ACTIONS = {
+ACTION_BY_REFERENCE_FIELD = {
     "subnetReferences": Action("associateDisassociateSubnets", "subnetsToAssociate", "subnetsToDisassociate"),
     "securityGroupReferences": Action(
         "associateDisassociateSecurityGroups", "securityGroupsToAssociate", "securityGroupsToDisassociate"
@@ -105,7 +105,7 @@ async def try_patch(system: System, kind: str, spec: Object) -> Response:
 async def is_up_to_date(system: System, kind: str) -> bool:
     """Checks that the subject is Active and Ready for the current generation."""
     item = await system.get(kind, kinds.name(kind)) or {}
-    return is_settled(item) and item["status"]["observedGeneration"] == item["metadata"]["generation"]
+    return is_active_and_ready(item) and item["status"]["observedGeneration"] == item["metadata"]["generation"]
 
 
 async def referenced_uris(system: System, field: str, value: Any) -> list[str]:

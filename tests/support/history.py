@@ -126,7 +126,7 @@ async def recording(system: System) -> AsyncIterator[History]:
             task.cancel()
         await asyncio.gather(*tasks, return_exceptions=True)
         history.calls = await system.calls()
-        history.resources = await system.resources(everything=True)
+        history.resources = await system.resources(include_deleted=True)
 
 
 async def _follow(system: System, plural: str, history: History) -> None:

@@ -16,7 +16,7 @@ from hooks.cli.import_.output import format_stream
 from hooks.cli.shared.cloud import RetryingCloud
 from hooks.common.http import AsyncClient
 from tests.support.adoption import allow_adoption
-from tests.support.apply_and_delete import all_settled
+from tests.support.apply_and_delete import all_active_and_ready
 from tests.support.system import System
 from tests.support.types import Object
 
@@ -56,7 +56,7 @@ async def check_adoption(system: System, items: list[Object]) -> None:
     writes = len(await system.writes())
     await allow_adoption(system, *(item["kind"] for item in items), namespace=items[0]["metadata"]["namespace"])
     await system.apply(*reversed(items))
-    await system.until(lambda: all_settled(system))
+    await system.until(lambda: all_active_and_ready(system))
     ids = {item["status"]["resourceID"] for item in await system.objects()}
     # The cloud creates some resources with others, such as the mirror of a peering. They get no object.
     originals = (entry for entry in system.simulator.world.store if not entry.hidden.get("mirror"))
@@ -65,7 +65,7 @@ async def check_adoption(system: System, items: list[Object]) -> None:
     named = {key: row["name"] for key, row in rows.items() if system.catalog[row["kind"]].collection.by_name}
     assert set(map(strip_id_suffix, ids)) == {named.get(key, key) for key in rows}
     await asyncio.sleep(400)  # longer than ARUBA_LISTING_AGE (5 minutes), so the operator reads the cloud again
-    assert await all_settled(system), await system.describe()
+    assert await all_active_and_ready(system), await system.describe()
     for item in await system.objects():
         await system.delete(item["kind"], item["metadata"]["name"], item["metadata"]["namespace"])
     await system.until(system.all_gone)

@@ -24,8 +24,8 @@ WITH_ID = sorted(name for name, kind in KINDS.items() if name not in BY_NAME and
 """Kinds with a resource that has an ID. An `invocation`, such as DBaaSRestore, is only a request."""
 CORE_KINDS = sorted(name for name, kind in KINDS.items() if not kind.group)
 """The kinds that an installation serves if no optional group of kinds is enabled."""
-CHILDREN = [name for name in WITH_ID if name != "Project"]  # kinds that are inside a project
-STATEFUL = [name for name in WITH_ID if kind_data(name).ready_state is not None]
+IN_A_PROJECT = [name for name in WITH_ID if name != "Project"]  # kinds that are inside a project
+REPORTING_STATE = [name for name in WITH_ID if kind_data(name).ready_state is not None]
 """Kinds whose resources report a state. The others are ready as soon as they exist."""
 TAGGED = [name for name in WITH_ID if "tags" in kind_data(name).edits]
 """Kinds whose tags can be changed."""
@@ -98,7 +98,7 @@ async def create_requests(system: System, kind: str) -> list[Object]:
 
 
 async def resources_ever_created(system: System, kind: str) -> list[Object]:
-    return [row for row in await system.resources(kind, everything=True) if row["name"] == name(kind)]
+    return [row for row in await system.resources(kind, include_deleted=True) if row["name"] == name(kind)]
 
 
 async def deleted_paths(system: System, kind: str = "") -> list[str]:

@@ -44,7 +44,7 @@ async def result(system: System, name: str) -> Object:
     """Runs a scenario and summarizes it in the same way on every backend."""
     async with watching(system) as events:
         await SCENARIOS[name](system)
-    rows, writes = await system.resources(everything=True), await system.writes()
+    rows, writes = await system.resources(include_deleted=True), await system.writes()
     return {
         "writes": dict(sorted(Counter(word for call in writes if (word := _write_name(call))).items())),
         "refused": sum(1 for call in writes if (call["status"] or 599) >= 400),  # a call without a response counts too

@@ -11,7 +11,7 @@ from typing import Any
 
 from hooks.common.clock import seeded_random
 from tests.support.apply_and_delete import apply_all, delete_all, until_all_deleted
-from tests.support.checks import assert_no_rejected_writes, is_settled
+from tests.support.checks import assert_no_rejected_writes, is_active_and_ready
 from tests.support.go_samples import sample_sets, samples
 from tests.support.manifests import KIND_BY_REFERENCE_FIELD, name_of, references, spread_over_namespaces
 from tests.support.stacks import stack_of
@@ -100,7 +100,7 @@ async def _until_active(system: System, item: Object) -> None:
     namespace = item["metadata"]["namespace"]
 
     async def active() -> bool:
-        return is_settled(await system.get(item["kind"], name_of(item), namespace) or {})
+        return is_active_and_ready(await system.get(item["kind"], name_of(item), namespace) or {})
 
     await system.until(active, within=120)
     assert (await system.status(item["kind"], name_of(item), namespace))["resourceID"]
@@ -145,7 +145,7 @@ async def edit_specs(system: System) -> None:
 
     async def edited() -> bool:
         item = await system.get("VPC", "shop") or {}
-        return is_settled(item) and item["status"]["observedGeneration"] == item["metadata"]["generation"] == 2
+        return is_active_and_ready(item) and item["status"]["observedGeneration"] == item["metadata"]["generation"] == 2
 
     await system.until(edited, within=60)
     (write,) = (await system.writes())[before:]

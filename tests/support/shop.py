@@ -42,13 +42,13 @@ def key_store(**annotations: str) -> list[Object]:
     return [own, cloud_object("KMSKey", "shop", {"kmsReference": ref("shop"), "algorithm": "Aes"})]
 
 
-def volume() -> list[Object]:
+def volume_and_backup() -> list[Object]:
     own = cloud_object("BlockStorage", "shop", {"projectReference": ref("shop")})
     return [own, cloud_object("Backup", "shop", {"volumeReference": ref("shop")})]
 
 
 def shop() -> list[Object]:
-    return [*network(), *database_server(), *key_store(), *volume()]
+    return [*network(), *database_server(), *key_store(), *volume_and_backup()]
 
 
 async def apply_and_wait(system: System, *items: Object) -> None:

@@ -289,9 +289,9 @@ class System(Waiting):
         """Returns the calls to the cloud API that are not a GET."""
         return [row for row in await self.calls(since) if row["method"] != "GET"]
 
-    async def resources(self, kind: str = "", everything: bool = False) -> list[Object]:
-        """Returns the resources of the simulated cloud. `everything` includes the deleted ones."""
-        rows = (await self.cloud.get(f"{ADMIN_PATH}/state{'?all=1' if everything else ''}")).json()["resources"]
+    async def resources(self, kind: str = "", include_deleted: bool = False) -> list[Object]:
+        """Returns the resources of the simulated cloud. `include_deleted` includes the deleted ones."""
+        rows = (await self.cloud.get(f"{ADMIN_PATH}/state{'?all=1' if include_deleted else ''}")).json()["resources"]
         rows = [tag_in_name.split_off_tag(row) if row["kind"] in tag_in_name.KINDS else row for row in rows]
         return [row for row in rows if not kind or row["kind"] == kind]
 

@@ -39,7 +39,7 @@ MANIFESTS = {
     **{name: (VALID_OBJECT + body).encode() for name, body in BODIES.items()},
     **{name: (BOM + _TWO_DOCUMENTS.replace("\n", "\r\n")).encode(name) for name in ("utf-8", "utf-16-le", "utf-16-be")},
     "marks in each document": f"{BOM}{VALID_OBJECT}---\n{BOM}{VALID_OBJECT}---\n{BOM}# c\n{VALID_OBJECT}".encode(),
-    "markers": f"---\n# c\n---\n{VALID_OBJECT}--- # c\n\n---\t\n{VALID_OBJECT}...\n---\nnull\n---\n{VALID_OBJECT}---".encode(),
+    "markers": VALID_OBJECT.join(["---\n# c\n---\n", "--- # c\n\n---\t\n", "...\n---\nnull\n---\n", "---"]).encode(),
     "no last line end": f"{VALID_OBJECT}a: 1".encode(),
     "indented": "".join(f"  {row}\n" for row in VALID_OBJECT.splitlines()).encode(),
     "Latin-1 in a comment": f"# caffè\n{VALID_OBJECT}a: 1 # però\n".encode("latin-1"),

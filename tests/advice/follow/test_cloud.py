@@ -208,7 +208,7 @@ async def copy_of_deleted_volume(system):
     await kinds.create_subject(system, "BlockStorage")
     await system.annotate("BlockStorage", "shop", **PROTECTED)
     await system.delete("BlockStorage", "shop")
-    await system.apply(shop.volume()[1])  # the Backup of the volume
+    await system.apply(shop.volume_and_backup()[1])  # the Backup of the volume
     return "Backup", "shop"
 
 

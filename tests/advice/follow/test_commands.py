@@ -34,7 +34,7 @@ from tests.advice.component import TOOL_METADATA, ComponentProblem, Row
 from tests.advice.follow.test_component import HISTORY, NEW, OLD, VOLUME, has_text  # OLD, NEW: ConfigMap `a`
 from tests.advice.follow.test_operating import output_of
 from tests.advice.harness import Case, follow, parameters
-from tests.advice.scripted import ScriptedProblem, read_printed
+from tests.advice.scripted import ScriptedProblem, parse_advice
 from tests.advice.shell import run_line
 from tests.component import test_import_helm as helm
 from tests.component.test_deploy_git import URL, fetching_flux
@@ -50,7 +50,7 @@ from tests.support.component.runs import hook_job
 from tests.support.component.user import User, blueprint, component, config_map
 from tests.support.manifests import cloud_object, project, vpc
 from tests.support.system import running_system
-from tests.unit.cli.test_plan_report import plan
+from tests.unit.cli.test_plan_report import plan_report
 
 PVC, FINALIZER = "PersistentVolumeClaim", "example.com/backup"
 
@@ -68,7 +68,7 @@ async def advice_of(kubectl: Commands, line: str) -> Message:
     except CommandError as error:
         return error.message
     if " why " not in line:
-        return read_printed(
+        return parse_advice(
             text.replace(":\n  ", " `").replace("-n default\n", "-n default`\n"), [remove.DELETE_SOURCE]
         )
     objects = json.loads(await kubectl(f"{line} -o json"))["objects"]
@@ -450,7 +450,9 @@ async def pruned_by_component(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
 @asynccontextmanager
 async def removal_with_cloud_data(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
     async with both_operators() as (user, system):
-        manifests = [yaml.safe_dump(item) for item in (shop.network()[0], shop.volume()[0])]  # Project and volume
+        manifests = [
+            yaml.safe_dump(item) for item in (shop.network()[0], shop.volume_and_backup()[0])
+        ]  # Project and volume
         assert await deploying.deploy(user, deploying.manifests(*manifests)) == 0
         kubectl, followed = Commands(user), []
 
@@ -527,12 +529,12 @@ async def orphaned_volume(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
 @asynccontextmanager
 async def renamed_volume(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
     async with running_system() as system:
-        owner, old = shop.network()[0], shop.volume()[0]  # the Project and the volume
+        owner, old = shop.network()[0], shop.volume_and_backup()[0]  # the Project and the volume
         await shop.apply_and_wait(system, owner, old)
         new = shop.renamed(old, "files")
 
         async def message() -> Message:
-            return Message("", as_advice((await plan(system, owner, new, prune="")).data["remedies"]))
+            return Message("", as_advice((await plan_report(system, owner, new, prune="")).data["remedies"]))
 
         async def annotate_and_apply(advice: Advice) -> None:
             key, value = advice.action.partition("annotation ")[2].split()[:2]
@@ -553,7 +555,7 @@ def problem_printed_by_deploy(user: User, run, remedy) -> ScriptedProblem:
 
     async def message() -> Message:
         printed[:] = printed or [await output_of(run())]  # runs the command only if no output is kept
-        return read_printed(printed[0], [remedy])
+        return parse_advice(printed[0], [remedy])
 
     async def follow_and_repeat(line: str) -> None:
         await run_line(line, user.client)
@@ -581,7 +583,7 @@ async def dropped_values(remedy, _tool: Tool) -> AsyncIterator[ScriptedProblem]:
         printed = [await output_of(run())]
 
         async def message() -> Message:
-            return read_printed(printed[0], [REUSE_VALUES, DEPLOY_WITHOUT_DATA])
+            return parse_advice(printed[0], [REUSE_VALUES, DEPLOY_WITHOUT_DATA])
 
         async def repeat(advice: Advice) -> None:
             printed[0] = await output_of(run(advice.action.split()[-1]))  # the sentence ends with a flag
@@ -601,7 +603,7 @@ async def release_with_subchart(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
             results = [await helm.run_import(user)]
 
             async def message() -> Message:
-                return read_printed(results[0].stderr, [NAME_CHART])
+                return parse_advice(results[0].stderr, [NAME_CHART])
 
             async def run(line: str) -> None:
                 words_after_helm_flag = line.replace("CHART", str(archive)).split()[4:]
@@ -619,7 +621,7 @@ async def chart_with_tests(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
         printed = [await output_of(deploying.deploy(user, deploying.PackedFiles("a chart", files)))]
 
         async def message() -> Message:
-            return read_printed(printed[0], [shared.RUN_TESTS])
+            return parse_advice(printed[0], [shared.RUN_TESTS])
 
         async def run(line: str) -> None:
             printed[0] = await output_of(run_line(line, user.client))

@@ -31,7 +31,15 @@ from tests.support.component.flux_objects import flux_object, installed_by_flux
 from tests.support.component.runs import hook_job, with_helm_annotations
 from tests.support.component.scenarios_protection import namespace
 from tests.support.component.scenarios_transitions import apply_as_flux, lose_lease, with_metadata
-from tests.support.component.upgrades import PVC, changed_database, claim_spec, database, scale, size_of, workload
+from tests.support.component.upgrades import (
+    PVC,
+    changed_database,
+    claim_spec,
+    database_stateful_set,
+    scale,
+    size_of,
+    workload,
+)
 from tests.support.component.user import User, blueprint, component, config_map, crd_manifest, secret
 from tests.support.types import MERGE_PATCH_HEADERS
 
@@ -41,7 +49,7 @@ PASSWORD = "{apiVersion: v1, kind: Secret, metadata: {name: data}, stringData: {
 GENERATED = PASSWORD % '.Values.word | default (randAlphaNum 20) | trimPrefix "a"'
 VOLUME = manifest(PVC, "files", spec=claim_spec())
 DELETES_CLAIMS = {"persistentVolumeClaimRetentionPolicy": {"whenScaled": "Delete"}}
-SMALL, LARGE = (database(size, **DELETES_CLAIMS) for size in ("1Gi", "2Gi"))  # manifests of a StatefulSet
+SMALL, LARGE = (database_stateful_set(size, **DELETES_CLAIMS) for size in ("1Gi", "2Gi"))  # manifests of a StatefulSet
 HISTORY = {"rollback": {"history": 3}}
 OLD, NEW = config_map("a", text="old"), config_map("a", text="new")  # two versions of the ConfigMap `a`
 
@@ -171,7 +179,7 @@ async def has_cloud_disk(problem: Problem) -> bool:
 
 
 async def scaled_database(problem: Problem, **spec: object) -> None:
-    await problem.install(database(**DELETES_CLAIMS, **spec))
+    await problem.install(database_stateful_set(**DELETES_CLAIMS, **spec))
     await scale(problem.user, "statefulsets", "db", replicas=3)
     for number in range(3):
         await problem.user.apply(manifest(PVC, f"data-db-{number}", spec=claim_spec()))
@@ -179,7 +187,7 @@ async def scaled_database(problem: Problem, **spec: object) -> None:
 
 async def changed_service_name(problem: Problem) -> None:
     await scaled_database(problem)
-    await problem.set_manifests(database(**DELETES_CLAIMS, serviceName="other"))
+    await problem.set_manifests(database_stateful_set(**DELETES_CLAIMS, serviceName="other"))
 
 
 async def refused_database(problem: Problem, text: str, changed: str) -> list[str]:
@@ -237,7 +245,7 @@ def has_replicas(count: int):
 
 async def kept_replicas(problem: Problem) -> None:
     await scaled_database(problem, replicas=1)
-    await problem.set_manifests(database(**DELETES_CLAIMS, replicas=1, minReadySeconds=1))
+    await problem.set_manifests(database_stateful_set(**DELETES_CLAIMS, replicas=1, minReadySeconds=1))
 
 
 def with_versions(*names: str) -> str:
@@ -561,10 +569,10 @@ async def dropped_volume(problem: Problem) -> None:
 
 async def recreated_database(problem: Problem) -> None:
     await problem.install(
-        database(persistentVolumeClaimRetentionPolicy={"whenDeleted": "Delete"}), updatePolicy="Recreate"
+        database_stateful_set(persistentVolumeClaimRetentionPolicy={"whenDeleted": "Delete"}), updatePolicy="Recreate"
     )
     await problem.set_manifests(
-        database(persistentVolumeClaimRetentionPolicy={"whenDeleted": "Delete"}, serviceName="other")
+        database_stateful_set(persistentVolumeClaimRetentionPolicy={"whenDeleted": "Delete"}, serviceName="other")
     )
 
 
@@ -616,7 +624,10 @@ CASES = as_cases(  # each row: remedy, what produces the problem, and perhaps a 
         Row(remedies.REPLACE_OBJECT, job_with_the_name_of_a_hook),
         Row(remedies.KEEP_LIVE_VALUE, shrinking_cloud_disk, publishes(disk(size=30)), has_cloud_disk),
         Row(
-            remedies.KEEP_LIVE_VALUE, kept_replicas, publishes(database(**DELETES_CLAIMS, replicas=3)), has_replicas(3)
+            remedies.KEEP_LIVE_VALUE,
+            kept_replicas,
+            publishes(database_stateful_set(**DELETES_CLAIMS, replicas=3)),
+            has_replicas(3),
         ),
         Row(remedies.SCALE_DOWN, kept_replicas, solved=has_replicas(count=1)),
         Row(remedies.REPLACE_STATEFUL_SET, changed_service_name, solved=has_replicas(count=3)),

@@ -19,7 +19,7 @@ from hooks.cli.shared.remedies import START_LOCAL
 from hooks.cli.shared.setup.remedies import RESTART_LOCAL
 from hooks.common.advice import Advice, Message, Remedy, Tool
 from tests.advice.harness import Case, follow, parameters
-from tests.advice.scripted import ScriptedProblem, read_printed
+from tests.advice.scripted import ScriptedProblem, parse_advice
 from tests.advice.shell import OUR_COMMAND
 from tests.process.local.process import KUBECTL
 from tests.process.local.test_local_command import PROJECT
@@ -61,7 +61,7 @@ async def problem_found_by_doctor(remedy: Remedy, damage: str, _tool: Tool) -> A
 
         async def message() -> Message:
             printed[:] = printed or [await home_folder.sh("aruba-hooks doctor")]  # runs only if no output is kept
-            return read_printed(printed[0], [remedy])
+            return parse_advice(printed[0], [remedy])
 
         async def restart(advice: Advice) -> None:
             await home_folder.restart(*filter(None, [advice.command_line]))
@@ -86,7 +86,7 @@ async def delete_with_cascade_orphan(_tool: Tool) -> AsyncIterator[ScriptedProbl
 
         async def message() -> Message:
             printed = await home_folder.sh("kubectl get project shop && kubectl delete project shop --cascade=orphan")
-            return read_printed(printed, [ORPHAN_BY_POLICY])
+            return parse_advice(printed, [ORPHAN_BY_POLICY])
 
         async def delete(_advice: Advice) -> None:
             await home_folder.sh(f"kubectl annotate project shop {DELETE_POLICY}=orphan && kubectl delete project shop")

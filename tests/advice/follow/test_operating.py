@@ -30,7 +30,7 @@ from hooks.common.advice import Message, Tool
 from hooks.component.manifests import crds
 from hooks.manifests import composite_controllers
 from tests.advice.harness import Case, follow, parameters
-from tests.advice.scripted import ScriptedProblem, read_printed
+from tests.advice.scripted import ScriptedProblem, parse_advice
 from tests.advice.shell import run_line
 from tests.advice.sources import ManifestSource, apply_as_tool
 from tests.behaviour.commands.test_probe import ProbedCloud
@@ -63,7 +63,7 @@ async def managed_object(tool: Tool) -> AsyncIterator[ScriptedProblem]:
             cluster, names = ApiClient(system.kube, system.clock), [("default", "net-a")]
             printed = await output_of(release.release_all(cluster, [catalog["VPC"]], names, args))
             assert ("the Flux Kustomization flux/ops" in printed) == (tool is Tool.FLUX and "refused" in printed)
-            return read_printed(printed, [STOP_CONTROLLERS])
+            return parse_advice(printed, [STOP_CONTROLLERS])
 
         async def is_released() -> bool:
             return not (await system.get("VPC", "net-a"))["metadata"].get("finalizers")
@@ -82,7 +82,7 @@ async def unfinished_probe(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
         await cloud.set_quirks({"neverSettle": None})
 
         async def message() -> Message:
-            return read_printed(printed[0], [CLEAN_UP])
+            return parse_advice(printed[0], [CLEAN_UP])
 
         async def run(line: str) -> None:
             printed[0] = await output_of(cloud.probe(*shlex.split(line)[2:]))  # without `aruba-hooks probe`

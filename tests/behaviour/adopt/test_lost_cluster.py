@@ -22,12 +22,12 @@ from tests.support.shop import (
     renamed,
     resource_ids,
     until_ready,
-    volume,
+    volume_and_backup,
 )
 from tests.support.system import System, running_system
 
 pytestmark = pytest.mark.kinds(*KINDS)
-PROJECT, (VOLUME, BACKUP) = network()[0], volume()  # manifests, each with the name "shop"
+PROJECT, (VOLUME, BACKUP) = network()[0], volume_and_backup()  # manifests, each with the name "shop"
 SOURCES = ("git", "saved", "status")
 """Where the objects come from: the manifests in Git, saved objects, or saved objects with their status."""
 SECRETS = "/api/v1/namespaces/default/secrets"
@@ -131,7 +131,7 @@ async def test_a_restored_connection_secret_is_taken_over():
 async def test_a_renamed_volume_comes_back_with_its_backup(source):
     """The cloud still has the old name, and so does the reference of the Backup."""
     async with running_system() as first:
-        await apply_and_wait(first, PROJECT, *volume())
+        await apply_and_wait(first, PROJECT, *volume_and_backup())
         manifests = [PROJECT, renamed(VOLUME, "files", moved_from="shop"), BACKUP]
         await first.apply(manifests[1])
         await first.delete("BlockStorage", "shop")
@@ -190,7 +190,7 @@ async def test_a_restore_creates_no_empty_volume_for_a_manifest_that_has_lost_th
 @pytest.mark.parametrize("new_first", [False, True])
 async def test_a_backup_from_between_a_rename_and_its_prune_is_restored_without_a_write(new_first):
     async with running_system() as first:
-        await apply_and_wait(first, PROJECT, *volume())
+        await apply_and_wait(first, PROJECT, *volume_and_backup())
         await first.apply(renamed(VOLUME, "files", moved_from="shop"))
         await until_reason_message(first, "BlockStorage", "Available", name="files")
         saved, since = await lose_cluster(first), await last_call_number(first)

@@ -70,7 +70,7 @@ async def test_copied_objects_stay_managed_elsewhere_after_kubectl_replace() -> 
 
 
 @pytest.mark.quick
-@pytest.mark.parametrize("kind", kinds.CHILDREN)
+@pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)
 async def test_a_new_object_creates_nothing_in_a_parent_that_another_installation_manages(kind: str) -> None:
     """The object continues when the objects that it refers to are handed over."""
     async with running_system() as first:

@@ -1,4 +1,4 @@
-"""`plan` and `probe` know peerings and tunnels, and the requests for them match the OpenAPI file."""
+"""`plan_report` and `probe` know peerings and tunnels, and the requests for them match the OpenAPI file."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from tests.support.databases import valid_password
 from tests.support.edits import edit, is_up_to_date
 from tests.support.system import running_system
 from tests.support.types import Object
-from tests.unit.cli.test_plan_report import exit_codes, plan
+from tests.unit.cli.test_plan_report import exit_codes, plan_report
 
 ROUTES = ("VPCPeeringRoute", "VPNRoute")
 CONNECTIVITY_KINDS = ("VPCPeering", "VPNTunnel", *ROUTES)
@@ -35,15 +35,15 @@ def all_manifests() -> list[Object]:
 async def test_a_plan_foresees_the_creation_and_deletion_of_peerings_and_tunnels() -> None:
     async with running_system() as system:
         items = all_manifests()
-        report = await plan(system, *items)
+        report = await plan_report(system, *items)
         assert exit_codes(report) == (0, 2), report.lines  # without and with --detailed-exitcode, where 2 means changes
         assert report.summary.startswith(f"Plan: {len(items)} to add"), report.lines
         await system.apply_until_active(*items)
-        assert exit_codes(await plan(system, *items)) == (0, 0)
-        report = await plan(system, kinds.subject("VPNTunnel", peerAddress="203.0.113.9"))
+        assert exit_codes(await plan_report(system, *items)) == (0, 0)
+        report = await plan_report(system, kinds.subject("VPNTunnel", peerAddress="203.0.113.9"))
         assert "203.0.113.9" in str(report.lines)
         assert valid_password(0) not in str([report.lines, report.data])  # the key of the tunnel
-        report = await plan(system, *items, delete=True)
+        report = await plan_report(system, *items, delete=True)
         assert (exit_codes(report), f"{len(items)} to destroy" in report.summary) == ((0, 2), True), report.lines
 
 
@@ -52,7 +52,7 @@ async def test_a_plan_foresees_routes_of_a_subnet_whose_range_the_platform_choos
     for subnet in (item for item in items if item["kind"] == "Subnet"):
         subnet["spec"] = {"vpcReference": subnet["spec"]["vpcReference"]}
     async with running_system() as system:
-        report = await plan(system, *items)
+        report = await plan_report(system, *items)
         assert exit_codes(report) == (0, 2), report.lines
         assert report.summary.startswith(f"Plan: {len(items)} to add"), report.lines
 
@@ -71,7 +71,7 @@ async def test_the_openapi_file_declares_every_request() -> None:
 async def test_a_plan_foresees_that_an_adopted_tunnel_refuses_a_change() -> None:
     async with running_system() as system:
         await adopt_subject(system, "VPNTunnel")
-        report = await plan(system, kinds.subject("VPNTunnel", tags=["other"]))
+        report = await plan_report(system, kinds.subject("VPNTunnel", tags=["other"]))
         assert (exit_codes(report)[0], "SecretMustBeConfirmed" in str(report.lines)) == (1, True), report.lines
 
 
@@ -79,7 +79,7 @@ async def test_a_plan_shows_a_new_key_that_goes_with_another_change() -> None:
     async with running_system() as system:
         await kinds.create_subject(system, "VPNTunnel")
         secret = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "password"}}
-        report = await plan(
+        report = await plan_report(
             system, kinds.subject("VPNTunnel", tags=["other"]), secret | {"stringData": {"password": "New"}}
         )
         [change] = report.data["changes"]

@@ -108,7 +108,7 @@ async def test_nothing_is_created_while_the_collection_cannot_be_listed_after_a_
         await assert_created_once(system, kind)
 
 
-@pytest.mark.parametrize("kind", kinds.CHILDREN)
+@pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)
 @pytest.mark.field_case(48)
 @pytest.mark.sample(1)
 async def test_one_resource_is_created_if_the_event_of_a_parent_overtakes_the_own_status(kind: str) -> None:
@@ -124,7 +124,7 @@ async def test_two_replicas_with_stale_caches_create_no_duplicates() -> None:
         add_second_replica(system)
         objects = stack_of("server")
         await system.apply_until_active(*objects, within=300)
-        resources = await system.resources(everything=True)
+        resources = await system.resources(include_deleted=True)
         assert len(resources) == len(objects)
         assert find_duplicates(resources) == []
         assert len(await system.calls(method="POST")) == len(objects)

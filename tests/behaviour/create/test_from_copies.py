@@ -15,7 +15,7 @@ from tests.behaviour.delete.test_copies import (
     create_volume_with_copies,
     delete_in_console,
 )
-from tests.support.apply_and_delete import all_settled, until_all_deleted
+from tests.support.apply_and_delete import all_active_and_ready, until_all_deleted
 from tests.support.pages import steps
 from tests.support.system import System, running_system
 
@@ -54,7 +54,7 @@ async def test_the_volume_waits_for_its_copy_and_then_outlives_it(copy) -> None:
         await asyncio.sleep(400)  # longer than the setting listing-age (300 s)
         assert await system.get(*copy) is None
         await system.patch(*RESTORED, {"spec": {"sizeGB": 30}})
-        await system.until(lambda: all_settled(system))
+        await system.until(lambda: all_active_and_ready(system))
         assert (await system.status(*RESTORED))["sizeGB"] == 30
 
 
@@ -85,7 +85,7 @@ async def test_a_bootable_volume_needs_no_image_beside_its_copy() -> None:
         await create_volume_with_copies(system)
         await system.delete(*SNAPSHOT)
         await asyncio.sleep(400)
-        assert await all_settled(system)
+        assert await all_active_and_ready(system)
 
 
 async def test_the_deletion_of_a_copy_waits_while_a_volume_is_created_from_it() -> None:

@@ -68,7 +68,7 @@ async def rejection_message(system: System, kind: str, name: str, phase: str = "
 
 
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
-@pytest.mark.not_for_overwriting_kinds
+@pytest.mark.not_for_restores
 @pytest.mark.needs_tags_or_region
 @pytest.mark.field_case(25)
 @pytest.mark.sample(1)
@@ -107,7 +107,7 @@ async def test_invalid_names_and_tags_are_reported_before_any_call(kind: str) ->
 
 
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
-@pytest.mark.not_for_overwriting_kinds
+@pytest.mark.not_for_restores
 @pytest.mark.field_case(25)
 async def test_the_name_rule_applies_only_to_creates(kind: str) -> None:
     """The user removes the annotation after the create. The object stays Active and its resource keeps its name."""

@@ -12,8 +12,8 @@ from collections import Counter
 import pytest
 
 from hooks.fakes.kubernetes.registry.store import StoreEvent
-from tests.support.apply_and_delete import all_settled, apply_all, seeded_rng, until_all_deleted
-from tests.support.checks import is_settled, owner_tags
+from tests.support.apply_and_delete import all_active_and_ready, apply_all, seeded_rng, until_all_deleted
+from tests.support.checks import is_active_and_ready, owner_tags
 from tests.support.manifests import cloud_object, name_of, ref
 from tests.support.stacks import stack_of
 from tests.support.system import HOOKS, PLURALS, System, running_system
@@ -68,13 +68,13 @@ class Replacer:
 
 async def assert_one_resource_each(system: System, items: list[Object]) -> None:
     """Checks that every object has exactly one resource, and has its labels and annotations again."""
-    await system.until(lambda: all_settled(system), within=300)
+    await system.until(lambda: all_active_and_ready(system), within=300)
     await asyncio.sleep(100)  # longer than the setting propagation-window (60 s)
     rows = await system.resources()
     for item in items:
         live = await system.get(item["kind"], name_of(item))
         assert live is not None
-        assert is_settled(live), live["status"]
+        assert is_active_and_ready(live), live["status"]
         own_rows = [row for row in rows if row["id"] == live["status"]["resourceID"]]
         assert len(own_rows) == 1
         assert len([row for row in rows if owner_tags(row) & owner_tags(own_rows[0])]) == 1
@@ -110,7 +110,7 @@ async def test_a_vpc_has_one_resource_after_a_replace_at_any_write_of_its_create
         for k, vpc in zip(WRITE_NUMBERS, vpcs, strict=True):
             replacer.watch(vpc, k, k + gap)
         await system.apply(*vpcs)
-        await system.until(lambda: all_settled(system), within=300)
+        await system.until(lambda: all_active_and_ready(system), within=300)
         await replacer.replace_remaining()
         await assert_one_resource_each(system, vpcs)
         assert len(await system.calls(method="POST")) == 1 + len(vpcs)  # with the Project
@@ -138,7 +138,7 @@ async def test_a_server_has_one_resource_after_a_replace_at_any_write_of_its_cre
             servers.append(with_labels(cloud_object("CloudServer", f"web-{k}", spec)))
             replacer.watch(servers[-1], k)
             await system.apply(boot, data, servers[-1])
-        await system.until(lambda: all_settled(system), within=300)
+        await system.until(lambda: all_active_and_ready(system), within=300)
         await replacer.replace_remaining()
         await assert_one_resource_each(system, servers)
         assert len(await system.resources("CloudServer")) == len(servers)

@@ -54,7 +54,7 @@ async def send_half_of_the_body(app: Any, scope: Any, receive: Any, send: Any) -
     await app(scope, receive, send_half)
 
 
-@pytest.mark.parametrize("kind", kinds.CHILDREN)
+@pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)
 @pytest.mark.field_case(41)
 async def test_the_resource_is_found_by_its_tag_after_half_a_response_to_the_post(kind: str) -> None:
     async with running_system() as system:
@@ -66,7 +66,7 @@ async def test_the_resource_is_found_by_its_tag_after_half_a_response_to_the_pos
 
 @pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
-@pytest.mark.not_for_overwriting_kinds
+@pytest.mark.not_for_restores
 @pytest.mark.parametrize("with_crash", [False, True])
 @pytest.mark.field_case(2, 41)
 @pytest.mark.sample(2)
@@ -210,7 +210,7 @@ def is_ready(sample: Sample) -> bool:
 
 
 @pytest.mark.quick
-@pytest.mark.parametrize("kind", kinds.CHILDREN)
+@pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)
 async def test_an_older_create_pending_annotation_causes_no_second_create(kind: str) -> None:
     """The manifest was saved before the request was sent. The lists do not show the resource yet."""
     async with running_system() as system:

@@ -8,8 +8,8 @@ from typing import Any
 import pytest
 
 from tests.support import kinds
-from tests.support.apply_and_delete import all_settled
-from tests.support.checks import assert_no_rejected_writes, condition, is_settled
+from tests.support.apply_and_delete import all_active_and_ready
+from tests.support.checks import assert_no_rejected_writes, condition, is_active_and_ready
 from tests.support.edits import edit, is_up_to_date, try_patch
 from tests.support.importing import check_adoption, run_import
 from tests.support.kinds import delete_subject, live_subject, until_message
@@ -35,7 +35,7 @@ def properties_in_cloud(system: System, kind: str) -> Object:
 
 async def create_with_spec(system: System, kind: str, **spec: Any) -> Object:
     await system.apply(with_spec(await kinds.create_prerequisites(system, kind), **spec))
-    await system.until(lambda: all_settled(system))
+    await system.until(lambda: all_active_and_ready(system))
     return await live_subject(system, kind)
 
 
@@ -97,7 +97,7 @@ async def test_a_server_can_take_the_zone_of_its_boot_volume() -> None:
     async with running_system() as system:
         zones = {"BlockStorage": {"zone": "ITBG-2"}, "CloudServer": {"zone": ""}}
         await system.apply(*(with_spec(item, **zones.get(item["kind"], {})) for item in stack_of("server")))
-        await system.until(lambda: all_settled(system))
+        await system.until(lambda: all_active_and_ready(system))
         assert properties_in_cloud(system, "CloudServer")["dataCenter"] == "ITBG-2"
 
 
@@ -119,7 +119,7 @@ async def test_import_finds_the_values_of_optional_fields() -> None:
     }
     async with running_system() as lost:
         await lost.apply(*(with_spec(item, **unusual.get(item["kind"], {})) for item in stack_of("server")))
-        await lost.until(lambda: all_settled(lost))
+        await lost.until(lambda: all_active_and_ready(lost))
         await assert_no_rejected_writes(lost)
         assert properties_in_cloud(lost, "BlockStorage")["dataCenter"] is None
     async with running_system(seed=1) as system:
@@ -147,7 +147,7 @@ async def test_an_incremental_backup_waits_for_a_full_one() -> None:
         await system.apply(with_spec(backup, type="Incremental"))
         await until_message(system, "Backup", "needs a complete Full backup of this volume")
         await system.apply_until_active(with_spec(backup, type="Full") | {"metadata": {"name": "full"}}, within=60)
-        assert is_settled(await live_subject(system, "Backup"))
+        assert is_active_and_ready(await live_subject(system, "Backup"))
 
 
 async def test_a_new_network_is_neither_the_default_nor_filled_by_the_platform() -> None:

@@ -23,7 +23,7 @@ OTHER_NAMESPACE = "team-green"
 SLOW_CREATES = {
     kind: {**durations, "create": AfterSeconds(7)}
     for kind, durations in FAST.durations.items()
-    if kind in kinds.STATEFUL
+    if kind in kinds.REPORTING_STATE
 }
 SLOW = Timings({**FAST.durations, **SLOW_CREATES})
 RESOURCE_NAME = "arubacloud.com/resource-name"
@@ -66,9 +66,9 @@ async def referenced_ids(system: System, kind: str, namespace: str) -> set[str]:
     return {str((await system.status(target, name, namespace))["resourceID"]) for target, name in found}
 
 
-@pytest.mark.parametrize("kind", kinds.CHILDREN)
+@pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)
 @pytest.mark.not_for_privileged_kinds
-@pytest.mark.not_for_overwriting_kinds
+@pytest.mark.not_for_restores
 @pytest.mark.field_case(101)
 async def test_an_object_of_the_same_name_in_the_own_namespace_is_not_used(kind: str) -> None:
     """The object waits for its references in the other Namespace and names them.
@@ -109,7 +109,7 @@ def time_of_last_active(history: History, kind: str) -> datetime:
     return max(first.values())
 
 
-@pytest.mark.parametrize("kind", kinds.CHILDREN)
+@pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)
 @pytest.mark.not_for_privileged_kinds
 @pytest.mark.field_case(101)
 async def test_only_changes_in_the_referenced_namespace_trigger_a_reconcile(kind: str) -> None:

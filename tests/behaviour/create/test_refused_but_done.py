@@ -111,7 +111,7 @@ async def test_a_resource_of_somebody_else_in_the_response_is_not_taken(kind: st
 
 @pytest.mark.quick
 @pytest.mark.parametrize("is_deleted", [False, True])
-@pytest.mark.parametrize("kind", kinds.CHILDREN)
+@pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)
 @pytest.mark.field_case(32)
 @pytest.mark.sample(2)
 async def test_the_operator_waits_for_a_new_resource_that_is_invisible_for_80_seconds(

@@ -16,7 +16,7 @@ from tests.support.faults import DelayedEvents
 from tests.support.manifests import cloud_object, ref
 from tests.support.second_cluster import apply_saved_objects, restore_etcd_snapshot, second_cluster
 from tests.support.system import running_system
-from tests.unit.cli.test_plan_report import exit_codes, plan
+from tests.unit.cli.test_plan_report import exit_codes, plan_report
 
 KIND, VOLUME = "VolumeRestore", "BlockStorage"
 RESTORE_REQUESTS = {"method": "POST", "path": "/restores$"}
@@ -114,7 +114,7 @@ async def test_a_request_with_an_unclear_result_is_never_repeated(fault):
         assert (message.startswith("Create failed: "), "BlockStorage default/scratch" in message) == (True, True)
         await system.annotate(KIND, "undo", reconcile_at="now", on_external_delete="recreate")
         await asyncio.sleep(LONG_WAIT)
-        assert (len(await restore_requests(system)), await system.resources(KIND, everything=True)) == (1, [])
+        assert (len(await restore_requests(system)), await system.resources(KIND, include_deleted=True)) == (1, [])
         await system.delete_and_wait(KIND, "undo", within=LONG_WAIT)
 
 
@@ -137,7 +137,7 @@ async def test_a_request_that_was_clearly_refused_is_repeated(status):
         await system.inject_faults({"match": RESTORE_REQUESTS, "times": 1, "then": {"status": status}})
         await system.apply(restore())
         await until_restore_has_reason(system, "Available")
-        assert len(await system.resources(KIND, everything=True)) == 1
+        assert len(await system.resources(KIND, include_deleted=True)) == 1
 
 
 async def test_a_restore_waits_while_a_server_uses_the_volume():
@@ -260,10 +260,10 @@ async def test_a_consent_that_was_just_withdrawn_does_not_count():
 async def test_a_plan_marks_the_overwrite_and_foresees_a_missing_consent():
     async with running_system() as system:
         await create_stack(system)
-        report = await plan(system, restore())
+        report = await plan_report(system, restore())
         assert exit_codes(report)[0] == 1  # without --detailed-exitcode
         assert "does not allow this restore" in " ".join(map(str, report.lines))
-        report = await plan(system, *stack(allow_restore="undo"), restore())
+        report = await plan_report(system, *stack(allow_restore="undo"), restore())
         assert report.lines[:2] == [
             "+ VolumeRestore default/undo  (overwrites all data of BlockStorage default/scratch)",
             "    this cannot be undone",

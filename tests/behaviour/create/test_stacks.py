@@ -10,7 +10,7 @@ from zlib import crc32
 import pytest
 
 from tests.support.apply_and_delete import apply_all, delete_all, seeded_rng, until_all_deleted
-from tests.support.checks import assert_no_rejected_writes, is_settled, phase_conditions
+from tests.support.checks import assert_no_rejected_writes, is_active_and_ready, phase_conditions
 from tests.support.console import last_call_number
 from tests.support.go_samples import sample_sets, samples
 from tests.support.kinds import delete_subject, until_message
@@ -49,7 +49,7 @@ async def test_a_stack_with_a_missing_boot_volume_can_be_deleted() -> None:
         await system.apply(*stack_of("no-boot-volume"))
 
         async def others_active() -> bool:
-            return all(is_settled(item) for item in await system.objects() if item["kind"] != "CloudServer")
+            return all(is_active_and_ready(item) for item in await system.objects() if item["kind"] != "CloudServer")
 
         await system.until(others_active)
         await until_message(

@@ -7,7 +7,7 @@ import asyncio
 import pytest
 
 from tests.support import kinds
-from tests.support.apply_and_delete import all_settled, until_all_deleted
+from tests.support.apply_and_delete import all_active_and_ready, until_all_deleted
 from tests.support.checks import assert_no_rejected_writes
 from tests.support.databases import (
     allow_any_adoption,
@@ -22,7 +22,7 @@ from tests.support.manifests import cloud_object, ref
 from tests.support.second_cluster import apply_saved_objects, second_cluster
 from tests.support.system import System, running_system
 from tests.support.types import Object
-from tests.unit.cli.test_plan_report import plan
+from tests.unit.cli.test_plan_report import plan_report
 
 BACKUP = "DBaaSBackup"
 LOST_RESPONSE = {"match": {"method": "POST", "path": "/backups$"}, "times": 1, "then": {"drop": "after"}}
@@ -75,7 +75,7 @@ async def test_without_tags_a_lost_response_makes_the_object_ambiguous_and_cause
         assert f"resource-id={resource['id']}" in message
         assert len(await kinds.create_requests(system, BACKUP)) == 1
         await system.annotate(BACKUP, "shop", resource_id=resource["id"])
-        await system.until(lambda: all_settled(system))
+        await system.until(lambda: all_active_and_ready(system))
 
 
 async def test_without_tags_a_refused_request_that_had_an_effect_makes_the_object_ambiguous() -> None:
@@ -95,7 +95,7 @@ async def test_a_lost_reply_is_resolved_if_only_a_get_shows_the_tags() -> None:
         await system.set_quirks(listsOmitTags=True)
         await system.inject_faults(LOST_RESPONSE)
         await system.apply(backup())
-        await system.until(lambda: all_settled(system), within=200)
+        await system.until(lambda: all_active_and_ready(system), within=200)
         assert len(await system.resources(BACKUP)) == 1
 
 
@@ -166,5 +166,5 @@ async def test_a_restored_cluster_finds_its_backup_and_makes_no_other(reason: st
 async def test_a_plan_marks_the_deletion_of_a_backup_as_irreversible() -> None:
     async with running_system() as system:
         await create_dbaas(system, database(), backup())
-        report = await plan(system, backup(), delete=True)
+        report = await plan_report(system, backup(), delete=True)
         assert [(change["kind"], change.get("irreversible")) for change in report.data["changes"]] == [(BACKUP, True)]

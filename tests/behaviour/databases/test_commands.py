@@ -1,4 +1,4 @@
-"""The commands `import` and `plan` work with databases, users and grants."""
+"""The commands `import` and `plan_report` work with databases, users and grants."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ from tests.support.databases import (
 from tests.support.faults import DIRECT_KUBE, FaultyKubernetes, inject, matching, respond_with_status
 from tests.support.importing import run_import
 from tests.support.system import running_system
-from tests.unit.cli.test_plan_report import exit_codes, plan
+from tests.unit.cli.test_plan_report import exit_codes, plan_report
 
 pytestmark = pytest.mark.kinds(*DBAAS_CHILD_KINDS)
 
@@ -56,18 +56,18 @@ async def test_databases_users_and_grants_are_imported_without_a_write() -> None
 async def test_a_plan_foresees_creation_deletion_and_a_database_that_blocks_the_deletion() -> None:
     async with running_system() as system:
         items = [*kinds.prerequisites("DBaaS"), kinds.subject("DBaaS"), database(), dbaas_user(), grant()]
-        report = await plan(system, *items)
+        report = await plan_report(system, *items)
         assert exit_codes(report) == (0, 2), report.lines  # without and with --detailed-exitcode, where 2 means changes
         assert report.summary.startswith(f"Plan: {len(items)} to add"), report.lines
         await create_dbaas(system, *items[-3:])  # database, user and grant
-        assert exit_codes(await plan(system, *items)) == (0, 0)
-        report = await plan(system, *items, delete=True)
+        assert exit_codes(await plan_report(system, *items)) == (0, 0)
+        report = await plan_report(system, *items, delete=True)
         assert (exit_codes(report), f"{len(items)} to destroy" in report.summary) == ((0, 2), True), report.lines
         marked = [before.split()[1] for before, line in pairwise(map(str, report.lines)) if "cannot be undone" in line]
         assert marked == [change["kind"] for change in report.data["changes"] if change.get("irreversible")]
         assert marked == ["DBaaSDatabase", "DBaaS"]
         await create_in_console(system, "DBaaSDatabase", name="theirs")
-        report = await plan(system, *items, delete=True)
+        report = await plan_report(system, *items, delete=True)
         text_of_plan = " ".join(" ".join(map(str, report.lines)).split())
         assert (exit_codes(report)[0], "'theirs'" in text_of_plan, valid_password() in text_of_plan) == (1, True, False)
 
@@ -89,13 +89,13 @@ async def test_a_plan_shows_the_passwords_that_would_be_sent() -> None:
     async with running_system() as system:
         await create_dbaas(system, dbaas_user(), dbaas_user("second", username="second"))
         same_password = secret(valid_password(), annotations={"team": "shop"})
-        assert exit_codes(await plan(system, dbaas_user(), same_password)) == (0, 0)
-        report = await plan(system, secret(valid_password(2)))
+        assert exit_codes(await plan_report(system, dbaas_user(), same_password)) == (0, 0)
+        report = await plan_report(system, secret(valid_password(2)))
         assert (exit_codes(report), sorted(password_changes(report))) == ((0, 2), ["second", "shop"])
-        report = await plan(system, secret(f"{valid_password(2)}\n"))
+        report = await plan_report(system, secret(f"{valid_password(2)}\n"))
         assert (exit_codes(report)[0], password_changes(report), "line break" in str(report.lines)) == (1, [], True)
         await set_password(system, valid_password(2))  # the operator has not seen it yet
-        assert password_changes(await plan(system, dbaas_user())) == ["shop"]
+        assert password_changes(await plan_report(system, dbaas_user())) == ["shop"]
 
 
 async def test_a_plan_knows_that_a_new_password_ends_a_refusal() -> None:
@@ -103,8 +103,8 @@ async def test_a_plan_knows_that_a_new_password_ends_a_refusal() -> None:
         await create_dbaas(system, dbaas_user())
         await set_password(system, "weak")
         await until_reason_message(system, "DBaaSUser", "ValidationFailed")
-        assert exit_codes(await plan(system, dbaas_user()))[0] == 1
-        assert exit_codes(await plan(system, dbaas_user(), secret(valid_password(2)))) == (0, 2)
+        assert exit_codes(await plan_report(system, dbaas_user()))[0] == 1
+        assert exit_codes(await plan_report(system, dbaas_user(), secret(valid_password(2)))) == (0, 2)
 
 
 async def test_a_plan_without_the_permission_to_read_secrets_says_what_it_cannot_know() -> None:
@@ -119,9 +119,9 @@ async def test_a_plan_without_the_permission_to_read_secrets_says_what_it_cannot
         FaultyKubernetes(system)  # gives the plan another host name than the operator
         inject(system.net, DIRECT_KUBE, respond_with_status(403, "Forbidden"), matching(path="/secrets"))
         adopting = with_resource_id(dbaas_user("third", username="third"), "third")
-        report = await plan(system, dbaas_user(), dbaas_user("theirs", username="theirs"), adopting)
+        report = await plan_report(system, dbaas_user(), dbaas_user("theirs", username="theirs"), adopting)
         assert password_changes(report) == ["theirs"]
         assert [note for note in report.data["notes"] if "permission to read Secret default/password" in note]
-        report = await plan(system, secret(valid_password(2)))
+        report = await plan_report(system, secret(valid_password(2)))
         assert (password_changes(report), report.data["notes"]) == (["shop"], [])
-        assert exit_codes(await plan(system, secret(valid_password()))) == (0, 0)
+        assert exit_codes(await plan_report(system, secret(valid_password()))) == (0, 0)

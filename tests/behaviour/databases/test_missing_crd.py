@@ -11,7 +11,7 @@ from tests.support.checks import condition
 from tests.support.faults import forbid
 from tests.support.kinds import delete_subject
 from tests.support.system import System, running_system
-from tests.unit.cli.test_plan_report import plan
+from tests.unit.cli.test_plan_report import plan_report
 
 BACKUP = "DBaaSBackup"
 
@@ -55,5 +55,5 @@ async def test_a_plan_ignores_the_kind_without_a_crd():
     async with running_system(kinds=[BACKUP]) as system:
         await kinds.create_subject(system, BACKUP)
         forbid(system, lists_restores)
-        report = await plan(system, kinds.subject(BACKUP), delete=True)
+        report = await plan_report(system, kinds.subject(BACKUP), delete=True)
         assert report.lines[0].startswith("- DBaaSBackup default/shop")

@@ -15,7 +15,7 @@ from tests.support.databases import allow_any_adoption, create_in_console, delet
 from tests.support.manifests import cloud_object, ref
 from tests.support.second_cluster import apply_saved_objects, restore_status, second_cluster
 from tests.support.system import running_system
-from tests.unit.cli.test_plan_report import exit_codes, plan
+from tests.unit.cli.test_plan_report import exit_codes, plan_report
 
 KIND, BACKUP, DATABASE = "DBaaSRestore", "DBaaSBackup", "DBaaSDatabase"
 RESTORE_REQUESTS = {"method": "POST", "path": "/restore$"}
@@ -281,10 +281,10 @@ async def test_with_the_restore_policy_a_finished_restore_is_ready_again():
 async def test_a_plan_marks_the_overwrite_and_foresees_a_missing_consent():
     async with running_system() as system:
         await create_stack(system)
-        report = await plan(system, restore())
+        report = await plan_report(system, restore())
         assert exit_codes(report)[0] == 1  # without --detailed-exitcode
         assert "does not allow this restore" in " ".join(map(str, report.lines))
-        report = await plan(system, *stack(allow_restore="undo"), restore())
+        report = await plan_report(system, *stack(allow_restore="undo"), restore())
         assert report.lines[:2] == [
             "+ DBaaSRestore default/undo  (overwrites all data of DBaaSDatabase default/shop)",
             "    this cannot be undone",

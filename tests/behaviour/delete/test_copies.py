@@ -9,7 +9,7 @@ import yaml
 
 from tests.kinds.samples import sample, sample_with_dependencies
 from tests.support import kinds
-from tests.support.apply_and_delete import all_settled
+from tests.support.apply_and_delete import all_active_and_ready
 from tests.support.manifests import cloud_object, ref
 from tests.support.pages import steps
 from tests.support.second_cluster import apply_saved_objects, second_cluster
@@ -32,7 +32,7 @@ async def create_volume_with_copies(system: System) -> None:
     for copy in copies:
         copy["metadata"]["namespace"] = "default"
     await system.apply(*sample_with_dependencies("BlockStorage", name=VOLUME[1]), *copies)
-    await system.until(lambda: all_settled(system))
+    await system.until(lambda: all_active_and_ready(system))
 
 
 async def until_object_has_reason(system: System, key: tuple[str, str], reason: str) -> str:
@@ -108,7 +108,7 @@ async def test_only_its_own_annotation_replaces_a_lost_copy() -> None:
             assert "it would contain the current data instead of the original data" in message
             assert await system.resources(key[0]) == []
             await system.annotate(*key, on_external_delete="recreate")
-            await system.until(lambda: all_settled(system))
+            await system.until(lambda: all_active_and_ready(system))
 
 
 async def test_copies_are_kept_when_their_volume_is_replaced() -> None:
@@ -117,7 +117,7 @@ async def test_copies_are_kept_when_their_volume_is_replaced() -> None:
         original = await delete_in_console(system, VOLUME)
         await asyncio.sleep(180)
         assert (await system.status(*VOLUME))["resourceID"] != original
-        assert await all_settled(system), await system.describe()
+        assert await all_active_and_ready(system), await system.describe()
         assert [(await system.status(*key))["volumeID"] for key in (SNAPSHOT, BACKUP)] == [original, original]
 
 
@@ -144,7 +144,7 @@ async def test_copies_keep_working_after_the_object_of_their_volume_is_removed()
         await system.delete(*VOLUME)
         await asyncio.sleep(60)
         assert await system.get(*VOLUME) is None
-        assert await all_settled(system), await system.describe()
+        assert await all_active_and_ready(system), await system.describe()
         await system.delete(*SNAPSHOT)
         await asyncio.sleep(60)
         assert {row["kind"] for row in await system.resources()} == {"Project", "BlockStorage", "Backup"}
@@ -196,7 +196,7 @@ async def test_a_copy_in_another_namespace_blocks_the_deletion_of_its_project() 
     async with running_system() as system:
         backup = cloud_object("Backup", "vault", sample("Backup")["spec"], namespace="safe")
         await system.apply(*sample_with_dependencies("BlockStorage", name=VOLUME[1]), backup)
-        await system.until(lambda: all_settled(system))
+        await system.until(lambda: all_active_and_ready(system))
         await system.delete(*PROJECT)
         message = await until_object_has_reason(system, PROJECT, "DeletionBlocked")
         assert "Backup safe/vault is a copy in another Namespace" in message
@@ -237,7 +237,7 @@ async def test_copies_are_kept_while_the_list_of_snapshots_is_incomplete() -> No
 async def test_copies_are_kept_while_a_server_cannot_be_deleted() -> None:
     async with running_system(kinds=(*SERVER_KINDS, "Backup")) as system:
         await system.apply(*stack_of("server"), cloud_object("Backup", "boot", {"volumeReference": ref("shop")}))
-        await system.until(lambda: all_settled(system))
+        await system.until(lambda: all_active_and_ready(system))
         await system.inject_faults({"match": {"method": "DELETE", "path": "cloudServers"}, "then": {"status": 503}})
         await system.delete("Project", "shop")
         await asyncio.sleep(120)

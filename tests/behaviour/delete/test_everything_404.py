@@ -67,7 +67,7 @@ async def test_an_empty_tenant_is_believed_after_two_windows(kind: str) -> None:
 
 
 @pytest.mark.sample(1)
-@pytest.mark.parametrize("kind", kinds.CHILDREN)
+@pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)
 async def test_a_deletion_waits_two_windows_if_only_its_project_is_missing(kind: str) -> None:
     """Other projects are visible, as with the API key of another account."""
     async with running_system(environ=SHORT_LISTING_AGE) as system:
@@ -97,7 +97,7 @@ INCONCLUSIVE = {
 
 
 @pytest.mark.parametrize(
-    ("kind", "fault"), [*((kind, "no list of projects") for kind in kinds.CHILDREN), ("Project", "HTML page")]
+    ("kind", "fault"), [*((kind, "no list of projects") for kind in kinds.IN_A_PROJECT), ("Project", "HTML page")]
 )
 async def test_a_deletion_waits_as_long_as_a_404_cannot_be_confirmed(kind: str, fault: str) -> None:
     rules, within = INCONCLUSIVE[fault]

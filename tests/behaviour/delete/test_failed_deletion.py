@@ -15,7 +15,7 @@ from tests.support.system import System, running_system
 
 pytestmark = pytest.mark.every_kind
 
-KINDS = [kind for kind in kinds.STATEFUL if kind != "SecurityRule"]
+KINDS = [kind for kind in kinds.REPORTING_STATE if kind != "SecurityRule"]
 FAILURE_REASON = "the storage node does not respond"
 
 

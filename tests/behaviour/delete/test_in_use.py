@@ -8,7 +8,7 @@ import pytest
 
 from hooks.aruba.model.annotations import USED_BY
 from tests.support.adoption import with_resource_id
-from tests.support.checks import assert_no_leftovers, condition, is_settled
+from tests.support.checks import assert_no_leftovers, condition, is_active_and_ready
 from tests.support.console import last_call_number
 from tests.support.manifests import ref
 from tests.support.stacks import stack_of
@@ -57,7 +57,7 @@ async def test_the_deletion_of_a_resource_in_use_waits(kind: str, name: str) -> 
         await asyncio.sleep(700 if name == "shop-data" else 60)  # one case outlasts the phase timeout of 600 s
         message = (await system.status(kind, name))["message"]
         assert message == f"Still used by {SERVER}. Delete it first, or remove the reference from its spec"
-        assert is_settled(await system.get("CloudServer", "shop") or {})
+        assert is_active_and_ready(await system.get("CloudServer", "shop") or {})
         assert await system.writes(since) == []
         await system.delete("CloudServer", "shop")
 
@@ -202,7 +202,7 @@ async def state_and_user(system: System, kind: str, name: str) -> tuple[str, str
 
 async def has_detached_volumes(system: System) -> bool:
     status = await system.status("CloudServer", "shop")
-    return is_settled(await system.get("CloudServer", "shop") or {}) and not status.get("dataVolumeIDs")
+    return is_active_and_ready(await system.get("CloudServer", "shop") or {}) and not status.get("dataVolumeIDs")
 
 
 async def test_used_objects_and_their_users_do_not_trigger_each_other_endlessly() -> None:
@@ -228,7 +228,7 @@ async def test_the_deletion_of_a_volume_in_use_can_be_taken_back() -> None:
         await system.apply(with_resource_id(volume, resource, adoption_policy="always", delete_policy="delete"))
         await system.until(system.all_active, within=30)
         await asyncio.sleep(60)
-        assert is_settled(await system.get("CloudServer", "shop") or {})
+        assert is_active_and_ready(await system.get("CloudServer", "shop") or {})
         assert await system.writes(since) == []
         assert await used_by(system, "BlockStorage", "shop-data") == SERVER
 

@@ -7,7 +7,7 @@ import pytest
 from hooks.aruba.engine.read.remembered import read_remembered
 from tests.support.databases import until_reason_message
 from tests.support.faults import forbid, matching
-from tests.support.shop import KINDS, PROTECTED, apply_and_wait, delete_objects, network, volume
+from tests.support.shop import KINDS, PROTECTED, apply_and_wait, delete_objects, network, volume_and_backup
 from tests.support.system import CLOUD, running_system
 
 pytestmark = pytest.mark.kinds(*KINDS)
@@ -50,7 +50,7 @@ INTERRUPTIONS = {
 @pytest.mark.parametrize("name", [pytest.param("suspension", marks=pytest.mark.quick), *list(INTERRUPTIONS)[1:]])
 async def test_a_volume_keeps_waiting_when_its_protected_project_has_no_object(name):
     async with running_system() as system:
-        items = [network()[0], volume()[0]]  # a Project and a BlockStorage
+        items = [network()[0], volume_and_backup()[0]]  # a Project and a BlockStorage
         await apply_and_wait(system, *items)
         await system.annotate("Project", "shop", **PROTECTED)
         await delete_objects(system, items)
@@ -70,9 +70,9 @@ async def test_a_volume_keeps_waiting_when_its_protected_project_has_no_object(n
 @pytest.mark.parametrize("name", INTERRUPTIONS)
 async def test_a_copy_keeps_waiting_when_its_source_is_orphaned(name):
     async with running_system() as system:
-        await apply_and_wait(system, network()[0], *volume())  # a Project, a volume and its Backup
+        await apply_and_wait(system, network()[0], *volume_and_backup())  # a Project, a volume and its Backup
         await system.annotate("BlockStorage", "shop", **PROTECTED)
-        await delete_objects(system, volume())
+        await delete_objects(system, volume_and_backup())
         await until_reason_message(system, "Backup", "WaitingForSource")
         await system.annotate("BlockStorage", "shop", delete_policy="orphan")
         await system.until_gone("BlockStorage", "shop", within=600)

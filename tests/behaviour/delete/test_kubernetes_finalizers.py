@@ -113,7 +113,7 @@ async def assert_new_replica_finalizes(system: System, kind: str) -> None:
         assert len(await system.calls(since)) <= 1
 
 
-@pytest.mark.parametrize("kind", kinds.CHILDREN)
+@pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)
 async def test_a_child_without_a_finalizer_is_not_deleted_yet(kind: str) -> None:
     """`kubectl replace` removed the finalizer, and the operator sees that late. No resource is left behind."""
     async with running_system(delivery=DelayedEvents(3, PLURALS[kind])) as system:

@@ -36,7 +36,7 @@ async def assert_one_deleted_event(system: System, uid: str) -> None:
     assert events.count("Deleted") == 1
 
 
-LOSSES = [(kind, has_other_project) for has_other_project in (True, False) for kind in kinds.CHILDREN]
+LOSSES = [(kind, has_other_project) for has_other_project in (True, False) for kind in kinds.IN_A_PROJECT]
 """Each kind, with and without another project in the account."""
 
 
@@ -67,7 +67,7 @@ async def test_an_object_is_removed_after_its_project_was_deleted_in_the_console
         assert responses.count((f"/projects/{project_id}", 404)) >= 2  # the loss was confirmed
 
 
-@pytest.mark.parametrize("kind", kinds.CHILDREN)
+@pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)
 @pytest.mark.field_case(55)
 async def test_a_deletion_waits_while_the_project_responds_with_403_and_the_resource_with_404(kind: str) -> None:
     """This does not prove that the resource is gone. The object is kept, and its message advises `orphan`."""
@@ -92,7 +92,7 @@ async def test_a_deletion_waits_while_the_project_responds_with_403_and_the_reso
         await system.until(lambda: is_subject_gone(system, kind), within=400, every=5)
 
 
-@pytest.mark.parametrize("kind", kinds.CHILDREN)
+@pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)
 @pytest.mark.field_case(55)
 async def test_a_deletion_waits_while_everything_in_the_project_responds_with_403(kind: str) -> None:
     """The resource still exists. The object is kept, and the resource is deleted when access is back."""
@@ -121,7 +121,7 @@ async def delete_and_forbid_reads(system: System, kind: str) -> str:
     return resource
 
 
-@pytest.mark.parametrize("kind", kinds.STATEFUL)
+@pytest.mark.parametrize("kind", kinds.REPORTING_STATE)
 @pytest.mark.field_case(56)
 async def test_a_deletion_waits_while_reads_get_a_403_after_the_delete(kind: str) -> None:
     """The operator sends no second DELETE and removes the object soon after a 404.
@@ -138,7 +138,7 @@ async def test_a_deletion_waits_while_reads_get_a_403_after_the_delete(kind: str
         assert len(await kinds.deleted_paths(system)) == 1
 
 
-@pytest.mark.parametrize("kind", kinds.STATEFUL)
+@pytest.mark.parametrize("kind", kinds.REPORTING_STATE)
 @pytest.mark.field_case(56)
 async def test_the_policy_orphan_releases_an_object_whose_reads_get_a_403_after_the_delete(kind: str) -> None:
     """The message names the annotation that releases the object. It works at once and without a call."""

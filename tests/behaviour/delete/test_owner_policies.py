@@ -21,7 +21,7 @@ from tests.support.shop import (
     renamed,
     resource_ids,
     shop,
-    volume,
+    volume_and_backup,
 )
 from tests.support.system import System, running_system
 
@@ -72,7 +72,7 @@ async def test_an_orphaned_owner_keeps_its_data_and_the_access_to_it(owner, orde
 async def test_a_deleted_namespace_leaves_a_project_with_such_a_policy_whole(policy):
     async with running_system() as system:
         await system.ensure_namespace("team")
-        items = [*network(), *key_store(), *volume()]
+        items = [*network(), *key_store(), *volume_and_backup()]
         for item in items:
             item["metadata"]["namespace"] = "team"
             item["spec"] = {
@@ -138,7 +138,7 @@ async def test_a_grant_waits_with_its_database_if_the_deletion_of_the_server_was
 
 async def test_a_volume_that_is_deleted_alone_does_not_need_the_consent_of_a_protected_project():
     async with running_system() as system:
-        await apply_and_wait(system, network()[0], volume()[0])  # a Project and a BlockStorage
+        await apply_and_wait(system, network()[0], volume_and_backup()[0])  # a Project and a BlockStorage
         await system.annotate("Project", "shop", **PROTECTED)
         await system.delete("BlockStorage", "shop")
         await system.until_gone("BlockStorage", "shop", within=600)
@@ -226,7 +226,7 @@ async def test_a_deletion_that_waited_for_something_else_continues_without_the_o
 
 async def test_a_protected_owner_counts_if_the_reference_to_it_cannot_be_read():
     async with running_system() as system:
-        items = [renamed(network()[0], "shop", **PROTECTED), volume()[0]]  # a Project and a BlockStorage
+        items = [renamed(network()[0], "shop", **PROTECTED), volume_and_backup()[0]]  # a Project and a BlockStorage
         await apply_and_wait(system, *items)
         stored = await system.get("BlockStorage", items[1]["metadata"]["name"])
         stored["spec"]["projectReference"] = {}  # as a looser schema would have stored it
@@ -241,7 +241,7 @@ async def test_a_descendant_that_another_project_uses_stops_the_deletion_before_
     async with running_system() as system:
         other = [cloud_object("Project", "other", {}), cloud_object("VPC", "other", {"projectReference": ref("other")})]
         peering = cloud_object("VPCPeering", "link", {"vpcReference": ref("other"), "remoteVpcReference": ref("shop")})
-        await apply_and_wait(system, *network()[:2], volume()[0], *other, peering)  # Project, VPC and volume
+        await apply_and_wait(system, *network()[:2], volume_and_backup()[0], *other, peering)  # Project, VPC and volume
         since = await last_call_number(system)
         await system.delete("Project", "shop")
         assert "still used by VPCPeering default/link" in await until_reason_message(

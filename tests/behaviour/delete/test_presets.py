@@ -9,7 +9,7 @@ import pytest
 
 from hooks.aruba.model.annotations import DELETE_POLICY
 from tests.support import kinds
-from tests.support.apply_and_delete import all_settled
+from tests.support.apply_and_delete import all_active_and_ready
 from tests.support.checks import condition
 from tests.support.importing import run_import
 from tests.support.system import System, running_system
@@ -26,7 +26,7 @@ async def import_project_with_presets(system: System) -> list[dict[str, Any]]:
     for item in items:
         item["metadata"]["annotations"][DELETE_POLICY] = "delete"
     await system.apply(*items)
-    await system.until(lambda: all_settled(system))
+    await system.until(lambda: all_active_and_ready(system))
     return items
 
 

@@ -5,7 +5,7 @@ import asyncio
 import pytest
 
 from tests.support import kinds
-from tests.support.apply_and_delete import all_settled, until_all_deleted
+from tests.support.apply_and_delete import all_active_and_ready, until_all_deleted
 from tests.support.system import running_system
 
 DEFINITION = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/vpcs.arubacloud.com"
@@ -21,7 +21,7 @@ async def test_a_vpc_that_no_longer_names_its_project_can_be_deleted_together_wi
         (await system.kube.put(DEFINITION, json=crd)).raise_for_status()
         await system.patch("VPC", "shop", {"spec": {"projectReference": {"name": project_name}}})
         await asyncio.sleep(30)
-        assert not await all_settled(system)
+        assert not await all_active_and_ready(system)
         for kind in ("Project", "VPC"):
             await system.delete(kind, "shop")
         await until_all_deleted(system)

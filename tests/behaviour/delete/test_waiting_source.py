@@ -32,7 +32,9 @@ async def adopted_project(system: System) -> dict[str, Any]:
 @pytest.mark.quick
 async def test_a_protected_volume_keeps_its_backup_until_the_protection_ends() -> None:
     async with running_system() as system:
-        await shop.apply_and_wait(system, shop.network()[0], *shop.volume())  # a Project, a volume and its Backup
+        await shop.apply_and_wait(
+            system, shop.network()[0], *shop.volume_and_backup()
+        )  # a Project, a volume and its Backup
         await system.annotate(*VOLUME, deletion_protection="true")
         await delete(system, BACKUP, VOLUME)
         await assert_nothing_is_deleted(system)
@@ -42,7 +44,7 @@ async def test_a_protected_volume_keeps_its_backup_until_the_protection_ends() -
 
 async def test_a_volume_in_use_keeps_its_backup_unless_that_is_deleted_on_purpose() -> None:
     async with running_system() as system:
-        _, backup = shop.volume()  # the server's boot volume has the same name as this volume
+        _, backup = shop.volume_and_backup()  # the server's boot volume has the same name as this volume
         await shop.apply_and_wait(system, *kinds.prerequisites("CloudServer"), kinds.subject("CloudServer"), backup)
         await delete(system, VOLUME, BACKUP)
         await assert_nothing_is_deleted(system)
@@ -84,11 +86,11 @@ async def test_a_copy_without_an_object_keeps_everything_that_was_deleted_with_i
 ) -> None:
     async with running_system() as system:
         project, other = await adopted_project(system), cloud_object(kind, "console", {"volumeReference": ref("shop")})
-        await shop.apply_and_wait(system, project, *shop.volume(), other)
+        await shop.apply_and_wait(system, project, *shop.volume_and_backup(), other)
         await system.annotate(kind, "console", delete_policy="orphan")
         await delete(system, (kind, "console"))
         await until_objects_are_gone(system, (kind, "console"))
-        await shop.delete_objects(system, shop.volume() if deleted == "all manifests" else [project])
+        await shop.delete_objects(system, shop.volume_and_backup() if deleted == "all manifests" else [project])
         await assert_nothing_is_deleted(system)
         blocked_kind = "BlockStorage" if deleted == "all manifests" else "Project"
         assert "'console'" in await until_reason_message(system, blocked_kind, f"{kind}sExist")
@@ -97,7 +99,7 @@ async def test_a_copy_without_an_object_keeps_everything_that_was_deleted_with_i
 @pytest.mark.parametrize("annotation", [{"delete_policy": "orphan"}, {"suspend": "true"}])
 async def test_a_copy_that_is_not_deleted_with_its_object_keeps_the_others(annotation: dict[str, str]) -> None:
     async with running_system() as system:
-        manifests = [*shop.volume(), cloud_object("Backup", "year", {"volumeReference": ref("shop")})]
+        manifests = [*shop.volume_and_backup(), cloud_object("Backup", "year", {"volumeReference": ref("shop")})]
         await shop.apply_and_wait(system, shop.network()[0], *manifests)
         await system.annotate("Backup", "year", **annotation)
         await shop.delete_objects(system, manifests)
@@ -107,7 +109,7 @@ async def test_a_copy_that_is_not_deleted_with_its_object_keeps_the_others(annot
 @pytest.mark.parametrize("orphaned", ["before", "while it waits"])
 async def test_the_advice_to_orphan_a_blocked_volume_does_not_delete_its_backup(orphaned: str) -> None:
     async with running_system() as system:
-        await shop.apply_and_wait(system, shop.network()[0], *shop.volume())
+        await shop.apply_and_wait(system, shop.network()[0], *shop.volume_and_backup())
         policy = {"delete_policy": "orphan"} if orphaned == "before" else {"deletion_protection": "true"}
         await system.annotate(*VOLUME, **policy)
         await delete(system, BACKUP, VOLUME)
@@ -123,8 +125,8 @@ async def test_the_advice_to_orphan_a_blocked_volume_does_not_delete_its_backup(
 
 async def test_a_backup_finds_its_source_after_a_finished_rename() -> None:
     async with running_system() as system:
-        await shop.apply_and_wait(system, shop.network()[0], *shop.volume())
-        await system.apply(cloud_object("BlockStorage", "disk", shop.volume()[0]["spec"], moved_from="shop"))
+        await shop.apply_and_wait(system, shop.network()[0], *shop.volume_and_backup())
+        await system.apply(cloud_object("BlockStorage", "disk", shop.volume_and_backup()[0]["spec"], moved_from="shop"))
         await delete(system, VOLUME)
         await until_objects_are_gone(system, VOLUME)
         await system.annotate("BlockStorage", "disk", moved_from=None, resource_name="shop", deletion_protection="true")
@@ -137,7 +139,11 @@ async def test_a_backup_finds_its_source_after_a_finished_rename() -> None:
 async def test_an_adopted_project_checks_for_a_database_that_must_be_kept() -> None:
     async with running_system() as system:
         await shop.apply_and_wait(
-            system, await adopted_project(system), *shop.network()[1:], *shop.database_server(), *shop.volume()
+            system,
+            await adopted_project(system),
+            *shop.network()[1:],
+            *shop.database_server(),
+            *shop.volume_and_backup(),
         )
         await system.annotate("DBaaSDatabase", "shop", delete_policy="orphan")
         await system.delete("Project", "shop")

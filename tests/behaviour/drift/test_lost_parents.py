@@ -7,7 +7,7 @@ import asyncio
 import pytest
 
 from tests.support import kinds
-from tests.support.checks import condition, is_settled
+from tests.support.checks import condition, is_active_and_ready
 from tests.support.databases import set_password, valid_password
 from tests.support.manifests import name_of
 from tests.support.system import System, running_system
@@ -51,7 +51,10 @@ async def until_recreated(system: System, child: str, old_id: str, within: float
     async def is_recreated() -> bool:
         objects = await system.objects()
         assert [name_of(item) for item in objects if condition(item, "ChangeRefused")] == []
-        return all(map(is_settled, objects)) and (await kinds.subject_status(system, child))["resourceID"] != old_id
+        return (
+            all(map(is_active_and_ready, objects))
+            and (await kinds.subject_status(system, child))["resourceID"] != old_id
+        )
 
     await system.until(is_recreated, within=within)
 

@@ -8,7 +8,7 @@ import pytest
 import yaml
 
 from tests.support import kinds
-from tests.support.apply_and_delete import all_settled
+from tests.support.apply_and_delete import all_active_and_ready
 from tests.support.checks import assert_no_leftovers
 from tests.support.pages import REPO_ROOT
 from tests.support.plausible_quirks import plausible_quirks
@@ -48,9 +48,9 @@ async def test_a_stack_is_created_once_changed_and_deleted(manifests, extra_quir
     async with running_system() as system:
         await system.set_quirks(**plausible_quirks(lag=10.0) | extra_quirks)
         await system.apply(*items)
-        await system.until(lambda: all_settled(system), within=600, every=1)
+        await system.until(lambda: all_active_and_ready(system), within=600, every=1)
         await system.patch("VPC", names["VPC"], {"spec": {"tags": ["website", "production"]}})
-        await system.until(lambda: all_settled(system))
+        await system.until(lambda: all_active_and_ready(system))
         assert len([call for call in await system.writes() if call["status"] == 201]) == len(items)
         await system.delete("Project", names["Project"])
         await system.until(system.all_gone, within=600, every=1)

@@ -10,9 +10,9 @@ from hooks.aruba.engine import controllers
 from hooks.common.http import AsyncClient
 from hooks.fakes.aruba_cloud import token_path
 from tests.support import kinds
-from tests.support.apply_and_delete import all_settled, apply_all, delete_all, seeded_rng
+from tests.support.apply_and_delete import all_active_and_ready, apply_all, delete_all, seeded_rng
 from tests.support.backoff import times_of
-from tests.support.checks import assert_no_duplicates, condition, is_settled
+from tests.support.checks import assert_no_duplicates, condition, is_active_and_ready
 from tests.support.kinds import delete_subject, has_ready_reason, live_subject
 from tests.support.manifests import project
 from tests.support.manual_calls import manual_calls
@@ -42,7 +42,7 @@ async def test_a_429_pauses_the_requests(kind: str) -> None:
         status = await system.status(kind, kinds.name(kind))
         assert (status["phase"], await ready_reason(system, kind)) == ("Creating", "Throttled")
         assert condition({"status": status}, "Stalled")["status"] == "False"
-        await system.until(lambda: all_settled(system), within=40)
+        await system.until(lambda: all_active_and_ready(system), within=40)
         refused_at, *later = times_of([refused, *await system.calls(since=refused["n"])])  # "n" is the number of a call
         assert RETRY_AFTER <= min(later) - refused_at <= 2 * RETRY_AFTER
         await assert_no_duplicates(system)
@@ -92,7 +92,7 @@ async def test_an_object_recovers_when_wrong_credentials_are_corrected(kind: str
         status = await system.status(kind, kinds.name(kind))
         assert SECRET not in str(status)
         await system.admin("POST", "tokens", {"clients": {CLIENT: SECRET}})
-        await system.until(lambda: all_settled(system), within=180)
+        await system.until(lambda: all_active_and_ready(system), within=180)
         await assert_no_duplicates(system)
 
 
@@ -108,7 +108,7 @@ async def test_a_create_waits_while_the_cloud_is_unreachable(kind: str) -> None:
         status = await system.status(kind, kinds.name(kind))
         assert (status["phase"], status.get("resourceID")) == ("Creating", None)
         system.net.hosts[CLOUD] = system.simulator.app
-        await system.until(lambda: all_settled(system), within=75)
+        await system.until(lambda: all_active_and_ready(system), within=75)
         assert len(await kinds.create_requests(system, kind)) == 1
 
 
@@ -141,7 +141,7 @@ async def test_an_object_stays_ready_and_can_be_deleted_while_lists_fail(kind: s
         await system.inject_faults(broken)
         for _ in range(6):
             await asyncio.sleep(10)
-            assert is_settled(await live_subject(system, kind)), (await live_subject(system, kind))["status"]
+            assert is_active_and_ready(await live_subject(system, kind)), (await live_subject(system, kind))["status"]
         await delete_subject(system, kind, within=60)
         assert len(await kinds.deleted_paths(system, kind)) == 1
 

@@ -7,7 +7,7 @@ import asyncio
 import pytest
 
 from tests.support import kinds
-from tests.support.checks import assert_no_duplicates, is_settled
+from tests.support.checks import assert_no_duplicates, is_active_and_ready
 from tests.support.console import last_call_number
 from tests.support.edits import is_up_to_date
 from tests.support.empty_tenant import (
@@ -95,7 +95,7 @@ async def test_a_restart_while_all_lists_are_empty_recreates_nothing(kind: str) 
 
 async def has_new_resource(system: System, kind: str, old_id: str) -> bool:
     item = await live_subject(system, kind)
-    return is_settled(item) and item["status"]["resourceID"] != old_id
+    return is_active_and_ready(item) and item["status"]["resourceID"] != old_id
 
 
 async def collection_writes(system: System, kind: str, since: int) -> list[tuple[str, int]]:
@@ -107,7 +107,7 @@ async def collection_writes(system: System, kind: str, since: int) -> list[tuple
 @pytest.mark.sample(2)
 @pytest.mark.kinds("VPC")
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
-@pytest.mark.not_for_overwriting_kinds
+@pytest.mark.not_for_restores
 async def test_a_resource_that_is_really_lost_after_the_fault_is_noticed(kind: str) -> None:
     """The rest of the project still responds. The policy of the kind decides, and at most one resource is created."""
     async with running_system(environ=SHORT_LISTING_AGE) as system:

@@ -18,8 +18,8 @@ import pytest
 from hooks.kube import lists
 from tests.support import faults
 from tests.support import system as system_module
-from tests.support.apply_and_delete import all_settled, apply_all, seeded_rng, until_all_deleted
-from tests.support.checks import assert_no_duplicates, condition, is_settled
+from tests.support.apply_and_delete import all_active_and_ready, apply_all, seeded_rng, until_all_deleted
+from tests.support.checks import assert_no_duplicates, condition, is_active_and_ready
 from tests.support.console import last_call_number
 from tests.support.faults import READS, WRITES, Fault, FaultyKubernetes, respond_with_status
 from tests.support.manifests import cloud_object, name_of, project, ref
@@ -86,9 +86,9 @@ async def run_until_moment(system: System, moment: str, items: list[Object]) -> 
 
 async def assert_objects_match_resources(system: System) -> None:
     """Checks that each object has exactly one resource, which its status names."""
-    rows = await system.resources(everything=True)
+    rows = await system.resources(include_deleted=True)
     items = await system.objects()
-    assert all(is_settled(item) for item in items)
+    assert all(is_active_and_ready(item) for item in items)
     assert sorted(item["status"]["resourceID"] for item in items) == sorted(row["id"] for row in rows)
     assert [row for row in rows if row["deletedAt"]] == []
 
@@ -98,7 +98,7 @@ async def assert_finishes(system: System, moment: str) -> None:
     if moment == "delete":
         await until_all_deleted(system, within=400)
         return
-    await system.until(lambda: all_settled(system), within=400)
+    await system.until(lambda: all_active_and_ready(system), within=400)
     await assert_no_duplicates(system)
     await assert_objects_match_resources(system)
 
@@ -183,10 +183,14 @@ async def test_nothing_is_written_while_only_the_webhooks_cannot_reach_the_kuber
         if failure == "too many requests":
             assert _shortest_wait(api, began + IN_FLIGHT_SECONDS) >= 3  # the seconds of Retry-After
         status_ids = [item["status"].get("resourceID") for item in await system.objects() if "status" in item]
-        existing = {row["id"] for row in await system.resources(everything=True)}
+        existing = {row["id"] for row in await system.resources(include_deleted=True)}
         assert {status_id for status_id in status_ids if status_id} <= existing
         api.end()
-        await (until_all_deleted(system, 400) if moment == "delete" else system.until(lambda: all_settled(system), 400))
+        await (
+            until_all_deleted(system, 400)
+            if moment == "delete"
+            else system.until(lambda: all_active_and_ready(system), 400)
+        )
         await assert_no_duplicates(system)
 
 

@@ -30,7 +30,7 @@ def restart(system: System, environ: dict[str, str]) -> None:
 
 
 @pytest.mark.sample(1)
-@pytest.mark.parametrize("kind", kinds.CHILDREN)
+@pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)
 async def test_a_wanted_resource_keeps_its_id_with_a_wrong_key(kind: str) -> None:
     async with running_system(environ={"ARUBA_LISTING_AGE": "20s"}) as system:
         await system.apply(another_project())

@@ -31,7 +31,7 @@ OTHER_TENANT = "ARU-000002"
 TENANT_ERROR = f"[TenantMustMatchProject] spec.tenant is '{OTHER_TENANT}', but Project default/shop "
 
 
-@pytest.mark.parametrize("kind", kinds.CHILDREN)
+@pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)
 @pytest.mark.go_scenario(9)
 async def test_an_object_is_deleted_while_pending(kind: str) -> None:
     """A reference is missing, so nothing was created. The object is removed at once without a DELETE."""
@@ -46,7 +46,7 @@ async def test_an_object_is_deleted_while_pending(kind: str) -> None:
         since = await last_call_number(system)
         await delete_subject(system, kind, within=10)
         assert await system.writes(since) == []
-        assert [row["kind"] for row in await system.resources(everything=True)] == ["Project"]
+        assert [row["kind"] for row in await system.resources(include_deleted=True)] == ["Project"]
 
 
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
@@ -112,7 +112,7 @@ async def test_an_object_is_deleted_after_a_failed_validation(kind: str, reason:
         assert [row for row in await system.resources(kind) if row["name"] == kinds.name(kind)] == []
 
 
-@pytest.mark.parametrize("kind", kinds.CHILDREN)
+@pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)
 @pytest.mark.go_scenario(13)
 async def test_a_tenant_that_differs_from_that_of_the_parent_fails_the_validation(kind: str) -> None:
     """The object fails with the Go operator's message. After the correction, its resource is created once.
@@ -140,7 +140,7 @@ async def test_a_tenant_that_differs_from_that_of_the_parent_fails_the_validatio
         assert await system.writes(since) == []
 
 
-@pytest.mark.parametrize("kind", kinds.CHILDREN)
+@pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)
 @pytest.mark.needs_tags_or_region
 @pytest.mark.go_scenario(14)
 async def test_all_mistakes_are_listed_once(kind: str) -> None:
@@ -156,7 +156,7 @@ async def test_all_mistakes_are_listed_once(kind: str) -> None:
         assert sorted(rules) == ["TagsFit", "TenantMustMatchProject"]
 
 
-@pytest.mark.parametrize("kind", kinds.CHILDREN)
+@pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)
 @pytest.mark.go_scenario(15)
 async def test_a_child_without_a_tenant_does_not_fail(kind: str) -> None:
     """A missing tenant is no contradiction, before or after the create (W16)."""

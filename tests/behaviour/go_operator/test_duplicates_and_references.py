@@ -109,7 +109,7 @@ async def test_a_server_is_created_after_its_boot_volume_was_busy_again() -> Non
         assert len(await kinds.resources_ever_created(system, "CloudServer")) == 1
 
 
-@pytest.mark.parametrize("kind", kinds.CHILDREN)
+@pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)
 @pytest.mark.go_scenario(24)
 async def test_the_owner_annotation_and_label_are_restored_after_their_removal(kind: str) -> None:
     """The edit triggers a reconcile that restores both. Nothing is sent to the cloud."""

@@ -177,7 +177,7 @@ async def test_an_object_without_an_id_fails_if_two_resources_have_its_name(kind
 
 
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
-@pytest.mark.not_for_overwriting_kinds
+@pytest.mark.not_for_restores
 async def test_an_object_without_a_resource_creates_one(kind: str) -> None:
     """The Go operator may have sent a POST just before it stopped, so the webhooks wait until lists have caught up."""
     state = WITHOUT_ID["creating, Synchronizing"]._replace(has_resource=False)

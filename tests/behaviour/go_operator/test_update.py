@@ -11,7 +11,7 @@ import pytest
 
 from hooks.fakes.aruba_cloud import REALISTIC
 from tests.support import kinds
-from tests.support.apply_and_delete import all_settled, until_all_deleted
+from tests.support.apply_and_delete import all_active_and_ready, until_all_deleted
 from tests.support.checks import owner_tags
 from tests.support.console import last_call_number
 from tests.support.edits import is_up_to_date, try_patch
@@ -47,7 +47,7 @@ async def test_an_edit_of_the_tags_is_sent(kind: str) -> None:
 
 IMMUTABLE_EDITS = [
     ("KeyPair", "value", "ssh-ed25519 AAAAC3other ops"),
-    *((kind, "region", "ITBG-Other") for kind in kinds.CHILDREN),
+    *((kind, "region", "ITBG-Other") for kind in kinds.IN_A_PROJECT),
 ]
 """Scenario 17 also edits a rule, which this operator replaces: see tests/behaviour/update/test_replaced_rules.py."""
 
@@ -114,7 +114,7 @@ async def test_a_project_with_children_in_two_namespaces_is_deleted() -> None:
     items = spread_over_namespaces(stack_of("full"), ["team-blue", "team-green"])
     async with running_system(timings=REALISTIC) as system:
         await system.apply(*items)
-        await system.until(lambda: all_settled(system), within=300)
+        await system.until(lambda: all_active_and_ready(system), within=300)
         project = next(item for item in items if item["kind"] == "Project")
         async with recording(system) as history:
             await system.delete("Project", name_of(project), project["metadata"]["namespace"])

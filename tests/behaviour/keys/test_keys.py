@@ -20,7 +20,7 @@ from tests.support.importing import run_import
 from tests.support.kinds import delete_subject
 from tests.support.system import running_system
 from tests.support.types import Object
-from tests.unit.cli.test_plan_report import exit_codes, plan
+from tests.unit.cli.test_plan_report import exit_codes, plan_report
 
 pytestmark = pytest.mark.kinds("KMSKey", "KMIP")
 
@@ -179,12 +179,12 @@ async def test_plan_and_import_cover_key_stores_and_registries() -> None:
             kinds.subject("ContainerRegistry"),
         ]
         items = list({(item["kind"], item["metadata"]["name"]): item for item in items}.values())
-        result = await plan(system, *items)
+        result = await plan_report(system, *items)
         assert exit_codes(result) == (0, 2), result.lines  # without and with --detailed-exitcode, where 2 means changes
         assert result.summary.startswith(f"Plan: {len(items)} to add")
         await system.apply_until_active(*items)
-        assert exit_codes(await plan(system, *items)) == (0, 0)
-        result = await plan(system, *items, delete=True)
+        assert exit_codes(await plan_report(system, *items)) == (0, 0)
+        result = await plan_report(system, *items, delete=True)
         irreversible = {change["kind"] for change in result.data["changes"] if change.get("irreversible")}
         assert exit_codes(result) == (0, 2), result.lines
         assert irreversible >= {"KMS", "KMSKey", "KMIP", "ContainerRegistry"}

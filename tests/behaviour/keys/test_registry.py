@@ -10,7 +10,7 @@ from tests.support.apply_and_delete import until_all_deleted
 from tests.support.databases import create_in_console, until_reason_message
 from tests.support.manifests import ref
 from tests.support.system import running_system
-from tests.unit.cli.test_plan_report import exit_codes, plan
+from tests.unit.cli.test_plan_report import exit_codes, plan_report
 
 REGISTRY = "ContainerRegistry"
 pytestmark = pytest.mark.kinds(REGISTRY)
@@ -126,8 +126,8 @@ async def test_the_simulator_fails_a_registry_without_the_rules() -> None:
 
 async def test_a_plan_reports_that_a_registry_would_wait_for_rules() -> None:
     async with running_system() as system:
-        result = await plan(system, *prerequisites_without_rules(), kinds.subject(REGISTRY))
+        result = await plan_report(system, *prerequisites_without_rules(), kinds.subject(REGISTRY))
         assert exit_codes(result)[0] == 1, result.lines
         assert "has no SecurityRule for incoming HTTPS" in " ".join(map(str, result.lines))
-        result = await plan(system, kinds.subject(REGISTRY), *kinds.prerequisites(REGISTRY))
+        result = await plan_report(system, kinds.subject(REGISTRY), *kinds.prerequisites(REGISTRY))
         assert exit_codes(result) == (0, 2), result.lines  # without and with --detailed-exitcode

@@ -12,7 +12,7 @@ import pytest
 from hooks.fakes.metacontroller.api import Resource
 from hooks.manifests.controllers import WEBHOOK_TIMEOUT
 from tests.behaviour.errors.test_every_refusal import RESPONSES
-from tests.support.apply_and_delete import all_settled
+from tests.support.apply_and_delete import all_active_and_ready
 from tests.support.backoff import assert_invalid_request_backoff
 from tests.support.checks import assert_no_duplicates, condition
 from tests.support.console import last_call_number
@@ -58,7 +58,7 @@ async def create_projects_and_hang_one(system: System) -> None:
         await system.apply(
             *numbered_objects("VPC", 12, name, f"net-{name}"), *numbered_objects("KeyPair", 3, name, f"key-{name}")
         )
-    await system.until(lambda: all_settled(system))
+    await system.until(lambda: all_active_and_ready(system))
     await asyncio.sleep(20)
     stuck = (await system.status("Project", "prj-one"))["resourceID"]
     await system.inject_faults({"match": {"path": f"/projects/{stuck}"}, "then": {"delay": 1e6}})
@@ -136,7 +136,7 @@ async def test_a_restart_of_webhooks_and_metacontroller_reads_each_collection_a_
         await system.apply(
             project(), *(item for kind in SPECS for item in numbered_objects(kind, 60 if kind == "VPC" else 30))
         )
-        await system.until(lambda: all_settled(system), every=1)
+        await system.until(lambda: all_active_and_ready(system), every=1)
         await asyncio.sleep(400)  # longer than the setting listing-age (300 s)
         recorder.not_ready.clear()
         await restart_and_check_calls(system)

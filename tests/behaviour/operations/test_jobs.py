@@ -10,8 +10,8 @@ import yaml
 from tests.fakes.contract.openapi import request_violations
 from tests.support import kinds
 from tests.support.adoption import create_orphaned_resources, kind_and_name
-from tests.support.apply_and_delete import all_settled, until_all_deleted
-from tests.support.checks import assert_no_rejected_writes, is_settled
+from tests.support.apply_and_delete import all_active_and_ready, until_all_deleted
+from tests.support.checks import assert_no_rejected_writes, is_active_and_ready
 from tests.support.console import last_call_number
 from tests.support.databases import until_reason_message
 from tests.support.edits import edit, is_up_to_date, try_patch
@@ -48,7 +48,7 @@ async def test_the_recipe_stops_a_server_at_night_and_over_the_weekend() -> None
     async with running_system() as system:
         server = cloud_object("CloudServer", "web-1", kinds.subject("CloudServer")["spec"])
         await system.apply(*jobs, *kinds.prerequisites("CloudServer"), server)
-        await system.until(lambda: all_settled(system))
+        await system.until(lambda: all_active_and_ready(system))
         runs = [(await system.status(JOB, job["metadata"]["name"]))["nextExecution"] for job in jobs]
         assert runs == ["2026-07-01T20:00:00Z", "2026-07-02T06:00:00Z"]
         # Wednesday 19:00 and 21:00, Thursday 5:00 and 7:00, then Saturday to Monday at 7:00.
@@ -60,7 +60,7 @@ async def test_the_recipe_stops_a_server_at_night_and_over_the_weekend() -> None
 async def test_a_paused_job_is_ready_and_does_not_run() -> None:
     async with running_system() as system:
         await system.apply(*kinds.prerequisites(JOB), kinds.subject(JOB, cron="0 9 * * *", enabled=False))
-        await system.until(lambda: all_settled(system))
+        await system.until(lambda: all_active_and_ready(system))
         assert (await system.status(JOB, "shop"))["cloudState"] == "Disabled"
         assert await server_state_after(system, hours=2) == "Active"
         await edit(system, JOB, "enabled", True)
@@ -78,7 +78,7 @@ async def test_a_job_that_the_cloud_has_disabled_says_so() -> None:
 async def test_a_job_that_has_run_once_stays_ready_and_is_neither_enabled_nor_created_again() -> None:
     async with running_system(environ=FREQUENT_READS) as system:
         await system.apply(*kinds.prerequisites(JOB), one_time_job())
-        await system.until(lambda: all_settled(system))
+        await system.until(lambda: all_active_and_ready(system))
         since = await last_call_number(system)
         await system.annotate(JOB, "shop", on_external_delete="recreate")
         await until_message(system, JOB, "time has passed", within=400)
@@ -87,7 +87,7 @@ async def test_a_job_that_has_run_once_stays_ready_and_is_neither_enabled_nor_cr
         assert (row["state"], await server_state_after(system, hours=0)) == ("Disabled", "Stopped")
         await system.admin("DELETE", f"resources/{row['id']}")
         await asyncio.sleep(120)
-        assert is_settled(await kinds.live_subject(system, JOB))
+        assert is_active_and_ready(await kinds.live_subject(system, JOB))
         assert await system.writes(since) == []
         await system.delete("Project", "shop")
         await until_all_deleted(system)
@@ -172,7 +172,7 @@ async def test_the_requests_for_jobs_and_database_backups_fit_the_published_api(
             *{kind_and_name(item): item for item in items}.values(),
             cloud_object(JOB, "daily", kinds.subject(JOB)["spec"]),
         )
-        await system.until(lambda: all_settled(system))
+        await system.until(lambda: all_active_and_ready(system))
         await edit(system, JOB, "enabled", False)
         await system.until(lambda: is_up_to_date(system, JOB))
         for path_part, provider, count in (("/jobs", "schedule", 3), ("/backups", "database", 1)):

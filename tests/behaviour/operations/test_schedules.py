@@ -34,7 +34,7 @@ from tests.support.schedules import (
 )
 from tests.support.second_cluster import apply_saved_objects, restore_status
 from tests.support.system import HOOKS, running_system
-from tests.unit.cli.test_plan_report import plan
+from tests.unit.cli.test_plan_report import plan_report
 
 pytestmark = pytest.mark.kinds(*KINDS)
 REFUSE_BACKUPS = {"match": {"method": "POST", "path": "/backups$"}, "then": {"status": 503}}
@@ -357,23 +357,23 @@ async def test_other_bad_input_is_explained_and_removes_nothing():
 
 async def test_plan_and_tree_know_schedules(capsys):
     async with running_system() as system:
-        report = await plan(system, *kinds.prerequisites("Backup"), schedule())
+        report = await plan_report(system, *kinds.prerequisites("Backup"), schedule())
         assert "+ BackupSchedule default/nightly  (next run at 2026-07-02T02:30:00Z)" in report.lines
         assert "3 of 3 objects would be Ready" in report.summary
         await create_schedule(system)
         await run_nights(system, 2, 3)
-        assert (await plan(system, *kinds.prerequisites("Backup"), schedule(), prune="")).summary.startswith(
+        assert (await plan_report(system, *kinds.prerequisites("Backup"), schedule(), prune="")).summary.startswith(
             "No changes"
         )
 
-        text = "\n".join(map(str, (await plan(system, schedule(keep=1))).lines))
+        text = "\n".join(map(str, (await plan_report(system, schedule(keep=1))).lines))
         assert f"- Backup default/{copy_name(2)}" in text
         assert ("keep: 2 → 1" in text, copy_name(3) in text) == (True, False)
         for options, items in (({"delete": True}, [schedule()]), ({"prune": ""}, kinds.prerequisites("Backup"))):
-            lines = (await plan(system, *items, **options)).lines
+            lines = (await plan_report(system, *items, **options)).lines
             assert lines == ["= BackupSchedule default/nightly  (this deletes no copy)", ""]
         for wrong in (schedule(timeZone="Rome"), schedule(keep=0), schedule(copy={"volumeReference": {"name": "x"}})):
-            assert (await plan(system, wrong)).lines[-3].startswith("! BackupSchedule default/nightly would be")
+            assert (await plan_report(system, wrong)).lines[-3].startswith("! BackupSchedule default/nightly would be")
 
         await edit_and_wait(system, template={"spec": {"volumeReference": {"name": "shp"}}})
         await run_command(system, "tree")

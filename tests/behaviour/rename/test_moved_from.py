@@ -10,7 +10,7 @@ import pytest
 from hooks.aruba.engine.observe import claimants
 from tests.behaviour.adopt.test_lost_cluster import create_sample_secrets
 from tests.support import kinds
-from tests.support.apply_and_delete import all_settled, until_all_deleted
+from tests.support.apply_and_delete import all_active_and_ready, until_all_deleted
 from tests.support.console import last_call_number
 from tests.support.databases import database, until_reason_message
 from tests.support.samples import all_samples
@@ -28,13 +28,13 @@ from tests.support.shop import (
     resource_ids,
     shop,
     until_ready,
-    volume,
+    volume_and_backup,
     with_references,
 )
 from tests.support.system import running_system
 
 pytestmark = pytest.mark.kinds(*KINDS)
-PROJECT, (VOLUME, BACKUP) = network()[0], volume()  # manifests, each with the name "shop"
+PROJECT, (VOLUME, BACKUP) = network()[0], volume_and_backup()  # manifests, each with the name "shop"
 
 
 @asynccontextmanager
@@ -56,7 +56,7 @@ async def test_one_commit_renames_objects_of_all_kinds_without_a_write(prune_fir
     async with running_system() as system:
         await create_sample_secrets(system)
         await system.apply(*old)
-        await system.until(lambda: all_settled(system), within=7200, every=1)
+        await system.until(lambda: all_active_and_ready(system), within=7200, every=1)
         since, ids = await last_call_number(system), await resource_ids(system)
         await delete_objects(system, old if prune_first else [])
         await asyncio.sleep(3)
@@ -101,7 +101,7 @@ async def test_children_and_references_follow_a_rename(kind, edit_references):
 @pytest.mark.quick
 async def test_a_backup_still_blocks_the_deletion_of_its_renamed_volume():
     async with running_system() as system:
-        await apply_and_wait(system, PROJECT, *volume())
+        await apply_and_wait(system, PROJECT, *volume_and_backup())
         await system.apply(renamed(VOLUME, "files", moved_from="shop"))
         assert "BlockStorage default/files" in await until_reason_message(system, "BlockStorage", "Moved")
         await system.delete_and_wait("BlockStorage", "shop")

@@ -1,4 +1,4 @@
-"""`plan` shows a rename as a move, and warns about a rename that would delete data.
+"""`plan_report` shows a rename as a move, and warns about a rename that would delete data.
 
 `prune` is the label selector of the objects to prune: "" selects all, and None prunes nothing.
 `exit_codes` returns the code without and with --detailed-exitcode: 1 means a problem, and 2 means changes.
@@ -15,7 +15,7 @@ from hooks.component.planning.changes import ChangeVerb, Key, ObjectChange, Wave
 from tests.behaviour.rename.test_moved_from import PROJECT, VOLUME, running_with_volume
 from tests.support.shop import KINDS, apply_and_wait, database_server, network, renamed, with_references
 from tests.support.system import running_system
-from tests.unit.cli.test_plan_report import exit_codes, plan
+from tests.unit.cli.test_plan_report import exit_codes, plan_report
 
 pytestmark = pytest.mark.kinds(*KINDS)
 
@@ -26,7 +26,7 @@ async def test_a_move_is_shown_and_destroys_nothing(prune):
         old, *contents = database_server()
         await apply_and_wait(system, *network(), old, *contents)
         contents = [item | {"spec": with_references(item["spec"], {("DBaaS", "shop"): "store"})} for item in contents]
-        report = await plan(system, *network(), renamed(old, "store", moved_from="shop"), *contents, prune=prune)
+        report = await plan_report(system, *network(), renamed(old, "store", moved_from="shop"), *contents, prune=prune)
         [change] = report.data["changes"]
         assert (change["action"], change["name"], change["calls"]) == ("move", "store", [])
         assert "from DBaaS default/shop" in change["remark"]
@@ -36,7 +36,7 @@ async def test_a_move_is_shown_and_destroys_nothing(prune):
 @pytest.mark.parametrize(("prune", "deletion"), [(None, "a prune would delete"), ("", "this plan deletes")])
 async def test_a_plain_rename_gets_a_warning(prune, deletion):
     async with running_with_volume() as system:
-        report = await plan(system, PROJECT, renamed(VOLUME, "files"), prune=prune)
+        report = await plan_report(system, PROJECT, renamed(VOLUME, "files"), prune=prune)
         [note] = report.data["notes"]
         assert note.startswith(f"{deletion} BlockStorage default/shop with its data")
         assert "arubacloud.com/moved-from: shop" in note
@@ -46,14 +46,14 @@ async def test_a_plain_rename_gets_a_warning(prune, deletion):
 async def test_another_volume_or_a_selector_that_spares_the_old_one_gets_no_warning():
     async with running_with_volume() as system:
         larger = renamed(VOLUME | {"spec": VOLUME["spec"] | {"sizeGB": 50}}, "files")
-        assert (await plan(system, PROJECT, larger)).data["notes"] == []
-        spared = await plan(system, PROJECT, larger, prune="app=other")
+        assert (await plan_report(system, PROJECT, larger)).data["notes"] == []
+        spared = await plan_report(system, PROJECT, larger, prune="app=other")
         assert (spared.data["notes"], spared.data["summary"]["destroy"]) == ([], 0)
 
 
 async def test_a_rename_that_keeps_the_cloud_name_would_wait():
     async with running_with_volume() as system:
-        report = await plan(system, PROJECT, renamed(VOLUME, "files", resource_name="shop"), prune="")
+        report = await plan_report(system, PROJECT, renamed(VOLUME, "files", resource_name="shop"), prune="")
         assert (report.data["changes"], exit_codes(report)) == ([], (1, 1))
         assert all("moved-from=shop" in problem["message"] for problem in report.data["problems"])
 

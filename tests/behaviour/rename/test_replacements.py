@@ -20,7 +20,7 @@ from tests.support.resizing import NEW_FLAVOR, resize, running_server, stack
 from tests.support.shop import renamed
 from tests.support.system import CLOUD, HOOKS, KUBE, System, running_system
 from tests.support.types import Object
-from tests.unit.cli.test_plan_report import plan
+from tests.unit.cli.test_plan_report import plan_report
 
 RULE, JOB = "SecurityRule", "ScheduledJob"
 EDITS: dict[str, Object] = {RULE: {"port": 443}, JOB: {"cron": "0 5 * * *"}}
@@ -66,7 +66,7 @@ async def until_successor_ready(system: System, kind: str) -> str:
 
 async def assert_replaced_once(system: System, kind: str, old: str) -> None:
     assert await until_successor_ready(system, kind) != old
-    assert len(await system.resources(kind, everything=True)) == 2  # the old and the new one
+    assert len(await system.resources(kind, include_deleted=True)) == 2  # the old and the new one
 
 
 @pytest.mark.parametrize("kind", [pytest.param(RULE, marks=pytest.mark.quick), JOB])
@@ -83,7 +83,7 @@ async def test_one_apply_can_rename_and_edit(kind: str) -> None:
 
 async def test_plan_shows_the_move_and_the_replacement() -> None:
     async with running_with_subject(RULE) as (system, _):
-        report = await plan(system, successor(RULE, **EDITS[RULE]))
+        report = await plan_report(system, successor(RULE, **EDITS[RULE]))
         assert report.summary.startswith("Plan: 1 to add, 0 to change, 1 to destroy, 1 to move.")
 
 

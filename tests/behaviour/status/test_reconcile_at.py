@@ -7,7 +7,7 @@ import asyncio
 import pytest
 
 from tests.support import kinds
-from tests.support.checks import assert_no_duplicates, condition, is_settled
+from tests.support.checks import assert_no_duplicates, condition, is_active_and_ready
 from tests.support.console import last_call_number, set_in_cloud
 from tests.support.edits import cloud_value, initial_value, is_up_to_date
 from tests.support.kinds import apply_with_create_fault, live_subject, subject_status
@@ -58,7 +58,7 @@ async def test_a_change_in_the_cloud_is_found_at_once(kind: str) -> None:
         assert [row["method"] for row in await system.writes(since)] == ["PUT"]
         assert cloud_value(system, kind, resource, "tags") == sorted(initial_value(kind, "tags") or [])
         await asyncio.sleep(5)
-        assert is_settled(await live_subject(system, kind))
+        assert is_active_and_ready(await live_subject(system, kind))
 
 
 @pytest.mark.parametrize("kind", kinds.WITH_ID)

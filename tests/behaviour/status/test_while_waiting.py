@@ -160,7 +160,7 @@ def missing_reference_texts(kind: str) -> list[str]:
     return named
 
 
-@pytest.mark.parametrize("kind", kinds.CHILDREN)
+@pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)
 @pytest.mark.field_case(100)
 @pytest.mark.sample(1)
 async def test_the_message_names_all_missing_references(kind: str) -> None:

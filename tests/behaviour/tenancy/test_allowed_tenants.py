@@ -74,7 +74,7 @@ async def test_a_namespace_may_use_only_its_tenants(kind: str) -> None:
 
 
 @pytest.mark.sample(3)
-@pytest.mark.parametrize("kind", kinds.CHILDREN)
+@pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)
 @pytest.mark.parametrize("tenant", [OWN_TENANT, ""])
 @pytest.mark.not_for_privileged_kinds
 @pytest.mark.field_case(3)
@@ -269,7 +269,7 @@ MISMATCHES = {MISMATCH: ({}, (OTHER_TENANT, OWN_TENANT)), NOT_ALLOWED: (BY_NAMES
 """For each reason after an edit of the tenant: the operator's settings, and the tenants that the message names."""
 
 
-@pytest.mark.parametrize("kind", kinds.CHILDREN)
+@pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)
 @pytest.mark.parametrize("reason", MISMATCHES)
 @pytest.mark.field_case(3, 81)
 async def test_a_changed_tenant_stops_all_changes(kind: str, reason: str) -> None:
@@ -297,7 +297,7 @@ async def test_a_changed_tenant_stops_all_changes(kind: str, reason: str) -> Non
 
 
 @pytest.mark.sample(2)
-@pytest.mark.parametrize("kind", kinds.CHILDREN)
+@pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)
 @pytest.mark.parametrize("how", ["left out", "empty"])
 @pytest.mark.field_case(81)
 async def test_a_child_without_a_tenant_uses_its_projects_tenant(kind: str, how: str) -> None:
@@ -347,7 +347,7 @@ async def test_a_project_needs_a_tenant_in_vault_mode() -> None:
 
 
 @pytest.mark.sample(1)
-@pytest.mark.parametrize("kind", kinds.CHILDREN)
+@pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)
 @pytest.mark.field_case(81)
 async def test_a_404_for_another_tenant_does_not_prove_a_deletion(kind: str) -> None:
     """The recorded tenant is lost, and the one in the spec cannot see the resource (create-protocol.md §11).
@@ -400,7 +400,7 @@ async def test_a_resource_of_another_tenant_cannot_be_adopted() -> None:
         assert await ready_reason(system, "Project") != NOT_ALLOWED
 
 
-@pytest.mark.parametrize("kind", kinds.CHILDREN)
+@pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)
 @pytest.mark.parametrize("reason", MISMATCHES)
 @pytest.mark.field_case(3, 81)
 async def test_a_deletion_uses_the_tenant_of_the_creation(kind: str, reason: str) -> None:

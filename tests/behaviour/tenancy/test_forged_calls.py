@@ -217,7 +217,7 @@ async def test_forged_annotations_have_no_effect(kind: str) -> None:
             await forger.repeat("finalize", with_deletion_timestamp(body), times=2)
 
 
-@pytest.mark.parametrize("kind", kinds.CHILDREN)
+@pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)
 async def test_forged_references_create_nothing(kind: str) -> None:
     """The body shows the parents of a new object with the IDs of somebody else's resources."""
     async with forger_before_create(kind) as caller:
@@ -263,7 +263,7 @@ async def forger_before_create(kind: str) -> AsyncIterator[Forger]:
         yield caller
 
 
-@pytest.mark.parametrize("kind", kinds.CHILDREN)
+@pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)
 async def test_the_same_call_without_a_forgery_creates_the_resource(kind: str) -> None:
     """This proves that the other tests would notice a create."""
     async with forger_before_create(kind) as caller:
@@ -313,7 +313,7 @@ async def test_a_forged_finalizer_of_the_go_operator_deletes_nothing(kind: str) 
             await forger.repeat("finalize", with_metadata(parent, finalizers=finalizers))
 
 
-@pytest.mark.parametrize("kind", kinds.CHILDREN)
+@pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)
 async def test_forged_labels_create_nothing(kind: str) -> None:
     """Nothing is created until the real object has the labels for its references."""
     async with forger_before_create(kind) as caller:
@@ -342,7 +342,7 @@ async def test_the_uid_of_another_object_deletes_nothing(kind: str) -> None:
             await forger.repeat("finalize", forged)
 
 
-@pytest.mark.parametrize("kind", kinds.CHILDREN)
+@pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)
 async def test_an_outdated_object_gets_a_429(kind: str) -> None:
     """The response would overwrite later changes."""
     async with running_system() as system:

@@ -48,7 +48,7 @@ async def create_with_permission(system: System, kind: str) -> str:
 
 
 @pytest.mark.quick
-@pytest.mark.parametrize("kind", kinds.CHILDREN)
+@pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)
 async def test_a_reference_without_permission_is_rejected(kind: str) -> None:
     """The message names the reference and the annotation to set. Nothing is created."""
     async with running_system(environ=GRANTED) as system:
@@ -71,7 +71,7 @@ def message_of(item: Object) -> str:
 
 
 @pytest.mark.sample(1)
-@pytest.mark.parametrize("kind", kinds.CHILDREN)
+@pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)
 async def test_the_message_reveals_nothing_about_the_other_object(kind: str) -> None:
     """It is the same whether the object is missing, Active or being deleted."""
     async with running_system(environ=GRANTED) as system:
@@ -98,7 +98,7 @@ async def test_the_message_does_not_reveal_tenant_or_region() -> None:
         assert kinds.subject("VPC")["spec"]["region"] not in message
 
 
-@pytest.mark.parametrize("kind", kinds.CHILDREN)
+@pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)
 async def test_without_permission_there_is_no_owner(kind: str) -> None:
     """The object gets no labels and no owner, so the parent's deletion neither waits for it nor deletes it."""
     async with running_system(environ=GRANTED) as system:
@@ -115,9 +115,9 @@ async def test_without_permission_there_is_no_owner(kind: str) -> None:
 
 
 @pytest.mark.sample(3)
-@pytest.mark.parametrize("kind", kinds.CHILDREN)
+@pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)
 @pytest.mark.parametrize("allowed", [GUEST_NAMESPACE, "*", f"team-red, {GUEST_NAMESPACE}"])
-@pytest.mark.not_for_overwriting_kinds
+@pytest.mark.not_for_restores
 async def test_the_object_continues_after_the_permission(kind: str, allowed: str) -> None:
     """A change of the Namespace's annotation triggers a reconcile."""
     async with running_system(environ=GRANTED) as system:
@@ -147,8 +147,8 @@ async def test_a_permission_applies_only_to_the_named_namespaces(allowed: str) -
 
 
 @pytest.mark.sample(1)
-@pytest.mark.parametrize("kind", kinds.CHILDREN)
-@pytest.mark.not_for_overwriting_kinds
+@pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)
+@pytest.mark.not_for_restores
 async def test_a_withdrawn_permission_stops_updates(kind: str) -> None:
     """The resource is kept and gets no more updates. It can still be deleted."""
     async with running_system(environ={**GRANTED, "ARUBA_LISTING_AGE": "1m"}) as system:
@@ -170,7 +170,7 @@ async def test_a_withdrawn_permission_stops_updates(kind: str) -> None:
 
 @pytest.mark.sample(1)
 @pytest.mark.parametrize("kind", TAGGED_CHILDREN)
-@pytest.mark.not_for_overwriting_kinds
+@pytest.mark.not_for_restores
 async def test_a_restored_permission_resumes_updates(kind: str) -> None:
     async with running_system(environ=GRANTED) as system:
         await system.set_quirks(dropsTags={})  # the cloud shows the tags of all kinds

@@ -19,7 +19,7 @@ from tests.support.backoff import assert_invalid_request_backoff, times_of
 from tests.support.checks import condition
 from tests.support.console import last_call_number
 from tests.support.edits import (
-    ACTIONS,
+    ACTION_BY_REFERENCE_FIELD,
     EDITABLE_FIELDS,
     as_cloud_value,
     cloud_value,
@@ -39,7 +39,7 @@ from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind
 
-STATEFUL = [(kind, field) for kind, field in EDITABLE_FIELDS if kind in kinds.STATEFUL]
+FIELDS_OF_KINDS_WITH_STATE = [(kind, field) for kind, field in EDITABLE_FIELDS if kind in kinds.REPORTING_STATE]
 
 
 async def is_applied(system: System, kind: str, resource_id: str, field: str, value: Any) -> bool:
@@ -51,7 +51,7 @@ async def is_applied(system: System, kind: str, resource_id: str, field: str, va
 
 
 @pytest.mark.every_kind("CloudServer")
-@pytest.mark.parametrize(("kind", "field"), STATEFUL)
+@pytest.mark.parametrize(("kind", "field"), FIELDS_OF_KINDS_WITH_STATE)
 async def test_an_edit_waits_while_the_cloud_is_busy(kind: str, field: str) -> None:
     """The platform is changing the resource. The operator waits and sends the edit in one request afterwards.
 
@@ -65,7 +65,9 @@ async def test_an_edit_waits_while_the_cloud_is_busy(kind: str, field: str) -> N
         await edit(system, kind, field, value)
         await asyncio.sleep(25)
         attempts = [call["status"] for call in await system.writes(since)]
-        assert attempts == [] or (field in ACTIONS and attempts == [400])  # ACTIONS: the attachments of a server
+        assert attempts == [] or (
+            field in ACTION_BY_REFERENCE_FIELD and attempts == [400]
+        )  # ACTIONS: the attachments of a server
         item = await live_subject(system, kind)
         assert item["status"]["phase"] == "Updating"
         assert condition(item, "Ready")["status"] == "False"
@@ -111,7 +113,10 @@ async def test_an_edit_during_the_create_is_sent_afterwards(kind: str, field: st
             assert await write_methods(system, kind, resource_id) == ["POST"]
             await system.set_quirks(neverSettle=None)
         await system.until(lambda: is_applied(system, kind, resource_id, field, last), within=60)
-        assert await write_methods(system, kind, resource_id) == ["POST", "POST" if field in ACTIONS else "PUT"]
+        assert await write_methods(system, kind, resource_id) == [
+            "POST",
+            "POST" if field in ACTION_BY_REFERENCE_FIELD else "PUT",
+        ]
 
 
 def edit_series(kind: str, field: str) -> list[list[Any]]:
@@ -151,8 +156,8 @@ INVALID_REQUEST = {
 
 def match_change(kind: str, field: str, resource_id: str) -> Object:
     """Matches the request that changes a field, for faults."""
-    if field in ACTIONS:
-        return {"method": "POST", "path": f"/{resource_id}/{ACTIONS[field].name}$"}
+    if field in ACTION_BY_REFERENCE_FIELD:
+        return {"method": "POST", "path": f"/{resource_id}/{ACTION_BY_REFERENCE_FIELD[field].name}$"}
     if field == "powerState":
         return {"method": "POST", "path": f"/{resource_id}/power"}
     return {"method": "PUT", "path": f"/{resource_id}$"}
@@ -212,7 +217,7 @@ async def test_a_failed_change_is_reported(kind: str, field: str) -> None:
 
 
 @pytest.mark.sample(2)
-@pytest.mark.parametrize("field", sorted(ACTIONS))
+@pytest.mark.parametrize("field", sorted(ACTION_BY_REFERENCE_FIELD))
 async def test_an_attachment_that_is_undone_before_the_next_read_is_detached(field: str) -> None:
     """The operator knows that its request attached the resource, so it detaches the resource again."""
     kind = "CloudServer"

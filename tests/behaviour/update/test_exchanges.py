@@ -19,7 +19,7 @@ from tests.support.shop import renamed
 from tests.support.stacks import stack_of
 from tests.support.system import CLOUD, System, running_system
 from tests.support.types import Object
-from tests.unit.cli.test_plan_report import plan
+from tests.unit.cli.test_plan_report import plan_report
 
 Layout = Mapping[str, str]
 """By server: a letter for its address and its data volume, or an empty text if it has neither."""
@@ -107,7 +107,7 @@ async def until_attached(system: System, layout: Layout) -> None:
 )
 async def test_an_exchange_of_attachments_finishes(before: Layout, after: Layout, spec: Object, quirks: Object) -> None:
     async with running_with_servers(before, **quirks) as system:
-        result = await plan(system, *(server(name, letter, **spec) for name, letter in after.items()))
+        result = await plan_report(system, *(server(name, letter, **spec) for name, letter in after.items()))
         assert result.data["problems"] == []
         await apply(system, after, **spec)
         await until_attached(system, after)

@@ -10,10 +10,10 @@ import pytest
 from hooks.aruba.model.annotations import ATTACHMENTS
 from hooks.fakes.aruba_cloud.quirks import Quirks
 from tests.behaviour.commands.test_probe import DATA_QUIRKS, MANAGED_QUIRKS
-from tests.support.apply_and_delete import all_settled, until_all_deleted
-from tests.support.checks import assert_no_rejected_writes, condition, is_settled
+from tests.support.apply_and_delete import all_active_and_ready, until_all_deleted
+from tests.support.checks import assert_no_rejected_writes, condition, is_active_and_ready
 from tests.support.console import last_call_number
-from tests.support.edits import ACTIONS, spare_objects
+from tests.support.edits import ACTION_BY_REFERENCE_FIELD, spare_objects
 from tests.support.importing import check_adoption, run_import
 from tests.support.kinds import live_subject, subject_message
 from tests.support.manifests import ref
@@ -85,7 +85,7 @@ EDITED_ATTACHMENTS = {
     "ElasticIP": {"next"},
     "BlockStorage": {"shop", "next"},
 }
-GROUP_ACTION = ACTIONS["securityGroupReferences"].name
+GROUP_ACTION = ACTION_BY_REFERENCE_FIELD["securityGroupReferences"].name
 
 
 def quirks_id(quirks: Object) -> str:
@@ -99,7 +99,7 @@ async def create_stack(system: System, quirks: Object, wait: bool = True) -> Non
     spares = [item for field in EDIT for item in spare_objects(SERVER, field) if item["metadata"]["name"] == "next"]
     await system.apply(*items, *spares, server)
     if wait:
-        await system.until(lambda: all_settled(system), within=300)
+        await system.until(lambda: all_active_and_ready(system), within=300)
 
 
 def attached(system: System) -> dict[str, set[str]]:
@@ -137,13 +137,13 @@ async def test_every_edit_reaches_the_cloud_once(quirks: Object) -> None:
         since = await last_call_number(system)
         await edit(system, **EDIT)
         await system.patch("BlockStorage", "shop", {"spec": {"sizeGB": 50}})
-        await system.until(lambda: all_settled(system))
+        await system.until(lambda: all_active_and_ready(system))
         assert attached(system) == EDITED_ATTACHMENTS
         await asyncio.sleep(330)  # longer than the setting listing-age (300 s)
-        assert await all_settled(system), await system.describe()
+        assert await all_active_and_ready(system), await system.describe()
         volume = (await system.status("BlockStorage", "shop"))["resourceID"]
         assert sorted(await writes_since(system, since)) == sorted(
-            [f"PUT {volume}", *(f"POST {action.name}" for action in ACTIONS.values())]
+            [f"PUT {volume}", *(f"POST {action.name}" for action in ACTION_BY_REFERENCE_FIELD.values())]
         )
         await assert_no_rejected_writes(system)
         await system.delete("Project", "shop")
@@ -192,7 +192,7 @@ async def test_a_lost_request_or_reply_neither_loses_an_edit_nor_repeats_it_for_
         if is_reverted:
             await edit(system, securityGroupReferences=[ref("shop")])
         await asyncio.sleep(400)
-        assert await all_settled(system), await system.describe()
+        assert await all_active_and_ready(system), await system.describe()
         assert attached(system)["SecurityGroup"] == {"shop" if is_reverted else "next"}
         assert len(await system.calls(path=GROUP_ACTION)) <= 2
 
@@ -203,7 +203,7 @@ async def test_an_edit_during_the_creation_is_sent_although_the_reply_was_lost()
         await create_stack(system, HIDDEN_LINKS, wait=False)
         await system.until(lambda: system.resources(SERVER), every=0.01)
         await edit(system, **EDIT)
-        await system.until(lambda: all_settled(system))
+        await system.until(lambda: all_active_and_ready(system))
         assert attached(system) == EDITED_ATTACHMENTS
 
 
@@ -218,10 +218,13 @@ async def test_without_a_record_the_status_counts_and_nothing_is_sent(record: st
         # The operator's records end with the object's UID.
         await system.patch(SERVER, "shop", {"metadata": {"annotations": {ATTACHMENTS: record and f"{record} {uid}"}}})
         await asyncio.sleep(60)
-        assert (is_settled(await live_subject(system, SERVER)), await writes_since(system, since)) == (True, [])
+        assert (is_active_and_ready(await live_subject(system, SERVER)), await writes_since(system, since)) == (
+            True,
+            [],
+        )
         assert "cloud does not show spec.subnetReferences" in await subject_message(system, SERVER)
         await edit(system, **EDIT)
-        await system.until(lambda: all_settled(system))
+        await system.until(lambda: all_active_and_ready(system))
         assert attached(system) == EDITED_ATTACHMENTS
 
 
@@ -245,7 +248,7 @@ async def test_actions_that_never_settle_block_no_other(fault: Object) -> None:
         # Retries in 15 minutes.
         assert len(await system.calls(path=GROUP_ACTION)) <= (45 if fault["status"] == 503 else 10)
         await system.admin("DELETE", "faults")
-        await system.until(lambda: all_settled(system), within=7500, every=10)  # pauses last up to an hour
+        await system.until(lambda: all_active_and_ready(system), within=7500, every=10)  # pauses last up to an hour
         assert attached(system) == EDITED_ATTACHMENTS
 
 
@@ -275,7 +278,7 @@ async def test_an_edit_of_a_value_that_the_cloud_does_not_show_is_sent_once(
 ) -> None:
     async with running_system(environ=SHORT_LISTING_AGE) as system:
         await system.apply(*stack_of({"BlockStorage": "volume", "ElasticIP": "address", "Subnet": "subnet"}[kind]))
-        await system.until(lambda: all_settled(system))
+        await system.until(lambda: all_active_and_ready(system))
         resource = system.simulator.world.store.find((await system.status(kind, "shop"))["resourceID"])
         assert resource is not None
         resource.masks = {member: hidden}  # what responses show in place of the property
@@ -283,7 +286,7 @@ async def test_an_edit_of_a_value_that_the_cloud_does_not_show_is_sent_once(
         since = await last_call_number(system)
         await system.patch(kind, "shop", {"spec": spec})
         await asyncio.sleep(400)
-        assert await all_settled(system), await system.describe()
+        assert await all_active_and_ready(system), await system.describe()
         assert await writes_since(system, since) == [f"PUT {resource.id}"]
 
 
@@ -297,4 +300,4 @@ async def test_a_dhcp_edit_that_the_cloud_ignores_is_sent_once_and_never_ready()
         assert (status["phase"], len(await writes_since(system, since))) == ("Failed", 1)
         assert "spec.dhcp.enabled" in status["message"]
         await system.patch("Subnet", "shop", {"spec": {"dhcp": {"enabled": True}}})
-        await system.until(lambda: all_settled(system))
+        await system.until(lambda: all_active_and_ready(system))

@@ -11,7 +11,7 @@ from tests.support.databases import until_reason_message
 from tests.support.edits import is_up_to_date
 from tests.support.manifests import cloud_object, ref
 from tests.support.system import System, running_system
-from tests.unit.cli.test_plan_report import plan
+from tests.unit.cli.test_plan_report import plan_report
 
 RULE = "SecurityRule", kinds.name("SecurityRule")  # kind and name
 
@@ -72,5 +72,7 @@ async def test_plan_shows_the_tags_that_a_list_omits() -> None:
         await kinds.create_subject(system, "Project")
         await system.apply(cloud_object("VPC", "shop", {"projectReference": ref("shop"), "tags": ["first"]}))
         await system.until(system.all_active)
-        result = await plan(system, cloud_object("VPC", "shop", {"projectReference": ref("shop"), "tags": ["second"]}))
+        result = await plan_report(
+            system, cloud_object("VPC", "shop", {"projectReference": ref("shop"), "tags": ["second"]})
+        )
         assert "first" in str(result.data["changes"])

@@ -19,7 +19,7 @@ from tests.support import kinds
 from tests.support.checks import OWNER_TAG, condition
 from tests.support.console import last_call_number
 from tests.support.edits import (
-    ACTIONS,
+    ACTION_BY_REFERENCE_FIELD,
     as_cloud_value,
     cloud_value,
     create_for_edits,
@@ -139,7 +139,7 @@ async def test_an_edit_of_an_immutable_field_that_bypasses_the_schema_is_reporte
     Other changes in the same edit are applied. The old value clears the message.
     """
     async with system_without_transition_rules(kind, immutable_fields(kind)) as (system, resource_id):
-        count = len(await system.resources(everything=True))
+        count = len(await system.resources(include_deleted=True))
         skipped = (("DBaaS", "elasticIPReference"), ("ScheduledJob", "region"))  # the cloud does not show these
         skipped += (("VPCPeering", "region"), ("VPCPeeringRoute", "region"))
         skipped += (("VPCPeeringRoute", "vpcReference"),)  # the same edit everywhere would move the remote subnet too
@@ -164,7 +164,7 @@ async def test_an_edit_of_an_immutable_field_that_bypasses_the_schema_is_reporte
             await system.until(lambda: has_status(system, kind, AVAILABLE), within=30)
             assert len(await system.writes(since)) == len(other_fields)
         assert (await live_subject(system, kind))["status"]["resourceID"] == resource_id
-        assert len(await system.resources(everything=True)) == count
+        assert len(await system.resources(include_deleted=True)) == count
 
 
 DEFAULTS = {"type": "Standard"}
@@ -193,15 +193,17 @@ async def test_a_smaller_size_that_bypasses_the_schema_is_reported() -> None:
 async def test_a_server_changes_only_through_actions() -> None:
     """Each action has only the difference. Other edits are rejected. No PUT is sent and no server is powered off."""
     kind = "CloudServer"
-    wanted = {field: edit_values(kind, field)[0] for field in ACTIONS}
+    wanted = {field: edit_values(kind, field)[0] for field in ACTION_BY_REFERENCE_FIELD}
     async with running_system() as system:
-        resource_id = await create_for_edits(system, kind, *ACTIONS)
+        resource_id = await create_for_edits(system, kind, *ACTION_BY_REFERENCE_FIELD)
         since = await last_call_number(system)
         await system.patch(kind, kinds.name(kind), {"spec": wanted})
         await system.until(lambda: is_up_to_date(system, kind), within=60)
         calls = await system.writes(since)
-        assert [call["path"].rsplit("/", 1)[1] for call in calls] == [action.name for action in ACTIONS.values()]
-        for call, field in zip(calls, ACTIONS, strict=True):
+        assert [call["path"].rsplit("/", 1)[1] for call in calls] == [
+            action.name for action in ACTION_BY_REFERENCE_FIELD.values()
+        ]
+        for call, field in zip(calls, ACTION_BY_REFERENCE_FIELD, strict=True):
             await check_request(system, kind, field, initial_value(kind, field), call)
             assert cloud_value(system, kind, resource_id, field) == await as_cloud_value(system, field, wanted[field])
         for field in ("tags", "flavorName"):
@@ -209,7 +211,7 @@ async def test_a_server_changes_only_through_actions() -> None:
             assert response.status_code == 422
             assert f"{field} cannot be changed once the resource exists" in response.json()["message"]
         await asyncio.sleep(60)
-        assert len(await system.writes(since)) == len(ACTIONS)
+        assert len(await system.writes(since)) == len(ACTION_BY_REFERENCE_FIELD)
 
 
 @pytest.mark.field_case(23)

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from tests.support import kinds
-from tests.support.checks import condition, is_settled
+from tests.support.checks import condition, is_active_and_ready
 from tests.support.console import last_call_number
 from tests.support.edits import is_up_to_date
 from tests.support.kinds import live_subject
@@ -70,11 +70,11 @@ async def test_another_order_is_no_difference(field: str) -> None:
             "POST", f"resources/{resource_id}", {"properties": reversed_with_duplicates(system, resource_id)}
         )
         await asyncio.sleep(30)
-        assert is_settled(await live_subject(system, "CloudServer"))
+        assert is_active_and_ready(await live_subject(system, "CloudServer"))
         await system.patch("CloudServer", SERVER, {"spec": {field: [ref("two-more"), ref("one-more")]}})
         await asyncio.sleep(30)
         item = await live_subject(system, "CloudServer")
-        assert (is_settled(item), item["status"]["observedGeneration"]) == (True, 2)
+        assert (is_active_and_ready(item), item["status"]["observedGeneration"]) == (True, 2)
         assert await system.writes(since) == []
 
 

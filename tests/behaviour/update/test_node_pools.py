@@ -19,7 +19,7 @@ from tests.support.edits import create_for_edits, edit, is_up_to_date, prepare_f
 from tests.support.kinds import delete_subject, until_message
 from tests.support.system import HOOKS, System, running_system
 from tests.support.types import Object
-from tests.unit.cli.test_plan_report import plan
+from tests.unit.cli.test_plan_report import plan_report
 
 pytestmark = pytest.mark.kinds("KaaS")
 
@@ -292,13 +292,13 @@ async def test_the_old_pool_is_kept_if_the_cloud_does_not_add_the_new_one(then: 
 async def test_plan_says_what_happens_to_a_pool() -> None:
     async with running_system() as system:
         await create_for_edits(system, KAAS)
-        renamed = await plan(system, kinds.subject(KAAS, nodePools=[JOBS_POOL]))
+        renamed = await plan_report(system, kinds.subject(KAAS, nodePools=[JOBS_POOL]))
         assert "- nodePools[main] of KaaS default/shop" in renamed.lines
         assert renamed.summary.startswith("Plan: 0 to add, 1 to change, 1 to destroy. 1 of 1")
         assert [entry.get("item") for entry in renamed.data["changes"]] == [None, "nodePools[main]"]
-        larger = await plan(system, kinds.subject(KAAS, nodePools=[MAIN_POOL | {"flavorName": "K4A8"}]))
+        larger = await plan_report(system, kinds.subject(KAAS, nodePools=[MAIN_POOL | {"flavorName": "K4A8"}]))
         assert "for nodePools[main].flavorName, the cloud may rebuild" in larger.data["changes"][0]["warnings"][0]
-        moved = await plan(system, kinds.subject(KAAS, nodePools=[MAIN_POOL | {"zone": "ITBG-2"}]))
+        moved = await plan_report(system, kinds.subject(KAAS, nodePools=[MAIN_POOL | {"zone": "ITBG-2"}]))
         assert (moved.data["changes"], "give that entry a new name" in str(moved.lines[1])) == ([], True)
 
 
@@ -364,7 +364,7 @@ async def test_an_edit_keeps_an_upgrade_that_was_scheduled_in_the_console() -> N
         running = (await system.status(KAAS, "shop"))["kubernetesVersion"]
         scheduled = {"value": running, "upgradeTo": {"value": "1.34.1", "scheduledAt": "2040-01-01T03:00:00Z"}}
         await system.admin("POST", f"resources/{resource_id}", {"properties": {"kubernetesVersion": scheduled}})
-        planned = "\n".join(map(str, (await plan(system, kinds.subject(KAAS, tags=["other-tag"]))).lines))
+        planned = "\n".join(map(str, (await plan_report(system, kinds.subject(KAAS, tags=["other-tag"]))).lines))
         assert ("other-tag" in planned, "kubernetesVersion" in planned) == (True, False), planned
         await edit_and_wait(system, "tags", ["other-tag"])
         in_cloud = system.simulator.world.store.find(resource_id).properties

@@ -8,7 +8,14 @@ import pytest
 
 from tests.support.checks import condition
 from tests.support.console import last_call_number
-from tests.support.edits import ACTIONS, create_for_edits, edit, is_up_to_date, referenced_uris, spare_objects
+from tests.support.edits import (
+    ACTION_BY_REFERENCE_FIELD,
+    create_for_edits,
+    edit,
+    is_up_to_date,
+    referenced_uris,
+    spare_objects,
+)
 from tests.support.faults import forbid, matching
 from tests.support.kinds import subject_message, until_message
 from tests.support.manifests import KIND_BY_REFERENCE_FIELD, ref
@@ -66,7 +73,7 @@ async def test_a_protected_resource_stays_attached(field: str, where: str) -> No
         await protect(system, where, field, value=None)
         await system.until(lambda: is_up_to_date(system, SERVER), within=60)
         [call] = await system.writes(since)  # the request that detaches it
-        assert call["path"].endswith(ACTIONS[field].name)
+        assert call["path"].endswith(ACTION_BY_REFERENCE_FIELD[field].name)
 
 
 async def test_a_protected_volume_does_not_hold_up_others() -> None:
@@ -80,7 +87,7 @@ async def test_a_protected_volume_does_not_hold_up_others() -> None:
         await edit(system, SERVER, DATA, [ref("fourth")])
         await until_message(system, SERVER, "BlockStorage default/next is protected", within=30)
         [call] = [row for row in await system.writes(since) if "cloudServers" in row["path"]]
-        action = ACTIONS[DATA]
+        action = ACTION_BY_REFERENCE_FIELD[DATA]
         requested = {member: [item["uri"] for item in found] for member, found in call["requestBody"].items()}
         new, old = [await referenced_uris(system, DATA, ref(name)) for name in ("fourth", "third")]
         assert requested == {action.add: new, action.remove: old}

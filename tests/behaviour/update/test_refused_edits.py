@@ -8,7 +8,7 @@ import pytest
 
 from tests.behaviour.errors.test_recovery import phase_reason_and_stalled
 from tests.support import kinds
-from tests.support.checks import is_settled
+from tests.support.checks import is_active_and_ready
 from tests.support.system import System, running_system
 from tests.support.types import Object
 
@@ -43,14 +43,16 @@ async def test_what_refers_to_a_network_with_a_refused_edit_continues(reason: st
         new["metadata"]["name"] = "later"
         await system.apply(new)
         await asyncio.sleep(40)
-        assert [item["metadata"]["name"] for item in await system.objects() if not is_settled(item)] == ["shop"]
+        assert [item["metadata"]["name"] for item in await system.objects() if not is_active_and_ready(item)] == [
+            "shop"
+        ]
         assert [call["path"].rpartition("/")[2] for call in (await system.writes())[len(before) :]] == ["subnets"]
         await system.patch("VPC", "shop", {"spec": {"tenant": valid_spec["tenant"], "tags": valid_spec.get("tags")}})
         await until_status(system, "VPC", "Active", "Available", stalled=False, within=5)
 
 
 @pytest.mark.sample(1)
-@pytest.mark.parametrize("kind", [kind for kind in kinds.STATEFUL if kind != "SecurityRule"])
+@pytest.mark.parametrize("kind", [kind for kind in kinds.REPORTING_STATE if kind != "SecurityRule"])
 async def test_the_phase_follows_the_resource_while_the_spec_is_refused(kind: str) -> None:
     """The cloud reports a failure, the provider repairs it, and later somebody deletes the resource."""
     async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:

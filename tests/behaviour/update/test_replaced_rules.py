@@ -20,7 +20,7 @@ from tests.support.shop import renamed
 from tests.support.stacks import stack_of
 from tests.support.system import CLOUD, HOOKS, KUBE, System, running_system
 from tests.support.types import MERGE_PATCH_HEADERS, Object
-from tests.unit.cli.test_plan_report import plan
+from tests.unit.cli.test_plan_report import plan_report
 
 RULE = ("SecurityRule", "egress-shop")
 RULE_CREATES = {"method": "POST", "path": "securityRules"}  # the `match` of a fault rule, like the next two
@@ -91,7 +91,7 @@ async def ports(system: System) -> list[str]:
 
 
 async def has_second_rule(system: System) -> bool:
-    return len(await system.resources("SecurityRule", everything=True)) > 1
+    return len(await system.resources("SecurityRule", include_deleted=True)) > 1
 
 
 async def write_methods(system: System) -> list[str]:
@@ -148,13 +148,13 @@ async def test_a_lost_request_or_response_causes_no_second_replacement(match: Ob
         await edit(system, port=443)
         await until_rule_has_reason(system)
         assert await ports(system) == ["443"]
-        assert len(await system.resources("SecurityRule", everything=True)) == 2
+        assert len(await system.resources("SecurityRule", include_deleted=True)) == 2
 
 
 @pytest.mark.sample(6)
-@pytest.mark.parametrize("then", ["nothing", "replace", "delete"])
+@pytest.mark.parametrize("user_action", ["nothing", "replace", "delete"])
 @pytest.mark.parametrize("write", range(1, 9))
-async def test_a_replacement_survives_a_kill_after_any_write(write: int, then: str) -> None:
+async def test_a_replacement_survives_a_kill_after_any_write(write: int, user_action: str) -> None:
     """The writes are those to the cloud, and the patches of the object."""
     async with running_rule() as (system, old_id):
         writes, killed = count(1), asyncio.Event()
@@ -169,18 +169,18 @@ async def test_a_replacement_survives_a_kill_after_any_write(write: int, then: s
             inject(system.net, host, kill_after_write, is_rule_write)
         await edit(system, port=443)
         await asyncio.wait_for(killed.wait(), 60)
-        if then == "replace":
+        if user_action == "replace":
             assert await system.replace(kinds.subject("SecurityRule", port=443)) == 200
-        elif then == "delete":
+        elif user_action == "delete":
             await system.delete(*RULE)
         system.operator = system.start_hooks()
-        if then == "replace" and write in (3, 4, 5):  # nothing shows any more that the new rule is the object's
+        if user_action == "replace" and write in (3, 4, 5):  # the new rule exists, and `replace` erased its record
             message = (await until_rule_has_reason(system, "Ambiguous"))["message"]
             assert f"has not deleted the replaced resource {old_id}" in message
             await system.annotate(*RULE, resource_id=(await system.resources("SecurityRule"))[-1]["id"])
-        await (system.until_gone(*RULE, within=600) if then == "delete" else until_rule_has_reason(system))
-        assert await ports(system) == ([] if then == "delete" else ["443"])
-        assert len(await system.resources("SecurityRule", everything=True)) <= 2
+        await (system.until_gone(*RULE, within=600) if user_action == "delete" else until_rule_has_reason(system))
+        assert await ports(system) == ([] if user_action == "delete" else ["443"])
+        assert len(await system.resources("SecurityRule", include_deleted=True)) <= 2
 
 
 @pytest.mark.quick
@@ -411,7 +411,7 @@ async def test_the_annotation_cannot_delete_the_rule_of_somebody_else() -> None:
 
 async def test_plan_counts_the_replaced_rule() -> None:
     async with running_rule() as (system, old_id):
-        result = await plan(system, kinds.subject("SecurityRule", port=443))
+        result = await plan_report(system, kinds.subject("SecurityRule", port=443))
         assert f"- SecurityRule default/egress-shop  ({old_id}, replaced by a new one)" in result.lines
         assert result.summary.startswith("Plan: 1 to add, 0 to change, 1 to destroy.")
 

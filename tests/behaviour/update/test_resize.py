@@ -14,7 +14,7 @@ import pytest
 
 from hooks.aruba.model.annotations import RESIZING
 from tests.support import console, kinds
-from tests.support.checks import is_settled
+from tests.support.checks import is_active_and_ready
 from tests.support.edits import try_patch
 from tests.support.faults import add_second_replica, inject, matching
 from tests.support.manifests import cloud_object, ref
@@ -218,7 +218,7 @@ async def kill_after(system: System, number: int, writes_only: bool) -> bool:
 
     async def is_over() -> bool:
         [server] = [item for item in await system.objects() if item["kind"] == "CloudServer"]
-        return killed.is_set() or (is_settled(server) and server["status"].get("flavorName") == NEW_FLAVOR)
+        return killed.is_set() or (is_active_and_ready(server) and server["status"].get("flavorName") == NEW_FLAVOR)
 
     await system.until(is_over, every=0.05)
     requests = count(number + 1)  # no kill comes later

@@ -33,7 +33,7 @@ from tests.support.resizing import (
 from tests.support.second_cluster import apply_saved_objects, restore_etcd_snapshot, second_cluster
 from tests.support.shop import renamed, until_ready
 from tests.support.system import HOOKS, System, running_system
-from tests.unit.cli.test_plan_report import exit_codes, plan
+from tests.unit.cli.test_plan_report import exit_codes, plan_report
 
 SHORT_LISTING_AGE = {"ARUBA_LISTING_AGE": "20s"}  # how often the operator reads the cloud
 Prepare = Callable[[System], Awaitable[object]]
@@ -262,7 +262,7 @@ async def test_plan_shows_the_replacement_and_the_command_why_shows_an_obstacle(
 ) -> None:
     async with running_server() as (system, old_id):
         items = stack(flavorName=NEW_FLAVOR, resizePolicy="Replace")
-        result = await plan(system, *items)
+        result = await plan_report(system, *items)
         assert result.lines[:6] == [
             f"- CloudServer default/shop  ({old_id}, replaced for a resize)",
             "    the server is down until the new one is ready",
@@ -278,10 +278,10 @@ async def test_plan_shows_the_replacement_and_the_command_why_shows_an_obstacle(
             old_id,
         )
         await system.set_quirks(serverLinks="null", backLinks="null")
-        assert (await plan(system, *items)).data["problems"] == []
+        assert (await plan_report(system, *items)).data["problems"] == []
         await system.delete("BlockStorage", "shop-data")
         await resize(system)
         await until_server_has_reason(system, "ResizeBlocked")
-        assert "is not resized" in (await plan(system, items[-1])).data["problems"][0]["message"]
+        assert "is not resized" in (await plan_report(system, items[-1])).data["problems"][0]["message"]
         await run_command(system, "why cs shop")
         assert "because BlockStorage default/shop-data is Deleting" in capsys.readouterr().out

@@ -11,7 +11,7 @@ from tests.support import kinds
 from tests.support.checks import condition
 from tests.support.console import change_attachments, last_call_number
 from tests.support.edits import (
-    ACTIONS,
+    ACTION_BY_REFERENCE_FIELD,
     as_list,
     cloud_value,
     initial_value,
@@ -29,7 +29,7 @@ pytestmark = [pytest.mark.every_kind, pytest.mark.field_case(64)]
 
 SHORT_LISTING_AGE = {"ARUBA_LISTING_AGE": "10s"}  # how often the operator reads the cloud
 SERVER = "CloudServer"
-ATTACHMENT_FIELDS = sorted(ACTIONS)
+ATTACHMENT_FIELDS = sorted(ACTION_BY_REFERENCE_FIELD)
 POLICY = "arubacloud.com/drift-policy"
 
 
@@ -74,7 +74,7 @@ async def test_a_detached_resource_is_attached_again(field: str) -> None:
         await system.until(lambda: is_up_to_date(system, SERVER), within=20)
         await asyncio.sleep(30)
         [call] = await system.writes(since)
-        action = ACTIONS[field]  # the request for this field, and the two members of its body
+        action = ACTION_BY_REFERENCE_FIELD[field]  # the request for this field, and the two members of its body
         assert (call["path"].rsplit("/", 2)[1:], call["status"]) == ([server, action.name], 202)
         assert call["requestBody"] == {action.add: [{"uri": uri}], action.remove: []}
         [event] = await system.events(kind=SERVER, reason="DriftCorrected")
@@ -167,7 +167,7 @@ async def test_an_additional_resource_is_reported_and_stays(field: str) -> None:
         new = sorted(
             set(await referenced_uris(system, edited, value)) - set(await referenced_uris(system, edited, before))
         )
-        action = ACTIONS[edited]
+        action = ACTION_BY_REFERENCE_FIELD[edited]
         assert call["requestBody"] == {action.add: [{"uri": entry} for entry in new], action.remove: []}
         assert uri in cloud_value(system, SERVER, server, field)
         await change_attachments(system, field, remove=(extra,))

@@ -21,7 +21,7 @@ from tests.support import kinds
 from tests.support.faults import FaultyKubernetes, forbid
 from tests.support.kinds import delete_subject
 from tests.support.system import HOOKS, KUBE, System, running_system
-from tests.unit.cli.test_plan_report import plan
+from tests.unit.cli.test_plan_report import plan_report
 
 GROUPED_PLURALS = [kind.names.plural for kind in discover() if kind.group]
 
@@ -74,7 +74,7 @@ async def test_a_plan_names_the_missing_group_and_lists_none_of_its_kinds() -> N
     async with running_system() as system:
         forbid(system, lambda scope: scope["path"].rpartition("/")[2] in GROUPED_PLURALS)
         assert (await ApiClient(system.kube, system.clock).served_kinds(discover())).groups == ()
-        result = await plan(
+        result = await plan_report(
             system, *kinds.prerequisites("KaaS"), kinds.subject("KaaS", connectionSecret={"name": "out"})
         )
         assert "no kind KaaS: it needs the group containers" in " ".join(" ".join(map(str, result.lines)).split())

@@ -32,7 +32,7 @@ def merged(*values: Object) -> Object:
     return reduce(merge_values, values)
 
 
-def base_with(path: str, value: Any) -> Object:
+def minimal_values_with(path: str, value: Any) -> Object:
     return merged(MINIMAL_VALUES, nested(path, value))
 
 

@@ -14,8 +14,8 @@ from hooks.manifests import WEBHOOK_TIMEOUT
 from tests.manifests.chart.rendering import (
     INSTALLATIONS,
     MINIMAL_VALUES,
-    base_with,
     merged,
+    minimal_values_with,
     notes,
     of_kind,
     only,
@@ -183,7 +183,7 @@ def test_an_upgrade_includes_the_crds():
     """Helm installs the folder crds/ only once and never upgrades it. New fields would then be dropped silently."""
     assert [crd for crd in load_chart().crds if "arubacloud.com" in crd["data"]] == []
     assert len(of_kind("CustomResourceDefinition", render(MINIMAL_VALUES))) == len(kinds.CORE_KINDS)
-    assert of_kind("CustomResourceDefinition", render(base_with("crds.enabled", False))) == []
+    assert of_kind("CustomResourceDefinition", render(minimal_values_with("crds.enabled", False))) == []
 
 
 def test_a_values_file_of_the_go_operators_chart_works():

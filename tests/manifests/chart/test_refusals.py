@@ -12,8 +12,8 @@ from tests.manifests.chart.rendering import (
     MINIMAL_VALUES,
     PEM,
     TLS,
-    base_with,
     merged,
+    minimal_values_with,
     nested,
     render_error,
     vault,
@@ -33,7 +33,7 @@ def test_without_values_all_missing_ones_are_named():
 REFUSED = {
     "no image": (merged(HOOK_TOKEN, API_KEY), "image.repository is required"),
     "no callers": (merged(IMAGE, API_KEY), "hookAuth: no authentication is set"),
-    "open and token": (base_with("hookAuth.mode", "none"), "hookAuth.mode: none disables authentication"),
+    "open and token": (minimal_values_with("hookAuth.mode", "none"), "hookAuth.mode: none disables authentication"),
     "certificate without tls": (merged(MINIMAL_VALUES, CLIENT_CERT), "hookAuth.clientCertificate requires TLS"),
     "certificate without ca": (
         merged(MINIMAL_VALUES, TLS, nested("hookAuth.clientCertificate.existingSecret", "c")),
@@ -47,7 +47,7 @@ REFUSED = {
         merged(MINIMAL_VALUES, TLS, CLIENT_CERT, nested("hookAuth.clientCertificate.ca.secret", "c")),
         "hookAuth.clientCertificate.ca: configMap and secret are both set",
     ),
-    "ca without tls": (base_with("tls.ca", PEM), "tls.ca is set without tls.existingSecret"),
+    "ca without tls": (minimal_values_with("tls.ca", PEM), "tls.ca is set without tls.existingSecret"),
     "an invalid ca": (
         merged(MINIMAL_VALUES, TLS, nested("tls.ca", "ca.crt")),
         "tls.ca contains no certificate in PEM format",
@@ -65,7 +65,7 @@ REFUSED = {
         "config.auth.single: clientId missing",
     ),
     "value and reference": (
-        base_with("config.auth.single.clientId", "i"),
+        minimal_values_with("config.auth.single.clientId", "i"),
         "config.existingSecret cannot be combined with",
     ),
     "no vault": (vault(address="", **ROLE), "config.auth.multi.vault.address missing"),
@@ -84,11 +84,11 @@ REFUSED = {
         "is the Go operator's image",
     ),
     "the Go operator's arguments": (
-        base_with("controller.manager.args", ["--leader-elect"]),
+        minimal_values_with("controller.manager.args", ["--leader-elect"]),
         "controller.manager.args",
     ),
-    "ports of another kind": (base_with("metricsService.ports", [{"port": 8443}]), "metricsService.ports"),
-    "a bundled Vault": (base_with("vault.enabled", True), "this chart does not install Vault"),
+    "ports of another kind": (minimal_values_with("metricsService.ports", [{"port": 8443}]), "metricsService.ports"),
+    "a bundled Vault": (minimal_values_with("vault.enabled", True), "this chart does not install Vault"),
     "setup of Vault": (
         merged(vault(**ROLE), nested("config.auth.multi.setup", "auto")),
         "this chart does not install Vault",
@@ -129,17 +129,17 @@ WRONG = [
 
 @pytest.mark.parametrize(("path", "value"), MISSPELT)
 def test_unknown_values_are_rejected(path, value):
-    message = render_error(base_with(path, value))
+    message = render_error(minimal_values_with(path, value))
     assert "additional properties" in message.lower()
     assert path.rpartition(".")[2] in message
 
 
 @pytest.mark.parametrize(("path", "value"), WRONG)
 def test_values_with_a_wrong_type_are_rejected(path, value):
-    message = render_error(base_with(path, value))
+    message = render_error(minimal_values_with(path, value))
     assert path.replace(".", "/") in message, message
 
 
 @pytest.mark.parametrize("path", ["settings", "controller.nodeSelector", "controller.tolerations", "image.pullSecrets"])
 def test_a_list_or_mapping_can_be_empty(path):
-    assert render_error(base_with(path, None)) == ""
+    assert render_error(minimal_values_with(path, None)) == ""

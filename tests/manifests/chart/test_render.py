@@ -15,8 +15,8 @@ from tests.manifests.chart.rendering import (
     MINIMAL_VALUES,
     OPTIONS_OFF,
     PEM,
-    base_with,
     merged,
+    minimal_values_with,
     of_kind,
     only,
     pod_spec,
@@ -152,13 +152,15 @@ def test_the_network_policy_allows_metacontroller_and_only_named_readers_of_metr
     assert first["from"] == [{"namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": "metacontroller"}}}]
     assert first["ports"] == [{"port": "hooks", "protocol": "TCP"}]
     peers = [{"podSelector": {}}]
-    _, second = only("NetworkPolicy", render(base_with("networkPolicy.metricsFrom", peers)))["spec"]["ingress"]
+    _, second = only("NetworkPolicy", render(minimal_values_with("networkPolicy.metricsFrom", peers)))["spec"][
+        "ingress"
+    ]
     assert second == {"from": peers, "ports": [{"port": "metrics", "protocol": "TCP"}]}
 
 
 @pytest.mark.parametrize("replicas", [1, 2])
 def test_the_disruption_budget_never_blocks_a_drain(replicas):
-    budget = only("PodDisruptionBudget", render(base_with("controller.replicas", replicas)))
+    budget = only("PodDisruptionBudget", render(minimal_values_with("controller.replicas", replicas)))
     assert budget["spec"]["maxUnavailable"] == 1
     assert "minAvailable" not in budget["spec"]
 
@@ -169,9 +171,9 @@ def test_the_image_follows_the_charts_version_by_default():
 
     chart = yaml.safe_load((CHART / "Chart.yaml").read_text())
     assert image(MINIMAL_VALUES) == f"registry.example/team/aruba:{chart['appVersion']}"
-    assert image(base_with("image.tag", "9")) == "registry.example/team/aruba:9"
+    assert image(minimal_values_with("image.tag", "9")) == "registry.example/team/aruba:9"
     digest = f"sha256:{'b' * 64}"
-    assert image(base_with("image.digest", digest)) == f"registry.example/team/aruba@{digest}"
+    assert image(minimal_values_with("image.digest", digest)) == f"registry.example/team/aruba@{digest}"
     go_operator_values = {"controller": {"manager": {"image": {"repository": "theirs", "tag": "7"}}}}
     assert image(merged(MINIMAL_VALUES, go_operator_values)) == f"registry.example/team/aruba:{chart['appVersion']}"
 

@@ -7,11 +7,20 @@ import shutil
 import pytest
 import yaml
 
-from tests.manifests.chart.rendering import HOOK_TOKEN, IMAGE, MINIMAL_VALUES, base_with, merged, nested, only, render
+from tests.manifests.chart.rendering import (
+    HOOK_TOKEN,
+    IMAGE,
+    MINIMAL_VALUES,
+    merged,
+    minimal_values_with,
+    nested,
+    only,
+    render,
+)
 from tests.support.releases import extract_release
-from tools.charts import CHART, COMPONENT
+from tools.charts import CHART, COMPONENT_RELEASE
 
-_, _, COMPONENT_CHART = COMPONENT
+_, _, COMPONENT_CHART = COMPONENT_RELEASE
 NO_HTTP_SOURCES = nested("options.httpSources", None)
 """The release lacks this list. It stays unset in an upgrade, and the process has the same default as the chart."""
 TOKEN_HOST = nested("config.auth.idp", "https://mylogin.aruba.it/auth")
@@ -45,9 +54,9 @@ def test_each_template_fills_in_the_defaults(chart):
 
 @pytest.mark.parametrize("path", ["controller", "config.auth.multi", "hookAuth.clientCertificate.ca", "config.gateway"])
 def test_an_empty_section_has_its_defaults(path):
-    assert render(base_with(path, None)) == render(MINIMAL_VALUES)
+    assert render(minimal_values_with(path, None)) == render(MINIMAL_VALUES)
 
 
 def test_a_mapping_that_the_user_removed_is_not_restored():
-    created = only("Deployment", render(base_with("controller.podSecurityContext", None)))
+    created = only("Deployment", render(minimal_values_with("controller.podSecurityContext", None)))
     assert not created["spec"]["template"]["spec"].get("securityContext")

@@ -17,7 +17,7 @@ from tests.manifests.chart.rendering import (
     INSTALLATIONS,
     MINIMAL_VALUES,
     PEM,
-    base_with,
+    minimal_values_with,
     of_kind,
     only,
     render,
@@ -49,7 +49,7 @@ def test_the_controllers_are_the_generated_ones(catalog, mode, base, auth):
 
 
 def test_the_resync_period_can_be_set(catalog):
-    found = of_kind("CompositeController", render(base_with("compositeControllers.resyncPeriodSeconds", 600)))
+    found = of_kind("CompositeController", render(minimal_values_with("compositeControllers.resyncPeriodSeconds", 600)))
     assert [item["spec"]["resyncPeriodSeconds"] for item in found] == [600] * len(list(catalog))
 
 

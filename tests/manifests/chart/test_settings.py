@@ -21,8 +21,8 @@ from tests.manifests.chart.rendering import (
     MINIMAL_VALUES,
     ROLE_FROM,
     TLS,
-    base_with,
     merged,
+    minimal_values_with,
     nested,
     only,
     pod_spec,
@@ -38,7 +38,7 @@ VAULT = "config.auth.multi.vault"
 APPROLE = vault(roleId="r", roleSecret="s")
 MUTUAL_TLS = merged(MINIMAL_VALUES, TLS, CLIENT_CERT)
 SINGLE = merged(IMAGE, HOOK_TOKEN, {"config": {"auth": {"single": {"clientId": "i", "clientSecret": "s"}}}})
-MONITORED = base_with("serviceMonitor.enabled", True)
+MONITORED = minimal_values_with("serviceMonitor.enabled", True)
 ROLE_FROM_SECRETS = vault(**ROLE_FROM)
 VAULT_CA = vault(roleId="r", roleSecret="s", ca={"configMap": "c"})
 VOLUME = {"name": "held", "emptyDir": {}}
@@ -139,7 +139,7 @@ CHANGED = {  # for each value: an installation that uses it, and another valid v
     "rbac.userDataSecrets": (MINIMAL_VALUES, {"shop": ["web-init"]}),
     "admission.cascadeOrphan.enabled": (MINIMAL_VALUES, False),
     "admission.tenants.enabled": (MINIMAL_VALUES, True),
-    "controller.manager.image": (base_with("image.repository", ""), {"repository": "theirs"}),
+    "controller.manager.image": (minimal_values_with("image.repository", ""), {"repository": "theirs"}),
     "image.registry": (MINIMAL_VALUES, "other"),
     "fullnameOverride": (MINIMAL_VALUES, "other"),
     "commonLabels": (MINIMAL_VALUES, {"a": "b"}),
@@ -163,19 +163,19 @@ CHANGED = {  # for each value: an installation that uses it, and another valid v
     "tls.certManager.issuerRef.name": (ALL_OPTIONS, "other"),
     "tls.certManager.issuerRef.kind": (ALL_OPTIONS, "other"),
     "tls.certManager.issuerRef.group": (ALL_OPTIONS, "other"),
-    "metacontroller.image.registry": (base_with("metacontroller.enabled", True), "other"),
+    "metacontroller.image.registry": (minimal_values_with("metacontroller.enabled", True), "other"),
     "tls.certManager.enabled": (merged(ALL_OPTIONS, nested("tls.certManager.enabled", False)), True),
-    "dashboard.labels": (base_with("dashboard.enabled", True), {"a": "b"}),
+    "dashboard.labels": (minimal_values_with("dashboard.enabled", True), {"a": "b"}),
     **{
         f"controller.{kind}Probe": (MINIMAL_VALUES, {"periodSeconds": 7})
         for kind in ("startup", "liveness", "readiness")
     },
     **{
-        f"metacontroller.{kind}Probe": (base_with("metacontroller.enabled", True), {"periodSeconds": 7})
+        f"metacontroller.{kind}Probe": (minimal_values_with("metacontroller.enabled", True), {"periodSeconds": 7})
         for kind in ("startup", "liveness", "readiness")
     },
-    "prometheusRule.docsURL": (base_with("prometheusRule.enabled", True), "https://git.example/docs"),
-    "prometheusRule.labels": (base_with("prometheusRule.enabled", True), {"a": "b"}),
+    "prometheusRule.docsURL": (minimal_values_with("prometheusRule.enabled", True), "https://git.example/docs"),
+    "prometheusRule.labels": (minimal_values_with("prometheusRule.enabled", True), {"a": "b"}),
 }
 READ_BY_HELM = {"enabled", "metacontroller.global"}  # the templates do not use these
 ONLY_REFUSED = {"controller.manager.args", "metricsService.ports", "vault", f"{VAULT}.auto", "config.auth.multi.setup"}
@@ -331,7 +331,7 @@ def test_only_settings_that_need_a_restart_cause_one():
     )
     named = set(page.split("`")[1::2])  # the words in backticks
     assert named == {*STARTUP_SETTINGS, "replicas", "hook-auth", "kind-groups"}
-    assert pod(base_with("config.gateway", "https://api.example")) == pod(MINIMAL_VALUES)
+    assert pod(minimal_values_with("config.gateway", "https://api.example")) == pod(MINIMAL_VALUES)
     assert "annotations" not in pod(MINIMAL_VALUES)["metadata"]
 
 
@@ -350,7 +350,7 @@ def test_the_configured_hook_token_has_priority():
 
 
 def test_a_second_key_can_hold_both_tokens_during_a_rotation():
-    found = render(base_with("hookAuth.token.acceptedKey", "accepted"))
+    found = render(minimal_values_with("hookAuth.token.acceptedKey", "accepted"))
     (source,) = [
         s
         for v in pod_spec(found)["volumes"]

@@ -31,9 +31,9 @@ from tests.manifests.chart.rendering import (
 from tests.manifests.chart.test_render import KINDS_WITHOUT_SCHEMA, schema_errors
 from tests.manifests.chart.test_restricted import pod_security_violations
 from tests.support.pages import steps
-from tools.charts import COMPONENT, REPO_ROOT, render_chart
+from tools.charts import COMPONENT_RELEASE, REPO_ROOT, render_chart
 
-CHART = COMPONENT[2]  # COMPONENT is the Namespace, the release name and the chart's folder
+CHART = COMPONENT_RELEASE[2]  # COMPONENT is the Namespace, the release name and the chart's folder
 BASE = IMAGE | HOOK_TOKEN
 PAGE = {  # the values files in the guides, by name
     step.file: yaml.safe_load(step.text)
@@ -64,7 +64,7 @@ CHANGED = {  # another value than the default for each setting
 
 
 def installed(values):
-    return render(merged(BASE, values), *COMPONENT)
+    return render(merged(BASE, values), *COMPONENT_RELEASE)
 
 
 def settings(found):
@@ -89,7 +89,7 @@ def test_the_defaults_are_those_of_the_process_and_the_key_is_beside_the_release
 def test_values_reach_every_setting():
     assert {spec.name for spec in Settings.all_fields()} == {*CHANGED, "hook_auth", "hook_token"}
     values = {"options": {to_camel(name): value for name, value in CHANGED.items()}, "hookAuth": {"mode": "none"}}
-    assert settings(render(IMAGE | values, *COMPONENT)) == replace(Settings(hook_auth="none"), **CHANGED)
+    assert settings(render(IMAGE | values, *COMPONENT_RELEASE)) == replace(Settings(hook_auth="none"), **CHANGED)
 
 
 def test_the_page_names_the_value_of_every_setting():
@@ -101,7 +101,7 @@ def test_the_page_names_the_value_of_every_setting():
 
 
 def test_the_controllers_are_the_generated_ones():
-    found = render(IMAGE | nested("hookAuth.mode", "none"), *COMPONENT)
+    found = render(IMAGE | nested("hookAuth.mode", "none"), *COMPONENT_RELEASE)
     assert controller_specs(found) == controller_specs(all_controllers(operator_names()))
 
 
@@ -122,7 +122,9 @@ def test_only_tmp_is_writable():
 
 def test_no_release_can_replace_the_key_or_delete_the_crds():
     """The operator creates the Secret with its random key itself."""
-    assert render_chart(VALUES_WITH_ALL_FEATURES, *COMPONENT) == render_chart(VALUES_WITH_ALL_FEATURES, *COMPONENT)
+    assert render_chart(VALUES_WITH_ALL_FEATURES, *COMPONENT_RELEASE) == render_chart(
+        VALUES_WITH_ALL_FEATURES, *COMPONENT_RELEASE
+    )
     assert of_kind("Secret", installed(VALUES_WITH_ALL_FEATURES)) == []
     crds = of_kind("CustomResourceDefinition", installed({}))  # Component, Blueprint and BlueprintVersion
     assert [crd["metadata"]["annotations"]["helm.sh/resource-policy"] for crd in crds] == ["keep"] * 3

@@ -54,13 +54,13 @@ class LocalSystem(RealTimeSystem):
 
     async def remember_existing(self) -> None:
         self._last_earlier_call = await last_call_number(self)
-        self._earlier_resource_ids = frozenset(row["id"] for row in await self.resources(everything=True))
+        self._earlier_resource_ids = frozenset(row["id"] for row in await self.resources(include_deleted=True))
 
     async def calls(self, since: int = 0, method: str = "", path: str = "") -> list[Object]:
         return await super().calls(max(since, self._last_earlier_call), method, path)
 
-    async def resources(self, kind: str = "", everything: bool = False) -> list[Object]:
-        rows = await super().resources(kind, everything)
+    async def resources(self, kind: str = "", include_deleted: bool = False) -> list[Object]:
+        rows = await super().resources(kind, include_deleted)
         return [row for row in rows if row["id"] not in self._earlier_resource_ids]
 
     async def clean_up(self) -> None:

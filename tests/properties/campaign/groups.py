@@ -174,7 +174,7 @@ async def _scenario(harness: ArubaHarness) -> None:
             await system.set_quirks(kmsIgnoresDeletes=1)
         await harness.delete_under_faults()
         await harness.check_all_deleted()
-    foreign |= {row["id"] for row in await system.resources(everything=True) if row["kind"].endswith("Mirror")}
+    foreign |= {row["id"] for row in await system.resources(include_deleted=True) if row["kind"].endswith("Mirror")}
     await harness.check_writes(foreign)
     user.allowed |= chaos.may_be_recreated
     problems += await _created_twice(system, user, foreign) + await managed.find_leaked_secrets(system, person)
@@ -267,7 +267,7 @@ async def restore_requests(system: System, kind: str) -> list[Object]:
 
 
 async def _created_twice(system: System, user: ConsentingUser, others: set[str]) -> list[str]:
-    ever = [row for row in await system.resources(everything=True) if row["id"] not in others]
+    ever = [row for row in await system.resources(include_deleted=True) if row["id"] not in others]
     created, allowed = Counter(row["kind"] for row in ever), Counter(kind for kind, _ in user.allowed)
     limits = {kind: allowed[kind] for kind in SUBJECTS if not kinds.KINDS[kind].recreate} | dict.fromkeys(RESTORES, 1)
     problems = [f"{kind} was created {created[kind]} times" for kind, limit in limits.items() if created[kind] > limit]

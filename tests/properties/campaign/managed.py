@@ -25,7 +25,7 @@ from tests.properties.campaign.plan import Plan, draw_extras, draw_faults
 from tests.properties.campaign.user import User
 from tests.properties.driver.result import Result
 from tests.support import kinds
-from tests.support.checks import condition, is_settled
+from tests.support.checks import condition, is_active_and_ready
 from tests.support.databases import (
     DBAAS_CHILD_KINDS,
     allow_any_adoption,
@@ -211,7 +211,7 @@ async def _database_scenario(harness: ArubaHarness) -> None:
 
 
 async def _all_match_cloud(system: System, owner: User, person: ConsoleUser) -> bool:
-    if not await owner.all_active() or not all(map(is_settled, await system.objects())):
+    if not await owner.all_active() or not all(map(is_active_and_ready, await system.objects())):
         return False
     if "the operator does not know: change the value" in (await system.status("DBaaSGrant", "shop")).get("message", ""):
         await person.rotate()
@@ -244,7 +244,7 @@ async def _is_gone_or_asks_for_consent(system: System, owner: User, replaced: bo
 
 async def _created_twice(system: System) -> list[str]:
     """Nobody deletes a service, a database or a user before the end, so each can have existed only once."""
-    ever = await system.resources(everything=True)
+    ever = await system.resources(include_deleted=True)
     created_once = ("DBaaSDatabase", "DBaaSUser", "DBaaS", "KaaS")
     times = Counter((row["kind"], row["name"]) for row in ever if row["kind"] in created_once)
     repeated = [f"{kind} {name} was created {number} times" for (kind, name), number in times.items() if number > 1]

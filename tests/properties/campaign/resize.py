@@ -105,7 +105,7 @@ async def _wrong_server(system: System, manifest: Object, state: str) -> list[st
 
 
 async def _wrong_history(system: System, edits: int) -> list[str]:
-    rows = sorted(await system.resources("CloudServer", everything=True), key=lambda found: found["createdAt"])
+    rows = sorted(await system.resources("CloudServer", include_deleted=True), key=lambda found: found["createdAt"])
     overlapping = [(a, b) for a, b in pairwise(rows) if not a["deletedAt"] or a["deletedAt"] > b["createdAt"]]
     problems = [f"duplicates CloudServer {a['id']} {b['id']}" for a, b in overlapping]
     return [*problems, f"{len(rows)} servers for {edits} edits"] if len(rows) > edits + 1 else problems

@@ -156,7 +156,7 @@ class NightlyScheduleHarness:
         return [backup.name for backup in billed if backup.name not in needed]
 
     async def _check_end(self) -> None:
-        problems, all_backups = self.result.problems, await self.system.resources("Backup", everything=True)
+        problems, all_backups = self.result.problems, await self.system.resources("Backup", include_deleted=True)
         allowed = {f"nightly-{scheduled_time(day):%Y%m%d-%H%M}" for day in self.days}
         counts = Counter(row["name"] for row in all_backups)
         # Each night may have one backup, and other names none.

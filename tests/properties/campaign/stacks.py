@@ -111,7 +111,7 @@ async def _protect_after_deletion(system: System, chaos: Chaos, user: User) -> l
 
 
 async def _duplicates_and_untagged(system: System, chaos: Chaos, copies: set[str]) -> list[str]:
-    created = [row for row in await system.resources(everything=True) if row["id"] not in copies]
+    created = [row for row in await system.resources(include_deleted=True) if row["id"] not in copies]
     problems = describe_duplicates(system, created, differing_in="port")
     untagged = (row for row in created if not owner_tags(row) and row["id"] not in chaos.untagged)
     return problems + [f"untagged {row['kind']} {row['id']}" for row in untagged]

@@ -13,7 +13,7 @@ from hooks.aruba.model.annotations import DELETE_POLICY, PROTECTION, RECONCILE_A
 from hooks.common.http import HTTPError
 from tests.properties.campaign.harness import ArubaHarness
 from tests.properties.driver.traffic import WRITE_MOMENTS
-from tests.support.checks import condition, is_settled
+from tests.support.checks import condition, is_active_and_ready
 from tests.support.manifests import name_of
 from tests.support.types import MERGE_PATCH_HEADERS, Object
 from tests.support.waiting import until
@@ -85,7 +85,7 @@ class User:
             live = found.get((item["kind"], name_of(item)))
             if live is None:
                 await self._create(item)
-            all_active &= live is not None and is_settled(live) and "deletionTimestamp" not in live["metadata"]
+            all_active &= live is not None and is_active_and_ready(live) and "deletionTimestamp" not in live["metadata"]
         return all_active
 
     async def all_gone(self) -> bool:

@@ -19,7 +19,7 @@ from tests.properties.data_campaign.observer import CloudObserver
 from tests.properties.data_campaign.repository import NAMED_IN_SPEC, TENANT, Change, Entry, identity
 from tests.properties.data_campaign.stacks import repository_of
 from tests.properties.driver.result import Result, ViolationError, until_no_problem
-from tests.support.checks import condition, is_settled
+from tests.support.checks import condition, is_active_and_ready
 from tests.support.databases import set_password, valid_password
 from tests.support.time import LoopClock
 from tests.support.types import Object
@@ -151,7 +151,7 @@ class DataHarness:
         async def find_problem() -> str | None:
             live = (await self.cluster.objects()).get(identity(manifest), {})
             reason = condition(live, "Ready").get("reason")
-            return None if live and is_settled(live) else f"{problem}: {identity(manifest)} shows {reason}"
+            return None if live and is_active_and_ready(live) else f"{problem}: {identity(manifest)} shows {reason}"
 
         await self.until(find_problem)
 
@@ -169,7 +169,7 @@ class DataHarness:
             live = objects.pop(identity(self.git.manifest(entry)), None)
             if live is None or "deletionTimestamp" in live["metadata"]:
                 return f"not Ready: the object of {entry} was deleted"
-            if not is_settled(live):
+            if not is_active_and_ready(live):
                 return f"not Ready: {entry} shows {condition(live, 'Ready').get('reason')}"
             if entry.kind not in NAMED_IN_SPEC and live["status"]["resourceID"] != self.observer.resource(entry).id:
                 return f"not Ready: {entry} shows another resource, {live['status']['resourceID']}"

@@ -264,7 +264,7 @@ class LifecycleMachine(RuleBasedStateMachine):
     @invariant()
     @blocking
     async def has_no_duplicates(self) -> None:
-        assert not find_duplicates(await self.system.resources(everything=True))
+        assert not find_duplicates(await self.system.resources(include_deleted=True))
 
     def teardown(self) -> None:
         try:

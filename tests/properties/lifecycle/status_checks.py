@@ -33,14 +33,14 @@ async def find_problems(system: System, foreign: set[str]) -> list[str]:
         found += [f"{observed.name} says {reported}, but {text}" for text in _contradictions(observed)]
     recorded = {item.get("status", {}).get("resourceID") for item in items}
     found += list(_resources_without_object(resources, foreign, recorded))
-    rows = await system.resources(everything=True)
+    rows = await system.resources(include_deleted=True)
     return found + [f"duplicates: {a['kind']} {a['id']} {b['id']}" for a, b in find_duplicates(rows)]
 
 
 async def _refused_names(system: System) -> set[str]:
     """Returns the names of the resources whose last write got a 400."""
     last: dict[str, int] = {}
-    names = {row["id"]: row["name"] for row in await system.resources(everything=True)}
+    names = {row["id"]: row["name"] for row in await system.resources(include_deleted=True)}
     for call in await system.writes():
         body = call["requestBody"] if isinstance(call["requestBody"], dict) else {}
         ids = [names[part] for part in call["path"].split("/") if part in names]

@@ -93,7 +93,7 @@ def hook_job(
     return with_helm_annotations(with_ttl(job(name, ready_after=takes), ttl), hook=events, **more)
 
 
-async def touch_component(user: AppUser, text: str = "now") -> None:
+async def start_new_revision(user: AppUser, text: str = "now") -> None:
     """Changes an annotation of the Component, which starts a new revision."""
     await user.patch("Component", "app", {"metadata": {"annotations": {"again": text}}})
 

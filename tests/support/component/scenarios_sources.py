@@ -77,7 +77,7 @@ async def no_artifact(flux: FakeSourceController) -> None:
     await flux.user.until_state("Pending/Retrying", "cs12", "GitRepository default/cs12 has no status.artifact:")
 
 
-async def flux_comes_later(flux: FakeSourceController) -> None:
+async def flux_is_installed_after_the_component(flux: FakeSourceController) -> None:
     """Installs Flux. All other scenarios expect it."""
     await flux.user.apply(component("cs13", sourceRef={"fluxGitRepository": {"name": "cs13"}}))
     await flux.user.until_state("Pending/Retrying", "cs13", "has no kind GitRepository")

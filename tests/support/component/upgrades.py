@@ -47,7 +47,7 @@ def claim_spec(size: str = "1Gi", storage_class: str = "") -> Object:
     return {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": size}}, **chosen}
 
 
-def database(size: str = "1Gi", storage_class: str = "", **spec: Any) -> str:
+def database_stateful_set(size: str = "1Gi", storage_class: str = "", **spec: Any) -> str:
     """Returns the StatefulSet `db`, without `replicas`, and with the volume `data`."""
     body = yaml.safe_load(workload("db"))["spec"] | {"serviceName": "db"} | spec
     body["volumeClaimTemplates"] = [{"metadata": {"name": "data"}, "spec": claim_spec(size, storage_class)}]
@@ -55,7 +55,7 @@ def database(size: str = "1Gi", storage_class: str = "", **spec: Any) -> str:
 
 
 def changed_database(base: str, labels: Object | None = None, claims: str = "data", **meta: Any) -> str:
-    """Adds labels to the selector of a `database`. Each word of `claims` names a PVC template, which gets `meta`."""
+    """Adds labels to the selector of a StatefulSet. Each word of `claims` names a PVC template, which gets `meta`."""
     body = yaml.safe_load(base)
     spec, labels = body["spec"], {"app": "db"} | (labels or {})
     spec["selector"], spec["template"]["metadata"] = {"matchLabels": labels}, {"labels": labels}

@@ -33,7 +33,7 @@ ISSUER = "https://login.test/auth/realms/cmp/.well-known/openid-configuration"
 GATEWAY = "https://api.test"
 
 
-def status(code: int, message: str = "") -> tuple[int, Object]:
+def api_error(code: int, message: str = "") -> tuple[int, Object]:
     """Returns an error response of the API server."""
     return code, {"kind": "Status", "code": code, "message": message, "details": {}}
 
@@ -51,7 +51,7 @@ class InstalledCluster(AsyncBaseTransport):
         self.requests.append(f"{request.method} {request.url}")
         if request.url.host != "kube.test":
             return self._respond_as_other_server(request)
-        body: Any = self.paths.get(request.url.path, status(404, "the server could not find the requested resource"))
+        body: Any = self.paths.get(request.url.path, api_error(404, "the server could not find the requested resource"))
         if request.url.path == ACCESS_REVIEWS and body is True:
             review = json.loads(await request.aread())
             body = (201, {**review, "status": {"allowed": self.is_allowed(review["spec"])}})

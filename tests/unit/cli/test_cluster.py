@@ -10,13 +10,13 @@ from hooks.common.kube_types.objects import dig
 from hooks.common.kube_types.results import KubeFailure
 from tests.support.manifests import vpc
 from tests.support.time import LoopClock
-from tests.unit.cli.installed import InstalledCluster, status
+from tests.unit.cli.installed import InstalledCluster, api_error
 
 
 async def test_missing_objects_are_none_and_other_errors_are_failures() -> None:
     installation = InstalledCluster()
     installation.paths |= {
-        "/refused": status(403, "not you"),
+        "/refused": api_error(403, "not you"),
         "/listed": {"items": [{}, "odd", {}]},
         "/odd": {"items": None},
     }

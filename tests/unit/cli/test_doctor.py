@@ -18,7 +18,7 @@ from tests.support import kinds
 from tests.support.time import LoopClock
 from tests.support.types import Object
 from tests.unit.cli import installed
-from tests.unit.cli.installed import InstalledCluster, status
+from tests.unit.cli.installed import InstalledCluster, api_error
 
 VPC_CRD = f"{installed.CRDS}/vpcs.arubacloud.com"
 METACONTROLLER_CRD = f"{installed.CRDS}/compositecontrollers.metacontroller.k8s.io"
@@ -58,7 +58,7 @@ def test_a_finding_is_one_line_with_level_problem_and_fix() -> None:
 
 async def test_an_unauthorized_response_ends_the_checks() -> None:
     installation = InstalledCluster()
-    installation.paths["/version"] = status(401, "Unauthorized")
+    installation.paths["/version"] = api_error(401, "Unauthorized")
     (found,) = await installation.run_doctor()
     assert found.level is Level.FAIL
     assert "Unauthorized" in found.what
@@ -116,7 +116,7 @@ async def test_forbidden_lookups_are_only_warnings() -> None:
     installation = InstalledCluster()
     for path in list(installation.paths):
         if path not in ("/version", installed.READYZ):
-            installation.paths[path] = status(403, "forbidden for you")
+            installation.paths[path] = api_error(403, "forbidden for you")
     findings = await installation.run_doctor()
     assert {finding.level for finding in findings} == {Level.OK, Level.SKIP, Level.WARN}
     assert all("forbidden for you" in f.what or "no CompositeController" in f.what for f in problems(findings))
@@ -202,7 +202,7 @@ async def test_the_service_has_another_port() -> None:
 async def test_the_service_has_no_ready_endpoints() -> None:
     installation = InstalledCluster()
     installation.paths[installed.ENDPOINT_SLICES] = {"items": [{"endpoints": [{"conditions": {"ready": False}}]}]}
-    installation.paths[installed.READYZ] = status(503, "no endpoints available for service")
+    installation.paths[installed.READYZ] = api_error(503, "no endpoints available for service")
     found = await only_problem(installation)
     assert (found.level, "no ready endpoint: 1 not ready" in found.what) == (Level.FAIL, True)
 
@@ -229,7 +229,7 @@ async def test_reasons_and_notes_from_readyz_are_reported() -> None:
 
 async def test_without_access_to_the_proxy_readiness_is_a_warning() -> None:
     installation = InstalledCluster()
-    installation.paths[installed.READYZ] = status(403, "no proxy for you")
+    installation.paths[installed.READYZ] = api_error(403, "no proxy for you")
     found = await only_problem(installation)
     assert found.level is Level.WARN
     assert "no proxy for you" in found.what
@@ -304,7 +304,7 @@ async def test_the_check_of_a_right_to_one_object_contains_its_name() -> None:
 
 async def test_without_access_reviews_the_permissions_are_a_warning() -> None:
     installation = InstalledCluster()
-    installation.paths[installed.ACCESS_REVIEWS] = status(403, "no reviews")
+    installation.paths[installed.ACCESS_REVIEWS] = api_error(403, "no reviews")
     ours, of_metacontroller = problems(await installation.run_doctor())
     assert ours.level is of_metacontroller.level is Level.WARN
     # One refused review for each of the two accounts.
@@ -429,7 +429,7 @@ async def test_only_the_mounted_keys_of_a_projected_secret_count() -> None:
 
 async def test_a_secret_that_cannot_be_read_is_only_a_warning() -> None:
     installation = InstalledCluster()
-    installation.paths[installed.SECRET] = status(403, "no secrets")
+    installation.paths[installed.SECRET] = api_error(403, "no secrets")
     found = problems(await installation.run_doctor())
     assert found
     assert {f.level for f in found} == {Level.WARN}

@@ -225,5 +225,5 @@ async def test_operators_and_settings_are_found():
     assert (await find_installed_operators(installation.cluster))[0] == ["aruba", "component"]
     settings, notes = await read_installed_settings(installation.cluster)
     assert (settings["COMPONENT_DEFAULT_SERVICE_ACCOUNT"], notes) == ("deployer", [])
-    installation.paths[installed.DEPLOYMENTS] = installed.status(403)
+    installation.paths[installed.DEPLOYMENTS] = installed.api_error(403)
     assert "cannot read the settings" in (await read_installed_settings(installation.cluster))[1][0]

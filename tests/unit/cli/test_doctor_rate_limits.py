@@ -145,7 +145,7 @@ METRICS_READYZ = installed.READYZ.replace(f"{installed.NAME}:8080", f"{installed
 async def test_readiness_is_read_from_the_metrics_port_if_there_is_one() -> None:
     """The port of the hooks may require a client certificate, or accept only connections from Metacontroller."""
     installation = InstalledCluster()
-    installation.paths[installed.READYZ] = installed.status(
+    installation.paths[installed.READYZ] = installed.api_error(
         503, "error trying to reach service: tls: certificate required"
     )
     assert [f.level for f in await installation.run_doctor() if "do not respond" in f.what] == [Level.FAIL]
@@ -175,6 +175,6 @@ async def test_problems_are_also_read_from_the_metrics_port() -> None:
 async def test_a_closed_metrics_port_of_ready_pods_is_only_a_warning() -> None:
     installation = InstalledCluster()
     installation.paths[METRICS] = {"spec": {"ports": [{"port": 8081}]}}
-    installation.paths[METRICS_READYZ] = installed.status(503, "error trying to reach service: i/o timeout")
+    installation.paths[METRICS_READYZ] = installed.api_error(503, "error trying to reach service: i/o timeout")
     (found,) = problems(await installation.run_doctor())
     assert (found.level, "metricsFrom" in str(found.fix)) == (Level.WARN, True)

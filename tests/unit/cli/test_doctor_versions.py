@@ -15,12 +15,12 @@ from hooks.cli.doctor.downgrade import check_downgrade
 from hooks.cli.shared.cluster import ApiClient
 from hooks.component.manifests import crds as component_crds
 from tests.component.test_hooks_of_older_release import recorded_objects, restore_objects
-from tests.support.component.runs import hook_job, running_operator_and_job_recorder, touch_component
+from tests.support.component.runs import hook_job, running_operator_and_job_recorder, start_new_revision
 from tests.support.component.user import config_map
 from tests.support.pages import REPO_ROOT
 from tests.support.releases import extract_release
 from tests.support.time import LoopClock
-from tests.unit.cli.installed import ARUBA_API, InstalledCluster, status
+from tests.unit.cli.installed import ARUBA_API, InstalledCluster, api_error
 from tests.unit.cli.test_doctor import only_problem
 
 
@@ -33,7 +33,7 @@ async def test_a_name_that_another_group_has_too() -> None:
     installation.paths["/apis/velero.io/v1"] = installation.paths["/apis/arubacloud.com/v1"] = {
         "resources": [{"name": "backups"}]
     }
-    installation.paths["/apis/silent.example/v1"] = status(503)
+    installation.paths["/apis/silent.example/v1"] = api_error(503)
     assert (await only_problem(installation)).what.endswith("only one of backups.arubacloud.com and backups.velero.io")
 
 
@@ -102,7 +102,7 @@ async def test_components_whose_hooks_the_older_version_would_run_are_named(chec
         await user.deploy_files(plain | {"templates/migrate.yaml": hook_job("migrate", "pre-upgrade")})
         await user.until_ready()
         assert (await component_downgrade_findings(user, older)).startswith("ok")
-        await touch_component(user)  # causes an upgrade without a change of the values
+        await start_new_revision(user)  # causes an upgrade without a change of the values
         await user.until_ready(revision=2)
         assert (await component_downgrade_findings(user, older)).startswith(
             "warn  Component default/app: if its source"
@@ -117,7 +117,7 @@ async def test_components_whose_hooks_the_older_version_would_run_are_named(chec
         await user.remove()
         await user.deploy_files(plain)
         await user.until_ready()
-        await touch_component(user)
+        await start_new_revision(user)
         await user.until_ready(revision=2)
         assert (await component_downgrade_findings(user, older)).startswith("ok"), "the Blueprint has no hooks"
 
@@ -129,6 +129,6 @@ async def test_hooks_that_the_older_version_has_run_count_only_after_a_change(ch
         await user.clock.sleep(30)
         assert "operation" in await user.status()
         assert (await component_downgrade_findings(user, older)).startswith("ok")
-        await touch_component(user)
+        await start_new_revision(user)
         await user.clock.sleep(30)
         assert "would run its upgrade hooks again" in await component_downgrade_findings(user, older)

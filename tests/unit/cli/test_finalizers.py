@@ -13,7 +13,7 @@ from hooks.common.http import AsyncBaseTransport, AsyncClient, Request, Response
 from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.model.names import API_VERSION, OWNER_ID, SAP_OPERATOR_NAME
 from tests.support.time import LoopClock
-from tests.unit.cli.installed import COMPOSITES, CRDS, status
+from tests.unit.cli.installed import COMPOSITES, CRDS, api_error
 
 OUR_FINALIZER = "metacontroller.io/compositecontroller-components.core.cs.sap.com"
 COMPONENTS = f"/apis/{API_VERSION}/components"
@@ -53,7 +53,7 @@ class ScriptedApi(AsyncBaseTransport):
     async def handle_async_request(self, request: Request) -> Response:
         if request.method != "GET":
             self.patches[request.url.path] = json.loads(await request.aread())["metadata"]
-        code, body = self.responses.get(request.url.path, status(404))
+        code, body = self.responses.get(request.url.path, api_error(404))
         return Response(code, json=body, request=request)
 
 
@@ -71,7 +71,7 @@ async def test_the_objects_with_the_finalizer_are_named(capsys):
     assert "finalizer: component a/shop. " in capsys.readouterr().out
 
 
-@pytest.mark.parametrize(("response", "code"), [(list_response(), 0), (status(404), 0), (status(403), 1)])
+@pytest.mark.parametrize(("response", "code"), [(list_response(), 0), (api_error(404), 0), (api_error(403), 1)])
 async def test_only_a_certain_answer_allows_the_uninstallation(response, code):
     assert await run({COMPONENTS: response}) == (code, {})
 
@@ -85,10 +85,10 @@ async def test_other_finalizers_and_the_crds_of_others_stay():
     "changes",
     [
         {CONTROLLER: (200, {})},
-        {CONTROLLER: status(403)},
-        {CRDS: status(403)},
-        {KUBE_SYSTEM: status(403)},
-        {OWN_CRD: status(409)},
+        {CONTROLLER: api_error(403)},
+        {CRDS: api_error(403)},
+        {KUBE_SYSTEM: api_error(403)},
+        {OWN_CRD: api_error(409)},
     ],
 )
 async def test_a_component_is_released_only_without_the_operator_and_after_its_crds(changes):

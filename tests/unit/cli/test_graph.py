@@ -26,7 +26,7 @@ from tests.support import kinds
 from tests.support.manifests import KIND_BY_REFERENCE_FIELD, project, references, vpc
 from tests.support.time import LoopClock
 from tests.support.types import Object
-from tests.unit.cli.installed import ARUBA_API, InstalledCluster, status
+from tests.unit.cli.installed import ARUBA_API, InstalledCluster, api_error
 
 SUBJECTS = {kind: kinds.subject(kind) for kind in kinds.WITH_ID}
 
@@ -65,7 +65,7 @@ async def test_all_kinds_with_every_reference() -> None:
     assert len(graph.edges) == wanted
     assert {edge.start.kind for edge in graph.edges if not edge.label} >= {"Project", "VPC", "SecurityGroup"}
     owned_kinds = [edge.end.kind for edge in graph.edges if not edge.label]  # an edge from an owner has no label
-    assert sorted(owned_kinds) == sorted(kinds.CHILDREN)  # all kinds but Project
+    assert sorted(owned_kinds) == sorted(kinds.IN_A_PROJECT)  # all kinds but Project
     used = {(edge.start.kind, edge.end.kind) for edge in graph.edges if edge.label}
     assert ("CloudServer", "ElasticIP") in used
     assert all(edge.end.kind in KIND_BY_REFERENCE_FIELD.values() for edge in graph.edges if edge.label)
@@ -84,7 +84,7 @@ async def test_lines_that_follow_from_others_are_left_out() -> None:
 async def test_missing_objects_differ_from_those_that_cannot_be_read() -> None:
     installation = installation_with(with_phase(vpc(), "Pending"))
     assert (await read_graph(installation)).nodes[ObjectKey("Project", "default", "prj-a")] == MISSING
-    installation.paths[f"{ARUBA_API}/projects"] = status(403, "not you")
+    installation.paths[f"{ARUBA_API}/projects"] = api_error(403, "not you")
     graph = await read_graph(installation)
     assert graph.nodes[ObjectKey("Project", "default", "prj-a")] == UNREADABLE
     assert graph.problems == ["Project: the Kubernetes API answered 403: not you"]

@@ -1,4 +1,4 @@
-"""What `plan` says about the stack of the demo, in a simulated cluster and cloud."""
+"""What `plan_report` says about the stack of the demo, in a simulated cluster and cloud."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ def project(tenant="ARU-1", **metadata):
     return {**head, "metadata": {"name": "shop", **metadata}, "spec": {"tenant": tenant}}
 
 
-async def plan(system, *items, delete=False, prune=None, namespace="default", **environ):
+async def plan_report(system, *items, delete=False, prune=None, namespace="default", **environ):
     settings = Settings.load({}, {}, system.environ | environ).settings
     manifests = read_objects({"a.yaml": json.dumps({"kind": "List", "items": items})})
     async with RetryingCloud(settings, AsyncClient(transport=system.net), system.clock, "", lambda text: None) as cloud:
@@ -55,7 +55,7 @@ async def test_plans_for_the_creation_change_and_deletion_of_a_stack():
     async with running_system() as system:
         items = demo_stack()
         by_kind = {item["kind"]: item for item in items}
-        report = await plan(system, *items)
+        report = await plan_report(system, *items)
         assert report.summary.startswith(f"Plan: {len(items)} to add, 0 to change, 0 to destroy.")
         assert max(map(len, report.lines)) <= 120
         assert (exit_codes(report), await system.objects()) == ((0, 2), [])
@@ -63,24 +63,24 @@ async def test_plans_for_the_creation_change_and_deletion_of_a_stack():
         await system.apply(*items)
         await system.until(system.all_active, every=2)
         since = (await system.calls())[-1]["n"]  # the number of the last cloud call
-        report = await plan(system, *items)
+        report = await plan_report(system, *items)
         assert (as_text(report).startswith("No changes."), exit_codes(report)) == (True, (0, 0))
 
         volume, server = by_kind["BlockStorage"]["spec"], by_kind["CloudServer"]["spec"]
         size, attached = volume["sizeGB"], server["dataVolumeReferences"][0]["name"]
         volume["sizeGB"], server["dataVolumeReferences"] = 500, []
-        report = await plan(system, *items)
+        report = await plan_report(system, *items)
         assert {f"    sizeGB: {size} → 500", f"    dataVolumeReferences: [default/{attached}] → []"} <= set(
             report.lines
         )
         changes = json.loads(as_json({"aruba": report}))["aruba"]["changes"]
         assert {"sizeGB": {"old": size, "new": 500}} in [change["fields"] for change in changes]
 
-        report = await plan(system, by_kind["BlockStorage"], delete=True)
+        report = await plan_report(system, by_kind["BlockStorage"], delete=True)
         assert (exit_codes(report), report.has_changes) == ((1, 1), False)
         assert "CloudServer" in report.data["problems"][0]["message"]
 
-        report = await plan(system, by_kind["Project"], delete=True)
+        report = await plan_report(system, by_kind["Project"], delete=True)
         assert (exit_codes(report), report.data["summary"]["destroy"]) == ((0, 2), len(items))
         assert await system.all_active()
         assert await system.writes(since) == []
@@ -94,23 +94,25 @@ async def test_refusals_namespaces_and_orphans():
     async with running_system() as system:
         await system.apply(project(namespace="default", annotations={"arubacloud.com/delete-policy": "orphan"}))
         await system.until(system.all_active)
-        report = await plan(system, project("ARU-2"), project(name="other"))
+        report = await plan_report(system, project("ARU-2"), project(name="other"))
         assert (report.lines[0], exit_codes(report)) == ("+ Project default/other", (1, 1))
         assert "! Project default/shop would be refused by the API server" in report.lines
         assert "immutable" in report.data["problems"][0]["message"]
-        assert '"team" not found' in as_text(await plan(system, project(), namespace="team"))
+        assert '"team" not found' in as_text(await plan_report(system, project(), namespace="team"))
         misspelled = project() | {"spec": {"tenants": "a"}}
-        report = await plan(system, misspelled, project(name="other"), prune="")
+        report = await plan_report(system, misspelled, project(name="other"), prune="")
         assert report.summary.startswith("Plan: 1 to add, 0 to change, 0 to destroy. 1 of 1 objects")
         with pytest.raises(CannotPlan, match="unknown field"):
-            await plan(system, misspelled, delete=True)
+            await plan_report(system, misspelled, delete=True)
         with pytest.raises(CannotPlan, match="cannot read the cloud"):
-            await plan(system, project(), ARUBA_CLIENT_ID="nobody")
+            await plan_report(system, project(), ARUBA_CLIENT_ID="nobody")
         namespace_object = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "team"}}
-        report = await plan(system, namespace_object, project(name="other"), namespace="team")
+        report = await plan_report(system, namespace_object, project(name="other"), namespace="team")
         assert report.lines[0] == "+ Project team/other"
-        assert "labels" in as_text(await plan(system, namespace_object, project(labels={"a": "b c"}), namespace="team"))
-        report = await plan(
+        assert "labels" in as_text(
+            await plan_report(system, namespace_object, project(labels={"a": "b c"}), namespace="team")
+        )
+        report = await plan_report(
             system, namespace_object | {"metadata": {"name": "default"}}, project(name="other"), delete=True
         )
         assert (
@@ -148,7 +150,7 @@ def volume(**spec):
 async def test_what_the_cloud_has_refused_stays_refused_until_the_manifest_changes():
     async with running_system() as system:
         owner, wrong = project(namespace="default"), volume(image="ubuntu-24.04", region="Bergamo")
-        report = await plan(system, owner, wrong)
+        report = await plan_report(system, owner, wrong)
         assert [note.partition(", which has ")[0] for note in report.data["notes"]] == [
             "BlockStorage default/boot: spec.region 'Bergamo' is not in the catalog",
             "BlockStorage default/boot: spec.image 'ubuntu-24.04' is not in the catalog",
@@ -159,16 +161,16 @@ async def test_what_the_cloud_has_refused_stays_refused_until_the_manifest_chang
         await system.apply(owner, spelt_out)
         for seconds in (30, 3500):  # the second time, the operator would soon try again
             await asyncio.sleep(seconds)
-            report = await plan(system, wrong)
+            report = await plan_report(system, wrong)
             assert (report.lines[0], exit_codes(report)) == (
                 "! BlockStorage default/boot would be Failed, not Ready",
                 (1, 1),
             )
             assert "spec.region 'Bergamo' is not in the catalog, which has ITBG-Bergamo" in str(report.lines[1])
-        assert exit_codes(await plan(system, wrong, delete=True))[0] == 0
-        assert exit_codes(await plan(system, volume(image="LU24-001", region="Bergamo"))) == (1, 1)
+        assert exit_codes(await plan_report(system, wrong, delete=True))[0] == 0
+        assert exit_codes(await plan_report(system, volume(image="LU24-001", region="Bergamo"))) == (1, 1)
 
-        report = await plan(system, volume(image="lu24-001", region="ITBG-Bergamo"))
+        report = await plan_report(system, volume(image="lu24-001", region="ITBG-Bergamo"))
         assert exit_codes(report) == (0, 2)
         assert ["refused the previous spec" in note for note in report.data["notes"]] == [True]
 
@@ -182,7 +184,7 @@ async def test_a_refused_change_is_not_planned_as_a_success():
         owner["spec"]["description"] = "new"
         await system.patch("Project", "shop", {"spec": owner["spec"]})
         await asyncio.sleep(30)
-        report = await plan(system, owner)
+        report = await plan_report(system, owner)
         assert (report.lines[0].startswith("! Project default/shop"), exit_codes(report)) == (True, (1, 1))
 
 
@@ -191,4 +193,4 @@ async def test_a_plan_reads_no_user_data_and_does_not_take_it_for_empty():
         items = demo_stack()
         server = next(item for item in items if item["kind"] == "CloudServer")
         server["spec"]["userDataFrom"] = {"secretKeyRef": {"name": "init", "key": "text"}}
-        assert exit_codes(await plan(system, *items)) == (0, 2)
+        assert exit_codes(await plan_report(system, *items)) == (0, 2)

@@ -21,7 +21,7 @@ from tests.support import kinds
 from tests.support.manifests import vpc
 from tests.support.system import KUBE, System
 from tests.support.types import Object
-from tests.unit.cli.installed import DEPLOYMENTS, InstalledCluster, go_operator, status
+from tests.unit.cli.installed import DEPLOYMENTS, InstalledCluster, api_error, go_operator
 
 REFERENCE_PAGE = Path(__file__).parents[3] / "docs" / "reference" / "commands" / "finalizers.md"
 KINDS = discover()
@@ -248,8 +248,8 @@ async def test_active_operators_are_found() -> None:
 
 async def test_an_operator_counts_as_possible_if_its_lookup_fails() -> None:
     installation = InstalledCluster()
-    installation.paths["/apis/metacontroller.k8s.io/v1alpha1/compositecontrollers"] = status(403, "not you")
-    installation.paths[DEPLOYMENTS] = status(403, "not you")
+    installation.paths["/apis/metacontroller.k8s.io/v1alpha1/compositecontrollers"] = api_error(403, "not you")
+    installation.paths[DEPLOYMENTS] = api_error(403, "not you")
     first, second = await active_operator_names(installation)
     assert "a possible CompositeController (lookup failed: " in first
     assert "a possible Go operator (lookup failed: " in second

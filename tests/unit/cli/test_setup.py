@@ -57,7 +57,7 @@ async def test_the_step_for_a_helm_release(release, words):
 async def test_no_command_replaces_a_parent_chart_a_newer_chart_or_one_that_cannot_be_read(release):
     installation = with_release(**release)
     if not release:
-        installation.paths[SECRETS] = installed.status(403)
+        installation.paths[SECRETS] = installed.api_error(403)
     assert "helm upgrade" not in await group_steps(installation)
 
 
@@ -79,7 +79,7 @@ async def test_crds_without_an_operator_are_one_finding(owner, flags):
     (found,) = await installation.run_doctor()
     assert found.level is Level.FAIL
     assert str(found).endswith(f"run `aruba-hooks install --operator aruba{flags}`")
-    installation.paths[installed.COMPOSITES] = installed.status(403)
+    installation.paths[installed.COMPOSITES] = installed.api_error(403)
     assert "not installed" not in str(await installation.run_doctor())
 
 
@@ -88,7 +88,7 @@ async def test_one_cause_is_reported_once():
     for name in ("vpcs", "subnets"):
         del installation.paths[f"{installed.CRDS}/{name}.arubacloud.com"]
     installation.paths[installed.DEPLOYMENTS]["items"][0]["status"] = {}
-    installation.paths |= {installed.ENDPOINT_SLICES: {"items": []}, installed.READYZ: installed.status(503)}
+    installation.paths |= {installed.ENDPOINT_SLICES: {"items": []}, installed.READYZ: installed.api_error(503)}
     waiting = {"name": "a", "namespace": "b", "generation": 1, "creationTimestamp": "2000-01-01T00:00:00Z"}
     installation.paths[f"{installed.ARUBA_API}/projects"] = {"items": [{"metadata": waiting}]}
     crds, pods = problems(await installation.run_doctor())

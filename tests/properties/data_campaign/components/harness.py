@@ -19,7 +19,7 @@ from tests.properties.data_campaign.repository import DATA_KINDS, PREFIX, Change
 from tests.properties.driver.replicas import DelayedDelivery
 from tests.properties.driver.result import ViolationError
 from tests.support import schedules
-from tests.support.checks import condition, is_settled
+from tests.support.checks import condition, is_active_and_ready
 from tests.support.component.running import ComponentSystem
 from tests.support.component.user import blueprint, component, operator_annotations
 from tests.support.system import GROUP
@@ -215,7 +215,7 @@ class ComponentsHarness(DataHarness):
             if problem := self.find_unapplied(name):
                 return problem
         for entry in (entry for entry in self.git.resources() if not entry.has_manifest):
-            if not (live := self.live(entry)) or not is_settled(live):
+            if not (live := self.live(entry)) or not is_active_and_ready(live):
                 return f"not Ready: {entry}"
         await self._delete_kept_predecessors()
         return await super().find_difference()
