@@ -272,6 +272,10 @@ spec:
                 resourceID:
                   description: ID of the cloud resource.
                   type: string
+                lostResourceID:
+                  description: ID of the resource that the cloud stopped showing, until there is a new one. It is used again
+                    if it reappears.
+                  type: string
                 origin:
                   description: Created (by this operator), TakenOver (from the Go operator) or Adopted (the resource existed
                     before).

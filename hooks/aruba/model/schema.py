@@ -128,6 +128,8 @@ class CommonStatus(Schema):
     details: Details | None = None
     resourceID: str | None = None
     """ID of the cloud resource."""
+    lostResourceID: str | None = None
+    """ID of the resource that the cloud stopped showing, until there is a new one. It is used again if it reappears."""
     origin: str | None = None
     """Created (by this operator), TakenOver (from the Go operator) or Adopted (the resource existed before)."""
     cloudState: str | None = None

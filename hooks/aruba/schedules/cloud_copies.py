@@ -13,6 +13,7 @@ from hooks.aruba.model.annotations import RESOURCE_PATH, is_owner_tag, owner_tag
 from hooks.aruba.model.asker import Activity, Requester
 from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.catalog import Catalog
+from hooks.aruba.model.copy_record import CopyRecord, read_record
 from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.live import Live, creation_time
@@ -21,7 +22,6 @@ from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.states import StateClass, States, classify_state
 from hooks.aruba.schedules.decide import ScheduleRun, build_copy
 from hooks.aruba.schedules.observe import CloudCopies, CloudCopy, CopyState, ScheduleFacts, awaited_id
-from hooks.aruba.schedules.record import CopyRecord, read_record
 from hooks.aruba.schedules.schedule import Schedule
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import KubeFailure

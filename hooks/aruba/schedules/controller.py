@@ -15,12 +15,12 @@ from hooks.aruba.model.phases import API_VERSION
 from hooks.aruba.model.ports import CloudPort, Ports
 from hooks.aruba.schedules.cloud_copies import with_cloud_copies
 from hooks.aruba.schedules.decide import (
-    RELEASED,
     build_copy,
     due_run,
     is_paused,
     reason_to_keep,
     recovered_objects,
+    release_annotations,
     surplus_copies,
 )
 from hooks.aruba.schedules.model import SCHEDULE
@@ -174,7 +174,7 @@ class _SchedulePass(NamedTuple):
         user = await find_user(copy, facts, self.catalog, kube, deadline)
         if user is not None:
             return user if isinstance(user, KubeFailure) else f"used by {user}"
-        if failure := await patch_other(obj, RELEASED, {}, kube, deadline):
+        if failure := await patch_other(obj, release_annotations(copy), {}, kube, deadline):
             return failure
         result = await kube.delete(obj.kind.names.plural, obj.namespace, obj.name, obj.uid, deadline)
         return result if isinstance(result, KubeFailure) else ""

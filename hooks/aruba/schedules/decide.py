@@ -15,16 +15,14 @@ from hooks.aruba.model.annotations import (
     SCHEDULE_LABEL,
     SCHEDULED_FOR,
 )
+from hooks.aruba.model.copy_record import has_copy_name, record_tags, scheduled_name, unscheduled_name
 from hooks.aruba.model.phases import API_VERSION
 from hooks.aruba.model.states import StateClass, States, classify_state
 from hooks.aruba.schedules.observe import CloudCopy, CopyState, ScheduledCopy, ScheduleFacts
-from hooks.aruba.schedules.record import has_copy_name, record_tags, scheduled_name, unscheduled_name
 from hooks.aruba.schedules.schedule import Schedule
 from hooks.common.kube_types.objects import Raw
 from hooks.common.times import format_time
 
-RELEASED = {PROTECTION: "false"}
-"""The annotations with which retention overrides the protection that a copy inherits."""
 START_WITHIN = timedelta(minutes=30)
 """A copy that has not started is given up for a newer one only if it is older by this much."""
 
@@ -149,10 +147,18 @@ def surplus_copies(schedule: Schedule, facts: ScheduleFacts, now: datetime) -> l
 
     def is_surplus(copy: ScheduledCopy) -> bool:
         if copy.state in (CopyState.NOT_STARTED, CopyState.FAILED, CopyState.GONE):
-            return newest is not None and copy.time + START_WITHIN <= newest
+            return newest is not None and copy.useless_since + START_WITHIN <= newest
         return bool(copy.of_source) and oldest_needed is not None and copy.time < oldest_needed
 
     return [copy for copy in reversed(facts.copies) if not copy.object.deleting and is_surplus(copy)]
+
+
+def release_annotations(copy: ScheduledCopy) -> dict[str, str]:
+    """Returns the annotations with which retention overrides the protection that a copy inherits.
+
+    A copy that has disappeared is also orphaned: if the cloud shows it again, it is a good copy that is still needed.
+    """
+    return {PROTECTION: "false"} | ({DELETE_POLICY: "orphan"} if copy.state is CopyState.GONE else {})
 
 
 def reason_to_keep(copy: ScheduledCopy) -> str:

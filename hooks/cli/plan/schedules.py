@@ -13,7 +13,7 @@ from hooks.aruba.planning import FinalStatus, PlannedAction, ShadowObjects
 from hooks.aruba.planning.shadow_cluster import last_applied
 from hooks.aruba.planning.simulation import PlanVerb
 from hooks.aruba.planning.values import FieldChange, created_values
-from hooks.aruba.schedules.decide import RELEASED, reason_to_keep, surplus_copies
+from hooks.aruba.schedules.decide import reason_to_keep, release_annotations, surplus_copies
 from hooks.aruba.schedules.model import SCHEDULE, SCHEDULE_GROUP
 from hooks.aruba.schedules.observe import find_user, observe_schedule
 from hooks.aruba.schedules.report import describe_short_retention
@@ -83,7 +83,7 @@ class SchedulePlanner:
         self.outcomes.append(FinalStatus(SCHEDULE.kind, schedule.meta.path, phase, not problem, Message(problem)))
         for copy in surplus_copies(schedule, facts, now):
             if not (reason_to_keep(copy) or await find_user(copy, facts, catalog, objects, _NO_DEADLINE)):
-                await patch_other(copy.object, RELEASED, {}, objects, _NO_DEADLINE)
+                await patch_other(copy.object, release_annotations(copy), {}, objects, _NO_DEADLINE)
                 self.surplus.append(copy.object.raw or {})
 
     async def _list(self, manifests: Sequence[Raw]) -> dict[str, Raw]:

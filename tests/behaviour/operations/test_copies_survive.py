@@ -34,7 +34,7 @@ from tests.support.schedules import (
     skip_to,
 )
 from tests.support.second_cluster import apply_saved_objects, second_cluster
-from tests.support.shop import resource_ids, until_ready
+from tests.support.shop import resource_ids, until_all_ready
 from tests.support.system import running_system
 
 pytestmark = pytest.mark.kinds(*KINDS, "DBaaSBackup")
@@ -83,7 +83,7 @@ async def test_the_data_comes_back_after_the_loss_of_volume_database_server_and_
     schedules = [schedule(), schedule("dumps", "DBaaSBackup")]
     async with running_system() as first:
         await first.apply(*deepcopy(objects))
-        await until_ready(first)
+        await until_all_ready(first)
         await first.apply(*deepcopy(schedules))
         await run_nights(first, 2, 3)
         saved = deepcopy(await first.objects())
@@ -106,7 +106,7 @@ async def test_the_data_comes_back_after_the_loss_of_volume_database_server_and_
             for kind in ("DBaaS", "DBaaSDatabase") if way == "saved" else ():  # as their messages advise
                 await second.annotate(kind, "shop", on_external_delete="recreate")
             await run_nights_in_both(first, second, 5, 6, 7)
-            await until_ready(second)
+            await until_all_ready(second)
             *_, create = await first.calls(method="POST", path="blockStorages")
             assert (await second.status("Backup", copy_name(4)))["resourceID"] in str(create["requestBody"])
             assert await copy_names(second) == copy_names_of_days(3, 4, 6, 7)
@@ -294,7 +294,7 @@ async def test_deleting_a_namespace_deletes_the_copies_only_together_with_their_
         await system.annotate("Namespace", "default", allow_references_from="*")
         volume = cloud_object("BlockStorage", "shop", {"projectReference": ref("shop", project_namespace)}, "team")
         await system.apply(cloud_object("Project", "shop", {}, project_namespace), volume)
-        await until_ready(system)
+        await until_all_ready(system)
         await system.apply(cloud_object(SCHEDULE, "nightly", schedule()["spec"], namespace="team"))
         await run_nights(system, 2)
         await system.kube.delete("/api/v1/namespaces/team")
@@ -343,11 +343,11 @@ async def test_an_existing_copy_needs_no_source(kind, way):
             else:
                 annotations = {} if way == "name" else {"resource_id": copy_id}
                 await second.apply(kinds.subject("Project"), cloud_object(kind, "shop", spec, **annotations))
-            await until_ready(second)
+            await until_all_ready(second)
             if way == "rename":
                 await second.apply(cloud_object(kind, "later", spec, moved_from="shop"))
                 await second.delete(kind, "shop")
-                await until_ready(second)
+                await until_all_ready(second)
             assert [item["status"]["resourceID"] for item in await second.list(kind)] == [copy_id]
 
 
@@ -433,3 +433,13 @@ async def test_a_restore_does_not_repeat_a_rename_whose_old_name_is_in_use_again
         await system.annotate("Namespace", "default", adoption_policy="restore")  # the policy was not removed
         await rename_schedule(system, "nightly", "later")
         assert (await reason_and_message(system))[0] == "Moved"
+
+
+async def test_a_single_backup_from_git_does_not_adopt_the_copy_of_a_schedule():
+    async with running_system() as first:
+        await create_schedule(first, schedule(kind="DBaaSBackup"))
+        await run_nights(first, 2)
+        await lose_cluster(first)
+        async with new_cluster(first) as second:
+            await restore(second, *kinds.prerequisites("DBaaSBackup"), kinds.subject("DBaaSBackup"))
+            await second.until_reason("DBaaSBackup", "shop", "NotRestored")

@@ -33,7 +33,7 @@ from tests.support.schedules import (
     skip_to,
 )
 from tests.support.second_cluster import apply_saved_objects, restore_status
-from tests.support.system import HOOKS, running_system
+from tests.support.system import HOOKS, KUBE, running_system
 from tests.unit.cli.test_plan_report import plan_report
 
 pytestmark = pytest.mark.kinds(*KINDS)
@@ -283,7 +283,31 @@ async def test_copies_that_the_cloud_lets_expire_do_not_count():
         expired = await system.status("Backup", copy_name(3))
         await system.admin("DELETE", f"resources/{expired['resourceID']}")
         await asyncio.sleep(3 * RESYNC_SECONDS)
-        assert await copy_names(system) == copy_names_of_days(2, 4)
+        await run_nights(system, 5)
+        assert await copy_names(system) == copy_names_of_days(2, 4, 5)
+
+
+@pytest.mark.quick
+@pytest.mark.parametrize("nights", [(), (4,)], ids=["between two runs", "until after the next run"])
+async def test_a_wrong_404_deletes_no_copy_in_the_cloud(nights):
+    """The cloud shows the copies again just when the schedule deletes their objects."""
+    async with running_system() as system:
+        await create_schedule(system)
+        await run_nights(system, 2, 3)
+
+        async def recover_and_pass(app, *request):
+            await system.admin("DELETE", "faults")
+            await app(*request)
+
+        await system.inject_faults({"match": {"method": "GET", "path": "/backups"}, "then": {"status": 404}})
+        with inject(system.net, KUBE, recover_and_pass, matching("DELETE", "/backups/")) as deletions:
+            await system.until_reason("Backup", copy_name(2), "ExternallyDeleted", within=900)
+            await asyncio.sleep(RESYNC_SECONDS)
+            await run_nights(system, *nights)
+        assert bool(deletions.requests) == bool(nights)
+        await system.admin("DELETE", "faults")
+        await asyncio.sleep(RESYNC_SECONDS)
+        assert await system.calls(method="DELETE") == []
 
 
 async def test_a_suspended_schedule_is_overdue_before_its_copies_expire():

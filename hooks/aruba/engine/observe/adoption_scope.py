@@ -9,6 +9,7 @@ from collections.abc import Sequence
 from hooks.aruba.engine.observe.observation import Observation, ResourceState
 from hooks.aruba.engine.observe.ownership import (
     has_other_source,
+    has_reappeared,
     is_from_lost_request,
     is_recreated_by_restore,
     missing_evidence,
@@ -66,7 +67,7 @@ def may_adopt(ctx: Context, resource_id: str) -> bool:
 
 def _is_proven_own(ctx: Context, live: Live) -> bool:
     recorded = (ctx.previous.text_of("resourceID").lower(), *map(last_segment, ctx.previous.raw.get("replaces") or ()))
-    return live.id.lower() in recorded or owner_tag(ctx.parent.metadata.uid) in live.tags
+    return live.id.lower() in recorded or owner_tag(ctx.parent.metadata.uid) in live.tags or has_reappeared(ctx, live)
 
 
 def _is_offered(ctx: Context, live: Live) -> bool:

@@ -18,6 +18,7 @@ from hooks.aruba.engine.read.tenancy import Grants
 from hooks.aruba.model import remedies
 from hooks.aruba.model.annotations import (
     CREATED_ID,
+    NOTHING_PENDING,
     OVERWRITTEN_AT,
     OWNER_TAG,
     RESOURCE_ID,
@@ -156,13 +157,19 @@ def is_recreated_by_restore(ctx: Context, live: Live) -> bool:
     return live.name == ctx.name and sent_at - ctx.settings.create_window <= created <= sent_at + LONGEST_RESTORE
 
 
+def has_reappeared(ctx: Context, live: Live) -> bool:
+    """Whether this is the resource that the object had given up as lost, and no request may have created a new one."""
+    is_lost = live.id == ctx.previous.text_of("lostResourceID") != ""
+    return is_lost and ctx.create_mark in NOTHING_PENDING and not foreign_tag(ctx, live)
+
+
 def creation_tag(ctx: Context, live: Live) -> str:
     """Returns the tag with which an adoption counts as a creation. Empty for data that a person may have created."""
     meta = ctx.parent.metadata
     restored = ctx.policies.restoring and (not ctx.annotated_id or bool(ctx.as_object.schedule))
     if any(map(is_owner_tag, live.tags)):
         return proven_tag(meta, live.tags) or (foreign_tag(ctx, live) if restored else "")
-    if is_recreated_by_restore(ctx, live):
+    if is_recreated_by_restore(ctx, live) or has_reappeared(ctx, live):
         return ctx.owner_tag if ctx.origin is Origin.CREATED else ""
     by_name = ctx.kind.collection.by_name
     is_confirmed = not by_name and ctx.annotated_id and ownership_of(ctx, live) is Ownership.UNPROVEN

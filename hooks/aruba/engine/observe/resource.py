@@ -25,6 +25,7 @@ from hooks.aruba.engine.observe.ownership import (
     Ownership,
     has_matching_name,
     has_other_source,
+    has_reappeared,
     is_from_lost_request,
     is_recreated_by_restore,
     ownership_of,
@@ -41,6 +42,7 @@ from hooks.aruba.model.annotations import (
     recorded_value,
 )
 from hooks.aruba.model.by_name import strip_id_suffix
+from hooks.aruba.model.copy_record import read_record
 from hooks.aruba.model.failure import AFFECT_ALL_REQUESTS, Cause, Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.paths import is_id
@@ -368,7 +370,8 @@ def _match_by_name(ctx: Context, rows: list[Live]) -> Observation | None:
 def _adoptable_copies(ctx: Context, rows: list[Live]) -> list[Live]:
     """Returns the copies that a restore may adopt: those of the same source that are older than the source's object.
 
-    If the cloud chooses the names, a manifest from Git can identify its copy only by the source.
+    If the cloud chooses the names, a manifest from Git can identify its copy only by the source. A schedule finds its
+    own copies, so those are left out.
     """
     kind = ctx.kind
     sources = ctx.references.for_field(kind.source.name) if kind.source and kind.collection.cloud_names else ()
@@ -376,11 +379,15 @@ def _adoptable_copies(ctx: Context, rows: list[Live]) -> list[Live]:
     if since is None or ctx.policies.adoption != "always" or is_copy(ctx.parent.metadata) or ctx.earlier_uid:
         return []
     older = (row for row in rows if (parse_time(row.meta("creationDate")) or since) < since)
-    return [row for row in older if not has_other_source(ctx, row)]
+    return [row for row in older if not (has_other_source(ctx, row) or read_record(row))]
 
 
 def _match_by_tag(ctx: Context, rows: list[Live]) -> Observation | None:
     """Looks for the resource that a request of this object created, or may have created."""
+    if reappeared := [
+        row for row in rows if has_reappeared(ctx, row) and state_of(ctx, row) is not StateClass.DELETING
+    ]:
+        return Observation(ResourceState.ADOPTABLE, reappeared[0])
     owners = [(row, ownership_of(ctx, row)) for row in rows]
     ours = [row for row, ownership in owners if ownership is Ownership.OURS]
     unproven = [row for row, ownership in owners if ownership is Ownership.UNPROVEN and not _has_go_create_pending(ctx)]

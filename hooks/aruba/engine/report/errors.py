@@ -249,6 +249,8 @@ def _advise_on_loss(assessment: Assessment, text: str) -> Message:
         return Message(text, tuple(remedies.advise_undelete(other.subject) for other in held[:MAX_LISTED]))
     if any(user.source for user in assessment.catalog.users(assessment.kind)):
         text += ". If it has a backup, restore the data from there"
+        if assessment.kind.collection.by_name:  # such a backup can only overwrite an existing resource
+            text += ": suspend its BackupSchedule, note the name of a good copy, and create a new resource for it"
     return Message(
         f"{text}. If you no longer need it, delete the object", (remedies.RECREATE.advise(assessment.subject),)
     )

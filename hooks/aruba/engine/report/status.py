@@ -70,6 +70,7 @@ def compose_status(step: Step, assessment: Assessment, outcome: Outcome, report:
     status["refusedSince"] = _refused_since(step, assessment, outcome, report)
     status["replaces"] = _replaced_paths(step, assessment, outcome)
     status.update(_cloud_fields(step, assessment, outcome, report, live))
+    status["lostResourceID"] = None if status.get("resourceID") else _lost_resource_id(assessment)
     status["boundReferences"] = next_bindings(assessment.kind, assessment.references, assessment.previous, status)
     status.update(_secret_fields(step, assessment, outcome))
     if step is Step.ADOPT and isinstance(outcome, Done) and not outcome.rival:
@@ -201,6 +202,14 @@ def _cloud_fields(step: Step, assessment: Assessment, outcome: Outcome, report: 
             adopted_origin = TAKEN_OVER if assessment.origin is Origin.GO_OPERATOR else ADOPTED
             fields["origin"] = CREATED if isinstance(outcome, Done) and outcome.created else adopted_origin
     return fields
+
+
+def _lost_resource_id(assessment: Assessment) -> str:
+    """Returns the ID of the created resource that the object has given up as lost, because that 404 may be wrong."""
+    previous = assessment.previous
+    is_lost = assessment.situation.resource is ResourceState.GONE and not assessment.deletes_for_resize
+    own_id = previous.text_of("resourceID") if is_lost and assessment.origin is Origin.CREATED else ""
+    return own_id or previous.text_of("lostResourceID")
 
 
 def _secret_fields(step: Step, assessment: Assessment, outcome: Outcome) -> Raw:
