@@ -437,6 +437,18 @@ async def test_a_rollback_destroys_and_replaces_nothing() -> None:
         assert PROTECTED.items() <= (await platform.annotations("BlockStorage", "data")).items()
 
 
+@pytest.mark.quick
+async def test_a_revert_after_a_rollback_applies_the_values_that_the_rollback_has_kept() -> None:
+    async with running_both_operators() as platform:
+        first = (*NETWORK, security_rule(port=80), disk())
+        await platform.deploy(*first, **HISTORY)
+        await platform.deploy(*NETWORK, security_rule(port=443), disk(sizeGB=40), **HISTORY)
+        assert "keeps spec.port (443)" in await platform.roll_back()
+        await platform.deploy(*first, **HISTORY)
+        [rule], [volume] = await platform.system.list("SecurityRule"), await platform.system.list("BlockStorage")
+        assert (str(rule["spec"]["port"]), volume["spec"]["sizeGB"]) == ("80", 40)
+
+
 @pytest.mark.parametrize("names", ["ab", "abc"])  # each letter is a successive name of the disk
 async def test_a_rollback_keeps_the_new_name_of_a_renamed_object(names: str) -> None:
     async with running_both_operators() as platform:

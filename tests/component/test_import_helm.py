@@ -19,6 +19,7 @@ from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.usage import usage_of
 from tests.support.artifacts import pack
 from tests.support.component.helm_releases import HELM_CHART, INSTALLED_CONFIG_MAP, apply_as_helm, release_secret
+from tests.support.component.upgrades import workload
 from tests.support.component.user import blueprint, component, config_map, crd_manifest, custom_object
 from tests.support.rendering import InProcessWorker, chart, config_map_template
 from tests.support.types import Object
@@ -98,6 +99,15 @@ async def test_import_warns_that_the_crds_of_a_chart_will_be_updated(user, folde
     files = HELM_CHART | {f"{folder}/a.yaml": crd_manifest("example.org", "Widget")}
     await apply_as_helm(user, INSTALLED_CONFIG_MAP, release_secret(1, "deployed", files))
     assert ("also updates the chart's CRDs" in (await run_import(user)).stderr) == (folder == "crds")
+
+
+async def test_a_chart_whose_objects_the_cluster_refuses_gets_a_suspended_component(user):
+    """Helm's client-side apply accepts two variables with the same name. Server-side apply does not."""
+    main = {"name": "main", "image": "app:1", "env": [{"name": "A", "value": "1"}]}
+    files = chart(a=workload("web", {"containers": [main | {"env": main["env"] * 2}]}))
+    await apply_as_helm(user, workload("web", {"containers": [main]}), release_secret(1, "deployed", files))
+    code, objects, stderr = await run_import(user)
+    assert (code, objects[-1]["spec"]["suspend"], "two entries with the same key" in stderr) == (1, True, True)
 
 
 async def test_a_takeover_that_would_change_something_is_suspended(user):

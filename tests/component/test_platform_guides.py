@@ -17,7 +17,7 @@ from tests.advice.shell import run_line
 from tests.support.databases import password_in_cloud
 from tests.support.pages import REPO_ROOT, steps
 from tests.support.platform import ManagedPlatform, running_platform, secret_value
-from tests.support.system import CLOUD, DIRECT_CLOUD
+from tests.support.system import CLOUD, CLOUD_FOR_TESTS
 
 pytestmark = [pytest.mark.sweep, pytest.mark.usefixtures("_in_empty_folder")]
 
@@ -54,7 +54,7 @@ async def reapply(platform: ManagedPlatform) -> None:
 async def successor_of(old: ManagedPlatform) -> AsyncIterator[ManagedPlatform]:
     """Starts an empty cluster with both operators, which reach the cloud and the managed cluster of `old`."""
     async with running_platform(KubernetesApi(old.cluster.clock, seeded_random(99))) as new:
-        new.system.net.hosts |= dict.fromkeys((CLOUD, DIRECT_CLOUD), old.system.simulator.app)
+        new.system.net.hosts |= dict.fromkeys((CLOUD, CLOUD_FOR_TESTS), old.system.simulator.app)
         new.cluster.net.hosts["kaas.test"] = old.cluster.net.hosts["kaas.test"]
         await new.user.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "component-system"}})
         yield new

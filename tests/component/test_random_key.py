@@ -148,3 +148,49 @@ async def test_a_component_that_is_restored_with_its_status_keeps_its_passwords(
         await user.apply(component("app", values={"a": edit}))
         await user.until_status(*(("Ready",) if fingerprint else ("Error", "would overwrite")))
     assert await password(user) == before
+
+
+def secret_with(*lines: str) -> str:
+    return "apiVersion: v1\nkind: Secret\nmetadata: {name: db}\n" + "\n".join(lines) + "\n"
+
+
+def passwords_for(*names: str) -> str:
+    users = " ".join(f'"{name}"' for name in names)
+    return secret_with(
+        "stringData:", f"{{{{- range list {users} }}}}", "  {{ . }}: {{ randAlpha 9 | quote }}", "{{- end }}"
+    )
+
+
+ENCODED_PASSWORD = "  word: {{ randAlpha 9 | b64enc }}"
+
+
+@pytest.mark.quick
+@pytest.mark.parametrize(
+    ("old", "new"),
+    [
+        (passwords_for("word"), passwords_for("analytics", "word")),
+        (passwords_for("analytics", "word"), passwords_for("word")),
+        (
+            secret_with("data:", ENCODED_PASSWORD),
+            secret_with("data:", "  a: {{ randAlpha 5 | b64enc }}", ENCODED_PASSWORD),
+        ),
+    ],
+    ids=["new entry", "removed entry", "new call"],
+)
+async def test_an_upgrade_that_shifts_generated_passwords_needs_a_confirmation(user, old, new) -> None:
+    await user.install(old)
+    before = await password(user)
+    await user.deploy(new)
+    message = await user.until_status("Error", "would generate another value for word in Secret default/db")
+    assert await password(user) == before
+    await confirm_as_advised(user, message)
+    await user.until_status("Ready")
+    assert await password(user) != before
+
+
+async def test_a_further_generated_password_needs_no_confirmation(user) -> None:
+    await user.install(passwords_for("word"))
+    before = await password(user)
+    await user.deploy(passwords_for("word", "zone"))
+    await user.until_ready(revision=2)
+    assert await password(user) == before

@@ -227,6 +227,13 @@ async def test_a_replacement_keeps_the_replicas_after_a_kill_at_any_request(clus
         pytest.param(
             database_stateful_set("2Gi", minReadySeconds=5), "would reset a field in spec.ignoreFields", id="ignored"
         ),
+        pytest.param(
+            database_stateful_set("2Gi", updateStrategy={"rollingUpdate": {"partition": 1}}).replace(
+                "image: ", "image: new/"
+            ),
+            "would give the Pods below its partition the new revision",
+            id="partition",
+        ),
     ],
 )
 async def test_volumes_that_cannot_grow_are_left_alone(user, manifest, text) -> None:

@@ -85,8 +85,12 @@ class _ReleaseImporter:
         self._charts = ChartFinder(args.chart, args.plain_http)
 
     async def run(self, key: Key, record: Raw) -> ImportedComponent:
-        """Uses the first chart with which the takeover can be planned. A subchart may be missing without a sign."""
+        """Uses the first chart with which the takeover can be planned. A subchart may be missing without a sign.
+
+        If a chart renders, but the cluster refuses its objects, another chart would not help: that one is used.
+        """
         causes, candidates = [], self._charts.find(record)
+        refused: list[tuple[TakeoverTrial, FoundChart]] = []
         while chart := await asyncio.to_thread(next, candidates, None):  # it downloads
             if isinstance(chart, str):
                 causes.append(chart)
@@ -98,6 +102,9 @@ class _ReleaseImporter:
             if trial.differences < inf:
                 return await self._build_result(key, trial, chart)
             causes.append(f"with the chart from {chart.origin or 'the record'}: {trial.obstacle}")
+            refused += [(trial, chart)] if trial.is_rendered else []
+        if refused:
+            return await self._build_result(key, *refused[0])
         meta = record["chart"]["metadata"]
         cause = f"there is no usable copy of the chart {meta['name']} {meta['version']} ({'; '.join(causes)})"
         message = Message(cause, (remedies.NAME_CHART.advise(name=key.name, namespace=key.namespace),))

@@ -26,6 +26,7 @@ class TakeoverTrial(NamedTuple):
     """The number of fields that would change, or infinity if the plan ends early."""
     unchecked: str = ""
     """Why there is no plan."""
+    is_rendered: bool = True
 
 
 async def try_takeover(objects: Sequence[Raw], cluster: ApiClient, worker: Worker) -> TakeoverTrial:
@@ -40,7 +41,8 @@ async def try_takeover(objects: Sequence[Raw], cluster: ApiClient, worker: Worke
     if not plan.possible:
         return TakeoverTrial(objects, unchecked=redact(plan.obstacles[0].cause))
     if not plan.is_complete:
-        return TakeoverTrial(objects, redact(". ".join(message.cause for message in plan.obstacles)), inf)
+        causes = redact(". ".join(message.cause for message in plan.obstacles))
+        return TakeoverTrial(objects, causes, inf, is_rendered=plan.is_rendered)
     fields = sum(len(changed_fields(item.before, item.after)) for item in plan.changes if item.before and item.after)
     if plan.takeover_obstacle:
         return TakeoverTrial(objects, redact(plan.takeover_obstacle.cause), fields)

@@ -16,6 +16,7 @@ from hooks.component.controllers.takeover.check import check_takeover
 from hooks.component.controllers.takeover.replaced import ReplacedReader
 from hooks.component.engine.act.rollout import Rollout
 from hooks.component.engine.decide.hook_steps import HookEvent, is_settled
+from hooks.component.engine.decide.reapply import mark_for_reapply
 from hooks.component.engine.decide.steps import Plan
 from hooks.component.engine.observe.ownership import is_foreign
 from hooks.component.engine.observe.readiness import ReadinessCheck, assess_readiness
@@ -95,6 +96,10 @@ async def _run_operation(component: Component, desired: Desired, rollout: Rollou
     operation = await _store_hooks(component, desired, rollout, ports)
     if not isinstance(operation, Operation):
         return operation
+    last = component.status.operation
+    if last and last.rolls_back and not operation.rolls_back:
+        # The rollback may have kept values that the manifests do not have, also those that now stay the same.
+        component = component.with_inventory(mark_for_reapply(component.status.inventory))
     component = component._replace(status=component.status.model_copy(update={"operation": operation}))
     stages = _StageRunner(component, desired, operation, rollout)
     outcome = await stages.run()

@@ -84,11 +84,15 @@ class Advisor(NamedTuple):
         )
 
     def _patch_entry(self, key: Key, annotation: str, value: str) -> dict[str, object]:
-        """A target has regular expressions. For kustomize, a manifest without a Namespace is in `default`."""
+        """A target has regular expressions. For kustomize, a manifest without a Namespace is in `default`.
+
+        It is a JSON patch, because a strategic merge patch also merges the entries of a list that have the same key.
+        """
         is_default = key.namespace == (self._spec.get("namespace") or self._subject.key.namespace)
         namespaces = dict.fromkeys((key.namespace, "default") if is_default else (key.namespace,))
         target = key._asdict() | {"namespace": "|".join(namespaces), "name": key.name.replace(".", "[.]")}
-        patch = f'{{kind: any, metadata: {{name: any, annotations: {{{annotation}: "{value}"}}}}}}'
+        path = f"/metadata/annotations/{annotation.replace('/', '~1')}"
+        patch = f'- {{op: add, path: {path}, value: "{value}"}}'
         return {"target": {field: text for field, text in target.items() if text}, "patch": patch}
 
 

@@ -210,7 +210,7 @@ class Item(ApiModel):
     lastAppliedAt: datetime | None = None
     """When the object was last written."""
     due: bool = False
-    """The reconcile-at annotation changed, and the object has not been reapplied yet."""
+    """The reconcile-at annotation changed or a rollback ended, and the object has not been reapplied yet."""
     adopted: bool = False
     """The object existed before the Component adopted it. Without spec.rollback, set only for Namespaces."""
     since: datetime | None = None
@@ -382,6 +382,10 @@ class Operation(ApiModel):
     def version(self) -> str:
         """Identifies the attempt. Failed Jobs and Helm hooks are retried when it changes."""
         return f"{self.processingDigest}#{self.retries}" if self.retries else self.processingDigest or ""
+
+    @property
+    def rolls_back(self) -> bool:
+        return bool(self.rollback or self.parentRollback)
 
     @property
     def release_revision(self) -> int:

@@ -90,6 +90,8 @@ class ComponentPlan:
     """Its objects are in the Component's own cluster."""
     possible: bool = True
     """If not, the obstacle says why there is no plan."""
+    is_rendered: bool = False
+    """The source has produced manifests, so an obstacle is about those, and not about the source."""
     takeover_obstacle: Message | None = None
     """What differs, if a takeover would need a confirmation."""
     unchanged: dict[Key, Raw] | None = None
@@ -266,6 +268,7 @@ class ComponentPlanner:
         if outcome.state is not State.READY:
             stops.append((f"Would stop in the state {outcome.state}", outcome.message))
         planned.obstacles += [message.with_cause(f"{effect}: {message.cause}") for effect, message in stops]
+        planned.is_rendered = observed.rendered is not None and not observed.rendered.fault
         if observed.target is None:
             return planned
         writes, planned.is_local = (

@@ -66,6 +66,8 @@ class RenderResult(NamedTuple):
     """The names of the CRDs in the folders `crds`; None if the source is not a chart."""
     advice: tuple[Advice, ...] = ()
     """What to do about `fault`."""
+    random_values: frozenset[str] = frozenset()
+    """The results of functions such as `randAlphaNum`."""
 
 
 class WorkerStopped(NamedTuple):
@@ -253,5 +255,6 @@ def read_reply(reply: bytes) -> RenderResult | WorkerQuery:
             values = str(message.get("values", ""))
             crds = None if (names := message.get("crds")) is None else tuple(map(str, names))
             advice = (remedy.advise(),) if (remedy := remedies.BY_NAME.get(str(message.get("remedy")))) else ()
+            result = result._replace(random_values=frozenset(map(str, message.get("random", ()))))
             return result._replace(secrets=secrets, inputs=inputs, values=values, crds=crds, advice=advice)
     raise ValueError("no reply of a worker")

@@ -223,7 +223,7 @@ async def late_move(system):
     """The new object `files` gets `moved-from` only after it has created a volume of its own."""
     await kinds.create_subject(system, "BlockStorage")
     await system.apply(renamed(kinds.subject("BlockStorage"), "files"))
-    await shop.until_ready(system)
+    await shop.until_all_ready(system)
     await system.annotate("BlockStorage", "files", moved_from="shop")
     await system.delete("BlockStorage", "shop")
     return "BlockStorage"

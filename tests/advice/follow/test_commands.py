@@ -368,7 +368,7 @@ async def project_with_protected_volume(system):
 async def volume_in_deleted_namespace(system):
     volume = cloud_object("BlockStorage", "shop", {"projectReference": {"name": "shop"}}, "team", **shop.PROTECTED)
     await system.apply(cloud_object("Project", "shop", {}, namespace="team"), volume)
-    await shop.until_ready(system)
+    await shop.until_all_ready(system)
     await system.kube.delete("/api/v1/namespaces/team")
     await asyncio.sleep(30)
     assert "undelete" not in await Commands(User(system.kube, system.clock))("aruba why blockstorage/shop -n team")

@@ -124,6 +124,13 @@ async def duplicate_keys_in_another_namespace(problem: Problem) -> None:
     await problem.deploy(workload("web.v1", {"containers": [main]}), namespace="shop", postBuild={"syntax": "Flux"})
 
 
+async def has_both_entries(problem: Problem) -> bool:
+    if not await problem.is_ready():
+        return False
+    [main] = (await problem.user.live("Deployment", "web.v1", "shop"))["spec"]["template"]["spec"]["containers"]
+    return [variable["value"] for variable in main["env"]] == ["1", "2"]
+
+
 async def leftover_field(problem: Problem) -> None:
     """Another manager has set `limit`, and the CRD's rule refuses a size above it."""
     await problem.user.install_crd(crd_with(rule="!has(self.limit) || self.size <= self.limit", message="too large"))
@@ -617,7 +624,7 @@ CASES = as_cases(  # each row: remedy, what produces the problem, and perhaps a 
     [
         Row(remedies.SET_UPDATE_POLICY, changed_job),
         Row(remedies.SET_UPDATE_POLICY, changed_job_after_deploy, solved=is_deployed_again),
-        Row(remedies.SET_UPDATE_POLICY, duplicate_keys_in_another_namespace),
+        Row(remedies.SET_UPDATE_POLICY, duplicate_keys_in_another_namespace, solved=has_both_entries),
         Row(remedies.SET_UPDATE_POLICY, leftover_field),
         Row(remedies.SET_UPDATE_POLICY, recreated_namespace),
         Row(remedies.REPLACE_OBJECT, changed_selector_in_another_cluster),

@@ -987,7 +987,8 @@ spec:
                         type: string
                         format: date-time
                       due:
-                        description: The reconcile-at annotation changed, and the object has not been reapplied yet.
+                        description: The reconcile-at annotation changed or a rollback ended, and the object has not been
+                          reapplied yet.
                         type: boolean
                       adopted:
                         description: The object existed before the Component adopted it. Without spec.rollback, set only

@@ -1,4 +1,4 @@
-"""Blocks pruning and overwriting when a valid render may be incomplete, or may have used another random seed.
+"""Blocks pruning and overwriting when a valid render may be incomplete, or would change generated values.
 
 Without a fingerprint, a second render with another seed shows which fields are generated, and these must agree with the
 live objects.
@@ -7,26 +7,32 @@ live objects.
 from __future__ import annotations
 
 from base64 import b64encode
-from collections.abc import Container, Mapping, Sequence
+from collections.abc import Container, Iterable, Mapping, Sequence
+from itertools import chain
 from typing import Any
 
 from hooks.common.deadline import Deadline
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dict_at, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first
 from hooks.component.controllers.desired.random_seed import NEW_KEY
+from hooks.component.engine.decide.ignored_fields import with_live_values
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.confirmation import Confirmation
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model import remedies
 from hooks.component.model.faults import Fault, refused
-from hooks.component.model.kinds import CRD
+from hooks.component.model.kinds import CRD, SECRET
 from hooks.component.model.messages import explain
 from hooks.component.model.names import DIGEST
 from hooks.component.model.status import Item, Key
 from hooks.component.names import KEY_SECRET
 from hooks.component.render.process import RenderResult
+from hooks.component.sources.secrets import SECRET as SECRETS
 from hooks.kube.dynamic import ClusterClient
+
+MIN_PASSWORD_LENGTH = 4
+"""A shorter random value, such as a small number, may equal a fixed one by chance."""
 
 
 def check_complete(
@@ -113,11 +119,53 @@ async def check_overwrites(
     return refused(message)
 
 
+async def check_passwords_unchanged(
+    component: Component,
+    desired: Mapping[Key, Dependent],
+    random_values: Iterable[str],
+    client: ClusterClient,
+    deadline: Deadline,
+) -> Fault | KubeFailure | None:
+    """Refuses an upgrade that gives an existing key of a Secret another generated value, although the seed is the same.
+
+    A value follows from the position of its call. So a new key, or another entry in a loop, shifts the later values.
+    """
+    forms = [
+        (text, _encode(text), _encode(_encode(text))) for text in random_values if len(text) >= MIN_PASSWORD_LENGTH
+    ]
+    generated = set(chain.from_iterable(forms))
+    changes: dict[str, str] = {}
+    for item in component.status.inventory:
+        secret = desired.get(item.key)
+        if not generated or item.key[:2] != SECRET or not secret or secret.digest == item.digest or secret.create_only:
+            continue
+        live = await client.get(SECRETS, item.key.namespace, item.key.name, deadline)
+        if isinstance(live, KubeFailure):
+            return live
+        wanted = dict_at(_with_string_data_encoded(with_live_values(secret, live).body), "data") if live else {}
+        for name, value in dict_at(live, "data").items():
+            if value and wanted.get(name) != value and str(wanted.get(name)) in generated:
+                changes[f"{name} in {item.key}"] = f"{dig(live, 'metadata', 'uid')} {secret.digest}"
+    confirmation = Confirmation("new-passwords", sorted(changes.items()))
+    if not changes or confirmation.is_given(component):
+        return None
+    cause = (
+        f"the upgrade would generate another value for {list_first(list(changes))}, because the template's calls of "
+        "random functions have changed in order, number or arguments"
+    )
+    keep = component.advisor.for_component(remedies.PASS_VALUES)
+    return refused(explain(cause, keep, confirmation.advise(component, remedies.CONFIRM_NEW_VALUES)))
+
+
+def _encode(text: str) -> str:
+    return b64encode(text.encode()).decode()
+
+
 def _with_string_data_encoded(body: Raw) -> Raw:
     texts, data = body.get("stringData"), body.get("data") or {}
     if body["kind"] != "Secret" or not isinstance(texts, dict) or not isinstance(data, dict):
         return body
-    return body | {"data": data | {name: b64encode(str(text).encode()).decode() for name, text in texts.items()}}
+    return body | {"data": data | {name: _encode(str(text)) for name, text in texts.items()}}
 
 
 def _would_overwrite(wanted: Any, reseeded: Any, live: Any) -> bool:

@@ -14,6 +14,7 @@ from hooks.component.controllers.desired.random_seed import RandomSeed
 from hooks.component.controllers.desired.render_guards import (
     check_complete,
     check_overwrites,
+    check_passwords_unchanged,
     find_unknown_seed_objects,
 )
 from hooks.component.controllers.desired.rendering import Desired, probe_seed, render_and_validate
@@ -70,6 +71,10 @@ async def render_desired(
     lacks_fingerprint = seed.expected_fingerprint is None and ports.has_random_key()
     if lacks_fingerprint and find_unknown_seed_objects(component, _password_holders(desired)):
         desired = await _preserve_passwords(component, desired, render, seed, target, deadline)
+    elif seed.fingerprint == seed.expected_fingerprint:
+        random_values = desired.rendered.random_values
+        refusal = await check_passwords_unchanged(component, desired.objects, random_values, target.client, deadline)
+        desired = refusal or desired
     return desired._replace(seed_fingerprint=seed.fingerprint) if isinstance(desired, Desired) else desired
 
 

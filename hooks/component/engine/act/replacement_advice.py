@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from hooks.common.advice import Message
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first
 from hooks.component.engine.act.resizing import VolumeResizer, size_patch
@@ -28,6 +28,8 @@ async def explain_replacement(
         return Message()
     fields = list_first(list(dict.fromkeys(change.field for change in changes)))
     effects = dict.fromkeys(change.effect for change in changes if change.effect)
+    if dig(update.body, "spec", "updateStrategy", "rollingUpdate", "partition"):
+        effects["after a replacement, the Pods below the partition get the new revision when they restart"] = None
     cause = "; ".join((f"a field cannot be changed: {fields}", *effects))
     if not can_create or not all(change.is_safe for change in changes):
         return Message(cause)

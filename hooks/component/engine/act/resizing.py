@@ -15,6 +15,7 @@ from hooks.component.engine.decide.volume_growth import (
     carried_fields,
     claims_to_expand,
     describe_shrinking,
+    holds_back_pods,
     size_changes,
 )
 from hooks.component.engine.observe.ownership import OwnerId, is_deleting, is_foreign
@@ -48,6 +49,9 @@ class VolumeResizer:
         updated = await try_update(same_sizes, live, resource, self._client, self._deadline)
         if not isinstance(updated, dict):
             return None if isinstance(updated, KubeFailure) and updated.permanent else _temporary(updated)
+        if holds_back_pods(updated, live):
+            text = "it must be replaced for that, which would give the Pods below its partition the new revision"
+            return _refusal(key, f"{text}: change the size when the rollout is finished, or set the partition to 0")
         lost = [path for path in manifest.ignored if path != REPLICAS and path[:4] != POD_ANNOTATIONS]
         if with_live_values(manifest._replace(ignored=tuple(lost)), live).body != manifest.body:
             text = "it must be replaced for that, which would reset a field in spec.ignoreFields"

@@ -9,7 +9,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from functools import reduce
 from typing import Any, NamedTuple
 
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.engine.decide.ignored_fields import with_live_values
 from hooks.component.engine.decide.managed_fields import merge_fields, without_path
 from hooks.component.engine.observe.ownership import is_deleting
@@ -79,6 +79,13 @@ def describe_shrinking(key: Key, changes: Iterable[SizeChange]) -> str:
         f"{key}: the size of {change.template} in spec.volumeClaimTemplates is {change.new}, but its volumes have "
         f"{change.old} and cannot shrink: set it to at least {change.old}"
     )
+
+
+def holds_back_pods(wanted: Raw, live: Raw) -> bool:
+    """Says whether a partition keeps Pods at an earlier revision. Only the status records which revision that is."""
+    is_rolling_out = dig(live, "status", "currentRevision") != dig(live, "status", "updateRevision")
+    partition = dig(wanted, "spec", "updateStrategy", "rollingUpdate", "partition")
+    return bool(partition) and (is_rolling_out or dig(wanted, "spec", "template") != dig(live, "spec", "template"))
 
 
 def claims_to_expand(live: Raw, changes: Iterable[SizeChange], pvcs: Sequence[Raw]) -> Iterator[tuple[Raw, Any]]:

@@ -19,12 +19,13 @@ from hooks.common.reconcile.requeue import jitter
 from hooks.common.text import one_line
 from hooks.common.times import format_duration, format_precise, format_time, parse_time
 from hooks.common.webhook_api.replies import SyncReply
+from hooks.component.engine.decide.reapply import mark_for_reapply
 from hooks.component.engine.read.before_deletion import pack_records
 from hooks.component.engine.read.component import MAX_REQUEST_LENGTH, Component, UnreadableComponent
 from hooks.component.engine.report.outcome import REQUEUE_NOW, Attempt, Outcome
 from hooks.component.model.names import RECONCILE_AT
 from hooks.component.model.spec import ApiModel
-from hooks.component.model.status import Phase, Reason, State
+from hooks.component.model.status import Reason, State
 
 MAX_POLL_DELAY = 10.0
 _READY_STATUS = {State.READY: "True", State.ERROR: "False"}
@@ -39,7 +40,8 @@ def build_reply(
     stored: Raw = component.raw.get("status") or {}
     reconcile_at = _reconcile_at(component.raw)
     if reconcile_at not in (None, stored.get("lastHandledReconcileAt")) and isinstance(component, Component):
-        outcome = _mark_for_reapply(component, outcome)
+        inventory = component.status.inventory if outcome.inventory is None else outcome.inventory
+        outcome = outcome._replace(inventory=mark_for_reapply(inventory))
     changes = attempt_fields(stored, outcome.attempt, now) | _record_fields(component, outcome)
     changes["lastHandledReconcileAt"] = reconcile_at
     deleting = component.raw["metadata"].get("deletionTimestamp")
@@ -88,14 +90,6 @@ def attempt_fields(stored: Raw, attempt: Attempt | None, now: datetime) -> Raw:
 
 def _reconcile_at(raw: Raw) -> str | None:
     return (raw["metadata"].get("annotations") or {}).get(RECONCILE_AT, "")[:MAX_REQUEST_LENGTH] or None
-
-
-def _mark_for_reapply(component: Component, outcome: Outcome) -> Outcome:
-    """Marks all written objects for a reapply. In the records, the request outlasts a wait and needs no clock."""
-    inventory = component.status.inventory if outcome.inventory is None else outcome.inventory
-    phases = (Phase.CREATING, Phase.UPDATING, Phase.READY)
-    marked = (item.model_copy(update={"due": True}) if item.phase in phases else item for item in inventory)
-    return outcome._replace(inventory=tuple(marked))
 
 
 def _record_fields(component: Component | UnreadableComponent, outcome: Outcome) -> Raw:

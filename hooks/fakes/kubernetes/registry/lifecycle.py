@@ -152,7 +152,10 @@ class Lifecycle:
             raise errors.modified(resource, metadata(old)["name"])
 
     def _validate(self, resource: Resource, new: Object, old: Object | None = None) -> list[field_errors.FieldError]:
-        return resource.schema.validate(new, old) or list(resource.check(new, old) if resource.check else ())
+        errors = [
+            error for error in resource.schema.validate(new, old) if resource.custom or not _repeats_variable(error)
+        ]
+        return errors or list(resource.check(new, old) if resource.check else ())
 
     def _raise_if_invalid(self, resource: Resource, name: str, problems: list[field_errors.FieldError]) -> None:
         if problems:
@@ -248,3 +251,8 @@ def _generation_fields(resource: Resource, obj: Object) -> Object:
     """Returns the fields whose changes raise the generation."""
     uncounted = {"apiVersion", "kind", "metadata", *(["status"] if resource.status else [])}
     return {name: value for name, value in obj.items() if name not in uncounted}
+
+
+def _repeats_variable(error: field_errors.FieldError) -> bool:
+    """A container may have two environment variables with the same name. Only server-side apply refuses that."""
+    return error.reason == "FieldValueDuplicate" and error.field.rpartition("[")[0].endswith(".env")
