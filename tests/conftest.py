@@ -40,7 +40,7 @@ def pytest_configure(config: pytest.Config) -> None:
         "every_kind(*preferred): applies to every kind; three kinds stand for all, except in `make all-kinds`",
         "kinds(*names): the kinds that its systems start, besides its parameter `kind`",
         "not_for_privileged_kinds: adopts or refers across Namespaces without the grant that such kinds need",
-        "not_for_restores: creates twice or under another name, which a restore does only with a new consent",
+        "not_for_restore_kinds: creates twice or under another name, which a restore does only with a new consent",
         "needs_tags_or_region: is left out for kinds whose API has no tags, region or reason of failure",
         "not_for_kinds_named_by_cloud: finds a resource by the name of its object",
         "sample(count): is slow, so the CI runs only this number of its cases, and `make exhaustive` runs all",
@@ -68,7 +68,8 @@ def _is_marked_as_unfit(item: pytest.Item) -> bool:
     ):
         return True
     return bool(
-        (kind.privileged and marked("not_for_privileged_kinds")) or (kind.overwrites and marked("not_for_restores"))
+        (kind.privileged and marked("not_for_privileged_kinds"))
+        or (kind.overwrites and marked("not_for_restore_kinds"))
     )
 
 

@@ -27,7 +27,7 @@ from tests.bench.figures import Figure
 from tests.bench.process import Process, start_webhooks
 from tests.support import kinds
 from tests.support.forged_calls import HookCall, HookCallRecorder, mutated_calls
-from tests.support.system import DIRECT_CLOUD, KUBE, System
+from tests.support.system import CLOUD_FOR_TESTS, KUBE, System
 
 FORGED_CALLS = 10_000
 SLOW_CONNECTIONS = 300
@@ -95,7 +95,7 @@ async def _target() -> AsyncIterator[Target]:
         folder = Path(stack.enter_context(TemporaryDirectory()))
         system, clock, recorder = System(), SystemClock(), HookCallRecorder()
         system.kubernetes, system.simulator = KubernetesApi(clock, seeded_random(0)), Simulator(clock, timings=FAST)
-        system.net.hosts |= {KUBE: system.kubernetes.app, DIRECT_CLOUD: system.simulator.app}
+        system.net.hosts |= {KUBE: system.kubernetes.app, CLOUD_FOR_TESTS: system.simulator.app}
         await system.prepare()
         cloud = await serve_app(stack, system.simulator.app)
         (folder / "kubeconfig").write_text(kubeconfig(await serve_app(stack, system.kubernetes.app)))

@@ -129,7 +129,7 @@ def member_of(kind: str, field: str) -> str:
     return at.path.split(".")[0] if at is not None else "location" if field == "region" else field
 
 
-REMOVABLE_FIELDS = [(kind, "tags") for kind in kinds.TAGGED] + [("Project", "description")]
+REMOVABLE_FIELDS = [(kind, "tags") for kind in kinds.WITH_EDITABLE_TAGS] + [("Project", "description")]
 
 
 @pytest.mark.every_kind

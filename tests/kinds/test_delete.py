@@ -39,7 +39,7 @@ async def has_new_resource(system: System, kind: str, old_id: str) -> bool:
 
 
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
-@pytest.mark.not_for_restores
+@pytest.mark.not_for_restore_kinds
 @pytest.mark.sample(6)
 async def test_a_lost_resource_is_recreated(kind: str) -> None:
     """This is the default if no data is lost with the resource. For other kinds the annotation asks for it."""
@@ -53,7 +53,7 @@ async def test_a_lost_resource_is_recreated(kind: str) -> None:
 
 @pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
-@pytest.mark.not_for_restores
+@pytest.mark.not_for_restore_kinds
 @pytest.mark.sample(6)
 async def test_a_lost_resource_is_reported(kind: str) -> None:
     """The message has the lost ID and nothing is created. With the annotation, the operator creates a new resource."""

@@ -27,7 +27,7 @@ CORE_KINDS = sorted(name for name, kind in KINDS.items() if not kind.group)
 IN_A_PROJECT = [name for name in WITH_ID if name != "Project"]  # kinds that are inside a project
 REPORTING_STATE = [name for name in WITH_ID if kind_data(name).ready_state is not None]
 """Kinds whose resources report a state. The others are ready as soon as they exist."""
-TAGGED = [name for name in WITH_ID if "tags" in kind_data(name).edits]
+WITH_EDITABLE_TAGS = [name for name in WITH_ID if "tags" in kind_data(name).edits]
 """Kinds whose tags can be changed."""
 GO_OPERATOR_KINDS = sorted(SERVER_KINDS)
 """The kinds that the Go operator has."""

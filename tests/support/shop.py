@@ -13,7 +13,7 @@ from tests.support.manifests import KIND_BY_REFERENCE_FIELD, cloud_object, ref
 from tests.support.system import System
 from tests.support.types import Object
 
-KINDS = ("DBaaSGrant", "KMSKey", "Backup", "Snapshot")
+SHOP_KINDS = ("DBaaSGrant", "KMSKey", "Backup", "Snapshot")
 """The kinds to start for `shop()`. A system adds the kinds that they refer to."""
 DATA_KINDS = ("DBaaS", "DBaaSDatabase", "KMS", "KMSKey", "BlockStorage", "Backup")
 PROTECTED, ORPHAN = {"deletion_protection": "true"}, {"delete_policy": "orphan"}  # annotations
@@ -55,10 +55,10 @@ async def apply_and_wait(system: System, *items: Object) -> None:
     await system.ensure_namespace("default")
     await set_password(system, valid_password())
     await system.apply(*deepcopy(items))
-    await until_ready(system)
+    await until_all_ready(system)
 
 
-async def until_ready(system: System, within: float = 600) -> None:
+async def until_all_ready(system: System, within: float = 600) -> None:
     async def ready() -> bool:
         shown = ((item["metadata"], condition(item, "Ready")) for item in await system.objects())
         return all(

@@ -45,7 +45,7 @@ from tests.support.types import MERGE_PATCH_HEADERS, Object
 from tests.support.waiting import Waiting
 
 CLOUD, KUBE, HOOKS = "cloud.test", "kube.test", "hooks.test"
-DIRECT_CLOUD = "behind.cloud.test"
+CLOUD_FOR_TESTS = "behind.cloud.test"
 """A second host name of the simulated cloud, for the tests. It stays reachable when `CLOUD` is cut."""
 GROUP = "arubacloud.com"
 API = f"/apis/{GROUP}/v1alpha1"
@@ -90,9 +90,9 @@ class System(Waiting):
         # With `unsafe_defaults`, a flag that a request omits counts as true. `unique_names` would hide a second create.
         self.simulator.world.set_quirks(Quirks(unsafe_defaults=True, unique_names=False, drops_tags=no_rule_tags))
         self.kubernetes = kubernetes or KubernetesApi(self.clock, seeded_random(seed))
-        self.net = Loopback({CLOUD: self.simulator.app, DIRECT_CLOUD: self.simulator.app, KUBE: self.kubernetes.app})
+        self.net = Loopback({CLOUD: self.simulator.app, CLOUD_FOR_TESTS: self.simulator.app, KUBE: self.kubernetes.app})
         self.kube = LeanClient(transport=self.net, base_url=f"http://{KUBE}", timeout=30)
-        self.cloud = LeanClient(transport=self.net, base_url=f"http://{DIRECT_CLOUD}", timeout=30)
+        self.cloud = LeanClient(transport=self.net, base_url=f"http://{CLOUD_FOR_TESTS}", timeout=30)
         self.log = io.StringIO()
         self.environ = {
             "ARUBA_API_GATEWAY": f"http://{CLOUD}",

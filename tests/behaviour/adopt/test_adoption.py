@@ -55,7 +55,7 @@ async def test_an_adopted_resource_is_deleted_only_with_delete_policy_delete(kin
         assert [path.rpartition("/")[2] for path in await kinds.deleted_paths(system, kind)] == [resource]
 
 
-@pytest.mark.parametrize("kind", kinds.TAGGED)
+@pytest.mark.parametrize("kind", kinds.WITH_EDITABLE_TAGS)
 async def test_an_adopted_resource_is_updated_and_gets_no_owner_tag(kind: str) -> None:
     async with running_system() as system:
         resource = await adopt_subject(system, kind)
@@ -170,7 +170,7 @@ async def test_two_resources_of_the_same_name_are_ambiguous(kind: str) -> None:
 
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.not_for_privileged_kinds
-@pytest.mark.not_for_restores
+@pytest.mark.not_for_restore_kinds
 @pytest.mark.sample(1)
 async def test_two_objects_of_one_name_that_are_created_at_the_same_time_keep_their_own_resources(kind: str) -> None:
     """Two objects in different Namespaces may both create a resource. Each keeps its own and names the other.
@@ -205,7 +205,7 @@ async def test_two_objects_of_one_name_that_are_created_at_the_same_time_keep_th
 
 @pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
-@pytest.mark.not_for_restores
+@pytest.mark.not_for_restore_kinds
 @pytest.mark.sample(1)
 async def test_a_lost_adopted_resource_is_recreated_only_if_the_policy_allows_it(kind: str) -> None:
     """The operator reports the loss. With `on-external-delete: recreate` it creates a new resource for the object."""

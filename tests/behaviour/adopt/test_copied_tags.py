@@ -53,7 +53,7 @@ async def test_a_copy_outlives_the_object_of_the_original(kind: str) -> None:
 
 
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
-@pytest.mark.not_for_restores
+@pytest.mark.not_for_restore_kinds
 @pytest.mark.not_for_kinds_named_by_cloud
 async def test_a_copy_with_another_name_replaces_nothing(kind: str) -> None:
     """The original is deleted in the console. The object does not take the copy, and does not delete it."""
@@ -140,7 +140,7 @@ async def test_a_resource_whose_tag_was_replaced_just_before_the_deletion_is_kep
 
 
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
-@pytest.mark.not_for_restores
+@pytest.mark.not_for_restore_kinds
 @pytest.mark.sample(1)
 async def test_an_object_keeps_its_present_resource_if_a_restored_status_has_an_older_id(kind: str) -> None:
     """The resource was created again since the backup. The object keeps the present one, and deletes it with itself."""
@@ -162,7 +162,7 @@ async def test_an_object_keeps_its_present_resource_if_a_restored_status_has_an_
 
 
 @pytest.mark.quick
-@pytest.mark.parametrize("kind", kinds.TAGGED)
+@pytest.mark.parametrize("kind", kinds.WITH_EDITABLE_TAGS)
 @pytest.mark.not_for_privileged_kinds
 async def test_copied_annotations_give_another_object_no_control_over_the_resource(kind: str) -> None:
     """Somebody writes the ID and the tag of the subject's resource on another object. It can neither change nor delete

@@ -7,7 +7,7 @@ import pytest
 from tests.support.foreign_project import make_foreign_project
 from tests.support.importing import check_adoption, run_import
 from tests.support.stacks import stack_of
-from tests.support.system import CLOUD, DIRECT_CLOUD, SERVER_KINDS, running_system
+from tests.support.system import CLOUD, CLOUD_FOR_TESTS, SERVER_KINDS, running_system
 
 
 @pytest.mark.kinds(*SERVER_KINDS, "Snapshot", "Backup")
@@ -26,7 +26,7 @@ async def test_an_import_takes_over_resources_of_a_lost_cluster() -> None:
     async with running_system() as lost:
         await lost.apply_until_active(*stack_of("server"))
     async with running_system(seed=7) as system:  # another seed gives the objects other UIDs
-        system.net.hosts |= {CLOUD: lost.simulator.app, DIRECT_CLOUD: lost.simulator.app}  # the same cloud account
+        system.net.hosts |= {CLOUD: lost.simulator.app, CLOUD_FOR_TESTS: lost.simulator.app}  # the same cloud account
         (project,) = await system.resources("Project")
         result, items = await run_import(system, project["id"])
         assert (len(result.skipped), items) == (len(await system.resources()), [])

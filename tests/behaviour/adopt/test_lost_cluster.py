@@ -13,7 +13,7 @@ from tests.support.databases import set_password, until_reason_message, valid_pa
 from tests.support.samples import all_samples, sample_secrets
 from tests.support.second_cluster import apply_saved_objects, restore_status, second_cluster
 from tests.support.shop import (
-    KINDS,
+    SHOP_KINDS,
     apply_and_wait,
     can_log_in,
     database_server,
@@ -21,12 +21,12 @@ from tests.support.shop import (
     network,
     renamed,
     resource_ids,
-    until_ready,
+    until_all_ready,
     volume_and_backup,
 )
 from tests.support.system import System, running_system
 
-pytestmark = pytest.mark.kinds(*KINDS)
+pytestmark = pytest.mark.kinds(*SHOP_KINDS)
 PROJECT, (VOLUME, BACKUP) = network()[0], volume_and_backup()  # manifests, each with the name "shop"
 SOURCES = ("git", "saved", "status")
 """Where the objects come from: the manifests in Git, saved objects, or saved objects with their status."""
@@ -57,7 +57,7 @@ async def restore(
         await restore_status(item, target)
         await asyncio.sleep(0.05)  # so that the operator is ahead for some objects
     await asyncio.sleep(5)
-    await until_ready(target)
+    await until_all_ready(target)
     await target.annotate("Namespace", "default", adoption_policy=None, allow_adoption_in=None)
 
 
@@ -75,7 +75,7 @@ async def test_all_kinds_come_back_and_are_still_deleted_with_their_objects(sour
             await create_sample_secrets(second)
             await restore(second, source, samples, saved)
             await asyncio.sleep(60)
-            await until_ready(second, within=0)  # still Ready
+            await until_all_ready(second, within=0)  # still Ready
             assert await resource_ids(first) == ids
             assert {row["method"] for row in await first.writes(since)} <= {"PUT"}
             for secret in (await second.kube.get(SECRETS)).json()["items"]:
@@ -135,7 +135,7 @@ async def test_a_renamed_volume_comes_back_with_its_backup(source):
         manifests = [PROJECT, renamed(VOLUME, "files", moved_from="shop"), BACKUP]
         await first.apply(manifests[1])
         await first.delete("BlockStorage", "shop")
-        await until_ready(first)
+        await until_all_ready(first)
         saved, since = await lose_cluster(first), await last_call_number(first)
         async with second_cluster(first) as second:
             await restore(second, source, manifests, saved)
@@ -183,7 +183,7 @@ async def test_a_restore_creates_no_empty_volume_for_a_manifest_that_has_lost_th
             await second.apply(PROJECT, renamed(VOLUME, "files"))
             assert "resource-name" in await until_reason_message(second, "BlockStorage", "NotRestored", name="files")
             await second.annotate("BlockStorage", "files", resource_name="shop")
-            await until_ready(second)
+            await until_all_ready(second)
         assert await first.writes(since) == []
 
 
@@ -206,5 +206,5 @@ async def test_a_backup_from_between_a_rename_and_its_prune_is_restored_without_
             await apply_saved_objects(late, second)
             await until_reason_message(second, "BlockStorage", "Moved")
             await second.delete("BlockStorage", "shop")
-            await until_ready(second)
+            await until_all_ready(second)
         assert await first.writes(since) == []

@@ -68,7 +68,7 @@ async def rejection_message(system: System, kind: str, name: str, phase: str = "
 
 
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
-@pytest.mark.not_for_restores
+@pytest.mark.not_for_restore_kinds
 @pytest.mark.needs_tags_or_region
 @pytest.mark.field_case(25)
 @pytest.mark.sample(1)
@@ -107,7 +107,7 @@ async def test_invalid_names_and_tags_are_reported_before_any_call(kind: str) ->
 
 
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
-@pytest.mark.not_for_restores
+@pytest.mark.not_for_restore_kinds
 @pytest.mark.field_case(25)
 async def test_the_name_rule_applies_only_to_creates(kind: str) -> None:
     """The user removes the annotation after the create. The object stays Active and its resource keeps its name."""
@@ -126,7 +126,7 @@ async def test_the_name_rule_applies_only_to_creates(kind: str) -> None:
         assert names[live["status"]["resourceID"]] == "a-name-that-fits"
 
 
-@pytest.mark.parametrize("kind", kinds.TAGGED)
+@pytest.mark.parametrize("kind", kinds.WITH_EDITABLE_TAGS)
 @pytest.mark.field_case(25)
 async def test_invalid_tags_are_never_sent_to_an_existing_resource(kind: str) -> None:
     """The object stays Active and says so. A resource that already has such tags matches the spec."""

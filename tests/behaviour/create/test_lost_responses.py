@@ -66,7 +66,7 @@ async def test_the_resource_is_found_by_its_tag_after_half_a_response_to_the_pos
 
 @pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
-@pytest.mark.not_for_restores
+@pytest.mark.not_for_restore_kinds
 @pytest.mark.parametrize("with_crash", [False, True])
 @pytest.mark.field_case(2, 41)
 @pytest.mark.sample(2)

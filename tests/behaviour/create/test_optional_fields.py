@@ -14,7 +14,7 @@ from tests.support.edits import edit, is_up_to_date, try_patch
 from tests.support.importing import check_adoption, run_import
 from tests.support.kinds import delete_subject, live_subject, until_message
 from tests.support.stacks import stack_of
-from tests.support.system import CLOUD, DIRECT_CLOUD, System, running_system
+from tests.support.system import CLOUD, CLOUD_FOR_TESTS, System, running_system
 from tests.support.types import Object
 
 DHCP = {
@@ -123,7 +123,7 @@ async def test_import_finds_the_values_of_optional_fields() -> None:
         await assert_no_rejected_writes(lost)
         assert properties_in_cloud(lost, "BlockStorage")["dataCenter"] is None
     async with running_system(seed=1) as system:
-        system.net.hosts |= {CLOUD: lost.simulator.app, DIRECT_CLOUD: lost.simulator.app}  # the same cloud account
+        system.net.hosts |= {CLOUD: lost.simulator.app, CLOUD_FOR_TESTS: lost.simulator.app}  # the same cloud account
         result, items = await run_import(system, (await system.resources("Project"))[0]["id"], take_over=True)
         specs = {item["kind"]: item["spec"] for item in items}
         assert result.skipped == ()

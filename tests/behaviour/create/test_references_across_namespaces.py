@@ -68,7 +68,7 @@ async def referenced_ids(system: System, kind: str, namespace: str) -> set[str]:
 
 @pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)
 @pytest.mark.not_for_privileged_kinds
-@pytest.mark.not_for_restores
+@pytest.mark.not_for_restore_kinds
 @pytest.mark.field_case(101)
 async def test_an_object_of_the_same_name_in_the_own_namespace_is_not_used(kind: str) -> None:
     """The object waits for its references in the other Namespace and names them.

@@ -62,7 +62,7 @@ RESPONSE_PAIRS = [("202", "problem"), ("204", "empty"), ("404", "Deleted"), ("40
 
 
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
-@pytest.mark.not_for_restores
+@pytest.mark.not_for_restore_kinds
 @pytest.mark.needs_tags_or_region
 @pytest.mark.field_case(6)
 async def test_every_form_in_which_the_cloud_reports_a_deleted_resource_is_understood(kind: str) -> None:
@@ -211,7 +211,7 @@ async def _remove_by_force(system: System, kind: str, name: str) -> None:
 
 @pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.REPORTING_STATE)
-@pytest.mark.not_for_restores
+@pytest.mark.not_for_restore_kinds
 @pytest.mark.field_case(57)
 async def test_a_resource_that_is_deleted_outside_of_kubernetes_is_not_replaced_until_it_is_gone(kind: str) -> None:
     """While the resource is `Deleting`, the operator creates nothing. If it comes back, the object is Ready again.

@@ -7,10 +7,10 @@ import pytest
 from hooks.aruba.engine.read.remembered import read_remembered
 from tests.support.databases import until_reason_message
 from tests.support.faults import forbid, matching
-from tests.support.shop import KINDS, PROTECTED, apply_and_wait, delete_objects, network, volume_and_backup
+from tests.support.shop import PROTECTED, SHOP_KINDS, apply_and_wait, delete_objects, network, volume_and_backup
 from tests.support.system import CLOUD, running_system
 
-pytestmark = pytest.mark.kinds(*KINDS)
+pytestmark = pytest.mark.kinds(*SHOP_KINDS)
 
 
 def temporary_annotations(**annotations):

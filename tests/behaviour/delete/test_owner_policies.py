@@ -10,9 +10,9 @@ from tests.support.console import last_call_number
 from tests.support.databases import database, until_reason_message
 from tests.support.manifests import cloud_object, ref
 from tests.support.shop import (
-    KINDS,
     ORPHAN,
     PROTECTED,
+    SHOP_KINDS,
     apply_and_wait,
     database_server,
     delete_objects,
@@ -25,7 +25,7 @@ from tests.support.shop import (
 )
 from tests.support.system import System, running_system
 
-pytestmark = pytest.mark.kinds(*KINDS)
+pytestmark = pytest.mark.kinds(*SHOP_KINDS)
 ORDERS = ("owner first", "owner last", "everything")
 
 

@@ -166,7 +166,7 @@ BILLING_ERROR = ("Ecommerce.SubscriptionServices.OrderId", "invalid")
 
 @pytest.mark.sample(1)
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
-@pytest.mark.not_for_restores
+@pytest.mark.not_for_restore_kinds
 @pytest.mark.field_case(36)
 async def test_a_create_waits_while_the_account_has_a_billing_problem(kind: str) -> None:
     """The object shows `AccountOrBilling`, not a wrong spec. The operator retries at growing intervals.

@@ -160,7 +160,7 @@ class ErrorResponseHarness(ObjectPerResponse):
 
 
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
-@pytest.mark.not_for_restores
+@pytest.mark.not_for_restore_kinds
 @pytest.mark.needs_tags_or_region
 async def test_every_error_response_to_a_create_is_shown_and_retried(kind: str) -> None:
     """All requests are retried, an invalid one at once after an edit. No error blocks the deletion.
@@ -180,7 +180,7 @@ async def test_every_error_response_to_a_create_is_shown_and_retried(kind: str) 
 
 
 @pytest.mark.parametrize("kind", [kind for kind in kinds.WITH_ID if kinds.KINDS[kind].mutable])
-@pytest.mark.not_for_restores
+@pytest.mark.not_for_restore_kinds
 @pytest.mark.needs_tags_or_region
 async def test_every_error_response_to_an_update_is_shown_and_retried(kind: str) -> None:
     """The same rules apply to PUTs and to a server's actions, but no object fails. Key pairs have no updates."""
@@ -199,7 +199,7 @@ async def test_every_error_response_to_an_update_is_shown_and_retried(kind: str)
 
 
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
-@pytest.mark.not_for_restores
+@pytest.mark.not_for_restore_kinds
 async def test_every_error_response_to_a_delete_is_shown_and_retried(kind: str) -> None:
     """The operator always retries. A resource that the API still shows contradicts a 404, and the object says so."""
     async with running_system() as system:

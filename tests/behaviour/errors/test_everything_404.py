@@ -107,7 +107,7 @@ async def collection_writes(system: System, kind: str, since: int) -> list[tuple
 @pytest.mark.sample(2)
 @pytest.mark.kinds("VPC")
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
-@pytest.mark.not_for_restores
+@pytest.mark.not_for_restore_kinds
 async def test_a_resource_that_is_really_lost_after_the_fault_is_noticed(kind: str) -> None:
     """The rest of the project still responds. The policy of the kind decides, and at most one resource is created."""
     async with running_system(environ=SHORT_LISTING_AGE) as system:

@@ -81,7 +81,7 @@ async def test_an_object_that_timed_out_is_deleted(kind: str) -> None:
 
 
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
-@pytest.mark.not_for_restores
+@pytest.mark.not_for_restore_kinds
 async def test_a_failed_object_without_a_resource_is_deleted(kind: str) -> None:
     """The operator searches the cloud for the owner tag, finds nothing, and sends no DELETE."""
     async with running_system() as system:

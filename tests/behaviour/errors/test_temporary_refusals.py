@@ -160,7 +160,7 @@ async def test_a_429_pauses_an_update_or_a_delete(kind: str) -> None:
 
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.not_for_privileged_kinds
-@pytest.mark.not_for_restores
+@pytest.mark.not_for_restore_kinds
 @pytest.mark.field_case(7)
 async def test_a_409_to_a_create_leads_to_the_resource_with_the_same_name(kind: str) -> None:
     """The operator finds the resource that has the same name, names it in the message, and stops. It does not adopt it.

@@ -120,7 +120,7 @@ async def test_a_corrected_spec_is_sent_at_once_after_a_rejected_create(kind: st
 
 
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
-@pytest.mark.not_for_restores
+@pytest.mark.not_for_restore_kinds
 @pytest.mark.go_scenario(5)
 async def test_a_create_that_is_rejected_without_field_errors_is_retried(kind: str) -> None:
     """The object stays in Creating with the cloud's message. Each retry waits 15 s for the lists (W5)."""
@@ -140,7 +140,7 @@ async def test_a_create_that_is_rejected_without_field_errors_is_retried(kind: s
 
 
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
-@pytest.mark.not_for_restores
+@pytest.mark.not_for_restore_kinds
 @pytest.mark.go_scenario(6)
 async def test_a_create_that_gets_a_503_is_retried_after_a_search(kind: str) -> None:
     """The resource may exist, so the operator searches for it before it sends another POST (create-protocol.md §6)."""
@@ -161,7 +161,7 @@ async def test_a_create_that_gets_a_503_is_retried_after_a_search(kind: str) -> 
 
 
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
-@pytest.mark.not_for_restores
+@pytest.mark.not_for_restore_kinds
 @pytest.mark.go_scenario(7)
 async def test_a_create_times_out_after_ten_minutes(kind: str) -> None:
     """The object fails with the Go operator's message, even if errors came in between (W5).

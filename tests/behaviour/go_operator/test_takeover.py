@@ -177,7 +177,7 @@ async def test_an_object_without_an_id_fails_if_two_resources_have_its_name(kind
 
 
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
-@pytest.mark.not_for_restores
+@pytest.mark.not_for_restore_kinds
 async def test_an_object_without_a_resource_creates_one(kind: str) -> None:
     """The Go operator may have sent a POST just before it stopped, so the webhooks wait until lists have caught up."""
     state = WITHOUT_ID["creating, Synchronizing"]._replace(has_resource=False)
@@ -191,7 +191,7 @@ async def test_an_object_without_a_resource_creates_one(kind: str) -> None:
 
 @pytest.mark.quick
 # `rotation` marks the tunnel, whose PUT has the key and so needs a confirmation first.
-@pytest.mark.parametrize("kind", [kind for kind in kinds.TAGGED if kinds.KINDS[kind].rotation is None])
+@pytest.mark.parametrize("kind", [kind for kind in kinds.WITH_EDITABLE_TAGS if kinds.KINDS[kind].rotation is None])
 async def test_drift_from_the_go_operator_is_reported_and_edits_are_applied(kind: str) -> None:
     """The operator does not correct this drift by default. The user's next edit is sent as usual."""
     async with left_by_go(kind, ACTIVE, tags=["left", "over"]) as (system, _, since):  # the cloud has other tags

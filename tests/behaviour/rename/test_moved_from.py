@@ -15,9 +15,9 @@ from tests.support.console import last_call_number
 from tests.support.databases import database, until_reason_message
 from tests.support.samples import all_samples
 from tests.support.shop import (
-    KINDS,
     ORPHAN,
     PROTECTED,
+    SHOP_KINDS,
     apply_and_wait,
     can_log_in,
     database_server,
@@ -27,13 +27,13 @@ from tests.support.shop import (
     renamed,
     resource_ids,
     shop,
-    until_ready,
+    until_all_ready,
     volume_and_backup,
     with_references,
 )
 from tests.support.system import running_system
 
-pytestmark = pytest.mark.kinds(*KINDS)
+pytestmark = pytest.mark.kinds(*SHOP_KINDS)
 PROJECT, (VOLUME, BACKUP) = network()[0], volume_and_backup()  # manifests, each with the name "shop"
 
 
@@ -62,7 +62,7 @@ async def test_one_commit_renames_objects_of_all_kinds_without_a_write(prune_fir
         await asyncio.sleep(3)
         await system.apply(*(item | {"spec": with_references(item["spec"], names)} for item in new))
         await delete_objects(system, [] if prune_first else old)
-        await until_ready(system)
+        await until_all_ready(system)
         await asyncio.sleep(30)
         assert await system.writes(since) == []
         assert (await resource_ids(system), len(await system.objects())) == (ids, len(new))
@@ -88,9 +88,9 @@ async def test_children_and_references_follow_a_rename(kind, edit_references):
             if (spec := with_references(item["spec"], {(kind, "shop"): "store"})) != item["spec"]:
                 await system.patch(item["kind"], "shop", {"spec": spec})
         await delete_objects(system, [old])
-        await until_ready(system)
+        await until_all_ready(system)
         await asyncio.sleep(400)  # longer than the setting listing-age (300 s)
-        await until_ready(system, within=0)  # still Ready
+        await until_all_ready(system, within=0)  # still Ready
         assert await system.writes(since) == []
         assert await can_log_in(system)
         assert (await system.kube.get(connection_secret)).json()["metadata"]["uid"] == secret_uid
@@ -127,7 +127,7 @@ async def test_data_is_not_deleted_while_another_object_asks_for_it(kind, by):
         advice = (await system.status(kind, "store"))["message"]
         assert advice.index("moved-from") < advice.index("empty resource")
         await system.annotate(kind, "store", moved_from="shop")
-        await until_ready(system)
+        await until_all_ready(system)
         assert (await system.status(kind, "store"))["resourceID"] == resource
         assert await system.writes(since) == []
 
@@ -166,7 +166,7 @@ async def test_an_empty_successor_of_the_same_name_needs_consent():
         await system.delete("BlockStorage", "shop")
         await until_reason_message(system, "BlockStorage", "DeletionBlocked")
         await system.annotate("BlockStorage", "shop", allow_delete="shop")
-        await until_ready(system)
+        await until_all_ready(system)
         assert await resource_ids(system, "BlockStorage") not in (before, set())
 
 
@@ -179,7 +179,7 @@ async def test_a_wrong_old_name_creates_nothing_and_deletes_nothing(value):
         assert "refers to no existing object" in await until_reason_message(system, "BlockStorage", "DeletionBlocked")
         assert "moved-from" in (await system.status("BlockStorage", "files"))["message"]
         await system.annotate("BlockStorage", "files", moved_from="shop")
-        await until_ready(system)
+        await until_all_ready(system)
         assert await system.writes(since) == []
 
 
@@ -214,7 +214,7 @@ async def test_a_replace_of_the_old_object_does_not_give_it_the_resource_back():
         assert await system.replace(VOLUME) == 200
         await asyncio.sleep(10)
         await system.delete("BlockStorage", "shop")
-        await until_ready(system)
+        await until_all_ready(system)
         assert len(await system.resources("BlockStorage")) == 1
 
 
@@ -223,12 +223,12 @@ async def test_a_reverted_rename_keeps_the_data():
         since = await last_call_number(system)
         await system.apply(renamed(VOLUME, "files", moved_from="shop"))
         await system.delete("BlockStorage", "shop")
-        await until_ready(system)
+        await until_all_ready(system)
         await system.apply(VOLUME)
         await system.delete("BlockStorage", "files")
         assert "moved-from=files" in await until_reason_message(system, "BlockStorage", "DeletionBlocked", name="files")
         await system.annotate("BlockStorage", "shop", moved_from="files")
-        await until_ready(system)
+        await until_all_ready(system)
         assert await system.writes(since) == []
 
 
@@ -240,7 +240,7 @@ async def test_the_policy_of_the_old_object_does_not_remove_its_children(annotat
         await delete_objects(system, old[:1])  # only the KMS
         await asyncio.sleep(2)
         await system.apply(renamed(old[0], "store", moved_from="shop"))
-        await until_ready(system)
+        await until_all_ready(system)
         assert sorted(item["kind"] for item in await system.objects()) == ["KMS", "KMSKey", "Project"]
 
 
@@ -254,7 +254,7 @@ async def test_an_adopted_resource_stays_adopted():
         await apply_and_wait(system, renamed(VOLUME, "shop", resource_id=row["id"]))
         await system.apply(renamed(VOLUME, "files", moved_from="shop"))
         await system.delete("BlockStorage", "shop")
-        await until_ready(system)
+        await until_all_ready(system)
         await system.delete_and_wait("BlockStorage", "files")
         assert await resource_ids(system, "BlockStorage") == {row["id"]}
 
@@ -270,7 +270,7 @@ async def test_another_namespace_needs_the_consent_of_the_old_object(consent):
             await system.annotate("BlockStorage", "shop", moved_to="team/files")
             await until_reason_message(system, "BlockStorage", "Moved")
         await system.delete("BlockStorage", "shop")
-        await until_ready(system)
+        await until_all_ready(system)
         assert [row["method"] for row in await system.writes()] == ["POST", "POST"]  # the Project and the volume
 
 
@@ -283,7 +283,7 @@ async def test_another_namespace_needs_the_permission_to_adopt():
         await system.delete("BlockStorage", "shop")
         await until_reason_message(system, "BlockStorage", "DeletionBlocked")
         await system.annotate("Namespace", "team", allow_adoption_in="*")
-        await until_ready(system)
+        await until_all_ready(system)
         assert [row["method"] for row in await system.writes()] == ["POST", "POST"]  # the Project and the volume
 
 
@@ -309,7 +309,7 @@ async def test_a_rename_that_is_reverted_before_its_prune_keeps_the_data():
         await asyncio.sleep(60)
         assert "arubacloud.com/handed-over-" in await until_reason_message(system, "BlockStorage", "Moved")
         await system.annotate("BlockStorage", "shop", handed_over=None)
-        await until_ready(system)
+        await until_all_ready(system)
         assert await system.writes(since) == []
 
 

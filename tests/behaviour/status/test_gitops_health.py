@@ -74,7 +74,7 @@ async def test_a_deleted_object_is_progressing_until_it_is_gone(kind: str) -> No
         assert (last.verb, verdicts(last.object)) == ("DELETED", ("Terminating", "Progressing"))
 
 
-@pytest.mark.parametrize("kind", kinds.TAGGED)
+@pytest.mark.parametrize("kind", kinds.WITH_EDITABLE_TAGS)
 async def test_an_object_is_degraded_after_a_rejected_update(kind: str) -> None:
     """An edit is Progressing, Degraded after the rejection, and Healthy after the correction."""
     async with running_system() as system:

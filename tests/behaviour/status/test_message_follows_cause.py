@@ -21,7 +21,7 @@ def conflict(title: str) -> Object:
 
 
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
-@pytest.mark.not_for_restores
+@pytest.mark.not_for_restore_kinds
 async def test_another_refusal_of_a_create_replaces_the_message(kind: str) -> None:
     """The reason is `Conflict` both times. The message ends with the time of the next attempt."""
     async with running_system() as system:

@@ -52,7 +52,7 @@ async def test_a_suspended_object_sends_nothing_and_stays_ready(kind: str, level
         ready = condition(await live_subject(system, kind), "Ready")
         await set_suspended(system, kind, level, suspend=True)
         since = await last_call_number(system)
-        if kind in kinds.TAGGED:
+        if kind in kinds.WITH_EDITABLE_TAGS:
             await system.patch(kind, kinds.name(kind), {"spec": {"tags": ["later"]}})
         await asyncio.sleep(700)  # more than twice the setting listing-age (300 s)
         item = await live_subject(system, kind)
@@ -63,7 +63,7 @@ async def test_a_suspended_object_sends_nothing_and_stays_ready(kind: str, level
         await set_suspended(system, kind, level, suspend=False)
         await system.until(lambda: is_up_to_date(system, kind), within=60)
         methods = [row["method"] for row in await system.writes(since)]
-        assert methods == (["PUT"] if kind in kinds.TAGGED else [])
+        assert methods == (["PUT"] if kind in kinds.WITH_EDITABLE_TAGS else [])
 
 
 async def set_suspended(system: System, kind: str, level: str, *, suspend: bool) -> None:

@@ -30,7 +30,7 @@ GUEST_NAMESPACE, HOST_NAMESPACE = "team-green", "default"
 DENIED = "ReferenceNotPermitted"
 GRANTED = {"ARUBA_REFERENCE_POLICY": "granted"}
 SAME_TENANT = {"ARUBA_REFERENCE_POLICY": "same-tenant"}
-TAGGED_CHILDREN = [kind for kind in kinds.TAGGED if kind != "Project"]
+TAGGED_CHILDREN = [kind for kind in kinds.WITH_EDITABLE_TAGS if kind != "Project"]
 
 
 async def apply_without_permission(system: System, kind: str) -> Object:
@@ -117,7 +117,7 @@ async def test_without_permission_there_is_no_owner(kind: str) -> None:
 @pytest.mark.sample(3)
 @pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)
 @pytest.mark.parametrize("allowed", [GUEST_NAMESPACE, "*", f"team-red, {GUEST_NAMESPACE}"])
-@pytest.mark.not_for_restores
+@pytest.mark.not_for_restore_kinds
 async def test_the_object_continues_after_the_permission(kind: str, allowed: str) -> None:
     """A change of the Namespace's annotation triggers a reconcile."""
     async with running_system(environ=GRANTED) as system:
@@ -148,7 +148,7 @@ async def test_a_permission_applies_only_to_the_named_namespaces(allowed: str) -
 
 @pytest.mark.sample(1)
 @pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)
-@pytest.mark.not_for_restores
+@pytest.mark.not_for_restore_kinds
 async def test_a_withdrawn_permission_stops_updates(kind: str) -> None:
     """The resource is kept and gets no more updates. It can still be deleted."""
     async with running_system(environ={**GRANTED, "ARUBA_LISTING_AGE": "1m"}) as system:
@@ -170,7 +170,7 @@ async def test_a_withdrawn_permission_stops_updates(kind: str) -> None:
 
 @pytest.mark.sample(1)
 @pytest.mark.parametrize("kind", TAGGED_CHILDREN)
-@pytest.mark.not_for_restores
+@pytest.mark.not_for_restore_kinds
 async def test_a_restored_permission_resumes_updates(kind: str) -> None:
     async with running_system(environ=GRANTED) as system:
         await system.set_quirks(dropsTags={})  # the cloud shows the tags of all kinds

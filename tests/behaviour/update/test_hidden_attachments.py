@@ -18,7 +18,7 @@ from tests.support.importing import check_adoption, run_import
 from tests.support.kinds import live_subject, subject_message
 from tests.support.manifests import ref
 from tests.support.stacks import stack_of
-from tests.support.system import CLOUD, DIRECT_CLOUD, System, running_system
+from tests.support.system import CLOUD, CLOUD_FOR_TESTS, System, running_system
 from tests.support.types import Object
 
 SERVER, SHORT_LISTING_AGE = "CloudServer", {"ARUBA_LISTING_AGE": "20s"}
@@ -156,7 +156,7 @@ async def test_import_finds_what_the_server_does_not_show(quirks: Object) -> Non
     async with running_system() as old_cluster:
         await create_stack(old_cluster, quirks)
     async with running_system(seed=1) as system:
-        system.net.hosts |= {CLOUD: old_cluster.simulator.app, DIRECT_CLOUD: old_cluster.simulator.app}
+        system.net.hosts |= {CLOUD: old_cluster.simulator.app, CLOUD_FOR_TESTS: old_cluster.simulator.app}
         imported, items = await run_import(system, (await system.resources("Project"))[0]["id"], take_over=True)
         assert imported.skipped == ()
         [spec] = [item["spec"] for item in items if item["kind"] == SERVER]
@@ -171,7 +171,7 @@ async def test_a_server_with_hidden_links_is_imported_if_its_vpc_leaves_no_choic
         await old_cluster.set_quirks(**HIDDEN_LINKS)
         await old_cluster.apply_until_active(*stack_of("server"))
     async with running_system(seed=1) as system:
-        system.net.hosts |= {CLOUD: old_cluster.simulator.app, DIRECT_CLOUD: old_cluster.simulator.app}
+        system.net.hosts |= {CLOUD: old_cluster.simulator.app, CLOUD_FOR_TESTS: old_cluster.simulator.app}
         imported, items = await run_import(system, (await system.resources("Project"))[0]["id"], take_over=True)
         assert imported.skipped == ()
         await check_adoption(system, items)

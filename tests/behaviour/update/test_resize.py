@@ -32,7 +32,7 @@ from tests.support.resizing import (
     until_replaced,
     until_server_has_reason,
 )
-from tests.support.shop import ORPHAN, PROTECTED, renamed, until_ready
+from tests.support.shop import ORPHAN, PROTECTED, renamed, until_all_ready
 from tests.support.system import CLOUD, HOOKS, KUBE, System
 from tests.support.types import Object
 
@@ -50,11 +50,11 @@ async def test_the_new_server_gets_the_volumes_the_address_the_power_state_and_t
     async with running_server(SHORT_LISTING_AGE) as (system, old_id):
         job = {"serverReference": ref("shop"), "action": "PowerOn", "at": "2035-01-01T00:00:00Z"}
         await system.apply(cloud_object("ScheduledJob", "shop", job))
-        await until_ready(system)
+        await until_all_ready(system)
         await act_in_console(system, "poweroff")
         address = (await system.status(*SERVER))["publicIP"]
         await resize(system)
-        await until_ready(system, within=30)
+        await until_all_ready(system, within=30)
         status = await system.status(*SERVER)
         assert assert_only_server(system, NEW_FLAVOR, state="Stopped") == status["resourceID"] != old_id
         assert (status["publicIP"], status["flavorName"]) == (address, NEW_FLAVOR)

@@ -31,7 +31,7 @@ from tests.support.resizing import (
     until_server_has_reason,
 )
 from tests.support.second_cluster import apply_saved_objects, restore_etcd_snapshot, second_cluster
-from tests.support.shop import renamed, until_ready
+from tests.support.shop import renamed, until_all_ready
 from tests.support.system import HOOKS, System, running_system
 from tests.unit.cli.test_plan_report import exit_codes, plan_report
 
@@ -46,7 +46,7 @@ async def change_in_console(system: System, kind: str, name: str, change: dict[s
 async def attach_unnamed(system: System) -> None:
     """Attaches a volume in the console that the server's spec does not name."""
     await system.apply(cloud_object("BlockStorage", "extra", {"projectReference": ref("shop")}))
-    await until_ready(system)
+    await until_all_ready(system)
     await change_attachments(system, "dataVolumeReferences", add=("extra",))
 
 
@@ -136,7 +136,7 @@ async def test_another_server_with_the_name_is_found_first() -> None:
         other = renamed(stack(bootVolumeReference=ref("other"))[-1], "other")
         del other["spec"]["dataVolumeReferences"], other["spec"]["elasticIPReference"]
         await system.apply(boot, other)
-        await until_ready(system)
+        await until_all_ready(system)
         await change_in_console(system, "CloudServer", "other", {"metadata": {"name": "shop"}})
         await resize(system)
         status = await until_server_has_reason(system, "ResizeBlocked", text="has the name 'shop' too")

@@ -127,7 +127,9 @@ class ConsentingUser(User):
 
     async def edit(self, seconds: float) -> None:
         """Gives jobs another time, which replaces them, and other objects new tags."""
-        for item in [entry for entry in self.wanted if entry["kind"] in kinds.TAGGED and entry["kind"] in SUBJECTS]:
+        for item in [
+            entry for entry in self.wanted if entry["kind"] in kinds.WITH_EDITABLE_TAGS and entry["kind"] in SUBJECTS
+        ]:
             await self._harness.pause_until_write(seconds / 2)
             # The job runs only on 29 February.
             field, value = ("cron", "1 20 29 2 *") if item["kind"] == JOB else ("tags", ["edited"])

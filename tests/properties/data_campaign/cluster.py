@@ -16,7 +16,7 @@ from tests.properties.campaign.harness import ArubaHarness, running_harness
 from tests.properties.campaign.plan import Plan
 from tests.properties.data_campaign.repository import PREFIX, Change, identity
 from tests.properties.driver.result import Result
-from tests.support.system import CLOUD, DIRECT_CLOUD
+from tests.support.system import CLOUD, CLOUD_FOR_TESTS
 from tests.support.types import MERGE_PATCH_HEADERS, Object
 
 FAULTS = {"restart": 6, "lost_call": 4, "error_response": 1, "second_replica": 1, "kube_outage": 1, "lists_fail": 1}
@@ -128,7 +128,7 @@ async def running_cluster(
     """Starts an empty cluster that uses this cloud. At its end, it adds its problems and its trace to the result."""
     async with running_harness(seed, plan, result, **options) as harness:
         harness.system.simulator = cloud
-        harness.system.net.hosts |= {CLOUD: cloud.app, DIRECT_CLOUD: cloud.app}
+        harness.system.net.hosts |= {CLOUD: cloud.app, CLOUD_FOR_TESTS: cloud.app}
         try:
             yield DataCluster(harness)
         finally:
