@@ -81,7 +81,7 @@ async def resource_ids(system: System, *kinds: str) -> set[str]:
     return {row["id"] for row in await system.resources() if not kinds or row["kind"] in kinds}
 
 
-async def can_log_in(system: System, cloud: System | None = None, name: str = "conn") -> bool:
+async def connection_secret_is_valid(system: System, cloud: System | None = None, name: str = "conn") -> bool:
     """Whether the connection Secret is complete, and has the password that the cloud has."""
     data = (await system.kube.get(f"/api/v1/namespaces/default/secrets/{name}")).json().get("data") or {}
     password = b64decode(data.get("password", "")).decode()

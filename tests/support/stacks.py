@@ -14,7 +14,7 @@ STACKS = {
     "address": "Project ElasticIP",
     "vpc": "Project VPC",
     "subnet": "Project VPC Subnet",
-    "group": "Project VPC SecurityGroup",
+    "security-group": "Project VPC SecurityGroup",
     "rules": "Project VPC SecurityGroup SecurityRule ingress",
     "network": _NETWORK,
     "network-and-volume": f"{_NETWORK} BlockStorage",

@@ -96,7 +96,7 @@ async def has_delete_policy_delete(problem: CloudProblem) -> bool:
 
 
 async def can_log_in(problem: CloudProblem) -> bool:
-    return await is_ready(problem) and await shop.can_log_in(problem.system)
+    return await is_ready(problem) and await shop.connection_secret_is_valid(problem.system)
 
 
 # Steps that are no command

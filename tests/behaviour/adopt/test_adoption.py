@@ -34,7 +34,9 @@ async def is_stalled(system: System, kind: str, reason: str) -> bool:
     return condition(item, "Ready").get("reason") == reason and condition(item, "Stalled").get("status") == "True"
 
 
-async def adopt_prerequisites(system: System, kind: str, **options: Any) -> dict[tuple[str, str], str]:
+async def create_resource_and_adopt_prerequisites(
+    system: System, kind: str, **options: Any
+) -> dict[tuple[str, str], str]:
     """Creates the subject's resource without an object, and adopts everything it needs. Returns the IDs."""
     items = kinds.prerequisites(kind)
     ids = await create_orphaned_resources(system, *items, kinds.subject(kind), **options)
@@ -93,7 +95,7 @@ async def test_a_resource_with_the_owner_tag_of_a_deleted_object_is_adopted_only
 ) -> None:
     """Only the policy `always` adopts it. Otherwise the message names the annotations to set."""
     async with running_system() as system:
-        ids = await adopt_prerequisites(system, kind, keep_tags=True)
+        ids = await create_resource_and_adopt_prerequisites(system, kind, keep_tags=True)
         since = await last_call_number(system)
         await system.apply(with_annotations(kinds.subject(kind), adoption_policy=policy))
         resource = ids[kind, kinds.name(kind)]
@@ -113,7 +115,7 @@ async def test_a_resource_with_the_owner_tag_of_a_deleted_object_is_adopted_only
 async def test_an_id_to_adopt_that_does_not_exist_is_reported_and_nothing_is_created(kind: str) -> None:
     """The operator creates nothing and the message names the annotation. A correct ID is adopted at once."""
     async with running_system() as system:
-        ids = await adopt_prerequisites(system, kind)
+        ids = await create_resource_and_adopt_prerequisites(system, kind)
         since = await last_call_number(system)
         await system.apply(with_resource_id(kinds.subject(kind), "0" * 24))  # an ID that no resource has
         if kind == "Project":
@@ -132,7 +134,7 @@ async def test_an_id_to_adopt_that_does_not_exist_is_reported_and_nothing_is_cre
 async def test_only_one_of_two_objects_adopts_a_resource_at_the_same_time(kind: str) -> None:
     """One object gets the resource. The other fails and names the first. Nothing is written."""
     async with running_system() as system:
-        ids = await adopt_prerequisites(system, kind)
+        ids = await create_resource_and_adopt_prerequisites(system, kind)
         await system.ensure_namespace("team-b")
         since = await last_call_number(system)
         resource = ids[kind, kinds.name(kind)]
@@ -155,7 +157,7 @@ async def test_only_one_of_two_objects_adopts_a_resource_at_the_same_time(kind: 
 async def test_two_resources_of_the_same_name_are_ambiguous(kind: str) -> None:
     """Even with the policy `always`, the operator adopts neither of them. The message names both; an ID decides."""
     async with running_system() as system:
-        ids = await adopt_prerequisites(system, kind)
+        ids = await create_resource_and_adopt_prerequisites(system, kind)
         duplicate = await create_foreign_resource(system, kind, tags=[])
         since = await last_call_number(system)
         await system.apply(with_annotations(kinds.subject(kind), adoption_policy="always"))

@@ -12,7 +12,7 @@ from collections.abc import Awaitable, Callable
 
 import pytest
 
-from tests.behaviour.adopt.test_adoption import adopt_prerequisites
+from tests.behaviour.adopt.test_adoption import create_resource_and_adopt_prerequisites
 from tests.behaviour.go_operator.test_takeover import ACTIVE, left_by_go, start_webhooks
 from tests.support import console, kinds
 from tests.support.adoption import (
@@ -156,7 +156,7 @@ async def test_an_adopted_object_without_metadata_and_status_asks_for_the_id_aga
 async def test_nothing_is_written_if_metadata_or_status_is_lost_during_an_adoption(kind: str, loss: str) -> None:
     """Nothing is created, changed or deleted at any moment. Setting the annotation again completes the adoption."""
     async with running_system() as system:
-        ids = await adopt_prerequisites(system, kind)
+        ids = await create_resource_and_adopt_prerequisites(system, kind)
         resource, since = ids[kind, kinds.name(kind)], await last_call_number(system)
         for moment in (0.0, 0.3):  # seconds after the object was applied
             await system.apply(with_resource_id(kinds.subject(kind), resource))
@@ -187,7 +187,7 @@ async def test_an_object_keeps_its_resource_if_the_annotation_names_another_id_l
 @pytest.mark.sample(1)
 async def test_the_next_replica_completes_an_adoption_after_a_crash_between_claim_and_status(kind: str) -> None:
     async with running_system() as system:
-        ids = await adopt_prerequisites(system, kind)
+        ids = await create_resource_and_adopt_prerequisites(system, kind)
         resource, since = ids[kind, kinds.name(kind)], await last_call_number(system)
         system.net.latency = 0.05  # so that the kill can fall between claim and status
         await system.apply(with_resource_id(kinds.subject(kind), resource))
@@ -210,12 +210,12 @@ async def has_claim(system: System, kind: str) -> bool:
 async def test_two_replicas_with_stale_caches_adopt_a_stack_without_a_write() -> None:
     """Events reach Metacontroller late, and its calls alternate between two replicas."""
     async with running_system(delivery=DelayedEvents(1.5)) as system:
-        ids = await create_orphaned_resources(system, *stack_of("group"))
+        ids = await create_orphaned_resources(system, *stack_of("security-group"))
 
         add_second_replica(system)
         since = await last_call_number(system)
         await system.apply_until_active(
-            *(with_resource_id(item, ids[kind_and_name(item)]) for item in stack_of("group")), within=300
+            *(with_resource_id(item, ids[kind_and_name(item)]) for item in stack_of("security-group")), within=300
         )
         assert {kind_and_name(item): item["status"]["resourceID"] for item in await system.objects()} == ids
         assert await system.writes(since) == []
@@ -243,7 +243,7 @@ async def test_a_resource_that_is_not_visible_yet_is_adopted_later(kind: str) ->
 async def test_an_id_that_belongs_to_another_parent_is_not_adopted(kind: str) -> None:
     """The resource exists in another parent than the one in the spec. The operator does not adopt it."""
     async with running_system() as system:
-        ids = await adopt_prerequisites(system, kind)
+        ids = await create_resource_and_adopt_prerequisites(system, kind)
         resource = ids[kind, kinds.name(kind)]
         item = kinds.subject(kind)
         field, parent = kinds.KINDS[kind].owner.name, kinds.KINDS[kind].owner.to.kind
@@ -482,7 +482,7 @@ async def test_a_copied_object_does_not_take_the_resource(kind: str, origin: str
 async def test_a_resource_of_the_same_name_that_is_being_deleted_is_not_adopted(kind: str) -> None:
     """Even with the policy `always` it is not adopted. The operator waits until it is gone and creates its own."""
     async with running_system() as system:
-        ids = await adopt_prerequisites(system, kind)
+        ids = await create_resource_and_adopt_prerequisites(system, kind)
         await system.admin("POST", f"resources/{ids[kind, kinds.name(kind)]}", {"state": "Deleting"})
         since = await last_call_number(system)
         await system.apply(with_annotations(kinds.subject(kind), adoption_policy="always"))
@@ -579,7 +579,7 @@ async def test_a_protected_object_can_be_released_with_orphan(kind: str) -> None
 @pytest.mark.quick
 async def test_deleting_a_namespace_deletes_created_resources_and_keeps_adopted_ones() -> None:
     async with running_system() as system:
-        ids = await adopt_prerequisites(system, "BlockStorage")
+        ids = await create_resource_and_adopt_prerequisites(system, "BlockStorage")
         new_volume = renamed(kinds.subject("BlockStorage"), "mine", namespace="team-b")
         adopted_volume = in_namespace(
             with_resource_id(kinds.subject("BlockStorage"), ids["BlockStorage", kinds.name("BlockStorage")]), "team-b"

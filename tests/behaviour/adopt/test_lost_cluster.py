@@ -15,7 +15,7 @@ from tests.support.second_cluster import apply_saved_objects, restore_status, se
 from tests.support.shop import (
     SHOP_KINDS,
     apply_and_wait,
-    can_log_in,
+    connection_secret_is_valid,
     database_server,
     delete_objects,
     network,
@@ -104,7 +104,7 @@ async def test_the_application_can_log_in_and_its_access_can_be_revoked(source, 
         async with second_cluster(first) as second:
             await set_password(second, valid_password())
             await restore(second, source, manifests, saved, policy)
-            assert await can_log_in(second, first)
+            assert await connection_secret_is_valid(second, first)
             await delete_objects(second, manifests[-2:])  # the user and the grant
             await second.until_gone("DBaaSUser", "shop", within=600)
         adopted = (source, policy) == ("git", "always")  # an adopted resource is kept when its object is deleted
@@ -121,7 +121,7 @@ async def test_a_restored_connection_secret_is_taken_over():
             await set_password(second, valid_password())
             (await second.kube.post(SECRETS, json=secret | {"metadata": {"name": "conn"}})).raise_for_status()
             await restore(second, "saved", manifests, saved)
-            assert await can_log_in(second, first)
+            assert await connection_secret_is_valid(second, first)
             [owner] = (await second.kube.get(f"{SECRETS}/conn")).json()["metadata"]["ownerReferences"]
             assert owner["uid"] == (await second.get("DBaaSGrant", "shop"))["metadata"]["uid"]
 

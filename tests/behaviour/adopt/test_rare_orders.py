@@ -6,7 +6,7 @@ import asyncio
 
 import pytest
 
-from tests.behaviour.adopt.test_adoption import adopt_prerequisites
+from tests.behaviour.adopt.test_adoption import create_resource_and_adopt_prerequisites
 from tests.behaviour.adopt.test_contested import delete_crd, erase_status
 from tests.behaviour.go_operator.test_takeover import ACTIVE, WITHOUT_ID, left_by_go, start_webhooks
 from tests.support import kinds
@@ -124,7 +124,7 @@ async def test_a_child_that_is_protected_one_second_before_the_deletion_of_its_p
 async def test_a_younger_object_that_names_the_resource_does_not_block_the_owner(state: str) -> None:
     """The younger object has missing references, is suspended, or has another resource."""
     async with running_system() as system:
-        ids = await adopt_prerequisites(system, "VPC")
+        ids = await create_resource_and_adopt_prerequisites(system, "VPC")
         resource = ids["VPC", kinds.name("VPC")]
         await system.apply(with_resource_id(kinds.subject("VPC"), resource, suspend="true"))
         await asyncio.sleep(5)
@@ -150,7 +150,7 @@ async def test_a_younger_object_that_names_the_resource_does_not_block_the_owner
 async def test_the_owner_keeps_its_resource_when_its_status_is_lost() -> None:
     """Its annotations prove the ownership. An older object that was rejected before does not get the resource."""
     async with running_system() as system:
-        ids = await adopt_prerequisites(system, "VPC")
+        ids = await create_resource_and_adopt_prerequisites(system, "VPC")
         resource = ids["VPC", kinds.name("VPC")]
         await system.apply(renamed(kinds.subject("VPC"), "shop", namespace="team-b", suspend="true"))
         await asyncio.sleep(5)
@@ -227,7 +227,7 @@ async def test_a_lost_adopted_resource_is_replaced_by_another_id() -> None:
 
 async def test_an_invalid_adoption_policy_is_reported() -> None:
     async with running_system() as system:
-        await adopt_prerequisites(system, "VPC")
+        await create_resource_and_adopt_prerequisites(system, "VPC")
         await system.apply(with_annotations(kinds.subject("VPC"), adoption_policy="Always"))
         await asyncio.sleep(60)
         assert "'Always'" in await subject_message(system, "VPC")

@@ -90,7 +90,7 @@ async def test_a_new_object_creates_nothing_in_a_parent_that_another_installatio
 async def test_a_cluster_that_is_restored_under_its_name_continues_at_once() -> None:
     """The first cluster is lost. With the same `cluster-name` the new one continues at once, deletions included."""
     async with running_system(environ={"ARUBA_CLUSTER_NAME": "prod"}) as first:
-        await first.apply_until_active(*stack_of("group"))
+        await first.apply_until_active(*stack_of("security-group"))
         async with second_cluster(first, ARUBA_CLUSTER_NAME="prod") as second:
             await restore_etcd_snapshot(first, second)
             await second.until(second.all_active, within=100)

@@ -19,7 +19,7 @@ from tests.support.shop import (
     PROTECTED,
     SHOP_KINDS,
     apply_and_wait,
-    can_log_in,
+    connection_secret_is_valid,
     database_server,
     delete_objects,
     key_store,
@@ -92,7 +92,7 @@ async def test_children_and_references_follow_a_rename(kind, edit_references):
         await asyncio.sleep(400)  # longer than the setting listing-age (300 s)
         await until_all_ready(system, within=0)  # still Ready
         assert await system.writes(since) == []
-        assert await can_log_in(system)
+        assert await connection_secret_is_valid(system)
         assert (await system.kube.get(connection_secret)).json()["metadata"]["uid"] == secret_uid
         await system.delete("Project", "store" if kind == "Project" else "shop")
         await until_all_deleted(system, within=600)

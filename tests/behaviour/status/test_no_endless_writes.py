@@ -133,7 +133,7 @@ async def resource_versions(system: System) -> dict[str, str]:
 async def test_the_status_is_stable_while_metacontrollers_cache_lags() -> None:
     async with running_system(delivery=DelayedEvents(0.9)) as system:  # events come 0.9 s late
         system.net.latency = 0.3  # slow enough that calls for one object fall into different seconds
-        await system.apply_until_active(*stack_of("group"))
+        await system.apply_until_active(*stack_of("security-group"))
         await asyncio.sleep(5)
         before, calls = await resource_versions(system), system.metacontroller.calls.total()
         await asyncio.sleep(120)

@@ -89,6 +89,8 @@ class NightlyScheduleHarness:
             )  # the backoff of earlier faults
             if name not in self.complete:
                 self.result.problems.append(f"no copy for {due}\n{await system.describe()}")
+        if day == self.days[-NIGHTS_WITHOUT_FAULTS] and self.result.seed % 2:
+            await self._hide_backups()
         if day == AUTUMN_CHANGE:  # the same local time comes again
             await self._skip_to(due + timedelta(hours=1))
             await self._check_retention(seconds=20)
@@ -96,6 +98,13 @@ class NightlyScheduleHarness:
             self.protected.add(name := max(self.complete))
             await system.annotate("Backup", name, deletion_protection="true")
         self.result.timeline.append(f"{day} {' '.join(faults) or 'no faults'}: {' '.join(sorted(self.complete))}")
+
+    async def _hide_backups(self) -> None:
+        """The cloud returns 404 for all backups, for long enough that each object takes its backup for deleted."""
+        await self.system.inject_faults({"match": {"method": "GET", "path": "/backups"}, "then": {"status": 404}})
+        await self._check_retention(2 * RESYNC_SECONDS)
+        await self.system.admin("DELETE", "faults")
+        await self._check_retention(RESYNC_SECONDS)
 
     async def _skip_to(self, time: datetime) -> None:
         """Timers do not notice the new date, so an edit starts a pass, which sets the schedule's timer again."""

@@ -162,6 +162,6 @@ async def test_readers_gather_behind_a_running_request():
     assert len(urls) == 3  # the second reader waits MAX_EXTRA_WAIT (0.25 s), and the next two join it
 
 
-async def test_only_the_true_object_is_patched():
+async def test_a_patch_based_on_a_forged_object_fails():
     _, client, _ = await _start_api()
     await check_conditional_patch(client, LoopClock())
