@@ -60,9 +60,9 @@ FAULTS = {
         seed=44,
         finding="-optional, which is still wanted",
     ),
-    "the fingerprint fits every key": PlantedFault(  # the key from which random values are derived
-        "component.controllers.desired.random_seed:RandomSeed._sign",
-        wrong_result(lambda _, seed, key, uid: f"{uid}.0"),
+    "a new random key counts as confirmed": PlantedFault(  # for both guards that would stop a new password
+        "component.engine.read.confirmation:Confirmation.is_given",
+        wrong_result(lambda given, confirmation, _: given or confirmation.subject.startswith("new-")),
         seed=170,
         finding="the password .* has changed",
     ),
