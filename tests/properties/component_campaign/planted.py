@@ -30,7 +30,7 @@ FAULTS = {
     "only the stored policy counts, not the live spec": PlantedFault(
         "component.engine.decide.protection:delete_policies",
         wrong_result(lambda policies, *_: policies._replace(orphan=False)),
-        seed=2,
+        seed=16,
         finding="spec.deletePolicy keeps",
     ),
     "nobody looks into a Namespace": PlantedFault(
