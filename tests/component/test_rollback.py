@@ -276,7 +276,7 @@ async def test_the_history_is_deleted_when_it_is_switched_off_and_with_an_orphan
     assert (await history_secrets(user), await config_map_text(user)) == ([], "2")
 
 
-PASSWORD = "apiVersion: v1\nkind: Secret\nmetadata: {name: db}\nstringData: {word: '{{ randAlphaNum %d }}'}\n"
+PASSWORD = "apiVersion: v1\nkind: Secret\nmetadata: {name: db}\nstringData: {word: 'a{{ randAlphaNum %d }}'}\n"
 """A Secret with a generated password of the length `%d`."""
 
 
