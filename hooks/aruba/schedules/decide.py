@@ -147,7 +147,7 @@ def surplus_copies(schedule: Schedule, facts: ScheduleFacts, now: datetime) -> l
 
     def is_surplus(copy: ScheduledCopy) -> bool:
         if copy.state in (CopyState.NOT_STARTED, CopyState.FAILED, CopyState.GONE):
-            return newest is not None and copy.useless_since + START_WITHIN <= newest
+            return newest is not None and copy.without_data_since + START_WITHIN <= newest
         return bool(copy.of_source) and oldest_needed is not None and copy.time < oldest_needed
 
     return [copy for copy in reversed(facts.copies) if not copy.object.deleting and is_surplus(copy)]

@@ -57,7 +57,7 @@ class ScheduledCopy(NamedTuple):
         return parse_time(self.object.status.get("expiryTime"))
 
     @property
-    def useless_since(self) -> datetime:
+    def without_data_since(self) -> datetime:
         """For a copy without data: the time of its run, or the time at which it disappeared from the cloud."""
         lost = condition_of(self.object.status, Phase.FAILED) if self.state is CopyState.GONE else {}
         return parse_time(lost.get("lastTransitionTime")) or self.time

@@ -88,7 +88,7 @@ def delete_policies(component: Component, kinds: Kinds | None = None) -> DeleteP
         not in ("", "default", to_kebab(PrunePolicy.AUTOMATIC)),
         tokens=frozenset(confirmed_tokens(component)),
         keeps_history=bool(component.spec and component.spec.rollback),
-        rolls_back=own_rollback or follows_parent,
+        rolls_back=bool(operation and operation.rolls_back),
         follows_parent=follows_parent,
         guards_children=own_rollback or (follows_parent and (component.parent_is_rolled_back or not finished)),
         finished=finished,
