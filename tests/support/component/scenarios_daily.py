@@ -31,7 +31,7 @@ async def an_image_that_never_starts(user: AppUser, name: str, is_chart: bool) -
         web = deployment(name, ready_after="0s").replace("app:1", f"app:{version}")
         web = web.replace("      labels:\n", f"      annotations: {{simulated/ready-after: {takes}}}\n      labels:\n")
         web = web.replace("simulated/ready-after: 0s", f"simulated/ready-after: {takes}")
-        word = f"stringData: {{word: '{{{{ randAlphaNum {version + 8} }}}}'}}\n"
+        word = f"stringData: {{word: '{version}-{{{{ randAlphaNum 8 }}}}'}}\n"
         parts = {"web": web, "db": manifest("Secret", name) + word, "more": manifest("ConfigMap", f"{name}-{version}")}
         if is_chart:
             return chart(**parts, hook=hook_job(f"{name}-back-{version}", "post-rollback", takes="0s"))
