@@ -327,7 +327,7 @@ ACTIVE_RESOURCES = [
         "The cloud reports a failure",
         "CloudFailed",
         in_state("Failed", failureReason="bad disk"),
-        "bad",
+        "support",
         options=FAST_POLLING,
     ),
     Situation("The API is unreachable", "ApiUnreachable", api_unreachable, "cloud.test", options=FAST_POLLING),

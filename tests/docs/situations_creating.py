@@ -189,7 +189,9 @@ CREATING = [  # title, reason of Ready, setup, what the message must name, and a
     Situation(
         "The cloud reports a failure", "CloudFailed", in_state("Failed", failureReason="no capacity"), "no capacity"
     ),
-    Situation("The cloud has disabled it", "CloudFailed", in_state("Disabled", reasons=["unpaid"]), "unpaid", "unpaid"),
+    Situation(
+        "The cloud has disabled it", "CloudFailed", in_state("Disabled", reasons=["unpaid"]), "unpaid", "billing"
+    ),
     Situation(
         "The cloud rejects the request as invalid",
         "ValidationFailed",

@@ -16,8 +16,8 @@ from typing import Any, NamedTuple
 
 from hooks.aruba.engine.decide.step import Step, classify_situation, decide
 from hooks.aruba.engine.observe.dependents import Dependents
-from hooks.aruba.engine.observe.diff import Diff, compute_diff
-from hooks.aruba.engine.observe.replacement import create_only_digest, with_replacement
+from hooks.aruba.engine.observe.diff import Diff
+from hooks.aruba.engine.observe.replacement import create_only_digest, diff_with_replacement
 from hooks.aruba.engine.observe.resource import observe
 from hooks.aruba.engine.read.context import build_context
 from hooks.aruba.engine.read.metadata import MetadataPatch
@@ -215,7 +215,7 @@ def engine_decision(obj: Version, now: int, listed: frozenset[Listed], listed_at
     ctx = replace(ctx, metadata_patch=MetadataPatch({}, {}))
     cloud = OneListing(listed, listed_at)
     observed = run_without_loop(observe(ctx, cloud, Deadline(1e9)))  # a deadline that never comes
-    diff = with_replacement(ctx, compute_diff(ctx, observed.ready), observed.ready) if obj.spec else Diff()
+    diff = diff_with_replacement(ctx, observed) if obj.spec else Diff()
     is_recorded = obj.resource_id is not None and not ctx.previous.is_replaced(str(obj.resource_id))
     decision = Decision(
         step=decide(classify_situation(ctx, observed, diff, (), Dependents())),

@@ -182,6 +182,13 @@ narrow:
       verbs:
         - list
     - apiGroups:
+        - arubacloud.com
+      resources:
+        - '*'
+      verbs:
+        - get
+        - list
+    - apiGroups:
         - ''
       resources:
         - events

@@ -29,6 +29,12 @@ def project_of(path: str) -> str:
     return rest[0] if f"/{root}" == PROJECTS and rest else ""
 
 
+def outermost_item(path: str) -> tuple[str, str]:
+    """Returns the collection and ID of the first resource below the project, such as the VPC in a subnet's path."""
+    segments = path.split("/")
+    return "/".join(segments[:6]), "".join(segments[6:7])
+
+
 def collection_label(path: str) -> str:
     """Returns the last collection or action in a path, as a label for metrics. It is never an ID."""
     segments = path.split("/")[1:]

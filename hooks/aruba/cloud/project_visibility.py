@@ -3,6 +3,8 @@
 A 404 does not prove that the resource is gone: a misconfigured gateway returns it for everything. So the project itself
 must respond, or at least other projects must be listed. Since the gateway may have been repaired in between, the
 resource is read once more afterwards. The engine decides what follows.
+
+A single service can also return 404 for everything. The project's inventory, which another service keeps, shows that.
 """
 
 from datetime import timedelta
@@ -11,7 +13,8 @@ from hooks.aruba.cloud import paths
 from hooks.aruba.cloud.item_cache import ItemCache
 from hooks.aruba.cloud.listing_cache import ListingCache
 from hooks.aruba.cloud.session import CloudSession
-from hooks.aruba.model.failure import Cause, Failure
+from hooks.aruba.model.failure import AFFECT_ALL_REQUESTS, Cause, Failure
+from hooks.aruba.model.states import StateClass, States, classify_state
 from hooks.aruba.model.wire import ProjectVisibility
 from hooks.common.deadline import Deadline
 
@@ -40,10 +43,32 @@ class VisibilityCheck:
         if isinstance(read, Failure):
             return read
         if read.live is not None:
-            failure = await self._read_again(path, resource_id, read.started + TICK, deadline)
+            failure = await self._check_service(f"{path}/{resource_id}", since, deadline)
+            failure = failure or await self._read_again(path, resource_id, read.started + TICK, deadline)
             return failure or ProjectVisibility.PROJECT_EXISTS
         result = await self._check_project_list(project, since, deadline)
         return ProjectVisibility.PROJECT_GONE if result is ProjectVisibility.PROJECT_EXISTS else result
+
+    async def _check_service(self, path: str, since: timedelta, deadline: Deadline) -> Failure | None:
+        """Returns a failure if the service returns 404 for a whole collection of which the inventory has a resource.
+
+        Neither is enough alone: an empty collection may return 404, and the inventory may lag behind a deletion.
+        """
+        collection, outermost_id = paths.outermost_item(path)
+        if not outermost_id:
+            return None
+        listing = await self._listings.get(collection, since, deadline, proof=False)
+        if isinstance(listing, Failure) or not listing.missing:
+            return listing if isinstance(listing, Failure) else None
+        inventory = f"{paths.PROJECTS}/{paths.project_of(path)}/resources"
+        listing = await self._listings.get(inventory, since, deadline, proof=False)
+        if isinstance(listing, Failure):
+            return listing if listing.cause in AFFECT_ALL_REQUESTS else None
+        row = listing.find(outermost_id)
+        if row is None or classify_state(States.SHOWN, row.state) in (StateClass.DELETING, StateClass.GONE):
+            return None
+        text = f"the Aruba API returns 404 for {collection}, although the project's inventory has {outermost_id}"
+        return Failure(Cause.TECHNICAL, text)
 
     async def _read_again(self, path: str, resource_id: str, since: timedelta, deadline: Deadline) -> Failure | None:
         """Reads the missing resource again after the project has responded. Returns a failure if it exists now."""

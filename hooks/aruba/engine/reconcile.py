@@ -26,13 +26,13 @@ from hooks.aruba.engine.observe.deletion import observe_deletion
 from hooks.aruba.engine.observe.deletion_facts import DeletionState
 from hooks.aruba.engine.observe.dependents import Dependents, awaited_dependents, is_deletion_recent
 from hooks.aruba.engine.observe.detach_guard import block_protected_detach
-from hooks.aruba.engine.observe.diff import compute_diff, prioritize_changes
+from hooks.aruba.engine.observe.diff import prioritize_changes
 from hooks.aruba.engine.observe.exchanges import detach_first, forget_moved
 from hooks.aruba.engine.observe.job_durations import JobDurationEstimator
 from hooks.aruba.engine.observe.observation import Observation
 from hooks.aruba.engine.observe.overwrite_consent import check_sibling_consent
 from hooks.aruba.engine.observe.ownership import find_owners
-from hooks.aruba.engine.observe.replacement import with_replacement
+from hooks.aruba.engine.observe.replacement import diff_with_replacement
 from hooks.aruba.engine.observe.resource import observe
 from hooks.aruba.engine.observe.rotation import with_rotation
 from hooks.aruba.engine.read.context import Context, build_context
@@ -126,8 +126,7 @@ async def _run_pass(
     deletion = deletion or await observe_deletion(ctx, observation, cache.candidates, ports, deadline)
     owners = await find_owners(ctx, observation, ports.kube, deadline)
 
-    diff = with_replacement(ctx, compute_diff(ctx, observation.ready), observation.ready)
-    diff = with_rotation(ctx, diff, observation.ready)
+    diff = with_rotation(ctx, diff_with_replacement(ctx, observation), observation.ready)
     diff = await block_protected_detach(ctx, diff, ports.kube, deadline)
     diff = prioritize_changes(ctx, await detach_first(ctx, diff, ports.kube, deadline))
 

@@ -43,11 +43,13 @@ from hooks.cli.shared.operators import check_installed
 from hooks.cli.shared.remedies import EXPLAIN, RUN_TESTS
 from hooks.cli.shared.views import component_key
 from hooks.common.advice import Message
+from hooks.common.kube_types.conditions import ready_condition
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.parsing.errors import InvalidFileError
 from hooks.common.text import list_first
 from hooks.common.times import format_duration
 from hooks.component.model.resources import COMPONENT
+from hooks.component.model.status import Reason
 from hooks.component.render.fault import BadInput
 from hooks.component.render.pool import Worker
 from hooks.component.render.process import WorkerProcess
@@ -173,6 +175,11 @@ async def deploy_inputs(
 
 def _choose_values(bundle: Bundle, live: Raw | None, args: Namespace) -> Bundle:
     if reuses_values(args):
+        if live and ready_condition(live).get("reason") == Reason.ROLLED_BACK:
+            _print_stderr(
+                "warning: unlike Helm, --reuse-values keeps the values of the upgrade that was rolled back. If one of "
+                "them was wrong, set it again"
+            )
         return with_earlier_values(bundle, live)
     if dropped := find_dropped(bundle, live):
         _print_stderr(f"note: these values were set in the last run, but not in this run: {list_first(dropped)}")

@@ -102,7 +102,7 @@ def _describe_teams(objects: list[Raw], *, has_cloud_kinds: bool) -> list[Findin
     settings = operator and Settings.load({}, {}, read_environment(operator, Settings.PREFIX)[0]).settings
     if operator is None or settings is None:
         return []
-    is_cluster_wide = any("*" in rule.get("resources", ()) for item in objects for rule in item.get("rules") or ())
+    is_cluster_wide = any("*" in rule.get("apiGroups", ()) for item in objects for rule in item.get("rules") or ())
     account = (operator.namespace, operator.account)
     return describe_teams(
         TeamSetup(

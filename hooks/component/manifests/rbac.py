@@ -45,6 +45,7 @@ def narrow_rules(names: OperatorNames) -> dict[str, list[Raw]]:
             rule(flux.GROUP, [kind.plural for kind in flux.KINDS], ["get"]),
             rule("", ["namespaces"], ["get"]),  # for the ID of the cluster, and to see that one is being deleted
             rule("apiextensions.k8s.io", ["customresourcedefinitions"], ["list"]),  # for the descriptions of kinds
+            rule("arubacloud.com", ["*"], ["get", "list"]),  # to find what still needs a cloud object that is deleted
             rule("", ["events"], ["create", "patch"]),
         ],
         "key": [rule("", ["secrets"], ["get"]) | {"resourceNames": [KEY_SECRET]}, rule("", ["secrets"], ["create"])],

@@ -7,6 +7,7 @@ import re
 
 import pytest
 
+from hooks.common.times import format_time
 from tests.support import kinds
 from tests.support.databases import (
     DBAAS_CHILD_KINDS,
@@ -192,3 +193,24 @@ async def test_another_namespace_needs_allow_references_from_whatever_the_settin
         await system.delete("DBaaSDatabase", "thief", namespace="team")
         await asyncio.sleep(600)
         assert (await cloud_names(system), await cloud_names(system, "DBaaSUser")) == (["shop"], [])
+
+
+@pytest.mark.quick
+@pytest.mark.parametrize(("namespace", "is_object_first"), [("default", False), ("team", True)])
+async def test_a_forged_lost_request_claims_no_database(namespace: str, is_object_first: bool) -> None:
+    async with running_system() as system:
+        await create_dbaas(system)
+        await system.annotate("Namespace", "default", allow_references_from="team", allow_adoption_in=None)
+        if is_object_first:  # its status records an intent, and it then waits until the database exists
+            await system.inject_faults({"match": {"method": "POST", "path": "/databases$"}, "then": {"status": 403}})
+            await system.apply(database(namespace=namespace))
+        await asyncio.sleep(10)
+        await create_in_console(system, "DBaaSDatabase")
+        created = format_time(system.clock.now())
+        await asyncio.sleep(30)
+        if not is_object_first:
+            await system.apply(database(namespace=namespace))
+        await asyncio.sleep(30)
+        uid = (await system.get("DBaaSDatabase", "shop", namespace=namespace))["metadata"]["uid"]
+        await system.annotate("DBaaSDatabase", "shop", namespace=namespace, create_pending=f"{created} {uid}")
+        await until_reason_message(system, "DBaaSDatabase", "AdoptionNotAllowed", namespace=namespace)

@@ -11,7 +11,7 @@ from tests.support.system import System, running_system
 
 async def assert_survives_404(system: System, kind: str, path: str) -> None:
     before = await kinds.subject_status(system, kind)
-    await system.inject_faults({"match": {"path": path}, "then": {"status": 404}})
+    await system.inject_faults({"match": {"path": f"{path}|/resources$"}, "then": {"status": 404}})  # and the inventory
 
     async def has_given_up_its_resource() -> bool:
         return "resourceID" not in await kinds.subject_status(system, kind)
@@ -42,3 +42,20 @@ async def test_a_resource_without_tags_is_recognized() -> None:
     async with running_system() as system:
         await create_dbaas(system, dbaas_user())
         await assert_survives_404(system, "DBaaSUser", "Aruba.Database")
+
+
+@pytest.mark.quick
+@pytest.mark.parametrize(("kind", "service"), [("CloudServer", "Aruba.Compute"), ("SecurityRule", "Aruba.Network")])
+async def test_the_inventory_prevents_that_a_resource_is_given_up_or_left_behind(kind: str, service: str) -> None:
+    async with running_system() as system:
+        await kinds.create_subject(system, kind)
+        before = await kinds.subject_status(system, kind)
+        await system.inject_faults({"match": {"path": service}, "then": {"status": 404}})
+        await asyncio.sleep(400)  # longer than the setting listing-age (300 s)
+        assert (await kinds.subject_status(system, kind))["resourceID"] == before["resourceID"]
+        await system.delete(kind, kinds.name(kind))
+        await asyncio.sleep(200)
+        assert "inventory" in (await kinds.subject_status(system, kind))["message"]
+        await system.admin("DELETE", "faults")
+        await system.until_gone(kind, kinds.name(kind), within=600)
+        assert await system.resources(kind) == []

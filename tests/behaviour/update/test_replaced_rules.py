@@ -120,6 +120,21 @@ async def test_an_edit_replaces_the_rule(spec: Object, expected: Object) -> None
         assert await write_methods(system) == ["POST", "POST", "DELETE"]
 
 
+@pytest.mark.parametrize("port", ["reverted", "8080"])
+async def test_another_edit_ends_a_replacement_that_has_failed(port: str) -> None:
+    async with running_system() as system:
+        await kinds.create_subject(system, "SecurityRule")
+        [old_port] = await ports(system)
+        await system.set_quirks(createFails="SecurityRule")
+        await edit(system, port=22)
+        assert "Revert or correct the edit" in (await until_rule_has_reason(system, "CloudFailed"))["message"]
+        await system.set_quirks(createFails=None)
+        wanted = old_port if port == "reverted" else port
+        await edit(system, port=wanted)
+        assert "replaces" not in await until_rule_has_reason(system)
+        assert await ports(system) == [wanted]
+
+
 async def test_another_spelling_or_other_tags_replace_nothing() -> None:
     async with running_rule() as (system, old_id):
         await edit(system, target={"value": "0.0.0.1/0"}, tags=["other"])  # the same range as 0.0.0.0/0

@@ -142,10 +142,10 @@ def _decide_keep(state: Situation) -> Step:
 
 def _decide_existing(state: Situation) -> Step:
     """Decides the step for an existing resource. Only a ready resource can be changed."""
+    if state.replacement is Replacement.DUE and state.resource in (ResourceState.READY, ResourceState.FAILED):
+        return Step.RECORD_INTENT
     if state.resource is not ResourceState.READY:
         return Step.WAIT
-    if state.replacement is Replacement.DUE:
-        return Step.RECORD_INTENT
     if state.replacement is Replacement.LEFT_OVER:
         return Step.DELETE_REPLACED if state.retry_due else Step.WAIT
     if state.diff not in (DiffKind.PENDING, DiffKind.BOTH):

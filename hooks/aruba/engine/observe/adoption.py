@@ -49,7 +49,8 @@ async def find_annotated_id(
         since = ctx.now - MaxAge.TO_CONFIRM
         reading = await cloud.get_resource(ctx.tenant, path, resource_id, since, deadline, proof=True)
     if isinstance(reading, Failure):
-        return Observation(ResourceState.UNREACHABLE, failure=reading)
+        is_hidden = reading.status == 403 and not may_adopt(ctx, resource_id)  # a 403 reveals that the ID exists
+        return refuse_adoption(ctx) if is_hidden else Observation(ResourceState.UNREACHABLE, failure=reading)
     if reading.live is not None and reading.live.is_mirror:
         text = f"the annotation {RESOURCE_ID} names the mirror of a {ctx.kind}: adopt the original, in the other VPC"
         refused = Observation(ResourceState.NOT_OURS, violation=Violation("ResourceMustExist", text))

@@ -83,9 +83,27 @@ def _is_below_own_parent(ctx: Context, found: Observation, live: Live) -> bool:
     if ctx.kind.collection.by_name is None and not _may_be_own_untagged(ctx, live):
         return False
     adopts = found.state is ResourceState.ADOPTABLE
-    adopts = adopts and not (is_from_lost_request(ctx, live) or is_recreated_by_restore(ctx, live))
+    adopts = adopts and not (_may_claim_lost_request(ctx, live) or is_recreated_by_restore(ctx, live))
     refused = any(violation.reason == NOT_PERMITTED for violation in ctx.violations)
     return not adopts and (not refused or recorded_parents(ctx.kind, ctx.previous) is not None)
+
+
+def _may_claim_lost_request(ctx: Context, live: Live) -> bool:
+    """Whether the annotation about a create with a lost response is believed.
+
+    It cannot claim what is older than the creation in the status. Nor can it claim a database or user in the server of
+    another Namespace, because the author could have prepared the object before that team created one with this name.
+    """
+    owners = ctx.references.for_field(ctx.kind.owner.name) if ctx.kind.collection.by_name and ctx.kind.owner else ()
+    in_own_namespace = all(owner.namespace == ctx.parent.metadata.namespace for owner in owners)
+    return is_from_lost_request(ctx, live) and in_own_namespace and _is_newer_than_intent(ctx, live) is not False
+
+
+def _is_newer_than_intent(ctx: Context, live: Live) -> bool | None:
+    """Whether the resource was created after the status had recorded that intent. None if the cloud hides the time."""
+    began = parse_time(ctx.previous.condition(Phase.CREATING).get("lastTransitionTime"))
+    created = parse_time(live.meta("creationDate"))
+    return None if created is None else began is not None and created >= began - MAX_SKEW
 
 
 def _may_be_own_untagged(ctx: Context, live: Live) -> bool:
@@ -94,14 +112,13 @@ def _may_be_own_untagged(ctx: Context, live: Live) -> bool:
     The annotation is believed for a resource that is newer than the creation in the status, is where the references
     lead, and gives no access to other data than that of a referenced object.
     """
-    kind, created = ctx.kind, parse_time(live.meta("creationDate"))
-    began = parse_time(ctx.previous.condition(Phase.CREATING).get("lastTransitionTime"))
+    kind = ctx.kind
     if kind.privileged or not (kind.recreate or kind.source) or any(map(is_owner_tag, live.tags)):
         return False
     is_claimed = is_from_lost_request(ctx, live) or live.id.lower() == ctx.previous.resource_id.lower()
     # The path in the status may come from a forged annotation, so only the references count.
     in_place = ctx.references.parent_ids(kind) == kind.collection.ids(ctx.path or "")
-    is_new = created is not None and began is not None and created >= began - MAX_SKEW
+    is_new = _is_newer_than_intent(ctx, live) is True
     return is_claimed and in_place and is_new and live.name == ctx.name and not has_other_source(ctx, live)
 
 

@@ -5,7 +5,8 @@ a cloud that shows something else than it was sent causes no loop. If the spec h
 return to the sent value replaces the resource too.
 """
 
-from hooks.aruba.engine.observe.diff import Diff
+from hooks.aruba.engine.observe.diff import Diff, compute_diff
+from hooks.aruba.engine.observe.observation import Observation, ResourceState
 from hooks.aruba.engine.observe.values import actual_values, desired_values, differs, digest
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.policies import keeps_resource
@@ -39,7 +40,15 @@ def shown_values_digest(ctx: Context, live: Live) -> str:
     return digest(values)
 
 
-def with_replacement(ctx: Context, diff: Diff, live: Live | None) -> Diff:
+def diff_with_replacement(ctx: Context, observation: Observation) -> Diff:
+    """Compares the spec with the resource. A failed resource cannot be changed, but an edit can replace it."""
+    if observation.state is ResourceState.FAILED and ctx.kind.replace.fields:
+        diff = _with_replacement(ctx, compute_diff(ctx, observation.live), observation.live)
+        return Diff(replaced=diff.replaced)
+    return _with_replacement(ctx, compute_diff(ctx, observation.ready), observation.ready)
+
+
+def _with_replacement(ctx: Context, diff: Diff, live: Live | None) -> Diff:
     """Converts differences in replaceable fields to a replacement, if they come from an edit."""
     fields = ctx.kind.replace.fields
     if not fields or live is None or ctx.references.spec is None:

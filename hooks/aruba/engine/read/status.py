@@ -223,9 +223,10 @@ def _is_from_backup(parent: Parent) -> bool:
     tell, because a saved manifest can also be applied to the object that has the resource now.
     """
     meta, status = parent.metadata, parent.status or {}
-    if not status.get("resourceID") or meta.creationTimestamp is None or not is_copy(meta):
+    resource_id = str(status.get("resourceID") or status.get("lostResourceID") or "")
+    if not resource_id or meta.creationTimestamp is None or not is_copy(meta):
         return False
-    needs_tag = status.get("origin") == CREATED and strip_id_suffix(str(status["resourceID"])) == status["resourceID"]
+    needs_tag = status.get("origin") == CREATED and strip_id_suffix(resource_id) == resource_id
     if recorded_value(meta, INSTALLATION) is not None and not create_attempt(meta).present and not needs_tag:
         return False  # an earlier release has accepted this status, and the object works with it
     conditions = conditions_by_type(status.get("conditions")).values()

@@ -34,6 +34,8 @@ def report_updating(assessment: Assessment, outcome: Outcome) -> PassReport:
     change = assessment.diff.changes[0]
     fields = ", ".join(f"spec.{name}" for name in change.fields)
     later = f". Only then does the operator remove {', '.join(sorted(change.postponed))}" if change.postponed else ""
+    if assessment.is_resend and (live := assessment.observation.live) and live.failure_reason:
+        later += f". The last request had no effect, and the cloud reports {live.failure_reason}"
     start = assessment.previous.phase_start or assessment.now
     elapsed = (assessment.now - start).total_seconds() if assessment.is_resend else 0.0
     phase = Phase.UPDATING if assessment.previous.was_active else Phase.WAITING

@@ -13,6 +13,7 @@ from hooks.aruba.engine.observe.shared_advice import (
     with_other_name,
 )
 from hooks.aruba.engine.read.remembered import UNKNOWN_OUTCOME_REASONS
+from hooks.aruba.engine.read.status import Origin
 from hooks.aruba.engine.report.messages import source_noun
 from hooks.aruba.engine.report.progress import MESSAGE_HOLD_TIME, PassReport, next_poll
 from hooks.aruba.model import remedies
@@ -157,11 +158,23 @@ def report_not_ready(assessment: Assessment) -> PassReport:
         return PassReport(Phase.CREATING, Reason.SHALL_SYNCHRONIZE, text, "NameTaken", requeue_after=delay)
     if assessment.situation.resource is ResourceState.FAILED:
         cause = f": {live.failure_reason}" if live.failure_reason else ""
-        advice = "Repair the resource in the cloud, or delete this object; the operator keeps checking"
-        text = f"The cloud reports {live.state}{cause}. {advice}"
+        text = (
+            f"The cloud reports {live.state}{cause}. {_advise_on_failed(assessment, live)}; the operator keeps checking"
+        )
         delay = requeue.POLL_INTERVAL
         return PassReport(Phase.FAILED, Reason.SYNCHRONIZED, text, "CloudFailed", stalled=True, requeue_after=delay)
     return _report_in_progress(assessment, live)
+
+
+def _advise_on_failed(assessment: Assessment, live: Live) -> str:
+    """Returns the next step for a failed resource. That is a deletion only if nothing that has worked is lost."""
+    if live.state.lower() == "disabled":
+        return "Check the account and its billing"
+    if assessment.pending_replaced:
+        return "Revert or correct the edit, because deleting this object also deletes the replaced resource"
+    if assessment.previous.was_active or assessment.origin is not Origin.CREATED:
+        return "Repair the resource in the cloud, or ask Aruba's support"
+    return "Repair the resource in the cloud, or delete this object"
 
 
 def _report_in_progress(assessment: Assessment, live: Live) -> PassReport:

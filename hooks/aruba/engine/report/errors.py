@@ -251,6 +251,8 @@ def _advise_on_loss(assessment: Assessment, text: str) -> Message:
         text += ". If it has a backup, restore the data from there"
         if assessment.kind.collection.by_name:  # such a backup can only overwrite an existing resource
             text += ": suspend its BackupSchedule, note the name of a good copy, and create a new resource for it"
+        elif seeds := [f"spec.{field.name}" for field in assessment.kind.references if field.seed]:
+            text += f": create a {assessment.kind} with another name, and name the copy in {' or '.join(seeds)}"
     return Message(
         f"{text}. If you no longer need it, delete the object", (remedies.RECREATE.advise(assessment.subject),)
     )

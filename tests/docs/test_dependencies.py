@@ -1,4 +1,4 @@
-"""The design page gives a reason for each dependency."""
+"""RELEASING.md gives a reason for each dependency."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ def test_the_table_of_dependencies_matches_pyproject() -> None:
     declared = tomllib.loads((REPO_ROOT / "pyproject.toml").read_text())
     project = declared["project"]
     groups = {"": project["dependencies"], **project["optional-dependencies"], **declared["dependency-groups"]}
-    section = (REPO_ROOT / "docs/design.md").read_text().split("\n## Dependencies\n")[1]
+    section = (REPO_ROOT / "RELEASING.md").read_text().split("\n## Dependencies\n")[1]
     rows = re.findall(r"^\| (.+?) \| (.+?) \| .+ \|$", section, re.MULTILINE)[1:]  # without the head of the table
     listed = {
         (name, user.strip("`") if user.startswith("`") else "")
