@@ -195,6 +195,11 @@ class Chaos:
         """Only lists fail; single resources can still be read."""
         await self._fault({"status": 503}, self._rng.randint(2, 12), "GET", f"/{self._path_pattern() or COLLECTIONS}$")
 
+    async def _service_not_found(self) -> None:
+        """One service returns 404 for everything, while the projects can be read."""
+        service = self._rng.choice(("Aruba.Network", "Aruba.Storage", "Aruba.Compute", "providers"))
+        await self._fault({"status": 404}, self._rng.randint(2, 20), path=service)
+
     def _is_own(self, kinds: Collection[str], row: Object) -> bool:
         return row["kind"] in kinds and row["id"] not in self.foreign
 

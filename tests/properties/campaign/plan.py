@@ -44,7 +44,8 @@ FAULTS = {
     "tags_removed": 1,
     "moved_in_console": 1,
     "wrong_key": 2,
-    "lists_fail": 2,
+    "lists_fail": 1,
+    "service_not_found": 1,
 }
 """The faults, each a method of `Chaos`, with their weights."""
 EXTRAS = {

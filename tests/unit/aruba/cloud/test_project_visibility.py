@@ -22,6 +22,7 @@ from tests.unit.aruba.cloud.harness import (
 )
 
 PROJECTS = "/projects"
+INVENTORY = f"{PROJECT_PATH}/resources"
 FORBIDDEN = Reply(403, {"title": "Forbidden"})
 SIGN_IN = Reply(200, b"<html>sign in</html>", HTML)
 PROJECT_FOUND = Reply(200, resource_json("p1"))
@@ -90,7 +91,7 @@ UNUSABLE_LISTS = {
 """The response for the list of projects, the expected result if the project is missing, and the number of requests."""
 CASES = {
     "the project is found": Case(
-        PROJECT_FOUND, FORBIDDEN, ProjectVisibility.PROJECT_EXISTS, [PROJECT_PATH, f"{VPCS}/v1"]
+        PROJECT_FOUND, FORBIDDEN, ProjectVisibility.PROJECT_EXISTS, [PROJECT_PATH, VPCS, INVENTORY, f"{VPCS}/v1"]
     ),
     "others are listed": Case(
         NOT_FOUND_REPLY, list_reply("p2"), ProjectVisibility.PROJECT_GONE, [PROJECT_PATH, PROJECTS]
@@ -291,13 +292,26 @@ async def test_parallel_checks_share_their_requests() -> None:
 
 
 async def test_a_recent_result_is_reused_if_it_is_new_enough() -> None:
-    harness = harness_with(PROJECT_FOUND)
+    harness = harness_with(PROJECT_FOUND, **{VPCS: EMPTY_LIST})
     assert await visibility(harness) is ProjectVisibility.PROJECT_EXISTS
     await asyncio.sleep(2)
     assert await visibility(harness, name="v2", age=2) is ProjectVisibility.PROJECT_EXISTS
-    assert requested_paths(harness) == [PROJECT_PATH, f"{VPCS}/v1", f"{VPCS}/v2"]
+    assert requested_paths(harness) == [PROJECT_PATH, VPCS, f"{VPCS}/v1", f"{VPCS}/v2"]
     assert await visibility(harness, name="v3", age=1) is ProjectVisibility.PROJECT_EXISTS
-    assert requested_paths(harness)[3:] == [PROJECT_PATH, f"{VPCS}/v3"]
+    assert requested_paths(harness)[4:] == [PROJECT_PATH, VPCS, f"{VPCS}/v3"]
+
+
+@pytest.mark.parametrize(
+    ("vpcs", "inventory", "is_believed"),
+    [
+        pytest.param(NOT_FOUND_REPLY, list_reply("v1"), False, id="the service returns only 404"),
+        pytest.param(EMPTY_LIST, list_reply("v1"), True, id="the inventory lags"),
+        pytest.param(NOT_FOUND_REPLY, list_reply("other"), True, id="an empty collection returns 404"),
+    ],
+)
+async def test_a_404_counts_unless_the_inventory_contradicts_it(vpcs, inventory, is_believed) -> None:
+    harness = harness_with(PROJECT_FOUND, **{VPCS: vpcs, INVENTORY: inventory})
+    assert (await visibility(harness, f"{VPCS}/v1/subnets", "s1") is ProjectVisibility.PROJECT_EXISTS) is is_believed
 
 
 @pytest.mark.parametrize(
