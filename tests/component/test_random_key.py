@@ -174,8 +174,12 @@ ENCODED_PASSWORD = "  word: {{ randAlpha 9 | b64enc }}"
             secret_with("data:", ENCODED_PASSWORD),
             secret_with("data:", "  a: {{ randAlpha 5 | b64enc }}", ENCODED_PASSWORD),
         ),
+        tuple(
+            secret_with("stringData:", f'  word: {{{{ tpl "log={level}\\nword={{{{ randAlpha 9 }}}}" . | quote }}}}')
+            for level in ("info", "debug")
+        ),
     ],
-    ids=["new entry", "removed entry", "new call"],
+    ids=["new entry", "removed entry", "new call", "inside a changed text of tpl"],
 )
 async def test_an_upgrade_that_shifts_generated_passwords_needs_a_confirmation(user, old, new) -> None:
     await user.install(old)
@@ -186,6 +190,14 @@ async def test_an_upgrade_that_shifts_generated_passwords_needs_a_confirmation(u
     await confirm_as_advised(user, message)
     await user.until_status("Ready")
     assert await password(user) != before
+
+
+async def test_a_config_map_gets_a_further_generated_value_but_no_other_without_a_confirmation(user) -> None:
+    await user.install(config_map("a", text="id={{ randAlpha 9 }}"))
+    await user.deploy(config_map("a", text="log=debug id={{ randAlpha 9 }} more={{ randAlpha 9 }}"))
+    await user.until_ready(revision=2)
+    await user.deploy(config_map("a", text="log=debug id={{ randAlpha 10 }}"))
+    await user.until_status("Error", "would generate another value for text in ConfigMap default/a")
 
 
 async def test_a_further_generated_password_needs_no_confirmation(user) -> None:

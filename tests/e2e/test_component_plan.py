@@ -11,7 +11,7 @@ import yaml
 from hooks.__main__ import main
 from tests.e2e.components import real_components
 from tests.e2e.controlplane.cluster import ControlPlane
-from tests.support.component.app import job
+from tests.support.component.app import deployment, job
 from tests.support.component.plans import NAMESPACE, check_plans_of_a_lifecycle, plan
 from tests.support.component.user import blueprint, component, config_map
 
@@ -39,6 +39,11 @@ async def test_plan_predicts_changes_and_writes_nothing(
         await user.until_status("Processing", "Job default/p-job is not ready")
         result = await plan(user, blueprint("app", job("p-job", "b:2", update_policy="recreate")))
         assert result.says("p-job ~ spec.template.spec.containers[main].image: example.org/job:1 → b:2 Delete")
+
+        # The API server raises the generation of a Deployment also when only its annotations change.
+        await user.set_manifests(web := deployment("p-web").replace("replicas: 1", "replicas: 0"))
+        await user.until_status("Ready")
+        assert (await plan(user, blueprint("app", web.replace("\nspec:\n", "\nspec:\n  paused: false\n")))).code == 0
         await user.remove()
 
         (tmp_path / "source").mkdir()

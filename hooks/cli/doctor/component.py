@@ -54,7 +54,8 @@ async def check_operator(cluster: ApiClient, http: AsyncClient, namespace: str =
             findings += await check_teams(cluster, loaded, installed.account, items, installed.setup)
         if loaded and not loaded.default_service_account:
             findings += await _check_without_default_account(cluster, installed.account, items)
-    findings.append(await _check_random_key(cluster, settings.namespace, is_unused=listed == []))
+    is_key_used = isinstance(listed, KubeFailure) or any(dig(item, "status", "keyFingerprint") for item in items)
+    findings.append(await _check_random_key(cluster, settings.namespace, is_unused=not is_key_used))
     is_managing = bool(installed.controllers.base_urls) and settings.mode == "manage"
     findings += check_sap_operator(installed.workloads, items, is_managing)
     if isinstance(listed, KubeFailure):

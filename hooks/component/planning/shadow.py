@@ -214,6 +214,9 @@ class ShadowCluster:
             self.state.unchecked[key], result = explanation, body
         uid = result["metadata"].get("uid") or str(UUID(int=0))
         result = _with_metadata(result, resourceVersion="planned", uid=uid)
+        if stored and "spec" in stored and stored["spec"] == result.get("spec"):
+            # A Deployment gets a new generation for its annotations too, which its controller acknowledges at once.
+            result = _with_metadata(result, generation=stored["metadata"].get("generation"))
         self._record_write(ShadowWrite(key, before, result))
         return result
 

@@ -110,12 +110,12 @@ async def test_missing_and_damaged_parts():
     assert "fewer than 32 bytes" in found
 
 
-async def test_a_new_installation_needs_no_random_key():
+async def test_the_random_key_is_missed_only_if_a_component_has_used_it():
     installation = ComponentInstallation()
     del installation.paths[KEY_PATH]
-    assert "with the key for random functions does not exist" in await installation.problems()
-    installation.paths[f"/apis/{API_VERSION}/components"] = {"items": []}
     assert await installation.problems() == ""
+    installation.paths[f"/apis/{API_VERSION}/components"]["items"][0]["status"]["keyFingerprint"] = "used"
+    assert "with the key for random functions does not exist" in await installation.problems()
 
 
 async def test_permissions_to_impersonate_and_to_watch():

@@ -6,9 +6,9 @@ live objects.
 
 from __future__ import annotations
 
-from base64 import b64encode
+from base64 import b64decode, b64encode
 from collections.abc import Container, Iterable, Mapping, Sequence
-from itertools import chain
+from contextlib import suppress
 from typing import Any
 
 from hooks.common.deadline import Deadline
@@ -22,17 +22,20 @@ from hooks.component.engine.read.confirmation import Confirmation
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model import remedies
 from hooks.component.model.faults import Fault, refused
-from hooks.component.model.kinds import CRD, SECRET
+from hooks.component.model.kinds import CRD
 from hooks.component.model.messages import explain
 from hooks.component.model.names import DIGEST
 from hooks.component.model.status import Item, Key
 from hooks.component.names import KEY_SECRET
 from hooks.component.render.process import RenderResult
-from hooks.component.sources.secrets import SECRET as SECRETS
+from hooks.component.sources.secrets import CONFIG_MAP, SECRET
 from hooks.kube.dynamic import ClusterClient
 
 MIN_PASSWORD_LENGTH = 4
 """A shorter random value, such as a small number, may equal a fixed one by chance."""
+LABEL_LENGTH = 16
+"""How many characters before a generated value identify its place in a text."""
+PASSWORD_HOLDERS = {(resource.group, resource.kind): resource for resource in (SECRET, CONFIG_MAP)}
 
 
 def check_complete(
@@ -126,46 +129,56 @@ async def check_passwords_unchanged(
     client: ClusterClient,
     deadline: Deadline,
 ) -> Fault | KubeFailure | None:
-    """Refuses an upgrade that gives an existing key of a Secret another generated value, although the seed is the same.
+    """Refuses an upgrade that replaces a value in a Secret or ConfigMap by a generated one, with the same seed.
 
     A value follows from the position of its call. So a new key, or another entry in a loop, shifts the later values.
     """
-    forms = [
-        (text, _encode(text), _encode(_encode(text))) for text in random_values if len(text) >= MIN_PASSWORD_LENGTH
-    ]
-    generated = set(chain.from_iterable(forms))
+    generated = [text.encode() for text in random_values if len(text) >= MIN_PASSWORD_LENGTH]
+    generated += map(b64encode, tuple(generated))
     changes: dict[str, str] = {}
     for item in component.status.inventory:
-        secret = desired.get(item.key)
-        if not generated or item.key[:2] != SECRET or not secret or secret.digest == item.digest or secret.create_only:
+        holder, resource = desired.get(item.key), PASSWORD_HOLDERS.get(item.key[:2])
+        if not (generated and holder and resource) or holder.digest == item.digest or holder.create_only:
             continue
-        live = await client.get(SECRETS, item.key.namespace, item.key.name, deadline)
+        live = await client.get(resource, item.key.namespace, item.key.name, deadline)
         if isinstance(live, KubeFailure):
             return live
-        wanted = dict_at(_with_string_data_encoded(with_live_values(secret, live).body), "data") if live else {}
-        for name, value in dict_at(live, "data").items():
-            if value and wanted.get(name) != value and str(wanted.get(name)) in generated:
-                changes[f"{name} in {item.key}"] = f"{dig(live, 'metadata', 'uid')} {secret.digest}"
+        wanted = _contents(with_live_values(holder, live).body) if live else {}
+        for name, old in _contents(live or {}).items():
+            if any(_replaces_value(old, wanted.get(name, b""), value) for value in generated):
+                changes[f"{name} in {item.key}"] = f"{dig(live, 'metadata', 'uid')} {holder.digest}"
     confirmation = Confirmation("new-passwords", sorted(changes.items()))
     if not changes or confirmation.is_given(component):
         return None
     cause = (
-        f"the upgrade would generate another value for {list_first(list(changes))}, because the template's calls of "
-        "random functions have changed in order, number or arguments"
+        f"the upgrade would generate another value for {list_first(list(changes))}, because a call of a random "
+        "function is new, has moved, or is in a changed text of tpl"
     )
     keep = component.advisor.for_component(remedies.PASS_VALUES)
     return refused(explain(cause, keep, confirmation.advise(component, remedies.CONFIRM_NEW_VALUES)))
 
 
-def _encode(text: str) -> str:
-    return b64encode(text.encode()).decode()
+def _replaces_value(old: bytes, new: bytes, generated: bytes) -> bool:
+    """Whether the generated value follows a label in `new`, such as `password=`, that has another value in `old`."""
+    before, found, _ = new.partition(generated)
+    label = before.rpartition(b"\n")[2][-LABEL_LENGTH:]
+    return bool(found and old) and label in old and label + generated not in old
+
+
+def _contents(obj: Raw) -> dict[str, bytes]:
+    """Returns the decoded data of a Secret or ConfigMap. Invalid base64 is left out: the API server refuses it."""
+    is_secret, contents = obj.get("kind") == "Secret", {}
+    for name, value in dict_at(_with_string_data_encoded(obj) if is_secret else obj, "data").items():
+        with suppress(ValueError):
+            contents[name] = b64decode(str(value or "")) if is_secret else str(value or "").encode()
+    return contents
 
 
 def _with_string_data_encoded(body: Raw) -> Raw:
     texts, data = body.get("stringData"), body.get("data") or {}
     if body["kind"] != "Secret" or not isinstance(texts, dict) or not isinstance(data, dict):
         return body
-    return body | {"data": data | {name: _encode(str(text)) for name, text in texts.items()}}
+    return body | {"data": data | {name: b64encode(str(text).encode()).decode() for name, text in texts.items()}}
 
 
 def _would_overwrite(wanted: Any, reseeded: Any, live: Any) -> bool:

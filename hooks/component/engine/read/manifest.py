@@ -91,7 +91,7 @@ def _metadata_faults(meta: object) -> Iterator[str]:
         return
     if meta.get("generateName"):
         yield (
-            "metadata.generateName is set: write metadata.name instead, because the name must be the same in every "
+            "metadata.generateName is set: write only metadata.name, because the name must be the same in every "
             "reconciliation"
         )
     elif not _is_name(meta.get("name")):

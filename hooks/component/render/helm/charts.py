@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 import posixpath
 import re
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from string import whitespace
 from typing import Any
 
@@ -176,17 +176,23 @@ def _check_installable(meta: dict[str, Any], subcharts: set[str], file: str) -> 
 
 
 def _without_external_refs(path: str, content: bytes) -> bytes:
-    """Removes references to other documents, which the engine would read from the network or from this machine."""
+    """Removes references to other documents, which the engine would read from the network or from this machine.
+
+    What is left of such a reference accepts everything. So the keywords that reject a match are then removed too.
+    """
 
     def is_external(key: str, value: Any) -> bool:
         refers = key in ("$ref", "$dynamicRef", "$recursiveRef", "$schema") and isinstance(value, str)
         return refers and not value.startswith("#") and not _SCHEMA_DRAFT_URL.fullmatch(value)
 
+    def without(is_dropped: Callable[[str, Any], bool]) -> Any:
+        return json.loads(text, object_pairs_hook=lambda pairs: dict(pair for pair in pairs if not is_dropped(*pair)))
+
     try:
         text = normalize_text(content)
-        schema = json.loads(
-            text, object_pairs_hook=lambda pairs: dict(pair for pair in pairs if not is_external(*pair))
-        )
+        schema = without(is_external)
+        if schema != json.loads(text):
+            schema = without(lambda key, value: key in ("oneOf", "not", "if") or is_external(key, value))
     except ValueError as error:
         raise BadInput(f"{path} is not valid JSON: {error}") from None
     return json.dumps(schema).encode()

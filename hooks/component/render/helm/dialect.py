@@ -26,6 +26,7 @@ _WHOLE_API_LIST = re.compile(
     r'[."]APIVersions\b(?!\.Has\b)|\.Capabilities\s*\|\s*to|to[A-Z]\w+\s+\S*\.Capabilities(?!\.)'
 )
 """Matches uses of `.Capabilities.APIVersions` in which the operator cannot see which API is asked for."""
+_HAS_OF_VARIABLE = re.compile(r"\$\w+\.Has")
 
 _CASTS = {"readFile": " | b64dec", "randInt": " | int"}
 """Converts results that JSON cannot carry."""
@@ -115,7 +116,7 @@ class Dialect:
                 counts[word] += 1  # unlike a line number, this stays when the file gets other lines
                 place = _quote(f"{path} {counts[word]}")
                 return Replacement(f'list "{word}" {place} (include "operator:caller" $)', CALL + _CASTS.get(word, ""))
-            if word.endswith(".APIVersions.Has"):
+            if word.endswith(".APIVersions.Has") or ("APIVersions" in text and _HAS_OF_VARIABLE.fullmatch(word)):
                 # The check costs a call, so it is made only while an API group is down.
                 if self._is_chart and functions.unavailable_groups(self._context):
                     head = f'list "{functions.CHECK_API_FUNCTION}"'

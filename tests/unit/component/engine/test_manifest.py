@@ -43,7 +43,7 @@ def config_map_with_metadata(**meta):
         (
             config_map_with_metadata(generateName="a-"),
             (
-                "ConfigMap a: metadata.generateName is set: write metadata.name instead, because the name must be "
+                "ConfigMap a: metadata.generateName is set: write only metadata.name, because the name must be "
                 "the same in every reconciliation"
             ),
         ),

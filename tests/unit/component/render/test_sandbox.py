@@ -165,7 +165,11 @@ async def test_an_expression_runs_inside_the_sandbox_and_a_costly_one_is_stopped
 
 def test_a_schema_reads_no_other_document(tmp_path):
     (tmp_path / "schema.json").write_text("false")
-    schema = {"$schema": URL, "allOf": [{"$ref": (tmp_path / "schema.json").as_uri()}, {"$ref": URL}]}
+    schema = {
+        "$schema": URL,
+        "oneOf": [{"$ref": "a.json"}, {"$ref": "b.json"}],
+        "allOf": [{"$ref": (tmp_path / "schema.json").as_uri()}, {"$ref": URL}],
+    }
     assert render_objects(chart() | {"values.schema.json": json.dumps(schema)}) == []
 
 

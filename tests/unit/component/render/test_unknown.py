@@ -211,6 +211,13 @@ def test_a_question_about_a_group_that_is_down(pipeline: str) -> None:
     assert "the API group down.example is down" in render_during_outage(chart(a=config_map_template(pipeline))).fault
 
 
+def test_has_is_exact_for_a_variable_with_the_list() -> None:
+    template = "{{ $apis := .Capabilities.APIVersions }}\n" + config_map_template(
+        'cat ($apis.Has "v1/Secret") ($apis.Has "policy/v1beta1")'
+    )
+    assert render_during_outage(chart(a=template)).objects[0]["data"]["text"] == "true false"
+
+
 def test_other_groups_are_answered_while_one_is_down() -> None:
     pipeline = 'cat (.Capabilities.APIVersions.Has "v1/Secret") (.Capabilities.APIVersions.Has "a.example/v1")'
     result = render_during_outage(chart(a=config_map_template(pipeline)))
