@@ -4,9 +4,8 @@ It follows the documented contract (docs/background/metacontroller.md, cited as 
 webhooks, so that their mistakes become visible.
 """
 
-from hooks.fakes.metacontroller.api import Resource
 from hooks.fakes.metacontroller.errors import UnsupportedError
 from hooks.fakes.metacontroller.informers import Delivery
 from hooks.fakes.metacontroller.run import Metacontroller
 
-__all__ = ["Delivery", "Metacontroller", "Resource", "UnsupportedError"]
+__all__ = ["Delivery", "Metacontroller", "UnsupportedError"]

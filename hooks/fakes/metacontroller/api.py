@@ -12,8 +12,6 @@ from hooks.common.clock import Clock
 from hooks.common.http import AsyncClient, HTTPError, Response, Timeout
 from hooks.fakes.metacontroller.errors import ApiError
 
-__all__ = ["KubeApi", "Object", "Resource", "key_of"]
-
 Object: TypeAlias = dict[str, Any]
 
 # client-go's DefaultBackoff: four attempts with these pauses (mc §3.4)

@@ -10,8 +10,6 @@ from hooks.fakes.metacontroller.api import Object
 from hooks.fakes.metacontroller.errors import UnsupportedError
 from hooks.fakes.metacontroller.selector import Selector
 
-__all__ = ["Composite", "Webhook", "parse_webhook"]
-
 DEFAULT_TIMEOUT = 10.0
 SUPPORTED_FIELDS = {"parentResource", "childResources", "hooks", "generateSelector", "resyncPeriodSeconds"}
 SUPPORTED_PARENT_FIELDS = {"apiVersion", "resource", "labelSelector", "ignoreStatusChanges"}

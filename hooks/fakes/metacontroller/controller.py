@@ -18,8 +18,6 @@ from hooks.fakes.metacontroller.related import RelatedObjects
 from hooks.fakes.metacontroller.syncer import ParentSyncer
 from hooks.fakes.metacontroller.webhook_client import WebhookClient
 
-__all__ = ["CRD_RETRY_DELAY", "Controller", "run_worker"]
-
 log = logging.getLogger(__name__)
 
 CRD_RETRY_DELAY = 1.0
@@ -70,28 +68,19 @@ class Controller:
 
     async def _watch_parents(self) -> Informer:
         """Returns the cache of the parents and queues all of them. Waits until their CRD exists."""
-        while (parents := await self._find_parents()) is None:
-            await self._clock.sleep(CRD_RETRY_DELAY)
+        parents = await wait_for_informer(self._find_parents, self._composite.name, self._clock)
         parents.subscribe(self._on_parent_change)
         await parents.synced.wait()
         self._enqueue_all(parents)
         return parents
 
-    async def _find_parents(self) -> Informer | None:
-        try:
-            await self._check_crd()
-            return await self._informers.get(self._composite.api_version, self._composite.plural)
-        except ApiError as failure:
-            log.warning("%s cannot start yet, trying again in %g s: %s", self._composite.name, CRD_RETRY_DELAY, failure)
-            return None
-
-    async def _check_crd(self) -> None:
-        """Raises an error if the parents have no status subresource (mc §1.1)."""
+    async def _find_parents(self) -> Informer:
+        """Returns the cache of the parents. Raises an error if the parents have no status subresource (mc §1.1)."""
         crd = await self._api.get_crd(self._composite.crd_name)
         _, _, version = self._composite.api_version.partition("/")
         for served in crd["spec"]["versions"]:
             if served["name"] == version and "status" in (served.get("subresources") or {}):
-                return
+                return await self._informers.get(self._composite.api_version, self._composite.plural)
         raise UnsupportedError(f"{self._composite.crd_name} has no status subresource in version {version}")
 
     async def _on_parent_change(self, old: Object | None, new: Object | None) -> None:
@@ -119,6 +108,16 @@ class Controller:
         while True:
             await self._clock.sleep(period)
             self._enqueue_all(parents)
+
+
+async def wait_for_informer(find: Callable[[], Awaitable[Informer]], controller: str, clock: Clock) -> Informer:
+    """Calls `find` until the API serves the resource."""
+    while True:
+        try:
+            return await find()
+        except ApiError as failure:
+            log.warning("%s cannot start yet, trying again in %g s: %s", controller, CRD_RETRY_DELAY, failure)
+            await clock.sleep(CRD_RETRY_DELAY)
 
 
 async def run_worker(queue: WorkQueue, sync: Callable[[str], Awaitable[None]]) -> None:

@@ -1,7 +1,6 @@
 """Runs a DecoratorController that changes no object and has no finalizer (mc §1.4)."""
 
 import asyncio
-import logging
 from collections import Counter
 from functools import partial
 
@@ -9,18 +8,14 @@ from hooks.common.clock import Clock
 from hooks.common.http import AsyncClient
 from hooks.fakes.metacontroller.api import Object, key_of
 from hooks.fakes.metacontroller.composite import parse_webhook
-from hooks.fakes.metacontroller.controller import CRD_RETRY_DELAY, run_worker
-from hooks.fakes.metacontroller.errors import ApiError, SyncError, UnsupportedError
+from hooks.fakes.metacontroller.controller import run_worker, wait_for_informer
+from hooks.fakes.metacontroller.errors import SyncError, UnsupportedError
 from hooks.fakes.metacontroller.events import EventRecorder
 from hooks.fakes.metacontroller.informers import Informer, InformerFactory
 from hooks.fakes.metacontroller.queue import WorkQueue
 from hooks.fakes.metacontroller.selector import Selector
 from hooks.fakes.metacontroller.strict_json import check_fields, parse_json
 from hooks.fakes.metacontroller.webhook_client import WebhookClient
-
-__all__ = ["Decorator"]
-
-log = logging.getLogger(__name__)
 
 
 class Decorator:
@@ -47,7 +42,8 @@ class Decorator:
         """Runs until cancelled. It starts only when all its kinds are listed, and then queues all objects regularly."""
         try:
             for (api_version, plural), selector in self._selectors.items():
-                informer = await self._find_informer(informers, api_version, plural)
+                find = partial(informers.get, api_version, plural)
+                informer = await wait_for_informer(find, self._raw["metadata"]["name"], self._clock)
                 self._watched[plural] = informer, selector
                 informer.subscribe(partial(self._on_change, plural))
                 await informer.synced.wait()
@@ -61,14 +57,6 @@ class Decorator:
                     await self._clock.sleep(flush_period)
         finally:
             await self._queue.close()
-
-    async def _find_informer(self, informers: InformerFactory, api_version: str, plural: str) -> Informer:
-        while True:
-            try:
-                return await informers.get(api_version, plural)
-            except ApiError as failure:
-                log.warning("%s cannot start yet: %s", self._raw["metadata"]["name"], failure)
-                await self._clock.sleep(CRD_RETRY_DELAY)
 
     async def _on_change(self, plural: str, _old: Object | None, new: Object | None) -> None:
         if new is not None and self._selects(plural, new):

@@ -1,7 +1,5 @@
 """The errors of a pass. Their type determines how the queue retries (mc §2.6)."""
 
-__all__ = ["ApiError", "NotSyncedError", "RetryLater", "SyncError", "UnsupportedError", "WebhookError"]
-
 
 class SyncError(Exception):
     """The pass failed: emit a Warning Event on the parent, write nothing, retry with backoff."""

@@ -12,8 +12,6 @@ from hooks.fakes.metacontroller.api import KubeApi, Object
 from hooks.fakes.metacontroller.errors import ApiError
 from hooks.fakes.metacontroller.token_bucket import TokenBucket
 
-__all__ = ["EventRecorder"]
-
 log = logging.getLogger(__name__)
 
 BURST = 25

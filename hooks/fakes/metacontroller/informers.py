@@ -15,8 +15,6 @@ from hooks.common.http import HTTPError, Response
 from hooks.fakes.metacontroller.api import KubeApi, Object, Resource, key_of
 from hooks.fakes.metacontroller.errors import ApiError
 
-__all__ = ["Delivery", "ImmediateDelivery", "Informer", "InformerFactory"]
-
 log = logging.getLogger(__name__)
 
 INITIAL_BACKOFF = 0.8
@@ -34,17 +32,10 @@ class Delivery(Protocol):
         """Returns when the event may enter the cache. Later events wait too."""
 
 
-class ImmediateDelivery:
-    """Delivers events without a delay."""
-
-    async def deliver(self, resource: Resource, event: Object) -> None:
-        """Returns immediately."""
-
-
 class Informer:
     """The cache of one resource. `synced` is set after the first list."""
 
-    def __init__(self, resource: Resource, api: KubeApi, delivery: Delivery, clock: Clock) -> None:
+    def __init__(self, resource: Resource, api: KubeApi, delivery: Delivery | None, clock: Clock) -> None:
         self.resource = resource
         self.synced = asyncio.Event()
         self._api = api
@@ -134,7 +125,8 @@ class Informer:
             self._on_watch_error(item.get("code", 500), item.get("message", ""))
             return
         if event["type"] != "BOOKMARK":
-            await self._delivery.deliver(self.resource, event)
+            if self._delivery is not None:
+                await self._delivery.deliver(self.resource, event)
             self._apply(event["type"], item)
         self._version = item["metadata"]["resourceVersion"]
 
@@ -169,7 +161,7 @@ async def _iter_lines(response: Response) -> AsyncGenerator[bytes, None]:
 class InformerFactory:
     """Starts one cache per resource on first use, and keeps it running."""
 
-    def __init__(self, api: KubeApi, delivery: Delivery, clock: Clock, group: asyncio.TaskGroup) -> None:
+    def __init__(self, api: KubeApi, delivery: Delivery | None, clock: Clock, group: asyncio.TaskGroup) -> None:
         self._api = api
         self._delivery = delivery
         self._clock = clock
@@ -182,9 +174,6 @@ class InformerFactory:
         if key not in self._running:
             resource = await self._api.discover(api_version, plural)
             if key not in self._running:  # another pass may have started it in the meantime
-                self._start(key, resource)
+                informer = self._running[key] = Informer(resource, self._api, self._delivery, self._clock)
+                self._group.create_task(informer.run())
         return self._running[key]
-
-    def _start(self, key: tuple[str, str], resource: Resource) -> None:
-        informer = self._running[key] = Informer(resource, self._api, self._delivery, self._clock)
-        self._group.create_task(informer.run())

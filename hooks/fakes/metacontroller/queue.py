@@ -14,8 +14,6 @@ from typing import NamedTuple
 from hooks.common.clock import Clock
 from hooks.fakes.metacontroller.token_bucket import TokenBucket
 
-__all__ = ["WorkQueue"]
-
 INITIAL_BACKOFF = 0.005
 MAX_BACKOFF = 1000.0
 RETRY_INTERVAL = 0.1

@@ -14,8 +14,6 @@ from hooks.fakes.metacontroller.informers import Informer, InformerFactory
 from hooks.fakes.metacontroller.reply import RelatedRule, parse_customize_reply
 from hooks.fakes.metacontroller.webhook_client import WebhookClient
 
-__all__ = ["RelatedObjects"]
-
 RULES_TTL = 20 * 60
 
 

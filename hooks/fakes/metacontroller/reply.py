@@ -7,8 +7,6 @@ from hooks.fakes.metacontroller.errors import UnsupportedError, WebhookError
 from hooks.fakes.metacontroller.selector import Selector
 from hooks.fakes.metacontroller.strict_json import FieldTypes, check_fields, check_strings, parse_json
 
-__all__ = ["RelatedRule", "Reply", "parse_composite_reply", "parse_customize_reply"]
-
 COMPOSITE_FIELDS: FieldTypes = {"status": dict, "children": list, "resyncAfterSeconds": (int, float), "finalized": bool}
 CUSTOMIZE_FIELDS: FieldTypes = {"relatedResources": list}
 RULE_FIELDS: FieldTypes = {

@@ -11,9 +11,7 @@ from hooks.fakes.metacontroller.composite import Composite
 from hooks.fakes.metacontroller.controller import Controller
 from hooks.fakes.metacontroller.decorator import Decorator
 from hooks.fakes.metacontroller.events import EventRecorder
-from hooks.fakes.metacontroller.informers import Delivery, ImmediateDelivery, InformerFactory
-
-__all__ = ["Metacontroller"]
+from hooks.fakes.metacontroller.informers import Delivery, InformerFactory
 
 
 class Metacontroller:
@@ -42,7 +40,7 @@ class Metacontroller:
         self._clock = clock
         self._workers = workers
         self._flush_interval = cache_flush_interval
-        self._delivery = delivery or ImmediateDelivery()
+        self._delivery = delivery
         self._started = asyncio.Event()
 
     async def started(self) -> None:

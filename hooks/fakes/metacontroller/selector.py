@@ -8,8 +8,6 @@ from typing import Any
 from hooks.fakes.metacontroller.errors import WebhookError
 from hooks.fakes.metacontroller.strict_json import FieldTypes, check_fields, check_strings
 
-__all__ = ["Selector"]
-
 SELECTOR_FIELDS: FieldTypes = {"matchLabels": dict, "matchExpressions": list}
 EXPRESSION_FIELDS: FieldTypes = {"key": str, "operator": str, "values": list}
 OPERATORS = ("In", "NotIn", "Exists", "DoesNotExist")

@@ -13,8 +13,6 @@ from typing import Any, NoReturn, TypeAlias
 
 from hooks.fakes.metacontroller.errors import WebhookError
 
-__all__ = ["FieldTypes", "check_fields", "check_strings", "parse_json"]
-
 FieldTypes: TypeAlias = dict[str, type | tuple[type, ...]]
 
 

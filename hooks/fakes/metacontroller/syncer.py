@@ -23,8 +23,6 @@ from hooks.fakes.metacontroller.related import RelatedObjects
 from hooks.fakes.metacontroller.reply import Reply, parse_composite_reply
 from hooks.fakes.metacontroller.webhook_client import WebhookClient
 
-__all__ = ["ParentSyncer"]
-
 
 @dataclass(eq=False)
 class ParentSyncer:

@@ -1,7 +1,5 @@
 """Limits the rate of retries and Events."""
 
-__all__ = ["TokenBucket"]
-
 
 class TokenBucket:
     """Starts with `burst` tokens and gains one every `interval` seconds."""

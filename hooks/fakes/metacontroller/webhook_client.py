@@ -14,8 +14,6 @@ from hooks.fakes.metacontroller.api import Object
 from hooks.fakes.metacontroller.composite import Webhook
 from hooks.fakes.metacontroller.errors import RetryLater, WebhookError
 
-__all__ = ["WebhookClient"]
-
 INTEGER = re.compile(r"[+-]?[0-9]+")
 JSON_HEADERS = {"Content-Type": "application/json"}
 HTTP_DATE = "%a, %d %b %Y %H:%M:%S GMT"
