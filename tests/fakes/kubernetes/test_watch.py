@@ -178,7 +178,7 @@ async def test_a_watch_that_is_over_takes_no_more_changes():
     request = parse_request(by_plural["configmaps"], "", "", {"timeoutSeconds": "5"}, seeded_random(7))
     assert [event async for event in Watch(store, request).events()] == []
     store.put("configmaps", {"metadata": {"name": "late", "namespace": "default"}})
-    assert store.count_watches("configmaps") == 0
+    assert store._table("configmaps").feeds == []
 
 
 async def test_closing_the_api_ends_its_watches():

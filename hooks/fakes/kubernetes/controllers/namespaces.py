@@ -4,7 +4,7 @@ The store calls `observe` after each write.
 """
 
 from hooks.fakes.kubernetes.kinds.resources import ResourceCatalog
-from hooks.fakes.kubernetes.objects import Object, finalizers, is_terminating, key_of
+from hooks.fakes.kubernetes.objects import finalizers, is_terminating, key_of
 from hooks.fakes.kubernetes.registry.lifecycle import Lifecycle, WriteOptions
 from hooks.fakes.kubernetes.registry.store import StoreEvent
 
@@ -48,14 +48,10 @@ class NamespaceController:
 
     def _finalize_if_empty(self, name: str) -> None:
         found = self._lifecycle.store.get(TABLE, ("", name))
-        if found is None or not _has_spec_finalizers(found) or self._has_contents(name):
+        if found is None or not found["spec"].get("finalizers") or self._has_contents(name):
             return
         emptied = {**found, "spec": {**found["spec"], "finalizers": []}}
         if finalizers(emptied):
             self._lifecycle.store.put(TABLE, emptied)
         else:
             self._lifecycle.store.remove(TABLE, emptied)
-
-
-def _has_spec_finalizers(namespace: Object) -> bool:
-    return bool((namespace.get("spec") or {}).get("finalizers"))

@@ -15,6 +15,7 @@ VERSION: Object = {
     "platform": "linux/amd64",
 }
 _STATUS_VERBS = ["get", "patch", "update"]
+_SAME_IN_BOTH_FORMATS = ("verbs", "shortNames", "categories")
 _REVIEWS = {
     "authorization.k8s.io": ("selfsubjectaccessreviews", "SelfSubjectAccessReview"),
     "authentication.k8s.io": ("selfsubjectreviews", "SelfSubjectReview"),
@@ -48,26 +49,27 @@ def core_versions() -> Object:
 
 
 def resource_list(catalog: ResourceCatalog, group_name: str, version: str) -> Object | None:
+    items = _entries_of_version(catalog, group_name, version)
+    name = f"{group_name}/{version}" if group_name else version
+    return {"kind": "APIResourceList", "apiVersion": "v1", "groupVersion": name, "resources": items} if items else None
+
+
+def _entries_of_version(catalog: ResourceCatalog, group_name: str, version: str) -> list[Object]:
     items = [entry for item in catalog.of_group(group_name) if item.version == version for entry in _entries(item)]
     if group_name in _REVIEWS and version == "v1":
         plural, kind = _REVIEWS[group_name]
         review: Object = {"name": plural, "singularName": kind.lower(), "namespaced": False, "kind": kind}
         items.append({**review, "verbs": ["create"]})
-    name = f"{group_name}/{version}" if group_name else version
-    return {"kind": "APIResourceList", "apiVersion": "v1", "groupVersion": name, "resources": items} if items else None
+    return items
 
 
 def _entries(resource: Resource) -> list[Object]:
     entry: Object = {"name": resource.plural, "singularName": resource.singular, "namespaced": resource.namespaced}
     entry |= {"kind": resource.kind, "verbs": list(resource.verbs)}
-    entry |= _aliases(resource)
+    aliases = {"shortNames": resource.short_names, "categories": resource.categories}
+    entry |= {name: list(values) for name, values in aliases.items() if values}
     status = {"name": f"{resource.plural}/status", "singularName": "", "namespaced": resource.namespaced}
     return [entry, status | {"kind": resource.kind, "verbs": _STATUS_VERBS}] if resource.status else [entry]
-
-
-def _aliases(resource: Resource) -> Object:
-    aliases = {"shortNames": resource.short_names, "categories": resource.categories}
-    return {name: list(values) for name, values in aliases.items() if values}
 
 
 def aggregated_discovery(catalog: ResourceCatalog, core: bool) -> Object:
@@ -84,31 +86,18 @@ def aggregated_discovery(catalog: ResourceCatalog, core: bool) -> Object:
 
 
 def _aggregated_version(catalog: ResourceCatalog, group_name: str, version: str) -> Object:
-    resources = [resource for resource in catalog.of_group(group_name) if resource.version == version]
-    entries = [_aggregated_resource(resource) for resource in resources]
-    if group_name in _REVIEWS and version == "v1":
-        plural, kind = _REVIEWS[group_name]
-        response = _response_kind(group_name, version, kind)
-        entries.append(_aggregated_entry(plural, response, kind.lower(), False, ["create"]))
-    return {"version": version, "resources": entries, "freshness": "Current"}
-
-
-def _response_kind(group_name: str, version: str, kind: str) -> Object:
-    return {"group": group_name, "version": version, "kind": kind}
-
-
-def _aggregated_entry(plural: str, response: Object, singular: str, namespaced: bool, verbs: list[str]) -> Object:
-    scope = "Namespaced" if namespaced else "Cluster"
-    return {"resource": plural, "responseKind": response, "scope": scope, "singularResource": singular, "verbs": verbs}
-
-
-def _aggregated_resource(resource: Resource) -> Object:
-    response = _response_kind(resource.group, resource.version, resource.kind)
-    entry = _aggregated_entry(resource.plural, response, resource.singular, resource.namespaced, list(resource.verbs))
-    entry |= _aliases(resource)
-    if resource.status:
-        entry["subresources"] = [{"subresource": "status", "responseKind": response, "verbs": _STATUS_VERBS}]
-    return entry
+    """Converts the entries of the legacy format, in which a subresource follows its resource."""
+    resources: list[Object] = []
+    for entry in _entries_of_version(catalog, group_name, version):
+        plural, _, subresource = entry["name"].partition("/")
+        response = {"group": group_name, "version": version, "kind": entry["kind"]}
+        shared = {"responseKind": response} | {name: entry[name] for name in _SAME_IN_BOTH_FORMATS if name in entry}
+        if subresource:
+            resources[-1]["subresources"] = [{"subresource": subresource, **shared}]
+        else:
+            scope = "Namespaced" if entry["namespaced"] else "Cluster"
+            resources.append({"resource": plural, "scope": scope, "singularResource": entry["singularName"], **shared})
+    return {"version": version, "resources": resources, "freshness": "Current"}
 
 
 def is_review(group_name: str, version: str, plural: str) -> bool:

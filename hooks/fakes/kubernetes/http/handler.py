@@ -144,7 +144,8 @@ class RequestHandler:
             force = self._query.get("force") in ("true", "1")
             obj, created = writes.apply(self._lifecycle, resource, self._key, body, subresource, options, force)
             return self._respond(resource, obj, 201 if created else 200, options.warnings)
-        obj = writes.patch(self._lifecycle, resource, self._key, media_type, body, subresource, options)
+        change = writes.patch_function(resource, media_type, body)
+        obj = self._lifecycle.update(resource, self._key, change, options, subresource)
         return self._respond(resource, obj, warnings=options.warnings)
 
     def _delete(self, resource: Resource) -> Response:

@@ -21,7 +21,7 @@ class ResponseFormat:
 
     @property
     def content_type(self) -> str:
-        if not self.as_kind or self.as_kind != "APIGroupDiscoveryList":
+        if self.as_kind != "APIGroupDiscoveryList":
             return self.media
         return f"{self.media};g={self.group};v={self.version};as={self.as_kind}"
 
@@ -35,14 +35,7 @@ def negotiate(accept: str) -> ResponseFormat:
         media, *parameters = (piece.strip() for piece in part.split(";"))
         params = dict(pair.split("=", 1) for pair in parameters if "=" in pair)
         form = params.get("as", "")
-        if _is_supported_media(media) and (not form or _is_supported_form(form, params)):
+        is_supported_form = not form or (form in _FORMS and params.get("v") in ("v1", "v2"))
+        if media in ("*/*", "application/*", JSON, YAML) and is_supported_form:
             return ResponseFormat(YAML if media == YAML else JSON, form, params.get("g", ""), params.get("v", ""))
     raise ApiError(406, "NotAcceptable", f"only the following media types are accepted: {JSON}, {YAML} (got {accept})")
-
-
-def _is_supported_media(media: str) -> bool:
-    return media in ("*/*", "application/*", JSON, YAML)
-
-
-def _is_supported_form(form: str, params: dict[str, str]) -> bool:
-    return form in _FORMS and params.get("v", "") in ("v1", "v2")

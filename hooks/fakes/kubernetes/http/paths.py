@@ -11,8 +11,8 @@ class ResourcePath:
     version: str
     namespace: str
     plural: str
-    name: str
-    subresource: str
+    name: str = ""
+    subresource: str = ""
 
 
 def parse_path(path: str) -> ResourcePath | None:
@@ -27,20 +27,7 @@ def parse_path(path: str) -> ResourcePath | None:
 
 
 def _parse_resource(group: str, version: str, rest: list[str]) -> ResourcePath | None:
-    match rest:
-        case ["namespaces", namespace, plural, *tail] if not (group == "" and plural in ("status", "finalize")):
-            return _parse_object(group, version, namespace, plural, tail)
-        case [plural, *tail]:
-            return _parse_object(group, version, "", plural, tail)
-    return None
-
-
-def _parse_object(group: str, version: str, namespace: str, plural: str, tail: list[str]) -> ResourcePath | None:
-    match tail:
-        case []:
-            return ResourcePath(group, version, namespace, plural, "", "")
-        case [name]:
-            return ResourcePath(group, version, namespace, plural, name, "")
-        case [name, subresource]:
-            return ResourcePath(group, version, namespace, plural, name, subresource)
-    return None
+    namespace = ""
+    if len(rest) > 2 and rest[0] == "namespaces" and not (group == "" and rest[2] in ("status", "finalize")):
+        namespace, rest = rest[1], rest[2:]
+    return ResourcePath(group, version, namespace, *rest) if 1 <= len(rest) <= 3 else None

@@ -20,14 +20,10 @@ from hooks.fakes.kubernetes.registry.listing import ListPage
 from hooks.fakes.kubernetes.registry.watch import Event, Watch
 
 
-def encode(data: Any) -> bytes:
-    return to_json(data)  # several times faster than the standard library
-
-
 def _encode_body(data: Any, accepted: ResponseFormat) -> bytes:
     if accepted.media == YAML:
         return yaml.safe_dump(data, sort_keys=False, allow_unicode=True).encode()
-    return encode(data)
+    return to_json(data)  # several times faster than the standard library
 
 
 def build_response(data: Any, accepted: ResponseFormat, code: int = 200, warnings: list[str] | None = None) -> Response:
@@ -49,7 +45,7 @@ def etag_response(data: Any, accepted: ResponseFormat, client_etag: str) -> Resp
 
 
 def error_response(error: ApiError) -> Response:
-    return Response(encode(error.status()), error.code, media_type="application/json")
+    return Response(to_json(error.status()), error.code, media_type="application/json")
 
 
 def format_object(resource: Resource, obj: Object, accepted: ResponseFormat, now: datetime, include: str) -> Object:
@@ -96,4 +92,4 @@ def _encode_event(event: Event, resource: Resource, accepted: ResponseFormat, no
     verb, obj = event
     is_control = verb in ("BOOKMARK", "ERROR")
     payload = obj if is_control else format_object(resource, obj, accepted, now, include)
-    return encode({"type": verb, "object": payload}) + b"\n"
+    return to_json({"type": verb, "object": payload}) + b"\n"

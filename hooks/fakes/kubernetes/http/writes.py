@@ -52,43 +52,19 @@ def _check_address(resource: Resource, key: Key, body: Any) -> None:
         raise bad_request("the namespace of the object does not match the namespace on the URL")
 
 
-def patch(
-    lifecycle: Lifecycle,
-    resource: Resource,
-    key: Key,
-    media_type: str,
-    body: Any,
-    subresource: Subresource,
-    options: WriteOptions,
-) -> Object:
-    """Handles a PATCH, except server-side apply."""
-    return lifecycle.update(resource, key, _patch_function(resource, media_type, body), options, subresource)
-
-
-def _patch_function(resource: Resource, media_type: str, body: Any) -> Mutation:
+def patch_function(resource: Resource, media_type: str, body: Any) -> Mutation:
+    """Returns the change that a PATCH makes, except for server-side apply."""
     if media_type == JSON_PATCH:
         return lambda old: json_patch(old, body)
     if not isinstance(body, dict):
         raise bad_request("error decoding patch: a merge patch is an object")
     if media_type == MERGE_PATCH:
-        return lambda old: _apply_merge_patch(old, body)
+        return lambda old: merge_patch(old, body)
     if media_type == STRATEGIC_PATCH and not resource.custom:
-        return lambda old: _default_version(old, strategic_merge(old, body, resource), body)
+        return lambda old: strategic_merge(old, body, resource)
     for_all_kinds = (JSON_PATCH, MERGE_PATCH, APPLY_PATCH)
     supported = for_all_kinds if resource.custom else (*for_all_kinds, STRATEGIC_PATCH)
     raise errors.unsupported_media_type(media_type, supported)
-
-
-def _apply_merge_patch(old: Object, body: Object) -> Object:
-    merged: Object = merge_patch(old, body)
-    return _default_version(old, merged, body)
-
-
-def _default_version(old: Object, new: Object, body: Object) -> Object:
-    """Fills in the current resourceVersion, because a patch without one applies to any version."""
-    if metadata(body).get("resourceVersion"):
-        return new
-    return with_metadata(new, resourceVersion=metadata(old).get("resourceVersion"))
 
 
 def apply(

@@ -108,12 +108,10 @@ def _passive_kinds() -> list[Resource]:
 
 def _merge_string_data(secret: Object) -> Object:
     """Moves `stringData` into `data`."""
-    plain = secret.get("stringData")
-    if not plain:
-        return {name: value for name, value in secret.items() if name != "stringData"}
+    plain = secret.get("stringData") or {}
     encoded = {name: base64.b64encode(text.encode()).decode() for name, text in plain.items()}
     rest = {name: value for name, value in secret.items() if name != "stringData"}
-    return {**rest, "data": {**(secret.get("data") or {}), **encoded}}
+    return {**rest, "data": {**(secret.get("data") or {}), **encoded}} if encoded else rest
 
 
 def _crd_kind() -> Resource:

@@ -6,7 +6,8 @@ from collections.abc import Callable, Iterable
 from datetime import datetime
 from typing import Any
 
-from hooks.fakes.kubernetes.kinds.ages import UNKNOWN, format_age
+from hooks.fakes.kubernetes.kinds.ages import format_age
+from hooks.fakes.kubernetes.kinds.builders import TIME, fields
 from hooks.fakes.kubernetes.kinds.resources import Column, Resource
 from hooks.fakes.kubernetes.kinds.table import path_column
 from hooks.fakes.kubernetes.objects import Object, metadata
@@ -24,39 +25,28 @@ _RENAMED = {
     "reportingComponent": "reportingController",
 }
 """Fields of core `v1` and their names in `events.k8s.io/v1`."""
-_TEXT: Object = {"type": "string"}
-_TIME: Object = {"type": "string", "format": "date-time", "nullable": True}
-_REFERENCE_FIELDS = ("kind", "namespace", "name", "uid", "apiVersion", "resourceVersion", "fieldPath")
-_REFERENCE: Object = {"type": "object", "properties": dict.fromkeys(_REFERENCE_FIELDS, _TEXT)}
-_CORE: Object = {
-    "involvedObject": _REFERENCE,
-    "related": _REFERENCE,
-    "reason": _TEXT,
-    "message": _TEXT,
-    "type": _TEXT,
-    "action": _TEXT,
-    "source": {"type": "object", "properties": {"component": _TEXT, "host": _TEXT}},
-    "firstTimestamp": _TIME,
-    "lastTimestamp": _TIME,
-    "eventTime": _TIME,
-    "count": {"type": "integer"},
-    "series": {"type": "object", "properties": {"count": {"type": "integer"}, "lastObservedTime": _TIME}},
-    "reportingComponent": _TEXT,
-    "reportingInstance": _TEXT,
-}
+_REFERENCE = fields("kind namespace name uid apiVersion resourceVersion fieldPath")
+_CORE: Object = fields(
+    "reason message type action reportingComponent reportingInstance",
+    "count",
+    involvedObject=_REFERENCE,
+    related=_REFERENCE,
+    source=fields("component host"),
+    firstTimestamp=TIME,
+    lastTimestamp=TIME,
+    eventTime=TIME,
+    series=fields(numbers="count", lastObservedTime=TIME),
+)["properties"]
 _SELECTABLE = {"reason": "reason", "type": "type"}
 _SOURCES = {"reportingComponent": "reportingComponent", "source": "source.component"}
 
 
 def event_kinds() -> list[Resource]:
-    return [_event_kind("", _CORE, "involvedObject"), _event_kind("events.k8s.io", _events_api_fields(), "regarding")]
+    renamed = {_RENAMED.get(name, name): schema for name, schema in _CORE.items()}
+    return [_event_kind("", _CORE, "involvedObject"), _event_kind("events.k8s.io", renamed, "regarding")]
 
 
-def _events_api_fields() -> Object:
-    return {_RENAMED.get(name, name): schema for name, schema in _CORE.items()}
-
-
-def _event_kind(group: str, fields: Object, subject: str) -> Resource:
+def _event_kind(group: str, properties: Object, subject: str) -> Resource:
     paths = [f"{subject}.{name}" for name in _REFERENCE["properties"]]
     return Resource(
         group=group,
@@ -65,7 +55,7 @@ def _event_kind(group: str, fields: Object, subject: str) -> Resource:
         singular="event",
         kind="Event",
         namespaced=True,
-        schema=Schema({"type": "object", "description": "Event is a report of an event.", "properties": fields}),
+        schema=Schema({"type": "object", "description": "Event is a report of an event.", "properties": properties}),
         short_names=("ev",),
         generations=False,
         stored_as=TABLE,
@@ -103,7 +93,7 @@ def _last_seen(obj: Object, now: datetime) -> str:
     series = (obj.get("series") or {}).get("lastObservedTime")
     times = (series, obj.get("lastTimestamp"), obj.get("deprecatedLastTimestamp"), obj.get("eventTime"))
     moment = next((time for time in times if time), metadata(obj).get("creationTimestamp"))
-    return format_age(moment, now) if moment else UNKNOWN
+    return format_age(moment, now)
 
 
 def _columns(subject: str, text: str) -> tuple[Column, ...]:

@@ -114,12 +114,9 @@ class ResourceCatalog:
     def require(self, group: str, version: str, plural: str) -> Resource:
         return self._by_path[group, version, plural]
 
-    def all(self) -> list[Resource]:
-        return list(self._by_path.values())
-
     def tables(self) -> list[Resource]:
         """Returns one resource per table, to visit every stored object once."""
-        return list({resource.table: resource for resource in reversed(self.all())}.values())
+        return list({resource.table: resource for resource in reversed(self._by_path.values())}.values())
 
     def of_table(self, table: str) -> list[Resource]:
         return [resource for resource in self._by_path.values() if resource.table == table]

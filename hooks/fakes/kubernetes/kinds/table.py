@@ -52,11 +52,7 @@ def _text(value: Any) -> str:
     return json.dumps(value, separators=(",", ":")) if isinstance(value, dict | list) else str(value)
 
 
-def columns_of(resource: Resource) -> tuple[Column, ...]:
-    return (NAME, *(resource.columns or (AGE,)))
-
-
-def column_definitions(resource: Resource) -> list[Object]:
+def _column_definitions(columns: Iterable[Column]) -> list[Object]:
     return [
         {
             "name": column.name,
@@ -65,24 +61,21 @@ def column_definitions(resource: Resource) -> list[Object]:
             "description": column.description or column.name,
             "priority": column.priority,
         }
-        for column in columns_of(resource)
+        for column in columns
     ]
 
 
-def build_table(
-    resource: Resource, objects: Iterable[Object], meta: Object, now: datetime, include: str = "Metadata"
-) -> Object:
+def build_table(resource: Resource, objects: Iterable[Object], meta: Object, now: datetime, include: str) -> Object:
     """Returns the objects as rows. `include` is Metadata, Object or None: what each row contains besides its cells."""
-    definitions = column_definitions(resource)
-    rows = [_build_row(resource, obj, now, include) for obj in objects]
+    columns = (NAME, *(resource.columns or (AGE,)))
+    definitions = _column_definitions(columns)
+    rows = []
+    for obj in objects:
+        row: Object = {"cells": [column.read(obj, now) for column in columns]}
+        if include != "None":
+            row["object"] = obj if include == "Object" else partial_metadata(obj)
+        rows.append(row)
     return {"kind": "Table", "apiVersion": META, "metadata": meta, "columnDefinitions": definitions, "rows": rows}
-
-
-def _build_row(resource: Resource, obj: Object, now: datetime, include: str) -> Object:
-    row: Object = {"cells": [column.read(obj, now) for column in columns_of(resource)]}
-    if include == "Object":
-        return {**row, "object": obj}
-    return row if include == "None" else {**row, "object": partial_metadata(obj)}
 
 
 def partial_metadata(obj: Object) -> Object:

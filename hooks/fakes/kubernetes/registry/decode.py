@@ -11,39 +11,28 @@ from hooks.fakes.kubernetes.schema.structural import prune
 from hooks.fakes.kubernetes.schema.validation import build_validator, find_errors
 
 Strictness = Literal["Strict", "Warn", "Ignore"]
+_METADATA_VALIDATOR = build_validator({"type": "object", "properties": {"metadata": METADATA}})
 
 
-class Decoder:
-    """Keeps the compiled metadata schema, which is the same for all kinds."""
+def decode(resource: Resource, body: Any, strictness: Strictness, warnings: list[str], applied: bool) -> Object:
+    """Returns the object with defaults and without unknown fields. These cause an error or are added to `warnings`.
 
-    def __init__(self) -> None:
-        self._metadata = build_validator({"type": "object", "properties": {"metadata": METADATA}})
-
-    def decode(
-        self, resource: Resource, body: Any, strictness: Strictness, warnings: list[str], applied: bool
-    ) -> Object:
-        """Returns the object with defaults and without unknown fields. These cause an error or are added to `warnings`.
-
-        `applied` says that the object is the result of a server-side apply. Raises ApiError 400 if the body is not an
-        object of this kind.
-        """
-        if not isinstance(body, dict):
-            excerpt = format_value(body)[:80]
-            raise bad_request(f"couldn't get version/kind; json parse error: {excerpt} is not an object")
-        _check_envelope(resource, body)
-        unknown: list[str] = []
-        meta = prune(metadata(body), METADATA, "metadata", unknown)
-        self._check_metadata(resource, meta)
-        meta = {name: value for name, value in meta.items() if value not in (None, "", [], {})}
-        pruned, unknown_fields = resource.schema.prune({**body, "metadata": meta})
-        _report_unknown(resource, [*unknown, *unknown_fields], strictness, warnings)
-        filled = resource.schema.apply_defaults(pruned, applied and resource.custom)
-        return resource.normalize(filled) if resource.normalize else filled
-
-    def _check_metadata(self, resource: Resource, meta: Object) -> None:
-        problems = find_errors(self._metadata, {"metadata": meta})
-        if problems:
-            raise undecodable(resource, "; ".join(str(error) for _, error in problems))
+    `applied` says that the object is the result of a server-side apply. Raises ApiError 400 if the body is not an
+    object of this kind.
+    """
+    if not isinstance(body, dict):
+        excerpt = format_value(body)[:80]
+        raise bad_request(f"couldn't get version/kind; json parse error: {excerpt} is not an object")
+    _check_envelope(resource, body)
+    unknown: list[str] = []
+    meta = prune(metadata(body), METADATA, "metadata", unknown)
+    if problems := find_errors(_METADATA_VALIDATOR, {"metadata": meta}):
+        raise undecodable(resource, "; ".join(str(error) for _, error in problems))
+    meta = {name: value for name, value in meta.items() if value not in (None, "", [], {})}
+    pruned, unknown_fields = resource.schema.prune({**body, "metadata": meta})
+    _report_unknown(resource, [*unknown, *unknown_fields], strictness, warnings)
+    filled = resource.schema.apply_defaults(pruned, applied and resource.custom)
+    return resource.normalize(filled) if resource.normalize else filled
 
 
 def _check_envelope(resource: Resource, body: Object) -> None:
@@ -73,9 +62,7 @@ def parse_strictness(text: str | None) -> Strictness:
     match text:
         case None | "" | "Warn":
             return "Warn"
-        case "Strict":
-            return "Strict"
-        case "Ignore":
-            return "Ignore"
+        case "Strict" | "Ignore":
+            return text
     detail = f'invalid fieldValidation {format_value(text)}: supported values: "Ignore", "Strict", "Warn"'
     raise ApiError(422, "Invalid", detail)

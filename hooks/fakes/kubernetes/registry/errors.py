@@ -78,7 +78,7 @@ def undecodable(resource: Resource, reason: str) -> ApiError:
     )
 
 
-def expired(message: str = "The resourceVersion for the provided watch is too old.") -> ApiError:
+def expired(message: str) -> ApiError:
     return ApiError(410, "Expired", message)
 
 

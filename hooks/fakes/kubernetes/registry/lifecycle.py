@@ -13,7 +13,7 @@ from hooks.common.clock import Clock, Random
 from hooks.fakes.kubernetes.kinds.resources import Resource
 from hooks.fakes.kubernetes.objects import Key, Object, finalizers, format_time, is_terminating, metadata, with_metadata
 from hooks.fakes.kubernetes.registry import errors
-from hooks.fakes.kubernetes.registry.decode import Decoder, Strictness
+from hooks.fakes.kubernetes.registry.decode import Strictness, decode
 from hooks.fakes.kubernetes.registry.managed_fields import record_update
 from hooks.fakes.kubernetes.registry.object_meta import validate_metadata, validate_metadata_update, validate_name
 from hooks.fakes.kubernetes.registry.store import Store
@@ -55,7 +55,6 @@ class Lifecycle:
         self.store = store
         self._clock = clock
         self._rng = rng
-        self._decoder = Decoder()
 
     def now(self) -> str:
         return format_time(self._clock.now())
@@ -80,15 +79,14 @@ class Lifecycle:
         """Stores a new object. Raises ApiError 400, 403 or 404 (Namespace terminating or missing), 409, 422."""
         if resource.status:
             body = {name: value for name, value in body.items() if name != "status"}
-        new = self._decoder.decode(resource, body, options.strictness, options.warnings, record is not None)
+        new = decode(resource, body, options.strictness, options.warnings, record is not None)
         new = self._with_server_fields(resource, namespace, new)
         new = resource.prepare(new) if resource.prepare else new
         name = metadata(new).get("name", "")
         if namespace:
             self._check_namespace(resource, namespace, name)
-        self._raise_if_invalid(
-            resource, name, [*validate_name(resource, name), *validate_metadata(new), *self._validate(resource, new)]
-        )
+        if problems := [*validate_name(resource, name), *validate_metadata(new), *self._validate(resource, new)]:
+            raise errors.invalid(resource, name, problems)
         if self.store.get(resource.table, (namespace, name)) is not None:
             raise errors.already_exists(resource, name)
         options.warnings.extend(self._warn(new, None))
@@ -135,31 +133,24 @@ class Lifecycle:
         """Stores the result of `change`. Raises ApiError 400, 404, 409 or 422."""
         old = self.get(resource, key)
         changed = change(resource.from_storage(old))
-        new = self._decoder.decode(resource, changed, options.strictness, options.warnings, record is not None)
-        self._check_version(resource, new, old)
+        new = decode(resource, changed, options.strictness, options.warnings, record is not None)
+        if metadata(new).get("resourceVersion") not in (None, metadata(old)["resourceVersion"]):
+            raise errors.modified(resource, key[1])
         old = resource.from_storage(old)
         new = _limit_to_subresource(resource, _restore_server_fields(new, old), old, subresource)
         problems = [*validate_metadata_update(new, old), *validate_metadata(new), *self._validate(resource, new, old)]
-        self._raise_if_invalid(resource, key[1], problems)
+        if problems:
+            raise errors.invalid(resource, key[1], problems)
         options.warnings.extend(self._warn(new, old))
         manager = options.manager
         new = record(new, old) if record else record_update(resource, new, old, manager, subresource, self.now())
         return self._replace(resource, new, old, options)
-
-    def _check_version(self, resource: Resource, new: Object, old: Object) -> None:
-        expected = metadata(new).get("resourceVersion")
-        if expected and expected != metadata(old)["resourceVersion"]:
-            raise errors.modified(resource, metadata(old)["name"])
 
     def _validate(self, resource: Resource, new: Object, old: Object | None = None) -> list[field_errors.FieldError]:
         errors = [
             error for error in resource.schema.validate(new, old) if resource.custom or not _repeats_variable(error)
         ]
         return errors or list(resource.check(new, old) if resource.check else ())
-
-    def _raise_if_invalid(self, resource: Resource, name: str, problems: list[field_errors.FieldError]) -> None:
-        if problems:
-            raise errors.invalid(resource, name, problems)
 
     def _replace(self, resource: Resource, new: Object, old: Object, options: WriteOptions) -> Object:
         if is_terminating(new) and not has_finalizers(new):
@@ -192,16 +183,13 @@ class Lifecycle:
         if not has_finalizers(updated):
             return self._remove(resource, old, options), True
         result = resource.from_storage(old) if is_terminating(old) else self._mark_deleted(resource, updated, options)
-        return (result), False
+        return result, False
 
     def _mark_deleted(self, resource: Resource, obj: Object, options: WriteOptions) -> Object:
-        marked = self._with_deletion_timestamp(obj)
-        return resource.from_storage(marked if options.dry_run else self.store.put(resource.table, marked))
-
-    def _with_deletion_timestamp(self, old: Object) -> Object:
-        generation = metadata(old).get("generation")
+        generation = metadata(obj).get("generation")
         incremented = generation + 1 if generation else None
-        return with_metadata(old, deletionTimestamp=self.now(), deletionGracePeriodSeconds=0, generation=incremented)
+        marked = with_metadata(obj, deletionTimestamp=self.now(), deletionGracePeriodSeconds=0, generation=incremented)
+        return resource.from_storage(marked if options.dry_run else self.store.put(resource.table, marked))
 
     def _check_preconditions(self, resource: Resource, old: Object, expected: Object) -> None:
         meta = metadata(old)

@@ -51,12 +51,8 @@ def int_parameter(query: Mapping[str, str], name: str) -> int:
     return int(text)
 
 
-def version_of(query: Mapping[str, str]) -> int:
-    return int_parameter(query, "resourceVersion")
-
-
 def _check_version(store: Store, query: Mapping[str, str]) -> None:
-    version = version_of(query)
+    version = int_parameter(query, "resourceVersion")
     if version > store.version:
         raise ApiError(504, "Timeout", f"Too large resource version: {version}, current: {store.version}")
     if query.get("resourceVersionMatch") == "Exact" and version != store.version:

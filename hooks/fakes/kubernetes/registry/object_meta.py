@@ -34,8 +34,7 @@ def validate_name(resource: Resource, name: str) -> list[FieldError]:
     is_label = resource.qualified == "namespaces"
     if len(name) > (63 if is_label else 253):
         return [invalid_value("metadata.name", name, f"must be no more than {63 if is_label else 253} characters")]
-    is_rbac = resource.qualified.endswith(".rbac.authorization.k8s.io")  # such as system:basic-user
-    if re.fullmatch("[^/%]+" if is_rbac else _LABEL if is_label else _SUBDOMAIN, name):
+    if re.fullmatch(_LABEL if is_label else _SUBDOMAIN, name):
         return []
     return [invalid_value("metadata.name", name, _LABEL_RULE if is_label else _SUBDOMAIN_RULE)]
 

@@ -13,54 +13,39 @@ Selector = Callable[[Object], bool]
 _Labels = Mapping[str, str]
 _Requirement = Callable[[_Labels], bool]
 
+_SEPARATOR = re.compile(r",(?![^()]*\))")  # a comma outside parentheses
 _SETS = re.compile(r"(?P<key>[^\s,()=!<>]+)\s+(?P<word>in|notin)\s*\((?P<values>[^()]*)\)")
 _EQUALS = re.compile(r"(?P<key>[^\s,()=!<>]+)\s*(?P<sign>==|=|!=)\s*(?P<value>[^\s,()=!<>]*)")
 _BOUND = re.compile(r"(?P<key>[^\s,()=!<>]+)\s*(?P<sign>[<>])\s*(?P<value>-?\d+)")
 _EXISTS = re.compile(r"(?P<not>!?)\s*(?P<key>[^\s,()=!<>]+)")
 
 
-def match_all(obj: Object) -> bool:
-    return True
-
-
 def parse_selectors(resource: Resource, labels: str, fields: str) -> Selector:
     """Combines both selectors. Raises ApiError 400 for invalid syntax or an unsupported field."""
     if not labels and not fields:
-        return match_all
-    label_tests, field_tests = _parse_requirements(labels), _field_tests(resource, fields)
+        return lambda obj: True
+    label_tests = _parse_requirements(labels)
+    field_tests = [_field_test(resource, part) for part in fields.split(",") if part.strip()]
     return lambda obj: (
         all(test(metadata(obj).get("labels") or {}) for test in label_tests) and all(test(obj) for test in field_tests)
     )
 
 
 def _parse_requirements(text: str) -> list[_Requirement]:
-    found: list[_Requirement] = []
-    rest = text.strip()
-    while rest:
-        match, requirement = _parse_next(rest, text)
-        found.append(requirement)
-        rest = rest[match.end() :].lstrip()
-        if rest and not rest.startswith(","):
-            raise _parse_error(text)
-        rest = rest[1:].lstrip()
-    return found
+    parts = _SEPARATOR.split(text.strip().removesuffix(",")) if text.strip() else []
+    return [_parse_requirement(part.strip(), text) for part in parts]
 
 
-def _parse_next(rest: str, text: str) -> tuple[re.Match[str], _Requirement]:
-    for pattern, make in (
-        (_SETS, _set_requirement),
-        (_EQUALS, _equality_requirement),
-        (_BOUND, _bound_requirement),
-        (_EXISTS, _exists_requirement),
-    ):
-        match = pattern.match(rest)
-        if match:
-            return match, make(match)
-    raise _parse_error(text)
-
-
-def _parse_error(text: str) -> Exception:
-    return bad_request(f'unable to parse requirement: "{text}"')
+def _parse_requirement(part: str, text: str) -> _Requirement:
+    if match := _SETS.fullmatch(part):
+        return _set_requirement(match)
+    if match := _EQUALS.fullmatch(part):
+        return _equality_requirement(match)
+    if match := _BOUND.fullmatch(part):
+        return _bound_requirement(match)
+    if match := _EXISTS.fullmatch(part):
+        return _exists_requirement(match)
+    raise bad_request(f'unable to parse requirement: "{text}"')
 
 
 def _set_requirement(match: re.Match[str]) -> _Requirement:
@@ -92,10 +77,6 @@ def _bound_requirement(match: re.Match[str]) -> _Requirement:
 def _exists_requirement(match: re.Match[str]) -> _Requirement:
     key, absent = match["key"], bool(match["not"])
     return lambda labels: (key in labels) is not absent
-
-
-def _field_tests(resource: Resource, text: str) -> list[Selector]:
-    return [_field_test(resource, part) for part in text.split(",") if part.strip()]
 
 
 def _field_test(resource: Resource, text: str) -> Selector:

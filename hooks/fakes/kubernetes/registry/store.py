@@ -113,10 +113,6 @@ class Store:
         rows = self._table(table)
         rows.feeds = [other for other in rows.feeds if other is not feed]
 
-    def count_watches(self, table: str) -> int:
-        """Returns the number of open watches."""
-        return len(self._table(table).feeds)
-
     def close(self) -> None:
         """Ends all current and future watches."""
         self._closed = True

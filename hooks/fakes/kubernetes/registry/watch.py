@@ -11,7 +11,7 @@ from hooks.common.clock import Random
 from hooks.fakes.kubernetes.kinds.resources import Resource
 from hooks.fakes.kubernetes.objects import Object, key_of, with_metadata
 from hooks.fakes.kubernetes.registry.errors import expired
-from hooks.fakes.kubernetes.registry.listing import int_parameter, selector_of, version_of
+from hooks.fakes.kubernetes.registry.listing import int_parameter, selector_of
 from hooks.fakes.kubernetes.registry.selectors import Selector
 from hooks.fakes.kubernetes.registry.store import Store, StoreEvent, WatchQueue
 
@@ -43,7 +43,7 @@ class WatchRequest:
 
 def parse_request(resource: Resource, namespace: str, name: str, query: Mapping[str, str], rng: Random) -> WatchRequest:
     send_initial = query.get("sendInitialEvents") in ("true", "1")
-    version = version_of(query)
+    version = int_parameter(query, "resourceVersion")
     seconds = int_parameter(query, "timeoutSeconds") or DEFAULT_TIMEOUT * (1 + rng.random())
     return WatchRequest(
         resource=resource,

@@ -17,7 +17,7 @@ from cachetools import LRUCache
 from hooks.fakes.kubernetes.objects import Object
 from hooks.fakes.kubernetes.schema.cel_inputs import RuleInput, find_inputs, fingerprint
 from hooks.fakes.kubernetes.schema.cel_values import FUNCTIONS, to_cel
-from hooks.fakes.kubernetes.schema.field_errors import FieldError, format_value, invalid_value
+from hooks.fakes.kubernetes.schema.field_errors import FieldError, field_error, format_value, invalid_value
 from hooks.fakes.kubernetes.schema.validation import Path, dotted_path
 
 RULES = "x-kubernetes-validations"
@@ -115,17 +115,14 @@ def check_rules(node: RuleNode, value: Any, old: Any, path: Path = ()) -> Iterat
     if isinstance(value, dict):
         before = old if isinstance(old, dict) else {}
         for name, item in value.items():
-            child = node.properties.get(name) or (None if name in _declared_fields(node) else node.values)
+            is_declared = name in (node.schema.get("properties") or {})
+            child = node.properties.get(name) if is_declared else node.values
             if child:
                 yield from check_rules(child, item, before.get(name), (*path, name))
     elif isinstance(value, list) and node.items:
         old_items = _correlate_old_items(node.schema, value, old)
         for index, item in enumerate(value):
             yield from check_rules(node.items, item, old_items[index], (*path, index))
-
-
-def _declared_fields(node: RuleNode) -> Object:
-    return node.schema.get("properties") or {}
 
 
 def _correlate_old_items(schema: Object, value: list[Any], old: Any) -> list[Any]:
@@ -171,10 +168,8 @@ def _error_text(error: Exception) -> str:
 
 def _rule_error(field: str, rule: Rule, reason: str, variables: dict[str, Any]) -> FieldError:
     text = _message(rule, variables)
-    if reason == "FieldValueForbidden":
-        return FieldError(field, reason, f"Forbidden: {text}")
-    if reason == "FieldValueRequired":
-        return FieldError(field, reason, f"Required value: {text}")
+    if reason in ("FieldValueForbidden", "FieldValueRequired"):
+        return field_error(field, reason, text)
     if reason == "FieldValueDuplicate":
         return FieldError(field, reason, f"Duplicate value: {format_value(rule.schema_type)}")
     return invalid_value(field, rule.schema_type, text)

@@ -14,7 +14,7 @@ from hooks.fakes.kubernetes.objects import Object
 from hooks.fakes.kubernetes.schema import cel
 from hooks.fakes.kubernetes.schema.field_errors import FieldError, invalid_value
 from hooks.fakes.kubernetes.schema.lists import find_duplicates
-from hooks.fakes.kubernetes.schema.structural import apply_defaults, prune
+from hooks.fakes.kubernetes.schema.structural import ENVELOPE, apply_defaults, prune
 from hooks.fakes.kubernetes.schema.validation import Path, build_validator, find_errors
 
 RULES_NOT_CHECKED = invalid_value(
@@ -31,7 +31,7 @@ class Schema:
 
     def __init__(self, source: Object) -> None:
         self.source = source
-        fields = {name: inner for name, inner in (source.get("properties") or {}).items() if name not in _ENVELOPE}
+        fields = {name: inner for name, inner in (source.get("properties") or {}).items() if name not in ENVELOPE}
         self._body: Object = {**source, "properties": fields}
         self._rules = cel.compile_rules(source)
 
@@ -43,9 +43,9 @@ class Schema:
     def prune(self, obj: Object) -> tuple[Object, list[str]]:
         """Returns the object without unknown fields, and the paths of these. Does not check the metadata."""
         unknown: list[str] = []
-        body = {name: value for name, value in obj.items() if name not in _ENVELOPE}
+        body = {name: value for name, value in obj.items() if name not in ENVELOPE}
         kept = prune(body, self._body, "", unknown)
-        return {**{name: obj[name] for name in _ENVELOPE if name in obj}, **kept}, unknown
+        return {**{name: obj[name] for name in ENVELOPE if name in obj}, **kept}, unknown
 
     def apply_defaults(self, obj: Object, applied: bool) -> Object:
         filled: Object = apply_defaults(obj, self._body, applied)
@@ -69,9 +69,6 @@ def compile_schema(source: Object) -> Schema:
 @lru_cache(64)
 def _compile_cached(source: bytes) -> Schema:
     return Schema(from_json(source))
-
-
-_ENVELOPE = ("apiVersion", "kind", "metadata")
 
 
 def _is_unchanged(path: Path, new: Any, old: Any) -> bool:

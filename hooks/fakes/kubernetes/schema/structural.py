@@ -8,7 +8,7 @@ from hooks.fakes.kubernetes.objects import Object
 PRESERVE_UNKNOWN = "x-kubernetes-preserve-unknown-fields"
 EMBEDDED = "x-kubernetes-embedded-resource"
 _STRUCTURE = frozenset({"properties", "additionalProperties", "items"})
-_ENVELOPE = frozenset({"apiVersion", "kind", "metadata"})
+ENVELOPE = ("apiVersion", "kind", "metadata")
 
 
 def prune(value: Any, schema: Object, path: str, unknown: list[str]) -> Any:
@@ -40,7 +40,7 @@ def allowed_field_schema(schema: Object, name: str) -> Object | None:
     inner = field_schema(schema, name)
     if inner is not None:
         return inner
-    if schema.get(PRESERVE_UNKNOWN) or (schema.get(EMBEDDED) and name in _ENVELOPE):
+    if schema.get(PRESERVE_UNKNOWN) or (schema.get(EMBEDDED) and name in ENVELOPE):
         return {PRESERVE_UNKNOWN: True}
     return None
 

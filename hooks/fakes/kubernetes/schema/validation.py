@@ -9,7 +9,7 @@ import json
 import re
 from collections.abc import Callable
 from functools import lru_cache
-from typing import Any, cast
+from typing import Any
 
 from jsonschema_rs import Draft202012Validator, RegexOptions, ValidationError
 
@@ -109,23 +109,36 @@ def dotted_path(path: Path) -> str:
 
 def find_errors(validator: Draft202012Validator, value: Any) -> list[PathError]:
     """Returns all errors, sorted by field."""
-    found = [_convert_error(error) for error in validator.iter_errors(value)]
+    found = [(tuple(error.instance_path), _convert_error(error)) for error in validator.iter_errors(value)]
     return sorted(found, key=lambda pair: pair[1].field)
 
 
-def _convert_error(error: ValidationError) -> PathError:
-    path = cast(Path, tuple(error.instance_path))
-    field = dotted_path(path)
-    details = error.kind.as_dict()
-    build = _ERROR_BUILDERS.get(error.kind.name)
-    if build is not None:
-        return path, build(field, error.instance, details)
-    return path, invalid_value(field, error.instance, f"{field} in body {_generic_message(error, details)}")
-
-
-def _generic_message(error: ValidationError, details: Object) -> str:
+def _convert_error(error: ValidationError) -> FieldError:
+    field = dotted_path(tuple(error.instance_path))
+    value: Any = error.instance
+    details: Object = error.kind.as_dict()
+    match error.kind.name:
+        case "type":
+            expected = ",".join(kind for kind in details.get("types", ()) if kind != "null")
+            actual = _TYPE_NAMES.get(type(value), "null")
+            detail = f'{field} in body must be of type {expected}: "{actual}"'
+            return invalid_value(field, actual, detail, "FieldValueTypeInvalid")
+        case "format":
+            detail = f"{field} in body must be of type {details['format']}: {format_value(value)}"
+            return invalid_value(field, value, detail, "FieldValueTypeInvalid")
+        case "required":
+            return field_error(f"{field}.{details['property']}" if field else details["property"], "FieldValueRequired")
+        case "enum":
+            listed = ", ".join(format_value(option) for option in details.get("options") or () if option is not None)
+            return invalid_value(field, value, f"supported values: {listed}", "FieldValueNotSupported")
+        case "maxLength":
+            return field_error(field, "FieldValueTooLong", f"may not be more than {details['limit']} bytes")
+        case "maxItems":
+            return field_error(field, "FieldValueTooMany", f"{len(value)}: must have at most {details['limit']} items")
+        case "minItems":
+            return invalid_value(field, len(value), f"{field} in body should have at least {details['limit']} items")
     template = _MESSAGES.get(error.kind.name)
-    return template.format(limit=details.get("limit"), pattern=details.get("pattern")) if template else error.message
+    return invalid_value(field, value, f"{field} in body {template.format_map(details) if template else error.message}")
 
 
 _MESSAGES = {
@@ -139,54 +152,4 @@ _MESSAGES = {
 }
 
 
-def _type_error(field: str, value: Any, details: Object) -> FieldError:
-    expected = [kind for kind in details.get("types", ()) if kind != "null"]
-    actual = _type_name(value)
-    detail = f'{field} in body must be of type {",".join(expected)}: "{actual}"'
-    return invalid_value(field, actual, detail, "FieldValueTypeInvalid")
-
-
-def _type_name(value: Any) -> str:
-    names = {bool: "boolean", int: "integer", float: "number", str: "string", dict: "object", list: "array"}
-    return names.get(type(value), "null")
-
-
-def _required_error(field: str, value: Any, details: Object) -> FieldError:
-    missing = details["property"]
-    return field_error(f"{field}.{missing}" if field else missing, "FieldValueRequired")
-
-
-def _enum_error(field: str, value: Any, details: Object) -> FieldError:
-    options = details.get("options") or []
-    listed = ", ".join(format_value(option) for option in options if option is not None)
-    message = f"Unsupported value: {format_value(value)}: supported values: {listed}"
-    return FieldError(field, "FieldValueNotSupported", message)
-
-
-def _too_long_error(field: str, value: Any, details: Object) -> FieldError:
-    return field_error(field, "FieldValueTooLong", f"may not be more than {details['limit']} bytes")
-
-
-def _too_many_error(field: str, value: Any, details: Object) -> FieldError:
-    detail = f"{len(value)}: must have at most {details['limit']} items"
-    return field_error(field, "FieldValueTooMany", detail)
-
-
-def _too_few_error(field: str, value: Any, details: Object) -> FieldError:
-    return invalid_value(field, len(value), f"{field} in body should have at least {details['limit']} items")
-
-
-def _format_error(field: str, value: Any, details: Object) -> FieldError:
-    detail = f"{field} in body must be of type {details['format']}: {format_value(value)}"
-    return invalid_value(field, value, detail, "FieldValueTypeInvalid")
-
-
-_ERROR_BUILDERS: dict[str, Callable[[str, Any, Object], FieldError]] = {
-    "type": _type_error,
-    "required": _required_error,
-    "enum": _enum_error,
-    "maxLength": _too_long_error,
-    "maxItems": _too_many_error,
-    "minItems": _too_few_error,
-    "format": _format_error,
-}
+_TYPE_NAMES = {bool: "boolean", int: "integer", float: "number", str: "string", dict: "object", list: "array"}
