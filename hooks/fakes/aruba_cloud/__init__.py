@@ -4,16 +4,7 @@ The package shares no code with the operator, so that a mistake in one cannot hi
 """
 
 from hooks.fakes.aruba_cloud.app import Simulator, token_path
-from hooks.fakes.aruba_cloud.middleware import ADMIN_PATH, ConnectionDroppedError
+from hooks.fakes.aruba_cloud.middleware import ADMIN_PATH
 from hooks.fakes.aruba_cloud.timings import FAST, REALISTIC, Timings, load_timings
 
-__all__ = [
-    "ADMIN_PATH",
-    "FAST",
-    "REALISTIC",
-    "ConnectionDroppedError",
-    "Simulator",
-    "Timings",
-    "load_timings",
-    "token_path",
-]
+__all__ = ["ADMIN_PATH", "FAST", "REALISTIC", "Simulator", "Timings", "load_timings", "token_path"]

@@ -19,7 +19,7 @@ from hooks.fakes.aruba_cloud.calls import format_time
 from hooks.fakes.aruba_cloud.collection import Collection
 from hooks.fakes.aruba_cloud.console import NewResource, ResourceChange
 from hooks.fakes.aruba_cloud.container import kubeconfig, pools
-from hooks.fakes.aruba_cloud.database.contents import NamedCollection
+from hooks.fakes.aruba_cloud.database.contents import NamedCollection, delete_now
 from hooks.fakes.aruba_cloud.errors import ApiError
 from hooks.fakes.aruba_cloud.faults import Fault
 from hooks.fakes.aruba_cloud.quirks import Quirks
@@ -126,8 +126,9 @@ class AdminApi:
         return to_state_row(resource)
 
     def remove_resource(self, request: Request, body: bytes) -> Any:
+        """Deletes the resource at once, with its children, even if it is in use."""
         resource = self._find(request)
-        console.remove_resource(self.world, resource)
+        delete_now(self.world, resource)
         return to_state_row(resource)
 
     def password(self, request: Request, body: bytes) -> Any:

@@ -7,7 +7,6 @@ from __future__ import annotations
 
 from collections.abc import Awaitable, Callable, Mapping
 from dataclasses import dataclass
-from types import MappingProxyType
 from typing import Any
 
 from starlette.exceptions import HTTPException
@@ -16,7 +15,7 @@ from starlette.responses import JSONResponse, Response
 from starlette.routing import Route
 
 from hooks.fakes.aruba_cloud.calls import read_body
-from hooks.fakes.aruba_cloud.errors import ApiError, forbidden, method_not_allowed, not_found, unauthorized
+from hooks.fakes.aruba_cloud.errors import ApiError, forbidden, method_not_allowed, not_found
 from hooks.fakes.aruba_cloud.resource import Kind, Resource
 from hooks.fakes.aruba_cloud.world import World
 
@@ -36,8 +35,6 @@ class ApiRequest:
     """The scheme, host and port at which the client has reached the simulator."""
 
 
-_ROUTING_ERRORS = MappingProxyType({404: not_found, 405: method_not_allowed})
-
 Handler = Callable[[ApiRequest], Response]
 
 
@@ -49,7 +46,7 @@ def endpoint(world: World, path: str, handlers: Mapping[str, Handler]) -> Route:
         world.settle()
         client = world.tokens.owner(request.headers.get("authorization", ""), world.now())
         if client is None:
-            raise unauthorized()
+            raise ApiError(401, "Unauthorized")
         handler = handlers["GET" if request.method == "HEAD" else request.method]
         original, origin = request.scope[ORIGINAL_PATH], str(request.base_url).rstrip("/")
         return handler(ApiRequest(client, original, request.path_params, dict(request.query_params), body, origin))
@@ -61,16 +58,13 @@ def error_handler(world: World) -> Callable[[Request, Exception], Awaitable[Resp
     """Returns the exception handler that builds error responses."""
 
     async def handle(request: Request, raised: Exception) -> Response:
-        error = raised if isinstance(raised, ApiError) else _ROUTING_ERRORS.get(_status_code(raised), not_found)()
+        is_wrong_method = isinstance(raised, HTTPException) and raised.status_code == 405
+        error = raised if isinstance(raised, ApiError) else method_not_allowed() if is_wrong_method else not_found()
         instance = request.scope.get(ORIGINAL_PATH, request.url.path)
         body = error.body(instance, world.ids.trace(), world.quirks.error_shape)
         return JSONResponse(body, error.status)
 
     return handle
-
-
-def _status_code(raised: Exception) -> int:
-    return raised.status_code if isinstance(raised, HTTPException) else 404
 
 
 def can_see_project(request: ApiRequest, project: Resource) -> bool:

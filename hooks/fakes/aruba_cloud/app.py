@@ -38,10 +38,13 @@ from hooks.fakes.aruba_cloud.project.rules import ProjectRules
 from hooks.fakes.aruba_cloud.schedule.jobs import JobRules
 from hooks.fakes.aruba_cloud.security.keys import FlatBodyCollection, KeyRules, KmipCollection, KMIPRules
 from hooks.fakes.aruba_cloud.security.kms import KmsCollection, KMSRules
-from hooks.fakes.aruba_cloud.storage import routes as storage
+from hooks.fakes.aruba_cloud.storage.backup import BackupRules
+from hooks.fakes.aruba_cloud.storage.restore import RestoreRules
+from hooks.fakes.aruba_cloud.storage.snapshot import SnapshotRules
+from hooks.fakes.aruba_cloud.storage.volume import VolumeRules
 from hooks.fakes.aruba_cloud.timings import FAST, Timings
 from hooks.fakes.aruba_cloud.tokens import DEFAULT_CLIENTS, OAuthError
-from hooks.fakes.aruba_cloud.world import StateOverride, World
+from hooks.fakes.aruba_cloud.world import World
 
 _REALM_ENDPOINT = "/auth/realms/{realm}/protocol/openid-connect/token"
 
@@ -54,21 +57,14 @@ def token_path(realm: str = "cmp-new-apikey") -> str:
 class Simulator:
     """A simulated Aruba Cloud, empty at first and with all quirks off. `app` is the ASGI app.
 
-    `clients` maps client IDs to secrets (default: `aruba-local`/`aruba-local-secret`). `spontaneous` can replace the
-    state in which a transition ends: it receives (kind, id, state) and returns another state, or None to keep it.
+    `clients` maps client IDs to secrets (default: `aruba-local`/`aruba-local-secret`).
     """
 
     def __init__(
-        self,
-        clock: Clock,
-        *,
-        seed: int = 0,
-        timings: Timings = FAST,
-        clients: Mapping[str, str] | None = None,
-        spontaneous: StateOverride | None = None,
+        self, clock: Clock, *, seed: int = 0, timings: Timings = FAST, clients: Mapping[str, str] | None = None
     ) -> None:
         secrets = DEFAULT_CLIENTS if clients is None else clients
-        self.world = World(AdjustableClock(clock), seed, timings, secrets, spontaneous)
+        self.world = World(AdjustableClock(clock), seed, timings, secrets)
         self.app: ASGIApp = RequestMiddleware(_build_router(self.world), self.world)
 
 
@@ -86,7 +82,8 @@ def _build_router(world: World) -> Starlette:
 
 def _build_collections(world: World) -> Mapping[str, Collection | NamedCollection]:
     """Returns all collections by CR kind."""
-    infrastructure = [*network.collections(world), *compute.collections(world), *storage.collections(world)]
+    storage = [Collection(world, rules) for rules in (VolumeRules(), SnapshotRules(), BackupRules(), RestoreRules())]
+    infrastructure = [*network.collections(world), *compute.collections(world), *storage]
     vpcs = infrastructure[0]
     projects = ProjectCollection(world, ProjectRules(), vpcs)
     basic = {item.kind.name: item for item in (projects, *infrastructure)}

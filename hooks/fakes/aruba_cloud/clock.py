@@ -5,7 +5,7 @@ Transitions, token lifetimes, lags and injected delays all use this clock, so on
 
 import asyncio
 from datetime import datetime, timedelta
-from typing import Literal
+from typing import Any, Literal
 
 from hooks.common.clock import Clock
 
@@ -53,9 +53,9 @@ class AdjustableClock:
             await self._sleep_until_changed(max(remaining, _MIN_SLEEP))
 
     async def _sleep_until_changed(self, seconds: float) -> None:
-        waits = {asyncio.ensure_future(self._changed.wait())}
+        waits: set[asyncio.Future[Any]] = {asyncio.ensure_future(self._changed.wait())}
         if self._manual_time is None:
-            waits.add(asyncio.ensure_future(_sleep(self._clock, seconds)))
+            waits.add(asyncio.ensure_future(self._clock.sleep(seconds)))
         try:
             await asyncio.wait(waits, return_when=asyncio.FIRST_COMPLETED)
         finally:
@@ -65,8 +65,3 @@ class AdjustableClock:
     def _wake(self) -> None:
         self._changed.set()
         self._changed = asyncio.Event()
-
-
-async def _sleep(clock: Clock, seconds: float) -> Literal[True]:
-    await clock.sleep(seconds)
-    return True

@@ -5,14 +5,13 @@ The admin API calls this module. Changes are not validated, because clients must
 
 from base64 import b64encode
 from collections.abc import Mapping
-from datetime import datetime
 from typing import Any
 
 from pydantic import BaseModel, ConfigDict, Field
 
 from hooks.fakes.aruba_cloud.collection import Collection
 from hooks.fakes.aruba_cloud.compute.server import bind_resource
-from hooks.fakes.aruba_cloud.database.contents import NamedCollection, delete_now
+from hooks.fakes.aruba_cloud.database.contents import NamedCollection
 from hooks.fakes.aruba_cloud.resource import Json, Kind, Resource
 from hooks.fakes.aruba_cloud.validation import REGION, last_segment
 from hooks.fakes.aruba_cloud.world import World
@@ -97,11 +96,6 @@ def require_existing(world: World, resource_id: str) -> Resource:
     return resource
 
 
-def remove_resource(world: World, resource: Resource) -> None:
-    """Deletes the resource at once, with its children, even if it is in use."""
-    delete_now(world, resource)
-
-
 def add_resource(world: World, collections: Mapping[str, Collection | NamedCollection], new: NewResource) -> Resource:
     """Creates a resource that is ready at once. Raises a 400 error, or LookupError for an unknown kind or parent."""
     if new.kind not in collections:
@@ -116,7 +110,8 @@ def add_resource(world: World, collections: Mapping[str, Collection | NamedColle
     body = {"metadata": metadata, "properties": {**_DEFAULT_PROPERTIES.get(new.kind, {}), **new.properties}}
     owner = parent.project.owner if parent else None
     resource = collection.create_resource(parent, body, {"api-version": "1.1"}, owner)
-    _finish_transition(resource, world.now())
+    if resource.transition is not None:
+        world.timeline.finish(resource, resource.transition, world.now())
     return resource
 
 
@@ -125,12 +120,6 @@ def _flat_body(new: NewResource) -> Json:
     password = b64encode(str(new.properties.get("password", "Aa1!" * 3)).encode()).decode()
     names = {"name": new.name, "username": new.name, "user": {"username": new.name}}
     return {**names, "role": {"name": "liteadmin"}, **new.properties, "password": password}
-
-
-def _finish_transition(resource: Resource, now: datetime) -> None:
-    if resource.transition is not None:
-        transition, resource.transition = resource.transition, None
-        transition.done(now)
 
 
 def _find_parent(world: World, kind: Kind, new: NewResource) -> Resource | None:

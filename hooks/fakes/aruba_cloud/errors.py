@@ -81,10 +81,6 @@ def conflict(detail: str) -> ApiError:
     return ApiError(409, "Conflict", detail)
 
 
-def unauthorized() -> ApiError:
-    return ApiError(401, "Unauthorized")
-
-
 def forbidden() -> ApiError:
     return ApiError(403, "Forbidden", "User is not authorized to perform the operation on the resource.")
 

@@ -2,15 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from datetime import datetime
 from functools import partial
 
-from hooks.fakes.aruba_cloud.resource import Resource
+from hooks.fakes.aruba_cloud.resource import OnDone, Resource
 from hooks.fakes.aruba_cloud.transitions import AfterSeconds, TransitionDuration
 from hooks.fakes.aruba_cloud.world import World
-
-OnComplete = Callable[[datetime], None]
 
 
 def settled_state(resource: Resource) -> str:
@@ -21,21 +18,21 @@ def settled_state(resource: Resource) -> str:
 
 
 def begin_transition(
-    world: World, resource: Resource, state: str, operation: str, effect: OnComplete | None = None
+    world: World, resource: Resource, state: str, operation: str, effect: OnDone | None = None
 ) -> None:
     """Starts a transition with the kind's timing. At its end `effect` runs, then the resource has its settled state."""
     begin_timed_transition(world, resource, state, world.timings.duration(resource.kind.name, operation), effect)
 
 
 def begin_timed_transition(
-    world: World, resource: Resource, state: str, duration: TransitionDuration, effect: OnComplete | None = None
+    world: World, resource: Resource, state: str, duration: TransitionDuration, effect: OnDone | None = None
 ) -> None:
     """Like `begin_transition`, with another timing: a volume takes as long as the server that attaches it."""
 
     def on_done(when: datetime) -> None:
         if effect is not None:
             effect(when)
-        _settle(world, resource, when)
+        resource.enter(settled_state(resource), when)
 
     resource.enter(state, world.now())
     world.timeline.start(resource, duration, on_done, world.now())
@@ -52,19 +49,13 @@ def begin_failing(world: World, resource: Resource, reason: str) -> None:
     world.timeline.start(resource, world.timings.duration(resource.kind.name, "create"), on_done, world.now())
 
 
-def _settle(world: World, resource: Resource, when: datetime) -> None:
-    final_state = settled_state(resource)
-    replacement = world.spontaneous(resource.kind.name, resource.id, final_state) if world.spontaneous else None
-    resource.enter(replacement or final_state, when)
-
-
 def refresh_state(resource: Resource, when: datetime) -> None:
     """Updates the state after a link was added or removed, for example from `NotUsed` to `Used`."""
     if resource.settled:
         resource.enter(settled_state(resource), when)
 
 
-def begin_delete(world: World, resource: Resource, after: OnComplete | None = None) -> None:
+def begin_delete(world: World, resource: Resource, after: OnDone | None = None) -> None:
     """Starts a deletion; `after` runs when it is complete."""
 
     def on_done(when: datetime) -> None:

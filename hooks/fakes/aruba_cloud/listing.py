@@ -90,7 +90,8 @@ def build_page(
     """Returns one page of `items` with links to the other pages."""
     if not items and quirks.empty_list_is_404:
         raise not_found()
-    offset, limit = _int_parameter(query, "offset", 0, 0), _page_limit(query, quirks)
+    offset = _int_parameter(query, "offset", 0, 0)
+    limit = min(_int_parameter(query, "limit", DEFAULT_LIMIT, 1), quirks.page_limit or MAX_LIMIT)
     page = list(items[offset : offset + limit])
     if quirks.skip_on_paging and offset and page:
         page[0] = items[offset - 1]
@@ -108,10 +109,6 @@ def build_page(
         "last": link_to(last),
         "values": [to_json(item) for item in page],
     }
-
-
-def _page_limit(query: Mapping[str, str], quirks: Quirks) -> int:
-    return min(_int_parameter(query, "limit", DEFAULT_LIMIT, 1), quirks.page_limit or MAX_LIMIT)
 
 
 def _int_parameter(query: Mapping[str, str], name: str, default: int, minimum: int) -> int:

@@ -63,7 +63,7 @@ class Timeline:
             if resource.kind.name == self.stuck_kind:
                 stuck.append((due, resource, transition))
                 continue
-            self._finish(resource, transition, due)
+            self.finish(resource, transition, due)
         for due, resource, transition in stuck:
             self._push(due, resource, transition)
 
@@ -74,12 +74,12 @@ class Timeline:
             return
         transition.reads_left -= 1
         if transition.reads_left < 0:
-            self._finish(resource, transition, now)
+            self.finish(resource, transition, now)
 
     def _push(self, due: datetime, resource: Resource, transition: Transition) -> None:
         self._sequence += 1
         heapq.heappush(self._queue, (due, self._sequence, resource, transition))
 
-    def _finish(self, resource: Resource, transition: Transition, when: datetime) -> None:
+    def finish(self, resource: Resource, transition: Transition, when: datetime) -> None:
         resource.transition = None
         transition.done(when)

@@ -1,6 +1,6 @@
 """The complete state of one simulated cloud."""
 
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 from datetime import datetime, timedelta
 
 from hooks.fakes.aruba_cloud.calls import CallLog
@@ -13,26 +13,15 @@ from hooks.fakes.aruba_cloud.timings import Timings
 from hooks.fakes.aruba_cloud.tokens import TokenIssuer
 from hooks.fakes.aruba_cloud.transitions import Timeline
 
-# Called when a create, update or action ends, with (kind, id, state). Returns another state, or None to keep it.
-StateOverride = Callable[[str, str, str], str | None]
-
 
 class World:
     """The state of the simulated cloud and the settings that it was created with."""
 
-    def __init__(
-        self,
-        clock: AdjustableClock,
-        seed: int,
-        timings: Timings,
-        clients: Mapping[str, str],
-        spontaneous: StateOverride | None,
-    ) -> None:
+    def __init__(self, clock: AdjustableClock, seed: int, timings: Timings, clients: Mapping[str, str]) -> None:
         self.clock = clock
         self.seed = seed
         self.timings = timings
         self.clients = clients
-        self.spontaneous = spontaneous
         self.reset(seed)
 
     def reset(self, seed: int) -> None:

@@ -296,16 +296,6 @@ async def test_a_deleted_rule_may_be_shown_for_a_while() -> None:
     assert (await cloud.call("GET", uri)).status_code == 404
 
 
-async def test_a_callback_can_choose_the_final_state_of_a_resource() -> None:
-    def fail_volumes(kind: str, resource_id: str, state: str) -> str | None:
-        return "Failed" if kind == "BlockStorage" else None
-
-    cloud = await logged_in_client(spontaneous=fail_volumes)
-    project = await project_with_volumes(cloud, count=1)
-    [disk] = (await cloud.get(f"{project.storage}/blockStorages"))["values"]
-    assert disk["status"]["state"] == "Failed"
-
-
 @pytest.mark.parametrize(
     "body", ["{", "[1]", '"text"', '{"metadata": 1}', '{"metadata": {"name": "\\ud800"}}', "[" * 100_000]
 )

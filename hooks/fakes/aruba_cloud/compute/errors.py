@@ -1,6 +1,6 @@
 """Errors of the compute service."""
 
-from hooks.fakes.aruba_cloud.errors import ApiError, dependency, invalid
+from hooks.fakes.aruba_cloud.errors import ApiError, dependency
 
 
 def boot_volume_in_use() -> ApiError:
@@ -8,13 +8,5 @@ def boot_volume_in_use() -> ApiError:
     return dependency("BootVolume in use")
 
 
-def version_required() -> ApiError:
-    return invalid(("api-version", "api-version 1.1 is required"))
-
-
 NO_FLAVOR = "Product not found in catalog"
-NOT_FOR_TRIAL = "not available for trial"
-NOT_BOOTABLE = "volume is not bootable"
-OTHER_ZONE = "volume is in another dataCenter"
 OTHER_VPC = "not in this vpc"
-WINDOWS_TOO_SMALL = "flavor is too small for this image"

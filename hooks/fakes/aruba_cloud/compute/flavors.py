@@ -2,6 +2,7 @@
 
 import re
 from hashlib import sha256
+from uuid import UUID
 
 from hooks.fakes.aruba_cloud.resource import Json
 
@@ -14,8 +15,7 @@ _TOO_SMALL_FOR_WINDOWS = ("CSO1I1", "CSO1A2")
 def flavor_body(name: str) -> Json:
     """Returns the flavor as a server shows it. The ID is a GUID derived from the name."""
     cpu, ram = re.findall(r"\d+", name)
-    digest = sha256(name.encode()).hexdigest()
-    guid = "-".join((digest[:8], digest[8:12], digest[12:16], digest[16:20], digest[20:32]))
+    guid = str(UUID(sha256(name.encode()).hexdigest()[:32]))
     return {"id": guid, "name": name, "category": "cloudServer", "cpu": int(cpu), "ram": int(ram), "hd": 0}
 
 

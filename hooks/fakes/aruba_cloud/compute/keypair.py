@@ -2,9 +2,9 @@
 
 import re
 
-from hooks.fakes.aruba_cloud.compute import responses
+from hooks.fakes.aruba_cloud import bodies
 from hooks.fakes.aruba_cloud.project.rules import PROJECT
-from hooks.fakes.aruba_cloud.resource import Json, Kind
+from hooks.fakes.aruba_cloud.resource import Json, Kind, Resource
 from hooks.fakes.aruba_cloud.rules import CreateRequest, KindRules
 from hooks.fakes.aruba_cloud.world import World
 
@@ -14,7 +14,6 @@ _PUBLIC_KEY = re.compile(r"(?:ssh-|ecdsa-|sk-)\S+\s+\S+.*", re.DOTALL)
 
 class KeyPairRules(KindRules):
     kind = KEY_PAIR
-    properties = staticmethod(responses.key_pair)
     regional = True
     shows_owner = False
     put_status = None
@@ -25,3 +24,6 @@ class KeyPairRules(KindRules):
         if value and not _PUBLIC_KEY.fullmatch(value.strip()):
             request.properties.add_error("value", "an OpenSSH public key is expected")
         return {"value": value}
+
+    def properties(self, world: World, resource: Resource) -> Json:
+        return {"linkedResources": bodies.links(world, list(resource.links.values()))} | resource.properties

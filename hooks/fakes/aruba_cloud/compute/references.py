@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from dataclasses import dataclass
 
-from hooks.fakes.aruba_cloud.compute.errors import NOT_BOOTABLE, OTHER_VPC, OTHER_ZONE, boot_volume_in_use
+from hooks.fakes.aruba_cloud.compute.errors import OTHER_VPC, boot_volume_in_use
 from hooks.fakes.aruba_cloud.compute.keypair import KEY_PAIR
 from hooks.fakes.aruba_cloud.errors import dependency, not_settled
 from hooks.fakes.aruba_cloud.network.elasticip import ELASTIC_IP
@@ -87,14 +87,14 @@ def check_boot_volume(reader: BodyReader, volume: Resource) -> None:
     if volume.state != "NotUsed":
         raise boot_volume_in_use()
     if not volume.properties["bootable"]:
-        reader.add_error("bootVolume", NOT_BOOTABLE)
+        reader.add_error("bootVolume", "volume is not bootable")
     check_zone(reader, volume, reader.text("dataCenter"), "bootVolume")
 
 
 def check_zone(reader: BodyReader, volume: Resource, zone: str | None, field: str) -> None:
     """Notes an error if the volume is in another zone. A volume without a data center is available in all zones."""
     if volume.properties["dataCenter"] not in (None, zone):
-        reader.add_error(field, OTHER_ZONE)
+        reader.add_error(field, "volume is in another dataCenter")
 
 
 def check_unused(resource: Resource, label: str) -> None:

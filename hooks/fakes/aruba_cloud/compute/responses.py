@@ -8,10 +8,6 @@ from hooks.fakes.aruba_cloud.world import World
 _LINK_QUIRKS = {"SecurityGroup": "noGroups", "ElasticIP": "noAddress", "BlockStorage": "noVolumes"}
 
 
-def key_pair(world: World, resource: Resource) -> Json:
-    return {"linkedResources": bodies.links(world, list(resource.links.values()))} | resource.properties
-
-
 def cloud_server(world: World, resource: Resource) -> Json:
     """Returns a server's properties. By default there are no interfaces: Aruba's SDK found none in two live tests."""
     hidden, stored = resource.hidden, dict(resource.properties)

@@ -9,6 +9,7 @@ from datetime import datetime
 
 from hooks.fakes.aruba_cloud import lifecycle
 from hooks.fakes.aruba_cloud.compute import errors, flavors, references, responses
+from hooks.fakes.aruba_cloud.errors import invalid
 from hooks.fakes.aruba_cloud.network.addresses import lease_address
 from hooks.fakes.aruba_cloud.project.rules import PROJECT
 from hooks.fakes.aruba_cloud.resource import Json, Kind, OnDone, Resource, link
@@ -31,7 +32,7 @@ class CloudServerRules(KindRules):
 
     def validate_create(self, world: World, request: CreateRequest) -> Json:
         if request.query.get("api-version") != "1.1":
-            raise errors.version_required()
+            raise invalid(("api-version", "api-version 1.1 is required"))
         reader = request.properties
         zone, flavor = reader.choice("dataCenter", ZONES), reader.text("flavorName", required=True)
         if flavor and flavor not in flavors.FLAVORS:
@@ -43,11 +44,11 @@ class CloudServerRules(KindRules):
         request.check()
         used = references.read_references(world, request)
         if flavor and not flavors.supports_image(flavor, used.boot_volume.properties["image"]):
-            reader.add_error("flavorName", errors.WINDOWS_TOO_SMALL)
+            reader.add_error("flavorName", "flavor is too small for this image")
         if world.quirks.boot_volume_once and used.boot_volume.hidden.get("booted"):
             reader.add_error("bootVolume", "The volume belongs to another server")
         if flavor and world.quirks.trial_account and flavor != flavors.TRIAL_FLAVOR:
-            reader.add_error("FlavorId", f"{flavors.flavor_body(flavor)['id']} {errors.NOT_FOR_TRIAL}")
+            reader.add_error("FlavorId", f"{flavors.flavor_body(flavor)['id']} not available for trial")
         return {"dataCenter": zone, "flavorName": flavor}
 
     def on_stored(self, world: World, resource: Resource, request: CreateRequest) -> None:

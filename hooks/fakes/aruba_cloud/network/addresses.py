@@ -4,7 +4,6 @@ from collections.abc import Iterable
 from ipaddress import AddressValueError, IPv4Address, IPv4Network, NetmaskValueError
 
 from hooks.fakes.aruba_cloud.errors import dependency
-from hooks.fakes.aruba_cloud.network.errors import NOT_PRIVATE, OVERLAP
 from hooks.fakes.aruba_cloud.resource import Json, Resource
 from hooks.fakes.aruba_cloud.validation import BodyReader
 from hooks.fakes.aruba_cloud.world import World
@@ -42,10 +41,10 @@ def read_network(properties: BodyReader, in_use: list[IPv4Network], *, required:
         return None
     cidr = parse_network(text)
     if cidr is None or cidr.prefixlen > _MAX_PREFIX or not any(cidr.subnet_of(net) for net in _PRIVATE_NETWORKS):
-        properties.add_error("Network.Address", NOT_PRIVATE)
+        properties.add_error("Network.Address", "a CIDR inside 10.0.0.0/8, 172.16.0.0/12 or 192.168.0.0/16 is expected")
         return None
     if any(cidr.overlaps(other) for other in in_use):
-        properties.add_error("Network.Address", OVERLAP)
+        properties.add_error("Network.Address", "subnet.cidr overlaps with an existing subnet")
     return cidr
 
 

@@ -2,7 +2,8 @@
 
 from datetime import datetime
 
-from hooks.fakes.aruba_cloud.network import defaults, responses
+from hooks.fakes.aruba_cloud import bodies
+from hooks.fakes.aruba_cloud.network import defaults
 from hooks.fakes.aruba_cloud.project.rules import PROJECT
 from hooks.fakes.aruba_cloud.resource import Json, Kind, Resource
 from hooks.fakes.aruba_cloud.rules import CreateRequest
@@ -14,7 +15,6 @@ ELASTIC_IP = Kind("ElasticIP", "elasticIps", "elasticIp", PROJECT, "Aruba.Networ
 
 class ElasticIpRules(defaults.NetworkRules):
     kind = ELASTIC_IP
-    properties = staticmethod(responses.elastic_ip)
     regional = True
 
     def validate_create(self, world: World, request: CreateRequest) -> Json:
@@ -27,3 +27,6 @@ class ElasticIpRules(defaults.NetworkRules):
         plan = read_billing_plan(properties, resource.properties["billingPlan"]["billingPeriod"])
         properties.check()
         resource.properties["billingPlan"] = plan
+
+    def properties(self, world: World, resource: Resource) -> Json:
+        return defaults.with_links(resource, bodies.user_links(world, resource))

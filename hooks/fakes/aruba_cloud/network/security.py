@@ -3,9 +3,10 @@
 import re
 from collections.abc import Mapping
 
+from hooks.fakes.aruba_cloud import bodies
 from hooks.fakes.aruba_cloud.collection import Collection
-from hooks.fakes.aruba_cloud.network import addresses, defaults, responses
-from hooks.fakes.aruba_cloud.network.errors import location_invalid, unremovable
+from hooks.fakes.aruba_cloud.errors import dependency, invalid
+from hooks.fakes.aruba_cloud.network import addresses, defaults
 from hooks.fakes.aruba_cloud.network.vpc import VPC
 from hooks.fakes.aruba_cloud.resource import Json, Kind, Resource
 from hooks.fakes.aruba_cloud.rules import CreateRequest
@@ -25,7 +26,6 @@ _PRESET_RULES: tuple[Json, ...] = (
 
 class SecurityGroupRules(defaults.RulesWithDefault):
     kind = SECURITY_GROUP
-    properties = staticmethod(responses.security_group)
     successor_parameter = "newDefaultSecurityGroup"
     blocking_kinds = ("SecurityRule",)
     unsafe_flags = ("default", "preset")
@@ -39,7 +39,7 @@ class SecurityGroupRules(defaults.RulesWithDefault):
         return {"default": request.properties.flag("default") or (world.quirks.first_group_default and is_first)}
 
     def on_stored(self, world: World, resource: Resource, request: CreateRequest) -> None:
-        defaults.clear_other_defaults(world, resource)
+        super().on_stored(world, resource, request)
         if not request.properties.flag("preset"):
             return
         for number, properties in enumerate(_PRESET_RULES):
@@ -47,21 +47,18 @@ class SecurityGroupRules(defaults.RulesWithDefault):
             rule = self._rules.create_resource(resource, body, {}, resource.owner)
             rule.hidden["unremovable"] = properties["direction"] == "Egress"
 
-    def apply_update(self, world: World, resource: Resource, metadata: BodyReader, properties: BodyReader) -> None:
-        default = properties.flag("default")
-        properties.check()
-        if default is not None:
-            resource.properties["default"] = default
-            defaults.clear_other_defaults(world, resource)
-
     def blocks_deletion(self, child: Resource) -> bool:
         """Unremovable rules are deleted with their group."""
         return not child.hidden.get("unremovable")
 
+    def properties(self, world: World, resource: Resource) -> Json:
+        """Links to the rules, and to the servers that use the group."""
+        links = bodies.user_links(world, resource, world.store.children(resource, "SecurityRule"))
+        return defaults.with_links(resource, links) | defaults.vpc_reference(world, resource)
+
 
 class SecurityRuleRules(defaults.NetworkRules):
     kind = SECURITY_RULE
-    properties = staticmethod(responses.security_rule)
 
     def validate_create(self, world: World, request: CreateRequest) -> Json:
         properties = request.properties
@@ -77,14 +74,14 @@ class SecurityRuleRules(defaults.NetworkRules):
     def apply_update(self, world: World, resource: Resource, metadata: BodyReader, properties: BodyReader) -> None:
         """Only name and tags can change. A location in the request is an error, even an empty one (api §8.5)."""
         if "location" in metadata:
-            raise location_invalid()
+            raise invalid(("Location", "Location Invalid"))
         if world.quirks.rule_put_needs_properties:
             properties.text("direction", required=True)
             properties.check()
 
     def check_deletable(self, world: World, resource: Resource, query: Mapping[str, str]) -> None:
         if resource.hidden.get("unremovable"):
-            raise unremovable()
+            raise dependency("security rule is unremovable")
 
     def extra_fields(self, resource: Resource) -> Json:
         return {"data": {"private": {"unremovable": bool(resource.hidden.get("unremovable"))}}}
@@ -94,6 +91,12 @@ class SecurityRuleRules(defaults.NetworkRules):
         port = body["properties"]["port"]
         body["properties"]["port"] = port and {"value": port}
         return body
+
+    def properties(self, world: World, resource: Resource) -> Json:
+        """Shows the port `*` for ANY, which Aruba's Terraform examples expect of the live cloud (api §8.5)."""
+        shown = defaults.with_links(resource, [])
+        wildcards = {None: ("ANY",), "null": (), "*": ("ANY", "ICMP")}[world.quirks.portless_rules]
+        return shown | {"port": "*"} if shown["protocol"] in wildcards and not shown["port"] else shown
 
 
 def _read_port(properties: BodyReader, protocol: str | None) -> str | None:

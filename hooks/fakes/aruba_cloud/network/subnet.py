@@ -2,7 +2,8 @@
 
 from ipaddress import IPv4Network
 
-from hooks.fakes.aruba_cloud.network import addresses, defaults, responses
+from hooks.fakes.aruba_cloud import bodies
+from hooks.fakes.aruba_cloud.network import addresses, defaults
 from hooks.fakes.aruba_cloud.network.vpc import VPC
 from hooks.fakes.aruba_cloud.resource import Json, Kind, Resource
 from hooks.fakes.aruba_cloud.rules import CreateRequest
@@ -14,7 +15,6 @@ SUBNET = Kind("Subnet", "subnets", "subnet", VPC, "Aruba.Network")
 
 class SubnetRules(defaults.RulesWithDefault):
     kind = SUBNET
-    properties = staticmethod(responses.subnet)
     successor_parameter = "newDefaultSubnet"
     unsafe_flags = ("default",)
 
@@ -34,20 +34,17 @@ class SubnetRules(defaults.RulesWithDefault):
         address = {"address": str(network), "gateway": str(network[1])}
         return {"type": kind, "default": default, "network": address, "dhcp": _with_dhcp_defaults(dhcp, network, kind)}
 
-    def on_stored(self, world: World, resource: Resource, request: CreateRequest) -> None:
-        defaults.clear_other_defaults(world, resource)
-
     def apply_update(self, world: World, resource: Resource, metadata: BodyReader, properties: BodyReader) -> None:
         """Changes `default`, as documented, and `dhcp`, as the official clients do (api §8.3)."""
-        default = properties.flag("default")
         dhcp = addresses.read_dhcp(properties, IPv4Network(resource.properties["network"]["address"]))
-        properties.check()
-        if default is not None:
-            resource.properties["default"] = default
-            defaults.clear_other_defaults(world, resource)
+        super().apply_update(world, resource, metadata, properties)
         platform_managed = resource.properties["type"] == "Basic" and not world.quirks.basic_keeps_range
         if dhcp is not None and not platform_managed and not world.quirks.put_ignores_dhcp:
             resource.properties["dhcp"] = dhcp
+
+    def properties(self, world: World, resource: Resource) -> Json:
+        links = bodies.user_links(world, resource)
+        return defaults.with_links(resource, links) | defaults.vpc_reference(world, resource)
 
 
 def _with_dhcp_defaults(dhcp: Json | None, network: IPv4Network, kind: str | None) -> Json:

@@ -1,7 +1,8 @@
 """VPCs (api §8.2). With `preset`, a new VPC contains a subnet and a security group."""
 
+from hooks.fakes.aruba_cloud import bodies
 from hooks.fakes.aruba_cloud.collection import Collection
-from hooks.fakes.aruba_cloud.network import defaults, responses
+from hooks.fakes.aruba_cloud.network import defaults
 from hooks.fakes.aruba_cloud.project.rules import PROJECT
 from hooks.fakes.aruba_cloud.resource import Json, Kind, Resource
 from hooks.fakes.aruba_cloud.rules import CreateRequest
@@ -14,7 +15,6 @@ _PRESET: Json = {"metadata": {"name": "default"}}
 
 class VpcRules(defaults.RulesWithDefault):
     kind = VPC
-    properties = staticmethod(responses.vpc)
     successor_parameter = "newDefaultVpc"
     regional = True
     blocking_kinds = ("Subnet", "SecurityGroup", "VPCPeering")
@@ -32,7 +32,7 @@ class VpcRules(defaults.RulesWithDefault):
         return {"default": default or (world.quirks.first_vpc_default and is_first)}
 
     def on_stored(self, world: World, resource: Resource, request: CreateRequest) -> None:
-        defaults.clear_other_defaults(world, resource)
+        super().on_stored(world, resource, request)
         if request.properties.flag("preset"):
             self.create_preset(resource)
 
@@ -50,3 +50,8 @@ class VpcRules(defaults.RulesWithDefault):
 
     def may_delete_last(self, world: World) -> bool:
         return world.quirks.last_default_vpc_goes
+
+    def properties(self, world: World, resource: Resource) -> Json:
+        """Links to the subnets, the security groups, and the servers in the VPC."""
+        children = [*world.store.children(resource, "Subnet"), *world.store.children(resource, "SecurityGroup")]
+        return defaults.with_links(resource, bodies.links(world, [*children, *resource.links.values()]))

@@ -3,15 +3,16 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from functools import partial
 from typing import Any
 
 from starlette.responses import JSONResponse, Response
 from starlette.routing import Route
 
-from hooks.fakes.aruba_cloud import listing
-from hooks.fakes.aruba_cloud.api import ApiRequest, can_see_project, endpoint
+from hooks.fakes.aruba_cloud import bodies, listing
+from hooks.fakes.aruba_cloud.api import ApiRequest, endpoint
+from hooks.fakes.aruba_cloud.calls import format_time
 from hooks.fakes.aruba_cloud.collection import Collection
-from hooks.fakes.aruba_cloud.project import responses
 from hooks.fakes.aruba_cloud.project.rules import PROJECT, ProjectRules
 from hooks.fakes.aruba_cloud.resource import Json, Resource
 from hooks.fakes.aruba_cloud.validation import REGION
@@ -45,11 +46,14 @@ class ProjectCollection(Collection):
         return project
 
     def body(self, resource: Resource) -> Json:
-        return responses.body(self.world, resource)
+        """A project has short metadata and no status."""
+        metadata = {"id": resource.id, "name": resource.name, "tags": resource.tags, "createdBy": bodies.ACCOUNT}
+        metadata |= {"creationDate": format_time(resource.created), "ownerId": bodies.ACCOUNT}
+        properties = {"resourcesNumber": self.world.store.count_in_project(resource)} | resource.properties
+        return {"metadata": metadata | resource.overrides, "properties": properties}
 
     def handle_all_resources(self, request: ApiRequest) -> Response:
-        projects = [project for project in self.world.store.projects() if can_see_project(request, project)]
-        return self._list_resources(request, projects)
+        return self._list_resources(request, self._members(None, request))
 
     def handle_project_resources(self, request: ApiRequest) -> Response:
         return self._list_resources(request, [self._find_readable(request, PROJECT)])
@@ -57,11 +61,18 @@ class ProjectCollection(Collection):
     def _list_resources(self, request: ApiRequest, projects: list[Resource]) -> Response:
         world = self.world
         items = [item for project in projects for item in world.store.in_project(project) if world.is_listed(item)]
+        to_json = partial(_resource_entry, world)
         if text := request.query.get("filter"):
             matches = listing.parse_filter(text)
-            items = [item for item in items if matches(responses.resource_entry(world, item))]
-
-        def to_json(item: Resource) -> Json:
-            return responses.resource_entry(world, item)
-
+            items = [item for item in items if matches(to_json(item))]
         return JSONResponse(listing.build_page(items, to_json, request.path, request.query, world.quirks))
+
+
+def _resource_entry(world: World, resource: Resource) -> Json:
+    """Returns one item of `resources`; the format is the same for all kinds."""
+    period = resource.properties.get("billingPeriod")
+    plan = resource.properties.get("billingPlan") or ({"billingPeriod": period} if period else None)
+    links: Json = {"linkedResources": bodies.links(world, list(resource.links.values()))}
+    merged = links | ({"billingPlan": plan} if plan else {})
+    metadata = bodies.metadata(world, resource, with_owner=True)
+    return {"metadata": metadata, "status": bodies.status(resource), "properties": merged}

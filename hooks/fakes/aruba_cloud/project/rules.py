@@ -3,7 +3,6 @@
 from collections.abc import Mapping
 
 from hooks.fakes.aruba_cloud.errors import dependency
-from hooks.fakes.aruba_cloud.project import responses
 from hooks.fakes.aruba_cloud.resource import Json, Kind, Resource
 from hooks.fakes.aruba_cloud.rules import CreateRequest, KindRules
 from hooks.fakes.aruba_cloud.validation import BodyReader
@@ -15,7 +14,6 @@ DEFAULT_FOLDER = "5f0000000000000000000001"
 
 class ProjectRules(KindRules):
     kind = PROJECT
-    properties = staticmethod(responses.properties)
     delete_status = 204
     unsafe_flags = ("default",)
 

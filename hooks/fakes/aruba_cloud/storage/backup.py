@@ -3,14 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from datetime import datetime
+from datetime import datetime, timedelta
 
-from hooks.fakes.aruba_cloud import lifecycle
+from hooks.fakes.aruba_cloud import bodies, lifecycle
 from hooks.fakes.aruba_cloud.resource import Json, OnDone, Resource
 from hooks.fakes.aruba_cloud.rules import CreateRequest
-from hooks.fakes.aruba_cloud.storage import responses
 from hooks.fakes.aruba_cloud.storage.copies import CopyRules, require_volume
-from hooks.fakes.aruba_cloud.storage.volume import BACKUP
+from hooks.fakes.aruba_cloud.storage.volume import BACKUP, copies_of
 from hooks.fakes.aruba_cloud.validation import PERIODS, BodyReader
 from hooks.fakes.aruba_cloud.world import World
 
@@ -21,7 +20,6 @@ MAX_RETENTION_DAYS = 3650
 
 class BackupRules(CopyRules):
     kind = BACKUP
-    properties = staticmethod(responses.backup)
     source = "sourceVolume"
     blocking_kinds = ("VolumeRestore",)
     periods = PERIODS | {"Hourly", "Monthly", "Yearly"}  # the words of Aruba's SDK, which live tests use
@@ -34,7 +32,7 @@ class BackupRules(CopyRules):
         backup_type = request.properties.choice("type", TYPES, "Full")
         period = request.properties.choice("billingPeriod", self.periods, "Hour")
         properties = {"type": backup_type, "retentionDays": days, "billingPeriod": period}
-        backups = responses.copies_of(world, require_volume(world, request, self.source), "Backup")
+        backups = copies_of(world, require_volume(world, request, self.source), "Backup")
         has_full = any(backup.settled and backup.properties["type"] == "Full" for backup in backups)
         if world.quirks.incremental_needs_full and properties["type"] == "Incremental" and not has_full:
             request.properties.add_error("type", "invalid")
@@ -42,7 +40,7 @@ class BackupRules(CopyRules):
 
     def on_stored(self, world: World, resource: Resource, request: CreateRequest) -> None:
         super().on_stored(world, resource, request)
-        backups = responses.copies_of(world, resource.hidden["volume"], "Backup")
+        backups = copies_of(world, resource.hidden["volume"], "Backup")
         full_backups = [backup for backup in backups if backup.properties["type"] == "Full"]
         if resource.properties["type"] == "Incremental" and full_backups:
             resource.hidden["full"] = full_backups[-1]
@@ -62,4 +60,11 @@ class BackupRules(CopyRules):
         super().apply_update(world, resource, metadata, properties)
 
     def extra_fields(self, resource: Resource) -> Json:
-        return responses.backup_data(resource)
+        days = resource.properties["retentionDays"]
+        end = f"{resource.created + timedelta(days=days):%Y-%m-%dT%H:%M:%SZ}" if isinstance(days, int) else None
+        return {"data": {"info": {"expireAt": end}}}
+
+    def properties(self, world: World, resource: Resource) -> Json:
+        source: Resource = resource.hidden["volume"]
+        reference = {"uri": bodies.uri(world, source), "name": source.name, "bootable": source.properties["bootable"]}
+        return {"sourceVolume": reference} | resource.properties

@@ -2,11 +2,11 @@
 
 from collections.abc import Mapping
 
+from hooks.fakes.aruba_cloud import bodies
+from hooks.fakes.aruba_cloud.errors import dependency
 from hooks.fakes.aruba_cloud.resource import Json, Resource
 from hooks.fakes.aruba_cloud.rules import CreateRequest
-from hooks.fakes.aruba_cloud.storage import responses
 from hooks.fakes.aruba_cloud.storage.copies import CopyRules, require_volume
-from hooks.fakes.aruba_cloud.storage.errors import orphan_snapshot
 from hooks.fakes.aruba_cloud.storage.volume import SNAPSHOT
 from hooks.fakes.aruba_cloud.validation import PERIODS
 from hooks.fakes.aruba_cloud.world import World
@@ -14,7 +14,6 @@ from hooks.fakes.aruba_cloud.world import World
 
 class SnapshotRules(CopyRules):
     kind = SNAPSHOT
-    properties = staticmethod(responses.snapshot)
     source = "volume"
 
     def validate_create(self, world: World, request: CreateRequest) -> Json:
@@ -25,4 +24,9 @@ class SnapshotRules(CopyRules):
 
     def check_deletable(self, world: World, resource: Resource, query: Mapping[str, str]) -> None:
         if not resource.hidden["volume"].alive:
-            raise orphan_snapshot()
+            # A platform bug: a snapshot can never be deleted after its volume was deleted (api §8.8).
+            raise dependency("source volume not found")
+
+    def properties(self, world: World, resource: Resource) -> Json:
+        source: Resource = resource.hidden["volume"]
+        return {"volume": {"uri": bodies.uri(world, source), "name": source.name}} | resource.properties

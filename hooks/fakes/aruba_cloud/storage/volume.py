@@ -5,13 +5,11 @@ from __future__ import annotations
 from collections.abc import Mapping
 from datetime import datetime
 
-from hooks.fakes.aruba_cloud import lifecycle
-from hooks.fakes.aruba_cloud.errors import not_settled
+from hooks.fakes.aruba_cloud import bodies, lifecycle
+from hooks.fakes.aruba_cloud.errors import dependency, not_settled
 from hooks.fakes.aruba_cloud.project.rules import PROJECT
 from hooks.fakes.aruba_cloud.resource import Json, Kind, OnDone, Resource
 from hooks.fakes.aruba_cloud.rules import CreateRequest, KindRules
-from hooks.fakes.aruba_cloud.storage import responses
-from hooks.fakes.aruba_cloud.storage.errors import FIXED_TYPE, FIXED_ZONE, SHRINK, has_snapshots
 from hooks.fakes.aruba_cloud.validation import PERIODS, ZONES, BodyReader, resolve_uri
 from hooks.fakes.aruba_cloud.world import World
 
@@ -39,7 +37,6 @@ MAX_SIZE_GB = 16384
 
 class VolumeRules(KindRules):
     kind = VOLUME
-    properties = staticmethod(responses.volume)
     regional = True
     deleted_flag = "includeDeleted"
     put_status = 202
@@ -69,7 +66,7 @@ class VolumeRules(KindRules):
         size = properties.number("sizeGb")
         period = properties.choice("billingPeriod", PERIODS, current["billingPeriod"])
         if size is not None and size < current["sizeGb"]:
-            properties.add_error("sizeGb", SHRINK)
+            properties.add_error("sizeGb", "size cannot be decreased")
         if size is not None and size > MAX_SIZE_GB:
             properties.add_error("sizeGb", f"at most {MAX_SIZE_GB} GB")
         if size is not None and size > current["sizeGb"] and world.quirks.volume_growth:
@@ -77,23 +74,34 @@ class VolumeRules(KindRules):
             if world.quirks.volume_growth == "refused":
                 properties.add_error("sizeGb", "the size cannot be modified")
         if properties.choice("type", TYPES, current["type"]) != current["type"]:
-            properties.add_error("type", FIXED_TYPE)
+            properties.add_error("type", "type cannot be modified")
         if "dataCenter" in properties and properties.text("dataCenter") != current["dataCenter"]:
-            properties.add_error("dataCenter", FIXED_ZONE)
+            properties.add_error("dataCenter", "dataCenter cannot be modified")
         properties.check()
         current |= {"sizeGb": size or current["sizeGb"], "billingPeriod": period}
 
     def check_deletable(self, world: World, resource: Resource, query: Mapping[str, str]) -> None:
         super().check_deletable(world, resource, query)
-        if responses.copies_of(world, resource, "Snapshot"):
-            raise has_snapshots()
+        if copies_of(world, resource, "Snapshot"):
+            raise dependency("volume can't be deleted due to the presence of snapshots")
 
     def on_delete(self, world: World, resource: Resource, query: Mapping[str, str]) -> OnDone | None:
         def delete_backups(when: datetime) -> None:
-            for backup in responses.copies_of(world, resource, "Backup"):
+            for backup in copies_of(world, resource, "Backup"):
                 lifecycle.delete(world, backup, when)
 
         return delete_backups if world.quirks.volume_takes_backups else None
+
+    def properties(self, world: World, resource: Resource) -> Json:
+        """Links to the server that uses the volume."""
+        others = copies_of(world, resource, "Snapshot", "Backup") if world.quirks.volume_links_copies else []
+        return {"linkedResources": bodies.user_links(world, resource, others)} | resource.properties
+
+
+def copies_of(world: World, volume: Resource, *kinds: str) -> list[Resource]:
+    """Returns the existing snapshots or backups of a volume."""
+    found = [copy for kind in kinds for copy in world.store.children(volume.project, kind)]
+    return [copy for copy in found if copy.hidden.get("volume") is volume]
 
 
 def _read_size(properties: BodyReader) -> int | None:
