@@ -5,6 +5,7 @@ The operators and commands create it with `config.connect`. Start with `client`,
 """
 
 from hooks.kube.client import KubeClient
-from hooks.kube.config import KubeconfigError, connect
+from hooks.kube.config import connect
+from hooks.kube.kubeconfig import KubeconfigError
 
 __all__ = ["KubeClient", "KubeconfigError", "connect"]

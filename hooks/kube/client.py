@@ -134,8 +134,7 @@ class KubeClient:
 
     async def get_object(self, plural: str, namespace: str, name: str, deadline: Deadline) -> Raw | KubeFailure | None:
         """Returns the live object, or None if it does not exist."""
-        response = await self._request("GET", (plural, namespace, name), deadline)
-        return response if isinstance(response, KubeFailure) else to_object(response)
+        return to_object(await self._request("GET", (plural, namespace, name), deadline))
 
     async def get_shared(self, plural: str, namespace: str, name: str, deadline: Deadline) -> Raw | KubeFailure | None:
         """Returns the live object, with one request for all passes that ask at about the same time."""
@@ -239,8 +238,7 @@ class KubeClient:
             return None  # no object can have this name
 
         async def read(_queries: Sequence[str], latest: Deadline) -> Raw | KubeFailure | None:
-            response = await self._transport.request("GET", path, latest, resource=target[0], headers=headers)
-            return response if isinstance(response, KubeFailure) else to_object(response)
+            return to_object(await self._transport.request("GET", path, latest, resource=target[0], headers=headers))
 
         return await self._coalescer.join(path, read, deadline)
 

@@ -11,16 +11,6 @@ from hooks.common.parsing.text import read_pem
 from hooks.kube.connection import ApiServerTransport, BearerToken, tls_context
 from hooks.kube.kubeconfig import KubeconfigError, RestConfig, read_kubeconfig
 
-__all__ = [
-    "SERVICE_ACCOUNT_DIR",
-    "KubeconfigError",
-    "client_for",
-    "connect",
-    "in_cluster_config",
-    "library_client",
-    "untrusted_client",
-]
-
 SERVICE_ACCOUNT_DIR = Path("/var/run/secrets/kubernetes.io/serviceaccount")
 MAX_REMOTE_RESPONSE = 16 * 2**20
 """Bytes of a response from another cluster."""

@@ -23,7 +23,15 @@ from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, Stale
 from hooks.kube.discovery import CACHE_TTL, Discovery
-from hooks.kube.responses import PATCH_MISMATCH, is_not_found, is_precondition_failed, json_body, to_failure, to_stale
+from hooks.kube.responses import (
+    PATCH_MISMATCH,
+    is_not_found,
+    is_precondition_failed,
+    json_body,
+    to_failure,
+    to_object,
+    to_stale,
+)
 from hooks.kube.transport import JSON, JSON_PATCH, MERGE_PATCH, KubeTransport, Observe
 
 PAGE = 500
@@ -162,13 +170,12 @@ class DynamicClient:
 
     async def get(self, resource: ApiResource, namespace: str, name: str, deadline: Deadline) -> ReadResult:
         """Returns the live object, or None if it does not exist."""
-        return _to_found(await self._request("GET", resource, namespace, name, deadline))
+        return to_object(await self._request("GET", resource, namespace, name, deadline), parser=None)
 
     async def get_cached(self, resource: ApiResource, namespace: str, name: str, deadline: Deadline) -> ReadResult:
         """Returns the object from the API server's cache, which is cheaper than `get`, but may be outdated."""
-        return _to_found(
-            await self._request("GET", resource, namespace, name, deadline, query={"resourceVersion": "0"})
-        )
+        response = await self._request("GET", resource, namespace, name, deadline, query={"resourceVersion": "0"})
+        return to_object(response, parser=None)
 
     async def list(self, resource: ApiResource, deadline: Deadline, **query: Unpack[ListQuery]) -> ListResult:
         """Returns the objects that match the query."""
@@ -346,14 +353,6 @@ def _items_of(page: Raw, resource: ApiResource, summary: Callable[[Raw], Raw] | 
     """The items of a list have neither kind nor apiVersion. An empty list of metadata has the items null."""
     items = (summary(item) if summary else item for item in page["items"] or ())
     return [{**item, "apiVersion": resource.api_version, "kind": resource.kind} for item in items]
-
-
-def _to_found(response: Response | KubeFailure) -> ReadResult:
-    if isinstance(response, KubeFailure):
-        return response
-    if response.status_code == 200:
-        return _to_object(response)
-    return None if is_not_found(response) else to_failure(response)
 
 
 def _to_write_result(resource: ApiResource, response: Response | KubeFailure) -> WriteResult:

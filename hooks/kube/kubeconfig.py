@@ -179,13 +179,8 @@ def _token(file: Path, user: Raw) -> str | Path:
     token = read_bearer_token(str(file), str(user.get("token") or ""))
     if not user.get("tokenFile"):
         return token
-    path = _resolve_path(file, str(user["tokenFile"]))
+    path = file.parent / str(user["tokenFile"])
     return path if not token or os.access(path, os.R_OK) else token
-
-
-def _resolve_path(file: Path, path: str) -> Path:
-    """Resolves a path relative to the kubeconfig."""
-    return file.parent / path
 
 
 def _read_data_or_file(file: Path, section: Raw, field: str) -> bytes:
@@ -193,6 +188,6 @@ def _read_data_or_file(file: Path, section: Raw, field: str) -> bytes:
     try:
         if section.get(f"{field}-data"):
             return base64.b64decode("".join(str(section[f"{field}-data"]).split()), validate=True)
-        return _resolve_path(file, str(section[field])).read_bytes() if section.get(field) else b""
+        return (file.parent / str(section[field])).read_bytes() if section.get(field) else b""
     except (OSError, ValueError) as error:
         raise KubeconfigError(f"{file}: {field} cannot be read: {error}") from None

@@ -20,11 +20,11 @@ MAX_EVENT_BYTES = 1024
 SLIM_DECODER = Decoder(SlimObject)
 
 
-def event_text(text: str, limit: int = MAX_EVENT_BYTES) -> str:
+def event_text(text: str) -> str:
     """Cleans foreign text for an Event, whose limit is in bytes."""
-    clean = meta_text.one_line(text, limit)
+    clean = meta_text.one_line(text, MAX_EVENT_BYTES)
     raw = clean.encode("utf-8", "replace")
-    return clean if len(raw) <= limit else raw[: limit - 3].decode("utf-8", "ignore") + "..."
+    return clean if len(raw) <= MAX_EVENT_BYTES else raw[: MAX_EVENT_BYTES - 3].decode("utf-8", "ignore") + "..."
 
 
 def json_body(response: Response, parser: Decoder[Any] | None = None) -> Raw:
@@ -108,8 +108,10 @@ def to_patched(response: Response) -> Patched | KubeFailure:
     return Patched(raw) if raw else KubeFailure("the Kubernetes API answered 200 without an object")
 
 
-def to_object(response: Response) -> Raw | KubeFailure | None:
+def to_object(response: Response | KubeFailure, parser: Decoder[Any] | None = SLIM_DECODER) -> Raw | KubeFailure | None:
     """Returns the object of a GET response, or None if the object does not exist."""
+    if isinstance(response, KubeFailure):
+        return response
     if response.status_code == 200:
-        return json_body(response, SLIM_DECODER) or KubeFailure("the Kubernetes API answered 200 without an object")
+        return json_body(response, parser) or KubeFailure("the Kubernetes API answered 200 without an object")
     return None if is_not_found(response) else to_failure(response)

@@ -18,8 +18,7 @@ class SecretClient:
 
     async def get(self, namespace: str, name: str, deadline: Deadline) -> Raw | KubeFailure | None:
         path = path_of("/api/v1", "secrets", namespace, name)
-        response = await self._transport.request("GET", path, deadline, resource="secrets")
-        return response if isinstance(response, KubeFailure) else to_object(response)
+        return to_object(await self._transport.request("GET", path, deadline, resource="secrets"))
 
     async def create(self, secret: Raw, deadline: Deadline) -> Raw | Stale | KubeFailure:
         path = path_of("/api/v1", "secrets", secret["metadata"]["namespace"])

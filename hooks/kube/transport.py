@@ -112,7 +112,9 @@ class KubeTransport:
             response = KubeFailure(f"the Kubernetes API could not be reached: {describe_connection_error(error)}")
         if self._allowance and self._allowance.remaining < 0:
             response = KubeFailure("the responses are too large for one pass: read or apply fewer objects")
-        self._record_metrics(method, resource, response, start)
+        if self._observe is not None:
+            status = response.status_code if isinstance(response, Response) else 0
+            self._observe(method, resource, status, self._clock.monotonic() - start)
         if isinstance(response, Response):
             self.time.adjust(response.headers.get("Date"), sent_at)
         return response
@@ -125,8 +127,3 @@ class KubeTransport:
         limits: dict[str, Any] = {"extensions": {"allowance": self._allowance}} if self._allowance else {}
         url = _parse_url(self._root + target)
         return self._client.request(method, url, content=content, headers=headers, timeout=remaining, **limits)
-
-    def _record_metrics(self, method: str, resource: str, response: Response | KubeFailure, start: float) -> None:
-        if self._observe is not None:
-            status = response.status_code if isinstance(response, Response) else 0
-            self._observe(method, resource, status, self._clock.monotonic() - start)

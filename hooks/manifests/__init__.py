@@ -4,7 +4,6 @@ Each operator's own `manifests` package calls it with what is specific to that o
 """
 
 from hooks.manifests.controllers import (
-    CUSTOMIZE_TIMEOUT,
     RESYNC_PERIOD,
     WEBHOOK_TIMEOUT,
     all_controllers,
@@ -16,7 +15,6 @@ from hooks.manifests.rbac import metacontroller_rbac, metacontroller_secrets, we
 from hooks.manifests.served_kind import ServedKind
 
 __all__ = [
-    "CUSTOMIZE_TIMEOUT",
     "RESYNC_PERIOD",
     "WEBHOOK_TIMEOUT",
     "OperatorNames",

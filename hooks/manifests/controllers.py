@@ -80,20 +80,14 @@ def decorator_controller(names: OperatorNames, decorator: Decorator, auth: Webho
 
 
 def composite_controllers(
-    names: OperatorNames,
-    webhook_timeout: int = WEBHOOK_TIMEOUT,
-    customize_timeout: int = CUSTOMIZE_TIMEOUT,
-    resync_period: int = RESYNC_PERIOD,
-    auth: WebhookAuth = NO_AUTH,
+    names: OperatorNames, resync_period: int = RESYNC_PERIOD, auth: WebhookAuth = NO_AUTH
 ) -> list[dict[str, Any]]:
-    """Returns one CompositeController for each kind. All times are in seconds."""
-    timeouts = {"sync": webhook_timeout, "finalize": webhook_timeout, "customize": customize_timeout}
-    return [_controller(names, plural, timeouts, resync_period, auth) for plural in names.plurals]
+    """Returns one CompositeController for each kind. `resync_period` is in seconds."""
+    return [_controller(names, plural, resync_period, auth) for plural in names.plurals]
 
 
-def _controller(
-    names: OperatorNames, plural: str, timeouts: dict[str, int], resync_period: int, auth: WebhookAuth
-) -> dict[str, Any]:
+def _controller(names: OperatorNames, plural: str, resync_period: int, auth: WebhookAuth) -> dict[str, Any]:
+    timeouts = {"sync": WEBHOOK_TIMEOUT, "finalize": WEBHOOK_TIMEOUT, "customize": CUSTOMIZE_TIMEOUT}
     group, version, base_url = names.group, names.version, names.base_url
     parent: dict[str, Any] = {"apiVersion": f"{group}/{version}", "resource": plural}
     if names.ignore_status_changes:
@@ -117,15 +111,11 @@ def _controller(
 
 def _webhook(url: str, timeout: int, auth: WebhookAuth) -> dict[str, Any]:
     """Returns one webhook. It needs an explicit version, because Metacontroller's default is v1."""
-    return {"version": "v2", "webhook": {"url": url, "timeout": f"{timeout}s", **_auth_fields(auth)}}
-
-
-def _auth_fields(auth: WebhookAuth) -> dict[str, Any]:
-    settings: dict[str, Any] = {}
+    settings: dict[str, Any] = {"url": url, "timeout": f"{timeout}s"}
     if auth.ca:
         settings["caBundle"] = {"inline": auth.ca}
     if auth.bearer is not None:
         settings["authorization"] = {"type": "Bearer", "secretRef": auth.bearer._asdict()}
     if auth.client is not None:
         settings["clientTLS"] = {"secretRef": {"name": auth.client.name, "namespace": auth.client.namespace}}
-    return settings
+    return {"version": "v2", "webhook": settings}

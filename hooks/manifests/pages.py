@@ -30,7 +30,8 @@ STATUS_TITLES = ["Field", "Type", "Description"]
 def kind_page(banner: str, api_version: str, kind: ServedKind, sections: Mapping[str, str]) -> str:
     """Returns the page of one kind. `sections` has the text below each heading."""
     names = kind.names
-    short = f" (or {short_names(kind)})" if "shortNames" in names else ""
+    short_names = ", ".join(f"`{name}`" for name in names.get("shortNames", ()))
+    short = f" (or {short_names})" if short_names else ""
     parts = [
         f"<!-- {banner} -->\n# {names['kind']}",
         f"{kind.spec['description']} `{api_version}`, `kubectl get {names['plural']}`{short}.",
@@ -57,7 +58,7 @@ def iter_fields(schema: Schema, prefix: str = "") -> Iterator[tuple[str, Schema,
             yield from iter_fields(inner, f"{prefix}{name}{'[]' if 'items' in node else ''}.")
 
 
-def markdown_table(titles: list[str], rows: Iterable[list[Any]]) -> str:
+def markdown_table(titles: list[str], rows: Iterable[Sequence[Any]]) -> str:
     head, *body = (" | ".join(str(cell).replace("|", "\\|") for cell in line) for line in (titles, *rows))
     return f"| {head} |\n|{'---|' * len(titles)}\n" + "".join(f"| {line} |\n" for line in body)
 
@@ -100,10 +101,6 @@ def join_words(words: list[str], conjunction: str = "and") -> str:
 def describe_records(names: Iterable[str]) -> str:
     """Returns the sentence that replaces the rows of status fields that only the operator reads."""
     return f"The operator keeps its own records in {join_words([f'`{name}`' for name in names])}."
-
-
-def short_names(kind: ServedKind) -> str:
-    return ", ".join(f"`{name}`" for name in kind.names["shortNames"])
 
 
 def status_rows(kind: ServedKind) -> Iterator[list[str]]:

@@ -67,7 +67,8 @@ def _convert(node: Schema, defs: Schema) -> Schema:
         del supported["default"]
     if supported.get("type") == "integer":
         supported["format"] = "int32" if supported.get("maximum", INT32_MAX + 1) <= INT32_MAX else "int64"
-    return _sort_keywords({**supported, **_convert_exclusive_bounds(supported), **_convert_children(supported, defs)})
+    converted = {**supported, **_convert_exclusive_bounds(supported), **_convert_children(supported, defs)}
+    return {keyword: converted[keyword] for keyword in _SUPPORTED if keyword in converted}
 
 
 def _flatten(node: Schema, defs: Schema) -> Schema:
@@ -100,7 +101,3 @@ def _convert_exclusive_bounds(node: Schema) -> Schema:
     """Converts `exclusiveMinimum`: a number in pydantic, but a flag beside `minimum` in Kubernetes."""
     bounds = (("minimum", "exclusiveMinimum"), ("maximum", "exclusiveMaximum"))
     return {k: v for bound, flag in bounds if flag in node for k, v in ((bound, node[flag]), (flag, True))}
-
-
-def _sort_keywords(node: Schema) -> Schema:
-    return {keyword: node[keyword] for keyword in _SUPPORTED if keyword in node}

@@ -35,15 +35,6 @@ def test_the_controller_of_a_kind(catalog):
     }
 
 
-def test_address_and_timeouts_can_be_changed_for_local_mode(catalog):
-    names = operator_names(catalog, "http://127.0.0.1:9")
-    controller = composite_controllers(names, webhook_timeout=7, customize_timeout=2, resync_period=60)[0]["spec"]
-    sync, customize = controller["hooks"]["sync"]["webhook"], controller["hooks"]["customize"]["webhook"]
-    assert sync == {"url": "http://127.0.0.1:9/v2/backups/sync", "timeout": "7s"}
-    assert customize["timeout"] == "2s"
-    assert controller["resyncPeriodSeconds"] == 60
-
-
 def test_the_rights_of_the_hooks(catalog):
     account, role, binding = webhooks_rbac(operator_names(catalog))
     assert account["metadata"] == {"name": "aruba-cloud-operator-hooks", "namespace": "aruba-system"}

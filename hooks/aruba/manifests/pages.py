@@ -21,7 +21,6 @@ from hooks.manifests.pages import describe_columns, markdown_table
 from hooks.manifests.schema import Schema, is_required_at, node_at
 
 _SPEC_TITLES = ["Field", "Type", "Can it change?", "Description"]
-_TITLES = {"Spec": _SPEC_TITLES, "Status": pages.STATUS_TITLES}
 _MUTABILITY_LEGEND = {
     Mutability.BOUND: "The field is [immutable](../manifests.md#immutable-fields) once the cloud resource exists.",
     Mutability.RENAMES: (
@@ -106,7 +105,7 @@ Tables = dict[str, list[Row]]
 def kind_pages(catalog: Catalog) -> dict[str, str]:
     """Returns the page of each kind, that of the rows that most kinds share, and the list of kinds, by file name."""
     tables = {str(kind): _tables(kind) for kind in catalog}
-    common = {title: _common_rows([item[title] for item in tables.values()]) for title in (*_TITLES, "Columns")}
+    common = {title: _common_rows([item[title] for item in tables.values()]) for title in ("Spec", "Status", "Columns")}
     own = {f"{kind.names.singular}.md": _kind_page(catalog, kind, tables[str(kind)], common) for kind in catalog}
     own[f"{SCHEDULE.singular}.md"] = schedule_page(schedule_kind())
     return {**own, "common.md": _common_page(common), "README.md": _index_page(catalog)}
@@ -147,20 +146,16 @@ def _index_page(catalog: Catalog) -> str:
 
 
 def _common_page(common: Tables) -> str:
-    legend = markdown_table(["Value", "Meaning"], map(list, _MUTABILITY_LEGEND.items()))
+    legend = markdown_table(["Value", "Meaning"], _MUTABILITY_LEGEND.items())
     records = f"{pages.describe_records(_RECORDS)} `kubectl explain` describes them."
     sections = {
         "Reading the tables": f"{_SPEC_INTRO}\n\n{legend}",
         "Spec": f"{_COMMON_SPEC_INTRO}\n\n{_spec_table('', common['Spec'])}",
-        "Status": f"{_table(pages.STATUS_TITLES, common['Status'])}\n{_STATUS_INTRO}\n\n{records}\n",
+        "Status": f"{markdown_table(pages.STATUS_TITLES, common['Status'])}\n{_STATUS_INTRO}\n\n{records}\n",
         "Columns": f"`kubectl get` shows {describe_columns(common['Columns'])}.\n",
     }
     parts = (f"## {title}\n\n{text}" for title, text in sections.items())
     return "\n".join([f"<!-- {BANNER} -->\n# Common fields\n\n{_COMMON_INTRO}\n", *parts])
-
-
-def _table(titles: list[str], rows: list[Row]) -> str:
-    return markdown_table(titles, map(list, rows))
 
 
 def _kind_page(catalog: Catalog, kind: Kind, tables: Tables, common: Tables) -> str:
@@ -205,7 +200,7 @@ def _status_section(kind: Kind, own: Tables) -> str:
     if implied := _reference_status_fields(kind):
         parts[0] += f" From references: {', '.join(f'`{name}`' for name in implied)}."
     if own["Status"]:
-        parts.append(_table(pages.STATUS_TITLES, own["Status"]).rstrip())
+        parts.append(markdown_table(pages.STATUS_TITLES, own["Status"]).rstrip())
     if own["Columns"]:
         parts.append(f"Additional [columns](common.md#columns): {describe_columns(own['Columns'])}.")
     return "\n\n".join(parts)

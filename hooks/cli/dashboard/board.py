@@ -67,7 +67,7 @@ class Board:
                 kube,
                 events,
                 _to_event_entry,
-                partial(self._invalidate_view, "events"),
+                partial(self._cached_views.pop, "events", None),
                 f"involvedObject.apiVersion={version}",
             )
             for version in (API_VERSION, COMPONENT_API_VERSION)
@@ -97,9 +97,6 @@ class Board:
     def _invalidate_rows(self) -> None:
         self._rows = None
         self._cached_views.clear()  # the Events of a Component depend on its objects
-
-    def _invalidate_view(self, part: str) -> None:
-        self._cached_views.pop(part, None)
 
     def rows(self) -> list[BoardRow]:
         """Returns all objects, each owner before its dependents, and failures first."""

@@ -32,7 +32,7 @@ class Informer(Generic[T]):
         kube: AsyncClient,
         path: str,
         transform: Callable[[Raw], T],
-        on_change: Callable[[], None],
+        on_change: Callable[[], object],
         selector: str = "",
     ) -> None:
         self._kube = kube

@@ -24,7 +24,7 @@ async def run_demo(folder: Path, timings: str, seed: int, clock: Clock) -> int:
         file = write_shuffled(folder, seed)
         view.announce(f"kubectl apply -f {MANIFESTS} (one apply, random order)")
         active, create_time = await view.run_step(
-            kubectl, ("apply", "-f", str(file)), all_active(_count_manifests()), "not all objects became Active"
+            kubectl, ("apply", "-f", str(file)), all_active(len(load_manifests())), "not all objects became Active"
         )
         view.print_values(resource_ids(active))
 
@@ -33,7 +33,7 @@ async def run_demo(folder: Path, timings: str, seed: int, clock: Clock) -> int:
         stats = await fetch_statistics(endpoints)
         view.announce("Summary")
         view.print_values(format_summary(create_time, delete_time, stats), width=18)
-    check_statistics(stats, _count_manifests())
+    check_statistics(stats, len(load_manifests()))
     view.announce("demo: everything went as expected, and no process is left running")
     return 0
 
@@ -46,7 +46,7 @@ async def delete_all(view: DemoView, kubectl: Kubectl, endpoints: StackEndpoints
 
 def write_shuffled(folder: Path, seed: int) -> Path:
     """Writes the manifests to one file, in an order that depends on the seed."""
-    documents = list(yaml.safe_load_all(MANIFESTS.read_text()))
+    documents = load_manifests()
     seeded_random(seed).shuffle(documents)
     file = folder / "shop.yaml"
     file.write_text(yaml.safe_dump_all(documents, sort_keys=False))
@@ -95,8 +95,8 @@ def all_active(count: int) -> Predicate:
     return is_met
 
 
-def _count_manifests() -> int:
-    return len(list(yaml.safe_load_all(MANIFESTS.read_text())))
+def load_manifests() -> list[Raw]:
+    return list(yaml.safe_load_all(MANIFESTS.read_text()))
 
 
 def all_deleted(endpoints: StackEndpoints) -> Predicate:

@@ -59,7 +59,8 @@ async def run_stack(
     try:
         yield await _wait_until_ready(process, ready_file, clock)
     except DemoFailed as error:
-        raise DemoFailed(f"{error}\nLast lines of the stack's log:\n{_tail(log)}") from None
+        tail = "\n".join(log.read_text(errors="replace").splitlines()[-15:])
+        raise DemoFailed(f"{error}\nLast lines of the stack's log:\n{tail}") from None
     finally:
         await stop_process(process)
 
@@ -90,10 +91,6 @@ async def stop_process(process: asyncio.subprocess.Process) -> None:
         except TimeoutError:
             process.kill()
             await process.wait()
-
-
-def _tail(log: Path, lines: int = 15) -> str:
-    return "\n".join(log.read_text(errors="replace").splitlines()[-lines:])
 
 
 def find_program(name: str, failure: str) -> str:

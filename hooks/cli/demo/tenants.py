@@ -1,12 +1,11 @@
 """The demo with two tenants: their API keys are in a real OpenBao, and neither can read the other's resources."""
 
-from collections.abc import Iterator
 from pathlib import Path
 from typing import Any, NamedTuple
 
 import yaml
 
-from hooks.cli.demo.aruba import MANIFESTS, all_active, all_deleted, resource_ids, to_rows
+from hooks.cli.demo.aruba import all_active, all_deleted, load_manifests, resource_ids, to_rows
 from hooks.cli.demo.harness import DemoFailed, Kubectl, StackEndpoints, run_stack
 from hooks.cli.demo.openbao import run_openbao
 from hooks.cli.demo.view import DemoView
@@ -65,11 +64,13 @@ async def _run_scenario(
     view.announce("Calls with each API key, as the cloud recorded them")
     _check_isolation(view, await _fetch_calls(endpoints), owners)
     view.announce("team-green uses the tenant of team-blue")
-    await kubectl("apply", "-f", _write_manifests(folder / "tenant.yaml", [_with_foreign_tenant()]))
+    borrower = _project_object(FOREIGN_TENANT, TENANTS["team-blue"], {})
+    await kubectl("apply", "-f", _write_manifests(folder / "tenant.yaml", [borrower]))
     view.print_output(await _wait_for_refusal(kubectl, clock, FOREIGN_TENANT, "TenantNotAllowed"))
     view.announce("team-green tries to adopt the project of team-blue by its ID")
     blue_project = _project_id(objects, "team-blue")
-    await kubectl("apply", "-f", _write_manifests(folder / "project.yaml", [_with_foreign_project_id(blue_project)]))
+    adopter = _project_object(FOREIGN_PROJECT, TENANTS["team-green"], {"arubacloud.com/resource-id": blue_project})
+    await kubectl("apply", "-f", _write_manifests(folder / "project.yaml", [adopter]))
     view.print_output(await _wait_for_refusal(kubectl, clock, FOREIGN_PROJECT, "Forbidden"))
     _check_isolation(view, await _fetch_calls(endpoints), owners)
 
@@ -84,13 +85,9 @@ async def _run_scenario(
 
 def tenant_manifests(seed: int) -> list[Raw]:
     """Returns the manifests of the default demo for each namespace, in an order that depends on the seed."""
-    docs = [_with_tenant(doc, namespace, tenant) for namespace, tenant in TENANTS.items() for doc in _load_manifests()]
+    docs = [_with_tenant(doc, namespace, tenant) for namespace, tenant in TENANTS.items() for doc in load_manifests()]
     seeded_random(seed).shuffle(docs)
     return docs
-
-
-def _load_manifests() -> Iterator[Raw]:
-    return iter(yaml.safe_load_all(MANIFESTS.read_text()))
 
 
 def _with_tenant(node: Any, namespace: str, tenant: str) -> Any:
@@ -111,14 +108,6 @@ def _namespaces() -> list[Raw]:
 def _project_object(name: str, tenant: str, annotations: dict[str, str]) -> Raw:
     meta = {"name": name, "namespace": "team-green", "annotations": annotations}
     return {"apiVersion": "arubacloud.com/v1alpha1", "kind": "Project", "metadata": meta, "spec": {"tenant": tenant}}
-
-
-def _with_foreign_tenant() -> Raw:
-    return _project_object(FOREIGN_TENANT, TENANTS["team-blue"], {})
-
-
-def _with_foreign_project_id(project: str) -> Raw:
-    return _project_object(FOREIGN_PROJECT, TENANTS["team-green"], {"arubacloud.com/resource-id": project})
 
 
 def _write_manifests(file: Path, documents: list[Raw]) -> str:

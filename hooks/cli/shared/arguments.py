@@ -19,7 +19,7 @@ from hooks.cli.shared.views import ObjectKey, ObjectView
 from hooks.cli.usage.options import NAME_FORMS
 from hooks.common.text import list_first
 from hooks.component.model.resources import COMPONENT
-from hooks.kube.config import KubeconfigError
+from hooks.kube.kubeconfig import KubeconfigError
 from hooks.kube.transport import path_of
 
 

@@ -2,7 +2,6 @@
 
 import asyncio
 from collections import Counter
-from collections.abc import Iterable
 from typing import NamedTuple
 
 from hooks.aruba.model.phases import API_VERSION
@@ -84,7 +83,8 @@ class CachedReader:
     async def _list_operator(self, collections: list[ObjectKey], version: str) -> dict[str, ListResult]:
         """Lists the kinds of one operator. Checks a 403 against discovery, because it can mean that no CRD exists."""
         found = await asyncio.gather(*map(self.list_collection, collections))
-        if _all_forbidden(found) and await self._cluster.get(f"/apis/{version}") is None:
+        is_forbidden = all(isinstance(items, KubeFailure) and items.permanent for items in found)
+        if is_forbidden and await self._cluster.get(f"/apis/{version}") is None:
             return {}
         return {key.kind: items for key, items in zip(collections, found, strict=True)}
 
@@ -150,10 +150,6 @@ class CachedReader:
 
 def _is_metadata_only(key: ObjectKey) -> bool:
     return (key.group, key.kind) in _METADATA_ONLY_KINDS
-
-
-def _all_forbidden(found: Iterable[ListResult]) -> bool:
-    return all(isinstance(items, KubeFailure) and items.permanent for items in found)
 
 
 def _by_key(collection: ObjectKey, items: list[Raw]) -> dict[ObjectKey, Raw]:

@@ -2,7 +2,6 @@
 
 from collections.abc import Awaitable, Callable
 from copy import copy
-from types import TracebackType
 from typing import Self, TypeVar
 
 from hooks.aruba.cloud.client import ClientLimits, CloudClient
@@ -57,9 +56,7 @@ class RetryingCloud:
     async def __aenter__(self) -> Self:
         return self
 
-    async def __aexit__(
-        self, kind: type[BaseException] | None, error: BaseException | None, trace: TracebackType | None
-    ) -> None:
+    async def __aexit__(self, *_exc_info: object) -> None:
         await self._cloud.drain(1.0)
 
     async def list_resources(self, path: str) -> Listing | Failure:

@@ -28,8 +28,8 @@ from hooks.common.http import AsyncClient, InvalidURL, Response
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.objects import Raw, dict_at, dig
 from hooks.common.kube_types.results import KubeFailure, Patched, Stale
-from hooks.kube.config import KubeconfigError
 from hooks.kube.discovery import Discovery
+from hooks.kube.kubeconfig import KubeconfigError
 from hooks.kube.responses import is_precondition_failed, json_body, to_failure, to_stale
 from hooks.kube.transport import JSON, MERGE_PATCH, KubeTransport, path_of
 

@@ -24,7 +24,8 @@ def data_root() -> Path:
 
 def install_command(extra: str, package: Path = PACKAGE, prefix: Path = Path(sys.prefix)) -> str:
     """Returns the shell command that adds an extra to the environment in `prefix`."""
-    by_uv = re.search(r"(?m)^uv *=", _read_text(prefix / "pyvenv.cfg"))  # such an environment has no pip
+    config = prefix / "pyvenv.cfg"
+    by_uv = config.is_file() and re.search(rb"(?m)^uv *=", config.read_bytes())  # such an environment has no pip
     python = sys.executable if prefix == Path(sys.prefix) else str(prefix / "bin" / "python")
     pip = ["uv", "pip", "install", "--python", python] if by_uv else [python, "-m", "pip", "install"]
     by_pipx, uv_tool = (prefix / "pipx_metadata.json").exists(), (prefix / "uv-receipt.toml").exists()
@@ -58,10 +59,6 @@ def _install_source(dist: Distribution, extra: str) -> str | None:
 def _extra_requirements(dist: Distribution, extra: str) -> list[str]:
     lines = (line.partition(";") for line in dist.requires or ())
     return [spec.strip() for spec, _, marker in lines if re.search(rf"extra == ['\"]{extra}['\"]", marker)]
-
-
-def _read_text(file: Path) -> str:
-    return file.read_text("utf-8", "replace") if file.is_file() else ""
 
 
 def check_checkout(root: Path) -> bool:

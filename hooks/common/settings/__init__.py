@@ -3,7 +3,7 @@
 Each operator's `settings.py` extends `base.CommonSettings`: start there. `watcher` reloads mounted files.
 """
 
-from hooks.common.settings.base import CommonSettings, LoadResult
+from hooks.common.settings.base import CommonSettings
 from hooks.common.settings.watcher import SettingsWatcher
 
-__all__ = ["CommonSettings", "LoadResult", "SettingsWatcher"]
+__all__ = ["CommonSettings", "SettingsWatcher"]

@@ -7,7 +7,7 @@ from datetime import timedelta
 
 import pytest
 
-from hooks.aruba.manifests.chart.settings import SETTINGS, STARTUP_SETTINGS
+from hooks.aruba.manifests.chart.settings import SETTINGS
 from hooks.aruba.manifests.chart.values import VALUES
 from hooks.aruba.model.groups import GROUPS
 from hooks.aruba.settings import Settings
@@ -33,6 +33,9 @@ from tests.manifests.chart.rendering import (
 )
 from tests.manifests.chart.test_common_values import ALL_OPTIONS
 from tools.charts import CHART, REPO_ROOT
+
+STARTUP_SETTINGS = ("rate-limit", "body-limit", "in-flight", "log-level")
+"""Settings that are read only at startup. They are environment variables, so that a change replaces the Pods."""
 
 VAULT = "config.auth.multi.vault"
 APPROLE = vault(roleId="r", roleSecret="s")

@@ -5,9 +5,6 @@ from types import MappingProxyType
 from hooks.aruba.settings import Settings
 from hooks.manifests.schema import Schema
 
-STARTUP_SETTINGS = ("rate-limit", "body-limit", "in-flight", "log-level")
-"""Settings that are read only at startup. They are environment variables, so that a change replaces the Pods."""
-
 _WITH_OWN_VALUE = (
     "api-gateway keycloak-url realm-api client-id client-secret vault-enabled vault-address vault-auth vault-role "
     "vault-token-file vault-ca-file role-path role-id role-secret kv-mount kv-prefix role-namespace replicas hook-auth "

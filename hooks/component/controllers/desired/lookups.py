@@ -19,8 +19,8 @@ from hooks.component.model.redaction import Redactor
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import select_files, select_path
 from hooks.component.render.job import LOCAL_CLUSTER, UNAVAILABLE, Answer, Query, group_down_error
-from hooks.kube.config import KubeconfigError
 from hooks.kube.dynamic import ClusterClient
+from hooks.kube.kubeconfig import KubeconfigError
 
 MAX_LIST_ITEMS = 2000
 ReadSeed = Callable[[], Awaitable[bytes | KubeFailure]]
