@@ -6,7 +6,7 @@ Other tools use these calls, so paths and JSON fields must not change. The app s
 from __future__ import annotations
 
 import json
-from collections.abc import Awaitable, Callable, Mapping
+from collections.abc import Callable, Mapping
 from typing import Any, Literal
 
 from pydantic import BaseModel, ConfigDict, Field, TypeAdapter, ValidationError
@@ -206,10 +206,6 @@ def to_state_row(resource: Resource) -> dict[str, Any]:
 
 
 def _route(path: str, **handlers: Handler) -> Route:
-    return Route(path, _with_error_responses(handlers), methods=list(handlers))
-
-
-def _with_error_responses(handlers: Mapping[str, Handler]) -> Callable[[Request], Awaitable[Response]]:
     async def handle(request: Request) -> Response:
         body = await request.body()
         try:
@@ -219,7 +215,7 @@ def _with_error_responses(handlers: Mapping[str, Handler]) -> Callable[[Request]
         except (ApiError, ValidationError, ValueError) as error:
             return JSONResponse({"error": _describe_error(error)}, 400)
 
-    return handle
+    return Route(path, handle, methods=list(handlers))
 
 
 def _describe_error(error: Exception) -> str:

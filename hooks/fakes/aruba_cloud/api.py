@@ -5,7 +5,7 @@ Each kind's routes are built with `endpoint`. Handlers are synchronous, so two r
 
 from __future__ import annotations
 
-from collections.abc import Awaitable, Callable, Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from typing import Any
 
@@ -54,17 +54,13 @@ def endpoint(world: World, path: str, handlers: Mapping[str, Handler]) -> Route:
     return Route(path, handle, methods=list(handlers))
 
 
-def error_handler(world: World) -> Callable[[Request, Exception], Awaitable[Response]]:
-    """Returns the exception handler that builds error responses."""
-
-    async def handle(request: Request, raised: Exception) -> Response:
-        is_wrong_method = isinstance(raised, HTTPException) and raised.status_code == 405
-        error = raised if isinstance(raised, ApiError) else method_not_allowed() if is_wrong_method else not_found()
-        instance = request.scope.get(ORIGINAL_PATH, request.url.path)
-        body = error.body(instance, world.ids.trace(), world.quirks.error_shape)
-        return JSONResponse(body, error.status)
-
-    return handle
+async def handle_error(world: World, request: Request, raised: Exception) -> Response:
+    """Builds the response to an error of a handler or of the router."""
+    is_wrong_method = isinstance(raised, HTTPException) and raised.status_code == 405
+    error = raised if isinstance(raised, ApiError) else method_not_allowed() if is_wrong_method else not_found()
+    instance = request.scope.get(ORIGINAL_PATH, request.url.path)
+    body = error.body(instance, world.ids.trace(), world.quirks.error_shape)
+    return JSONResponse(body, error.status)
 
 
 def can_see_project(request: ApiRequest, project: Resource) -> bool:

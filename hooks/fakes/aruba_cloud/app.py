@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Awaitable, Callable, Mapping
+from collections.abc import Mapping
+from functools import partial
 from types import MappingProxyType
 
 from starlette.applications import Starlette
@@ -14,7 +15,7 @@ from starlette.types import ASGIApp
 
 from hooks.common.clock import Clock
 from hooks.fakes.aruba_cloud.admin import AdminApi
-from hooks.fakes.aruba_cloud.api import error_handler
+from hooks.fakes.aruba_cloud.api import handle_error
 from hooks.fakes.aruba_cloud.calls import read_body
 from hooks.fakes.aruba_cloud.clock import AdjustableClock
 from hooks.fakes.aruba_cloud.collection import Collection
@@ -71,9 +72,9 @@ class Simulator:
 def _build_router(world: World) -> Starlette:
     collections = _build_collections(world)
     routes = [route for collection in collections.values() for route in collection.routes()]
-    token = Route(_REALM_ENDPOINT, _token_endpoint(world), methods=["POST"])
+    token = Route(_REALM_ENDPOINT, partial(_issue_token, world), methods=["POST"])
     admin = Mount(ADMIN_PATH, routes=AdminApi(world, collections).routes())
-    respond_with_error = error_handler(world)
+    respond_with_error = partial(handle_error, world)
     handlers = {ApiError: respond_with_error, HTTPException: respond_with_error}
     app = Starlette(routes=[token, admin, *routes], exception_handlers=handlers)
     app.router.redirect_slashes = False
@@ -96,13 +97,10 @@ def _build_collections(world: World) -> Mapping[str, Collection | NamedCollectio
     return MappingProxyType({**basic, **{item.kind.name: item for item in managed}})
 
 
-def _token_endpoint(world: World) -> Callable[[Request], Awaitable[Response]]:
-    async def handle(request: Request) -> Response:
-        form = read_body(request.headers.get("content-type", ""), await request.body())
-        fields = form if isinstance(form, dict) else {}
-        try:
-            return JSONResponse(world.tokens.grant(request.headers.get("authorization", ""), fields, world.now()))
-        except OAuthError as denied:
-            return JSONResponse(denied.body, denied.status)
-
-    return handle
+async def _issue_token(world: World, request: Request) -> Response:
+    form = read_body(request.headers.get("content-type", ""), await request.body())
+    fields = form if isinstance(form, dict) else {}
+    try:
+        return JSONResponse(world.tokens.grant(request.headers.get("authorization", ""), fields, world.now()))
+    except OAuthError as denied:
+        return JSONResponse(denied.body, denied.status)

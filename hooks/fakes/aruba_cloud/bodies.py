@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from hooks.fakes.aruba_cloud.calls import format_time
-from hooks.fakes.aruba_cloud.resource import Json, Kind, Resource
+from hooks.fakes.aruba_cloud.resource import Json, Resource
 from hooks.fakes.aruba_cloud.world import World
 
 ACCOUNT = "aru-000001"
@@ -45,25 +45,18 @@ def user_links(world: World, resource: Resource, extra: Sequence[Resource] = ())
     return links(world, [*extra, *(() if world.quirks.back_links else resource.links.values())])
 
 
-def location(region: str | None) -> Json | None:
-    return {**_LOCATION, "value": region} if region else None
-
-
-def category(kind: Kind) -> Json:
-    family = kind.provider.rpartition(".")[2]
-    return {"name": family, "provider": kind.provider, "typology": {"id": kind.typology, "name": kind.name}}
-
-
 def metadata(world: World, resource: Resource, *, with_owner: bool) -> Json:
     """Returns the full metadata. `with_owner` adds the members that key pairs and servers lack."""
+    kind = resource.kind
+    typology = {"id": kind.typology, "name": kind.name}
     fields: Json = {
         "id": resource.id,
         "uri": uri(world, resource),
         "name": resource.name,
-        "location": location(resource.region),
+        "location": {**_LOCATION, "value": resource.region} if resource.region else None,
         "project": {"id": resource.project.id},
         "tags": resource.tags,
-        "category": category(resource.kind),
+        "category": {"name": kind.provider.rpartition(".")[2], "provider": kind.provider, "typology": typology},
         "creationDate": format_time(resource.created),
         "createdBy": ACCOUNT,
         "updateDate": format_time(resource.updated) if resource.updated else None,

@@ -30,7 +30,7 @@ class Collection:
         self.kind = rules.kind
 
     def routes(self) -> list[Route]:
-        omitting = with_omissions(self.world, self.kind.name)
+        omitting = partial(with_omissions, self.world, self.kind.name)
         item_handlers: dict[str, Handler] = {"GET": omitting("read", self.handle_get), "DELETE": self.handle_delete}
         if self.rules.put_status is not None:
             item_handlers["PUT"] = self.handle_update
@@ -118,9 +118,7 @@ class Collection:
         metadata = root.nested("metadata")
         name, tags = read_name(self.world, metadata), read_tags(metadata)
         region = read_region(metadata, required=self.rules.regional)
-        request = CreateRequest(
-            parent, metadata, root.nested("properties"), region or (parent.region if parent else None), query
-        )
+        request = CreateRequest(parent, root.nested("properties"), region or (parent.region if parent else None), query)
         properties = self.rules.validate_create(self.world, request)
         root.check()
         resource = Resource(self.kind, self.world.ids.resource(), name, parent, owner, self.world.now(), properties)

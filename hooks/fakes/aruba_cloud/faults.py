@@ -5,6 +5,7 @@ applied `times` times.
 """
 
 import re
+from dataclasses import dataclass
 from typing import Any, Literal
 
 from pydantic import BaseModel, ConfigDict, Field, JsonValue, field_validator
@@ -64,39 +65,35 @@ class Fault(_Strict):
     then: Effect
 
 
+@dataclass
+class _ActiveFault:
+    fault: Fault
+    skipped: int = 0
+    applied: int = 0
+
+
 class FaultInjector:
     """The active faults, in the order in which they were added."""
 
     def __init__(self) -> None:
-        self._faults: list[tuple[Fault, _FaultCounter]] = []
+        self._faults: list[_ActiveFault] = []
 
     def append(self, faults: list[Fault]) -> None:
-        self._faults += [(fault, _FaultCounter()) for fault in faults]
+        self._faults += map(_ActiveFault, faults)
 
     def clear(self) -> None:
         self._faults.clear()
 
     def next_effect(self, method: str, path: str) -> Effect | None:
         """Returns the effect for this request, and counts it."""
-        for fault, counter in self._faults:
-            if fault.match.matches(method, path) and counter.count_request(fault):
-                return fault.then
+        for active in self._faults:
+            if active.applied == active.fault.times or not active.fault.match.matches(method, path):
+                continue
+            if active.skipped == active.fault.after:
+                active.applied += 1
+                return active.fault.then
+            active.skipped += 1
         return None
 
     def as_json(self) -> list[dict[str, Any]]:
-        return [fault.model_dump() | {"struck": counter.applied} for fault, counter in self._faults]
-
-
-class _FaultCounter:
-    def __init__(self) -> None:
-        self.skipped = 0
-        self.applied = 0
-
-    def count_request(self, fault: Fault) -> bool:
-        if fault.times is not None and self.applied >= fault.times:
-            return False
-        if self.skipped < fault.after:
-            self.skipped += 1
-            return False
-        self.applied += 1
-        return True
+        return [active.fault.model_dump() | {"struck": active.applied} for active in self._faults]

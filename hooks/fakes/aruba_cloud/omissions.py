@@ -1,7 +1,6 @@
 """Removes members from successful responses, for the quirk `omitted`."""
 
 import json
-from collections.abc import Callable
 from typing import Any
 
 from starlette.responses import JSONResponse, Response
@@ -11,25 +10,22 @@ from hooks.fakes.aruba_cloud.quirks import ResponseType
 from hooks.fakes.aruba_cloud.world import World
 
 
-def with_omissions(world: World, kind: str) -> Callable[[ResponseType, Handler], Handler]:
-    """Returns a function that wraps a handler of this kind, so that its responses lack the omitted members."""
+def with_omissions(world: World, kind: str, response_type: ResponseType, handler: Handler) -> Handler:
+    """Wraps a handler of this kind, so that its responses lack the omitted members."""
 
-    def wrap(response_type: ResponseType, handler: Handler) -> Handler:
-        def handle(request: ApiRequest) -> Response:
-            response = handler(request)
-            members = [
-                item.member for item in world.quirks.omitted if item.kind == kind and response_type in item.responses
-            ]
-            if not members or not response.body:
-                return response
-            body = json.loads(bytes(response.body))
-            for member in members:
-                _remove(body.get("values") if response_type == "list" else body, member.split("."))
-            return JSONResponse(body, response.status_code)
+    def handle(request: ApiRequest) -> Response:
+        response = handler(request)
+        members = [
+            item.member for item in world.quirks.omitted if item.kind == kind and response_type in item.responses
+        ]
+        if not members or not response.body:
+            return response
+        body = json.loads(bytes(response.body))
+        for member in members:
+            _remove(body.get("values") if response_type == "list" else body, member.split("."))
+        return JSONResponse(body, response.status_code)
 
-        return handle
-
-    return wrap
+    return handle
 
 
 def _remove(value: Any, path: list[str]) -> None:

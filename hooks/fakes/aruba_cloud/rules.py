@@ -16,7 +16,6 @@ class CreateRequest:
     """A create request during its validation."""
 
     parent: Resource | None
-    metadata: BodyReader
     properties: BodyReader
     region: str | None
     query: Mapping[str, str]
@@ -29,7 +28,7 @@ class CreateRequest:
 
     def check(self) -> None:
         """Raises a 400 error if any part of the body is invalid (all readers share one list of findings)."""
-        self.metadata.check()
+        self.properties.check()
 
 
 class KindRules:
@@ -75,14 +74,10 @@ class KindRules:
     def check_deletable(self, world: World, resource: Resource, query: Mapping[str, str]) -> None:
         """Raises an error if the resource cannot be deleted; by default, while it has children or is in use."""
         parts = (part for kind in self.blocking_kinds for part in world.store.children(resource, kind))
-        if any(self.blocks_deletion(part) for part in parts):
+        if any(not part.hidden.get("unremovable") for part in parts):  # unremovable rules are deleted with their group
             raise has_dependents("Resources", f"{self.kind.name} can't be deleted because it contains resources")
         if resource.used:
             raise has_dependents("Resource", f"{self.kind.name} can't be deleted because it's used by another resource")
-
-    def blocks_deletion(self, child: Resource) -> bool:
-        """Whether this child prevents the deletion of its parent."""
-        return True
 
     def on_delete(self, world: World, resource: Resource, query: Mapping[str, str]) -> OnDone | None:
         """Runs when a DELETE is accepted. Returns what happens when the deletion is complete."""

@@ -26,22 +26,9 @@ CRD_RETRY_DELAY = 1.0
 class Controller:
     """`ready` is set when the parents are listed and the workers run."""
 
-    def __init__(
-        self,
-        composite: Composite,
-        *,
-        api: KubeApi,
-        informers: InformerFactory,
-        events: EventRecorder,
-        hooks: AsyncClient,
-        clock: Clock,
-        calls: Counter[tuple[str, str]],
-    ) -> None:
+    def __init__(self, composite: Composite, hooks: AsyncClient, clock: Clock, calls: Counter[tuple[str, str]]) -> None:
         self.ready = asyncio.Event()
         self._composite = composite
-        self._api = api
-        self._informers = informers
-        self._events = events
         self._clock = clock
         self._queue = WorkQueue(clock)
         self._hooks = {
@@ -49,13 +36,20 @@ class Controller:
             for name, webhook in composite.webhooks.items()
         }
 
-    async def run(self, workers: int, flush_period: float) -> None:
+    async def run(
+        self, api: KubeApi, informers: InformerFactory, events: EventRecorder, workers: int, flush_period: float
+    ) -> None:
         """Runs until cancelled. Every `flush_period` seconds it queues all parents."""
-        parents = await self._watch_parents()
-        related = RelatedObjects(
-            self._composite, self._hooks.get("customize"), self._informers, parents, self._enqueue, self._clock
+        parents = await wait_for_informer(
+            partial(self._find_parents, api, informers), self._composite.name, self._clock
         )
-        syncer = ParentSyncer(self._composite, parents, related, self._hooks, self._api, self._queue, self._events)
+        parents.subscribe(self._on_parent_change)
+        await parents.synced.wait()
+        self._enqueue_all(parents)
+        related = RelatedObjects(
+            self._composite, self._hooks.get("customize"), informers, parents, self._enqueue, self._clock
+        )
+        syncer = ParentSyncer(self._composite, parents, related, self._hooks, api, self._queue, events)
         try:
             async with asyncio.TaskGroup() as group:
                 for _ in range(workers):
@@ -66,21 +60,13 @@ class Controller:
         finally:
             await self._queue.close()
 
-    async def _watch_parents(self) -> Informer:
-        """Returns the cache of the parents and queues all of them. Waits until their CRD exists."""
-        parents = await wait_for_informer(self._find_parents, self._composite.name, self._clock)
-        parents.subscribe(self._on_parent_change)
-        await parents.synced.wait()
-        self._enqueue_all(parents)
-        return parents
-
-    async def _find_parents(self) -> Informer:
+    async def _find_parents(self, api: KubeApi, informers: InformerFactory) -> Informer:
         """Returns the cache of the parents. Raises an error if the parents have no status subresource (mc §1.1)."""
-        crd = await self._api.get_crd(self._composite.crd_name)
+        crd = await api.get_crd(self._composite.crd_name)
         _, _, version = self._composite.api_version.partition("/")
         for served in crd["spec"]["versions"]:
             if served["name"] == version and "status" in (served.get("subresources") or {}):
-                return await self._informers.get(self._composite.api_version, self._composite.plural)
+                return await informers.get(self._composite.api_version, self._composite.plural)
         raise UnsupportedError(f"{self._composite.crd_name} has no status subresource in version {version}")
 
     async def _on_parent_change(self, old: Object | None, new: Object | None) -> None:

@@ -33,10 +33,10 @@ class Metacontroller:
     ) -> None:
         self.calls: Counter[tuple[str, str]] = Counter()
         decorators = [raw for raw in controllers if raw.get("kind") == "DecoratorController"]
-        self._composites = [Composite.parse(raw) for raw in controllers if raw not in decorators]
+        composites = [Composite.parse(raw) for raw in controllers if raw not in decorators]
+        self._controllers = [Controller(composite, hooks, clock, self.calls) for composite in composites]
         self._decorators = [Decorator(raw, hooks, clock, self.calls) for raw in decorators]
         self._kube = kube
-        self._hooks = hooks
         self._clock = clock
         self._workers = workers
         self._flush_interval = cache_flush_interval
@@ -61,21 +61,9 @@ class Metacontroller:
         informers = InformerFactory(api, self._delivery, self._clock, group)
         events = EventRecorder(api, self._clock)
         group.create_task(events.run())
-        controllers = [
-            Controller(
-                composite,
-                api=api,
-                informers=informers,
-                events=events,
-                hooks=self._hooks,
-                clock=self._clock,
-                calls=self.calls,
-            )
-            for composite in self._composites
-        ]
-        for controller in controllers:
-            group.create_task(controller.run(self._workers, self._flush_interval))
+        for controller in self._controllers:
+            group.create_task(controller.run(api, informers, events, self._workers, self._flush_interval))
         for decorator in self._decorators:
             group.create_task(decorator.run(informers, events, self._workers, self._flush_interval))
-        for controller in controllers:
+        for controller in self._controllers:
             await controller.ready.wait()

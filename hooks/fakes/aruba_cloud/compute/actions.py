@@ -24,19 +24,14 @@ from hooks.fakes.aruba_cloud.world import World
 Action = Callable[[World, Resource, BodyReader], None]
 
 
-def power_action(to_state: str, from_state: str) -> Action:
-    """Returns `poweron` (from Stopped to Active) or `poweroff` (from Active to Stopped)."""
+def switch_power(from_state: str, to_state: str, world: World, server: Resource, reader: BodyReader) -> None:
+    if server.state != from_state:
+        raise not_settled("cloudServer")
 
-    def act(world: World, server: Resource, reader: BodyReader) -> None:
-        if server.state != from_state:
-            raise not_settled("cloudServer")
+    def on_done(time: datetime) -> None:
+        server.hidden["power"] = to_state
 
-        def on_done(time: datetime) -> None:
-            server.hidden["power"] = to_state
-
-        lifecycle.begin_transition(world, server, "Updating", "action", on_done)
-
-    return act
+    lifecycle.begin_transition(world, server, "Updating", "action", on_done)
 
 
 def change_volumes(world: World, server: Resource, reader: BodyReader) -> None:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from functools import partial
 from types import MappingProxyType
 
 from starlette.responses import JSONResponse, Response
@@ -15,14 +16,13 @@ from hooks.fakes.aruba_cloud.compute import actions
 from hooks.fakes.aruba_cloud.compute.flavors import FLAVORS, flavor_body
 from hooks.fakes.aruba_cloud.compute.keypair import KeyPairRules
 from hooks.fakes.aruba_cloud.compute.server import CloudServerRules
-from hooks.fakes.aruba_cloud.resource import Json
 from hooks.fakes.aruba_cloud.validation import BodyReader
 from hooks.fakes.aruba_cloud.world import World
 
 ACTIONS: Mapping[str, actions.Action] = MappingProxyType(
     {
-        "poweron": actions.power_action("Active", from_state="Stopped"),
-        "poweroff": actions.power_action("Stopped", from_state="Active"),
+        "poweron": partial(actions.switch_power, "Stopped", "Active"),
+        "poweroff": partial(actions.switch_power, "Active", "Stopped"),
         "associateDisassociateSubnets": actions.change_subnets,
         "associateDisassociateSecurityGroups": actions.change_groups,
         "associateDisassociateElasticIPs": actions.change_elastic_ips,
@@ -30,18 +30,6 @@ ACTIONS: Mapping[str, actions.Action] = MappingProxyType(
         "restore": actions.restore_boot_volume,
     }
 )
-
-
-def flavor_catalog_route(world: World) -> Route:
-    """Returns the route of the flavor catalog, which belongs to no project (api §10.3)."""
-
-    def handle_list(request: ApiRequest) -> Response:
-        def show(name: str) -> Json:
-            return {member: value for member, value in flavor_body(name).items() if member in ("name", "cpu", "ram")}
-
-        return JSONResponse(listing.build_page(sorted(FLAVORS), show, request.path, request.query, world.quirks))
-
-    return endpoint(world, "/providers/aruba.compute/catalog/cloudserverflavors", {"GET": handle_list})
 
 
 def collections(world: World) -> list[Collection]:
@@ -56,7 +44,13 @@ class ServerCollection(Collection):
         handlers["password"] = self.handle_password
         item = f"{self.kind.pattern}/{{cloudserver}}"
         routes = [endpoint(self.world, f"{item}/{name.lower()}", {"POST": handle}) for name, handle in handlers.items()]
-        return [*super().routes(), *routes, flavor_catalog_route(self.world)]
+        path = "/providers/aruba.compute/catalog/cloudserverflavors"
+        return [*super().routes(), *routes, endpoint(self.world, path, {"GET": self.handle_flavor_list})]
+
+    def handle_flavor_list(self, request: ApiRequest) -> Response:
+        """Lists the flavor catalog, which belongs to no project (api §10.3)."""
+        rows = [{member: flavor_body(name)[member] for member in ("name", "cpu", "ram")} for name in sorted(FLAVORS)]
+        return JSONResponse(listing.build_page(rows, dict, request.path, request.query, self.world.quirks))
 
     def handle_password(self, request: ApiRequest) -> Response:
         """Checks the request only; the simulator does not store passwords."""

@@ -9,7 +9,6 @@ from datetime import timedelta
 
 from starlette.requests import Request
 from starlette.responses import JSONResponse, Response
-from starlette.routing import Route
 
 from hooks.fakes.aruba_cloud.resource import Resource
 from hooks.fakes.aruba_cloud.world import World
@@ -40,20 +39,16 @@ def issue_link(world: World, backup: Resource, origin: str) -> Response:
     return JSONResponse({"temporaryLink": f"{origin}{FILES_PATH}/{backup.id}?signature={signature}"})
 
 
-def file_route(world: World) -> Route:
+async def handle_file(world: World, request: Request) -> Response:
     """Serves the links as an object store does, which refuses a token in addition to the signature."""
-
-    async def handle(request: Request) -> Response:
-        now, backup = world.settle(), world.store.find(request.path_params["backup"])
-        if backup is None or not backup.alive:
-            return Response(status_code=404)
-        if backup.hidden.get("links", {}).get(request.query_params.get("signature"), now) <= now:
-            return Response(status_code=403)
-        if ("authorization" in request.headers) != world.quirks.backup_link_needs_token:
-            return Response(status_code=401 if world.quirks.backup_link_needs_token else 400)
-        content = dump_of(world, backup)
-        if world.quirks.database_backup_file == "gzip":
-            content = gzip.compress(content, mtime=0)
-        return Response(content, media_type="application/octet-stream")
-
-    return Route(f"{FILES_PATH}/{{backup}}", handle)
+    now, backup = world.settle(), world.store.find(request.path_params["backup"])
+    if backup is None or not backup.alive:
+        return Response(status_code=404)
+    if backup.hidden.get("links", {}).get(request.query_params.get("signature"), now) <= now:
+        return Response(status_code=403)
+    if ("authorization" in request.headers) != world.quirks.backup_link_needs_token:
+        return Response(status_code=401 if world.quirks.backup_link_needs_token else 400)
+    content = dump_of(world, backup)
+    if world.quirks.database_backup_file == "gzip":
+        content = gzip.compress(content, mtime=0)
+    return Response(content, media_type="application/octet-stream")

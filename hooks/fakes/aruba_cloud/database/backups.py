@@ -1,6 +1,7 @@
 """Backups of databases (api §8.19). They outlive their database and its DBaaS."""
 
 from datetime import timedelta
+from functools import partial
 
 from starlette.responses import Response
 from starlette.routing import Route
@@ -8,7 +9,14 @@ from starlette.routing import Route
 from hooks.fakes.aruba_cloud import bodies, lifecycle
 from hooks.fakes.aruba_cloud.api import ApiRequest, endpoint, locate
 from hooks.fakes.aruba_cloud.collection import Collection
-from hooks.fakes.aruba_cloud.database.backup_files import data_of, dump_of, file_route, issue_link
+from hooks.fakes.aruba_cloud.compute.references import require_resource
+from hooks.fakes.aruba_cloud.database.backup_files import (
+    FILES_PATH,
+    data_of,
+    dump_of,
+    handle_file,
+    issue_link,
+)
 from hooks.fakes.aruba_cloud.database.contents import DATABASE, find_by_name
 from hooks.fakes.aruba_cloud.database.dbaas import DBAAS
 from hooks.fakes.aruba_cloud.errors import not_found, not_settled
@@ -33,9 +41,7 @@ class DatabaseBackupRules(KindRules):
         stored = {"dataCenter": reader.choice("dataCenter", ZONES), "billingPlan": read_billing_plan(reader)}
         uri, name = reader.uri("dbaas", required=True), reader.nested("database").text("name", required=True)
         request.check()
-        service = resolve_uri(world, request.project, DBAAS, uri, "dbaas")
-        if service is None or not service.settled:
-            raise not_settled(DBAAS.typology)
+        service = require_resource(world, request.project, DBAAS, uri, "dbaas")
         database = find_by_name(world, service, DATABASE, name or "")
         if database is None or world.now() < database.created + _discovery_lag(world):
             reader.add_error("DatabaseBackup", "Specified Database name is not found.")
@@ -60,7 +66,8 @@ class DatabaseBackupCollection(Collection):
         path = f"{self.kind.pattern}/{{{self.kind.name.lower()}}}"
         restore = endpoint(self.world, f"{path}/restore", {"POST": self.handle_restore})
         download = endpoint(self.world, f"{path}/download", {"POST": self.handle_download})
-        return [*super().routes(), restore, download, file_route(self.world)]
+        files = Route(f"{FILES_PATH}/{{backup}}", partial(handle_file, self.world))
+        return [*super().routes(), restore, download, files]
 
     def handle_download(self, request: ApiRequest) -> Response:
         """Returns a link to the file. The only refusal that the API documents is 404."""

@@ -3,6 +3,7 @@
 import re
 from base64 import b64decode
 from datetime import timedelta
+from functools import partial
 from typing import Any, ClassVar
 
 from starlette.responses import JSONResponse, Response
@@ -48,7 +49,7 @@ class NamedCollection:
         self.world = world
 
     def routes(self) -> list[Route]:
-        omitting = with_omissions(self.world, self.kind.name)
+        omitting = partial(with_omissions, self.world, self.kind.name)
         handlers = {"GET": omitting("list", self.handle_list), "POST": omitting("create", self.handle_create)}
         item_handlers = {"GET": omitting("read", self.handle_get), "DELETE": self.handle_delete}
         return [

@@ -72,9 +72,8 @@ class PeeringRouteRules(_MirroredRules):
 def _require_remote_vpc(world: World, request: CreateRequest) -> Resource:
     """Returns the other VPC, which may be in any project of the account."""
     found = world.store.find(last_segment(request.properties.uri("remoteVpc") or ""))
-    if found is None or found.kind is not VPC or not world.is_readable(found):
-        raise dependency("remoteVpc not found")
-    if found.project.owner not in (None, request.project.owner):
+    owners = (None, request.project.owner)
+    if found is None or found.kind is not VPC or not world.is_readable(found) or found.project.owner not in owners:
         raise dependency("remoteVpc not found")
     require_ready(found, "remoteVpc")
     return found

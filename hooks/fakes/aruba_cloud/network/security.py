@@ -47,10 +47,6 @@ class SecurityGroupRules(defaults.RulesWithDefault):
             rule = self._rules.create_resource(resource, body, {}, resource.owner)
             rule.hidden["unremovable"] = properties["direction"] == "Egress"
 
-    def blocks_deletion(self, child: Resource) -> bool:
-        """Unremovable rules are deleted with their group."""
-        return not child.hidden.get("unremovable")
-
     def properties(self, world: World, resource: Resource) -> Json:
         """Links to the rules, and to the servers that use the group."""
         links = bodies.user_links(world, resource, world.store.children(resource, "SecurityRule"))

@@ -2,11 +2,11 @@
 
 from typing import ClassVar
 
-from hooks.fakes.aruba_cloud.errors import not_settled
+from hooks.fakes.aruba_cloud.compute.references import require_resource
 from hooks.fakes.aruba_cloud.resource import Resource
 from hooks.fakes.aruba_cloud.rules import CreateRequest, KindRules
 from hooks.fakes.aruba_cloud.storage.volume import VOLUME
-from hooks.fakes.aruba_cloud.validation import PERIODS, BodyReader, resolve_uri
+from hooks.fakes.aruba_cloud.validation import PERIODS, BodyReader
 from hooks.fakes.aruba_cloud.world import World
 
 
@@ -34,7 +34,4 @@ def require_volume(world: World, request: CreateRequest, member: str) -> Resourc
     """Returns the volume that a create names. Raises an error if the request is invalid or the volume is not ready."""
     uri = request.properties.uri(member, required=True)
     request.check()
-    volume = resolve_uri(world, request.project, VOLUME, uri, member)
-    if volume is None or not volume.settled:
-        raise not_settled(member)
-    return volume
+    return require_resource(world, request.project, VOLUME, uri, member)

@@ -209,6 +209,7 @@ class RequestHandler:
 
     def _watch(self, resource: Resource) -> Response:
         address = self._address
-        request = watch.parse_request(resource, address.namespace, address.name, self._query, self._context.rng)
-        stream = watch.Watch(self._lifecycle.store, request)
+        stream = watch.Watch(
+            self._lifecycle.store, resource, address.namespace, address.name, self._query, self._context.rng
+        )
         return responses.WatchResponse(stream, resource, self._accepted, self._context.clock.now, self._include)

@@ -17,7 +17,7 @@ from hooks.fakes.kubernetes.kinds.table import META, build_table, partial_metada
 from hooks.fakes.kubernetes.objects import Object, metadata
 from hooks.fakes.kubernetes.registry.errors import ApiError
 from hooks.fakes.kubernetes.registry.listing import ListPage
-from hooks.fakes.kubernetes.registry.watch import Event, Watch
+from hooks.fakes.kubernetes.registry.watch import Watch
 
 
 def _encode_body(data: Any, accepted: ResponseFormat) -> bytes:
@@ -73,8 +73,7 @@ class WatchResponse(StreamingResponse):
         self, watch: Watch, resource: Resource, accepted: ResponseFormat, now: Callable[[], datetime], include: str
     ) -> None:
         self._watch = watch
-        self._encode: Callable[[Event], bytes] = lambda event: _encode_event(event, resource, accepted, now(), include)
-        super().__init__(self._lines(), media_type="application/json")
+        super().__init__(_event_lines(watch, resource, accepted, now, include), media_type="application/json")
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         try:
@@ -82,14 +81,11 @@ class WatchResponse(StreamingResponse):
         finally:
             self._watch.close()
 
-    async def _lines(self) -> AsyncIterator[bytes]:
-        async with aclosing(self._watch.events()) as events:
-            async for event in events:
-                yield self._encode(event)
 
-
-def _encode_event(event: Event, resource: Resource, accepted: ResponseFormat, now: datetime, include: str) -> bytes:
-    verb, obj = event
-    is_control = verb in ("BOOKMARK", "ERROR")
-    payload = obj if is_control else format_object(resource, obj, accepted, now, include)
-    return to_json({"type": verb, "object": payload}) + b"\n"
+async def _event_lines(
+    watch: Watch, resource: Resource, accepted: ResponseFormat, now: Callable[[], datetime], include: str
+) -> AsyncIterator[bytes]:
+    async with aclosing(watch.events()) as events:
+        async for verb, obj in events:
+            payload = obj if verb in ("BOOKMARK", "ERROR") else format_object(resource, obj, accepted, now(), include)
+            yield to_json({"type": verb, "object": payload}) + b"\n"

@@ -100,6 +100,15 @@ def kind(
     """
     group, _, version = api_version.rpartition("/")
     schema: Object = {"description": f"{name} is a built-in kind.", **body}
+    finders = [(path, compile_path(f".{path}")) for path in frozen.split()]
+
+    def check(new: Object, old: Object | None) -> Iterable[FieldError]:
+        yield from validate_ready_after(new)
+        yield from also_check(new, old)
+        for path, find in finders if old is not None else ():
+            if find(new) != find(old):
+                yield immutable_error(path, next(iter(find(new)), None))
+
     return Resource(
         group=group,
         version=version,
@@ -110,18 +119,5 @@ def kind(
         short_names=tuple(short.split()),
         status="status" in schema["properties"],
         columns=columns,
-        **{"namespaced": True, "check": _immutability_validator(frozen.split(), also_check), **options},
+        **{"namespaced": True, "check": check, **options},
     )
-
-
-def _immutability_validator(paths: Iterable[str], also_check: Callable[..., Iterable[FieldError]]) -> Any:
-    finders = [(path, compile_path(f".{path}")) for path in paths]
-
-    def check(new: Object, old: Object | None) -> Iterable[FieldError]:
-        yield from validate_ready_after(new)
-        yield from also_check(new, old)
-        for path, find in finders if old is not None else ():
-            if find(new) != find(old):
-                yield immutable_error(path, next(iter(find(new)), None))
-
-    return check

@@ -1,5 +1,6 @@
 """The kind CustomResourceDefinition: its schema, its validation, and the resources that a CRD defines."""
 
+import re
 from collections.abc import Iterable
 
 from hooks.fakes.kubernetes.kinds.builders import ANY, BOOLEAN, TEXT, default_to, fields, list_of, record, required
@@ -12,6 +13,7 @@ from hooks.fakes.kubernetes.schema.schema import compile_schema
 GROUP = "apiextensions.k8s.io"
 TABLE = f"customresourcedefinitions.{GROUP}"
 CLEANUP_FINALIZER = "customresourcecleanup.apiextensions.k8s.io"
+_VERSION_NAME = re.compile(r"v?([0-9]*)(alpha|beta)?([0-9]*)")
 _ANY_OBJECT: Object = {"type": "object", **ANY}
 _NAMES = fields("plural singular kind listKind", shortNames=list_of(TEXT), categories=list_of(TEXT))
 _COLUMN = required("name type jsonPath", fields("name type jsonPath format description", numbers="priority"))
@@ -90,24 +92,13 @@ def resources_of(crd: Object) -> list[Resource]:
 
 def _version_priority(version: Object) -> tuple[int, int, int]:
     """Sort key for Kubernetes' order of versions: v2, v1, v1beta2, v1alpha1."""
-    major, _, rest = str(version["name"]).removeprefix("v").partition("alpha")
-    stage = 0 if rest else 2
-    if not rest:
-        major, _, rest = major.partition("beta")
-        stage = 1 if rest else 2
-    return stage, _int_or_zero(major), _int_or_zero(rest)
-
-
-def _int_or_zero(text: str) -> int:
-    return int(text) if text.isdecimal() else 0
-
-
-def _selectable_fields(version: Object) -> list[str]:
-    return [entry["jsonPath"].removeprefix(".") for entry in version.get("selectableFields") or ()]
+    major, stage, minor = _VERSION_NAME.findall(version["name"])[0]
+    return ("alpha", "beta", "").index(stage), int(major or 0), int(minor or 0)
 
 
 def _build_resource(spec: Object, version: Object) -> Resource:
     names = spec["names"]
+    selectable = [entry["jsonPath"].removeprefix(".") for entry in version.get("selectableFields") or ()]
     return Resource(
         group=spec["group"],
         version=version["name"],
@@ -121,7 +112,7 @@ def _build_resource(spec: Object, version: Object) -> Resource:
         categories=tuple(names.get("categories") or ()),
         status=(version.get("subresources") or {}).get("status") is not None,
         columns=_columns(version),
-        fields={path: path for path in _selectable_fields(version)},
+        fields={path: path for path in selectable},
         custom=True,
         defined_versions=frozenset(f"{spec['group']}/{entry['name']}" for entry in spec["versions"]),
     )

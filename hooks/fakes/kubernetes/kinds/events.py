@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable
+from collections.abc import Iterable
 from datetime import datetime
+from functools import partial
 from typing import Any
 
 from hooks.fakes.kubernetes.kinds.ages import format_age
@@ -61,32 +62,25 @@ def _event_kind(group: str, properties: Object, subject: str) -> Resource:
         stored_as=TABLE,
         columns=_columns(subject, "note" if group else "message"),
         fields={**{path: path for path in paths}, **_SELECTABLE, **({} if group else _SOURCES)},
-        check=_namespace_validator(subject),
+        check=partial(_check_namespace, subject),
         read=_to_events_api if group else None,
         write=_to_core_api if group else None,
     )
 
 
-def _namespace_validator(subject: str) -> Callable[[Object, Object | None], Iterable[FieldError]]:
-    """Returns the check that an Event is in its subject's Namespace, or in `default` for a cluster-scoped subject."""
-
-    def check(new: Object, old: Object | None) -> Iterable[FieldError]:
-        subject_namespace, namespace = (new.get(subject) or {}).get("namespace", ""), metadata(new).get("namespace")
-        if (subject_namespace or "default") != namespace:
-            yield invalid_value(f"{subject}.namespace", subject_namespace, "does not match event.namespace")
-
-    return check
+def _check_namespace(subject: str, new: Object, old: Object | None) -> Iterable[FieldError]:
+    """An Event must be in its subject's Namespace, or in `default` for a cluster-scoped subject."""
+    subject_namespace, namespace = (new.get(subject) or {}).get("namespace", ""), metadata(new).get("namespace")
+    if (subject_namespace or "default") != namespace:
+        yield invalid_value(f"{subject}.namespace", subject_namespace, "does not match event.namespace")
 
 
-def _field_renamer(names: dict[str, str], api_version: str) -> Callable[[Object], Object]:
-    def convert(obj: Object) -> Object:
-        return {**{names.get(name, name): value for name, value in obj.items()}, "apiVersion": api_version}
-
-    return convert
+def _rename_fields(names: dict[str, str], api_version: str, obj: Object) -> Object:
+    return {**{names.get(name, name): value for name, value in obj.items()}, "apiVersion": api_version}
 
 
-_to_events_api = _field_renamer(_RENAMED, "events.k8s.io/v1")
-_to_core_api = _field_renamer({newer: core for core, newer in _RENAMED.items()}, "v1")
+_to_events_api = partial(_rename_fields, _RENAMED, "events.k8s.io/v1")
+_to_core_api = partial(_rename_fields, {newer: core for core, newer in _RENAMED.items()}, "v1")
 
 
 def _last_seen(obj: Object, now: datetime) -> str:

@@ -47,18 +47,12 @@ def _compile_step(token: re.Match[str]) -> PathStep:
     if token["all"]:
         return _children
     if token["index"]:
-        return _index_step(int(token["index"]))
+        index = int(token["index"])
+        return lambda value: value[index : index + 1 or None] if isinstance(value, list) else []
     if token["where"]:
         return _filter_step(token["where"], token["sign"] == "==", token["value"].strip("\"'"))
-    return _field_step(re.sub(r"\\(.)", r"\1", token["field"] or token["quoted"]))
-
-
-def _field_step(name: str) -> PathStep:
+    name = re.sub(r"\\(.)", r"\1", token["field"] or token["quoted"])
     return lambda value: [value[name]] if isinstance(value, dict) and name in value else []
-
-
-def _index_step(index: int) -> PathStep:
-    return lambda value: value[index : index + 1 or None] if isinstance(value, list) else []
 
 
 def _children(value: Any) -> Iterable[Any]:

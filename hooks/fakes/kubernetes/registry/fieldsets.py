@@ -80,16 +80,11 @@ def encode(paths: frozenset[FieldPath]) -> Object:
     root: Object = {}
     for path in sorted(paths):
         node = root
-        for step in path:
+        for depth, step in enumerate(path):
+            if path[:depth] in paths:
+                node["."] = {}
             node = node.setdefault(step, {})
-        node["."] = {}
-    return _collapse_leaves(root)
-
-
-def _collapse_leaves(node: Object) -> Object:
-    if set(node) == {"."}:
-        return {}
-    return {step: _collapse_leaves(inner) if step != "." else {} for step, inner in node.items()}
+    return root
 
 
 def decode(fields: Object, path: FieldPath = ()) -> Iterator[FieldPath]:

@@ -97,8 +97,5 @@ def _parse_index(parent: list[Any], step: str) -> int:
 
 def _remove(document: Any, path: list[str]) -> Any:
     parent, last = _read(document, path[:-1]), path[-1]
-    if isinstance(parent, list):
-        del parent[int(last)]
-    else:
-        del parent[last]
+    del parent[int(last) if isinstance(parent, list) else last]
     return document

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Mapping
+from operator import gt, lt
 
 from hooks.fakes.kubernetes.kinds.resources import Resource
 from hooks.fakes.kubernetes.objects import Object, metadata
@@ -63,15 +64,8 @@ def _equality_requirement(match: re.Match[str]) -> _Requirement:
 
 
 def _bound_requirement(match: re.Match[str]) -> _Requirement:
-    key, bound, above = match["key"], int(match["value"]), match["sign"] == ">"
-
-    def test(labels: _Labels) -> bool:
-        text = labels.get(key, "")
-        if not re.fullmatch(r"-?\d+", text):
-            return False
-        return int(text) > bound if above else int(text) < bound
-
-    return test
+    key, bound, compare = match["key"], int(match["value"]), gt if match["sign"] == ">" else lt
+    return lambda labels: bool(re.fullmatch(r"-?\d+", labels.get(key, ""))) and compare(int(labels[key]), bound)
 
 
 def _exists_requirement(match: re.Match[str]) -> _Requirement:

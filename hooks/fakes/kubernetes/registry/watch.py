@@ -5,14 +5,12 @@ Each watch has its own queue, so a slow client does not delay others.
 
 import asyncio
 from collections.abc import AsyncGenerator, Iterator, Mapping
-from dataclasses import dataclass
 
 from hooks.common.clock import Random
 from hooks.fakes.kubernetes.kinds.resources import Resource
 from hooks.fakes.kubernetes.objects import Object, key_of, with_metadata
 from hooks.fakes.kubernetes.registry.errors import expired
 from hooks.fakes.kubernetes.registry.listing import int_parameter, selector_of
-from hooks.fakes.kubernetes.registry.selectors import Selector
 from hooks.fakes.kubernetes.registry.store import Store, StoreEvent, WatchQueue
 
 TIME_EPSILON = 1e-6
@@ -26,52 +24,31 @@ INITIAL_EVENTS_END = "k8s.io/initial-events-end"
 Event = tuple[str, Object]
 
 
-@dataclass(frozen=True, slots=True)
-class WatchRequest:
-    """The parameters of a watch."""
-
-    resource: Resource
-    namespace: str
-    matches: Selector
-    version: int
-    initial: bool
-    """Whether the watch starts with ADDED events for the existing objects."""
-    mark_initial: bool
-    bookmarks: bool
-    seconds: float
-
-
-def parse_request(resource: Resource, namespace: str, name: str, query: Mapping[str, str], rng: Random) -> WatchRequest:
-    send_initial = query.get("sendInitialEvents") in ("true", "1")
-    version = int_parameter(query, "resourceVersion")
-    seconds = int_parameter(query, "timeoutSeconds") or DEFAULT_TIMEOUT * (1 + rng.random())
-    return WatchRequest(
-        resource=resource,
-        namespace=namespace,
-        matches=selector_of(resource, query, name),
-        version=version,
-        initial=send_initial or (version == 0 and query.get("sendInitialEvents") not in ("false", "0")),
-        mark_initial=send_initial,
-        bookmarks=query.get("allowWatchBookmarks") in ("true", "1"),
-        seconds=seconds,
-    )
-
-
 class Watch:
     """A watch. It subscribes to the store when it is created, so that it misses no change."""
 
-    def __init__(self, store: Store, request: WatchRequest) -> None:
+    def __init__(
+        self, store: Store, resource: Resource, namespace: str, name: str, query: Mapping[str, str], rng: Random
+    ) -> None:
+        version = int_parameter(query, "resourceVersion")
         self._store = store
-        self._request = request
-        start = store.version if request.initial or not request.version else request.version
-        self._last_version = start
-        self._initial_objects = sorted(self._existing(), key=key_of) if request.initial else []
-        self._queue = store.subscribe(request.resource.table, start)
+        self._resource = resource
+        self._namespace = namespace
+        self._seconds = int_parameter(query, "timeoutSeconds") or DEFAULT_TIMEOUT * (1 + rng.random())
+        self._matches = selector_of(resource, query, name)
+        self._bookmarks = query.get("allowWatchBookmarks") in ("true", "1")
+        self._mark_initial = query.get("sendInitialEvents") in ("true", "1")
+        starts_with_objects = self._mark_initial or (
+            version == 0 and query.get("sendInitialEvents") not in ("false", "0")
+        )
+        self._initial_objects = sorted(self._existing(), key=key_of) if starts_with_objects else []
+        self._last_version = store.version if starts_with_objects or not version else version
+        self._queue = store.subscribe(resource.table, self._last_version)
 
     def _existing(self) -> Iterator[Object]:
-        for obj in self._store.objects(self._request.resource.table, self._request.namespace):
-            converted = self._request.resource.from_storage(obj)
-            if self._request.matches(converted):
+        for obj in self._store.objects(self._resource.table, self._namespace):
+            converted = self._resource.from_storage(obj)
+            if self._matches(converted):
                 yield converted
 
     async def events(self) -> AsyncGenerator[Event, None]:
@@ -83,7 +60,7 @@ class Watch:
         try:
             for obj in self._initial_objects:
                 yield "ADDED", obj
-            if self._request.mark_initial and self._request.bookmarks:
+            if self._mark_initial and self._bookmarks:
                 yield self._bookmark({INITIAL_EVENTS_END: "true"})
             async for event in self._change_events(self._queue):
                 yield event
@@ -93,17 +70,17 @@ class Watch:
     def close(self) -> None:
         """Ends the subscription. Also needed if the client leaves before it reads the first event."""
         if self._queue is not None:
-            self._store.unsubscribe(self._request.resource.table, self._queue)
+            self._store.unsubscribe(self._resource.table, self._queue)
 
     async def _change_events(self, queue: WatchQueue) -> AsyncGenerator[Event, None]:
         loop = asyncio.get_running_loop()
-        deadline = loop.time() + self._request.seconds
+        deadline = loop.time() + self._seconds
         while (remaining := deadline - loop.time()) > TIME_EPSILON:
             try:
                 async with asyncio.timeout(min(remaining, BOOKMARK_INTERVAL)):
                     change = await queue.get()
             except TimeoutError:
-                if self._request.bookmarks:
+                if self._bookmarks:
                     yield self._bookmark()
                 continue
             if change is None:
@@ -115,14 +92,14 @@ class Watch:
 
     def _to_event(self, change: StoreEvent) -> Event | None:
         """Returns the event for this watch's selector. An object that no longer matches counts as deleted."""
-        if self._request.namespace and key_of(change.new)[0] != self._request.namespace:
+        if self._namespace and key_of(change.new)[0] != self._namespace:
             return None
-        new = self._request.resource.from_storage(change.new)
-        old = self._request.resource.from_storage(change.old) if change.old else None
-        matched_before = old is not None and self._request.matches(old)
+        new = self._resource.from_storage(change.new)
+        old = self._resource.from_storage(change.old) if change.old else None
+        matched_before = old is not None and self._matches(old)
         if change.verb == "DELETED":
             return ("DELETED", new) if matched_before else None
-        if self._request.matches(new):
+        if self._matches(new):
             return ("MODIFIED" if matched_before else "ADDED"), new
         if old is None or not matched_before:
             return None
@@ -132,5 +109,5 @@ class Watch:
         """Returns a bookmark. If no change is pending, it has the latest version of the store."""
         drained = self._queue is None or self._queue.empty()
         version = self._store.version if drained else self._last_version
-        bare = {"kind": self._request.resource.kind, "apiVersion": self._request.resource.api_version}
+        bare = {"kind": self._resource.kind, "apiVersion": self._resource.api_version}
         return "BOOKMARK", with_metadata(bare, resourceVersion=str(version), annotations=annotations)
