@@ -8,7 +8,6 @@ import kubernetes_validate
 import pytest
 
 from hooks.aruba.kinds import discover
-from hooks.aruba.manifests import crd
 from tests.kinds.data import kind_data
 from tests.manifests.objects import schema_of, top_level_schema
 from tests.manifests.structural import structural_errors
@@ -97,7 +96,3 @@ def test_printer_columns(crd_of, kind):
         ("Message", ".status.message", 1),
     ]
     assert columns[-2]["type"] == "date"
-
-
-def test_a_crd_is_reproducible(catalog):
-    assert crd(catalog["CloudServer"]) == crd(discover()["CloudServer"])

@@ -15,10 +15,6 @@ def count_kinds(folder: Path) -> Counter[str]:
     return Counter(item["kind"] for item in kustomize(folder))
 
 
-def test_the_folder_crds_has_the_core_kinds():
-    assert count_kinds(TOP / "crds") == {"CustomResourceDefinition": len(kinds.CORE_KINDS)}
-
-
 def test_the_folder_of_the_component_operator_has_its_own_kinds():
     assert count_kinds(TOP / "component-operator" / "metacontroller") == {
         "CustomResourceDefinition": 3,

@@ -4,14 +4,13 @@ from __future__ import annotations
 
 import json
 import re
-import threading
 from dataclasses import replace
 from functools import cache
-from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 
 import pytest
 
+from tests.process.http_server import Handler, Server
 from tools.release import offline, vulnerabilities
 from tools.release.audit import SCANNED_LISTS, audit
 from tools.release.installed import InstalledPackage, find_installed, to_spdx
@@ -235,34 +234,22 @@ def test_allowed_licences(expression, allowed):
     assert offline.is_allowed(expression) is allowed
 
 
-class FakeOsvService(BaseHTTPRequestHandler):
+class FakeOsvService(Handler):
     """Answers like an OSV service that knows one vulnerability, of h11."""
 
-    def do_POST(self):
-        package = json.loads(self.rfile.read(int(self.headers["Content-Length"])))["package"]["name"]
+    def do_POST(self):  # noqa: N802
+        package = json.loads(self.read_body())["package"]["name"]
         vulnerability = {"id": "GHSA-x", "aliases": [], "summary": "bad", "affected": []}
-        body = json.dumps({"vulns": [vulnerability]} if package == "h11" else {}).encode()
-        self.send_response(200)
-        self.send_header("Content-Length", str(len(body)))
-        self.end_headers()
-        self.wfile.write(body)
-
-    def log_message(self, *args):
-        """Logs nothing."""
+        self.respond(200, json.dumps({"vulns": [vulnerability]} if package == "h11" else {}).encode())
 
 
 def test_the_real_pip_audit_uses_the_configured_service():
     pytest.importorskip("pip_audit", reason="needs pip-audit: make audit installs it")
-    server = ThreadingHTTPServer(("127.0.0.1", 0), FakeOsvService)
-    threading.Thread(target=server.serve_forever, daemon=True).start()
-    try:
-        environ = {"AUDIT_OSV_URL": f"http://127.0.0.1:{server.server_address[1]}/v1/query"}
+    with Server(FakeOsvService).running() as server:
+        environ = {"AUDIT_OSV_URL": f"{server.url}/v1/query"}
         found = vulnerabilities.scan(
             ["h11"], [ROOT / "requirements" / "runtime.txt"], environ, vulnerabilities.run_command
         )
-    finally:
-        server.shutdown()
-        server.server_close()
     assert {"h11", "pydantic"} <= found.checked
     assert [line for line in found.vulnerabilities if "GHSA-x" in line]
     assert len(found.vulnerabilities) == 1

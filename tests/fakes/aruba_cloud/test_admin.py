@@ -11,6 +11,7 @@ from hooks.fakes.aruba_cloud import ADMIN_PATH, token_path
 from tests.fakes.aruba_cloud.harness import (
     LOCATION,
     VOLUME,
+    CloudClient,
     empty_project,
     id_of,
     logged_in_client,
@@ -19,8 +20,7 @@ from tests.fakes.aruba_cloud.harness import (
 )
 
 
-async def test_the_state_lists_deleted_resources_only_on_request() -> None:
-    cloud = await logged_in_client()
+async def test_the_state_lists_deleted_resources_only_on_request(cloud: CloudClient) -> None:
     uri = await cloud.create("/projects", "demo", {}, has_location=False)
     row = {
         "kind": "Project",
@@ -40,8 +40,7 @@ async def test_the_state_lists_deleted_resources_only_on_request() -> None:
     assert (await cloud.admin("GET", "/state?all=1"))["resources"] == [deleted_row]
 
 
-async def test_calls_are_logged_without_secrets() -> None:
-    cloud = await logged_in_client()
+async def test_calls_are_logged_without_secrets(cloud: CloudClient) -> None:
     body = {"metadata": {"name": "web-1"}, "properties": {"userData": "x", "deep": [{"password": "y"}]}}
     await cloud.call("POST", "/Projects/x", body, api_version="1.1")
     calls = await cloud.admin("GET", "/calls")
@@ -65,8 +64,7 @@ async def test_calls_are_logged_without_secrets() -> None:
     assert await cloud.admin("GET", "/calls?since=2") == []
 
 
-async def test_secrets_in_a_query_or_an_unparsed_body_are_redacted() -> None:
-    cloud = await logged_in_client()
+async def test_secrets_in_a_query_or_an_unparsed_body_are_redacted(cloud: CloudClient) -> None:
     await cloud.client.post(f"{token_path()}?client_secret=s", content="client_id=one&client_secret=s")
     [call] = await cloud.admin("GET", "/calls?since=1")  # call 1 is the login
     assert (call["query"], call["requestBody"]) == ({"client_secret": "***"}, "***")
@@ -177,9 +175,8 @@ async def test_the_admin_api_creates_foreign_resources() -> None:
     ],
 )
 async def test_an_invalid_admin_request_gets_an_error_that_names_the_cause(
-    method: str, path: str, body: Any, status: int, expected_text: str
+    cloud: CloudClient, method: str, path: str, body: Any, status: int, expected_text: str
 ) -> None:
-    cloud = await logged_in_client()
     response = await cloud.client.request(method, ADMIN_PATH + path, json=body)
     assert response.status_code == status
     assert expected_text in response.json()["error"]

@@ -9,7 +9,7 @@ import pytest
 
 from hooks.common.http import ReadError
 from hooks.fakes.aruba_cloud import ADMIN_PATH, token_path
-from tests.fakes.aruba_cloud.harness import CloudClient, logged_in_client
+from tests.fakes.aruba_cloud.harness import CloudClient
 
 PROJECT = {"metadata": {"name": "demo"}}
 
@@ -19,8 +19,7 @@ async def add_project_fault(cloud: CloudClient, then: Any, **others: Any) -> Non
     await cloud.admin("POST", "/faults", [{"match": {"method": "POST", "path": "^/projects$"}, "then": then, **others}])
 
 
-async def test_a_fault_returns_its_response_and_the_request_is_not_processed() -> None:
-    cloud = await logged_in_client()
+async def test_a_fault_returns_its_response_and_the_request_is_not_processed(cloud: CloudClient) -> None:
     then = {"status": 429, "body": {"slow": "down"}, "headers": {"Retry-After": "7"}}
     await add_project_fault(cloud, then, times=1, after=1)  # only the second request
     assert (await cloud.call("POST", "/projects", PROJECT)).status_code == 201
@@ -31,8 +30,7 @@ async def test_a_fault_returns_its_response_and_the_request_is_not_processed() -
     assert (await cloud.admin("GET", "/faults"))[0]["struck"] == 1  # how often the fault has fired
 
 
-async def test_a_fault_can_let_the_request_be_processed() -> None:
-    cloud = await logged_in_client()
+async def test_a_fault_can_let_the_request_be_processed(cloud: CloudClient) -> None:
     await add_project_fault(cloud, {"status": 502, "text": "<html>", "work": True})
     response = await cloud.call("POST", "/projects", PROJECT)
     assert (response.status_code, response.text) == (502, "<html>")
@@ -40,16 +38,16 @@ async def test_a_fault_can_let_the_request_be_processed() -> None:
     assert len(await cloud.resources()) == 1
 
 
-async def test_a_status_alone_has_no_body() -> None:
-    cloud = await logged_in_client()
+async def test_a_status_alone_has_no_body(cloud: CloudClient) -> None:
     await add_project_fault(cloud, {"status": 503})
     response = await cloud.call("POST", "/projects", PROJECT)
     assert (response.status_code, response.content) == (503, b"")
 
 
 @pytest.mark.parametrize(("drop", "project_count"), [("before", 0), ("after", 1)])
-async def test_a_connection_is_dropped_before_or_after_processing(drop: str, project_count: int) -> None:
-    cloud = await logged_in_client()
+async def test_a_connection_is_dropped_before_or_after_processing(
+    cloud: CloudClient, drop: str, project_count: int
+) -> None:
     await add_project_fault(cloud, {"drop": drop}, times=1)
     with pytest.raises(ReadError):
         await cloud.call("POST", "/projects", PROJECT)
@@ -58,8 +56,7 @@ async def test_a_connection_is_dropped_before_or_after_processing(drop: str, pro
     assert (call["method"], call["status"], call["ms"]) == ("POST", None, 0.0)
 
 
-async def test_a_delay_postpones_the_processing() -> None:
-    cloud = await logged_in_client()
+async def test_a_delay_postpones_the_processing(cloud: CloudClient) -> None:
     await add_project_fault(cloud, {"delay": 2.5})
     task = asyncio.create_task(cloud.call("POST", "/projects", PROJECT))
     await asyncio.sleep(2.4)
@@ -70,8 +67,7 @@ async def test_a_delay_postpones_the_processing() -> None:
     assert (call["status"], call["ms"]) == (201, 2500.0)
 
 
-async def test_a_delay_follows_the_simulated_clock() -> None:
-    cloud = await logged_in_client()
+async def test_a_delay_follows_the_simulated_clock(cloud: CloudClient) -> None:
     await add_project_fault(cloud, {"delay": 2})
     await cloud.admin("POST", "/clock", {"mode": "manual"})
     task = asyncio.create_task(cloud.call("POST", "/projects", PROJECT))
@@ -81,8 +77,7 @@ async def test_a_delay_follows_the_simulated_clock() -> None:
     assert (await task).status_code == 201
 
 
-async def test_the_first_match_wins_and_passes_on_when_used_up() -> None:
-    cloud = await logged_in_client()
+async def test_the_first_match_wins_and_passes_on_when_used_up(cloud: CloudClient) -> None:
     await add_project_fault(cloud, {"status": 500}, times=1)
     await cloud.admin("POST", "/faults", [{"then": {"status": 501}}])  # without `match`, it affects every request
     statuses = [(await cloud.call("POST", "/projects", PROJECT)).status_code for _ in range(3)]
@@ -91,8 +86,7 @@ async def test_the_first_match_wins_and_passes_on_when_used_up() -> None:
     assert (await cloud.call("POST", "/projects", PROJECT)).status_code == 201
 
 
-async def test_faults_affect_the_token_endpoint_but_not_the_admin_api() -> None:
-    cloud = await logged_in_client()
+async def test_faults_affect_the_token_endpoint_but_not_the_admin_api(cloud: CloudClient) -> None:
     token_or_admin = {"path": "realms|_simulator"}
     await cloud.admin("POST", "/faults", [{"match": token_or_admin, "then": {"status": 503}}])
     assert (await cloud.client.post(token_path(), data={})).status_code == 503
@@ -108,8 +102,9 @@ async def test_faults_affect_the_token_endpoint_but_not_the_admin_api() -> None:
         ({"then": {}}, "valid array"),
     ],
 )
-async def test_the_error_for_an_invalid_fault_names_the_field(body: Any, expected_text: str) -> None:
-    cloud = await logged_in_client()
+async def test_the_error_for_an_invalid_fault_names_the_field(
+    cloud: CloudClient, body: Any, expected_text: str
+) -> None:
     response = await cloud.client.post(f"{ADMIN_PATH}/faults", json=body)
     assert response.status_code == 400
     assert expected_text in response.json()["error"]

@@ -16,7 +16,6 @@ from tests.fakes.aruba_cloud.harness import (
     create_project,
     empty_project,
     id_of,
-    logged_in_client,
     project_with_prerequisites,
     project_with_server,
 )
@@ -43,8 +42,7 @@ def names(body: Any) -> list[str]:
         (4, {"Tag": ["length must be at least 4"]}),
     ],
 )
-async def test_errors_in_four_shapes(shape: int | None, errors: Any) -> None:
-    cloud = await logged_in_client()
+async def test_errors_in_four_shapes(cloud: CloudClient, shape: int | None, errors: Any) -> None:
     await cloud.set_quirks(errorShape=shape)
     response = await cloud.call("POST", "/projects", {"metadata": {"name": "demo", "tags": ["abc"]}})  # tag too short
     body = response.json()
@@ -72,8 +70,7 @@ async def test_wrong_metadata_is_refused(metadata: Any, error: tuple[str, str]) 
     assert [(item["field"], item["message"]) for item in response.json()["errors"]] == [error]
 
 
-async def test_pages_and_their_links() -> None:
-    cloud = await logged_in_client()
+async def test_pages_and_their_links(cloud: CloudClient) -> None:
     project = await project_with_volumes(cloud, count=5)
     path = f"{project.storage}/blockStorages"
     page = await cloud.get(path, offset=2, limit=2)
@@ -102,15 +99,13 @@ async def test_pages_and_their_links() -> None:
         ("properties.sizeGb:between([1,49])", []),
     ],
 )
-async def test_filters(text: str, found: list[str]) -> None:
-    cloud = await logged_in_client()
+async def test_filters(cloud: CloudClient, text: str, found: list[str]) -> None:
     project = await project_with_volumes(cloud, count=3)
     response = await cloud.get(f"{project.storage}/blockStorages", filter=text)
     assert (names(response), response["total"]) == (found, len(found))
 
 
-async def test_an_unreadable_filter_is_refused() -> None:
-    cloud = await logged_in_client()
+async def test_an_unreadable_filter_is_refused(cloud: CloudClient) -> None:
     for text in ("name:eq:foo", "name:like(1)", "name:eq(", "name:in(1)", "name:eq(x)"):
         assert (await cloud.call("GET", "/projects", filter=text)).status_code == 400
 
@@ -122,8 +117,7 @@ async def test_network_lists_ignore_filters_by_default() -> None:
     assert names(await cloud.get(f"{project.network}/elasticIps", filter='name:eq("no")')) == []
 
 
-async def test_routing_ignores_case_and_refuses_unknown_paths_and_methods() -> None:
-    cloud = await logged_in_client()
+async def test_routing_ignores_case_and_refuses_unknown_paths_and_methods(cloud: CloudClient) -> None:
     project = await project_with_volumes(cloud, count=1)
     upper = f"/PROJECTS/{id_of(project.uri)}/PROVIDERS/aruba.STORAGE/BLOCKSTORAGES"
     assert (await cloud.get(upper))["total"] == 1
@@ -136,8 +130,7 @@ async def test_routing_ignores_case_and_refuses_unknown_paths_and_methods() -> N
     assert (await cloud.call("GET", wrong_kind)).status_code == 404
 
 
-async def test_names_are_unique_unless_the_quirk_is_off() -> None:
-    cloud = await logged_in_client()
+async def test_names_are_unique_unless_the_quirk_is_off(cloud: CloudClient) -> None:
     await cloud.create("/projects", "taken", {}, has_location=False)
     refusal = await cloud.call("POST", "/projects", {"metadata": {"name": "taken"}, "properties": {}})
     assert refusal.json()["errors"] == [{"field": "Name", "message": "already exists"}]
@@ -147,8 +140,7 @@ async def test_names_are_unique_unless_the_quirk_is_off() -> None:
     assert names(await cloud.get("/projects", filter='name:eq("same")')) == ["same", "same"]
 
 
-async def test_a_resource_that_is_changing_or_failed_cannot_be_updated() -> None:
-    cloud = await logged_in_client()
+async def test_a_resource_that_is_changing_or_failed_cannot_be_updated(cloud: CloudClient) -> None:
     project = await project_with_volumes(cloud, count=1)
     uri = (await cloud.get(f"{project.storage}/blockStorages"))["values"][0]["metadata"]["uri"]
     for state, delete_status in (("Creating", 400), ("Updating", 400), ("Failed", 202)):
@@ -158,8 +150,7 @@ async def test_a_resource_that_is_changing_or_failed_cannot_be_updated() -> None
         assert (await cloud.call("DELETE", uri)).status_code == delete_status
 
 
-async def test_a_new_resource_is_invisible_during_the_lag() -> None:
-    cloud = await logged_in_client()
+async def test_a_new_resource_is_invisible_during_the_lag(cloud: CloudClient) -> None:
     await cloud.set_quirks(listLag=3, readLag=2)  # seconds until lists and reads show a new resource
     response = await cloud.call("POST", "/projects", {"metadata": {"name": "demo"}})
     uri = f"/projects/{response.json()['metadata']['id']}"
@@ -197,8 +188,7 @@ async def test_the_response_to_a_create_may_be_incomplete(quirk: str, status: in
 
 
 @pytest.mark.parametrize(("quirk", "status"), [("noBody", 201), ("204", 204)])
-async def test_the_response_to_a_create_may_have_no_body(quirk: str, status: int) -> None:
-    cloud = await logged_in_client()
+async def test_the_response_to_a_create_may_have_no_body(cloud: CloudClient, quirk: str, status: int) -> None:
     await cloud.set_quirks(thinCreate=quirk)
     response = await cloud.call("POST", "/projects", {"metadata": {"name": "demo"}})
     assert (response.status_code, response.content) == (status, b"")
@@ -226,8 +216,7 @@ async def test_uris_in_another_spelling() -> None:
     assert (await cloud.get(server["properties"]["linkedResources"][1]["uri"]))["metadata"]["name"] == "public-ip"
 
 
-async def test_paging_may_repeat_and_skip_items() -> None:
-    cloud = await logged_in_client()
+async def test_paging_may_repeat_and_skip_items(cloud: CloudClient) -> None:
     await create_project(cloud)
     for number in range(4):
         await cloud.create("/projects", f"more-{number}", {}, has_location=False)
@@ -237,15 +226,13 @@ async def test_paging_may_repeat_and_skip_items() -> None:
     assert [names(page) for page in pages] == [["demo", "more-0"], ["more-0", "more-2"], ["more-2"]]
 
 
-async def test_an_empty_list_may_be_404() -> None:
-    cloud = await logged_in_client()
+async def test_an_empty_list_may_be_404(cloud: CloudClient) -> None:
     assert (await cloud.get("/projects"))["values"] == []
     await cloud.set_quirks(emptyListIs404=True)
     assert (await cloud.call("GET", "/projects")).status_code == 404
 
 
-async def test_a_kind_may_never_become_ready() -> None:
-    cloud = await logged_in_client()
+async def test_a_kind_may_never_become_ready(cloud: CloudClient) -> None:
     await cloud.set_quirks(neverSettle="BlockStorage")
     project = await project_with_volumes(cloud, count=1)
     await asyncio.sleep(100)
@@ -255,8 +242,7 @@ async def test_a_kind_may_never_become_ready() -> None:
     assert (await cloud.get(disk["metadata"]["uri"]))["status"]["state"] == "NotUsed"
 
 
-async def test_tags_and_names_may_be_refused() -> None:
-    cloud = await logged_in_client()
+async def test_tags_and_names_may_be_refused(cloud: CloudClient) -> None:
     await cloud.set_quirks(rejectTags=True, strictNames=True)
     tagged = await cloud.call("POST", "/projects", {"metadata": {"name": "demo", "tags": ["demo-tag"]}})
     assert tagged.json()["errors"] == [{"field": "Tag", "message": "tags are not allowed"}]
@@ -266,16 +252,14 @@ async def test_tags_and_names_may_be_refused() -> None:
         assert (await cloud.call("POST", "/projects", {"metadata": {"name": name}})).status_code == 201
 
 
-async def test_the_first_vpc_may_become_the_default_one() -> None:
-    cloud = await logged_in_client()
+async def test_the_first_vpc_may_become_the_default_one(cloud: CloudClient) -> None:
     await cloud.set_quirks(firstVpcDefault=True)
     project = await create_project(cloud)
     vpcs = [await cloud.create(f"{project.network}/vpcs", name, {"default": False}) for name in ("vpc-x", "vpc-y")]
     assert [(await cloud.get(vpc))["properties"]["default"] for vpc in vpcs] == [True, False]
 
 
-async def test_a_new_project_may_contain_a_preset_vpc() -> None:
-    cloud = await logged_in_client()
+async def test_a_new_project_may_contain_a_preset_vpc(cloud: CloudClient) -> None:
     await cloud.set_quirks(projectPreset=True)
     project = await create_project(cloud)
     kinds = [row["kind"] for row in await cloud.resources()]
@@ -299,8 +283,7 @@ async def test_a_deleted_rule_may_be_shown_for_a_while() -> None:
 @pytest.mark.parametrize(
     "body", ["{", "[1]", '"text"', '{"metadata": 1}', '{"metadata": {"name": "\\ud800"}}', "[" * 100_000]
 )
-async def test_a_malformed_body_is_refused(body: str) -> None:
-    cloud = await logged_in_client()
+async def test_a_malformed_body_is_refused(cloud: CloudClient, body: str) -> None:
     response = await cloud.client.post("/projects", content=body)
     assert response.status_code == 400
     assert response.json()["errors"]

@@ -10,8 +10,8 @@ from tests.fakes.aruba_cloud.harness import (
     BOOT_VOLUME,
     LOCATION,
     VOLUME,
+    CloudClient,
     empty_project,
-    logged_in_client,
     project_with_prerequisites,
     project_with_server,
 )
@@ -81,8 +81,7 @@ async def test_a_snapshot_blocks_the_deletion_of_its_volume() -> None:
     assert (await cloud.call("DELETE", project["data"])).status_code == 202
 
 
-async def test_a_project_is_there_at_once_without_a_state() -> None:
-    cloud = await logged_in_client()
+async def test_a_project_is_there_at_once_without_a_state(cloud: CloudClient) -> None:
     body = {"metadata": {"name": "demo", "tags": ["demo-tag"]}, "properties": {"description": "text"}}
     response = await cloud.call("POST", "/projects", body)
     resource = response.json()

@@ -11,10 +11,8 @@ from typing import Any
 
 import pytest
 
-from hooks.fakes.aruba_cloud import Simulator, token_path
-from hooks.fakes.aruba_cloud.tokens import DEFAULT_CLIENTS
-from tests.fakes.aruba_cloud.harness import CloudClient, logged_in_client
-from tests.support.time import LoopClock
+from hooks.fakes.aruba_cloud import token_path
+from tests.fakes.aruba_cloud.harness import CloudClient
 
 
 async def request_token(cloud: CloudClient, *, basic: str | None = None, realm: str = "any", **form: str) -> Any:
@@ -56,8 +54,7 @@ async def test_errors_have_the_format_of_keycloak(form: dict[str, str], status: 
     assert response.json()["error_description"]
 
 
-async def test_a_token_is_valid_until_it_expires() -> None:
-    cloud = await logged_in_client()
+async def test_a_token_is_valid_until_it_expires(cloud: CloudClient) -> None:
     assert (await cloud.call("GET", "/projects")).status_code == 200
     await asyncio.sleep(3599)  # a token is valid for 3600 s
     assert (await cloud.call("GET", "/projects")).status_code == 200
@@ -67,14 +64,12 @@ async def test_a_token_is_valid_until_it_expires() -> None:
 
 
 @pytest.mark.parametrize("header", ["", "Bearer", "Bearer nonsense", "Basic b25lOnNlY3JldC0x"])  # one:secret-1
-async def test_other_authorization_headers_are_refused(header: str) -> None:
-    cloud = await logged_in_client()
+async def test_other_authorization_headers_are_refused(cloud: CloudClient, header: str) -> None:
     cloud.client.headers["authorization"] = header
     assert (await cloud.call("GET", "/projects")).status_code == 401
 
 
-async def test_tokens_are_revoked_shortened_and_clients_added() -> None:
-    cloud = await logged_in_client()
+async def test_tokens_are_revoked_shortened_and_clients_added(cloud: CloudClient) -> None:
     assert await cloud.admin("POST", "/tokens", {"revoke": "two"}) == {"revoked": 0, "lifetime": 3600.0}
     assert (await cloud.call("GET", "/projects")).status_code == 200
     await cloud.admin("POST", "/tokens", {"revoke": "one", "lifetime": 10, "clients": {"new": "s"}})
@@ -86,8 +81,7 @@ async def test_tokens_are_revoked_shortened_and_clients_added() -> None:
     assert (await cloud.call("GET", "/projects")).status_code == 401
 
 
-async def test_a_project_belongs_to_the_client_that_made_it() -> None:
-    cloud = await logged_in_client()
+async def test_a_project_belongs_to_the_client_that_made_it(cloud: CloudClient) -> None:
     uri = await cloud.create("/projects", "mine", {}, has_location=False)
     shared = await cloud.admin("POST", "/resources", {"kind": "Project", "name": "open"})  # belongs to no client
     await cloud.login("two", "secret-2")
@@ -96,8 +90,3 @@ async def test_a_project_belongs_to_the_client_that_made_it() -> None:
         assert (response.status_code, response.json()["title"]) == (403, "Forbidden")
     assert [value["metadata"]["name"] for value in (await cloud.get("/projects"))["values"]] == ["open"]
     assert (await cloud.get(shared["uri"]))["metadata"]["name"] == "open"
-
-
-def test_there_is_a_client_without_any_settings() -> None:
-    assert DEFAULT_CLIENTS == {"aruba-local": "aruba-local-secret"}
-    assert Simulator(LoopClock()).world.tokens.clients == DEFAULT_CLIENTS

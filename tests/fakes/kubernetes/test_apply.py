@@ -7,7 +7,7 @@ import json
 
 import pytest
 
-from tests.fakes.kubernetes.widgets import WIDGET, WIDGETS, create_widget, merge_patch, widget, widget_api
+from tests.fakes.kubernetes.widgets import WIDGET, WIDGETS, create_widget, merge_patch, widget
 
 APPLY = {"content-type": "application/apply-patch+yaml"}
 
@@ -24,181 +24,164 @@ def owners(obj):
     }
 
 
-async def test_the_first_apply_creates_the_object_and_owns_its_fields():
-    async with widget_api() as client:
-        response = await apply(client, "a", widget(metadata={"labels": {"x": "1"}}, ports=[{"name": "p", "port": 1}]))
-        assert response.status_code == 201
-        assert owners(response.json()) == {
-            ("a", "Apply", ""): {  # manager, operation, no subresource
-                "f:metadata": {"f:labels": {"f:x": {}}},
-                "f:spec": {
-                    "f:region": {},
-                    "f:ports": {'k:{"name":"p"}': {".": {}, "f:name": {}, "f:port": {}}},
-                },
-            }
+async def test_the_first_apply_creates_the_object_and_owns_its_fields(client):
+    response = await apply(client, "a", widget(metadata={"labels": {"x": "1"}}, ports=[{"name": "p", "port": 1}]))
+    assert response.status_code == 201
+    assert owners(response.json()) == {
+        ("a", "Apply", ""): {  # manager, operation, no subresource
+            "f:metadata": {"f:labels": {"f:x": {}}},
+            "f:spec": {
+                "f:region": {},
+                "f:ports": {'k:{"name":"p"}': {".": {}, "f:name": {}, "f:port": {}}},
+            },
         }
+    }
 
 
-async def test_the_same_apply_again_changes_nothing():
-    async with widget_api() as client:
-        first = (await apply(client, "a", widget(sizeGB=5))).json()
-        await asyncio.sleep(10)  # a write would now get another time in managedFields
-        again = await apply(client, "a", widget(sizeGB=5))
-        assert again.status_code == 200
-        assert again.json() == first
+async def test_the_same_apply_again_changes_nothing(client):
+    first = (await apply(client, "a", widget(sizeGB=5))).json()
+    await asyncio.sleep(10)  # a write would now get another time in managedFields
+    again = await apply(client, "a", widget(sizeGB=5))
+    assert again.status_code == 200
+    assert again.json() == first
 
 
-async def test_another_value_for_an_owned_field_is_a_conflict_until_forced():
-    async with widget_api() as client:
-        await apply(client, "a", widget(sizeGB=5))
-        refused = await apply(client, "b", widget(sizeGB=6))
-        assert refused.status_code == 409
-        assert refused.json()["message"] == 'Apply failed with 1 conflict: conflict with "a": .spec.sizeGB'
-        assert refused.json()["details"]["causes"] == [
-            {"reason": "FieldManagerConflict", "message": 'conflict with "a"', "field": ".spec.sizeGB"}
-        ]
-        taken = (await apply(client, "b", widget(sizeGB=6), force="true")).json()
-        assert taken["spec"]["sizeGB"] == 6
-        assert owners(taken)["a", "Apply", ""] == {"f:spec": {"f:region": {}}}
-        assert owners(taken)["b", "Apply", ""] == {"f:spec": {"f:region": {}, "f:sizeGB": {}}}
+async def test_another_value_for_an_owned_field_is_a_conflict_until_forced(client):
+    await apply(client, "a", widget(sizeGB=5))
+    refused = await apply(client, "b", widget(sizeGB=6))
+    assert refused.status_code == 409
+    assert refused.json()["message"] == 'Apply failed with 1 conflict: conflict with "a": .spec.sizeGB'
+    assert refused.json()["details"]["causes"] == [
+        {"reason": "FieldManagerConflict", "message": 'conflict with "a"', "field": ".spec.sizeGB"}
+    ]
+    taken = (await apply(client, "b", widget(sizeGB=6), force="true")).json()
+    assert taken["spec"]["sizeGB"] == 6
+    assert owners(taken)["a", "Apply", ""] == {"f:spec": {"f:region": {}}}
+    assert owners(taken)["b", "Apply", ""] == {"f:spec": {"f:region": {}, "f:sizeGB": {}}}
 
 
-async def test_several_conflicts_are_listed_by_owner():
-    async with widget_api() as client:
-        await apply(client, "a", widget(sizeGB=5, code="aa"))
-        refused = await apply(client, "b", widget(sizeGB=6, code="bb"))
-        assert refused.json()["message"] == (
-            'Apply failed with 2 conflicts: conflicts with "a":\n- .spec.code\n- .spec.sizeGB'
+async def test_several_conflicts_are_listed_by_owner(client):
+    await apply(client, "a", widget(sizeGB=5, code="aa"))
+    refused = await apply(client, "b", widget(sizeGB=6, code="bb"))
+    assert refused.json()["message"] == (
+        'Apply failed with 2 conflicts: conflicts with "a":\n- .spec.code\n- .spec.sizeGB'
+    )
+
+
+async def test_the_same_value_is_shared(client):
+    await apply(client, "a", widget(sizeGB=5))
+    shared = (await apply(client, "b", widget(sizeGB=5))).json()
+    assert set(owners(shared)) == {("a", "Apply", ""), ("b", "Apply", "")}
+    remaining = (await apply(client, "a", widget())).json()
+    assert remaining["spec"]["sizeGB"] == 5
+
+
+async def test_what_is_no_longer_applied_is_removed_unless_another_owns_it(client):
+    ports = [{"name": "p", "port": 1}, {"name": "q", "port": 2}]
+    await apply(client, "a", widget(code="aa", ports=ports, tags=["x", "y"], metadata={"labels": {"l": "1"}}))
+    await apply(client, "b", widget(ports=[{"name": "q"}]))
+    remaining = (await apply(client, "a", widget(tags=["y"]))).json()
+    assert remaining["spec"] == {
+        "region": "it",
+        "sizeGB": 10,
+        "hint": "none",  # this and sizeGB are defaults of the schema
+        "tags": ["y"],
+        "ports": [{"name": "q"}],
+    }
+    assert "labels" not in remaining["metadata"]
+
+
+async def test_an_empty_map_that_gets_entries_stays(client):
+    await apply(client, "a", widget(labels={}))
+    filled = (await apply(client, "a", widget(labels={"x": "1"}))).json()
+    assert filled["spec"]["labels"] == {"x": "1"}
+
+
+async def test_an_applied_null_is_refused(client):
+    type_error = "spec.labels in body must be of type object"
+    assert type_error in (await apply(client, "a", widget(labels=None))).text
+    await apply(client, "a", widget(labels={"x": "1"}))
+    assert type_error in (await apply(client, "a", widget(labels={}))).text, (
+        "the map becomes null when it loses all entries"
+    )
+
+
+async def test_an_update_takes_what_it_changes_and_conflicts_name_its_time(client):
+    await apply(client, "a", widget(sizeGB=5))
+    edited = (await merge_patch(client, WIDGET, {"spec": {"sizeGB": 8}}, fieldManager="edit")).json()
+    assert owners(edited) == {
+        ("a", "Apply", ""): {"f:spec": {"f:region": {}}},
+        ("edit", "Update", ""): {"f:spec": {"f:sizeGB": {}}},
+    }
+    refused = await apply(client, "a", widget(sizeGB=5))
+    assert refused.json()["message"] == (
+        'Apply failed with 1 conflict: conflict with "edit" using toys.example.com/v1 at 2026-07-01T08:00:00Z: '
+        ".spec.sizeGB"
+    )
+
+
+async def test_a_manager_no_longer_owns_a_field_that_it_removed(client):
+    await apply(client, "a", widget())
+    await merge_patch(client, WIDGET, {"spec": {"code": "ab", "sizeGB": 8}}, fieldManager="edit")
+    edited = (await merge_patch(client, WIDGET, {"spec": {"code": None}}, fieldManager="edit")).json()
+    assert owners(edited)["edit", "Update", ""] == {"f:spec": {"f:sizeGB": {}}}
+
+
+async def test_the_main_resource_never_owns_status(client):
+    await apply(client, "a", {**widget(), "status": {"phase": "Active"}})
+    again = (await apply(client, "a", {**widget(), "status": {"phase": "Active"}})).json()
+    assert "status" not in again
+    assert owners(again)["a", "Apply", ""] == {"f:spec": {"f:region": {}}}
+
+
+async def test_status_is_owned_through_its_subresource(client):
+    await create_widget(client)
+    await merge_patch(client, f"{WIDGET}/status", {"status": {"phase": "Active"}}, fieldManager="controller")
+    applied = await apply(client, "s", {**widget(), "status": {"resourceID": "r"}}, path=f"{WIDGET}/status")
+    assert applied.json()["status"] == {"phase": "Active", "resourceID": "r"}
+    found = owners(applied.json())
+    assert found["controller", "Update", "status"] == {"f:status": {"f:phase": {}}}
+    assert found["s", "Apply", "status"] == {"f:status": {"f:resourceID": {}}}
+
+
+async def test_apply_is_validated_and_keeps_rules(client):
+    await apply(client, "a", widget())
+    other = widget()
+    other["spec"]["region"] = "de"
+    assert (await apply(client, "a", other)).status_code == 422  # a CEL rule forbids another region
+    strict = await apply(client, "a", widget(foo=1), fieldValidation="Strict")
+    assert ".spec.foo: field not declared in schema" in strict.json()["message"]
+
+
+async def test_apply_needs_a_manager_and_the_right_name(client):
+    nameless = await client.patch(WIDGET, content=json.dumps(widget()), headers=APPLY)
+    assert nameless.status_code == 422
+    assert (await apply(client, "a", widget("two"))).status_code == 400  # the path names `one`
+    assert (await apply(client, "a", widget(), path=f"{WIDGET}/status")).status_code == 404
+
+
+async def test_managed_fields_can_be_reset(client):
+    await create_widget(client)
+    cleared = (await merge_patch(client, WIDGET, {"metadata": {"managedFields": [{}]}})).json()
+    assert "managedFields" not in cleared["metadata"]
+
+
+async def test_an_apply_that_names_a_version_creates_or_conflicts(client):
+    for name, version in (("one", "1"), ("two", "4711")):
+        created = await apply(
+            client, "a", widget(name, {"resourceVersion": version}), f"{WIDGETS}/{name}", force="true"
         )
+        assert created.status_code == 201
+        assert created.json()["metadata"]["resourceVersion"] != version
+    again = await apply(client, "a", widget(metadata={"resourceVersion": "1"}), force="true")
+    assert (again.status_code, again.json()["reason"]) == (409, "Conflict")
+    assert "the object has been modified" in again.json()["message"]
 
 
-async def test_the_same_value_is_shared():
-    async with widget_api() as client:
-        await apply(client, "a", widget(sizeGB=5))
-        shared = (await apply(client, "b", widget(sizeGB=5))).json()
-        assert set(owners(shared)) == {("a", "Apply", ""), ("b", "Apply", "")}
-        remaining = (await apply(client, "a", widget())).json()
-        assert remaining["spec"]["sizeGB"] == 5
-
-
-async def test_what_is_no_longer_applied_is_removed_unless_another_owns_it():
-    async with widget_api() as client:
-        ports = [{"name": "p", "port": 1}, {"name": "q", "port": 2}]
-        await apply(client, "a", widget(code="aa", ports=ports, tags=["x", "y"], metadata={"labels": {"l": "1"}}))
-        await apply(client, "b", widget(ports=[{"name": "q"}]))
-        remaining = (await apply(client, "a", widget(tags=["y"]))).json()
-        assert remaining["spec"] == {
-            "region": "it",
-            "sizeGB": 10,
-            "hint": "none",  # this and sizeGB are defaults of the schema
-            "tags": ["y"],
-            "ports": [{"name": "q"}],
-        }
-        assert "labels" not in remaining["metadata"]
-
-
-async def test_an_empty_map_that_gets_entries_stays():
-    async with widget_api() as client:
-        await apply(client, "a", widget(labels={}))
-        filled = (await apply(client, "a", widget(labels={"x": "1"}))).json()
-        assert filled["spec"]["labels"] == {"x": "1"}
-
-
-async def test_an_applied_null_is_refused():
-    async with widget_api() as client:
-        type_error = "spec.labels in body must be of type object"
-        assert type_error in (await apply(client, "a", widget(labels=None))).text
-        await apply(client, "a", widget(labels={"x": "1"}))
-        assert type_error in (await apply(client, "a", widget(labels={}))).text, (
-            "the map becomes null when it loses all entries"
-        )
-
-
-async def test_an_update_takes_what_it_changes_and_conflicts_name_its_time():
-    async with widget_api() as client:
-        await apply(client, "a", widget(sizeGB=5))
-        edited = (await merge_patch(client, WIDGET, {"spec": {"sizeGB": 8}}, fieldManager="edit")).json()
-        assert owners(edited) == {
-            ("a", "Apply", ""): {"f:spec": {"f:region": {}}},
-            ("edit", "Update", ""): {"f:spec": {"f:sizeGB": {}}},
-        }
-        refused = await apply(client, "a", widget(sizeGB=5))
-        assert refused.json()["message"] == (
-            'Apply failed with 1 conflict: conflict with "edit" using toys.example.com/v1 at 2026-07-01T08:00:00Z: '
-            ".spec.sizeGB"
-        )
-
-
-async def test_a_manager_no_longer_owns_a_field_that_it_removed():
-    async with widget_api() as client:
-        await apply(client, "a", widget())
-        await merge_patch(client, WIDGET, {"spec": {"code": "ab", "sizeGB": 8}}, fieldManager="edit")
-        edited = (await merge_patch(client, WIDGET, {"spec": {"code": None}}, fieldManager="edit")).json()
-        assert owners(edited)["edit", "Update", ""] == {"f:spec": {"f:sizeGB": {}}}
-
-
-async def test_the_main_resource_never_owns_status():
-    async with widget_api() as client:
-        await apply(client, "a", {**widget(), "status": {"phase": "Active"}})
-        again = (await apply(client, "a", {**widget(), "status": {"phase": "Active"}})).json()
-        assert "status" not in again
-        assert owners(again)["a", "Apply", ""] == {"f:spec": {"f:region": {}}}
-
-
-async def test_status_is_owned_through_its_subresource():
-    async with widget_api() as client:
-        await create_widget(client)
-        await merge_patch(client, f"{WIDGET}/status", {"status": {"phase": "Active"}}, fieldManager="controller")
-        applied = await apply(client, "s", {**widget(), "status": {"resourceID": "r"}}, path=f"{WIDGET}/status")
-        assert applied.json()["status"] == {"phase": "Active", "resourceID": "r"}
-        found = owners(applied.json())
-        assert found["controller", "Update", "status"] == {"f:status": {"f:phase": {}}}
-        assert found["s", "Apply", "status"] == {"f:status": {"f:resourceID": {}}}
-
-
-async def test_apply_is_validated_and_keeps_rules():
-    async with widget_api() as client:
-        await apply(client, "a", widget())
-        other = widget()
-        other["spec"]["region"] = "de"
-        assert (await apply(client, "a", other)).status_code == 422  # a CEL rule forbids another region
-        strict = await apply(client, "a", widget(foo=1), fieldValidation="Strict")
-        assert ".spec.foo: field not declared in schema" in strict.json()["message"]
-
-
-async def test_apply_needs_a_manager_and_the_right_name():
-    async with widget_api() as client:
-        nameless = await client.patch(WIDGET, content=json.dumps(widget()), headers=APPLY)
-        assert nameless.status_code == 422
-        assert (await apply(client, "a", widget("two"))).status_code == 400  # the path names `one`
-        assert (await apply(client, "a", widget(), path=f"{WIDGET}/status")).status_code == 404
-
-
-async def test_managed_fields_can_be_reset():
-    async with widget_api() as client:
-        await create_widget(client)
-        cleared = (await merge_patch(client, WIDGET, {"metadata": {"managedFields": [{}]}})).json()
-        assert "managedFields" not in cleared["metadata"]
-
-
-async def test_an_apply_that_names_a_version_creates_or_conflicts():
-    async with widget_api() as client:
-        for name, version in (("one", "1"), ("two", "4711")):
-            created = await apply(
-                client, "a", widget(name, {"resourceVersion": version}), f"{WIDGETS}/{name}", force="true"
-            )
-            assert created.status_code == 201
-            assert created.json()["metadata"]["resourceVersion"] != version
-        again = await apply(client, "a", widget(metadata={"resourceVersion": "1"}), force="true")
-        assert (again.status_code, again.json()["reason"]) == (409, "Conflict")
-        assert "the object has been modified" in again.json()["message"]
-
-
-async def test_an_apply_with_a_uid_never_creates():
-    async with widget_api() as client:
-        refused = await apply(client, "a", widget(metadata={"uid": "u-1"}))
-        assert refused.status_code == 409
-        assert "no existing object was found" in refused.json()["message"]
+async def test_an_apply_with_a_uid_never_creates(client):
+    refused = await apply(client, "a", widget(metadata={"uid": "u-1"}))
+    assert refused.status_code == 409
+    assert "no existing object was found" in refused.json()["message"]
 
 
 @pytest.mark.parametrize(
@@ -218,22 +201,20 @@ async def test_an_apply_with_a_uid_never_creates():
         ({"ports": [1]}, ".spec.ports: element 0: associative list with keys may not have non-map elements"),
     ],
 )
-async def test_an_apply_must_fit_the_types_of_the_schema(spec, text):
-    async with widget_api() as client:
-        refused = await apply(client, "a", widget(**spec))
-        assert refused.status_code == 500
-        about = "(default/one; toys.example.com/v1, Kind=Widget)"
-        assert f"failed to create typed patch object {about}: {text}" in refused.json()["message"]
-        assert (await client.get(WIDGET)).status_code == 404
+async def test_an_apply_must_fit_the_types_of_the_schema(client, spec, text):
+    refused = await apply(client, "a", widget(**spec))
+    assert refused.status_code == 500
+    about = "(default/one; toys.example.com/v1, Kind=Widget)"
+    assert f"failed to create typed patch object {about}: {text}" in refused.json()["message"]
+    assert (await client.get(WIDGET)).status_code == 404
 
 
-async def test_fields_that_the_schema_leaves_open_accept_any_value():
-    async with widget_api() as client:
-        spec = {"free": {"a": [{"b": 1}]}, "labels": {"x": "y"}, "port": "http", "note": None}
-        assert (await apply(client, "a", widget(**spec))).status_code == 201
+async def test_fields_that_the_schema_leaves_open_accept_any_value(client):
+    spec = {"free": {"a": [{"b": 1}]}, "labels": {"x": "y"}, "port": "http", "note": None}
+    assert (await apply(client, "a", widget(**spec))).status_code == 201
 
 
-async def test_an_apply_is_read_as_yaml_like_kubernetes_does():
+async def test_an_apply_is_read_as_yaml_like_kubernetes_does(client):
     body = """
         apiVersion: toys.example.com/v1
         kind: Widget
@@ -243,33 +224,31 @@ async def test_an_apply_is_read_as_yaml_like_kubernetes_does():
           share: 1e-05
           free: {on: y, time: 12:30, day: 2026-01-01, mode: 0644, version: 1.2.3, half: .5, none: ~}
     """
-    async with widget_api() as client:
-        response = await client.patch(WIDGET, content=body, headers=APPLY, params={"fieldManager": "a"})
-        spec = response.json()["spec"]
-        assert spec["share"] == 1e-05
-        assert spec["free"] == {
-            "true": True,  # YAML 1.1 reads `on` and `y` as true
-            "time": "12:30",
-            "day": "2026-01-01",
-            "mode": 0o644,
-            "version": "1.2.3",
-            "half": 0.5,
-            "none": None,
-        }
+    response = await client.patch(WIDGET, content=body, headers=APPLY, params={"fieldManager": "a"})
+    spec = response.json()["spec"]
+    assert spec["share"] == 1e-05
+    assert spec["free"] == {
+        "true": True,  # YAML 1.1 reads `on` and `y` as true
+        "time": "12:30",
+        "day": "2026-01-01",
+        "mode": 0o644,
+        "version": "1.2.3",
+        "half": 0.5,
+        "none": None,
+    }
 
 
-async def test_managed_fields_are_rewritten_by_a_json_patch():
-    async with widget_api() as client:
-        created = await create_widget(client)
-        entry = {**created["metadata"]["managedFields"][0], "manager": "mine", "operation": "Apply"}
-        test = {"op": "test", "path": "/metadata/resourceVersion", "value": created["metadata"]["resourceVersion"]}
-        change = [test, {"op": "replace", "path": "/metadata/managedFields", "value": [entry]}]
-        headers = {"content-type": "application/json-patch+json"}
-        patched = await client.patch(WIDGET, content=json.dumps(change), headers=headers)
-        assert list(owners(patched.json())) == [("mine", "Apply", "")]
-        remaining = {**widget(), "spec": {"region": "it"}}
-        applied = (await apply(client, "mine", remaining)).json()
-        assert list(owners(applied)) == [("mine", "Apply", "")]
-        again = await client.patch(WIDGET, content=json.dumps(change), headers=headers)  # the version is stale now
-        assert again.status_code == 422
-        assert again.json()["message"].startswith("the server rejected our request due to an error in our request")
+async def test_managed_fields_are_rewritten_by_a_json_patch(client):
+    created = await create_widget(client)
+    entry = {**created["metadata"]["managedFields"][0], "manager": "mine", "operation": "Apply"}
+    test = {"op": "test", "path": "/metadata/resourceVersion", "value": created["metadata"]["resourceVersion"]}
+    change = [test, {"op": "replace", "path": "/metadata/managedFields", "value": [entry]}]
+    headers = {"content-type": "application/json-patch+json"}
+    patched = await client.patch(WIDGET, content=json.dumps(change), headers=headers)
+    assert list(owners(patched.json())) == [("mine", "Apply", "")]
+    remaining = {**widget(), "spec": {"region": "it"}}
+    applied = (await apply(client, "mine", remaining)).json()
+    assert list(owners(applied)) == [("mine", "Apply", "")]
+    again = await client.patch(WIDGET, content=json.dumps(change), headers=headers)  # the version is stale now
+    assert again.status_code == 422
+    assert again.json()["message"].startswith("the server rejected our request due to an error in our request")

@@ -4,8 +4,6 @@ from __future__ import annotations
 
 import json
 
-from tests.fakes.kubernetes.widgets import widget_api
-
 CORE = "/api/v1/namespaces/default"
 EVENT = {
     "apiVersion": "v1",
@@ -21,103 +19,95 @@ EVENT = {
 }
 
 
-async def test_an_event_is_one_object_in_two_groups():
-    async with widget_api() as client:
-        created = await client.post(f"{CORE}/events", json=EVENT)
-        assert created.status_code == 201, created.text
-        newer = (await client.get("/apis/events.k8s.io/v1/namespaces/default/events/one.1")).json()
-        assert (newer["note"], newer["regarding"]["name"], newer["deprecatedCount"]) == ("it is made", "one", 2)
-        assert newer["apiVersion"] == "events.k8s.io/v1"
-        body = {
-            "apiVersion": "events.k8s.io/v1",
-            "kind": "Event",
-            "metadata": {"name": "two.1"},
-            "regarding": {"kind": "Widget", "name": "two", "namespace": "default"},
-            "note": "hello",
-            "reportingController": "maker",
+async def test_an_event_is_one_object_in_two_groups(client):
+    created = await client.post(f"{CORE}/events", json=EVENT)
+    assert created.status_code == 201, created.text
+    newer = (await client.get("/apis/events.k8s.io/v1/namespaces/default/events/one.1")).json()
+    assert (newer["note"], newer["regarding"]["name"], newer["deprecatedCount"]) == ("it is made", "one", 2)
+    assert newer["apiVersion"] == "events.k8s.io/v1"
+    body = {
+        "apiVersion": "events.k8s.io/v1",
+        "kind": "Event",
+        "metadata": {"name": "two.1"},
+        "regarding": {"kind": "Widget", "name": "two", "namespace": "default"},
+        "note": "hello",
+        "reportingController": "maker",
+    }
+    await client.post("/apis/events.k8s.io/v1/namespaces/default/events", json=body)
+    core = (await client.get(f"{CORE}/events/two.1")).json()
+    assert (core["message"], core["involvedObject"]["name"], core["apiVersion"]) == ("hello", "two", "v1")
+
+
+async def test_events_are_selected_by_what_they_are_about(client):
+    await client.post(f"{CORE}/events", json=EVENT)
+
+    async def count(selector):
+        response = await client.get(f"{CORE}/events", params={"fieldSelector": selector})
+        return len(response.json()["items"])
+
+    assert await count("involvedObject.uid=u-1,involvedObject.name=one") == 1
+    assert await count("involvedObject.uid=u-2") == 0
+    assert await count("type!=Normal") == 0
+    assert await count("source=maker") == 1
+
+
+async def test_an_event_must_be_in_the_namespace_of_its_object(client):
+    other = {**EVENT, "involvedObject": {**EVENT["involvedObject"], "namespace": "other"}}
+    response = await client.post(f"{CORE}/events", json=other)
+    assert response.status_code == 422
+    assert response.json()["details"]["causes"] == [
+        {
+            "reason": "FieldValueInvalid",
+            "message": 'Invalid value: "other": does not match event.namespace',
+            "field": "involvedObject.namespace",
         }
-        await client.post("/apis/events.k8s.io/v1/namespaces/default/events", json=body)
-        core = (await client.get(f"{CORE}/events/two.1")).json()
-        assert (core["message"], core["involvedObject"]["name"], core["apiVersion"]) == ("hello", "two", "v1")
+    ]
 
 
-async def test_events_are_selected_by_what_they_are_about():
-    async with widget_api() as client:
-        await client.post(f"{CORE}/events", json=EVENT)
-
-        async def count(selector):
-            response = await client.get(f"{CORE}/events", params={"fieldSelector": selector})
-            return len(response.json()["items"])
-
-        assert await count("involvedObject.uid=u-1,involvedObject.name=one") == 1
-        assert await count("involvedObject.uid=u-2") == 0
-        assert await count("type!=Normal") == 0
-        assert await count("source=maker") == 1
+async def test_an_event_table(client):
+    await client.post(f"{CORE}/events", json=EVENT)
+    table = (await client.get(f"{CORE}/events", headers={"accept": "application/json;as=Table;v=v1"})).json()
+    assert table["rows"][0]["cells"] == ["one.1", "60s", "Normal", "Made", "widget/one", "it is made"]
 
 
-async def test_an_event_must_be_in_the_namespace_of_its_object():
-    async with widget_api() as client:
-        other = {**EVENT, "involvedObject": {**EVENT["involvedObject"], "namespace": "other"}}
-        response = await client.post(f"{CORE}/events", json=other)
-        assert response.status_code == 422
-        assert response.json()["details"]["causes"] == [
-            {
-                "reason": "FieldValueInvalid",
-                "message": 'Invalid value: "other": does not match event.namespace',
-                "field": "involvedObject.namespace",
-            }
-        ]
+async def test_secret_texts_are_stored_encoded(client):
+    body = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "s"}, "stringData": {"a": "b"}}
+    await client.post(f"{CORE}/secrets", json=body)
+    found = (await client.get(f"{CORE}/secrets/s")).json()
+    assert (found["data"], found["type"]) == ({"a": "Yg=="}, "Opaque")  # "b" in base64
+    assert "stringData" not in found
 
 
-async def test_an_event_table():
-    async with widget_api() as client:
-        await client.post(f"{CORE}/events", json=EVENT)
-        table = (await client.get(f"{CORE}/events", headers={"accept": "application/json;as=Table;v=v1"})).json()
-        assert table["rows"][0]["cells"] == ["one.1", "60s", "Normal", "Made", "widget/one", "it is made"]
+async def test_a_strategic_merge_patch_merges_keyed_lists(client):
+    body = {
+        "apiVersion": "v1",
+        "kind": "ServiceAccount",
+        "metadata": {"name": "bob"},
+        "secrets": [{"name": "a"}, {"name": "b", "kind": "K"}],
+    }
+    path = f"{CORE}/serviceaccounts"
+    await client.post(path, json=body)
+    change = {"secrets": [{"name": "b", "namespace": "n"}, {"name": "a", "$patch": "delete"}, {"name": "c"}]}
+    headers = {"content-type": "application/strategic-merge-patch+json"}
+    patched = (await client.patch(f"{path}/bob", content=json.dumps(change), headers=headers)).json()
+    assert patched["secrets"] == [{"name": "b", "kind": "K", "namespace": "n"}, {"name": "c"}]
+    assert "generation" not in patched["metadata"]
 
 
-async def test_secret_texts_are_stored_encoded():
-    async with widget_api() as client:
-        body = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "s"}, "stringData": {"a": "b"}}
-        await client.post(f"{CORE}/secrets", json=body)
-        found = (await client.get(f"{CORE}/secrets/s")).json()
-        assert (found["data"], found["type"]) == ({"a": "Yg=="}, "Opaque")  # "b" in base64
-        assert "stringData" not in found
+async def test_a_config_map_may_be_replaced_without_a_version(client):
+    body = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "c"}, "data": {"a": "1"}}
+    await client.post(f"{CORE}/configmaps", json=body)
+    response = await client.put(f"{CORE}/configmaps/c", json={**body, "data": {"b": "2"}})
+    assert response.json()["data"] == {"b": "2"}
 
 
-async def test_a_strategic_merge_patch_merges_keyed_lists():
-    async with widget_api() as client:
-        body = {
-            "apiVersion": "v1",
-            "kind": "ServiceAccount",
-            "metadata": {"name": "bob"},
-            "secrets": [{"name": "a"}, {"name": "b", "kind": "K"}],
-        }
-        path = f"{CORE}/serviceaccounts"
-        await client.post(path, json=body)
-        change = {"secrets": [{"name": "b", "namespace": "n"}, {"name": "a", "$patch": "delete"}, {"name": "c"}]}
-        headers = {"content-type": "application/strategic-merge-patch+json"}
-        patched = (await client.patch(f"{path}/bob", content=json.dumps(change), headers=headers)).json()
-        assert patched["secrets"] == [{"name": "b", "kind": "K", "namespace": "n"}, {"name": "c"}]
-        assert "generation" not in patched["metadata"]
+async def test_an_access_review_allows_everything_by_default(client):
+    body = {"apiVersion": "authorization.k8s.io/v1", "kind": "SelfSubjectAccessReview", "spec": {}}
+    response = await client.post("/apis/authorization.k8s.io/v1/selfsubjectaccessreviews", json=body)
+    assert (response.status_code, response.json()["status"]) == (201, {"allowed": True})
 
 
-async def test_a_config_map_may_be_replaced_without_a_version():
-    async with widget_api() as client:
-        body = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "c"}, "data": {"a": "1"}}
-        await client.post(f"{CORE}/configmaps", json=body)
-        response = await client.put(f"{CORE}/configmaps/c", json={**body, "data": {"b": "2"}})
-        assert response.json()["data"] == {"b": "2"}
-
-
-async def test_an_access_review_allows_everything_by_default():
-    async with widget_api() as client:
-        body = {"apiVersion": "authorization.k8s.io/v1", "kind": "SelfSubjectAccessReview", "spec": {}}
-        response = await client.post("/apis/authorization.k8s.io/v1/selfsubjectaccessreviews", json=body)
-        assert (response.status_code, response.json()["status"]) == (201, {"allowed": True})
-
-
-async def test_typed_clients_send_protobuf():
+async def test_typed_clients_send_protobuf(client):
     def protobuf_field(number, value):
         return bytes([number << 3 | 2, len(value)]) + value  # wire type 2: bytes with their length
 
@@ -135,14 +125,13 @@ async def test_typed_clients_send_protobuf():
         + protobuf_field(2, inner)
     )
     headers = {"content-type": "application/vnd.kubernetes.protobuf"}
-    async with widget_api() as client:
-        created = await client.post(f"{CORE}/configmaps", content=body, headers=headers)
-        assert created.status_code == 201, created.text
-        assert (created.json()["data"], created.json()["immutable"]) == ({"k": "v"}, True)
-        assert created.json()["metadata"]["labels"] == {"x": "y", "z": ""}
-        other = body.replace(b"ConfigMap", b"ReplicaSe")  # same length, so the protobuf stays valid
-        refused = await client.post(f"{CORE}/configmaps", content=other, headers=headers)
-        assert refused.status_code == 501
-        assert (await client.post(f"{CORE}/configmaps", content=b"{}", headers=headers)).status_code == 400
-        broken = await client.post(f"{CORE}/configmaps", content=body[:-12], headers=headers)  # truncated
-        assert broken.status_code in (400, 422)
+    created = await client.post(f"{CORE}/configmaps", content=body, headers=headers)
+    assert created.status_code == 201, created.text
+    assert (created.json()["data"], created.json()["immutable"]) == ({"k": "v"}, True)
+    assert created.json()["metadata"]["labels"] == {"x": "y", "z": ""}
+    other = body.replace(b"ConfigMap", b"ReplicaSe")  # same length, so the protobuf stays valid
+    refused = await client.post(f"{CORE}/configmaps", content=other, headers=headers)
+    assert refused.status_code == 501
+    assert (await client.post(f"{CORE}/configmaps", content=b"{}", headers=headers)).status_code == 400
+    broken = await client.post(f"{CORE}/configmaps", content=body[:-12], headers=headers)  # truncated
+    assert broken.status_code in (400, 422)

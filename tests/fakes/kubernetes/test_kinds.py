@@ -8,7 +8,7 @@ from copy import deepcopy
 import pytest
 
 from tests.fakes.kubernetes.manifests import POD_TEMPLATE, WORKLOAD_SPEC, apply, manifest, path
-from tests.fakes.kubernetes.widgets import CRDS, crd, merge_patch, widget_api
+from tests.fakes.kubernetes.widgets import CRDS, crd, merge_patch
 
 KINDS = """
 v1 Pod po pods, v1 Service svc services, v1 Endpoints ep endpoints, v1 PersistentVolumeClaim pvc persistentvolumeclaims,
@@ -33,68 +33,63 @@ CLUSTER_WIDE = set(
 )
 
 
-async def test_the_kinds_that_charts_use_are_served():
-    async with widget_api() as client:
-        accept = {"accept": "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList"}
-        groups = [*(await client.get("/api", headers=accept)).json()["items"]]
-        groups += (await client.get("/apis", headers=accept)).json()["items"]
-        found = {
-            (entry["responseKind"]["group"], version["version"], entry["responseKind"]["kind"]): entry
-            for group in groups
-            for version in group["versions"]
-            for entry in version["resources"]
-        }
-        for line in KINDS.split(","):
-            api_version, kind, short, plural = line.split()
-            group, _, version = api_version.rpartition("/")
-            entry = found[group, version, kind]
-            assert entry["resource"] == plural
-            assert entry.get("shortNames", ["-"]) == [short]
-            assert (entry["scope"] == "Cluster") == (kind in CLUSTER_WIDE)
+async def test_the_kinds_that_charts_use_are_served(client):
+    accept = {"accept": "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList"}
+    groups = [*(await client.get("/api", headers=accept)).json()["items"]]
+    groups += (await client.get("/apis", headers=accept)).json()["items"]
+    found = {
+        (entry["responseKind"]["group"], version["version"], entry["responseKind"]["kind"]): entry
+        for group in groups
+        for version in group["versions"]
+        for entry in version["resources"]
+    }
+    for line in KINDS.split(","):
+        api_version, kind, short, plural = line.split()
+        group, _, version = api_version.rpartition("/")
+        entry = found[group, version, kind]
+        assert entry["resource"] == plural
+        assert entry.get("shortNames", ["-"]) == [short]
+        assert (entry["scope"] == "Cluster") == (kind in CLUSTER_WIDE)
 
 
 class TestMerging:
-    async def test_two_managers_share_the_lists_of_a_pod_template(self):
-        async with widget_api() as client:
-            body = manifest("Deployment", deepcopy(WORKLOAD_SPEC))
-            container = body["spec"]["template"]["spec"]["containers"][0]
-            container |= {"env": [{"name": "A", "value": "1"}], "ports": [{"containerPort": 80}], "args": ["a", "b"]}
-            assert (await apply(client, body)).status_code == 201
-            sidecar = {"name": "main", "env": [{"name": "B", "value": "2"}], "ports": [{"containerPort": 81}]}
-            pods = {"spec": {"containers": [sidecar, {"name": "proxy"}], "volumes": [{"name": "tmp", "emptyDir": {}}]}}
-            other = manifest("Deployment", {"template": pods})
-            merged = (await apply(client, other, "other")).json()["spec"]["template"]["spec"]
-            main, proxy = merged["containers"]
-            assert (main["image"], proxy) == ("web:1", {"name": "proxy"})
-            assert main["env"] == [{"name": "A", "value": "1"}, {"name": "B", "value": "2"}]
-            assert main["ports"] == [{"containerPort": port, "protocol": "TCP"} for port in (80, 81)]
-            container["args"] = ["c"]
-            again = (await apply(client, body)).json()["spec"]["template"]["spec"]
-            assert again["containers"][0]["args"] == ["c"]
-            assert len(again["containers"]) == 2
+    async def test_two_managers_share_the_lists_of_a_pod_template(self, client):
+        body = manifest("Deployment", deepcopy(WORKLOAD_SPEC))
+        container = body["spec"]["template"]["spec"]["containers"][0]
+        container |= {"env": [{"name": "A", "value": "1"}], "ports": [{"containerPort": 80}], "args": ["a", "b"]}
+        assert (await apply(client, body)).status_code == 201
+        sidecar = {"name": "main", "env": [{"name": "B", "value": "2"}], "ports": [{"containerPort": 81}]}
+        pods = {"spec": {"containers": [sidecar, {"name": "proxy"}], "volumes": [{"name": "tmp", "emptyDir": {}}]}}
+        other = manifest("Deployment", {"template": pods})
+        merged = (await apply(client, other, "other")).json()["spec"]["template"]["spec"]
+        main, proxy = merged["containers"]
+        assert (main["image"], proxy) == ("web:1", {"name": "proxy"})
+        assert main["env"] == [{"name": "A", "value": "1"}, {"name": "B", "value": "2"}]
+        assert main["ports"] == [{"containerPort": port, "protocol": "TCP"} for port in (80, 81)]
+        container["args"] = ["c"]
+        again = (await apply(client, body)).json()["spec"]["template"]["spec"]
+        assert again["containers"][0]["args"] == ["c"]
+        assert len(again["containers"]) == 2
 
-    async def test_the_same_deployment_again_changes_nothing(self):
-        async with widget_api() as client:
-            body = manifest("Deployment", WORKLOAD_SPEC)
-            await apply(client, body)
-            before = (await client.get(path("Deployment", "web"))).json()
-            await asyncio.sleep(5)  # a write would now get another time in managedFields
-            assert (await apply(client, body)).json() == before
+    async def test_the_same_deployment_again_changes_nothing(self, client):
+        body = manifest("Deployment", WORKLOAD_SPEC)
+        await apply(client, body)
+        before = (await client.get(path("Deployment", "web"))).json()
+        await asyncio.sleep(5)  # a write would now get another time in managedFields
+        assert (await apply(client, body)).json() == before
 
-    async def test_types_are_checked_where_people_make_mistakes(self):
-        async with widget_api() as client:
-            body = manifest("Deployment", deepcopy(WORKLOAD_SPEC))
-            body["spec"]["template"]["spec"]["containers"][0]["env"] = [{"name": "PORT", "value": 80}]
-            message = (await apply(client, body)).json()["message"]
-            assert '.spec.template.spec.containers[name="main"].env[name="PORT"].value: expected string' in message
-            message = (await apply(client, manifest("Deployment", {**WORKLOAD_SPEC, "replica": 2}))).json()["message"]
-            assert message.endswith("apps/v1, Kind=Deployment): .spec.replica: field not declared in schema")
+    async def test_types_are_checked_where_people_make_mistakes(self, client):
+        body = manifest("Deployment", deepcopy(WORKLOAD_SPEC))
+        body["spec"]["template"]["spec"]["containers"][0]["env"] = [{"name": "PORT", "value": 80}]
+        message = (await apply(client, body)).json()["message"]
+        assert '.spec.template.spec.containers[name="main"].env[name="PORT"].value: expected string' in message
+        message = (await apply(client, manifest("Deployment", {**WORKLOAD_SPEC, "replica": 2}))).json()["message"]
+        assert message.endswith("apps/v1, Kind=Deployment): .spec.replica: field not declared in schema")
 
-    async def test_a_workload_needs_a_template(self):
-        async with widget_api() as client:
-            refused = await client.post(path("Job"), json=manifest("Job", {}))
-            assert refused.status_code == 422
-            assert "spec.template: Required value" in refused.json()["message"]
+    async def test_a_workload_needs_a_template(self, client):
+        refused = await client.post(path("Job"), json=manifest("Job", {}))
+        assert refused.status_code == 422
+        assert "spec.template: Required value" in refused.json()["message"]
 
 
 class TestFixedFields:
@@ -106,38 +101,34 @@ class TestFixedFields:
             ("StatefulSet", {"spec": {"serviceName": "x"}}, "spec.serviceName"),
         ],
     )
-    async def test_immutable_fields_cannot_be_changed(self, kind, change, field):
-        async with widget_api() as client:
-            assert (await apply(client, manifest(kind, WORKLOAD_SPEC))).status_code == 201
-            refused = await merge_patch(client, path(kind, "web"), change)
-            assert refused.status_code == 422
-            assert f"{field}: Invalid value" in refused.json()["message"]
-            assert "field is immutable" in refused.json()["message"]
-            labelled = await merge_patch(client, path(kind, "web"), {"metadata": {"labels": {"a": "b"}}})
-            assert labelled.status_code == 200
+    async def test_immutable_fields_cannot_be_changed(self, client, kind, change, field):
+        assert (await apply(client, manifest(kind, WORKLOAD_SPEC))).status_code == 201
+        refused = await merge_patch(client, path(kind, "web"), change)
+        assert refused.status_code == 422
+        assert f"{field}: Invalid value" in refused.json()["message"]
+        assert "field is immutable" in refused.json()["message"]
+        labelled = await merge_patch(client, path(kind, "web"), {"metadata": {"labels": {"a": "b"}}})
+        assert labelled.status_code == 200
 
 
-async def test_a_service_keeps_its_address():
-    async with widget_api() as client:
-        created = (await client.post(path("Service"), json=manifest("Service", {"ports": [{"port": 80}]}))).json()
-        assert created["spec"]["type"] == "ClusterIP"
-        assert created["spec"]["clusterIP"].startswith("10.96.")
-        replaced = await client.put(path("Service", "web"), json=manifest("Service", {"ports": [{"port": 81}]}))
-        assert replaced.json()["spec"]["clusterIP"] == created["spec"]["clusterIP"]
-        headless = manifest("Service", {"clusterIP": "None"}, "headless")
-        assert (await client.post(path("Service"), json=headless)).json()["spec"]["clusterIP"] == "None"
+async def test_a_service_keeps_its_address(client):
+    created = (await client.post(path("Service"), json=manifest("Service", {"ports": [{"port": 80}]}))).json()
+    assert created["spec"]["type"] == "ClusterIP"
+    assert created["spec"]["clusterIP"].startswith("10.96.")
+    replaced = await client.put(path("Service", "web"), json=manifest("Service", {"ports": [{"port": 81}]}))
+    assert replaced.json()["spec"]["clusterIP"] == created["spec"]["clusterIP"]
+    headless = manifest("Service", {"clusterIP": "None"}, "headless")
+    assert (await client.post(path("Service"), json=headless)).json()["spec"]["clusterIP"] == "None"
 
 
-async def test_a_status_in_a_manifest_is_ignored():
-    async with widget_api() as client:
-        body = {**manifest("Service", {}), "status": {"loadBalancer": {"ingress": [{"ip": "1.2.3.4"}]}}}
-        assert "status" not in (await client.post(path("Service"), json=body)).json()
+async def test_a_status_in_a_manifest_is_ignored(client):
+    body = {**manifest("Service", {}), "status": {"loadBalancer": {"ingress": [{"ip": "1.2.3.4"}]}}}
+    assert "status" not in (await client.post(path("Service"), json=body)).json()
 
 
-async def test_an_invalid_pattern_in_a_crd_is_refused():
-    async with widget_api() as client:
-        body = crd(properties={"spec": {"type": "object", "properties": {"a": {"type": "string", "pattern": "("}}}})
-        assert (await client.put(f"{CRDS}/{body['metadata']['name']}", json=body)).status_code == 422
+async def test_an_invalid_pattern_in_a_crd_is_refused(client):
+    body = crd(properties={"spec": {"type": "object", "properties": {"a": {"type": "string", "pattern": "("}}}})
+    assert (await client.put(f"{CRDS}/{body['metadata']['name']}", json=body)).status_code == 422
 
 
 @pytest.mark.parametrize(
@@ -157,21 +148,19 @@ async def test_an_invalid_pattern_in_a_crd_is_refused():
         ),
     ],
 )
-async def test_kubectl_prints_the_usual_columns(kind, spec, columns):
-    async with widget_api() as client:
-        assert (await apply(client, manifest(kind, spec))).status_code == 201
-        accept = {"accept": "application/json;as=Table;v=v1;g=meta.k8s.io"}
-        table = (await client.get(path(kind), headers=accept)).json()
-        names = [column["name"] for column in table["columnDefinitions"]]
-        cells = dict(zip(names, table["rows"][0]["cells"], strict=True))
-        assert {name: cells[name] for name in columns} == columns
-        assert cells["Age"] == "0s"
+async def test_kubectl_prints_the_usual_columns(client, kind, spec, columns):
+    assert (await apply(client, manifest(kind, spec))).status_code == 201
+    accept = {"accept": "application/json;as=Table;v=v1;g=meta.k8s.io"}
+    table = (await client.get(path(kind), headers=accept)).json()
+    names = [column["name"] for column in table["columnDefinitions"]]
+    cells = dict(zip(names, table["rows"][0]["cells"], strict=True))
+    assert {name: cells[name] for name in columns} == columns
+    assert cells["Age"] == "0s"
 
 
-async def test_the_entries_of_a_config_map_are_counted():
-    async with widget_api() as client:
-        body = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "two"}, "data": {"a": "1", "b": "2"}}
-        assert (await client.post("/api/v1/namespaces/default/configmaps", json=body)).status_code == 201
-        accept = {"accept": "application/json;as=Table;v=v1;g=meta.k8s.io"}
-        table = (await client.get("/api/v1/namespaces/default/configmaps", headers=accept)).json()
-        assert [row["cells"][:2] for row in table["rows"]] == [["two", 2]]  # the columns Name and Data
+async def test_the_entries_of_a_config_map_are_counted(client):
+    body = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "two"}, "data": {"a": "1", "b": "2"}}
+    assert (await client.post("/api/v1/namespaces/default/configmaps", json=body)).status_code == 201
+    accept = {"accept": "application/json;as=Table;v=v1;g=meta.k8s.io"}
+    table = (await client.get("/api/v1/namespaces/default/configmaps", headers=accept)).json()
+    assert [row["cells"][:2] for row in table["rows"]] == [["two", 2]]  # the columns Name and Data

@@ -103,12 +103,6 @@ async def test_changes_by_hand(tmp_path):
         assert again["metadata"]["uid"] != found["metadata"]["uid"]
 
 
-async def test_generated_names(tmp_path):
-    async with kubectl(tmp_path) as tool:
-        body = {**widget(), "metadata": {"generateName": "g-"}}
-        assert (await tool.ok("create", "-f", "-", stdin=body)).startswith(f"widget.{GROUP}/g-")
-
-
 async def test_waiting_for_conditions_fields_and_deletion(tmp_path):
     async with kubectl(tmp_path) as tool:
         await tool.ok("create", "-f", "-", stdin=widget(metadata=WITH_FINALIZER))

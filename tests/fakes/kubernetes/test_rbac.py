@@ -5,15 +5,13 @@ from __future__ import annotations
 import pytest
 
 from tests.fakes.kubernetes.real_kubectl import kubectl
-from tests.fakes.kubernetes.widgets import widget_api
 from tests.support.component.user import User
 from tests.support.rbac import check_rbac_responses, username
 from tests.support.time import LoopClock
 
 
-async def test_roles_and_bindings_decide():
-    async with widget_api() as client:
-        await check_rbac_responses(User(client, LoopClock()))
+async def test_roles_and_bindings_decide(client):
+    await check_rbac_responses(User(client, LoopClock()))
 
 
 @pytest.mark.real_time

@@ -9,141 +9,130 @@ import pytest
 
 from hooks.fakes.kubernetes.kinds.ages import format_age, human_duration
 from hooks.fakes.kubernetes.kinds.jsonpath import compile_path
-from tests.fakes.kubernetes.widgets import CRDS, GROUP, WIDGET, WIDGETS, create_widget, merge_patch, widget_api
+from tests.fakes.kubernetes.widgets import CRDS, GROUP, WIDGET, WIDGETS, create_widget, merge_patch
 
 TABLE = {"accept": "application/json;as=Table;v=v1;g=meta.k8s.io,application/json"}
 
 
-async def test_a_table_shows_the_printer_columns():
-    async with widget_api() as client:
-        await create_widget(client, sizeGB=7)
-        status = {"phase": "Active", "conditions": [{"type": "Ready", "status": "True"}]}
-        await merge_patch(client, f"{WIDGET}/status", {"status": status})
-        await asyncio.sleep(125)
-        table = (await client.get(WIDGETS, headers=TABLE)).json()
-        assert (table["kind"], table["apiVersion"]) == ("Table", "meta.k8s.io/v1")
-        columns = [(column["name"], column["priority"]) for column in table["columnDefinitions"]]
-        assert columns == [("Name", 0), ("Region", 0), ("Size", 0), ("Ready", 0), ("Phase", 1), ("Age", 0)]
-        assert table["rows"][0]["cells"] == ["one", "it", 7, "True", "Active", "2m5s"]
-        assert table["rows"][0]["object"]["kind"] == "PartialObjectMetadata"
-        assert table["metadata"]["resourceVersion"]
-        whole = (await client.get(WIDGETS, headers=TABLE, params={"includeObject": "Object"})).json()
-        assert whole["rows"][0]["object"]["spec"]["sizeGB"] == 7
-        one = (await client.get(WIDGET, headers=TABLE)).json()
-        assert one["rows"][0]["cells"][0] == "one"
+async def test_a_table_shows_the_printer_columns(client):
+    await create_widget(client, sizeGB=7)
+    status = {"phase": "Active", "conditions": [{"type": "Ready", "status": "True"}]}
+    await merge_patch(client, f"{WIDGET}/status", {"status": status})
+    await asyncio.sleep(125)
+    table = (await client.get(WIDGETS, headers=TABLE)).json()
+    assert (table["kind"], table["apiVersion"]) == ("Table", "meta.k8s.io/v1")
+    columns = [(column["name"], column["priority"]) for column in table["columnDefinitions"]]
+    assert columns == [("Name", 0), ("Region", 0), ("Size", 0), ("Ready", 0), ("Phase", 1), ("Age", 0)]
+    assert table["rows"][0]["cells"] == ["one", "it", 7, "True", "Active", "2m5s"]
+    assert table["rows"][0]["object"]["kind"] == "PartialObjectMetadata"
+    assert table["metadata"]["resourceVersion"]
+    whole = (await client.get(WIDGETS, headers=TABLE, params={"includeObject": "Object"})).json()
+    assert whole["rows"][0]["object"]["spec"]["sizeGB"] == 7
+    one = (await client.get(WIDGET, headers=TABLE)).json()
+    assert one["rows"][0]["cells"][0] == "one"
 
 
-async def test_a_watch_can_be_of_tables():
-    async with widget_api() as client:
-        await create_widget(client)
-        async with client.stream("GET", WIDGETS, params={"watch": "1"}, headers=TABLE) as response:
-            line = await anext(response.aiter_lines())
-            assert '"kind":"Table"' in line
-            assert '"cells":["one","it",10,null,null,"0s"]' in line  # name, region, size, ready, phase, age
+async def test_a_watch_can_be_of_tables(client):
+    await create_widget(client)
+    async with client.stream("GET", WIDGETS, params={"watch": "1"}, headers=TABLE) as response:
+        line = await anext(response.aiter_lines())
+        assert '"kind":"Table"' in line
+        assert '"cells":["one","it",10,null,null,"0s"]' in line  # name, region, size, ready, phase, age
 
 
-async def test_a_list_can_contain_only_metadata():
-    async with widget_api() as client:
-        created = await create_widget(client)
-        accept = {"accept": "application/json;as=PartialObjectMetadataList;v=v1;g=meta.k8s.io"}
-        listed = (await client.get(WIDGETS, headers=accept)).json()
-        assert listed["kind"] == "PartialObjectMetadataList"
-        assert listed["items"] == [
-            {"kind": "PartialObjectMetadata", "apiVersion": "meta.k8s.io/v1", "metadata": created["metadata"]}
-        ]
+async def test_a_list_can_contain_only_metadata(client):
+    created = await create_widget(client)
+    accept = {"accept": "application/json;as=PartialObjectMetadataList;v=v1;g=meta.k8s.io"}
+    listed = (await client.get(WIDGETS, headers=accept)).json()
+    assert listed["kind"] == "PartialObjectMetadataList"
+    assert listed["items"] == [
+        {"kind": "PartialObjectMetadata", "apiVersion": "meta.k8s.io/v1", "metadata": created["metadata"]}
+    ]
 
 
-async def test_lists_of_metadata_are_selected_and_paged():
-    async with widget_api() as client:
-        for name in ("a", "b", "c"):
-            await create_widget(client, name, {"labels": {"side": "left"}})
-        await create_widget(client, "d")
-        accept = {"accept": "application/json;as=PartialObjectMetadataList;v=v1;g=meta.k8s.io,application/json"}
-        query = {"labelSelector": "side=left", "limit": "2"}
-        first = (await client.get(WIDGETS, headers=accept, params=query)).json()
-        assert [item["metadata"]["name"] for item in first["items"]] == ["a", "b"]
-        assert first["metadata"]["remainingItemCount"] == 1
-        query["continue"] = first["metadata"]["continue"]
-        rest = (await client.get(WIDGETS, headers=accept, params=query)).json()
-        assert [item["metadata"]["name"] for item in rest["items"]] == ["c"]
-        assert "continue" not in rest["metadata"]
-        none = (await client.get(WIDGETS, headers=accept, params={"labelSelector": "side=right"})).json()
-        assert none["items"] is None
+async def test_lists_of_metadata_are_selected_and_paged(client):
+    for name in ("a", "b", "c"):
+        await create_widget(client, name, {"labels": {"side": "left"}})
+    await create_widget(client, "d")
+    accept = {"accept": "application/json;as=PartialObjectMetadataList;v=v1;g=meta.k8s.io,application/json"}
+    query = {"labelSelector": "side=left", "limit": "2"}
+    first = (await client.get(WIDGETS, headers=accept, params=query)).json()
+    assert [item["metadata"]["name"] for item in first["items"]] == ["a", "b"]
+    assert first["metadata"]["remainingItemCount"] == 1
+    query["continue"] = first["metadata"]["continue"]
+    rest = (await client.get(WIDGETS, headers=accept, params=query)).json()
+    assert [item["metadata"]["name"] for item in rest["items"]] == ["c"]
+    assert "continue" not in rest["metadata"]
+    none = (await client.get(WIDGETS, headers=accept, params={"labelSelector": "side=right"})).json()
+    assert none["items"] is None
 
 
-async def test_other_media_types_than_json_and_yaml_are_refused():
-    async with widget_api() as client:
-        both = "application/vnd.kubernetes.protobuf,application/json"
-        assert (await client.get(WIDGETS, headers={"accept": both})).status_code == 200
-        alone = await client.get(WIDGETS, headers={"accept": "application/cbor"})
-        assert (alone.status_code, alone.json()["reason"]) == (406, "NotAcceptable")
+async def test_other_media_types_than_json_and_yaml_are_refused(client):
+    both = "application/vnd.kubernetes.protobuf,application/json"
+    assert (await client.get(WIDGETS, headers={"accept": both})).status_code == 200
+    alone = await client.get(WIDGETS, headers={"accept": "application/cbor"})
+    assert (alone.status_code, alone.json()["reason"]) == (406, "NotAcceptable")
 
 
 class TestDiscovery:
-    async def test_a_custom_kind_is_found_as_soon_as_it_is_defined(self):
-        async with widget_api() as client:
-            found = (await client.get(f"/apis/{GROUP}/v1")).json()
-            entry, status = found["resources"]
-            assert entry == {
-                "name": "widgets",
-                "singularName": "widget",
-                "namespaced": True,
-                "kind": "Widget",
-                "verbs": ["create", "delete", "deletecollection", "get", "list", "patch", "update", "watch"],
-                "shortNames": ["wd"],
-                "categories": ["toys"],
-            }
-            assert (status["name"], status["verbs"]) == ("widgets/status", ["get", "patch", "update"])
-            groups = (await client.get("/apis")).json()["groups"]
-            assert GROUP in [group["name"] for group in groups]
-            assert (await client.get(f"/apis/{GROUP}")).json()["preferredVersion"]["version"] == "v1"
+    async def test_a_custom_kind_is_found_as_soon_as_it_is_defined(self, client):
+        found = (await client.get(f"/apis/{GROUP}/v1")).json()
+        entry, status = found["resources"]
+        assert entry == {
+            "name": "widgets",
+            "singularName": "widget",
+            "namespaced": True,
+            "kind": "Widget",
+            "verbs": ["create", "delete", "deletecollection", "get", "list", "patch", "update", "watch"],
+            "shortNames": ["wd"],
+            "categories": ["toys"],
+        }
+        assert (status["name"], status["verbs"]) == ("widgets/status", ["get", "patch", "update"])
+        groups = (await client.get("/apis")).json()["groups"]
+        assert GROUP in [group["name"] for group in groups]
+        assert (await client.get(f"/apis/{GROUP}")).json()["preferredVersion"]["version"] == "v1"
 
-    async def test_the_aggregated_form_says_the_same_in_one_answer(self):
-        async with widget_api() as client:
-            accept = {"accept": "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList"}
-            response = await client.get("/apis", headers=accept)
-            assert response.headers["content-type"] == accept["accept"]
-            groups = {item["metadata"]["name"]: item for item in response.json()["items"]}
-            widgets = groups[GROUP]["versions"][0]["resources"][0]
-            assert (widgets["resource"], widgets["scope"], widgets["shortNames"]) == ("widgets", "Namespaced", ["wd"])
-            core = (await client.get("/api", headers=accept)).json()["items"]
-            assert [item["versions"][0]["version"] for item in core] == ["v1"]
+    async def test_the_aggregated_form_says_the_same_in_one_answer(self, client):
+        accept = {"accept": "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList"}
+        response = await client.get("/apis", headers=accept)
+        assert response.headers["content-type"] == accept["accept"]
+        groups = {item["metadata"]["name"]: item for item in response.json()["items"]}
+        widgets = groups[GROUP]["versions"][0]["resources"][0]
+        assert (widgets["resource"], widgets["scope"], widgets["shortNames"]) == ("widgets", "Namespaced", ["wd"])
+        core = (await client.get("/api", headers=accept)).json()["items"]
+        assert [item["versions"][0]["version"] for item in core] == ["v1"]
 
-    async def test_the_aggregated_form_is_sent_again_only_if_it_changed(self):
-        async with widget_api() as client:
-            accept = {"accept": "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList"}
-            for path in ("/api", "/apis"):
-                first = await client.get(path, headers=accept)
-                known = {**accept, "if-none-match": first.headers["etag"]}
-                same = await client.get(path, headers=known)
-                assert (same.status_code, same.content) == (304, b"")
-            await client.delete(f"{CRDS}/widgets.{GROUP}")
-            changed = await client.get("/apis", headers=known)
-            assert changed.status_code == 200
-            assert GROUP not in changed.text
+    async def test_the_aggregated_form_is_sent_again_only_if_it_changed(self, client):
+        accept = {"accept": "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList"}
+        for path in ("/api", "/apis"):
+            first = await client.get(path, headers=accept)
+            known = {**accept, "if-none-match": first.headers["etag"]}
+            same = await client.get(path, headers=known)
+            assert (same.status_code, same.content) == (304, b"")
+        await client.delete(f"{CRDS}/widgets.{GROUP}")
+        changed = await client.get("/apis", headers=known)
+        assert changed.status_code == 200
+        assert GROUP not in changed.text
 
-    async def test_what_is_not_there_is_404(self):
-        async with widget_api() as client:
-            for path in ("/apis/nope", "/apis/nope/v1", "/api/v2", "/openapi/v2", "/metrics"):
-                assert (await client.get(path)).status_code == 404, path
+    async def test_what_is_not_there_is_404(self, client):
+        for path in ("/apis/nope", "/apis/nope/v1", "/api/v2", "/openapi/v2", "/metrics"):
+            assert (await client.get(path)).status_code == 404, path
 
-    async def test_version_and_health(self):
-        async with widget_api() as client:
-            assert (await client.get("/version")).json()["gitVersion"] == "v1.36.3"
-            for path in ("/healthz", "/livez", "/readyz"):
-                assert (await client.get(path)).text == "ok"
+    async def test_version_and_health(self, client):
+        assert (await client.get("/version")).json()["gitVersion"] == "v1.36.3"
+        for path in ("/healthz", "/livez", "/readyz"):
+            assert (await client.get(path)).text == "ok"
 
-    async def test_schemas_carry_kinds_and_name_the_validation_parameter(self):
-        async with widget_api() as client:
-            index = (await client.get("/openapi/v3")).json()["paths"]
-            document = (await client.get(index[f"apis/{GROUP}/v1"]["serverRelativeURL"])).json()
-            kind = {"group": GROUP, "version": "v1", "kind": "Widget"}
-            schema = document["components"]["schemas"]["com.example.toys.v1.Widget"]
-            assert schema["x-kubernetes-group-version-kind"] == [kind]
-            patch = document["paths"][f"/apis/{GROUP}/v1/namespaces/{{namespace}}/widgets/{{name}}"]["patch"]
-            assert patch["x-kubernetes-group-version-kind"] == kind
-            assert "fieldValidation" in [parameter["name"] for parameter in patch["parameters"]]
-            assert "api/v1" in index
+    async def test_schemas_carry_kinds_and_name_the_validation_parameter(self, client):
+        index = (await client.get("/openapi/v3")).json()["paths"]
+        document = (await client.get(index[f"apis/{GROUP}/v1"]["serverRelativeURL"])).json()
+        kind = {"group": GROUP, "version": "v1", "kind": "Widget"}
+        schema = document["components"]["schemas"]["com.example.toys.v1.Widget"]
+        assert schema["x-kubernetes-group-version-kind"] == [kind]
+        patch = document["paths"][f"/apis/{GROUP}/v1/namespaces/{{namespace}}/widgets/{{name}}"]["patch"]
+        assert patch["x-kubernetes-group-version-kind"] == kind
+        assert "fieldValidation" in [parameter["name"] for parameter in patch["parameters"]]
+        assert "api/v1" in index
 
 
 @pytest.mark.parametrize(

@@ -13,7 +13,6 @@ from tests.fakes.kubernetes.widgets import (
     create_widget,
     merge_patch,
     widget,
-    widget_api,
 )
 
 UNCHECKED = "some validation rules were not checked because the object was invalid"
@@ -94,137 +93,113 @@ UNCHECKED = "some validation rules were not checked because the object was inval
         ),
     ],
 )
-async def test_a_value_is_refused(spec, field, reason, message):
-    async with widget_api() as client:
-        response = await client.post(WIDGETS, json=widget(**spec))
-        assert (response.status_code, response.json()["reason"]) == (422, "Invalid")
-        first, last = response.json()["details"]["causes"]
-        assert first == {"reason": reason, "message": message, "field": field}
-        assert UNCHECKED in last["message"]
-        assert response.json()["message"].startswith(f'Widget.toys.example.com "one" is invalid: [{field}: {message}')
-        assert response.json()["details"]["kind"] == "Widget"
+async def test_a_value_is_refused(client, spec, field, reason, message):
+    response = await client.post(WIDGETS, json=widget(**spec))
+    assert (response.status_code, response.json()["reason"]) == (422, "Invalid")
+    first, last = response.json()["details"]["causes"]
+    assert first == {"reason": reason, "message": message, "field": field}
+    assert UNCHECKED in last["message"]
+    assert response.json()["message"].startswith(f'Widget.toys.example.com "one" is invalid: [{field}: {message}')
+    assert response.json()["details"]["kind"] == "Widget"
 
 
-async def test_null_is_kept_where_the_schema_allows_it():
-    async with widget_api() as client:
-        created = await create_widget(client, note=None, hint=None, sizeGB=None, code=None, port="http")
-        assert "code" not in created["spec"]
-        assert created["spec"]["hint"] is None
-        assert created["spec"]["sizeGB"] == 10  # not nullable, so it gets its default
-        assert created["spec"]["note"] is None
+async def test_null_is_kept_where_the_schema_allows_it(client):
+    created = await create_widget(client, note=None, hint=None, sizeGB=None, code=None, port="http")
+    assert "code" not in created["spec"]
+    assert created["spec"]["hint"] is None
+    assert created["spec"]["sizeGB"] == 10  # not nullable, so it gets its default
+    assert created["spec"]["note"] is None
 
 
 class TestUnknownFields:
-    async def test_strict_refuses(self):
-        async with widget_api() as client:
-            response = await client.post(WIDGETS, json=widget(foo=1), params={"fieldValidation": "Strict"})
-            assert (response.status_code, response.json()["reason"]) == (400, "BadRequest")
-            assert 'strict decoding error: unknown field "spec.foo"' in response.json()["message"]
+    async def test_strict_refuses(self, client):
+        response = await client.post(WIDGETS, json=widget(foo=1), params={"fieldValidation": "Strict"})
+        assert (response.status_code, response.json()["reason"]) == (400, "BadRequest")
+        assert 'strict decoding error: unknown field "spec.foo"' in response.json()["message"]
 
-    async def test_warn_warns_and_is_the_default(self):
-        async with widget_api() as client:
-            for number, params in enumerate(({}, {"fieldValidation": "Warn"})):
-                response = await client.post(WIDGETS, json=widget(f"w{number}", foo=1), params=params)
-                assert response.status_code == 201
-                assert response.headers["warning"] == '299 - "unknown field \\"spec.foo\\""'
+    async def test_warn_warns_and_is_the_default(self, client):
+        for number, params in enumerate(({}, {"fieldValidation": "Warn"})):
+            response = await client.post(WIDGETS, json=widget(f"w{number}", foo=1), params=params)
+            assert response.status_code == 201
+            assert response.headers["warning"] == '299 - "unknown field \\"spec.foo\\""'
 
-    async def test_ignore_ignores(self):
-        async with widget_api() as client:
-            response = await client.post(WIDGETS, json=widget(foo=1), params={"fieldValidation": "Ignore"})
-            assert "warning" not in response.headers
+    async def test_ignore_ignores(self, client):
+        response = await client.post(WIDGETS, json=widget(foo=1), params={"fieldValidation": "Ignore"})
+        assert "warning" not in response.headers
 
-    async def test_metadata_is_known_too(self):
-        async with widget_api() as client:
-            body = widget(metadata={"colour": "red"})
-            response = await client.post(WIDGETS, json=body, params={"fieldValidation": "Strict"})
-            assert 'unknown field "metadata.colour"' in response.json()["message"]
+    async def test_metadata_is_known_too(self, client):
+        body = widget(metadata={"colour": "red"})
+        response = await client.post(WIDGETS, json=body, params={"fieldValidation": "Strict"})
+        assert 'unknown field "metadata.colour"' in response.json()["message"]
 
-    async def test_labels_must_be_texts(self):
-        async with widget_api() as client:
-            response = await client.post(WIDGETS, json=widget(metadata={"labels": {"a": 1}}))
-            assert response.status_code == 400
+    async def test_labels_must_be_texts(self, client):
+        response = await client.post(WIDGETS, json=widget(metadata={"labels": {"a": 1}}))
+        assert response.status_code == 400
 
-    async def test_annotations_have_256_kib_together(self):
-        async with widget_api() as client:
-            await create_widget(client)
-            largest = {"a": "è" * 131071 + "x"}  # with the key, this is exactly 256 KiB, since è has two bytes
-            assert (await merge_patch(client, WIDGET, {"metadata": {"annotations": largest}})).is_success
-            response = await merge_patch(client, WIDGET, {"metadata": {"annotations": {"b": ""}}})
-            assert response.status_code == 422
-            assert "metadata.annotations: Too long: may not be more than 262144 bytes" in response.json()["message"]
+    async def test_annotations_have_256_kib_together(self, client):
+        await create_widget(client)
+        largest = {"a": "è" * 131071 + "x"}  # with the key, this is exactly 256 KiB, since è has two bytes
+        assert (await merge_patch(client, WIDGET, {"metadata": {"annotations": largest}})).is_success
+        response = await merge_patch(client, WIDGET, {"metadata": {"annotations": {"b": ""}}})
+        assert response.status_code == 422
+        assert "metadata.annotations: Too long: may not be more than 262144 bytes" in response.json()["message"]
 
 
 class TestRules:
-    async def test_a_transition_rule_applies_only_to_updates(self):
-        async with widget_api() as client:
-            await create_widget(client)
-            response = await merge_patch(client, WIDGET, {"spec": {"region": "de"}})
-            assert response.status_code == 422
-            assert response.json()["message"] == (
-                'Widget.toys.example.com "one" is invalid: spec.region: Invalid value: "string": region cannot change'
-            )
+    async def test_a_root_rule_sees_the_stored_status(self, client):
+        await create_widget(client, sizeGB=20)
+        assert (await merge_patch(client, WIDGET, {"spec": {"sizeGB": 15}})).status_code == 200  # no resourceID yet
+        await merge_patch(client, f"{WIDGET}/status", {"status": {"resourceID": "r-1"}})
+        response = await merge_patch(client, WIDGET, {"spec": {"sizeGB": 12}})
+        assert response.json()["details"]["causes"] == [
+            {
+                "reason": "FieldValueInvalid",
+                "message": 'Invalid value: "object": the size of an existing widget cannot decrease',
+                "field": "spec.sizeGB",
+            }
+        ]
+        assert (await merge_patch(client, f"{WIDGET}/status", {"status": {"phase": "Active"}})).status_code == 200
+        assert (await merge_patch(client, WIDGET, {"metadata": {"labels": {"a": "b"}}})).status_code == 200
 
-    async def test_a_root_rule_sees_the_stored_status(self):
-        async with widget_api() as client:
-            await create_widget(client, sizeGB=20)
-            assert (await merge_patch(client, WIDGET, {"spec": {"sizeGB": 15}})).status_code == 200  # no resourceID yet
-            await merge_patch(client, f"{WIDGET}/status", {"status": {"resourceID": "r-1"}})
-            response = await merge_patch(client, WIDGET, {"spec": {"sizeGB": 12}})
-            assert response.json()["details"]["causes"] == [
-                {
-                    "reason": "FieldValueInvalid",
-                    "message": 'Invalid value: "object": the size of an existing widget cannot decrease',
-                    "field": "spec.sizeGB",
-                }
-            ]
-            assert (await merge_patch(client, f"{WIDGET}/status", {"status": {"phase": "Active"}})).status_code == 200
-            assert (await merge_patch(client, WIDGET, {"metadata": {"labels": {"a": "b"}}})).status_code == 200
-
-    async def test_reason_message_expression_and_names(self):
+    async def test_reason_message_expression_and_names(self, client):
         rule = {
             "rule": "self.metadata.name.startsWith('x') && self.spec.sizeGB < 50",
             "messageExpression": "'bad size ' + string(self.spec.sizeGB) + ' of ' + self.metadata.name",
             "reason": "FieldValueForbidden",
         }
-        async with widget_api() as client:
-            other = crd(**{"x-kubernetes-validations": [rule]})
-            await merge_patch(client, f"{CRDS}/widgets.toys.example.com", {"spec": other["spec"]})
-            response = await client.post(WIDGETS, json=widget("xx", sizeGB=60))
-            assert response.json()["details"]["causes"] == [
-                {"reason": "FieldValueForbidden", "message": "Forbidden: bad size 60 of xx", "field": "<nil>"}
-            ]
-            assert (await client.post(WIDGETS, json=widget("xx"))).status_code == 201
+        other = crd(**{"x-kubernetes-validations": [rule]})
+        await merge_patch(client, f"{CRDS}/widgets.toys.example.com", {"spec": other["spec"]})
+        response = await client.post(WIDGETS, json=widget("xx", sizeGB=60))
+        assert response.json()["details"]["causes"] == [
+            {"reason": "FieldValueForbidden", "message": "Forbidden: bad size 60 of xx", "field": "<nil>"}
+        ]
+        assert (await client.post(WIDGETS, json=widget("xx"))).status_code == 201
 
-    async def test_an_evaluation_error_refuses(self):
+    async def test_an_evaluation_error_refuses(self, client):
         rule = {"rule": "self.spec.code == 'ab'", "message": "code is ab"}
-        async with widget_api() as client:
-            other = crd(**{"x-kubernetes-validations": [rule]})
-            await merge_patch(client, f"{CRDS}/widgets.toys.example.com", {"spec": other["spec"]})
-            response = await client.post(WIDGETS, json=widget())
-            assert (
-                'Invalid value: "object": no such key: code evaluating rule: code is ab' in response.json()["message"]
-            )
+        other = crd(**{"x-kubernetes-validations": [rule]})
+        await merge_patch(client, f"{CRDS}/widgets.toys.example.com", {"spec": other["spec"]})
+        response = await client.post(WIDGETS, json=widget())
+        assert 'Invalid value: "object": no such key: code evaluating rule: code is ab' in response.json()["message"]
 
-    async def test_a_rule_that_cannot_be_compiled_makes_the_crd_invalid(self):
-        async with widget_api() as client:
-            for rule, text in (("self.spec.(", "compilation failed"), ("url(self.spec.code)", "url is not supported")):
-                other = crd(**{"x-kubernetes-validations": [{"rule": rule}]})
-                response = await merge_patch(client, f"{CRDS}/widgets.toys.example.com", {"spec": other["spec"]})
-                assert response.status_code == 422
-                assert text in response.json()["message"]
+    async def test_a_rule_that_cannot_be_compiled_makes_the_crd_invalid(self, client):
+        for rule, text in (("self.spec.(", "compilation failed"), ("url(self.spec.code)", "url is not supported")):
+            other = crd(**{"x-kubernetes-validations": [{"rule": rule}]})
+            response = await merge_patch(client, f"{CRDS}/widgets.toys.example.com", {"spec": other["spec"]})
+            assert response.status_code == 422
+            assert text in response.json()["message"]
 
 
-async def test_an_unchanged_invalid_field_does_not_block_a_write():
-    async with widget_api() as client:
-        await create_widget(client, code="xy", metadata=WITH_FINALIZER)
-        stricter = crd()
-        code = stricter["spec"]["versions"][0]["schema"]["openAPIV3Schema"]["properties"]["spec"]["properties"]["code"]
-        original, code["minLength"] = code["minLength"], 4
-        await merge_patch(client, f"{CRDS}/widgets.toys.example.com", {"spec": stricter["spec"]})
-        code["minLength"] = original  # all tests share this schema
-        assert (await client.post(WIDGETS, json=widget("two", code="xy"))).status_code == 422
-        assert (await merge_patch(client, WIDGET, {"spec": {"sizeGB": 20}})).status_code == 200
-        assert (await merge_patch(client, WIDGET, {"spec": {"code": "yx"}})).status_code == 422
-        await client.delete(WIDGET)
-        assert (await merge_patch(client, WIDGET, {"metadata": {"finalizers": None}})).status_code == 200
-        assert (await client.get(WIDGET)).status_code == 404
+async def test_an_unchanged_invalid_field_does_not_block_a_write(client):
+    await create_widget(client, code="xy", metadata=WITH_FINALIZER)
+    stricter = crd()
+    code = stricter["spec"]["versions"][0]["schema"]["openAPIV3Schema"]["properties"]["spec"]["properties"]["code"]
+    original, code["minLength"] = code["minLength"], 4
+    await merge_patch(client, f"{CRDS}/widgets.toys.example.com", {"spec": stricter["spec"]})
+    code["minLength"] = original  # all tests share this schema
+    assert (await client.post(WIDGETS, json=widget("two", code="xy"))).status_code == 422
+    assert (await merge_patch(client, WIDGET, {"spec": {"sizeGB": 20}})).status_code == 200
+    assert (await merge_patch(client, WIDGET, {"spec": {"code": "yx"}})).status_code == 422
+    await client.delete(WIDGET)
+    assert (await merge_patch(client, WIDGET, {"metadata": {"finalizers": None}})).status_code == 200
+    assert (await client.get(WIDGET)).status_code == 404

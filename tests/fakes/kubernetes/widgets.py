@@ -126,15 +126,13 @@ def widget(name: str = "one", metadata: dict[str, Any] | None = None, **spec: An
     }
 
 
-@asynccontextmanager
-async def widget_api(history: int = 4096) -> AsyncIterator[AsyncClient]:
-    """Starts an API that serves Widgets, and yields its client. The API keeps `history` changes for watches."""
+async def widget_api(history: int = 4096) -> AsyncClient:
+    """Starts an API that serves Widgets, and returns its client. The API keeps `history` changes for watches."""
     api = KubernetesApi(LoopClock(), seeded_random(7), history=history)
-    async with AsyncClient(transport=Loopback({"k8s": api.app}), base_url="http://k8s", timeout=30) as client:
-        created = await client.post(CRDS, json=crd())
-        assert created.status_code == 201, created.text
-        yield client
-        await api.aclose()
+    client = AsyncClient(transport=Loopback({"k8s": api.app}), base_url="http://k8s", timeout=30)
+    created = await client.post(CRDS, json=crd())
+    assert created.status_code == 201, created.text
+    return client
 
 
 async def create_widget(

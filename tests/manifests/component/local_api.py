@@ -2,32 +2,19 @@
 
 from __future__ import annotations
 
-from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager
 from typing import Any
 
-from hooks.common.clock import seeded_random
 from hooks.common.http import AsyncClient, Response
-from hooks.component.manifests import crds
-from hooks.fakes.kubernetes import KubernetesApi
-from hooks.fakes.loopback import Loopback
-from tests.support.time import LoopClock
+from tests.support.component.cluster import KUBE, FakeCluster
 
-CRDS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
 NAMESPACE_PATH = "/apis/core.cs.sap.com/v1alpha1/namespaces/default"
 FROM_BLUEPRINT = {"sourceRef": {"blueprint": {"name": "shop"}}}
 
 
-@asynccontextmanager
-async def component_api() -> AsyncIterator[AsyncClient]:
+async def component_api() -> AsyncClient:
     """Returns a client of a new API with the CRDs."""
-    api = KubernetesApi(LoopClock(), seeded_random(7))
-    async with AsyncClient(transport=Loopback({"k8s": api.app}), base_url="http://k8s", timeout=30) as client:
-        for crd in crds():
-            response = await client.post(CRDS, json=crd)
-            assert response.status_code == 201, response.text
-        yield client
-        await api.aclose()
+    cluster = await FakeCluster().prepare()
+    return AsyncClient(transport=cluster.net, base_url=f"http://{KUBE}", timeout=30)
 
 
 async def create(client: AsyncClient, resource: dict[str, Any], **params: str) -> Response:

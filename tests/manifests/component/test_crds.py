@@ -45,42 +45,42 @@ def test_every_field_is_described(kind):
 
 @pytest.mark.component_scenario(4)
 async def test_a_new_component_has_observed_nothing():
-    async with component_api() as client:
-        response = await create(client, component())
-        assert response.json()["status"] == {"observedGeneration": -1}
+    client = await component_api()
+    response = await create(client, component())
+    assert response.json()["status"] == {"observedGeneration": -1}
 
 
 @pytest.mark.component_scenario(6)
 async def test_columns():
-    async with component_api() as client:
-        await create(client, component())
-        ready = {"type": "Ready", "status": "Unknown", "reason": "Restarting"}
-        status = {"observedGeneration": 1, "state": "Processing", "conditions": [ready]}
-        response = await client.patch(
-            f"{NAMESPACE_PATH}/components/shop/status",
-            json={"status": status},
-            headers={"content-type": "application/merge-patch+json"},
-        )
-        assert response.status_code == 200, response.text
-        table = (await client.get(f"{NAMESPACE_PATH}/components", headers=TABLE)).json()
+    client = await component_api()
+    await create(client, component())
+    ready = {"type": "Ready", "status": "Unknown", "reason": "Restarting"}
+    status = {"observedGeneration": 1, "state": "Processing", "conditions": [ready]}
+    response = await client.patch(
+        f"{NAMESPACE_PATH}/components/shop/status",
+        json={"status": status},
+        headers={"content-type": "application/merge-patch+json"},
+    )
+    assert response.status_code == 200, response.text
+    table = (await client.get(f"{NAMESPACE_PATH}/components", headers=TABLE)).json()
     assert [column["name"] for column in table["columnDefinitions"]] == ["Name", "State", "Reason", "Age", "Message"]
     assert table["rows"][0]["cells"][:3] == ["shop", "Processing", "Restarting"]
 
 
 async def test_a_blueprint_has_a_status_of_its_own():
     """Metacontroller needs this subresource to start the controller of a kind."""
-    async with component_api() as client:
-        await create(client, custom_object("Blueprint", spec={"files": {}}))
-        blueprint = (await client.get(f"{NAMESPACE_PATH}/blueprints/shop")).json()
-        blueprint["status"] = {"observedGeneration": 1}
-        assert (await client.put(f"{NAMESPACE_PATH}/blueprints/shop/status", json=blueprint)).status_code == 200
+    client = await component_api()
+    await create(client, custom_object("Blueprint", spec={"files": {}}))
+    blueprint = (await client.get(f"{NAMESPACE_PATH}/blueprints/shop")).json()
+    blueprint["status"] = {"observedGeneration": 1}
+    assert (await client.put(f"{NAMESPACE_PATH}/blueprints/shop/status", json=blueprint)).status_code == 200
 
 
 async def test_versions_can_be_selected_by_blueprint():
-    async with component_api() as client:
-        for name, blueprint in (("one", "shop"), ("two", "other")):
-            spec = {"blueprint": blueprint, "digest": "1", "revision": "generation:1"}
-            version = custom_object("BlueprintVersion", spec=spec) | {"metadata": {"name": name}}
-            assert (await create(client, version)).status_code == 201
-        found = await client.get(f"{NAMESPACE_PATH}/blueprintversions", params={"fieldSelector": "spec.blueprint=shop"})
+    client = await component_api()
+    for name, blueprint in (("one", "shop"), ("two", "other")):
+        spec = {"blueprint": blueprint, "digest": "1", "revision": "generation:1"}
+        version = custom_object("BlueprintVersion", spec=spec) | {"metadata": {"name": name}}
+        assert (await create(client, version)).status_code == 201
+    found = await client.get(f"{NAMESPACE_PATH}/blueprintversions", params={"fieldSelector": "spec.blueprint=shop"})
     assert [item["metadata"]["name"] for item in found.json()["items"]] == ["one"]

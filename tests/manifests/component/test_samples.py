@@ -14,10 +14,10 @@ KINDS = {kind.names["kind"]: kind for kind in served_kinds()}
 @pytest.mark.parametrize("size", ["minimal", "full"])
 async def test_the_component_uses_the_blueprint(size):
     blueprint, component = (KINDS[kind].samples[size] for kind in ("Blueprint", "Component"))
-    async with component_api() as client:
-        for sample in (blueprint, component):
-            response = await create(client, sample)
-            assert response.status_code == 201, response.text
+    client = await component_api()
+    for sample in (blueprint, component):
+        response = await create(client, sample)
+        assert response.status_code == 201, response.text
     source = component["spec"]["sourceRef"]["blueprint"]
     assert source["name"] == blueprint["metadata"]["name"]
     assert source.get("namespace", "default") == blueprint["metadata"]["namespace"]

@@ -15,8 +15,8 @@ SOURCES = ("blueprint", "httpRepository", "fluxGitRepository", "fluxOciRepositor
 
 async def refusals(*resources: dict[str, Any]) -> list[str]:
     """Returns the API server's message about each object. Empty if it accepts the object."""
-    async with component_api() as client:
-        responses = [await create(client, resource, dryRun="All") for resource in resources]
+    client = await component_api()
+    responses = [await create(client, resource, dryRun="All") for resource in resources]
     assert {response.status_code for response in responses} <= {201, 422}
     return [response.json().get("message", "") for response in responses]
 
@@ -80,8 +80,8 @@ async def test_policies(field, valid, invalid):
 async def test_odd_but_valid_specs(spec):
     """The API server accepts them and adds nothing, and the operator can read them."""
     resource = component(**spec)
-    async with component_api() as client:
-        response = await create(client, resource)
+    client = await component_api()
+    response = await create(client, resource)
     assert response.status_code == 201, response.text
     assert response.json()["spec"] == resource["spec"]
     ComponentSpec.model_validate(resource["spec"])
@@ -101,11 +101,9 @@ async def test_an_inventory_of_another_version_of_the_operator_is_valid():
     names = {"group": "", "version": "v1", "kind": "ConfigMap", "name": "greeting", "digest": ""}
     item = {**names, **policies, **orders, "phase": "Resting", "status": "Fine"}
     status = {"observedGeneration": 1, "inventory": [item]}
-    async with component_api() as client:
-        stored = (await create(client, component())).json() | {"status": status}
-        response = await client.put(
-            "/apis/core.cs.sap.com/v1alpha1/namespaces/default/components/shop/status", json=stored
-        )
+    client = await component_api()
+    stored = (await create(client, component())).json() | {"status": status}
+    response = await client.put("/apis/core.cs.sap.com/v1alpha1/namespaces/default/components/shop/status", json=stored)
     assert response.status_code == 200, response.text
     assert response.json()["status"] == status
 

@@ -36,6 +36,11 @@ async def only_problem(installation: InstalledCluster) -> Finding:
     return found
 
 
+@pytest.fixture
+def installation():
+    return InstalledCluster()
+
+
 async def test_a_complete_installation_has_no_problems() -> None:
     findings = await InstalledCluster().run_doctor()
     assert problems(findings) == []
@@ -56,8 +61,7 @@ def test_a_finding_is_one_line_with_level_problem_and_fix() -> None:
     assert str(Finding(Level.OK, "fine")) == "ok    fine"
 
 
-async def test_an_unauthorized_response_ends_the_checks() -> None:
-    installation = InstalledCluster()
+async def test_an_unauthorized_response_ends_the_checks(installation) -> None:
     installation.paths["/version"] = api_error(401, "Unauthorized")
     (found,) = await installation.run_doctor()
     assert found.level is Level.FAIL
@@ -95,8 +99,7 @@ def _not_served(live: Object) -> None:
         (_not_served, "does not serve v1alpha1"),
     ],
 )
-async def test_a_crd_of_another_version_is_a_failure(change: Any, words: str) -> None:
-    installation = InstalledCluster()
+async def test_a_crd_of_another_version_is_a_failure(installation, change: Any, words: str) -> None:
     installation.paths[VPC_CRD] = deepcopy(installation.paths[VPC_CRD])
     change(installation.paths[VPC_CRD])
     found = await only_problem(installation)
@@ -105,15 +108,13 @@ async def test_a_crd_of_another_version_is_a_failure(change: Any, words: str) ->
     assert words in found.what
 
 
-async def test_a_crd_with_other_printer_columns_is_a_warning() -> None:
-    installation = InstalledCluster()
+async def test_a_crd_with_other_printer_columns_is_a_warning(installation) -> None:
     installation.paths[VPC_CRD] = deepcopy(installation.paths[VPC_CRD])
     installation.paths[VPC_CRD]["spec"]["versions"][0]["additionalPrinterColumns"].pop()
     assert (await only_problem(installation)).level is Level.WARN
 
 
-async def test_forbidden_lookups_are_only_warnings() -> None:
-    installation = InstalledCluster()
+async def test_forbidden_lookups_are_only_warnings(installation) -> None:
     for path in list(installation.paths):
         if path not in ("/version", installed.READYZ):
             installation.paths[path] = api_error(403, "forbidden for you")
@@ -127,8 +128,7 @@ def _composite(installation: InstalledCluster, plural: str) -> Object:
     return next(item for item in items if item["metadata"]["name"] == f"{plural}.arubacloud.com")
 
 
-async def test_metacontroller_is_not_installed() -> None:
-    installation = InstalledCluster()
+async def test_metacontroller_is_not_installed(installation) -> None:
     del installation.paths[METACONTROLLER_CRD], installation.paths[installed.COMPOSITES]
     installation.paths[installed.STATEFULSETS] = {"items": []}
     crd, workload, skipped = problems(await installation.run_doctor())
@@ -136,23 +136,20 @@ async def test_metacontroller_is_not_installed() -> None:
     assert "compositecontrollers is missing" in crd.what
 
 
-async def test_a_controller_without_finalize() -> None:
-    installation = InstalledCluster()
+async def test_a_controller_without_finalize(installation) -> None:
     del _composite(installation, "vpcs")["spec"]["hooks"]["finalize"]
     found = await only_problem(installation)
     assert found.level is Level.FAIL
     assert "differs from the generated one at spec.hooks.finalize" in found.what
 
 
-async def test_a_controller_that_calls_another_address() -> None:
-    installation = InstalledCluster()
+async def test_a_controller_that_calls_another_address(installation) -> None:
     _composite(installation, "vpcs")["spec"]["hooks"]["sync"]["webhook"]["url"] = "http://else.where.svc/sync"
     found = await only_problem(installation)
     assert "calls 'http://else.where.svc/sync' instead of this operator" in found.what
 
 
-async def test_a_webhook_can_be_given_as_a_service() -> None:
-    installation = InstalledCluster()
+async def test_a_webhook_can_be_given_as_a_service(installation) -> None:
     for item in installation.paths[installed.COMPOSITES]["items"]:
         for hook, config in item["spec"]["hooks"].items():
             service = {"name": installed.NAME, "namespace": installed.NAMESPACE, "port": 8080}
@@ -161,8 +158,7 @@ async def test_a_webhook_can_be_given_as_a_service() -> None:
     assert problems(await installation.run_doctor()) == []
 
 
-async def test_a_short_timeout_is_a_warning() -> None:
-    installation = InstalledCluster()
+async def test_a_short_timeout_is_a_warning(installation) -> None:
     _composite(installation, "vpcs")["spec"]["hooks"]["sync"]["webhook"]["timeout"] = "10s"
     found = await only_problem(installation)
     assert found.level is Level.WARN
@@ -177,46 +173,40 @@ async def test_a_short_timeout_is_a_warning() -> None:
         (installed.metacontroller(args=()), Level.WARN, "5 requests per second to the Kubernetes API (its default)"),
     ],
 )
-async def test_version_and_flags_of_metacontroller(workload: Object, level: Level, words: str) -> None:
-    installation = InstalledCluster()
+async def test_version_and_flags_of_metacontroller(installation, workload: Object, level: Level, words: str) -> None:
     installation.paths[installed.STATEFULSETS] = {"items": [workload]}
     found = await only_problem(installation)
     assert found.level is level
     assert words in found.what
 
 
-async def test_the_service_does_not_exist() -> None:
-    installation = InstalledCluster()
+async def test_the_service_does_not_exist(installation) -> None:
     del installation.paths[installed.SERVICE]
     found = problems(await installation.run_doctor())[0]
     assert found.level is Level.FAIL
     assert "Service aruba-system/aruba-cloud-operator-hooks" in found.what
 
 
-async def test_the_service_has_another_port() -> None:
-    installation = InstalledCluster()
+async def test_the_service_has_another_port(installation) -> None:
     installation.paths[installed.SERVICE]["spec"]["ports"] = [{"port": 80}]
     assert "has no port 8080" in (await only_problem(installation)).what
 
 
-async def test_the_service_has_no_ready_endpoints() -> None:
-    installation = InstalledCluster()
+async def test_the_service_has_no_ready_endpoints(installation) -> None:
     installation.paths[installed.ENDPOINT_SLICES] = {"items": [{"endpoints": [{"conditions": {"ready": False}}]}]}
     installation.paths[installed.READYZ] = api_error(503, "no endpoints available for service")
     found = await only_problem(installation)
     assert (found.level, "no ready endpoint: 1 not ready" in found.what) == (Level.FAIL, True)
 
 
-async def test_the_hooks_are_scaled_to_0() -> None:
-    installation = InstalledCluster()
+async def test_the_hooks_are_scaled_to_0(installation) -> None:
     installation.paths[installed.DEPLOYMENTS]["items"][0]["spec"]["replicas"] = 0
     found = await only_problem(installation)
     assert "scaled to 0" in found.what
     assert "--replicas=1" in str(found.fix)
 
 
-async def test_reasons_and_notes_from_readyz_are_reported() -> None:
-    installation = InstalledCluster()
+async def test_reasons_and_notes_from_readyz_are_reported(installation) -> None:
     installation.paths[installed.READYZ] = (
         503,
         {"ready": False, "reasons": ["draining"], "notes": ["phase-timeout: 'x'"], "peers": {}},
@@ -227,24 +217,21 @@ async def test_reasons_and_notes_from_readyz_are_reported() -> None:
     assert "phase-timeout" in second.what
 
 
-async def test_without_access_to_the_proxy_readiness_is_a_warning() -> None:
-    installation = InstalledCluster()
+async def test_without_access_to_the_proxy_readiness_is_a_warning(installation) -> None:
     installation.paths[installed.READYZ] = api_error(403, "no proxy for you")
     found = await only_problem(installation)
     assert found.level is Level.WARN
     assert "no proxy for you" in found.what
 
 
-async def test_another_program_at_the_address_of_the_hooks() -> None:
-    installation = InstalledCluster()
+async def test_another_program_at_the_address_of_the_hooks(installation) -> None:
     installation.paths[installed.READYZ] = (200, [])
     found = await only_problem(installation)
     assert found.level is Level.FAIL
     assert "another program returned 200" in found.what
 
 
-async def test_peers_that_the_hooks_cannot_reach() -> None:
-    installation = InstalledCluster()
+async def test_peers_that_the_hooks_cannot_reach(installation) -> None:
     installation.paths[installed.READYZ] = installed.readiness(
         cloud={"state": "failing", "detail": "answered 503", "for": 9.0}, kubernetes={"state": "unknown"}
     )
@@ -254,8 +241,7 @@ async def test_peers_that_the_hooks_cannot_reach() -> None:
     assert "api-gateway" in str(cloud.fix)
 
 
-async def test_hooks_outside_the_cluster_are_called_directly() -> None:
-    installation = InstalledCluster()
+async def test_hooks_outside_the_cluster_are_called_directly(installation) -> None:
     for item in installation.paths[installed.COMPOSITES]["items"]:
         for config in item["spec"]["hooks"].values():
             webhook = config["webhook"]
@@ -267,8 +253,7 @@ async def test_hooks_outside_the_cluster_are_called_directly() -> None:
     assert any("nobody listens" in f.what and f.level is Level.FAIL for f in await installation.run_doctor())
 
 
-async def test_missing_permissions_are_named() -> None:
-    installation = InstalledCluster()
+async def test_missing_permissions_are_named(installation) -> None:
     installation.is_allowed = lambda spec: (
         spec["user"] != "system:serviceaccount:aruba-system:aruba-cloud-operator-hooks"
         or spec["resourceAttributes"]["resource"] != "vpcs"
@@ -279,8 +264,7 @@ async def test_missing_permissions_are_named() -> None:
     assert "lacks permissions: patch vpcs.arubacloud.com, delete vpcs.arubacloud.com" in found.what
 
 
-async def test_permissions_to_a_subresource_are_checked_separately() -> None:
-    installation = InstalledCluster()
+async def test_permissions_to_a_subresource_are_checked_separately(installation) -> None:
     installation.is_allowed = lambda spec: spec["resourceAttributes"]["subresource"] != "status"
     found = await only_problem(installation)
     assert "metacontroller/mc of Metacontroller lacks permissions: update" in found.what
@@ -293,8 +277,7 @@ def test_permissions_to_named_objects_are_checked_one_by_one() -> None:
     assert list(map(str, permissions)) == ["get pods a", "get pods b"]
 
 
-async def test_the_check_of_a_right_to_one_object_contains_its_name() -> None:
-    installation = InstalledCluster()
+async def test_the_check_of_a_right_to_one_object_contains_its_name(installation) -> None:
     installation.is_allowed = lambda spec: spec["resourceAttributes"].get("name") != "a"
     async with installation.http_client() as client:
         wanted = [Permission("", "pods", "get", name) for name in "ab"]
@@ -302,8 +285,7 @@ async def test_the_check_of_a_right_to_one_object_contains_its_name() -> None:
     assert str(found) == "fail  service account ns/me of us lacks permissions: get pods a  — grant it"
 
 
-async def test_without_access_reviews_the_permissions_are_a_warning() -> None:
-    installation = InstalledCluster()
+async def test_without_access_reviews_the_permissions_are_a_warning(installation) -> None:
     installation.paths[installed.ACCESS_REVIEWS] = api_error(403, "no reviews")
     ours, of_metacontroller = problems(await installation.run_doctor())
     assert ours.level is of_metacontroller.level is Level.WARN
@@ -312,8 +294,7 @@ async def test_without_access_reviews_the_permissions_are_a_warning() -> None:
 
 
 @pytest.mark.parametrize(("has_controllers", "level"), [(True, Level.FAIL), (False, Level.WARN)])
-async def test_a_running_go_operator(has_controllers: bool, level: Level) -> None:
-    installation = InstalledCluster()
+async def test_a_running_go_operator(installation, has_controllers: bool, level: Level) -> None:
     installation.paths[installed.DEPLOYMENTS]["items"].append(installed.go_operator())
     if not has_controllers:
         installation.paths[installed.COMPOSITES] = {"items": []}
@@ -322,16 +303,14 @@ async def test_a_running_go_operator(has_controllers: bool, level: Level) -> Non
     assert "scale deployment/aruba-controller-manager -n aruba-system --replicas=0" in str(found.fix)
 
 
-async def test_another_controller_manager_is_not_the_go_operator() -> None:
+async def test_another_controller_manager_is_not_the_go_operator(installation) -> None:
     """Every operator made with the usual scaffold has this label."""
-    installation = InstalledCluster()
     other = installed.workload("x", "y", "example.com/other:1", {"control-plane": "controller-manager"})
     installation.paths[installed.DEPLOYMENTS]["items"].append(other)
     assert problems(await installation.run_doctor()) == []
 
 
-async def test_finalizers_of_a_stopped_go_operator_are_reported() -> None:
-    installation = InstalledCluster()
+async def test_finalizers_of_a_stopped_go_operator_are_reported(installation) -> None:
     installation.paths[installed.DEPLOYMENTS]["items"].append(installed.go_operator(replicas=0))
     installation.paths[f"{installed.ARUBA_API}/vpcs"] = {
         "items": [installed.custom_object("VPC", "a", ("vpc.arubacloud.com/finalizer",))]
@@ -342,8 +321,7 @@ async def test_finalizers_of_a_stopped_go_operator_are_reported() -> None:
     assert "scaled to 0" in str(found.fix)
 
 
-async def test_stalled_objects_and_rejected_credentials_are_reported() -> None:
-    installation = InstalledCluster()
+async def test_stalled_objects_and_rejected_credentials_are_reported(installation) -> None:
     stalled = installed.custom_object("VPC", "a", Stalled={"status": "True"})
     refused = installed.custom_object("VPC", "b", Ready={"status": "False", "reason": "CredentialsUnavailable"})
     installation.paths[f"{installed.ARUBA_API}/vpcs"] = {"items": [stalled, refused]}
@@ -353,8 +331,7 @@ async def test_stalled_objects_and_rejected_credentials_are_reported() -> None:
     assert "VPC default/a" in second.what
 
 
-async def test_missing_and_invalid_settings_are_named_without_secrets() -> None:
-    installation = InstalledCluster()
+async def test_missing_and_invalid_settings_are_named_without_secrets(installation) -> None:
     installation.paths[installed.SECRET] = installed.secret(**{"client-id": "me", "client-secert": "hush"})
     installation.paths[installed.CONFIG]["data"]["phase-timeout"] = "banana"
     del installation.paths[installed.CONFIG]["data"]["realm-api"]
@@ -373,9 +350,8 @@ async def test_missing_and_invalid_settings_are_named_without_secrets() -> None:
 
 
 @pytest.mark.parametrize(("state", "level"), [("ok", Level.WARN), ("unknown", Level.FAIL)])
-async def test_addresses_that_cannot_be_reached_from_here(state: str, level: Level) -> None:
+async def test_addresses_that_cannot_be_reached_from_here(installation, state: str, level: Level) -> None:
     """They are failures only if the hooks have not reached them either."""
-    installation = InstalledCluster()
     installation.urls.clear()
     peer = {"state": state, "age": 1.0}
     installation.paths[installed.READYZ] = installed.readiness(cloud=peer, **{"token endpoint": peer})
@@ -384,8 +360,7 @@ async def test_addresses_that_cannot_be_reached_from_here(state: str, level: Lev
     assert [f.what.split()[0].rstrip(":") for f in found] == ["keycloak-url", "api-gateway"]
 
 
-async def test_settings_are_read_from_the_sources_of_the_deployment() -> None:
-    installation = InstalledCluster()
+async def test_settings_are_read_from_the_sources_of_the_deployment(installation) -> None:
     del installation.paths[installed.CONFIG], installation.paths[installed.SECRET]
     env = [
         {"name": "ARUBA_KEYCLOAK_URL", "value": "https://login.test/auth"},
@@ -404,9 +379,8 @@ async def test_settings_are_read_from_the_sources_of_the_deployment() -> None:
     assert problems(await installation.run_doctor()) == []
 
 
-async def test_only_the_mounted_keys_of_a_projected_secret_count() -> None:
+async def test_only_the_mounted_keys_of_a_projected_secret_count(installation) -> None:
     """The chart mounts `token` of one Secret as `hook-token`, and only two keys of another."""
-    installation = InstalledCluster()
     del installation.paths[installed.SECRET]
     keys = [{"key": name, "path": name} for name in ("client-id", "client-secret")]
     sources = [
@@ -427,8 +401,7 @@ async def test_only_the_mounted_keys_of_a_projected_secret_count() -> None:
     assert "hook-token: (hidden)" in found.what
 
 
-async def test_a_secret_that_cannot_be_read_is_only_a_warning() -> None:
-    installation = InstalledCluster()
+async def test_a_secret_that_cannot_be_read_is_only_a_warning(installation) -> None:
     installation.paths[installed.SECRET] = api_error(403, "no secrets")
     found = problems(await installation.run_doctor())
     assert found
@@ -436,8 +409,7 @@ async def test_a_secret_that_cannot_be_read_is_only_a_warning() -> None:
     assert "no secrets" in found[0].what
 
 
-async def test_the_namespace_can_be_given() -> None:
-    installation = InstalledCluster()
+async def test_the_namespace_can_be_given(installation) -> None:
     await installation.run_doctor("elsewhere")
     assert any("/namespaces/elsewhere/configmaps/operator-config" in request for request in installation.requests)
 
@@ -453,8 +425,7 @@ def test_invalid_arguments_end_with_2_and_one_line(words: list[str], capsys: pyt
     assert output.err.count("\n") == 1
 
 
-async def test_times_that_the_hooks_do_not_report_are_left_out() -> None:
-    installation = InstalledCluster()
+async def test_times_that_the_hooks_do_not_report_are_left_out(installation) -> None:
     installation.paths[installed.READYZ]["peers"] = {"cloud": {"state": "ok"}, "vault": {"state": "failing"}}
     output = {item.what for item in await installation.run_doctor()}
     assert {"connection from the operator to cloud: works", "connection from the operator to vault: failing"} <= output

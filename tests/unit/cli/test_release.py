@@ -33,10 +33,11 @@ CONTROLLER = ActiveOperator("CompositeController vpcs.arubacloud.com")
 
 
 @asynccontextmanager
-async def system_without_operator() -> AsyncIterator[System]:
-    """A cluster in which no operator runs."""
+async def system_without_operator(*items: Object) -> AsyncIterator[System]:
+    """A cluster with these objects, in which no operator runs."""
     system = System()
     await system.prepare()
+    await system.apply(*items)
     yield system
     await system.kubernetes.aclose()
 
@@ -68,8 +69,7 @@ async def release(system: System, *operators: ActiveOperator, apply: bool = True
 
 
 async def test_all_traces_of_the_operators_are_removed_and_nothing_else() -> None:
-    async with system_without_operator() as system:
-        await system.apply(vpc_with_operator_metadata("other.io/keep"))
+    async with system_without_operator(vpc_with_operator_metadata("other.io/keep")) as system:
         report = await release(system)
         assert report.succeeded
         assert len(report.lines) == 8  # two finalizers, four annotations and two labels
@@ -81,8 +81,7 @@ async def test_all_traces_of_the_operators_are_removed_and_nothing_else() -> Non
 
 
 async def test_without_yes_the_changes_are_only_shown() -> None:
-    async with system_without_operator() as system:
-        await system.apply(vpc_with_operator_metadata())
+    async with system_without_operator(vpc_with_operator_metadata()) as system:
         before = await system.get("VPC", "net-a")
         report = await release(system, apply=False)
         assert report.succeeded
@@ -92,8 +91,7 @@ async def test_without_yes_the_changes_are_only_shown() -> None:
 
 
 async def test_an_object_in_deletion_is_released_even_if_an_operator_runs() -> None:
-    async with system_without_operator() as system:
-        await system.apply(vpc_with_operator_metadata())
+    async with system_without_operator(vpc_with_operator_metadata()) as system:
         await system.delete("VPC", "net-a")
         report = await release(system, CONTROLLER)
         assert report.succeeded
@@ -105,8 +103,7 @@ async def test_an_object_in_deletion_is_released_even_if_an_operator_runs() -> N
 @pytest.mark.parametrize("deleted", [False, True])
 async def test_an_object_that_remains_is_not_released_while_an_operator_runs(deleted: bool) -> None:
     """An object in deletion with other finalizers remains too, and the operator would call finalize again."""
-    async with system_without_operator() as system:
-        await system.apply(vpc_with_operator_metadata("other.io/keep"))
+    async with system_without_operator(vpc_with_operator_metadata("other.io/keep")) as system:
         if deleted:
             await system.delete("VPC", "net-a")
         before = await system.get("VPC", "net-a")
@@ -117,8 +114,7 @@ async def test_an_object_that_remains_is_not_released_while_an_operator_runs(del
 
 
 async def test_an_object_without_traces_is_not_changed() -> None:
-    async with system_without_operator() as system:
-        await system.apply(vpc())
+    async with system_without_operator(vpc()) as system:
         before = await system.get("VPC", "net-a")
         report = await release(system, CONTROLLER)
         assert report.succeeded
@@ -152,8 +148,7 @@ async def release_with_concurrent_writes(
 
 
 async def test_after_a_conflict_the_object_is_read_again() -> None:
-    async with system_without_operator() as system:
-        await system.apply(vpc_with_operator_metadata())
+    async with system_without_operator(vpc_with_operator_metadata()) as system:
 
         async def add_a_finalizer() -> None:
             await system.patch(
@@ -165,8 +160,7 @@ async def test_after_a_conflict_the_object_is_read_again() -> None:
 
 
 async def test_a_second_conflict_ends_the_command() -> None:
-    async with system_without_operator() as system:
-        await system.apply(vpc_with_operator_metadata())
+    async with system_without_operator(vpc_with_operator_metadata()) as system:
         numbers = iter(range(9))
 
         async def touch() -> None:
@@ -179,8 +173,7 @@ async def test_a_second_conflict_ends_the_command() -> None:
 
 
 async def test_an_object_deleted_in_the_meantime_counts_as_released() -> None:
-    async with system_without_operator() as system:
-        await system.apply(vpc_with_operator_metadata())
+    async with system_without_operator(vpc_with_operator_metadata()) as system:
 
         async def delete() -> None:
             await system.patch("VPC", "net-a", {"metadata": {"finalizers": []}})
@@ -191,8 +184,7 @@ async def test_an_object_deleted_in_the_meantime_counts_as_released() -> None:
 
 
 async def test_a_new_object_with_the_same_name_is_not_changed() -> None:
-    async with system_without_operator() as system:
-        await system.apply(vpc_with_operator_metadata())
+    async with system_without_operator(vpc_with_operator_metadata()) as system:
 
         async def replace() -> None:
             await system.patch("VPC", "net-a", {"metadata": {"finalizers": []}})

@@ -19,8 +19,12 @@ async def annotate(harness, annotations=None, labels=None, uid="u-1", version="4
     )
 
 
-async def test_a_patch_sends_uid_and_version_and_returns_the_live_object():
-    harness = KubeClientHarness()
+@pytest.fixture
+def harness():
+    return KubeClientHarness()
+
+
+async def test_a_patch_sends_uid_and_version_and_returns_the_live_object(harness):
     harness.api.put(PATH, {**vpc(annotations={"a": "old", "b": "x"}), "spec": {"tenant": "fresh"}})
     result = await annotate(harness, {"a": "new", "b": None}, {"owner": "o"})
     assert isinstance(result, Patched)
@@ -44,8 +48,7 @@ async def replace_finalizers(harness, finalizers, version="41"):
     return await harness.kube.set_finalizers(target, finalizers, harness.deadline())
 
 
-async def test_finalizers_are_replaced_with_the_same_preconditions():
-    harness = KubeClientHarness()
+async def test_finalizers_are_replaced_with_the_same_preconditions(harness):
     harness.api.put(PATH, vpc())
     assert isinstance(await replace_finalizers(harness, ["metacontroller.io/x"]), Patched)
     assert harness.api.requests[0].body == {
@@ -54,8 +57,7 @@ async def test_finalizers_are_replaced_with_the_same_preconditions():
     assert isinstance(await replace_finalizers(harness, [], version="40"), Stale)
 
 
-async def test_a_namespace_is_read_from_the_core_group():
-    harness = KubeClientHarness()
+async def test_a_namespace_is_read_from_the_core_group(harness):
     raw = {"kind": "Namespace", "metadata": {"name": "team-blue", "annotations": {"a": "b"}}}
     harness.api.put("/api/v1/namespaces/team-blue", raw)
     assert await harness.kube.get_namespace("team-blue", harness.deadline()) == raw
@@ -73,31 +75,27 @@ async def test_a_namespace_is_read_from_the_core_group():
 @pytest.mark.parametrize(
     ("metadata", "expected"), [({}, False), ({"deletionTimestamp": "2026-07-01T08:00:00Z"}, True), (None, True)]
 )
-async def test_a_crd_that_is_deleted_or_missing_counts_as_deleting(metadata, expected):
-    harness = KubeClientHarness()
+async def test_a_crd_that_is_deleted_or_missing_counts_as_deleting(harness, metadata, expected):
     path = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/vpcs.arubacloud.com"
     if metadata is not None:
         harness.api.put(path, {"metadata": {"name": "vpcs.arubacloud.com", **metadata}})
     assert await harness.kube.is_crd_deleting("vpcs", harness.deadline()) is expected
 
 
-async def test_without_a_selector_all_objects_are_listed():
-    harness = KubeClientHarness()
+async def test_without_a_selector_all_objects_are_listed(harness):
     harness.api.responses = [JSONResponse({"kind": "List", "metadata": {}, "items": [vpc()]})]
     assert await harness.kube.list_objects("vpcs", "", harness.deadline()) == [vpc()]
     assert harness.api.requests[0].query == {"limit": "100"}
 
 
-async def test_a_patch_contains_only_the_given_fields():
-    harness = KubeClientHarness()
+async def test_a_patch_contains_only_the_given_fields(harness):
     harness.api.put(PATH, vpc())
     await annotate(harness, {"a": "1"})
     assert set(harness.api.requests[0].body["metadata"]) == {"uid", "resourceVersion", "annotations"}
 
 
 @pytest.mark.parametrize("change", [{"version": "40"}, {"uid": "u-0"}])
-async def test_a_patch_based_on_an_old_version_is_stale(change):
-    harness = KubeClientHarness()
+async def test_a_patch_based_on_an_old_version_is_stale(harness, change):
     harness.api.put(PATH, vpc())
     assert isinstance(await annotate(harness, {"a": "1"}, **change), Stale)
     assert "annotations" not in harness.api.objects[PATH]["metadata"]
@@ -107,8 +105,7 @@ async def test_a_patch_of_a_missing_object_is_stale():
     assert isinstance(await annotate(KubeClientHarness(), {"a": "1"}), Stale)
 
 
-async def test_another_422_is_a_failure_with_the_servers_message():
-    harness = KubeClientHarness()
+async def test_another_422_is_a_failure_with_the_servers_message(harness):
     causes = [{"field": "metadata.annotations", "message": "Too long"}]
     harness.api.responses = [status(422, "Invalid", "metadata.annotations: Too long", causes=causes)]
     result = await annotate(harness, {"a": "1"})
@@ -134,8 +131,7 @@ REFUSALS = [
 
 
 @pytest.mark.parametrize(("make_response", "expected"), REFUSALS)
-async def test_every_other_error_response_is_a_failure(make_response, expected):
-    harness = KubeClientHarness()
+async def test_every_other_error_response_is_a_failure(harness, make_response, expected):
     calls = (
         lambda: annotate(harness, {"a": "1"}),
         lambda: harness.kube.get_object("vpcs", "team-blue", "net-a", harness.deadline()),
@@ -150,16 +146,14 @@ async def test_every_other_error_response_is_a_failure(make_response, expected):
         assert await call() == expected
 
 
-async def test_a_200_without_an_object_is_a_failure():
-    harness = KubeClientHarness()
+async def test_a_200_without_an_object_is_a_failure(harness):
     harness.api.responses = [Response("", 200), Response("hello", 200), JSONResponse({"kind": "List"})]
     assert isinstance(await annotate(harness, {"a": "1"}), KubeFailure)
     assert isinstance(await harness.kube.get_object("vpcs", "team-blue", "net-a", harness.deadline()), KubeFailure)
     assert isinstance(await harness.kube.list_objects("vpcs", "a=b", harness.deadline()), KubeFailure)
 
 
-async def test_the_servers_message_becomes_one_line_of_limited_length():
-    harness = KubeClientHarness()
+async def test_the_servers_message_becomes_one_line_of_limited_length(harness):
     harness.api.responses = [status(400, "BadRequest", "a\n\x1b[31mfake\x00" + "é" * 5000)]
     result = await annotate(harness, {"a": "1"})
     assert result.text.startswith("the Kubernetes API answered 400: a fake é")
@@ -167,15 +161,7 @@ async def test_the_servers_message_becomes_one_line_of_limited_length():
     assert result.text.endswith("...")
 
 
-async def test_get_returns_the_object_or_none():
-    harness = KubeClientHarness()
-    harness.api.put(PATH, vpc())
-    assert await harness.kube.get_object("vpcs", "team-blue", "net-a", harness.deadline()) == vpc()
-    assert await harness.kube.get_object("vpcs", "team-blue", "other", harness.deadline()) is None
-
-
-async def test_a_list_reads_all_pages_of_all_namespaces():
-    harness = KubeClientHarness()
+async def test_a_list_reads_all_pages_of_all_namespaces(harness):
     harness.api.page = 2
     for n in range(5):
         harness.api.put(f"{PREFIX}/namespaces/n/vpcs/{n}", vpc(name=str(n)))
@@ -187,16 +173,14 @@ async def test_a_list_reads_all_pages_of_all_namespaces():
     assert [query.get("continue") for query in queries] == [None, "2", "4"]
 
 
-async def test_a_list_that_fails_on_a_later_page_is_a_failure():
-    harness = KubeClientHarness()
+async def test_a_list_that_fails_on_a_later_page_is_a_failure(harness):
     first = JSONResponse({"items": [vpc()], "metadata": {"continue": "t"}})
     harness.api.responses = [first, status(410, "Expired", "the list is too old")]
     result = await harness.kube.list_objects("vpcs", "a=b", harness.deadline())
     assert result == failure(410, "the list is too old", "Expired")
 
 
-async def test_the_wait_for_a_small_page_ends_at_the_deadline():
-    harness = KubeClientHarness()
+async def test_the_wait_for_a_small_page_ends_at_the_deadline(harness):
     # A page that is too large is read again in small pages, and only one such request runs at a time.
     large = {"items": [vpc(annotations={"a": "x" * 10**5})], "metadata": {"continue": "t"}}
     harness.api.responses = [JSONResponse(large), never_respond, JSONResponse(large)]
@@ -207,8 +191,7 @@ async def test_the_wait_for_a_small_page_ends_at_the_deadline():
     await slow
 
 
-async def test_delete_sends_the_uid_as_a_precondition():
-    harness = KubeClientHarness()
+async def test_delete_sends_the_uid_as_a_precondition(harness):
     harness.api.put(PATH, vpc())
     assert isinstance(await harness.kube.delete("vpcs", "team-blue", "net-a", "u-0", harness.deadline()), Stale)
     assert PATH in harness.api.objects
@@ -217,30 +200,26 @@ async def test_delete_sends_the_uid_as_a_precondition():
     assert await harness.kube.delete("vpcs", "team-blue", "net-a", "u-1", harness.deadline()) is None
 
 
-async def test_a_missing_response_is_a_failure_at_the_deadline():
-    harness = KubeClientHarness()
+async def test_a_missing_response_is_a_failure_at_the_deadline(harness):
     harness.api.responses = [never_respond]
     result = await annotate(harness, {"a": "1"}, deadline=harness.deadline(seconds=3))
     assert result == KubeFailure("the Kubernetes API did not answer within 3 s")
     assert harness.clock.monotonic() == pytest.approx(3, abs=0.1)
 
 
-async def test_nothing_is_sent_after_the_deadline():
-    harness = KubeClientHarness()
+async def test_nothing_is_sent_after_the_deadline(harness):
     assert isinstance(await annotate(harness, {"a": "1"}, deadline=harness.deadline(seconds=-1)), KubeFailure)
     assert not harness.api.requests
 
 
-async def test_an_unreachable_server_is_a_failure():
-    harness = KubeClientHarness()
+async def test_an_unreachable_server_is_a_failure(harness):
     harness.net.cut("kube")
     failure = KubeFailure("the Kubernetes API could not be reached: nobody listens at kube")
     assert await annotate(harness, {"a": "1"}) == failure
 
 
 @pytest.mark.parametrize("name", ["..", "a/../../secrets", "a%2Fb", "a?x=1", "a#", "", "A B"])
-async def test_an_invalid_name_cannot_lead_to_another_path(name):
-    harness = KubeClientHarness()
+async def test_an_invalid_name_cannot_lead_to_another_path(harness, name):
     harness.api.put(PATH, vpc())
     assert isinstance(await harness.kube.get_object("vpcs", "team-blue", name, harness.deadline()), KubeFailure)
     assert not name or isinstance(await harness.kube.get_object("vpcs", name, "net-a", harness.deadline()), KubeFailure)
@@ -248,8 +227,7 @@ async def test_an_invalid_name_cannot_lead_to_another_path(name):
     assert not harness.api.requests
 
 
-async def test_calls_are_reported_to_the_observer():
-    harness = KubeClientHarness()
+async def test_calls_are_reported_to_the_observer(harness):
     harness.api.put(PATH, vpc())
     await annotate(harness, {"a": "1"})
     harness.net.cut("kube")

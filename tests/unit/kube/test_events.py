@@ -16,8 +16,12 @@ def _stored_events(harness):
     return [raw for path, raw in harness.api.objects.items() if path.startswith(EVENTS)]
 
 
-async def test_an_event_names_the_object_and_its_source():
-    harness = KubeClientHarness()
+@pytest.fixture
+def harness():
+    return KubeClientHarness()
+
+
+async def test_an_event_names_the_object_and_its_source(harness):
     harness.kube.record_event(
         vpc(), "VPC", warning=True, reason="ChangeRefused", message="spec.cidr\ncannot\x1b change"
     )
@@ -38,8 +42,7 @@ async def test_an_event_names_the_object_and_its_source():
     assert event["metadata"]["name"].startswith("net-a.")
 
 
-async def test_recording_an_event_does_not_wait_for_the_server():
-    harness = KubeClientHarness()
+async def test_recording_an_event_does_not_wait_for_the_server(harness):
     harness.api.responses = [never_respond]
     harness.kube.record_event(vpc(), "VPC", warning=False, reason="Created", message="x")
     assert harness.clock.monotonic() < 0.1
@@ -47,8 +50,7 @@ async def test_recording_an_event_does_not_wait_for_the_server():
     assert harness.clock.monotonic() == pytest.approx(5, abs=0.2)  # the timeout for one Event
 
 
-async def test_an_equal_event_within_ten_minutes_is_sent_once():
-    harness = KubeClientHarness()
+async def test_an_equal_event_within_ten_minutes_is_sent_once(harness):
     for _ in range(3):
         harness.kube.record_event(vpc(), "VPC", warning=False, reason="Created", message="x")
         await asyncio.sleep(100)
@@ -58,8 +60,7 @@ async def test_an_equal_event_within_ten_minutes_is_sent_once():
     assert len(harness.api.requests) == len(_stored_events(harness)) == 3
 
 
-async def test_later_equal_events_and_those_of_other_replicas_are_counted():
-    harness = KubeClientHarness()
+async def test_later_equal_events_and_those_of_other_replicas_are_counted(harness):
     other = KubeClientHarness()
     other.client._transport = harness.net  # a second replica with the same API server
     harness.kube.record_event(vpc(), "VPC", warning=False, reason="Created", message="x")
@@ -73,8 +74,7 @@ async def test_later_equal_events_and_those_of_other_replicas_are_counted():
     assert (event["firstTimestamp"], event["lastTimestamp"]) == ("2026-07-01T08:00:00Z", "2026-07-01T08:12:10Z")
 
 
-async def test_an_event_that_was_not_accepted_can_be_sent_again():
-    harness = KubeClientHarness()
+async def test_an_event_that_was_not_accepted_can_be_sent_again(harness):
     harness.api.responses = [Response("", 503)]
     for _ in range(2):
         harness.kube.record_event(vpc(), "VPC", warning=False, reason="Created", message="x")
@@ -82,8 +82,7 @@ async def test_an_event_that_was_not_accepted_can_be_sent_again():
     assert len(_stored_events(harness)) == 1
 
 
-async def test_a_full_queue_drops_the_oldest_events():
-    harness = KubeClientHarness()
+async def test_a_full_queue_drops_the_oldest_events(harness):
     for n in range(1500):
         harness.kube.record_event(vpc(), "VPC", warning=False, reason="Created", message=f"message {n}")
     await harness.kube.drain(harness.deadline(seconds=60))
@@ -93,8 +92,7 @@ async def test_a_full_queue_drops_the_oldest_events():
     assert "message 499" not in kept
 
 
-async def test_a_flood_in_one_namespace_neither_drops_nor_delays_the_events_of_another():
-    harness = KubeClientHarness()
+async def test_a_flood_in_one_namespace_neither_drops_nor_delays_the_events_of_another(harness):
     for n in range(1500):
         harness.kube.record_event(vpc(namespace="noisy"), "VPC", warning=True, reason="Failed", message=f"message {n}")
         if n in (0, 1400):
@@ -105,8 +103,7 @@ async def test_a_flood_in_one_namespace_neither_drops_nor_delays_the_events_of_a
     assert "message 1400" in first_sent
 
 
-async def test_events_are_dropped_while_the_server_is_unreachable():
-    harness = KubeClientHarness()
+async def test_events_are_dropped_while_the_server_is_unreachable(harness):
     harness.net.cut("kube")
     harness.kube.record_event(vpc(), "VPC", warning=False, reason="Created", message="x")
     harness.kube.record_event({}, "VPC", warning=False, reason="Created", message="an object without a name")
@@ -114,8 +111,7 @@ async def test_events_are_dropped_while_the_server_is_unreachable():
     await harness.kube.drain(harness.deadline())
 
 
-async def test_long_messages_and_names_are_shortened():
-    harness = KubeClientHarness()
+async def test_long_messages_and_names_are_shortened(harness):
     # The name is cut just after its dot, before the Event's suffix is added.
     harness.kube.record_event(
         vpc(name="n" * 229 + "." + "n" * 23), "VPC", warning=False, reason="Created", message="m" * 5000
@@ -127,8 +123,7 @@ async def test_long_messages_and_names_are_shortened():
     assert ".." not in event["metadata"]["name"]
 
 
-async def test_draining_ends_at_the_deadline():
-    harness = KubeClientHarness()
+async def test_draining_ends_at_the_deadline(harness):
     harness.api.responses = [never_respond] * 3
     for n in range(3):
         harness.kube.record_event(vpc(), "VPC", warning=False, reason="Created", message=str(n))

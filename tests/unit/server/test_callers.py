@@ -17,10 +17,6 @@ def harness_with_tokens(*tokens: str, trusted: bool = False) -> WebhookHarness:
     return WebhookHarness(authorise=TokenAuthenticator(lambda: tokens, trusted))
 
 
-async def post_with_headers(harness: WebhookHarness, hook: str = "sync", **headers: str):
-    return await harness.post(hook, headers=headers)
-
-
 @pytest.mark.parametrize("hook", ["sync", "finalize", "customize"])
 @pytest.mark.field_case(19)
 async def test_requests_without_the_right_token_are_rejected(hook):
@@ -36,27 +32,27 @@ async def test_requests_without_the_right_token_are_rejected(hook):
         "Bearer wróng",
         "Bearer",
     ):
-        response = await post_with_headers(harness, hook, **({"authorization": sent.encode()} if sent else {}))
+        response = await harness.post(hook, headers={"authorization": sent.encode()} if sent else {})
         assert response.status_code == 401, sent
         assert response.headers["www-authenticate"] == "Bearer"
         assert FIRST_TOKEN[:8] not in response.text
         assert "wr" not in response.json()["error"]  # the start of "wróng"
     assert harness.engine.calls == []
     assert FIRST_TOKEN[:8] not in harness.lines.getvalue()
-    assert (await post_with_headers(harness, hook, authorization=f"Bearer {FIRST_TOKEN}")).status_code == 200
-    assert (await post_with_headers(harness, hook, authorization=f"bearer {FIRST_TOKEN} ")).status_code == 200
+    assert (await harness.post(hook, headers={"authorization": f"Bearer {FIRST_TOKEN}"})).status_code == 200
+    assert (await harness.post(hook, headers={"authorization": f"bearer {FIRST_TOKEN} "})).status_code == 200
 
 
 async def test_during_a_rotation_both_tokens_are_accepted():
     harness = harness_with_tokens(FIRST_TOKEN, SECOND_TOKEN)
     for token, status in ((FIRST_TOKEN, 200), (SECOND_TOKEN, 200), ("third-token-of-the-test", 401)):
-        assert (await post_with_headers(harness, authorization=f"Bearer {token}")).status_code == status
+        assert (await harness.post("sync", headers={"authorization": f"Bearer {token}"})).status_code == status
 
 
 @pytest.mark.parametrize(("trusted", "status"), [(True, 200), (False, 401)])
 async def test_without_a_configured_token_only_trusted_connections_are_accepted(trusted, status):
     """If a configured token disappears, the hooks do not become open."""
-    assert (await post_with_headers(harness_with_tokens(trusted=trusted))).status_code == status
+    assert (await harness_with_tokens(trusted=trusted).post("sync", headers={})).status_code == status
 
 
 @pytest.mark.field_case(19)
@@ -64,7 +60,9 @@ async def test_every_token_is_compared_in_constant_time(monkeypatch):
     """All tokens are compared with hmac, even after a match."""
     seen = []
     monkeypatch.setattr(module, "compare_digest", lambda a, b: seen.append((a, b)) or hmac.compare_digest(a, b))
-    await post_with_headers(harness_with_tokens(FIRST_TOKEN, SECOND_TOKEN), authorization=f"Bearer {FIRST_TOKEN}")
+    await harness_with_tokens(FIRST_TOKEN, SECOND_TOKEN).post(
+        "sync", headers={"authorization": f"Bearer {FIRST_TOKEN}"}
+    )
     assert seen == [(FIRST_TOKEN.encode(), FIRST_TOKEN.encode()), (FIRST_TOKEN.encode(), SECOND_TOKEN.encode())]
 
 

@@ -65,31 +65,24 @@ async def test_several_pages_prove_absence_only_if_two_reads_are_equal():
 
 async def test_if_the_second_read_differs_there_is_a_third():
     reads = [VPC_IDS, [*VPC_IDS[:249], "w1"], [*VPC_IDS[:249], "w1"]]
-    calls = 0
 
     def handler(request):
-        nonlocal calls
-        calls += 1
-        return vpc_collection(reads[(calls - 1) // 3])(request)  # each read has three pages
+        return vpc_collection(reads[(harness.api.count() - 1) // 3])(request)  # each read has three pages
 
     harness = CloudHarness(handler)
     listing = await harness.list(since=harness.ago(seconds=0), proof=True)
     assert listing.complete
     assert "w1" in ids(listing)
-    assert calls == 9
+    assert harness.api.count() == 9
 
 
 async def test_three_different_reads_do_not_prove_absence():
-    calls = 0
-
     def handler(request):
-        nonlocal calls
-        calls += 1
-        return vpc_collection([*VPC_IDS[:249], f"w{(calls - 1) // 3}"])(request)
+        return vpc_collection([*VPC_IDS[:249], f"w{(harness.api.count() - 1) // 3}"])(request)
 
     harness = CloudHarness(handler)
     listing = await harness.list(since=harness.ago(seconds=0), proof=True)
-    assert (listing.complete, calls) == (False, 9)  # MAX_ROUNDS reads of three pages
+    assert (listing.complete, harness.api.count()) == (False, 9)  # MAX_ROUNDS reads of three pages
 
 
 @pytest.mark.field_case(39)

@@ -18,8 +18,12 @@ def accepting(*valid):
     return lambda request: Reply(200 if request.bearer_token in valid else 401, {})
 
 
-async def test_waiting_calls_share_one_token_request():
-    harness = CloudHarness()
+@pytest.fixture
+def harness():
+    return CloudHarness()
+
+
+async def test_waiting_calls_share_one_token_request(harness):
     harness.keycloak.delay = 0.5
     responses = await asyncio.gather(*(harness.send() for _ in range(20)))
     assert responses == [Live({})] * 20
@@ -27,8 +31,7 @@ async def test_waiting_calls_share_one_token_request():
     assert {request.bearer_token for request in harness.api.requests} == {"token-1"}
 
 
-async def test_the_accepted_authentication_method_is_remembered():
-    harness = CloudHarness()
+async def test_the_accepted_authentication_method_is_remembered(harness):
     harness.keycloak.accepts = {"basic"}
     harness.keycloak.expires_in = 100
     assert await harness.send() == Live({})
@@ -50,8 +53,7 @@ async def test_special_characters_in_a_secret_survive_both_methods():
 # The assumed lifetime is at least 5 s.
 @pytest.mark.parametrize(("expires_in", "lifetime"), [(3600, 3600), ("3600", 3600), (20, 20), (5, 5), (0, 5), (-1, 5)])
 @pytest.mark.field_case(76)
-async def test_a_token_is_used_until_it_expires(expires_in, lifetime):
-    harness = CloudHarness()
+async def test_a_token_is_used_until_it_expires(harness, expires_in, lifetime):
     harness.keycloak.expires_in = expires_in
     for _ in range(10):
         await harness.send()
@@ -64,8 +66,7 @@ async def test_a_token_is_used_until_it_expires(expires_in, lifetime):
 
 @pytest.mark.parametrize("expires_in", [None, "soon", [], float("nan"), {}])
 @pytest.mark.field_case(76)
-async def test_without_a_lifetime_a_token_is_used_for_a_short_time(expires_in):
-    harness = CloudHarness()
+async def test_without_a_lifetime_a_token_is_used_for_a_short_time(harness, expires_in):
     harness.keycloak.expires_in = expires_in
     await harness.send()
     await asyncio.sleep(2)
@@ -77,8 +78,7 @@ async def test_without_a_lifetime_a_token_is_used_for_a_short_time(expires_in):
 
 
 @pytest.mark.field_case(76)
-async def test_a_token_is_renewed_in_the_background_before_it_expires():
-    harness = CloudHarness()
+async def test_a_token_is_renewed_in_the_background_before_it_expires(harness):
     await harness.send()
     harness.keycloak.delay = 3
     await asyncio.sleep(3600 - 50)  # within RENEWAL_MARGIN (60 s) of the token's end
@@ -93,8 +93,7 @@ async def test_a_token_is_renewed_in_the_background_before_it_expires():
 
 
 @pytest.mark.field_case(76)
-async def test_a_failed_renewal_is_not_retried_with_every_request():
-    harness = CloudHarness()
+async def test_a_failed_renewal_is_not_retried_with_every_request(harness):
     await harness.send()
     harness.keycloak.override = Reply(503)
     await asyncio.sleep(3600 - 50)
@@ -152,8 +151,7 @@ async def test_one_operation_that_always_gets_401_does_not_affect_others():
 
 @pytest.mark.parametrize("pair", [("", "secret-1"), ("id-1", ""), ("", ""), (" \n", "secret-1")])
 @pytest.mark.field_case(80)
-async def test_with_empty_credentials_nothing_is_sent(pair):
-    harness = CloudHarness()
+async def test_with_empty_credentials_nothing_is_sent(harness, pair):
     harness.credentials = pair
     failure = await harness.send()
     assert (failure.cause, failure.sent) == (Cause.CREDENTIALS, False)
@@ -162,8 +160,7 @@ async def test_with_empty_credentials_nothing_is_sent(pair):
 
 
 @pytest.mark.field_case(83)
-async def test_the_message_names_the_settings_but_not_the_secret():
-    harness = CloudHarness()
+async def test_the_message_names_the_settings_but_not_the_secret(harness):
     harness.credentials = ("id-1", "wrong-canary")
     failure = await harness.send()
     assert (failure.cause, failure.sent, failure.status) == (Cause.CREDENTIALS, False, 401)
@@ -174,8 +171,7 @@ async def test_the_message_names_the_settings_but_not_the_secret():
 
 
 @pytest.mark.parametrize("status", [400, 401, 403])
-async def test_a_page_of_a_firewall_does_not_blame_the_key(status):
-    harness = CloudHarness()
+async def test_a_page_of_a_firewall_does_not_blame_the_key(harness, status):
     harness.keycloak.override = Reply(status, b"<html><title>Access denied</title></html>", HTML)
     failure = await harness.send()
     assert (failure.cause, failure.sent) == (Cause.TECHNICAL, False)
@@ -190,8 +186,7 @@ async def test_token_and_secret_are_masked_in_api_messages():
     assert "token-1" not in repr(failure)
 
 
-async def test_a_rejected_credential_is_not_tried_again_for_a_few_seconds():
-    harness = CloudHarness()
+async def test_a_rejected_credential_is_not_tried_again_for_a_few_seconds(harness):
     harness.keycloak.clients = {}
     for _ in range(50):
         assert (await harness.send()).cause is Cause.CREDENTIALS
@@ -201,8 +196,7 @@ async def test_a_rejected_credential_is_not_tried_again_for_a_few_seconds():
     assert await harness.send() == Live({})
 
 
-async def test_the_message_names_a_token_endpoint_that_cannot_be_reached():
-    harness = CloudHarness()
+async def test_the_message_names_a_token_endpoint_that_cannot_be_reached(harness):
     harness.net.cut("login")
     failure = await harness.send()
     assert (failure.cause, failure.sent) == (Cause.TECHNICAL, False)
@@ -222,8 +216,7 @@ async def test_the_message_names_a_token_endpoint_that_cannot_be_reached():
         Reply(302, None, {"location": "http://evil/"}),
     ],
 )
-async def test_other_responses_of_the_token_endpoint_are_technical_failures(reply):
-    harness = CloudHarness()
+async def test_other_responses_of_the_token_endpoint_are_technical_failures(harness, reply):
     harness.keycloak.override = reply
     failure = await harness.send()
     assert (failure.cause, failure.sent) == (Cause.TECHNICAL, False)
@@ -232,8 +225,7 @@ async def test_other_responses_of_the_token_endpoint_are_technical_failures(repl
 
 
 @pytest.mark.field_case(89)
-async def test_a_token_endpoint_that_returns_429_is_not_called_again():
-    harness = CloudHarness()
+async def test_a_token_endpoint_that_returns_429_is_not_called_again(harness):
     harness.keycloak.override = Reply(429, None, {"retry-after": "20"})
     failure = await harness.send()
     assert (failure.cause, failure.retry_after, failure.sent) == (Cause.THROTTLED, 20.0, False)
@@ -242,8 +234,7 @@ async def test_a_token_endpoint_that_returns_429_is_not_called_again():
     assert harness.login.count() == 1
 
 
-async def test_a_caller_stops_waiting_at_its_deadline_but_the_token_is_kept():
-    harness = CloudHarness()
+async def test_a_caller_stops_waiting_at_its_deadline_but_the_token_is_kept(harness):
     harness.keycloak.delay = 6
     before = harness.clock.monotonic()
     failure = await harness.send(seconds=2)
@@ -255,8 +246,7 @@ async def test_a_caller_stops_waiting_at_its_deadline_but_the_token_is_kept():
 
 
 @pytest.mark.field_case(79)
-async def test_a_new_credential_gets_its_own_token():
-    harness = CloudHarness()
+async def test_a_new_credential_gets_its_own_token(harness):
     await harness.send()
     harness.keycloak.clients = {"id-2": "secret-2"}
     harness.credentials = ("id-2", "secret-2")
@@ -284,8 +274,7 @@ async def test_no_tenant_ever_uses_the_token_of_another():
         assert harness.keycloak.client_by_token[request.bearer_token] == request.path.split("/")[2]  # the project
 
 
-async def test_tenants_with_the_same_credential_share_a_token():
-    harness = CloudHarness()
+async def test_tenants_with_the_same_credential_share_a_token(harness):
     cloud = harness.new_client(CredentialsByTenant({"t-100": ("id-1", "secret-1"), "t-200": ("id-1", "secret-1")}))
     await cloud.write("t-100", CREATE, harness.deadline())
     await cloud.write("t-200", CREATE, harness.deadline())
