@@ -47,14 +47,16 @@ class HookCall(NamedTuple):
 
 
 class MetacontrollerHarness:
-    """Runs the local Metacontroller. A test sets `hook`, which handles all webhook calls.
+    """Runs the local Metacontroller. A test sets `responses`, or replaces `hook`, which handles all webhook calls.
 
-    `async def hook(hook_name, body)` returns a dict, raw bytes or a Response. `calls` has a `HookCall` for each call.
+    `responses` has a list for each hook, whose last entry is repeated. A response is a dict, raw bytes or a Response.
+    `calls` has a `HookCall` for each call.
     """
 
     def __init__(self, *controllers, kubernetes=None, **options):
         self.kube = kubernetes or FakeKubernetes()
         self.calls = []
+        self.responses = {}
         self.controllers = controllers or (composite(),)
         self.options = options
         self.metacontroller = None
@@ -62,7 +64,8 @@ class MetacontrollerHarness:
         self.net = Loopback({"kube": self.kube.app, "hooks": app})
 
     async def hook(self, hook_name, body):
-        return ACTIVE_RESPONSE
+        waiting = self.responses.get(hook_name, [ACTIVE_RESPONSE])
+        return waiting.pop(0) if len(waiting) > 1 else waiting[0]
 
     async def _serve(self, request: Request) -> Response:
         body = await request.json()
@@ -92,6 +95,10 @@ class MetacontrollerHarness:
                 task.cancel()
                 with contextlib.suppress(asyncio.CancelledError):
                     await task
+
+    async def run_for(self, seconds):
+        async with self.running():
+            await asyncio.sleep(seconds)
 
     def calls_to(self, hook_name, name=None):
         """Returns the calls to a hook, optionally only those for the parent `name`."""

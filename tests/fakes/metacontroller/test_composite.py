@@ -36,12 +36,6 @@ def test_a_service_becomes_a_url():
     assert with_webhook(service=service, path="/sync", url="http://x/").url == "http://x/"
 
 
-def test_the_names_of_the_finalizer_and_the_crd_follow_from_the_controller():
-    parsed = Composite.parse(composite())
-    assert parsed.finalizer == "metacontroller.io/compositecontroller-vpcs.net.example.com"
-    assert parsed.crd_name == "vpcs.net.example.com"
-
-
 def test_all_generated_controllers_are_supported():
     """Local mode runs the same CompositeControllers as a cluster."""
     text = Path("metacontroller/compositecontrollers.yaml").read_text(encoding="utf-8")

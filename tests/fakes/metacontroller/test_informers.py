@@ -175,11 +175,9 @@ async def test_cancelling_ends_everything():
 
 async def test_a_restart_calls_for_all_parents_again():
     harness = await sync_only_harness(vpc())
-    async with harness.running():
-        await asyncio.sleep(1)
+    await harness.run_for(1)
     before = len(harness.calls)
-    async with harness.running():
-        await asyncio.sleep(1)
+    await harness.run_for(1)
     assert len(harness.calls) == before + 1
 
 
@@ -191,17 +189,14 @@ async def test_a_definition_that_comes_late_is_waited_for():
     harness.kube.missing_crds = {"vpcs.net.example.com"}
     for plural in ("vpcs", "subnets"):
         await harness.kube.put(plural, vpc())
-
-    async def hook(hook_name, body):
-        rules = [{"apiVersion": "net.example.com/v1", "resource": "vpcs"}]
-        return {"relatedResources": rules} if hook_name == "customize" else {"status": {}, "children": []}
+    rules = [{"apiVersion": "net.example.com/v1", "resource": "vpcs"}]
+    harness.responses = {"customize": [{"relatedResources": rules}], "sync": [{"status": {}, "children": []}]}
 
     async def define():
         await asyncio.sleep(5.5)  # the controller looks for its CRD every second, so it finds it at 6 s
         assert {call.body["parent"]["kind"] for call in harness.calls} == {"Subnet"}
         harness.kube.missing_crds = set()
 
-    harness.hook = hook
     later = asyncio.create_task(define())
     async with harness.running():
         await asyncio.sleep(1)

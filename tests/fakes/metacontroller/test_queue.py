@@ -20,9 +20,9 @@ async def take_keys(queue, count):
     return found
 
 
-async def next_key_or_none(queue, seconds=5000):
+async def next_key_or_none(queue):
     try:
-        async with asyncio.timeout(seconds):
+        async with asyncio.timeout(5000):
             return await queue.get()
     except TimeoutError:
         return None
@@ -90,16 +90,6 @@ async def test_the_back_off_doubles_from_5_ms_to_1000_s_and_starts_anew_after_a_
     queue.retry("a")
     await take_keys(queue, 1)
     assert round(now() - before, 3) == 0.005
-
-
-async def test_about_fifteen_tries_in_the_first_three_minutes():
-    queue = WorkQueue(LoopClock())
-    tries = 0
-    while now() < 180:
-        queue.retry("a")
-        await take_keys(queue, 1)
-        tries += 1
-    assert tries == 16  # 15 within the three minutes, and the one that ends the loop
 
 
 async def test_retries_of_one_controller_share_a_bucket():

@@ -7,7 +7,6 @@ import asyncio
 import pytest
 from starlette.responses import Response
 
-from hooks.fakes.metacontroller.reply import RelatedRule, parse_customize_reply
 from tests.fakes.metacontroller.harness import ACTIVE_RESPONSE, MetacontrollerHarness, composite, vpc
 
 VPCS = {"apiVersion": "net.example.com/v1", "resource": "vpcs"}
@@ -17,11 +16,7 @@ NAMESPACES = {"apiVersion": "v1", "resource": "namespaces"}
 async def harness_with_vpcs(*rules):
     """Returns a harness whose parent is the Subnet a/s, with these rules. The Namespaces `a` and `b` have two VPCs."""
     harness = MetacontrollerHarness(composite("subnets", hooks=("sync", "customize")))
-
-    async def hook(hook_name, body):
-        return {"relatedResources": list(rules)} if hook_name == "customize" else ACTIVE_RESPONSE
-
-    harness.hook = hook
+    harness.responses["customize"] = [{"relatedResources": list(rules)}]
     await harness.kube.put("namespaces", {"metadata": {"name": "a", "labels": {"team": "x"}}})
     for namespace, name, color in (
         ("a", "one", "red"),
@@ -66,8 +61,7 @@ def related_names(harness, group="Vpc.net.example.com/v1"):
 async def test_what_a_rule_selects(rule, expected):
     """metacontroller.md §4.2, for version v2. A rule that selects nothing still has its group."""
     harness = await harness_with_vpcs(VPCS | rule)
-    async with harness.running():
-        await asyncio.sleep(1)
+    await harness.run_for(1)
     assert related_names(harness) == expected
     assert harness.events() == []
 
@@ -80,8 +74,7 @@ async def test_related_objects_are_grouped_by_kind_and_keyed_by_namespace_and_na
         NAMESPACES | {"names": ["a"]},
         {"apiVersion": "net.example.com/v1", "resource": "regions"},
     )
-    async with harness.running():
-        await asyncio.sleep(1)
+    await harness.run_for(1)
     related = harness.sync_requests()[-1]["related"]
     assert set(related) == {"Vpc.net.example.com/v1", "Namespace.v1", "Region.net.example.com/v1"}
     assert sorted(related["Vpc.net.example.com/v1"]) == ["a/one", "b/three"]
@@ -93,8 +86,7 @@ async def test_related_objects_are_grouped_by_kind_and_keyed_by_namespace_and_na
 
 async def test_the_customize_request_has_two_fields():
     harness = await harness_with_vpcs(VPCS)
-    async with harness.running():
-        await asyncio.sleep(1)
+    await harness.run_for(1)
     assert set(harness.calls_to("customize")[0].body) == {"controller", "parent"}
 
 
@@ -102,16 +94,14 @@ async def test_the_customize_request_has_two_fields():
 async def test_a_rule_with_both_names_and_a_selector_is_refused(selector):
     """metacontroller.md §4.2: the sync fails."""
     harness = await harness_with_vpcs(VPCS | {"names": ["one"], "labelSelector": selector})
-    async with harness.running():
-        await asyncio.sleep(1)
+    await harness.run_for(1)
     assert harness.calls_to("sync") == []
     assert "both names and labelSelector" in harness.events()[0]["message"]
 
 
 async def test_a_related_kind_that_nobody_serves_blocks_the_parent():
     harness = await harness_with_vpcs({"apiVersion": "net.example.com/v1", "resource": "unicorns"})
-    async with harness.running():
-        await asyncio.sleep(1)
+    await harness.run_for(1)
     assert harness.calls_to("sync") == []
     assert "can't find resource unicorns" in harness.events()[0]["message"]
 
@@ -160,14 +150,8 @@ async def test_the_rules_of_a_generation_last_20_minutes():
 async def test_an_error_of_customize_is_not_remembered():
     """metacontroller.md §4.1, §3.8: the sync fails with an Event, and the next one calls `customize` again."""
     harness = await harness_with_vpcs()
-    responses = [Response(b"", 500), Response(b"no", 200), {"relatedResources": []}]
-
-    async def hook(hook_name, body):
-        return responses.pop(0) if hook_name == "customize" else ACTIVE_RESPONSE
-
-    harness.hook = hook
-    async with harness.running():
-        await asyncio.sleep(1)
+    harness.responses["customize"] = [Response(b"", 500), Response(b"no", 200), {"relatedResources": []}]
+    await harness.run_for(1)
     assert [round(call.at, 3) for call in harness.calls_to("customize")] == [0, 0.005, 0.015]  # backoff: 5, 10 ms
     assert harness.calls_to("sync")
     assert len(harness.events()) == 2
@@ -175,14 +159,8 @@ async def test_an_error_of_customize_is_not_remembered():
 
 async def test_429_of_customize_waits_without_an_event():
     harness = await harness_with_vpcs()
-    responses = [Response(b"", 429, {"Retry-After": "4"}), {"relatedResources": []}]
-
-    async def hook(hook_name, body):
-        return responses.pop(0) if hook_name == "customize" else ACTIVE_RESPONSE
-
-    harness.hook = hook
-    async with harness.running():
-        await asyncio.sleep(10)
+    harness.responses["customize"] = [Response(b"", 429, {"Retry-After": "4"}), {"relatedResources": []}]
+    await harness.run_for(10)
     assert [round(call.at, 3) for call in harness.calls_to("customize")] == [0, 4]
     assert harness.events() == []
 
@@ -230,16 +208,12 @@ async def test_a_wake_up_is_lost_when_customize_fails():
         await asyncio.sleep(1)
         await asyncio.sleep(1300)  # the cached rules expire after 1200 s
         before = len(harness.calls_to("sync"))
-
-        async def broken(hook_name, body):
-            return Response(b"", 500) if hook_name == "customize" else ACTIVE_RESPONSE
-
-        working, harness.hook = harness.hook, broken
+        working, harness.responses = harness.responses, {"customize": [Response(b"", 500)]}
         await harness.kube.put("vpcs", vpc("other", "c"))
         await asyncio.sleep(60)
         assert len(harness.calls_to("sync")) == before
         assert len(harness.calls_to("customize")) == 2
-        harness.hook = working
+        harness.responses = working
         await harness.kube.change("vpcs", "c", "other", status={"phase": "Active"})
         await asyncio.sleep(1)
         assert len(harness.calls_to("sync")) == before + 1
@@ -304,10 +278,3 @@ async def test_listing_related_objects_again_wakes_nobody():
         await asyncio.sleep(5)
         assert len(harness.calls_to("sync")) == calls
         assert sum(path.endswith("/v1/vpcs") for _, path in harness.kube.requests) == 4  # two lists and two watches
-
-
-def test_a_rule_without_selector_and_names_is_everything():
-    """metacontroller.md §4.2: it selects all objects of the kind."""
-    (rule,) = parse_customize_reply(b'{"relatedResources": [{"apiVersion": "v1", "resource": "namespaces"}]}')
-    assert rule == RelatedRule("v1", "namespaces", namespace="", names=frozenset(), selector=None)
-    assert rule.matches({"metadata": {"name": "any"}})

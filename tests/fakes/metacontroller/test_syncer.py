@@ -9,6 +9,7 @@ import asyncio
 import itertools
 
 from tests.fakes.metacontroller.harness import ACTIVE_RESPONSE, MetacontrollerHarness, composite, sync_only_harness, vpc
+from tests.support.faults import DelayedEvents
 
 FINALIZER = "metacontroller.io/compositecontroller-vpcs.net.example.com"
 ONLY_MANAGED = {"labelSelector": {"matchLabels": {"managed": "yes"}}}
@@ -27,8 +28,7 @@ async def test_the_finalizer_is_stored_before_the_first_hook_call():
 
 async def test_the_request_has_exactly_the_five_fields():
     harness = await sync_only_harness(vpc())
-    async with harness.running():
-        await asyncio.sleep(1)
+    await harness.run_for(1)
     body = harness.sync_requests()[0]
     assert set(body) == {"controller", "parent", "children", "related", "finalizing"}
     assert (body["children"], body["related"], body["finalizing"]) == ({}, {}, False)
@@ -40,19 +40,9 @@ async def test_the_request_has_exactly_the_five_fields():
     assert body["parent"]["spec"] == {"size": 1}
 
 
-class DelayedDelivery:
-    """Delays watch events of parents by `seconds`."""
-
-    def __init__(self, seconds):
-        self.seconds = seconds
-
-    async def deliver(self, resource, event):
-        await asyncio.sleep(self.seconds)
-
-
 async def test_the_second_call_of_a_new_object_sees_no_status():
     """The event of the finalizer queues the parent again before the status write is in the cache."""
-    harness = MetacontrollerHarness(delivery=DelayedDelivery(seconds=0.05))
+    harness = MetacontrollerHarness(delivery=DelayedEvents(seconds=0.05))
     harness.net.latency = 0.02  # seconds for each request
     async with harness.running():
         await harness.kube.put("vpcs", vpc())
@@ -67,15 +57,13 @@ async def test_the_second_call_of_a_new_object_sees_no_status():
 async def test_status_is_replaced_whole_and_carries_the_generation_that_was_shown():
     harness = MetacontrollerHarness()
     await harness.kube.put("vpcs", vpc(status={"old": 1}, metadata={"generation": 7}))
-    async with harness.running():
-        await asyncio.sleep(1)
+    await harness.run_for(1)
     assert harness.stored()["status"] == {"phase": "Active", "observedGeneration": 7}
 
 
 async def test_an_unchanged_status_costs_one_get_and_no_put():
     harness = await sync_only_harness(vpc(status=ACTIVE_RESPONSE["status"] | {"observedGeneration": 1}))
-    async with harness.running():
-        await asyncio.sleep(1)
+    await harness.run_for(1)
     assert len(harness.calls) == 1
     assert harness.kube.requests.count(("GET", "/apis/net.example.com/v1/namespaces/a/vpcs/one")) == 1
     assert harness.puts() == []
@@ -84,13 +72,8 @@ async def test_an_unchanged_status_costs_one_get_and_no_put():
 async def test_a_float_is_never_equal_to_the_stored_integer():
     """metacontroller.md §3.4: a status that the API server changes costs one PUT per sync, but causes no loop."""
     harness = await sync_only_harness(vpc(status={"size": 1, "observedGeneration": 1}))
-
-    async def hook(hook_name, body):
-        return b'{"status": {"size": 1.0}, "children": []}'
-
-    harness.hook = hook
-    async with harness.running():
-        await asyncio.sleep(1)
+    harness.responses["sync"] = [b'{"status": {"size": 1.0}, "children": []}']
+    await harness.run_for(1)
     assert len(harness.puts("/status")) == 1
     assert len(harness.calls) == 1
 
@@ -100,13 +83,8 @@ async def test_a_reply_without_status_wipes_it():
     for response in (b"{}", b"null", b'{"status": null, "children": null, "finalized": null}'):
         harness = MetacontrollerHarness()
         await harness.kube.put("vpcs", vpc(status={"id": "x"}))
-
-        async def hook(hook_name, body, response=response):
-            return response
-
-        harness.hook = hook
-        async with harness.running():
-            await asyncio.sleep(1)
+        harness.responses["sync"] = [response]
+        await harness.run_for(1)
         assert harness.stored()["status"] == {"observedGeneration": 1}
         assert harness.events() == []
 
@@ -128,8 +106,7 @@ async def test_a_stale_answer_overwrites_a_newer_status():
         seen.append(harness.stored()["status"]["phase"])
 
     harness.kube.before_put = before_put
-    async with harness.running():
-        await asyncio.sleep(1)
+    await harness.run_for(1)
     assert seen[0] == "Newer"
     assert harness.stored()["status"]["phase"] == "Active"
 
@@ -146,8 +123,7 @@ async def test_an_object_of_the_same_name_keeps_its_own_status():
         return ACTIVE_RESPONSE
 
     harness.hook = hook
-    async with harness.running():
-        await asyncio.sleep(1.5)
+    await harness.run_for(1.5)
     assert harness.stored()["status"]["phase"] == "Active"
     assert [body["parent"]["metadata"]["uid"] for body in harness.sync_requests()] == ["first", "second", "second"]
     assert harness.events() == []
@@ -158,8 +134,7 @@ async def test_a_status_conflict_is_tried_four_times():
     for refusals, stored in ((3, True), (4, False)):
         harness = await sync_only_harness(vpc())
         harness.kube.failures = [("PUT", "/status", 409)] * refusals
-        async with harness.running():
-            await asyncio.sleep(5)
+        await harness.run_for(5)
         assert len(harness.puts("/status")) == 4
         assert ("status" in harness.stored()) == stored
         assert len(harness.calls) == (2 if stored else 1)  # a stored status causes another call
@@ -176,8 +151,7 @@ async def test_the_pauses_of_a_status_conflict():
             await harness.kube.change("vpcs", "a", "one", metadata={"labels": {"n": str(len(put_times))}})
 
     harness.kube.before_put = before_put
-    async with harness.running():
-        await asyncio.sleep(5)
+    await harness.run_for(5)
     gaps = [round(later - before, 3) for before, later in itertools.pairwise(put_times[:4])]
     assert gaps == [0.01, 0.05, 0.25]
 
@@ -186,8 +160,7 @@ async def test_a_status_that_is_refused_for_another_reason_fails_the_sync():
     """metacontroller.md §3.3 step 8: only 404 and 409 are ignored."""
     harness = await sync_only_harness(vpc())
     harness.kube.failures = [("PUT", "/status", 422)]
-    async with harness.running():
-        await asyncio.sleep(1)
+    await harness.run_for(1)
     assert len(harness.events()) == 1
     assert "422" in harness.events()[0]["message"]
     assert harness.stored()["status"]["phase"] == "Active"
@@ -197,8 +170,7 @@ async def test_a_refused_finalizer_stops_the_sync_before_the_hook():
     harness = MetacontrollerHarness()
     await harness.kube.put("vpcs", vpc())
     harness.kube.failures = [("PUT", "/one", 422)] * 2
-    async with harness.running():
-        await asyncio.sleep(1)
+    await harness.run_for(1)
     assert len(harness.kube.requests) > 2
     assert harness.events()[0]["message"].startswith("Sync error: can't sync finalizer for Vpc a/one: ")
     assert harness.sync_requests()[0]["parent"]["metadata"]["finalizers"] == [FINALIZER]
@@ -255,8 +227,7 @@ async def test_a_deleting_object_never_gets_the_finalizer_but_is_finalized():
     harness = await harness_with_finalizer(
         labels={"done": "1"}, finalizers=["example.com/other"], deletionTimestamp="2026-07-01T08:00:00Z"
     )
-    async with harness.running():
-        await asyncio.sleep(1)
+    await harness.run_for(1)
     assert harness.stored()["metadata"]["finalizers"] == ["example.com/other"]
     assert len(harness.calls_to("finalize")) >= 1
     assert harness.puts("/one") == []
@@ -267,11 +238,7 @@ async def test_an_object_whose_labels_stop_matching_is_finalized():
     harness = MetacontrollerHarness(composite(parent=ONLY_MANAGED))
     await harness.kube.put("vpcs", vpc(metadata={"labels": {"managed": "yes"}}))
     await harness.kube.put("vpcs", vpc("unselected"))
-
-    async def hook(hook_name, body):
-        return ACTIVE_RESPONSE | ({"finalized": True} if hook_name == "finalize" else {})
-
-    harness.hook = hook
+    harness.responses["finalize"] = [ACTIVE_RESPONSE | {"finalized": True}]
     async with harness.running():
         await asyncio.sleep(1)
         await harness.kube.change("vpcs", "a", "one", metadata={"labels": {"managed": "no"}})
@@ -309,8 +276,7 @@ async def test_an_unselected_object_only_loses_our_finalizer_when_nobody_finaliz
     """metacontroller.md §3.3 step 2: the selector is checked again after the finalizer was removed."""
     harness = MetacontrollerHarness(composite(hooks=("sync",), parent=ONLY_MANAGED))
     await harness.kube.put("vpcs", vpc(metadata={"finalizers": [FINALIZER]}))
-    async with harness.running():
-        await asyncio.sleep(1)
+    await harness.run_for(1)
     assert harness.stored()["metadata"]["finalizers"] == []
     assert harness.calls == []
 
@@ -331,8 +297,7 @@ async def test_the_status_after_finalizing_has_the_latest_generation():
         written.append((path.rpartition("/")[2], harness.stored()["metadata"]["generation"]))
 
     harness.hook, harness.kube.before_put = hook, before_put
-    async with harness.running():
-        await asyncio.sleep(1)
+    await harness.run_for(1)
     assert written == [("one", 2), ("status", 2)]  # the PUTs of finalizer and status, each with the generation
     assert harness.stored()["status"]["observedGeneration"] == 2
 
@@ -341,13 +306,8 @@ async def test_finalized_from_sync_removes_the_finalizer_and_the_next_sync_adds_
     """metacontroller.md §2.4: Metacontroller obeys `finalized` in a sync response, which causes a loop."""
     harness = MetacontrollerHarness()
     await harness.kube.put("vpcs", vpc())
-
-    async def hook(hook_name, body):
-        return ACTIVE_RESPONSE | {"finalized": len(harness.calls) == 1}
-
-    harness.hook = hook
-    async with harness.running():
-        await asyncio.sleep(1)
+    harness.responses["sync"] = [ACTIVE_RESPONSE | {"finalized": True}, ACTIVE_RESPONSE | {"finalized": False}]
+    await harness.run_for(1)
     assert len(harness.puts("/one")) == 3  # the finalizer is added, removed and added again
     assert harness.stored()["metadata"]["finalizers"] == [FINALIZER]
 
@@ -355,8 +315,7 @@ async def test_finalized_from_sync_removes_the_finalizer_and_the_next_sync_adds_
 async def test_without_a_finalize_hook_our_old_finalizer_is_dropped():
     """metacontroller.md §3.7: in the next sync."""
     harness = await sync_only_harness(vpc(metadata={"finalizers": [FINALIZER, "example.com/other"]}))
-    async with harness.running():
-        await asyncio.sleep(1)
+    await harness.run_for(1)
     assert harness.stored()["metadata"]["finalizers"] == ["example.com/other"]
     assert harness.sync_requests()[0]["parent"]["metadata"]["finalizers"] == ["example.com/other"]
 
@@ -366,8 +325,7 @@ async def test_without_a_finalize_hook_a_deleting_parent_is_synced():
     harness = MetacontrollerHarness(composite(hooks=("sync",)))
     deleting = {"finalizers": ["example.com/other"], "deletionTimestamp": "2026-07-01T08:00:00Z"}
     await harness.kube.put("vpcs", vpc(metadata=deleting))
-    async with harness.running():
-        await asyncio.sleep(1)
+    await harness.run_for(1)
     assert harness.sync_requests()[0]["finalizing"] is False
 
 

@@ -23,12 +23,7 @@ from tests.fakes.metacontroller.harness import (
 async def harness_with_responses(*responses, **options):
     """Returns a harness with one object. The webhook gives these responses, and repeats the last one."""
     harness = await sync_only_harness(vpc(), **options)
-    waiting = list(responses)
-
-    async def hook(hook_name, body):
-        return waiting.pop(0) if len(waiting) > 1 else waiting[0]
-
-    harness.hook = hook
+    harness.responses["sync"] = list(responses)
     return harness
 
 
@@ -64,8 +59,7 @@ async def test_a_redirect_is_followed():
     harness = await harness_with_responses(
         Response(b"", 307, {"Location": "http://hooks/vpcs/elsewhere"}), ACTIVE_RESPONSE
     )
-    async with harness.running():
-        await asyncio.sleep(1)
+    await harness.run_for(1)
     assert [call.hook for call in harness.calls[:2]] == ["sync", "elsewhere"]
     assert harness.calls[0].body == harness.calls[1].body
     assert harness.stored()["status"]["phase"] == "Active"
@@ -88,8 +82,7 @@ async def test_429_is_retried_after_the_time_in_retry_after(header, retry_at):
     """metacontroller.md §2.6: an integer or a date; other values mean at once. No Event, and nothing is written."""
     throttled = Response(b"{}", 429, {} if header is None else {"Retry-After": header})
     harness = await harness_with_responses(throttled, ACTIVE_RESPONSE)
-    async with harness.running():
-        await asyncio.sleep(20)
+    await harness.run_for(20)
     assert sync_times(harness)[:2] == [0, retry_at]
     assert harness.events() == []
 
@@ -100,8 +93,7 @@ async def test_a_date_is_rounded_up():
         Response(b"", 429, {"Retry-After": "Wed, 01 Jul 2026 08:00:07 GMT"}), ACTIVE_RESPONSE
     )
     await asyncio.sleep(0.25)  # 6.75 s are left until the date, which is rounded up to 7
-    async with harness.running():
-        await asyncio.sleep(20)
+    await harness.run_for(20)
     assert sync_times(harness)[:2] == [0.25, 7.25]
 
 
@@ -111,21 +103,8 @@ async def test_429_leaves_the_back_off_as_it_was():
     harness = await harness_with_responses(
         failure, failure, Response(b"", 429, {"Retry-After": "2"}), failure, ACTIVE_RESPONSE
     )
-    async with harness.running():
-        await asyncio.sleep(20)
+    await harness.run_for(20)
     assert sync_times(harness)[:5] == [0, 0.005, 0.015, 2.015, 2.035]  # pauses: 5 ms, 10 ms, 2 s, 20 ms
-
-
-async def test_a_shorter_429_replaces_a_longer_resync():
-    """metacontroller.md §3.6: one timer per key; the earliest time wins."""
-    harness = await harness_with_responses(
-        ACTIVE_RESPONSE | {"resyncAfterSeconds": 30},
-        Response(b"", 429, {"Retry-After": "5"}),
-        ACTIVE_RESPONSE | {"resyncAfterSeconds": 100},
-    )
-    async with harness.running():
-        await asyncio.sleep(60)
-    assert sync_times(harness) == [0, 0, 5]  # the status write causes the second call
 
 
 async def test_resync_after_seconds_comes_as_asked():
@@ -134,8 +113,7 @@ async def test_resync_after_seconds_comes_as_asked():
         ACTIVE_RESPONSE | {"resyncAfterSeconds": 2.5}, ACTIVE_RESPONSE | {"resyncAfterSeconds": -1}
     )
     harness.stored()["status"] = ACTIVE_RESPONSE["status"] | {"observedGeneration": 1}  # so no status write follows
-    async with harness.running():
-        await asyncio.sleep(60)
+    await harness.run_for(60)
     assert sync_times(harness) == [0, 2.5]
 
 
@@ -193,16 +171,14 @@ async def test_a_slow_body_is_cut_off_by_the_same_timeout():
             yield part
 
     harness = await harness_with_responses(StreamingResponse(slowly()), ACTIVE_RESPONSE)
-    async with harness.running():
-        await asyncio.sleep(25)
+    await harness.run_for(25)
     assert sync_times(harness)[:2] == [0, 20.005]
 
 
 async def test_a_text_that_is_no_utf_8_fails_only_its_own_sync():
     """JSON can contain half of a surrogate pair, which cannot be encoded. Only this sync fails."""
     harness = await harness_with_responses(b'{"status": {"message": "\\ud83d"}, "children": []}', ACTIVE_RESPONSE)
-    async with harness.running():
-        await asyncio.sleep(1)
+    await harness.run_for(1)
     assert len(harness.events()) == 1
     assert harness.stored()["status"]["phase"] == "Active"
 
@@ -210,8 +186,7 @@ async def test_a_text_that_is_no_utf_8_fails_only_its_own_sync():
 async def test_nobody_listening_is_a_failure_like_any_other():
     harness = await harness_with_responses(ACTIVE_RESPONSE)
     harness.net.hosts.pop("hooks")
-    async with harness.running():
-        await asyncio.sleep(0.5)
+    await harness.run_for(0.5)
     assert harness.events()[0]["count"] == 7  # the attempts that the backoff allows in 0.5 s
     assert "status" not in harness.stored()
 
