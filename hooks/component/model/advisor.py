@@ -77,7 +77,7 @@ class Advisor(NamedTuple):
         """Returns advice for a wait that may be a deadlock. Most end by themselves, so commands follow the timeout."""
         if self.timeout_at is None or now < self.timeout_at:
             return self.for_component(remedies.CHANGE_WAVE, kind=kind, annotation=f"{APPLY_ORDER}={order}")
-        goal = f"apply it in wave {order}"
+        goal = f"apply it in wave {order} if an object that is not ready needs it"
         keys = candidates[:_MAX_WAVE_COMMANDS]
         return Message.join(
             self.annotate_manifests(remedies.SET_ORDER, [key], APPLY_ORDER, order, goal=goal) for key in keys

@@ -98,6 +98,14 @@ async def test_a_forged_path_does_not_lead_out_of_the_allowed_project() -> None:
         assert await system.calls(method="DELETE") == []
 
 
+async def test_a_refusal_of_the_cloud_does_not_reveal_that_an_id_exists() -> None:
+    async with running_system(environ=BY_NAMESPACE) as system:
+        foreign = await create_foreign_resource(system, "Project", tags=[])
+        await system.inject_faults({"match": {"path": foreign}, "then": {"status": 403}})
+        await system.apply(with_resource_id(project("shop"), foreign))
+        await until_subject_has_reason(system, "Project", DENIED)
+
+
 async def test_the_setting_none_overrides_the_namespace() -> None:
     async with running_system(environ=NO_ADOPTION) as system:
         await system.annotate("Namespace", "default", allow_adoption_in="*")
