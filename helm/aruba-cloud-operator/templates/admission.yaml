@@ -25,6 +25,12 @@ spec:
       expression: >-
         !has(oldObject.metadata.annotations) || !('{{ $kinds.group }}/handed-over' in oldObject.metadata.annotations)
         || !oldObject.metadata.annotations['{{ $kinds.group }}/handed-over'].endsWith(oldObject.metadata.uid)
+    # The operator deletes the children of an orphaned owner after it has orphaned them too, so their resources stay.
+    - name: not-orphaned-with-its-owner
+      expression: >-
+        !has(oldObject.metadata.annotations) || !('{{ $kinds.group }}/delete-policy' in oldObject.metadata.annotations)
+        || oldObject.metadata.annotations['{{ $kinds.group }}/delete-policy'] != 'orphan'
+        || request.userInfo.username != 'system:serviceaccount:{{ .Release.Namespace }}:{{ include "aruba.account" . }}'
   variables:
     - name: key
       expression: "'{{ $kinds.group }}/deletion-protection'"

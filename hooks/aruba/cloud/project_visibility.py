@@ -14,6 +14,7 @@ from hooks.aruba.cloud.item_cache import ItemCache
 from hooks.aruba.cloud.listing_cache import ListingCache
 from hooks.aruba.cloud.session import CloudSession
 from hooks.aruba.model.failure import AFFECT_ALL_REQUESTS, Cause, Failure
+from hooks.aruba.model.live import Live
 from hooks.aruba.model.states import StateClass, States, classify_state
 from hooks.aruba.model.wire import ProjectVisibility
 from hooks.common.deadline import Deadline
@@ -52,14 +53,18 @@ class VisibilityCheck:
     async def _check_service(self, path: str, since: timedelta, deadline: Deadline) -> Failure | None:
         """Returns a failure if the service returns 404 for a whole collection of which the inventory has a resource.
 
-        Neither is enough alone: an empty collection may return 404, and the inventory may lag behind a deletion.
+        Neither is enough alone: an empty collection may return 404, and the inventory may lag behind a deletion. A busy
+        parent is a failure too.
         """
         collection, outermost_id = paths.outermost_item(path)
         if not outermost_id:
             return None
         listing = await self._listings.get(collection, since, deadline, proof=False)
-        if isinstance(listing, Failure) or not listing.missing:
-            return listing if isinstance(listing, Failure) else None
+        if isinstance(listing, Failure):
+            return listing
+        if not listing.missing:
+            is_below = path.removeprefix(collection).count("/") > 1
+            return _check_parent(listing.find(outermost_id)) if is_below else None
         inventory = f"{paths.PROJECTS}/{paths.project_of(path)}/resources"
         listing = await self._listings.get(inventory, since, deadline, proof=False)
         if isinstance(listing, Failure):
@@ -103,3 +108,10 @@ class VisibilityCheck:
             text = f"project {project} was not found, and the list of projects is incomplete"
             return Failure(Cause.TECHNICAL, text)
         return ProjectVisibility.PROJECT_EXISTS if read.rows else ProjectVisibility.NOTHING_VISIBLE
+
+
+def _check_parent(parent: Live | None) -> Failure | None:
+    """Returns a failure if the parent is busy or suspended: a database server may then not show its contents."""
+    if parent is None or parent.state.lower() not in ("updating", "enabling", "disabling", "disabled"):
+        return None
+    return Failure(Cause.TECHNICAL, f"the Aruba API returns 404 while the parent {parent.id} is {parent.state}")

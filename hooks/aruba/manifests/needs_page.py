@@ -28,7 +28,8 @@ cloud hides the profile or a part of it.
 
 If the response to a create is lost, the operator also needs the owner tag to recognise the resource. For a security
 rule, the name, the creation time and the values of the request are enough. Otherwise the object reports `Ambiguous`
-until you [name the resource](adoption.md#adoption-by-id-or-name); it never creates a second one.
+until you [name the resource](adoption.md#adoption-by-id-or-name); it creates no second one, provided that the cloud's
+clock and its creation of the resource are not more than a minute late.
 """
 
 

@@ -26,14 +26,18 @@ class CopyRecord(NamedTuple):
     time: datetime
 
     def is_in(self, namespace: str) -> bool:
-        return self.namespace == _digest(namespace)[:6]
+        return self.namespace == namespace_digest(namespace)
 
     def is_named(self, schedule: str) -> bool:
         return self.schedule == _digest(schedule)
 
 
+def namespace_digest(namespace: str) -> str:
+    return _digest(namespace)[:6]
+
+
 def record_tags(namespace: str, schedule: str, time: datetime) -> tuple[str, str]:
-    return f"sched-{_digest(namespace)[:6]}{_digest(schedule)}", time.strftime(_RUN_TAG)
+    return f"sched-{namespace_digest(namespace)}{_digest(schedule)}", time.strftime(_RUN_TAG)
 
 
 def read_record(row: Live) -> CopyRecord | None:

@@ -56,8 +56,15 @@ def changed_parts(field: FieldSpec, first: Items, second: Items, parts: Collecti
 
 
 def postponed_removals(field: FieldSpec, wanted: Items, present: Items) -> frozenset[str]:
-    """Returns the names of the dropped items that must be kept, because the cloud does not have all wanted ones yet."""
-    dropped = present.keys() - wanted.keys() if wanted.keys() - present.keys() else ()
+    """Returns the names of the dropped items that must be kept, because the cloud does not have all wanted ones yet.
+
+    An item with a count of 0, such as a pool without nodes, does not replace another one.
+    """
+
+    def is_missing(key: str) -> bool:
+        return key not in present or any(value and present[key].get(name) == 0 for name, value in wanted[key].items())
+
+    dropped = present.keys() - wanted.keys() if any(map(is_missing, wanted)) else ()
     return frozenset(item_name(field, key) for key in dropped)
 
 

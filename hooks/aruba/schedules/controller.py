@@ -130,7 +130,7 @@ class _SchedulePass(NamedTuple):
         kept: dict[str, str] = {}
         failure = await self._take_over(schedule, facts) or await self._recover(schedule, facts, now)
         for copy in () if failure else surplus_copies(schedule, facts, now):
-            result = reason_to_keep(copy) or await self._delete(copy, facts)
+            result = reason_to_keep(copy, facts) or await self._delete(copy, facts)
             if not isinstance(result, str):
                 failure = result._replace(text=f"cannot delete {copy.object}: {result.text}")
                 break

@@ -12,19 +12,21 @@ from hooks.aruba.model.annotations import (
     DELETE_POLICY,
     PROTECTION,
     RESOURCE_ID,
+    RESOURCE_NAME,
     SCHEDULE_LABEL,
     SCHEDULED_FOR,
 )
-from hooks.aruba.model.copy_record import has_copy_name, record_tags, scheduled_name, unscheduled_name
+from hooks.aruba.model.copy_record import has_copy_name, namespace_digest, record_tags, scheduled_name, unscheduled_name
 from hooks.aruba.model.phases import API_VERSION
 from hooks.aruba.model.states import StateClass, States, classify_state
 from hooks.aruba.schedules.observe import CloudCopy, CopyState, ScheduledCopy, ScheduleFacts
 from hooks.aruba.schedules.schedule import Schedule
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.times import format_time
 
 START_WITHIN = timedelta(minutes=30)
 """A copy that has not started is given up for a newer one only if it is older by this much."""
+MAX_CLOUD_NAME = 50
 
 
 class ScheduleRun(NamedTuple):
@@ -82,6 +84,8 @@ def build_copy(schedule: Schedule, facts: ScheduleFacts, run: ScheduleRun) -> Ra
     spec[schedule.source.field] = {"name": facts.source.name}
     spec["tags"] = [*spec.get("tags", ()), *record_tags(schedule.namespace, schedule.meta.name, run.time)]
     annotations = {SCHEDULED_FOR: format_time(run.time), ADOPTION_POLICY: "never"}
+    if prefix := _name_prefix(schedule, facts):
+        annotations[RESOURCE_NAME] = prefix + run.name[len(prefix) - MAX_CLOUD_NAME :].lstrip("-")
     metadata = {
         "name": run.name,
         "namespace": schedule.namespace,
@@ -89,6 +93,12 @@ def build_copy(schedule: Schedule, facts: ScheduleFacts, run: ScheduleRun) -> Ra
         "annotations": template.metadata.annotations | annotations,
     }
     return {"apiVersion": API_VERSION, "kind": template.kind, "metadata": metadata, "spec": spec}
+
+
+def _name_prefix(schedule: Schedule, facts: ScheduleFacts) -> str:
+    """Returns what keeps the cloud names apart if the Project is in another Namespace, and so may be shared."""
+    is_shared = dig(facts.source.spec, "projectReference", "namespace") not in (None, "", schedule.namespace)
+    return f"{namespace_digest(schedule.namespace)}-" if is_shared and not schedule.kind.collection.cloud_names else ""
 
 
 def recovered_objects(schedule: Schedule, facts: ScheduleFacts) -> Iterator[Raw]:
@@ -100,11 +110,14 @@ def recovered_objects(schedule: Schedule, facts: ScheduleFacts) -> Iterator[Raw]
         return
     taken = {other.name for other in facts.neighbours if other.kind is schedule.kind}
     for copy in facts.cloud.missing:
-        name = copy.row.name if has_copy_name(copy.row) else scheduled_name(schedule.meta.name, copy.time)
+        name = copy.row.name.removeprefix(_name_prefix(schedule, facts))
+        name = name if has_copy_name(copy.row) else scheduled_name(schedule.meta.name, copy.time)
         name = unscheduled_name(schedule.meta.name, copy.row.id) if name in taken else name
         taken.add(name)
         manifest = build_copy(schedule, facts, ScheduleRun(name, copy.time))
         manifest["metadata"]["annotations"] |= {RESOURCE_ID: copy.row.id, ADOPTION_POLICY: "restore"}
+        if RESOURCE_NAME in manifest["metadata"]["annotations"]:
+            manifest["metadata"]["annotations"][RESOURCE_NAME] = copy.row.name
         if _has_outlived_retention(schedule, facts, copy):
             del manifest["metadata"]["annotations"][SCHEDULED_FOR]
         shown = actual_values(schedule.kind, copy.row)
@@ -161,7 +174,7 @@ def release_annotations(copy: ScheduledCopy) -> dict[str, str]:
     return {PROTECTION: "false"} | ({DELETE_POLICY: "orphan"} if copy.state is CopyState.GONE else {})
 
 
-def reason_to_keep(copy: ScheduledCopy) -> str:
+def reason_to_keep(copy: ScheduledCopy, facts: ScheduleFacts) -> str:
     """Returns why a surplus copy must not be deleted, or an empty text.
 
     If the resource would outlive its object, the object is kept too: otherwise nothing would show what is billed.
@@ -171,6 +184,8 @@ def reason_to_keep(copy: ScheduledCopy) -> str:
         return PROTECTION
     if copy.policies.suspended or copy.policies.observing:
         return "suspended or only observed"
+    if copy.state is CopyState.COMPLETE and facts.source.is_status_outdated:
+        return "its source is suspended or cannot be read, so the newer copies may be of another resource"
     origin = Origin.ADOPTED if copy.object.status.get("origin") == ADOPTED else Origin.CREATED
     if copy.state not in (CopyState.NOT_STARTED, CopyState.GONE) and keeps_resource(copy.policies, origin):
         return f"its {DELETE_POLICY} is not delete"

@@ -82,7 +82,7 @@ class SchedulePlanner:
         problem, phase = missing or describe_short_retention(schedule), Phase.PENDING if missing else Phase.ACTIVE
         self.outcomes.append(FinalStatus(SCHEDULE.kind, schedule.meta.path, phase, not problem, Message(problem)))
         for copy in surplus_copies(schedule, facts, now):
-            if not (reason_to_keep(copy) or await find_user(copy, facts, catalog, objects, _NO_DEADLINE)):
+            if not (reason_to_keep(copy, facts) or await find_user(copy, facts, catalog, objects, _NO_DEADLINE)):
                 await patch_other(copy.object, release_annotations(copy), {}, objects, _NO_DEADLINE)
                 self.surplus.append(copy.object.raw or {})
 

@@ -356,6 +356,12 @@ spec:
       expression: >-
         !has(oldObject.metadata.annotations) || !('arubacloud.com/handed-over' in oldObject.metadata.annotations)
         || !oldObject.metadata.annotations['arubacloud.com/handed-over'].endsWith(oldObject.metadata.uid)
+    # The operator deletes the children of an orphaned owner after it has orphaned them too, so their resources stay.
+    - name: not-orphaned-with-its-owner
+      expression: >-
+        !has(oldObject.metadata.annotations) || !('arubacloud.com/delete-policy' in oldObject.metadata.annotations)
+        || oldObject.metadata.annotations['arubacloud.com/delete-policy'] != 'orphan'
+        || request.userInfo.username != 'system:serviceaccount:aruba-system:aruba-cloud-operator-hooks'
   variables:
     - name: key
       expression: "'arubacloud.com/deletion-protection'"

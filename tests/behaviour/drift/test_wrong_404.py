@@ -59,3 +59,18 @@ async def test_the_inventory_prevents_that_a_resource_is_given_up_or_left_behind
         await system.admin("DELETE", "faults")
         await system.until_gone(kind, kinds.name(kind), within=600)
         assert await system.resources(kind) == []
+
+
+@pytest.mark.kinds("DBaaSUser")
+async def test_a_user_is_not_left_behind_while_its_busy_server_returns_404() -> None:
+    async with running_system() as system:
+        await create_dbaas(system, dbaas_user())
+        server = f"resources/{(await system.status('DBaaS', 'shop'))['resourceID']}"
+        await system.admin("POST", server, {"state": "Updating"})
+        await system.inject_faults({"match": {"path": "/users"}, "then": {"status": 404}})
+        await system.delete("DBaaSUser", "shop")
+        await asyncio.sleep(200)
+        await system.admin("DELETE", "faults")
+        await system.admin("POST", server, {"state": "Active"})
+        await system.until_gone("DBaaSUser", "shop", within=600)
+        assert await system.resources("DBaaSUser") == []

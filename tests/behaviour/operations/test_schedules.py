@@ -13,6 +13,7 @@ import asyncio
 import pytest
 
 from hooks.aruba.model.annotations import SCHEDULE_LABEL
+from hooks.aruba.model.copy_record import namespace_digest
 from tests.support import kinds
 from tests.support.checks import condition
 from tests.support.cloud_commands import run_command
@@ -405,3 +406,30 @@ async def test_plan_and_tree_know_schedules(capsys):
         output = " ".join(capsys.readouterr().out.split())
         assert "BackupSchedule/nightly Pending False WaitingForReferences" in output
         assert "correct spec.template.spec.volumeReference of BackupSchedule default/nightly. Did you mean" in output
+
+
+@pytest.mark.quick
+async def test_no_complete_copy_is_deleted_while_the_source_is_suspended():
+    async with running_system() as system:
+        await create_schedule(system, schedule(keep=1))
+        await run_nights(system, 2)
+        await system.annotate("BlockStorage", "shop", suspend="true")
+        await run_nights(system, 3)
+        assert await cloud_names(system) == copy_names_of_days(2, 3)
+        assert "its source is suspended" in (await reason_and_message(system))[1]
+        await system.annotate("BlockStorage", "shop", suspend=None)
+        await asyncio.sleep(2 * RESYNC_SECONDS)
+        assert await cloud_names(system) == copy_names_of_days(3)
+
+
+async def test_schedules_of_two_namespaces_can_have_the_same_name_in_one_project():
+    async with running_system() as system:
+        await system.set_quirks(uniqueNames=True)
+        await create_schedule(system)
+        volume, second = kinds.subject("BlockStorage"), schedule()
+        volume["metadata"] |= {"namespace": "dev", "annotations": {"arubacloud.com/resource-name": "dev-data"}}
+        second["metadata"]["namespace"] = "dev"
+        await system.apply(volume, second)
+        await asyncio.sleep(60)
+        await run_nights(system, 2)
+        assert sorted(await cloud_names(system)) == [f"{namespace_digest('dev')}-{copy_name(2)}", copy_name(2)]

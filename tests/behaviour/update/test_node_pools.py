@@ -11,6 +11,8 @@ from typing import Any
 
 import pytest
 
+from hooks.aruba.kinds import discover
+from hooks.aruba.model.keyed import postponed_removals
 from tests.kinds.data.kaas import JOBS_POOL, MAIN_POOL
 from tests.support import kinds
 from tests.support.adoption import create_orphaned_resources, kind_and_name, with_annotations, with_resource_id
@@ -260,6 +262,38 @@ async def test_a_removal_that_the_cloud_ignores_is_sent_once() -> None:
         await edit(system, KAAS, "nodePools", [JOBS_POOL])
         await system.until(lambda: kinds.has_ready_reason(system, KAAS, "Timeout"), within=900, every=10)
         assert await sent_pools(system) == [["main", "jobs"], ["jobs"]]
+        await until_message(system, KAAS, "accepted the change of spec.nodePools, but has not applied it")
+
+
+async def test_a_change_that_the_cloud_rolls_back_is_sent_again_only_on_request() -> None:
+    async with running_system() as system:
+        resource_id = await create_for_edits(system, KAAS)
+        await system.inject_faults({"match": {"method": "PUT"}, "times": 1, "then": {"status": 202, "body": {}}})
+        await system.admin("POST", f"resources/{resource_id}", {"state": "Active", "failureReason": "no capacity"})
+        await edit(system, KAAS, "kubernetesVersion", "1.33.2")
+        await asyncio.sleep(400)
+        await until_message(system, KAAS, "has not applied it (no capacity)")
+        assert len(await system.calls(method="PUT")) == 1
+        await system.annotate(KAAS, "shop", reconcile_at="now")
+        await system.until(lambda: is_up_to_date(system, KAAS))
+
+
+async def test_a_pool_is_kept_while_its_successor_may_not_have_nodes() -> None:
+    async with running_system() as system:
+        resource_id = await create_for_edits(system, KAAS)
+        await system.inject_faults({"match": {"method": "PUT"}, "times": 1, "then": {"status": 202, "body": {}}})
+        await edit(system, KAAS, "nodePools", [JOBS_POOL])
+        await system.until(lambda: system.calls(method="PUT"))
+        await set_pool_in_console(system, resource_id, "jobs", nodes=1)  # it is listed, and the state is still Active
+        await asyncio.sleep(40)
+        assert len(await system.calls(method="PUT")) == 1
+        await system.until(lambda: is_up_to_date(system, KAAS))
+        assert await node_counts(system, resource_id) == {"jobs": 1}
+
+
+def test_a_pool_without_nodes_replaces_no_other() -> None:
+    field, wanted = discover()[KAAS].by_name["nodePools"], {"jobs": {"nodes": 1}}
+    assert postponed_removals(field, wanted, {"main": {"nodes": 2}, "jobs": {"nodes": 0}}) == {"nodePools[main]"}
 
 
 async def test_a_pool_is_removed_only_when_the_cluster_is_ready_with_the_new_one() -> None:

@@ -98,6 +98,14 @@ def test_the_old_object_of_a_rename_can_be_pruned(uid, rejected):
     assert bool(Policy(PROTECTED).rejection(old)) is rejected
 
 
+def test_only_the_operator_may_delete_a_protected_object_and_only_if_it_is_orphaned():
+    policy, operator = Policy(PROTECTED), "system:serviceaccount:aruba-system:aruba-cloud-operator-hooks"
+    orphaned = cloud_object({PROTECTION: "true", "arubacloud.com/delete-policy": "orphan"})
+    assert policy.rejection(orphaned, username=operator) is None
+    assert policy.rejection(orphaned)
+    assert policy.rejection(cloud_object({PROTECTION: "true"}), username=operator)
+
+
 def test_the_rejection_for_an_object_in_use_names_its_user_and_the_alternative():
     message = Policy(IN_USE).rejection(cloud_object({USED_BY: WEB}))
     assert message == (

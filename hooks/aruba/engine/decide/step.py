@@ -19,6 +19,7 @@ from hooks.aruba.engine.read.validation import Violation, check_create, check_va
 from hooks.aruba.model.annotations import CreateMark
 from hooks.aruba.model.kind import Put
 from hooks.aruba.model.phases import Phase
+from hooks.aruba.model.states import StateClass, classify_state
 
 
 class ReferenceState(Enum):
@@ -297,9 +298,24 @@ def _is_request_due(ctx: Context, observation: Observation, changes: tuple[Pendi
         return True
     first = changes[0]
     if first.digest != ctx.previous.last_change:
-        return True
-    may_be_ignored = isinstance(first.change, Put) and set(first.fields) <= set(first.change.may_be_ignored)
-    return not (may_be_ignored and ctx.previous.change_accepted) and (ctx.backoff_over or not _is_backoff_current(ctx))
+        return ctx.backoff_over or not _may_be_ready_too_early(ctx, first)
+    return not is_change_given_up(ctx, observation, first) and (ctx.backoff_over or not _is_backoff_current(ctx))
+
+
+def _may_be_ready_too_early(ctx: Context, change: PendingChange) -> bool:
+    """Whether a list may lose items, although no lookup has shown the cloud at work on the last accepted change."""
+    was_ready = classify_state(ctx.kind.states, ctx.previous.cloud_state) is StateClass.READY
+    return ctx.previous.change_accepted and was_ready and any(ctx.kind.by_name[name].keyed for name in change.fields)
+
+
+def is_change_given_up(ctx: Context, observation: Observation, change: PendingChange) -> bool:
+    """Whether an accepted change is not sent again: the cloud may ignore it, or has said why it failed.
+
+    Each request would make the resource busy again, and so block its backups and other changes.
+    """
+    may_be_ignored = isinstance(change.change, Put) and set(change.fields) <= set(change.change.may_be_ignored)
+    has_failed = observation.ready is not None and bool(observation.ready.failure_reason)
+    return ctx.previous.change_accepted and change.digest == ctx.previous.last_change and (may_be_ignored or has_failed)
 
 
 def _is_backoff_current(ctx: Context) -> bool:

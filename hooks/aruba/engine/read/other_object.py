@@ -89,6 +89,12 @@ class OtherObject:
         return self.raw is not None and (not self.id or self.reason in ("ExternallyDeleted", "ResourceMissing"))
 
     @property
+    def is_status_outdated(self) -> bool:
+        """Whether the operator is not comparing the status with the cloud, so that the resource may be another one."""
+        is_suspended = conditions_by_type(self.status.get("conditions")).get("Suspended", {}).get("status") == "True"
+        return is_suspended or bool(self.status.get("readFailure"))
+
+    @property
     def deleting(self) -> bool:
         return bool(self.metadata.get("deletionTimestamp"))
 

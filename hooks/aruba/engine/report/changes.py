@@ -5,6 +5,7 @@ from typing import Any
 
 from hooks.aruba.engine.act.outcome import Done, Outcome
 from hooks.aruba.engine.decide.assessment import Assessment
+from hooks.aruba.engine.decide.step import is_change_given_up
 from hooks.aruba.engine.observe.diff import ImmutableField, compared_values
 from hooks.aruba.engine.observe.hidden_fields import find_uneditable_fields
 from hooks.aruba.engine.observe.observation import ResourceState
@@ -18,7 +19,7 @@ from hooks.aruba.engine.read.users import user_conflicts
 from hooks.aruba.engine.report.messages import EXPIRED_NOTE, format_value
 from hooks.aruba.engine.report.progress import PassReport, next_poll
 from hooks.aruba.model import remedies
-from hooks.aruba.model.annotations import DRIFT_POLICY, RESOURCE_ID, RESOURCE_NAME, CreateMark
+from hooks.aruba.model.annotations import DRIFT_POLICY, RECONCILE_AT, RESOURCE_ID, RESOURCE_NAME, CreateMark
 from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.long_form import named_references
 from hooks.aruba.model.phases import Phase, Reason
@@ -34,8 +35,6 @@ def report_updating(assessment: Assessment, outcome: Outcome) -> PassReport:
     change = assessment.diff.changes[0]
     fields = ", ".join(f"spec.{name}" for name in change.fields)
     later = f". Only then does the operator remove {', '.join(sorted(change.postponed))}" if change.postponed else ""
-    if assessment.is_resend and (live := assessment.observation.live) and live.failure_reason:
-        later += f". The last request had no effect, and the cloud reports {live.failure_reason}"
     start = assessment.previous.phase_start or assessment.now
     elapsed = (assessment.now - start).total_seconds() if assessment.is_resend else 0.0
     phase = Phase.UPDATING if assessment.previous.was_active else Phase.WAITING
@@ -48,6 +47,23 @@ def report_updating(assessment: Assessment, outcome: Outcome) -> PassReport:
         requeue_after=requeue.USUAL_FIRST_POLL,
         backoff=max(requeue.CHANGE_VISIBLE_AFTER, min(elapsed / 2, 5 * requeue.CHANGE_VISIBLE_AFTER)),
     )
+
+
+def report_without_effect(assessment: Assessment) -> PassReport | None:
+    """Reports an accepted change that has had its time, and that the operator does not send again."""
+    live, change = assessment.observation.ready, next(iter(assessment.diff.changes), None)
+    if not (
+        live and change and assessment.backoff_over and is_change_given_up(assessment, assessment.observation, change)
+    ):
+        return None
+    fields = ", ".join(f"spec.{name}" for name in change.fields)
+    cause = f" ({live.failure_reason})" if live.failure_reason else ""
+    text = (
+        f"The cloud has accepted the change of {fields}, but has not applied it{cause}. Revert the edit, or give the "
+        f"annotation {RECONCILE_AT} a new value to send it again"
+    )
+    phase = Phase.UPDATING if assessment.previous.was_active else Phase.WAITING
+    return PassReport(phase, Reason.SYNCHRONIZING, text, str(phase), stalled=True, requeue_after=next_poll(assessment))
 
 
 def report_deleting_replaced(assessment: Assessment, outcome: Outcome) -> PassReport:

@@ -17,6 +17,7 @@ from hooks.aruba.engine.report.changes import (
     report_lost_with_reference,
     report_up_to_date,
     report_updating,
+    report_without_effect,
     with_replacement_note,
 )
 from hooks.aruba.engine.report.conditions import resumed_status, suspended_status, with_remembered
@@ -178,7 +179,7 @@ def _report_waiting(assessment: Assessment) -> PassReport | RetryLater:
         return report_blocked(assessment)
     if not assessment.previous.phase:
         return PassReport(Phase.PENDING, Reason.SYNCHRONIZED, "Waiting for the next pass", "Pending", requeue_after=1.0)
-    return report_lost_with_reference(assessment) or report_unchanged(assessment)
+    return report_lost_with_reference(assessment) or report_without_effect(assessment) or report_unchanged(assessment)
 
 
 def _with_retry_time(report: PassReport, ended: datetime) -> PassReport:
