@@ -356,3 +356,30 @@ async def test_a_reference_to_the_new_name_is_no_edit_of_the_values_that_the_clo
         await system.apply(renamed(kinds.subject("SecurityGroup"), "web", moved_from=kinds.name("SecurityGroup")))
         await until_reason_message(system, "SecurityRule", "Available", rule)
         assert await system.writes(since) == []
+
+
+@pytest.mark.quick
+async def test_a_protected_child_that_still_uses_the_old_name_blocks_the_deletion():
+    async with running_system(kinds=["Backup"]) as system:
+        await apply_and_wait(system, PROJECT, VOLUME)
+        await system.annotate("BlockStorage", "shop", deletion_protection="true")
+        await system.apply(renamed(PROJECT, "store", moved_from="shop"))
+        await system.until_reason("Project", "shop", "Moved")
+        await system.delete_and_wait("Project", "shop")
+        await system.annotate("Project", "store", moved_from=None, resource_name="shop")
+        await asyncio.sleep(400)  # until the volume has noticed that its reference leads nowhere
+        await system.delete("Project", "store")
+        await system.until_reason("Project", "store", "DeletionBlocked")
+        assert "BlockStorage default/shop" in (await system.status("Project", "store"))["message"]
+
+
+async def test_a_rename_is_undone_as_advised_while_the_old_object_exists():
+    async with running_with_volume() as system:
+        await system.apply(renamed(VOLUME, "disk", moved_from="shop"))
+        await system.until_reason("BlockStorage", "shop", "Moved")
+        await system.annotate("BlockStorage", "shop", moved_from="disk")
+        await kinds.until_message(system, "BlockStorage", "To take it back, this object must be created again")
+        await system.delete_and_wait("BlockStorage", "shop")
+        await system.apply(renamed(VOLUME, "shop", moved_from="disk"))
+        await system.until_reason("BlockStorage", "shop", "Available")
+        assert len(await system.resources("BlockStorage")) == 1

@@ -282,7 +282,7 @@ async def test_a_pool_is_kept_while_its_successor_may_not_have_nodes() -> None:
     async with running_system() as system:
         resource_id = await create_for_edits(system, KAAS)
         await system.inject_faults({"match": {"method": "PUT"}, "times": 1, "then": {"status": 202, "body": {}}})
-        await edit(system, KAAS, "nodePools", [JOBS_POOL])
+        await edit(system, KAAS, "nodePools", [MAIN_POOL | {"name": "jobs", "nodes": 1}])
         await system.until(lambda: system.calls(method="PUT"))
         await set_pool_in_console(system, resource_id, "jobs", nodes=1)  # it is listed, and the state is still Active
         await asyncio.sleep(40)

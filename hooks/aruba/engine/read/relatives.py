@@ -59,8 +59,9 @@ class RelativeFilter(NamedTuple):
         names = filter(None, (self.target.key, self.target.moved_from))
         by_name = any(other.refers_to(field.name, *name) for name in names)
         if other.id and self.target.id.lower() in other.recorded_ids(field):
-            # The IDs of parents in a status follow the annotation resource-path, so they prove nothing alone.
-            return by_name or field not in map(other.kind.parent_field, other.kind.collection.placeholders)
+            # The IDs of parents in a status follow the annotation resource-path, so they need a permission too.
+            is_parent = field in map(other.kind.parent_field, other.kind.collection.placeholders)
+            return by_name or not is_parent or self._is_permitted(other)
         return by_name and self._is_permitted(other)
 
     def _is_permitted(self, other: OtherObject) -> bool:

@@ -4,10 +4,11 @@ from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.report.errors import current_phase, current_reason
 from hooks.aruba.engine.report.progress import PassReport, status_retry_delay
 from hooks.aruba.model import remedies
+from hooks.aruba.model.annotations import MOVED_FROM
 from hooks.aruba.model.moves import MOVED
 from hooks.aruba.model.phases import Phase, Reason
 from hooks.aruba.model.schema import CommonStatus
-from hooks.common.advice import Advice
+from hooks.common.advice import Advice, Tool
 from hooks.common.kube_types.objects import Raw
 
 _RESOURCE_FIELDS = ("origin", "appliedSpec", "defaultedFields", "hiddenFields", "replaces")
@@ -26,6 +27,14 @@ def report_moved(assessment: Assessment) -> PassReport:
         advice = advice and (remedies.TAKE_BACK.advise(assessment.subject), *advice)
     else:
         text = f"{successor} {'has taken' if successor.id else 'is taking'} over the resource {resource}"
+        if advice and assessment.as_object.moved_from == successor.key:
+            purpose = "To take it back, this object must be created again from its manifest. To remove it first"
+            advice = (remedies.DELETE_OBJECT.advise(assessment.subject, purpose=purpose),)
+        elif advice and assessment.subject.applier.tool is not Tool.HAND:  # a tool would prune it after a revert
+            text += (
+                ", and must stay in your manifests. To go back to the old name instead, give this object's manifest "
+                f"the annotation {MOVED_FROM}: {successor.key}"
+            )
     under_way = deleting or (successor is not None and successor.phase != Phase.ACTIVE)
     phase = Phase.DELETING if deleting else current_phase(assessment)
     return PassReport(
