@@ -276,16 +276,16 @@ async def test_the_history_is_deleted_when_it_is_switched_off_and_with_an_orphan
     assert (await history_secrets(user), await config_map_text(user)) == ([], "2")
 
 
-PASSWORD = "apiVersion: v1\nkind: Secret\nmetadata: {name: db}\nstringData: {word: 'a{{ randAlphaNum %d }}'}\n"
-"""A Secret with a generated password of the length `%d`."""
+PASSWORD = "apiVersion: v1\nkind: Secret\nmetadata: {name: db}\nstringData: {word: '%d-{{ randAlphaNum 8 }}'}\n"
+"""A Secret with a generated password after the prefix `%d`."""
 
 
 @pytest.mark.parametrize("is_chart", [True, False])
 async def test_the_old_objects_and_passwords_return_although_the_operator_restarts_after_each_write(
     cluster, user, is_chart
 ) -> None:
-    def files(text: str, takes: str, length: int) -> Object:
-        parts = {"all": "---\n".join(version_manifests(text, takes)), "db": PASSWORD % length}
+    def files(text: str, takes: str, prefix: int) -> Object:
+        parts = {"all": "---\n".join(version_manifests(text, takes)), "db": PASSWORD % prefix}
         if is_chart:
             return chart(**parts, up=hook_job("up", "pre-upgrade"), down=hook_job("down", "pre-rollback"))
         return {f"{name}.yaml": item for name, item in parts.items()} | {
@@ -301,10 +301,10 @@ async def test_the_old_objects_and_passwords_return_although_the_operator_restar
         return is_new
 
     restart_operator_after(cluster, is_another_write)
-    await user.deploy_files(files("1", takes="1s", length=8), **ROLLS_BACK_SOON)
+    await user.deploy_files(files("1", takes="1s", prefix=8), **ROLLS_BACK_SOON)
     await user.until_ready(within=ROLLBACK_TIMEOUT)
     password = (await user.live("Secret", "db"))["data"]
-    await user.apply(blueprint("app") | {"spec": {"files": files("2", takes="never", length=9)}})
+    await user.apply(blueprint("app") | {"spec": {"files": files("2", takes="never", prefix=9)}})
     await user.until_live("Secret", "db", lambda item: item["data"] != password, within=ROLLBACK_TIMEOUT)
     await until_rolled_back(user)
     assert (await config_map_text(user), await user.get("ConfigMap", "only-2")) == ("1", None)

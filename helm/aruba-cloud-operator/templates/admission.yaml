@@ -30,7 +30,7 @@ spec:
       expression: >-
         !has(oldObject.metadata.annotations) || !('{{ $kinds.group }}/delete-policy' in oldObject.metadata.annotations)
         || oldObject.metadata.annotations['{{ $kinds.group }}/delete-policy'] != 'orphan'
-        || request.userInfo.username != 'system:serviceaccount:{{ .Release.Namespace }}:{{ include "aruba.account" . }}'
+        || !request.userInfo.username.endsWith(':{{ include "aruba.account" . }}')
   variables:
     - name: key
       expression: "'{{ $kinds.group }}/deletion-protection'"

@@ -161,6 +161,12 @@ TAKE_BACK = Remedy(
     "To manage the resource with {target} again",
     annotations={keys.HANDED_OVER: None},
 )
+SEND_AGAIN = Remedy(
+    "send-again",
+    "The cloud has not applied a change",
+    "To send the change again",
+    annotations={keys.RECONCILE_AT: "{value}"},
+)
 MANAGE_HERE = Remedy(
     "manage-here",
     "Another installation manages the object",

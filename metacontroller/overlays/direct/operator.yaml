@@ -356,7 +356,7 @@ spec:
       expression: >-
         !has(oldObject.metadata.annotations) || !('arubacloud.com/delete-policy' in oldObject.metadata.annotations)
         || oldObject.metadata.annotations['arubacloud.com/delete-policy'] != 'orphan'
-        || request.userInfo.username != 'system:serviceaccount:aruba-system:aruba-cloud-operator-hooks'
+        || !request.userInfo.username.endsWith(':aruba-cloud-operator-hooks')
   variables:
     - name: key
       expression: "'arubacloud.com/deletion-protection'"

@@ -300,7 +300,9 @@ async def test_a_wrong_404_deletes_no_copy_in_the_cloud(nights):
             await system.admin("DELETE", "faults")
             await app(*request)
 
-        await system.inject_faults({"match": {"method": "GET", "path": "/backups"}, "then": {"status": 404}})
+        await system.inject_faults(
+            {"match": {"method": "GET", "path": "/backups|/resources$"}, "then": {"status": 404}}
+        )
         with inject(system.net, KUBE, recover_and_pass, matching("DELETE", "/backups/")) as deletions:
             await system.until_reason("Backup", copy_name(2), "ExternallyDeleted", within=900)
             await asyncio.sleep(RESYNC_SECONDS)

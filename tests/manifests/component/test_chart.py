@@ -142,7 +142,10 @@ def test_the_rights_are_those_that_other_tests_give_the_hooks(namespaces):
 
     found = rights(installed(RESTRICTED | nested("rbac.namespaces", namespaces)))
     assert found == rights(operator_rbac(operator_names(), namespaces))
-    assert ("*" in str(found)) == (not namespaces)
+    wide = [rule for item in found.values() for rule in item.get("rules", ()) if "*" in str(rule)]
+    assert [(rule["apiGroups"], rule["verbs"]) for rule in wide] == [
+        (["arubacloud.com"], ["get", "list"]) if namespaces else (["*"], ["*"])
+    ]
 
 
 def test_metacontroller_may_watch_the_watched_resources():

@@ -175,6 +175,7 @@ FIXES: dict[str, Callable[[State], None]] = {
     "arubacloud.com/on-external-delete=recreate": partial(_annotate, ON_EXTERNAL_DELETE, "recreate"),
     "the cloud shows it in": _move_back_to_project,
     "Repair the resource in the cloud": _repair_resource,
+    "Check the account and its billing; the operator keeps checking": _repair_resource,
     "arubacloud.com/drift-policy": partial(_annotate, DRIFT_POLICY, None),
     "Delete these resources in the cloud": _delete_unmanaged_content,
     "snapshot": _delete_unmanaged_content,

@@ -19,7 +19,7 @@ from hooks.aruba.engine.read.users import user_conflicts
 from hooks.aruba.engine.report.messages import EXPIRED_NOTE, format_value
 from hooks.aruba.engine.report.progress import PassReport, next_poll
 from hooks.aruba.model import remedies
-from hooks.aruba.model.annotations import DRIFT_POLICY, RECONCILE_AT, RESOURCE_ID, RESOURCE_NAME, CreateMark
+from hooks.aruba.model.annotations import DRIFT_POLICY, RESOURCE_ID, RESOURCE_NAME, CreateMark
 from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.long_form import named_references
 from hooks.aruba.model.phases import Phase, Reason
@@ -58,12 +58,13 @@ def report_without_effect(assessment: Assessment) -> PassReport | None:
         return None
     fields = ", ".join(f"spec.{name}" for name in change.fields)
     cause = f" ({live.failure_reason})" if live.failure_reason else ""
-    text = (
-        f"The cloud has accepted the change of {fields}, but has not applied it{cause}. Revert the edit, or give the "
-        f"annotation {RECONCILE_AT} a new value to send it again"
-    )
+    text = f"The cloud has accepted the change of {fields}, but has not applied it{cause}. To give up, revert the edit"
+    advice = remedies.SEND_AGAIN.advise(assessment.subject, value=assessment.previous.text_of("nextAttemptTime") or "1")
     phase = Phase.UPDATING if assessment.previous.was_active else Phase.WAITING
-    return PassReport(phase, Reason.SYNCHRONIZING, text, str(phase), stalled=True, requeue_after=next_poll(assessment))
+    after = next_poll(assessment)
+    return PassReport(
+        phase, Reason.SYNCHRONIZING, text, str(phase), stalled=True, requeue_after=after, advice=(advice,)
+    )
 
 
 def report_deleting_replaced(assessment: Assessment, outcome: Outcome) -> PassReport:

@@ -4,7 +4,6 @@ from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.report.errors import current_phase, current_reason
 from hooks.aruba.engine.report.progress import PassReport, status_retry_delay
 from hooks.aruba.model import remedies
-from hooks.aruba.model.annotations import MOVED_FROM
 from hooks.aruba.model.moves import MOVED
 from hooks.aruba.model.phases import Phase, Reason
 from hooks.aruba.model.schema import CommonStatus
@@ -31,10 +30,7 @@ def report_moved(assessment: Assessment) -> PassReport:
             purpose = "To take it back, this object must be created again from its manifest. To remove it first"
             advice = (remedies.DELETE_OBJECT.advise(assessment.subject, purpose=purpose),)
         elif advice and assessment.subject.applier.tool is not Tool.HAND:  # a tool would prune it after a revert
-            text += (
-                ", and must stay in your manifests. To go back to the old name instead, give this object's manifest "
-                f"the annotation {MOVED_FROM}: {successor.key}"
-            )
+            text += ", and must stay in your manifests. To go back to the old name, see Undo in docs/cloud/rename.md"
     under_way = deleting or (successor is not None and successor.phase != Phase.ACTIVE)
     phase = Phase.DELETING if deleting else current_phase(assessment)
     return PassReport(
