@@ -283,6 +283,17 @@ async def successor_is_gone(system):
     return "BlockStorage"
 
 
+async def change_without_effect(system):
+    """The cloud accepts the correction of a drift once without applying it, and gives a reason."""
+    await kinds.create_subject(system, "BlockStorage")
+    resource = f"resources/{(await kinds.subject_status(system, 'BlockStorage'))['resourceID']}"
+    await system.inject_faults({"match": {"method": "PUT"}, "times": 1, "then": {"status": 202, "body": {}}})
+    await system.admin(
+        "POST", resource, {"state": "NotUsed", "failureReason": "no capacity", "properties": {"sizeGb": 10}}
+    )
+    return "BlockStorage"
+
+
 async def renamed_subnet(system):
     await kinds.create_subject(system, "Subnet")
     await system.apply(renamed(kinds.subject("Subnet"), "front"))
@@ -573,6 +584,7 @@ ROWS = [  # remedy, title, what produces the problem, what shows that it is solv
     ),
     CloudCase(remedies.ALLOW_MOVE, "other Namespace", move_to_other_namespace, has_resources("BlockStorage", count=1)),
     CloudCase(remedies.REPEAT_MOVE, "late", late_move, has_volume_when_applied_again, loses=VOLUME_KINDS),
+    CloudCase(remedies.SEND_AGAIN, "no effect", change_without_effect, is_ready, environ=FAST_POLLING),
     CloudCase(remedies.TAKE_BACK, "successor is gone", successor_is_gone, has_resources("BlockStorage", count=1)),
     CloudCase(
         remedies.MANAGE_HERE,
