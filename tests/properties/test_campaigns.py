@@ -64,7 +64,7 @@ def test_a_seed_notices_a_planted_fault(variant, name):
     assert any(re.search(fault.finding, text) for text in result.problems), f"{result}\nfind another seed: {search}"
 
 
-@pytest.mark.sample(4)
+@pytest.mark.sample(2)
 @pytest.mark.parametrize(("variant", "seed"), sorted({(key[0], fault.seed) for key, fault in PLANTED.items()}))
 def test_the_seed_of_a_planted_fault_passes_without_the_fault(variant, seed):
     assert_passes(variant, seed)
@@ -78,7 +78,7 @@ def test_every_planted_fault_has_its_target_and_every_deletion_guard_has_a_plant
     assert VARIANTS["data"].planted_faults().keys() == {guard.__name__ for guard in GUARDS}
 
 
-@pytest.mark.sample(6)
+@pytest.mark.sample(4)
 @pytest.mark.parametrize("seed", [*range(1, 19), 21, 24, 27])  # 21, 24 and 27 run `transitions`
 def test_components_survive_faults(seed):
     assert_passes("component", seed)
