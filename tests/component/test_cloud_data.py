@@ -408,6 +408,15 @@ async def test_the_message_names_a_dropped_server_that_keeps_its_successor_waiti
         await platform.user.until_status("Processing", f"annotation {ARUBA}moved-from=shop")
 
 
+async def test_an_object_that_refers_to_an_earlier_name_of_its_parent_blocks_the_pruning() -> None:
+    async with running_both_operators(kinds=ONLY_DISKS) as platform:
+        await platform.deploy(PROJECT)
+        await platform.deploy(disk("data", PROTECTED), name="team")
+        for annotation in ("moved-from", "resource-name"):
+            await platform.deploy(cloud_manifest("Project", "store", {f"{ARUBA}{annotation}": "shop"}))
+        assert "BlockStorage default/data of" in await platform.blocked_deletion()
+
+
 # Rollbacks
 
 

@@ -15,7 +15,7 @@ from hooks.aruba.cloud.listing_cache import ListingCache
 from hooks.aruba.cloud.session import CloudSession
 from hooks.aruba.model.failure import AFFECT_ALL_REQUESTS, Cause, Failure
 from hooks.aruba.model.live import Live
-from hooks.aruba.model.states import StateClass, States, classify_state
+from hooks.aruba.model.states import INTERRUPTED, StateClass, States, classify_state
 from hooks.aruba.model.wire import ProjectVisibility
 from hooks.common.deadline import Deadline
 
@@ -112,6 +112,6 @@ class VisibilityCheck:
 
 def _check_parent(parent: Live | None) -> Failure | None:
     """Returns a failure if the parent is busy or suspended: a database server may then not show its contents."""
-    if parent is None or parent.state.lower() not in ("updating", "enabling", "disabling", "disabled"):
+    if parent is None or parent.state.lower() not in INTERRUPTED:
         return None
     return Failure(Cause.TECHNICAL, f"the Aruba API returns 404 while the parent {parent.id} is {parent.state}")

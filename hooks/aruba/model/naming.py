@@ -12,7 +12,8 @@ from hooks.aruba.model.phases import API_VERSION
 from hooks.common.kube_types.object_meta import ObjectMeta
 from hooks.common.kube_types.objects import Raw, raw_at
 
-NAME_PATTERN = re.compile(r"[A-Za-z0-9][A-Za-z0-9-]{2,48}[A-Za-z0-9]")
+MAX_NAME_LENGTH = 50
+NAME_PATTERN = re.compile(rf"[A-Za-z0-9][A-Za-z0-9-]{{2,{MAX_NAME_LENGTH - 2}}}[A-Za-z0-9]")
 TAG_PATTERN = re.compile(r"[A-Za-z0-9-]{4,30}")
 """The provider's pages disagree on the longest tag, 20 or 30 characters (api §4.1), so the longer limit applies."""
 NAME_LIMITS = (

@@ -17,6 +17,11 @@ class StateClass(Enum):
 NO_STATE = "no state yet (status.state is missing)"
 """What messages say in place of a state that the response lacks."""
 
+DISABLED = "disabled"
+"""In lower case, as states are compared. The resources of a suspended account have this state."""
+INTERRUPTED = ("updating", "enabling", "disabling", DISABLED)
+"""The states in which an existing resource may not serve requests for its contents."""
+
 _CLASSES = {
     StateClass.IN_PROGRESS: "InCreation Creating Pending Provisioning Updating Enabling Disabling",
     StateClass.READY: "Active Running Stopped NotUsed Used InUse Reserved Available PoweredOff Shutdown "
@@ -47,6 +52,6 @@ def classify_state(states: States, state: str) -> StateClass:
         return StateClass.READY
     if not state:
         return StateClass.READY if states is States.SHOWN_OR_EXISTS else StateClass.IN_PROGRESS
-    if states is States.SWITCHED and state.lower() == "disabled":
+    if states is States.SWITCHED and state.lower() == DISABLED:
         return StateClass.READY
     return _TABLE.get(state.lower(), StateClass.UNKNOWN)

@@ -17,6 +17,7 @@ from hooks.aruba.model.annotations import (
     SCHEDULED_FOR,
 )
 from hooks.aruba.model.copy_record import has_copy_name, namespace_digest, record_tags, scheduled_name, unscheduled_name
+from hooks.aruba.model.naming import MAX_NAME_LENGTH
 from hooks.aruba.model.phases import API_VERSION
 from hooks.aruba.model.states import StateClass, States, classify_state
 from hooks.aruba.schedules.observe import CloudCopy, CopyState, ScheduledCopy, ScheduleFacts
@@ -26,7 +27,6 @@ from hooks.common.times import format_time
 
 START_WITHIN = timedelta(minutes=30)
 """A copy that has not started is given up for a newer one only if it is older by this much."""
-MAX_CLOUD_NAME = 50
 
 
 class ScheduleRun(NamedTuple):
@@ -85,7 +85,7 @@ def build_copy(schedule: Schedule, facts: ScheduleFacts, run: ScheduleRun) -> Ra
     spec["tags"] = [*spec.get("tags", ()), *record_tags(schedule.namespace, schedule.meta.name, run.time)]
     annotations = {SCHEDULED_FOR: format_time(run.time), ADOPTION_POLICY: "never"}
     if prefix := _name_prefix(schedule, facts):
-        annotations[RESOURCE_NAME] = prefix + run.name[len(prefix) - MAX_CLOUD_NAME :].lstrip("-")
+        annotations[RESOURCE_NAME] = prefix + run.name[len(prefix) - MAX_NAME_LENGTH :].lstrip("-")
     metadata = {
         "name": run.name,
         "namespace": schedule.namespace,

@@ -73,6 +73,12 @@ NAME_PREDECESSOR = Remedy(
     "A new object waits for a dropped one",
     "If {new} is the new name of {old}, give its manifest the annotation {annotation}",
 )
+DELETE_PREDECESSOR = Remedy(
+    "delete-predecessor",
+    "A new object cannot exist beside a dropped one without data",
+    "If {new} replaces {target} and cannot exist beside it, delete the old one now",
+    "kubectl delete {object}",
+)
 KEEP_STORED_VERSION = Remedy(
     "keep-stored-version",
     "A CRD drops a stored version",

@@ -476,16 +476,17 @@ async def removal_with_cloud_data(_tool: Tool) -> AsyncIterator[ScriptedProblem]
         yield ScriptedProblem(refusal, keep_and_remove, data=volumes, check=is_removed)
 
 
+async def message_until_ready(user) -> Message:
+    status = await user.status()
+    return Message() if status["state"] == "Ready" else read_message(status, await user.message())
+
+
 @asynccontextmanager
 async def renamed_server(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
     async with cloud_objects.running_both_operators() as platform:
         user, base = platform.user, (*cloud_objects.NETWORK, cloud_objects.BOOT_DISK)
         await platform.deploy(*base, cloud_objects.server())
         await platform.deploy(*base, cloud_objects.server("renamed"), state="Processing")
-
-        async def shown() -> Message:
-            status = await user.status()
-            return Message() if status["state"] == "Ready" else read_message(status, await user.message())
 
         async def annotate(advice: Advice) -> None:
             manifest = yaml.safe_load(cloud_objects.server("renamed"))
@@ -496,7 +497,21 @@ async def renamed_server(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
         async def servers() -> set[str]:
             return {row["id"] for row in await platform.system.resources("CloudServer")}
 
-        yield ScriptedProblem(shown, take_other_steps=annotate, data=servers)
+        yield ScriptedProblem(partial(message_until_ready, user), take_other_steps=annotate, data=servers)
+
+
+@asynccontextmanager
+async def widened_subnet(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
+    async with cloud_objects.running_both_operators() as platform:
+        subnet = partial(cloud_objects.cloud_manifest, "Subnet", vpcReference="shop")
+        await platform.deploy(*cloud_objects.NETWORK, subnet("narrow", cidr="10.20.2.0/24"))
+        await platform.deploy(*cloud_objects.NETWORK, subnet("wide", cidr="10.20.2.0/23"), state="Processing")
+
+        async def run(line: str) -> None:
+            await run_line(line, platform.user.client)
+            await platform.user.until_state("Ready", "app", within=400)  # the subnet looks again after listing-age
+
+        yield ScriptedProblem(partial(message_until_ready, platform.user), run)
 
 
 @asynccontextmanager
@@ -637,6 +652,7 @@ CASES = [
     Case(cloud_operator.UNDELETE_APPLIED, "pruned", pruned_by_component, (Tool.COMPONENT,)),
     Case(component_operator.ORPHAN, "remove", removal_with_cloud_data),
     Case(component_operator.NAME_PREDECESSOR, "server", renamed_server),
+    Case(component_operator.DELETE_PREDECESSOR, "subnet", widened_subnet),
     Case(ADOPT_AGAIN, "orphaned", orphaned_volume),
     Case(MARK_RENAME, "volume", renamed_volume),
     Case(RESUME_SOURCE, "deploy", suspended_repository),

@@ -278,6 +278,18 @@ async def test_a_change_that_the_cloud_rolls_back_is_sent_again_only_on_request(
         await system.until(lambda: is_up_to_date(system, KAAS))
 
 
+async def test_a_change_that_is_rolled_back_without_a_reason_is_repeated_with_growing_pauses() -> None:
+    async with running_system() as system:
+        await create_for_edits(system, KAAS)
+        await system.inject_faults({"match": {"method": "PUT"}, "then": {"status": 202, "body": {}}})
+        await edit(system, KAAS, "kubernetesVersion", "1.33.2")
+        await asyncio.sleep(2 * 3600)
+        await until_message(system, KAAS, "accepted the change of spec.kubernetesVersion, but has not applied it")
+        assert len(await system.calls(method="PUT")) < 15
+        await system.admin("DELETE", "faults")
+        await system.until(lambda: is_up_to_date(system, KAAS), within=4000, every=60)
+
+
 async def test_a_pool_is_kept_while_its_successor_may_not_have_nodes() -> None:
     async with running_system() as system:
         resource_id = await create_for_edits(system, KAAS)

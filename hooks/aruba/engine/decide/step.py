@@ -281,7 +281,9 @@ def find_violations(ctx: Context, observation: Observation, diff: Diff) -> tuple
 
 
 MAX_RESEND_BACKOFF = 300.0
-"""Maximum seconds before an accepted request that had no effect is sent again."""
+"""Maximum seconds before an accepted DELETE that had no effect is sent again."""
+MAX_CHANGE_BACKOFF = failures.HOUR
+"""The same for a change. Each attempt can keep the resource busy for minutes, which blocks its backups."""
 
 
 def _is_request_due(ctx: Context, observation: Observation, changes: tuple[PendingChange, ...]) -> bool:
@@ -322,7 +324,7 @@ def _is_backoff_current(ctx: Context) -> bool:
     """Whether the reason in the status explains the remaining backoff. If not, it is left from an earlier failure."""
     reason = str(ctx.previous.condition("Ready").get("reason"))
     changing = reason in (Phase.UPDATING, Phase.WAITING, "Timeout")
-    max_backoff = failures.MAX_BACKOFF_BY_REASON.get(reason, MAX_RESEND_BACKOFF if changing else 0.0)
+    max_backoff = failures.MAX_BACKOFF_BY_REASON.get(reason, MAX_CHANGE_BACKOFF if changing else 0.0)
     remaining = (ctx.previous.next_attempt or ctx.now) - ctx.now
     return remaining.total_seconds() <= 1.2 * max_backoff + 1
 

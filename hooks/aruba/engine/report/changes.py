@@ -5,7 +5,7 @@ from typing import Any
 
 from hooks.aruba.engine.act.outcome import Done, Outcome
 from hooks.aruba.engine.decide.assessment import Assessment
-from hooks.aruba.engine.decide.step import is_change_given_up
+from hooks.aruba.engine.decide.step import MAX_CHANGE_BACKOFF, is_change_given_up
 from hooks.aruba.engine.observe.diff import ImmutableField, compared_values
 from hooks.aruba.engine.observe.hidden_fields import find_uneditable_fields
 from hooks.aruba.engine.observe.observation import ResourceState
@@ -45,16 +45,17 @@ def report_updating(assessment: Assessment, outcome: Outcome) -> PassReport:
         str(phase),
         restart_clock=not assessment.is_resend,
         requeue_after=requeue.USUAL_FIRST_POLL,
-        backoff=max(requeue.CHANGE_VISIBLE_AFTER, min(elapsed / 2, 5 * requeue.CHANGE_VISIBLE_AFTER)),
+        backoff=max(requeue.CHANGE_VISIBLE_AFTER, min(elapsed / 2, MAX_CHANGE_BACKOFF)),
     )
 
 
 def report_without_effect(assessment: Assessment) -> PassReport | None:
-    """Reports an accepted change that has had its time, and that the operator does not send again."""
+    """Reports an accepted change that has had its time, and that the operator sends again much later, or not at all."""
     live, change = assessment.observation.ready, next(iter(assessment.diff.changes), None)
-    if not (
-        live and change and assessment.backoff_over and is_change_given_up(assessment, assessment.observation, change)
-    ):
+    if not (live and change):
+        return None
+    is_given_up = assessment.backoff_over and is_change_given_up(assessment, assessment.observation, change)
+    if not (is_given_up or (assessment.is_resend and assessment.overdue)):
         return None
     fields = ", ".join(f"spec.{name}" for name in change.fields)
     cause = f" ({live.failure_reason})" if live.failure_reason else ""
@@ -63,7 +64,7 @@ def report_without_effect(assessment: Assessment) -> PassReport | None:
     phase = Phase.UPDATING if assessment.previous.was_active else Phase.WAITING
     after = next_poll(assessment)
     return PassReport(
-        phase, Reason.SYNCHRONIZING, text, str(phase), stalled=True, requeue_after=after, advice=(advice,)
+        phase, Reason.SYNCHRONIZING, text, str(phase), stalled=is_given_up, requeue_after=after, advice=(advice,)
     )
 
 

@@ -20,7 +20,7 @@ from hooks.aruba.model import remedies
 from hooks.aruba.model.annotations import RESOURCE_ID, is_copy
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.phases import Phase, Reason
-from hooks.aruba.model.states import NO_STATE, States
+from hooks.aruba.model.states import DISABLED, NO_STATE, States
 from hooks.common.advice import Advice, Message, ObjectName
 from hooks.common.reconcile import requeue
 from hooks.common.times import format_time, parse_time
@@ -168,7 +168,7 @@ def report_not_ready(assessment: Assessment) -> PassReport:
 
 def _advise_on_failed(assessment: Assessment, live: Live) -> str:
     """Returns the next step for a failed resource. That is a deletion only if nothing that has worked is lost."""
-    if live.state.lower() == "disabled":
+    if live.state.lower() == DISABLED:
         return "Check the account and its billing"
     if assessment.pending_replaced:
         return "Revert or correct the edit, because deleting this object also deletes the replaced resource"

@@ -54,20 +54,24 @@ def with_early_pruning(plan: Plan, snapshot: Snapshot) -> Plan:
 
 
 def _describe_rivals(plan: Plan, dropped: Sequence[Item], snapshot: Snapshot) -> Iterator[Message]:
-    """Names a dropped object that uses the same data as an unready one of its kind, which may be waiting for it."""
-    kinds = snapshot.policies.kinds
-    old_keys = [item.key for item in dropped if kinds[item.key[:2]].uses]
+    """Names a dropped object for which an unready one of its kind may be waiting.
+
+    That is likely if both use the same object with data, or if the new one has failed, as on the old one's range.
+    """
+    kinds, advisor = snapshot.policies.kinds, snapshot.advisor
+    old_keys = [item.key for item in dropped if kinds[item.key[:2]].uses or kinds[item.key[:2]].external]
     used = Relations(snapshot.live, snapshot.dependents, kinds).used if old_keys else {}
-    unready = [item.key for item in plan.inventory if item.is_needed and item.status not in (None, Readiness.CURRENT)]
-    for old, new in product(old_keys, unready):
-        shared = [key for key in used[old] & used[new] if kinds[key[:2]].data] if old[:2] == new[:2] else ()
-        if shared:
-            cause = f"{old} is pruned only after that, and uses {min(shared)} until then"
-            rename = kinds[old[:2]].rename
-            values = {"new": new, "old": old, "annotation": f"{rename and rename.source}={old.name}"}
-            yield about(
-                old, cause, snapshot.advisor.for_component(remedies.NAME_PREDECESSOR, **values) if rename else Message()
-            )
+    unready = [item for item in plan.inventory if item.is_needed and item.status not in (None, Readiness.CURRENT)]
+    for old, new in ((old, new) for old, new in product(old_keys, unready) if old[:2] == new.key[:2]):
+        kind, cause = kinds[old[:2]], f"{old} is pruned only after that"
+        may_go = kind.external and not kind.data
+        delete = advisor.for_dependent(remedies.DELETE_PREDECESSOR, old, new=new.key) if may_go else Message()
+        if shared := [key for key in used[old] & used[new.key] if kinds[key[:2]].data]:
+            values = {"new": new.key, "old": old, "annotation": f"{kind.rename and kind.rename.source}={old.name}"}
+            rename = advisor.for_component(remedies.NAME_PREDECESSOR, **values) if kind.rename else Message()
+            yield about(old, f"{cause}, and uses {min(shared)} until then", rename, delete)
+        elif may_go and new.status is Readiness.FAILED:
+            yield about(old, cause, delete)
 
 
 def find_successors(plan: Plan, snapshot: Snapshot) -> list[Raw]:

@@ -8,8 +8,14 @@ from typing import NamedTuple
 from hooks.common.kube_types.kind_description import Reference
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.observe.ownership import is_deleting
-from hooks.component.engine.read.described import field_values, find_successors, referenced_key
-from hooks.component.model.descriptions import GroupKind, Kinds
+from hooks.component.engine.read.described import (
+    field_values,
+    find_successors,
+    has_handed_over,
+    referenced_key,
+    resource_id,
+)
+from hooks.component.model.descriptions import GroupKind, Kinds, target_kind
 from hooks.component.model.status import Key
 
 
@@ -35,6 +41,8 @@ class Relatives(NamedTuple):
 class Relations:
     """The references between live objects. One to the old name of a renamed object leads to its successor.
 
+    The annotation of a rename may be gone, so a reference to a missing object leads to the one with the recorded ID.
+
     An object that is being deleted, or that has handed over, refers to nothing.
     """
 
@@ -49,6 +57,8 @@ class Relations:
         """For each object, those in other Namespaces whose relation to it an ID proves, in either direction."""
         self.successors = find_successors(objects, needed, kinds)
         self._kinds = kinds
+        holders = (key for key, obj in objects.items() if not has_handed_over(key, obj, kinds))
+        self._by_id = {(*key[:2], resource_id(key, objects[key], kinds)): key for key in holders}
         by_uid = {obj["metadata"].get("uid"): key for key, obj in objects.items()}
         for key, obj in objects.items():
             if key[:2] in kinds.related and not is_deleting(obj) and key not in self.successors:
@@ -72,22 +82,21 @@ class Relations:
             self.used[key].update(self._targets(key, obj, reference))
 
     def _targets(self, key: Key, obj: Raw, reference: Reference) -> Iterator[Key]:
-        for value in field_values(obj, reference.field):
-            if named := referenced_key(key, reference, value):
-                cluster_scoped = named._replace(namespace="")
-                target = self.successors.get(named) or (cluster_scoped if cluster_scoped in self.objects else named)
-                if target.namespace in ("", key.namespace) or not (reference.idField and self._id_field(target)):
-                    yield target
-                elif self._has_id(obj, reference, target):
-                    self.proven[key].add(target)
-                    self.proven[target].add(key)
-                    yield target
+        """Anybody can write a reference. Without the proof of an ID, another team could block a deletion."""
+        kind = target_kind(key[:2], reference)
+        recorded = {str(value).lower() for value in field_values(obj, reference.idField or "") if value}
+        named = filter(None, (referenced_key(key, reference, value) for value in field_values(obj, reference.field)))
+        targets = set(map(self._resolve, named))
+        if not targets <= self.objects.keys():
+            targets.update(filter(None, (self._by_id.get((*kind, value)) for value in recorded)))
+        for target in sorted(targets, key=self.objects.__contains__):  # an existing parent comes last
+            if target.namespace in ("", key.namespace) or not (reference.idField and self._kinds[kind].idField):
+                yield target
+            elif resource_id(target, self.objects.get(target, {}), self._kinds) in recorded:
+                self.proven[key].add(target)
+                self.proven[target].add(key)
+                yield target
 
-    def _id_field(self, key: Key) -> str:
-        return self._kinds[key[:2]].idField or ""
-
-    def _has_id(self, obj: Raw, reference: Reference, target: Key) -> bool:
-        """Anybody can write a reference. Without this proof, another team could block a deletion."""
-        recorded = {str(value).lower() for value in field_values(obj, reference.idField or "")}
-        ids = field_values(self.objects.get(target, {}), self._id_field(target))
-        return any(str(value).lower() in recorded for value in ids)
+    def _resolve(self, named: Key) -> Key:
+        cluster_scoped = named._replace(namespace="")
+        return self.successors.get(named) or (cluster_scoped if cluster_scoped in self.objects else named)
