@@ -353,6 +353,27 @@ async def test_a_project_stays_for_a_disk_in_a_namespace_that_its_account_cannot
         assert f"Project default/shop is kept for {cause}" in str(await platform.system.events())
 
 
+async def test_objects_of_another_namespace_without_a_resource_do_not_affect_a_deletion() -> None:
+    async with running_both_operators(kinds=ONLY_DISKS) as platform:
+        await platform.deploy(PROJECT)
+        await platform.user.apply(manifest("Namespace", "other"), disk_in_other_namespace({f"{ARUBA}mode": "observe"}))
+        await asyncio.sleep(60)  # until its status has the ID of the Project
+        await platform.remove()
+
+
+async def test_another_namespace_cannot_redirect_a_reference_with_moved_from() -> None:
+    async with running_both_operators() as platform:
+        await platform.deploy(*NETWORK, dbaas(), name="server")
+        await platform.deploy(database())
+        renamed = yaml.safe_load(dbaas())
+        renamed["metadata"] = {"name": "store", "annotations": {f"{ARUBA}moved-from": "default/shop"}}
+        await platform.deploy(*NETWORK, yaml.safe_dump(renamed), name="server")
+        renamed["metadata"]["namespace"] = "other"
+        await platform.user.apply(manifest("Namespace", "other"), renamed)
+        await platform.remove()
+        await platform.assert_untouched(sorted(set(DATABASE_KINDS) - {"SecurityRule"}))
+
+
 async def test_a_blocking_object_in_another_namespace_is_not_named_without_the_id_of_its_target() -> None:
     async with running_both_operators(kinds=ONLY_DISKS) as platform:
         await platform.deploy(PROJECT)

@@ -100,6 +100,28 @@ async def test_an_object_that_is_created_once_stays_until_its_template_is_remove
     await user.until_gone(PVC, "data")
 
 
+async def test_a_chart_recognizes_its_own_object_by_the_metadata_of_helm(user) -> None:
+    guard = """{{ $found := lookup "v1" "ConfigMap" "default" "shared" }}
+{{ if or (not $found) (eq (get $found.metadata.annotations "meta.helm.sh/release-name") .Release.Name) }}"""
+    files = chart(a=f"{guard}\n{config_map('shared', text='v{{ .Values.n }}')}{{{{ end }}}}", b=config_map("b"))
+    await user.install_files(files, values={"n": 1})
+    await user.install_files(files, as_revision=2, values={"n": 2})
+    assert (await user.live("ConfigMap", "shared"))["data"] == {"text": "v2"}
+
+
+async def test_a_guard_of_the_installation_fails_only_for_a_claim_that_existed_before(user) -> None:
+    guard = """{{ if and .Release.IsInstall (lookup "v1" "PersistentVolumeClaim" "default" "data") }}
+{{ fail "in use" }}{{ end }}"""
+    await user.apply(claim("data"))
+    await asyncio.sleep(2)  # creation times have whole seconds
+    await user.deploy_files(chart(guard=guard, a=config_map("a")))
+    await user.until_status("Error", "in use")
+    await user.delete(PVC, "data")
+    await user.until_state("Ready", "app", within=600)
+    await user.apply(claim("data"))  # as the controller of a StatefulSet does
+    await reapply(user, "app")
+
+
 async def test_data_that_leaves_the_manifests_without_an_edit_waits_for_consent(user) -> None:
     files = chart(a=unless_found("Secret", "off", claim("data")), b=unless_found("Secret", "off", config_map("extra")))
     await user.install_files(files | chart(c=config_map("c")), requeueInterval="10s")

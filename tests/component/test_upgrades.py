@@ -249,6 +249,17 @@ async def test_volumes_that_cannot_grow_are_left_alone(user, manifest, text) -> 
         assert (await user.live("ConfigMap", "conf"))["data"] == {"text": "hello"}
 
 
+@pytest.mark.parametrize(("if_found", "state"), [("first", "Ready"), ("later", "Error")])
+async def test_volumes_grow_only_if_the_templates_do_not_depend_on_the_stateful_set(user, if_found, state) -> None:
+    text = f'{{{{ if lookup "apps/v1" "StatefulSet" "default" "db" }}}}{if_found}{{{{ else }}}}first{{{{ end }}}}'
+    conf = f"apiVersion: v1\nkind: ConfigMap\nmetadata: {{name: conf}}\ndata:\n  text: {text}"
+    await user.install_files(chart(db=database_stateful_set(), conf=conf))
+    before = await uid(user, "StatefulSet", "db")
+    await user.deploy_files(chart(db=database_stateful_set("2Gi"), conf=conf))
+    await (user.until_ready(2) if state == "Ready" else user.until_status(state, "the templates read it with lookup"))
+    assert (await uid(user, "StatefulSet", "db") == before) == (state == "Error")
+
+
 @pytest.mark.parametrize(
     "new",
     [

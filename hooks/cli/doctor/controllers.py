@@ -13,6 +13,7 @@ from hooks.cli.shared.setup import InstallMethod, OperatorSetup, Step
 from hooks.common.advice import Subject, Tool
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.tool_keys import MANAGED_BY
 from hooks.common.times import parse_duration
 from hooks.common.webhook_api.controller import decorated_plurals
 from hooks.component.names import FLUX_API_VERSION
@@ -77,7 +78,7 @@ async def _check_decorators(
 
 async def _check_flux(cluster: ApiClient, controller: Raw, fix: Step) -> list[Finding]:
     """Checks that the chart was last installed with the kinds of Flux that the cluster serves now."""
-    if dig(controller, "metadata", "labels", "app.kubernetes.io/managed-by") != "Helm":
+    if dig(controller, "metadata", "labels", MANAGED_BY) != "Helm":
         return []  # only the chart has DecoratorControllers for them
     discovery = await cluster.get(f"/apis/{FLUX_API_VERSION}")
     if isinstance(discovery, KubeFailure):

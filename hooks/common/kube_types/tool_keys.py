@@ -4,6 +4,7 @@ COMPONENT_OWNER = "component-operator.cs.sap.com/owner-id"
 FLUX_KUSTOMIZATION = ("kustomize.toolkit.fluxcd.io/namespace", "kustomize.toolkit.fluxcd.io/name")
 FLUX_RELEASE = ("helm.toolkit.fluxcd.io/namespace", "helm.toolkit.fluxcd.io/name")
 HELM_RELEASE = ("meta.helm.sh/release-namespace", "meta.helm.sh/release-name")
+MANAGED_BY = "app.kubernetes.io/managed-by"
 ARGO_TRACKING_ID = "argocd.argoproj.io/tracking-id"
 ARGO_INSTANCE = "argocd.argoproj.io/instance"
 TOOL_KEYS = frozenset(

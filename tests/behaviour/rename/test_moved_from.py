@@ -274,6 +274,19 @@ async def test_another_namespace_needs_the_consent_of_the_old_object(consent):
         assert [row["method"] for row in await system.writes()] == ["POST", "POST"]  # the Project and the volume
 
 
+async def test_an_object_whose_parent_has_moved_needs_a_grant_of_the_new_namespace():
+    async with running_system(environ={"ARUBA_REFERENCE_POLICY": "granted"}) as system:
+        await apply_and_wait(system, PROJECT, VOLUME)
+        await system.annotate("Project", "shop", moved_to="team/store")
+        await system.apply(renamed(PROJECT, "store", namespace="team", moved_from="default/shop"))
+        await system.delete_and_wait("Project", "shop")
+        await system.patch("BlockStorage", "shop", {"spec": {"sizeGB": 500}})
+        assert "Project team/store" in await until_reason_message(system, "BlockStorage", "ReferenceNotPermitted")
+        assert await system.calls(method="PUT") == []
+        await system.annotate("Namespace", "team", allow_references_from="default")
+        await kinds.until_message(system, "BlockStorage", "set it to store in the Namespace team")
+
+
 async def test_another_namespace_needs_the_permission_to_adopt():
     async with running_system(environ={"ARUBA_ADOPTION_SCOPE": "namespace"}) as system:
         await apply_and_wait(system, PROJECT, VOLUME)

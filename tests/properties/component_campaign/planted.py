@@ -84,7 +84,7 @@ TRANSITION_FAULTS = {
         finding="the take-over has changed",
     ),
     "an object that its own lookup finds is pruned": PlantedFault(
-        "component.controllers.desired.created_once:with_created_once",
+        "component.controllers.desired.own_objects:_with_created_once",
         wrong_result(lambda _, __, rendered, *___: rendered),
         seed=105,
         finding="only a lookup has removed it",

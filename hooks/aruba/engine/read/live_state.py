@@ -105,7 +105,7 @@ async def _read_references(
         return renamed
     fields = omitted(kind, call.parent.spec)
     if not fields:
-        return state._replace(successors=renamed)
+        return await _read_further_grants(kind, call, settings, state._replace(successors=renamed), kube, deadline)
     visible = permitted_objects(kind, call.parent, merge_related(call.related, renamed), state.namespaces)
     parent = in_long_form(kind, catalog, call.parent, visible)
     inherited = await _read_inherited(kind, catalog, parent, fields, kube, deadline)
@@ -117,10 +117,18 @@ async def _read_references(
     if isinstance(also_renamed, KubeFailure):
         return also_renamed
     state = state._replace(inherited=inherited, successors=merge_related(renamed, also_renamed))
-    if not (inherited and settings.requires_grants):
+    return await _read_further_grants(kind, call.model_copy(update={"parent": parent}), settings, state, kube, deadline)
+
+
+async def _read_further_grants(
+    kind: Kind, call: SyncCall, settings: EngineSettings, state: LiveState, kube: KubePort, deadline: Deadline
+) -> LiveState | KubeFailure:
+    """Reads the Namespaces again, because inherited references and moved objects may lead to further ones."""
+    if not ((state.inherited or state.successors) and settings.requires_grants):
         return state
-    # Inherited references may lead to yet another Namespace.
-    namespaces = await read_namespaces(kind, call.model_copy(update={"parent": parent}), settings, kube, deadline)
+    moved_to = {raw["metadata"]["namespace"] for objects in state.successors.values() for raw in objects.values()}
+    moved_to -= {call.parent.metadata.namespace}
+    namespaces = await read_namespaces(kind, call, settings, kube, deadline, sorted(moved_to))
     return namespaces if isinstance(namespaces, KubeFailure) else state._replace(namespaces=namespaces)
 
 

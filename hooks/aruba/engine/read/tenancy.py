@@ -4,7 +4,7 @@ This happens before any call to Vault or to the cloud. An object that may not be
 if it did not exist, so that nobody learns anything about it.
 """
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from typing import NamedTuple
 
 from hooks.aruba.engine.read.other_object import OtherObject
@@ -79,10 +79,18 @@ class TenancyCheck(NamedTuple):
 
 
 async def read_namespaces(
-    kind: Kind, call: SyncCall, settings: EngineSettings, kube: KubePort, deadline: Deadline
+    kind: Kind,
+    call: SyncCall,
+    settings: EngineSettings,
+    kube: KubePort,
+    deadline: Deadline,
+    moved_to: Iterable[str] = (),
 ) -> Mapping[str, Grants] | KubeFailure:
-    """Reads the Namespaces whose annotations the settings ask for. Returns a KubeFailure only if a retry may help."""
-    names = _relevant_namespaces(kind, call.parent, settings)
+    """Reads the Namespaces whose annotations the settings ask for. Returns a KubeFailure only if a retry may help.
+
+    `moved_to` are the Namespaces to which referenced objects have moved.
+    """
+    names = _relevant_namespaces(kind, call.parent, settings, moved_to)
     orphaned = call.finalizing and call.parent.metadata.annotations.get(DELETE_POLICY) == "orphan"
     if orphaned or not names:  # orphaning must work despite any failure, so it reads nothing
         return {}
@@ -106,11 +114,11 @@ async def _read_namespace(name: str, call: SyncCall, kube: KubePort, deadline: D
     return Grants(None, f"it cannot be read: {raw.text}") if raw.permanent else raw
 
 
-def _relevant_namespaces(kind: Kind, parent: Parent, settings: EngineSettings) -> list[str]:
+def _relevant_namespaces(kind: Kind, parent: Parent, settings: EngineSettings, moved_to: Iterable[str]) -> list[str]:
     own = parent.metadata.namespace or ""
     names = [own] if settings.restricts_tenants or settings.adoption == "namespace" else []
     if settings.requires_grants:
-        names += other_namespaces(kind, parent)
+        names += [*other_namespaces(kind, parent), *moved_to]
     return [name for name in dict.fromkeys(names) if name]
 
 
@@ -176,7 +184,7 @@ def check_tenancy(
     unknown = not in_spec and (project.raw is None if project is not None else bool(omitted(kind, parent.spec)))
     spec_errors = () if in_spec == call_tenant or unknown else _check_tenant(in_spec, meta, own_namespace)
     for_changes = [*spec_errors, *_check_tenant_required(kind, in_spec, settings)]
-    for_changes += _check_grants(kind, parent, namespaces)
+    for_changes += _check_grants(parent, references, namespaces)
     if settings.references == SAME_TENANT and not (unknown and project is None):
         for_changes += _check_same_tenant(parent, references, in_spec)
     for_calls = () if unknown and not call_tenant else _check_tenant(call_tenant, meta, own_namespace)
@@ -226,22 +234,29 @@ def denied_references(kind: Kind, parent: Parent, namespaces: Mapping[str, Grant
     """Yields kind, namespace and name of each reference into a Namespace that does not permit it."""
     own = parent.metadata.namespace or ""
     for field, ref in named_references(kind, parent.spec, own) if namespaces else ():
-        namespace = namespaces.get(ref.namespace)
-        if field.to is not None and ref.namespace != own and namespace is not None and own not in namespace.grants:
+        if field.to is not None and _denies(ref.namespace, own, namespaces):
             yield field.to.kind, ref.namespace, ref.name
 
 
-def _check_grants(kind: Kind, parent: Parent, namespaces: Mapping[str, Grants]) -> list[Violation]:
-    """Returns a violation for each denied reference. The text does not reveal whether the object exists."""
-    own = parent.metadata.namespace
+def _denies(other: str, own: str, namespaces: Mapping[str, Grants]) -> bool:
+    return other != own and other in namespaces and own not in namespaces[other].grants
+
+
+def _check_grants(parent: Parent, references: ResolvedRefs, namespaces: Mapping[str, Grants]) -> list[Violation]:
+    """Returns a violation for each denied reference. The text does not reveal whether the object exists.
+
+    The Namespace that counts is the one in which the object is now, which a move may have changed.
+    """
+    own = parent.metadata.namespace or ""
+    denied = {str(other): other.namespace for other in references.objects if _denies(other.namespace, own, namespaces)}
     return [
         Violation(
             "ReferenceMustBeGranted",
-            f"the reference to {target} {namespace}/{name} is not permitted{namespaces[namespace].remark}",
+            f"the reference to {target} is not permitted{namespaces[namespace].remark}",
             NOT_PERMITTED,
             (remedies.GRANT_REFERENCES.advise(other=namespace, own=own, key=REFERENCE_GRANTS),),
         )
-        for target, namespace, name in dict.fromkeys(denied_references(kind, parent, namespaces))
+        for target, namespace in denied.items()
     ]
 
 

@@ -285,9 +285,10 @@ def _rename_notes(assessment: Assessment) -> Iterator[str]:
     """Reports references that follow a rename only as long as the new object has the annotation moved-from."""
     references = named_references(assessment.kind, assessment.parent.spec, assessment.parent.metadata.namespace)
     in_spec = {(field.name, ref) for field, ref in references}
-    for other in (other for other in assessment.references.objects if other.moved_from is not None):
-        if (other.field, other.moved_from) in in_spec and (other.field, other.key) not in in_spec:
-            yield f"spec.{other.field} has the old name of {other}: set it to {other.name}"
+    for other in assessment.references.objects:
+        if other.moved_from and (other.field, other.moved_from) in in_spec and (other.field, other.key) not in in_spec:
+            where = "" if other.namespace == other.moved_from.namespace else f" in the Namespace {other.namespace}"
+            yield f"spec.{other.field} has the old name of {other}: set it to {other.name}{where}"
 
 
 def _name_conflict_notes(assessment: Assessment) -> Iterator[str]:

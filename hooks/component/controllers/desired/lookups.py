@@ -9,12 +9,14 @@ from hooks.common.json_depth import KEPT_DEPTH, is_too_deep, truncate_depth
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.tool_keys import HELM_RELEASE, MANAGED_BY
 from hooks.component.clusters.remotes import catch_malformed, no_slot_failure
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.observe.ownership import OwnerId, is_owned_by
 from hooks.component.engine.read.location import LOCAL
-from hooks.component.model.names import WAKE_LABELS
+from hooks.component.model.helm import annotations_of
+from hooks.component.model.names import HOOK, WAKE_LABELS
 from hooks.component.model.redaction import Redactor
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import select_files, select_path
@@ -24,6 +26,7 @@ from hooks.kube.kubeconfig import KubeconfigError
 
 MAX_LIST_ITEMS = 2000
 ReadSeed = Callable[[], Awaitable[bytes | KubeFailure]]
+IsHidden = Callable[[Raw], bool]
 
 
 class QueryResolver(NamedTuple):
@@ -34,8 +37,11 @@ class QueryResolver(NamedTuple):
     deadline: Deadline
     read_seed: ReadSeed
     redactor: Redactor
-    hidden_owner: OwnerId | None = None
-    """If set, the templates do not find the objects of this Component."""
+    owner: OwnerId
+    release: tuple[str, str] | None
+    """The Namespace and the name of the release, if the source is a chart."""
+    is_hidden: IsHidden | None = None
+    """Selects objects that the templates do not find."""
 
     async def answer(self, query: Query) -> Answer | KubeFailure:
         """Answers a query. A permanent failure is an answer too, so that the error names the calling template."""
@@ -68,14 +74,21 @@ class QueryResolver(NamedTuple):
                 if isinstance(served, KubeFailure):
                     return served
                 return api_resources(served.all_versions(), served.unavailable)
-        return self._without_hidden(await self._query_cluster(*query))
+        return self._as_seen(await self._query_cluster(*query))
 
-    def _without_hidden(self, found: Any) -> Any:
-        if self.hidden_owner is None:
-            return found
-        if isinstance(found, list):
-            return [live for live in found if not is_owned_by(live, self.hidden_owner)]
-        return None if isinstance(found, dict) and is_owned_by(found, self.hidden_owner) else found
+    def _as_seen(self, live: Any) -> Any:
+        """Returns a result as templates see it. Charts recognize their own objects by the metadata that Helm adds."""
+        if isinstance(live, list):
+            return list(filter(None, map(self._as_seen, live)))
+        if not isinstance(live, dict):
+            return live
+        if self.is_hidden and self.is_hidden(live):
+            return None
+        meta, annotations = live["metadata"], annotations_of(live)
+        if self.release is None or not is_owned_by(live, self.owner) or HOOK in annotations:
+            return live
+        annotations = dict(zip(HELM_RELEASE, self.release, strict=True)) | annotations
+        return live | {"metadata": meta | {"annotations": annotations, "labels": {MANAGED_BY: "Helm"} | meta["labels"]}}
 
     async def _query_cluster(self, *query: str) -> Any:
         *lookup, kubeconfig = query

@@ -1,6 +1,7 @@
 """Renders the source of a Component once, and validates the objects and hooks."""
 
 import asyncio
+import posixpath
 import re
 from collections.abc import Mapping, Sequence
 from datetime import datetime
@@ -13,9 +14,9 @@ from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.parsing.text import normalize_text
 from hooks.component.clusters.target import TargetCluster
-from hooks.component.controllers.desired.created_once import find_created_once, with_created_once
 from hooks.component.controllers.desired.inputs import Inputs
-from hooks.component.controllers.desired.lookups import QueryResolver, ReadSeed
+from hooks.component.controllers.desired.lookups import IsHidden, QueryResolver, ReadSeed
+from hooks.component.controllers.desired.own_objects import mark_irreplaceable, render_beside_own_objects
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.decide.operation import current_operation, expected_inputs, last_operation, next_operation
 from hooks.component.engine.observe.kinds import read_kinds
@@ -75,19 +76,17 @@ async def render_and_validate(
     component: Component, inputs: Inputs, target: TargetCluster, ports: Ports, deadline: Deadline, read_seed: ReadSeed
 ) -> Desired | Fault | KubeFailure:
     assert component.spec is not None, "the caller has checked the spec"
-    rendered = await render_source(component, inputs, target, ports, deadline, read_seed)
-    if not isinstance(rendered, RenderResult):
-        return rendered
-    if once_keys := find_created_once(component, rendered):
-        cluster_id = await ports.kube.cluster_id(deadline)
-        if isinstance(cluster_id, KubeFailure):
-            return cluster_id
-        owner = owner_id(cluster_id, component.namespace, component.name)
-        fresh_render = await render_source(component, inputs, target, ports, deadline, read_seed, owner)
-        if isinstance(fresh_render, KubeFailure):
-            return fresh_render
-        rendered = with_created_once(component, rendered, fresh_render, once_keys)
+    cluster_id = await ports.kube.cluster_id(deadline)
+    if isinstance(cluster_id, KubeFailure):
+        return cluster_id
+    owner = owner_id(cluster_id, component.namespace, component.name)
     status = _status_without_inventory(component.raw["status"])
+    render = partial(_render_source, component, owner, inputs, target, ports, deadline, read_seed)
+    rendered = await render_beside_own_objects(component, status, owner, render)
+    if isinstance(rendered, KubeFailure):
+        return rendered
+    if rendered.fault:
+        return invalid(Message(rendered.fault, rendered.advice))
     operation = current_operation(status, rendered.inputs, component.parent_is_rolled_back)
     parts = split_hooks(rendered.objects, chart=rendered.crds is not None)
     stored = await _read_stored_hooks(component, operation, ports, deadline)
@@ -107,7 +106,10 @@ async def render_and_validate(
     validated = await _validate(component, parts._replace(hooks=hooks), events, rendered, defaults, target, deadline)
     if isinstance(validated, Fault | KubeFailure):
         return validated
-    desired = Desired(rendered, operation, *validated, _kinds_and_names(parts.hooks), stored is not None)
+    objects = await mark_irreplaceable(component, rendered, validated[0], render)
+    if isinstance(objects, KubeFailure):
+        return objects
+    desired = Desired(rendered, operation, objects, validated[1], _kinds_and_names(parts.hooks), stored is not None)
     has_tests = wants_tests(component.raw) and not component.spec.skipHooks
     return await _with_tests(desired, parts, defaults, target, deadline) if has_tests else desired
 
@@ -170,27 +172,30 @@ async def probe_seed() -> bytes:
     return b"another seed"
 
 
-async def render_source(
+async def _render_source(
     component: Component,
+    owner: OwnerId,
     inputs: Inputs,
     target: TargetCluster,
     ports: Ports,
     deadline: Deadline,
     read_seed: ReadSeed,
-    hidden_owner: OwnerId | None = None,
-) -> RenderResult | Fault | KubeFailure:
-    """Renders the source in a worker. The lookups of its templates do not find the objects of `hidden_owner`."""
+    is_hidden: IsHidden | None,
+) -> RenderResult | KubeFailure:
+    """Renders the source in a worker."""
     source, secrets = inputs.source, inputs.secrets
     raw, now = component.raw, ports.clock.now()
-    resolver = QueryResolver(raw, source.files, target, ports, deadline, read_seed, component.redactor, hidden_owner)
     # The other renders must not displace the real one from the cache.
-    cache_key = component.uid + "/other" * (read_seed is probe_seed) + "/hidden" * (hidden_owner is not None)
+    cache_key = component.uid + "/other" * (read_seed is probe_seed) + "/hidden" * (is_hidden is not None)
     try:
         job = build_job(raw, source.files, secrets, now)
+        release = (job.namespace, job.name) if posixpath.join(job.folder, "Chart.yaml") in source.files else None
+        access = target, ports, deadline, read_seed, component.redactor
+        resolver = QueryResolver(raw, source.files, *access, owner, release, is_hidden)
         async with asyncio.timeout(deadline.remaining(ports.clock.monotonic())):
             result = await ports.steps.render(cache_key, job, resolver.answer)
     except BadInput as fault:
-        return invalid(str(fault))
+        return RenderResult([], str(fault))
     except NamespaceBusyError:
         message = "the render workers for this Namespace are busy with slow templates of other Components"
         return KubeFailure(message, RETRY_DELAY / 2)
@@ -200,7 +205,7 @@ async def render_source(
         return result
     component.redactor.learn(result.objects)
     component.redactor.learn_texts(result.secrets)
-    return invalid(Message(f"cannot render the manifests: {result.fault}", result.advice)) if result.fault else result
+    return result._replace(fault=f"cannot render the manifests: {result.fault}") if result.fault else result
 
 
 async def _validate(

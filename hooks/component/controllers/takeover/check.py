@@ -10,7 +10,7 @@ from collections.abc import Mapping
 
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, Stale
-from hooks.common.kube_types.tool_keys import FLUX_KUSTOMIZATION, FLUX_RELEASE, HELM_RELEASE
+from hooks.common.kube_types.tool_keys import FLUX_KUSTOMIZATION, FLUX_RELEASE, HELM_RELEASE, MANAGED_BY
 from hooks.common.text import list_first, one_line
 from hooks.component.controllers.takeover.replaced import Loss
 from hooks.component.engine.act.dry_run import try_update
@@ -35,7 +35,7 @@ from hooks.component.model.names import OWNER_ID, PREFIX
 from hooks.component.model.status import Key, Operation, OperationStage, Phase, Reason, State, Takeover
 from hooks.component.render.process import RenderResult
 
-_TOOL_METADATA = frozenset((*HELM_RELEASE, *FLUX_KUSTOMIZATION, *FLUX_RELEASE, "app.kubernetes.io/managed-by"))
+_TOOL_METADATA = frozenset((*HELM_RELEASE, *FLUX_KUSTOMIZATION, *FLUX_RELEASE, MANAGED_BY))
 """The labels and annotations with which Helm and Flux mark their objects. A takeover removes them."""
 _MAX_ERROR_LENGTH = 300
 

@@ -52,6 +52,9 @@ class VolumeResizer:
         if holds_back_pods(updated, live):
             text = "it must be replaced for that, which would give the Pods below its partition the new revision"
             return _refusal(key, f"{text}: change the size when the rollout is finished, or set the partition to 0")
+        if manifest.needed_for_render:
+            text = "it must be replaced for that, and the templates read it with lookup, so they would then change"
+            return _refusal(key, f"{text}: set the size back, and expand its PersistentVolumeClaims with kubectl")
         lost = [path for path in manifest.ignored if path != REPLICAS and path[:4] != POD_ANNOTATIONS]
         if with_live_values(manifest._replace(ignored=tuple(lost)), live).body != manifest.body:
             text = "it must be replaced for that, which would reset a field in spec.ignoreFields"

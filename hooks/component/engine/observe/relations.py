@@ -85,6 +85,7 @@ class Relations:
         """Anybody can write a reference. Without the proof of an ID, another team could block a deletion."""
         kind = target_kind(key[:2], reference)
         recorded = {str(value).lower() for value in field_values(obj, reference.idField or "") if value}
+        has_resource = not self._kinds[key[:2]].idField or resource_id(key, obj, self._kinds)
         named = filter(None, (referenced_key(key, reference, value) for value in field_values(obj, reference.field)))
         targets = set(map(self._resolve, named))
         if not targets <= self.objects.keys():
@@ -92,7 +93,7 @@ class Relations:
         for target in sorted(targets, key=self.objects.__contains__):  # an existing parent comes last
             if target.namespace in ("", key.namespace) or not (reference.idField and self._kinds[kind].idField):
                 yield target
-            elif resource_id(target, self.objects.get(target, {}), self._kinds) in recorded:
+            elif has_resource and resource_id(target, self.objects.get(target, {}), self._kinds) in recorded:
                 self.proven[key].add(target)
                 self.proven[target].add(key)
                 yield target

@@ -48,6 +48,8 @@ class Dependent(NamedTuple):
     """The object is a workload that is restarted when a ConfigMap or Secret of its Pods changes."""
     instructions: tuple[str, ...] = ()
     """The prefixes of the labels and annotations that an update keeps, unless the manifests have set them."""
+    needed_for_render: bool = False
+    """The object is a StatefulSet that the templates read, and they render differently while it is missing."""
     removed_version: str = ""
     """The `apiVersion` of a stored manifest, if the cluster no longer serves it. `body` then has a served one."""
 

@@ -83,11 +83,15 @@ def find_successors(objects: Mapping[Key, Raw], needed: Container[Key], kinds: K
     """Returns the new key for the old key of each rename in which the old object is gone or has handed over.
 
     A needed successor without a resource counts too. It becomes ready, and lets the pruning start, only by taking over.
+    Anybody can write the annotation, so any other successor in another Namespace must have the old object's resource.
     """
     successors = {}
     for key, obj in objects.items():
         old, id_field = former_key(key, obj, kinds), kinds[key[:2]].idField
         if old is None or has_handed_over(key, obj, kinds):
+            continue
+        has_resource = resource_id(key, obj, kinds) == (resource_id(old, objects.get(old, {}), kinds) or None)
+        if not (key.namespace == old.namespace or key in needed or has_resource):
             continue
         will_take_over = key in needed and old not in needed and id_field and not any(field_values(obj, id_field))
         if old not in objects or has_handed_over(old, objects[old], kinds) or will_take_over:

@@ -1,0 +1,128 @@
+"""Handles templates whose lookups find the Component's own objects.
+
+Helm renders once, before its first write. The operator renders in every pass, so a lookup also sees what the operation
+has done so far. A second render, in which lookups miss some objects, shows what depends on that.
+"""
+
+from collections.abc import Awaitable, Callable, Container, Iterator
+from functools import partial
+
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure
+from hooks.common.times import parse_time
+from hooks.component.controllers.desired.lookups import IsHidden
+from hooks.component.engine.decide.operation import current_operation
+from hooks.component.engine.observe.ownership import OwnerId, is_owned_by
+from hooks.component.engine.read.component import Component, creation_time
+from hooks.component.engine.read.dependent import Dependent
+from hooks.component.engine.read.gitops_annotations import CREATE_ONLY
+from hooks.component.engine.read.workloads import claim_sizes
+from hooks.component.model.descriptions import may_hold_data
+from hooks.component.model.helm import annotations_of
+from hooks.component.model.names import HOOK
+from hooks.component.model.resources import PVCS
+from hooks.component.model.status import ComponentStatus, Key, OperationType
+from hooks.component.render.process import RenderResult
+
+Render = Callable[[IsHidden | None], Awaitable[RenderResult | KubeFailure]]
+
+
+async def render_beside_own_objects(
+    component: Component, status: ComponentStatus, owner: OwnerId, render: Render
+) -> RenderResult | KubeFailure:
+    """Renders so that no template fails, and no object disappears, only because the Component has created an object."""
+    rendered = await render(None)
+    if isinstance(rendered, KubeFailure) or not (component.status.inventory and _lookups(rendered)):
+        return rendered
+    if rendered.fault:
+        installs = status.operation is not None and status.operation.type is OperationType.INSTALL
+        first = await render(partial(_is_from_installation, component, owner)) if installs else rendered
+        if isinstance(first, KubeFailure):
+            return first
+        return (
+            rendered
+            if first.fault or current_operation(status, first.inputs).type is not OperationType.INSTALL
+            else first
+        )
+    once_keys = _find_created_once(component, rendered)
+    fresh = await render(partial(is_owned_by, owner=owner)) if once_keys else rendered
+    return fresh if isinstance(fresh, KubeFailure) else _with_created_once(component, rendered, fresh, once_keys)
+
+
+def _is_from_installation(component: Component, owner: OwnerId, live: Raw) -> bool:
+    """The PVCs of a StatefulSet do not have the label of the Component."""
+    created, since = parse_time(live["metadata"].get("creationTimestamp")), creation_time(component.raw)
+    return bool(created and since and created >= since) and (is_owned_by(live, owner) or live.get("kind") == PVCS.kind)
+
+
+def _find_created_once(component: Component, rendered: RenderResult) -> set[Key]:
+    """Returns the inventory objects that the render may lack only because of a guard like `if not (lookup ...)`.
+
+    An object without data counts only if a lookup can have found that very object. Otherwise it is pruned as usual.
+    """
+    recorded, lookups = [item.key for item in component.status.inventory], _lookups(rendered)
+    looked_up = {key for key in recorded if any(_can_find(lookup, key) for lookup in lookups)}
+    in_render = {key for manifest in rendered.objects for key in _possible_keys(manifest, component)}
+    return {key for key in recorded if looked_up and key not in in_render and (key in looked_up or may_hold_data(key))}
+
+
+def _with_created_once(
+    component: Component, rendered: RenderResult, fresh: RenderResult, once_keys: Container[Key]
+) -> RenderResult:
+    """Adds the `once_keys` from `fresh`, whose lookups missed them. As with Helm, they are never updated."""
+    added = [
+        manifest | {"metadata": manifest["metadata"] | {"annotations": annotations_of(manifest) | CREATE_ONLY}}
+        for manifest in _without_hooks(fresh)
+        if any(key in once_keys for key in _possible_keys(manifest, component))
+    ]
+    return rendered._replace(objects=[*rendered.objects, *added]) if added and not fresh.fault else rendered
+
+
+async def mark_irreplaceable(
+    component: Component, rendered: RenderResult, objects: dict[Key, Dependent], render: Render
+) -> dict[Key, Dependent] | KubeFailure:
+    """Marks each StatefulSet with new volume sizes whose absence would change the manifests.
+
+    Its volumes cannot grow, because the pass that creates its successor would apply manifests that nobody has checked.
+    """
+    marked, lookups = {}, _lookups(rendered)
+    for item in component.status.inventory:
+        if item.statefulSet is None or item.key not in objects or not any(_can_find(one, item.key) for one in lookups):
+            continue
+        sizes = {name: str(size) for name, size in claim_sizes(objects[item.key].body).items()}
+        if sizes != (item.statefulSet.sizes or {}):
+            present, absent = await render(None), await render(partial(_has_key, item.key))
+            if isinstance(present, KubeFailure):
+                return present
+            if isinstance(absent, KubeFailure):
+                return absent
+            if absent.fault or _without_hooks(absent) != _without_hooks(present):
+                marked[item.key] = objects[item.key]._replace(needed_for_render=True)
+    return objects | marked
+
+
+def _has_key(key: Key, live: Raw) -> bool:
+    return Key.of(live) == key
+
+
+def _without_hooks(rendered: RenderResult) -> list[Raw]:
+    return [manifest for manifest in rendered.objects if HOOK not in annotations_of(manifest)]
+
+
+def _lookups(rendered: RenderResult) -> list[tuple[str, ...]]:
+    return [query for query in rendered.queries if query[0] in ("object", "list")]
+
+
+def _can_find(lookup: tuple[str, ...], key: Key) -> bool:
+    query_type, api_version, kind, namespace, name, _ = lookup
+    in_scope = not namespace or key.namespace in (namespace, "")
+    return key[:2] == (api_version.rpartition("/")[0], kind) and in_scope and (query_type == "list" or name == key.name)
+
+
+def _possible_keys(manifest: Raw, component: Component) -> Iterator[Key]:
+    """Yields the key of a manifest that is not validated yet, for a namespaced and for a cluster-scoped kind."""
+    meta = manifest.get("metadata")
+    if isinstance(meta, dict):
+        group, default = str(manifest.get("apiVersion")).rpartition("/")[0], component.spec and component.spec.namespace
+        for namespace in (meta.get("namespace") or default or component.namespace, ""):
+            yield Key(group, str(manifest.get("kind")), str(namespace), str(meta.get("name")))
