@@ -1,4 +1,4 @@
-"""Runs the shared scenarios in the simulated system and compares their results with results.json."""
+"""Runs the scenarios of all backends in virtual time. Writes and phases must match tests/support/results.json."""
 
 from __future__ import annotations
 
@@ -17,6 +17,6 @@ async def test_a_scenario_has_its_recorded_result(name: str) -> None:
 
 
 def test_every_scenario_has_a_result_without_leftovers() -> None:
-    assert [*expected()] == [*SCENARIOS]
+    assert [*expected()] == [*SCENARIOS]  # expected() reads that file
     # No refused write, and no resource left.
     assert {(found["refused"], *found["left"]) for found in expected().values()} == {(0,)}

@@ -93,7 +93,7 @@ async def test_a_resource_of_the_same_name_is_adopted_if_the_policy_allows_it(ki
 async def test_a_resource_with_the_owner_tag_of_a_deleted_object_is_adopted_only_with_the_policy_always(
     kind: str, policy: str
 ) -> None:
-    """Only the policy `always` adopts it. Otherwise the message names the annotations to set."""
+    """With another policy, the message names the annotations to set."""
     async with running_system() as system:
         ids = await create_resource_and_adopt_prerequisites(system, kind, keep_tags=True)
         since = await last_call_number(system)
@@ -179,7 +179,7 @@ async def test_two_objects_of_one_name_that_are_created_at_the_same_time_keep_th
 
     Deleting one object deletes only its own resource.
     """
-    async with running_system(environ={"ARUBA_LISTING_AGE": "20s"}) as system:
+    async with running_system(environ={"ARUBA_LISTING_AGE": "20s"}) as system:  # frequent reads of the cloud
         item = await kinds.create_prerequisites(system, kind)
         other = kinds.subject(kind)
         other["metadata"]["namespace"] = "team-b"
@@ -187,7 +187,7 @@ async def test_two_objects_of_one_name_that_are_created_at_the_same_time_keep_th
         slow = {"match": {"method": "POST", "path": kinds.collection_pattern(kind)}, "times": 2, "then": {"delay": 1.0}}
         await system.inject_faults(slow)
         await asyncio.gather(system.apply(item), system.apply(other))
-        await asyncio.sleep(90)
+        await asyncio.sleep(90)  # longer than the setting propagation-window (60 s)
         status = [(await subject_status(system, kind, namespace)) for namespace in ("default", "team-b")]
         ids = [entry["resourceID"] for entry in status if entry["phase"] == "Active"]
         exclusive = any(field.exclusive and field.name in item["spec"] for field in kinds.KINDS[kind].references)

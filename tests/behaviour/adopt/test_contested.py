@@ -43,9 +43,9 @@ from tests.support.system import PLURALS, System, running_system
 from tests.support.tenants import annotate_subject, in_namespace, until_subject_has_reason
 
 pytestmark = pytest.mark.every_kind("BlockStorage")
-THREE_KINDS = ("Project", "BlockStorage", "SecurityRule")
+TYPICAL_KINDS = ("Project", "BlockStorage", "SecurityRule")
 """For tests that do not depend on the kind: a kind without a parent, one with data, and one with three ancestors."""
-MOMENTS = (0.0, 0.1, 1.2)
+SECONDS_INTO_CREATE = (0.0, 0.1, 1.2)
 """Seconds after an object was applied: before it has recorded its create, just before the POST, and later."""
 
 
@@ -81,8 +81,8 @@ async def erase_metadata_and_status(system: System, kind: str) -> None:
     restart_operator(system)
 
 
-# The ways in which an object loses the operator's records.
-LOSSES: dict[str, Callable[[System, str], Awaitable[None]]] = {
+# For each way in which an object loses the operator's records, the function that causes it.
+ERASE: dict[str, Callable[[System, str], Awaitable[None]]] = {
     "metadata": erase_metadata,
     "status": erase_status,
     "both": erase_metadata_and_status,
@@ -106,7 +106,7 @@ async def hide_resource(system: System, kind: str, resource: str) -> None:
 
 
 @pytest.mark.parametrize("loss", ["metadata", "status", "replace"])
-@pytest.mark.parametrize("kind", THREE_KINDS)
+@pytest.mark.parametrize("kind", TYPICAL_KINDS)
 @pytest.mark.field_case(20)
 @pytest.mark.sample(4)
 async def test_an_adopted_object_stays_adopted_without_its_metadata_or_its_status(kind: str, loss: str) -> None:
@@ -115,18 +115,18 @@ async def test_an_adopted_object_stays_adopted_without_its_metadata_or_its_statu
         resource = await adopt_subject(system, kind)
         since = await last_call_number(system)
         for _ in range(2):
-            await LOSSES[loss](system, kind)
+            await ERASE[loss](system, kind)
             await asyncio.sleep(20)
             status = await subject_status(system, kind)
             assert (status["phase"], status["resourceID"], status["origin"]) == ("Active", resource, "Adopted")
-        await LOSSES[loss](system, kind)
+        await ERASE[loss](system, kind)
         await delete_subject(system, kind)
         assert await system.writes(since) == []
         assert resource in await resource_ids(system)
 
 
 @pytest.mark.quick
-@pytest.mark.parametrize("kind", THREE_KINDS)
+@pytest.mark.parametrize("kind", TYPICAL_KINDS)
 @pytest.mark.field_case(20)
 @pytest.mark.sample(1)
 async def test_an_adopted_object_without_metadata_and_status_asks_for_the_id_again(kind: str) -> None:
@@ -150,7 +150,7 @@ async def test_an_adopted_object_without_metadata_and_status_asks_for_the_id_aga
 
 
 @pytest.mark.parametrize("loss", ["metadata", "status", "both"])
-@pytest.mark.parametrize("kind", THREE_KINDS)
+@pytest.mark.parametrize("kind", TYPICAL_KINDS)
 @pytest.mark.field_case(20)
 @pytest.mark.sample(3)
 async def test_nothing_is_written_if_metadata_or_status_is_lost_during_an_adoption(kind: str, loss: str) -> None:
@@ -161,7 +161,7 @@ async def test_nothing_is_written_if_metadata_or_status_is_lost_during_an_adopti
         for moment in (0.0, 0.3):  # seconds after the object was applied
             await system.apply(with_resource_id(kinds.subject(kind), resource))
             await asyncio.sleep(moment)
-            await LOSSES[loss](system, kind)
+            await ERASE[loss](system, kind)
             await asyncio.sleep(5)
             await annotate_subject(system, kind, resource_id=resource)
             await system.until(system.all_active)
@@ -169,7 +169,7 @@ async def test_nothing_is_written_if_metadata_or_status_is_lost_during_an_adopti
         assert await system.writes(since) == []
 
 
-@pytest.mark.parametrize("kind", THREE_KINDS)
+@pytest.mark.parametrize("kind", TYPICAL_KINDS)
 @pytest.mark.field_case(20)
 @pytest.mark.sample(1)
 async def test_an_object_keeps_its_resource_if_the_annotation_names_another_id_later(kind: str) -> None:
@@ -182,7 +182,7 @@ async def test_an_object_keeps_its_resource_if_the_annotation_names_another_id_l
         assert await system.writes(since) == []
 
 
-@pytest.mark.parametrize("kind", THREE_KINDS)
+@pytest.mark.parametrize("kind", TYPICAL_KINDS)
 @pytest.mark.field_case(20)
 @pytest.mark.sample(1)
 async def test_the_next_replica_completes_an_adoption_after_a_crash_between_claim_and_status(kind: str) -> None:
@@ -209,7 +209,7 @@ async def has_claim(system: System, kind: str) -> bool:
 @pytest.mark.field_case(20)
 async def test_two_replicas_with_stale_caches_adopt_a_stack_without_a_write() -> None:
     """Events reach Metacontroller late, and its calls alternate between two replicas."""
-    async with running_system(delivery=DelayedEvents(1.5)) as system:
+    async with running_system(delivery=DelayedEvents(1.5)) as system:  # events come 1.5 s late
         ids = await create_orphaned_resources(system, *stack_of("security-group"))
 
         add_second_replica(system)
@@ -246,7 +246,7 @@ async def test_an_id_that_belongs_to_another_parent_is_not_adopted(kind: str) ->
         ids = await create_resource_and_adopt_prerequisites(system, kind)
         resource = ids[kind, kinds.name(kind)]
         item = kinds.subject(kind)
-        field, parent = kinds.KINDS[kind].owner.name, kinds.KINDS[kind].owner.to.kind
+        field, parent = kinds.KINDS[kind].owner.name, kinds.KINDS[kind].owner.to.kind  # the reference to the parent
         await system.apply_until_active(renamed(kinds.subject(parent), "second"))
         item["spec"][field]["name"] = "second"
         since = await last_call_number(system)
@@ -331,7 +331,7 @@ async def test_an_adopted_resource_that_is_invisible_for_a_while_is_not_created_
 
 
 @pytest.mark.parametrize("loss", ["metadata", "status"])
-@pytest.mark.parametrize("kind", THREE_KINDS)
+@pytest.mark.parametrize("kind", TYPICAL_KINDS)
 @pytest.mark.sample(3)
 async def test_an_active_object_finds_its_resource_without_its_metadata_or_its_status(kind: str, loss: str) -> None:
     """The operator finds the resource by its owner tag, writes nothing, and deletes the resource with its object."""
@@ -339,18 +339,18 @@ async def test_an_active_object_finds_its_resource_without_its_metadata_or_its_s
         resource = await kinds.create_subject(system, kind)
         await asyncio.sleep(90)  # longer than the setting propagation-window (60 s)
         since = await last_call_number(system)
-        await LOSSES[loss](system, kind)
+        await ERASE[loss](system, kind)
         await asyncio.sleep(100)
         status = await subject_status(system, kind)
         assert (status["phase"], status["resourceID"]) == ("Active", resource)
         assert await system.writes(since) == []
-        await LOSSES[loss](system, kind)
+        await ERASE[loss](system, kind)
         await asyncio.sleep(5)
         await delete_subject(system, kind)
         assert [row["path"].rpartition("/")[2] for row in await system.writes(since)] == [resource]
 
 
-@pytest.mark.parametrize("kind", THREE_KINDS)
+@pytest.mark.parametrize("kind", TYPICAL_KINDS)
 async def test_an_active_object_without_metadata_and_status_asks_whether_the_resource_is_its_own(kind: str) -> None:
     """Nothing is left that proves whose the tagged resource is. The message names the annotation that settles it."""
     async with running_system() as system:
@@ -358,7 +358,7 @@ async def test_an_active_object_without_metadata_and_status_asks_whether_the_res
         resource = await kinds.create_subject(system, kind)
         await asyncio.sleep(90)
         since = await last_call_number(system)
-        await LOSSES["both"](system, kind)
+        await ERASE["both"](system, kind)
         await until_subject_has_reason(system, kind, "Ambiguous", within=100)
         assert f"arubacloud.com/resource-id={resource}" in await subject_message(system, kind)
         await annotate_subject(system, kind, resource_id=resource)
@@ -369,8 +369,8 @@ async def test_an_active_object_without_metadata_and_status_asks_whether_the_res
 
 
 @pytest.mark.parametrize("loss", ["metadata", "status"])
-@pytest.mark.parametrize("moment", MOMENTS)
-@pytest.mark.parametrize("kind", THREE_KINDS)
+@pytest.mark.parametrize("moment", SECONDS_INTO_CREATE)
+@pytest.mark.parametrize("kind", TYPICAL_KINDS)
 @pytest.mark.sample(6)
 async def test_one_resource_is_created_if_metadata_or_status_is_lost_during_the_create(
     kind: str, moment: float, loss: str
@@ -379,7 +379,7 @@ async def test_one_resource_is_created_if_metadata_or_status_is_lost_during_the_
         item = await kinds.create_prerequisites(system, kind)
         await system.apply(item)
         await asyncio.sleep(moment)
-        await LOSSES[loss](system, kind)
+        await ERASE[loss](system, kind)
         await asyncio.sleep(150)
         [resource] = await kinds.resources_ever_created(system, kind)
         status = await subject_status(system, kind)
@@ -387,7 +387,7 @@ async def test_one_resource_is_created_if_metadata_or_status_is_lost_during_the_
 
 
 @pytest.mark.parametrize("seconds", [1, 30])
-@pytest.mark.parametrize("kind", THREE_KINDS)
+@pytest.mark.parametrize("kind", TYPICAL_KINDS)
 @pytest.mark.sample(3)
 async def test_an_id_to_adopt_that_is_set_during_a_create_is_reported_and_not_adopted(kind: str, seconds: int) -> None:
     """The result of the POST is still unknown when the user sets the annotation.
@@ -397,11 +397,11 @@ async def test_an_id_to_adopt_that_is_set_during_a_create_is_reported_and_not_ad
     async with running_system() as system:
         item = await kinds.create_prerequisites(system, kind)
         await fail_creates(system, kind, {"drop": "after"}, times=1)  # the response is lost
-        await system.set_quirks(listLag=40.0)
+        await system.set_quirks(listLag=40.0)  # seconds until lists show a new resource
         await system.apply(item)
         await system.until(lambda: kinds.create_requests(system, kind), every=0.05)
         await asyncio.sleep(seconds)
-        other = "0" * 24 if kind in ("Project", "CloudServer") else await create_foreign_resource(system, kind, tags=[])
+        other = "0" * 24 if kind == "Project" else await create_foreign_resource(system, kind, tags=[])
         await annotate_subject(system, kind, resource_id=other)
         await until_subject_has_reason(system, kind, "Available", within=300)
         assert len(await kinds.create_requests(system, kind)) == 1
@@ -411,7 +411,7 @@ async def test_an_id_to_adopt_that_is_set_during_a_create_is_reported_and_not_ad
         assert [path for path in await kinds.deleted_paths(system) if other in path] == []
 
 
-@pytest.mark.parametrize("kind", THREE_KINDS)
+@pytest.mark.parametrize("kind", TYPICAL_KINDS)
 async def test_an_object_that_is_suspended_during_an_unclear_create_finds_its_resource_later(kind: str) -> None:
     async with running_system() as system:
         item = await kinds.create_prerequisites(system, kind)
@@ -430,7 +430,7 @@ async def test_an_object_that_is_suspended_during_an_unclear_create_finds_its_re
 
 
 @pytest.mark.parametrize("policy", ["if-unowned", "always"])
-@pytest.mark.parametrize("kind", THREE_KINDS)
+@pytest.mark.parametrize("kind", TYPICAL_KINDS)
 @pytest.mark.sample(3)
 async def test_objects_of_one_name_in_two_namespaces_never_adopt_each_others_resources(kind: str, policy: str) -> None:
     """The setting adoption-policy lets every object adopt by name."""
@@ -559,7 +559,7 @@ async def test_deletion_protection_stops_the_deletion_of_a_child_that_has_not_st
         await system.until(system.all_gone, within=200)
 
 
-@pytest.mark.parametrize("kind", THREE_KINDS)
+@pytest.mark.parametrize("kind", TYPICAL_KINDS)
 async def test_a_protected_object_can_be_released_with_orphan(kind: str) -> None:
     async with running_system() as system:
         resource = await kinds.create_subject(system, kind)
@@ -634,7 +634,7 @@ async def test_deleting_the_crd_of_an_active_object_keeps_its_resource(kind: str
         assert resource in await resource_ids(system)
 
 
-@pytest.mark.parametrize("kind", THREE_KINDS)
+@pytest.mark.parametrize("kind", TYPICAL_KINDS)
 async def test_deleting_the_crd_deletes_the_resource_of_an_object_with_delete_policy_delete(kind: str) -> None:
     async with running_system() as system:
         resource = await kinds.create_subject(system, kind)
@@ -648,14 +648,14 @@ async def test_deleting_the_crd_deletes_the_resource_of_an_object_with_delete_po
 
 
 @pytest.mark.parametrize("loss", ["metadata", "status", "both"])
-@pytest.mark.parametrize("kind", THREE_KINDS)
+@pytest.mark.parametrize("kind", TYPICAL_KINDS)
 @pytest.mark.sample(3)
 async def test_an_object_of_the_go_operator_keeps_its_resource_without_metadata_or_status(kind: str, loss: str) -> None:
     """The finalizer still proves the ownership. The operator finds the resource and deletes it with its object."""
     async with left_by_go(kind, ACTIVE) as (system, resource, since):  # the webhooks are not running yet
         start_webhooks(system)
         await system.until(system.all_active)
-        await LOSSES[loss](system, kind)
+        await ERASE[loss](system, kind)
         await asyncio.sleep(100)
         status = await subject_status(system, kind)
         assert (status["phase"], status["resourceID"]) == ("Active", resource)

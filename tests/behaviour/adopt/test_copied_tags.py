@@ -121,7 +121,7 @@ async def test_a_resource_with_a_computed_tag_is_not_taken(kind: str) -> None:
 async def test_tags_of_the_operators_form_are_refused(kind: str) -> None:
     async with running_system() as system:
         await kinds.create_prerequisites(system, kind)
-        await system.apply(kinds.subject(kind, tags=["k8s-abcdefghijklmnop"]))
+        await system.apply(kinds.subject(kind, tags=["k8s-abcdefghijklmnop"]))  # the form of an owner tag
         await until_subject_has_reason(system, kind, "IntentionValidationFailed", within=20)
         assert "reserved for the operator" in await subject_message(system, kind)
         assert await kinds.create_requests(system, kind) == []
@@ -168,7 +168,7 @@ async def test_copied_annotations_give_another_object_no_control_over_the_resour
     """Somebody writes the ID and the tag of the subject's resource on another object. It can neither change nor delete
     the resource, and its message names the subject.
     """
-    async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:
+    async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:  # frequent reads of the cloud
         resource = await kinds.create_subject(system, kind)
         tag = owner_tag((await live_subject(system, kind))["metadata"]["uid"])
         other = kinds.subject(kind, tags=["from-other"])
@@ -211,6 +211,6 @@ async def test_a_created_resource_does_not_become_an_adopted_one_before_the_firs
         await system.until(lambda: system.resources("VPC"), every=0.05)
         (resource,) = await system.resources("VPC")
         await system.admin("POST", f"resources/{resource['id']}", {"metadata": {"tags": []}})
-        assert await system.replace(kinds.subject("VPC")) == 200
+        assert await system.replace(kinds.subject("VPC")) == 200  # kubectl replace
         await system.until(system.all_active)
         assert (await subject_status(system, "VPC"))["origin"] == "Created"

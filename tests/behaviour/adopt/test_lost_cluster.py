@@ -77,7 +77,7 @@ async def test_all_kinds_come_back_and_are_still_deleted_with_their_objects(sour
             await asyncio.sleep(60)
             await until_all_ready(second, within=0)  # still Ready
             assert await resource_ids(first) == ids
-            assert {row["method"] for row in await first.writes(since)} <= {"PUT"}
+            assert {row["method"] for row in await first.writes(since)} <= {"PUT"}  # nothing is created or deleted
             for secret in (await second.kube.get(SECRETS)).json()["items"]:
                 assert secret["data"].keys() == old_data.pop(secret["metadata"]["name"]).keys()
             assert old_data.keys() == {"password"}  # the only Secret that the second cluster lacks
@@ -194,7 +194,7 @@ async def test_a_backup_from_between_a_rename_and_its_prune_is_restored_without_
         await first.apply(renamed(VOLUME, "files", moved_from="shop"))
         await until_reason_message(first, "BlockStorage", "Available", name="files")
         saved, since = await lose_cluster(first), await last_call_number(first)
-        late = [
+        late = [  # the volume object that is restored last
             item
             for item in saved
             if (item["kind"], item["metadata"]["name"]) == ("BlockStorage", "shop" if new_first else "files")

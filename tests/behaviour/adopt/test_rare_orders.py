@@ -122,7 +122,6 @@ async def test_a_child_that_is_protected_one_second_before_the_deletion_of_its_p
 @pytest.mark.parametrize("state", ["missing reference", "suspended", "another resource"])
 @pytest.mark.field_case(20)
 async def test_a_younger_object_that_names_the_resource_does_not_block_the_owner(state: str) -> None:
-    """The younger object has missing references, is suspended, or has another resource."""
     async with running_system() as system:
         ids = await create_resource_and_adopt_prerequisites(system, "VPC")
         resource = ids["VPC", kinds.name("VPC")]
@@ -193,7 +192,7 @@ async def test_kubectl_replace_does_not_start_drift_correction_after_a_takeover(
         start_webhooks(system)
         await system.until(lambda: has_ready_reason(system, "VPC", "Drifted"))
         await asyncio.sleep(30)
-        assert await system.replace(kinds.subject("VPC", tags=["left", "over"])) == 200
+        assert await system.replace(kinds.subject("VPC", tags=["left", "over"])) == 200  # kubectl replace
         await asyncio.sleep(400)
         assert await system.writes(since) == []
 
@@ -228,7 +227,7 @@ async def test_a_lost_adopted_resource_is_replaced_by_another_id() -> None:
 async def test_an_invalid_adoption_policy_is_reported() -> None:
     async with running_system() as system:
         await create_resource_and_adopt_prerequisites(system, "VPC")
-        await system.apply(with_annotations(kinds.subject("VPC"), adoption_policy="Always"))
+        await system.apply(with_annotations(kinds.subject("VPC"), adoption_policy="Always"))  # wrong case
         await asyncio.sleep(60)
         assert "'Always'" in await subject_message(system, "VPC")
 

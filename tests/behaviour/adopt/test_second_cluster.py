@@ -14,7 +14,7 @@ from tests.support.adoption import adopt_subject
 from tests.support.checks import condition
 from tests.support.console import last_call_number
 from tests.support.kinds import delete_subject, subject_message
-from tests.support.second_cluster import GROUP, apply_saved_objects, restore_etcd_snapshot, second_cluster
+from tests.support.second_cluster import apply_saved_objects, restore_etcd_snapshot, second_cluster
 from tests.support.stacks import stack_of
 from tests.support.system import System, running_system
 
@@ -45,7 +45,7 @@ async def test_a_restored_etcd_in_a_second_cluster_changes_nothing_until_it_is_h
             await second.delete("Project", "shop")
             await second.until(lambda: all_have_reason(second, "ManagedElsewhere"), within=100)
             assert await first.writes(since) == []
-            assert f"{GROUP}/installation=this" in (await second.list("Project"))[0]["status"]["message"]
+            assert "arubacloud.com/installation=this" in (await second.list("Project"))[0]["status"]["message"]
             await annotate_all(second, installation="this")  # hands the objects to the second installation
             await second.until(second.all_gone, within=200)
             assert await first.resources() == []
@@ -100,7 +100,7 @@ async def test_a_cluster_that_is_restored_under_its_name_continues_at_once() -> 
 
 
 async def test_a_backup_of_manifests_adopts_all_resources_after_one_annotation_of_the_namespace() -> None:
-    """One annotation on the Namespace adopts them all. What the operator created is then deleted with its object."""
+    """What the operator created in the first cluster is then deleted with its new object."""
     async with running_system() as first:
         await first.apply_until_active(*stack_of("full"))
         since = await last_call_number(first)
@@ -121,9 +121,7 @@ async def test_a_backup_of_manifests_adopts_all_resources_after_one_annotation_o
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.not_for_privileged_kinds
 async def test_the_manifest_of_an_adopted_object_changes_nothing_in_a_second_cluster(kind: str) -> None:
-    """The copy has the annotations `resource-id` and `adoption-policy`, and an old spec. It changes nothing until the
-    Namespace allows it.
-    """
+    """The copy has the annotations `resource-id` and `adoption-policy`, but adopts only if its Namespace allows it."""
     async with running_system() as first:
         resource = await adopt_subject(first, kind)
         await annotate_all(first, adoption_policy="always")

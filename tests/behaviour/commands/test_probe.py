@@ -133,7 +133,7 @@ class ProbedCloud(Loopback):
     def __init__(self, folder: Path, kill_at: int = 0) -> None:
         super().__init__({"cloud.test": Simulator(LoopClock(), timings=FAST).app})
         self.http = AsyncClient(transport=self, base_url="http://cloud.test")
-        self.journal, self.report = folder / "journal.json", folder / "report.json"
+        self.journal, self.report = folder / "journal.json", folder / "report.json"  # the journal is for --cleanup
         self.kill_at, self.writes = kill_at, []
 
     async def handle_async_request(self, request):
@@ -155,7 +155,7 @@ class ProbedCloud(Loopback):
         await asyncio.wait([self.task])
         return None if self.task.cancelled() else self.task.result()
 
-    def connect(self, access) -> AsyncClient:
+    def connect(self, access) -> AsyncClient:  # to the Kubernetes API of a cluster that the probe has created
         return AsyncClient(transport=self, base_url=access.server)
 
     async def set_quirks(self, quirks) -> None:
@@ -176,9 +176,8 @@ async def cloud_with_quirks(folder: Path, quirks: Object, kill_at: int = 0) -> P
 
 
 def assumptions_with(report, verdict: str) -> dict[str, str]:
-    return {
-        key: assumption["seen"] for key, assumption in report["assumptions"].items() if assumption["verdict"] == verdict
-    }
+    """Returns what the probe has observed for each assumption with this verdict."""
+    return {key: entry["seen"] for key, entry in report["assumptions"].items() if entry["verdict"] == verdict}
 
 
 @pytest.mark.quick

@@ -71,15 +71,15 @@ async def test_all_assumptions_are_confirmed_in_time_and_no_output_shows_a_passw
     cloud = CloudWithCluster(tmp_path)
     cloud.hosts["cloud.test"] = Simulator(LoopClock(), timings=REALISTIC).app
     await cloud.set_kubeconfig()
-    await cloud.set_quirks({"clusterVolume": "kept"})
+    await cloud.set_quirks({"clusterVolume": "kept"})  # the cluster makes a volume, which outlives it
     assert await cloud.probe("--managed") == 0
     assert cloud.assumptions_with("confirmed").keys() >= MANAGED_ASSUMPTIONS
     assert (await cloud.resources(), cloud.journal.exists()) == ([], False)
+    # No address, ID, resource name, host of the cluster or tenant.
     assert not re.search(r"\d+\.\d+\.\d+\.\d+|[0-9a-f]{14}|probe|kaas\.test|ARU-", cloud.report.read_text())
     assert not re.search(r"aA1!|x\.eyJ", "".join(capsys.readouterr()))  # parts of a password and of the token
-    assert not [
-        write for write in cloud.writes if write.method == "POST" and re.search("Storage|cloudS", write.url.path)
-    ]
+    created = [write.url.path for write in cloud.writes if write.method == "POST"]
+    assert not re.search("Storage|cloudServers", " ".join(created))  # no volume and no server
 
 
 @pytest.mark.parametrize("first", range(8))
@@ -91,9 +91,7 @@ async def test_a_quirk_contradicts_its_assumption_and_no_other(tmp_path, first):
         await cloud.set_quirks(quirk)
     assert await cloud.probe("--managed") == 1
     assert (cloud.assumptions_with("contradicted").keys(), await cloud.resources()) == (quirks.keys(), [])
-    assert {"pods-reach", "kubeconfig-life"} <= cloud.assumptions_with("not tried").keys(), (
-        "the cluster does not answer"
-    )
+    assert {"pods-reach", "kubeconfig-life"} <= cloud.assumptions_with("not tried").keys()  # no cluster answers
 
 
 async def test_a_hidden_allow_list_and_a_hidden_bound_of_a_pool_are_found(tmp_path, capsys):

@@ -12,7 +12,7 @@ from tests.behaviour.commands.test_probe_trials import RewritingCloud
 
 REQUIRED_MEMBERS = [
     pytest.param(str(kind), need, id=f"{kind}-{need.member}")
-    for need in NEEDS
+    for need in NEEDS  # a need is a member of a response without which the operator cannot work
     for kind in discover()
     if need.applies_to(kind)
 ]

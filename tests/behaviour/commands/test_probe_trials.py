@@ -42,7 +42,7 @@ async def test_a_quirk_contradicts_its_assumption_and_no_other(tmp_path, trial, 
     cloud = await cloud_with_quirks(tmp_path, quirk)
     assert await cloud.probe("--trial", trial) == (2 if key == "database-lag" else 1)  # 2: an error, 1: a contradiction
     assert list(cloud.assumptions_with("contradicted")) == [key]
-    assert {row["kind"] for row in await cloud.resources()} <= {"ScheduledJob"}  # see the quirk deletedJob
+    assert {row["kind"] for row in await cloud.resources()} <= {"ScheduledJob"}  # with deletedJob, a job stays listed
     assert not cloud.journal.exists()
 
 
@@ -85,7 +85,7 @@ async def test_a_rewritten_response_contradicts_the_assumptions_that_have_no_qui
 
 
 async def test_a_registry_that_cannot_be_deleted_is_named(tmp_path, capsys):
-    cloud = await cloud_with_quirks(tmp_path, {"registryFails": True})
+    cloud = await cloud_with_quirks(tmp_path, {"registryFails": True})  # a new registry fails and survives its DELETE
     assert await cloud.probe("--trial", "registry", "--timeout=5m") == 2  # the exit code for an error
     assert ("left: ContainerRegistry probe-registry" in capsys.readouterr().err, cloud.journal.exists()) == (True, True)
 

@@ -32,9 +32,7 @@ def output_of(capsys, monkeypatch):
 @pytest.mark.quick
 async def test_why_names_a_shared_root_cause_once(output_of):
     async with running_system() as system:
-        await system.apply(
-            *(prerequisite for prerequisite in kinds.prerequisites("CloudServer") if prerequisite["kind"] != "VPC")
-        )
+        await system.apply(*(item for item in kinds.prerequisites("CloudServer") if item["kind"] != "VPC"))
         await system.apply(kinds.subject("CloudServer"), kinds.subject("VPC", tenant="ARU-000009"))  # not the Project's
         await asyncio.sleep(20)
         text = await output_of(system, "why cs shop")  # cs is short for CloudServer
@@ -100,12 +98,12 @@ async def test_a_refused_backup_is_shown_as_failing(output_of):
         await asyncio.sleep(60)
         text = await output_of(system, "why nightly")
         assert ("quota is used up" in text, "No action" in text) == (True, False)
-        async with run_in_background((board := Board(system.kube, system.clock)).run()):
+        async with run_in_background((board := Board(system.kube, system.clock)).run()):  # the dashboard
             for _ in range(300):  # the row keeps its colour and its place while the request is repeated
                 await asyncio.sleep(1)
                 row = board.build_state()["objects"][1]  # the row of the Backup
                 assert (row["kind"], row["phase"]) == ("Backup", "Creating")
-                assert (row["tone"], row["words"]) == ("warn", "failing")
+                assert (row["tone"], row["words"]) == ("warn", "failing")  # the colour and the note of the row
 
 
 async def test_reconcile_does_not_wait_for_a_key_that_is_refused(output_of):

@@ -46,9 +46,8 @@ async def assert_undeleted(system: System, writes: list) -> None:
     assert await system.writes() == writes
     for item in await system.objects():
         assert item["status"]["origin"] == "Created"
-        assert not {f"arubacloud.com/{key}" for key in ("mode", "suspend", "undelete")} & {
-            *item["metadata"]["annotations"]
-        }
+        temporary = {f"arubacloud.com/{key}" for key in ("mode", "suspend", "undelete")}  # set during `undelete`
+        assert temporary.isdisjoint(item["metadata"]["annotations"])
         await system.annotate(item["kind"], item["metadata"]["name"], deletion_protection=None)
     await system.delete("Project", (await system.list("Project"))[0]["metadata"]["name"])
     await until_all_deleted(system, within=300)
@@ -62,18 +61,14 @@ async def test_everything_that_a_running_server_uses_can_be_undeleted_twice():
                 del item["spec"]["projectReference"]
         await system.apply_until_active(*stack)
         writes = await system.writes()
-        used = [
-            (prerequisite["kind"], prerequisite["metadata"]["name"])
-            for prerequisite in kinds.prerequisites("CloudServer")
-            if prerequisite["kind"] != "Project"
-        ]
+        used = [(item["kind"], item["metadata"]["name"]) for item in stack[:-1] if item["kind"] != "Project"]
         for kind, name in used:
             await system.delete(kind, name)
             assert await run_command(system, f"undelete {kind} {name}") == 0
         await start_blocked_deletion(system, "CloudServer", name="shop")
         for kind, name in used:
             await system.delete(kind, name)
-        assert await run_command(system, "undelete cs/shop") == 0
+        assert await run_command(system, "undelete cs/shop") == 0  # cs is short for CloudServer
         await assert_undeleted(system, writes)
 
 
@@ -93,7 +88,7 @@ async def test_a_second_run_finishes_an_interrupted_one(step, tmp_path):
             await run_command(system, "undelete prj-a", interrupt)
         await asyncio.sleep(70)
         assert await run_command(system, "undelete prj-a") == 0
-        assert not list(tmp_path.rglob("*.json"))
+        assert not list(tmp_path.rglob("*.json"))  # no saved object is left
         await assert_undeleted(system, writes)
 
 
@@ -112,10 +107,10 @@ async def test_a_delete_in_flight_is_too_late_but_the_owner_stays(fault, capsys)
 
 @pytest.mark.quick
 async def test_a_pass_that_is_about_to_delete_is_stopped():
-    async with running_with_vpc(ARUBA_DELETION_DELAY="0s") as system:
+    async with running_with_vpc(ARUBA_DELETION_DELAY="0s") as system:  # the pass starts to delete at once
         writes = await system.writes()
         await asyncio.sleep(5)
-        await system.inject_faults({"match": {"method": "GET"}, "times": 2, "then": {"delay": 3}})
+        await system.inject_faults({"match": {"method": "GET"}, "times": 2, "then": {"delay": 3}})  # holds the pass
         await system.delete("VPC", "net-a")
         await asyncio.sleep(1)
         assert await run_command(system, "undelete net-a") == 0
@@ -196,7 +191,7 @@ async def test_an_adopted_resource_stays_adopted():
 
 
 async def test_the_status_keeps_reported_drift_and_proves_the_ownership():
-    async with running_with_vpc(ARUBA_ADOPTION_SCOPE="none") as system:
+    async with running_with_vpc(ARUBA_ADOPTION_SCOPE="none") as system:  # so that no adoption can replace that proof
         await system.patch("VPC", "net-a", {"spec": {"tags": ["ours"]}})
         await system.until(system.all_active)
         await system.annotate("VPC", "net-a", drift_policy="report")

@@ -1,4 +1,4 @@
-"""`plan_report` and `probe` know peerings and tunnels, and the requests for them match the OpenAPI file."""
+"""`plan` and `probe` know peerings and tunnels, and the requests for them match the OpenAPI file."""
 
 from __future__ import annotations
 
@@ -99,5 +99,5 @@ async def test_the_probe_reports_how_a_peering_names_its_mirror(tmp_path: Path) 
     await create("VPCPeering", parentId=local["id"], properties={"remoteVpc": {"uri": remote["uri"]}}, **place)
     assert (await cloud.probe(), cloud.writes) == (0, [])
     [shape] = json.loads(cloud.report.read_text())["responses"]["get VPCPeering"]
-    assert shape["data"]["private"]["originalRequest"] is True
+    assert shape["data"]["private"]["originalRequest"] is True  # false in the mirror, its counterpart in the other VPC
     assert remote["id"] not in cloud.report.read_text()

@@ -75,7 +75,7 @@ async def test_a_peering_with_our_tag_is_found_even_if_the_cloud_calls_it_a_mirr
         await system.apply(kinds.subject("VPCPeering"))
         await system.until(lambda: system.resources("VPCPeering"), every=0.01)
         [row] = await system.resources("VPCPeering")
-        system.simulator.world.store.find(row["id"]).hidden["mirror"] = True
+        system.simulator.world.store.find(row["id"]).hidden["mirror"] = True  # the cloud now calls it a mirror
         await system.until(system.all_active, within=200)
         assert len(await kinds.create_requests(system, "VPCPeering")) == 1
 
@@ -85,12 +85,10 @@ async def test_two_peered_projects_are_deleted_without_leftovers_in_either_order
     """The second deletion comes a minute later. The mirrors have our tags, and the create of the route has no body."""
     async with running_system() as system:
         await system.set_quirks(mirrorsHaveTags=True)
-        others = [
-            prerequisite for prerequisite in kinds.prerequisites(ROUTE) if prerequisite["metadata"]["name"] == "shop"
-        ]
+        local = [item for item in kinds.prerequisites(ROUTE) if item["metadata"]["name"] == "shop"]
         subnet = cloud_object("Subnet", "remote", {"vpcReference": ref("remote"), "cidr": "10.30.1.0/24"})
         await system.apply_until_active(
-            *others, cloud_object("Project", "other", {"tenant": "ARU-000001"}), vpc("remote", project="other"), subnet
+            *local, cloud_object("Project", "other", {"tenant": "ARU-000001"}), vpc("remote", project="other"), subnet
         )
         await system.set_quirks(thinCreate="noBody")
         await system.apply_until_active(kinds.subject(ROUTE))

@@ -28,7 +28,7 @@ VERBOSE = {**ALL_EVENTS, "ARUBA_LOG_LEVEL": "debug"}
 
 
 def key_in_cloud(system: System, tunnel: str) -> str:
-    return system.simulator.world.store.find(tunnel).hidden["key"]
+    return system.simulator.world.store.find(tunnel).hidden["key"]  # `hidden` has what no response shows
 
 
 async def until_key_in_cloud(system: System, tunnel: str, text: str) -> None:
@@ -48,10 +48,10 @@ async def test_the_key_is_in_every_request_follows_its_secret_and_is_never_shown
         await until_key_in_cloud(system, tunnel_id, valid_password(1))
         await edit(system, TUNNEL, "tags", ["other"])
         await asyncio.sleep(90)
-        assert [call["method"] for call in await system.writes(since)] == ["PUT"] * 2
+        assert [call["method"] for call in await system.writes(since)] == ["PUT"] * 2  # the new key, and the tags
         assert key_in_cloud(system, tunnel_id) == valid_password(1)
 
-        await system.set_quirks(refusalQuotesKey=True)
+        await system.set_quirks(refusalQuotesKey=True)  # every key is refused, with a text that quotes it
         await set_password(system, valid_password(2))
         await asyncio.sleep(60)
         assert "Put another key into the Secret password" in (await system.status(TUNNEL, "shop"))["message"]
@@ -62,7 +62,7 @@ async def test_the_key_is_in_every_request_follows_its_secret_and_is_never_shown
     ("text", "options", "message"),
     [
         (f"{valid_password()}\n", {}, "ends with a line break"),
-        (valid_password(), {"kind": USER_DATA}, "no such Secret has the type"),
+        (valid_password(), {"kind": USER_DATA}, "no such Secret has the type"),  # a Secret of the wrong type
     ],
 )
 async def test_an_unusable_key_is_not_sent(text: str, options: Object, message: str) -> None:

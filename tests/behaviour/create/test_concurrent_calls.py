@@ -75,7 +75,7 @@ async def test_a_second_call_during_the_post_gets_a_429(kind: str) -> None:
     async with manual_calls(kind) as caller:
         await caller.sync_until_create_pending("none")  # "none": no POST was sent yet; the next call sends it
         await fail_creates(caller.system, kind, {"delay": 15})
-        parent = await caller.parent()
+        parent = await caller.parent()  # the stored object, which a webhook call names its parent
         first = asyncio.ensure_future(caller.call("sync", parent))
         await asyncio.sleep(10)
         again = await caller.call("sync", parent)
@@ -120,7 +120,7 @@ async def test_one_resource_is_created_if_the_event_of_a_parent_overtakes_the_ow
 
 @pytest.mark.field_case(49)
 async def test_two_replicas_with_stale_caches_create_no_duplicates() -> None:
-    async with running_system(delivery=DelayedEvents(1.5)) as system:
+    async with running_system(delivery=DelayedEvents(1.5)) as system:  # events come 1.5 s late
         add_second_replica(system)
         objects = stack_of("server")
         await system.apply_until_active(*objects, within=300)

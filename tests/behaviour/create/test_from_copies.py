@@ -69,13 +69,13 @@ async def test_a_project_is_deleted_although_its_kinds_refer_to_each_other() -> 
 
 @pytest.mark.quick
 async def test_a_lost_volume_is_never_made_again_without_its_data() -> None:
-    async with running_system(environ={"ARUBA_LISTING_AGE": "30s"}) as system:
+    async with running_system(environ={"ARUBA_LISTING_AGE": "30s"}) as system:  # frequent reads of the cloud
         await system.apply(restored_volume(BACKUP))
         await create_volume_with_copies(system)
         await system.annotate(*RESTORED, on_external_delete="recreate")
         await delete_in_console(system, RESTORED)
         await asyncio.sleep(900)
-        first, second = await sources_in_creates(system)
+        first, second = await sources_in_creates(system)  # the first create, and the one after the loss
         assert first == second
 
 

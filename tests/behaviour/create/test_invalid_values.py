@@ -20,7 +20,7 @@ from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind
 
-RESOURCE_NAME = "arubacloud.com/resource-name"
+NAME_ANNOTATION = "arubacloud.com/resource-name"
 BAD_NAMES = ["db", "net.a.example", "n" * 63]  # too short, with dots, too long
 NAME_RULE = (
     "[NameFits] the name {!r} is invalid in the cloud, which accepts 4 to 50 letters, digits and hyphens, with no "
@@ -28,12 +28,12 @@ NAME_RULE = (
 )
 BAD_TAGS = [["env"], ["cost:42"], ["t" * 31], ["good", "not good"]]  # too short, with a colon, too long, with a space
 TAG_RULE = "[TagsFit] spec.tags has {!r}, but the cloud accepts 4 to 30 letters, digits and hyphens"
-GOOD_TAGS: list[list[str]] = [["t" * 21], ["same", "same"], []]
+GOOD_TAGS: list[list[str]] = [["t" * 21], ["same", "same"], []]  # long, repeated, none
 
 
 async def calls_to_collection(system: System, kind: str, since: int = 0) -> list[Object]:
     """Returns all calls about resources of a kind."""
-    return await system.calls(since, path=f"/{kinds.KINDS[kind].collection.name}")
+    return await system.calls(since, path=f"/{kinds.KINDS[kind].collection.name}")  # such as "vpcs"
 
 
 def one_object_per_value(kind: str) -> dict[str, Object]:
@@ -50,11 +50,11 @@ async def prepare_objects(system: System, kind: str) -> dict[str, Object]:
     """Creates what the objects need and cannot share, and lets the cloud check names strictly. Returns the objects."""
     await system.set_quirks(strictNames=True)
     items = one_object_per_value(kind)
-    await system.apply(*registry_prerequisites(kind, len(items)))
+    await system.apply(*registry_prerequisites(kind, len(items)))  # empty for other kinds
     await kinds.create_prerequisites(system, kind)
     if kind == "CloudServer":
         await system.apply(another_subnet(), *map(boot_volume, range(len(items))))
-    await system.apply_until_active(*addresses(kind, len(items)))
+    await system.apply_until_active(*addresses(kind, len(items)))  # an ElasticIP for each tunnel
     return items
 
 
@@ -94,7 +94,7 @@ async def test_invalid_names_and_tags_are_reported_before_any_call(kind: str) ->
         uids = {name: (await system.get(kind, name) or {})["metadata"]["uid"] for name in wrong}
         await system.apply(*(item for name, item in items.items() if name not in wrong))
         for number, name in enumerate(wrong):
-            annotated = {"metadata": {"annotations": {RESOURCE_NAME: f"fits-{number}"}}}
+            annotated = {"metadata": {"annotations": {NAME_ANNOTATION: f"fits-{number}"}}}
             await system.patch(kind, name, annotated if name in BAD_NAMES else {"spec": {"tags": []}})
         await system.until(system.all_active, within=60)
         assert {name: (await system.get(kind, name) or {})["metadata"]["uid"] for name in wrong} == uids
@@ -111,12 +111,12 @@ async def test_invalid_names_and_tags_are_reported_before_any_call(kind: str) ->
 @pytest.mark.field_case(25)
 async def test_the_name_rule_applies_only_to_creates(kind: str) -> None:
     """The user removes the annotation after the create. The object stays Active and its resource keeps its name."""
-    async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:
+    async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:  # frequent reads of the cloud
         item = await kinds.create_prerequisites(system, kind)
-        item["metadata"] |= {"name": "db", "annotations": {RESOURCE_NAME: "a-name-that-fits"}}
+        item["metadata"] |= {"name": "db", "annotations": {NAME_ANNOTATION: "a-name-that-fits"}}
         await system.apply_until_active(item)
         since = await last_call_number(system)
-        await system.patch(kind, "db", {"metadata": {"annotations": {RESOURCE_NAME: None}}})
+        await system.patch(kind, "db", {"metadata": {"annotations": {NAME_ANNOTATION: None}}})
         await asyncio.sleep(40)
         assert len(await system.calls(since, method="GET")) > 0
         assert await system.writes(since) == []

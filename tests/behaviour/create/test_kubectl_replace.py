@@ -33,7 +33,7 @@ class Replacer:
         self.pending: dict[tuple[str, str], tuple[Object, set[int]]] = {}
         self._writes: Counter[tuple[str, str]] = Counter()
         self._tasks: set[asyncio.Task[None]] = set()
-        system.kubernetes._store.observers.append(self._on_write)
+        system.kubernetes._store.observers.append(self._on_write)  # the simulated API server calls it on each write
 
     def watch(self, item: Object, *after: int) -> None:
         """Replaces the object after each write whose number is in `after`."""
@@ -157,4 +157,4 @@ async def test_a_replaced_child_without_its_labels_is_deleted_with_its_project()
         await asyncio.sleep(1)
         replica = system.start_hooks()
         await until_all_deleted(system, within=120)
-        replica.limiter.cancel_all()
+        replica.limiter.cancel_all()  # ends its running passes

@@ -93,7 +93,7 @@ class RefusedConnections:
 
     def __init__(self, system: System, kind: str, times: int) -> None:
         self.remaining = times
-        self._segment = f"/{kinds.KINDS[kind].collection.name}"
+        self._segment = f"/{kinds.KINDS[kind].collection.name}"  # such as "vpcs"
         self._pass_on = system.net.handle_async_request
         system.net.handle_async_request = self  # type: ignore[method-assign]
 
@@ -155,7 +155,8 @@ async def test_a_response_to_the_post_without_some_fields_causes_no_second_post(
         await system.set_quirks(thinCreate=omission)
         await system.apply_until_active(item, within=20)
         await assert_created_once(system, kind)
-        assert kind != "ElasticIP" or (await subject_status(system, kind))["address"].startswith("203.0.113.")
+        if kind == "ElasticIP":
+            assert (await subject_status(system, kind))["address"].startswith("203.0.113.")  # the simulator's range
 
 
 READY_AT_ONCE = ("Project", "KeyPair")
@@ -200,7 +201,7 @@ async def test_wrong_values_in_the_response_to_the_post_never_reach_the_status(k
     assert [sample.item for sample in history.samples if is_ready(sample) and not sample.settled] == []
     with_id = [sample for sample in history.samples if (sample.item.get("status") or {}).get("resourceID")]
     assert len(with_id) > 1
-    assert with_id[0].settled == (kind in READY_AT_ONCE)
+    assert with_id[0].settled == (kind in READY_AT_ONCE)  # settled: the resource was ready in the cloud
     assert is_ready(history.samples[-1])
     assert [sample.item for sample in history.samples if WRONG_ADDRESS in str(sample.item)] == []
 
@@ -217,7 +218,7 @@ async def test_an_older_create_pending_annotation_causes_no_second_create(kind: 
         item = await kinds.create_prerequisites(system, kind)
         await asyncio.sleep(60)  # what the object needs is visible by now
         await fail_creates(system, kind, {"drop": "after"}, times=1)
-        await system.set_quirks(listLag=50)
+        await system.set_quirks(listLag=50)  # seconds until lists show a new resource
         await system.apply(item)
         await system.until(lambda: kinds.was_create_sent(system, kind), within=60)
         await until_subject_has_reason(system, kind, "CreateOutcomeUnknown", within=60)

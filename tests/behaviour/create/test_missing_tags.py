@@ -22,7 +22,7 @@ CONTENT = {
     "target": {"kind": "Ip", "value": "0.0.0.0/0"},
 }
 """The properties of the rule that `kinds.subject` returns, in the form of the API."""
-NO_ADOPTION = {"ARUBA_ADOPTION_SCOPE": "none"}
+NO_ADOPTION = {"ARUBA_ADOPTION_SCOPE": "none"}  # so that an object can get only a resource that it has created
 
 
 async def lose_request(system: System, when: str) -> None:
@@ -61,7 +61,7 @@ async def test_tags_that_vanish_later_are_sent_once_and_then_count_as_hidden() -
     async with running_system() as system:
         await kinds.create_subject(system, "VPC")
         await system.set_quirks(omitted=[{"kind": "VPC", "member": "metadata.tags"}])
-        await asyncio.sleep(1200)
+        await asyncio.sleep(1200)  # four times the setting listing-age (300 s)
         assert (await is_up_to_date(system, "VPC"), len(await system.calls(method="PUT"))) == (True, 1)
         await system.set_quirks(omitted=[])
         await asyncio.sleep(400)
@@ -77,9 +77,8 @@ async def test_a_rule_is_found_by_name_content_and_time_after_a_lost_response(ed
             await system.patch(RULE, NAME, {"spec": {"port": "443"}})
         await system.until(lambda: is_up_to_date(system, RULE))
         [rule] = await system.resources(RULE)
-        assert system.simulator.world.store.find(rule["id"]).properties["port"] == (
-            "443" if edited else CONTENT["port"]
-        )
+        in_cloud = system.simulator.world.store.find(rule["id"]).properties
+        assert in_cloud["port"] == ("443" if edited else CONTENT["port"])
         assert len(await kinds.create_requests(system, RULE)) == (2 if edited else 1)  # an edit replaces the rule
         await delete_subject(system, RULE)
         assert await system.resources(RULE) == []
@@ -116,6 +115,7 @@ async def test_a_rule_that_a_person_confirms_is_deleted_with_its_object() -> Non
 
 @pytest.mark.parametrize("metadata", [{"name": "another-rule"}, {"name": NAME, "tags": ["k8s-aaaaaaaaaaaaaaaa"]}])
 async def test_a_response_that_names_another_resource_is_not_believed(metadata: dict) -> None:
+    """The response has another name, or the owner tag of another object."""
     async with running_system() as system:
         wrong = {"status": 201, "body": {"metadata": {"id": "0" * 24, **metadata}}, "work": True}
         await apply_with_create_fault(system, RULE, wrong, times=1)
@@ -142,7 +142,7 @@ async def test_a_forged_record_does_not_give_an_older_rule_to_a_namespace_that_m
 async def test_a_rule_is_still_deleted_after_kubectl_replace() -> None:
     async with running_system() as system:
         await kinds.create_subject(system, RULE)
-        assert await system.replace(kinds.subject(RULE)) == 200
+        assert await system.replace(kinds.subject(RULE)) == 200  # kubectl replace
         await asyncio.sleep(100)
         await delete_subject(system, RULE)
         assert await system.resources(RULE) == []

@@ -43,7 +43,7 @@ async def create_with_spec(system: System, kind: str, **spec: Any) -> Object:
     ("spec", "expected"),
     [
         ({"type": None}, ("Advanced", "192.168.1.0/24")),
-        ({"type": "Basic", "cidr": None}, ("Basic", "192.168.0.0/24")),
+        ({"type": "Basic", "cidr": None}, ("Basic", "192.168.0.0/24")),  # the range that the simulated cloud chooses
         ({"type": None, "cidr": None}, ("Basic", "192.168.0.0/24")),
     ],
 )
@@ -71,7 +71,7 @@ async def test_dhcp_settings_are_sent_and_kept_by_a_put_and_cannot_be_edited() -
         await create_with_spec(system, "Subnet", dhcp=DHCP)
         await edit(system, "Subnet", "tags", ["other"])
         await system.until(lambda: is_up_to_date(system, "Subnet"))
-        complete = {"enabled": True, **DHCP, "range": DHCP["range"] | {"last": "192.168.1.119"}}
+        complete = {"enabled": True, **DHCP, "range": DHCP["range"] | {"last": "192.168.1.119"}}  # 20 addresses
         assert properties_in_cloud(system, "Subnet")["dhcp"] == complete
         for change in ({"dns": ["192.168.1.9"]}, {"routes": []}, {"range": {"count": 9}}):
             assert (await try_patch(system, "Subnet", {"dhcp": change})).status_code == 422
@@ -122,7 +122,7 @@ async def test_import_finds_the_values_of_optional_fields() -> None:
         await lost.until(lambda: all_active_and_ready(lost))
         await assert_no_rejected_writes(lost)
         assert properties_in_cloud(lost, "BlockStorage")["dataCenter"] is None
-    async with running_system(seed=1) as system:
+    async with running_system(seed=1) as system:  # another seed gives the objects other UIDs
         system.net.hosts |= {CLOUD: lost.simulator.app, CLOUD_FOR_TESTS: lost.simulator.app}  # the same cloud account
         result, items = await run_import(system, (await system.resources("Project"))[0]["id"], take_over=True)
         specs = {item["kind"]: item["spec"] for item in items}

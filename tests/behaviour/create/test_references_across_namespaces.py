@@ -26,7 +26,7 @@ SLOW_CREATES = {
     if kind in kinds.REPORTING_STATE
 }
 SLOW = Timings({**FAST.durations, **SLOW_CREATES})
-RESOURCE_NAME = "arubacloud.com/resource-name"
+NAME_ANNOTATION = "arubacloud.com/resource-name"
 
 
 def move_to_other_namespace(item: Object) -> Object:
@@ -46,7 +46,7 @@ def prerequisites_in_other_namespace(kind: str) -> list[Object]:
     items = [move_to_other_namespace(item) for item in kinds.prerequisites(kind)]
     for item in items:
         if item["kind"] == "Project":
-            item["metadata"]["annotations"] = {RESOURCE_NAME: "green-shop"}  # project names are unique in the cloud
+            item["metadata"]["annotations"] = {NAME_ANNOTATION: "green-shop"}  # project names are unique in the cloud
     return items
 
 
@@ -60,7 +60,7 @@ def reference_names(kind: str) -> list[str]:
 
 async def referenced_ids(system: System, kind: str, namespace: str) -> set[str]:
     """Returns the IDs of the subject's references in this Namespace."""
-    named, fields = references(kinds.subject(kind)), kinds.KINDS[kind].by_name
+    named, fields = references(kinds.subject(kind)), kinds.KINDS[kind].by_name  # the declared fields of the spec
     # `within` marks the subnets of a route, of which a request has the range and not the ID.
     found = [(KIND_BY_REFERENCE_FIELD[field], target["name"]) for field, target in named if not fields[field].within]
     return {str((await system.status(target, name, namespace))["resourceID"]) for target, name in found}

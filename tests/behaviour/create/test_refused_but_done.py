@@ -82,9 +82,9 @@ async def test_one_resource_is_created_if_lists_show_the_result_of_a_refused_req
         if action == "edit":
             await system.patch("ElasticIP", kinds.name("ElasticIP"), {"spec": {"tags": ["edited"]}})
         if action == "reconcile":
-            await annotate_subject(system, "ElasticIP", reconcile_at="now")
+            await annotate_subject(system, "ElasticIP", reconcile_at="now")  # triggers a read of the cloud
         if action == "replace":  # removes the annotation that records the attempt
-            await system.replace(item)
+            await system.replace(item)  # kubectl replace
         if action == "delete":
             await delete_subject(system, "ElasticIP", within=60)
         else:
@@ -155,7 +155,7 @@ async def test_the_result_of_a_refused_create_is_found_long_before_the_next_atte
             {"match": match, "times": 11, "then": refusal},
             {"match": match, "times": 1, "then": {**refusal, "work": True}},
         )
-        await system.set_quirks(listLag=40)
+        await system.set_quirks(listLag=40)  # seconds until lists show a new resource
         await system.apply(item)
         await system.until(lambda: system.resources("VPC"), within=2600, every=5)  # attempt 12 comes at 2480 s
         await asyncio.sleep(40)

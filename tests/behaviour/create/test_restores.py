@@ -209,7 +209,7 @@ async def test_an_object_that_loses_status_and_annotations_does_not_run_again():
         await delete_record_in_cloud(system)
         live = await system.get(KIND, "undo")
         blank = {**live, "metadata": live["metadata"] | {"annotations": {}}, "status": {}}
-        system.kubernetes._store.put("volumerestores.arubacloud.com", blank)
+        system.kubernetes._store.put("volumerestores.arubacloud.com", blank)  # bypasses the API: one write erases both
         await until_restore_has_reason(system, "MayHaveRun")
         assert len(await restore_requests(system)) == 1
 
@@ -223,7 +223,7 @@ async def test_a_restored_cluster_does_not_repeat_the_restore(source, reason):
         saved = {"git": [*stack(allow_restore="undo"), restore()], "early backup": [*await first.objects(), restore()]}
         await first.apply(restore())
         await until_restore_has_reason(first, "Available")
-        saved["late backup"] = await first.objects()
+        saved["late backup"] = await first.objects()  # from after the restore; the early one is from before it
         if reason != "Available":
             await delete_record_in_cloud(first)
         async with second_cluster(first, ARUBA_ADOPTION_POLICY="always") as second:

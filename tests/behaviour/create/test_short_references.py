@@ -62,7 +62,7 @@ async def test_an_inherited_project_needs_the_same_permissions(tenant: str, gran
         await system.annotate("Namespace", "app", tenants=tenant)
         await system.apply_until_active(kinds.subject("Project"), in_namespace(kinds.subject("VPC"), "net"))
         subnet = kinds.subject("Subnet", vpcReference={"name": "shop", "namespace": "net"})
-        await system.apply(in_namespace(in_short_form(subnet), "app"))
+        await system.apply(in_namespace(in_short_form(subnet), "app"))  # it inherits the Project in "default"
         subject = await until_subject_has_reason(system, "Subnet", reason, namespace="app")
         assert "projectReference" not in subject["status"]
         assert await kinds.create_requests(system, "Subnet") == []

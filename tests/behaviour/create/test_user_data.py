@@ -15,7 +15,7 @@ from tests.support.system import CLOUD, System, running_system
 from tests.support.tenants import until_subject_has_reason
 from tests.support.types import MERGE_PATCH_HEADERS
 
-CLOUD_CONFIG = "#cloud-config\nruncmd: [echo canary-è-canary]\n"
+CLOUD_CONFIG = "#cloud-config\nruncmd: [echo canary-è-canary]\n"  # the tests search for "canary"
 ENCODED = b64encode(CLOUD_CONFIG.encode()).decode()
 
 
@@ -35,9 +35,7 @@ def record_user_data(system: System, refusal: str = "") -> list[str]:
 
 
 async def assert_user_data_not_reported(system: System) -> None:
-    reports = (
-        f"{(await kinds.live_subject(system, 'CloudServer'))['status']} {await system.events()} {system.log.getvalue()}"
-    )
+    reports = f"{await kinds.subject_status(system, 'CloudServer')} {await system.events()} {system.log.getvalue()}"
     assert "canary" not in reports
     assert ENCODED[:20] not in reports
 

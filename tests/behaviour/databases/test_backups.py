@@ -50,7 +50,7 @@ async def test_a_backup_waits_without_failing_until_the_service_knows_its_databa
             await system.until(system.all_active, within=1900, every=20)
         assert "Failed" not in phase_sequence(history.of(BACKUP, "shop"))
         status = await system.status(BACKUP, "shop")
-        assert status["cloudName"].startswith("mysql_shop_2026")
+        assert status["cloudName"].startswith("mysql_shop_2026")  # the engine, the database and the date
         assert status["databaseID"] == (await system.status("DBaaSDatabase", "shop"))["resourceID"]
         assert len(await kinds.create_requests(system, BACKUP)) < 50  # the retries have pauses
 
@@ -65,10 +65,9 @@ async def test_without_tags_a_lost_response_makes_the_object_ambiguous_and_cause
         await create_foreign_backup(system, "blog")
         await system.inject_faults(LOST_RESPONSE)
         await system.apply(backup())
-        assert "without tags may belong to this object" in await until_reason_message(
-            system, BACKUP, "AdoptionNotAllowed"
-        )
-        await allow_any_adoption(system)
+        message = await until_reason_message(system, BACKUP, "AdoptionNotAllowed")
+        assert "without tags may belong to this object" in message
+        await allow_any_adoption(system)  # sets allow-adoption-in to "*" on the Namespace
         message = await until_reason_message(system, BACKUP, "Ambiguous")
         await asyncio.sleep(120)
         *_, resource = await system.resources(BACKUP)
@@ -123,7 +122,7 @@ async def test_a_project_keeps_its_backups_while_their_dbaas_cannot_be_deleted(r
         message = (await system.status("Project", "shop"))["message"]
         assert "DBaaS default/shop has databases that no object manages ('blog')" in message
         assert await kinds.deleted_paths(system) == []
-        if remedy == "drop":
+        if remedy == "drop":  # the person drops the database
             await system.admin("DELETE", f"resources/{blog['id']}")
         else:
             await system.annotate("DBaaS", "shop", delete_policy="delete")
@@ -132,7 +131,7 @@ async def test_a_project_keeps_its_backups_while_their_dbaas_cannot_be_deleted(r
 
 
 async def test_a_new_database_leaves_the_backup_of_the_lost_one_ready() -> None:
-    async with running_system(environ={"ARUBA_LISTING_AGE": "30s"}) as system:
+    async with running_system(environ={"ARUBA_LISTING_AGE": "30s"}) as system:  # frequent reads of the cloud
         await create_dbaas(system, database(), backup())
         [service] = await system.resources("DBaaS")
         await system.admin("DELETE", f"resources/{service['id']}")
@@ -151,7 +150,7 @@ async def test_a_restored_cluster_finds_its_backup_and_makes_no_other(reason: st
     async with running_system() as system:
         await create_dbaas(system, database(), backup())
         if replaced:
-            assert await system.replace(backup()) == 200
+            assert await system.replace(backup()) == 200  # kubectl replace
             await asyncio.sleep(5)
         saved = await system.objects()
         if reason != "Available":

@@ -1,4 +1,4 @@
-"""The commands `import` and `plan_report` work with databases, users and grants."""
+"""The commands `import` and `plan` work with databases, users and grants."""
 
 from __future__ import annotations
 
@@ -49,7 +49,7 @@ async def test_databases_users_and_grants_are_imported_without_a_write() -> None
         await system.apply_until_active(*reversed(items))
         await asyncio.sleep(400)  # longer than the setting listing-age (300 s)
         messages = [item["status"].get("message") for item in await system.objects() if item["kind"] in imported]
-        assert messages == [None] * 4
+        assert messages == [None] * 4  # two databases, the user and the grant
         assert len(await system.writes()) == writes
 
 
@@ -63,6 +63,7 @@ async def test_a_plan_foresees_creation_deletion_and_a_database_that_blocks_the_
         assert exit_codes(await plan_report(system, *items)) == (0, 0)
         report = await plan_report(system, *items, delete=True)
         assert (exit_codes(report), f"{len(items)} to destroy" in report.summary) == ((0, 2), True), report.lines
+        # The line before each warning is like "- DBaaS default/shop".
         marked = [before.split()[1] for before, line in pairwise(map(str, report.lines)) if "cannot be undone" in line]
         assert marked == [change["kind"] for change in report.data["changes"] if change.get("irreversible")]
         assert marked == ["DBaaSDatabase", "DBaaS"]
@@ -111,7 +112,7 @@ async def test_a_plan_without_the_permission_to_read_secrets_says_what_it_cannot
     async with running_system() as system:
         await create_dbaas(system, dbaas_user())
         await create_in_console(system, "DBaaSUser", name="theirs")
-        await allow_any_adoption(system)
+        await allow_any_adoption(system)  # sets allow-adoption-in to "*" on the Namespace
         await system.apply(with_resource_id(dbaas_user("theirs", username="theirs", passwordFrom=None), "theirs"))
         await create_in_console(system, "DBaaSUser", name="third")
         await until_reason_message(system, "DBaaSUser", "Available", name="theirs")

@@ -96,7 +96,7 @@ async def test_a_grant_writes_the_login_and_only_passwords_that_the_cloud_has() 
         login = {"host": service["privateIP"], "port": "3306", "database": "shop", "username": "shop"}
         public = {"publicHost": service["publicIP"]} if "publicIP" in service else {}
         assert await secret_values(system) == login | public | {"password": valid_password()}
-        assert (await system.kube.get(secret_url())).json()["type"] == CONNECTION
+        assert (await system.kube.get(secret_url())).json()["type"] == CONNECTION  # arubacloud.com/connection
 
         await set_password(system, "weak")
         await asyncio.sleep(45)  # longer than the 20 s between two reads of a Secret
@@ -152,9 +152,7 @@ async def test_a_secret_of_another_type_or_object_is_never_touched() -> None:
             await system.patch(GRANT, "shop", {"spec": {"connectionSecret": {"name": name}}})
             await asyncio.sleep(5)
             assert f"{name} of spec.connectionSecret" in await until_reason_message(system, GRANT, "SecretConflict")
-            assert (await secret_values(system))["password"] == valid_password(), (
-                "the old Secret stays until there is a new one"
-            )
+            assert (await secret_values(system))["password"] == valid_password()  # the old Secret is kept meanwhile
         await system.patch(GRANT, "shop", {"spec": {"connectionSecret": None}})
         await until_secret_value(system, "host", text=None)
         assert await secret_values(system, name="opaque") == await secret_values(system, name="foreign") == {"own": "x"}
@@ -215,7 +213,7 @@ async def test_the_kubeconfig_is_renewed_after_an_upgrade_and_survives_a_failed_
         for then in ({"status": 500}, {"status": 200, "body": {"content": "PGh0bWw+"}}):  # "<html>" in base64
             await system.admin("DELETE", "faults")
             await system.inject_faults({"match": {"path": ".*/download"}, "then": then})
-            await system.patch(KAAS, "shop", {"spec": {"kubernetesVersion": "1.33.2"}})
+            await system.patch(KAAS, "shop", {"spec": {"kubernetesVersion": "1.33.2"}})  # an upgrade
             before = await count_downloads(system)
             await asyncio.sleep(100)
             assert 0 < await count_downloads(system) - before < 20  # the retries have pauses
@@ -285,9 +283,9 @@ async def test_a_forged_call_gets_no_kubeconfig() -> None:
     async with running_system() as system:
         await create_cluster(system)
         caller = HookCaller(system, KAAS, "shop")
-        parent = await caller.parent()
+        parent = await caller.parent()  # the stored object, which a webhook call names its parent
         parent["spec"] |= WITH_SECRET
-        parent["status"]["connection"] = {"names": ["out"]}
+        parent["status"]["connection"] = {"names": ["out"]}  # claims that the Secret "out" was written before
         await caller.call("sync", parent, HOOKS)
         assert (await secret_values(system), await count_downloads(system)) == ({}, 0)
 

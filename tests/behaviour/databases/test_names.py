@@ -53,6 +53,7 @@ async def test_each_resource_is_created_once_and_deleted_with_the_project(quirks
 
 
 async def test_two_services_can_have_the_same_name() -> None:
+    """Each of two DBaaS has a database `shop`. The first argument of `database()` names only the object."""
     async with running_system() as system:
         second = renamed(kinds.subject("DBaaS"), "second")
         second["spec"].pop("elasticIPReference", None)
@@ -99,7 +100,7 @@ async def test_a_name_in_another_case_is_another_database() -> None:
 
 
 async def test_a_lost_database_is_created_again_only_with_an_annotation_on_its_own_object() -> None:
-    async with running_system(environ={"ARUBA_ON_EXTERNAL_DELETE": "recreate"}) as system:
+    async with running_system(environ={"ARUBA_ON_EXTERNAL_DELETE": "recreate"}) as system:  # counts only for the user
         await create_dbaas(system, database(), dbaas_user())
         await asyncio.sleep(100)
         for kind in DBAAS_CHILD_KINDS[:2]:  # the database and the user
@@ -127,7 +128,7 @@ async def test_a_database_that_is_found_after_a_lost_response_is_deleted_only_wi
 async def test_a_database_that_appears_after_a_refusal_can_be_adopted_as_the_message_says() -> None:
     async with running_system() as system:
         await create_dbaas(system)
-        await allow_any_adoption(system)
+        await allow_any_adoption(system)  # sets allow-adoption-in to "*" on the Namespace
         refusal = {"status": 422, "work": True, "body": {"title": "No", "status": 422}}
         await fail_creates(system, "DBaaSDatabase", refusal)
         await system.apply(database())
@@ -166,9 +167,8 @@ async def test_a_name_with_a_hyphen_is_refused_until_it_is_edited() -> None:
     async with running_system() as system:
         await create_dbaas(system)
         await system.apply(database() | {"spec": database()["spec"] | {"name": "my-shop"}})
-        assert "use _ instead of a hyphen" in await until_reason_message(
-            system, "DBaaSDatabase", "IntentionValidationFailed"
-        )
+        message = await until_reason_message(system, "DBaaSDatabase", "IntentionValidationFailed")
+        assert "use _ instead of a hyphen" in message
         await system.patch("DBaaSDatabase", "shop", {"spec": {"name": "my_shop"}})
         await system.until(system.all_active)
         assert await cloud_names(system) == ["my_shop"]
@@ -206,7 +206,7 @@ async def test_a_forged_lost_request_claims_no_database(namespace: str, is_objec
             await system.apply(database(namespace=namespace))
         await asyncio.sleep(10)
         await create_in_console(system, "DBaaSDatabase")
-        created = format_time(system.clock.now())
+        created = format_time(system.clock.now())  # the annotation below claims a create request at this time
         await asyncio.sleep(30)
         if not is_object_first:
             await system.apply(database(namespace=namespace))

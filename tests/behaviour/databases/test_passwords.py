@@ -1,4 +1,7 @@
-"""A password comes from a Secret, follows it, and appears nowhere else."""
+"""A password comes from a Secret, follows it, and appears nowhere else.
+
+`valid_password(n)` differs for each n. The Secret `password` starts with `valid_password()`.
+"""
 
 from __future__ import annotations
 
@@ -123,7 +126,7 @@ async def adopt_user(system: System, *, with_secret: bool = True) -> None:
 async def patch_secret_and_wait(system: System, **metadata: dict[str, str]) -> None:
     response = await system.kube.patch(f"{SECRETS}/password", json={"metadata": metadata}, headers=MERGE_PATCH_HEADERS)
     assert response.is_success, response.text
-    await asyncio.sleep(45)
+    await asyncio.sleep(45)  # longer than the 20 s between two reads of a Secret
 
 
 async def patch_status(system: System, **status: str | None) -> None:
@@ -150,10 +153,8 @@ async def test_only_a_new_value_changes_the_password(origin: str) -> None:
 async def test_a_confirmation_sets_the_password_of_an_adopted_user_once() -> None:
     async with running_system() as system:
         await adopt_user(system)
-        assert (
-            "secret/password -n default --overwrite confirmed="
-            in (await system.status("DBaaSGrant", "shop"))["message"]
-        )
+        message = (await system.status("DBaaSGrant", "shop"))["message"]
+        assert "secret/password -n default --overwrite confirmed=" in message
         since = await last_call_number(system)
         await patch_secret_and_wait(system, annotations={"confirmed": "today"})
         assert await cloud_has_password(system, valid_password())
@@ -234,7 +235,7 @@ async def test_a_password_with_a_final_line_break_is_not_sent(exists: bool, end:
         since = await last_call_number(system)
         await set_password(system, valid_password(2) + end)
         await system.apply(*([] if exists else [dbaas_user()]))
-        await asyncio.sleep(30 if exists else 700)
+        await asyncio.sleep(30 if exists else 700)  # 700 s: longer than the setting phase-timeout
         assert await kinds.has_ready_reason(system, "DBaaSUser", "SecretUnavailable"), "a timeout would hide the cause"
         assert "ends with a line break" in (await system.status("DBaaSUser", "shop"))["message"]
         assert await system.writes(since) == []

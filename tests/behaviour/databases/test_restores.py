@@ -115,7 +115,7 @@ async def test_the_consent_of_a_database_of_the_same_name_on_another_server_does
         await system.apply(server, namesake)
         await create_stack(system)
         await system.apply(restore(database="other"))
-        assert "Dbaas" in await until_object_has_reason(system, "IntentionValidationFailed")
+        assert "Dbaas" in await until_object_has_reason(system, "IntentionValidationFailed")  # in the name of the rule
         assert await restore_requests(system) == []
 
 
@@ -132,7 +132,7 @@ async def test_a_request_without_an_acceptance_is_never_repeated(fault):
         assert message.startswith("Create failed: ")
         assert "check the data of DBaaSDatabase default/shop" in message
         await system.annotate(KIND, "undo", reconcile_at="now", on_external_delete="recreate")
-        assert await system.replace(restore()) == 200
+        assert await system.replace(restore()) == 200  # kubectl replace
         await asyncio.sleep(LONG_WAIT)
         await until_object_has_reason(system, "MayHaveRun")
         assert len(await restore_requests(system)) == 1
@@ -156,7 +156,7 @@ async def test_a_restore_sends_nothing_while_the_server_is_busy():
     async with running_system() as system:
         await create_stack(system, allow_restore="undo")
         [server] = await system.resources("DBaaS")
-        system.simulator.world.store.find(server["id"]).state = "Updating"
+        system.simulator.world.store.find(server["id"]).state = "Updating"  # directly in the simulated cloud
         await system.apply(restore())
         await asyncio.sleep(10)
         assert await restore_requests(system) == []
@@ -172,7 +172,7 @@ async def test_a_running_restore_is_not_ready_and_its_deletion_waits_and_deletes
         await asyncio.sleep(LONG_WAIT)
         assert "may still be working" in await until_object_has_reason(system, "Provisioning")
         await system.delete(KIND, "undo")
-        await asyncio.sleep(90)
+        await asyncio.sleep(90)  # the restore takes 200 s
         assert await system.get(KIND, "undo")
         await system.until_gone(KIND, "undo")
         assert await kinds.deleted_paths(system) == []
@@ -199,7 +199,7 @@ async def test_a_server_that_fails_meanwhile_is_no_success():
 
 
 async def test_a_database_that_was_lost_and_created_again_gets_its_data_back():
-    async with running_system(environ={"ARUBA_LISTING_AGE": "30s"}) as system:
+    async with running_system(environ={"ARUBA_LISTING_AGE": "30s"}) as system:  # frequent reads of the cloud
         await create_stack(system, allow_restore="undo")
         [lost] = await system.resources(DATABASE)
         await system.admin("DELETE", f"resources/{lost['id']}")
@@ -252,7 +252,7 @@ async def test_a_restored_cluster_does_not_repeat_the_restore(source):
         objects = saved.get(source) or await first.objects()
         await asyncio.sleep(5)
         async with second_cluster(first, ARUBA_ADOPTION_POLICY="always") as second:
-            await allow_any_adoption(second)
+            await allow_any_adoption(second)  # sets allow-adoption-in to "*" on the Namespace
             await apply_saved_objects(objects, second)
             for item in objects if source == "backup with status" else ():
                 await restore_status(item, second)

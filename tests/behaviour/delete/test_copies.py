@@ -88,9 +88,8 @@ async def test_a_project_deletes_copies_first_and_nothing_while_one_is_protected
     async with running_system() as system:
         await create_volume_with_copies(system)
         await system.delete(*PROJECT)
-        assert "Backup default/year-end is protected" in await until_object_has_reason(
-            system, PROJECT, "DeletionBlocked"
-        )
+        message = await until_object_has_reason(system, PROJECT, "DeletionBlocked")
+        assert "Backup default/year-end is protected" in message
         await asyncio.sleep(60)
         assert await kinds.deleted_paths(system) == []
         await system.annotate(*BACKUP, deletion_protection=None)
@@ -167,9 +166,8 @@ async def test_a_cluster_restore_creates_no_new_copy_under_an_old_name() -> None
             await apply_saved_objects(saved, second)
             await second.annotate("Namespace", "default", adoption_policy="always")
             for key in (SNAPSHOT, BACKUP):
-                assert "it would not have the same data" in await until_object_has_reason(
-                    second, key, "ExternallyDeleted"
-                )
+                message = await until_object_has_reason(second, key, "ExternallyDeleted")
+                assert "it would not have the same data" in message
                 assert await first.resources(key[0]) == []
             await second.annotate(*BACKUP, on_external_delete="recreate")
             await second.until(lambda: first.resources("Backup"))
@@ -253,9 +251,8 @@ async def test_a_project_with_a_kept_backup_advises_the_policy_orphan() -> None:
         await system.annotate(*BACKUP, deletion_protection=None)
         for key in (BACKUP, SNAPSHOT, VOLUME, PROJECT):  # as the deletion of their Namespace does
             await system.delete(*key)
-        assert "arubacloud.com/delete-policy=orphan" in await until_object_has_reason(
-            system, PROJECT, "DeletionBlocked"
-        )
+        message = await until_object_has_reason(system, PROJECT, "DeletionBlocked")
+        assert "arubacloud.com/delete-policy=orphan" in message
         await asyncio.sleep(60)
         assert await kinds.deleted_paths(system) == []
 

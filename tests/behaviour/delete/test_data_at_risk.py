@@ -14,7 +14,7 @@ from tests.support.manifests import cloud_object, ref
 from tests.support.system import System, running_system
 from tests.support.types import Object
 
-VOLUME, REGISTRY = ("BlockStorage", "shop"), ("ContainerRegistry", "shop")
+VOLUME, REGISTRY = ("BlockStorage", "shop"), ("ContainerRegistry", "shop")  # kind and name
 
 
 def backup(name: str, type_: str = "Full", **annotations: str) -> Object:
@@ -63,7 +63,7 @@ async def test_an_orphaned_backup_keeps_its_database_with_the_grants(kind: str) 
         await assert_nothing_is_deleted(system)
         await delete(system, ("DBaaSDatabase", "other"))
         await until_objects_are_gone(system, ("DBaaSDatabase", "other"))
-        await system.annotate(kind, "shop", allow_delete="shop")
+        await system.annotate(kind, "shop", allow_delete="shop")  # the consent; its value is the name of the object
         await until_objects_are_gone(system, (kind, "shop"))
 
 
@@ -116,10 +116,9 @@ async def test_a_restore_names_the_other_databases_and_needs_the_consent_of_a_ke
     async with running_system() as system:
         await system.apply(restores.database("ledger", **kept), restores.database("scratch"))
         await restores.create_stack(system)  # the database shop and its backup
-        await system.apply(restores.restore())
-        assert "other databases untouched: 'ledger', 'scratch'" in await restores.until_object_has_reason(
-            system, "ConsentMissing"
-        )
+        await system.apply(restores.restore())  # the DBaaSRestore "undo"
+        message = await restores.until_object_has_reason(system, "ConsentMissing")
+        assert "other databases untouched: 'ledger', 'scratch'" in message
         for name in ("shop", "ledger"):
             await system.annotate("DBaaSDatabase", name, allow_restore="undo")
         await asyncio.sleep(45)

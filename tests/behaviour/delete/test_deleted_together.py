@@ -15,7 +15,7 @@ from tests.support.stacks import stack_of
 from tests.support.system import System, running_system
 from tests.support.types import Object
 
-RULES = (("SecurityRule", "egress-shop"), ("SecurityRule", "ingress-shop"))
+RULES = (("SecurityRule", "egress-shop"), ("SecurityRule", "ingress-shop"))  # each object is a kind and a name
 GROUP, SERVER = ("SecurityGroup", "shop"), ("CloudServer", "shop")
 
 
@@ -118,9 +118,8 @@ async def test_a_group_that_a_rule_of_another_group_names_keeps_its_rules() -> N
     async with running_system() as system:
         await system.apply_until_active(*stack_of("rules"), group("admins"), rule("from-shop", "admins", "shop"))
         await delete(system, GROUP)
-        assert "used by SecurityRule default/from-shop" in await until_reason_message(
-            system, GROUP[0], "DeletionBlocked"
-        )
+        message = await until_reason_message(system, "SecurityGroup", "DeletionBlocked")
+        assert "used by SecurityRule default/from-shop" in message
         await assert_nothing_is_deleted(system)
         await delete(system, ("SecurityRule", "from-shop"))
         await until_objects_are_gone(system, GROUP)
@@ -161,7 +160,7 @@ async def test_projects_that_are_peered_with_each_other_wait_together_and_finish
 async def test_a_peering_without_an_object_keeps_the_subnets_of_the_other_vpc() -> None:
     async with running_system() as system:
         await system.apply_until_active(*stack_of("subnet"), vpc("remote"))
-        mirror = await create_foreign_mirror(system)
+        mirror = await create_foreign_mirror(system)  # a person peers "remote" with "shop"
         await delete(system, ("VPC", "shop"))
         assert mirror["id"] in await until_reason_message(system, "VPC", "DeletionBlocked")
         await assert_nothing_is_deleted(system)

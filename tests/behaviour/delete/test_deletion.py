@@ -38,14 +38,14 @@ async def test_the_object_stays_until_its_resource_is_gone(kind: str) -> None:
         await kinds.create_subject(system, kind)
         before = len(await system.events())
         await delete_subject(system, kind, within=300)
-        assert [row["deletedAt"] is None for row in await kinds.resources_ever_created(system, kind)] == [False]
+        assert [bool(row["deletedAt"]) for row in await kinds.resources_ever_created(system, kind)] == [True]
         assert len(await kinds.deleted_paths(system, kind)) == 1
         assert len(await system.events()) - before <= 5  # the reads cause no Events
 
 
-PROBLEM = {"title": "Not Found", "status": 404, "type": "https://tools.ietf.org/html/rfc7231#section-6.5.4"}
+NOT_FOUND = {"title": "Not Found", "status": 404, "type": "https://tools.ietf.org/html/rfc7231#section-6.5.4"}
 GONE_RESPONSES: dict[str, Callable[[Object], Object]] = {
-    "problem": lambda body: {"status": 404, "body": PROBLEM, "headers": {"content-type": "application/problem+json"}},
+    "problem": lambda body: {"status": 404, "body": NOT_FOUND, "headers": {"content-type": "application/problem+json"}},
     "empty": lambda body: {"status": 404},
     "Deleted": lambda body: {"status": 200, "body": {**body, "status": {"state": "Deleted"}}},
 }
@@ -54,7 +54,7 @@ REFUSAL = {"title": "Bad Request", "detail": "The resource is already in deletio
 DELETE_RESPONSES: dict[str, Object] = {
     "202": {"status": 202},
     "204": {"status": 204},
-    "404": {"status": 404, "body": PROBLEM},
+    "404": {"status": 404, "body": NOT_FOUND},
     "400": {"status": 400, "body": REFUSAL},
 }
 RESPONSE_PAIRS = [("202", "problem"), ("204", "empty"), ("404", "Deleted"), ("400", "empty"), ("202", "Deleted")]
@@ -109,7 +109,7 @@ INVALID_IDS = ["", ".", "..", "a/b", "../x", "a b", "%2e%2e", "a?b", "a#b", "\n"
 async def test_an_invalid_id_in_the_status_causes_no_wrong_delete(kind: str) -> None:
     """The status has an ID that cannot name a resource. Finalize must not send a DELETE to another path."""
     async with manual_calls(kind, settled=True) as caller:  # settled: the subject is Active
-        parent = await caller.parent()
+        parent = await caller.parent()  # the stored object, which a webhook call names its parent
         await caller.system.delete(kind, kinds.name(kind))
         deleting = await caller.parent()
         for invalid_id in INVALID_IDS:
@@ -134,7 +134,7 @@ def test_paths_with_invalid_segments_are_rejected(invalid_id: str) -> None:
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.field_case(11)
 async def test_finalize_without_a_deletion_timestamp_releases_the_object(kind: str) -> None:
-    """The labels no longer match. The operator releases the object without a call and keeps its status."""
+    """Metacontroller sends this if its label selector no longer matches. The cloud gets no call; the status is kept."""
     async with manual_calls(kind, settled=True) as caller:
         since = await last_call_number(caller.system)
         parent = await caller.parent()
@@ -197,7 +197,7 @@ async def test_a_child_is_deleted_after_its_parent_objects_were_removed_by_force
         for item in reversed(kinds.prerequisites(kind)):
             await _remove_by_force(system, item["kind"], item["metadata"]["name"])
         await delete_subject(system, kind, within=60)
-        assert [row["deletedAt"] is None for row in await kinds.resources_ever_created(system, kind)] == [False]
+        assert [bool(row["deletedAt"]) for row in await kinds.resources_ever_created(system, kind)] == [True]
 
 
 async def _remove_by_force(system: System, kind: str, name: str) -> None:
@@ -218,7 +218,7 @@ async def test_a_resource_that_is_deleted_outside_of_kubernetes_is_not_replaced_
 
     When it is gone, the annotation on-external-delete decides.
     """
-    async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:
+    async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:  # frequent reads of the cloud
         resource = await kinds.create_subject(system, kind)
         since = await last_call_number(system)
         await system.admin("POST", f"resources/{resource}", {"state": "Deleting"})
@@ -254,7 +254,7 @@ async def test_a_new_resource_is_deleted_although_reads_lag_and_its_annotations_
         await system.apply_until_active(item)
         assert await system.replace(kinds.subject("ElasticIP")) == 200
         await asyncio.sleep(2)
-        await system.set_quirks(listLag=20, readLag=20)
+        await system.set_quirks(listLag=20, readLag=20)  # seconds until lists and reads show a new resource
         await delete_subject(system, "ElasticIP")
         assert await system.resources("ElasticIP") == []
 

@@ -15,7 +15,7 @@ from tests.support.system import System, running_system
 
 pytestmark = pytest.mark.every_kind
 
-KINDS = [kind for kind in kinds.REPORTING_STATE if kind != "SecurityRule"]
+KINDS_WITH_STATE = [kind for kind in kinds.REPORTING_STATE if kind != "SecurityRule"]
 FAILURE_REASON = "the storage node does not respond"
 
 
@@ -29,7 +29,7 @@ async def keep_failing_deletion(system: System, resource: str) -> None:
 
 
 @pytest.mark.sample(1)
-@pytest.mark.parametrize("kind", KINDS)
+@pytest.mark.parametrize("kind", KINDS_WITH_STATE)
 @pytest.mark.needs_tags_or_region
 async def test_a_deletion_that_fails_is_stalled_and_repeated_slowly(kind: str) -> None:
     """The pauses grow from one minute to about five. The deletion finishes when the provider has repaired the cause."""

@@ -209,7 +209,7 @@ async def test_used_objects_and_their_users_do_not_trigger_each_other_endlessly(
     """Used objects and their users wake each other. After a change, no call follows until the next resync."""
     async with running_system() as system:
         await create_server_stack(system)
-        calls = system.metacontroller.calls.total()
+        calls = system.metacontroller.calls.total()  # the number of webhook calls
         await system.patch("CloudServer", "shop", {"metadata": {"labels": {"team": "shop"}}})
         await asyncio.sleep(20)
         assert system.metacontroller.calls.total() - calls < 40  # a few calls for each object

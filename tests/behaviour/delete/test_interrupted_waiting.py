@@ -61,7 +61,7 @@ async def test_a_volume_keeps_waiting_when_its_protected_project_has_no_object(n
         assert "has no object" in await until_reason_message(system, "BlockStorage", "DeletionBlocked")
         assert await system.calls(method="DELETE") == []
 
-        await system.annotate("BlockStorage", "shop", allow_delete="shop")
+        await system.annotate("BlockStorage", "shop", allow_delete="shop")  # the consent
         await system.until_gone("BlockStorage", "shop", within=600)
         assert await system.resources("BlockStorage") == []
 
@@ -101,5 +101,6 @@ MESSAGE_OF_EARLIER_RELEASE = (
     ],
 )
 def test_the_status_of_an_earlier_release_keeps_its_meaning(reason, message, needs_consent):
+    """`read_remembered` parses a status. `needs_consent`: the deletion waits for the annotation allow-delete."""
     conditions = [{"type": "Deleting", "status": "True"}, {"type": "Ready", "reason": reason, "message": message}]
     assert read_remembered({"conditions": conditions}).needs_consent is needs_consent

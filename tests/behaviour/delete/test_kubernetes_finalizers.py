@@ -99,11 +99,11 @@ def finalize_log_records(system: System, kind: str) -> list[Object]:
 
 
 def is_call_for_kind(row: Object, kind: str) -> bool:
-    return kinds.KINDS[kind].collection.name in row["path"].split("/")[-2:]
+    return kinds.KINDS[kind].collection.name in row["path"].split("/")[-2:]  # such as "vpcs"
 
 
 async def assert_new_replica_finalizes(system: System, kind: str) -> None:
-    system.start_hooks(MANUAL_HOOKS)
+    system.start_hooks(MANUAL_HOOKS)  # a replica that only this test calls
     caller = HookCaller(system, kind, kinds.name(kind))
     parent = await caller.parent()
     for _ in range(3):
@@ -116,7 +116,7 @@ async def assert_new_replica_finalizes(system: System, kind: str) -> None:
 @pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)
 async def test_a_child_without_a_finalizer_is_not_deleted_yet(kind: str) -> None:
     """`kubectl replace` removed the finalizer, and the operator sees that late. No resource is left behind."""
-    async with running_system(delivery=DelayedEvents(3, PLURALS[kind])) as system:
+    async with running_system(delivery=DelayedEvents(3, PLURALS[kind])) as system:  # events come 3 s late
         await kinds.create_subject(system, kind)
         await asyncio.sleep(10)
         await system.patch(kind, kinds.name(kind), {"metadata": {"finalizers": None}})

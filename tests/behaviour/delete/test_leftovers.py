@@ -51,7 +51,7 @@ async def test_parts_and_mirrors_are_deleted_also_after_a_restart_and_a_lost_res
 @pytest.mark.kinds("VPNTunnel", "Subnet")
 async def test_a_part_without_a_uri_does_not_block_the_project() -> None:
     async with running_system() as system:
-        await system.set_quirks(partsLinger=20, partsWithoutUri=True)
+        await system.set_quirks(partsLinger=20, partsWithoutUri=True)  # parts outlive their tunnel by 20 s
         await kinds.create_subject(system, "VPNTunnel")
         await delete(system, ("Project", "shop"))
         await system.until(system.all_gone)

@@ -53,7 +53,7 @@ async def test_an_object_is_removed_after_its_project_was_deleted_in_the_console
     async with running_system(environ=ALL_EVENTS) as system:
         await kinds.create_subject(system, kind)
         uid = (await live_subject(system, kind))["metadata"]["uid"]
-        await asyncio.sleep(120)
+        await asyncio.sleep(120)  # until the resource is no longer new: two windows
         project_id, since = await delete_project_in_console(system, has_other_project), await last_call_number(system)
         await system.delete(kind, kinds.name(kind))
         await asyncio.sleep(2 * WINDOW - 5)
@@ -61,7 +61,7 @@ async def test_an_object_is_removed_after_its_project_was_deleted_in_the_console
         assert (item["status"]["phase"], item["metadata"]["uid"]) == ("Deleting", uid)
         assert condition(item, "Ready")["reason"] == "TenantUnreadable"
         await system.until(lambda: is_subject_gone(system, kind), within=100, every=1)
-        assert [row["status"] for row in await system.writes(since)] in ([], [404])
+        assert [row["status"] for row in await system.writes(since)] in ([], [404])  # at most one DELETE
         await assert_one_deleted_event(system, uid)
         responses = [(row["path"], row["status"]) for row in await system.calls(since)]
         assert responses.count((f"/projects/{project_id}", 404)) >= 2  # the loss was confirmed
@@ -108,7 +108,7 @@ async def test_a_deletion_waits_while_everything_in_the_project_responds_with_40
         assert [row["deletedAt"] for row in await kinds.resources_ever_created(system, kind)] == [None]
         await system.admin("DELETE", "faults")
         await system.until(lambda: is_subject_gone(system, kind), within=400, every=5)
-        assert [row["deletedAt"] is None for row in await kinds.resources_ever_created(system, kind)] == [False]
+        assert [bool(row["deletedAt"]) for row in await kinds.resources_ever_created(system, kind)] == [True]
 
 
 async def delete_and_forbid_reads(system: System, kind: str) -> str:
@@ -116,7 +116,7 @@ async def delete_and_forbid_reads(system: System, kind: str) -> str:
     resource = await kinds.create_subject(system, kind)
     await system.delete(kind, kinds.name(kind))
     await system.until(lambda: kinds.deleted_paths(system, kind), every=0.05)
-    hidden = f"/{system.catalog[kind].collection.name}(/{resource})?$"
+    hidden = f"/{system.catalog[kind].collection.name}(/{resource})?$"  # such as "vpcs"
     await system.inject_faults({"match": {"method": "GET", "path": hidden}, "then": FORBIDDEN})
     return resource
 

@@ -42,7 +42,7 @@ async def delete_in_order(system: System, items: list[dict], order: str) -> None
 @pytest.mark.parametrize("owner", [database_server, key_store])
 async def test_a_protected_owner_keeps_all_its_contents(owner, order):
     async with running_system() as system:
-        items = owner(**PROTECTED)
+        items = owner(**PROTECTED)  # a DBaaS or a KMS with this annotation, followed by its contents
         await apply_and_wait(system, *network(), *items)
         kept = await resource_ids(system, *(item["kind"] for item in items))
         await delete_in_order(system, items, order)
@@ -215,7 +215,7 @@ async def test_a_deletion_that_waited_for_something_else_continues_without_the_o
         parents = {"projectId": project["id"], "parentId": vpc["id"]}
         row = await system.admin("POST", "resources", {"kind": "Subnet", "name": "console", **parents})
         await system.delete("Project", "shop")
-        await asyncio.sleep(40)
+        await asyncio.sleep(40)  # so that the two deletions do not count as requested together
         await system.delete("VPC", "shop")
         assert "'console" in await until_reason_message(system, "VPC", "DeletionBlocked")
         await system.patch("Project", "shop", {"metadata": {"finalizers": None}})
@@ -230,7 +230,7 @@ async def test_a_protected_owner_counts_if_the_reference_to_it_cannot_be_read():
         await apply_and_wait(system, *items)
         stored = await system.get("BlockStorage", items[1]["metadata"]["name"])
         stored["spec"]["projectReference"] = {}  # as a looser schema would have stored it
-        system.kubernetes._store.put("blockstorages.arubacloud.com", stored)
+        system.kubernetes._store.put("blockstorages.arubacloud.com", stored)  # bypasses the validation
         await delete_objects(system, items)
         await asyncio.sleep(45)
         assert len(await system.resources("BlockStorage")) == 1
@@ -244,8 +244,7 @@ async def test_a_descendant_that_another_project_uses_stops_the_deletion_before_
         await apply_and_wait(system, *network()[:2], volume_and_backup()[0], *other, peering)  # Project, VPC and volume
         since = await last_call_number(system)
         await system.delete("Project", "shop")
-        assert "still used by VPCPeering default/link" in await until_reason_message(
-            system, "Project", "DeletionBlocked"
-        )
+        message = await until_reason_message(system, "Project", "DeletionBlocked")
+        assert "still used by VPCPeering default/link" in message
         await asyncio.sleep(60)
         assert await system.writes(since) == []

@@ -158,7 +158,7 @@ async def test_a_deletion_waits_while_kubernetes_denies_its_lists() -> None:
         await asyncio.sleep(90)
         item = await system.get("VPC", "net-a")
         assert item is not None
-        assert condition(item, "Deleting")["reason"] == "ShallSynchronize"
+        assert condition(item, "Deleting")["reason"] == "ShallSynchronize"  # the DELETE was not sent yet
         assert condition(item, "Ready")["reason"] == "KubernetesRefused"
         assert condition(item, "Stalled")["status"] == "True"
         assert "may not" in item["status"]["message"]

@@ -93,8 +93,8 @@ async def test_at_most_five_resources_are_named() -> None:
         assert await system.get("Subnet", "shop") is None
 
 
-DEFAULTS = {"VPC": "VPC", "Subnet": "subnet", "SecurityGroup": "securityGroup"}
-"""Kinds that can have a default, with the cloud's name for them."""
+NAME_IN_REFUSAL = {"VPC": "VPC", "Subnet": "subnet", "SecurityGroup": "securityGroup"}
+"""Kinds of which one resource can be the default, with the name that the cloud's refusal uses for the kind."""
 
 
 async def create_default_and_sibling(system: System, kind: str) -> str:
@@ -106,7 +106,7 @@ async def create_default_and_sibling(system: System, kind: str) -> str:
 
 
 @pytest.mark.sample(1)
-@pytest.mark.parametrize("kind", sorted(DEFAULTS))
+@pytest.mark.parametrize("kind", sorted(NAME_IN_REFUSAL))
 @pytest.mark.field_case(29)
 async def test_the_default_resource_cannot_be_deleted(kind: str) -> None:
     """The first response is shown at once. The operator retries at growing intervals of up to five minutes.
@@ -120,11 +120,11 @@ async def test_the_default_resource_cannot_be_deleted(kind: str) -> None:
         await until_subject_has_reason(system, kind, "DeleteRefused", within=10)
         assert len(await system.calls(since, method="DELETE")) == 1
         item = await live_subject(system, kind)
-        assert f"To delete a default {DEFAULTS[kind]}" in item["status"]["message"]
+        assert f"To delete a default {NAME_IN_REFUSAL[kind]}" in item["status"]["message"]
         assert (item["status"]["phase"], condition(item, "Ready")["status"]) == ("Deleting", "False")
         await asyncio.sleep(1500)  # long enough for the pauses to reach five minutes
         item = await live_subject(system, kind)
-        assert f"To delete a default {DEFAULTS[kind]}" in item["status"]["message"]
+        assert f"To delete a default {NAME_IN_REFUSAL[kind]}" in item["status"]["message"]
         await assert_pauses_grow(system, since)
         await system.admin("POST", f"resources/{item['status']['resourceID']}", {"properties": {"default": False}})
         await system.admin("POST", f"resources/{sibling}", {"properties": {"default": True}})

@@ -56,10 +56,10 @@ async def test_snapshots_on_a_later_page_block_the_deletion() -> None:
         for number in range(4):
             await create_snapshot(system, f"of-another-{number}", volume_name="other-volume")
         snapshot_ids = {name: await create_snapshot(system, name) for name in ("before-upgrade", "after-upgrade")}
-        await system.set_quirks(pageLimit=2)
+        await system.set_quirks(pageLimit=2)  # items on a page
         since = await last_call_number(system)
         await system.delete("BlockStorage", "shop")
-        await system.until_reason("BlockStorage", "shop", "SnapshotsExist", within=7)
+        await system.until_reason("BlockStorage", "shop", "SnapshotsExist", within=7)  # just after deletion-delay (5 s)
         first = await system.status("BlockStorage", "shop")
         await asyncio.sleep(400)  # longer than the longest pause between two attempts (300 s)
         item = await system.get("BlockStorage", "shop") or {}
@@ -81,7 +81,7 @@ async def test_snapshots_on_a_later_page_block_the_deletion() -> None:
         await system.admin("DELETE", f"resources/{snapshot_ids['after-upgrade']}")
         await system.until_gone("BlockStorage", "shop", within=400)
         assert [row["status"] for row in await system.writes(since)] == [202]
-        assert len(await system.resources("Snapshot")) == 4
+        assert len(await system.resources("Snapshot")) == 4  # those of the other volume
 
 
 @pytest.mark.parametrize("failure", sorted(LIST_FAILURES))

@@ -19,7 +19,7 @@ from tests.support.types import Object
 pytestmark = pytest.mark.field_case(45)
 
 SECOND_SERVER = "second-server"
-KINDS = {
+KIND_BY_FIELD = {
     "elasticIPReference": "ElasticIP",
     "bootVolumeReference": "BlockStorage",
     "dataVolumeReferences": "BlockStorage",
@@ -52,7 +52,7 @@ def referenced_objects(field: str) -> list[Object]:
     """Returns everything that both servers refer to."""
     boot = kinds.subject("BlockStorage")
     boot["metadata"]["name"] = "second-boot"
-    more = [] if field == "bootVolumeReference" else spare_objects("CloudServer", field)
+    more = [] if field == "bootVolumeReference" else spare_objects("CloudServer", field)  # each has an object "next"
     return [*kinds.prerequisites("CloudServer"), boot, *more]
 
 
@@ -74,13 +74,13 @@ async def assert_waits_for_holder(system: System, field: str, holder: str) -> No
     item = await system.get("CloudServer", SECOND_SERVER) or {}
     ready, stalled = condition(item, "Ready"), condition(item, "Stalled")
     assert (ready["status"], ready["reason"], stalled["status"]) == ("False", "DependencyInUse", "False")
-    expected = f"{KINDS[field]} default/{contested_name(field)} is in use by cloudServers 'shop' ({holder})"
+    expected = f"{KIND_BY_FIELD[field]} default/{contested_name(field)} is in use by cloudServers 'shop' ({holder})"
     assert expected in item["status"]["message"]
 
 
 async def is_resource_free(system: System, field: str) -> bool:
-    resource = (await system.status(KINDS[field], contested_name(field)))["resourceID"]
-    return {row["id"]: row["state"] for row in await system.resources(KINDS[field])}[resource] == "NotUsed"
+    resource = (await system.status(KIND_BY_FIELD[field], contested_name(field)))["resourceID"]
+    return {row["id"]: row["state"] for row in await system.resources(KIND_BY_FIELD[field])}[resource] == "NotUsed"
 
 
 async def is_second_ready(system: System) -> bool:
@@ -96,7 +96,7 @@ async def assert_continues_when_free(system: System, field: str, since: int) -> 
 
 
 @pytest.mark.sample(2)
-@pytest.mark.parametrize("field", sorted(KINDS))
+@pytest.mark.parametrize("field", sorted(KIND_BY_FIELD))
 async def test_a_server_waits_for_a_resource_that_another_server_uses(field: str) -> None:
     """The message names the other server and no call is sent. When that server is gone, the second continues.
 

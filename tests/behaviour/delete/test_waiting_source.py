@@ -14,7 +14,8 @@ from tests.support.manifests import cloud_object, ref
 from tests.support.system import System, running_system
 
 pytestmark = pytest.mark.kinds("DBaaSGrant", "DBaaSBackup", "Backup", "Snapshot", "CloudServer", "ContainerRegistry")
-VOLUME, BACKUP = ("BlockStorage", "shop"), ("Backup", "shop")
+VOLUME, BACKUP = ("BlockStorage", "shop"), ("Backup", "shop")  # kind and name
+PROJECT, *NETWORK = shop.network()  # manifests
 
 
 def database_backup(name: str = "shop", **annotations: str) -> dict[str, Any]:
@@ -32,9 +33,7 @@ async def adopted_project(system: System) -> dict[str, Any]:
 @pytest.mark.quick
 async def test_a_protected_volume_keeps_its_backup_until_the_protection_ends() -> None:
     async with running_system() as system:
-        await shop.apply_and_wait(
-            system, shop.network()[0], *shop.volume_and_backup()
-        )  # a Project, a volume and its Backup
+        await shop.apply_and_wait(system, PROJECT, *shop.volume_and_backup())
         await system.annotate(*VOLUME, deletion_protection="true")
         await delete(system, BACKUP, VOLUME)
         await assert_nothing_is_deleted(system)
@@ -48,10 +47,9 @@ async def test_a_volume_in_use_keeps_its_backup_unless_that_is_deleted_on_purpos
         await shop.apply_and_wait(system, *kinds.prerequisites("CloudServer"), kinds.subject("CloudServer"), backup)
         await delete(system, VOLUME, BACKUP)
         await assert_nothing_is_deleted(system)
-        assert "still used by CloudServer default/shop" in await until_reason_message(
-            system, "Backup", "WaitingForSource"
-        )
-        await system.annotate(*BACKUP, allow_delete="shop")
+        message = await until_reason_message(system, "Backup", "WaitingForSource")
+        assert "still used by CloudServer default/shop" in message
+        await system.annotate(*BACKUP, allow_delete="shop")  # the consent; its value is the name of the object
         await until_objects_are_gone(system, BACKUP)
 
 
@@ -70,8 +68,7 @@ async def test_a_protected_backup_keeps_the_others_of_its_source() -> None:
 async def test_a_database_without_an_object_keeps_the_backups_of_its_server(deleted: str) -> None:
     async with running_system() as system:
         manifests, project = [*shop.database_server(), database_backup()], await adopted_project(system)
-        # The network without its own Project.
-        await shop.apply_and_wait(system, project, *shop.network()[1:], *manifests)
+        await shop.apply_and_wait(system, project, *NETWORK, *manifests)
         await databases.create_in_console(system, "DBaaSDatabase", name="console")
         await shop.delete_objects(system, manifests if deleted == "all manifests" else [project])
         await assert_nothing_is_deleted(system)
@@ -100,7 +97,7 @@ async def test_a_copy_without_an_object_keeps_everything_that_was_deleted_with_i
 async def test_a_copy_that_is_not_deleted_with_its_object_keeps_the_others(annotation: dict[str, str]) -> None:
     async with running_system() as system:
         manifests = [*shop.volume_and_backup(), cloud_object("Backup", "year", {"volumeReference": ref("shop")})]
-        await shop.apply_and_wait(system, shop.network()[0], *manifests)
+        await shop.apply_and_wait(system, PROJECT, *manifests)
         await system.annotate("Backup", "year", **annotation)
         await shop.delete_objects(system, manifests)
         await assert_nothing_is_deleted(system)
@@ -108,8 +105,9 @@ async def test_a_copy_that_is_not_deleted_with_its_object_keeps_the_others(annot
 
 @pytest.mark.parametrize("orphaned", ["before", "while it waits"])
 async def test_the_advice_to_orphan_a_blocked_volume_does_not_delete_its_backup(orphaned: str) -> None:
+    """If the volume had the policy `orphan` from the start, nothing was blocked, and the backup is deleted."""
     async with running_system() as system:
-        await shop.apply_and_wait(system, shop.network()[0], *shop.volume_and_backup())
+        await shop.apply_and_wait(system, PROJECT, *shop.volume_and_backup())
         policy = {"delete_policy": "orphan"} if orphaned == "before" else {"deletion_protection": "true"}
         await system.annotate(*VOLUME, **policy)
         await delete(system, BACKUP, VOLUME)
@@ -125,7 +123,7 @@ async def test_the_advice_to_orphan_a_blocked_volume_does_not_delete_its_backup(
 
 async def test_a_backup_finds_its_source_after_a_finished_rename() -> None:
     async with running_system() as system:
-        await shop.apply_and_wait(system, shop.network()[0], *shop.volume_and_backup())
+        await shop.apply_and_wait(system, PROJECT, *shop.volume_and_backup())
         await system.apply(cloud_object("BlockStorage", "disk", shop.volume_and_backup()[0]["spec"], moved_from="shop"))
         await delete(system, VOLUME)
         await until_objects_are_gone(system, VOLUME)
@@ -141,16 +139,15 @@ async def test_an_adopted_project_checks_for_a_database_that_must_be_kept() -> N
         await shop.apply_and_wait(
             system,
             await adopted_project(system),
-            *shop.network()[1:],
+            *NETWORK,
             *shop.database_server(),
             *shop.volume_and_backup(),
         )
         await system.annotate("DBaaSDatabase", "shop", delete_policy="orphan")
         await system.delete("Project", "shop")
         await assert_nothing_is_deleted(system)
-        assert "DBaaSDatabase default/shop must be kept" in await until_reason_message(
-            system, "Project", "DeletionBlocked"
-        )
+        message = await until_reason_message(system, "Project", "DeletionBlocked")
+        assert "DBaaSDatabase default/shop must be kept" in message
 
 
 async def test_a_namespace_that_is_deleted_after_its_blocked_project_destroys_nothing() -> None:

@@ -26,7 +26,7 @@ from tests.support.tenants import until_subject_has_reason
 pytestmark = pytest.mark.every_kind
 
 SHORT_LISTING_AGE = {"ARUBA_LISTING_AGE": "10s"}  # how often the operator reads the cloud
-POLICY = "arubacloud.com/drift-policy"
+POLICY_ANNOTATION = "arubacloud.com/drift-policy"
 KINDS_WITH_OWN_TESTS = ("CloudServer", "DBaaS", "KaaS")
 """tests/behaviour/update covers their attachments, their node pools, and the values that the cloud raises."""
 FIELDS = [(kind, field) for kind, field in EDITABLE_FIELDS if kind not in KINDS_WITH_OWN_TESTS or field == "tags"]
@@ -126,7 +126,7 @@ async def test_drift_is_only_reported(kind: str, field: str, policy: str) -> Non
         in_spec = as_in_message(kind, field, initial_value(kind, field))
         in_cloud = as_in_message(kind, field, console_value(kind, field))
         assert f"spec.{field} is {in_spec}, the cloud has {in_cloud}" in item["status"]["message"]
-        assert POLICY in item["status"]["message"]
+        assert POLICY_ANNOTATION in item["status"]["message"]
         assert (await writes_since(system, since), await event_reasons(system, kind)) == ([], ["Drifted"])
         await edit(system, kind, field, spec_value(kind, field))
         await system.until(lambda: is_up_to_date(system, kind), within=15)

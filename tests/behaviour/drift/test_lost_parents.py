@@ -44,7 +44,7 @@ async def delete_in_console(system: System, kind: str, noticed_by: str) -> None:
     # The ID of a resource that has only a name is `<name>~<hash>`.
     [row] = [row for row in await system.resources(kind) if resource_id.partition("~")[0] in (row["id"], row["name"])]
     await system.admin("DELETE", f"resources/{row['id']}")
-    await system.annotate(noticed_by, kinds.name(noticed_by), reconcile_at="now")
+    await system.annotate(noticed_by, kinds.name(noticed_by), reconcile_at="now")  # triggers a read of the cloud
 
 
 async def until_recreated(system: System, child: str, old_id: str, within: float) -> None:
@@ -71,7 +71,7 @@ async def test_children_are_recreated_with_their_parent(child: str, lost: str) -
 
 @pytest.mark.parametrize(("child", "lost"), CASES[:3])
 async def test_a_child_that_notices_the_loss_first_does_not_wait_for_its_backoff(child: str, lost: str) -> None:
-    async with running_system(environ={"ARUBA_LISTING_AGE": "30m"}) as system:
+    async with running_system(environ={"ARUBA_LISTING_AGE": "30m"}) as system:  # no periodic read during the test
         await create_with_parents(system, child, RECREATE)
         old_id = (await kinds.live_subject(system, child))["status"]["resourceID"]
         await delete_in_console(system, lost, noticed_by=child)

@@ -18,7 +18,7 @@ async def change_in_console_and_spec(system: System, kind: str, field: str, memb
     """Changes `member` of the resource and then `field` of the spec. Checks that nothing is sent."""
     resource_id, since = await kinds.create_subject(system, kind), await last_call_number(system)
     await system.admin("POST", f"resources/{resource_id}", {"properties": {member: value}})
-    await system.annotate(kind, kinds.name(kind), reconcile_at="now")
+    await system.annotate(kind, kinds.name(kind), reconcile_at="now")  # triggers a read of the cloud
     await system.until(lambda: kinds.has_ready_reason(system, kind, "ChangeRefused"))
     message = await subject_message(system, kind)
     assert "Set the spec to the cloud's value" in message

@@ -1,4 +1,7 @@
-"""An object continues with its resource if one service of the cloud has returned 404 for it for a while."""
+"""An object continues with its resource if one service of the cloud has returned 404 for it for a while.
+
+The inventory is the cloud's list of all resources of a project, at the path `/resources`.
+"""
 
 import asyncio
 
@@ -21,11 +24,8 @@ async def assert_survives_404(system: System, kind: str, path: str) -> None:
     await system.admin("DELETE", "faults")
     await system.until(system.all_active, within=900)
     after = await kinds.subject_status(system, kind)
-    assert (after["resourceID"], after["origin"], after.get("lostResourceID")) == (
-        before["resourceID"],
-        "Created",
-        None,
-    )
+    assert (after["resourceID"], after["origin"]) == (before["resourceID"], "Created")
+    assert after.get("lostResourceID") is None
     await kinds.delete_subject(system, kind, within=300)
     assert await system.resources(kind) == []
 

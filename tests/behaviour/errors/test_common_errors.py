@@ -24,7 +24,7 @@ from tests.support.types import Object
 pytestmark = pytest.mark.every_kind
 
 
-CLIENT, SECRET = "aruba-local", "aruba-local-secret"
+CLIENT, SECRET = "aruba-local", "aruba-local-secret"  # the API key of the operator in tests
 RETRY_AFTER = 7  # seconds
 
 
@@ -53,7 +53,7 @@ async def was_throttled(system: System) -> bool:
 
 
 async def test_revoked_tokens_do_not_disturb_creates_and_deletes() -> None:
-    """A revoked token costs one 401 and one new token. No object shows an error."""
+    """A revoked token costs one 401 and one new token, and the request is repeated."""
     async with running_system() as system:
         await apply_all(system, stack_of("project"), seeded_rng(0))
         revoking = asyncio.create_task(keep_revoking(system))
@@ -135,7 +135,7 @@ async def test_readyz_shows_rejected_credentials() -> None:
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
 async def test_an_object_stays_ready_and_can_be_deleted_while_lists_fail(kind: str) -> None:
     """Only the lookup before a create needs a list."""
-    async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:
+    async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:  # frequent reads of the cloud
         await kinds.create_subject(system, kind)
         broken = {"match": {"method": "GET", "path": f"(?i){kinds.collection_pattern(kind)}"}, "then": {"status": 500}}
         await system.inject_faults(broken)

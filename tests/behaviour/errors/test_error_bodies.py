@@ -141,7 +141,7 @@ async def test_any_error_body_of_a_rejected_write_becomes_a_readable_message(kin
 @pytest.mark.field_case(35)
 async def test_any_error_body_of_a_failed_read_becomes_a_readable_message() -> None:
     """An Active object shows the same message and keeps its ID."""
-    async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:
+    async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:  # frequent reads of the cloud
         resource = await kinds.create_subject(system, "VPC")
         cloud, since = StubbedCloud(system), await last_call_number(system)
         for name, then in all_responses().items():
@@ -197,7 +197,7 @@ async def test_a_create_waits_while_the_account_has_a_billing_problem(kind: str)
         # No pause shrinks, except by jitter.
         assert [pair for pair in pairwise(long_pauses) if pair[1] < 0.6 * pair[0]] == []
         assert 230 <= pauses[-1] <= 370  # five minutes, with jitter
-        objects.cloud_stub.responses.clear()
+        objects.cloud_stub.responses.clear()  # the cloud responds normally again
         await system.until(lambda: has_recovered(objects), within=370, every=5)
 
 
@@ -222,7 +222,7 @@ async def test_an_update_waits_while_the_account_has_a_billing_problem(kind: str
         await system.until(system.all_active)
         await objects.start_responding(by_id=True)
         resource = await objects.id("billing")
-        await objects.edit("billing")
+        await objects.edit("billing")  # sets a tag
         await asyncio.sleep(500)
         ready, item = await objects.ready("billing"), await objects.live_object("billing")
         assert (ready["status"], ready["reason"]) == ("False", "AccountOrBilling")

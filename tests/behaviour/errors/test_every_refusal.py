@@ -138,7 +138,7 @@ class ErrorResponseHarness(ObjectPerResponse):
 
         These succeed at once. All remaining objects recover without an edit.
         """
-        self.cloud_stub.responses.clear()
+        self.cloud_stub.responses.clear()  # the cloud responds normally again
         invalid = [case for case, expected in self.expected.items() if expected is INVALID]
         for case in invalid:
             await (self.delete(case) if case == DELETED_AFTER_REJECTION else self.edit(case, tag))

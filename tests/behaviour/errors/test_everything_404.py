@@ -29,9 +29,8 @@ FAULT_SECONDS = 150.0
 """More than twice the minute for which reads of the cloud may lag behind its writes."""
 READY = ("Active", "True", "Available", "False")
 """The phase, the status and reason of Ready, and the status of Stalled."""
-RECREATED = [
-    kind for kind in kinds.WITH_ID if kinds.KINDS[kind].recreate
-]  # by default, after a deletion in the console
+RECREATED = [kind for kind in kinds.WITH_ID if kinds.KINDS[kind].recreate]
+"""Kinds whose resource is created again by default after a deletion in the console."""
 
 
 async def has_status(system: System, kind: str, wanted: tuple[str, str, str, str]) -> bool:
@@ -100,7 +99,7 @@ async def has_new_resource(system: System, kind: str, old_id: str) -> bool:
 
 async def collection_writes(system: System, kind: str, since: int) -> list[tuple[str, int]]:
     """Returns the method and HTTP status of each write to the collection of this kind."""
-    path = f"/{kinds.KINDS[kind].collection.name}"
+    path = f"/{kinds.KINDS[kind].collection.name}"  # such as "vpcs"
     return [(row["method"], row["status"]) for row in await system.writes(since) if row["path"].endswith(path)]
 
 

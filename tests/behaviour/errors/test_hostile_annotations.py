@@ -10,7 +10,7 @@ from tests.support.reports import parse_log
 from tests.support.system import System, running_system
 
 FAR_FUTURE = "9999-12-31T23:59:59Z"
-VALUES: dict[str, str] = {
+INVALID_VALUES: dict[str, str] = {
     "timeout": "9" * 25 + "h",
     "create-pending": f"{FAR_FUTURE} {{uid}}",
     "created-id": "../../x {uid}",
@@ -26,12 +26,12 @@ VALUES: dict[str, str] = {
 """An invalid value for each annotation. The test replaces `{uid}` by the UID of the object."""
 
 
-@pytest.mark.parametrize("name", VALUES)
+@pytest.mark.parametrize("name", INVALID_VALUES)
 async def test_any_value_of_an_annotation_leaves_the_object_manageable(name: str) -> None:
     async with running_system() as system:
         await kinds.create_subject(system, "VPC")
         uid = (await live_subject(system, "VPC"))["metadata"]["uid"]
-        value = VALUES[name].replace("{uid}", uid)
+        value = INVALID_VALUES[name].replace("{uid}", uid)
         await system.patch("VPC", "shop", {"metadata": {"annotations": {f"arubacloud.com/{name}": value}}})
         await system.until(lambda: was_reconciled(system), within=60)
         await system.delete("Project", "shop")

@@ -125,7 +125,7 @@ async def test_the_operator_survives_a_failure_of_the_kubernetes_api(failure: st
         if failure in OUTAGES:
             assert await system.writes(since) == []
         if moment == "idle":
-            assert await system.writes() == [row for row in await system.writes() if row["method"] == "POST"]
+            assert {row["method"] for row in await system.writes()} == {"POST"}  # only those that created the stack
             assert [item["status"] for item in await system.objects()] == [item["status"] for item in before]
         assert api.peak_requests(began) <= request_limit(len(items))  # in any minute
         api.end()
@@ -186,11 +186,10 @@ async def test_nothing_is_written_while_only_the_webhooks_cannot_reach_the_kuber
         existing = {row["id"] for row in await system.resources(include_deleted=True)}
         assert {status_id for status_id in status_ids if status_id} <= existing
         api.end()
-        await (
-            until_all_deleted(system, 400)
-            if moment == "delete"
-            else system.until(lambda: all_active_and_ready(system), 400)
-        )
+        if moment == "delete":
+            await until_all_deleted(system, within=400)
+        else:
+            await system.until(lambda: all_active_and_ready(system), within=400)
         await assert_no_duplicates(system)
 
 
@@ -213,7 +212,7 @@ async def test_an_incomplete_list_of_children_blocks_a_deletion(failure: str, mo
 
     Afterwards the protection blocks the deletion, and its message names the child.
     """
-    monkeypatch.setattr(lists, "PAGE", 2)
+    monkeypatch.setattr(lists, "PAGE", 2)  # objects on a page of a Kubernetes list
     async with running_system() as system:
         api = FaultyKubernetes(system)
         names = [f"ip-{n}" for n in range(5)]

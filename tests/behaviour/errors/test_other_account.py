@@ -24,7 +24,7 @@ OTHER_KEY = {"ARUBA_CLIENT_ID": "other-account", "ARUBA_CLIENT_SECRET": "other-s
 
 def restart(system: System, environ: dict[str, str]) -> None:
     """Replaces the webhooks by ones with other settings."""
-    system.operator.limiter.cancel_all()
+    system.operator.limiter.cancel_all()  # ends the running passes
     system.environ = environ
     system.operator = system.start_hooks()
 
@@ -32,7 +32,7 @@ def restart(system: System, environ: dict[str, str]) -> None:
 @pytest.mark.sample(1)
 @pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)
 async def test_a_wanted_resource_keeps_its_id_with_a_wrong_key(kind: str) -> None:
-    async with running_system(environ={"ARUBA_LISTING_AGE": "20s"}) as system:
+    async with running_system(environ={"ARUBA_LISTING_AGE": "20s"}) as system:  # frequent reads of the cloud
         await system.apply(another_project())
         resource = await kinds.create_subject(system, kind)
         since = await last_call_number(system)

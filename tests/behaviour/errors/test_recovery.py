@@ -54,7 +54,7 @@ async def test_a_failed_create_recovers(kind: str, edited: bool) -> None:
 @pytest.mark.parametrize("kind", kinds.REPORTING_STATE)
 @pytest.mark.needs_tags_or_region
 async def test_an_object_with_a_failed_resource_is_deleted(kind: str) -> None:
-    async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:
+    async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:  # frequent reads of the cloud
         resource = await kinds.create_subject(system, kind)
         await system.admin("POST", f"resources/{resource}", {"state": "Failed", "failureReason": "out of luck"})
         await asyncio.sleep(15)
@@ -71,13 +71,13 @@ async def test_an_object_that_timed_out_is_deleted(kind: str) -> None:
         item = await kinds.create_prerequisites(system, kind)
         await system.set_quirks(neverSettle=kind)  # its operations never finish
         await system.apply(item)
-        await asyncio.sleep(TIMEOUT + kinds.KINDS[kind].max_job_duration.total_seconds())
+        await asyncio.sleep(TIMEOUT + kinds.KINDS[kind].max_job_duration.total_seconds())  # some kinds get longer
         assert await phase_reason_and_stalled(system, kind) == ("Failed", "Timeout", "False")
         await system.delete(kind, kinds.name(kind))
         await asyncio.sleep(30)
         await system.set_quirks(neverSettle=None)
         await system.until(lambda: is_subject_gone(system, kind), within=120)
-        assert [row["deletedAt"] is None for row in await kinds.resources_ever_created(system, kind)] == [False]
+        assert [bool(row["deletedAt"]) for row in await kinds.resources_ever_created(system, kind)] == [True]
 
 
 @pytest.mark.parametrize("kind", kinds.WITH_ID)

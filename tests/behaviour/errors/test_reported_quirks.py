@@ -40,7 +40,7 @@ async def test_a_server_is_created_soon_after_a_new_rule_has_made_its_group_busy
         server = await kinds.create_prerequisites(system, "CloudServer")
         await system.apply_until_active(kinds.subject("SecurityRule"))
         await system.apply_until_active(server, within=60)
-        assert await rejected_writes(system)
+        assert await rejected_writes(system)  # the quirk has had an effect
 
 
 async def test_a_server_that_is_down_for_a_resize_is_tried_every_minute() -> None:
@@ -48,7 +48,8 @@ async def test_a_server_that_is_down_for_a_resize_is_tried_every_minute() -> Non
         await system.set_quirks(releaseLag=1200.0)  # seconds in which the boot volume of a deleted server is refused
         await kinds.create_subject(system, "CloudServer")
         await edit(system, "CloudServer", resizePolicy="Replace", flavorName="CSO2A4")
-        assert "kept" not in await until_reason_message(system, "CloudServer", "ValidationFailed")
+        message = await until_reason_message(system, "CloudServer", "ValidationFailed")
+        assert "kept" not in message  # the old server is deleted, so the message may not say that it is kept
         await system.until(lambda: is_up_to_date(system, "CloudServer"), within=1280, every=5)
         assert max(pauses_between(await rejected_writes(system))) < 60
 
@@ -56,7 +57,7 @@ async def test_a_server_that_is_down_for_a_resize_is_tried_every_minute() -> Non
 @pytest.mark.kinds("VPNTunnel")
 async def test_a_tunnel_is_created_again_once_the_cloud_has_released_its_peer() -> None:
     async with running_system() as system:
-        await system.set_quirks(peerReserved=180.0)  # seconds after the deletion
+        await system.set_quirks(peerReserved=180.0)  # seconds after a deletion in which the peer address is refused
         await kinds.create_subject(system, "VPNTunnel")
         await delete_subject(system, "VPNTunnel")
         await system.apply(kinds.subject("VPNTunnel"))
@@ -123,16 +124,15 @@ async def test_what_only_a_person_can_resolve_is_explained(subject_kind, quirks,
         assert text in await until_reason_message(system, subject_kind, reason)
 
 
-@pytest.mark.parametrize("value", ["198.51.100.7", "198.51.100.0/255.255.255.0"])
-async def test_the_target_of_a_rule_is_sent_as_a_cidr(value: str) -> None:
+@pytest.mark.parametrize(("value", "cidr"), [("10.1.0.7", "10.1.0.7/32"), ("10.1.0.0/255.255.255.0", "10.1.0.0/24")])
+async def test_the_target_of_a_rule_is_sent_as_a_cidr(value: str, cidr: str) -> None:
     async with running_system() as system:
         await system.set_quirks(targetKindAsSent=True)  # responses spell the kind `Ip`, not `IP`
         await kinds.create_prerequisites(system, "SecurityRule")
         await system.apply(kinds.subject("SecurityRule", target={"type": "Ip", "value": value}))
         await system.until(lambda: is_up_to_date(system, "SecurityRule"))
         [rule] = await system.resources("SecurityRule")
-        sent = system.simulator.world.store.find(rule["id"]).properties["target"]["value"]
-        assert sent in ("198.51.100.7/32", "198.51.100.0/24")
+        assert system.simulator.world.store.find(rule["id"]).properties["target"]["value"] == cidr
 
 
 @pytest.mark.kinds("DBaaSGrant")

@@ -48,7 +48,7 @@ FAILURES = {  # a response for each reason of Ready
 @pytest.mark.field_case(97)
 async def test_ready_is_false_while_an_update_fails(kind: str, reason: str) -> None:
     """Every write has exactly one Ready condition. It becomes True only when the cloud has accepted the update."""
-    history = SubjectRecorder(kind)
+    history = SubjectRecorder(kind)  # records each write of the subject in `samples`
     async with running_system(delivery=history) as system:
         resource = await kinds.create_subject(system, kind)
         await asyncio.sleep(5)
@@ -112,7 +112,7 @@ async def test_a_429_does_not_change_ready(kind: str, where: str) -> None:
         assert await system.writes(since) == []
         for item in (await live_subject(system, kind), *(sample.item for sample in history.samples)):
             now = condition(item, "Ready")
-            assert {**now, "message": ""} == {**before, "message": ""}
+            assert {**now, "message": ""} == {**before, "message": ""}  # only the message may differ
             assert item["status"]["phase"] == "Active"
         await system.admin("DELETE", "faults")
         await system.until(lambda: has_no_message(system, kind), within=60, every=1)
@@ -155,7 +155,7 @@ async def test_a_429_pauses_an_update_or_a_delete(kind: str) -> None:
         await system.until(lambda: is_subject_gone(system, kind), within=60)
         assert 20 <= await pause_after_429(system, since) < 40
         assert [row["status"] for row in await system.writes(since)][:2] == [429, 204 if kind == "Project" else 202]
-        assert len(await kinds.deleted_paths(system, kind)) == 2
+        assert len(await kinds.deleted_paths(system, kind)) == 2  # the throttled DELETE and its repetition
 
 
 @pytest.mark.parametrize("kind", kinds.WITH_ID)

@@ -44,7 +44,7 @@ async def test_a_new_object_passes_the_phases_to_active(kind: str) -> None:
         async with recording(system) as history:
             await system.apply_until_active(kinds.subject(kind), within=300)
     versions = history.of(kind, kinds.name(kind))
-    pending = [] if kind == "Project" else ["Pending/Synchronized"]
+    pending = [] if kind == "Project" else ["Pending/Synchronized"]  # each step is a phase and its reason
     provisioning = [] if kind in READY_AT_ONCE else ["Provisioning/Synchronizing"]
     creating = ["Creating/ShallSynchronize", "Creating/Synchronizing"]
     assert phase_steps(versions) == [*pending, *creating, *provisioning, "Active/Synchronized"]
@@ -60,7 +60,7 @@ async def test_a_new_object_passes_the_phases_to_active(kind: str) -> None:
 @pytest.mark.go_scenario(2)
 async def test_a_child_waits_until_its_parent_is_ready(kind: str) -> None:
     """The child is Pending without a POST. An event of the parent triggers the create (W34)."""
-    parent = kinds.KINDS[kind].owner.to.kind
+    parent = kinds.KINDS[kind].owner.to.kind  # the kind that contains this one, such as VPC for Subnet
     async with running_system() as system:
         await system.inject_faults({"match": match_create(parent), "then": {"delay": 12}})
         async with recording(system) as history:

@@ -61,7 +61,7 @@ async def test_two_resources_with_the_owner_tag_of_an_object_are_ambiguous(kind:
         await system.admin("DELETE", f"resources/{ids[0]}")
         await system.until(lambda: is_active_with(system, kind, ids[1]), within=120)
         changes = [call["path"] for call in await system.writes(since)]
-        assert len(changes) <= 1
+        assert len(changes) <= 1  # an update may adapt that resource to the spec
         assert all(f"/{ids[1]}" in path for path in changes)
 
 
@@ -113,7 +113,7 @@ async def test_a_server_is_created_after_its_boot_volume_was_busy_again() -> Non
 @pytest.mark.go_scenario(24)
 async def test_the_owner_annotation_and_label_are_restored_after_their_removal(kind: str) -> None:
     """The edit triggers a reconcile that restores both. Nothing is sent to the cloud."""
-    owner = kinds.KINDS[kind].owner
+    owner = kinds.KINDS[kind].owner  # the reference to the parent; `to.kind` is the kind of the parent
     label = f"arubacloud.com/owner-{owner.to.kind.lower()}"
     async with running_system() as system:
         await kinds.create_subject(system, kind)

@@ -88,7 +88,7 @@ def go_status(go_state: GoState, item: Object, ids: dict[tuple[str, str], str]) 
         value = item["spec"].get(field.name)
         if field.to is not None and value:
             found = [ids[field.to.kind, entry["name"]] for entry in (value if isinstance(value, list) else [value])]
-            parents[field.id_field] = found if field.many else found[0]
+            parents[field.id_field] = found if field.many else found[0]  # for example vpcID, or subnetIDs
     return {"phase": go_state.phase, "observedGeneration": 1, "conditions": conditions, **resource_id, **parents}
 
 
@@ -164,8 +164,6 @@ async def test_an_object_without_an_id_gets_the_resource_of_its_name(kind: str, 
 @pytest.mark.not_for_kinds_named_by_cloud
 async def test_an_object_without_an_id_fails_if_two_resources_have_its_name(kind: str) -> None:
     async with left_by_go(kind, WITHOUT_ID["creating, Synchronizing"]) as (system, resource, since):
-        start_webhooks(system)
-        system.net.cut(HOOKS)
         duplicate = await create_foreign_resource(system, kind, tags=[])
         start_webhooks(system)
         await asyncio.sleep(60)

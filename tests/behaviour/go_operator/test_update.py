@@ -23,10 +23,10 @@ from tests.support.system import running_system
 
 pytestmark = [pytest.mark.every_kind, pytest.mark.sample(1)]
 
-TAGGED = [kind for kind in kinds.WITH_ID if "tags" in kinds.KINDS[kind].mutable]
+KINDS_WITH_MUTABLE_TAGS = [kind for kind in kinds.WITH_ID if "tags" in kinds.KINDS[kind].mutable]
 
 
-@pytest.mark.parametrize("kind", TAGGED)
+@pytest.mark.parametrize("kind", KINDS_WITH_MUTABLE_TAGS)
 @pytest.mark.go_scenario(16)
 async def test_an_edit_of_the_tags_is_sent(kind: str) -> None:
     """One PUT sends the new tags, also of a SecurityRule (W14) and if the last tag is removed (W19)."""
@@ -103,7 +103,7 @@ async def test_a_new_generation_without_a_difference_sends_nothing(kind: str) ->
             await system.patch(kind, kinds.name(kind), {"spec": added})
             await system.until(lambda: is_up_to_date(system, kind), within=5)
             await asyncio.sleep(30)
-        assert (await live_subject(system, kind))["status"]["observedGeneration"] == 2
+        assert (await live_subject(system, kind))["status"]["observedGeneration"] == 2  # after the edit
         assert phase_sequence(history.of(kind, kinds.name(kind))) == ["Active"]
         assert await system.writes(since) == []
 

@@ -34,7 +34,7 @@ async def test_the_name_of_a_key_has_the_owner_tag_and_a_renamed_key_is_still_ma
         key = await kinds.create_subject(system, "KMSKey")
         [post] = await kinds.create_requests(system, "KMSKey")
         assert post["requestBody"].keys() == {"name", "algorithm"}
-        assert re.fullmatch("shop-k8s-[a-z2-7]{16}", post["requestBody"]["name"])
+        assert re.fullmatch("shop-k8s-[a-z2-7]{16}", post["requestBody"]["name"])  # the name and the owner tag
         await system.admin("POST", f"resources/{key}", {"metadata": {"name": "renamed", "tags": []}})
         foreign = await create_in_console(system, "KMSKey")
         await system.clock.sleep(400)  # longer than the setting listing-age (300 s)
@@ -44,7 +44,7 @@ async def test_the_name_of_a_key_has_the_owner_tag_and_a_renamed_key_is_still_ma
 
 
 @pytest.mark.quick
-@pytest.mark.parametrize("drop", ["before", "after"])
+@pytest.mark.parametrize("drop", ["before", "after"])  # the connection breaks before or after the key is created
 async def test_a_foreign_key_with_the_same_name_is_never_adopted_after_a_lost_request(drop: str) -> None:
     async with running_system() as system:
         await kinds.apply_with_create_fault(system, "KMSKey", {"drop": drop}, times=1)
@@ -63,7 +63,7 @@ async def test_a_key_is_adopted_without_a_write() -> None:
     async with running_system() as system:
         item = await kinds.create_prerequisites(system, "KMSKey")
         foreign, writes = await create_in_console(system, "KMSKey", name="Old key"), await system.writes()
-        await allow_adoption(system, "KMSKey")
+        await allow_adoption(system, "KMSKey")  # a privileged kind needs the consent of the Namespace
         await system.apply_until_active(with_resource_id(item, foreign["id"]))
         await delete_subject(system, "KMSKey")
         assert await system.writes() == writes
@@ -211,4 +211,4 @@ async def test_the_probe_reports_the_shape_of_keys_without_their_names(tmp_path)
     assert (await cloud.probe(), cloud.writes) == (0, [])
     report = cloud.report.read_text()
     assert json.loads(report)["responses"].keys() >= {"get KMS", "get KMSKey", "list KMIP"}
-    assert not re.search("hush|[0-9a-f]{14}", report)
+    assert not re.search("hush|[0-9a-f]{14}", report)  # no name and no ID

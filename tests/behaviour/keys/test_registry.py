@@ -41,9 +41,8 @@ async def test_a_registry_without_an_object_keeps_the_copies_of_its_volume() -> 
         await system.delete(REGISTRY, "shop")
         await system.until(system.all_active)
         await system.delete("Project", "shop")
-        assert f"ContainerRegistry 'shop' ({resource_id})" in await until_reason_message(
-            system, "Project", "DeletionBlocked"
-        )
+        message = await until_reason_message(system, "Project", "DeletionBlocked")
+        assert f"ContainerRegistry 'shop' ({resource_id})" in message
         assert await kinds.deleted_paths(system) == []
 
 
@@ -72,10 +71,8 @@ async def test_a_registry_waits_for_the_rules_of_its_group_however_long_they_tak
         other_ports = kinds.subject("SecurityRule", direction="Ingress", port="8000-8100")
         await system.apply(*prerequisites_without_rules(), other_ports, kinds.subject(REGISTRY))
         message = await until_reason_message(system, REGISTRY, "DependencyNotReady")
-        assert (
-            "SecurityGroup default/shop of spec.securityGroupReference has no SecurityRule for incoming HTTPS"
-            in message
-        )
+        group = "SecurityGroup default/shop of spec.securityGroupReference"
+        assert f"{group} has no SecurityRule for incoming HTTPS" in message
         assert ("outgoing traffic" in message, "Detach" in message) == (True, False)
         await system.apply(https_in)
         await system.clock.sleep(4000)  # longer than the hour after which a registry times out
@@ -127,7 +124,7 @@ async def test_the_simulator_fails_a_registry_without_the_rules() -> None:
 async def test_a_plan_reports_that_a_registry_would_wait_for_rules() -> None:
     async with running_system() as system:
         result = await plan_report(system, *prerequisites_without_rules(), kinds.subject(REGISTRY))
-        assert exit_codes(result)[0] == 1, result.lines
+        assert exit_codes(result)[0] == 1, result.lines  # 1: a problem
         assert "has no SecurityRule for incoming HTTPS" in " ".join(map(str, result.lines))
         result = await plan_report(system, kinds.subject(REGISTRY), *kinds.prerequisites(REGISTRY))
-        assert exit_codes(result) == (0, 2), result.lines  # without and with --detailed-exitcode
+        assert exit_codes(result) == (0, 2), result.lines  # without and with --detailed-exitcode, where 2 means changes

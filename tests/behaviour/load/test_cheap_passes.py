@@ -40,7 +40,7 @@ async def test_a_quick_stack_needs_few_seconds_passes_and_reads() -> None:
         assert await apply_all(system, items, rng) <= 3.5  # seconds
         assert await delete_all(system, rng) <= DELETION_DELAY + 3.25
         passes = sum(count for (_, hook), count in system.metacontroller.calls.items() if hook != "customize")
-        assert passes <= 22 * len(items)
+        assert passes <= 22 * len(items)  # a budget, like the other limits of this test
         assert len(items) < count_kubernetes_reads(system) <= 16 * len(items)
 
 
@@ -100,7 +100,7 @@ async def test_more_children_than_one_pass_can_delete_are_reported_and_deleted()
         await (delay_request(4) if scope["method"] == "DELETE" else pass_through)(app, scope, receive, send)
 
     async with running_system() as system:
-        await system.inject_faults({"match": {"method": "POST"}, "then": {"status": 429}})
+        await system.inject_faults({"match": {"method": "POST"}, "then": {"status": 429}})  # nothing is created
         spec = {"tenant": "t-100", "projectReference": ref("prj-a")}
         await system.apply(project(), *(cloud_object("ElasticIP", f"ip-{number}", spec) for number in range(60)))
         await asyncio.sleep(10)

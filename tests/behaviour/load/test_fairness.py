@@ -27,7 +27,7 @@ async def test_many_objects_of_one_user_do_not_delay_another_user(
     failing: bool, projects: int, namespace: str, project: str
 ) -> None:
     async with running_system(environ=LOW_RATE) as system:
-        neighbor = NoisyNeighbor(system, failing=failing)
+        neighbor = NoisyNeighbor(system, failing=failing)  # failing: the cloud refuses its creates
         undisturbed_seconds = await neighbor.prepare(projects)  # creates prj-other, prj-0, prj-1, …
         await neighbor.apply_addresses(number=70)  # in the noisy Namespace
         for _ in range(2):
@@ -36,7 +36,7 @@ async def test_many_objects_of_one_user_do_not_delay_another_user(
 
 
 async def test_failing_objects_leave_half_of_the_rate_and_recover() -> None:
-    async with running_system(environ={"ARUBA_RATE_LIMIT": "2"}) as system:
+    async with running_system(environ={"ARUBA_RATE_LIMIT": "2"}) as system:  # requests per second
         neighbor = NoisyNeighbor(system)
         await neighbor.prepare(projects=12)
         await neighbor.apply_addresses(number=24)

@@ -52,7 +52,7 @@ async def test_a_throttled_create_waits_as_long_as_the_cloud_asks(
     kind: str, retry_after: str | None, min_seconds: int, max_seconds: int
 ) -> None:
     """The object shows `Throttled` and continues afterwards, also if `Retry-After` is missing or huge."""
-    async with running_system(environ={"ARUBA_PHASE_TIMEOUT": "1h"}) as system:
+    async with running_system(environ={"ARUBA_PHASE_TIMEOUT": "1h"}) as system:  # longer than the longest pause
         headers = {} if retry_after is None else {"Retry-After": retry_after}
         await apply_with_create_fault(system, kind, {"status": 429, "body": {}, "headers": headers}, times=1)
         await system.until(lambda: was_throttled(system))
@@ -70,7 +70,7 @@ async def test_a_throttled_create_waits_as_long_as_the_cloud_asks(
 
 @pytest.mark.field_case(89)
 async def test_a_pause_applies_to_one_tenant() -> None:
-    async with two_tenants(ARUBA_LISTING_AGE="5s") as system:
+    async with two_tenants(ARUBA_LISTING_AGE="5s") as system:  # frequent reads of the cloud
         for name, tenant in (("ours", OWN_TENANT), ("theirs", OTHER_TENANT)):
             spec = {**kinds.subject("VPC")["spec"], "tenant": tenant, "projectReference": ref(name)}
             await system.apply(cloud_object("Project", name, {"tenant": tenant}), cloud_object("VPC", name, spec))
@@ -205,19 +205,18 @@ class BlockingVault(FakeVault):
     def __init__(self, **secrets: tuple[str, str]) -> None:
         super().__init__(**secrets)
         self.unblocked = threading.Event()
-        self.busy = threading.Semaphore(0)
+        self.busy = threading.Semaphore(0)  # released once by each blocked thread
 
     def read_api_key(self, config: VaultConfig, token: str, tenant: str) -> tuple[str, str]:
-        if tenant != "quick":
-            self.busy.release()
-            self.unblocked.wait(20)
+        self.busy.release()
+        self.unblocked.wait(20)
         return super().read_api_key(config, token, tenant)
 
 
 @pytest.mark.real_time
 @pytest.mark.field_case(93)
 async def test_a_slow_vault_does_not_block_other_calls() -> None:
-    """Fifty calls wait for Vault. Health checks and calls that need no Vault are still answered within 100 ms."""
+    """Fifty calls wait for Vault. Health checks and calls that need no Vault still take under 100 ms in the median."""
     names = [f"slow-{number}" for number in range(50)]
     vault = BlockingVault(**dict.fromkeys(names, ("aruba-local", "aruba-local-secret")))
     system = System(**vault_options(vault))
@@ -230,7 +229,7 @@ async def test_a_slow_vault_does_not_block_other_calls() -> None:
         async with AsyncClient(base_url=server.url, timeout=60) as client:
             bodies = [await first_call_body(system, name) for name in names]
             waiting = [asyncio.ensure_future(client.post("/v2/projects/sync", json=body)) for body in bodies]
-            for _ in range(MAX_THREADS):
+            for _ in range(MAX_THREADS):  # until all threads for Vault are blocked
                 await asyncio.to_thread(vault.busy.acquire)
             seconds = [await seconds_of(system.clock, client.get("/healthz")) for _ in range(30)]
             seconds.append(await seconds_of(system.clock, client.post("/v2/projects/customize", json=bodies[0])))
@@ -243,7 +242,7 @@ async def test_a_slow_vault_does_not_block_other_calls() -> None:
     finally:
         vault.unblocked.set()
         await server.stop()
-        operator.limiter.cancel_all()
+        operator.limiter.cancel_all()  # ends the running passes
         await system.kubernetes.aclose()
 
 
@@ -300,4 +299,4 @@ async def test_a_list_with_thousands_of_resources_needs_little_time_and_memory()
         assert peak < 64 * 2**20  # 64 MiB
         pages = [row["query"] for row in await system.calls(method="GET", path="/vpcs") if "limit" in row["query"]]
         assert pages
-        assert all(int(query["limit"]) <= 200 for query in pages)
+        assert all(int(query["limit"]) <= 200 for query in pages)  # no huge pages

@@ -46,9 +46,8 @@ async def objects_in_project(system: System, project_name: str) -> list[Object]:
 
 
 async def is_project_ready(system: System, project_name: str) -> bool:
-    return {condition(item, "Ready").get("status") for item in await objects_in_project(system, project_name)} <= {
-        "True"
-    }
+    objects = await objects_in_project(system, project_name)
+    return all(condition(item, "Ready").get("status") == "True" for item in objects)
 
 
 async def create_projects_and_hang_one(system: System) -> None:
@@ -88,7 +87,7 @@ async def assert_webhooks_responded_in_time(system: System) -> None:
 @pytest.mark.field_case(52)
 async def test_a_project_that_does_not_respond_does_not_delay_another_project() -> None:
     """Its objects show `ApiUnreachable`. Objects of the other project are created, changed and deleted as usual."""
-    async with running_system(environ={"ARUBA_LISTING_AGE": "20s"}) as system:
+    async with running_system(environ={"ARUBA_LISTING_AGE": "20s"}) as system:  # frequent reads of the cloud
         await create_projects_and_hang_one(system)
         await system.apply(
             *numbered_objects("VPC", 5, "prj-one", "new"), *numbered_objects("ElasticIP", 5, "prj-one", "new")
@@ -104,9 +103,8 @@ async def test_a_project_that_does_not_respond_does_not_delay_another_project() 
         for item in await objects_in_project(system, "prj-one"):
             ready = condition(item, "Ready")
             is_unchanged = item["metadata"]["generation"] == 1 and not item["metadata"]["name"].startswith("new-")
-            assert (ready["status"], ready["reason"]) == ("Unknown" if is_unchanged else "False", "ApiUnreachable"), (
-                item
-            )
+            expected_status = "Unknown" if is_unchanged else "False"
+            assert (ready["status"], ready["reason"]) == (expected_status, "ApiUnreachable"), item
             assert not is_unchanged or item["status"]["phase"] == "Active"
         await system.admin("DELETE", "faults")
         await system.until(lambda: is_project_ready(system, "prj-one"), within=120)
@@ -177,7 +175,7 @@ async def test_the_pauses_grow_while_the_cloud_rejects_every_create_for_an_hour(
         await system.inject_faults({"match": {"method": "POST", "path": "/keyPairs$"}, "then": RESPONSES[response]})
         since = await last_call_number(system)
         await system.apply(*numbered_objects("KeyPair", number))
-        await asyncio.sleep(3550)
+        await asyncio.sleep(3550)  # just under an hour
         rows = await system.calls(since)
         attempts: dict[str, list[float]] = {}
         for row in rows:
@@ -214,7 +212,7 @@ async def test_an_edit_resets_the_pause(refusal: str, moment: str) -> None:
             await stub.apply()
             await system.until(system.all_active)
             await stub.start_responding(by_id=True)
-            await stub.edit("it", text="first")
+            await stub.edit("it", text="first")  # sets this tag
         await asyncio.sleep(1200)
         # An edit does not shorten the 15 s that a create waits for the lists after an attempt.
         await asyncio.sleep(max(0, (await stub.attempt_times("it"))[-1] + 20 - system.clock.monotonic()))

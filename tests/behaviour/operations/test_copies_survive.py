@@ -88,7 +88,7 @@ async def test_the_data_comes_back_after_the_loss_of_volume_database_server_and_
         await run_nights(first, 2, 3)
         saved = deepcopy(await first.objects())
         await run_nights(first, 4)
-        await lose_cluster(first)
+        await lose_cluster(first)  # suspends all its objects
         await databases.delete_in_console(first, "BlockStorage")
         await databases.delete_in_console(first, "DBaaS")
         backups, dumps = await resource_ids(first, "Backup"), await resource_ids(first, "DBaaSBackup")
@@ -127,6 +127,7 @@ async def test_a_schedule_from_git_continues_with_its_copies_but_not_with_one_th
         await lose_cluster(first)
         await first.set_quirks(omitted=[{"kind": "DBaaSBackup", "member": "metadata.tags", "responses": ["list"]}])
         async with new_cluster(first) as second:
+            # The manifest in Git still has an old request to run now.
             requested = cloud_object(SCHEDULE, "nightly", schedule(kind=kind)["spec"], run_at="long ago")
             await restore(second, *kinds.prerequisites(kind), requested)
             status = await second.status(SCHEDULE, "nightly")
@@ -169,6 +170,9 @@ async def test_saved_objects_that_arrive_last_keep_their_protection():
             await second.apply(*kinds.prerequisites("Backup"), schedule())
             await asyncio.sleep(12)  # less than the 15 s that a schedule waits for saved copies
             await apply_saved_objects(saved, second)  # fails if the name is taken
+            await asyncio.sleep(RESYNC_SECONDS)
+            await second.delete("Backup", copy_name(2))
+            await databases.until_reason_message(second, "Backup", "DeletionBlocked", copy_name(2))
 
 
 async def test_copies_without_the_tags_of_a_schedule_are_found_by_name_or_mentioned():
@@ -227,12 +231,10 @@ async def test_after_a_restore_copies_of_an_empty_database_do_not_replace_those_
             await restore(second, schedule(kind="DBaaSBackup", keep=1), saved=saved)
             await end_restore(second)
             await run_nights_in_both(first, second, 4)
-            assert await copy_names(second, "DBaaSBackup") == (
-                copy_names_of_days(2, 4) if shows_dates else copy_names_of_days(2, 3, 4)
-            )
-            assert ("are of an earlier" if shows_dates else "may be of an earlier") in (
-                await reason_and_message(second)
-            )[1]
+            days = (2, 4) if shows_dates else (2, 3, 4)
+            assert await copy_names(second, "DBaaSBackup") == copy_names_of_days(*days)
+            _, message = await reason_and_message(second)
+            assert ("are of an earlier" if shows_dates else "may be of an earlier") in message
 
 
 async def test_a_copy_belongs_to_the_resource_of_its_source_and_not_to_the_name():
@@ -254,9 +256,8 @@ async def test_a_copy_belongs_to_the_resource_of_its_source_and_not_to_the_name(
         assert "copy of another or an earlier resource" in (await system.status("Backup", copy_name(2)))["message"]
         await delete_subject(system, "BlockStorage")
         await system.delete("Backup", copy_name(2))
-        assert "BlockStorage default/data" in await databases.until_reason_message(
-            system, "Backup", "DeletionBlocked", copy_name(2)
-        )
+        message = await databases.until_reason_message(system, "Backup", "DeletionBlocked", copy_name(2))
+        assert "BlockStorage default/data" in message
 
 
 @pytest.mark.parametrize("protected", [pytest.param("BlockStorage", marks=pytest.mark.quick), "Namespace", "DBaaS"])

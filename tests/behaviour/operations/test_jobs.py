@@ -77,7 +77,7 @@ async def test_a_job_that_the_cloud_has_disabled_says_so() -> None:
 
 async def test_a_job_that_has_run_once_stays_ready_and_is_neither_enabled_nor_created_again() -> None:
     async with running_system(environ=FREQUENT_READS) as system:
-        await system.apply(*kinds.prerequisites(JOB), one_time_job())
+        await system.apply(*kinds.prerequisites(JOB), one_time_job())  # due at 08:02 UTC
         await system.until(lambda: all_active_and_ready(system))
         since = await last_call_number(system)
         await system.annotate(JOB, "shop", on_external_delete="recreate")
@@ -144,9 +144,8 @@ async def test_another_namespace_needs_a_grant_to_switch_a_server() -> None:
     async with running_system() as system:
         await kinds.create_prerequisites(system, JOB)
         await system.apply(one_time_job("2027-01-01T00:00:00Z", namespace="other"))
-        assert "allow-references-from" in await until_reason_message(
-            system, JOB, "ReferenceNotPermitted", namespace="other"
-        )
+        message = await until_reason_message(system, JOB, "ReferenceNotPermitted", namespace="other")
+        assert "allow-references-from" in message
         assert not await kinds.was_create_sent(system, JOB)
 
 
@@ -156,7 +155,7 @@ async def test_an_import_at_night_does_not_keep_the_server_off() -> None:
         assert await server_state_after(system, hours=2) == "Stopped"
         result, items = await run_import(system, ids["Project", "shop"])
         assert (result.skipped, [item for item in items if "powerState" in item["spec"]]) == ((), [])
-        await check_adoption(system, items)
+        await check_adoption(system, items)  # applies and deletes them; the cloud must not change
 
 
 @pytest.mark.kinds("DBaaSBackup")

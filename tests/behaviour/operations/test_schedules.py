@@ -86,11 +86,8 @@ async def test_failing_runs_neither_use_up_the_good_copies_nor_pile_up(fault, ca
         await system.admin("DELETE", "faults")
         await system.set_quirks(copyFails=False)
         await run_nights(system, 7)
-        assert (
-            await cloud_names(system)
-            == await copy_names(system)
-            == copy_names_of_days(*((6, 7) if fault == "refused" else (3, 7)))
-        )
+        days = (6, 7) if fault == "refused" else (3, 7)  # a refused create is repeated, but a failed copy is not
+        assert await cloud_names(system) == await copy_names(system) == copy_names_of_days(*days)
         assert await reason_and_message(system) == ("Available", "")
 
 
@@ -150,10 +147,8 @@ async def test_copies_of_an_earlier_volume_are_not_replaced_by_copies_of_a_new_o
         await system.annotate("BlockStorage", "shop", on_external_delete="recreate")
         await run_nights(system, 4, 5)
         assert await cloud_names(system) == copy_names_of_days(2, 5)
-        assert (
-            f"earlier source, and are kept until you delete them: {copy_name(2)}"
-            in (await reason_and_message(system))[1]
-        )
+        _, message = await reason_and_message(system)
+        assert f"earlier source, and are kept until you delete them: {copy_name(2)}" in message
 
 
 async def test_deleting_renaming_and_suspending_keep_the_copies():
@@ -217,8 +212,8 @@ async def test_after_a_restore_of_the_cluster_the_schedule_continues(with_status
             await system.delete(item["kind"], item["metadata"]["name"])
         await system.until(system.all_gone)
         await system.annotate("Namespace", "default", delete_policy=None)
-        await allow_any_adoption(system)
-        await system.annotate("Namespace", "default", adoption_policy="restore")
+        await allow_any_adoption(system)  # sets allow-adoption-in to "*" on the Namespace
+        await system.annotate("Namespace", "default", adoption_policy="restore")  # adopts as after a lost cluster
         for item in reversed(saved):
             await apply_saved_objects([item], system)
             if with_status:
@@ -315,7 +310,7 @@ async def test_a_wrong_404_deletes_no_copy_in_the_cloud(nights):
 
 async def test_a_suspended_schedule_is_overdue_before_its_copies_expire():
     async with running_system() as system:
-        await create_schedule(system, schedule(copy={"retentionDays": 4}))
+        await create_schedule(system, schedule(copy={"retentionDays": 4}))  # `copy` is the spec of each copy
         await run_nights(system, 2)
         await system.annotate(SCHEDULE, "nightly", suspend="true")
         await asyncio.sleep(30)
@@ -374,7 +369,7 @@ async def test_other_bad_input_is_explained_and_removes_nothing():
                 "shp does not exist",
             ),
         ):
-            assert await system.replace(schedule(keep=1, **change)) == 200
+            assert await system.replace(schedule(keep=1, **change)) == 200  # kubectl replace
             await asyncio.sleep(30)
             assert text in (await reason_and_message(system))[1]
             assert "overdueTime" in await system.status(SCHEDULE, "nightly")
@@ -389,18 +384,19 @@ async def test_plan_and_tree_know_schedules(capsys):
         assert "3 of 3 objects would be Ready" in report.summary
         await create_schedule(system)
         await run_nights(system, 2, 3)
-        assert (await plan_report(system, *kinds.prerequisites("Backup"), schedule(), prune="")).summary.startswith(
-            "No changes"
-        )
+        prune_all = {"prune": ""}  # an empty label selector selects all objects
+        report = await plan_report(system, *kinds.prerequisites("Backup"), schedule(), **prune_all)
+        assert report.summary.startswith("No changes")
 
         text = "\n".join(map(str, (await plan_report(system, schedule(keep=1))).lines))
         assert f"- Backup default/{copy_name(2)}" in text
         assert ("keep: 2 → 1" in text, copy_name(3) in text) == (True, False)
-        for options, items in (({"delete": True}, [schedule()]), ({"prune": ""}, kinds.prerequisites("Backup"))):
+        for options, items in (({"delete": True}, [schedule()]), (prune_all, kinds.prerequisites("Backup"))):
             lines = (await plan_report(system, *items, **options)).lines
             assert lines == ["= BackupSchedule default/nightly  (this deletes no copy)", ""]
         for wrong in (schedule(timeZone="Rome"), schedule(keep=0), schedule(copy={"volumeReference": {"name": "x"}})):
-            assert (await plan_report(system, wrong)).lines[-3].startswith("! BackupSchedule default/nightly would be")
+            *_, headline, _message, _blank_line = (await plan_report(system, wrong)).lines
+            assert headline.startswith("! BackupSchedule default/nightly would be")
 
         await edit_and_wait(system, template={"spec": {"volumeReference": {"name": "shp"}}})
         await run_command(system, "tree")
@@ -434,4 +430,5 @@ async def test_schedules_of_two_namespaces_can_have_the_same_name_in_one_project
         await system.apply(volume, second)
         await asyncio.sleep(60)
         await run_nights(system, 2)
-        assert sorted(await cloud_names(system)) == [f"{namespace_digest('dev')}-{copy_name(2)}", copy_name(2)]
+        prefix = namespace_digest("dev")  # for a copy whose Project is in another Namespace
+        assert await cloud_names(system) == [f"{prefix}-{copy_name(2)}", copy_name(2)]

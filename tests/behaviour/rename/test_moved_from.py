@@ -136,11 +136,10 @@ async def test_a_renamed_database_object_drops_neither_database_nor_grant():
     async with running_system() as system:
         await apply_and_wait(system, *network(), *database_server())
         since = await last_call_number(system)
-        await system.apply(database("shop-db"))
+        await system.apply(database("shop-db"))  # another object for the database "shop"
         await system.delete("DBaaSDatabase", "shop")
-        assert "DBaaSDatabase default/shop-db asks" in await until_reason_message(
-            system, "DBaaSDatabase", "DeletionBlocked"
-        )
+        message = await until_reason_message(system, "DBaaSDatabase", "DeletionBlocked")
+        assert "DBaaSDatabase default/shop-db asks" in message
         await asyncio.sleep(120)
         assert await system.writes(since) == []
 
@@ -165,7 +164,7 @@ async def test_an_empty_successor_of_the_same_name_needs_consent():
         await system.apply(renamed(VOLUME, "files", resource_name="shop"))
         await system.delete("BlockStorage", "shop")
         await until_reason_message(system, "BlockStorage", "DeletionBlocked")
-        await system.annotate("BlockStorage", "shop", allow_delete="shop")
+        await system.annotate("BlockStorage", "shop", allow_delete="shop")  # the consent
         await until_all_ready(system)
         assert await resource_ids(system, "BlockStorage") not in (before, set())
 
@@ -211,7 +210,7 @@ async def test_a_replace_of_the_old_object_does_not_give_it_the_resource_back():
         await system.apply(renamed(VOLUME, "files", moved_from="shop"))
         await until_reason_message(system, "BlockStorage", "Available", name="files")
         await until_reason_message(system, "BlockStorage", "Moved")
-        assert await system.replace(VOLUME) == 200
+        assert await system.replace(VOLUME) == 200  # kubectl replace
         await asyncio.sleep(10)
         await system.delete("BlockStorage", "shop")
         await until_all_ready(system)
@@ -321,7 +320,7 @@ async def test_a_rename_that_is_reverted_before_its_prune_keeps_the_data():
         await system.until_gone("BlockStorage", "files", within=600)
         await asyncio.sleep(60)
         assert "arubacloud.com/handed-over-" in await until_reason_message(system, "BlockStorage", "Moved")
-        await system.annotate("BlockStorage", "shop", handed_over=None)
+        await system.annotate("BlockStorage", "shop", handed_over=None)  # as the message advises
         await until_all_ready(system)
         assert await system.writes(since) == []
 
@@ -332,16 +331,15 @@ async def test_an_object_in_another_namespace_cannot_capture_a_reference():
         await system.annotate("BlockStorage", "bait", namespace="team", moved_from="default/shop")
         await system.apply(BACKUP)
         await asyncio.sleep(90)
-        assert "BlockStorage default/shop does not exist" in await until_reason_message(
-            system, "Backup", "WaitingForReferences"
-        )
+        message = await until_reason_message(system, "Backup", "WaitingForReferences")
+        assert "BlockStorage default/shop does not exist" in message
 
 
 async def test_deletions_of_a_large_kind_share_a_list_only_if_it_began_after_their_delay(monkeypatch):
-    monkeypatch.setattr(claimants, "MIN_OBJECTS_TO_CACHE", 1)
+    monkeypatch.setattr(claimants, "MIN_OBJECTS_TO_CACHE", 1)  # makes three objects a large kind
     async with running_system() as system:
         await apply_and_wait(system, PROJECT, *(renamed(VOLUME, name) for name in ("first", "second", "shop")))
-        lists, from_objects = [], claimants.ClaimCandidates.from_objects
+        lists, from_objects = [], claimants.ClaimCandidates.from_objects  # called once for each list
         monkeypatch.setattr(
             claimants.ClaimCandidates, "from_objects", lambda *args: lists.append(args) or from_objects(*args)
         )
@@ -352,7 +350,7 @@ async def test_deletions_of_a_large_kind_share_a_list_only_if_it_began_after_the
         await system.apply(renamed(VOLUME, "files", resource_name="shop"))
         await until_reason_message(system, "BlockStorage", "DeletionBlocked")
         count = len(lists)
-        await system.annotate("BlockStorage", "shop", reconcile_at="now")
+        await system.annotate("BlockStorage", "shop", reconcile_at="now")  # triggers a read of the cloud
         await asyncio.sleep(1)
         assert len(lists) == count
 

@@ -1,4 +1,4 @@
-"""`plan_report` shows a rename as a move, and warns about a rename that would delete data.
+"""`plan` shows a rename as a move, and warns about a rename that would delete data.
 
 `prune` is the label selector of the objects to prune: "" selects all, and None prunes nothing.
 `exit_codes` returns the code without and with --detailed-exitcode: 1 means a problem, and 2 means changes.
@@ -47,7 +47,7 @@ async def test_another_volume_or_a_selector_that_spares_the_old_one_gets_no_warn
     async with running_with_volume() as system:
         larger = renamed(VOLUME | {"spec": VOLUME["spec"] | {"sizeGB": 50}}, "files")
         assert (await plan_report(system, PROJECT, larger)).data["notes"] == []
-        spared = await plan_report(system, PROJECT, larger, prune="app=other")
+        spared = await plan_report(system, PROJECT, renamed(VOLUME, "files"), prune="app=other")
         assert (spared.data["notes"], spared.data["summary"]["destroy"]) == ([], 0)
 
 

@@ -33,9 +33,9 @@ pytestmark = pytest.mark.kinds(RULE)
 
 @asynccontextmanager
 async def running_with_subject(kind: str, adoption_scope: str = "none") -> AsyncIterator[tuple[System, str]]:
-    """Yields a system with an Active subject, and the ID of its resource."""
+    """Yields a system with an Active subject, and the ID of its resource. By default, no object may adopt."""
     async with running_system(environ={"ARUBA_ADOPTION_SCOPE": adoption_scope}) as system:
-        await system.set_quirks(uniqueNames=True)
+        await system.set_quirks(uniqueNames=True)  # the cloud refuses a second resource of the same name
         yield system, await kinds.create_subject(system, kind)
 
 
@@ -179,14 +179,14 @@ async def test_a_resize_ends_while_the_old_object_exists() -> None:
         assert await until_successor_ready(system, "CloudServer") != old
 
 
-@pytest.mark.parametrize("rename_first", [False, True])
+@pytest.mark.parametrize("kill_in_hand_over", [False, True])
 @pytest.mark.parametrize("write", range(1, 9))  # the write after which the webhooks are killed
 @pytest.mark.sample(6)
-async def test_a_rule_is_replaced_once_after_a_kill_at_any_write(write: int, rename_first: bool) -> None:
+async def test_a_rule_is_replaced_once_after_a_kill_at_any_write(write: int, kill_in_hand_over: bool) -> None:
     """The writes are those of the replacement, or those of the hand-over of a refused replacement."""
     async with running_with_subject(RULE, adoption_scope="any") as (system, old):
         await system.set_quirks(uniqueNames=False)
-        if rename_first:
+        if kill_in_hand_over:
             await system.inject_faults({"match": CREATES, "times": 1, "then": REFUSAL})
             await edit_to_replace(system, RULE)
             await asyncio.sleep(3)
@@ -200,9 +200,9 @@ async def test_a_rule_is_replaced_once_after_a_kill_at_any_write(write: int, ren
 
         for host in (CLOUD, KUBE):
             inject(system.net, host, kill_after_write, matching(path="(?i)securityrules"))
-        await (system.apply(successor(RULE, **EDITS[RULE])) if rename_first else edit_to_replace(system, RULE))
+        await (system.apply(successor(RULE, **EDITS[RULE])) if kill_in_hand_over else edit_to_replace(system, RULE))
         await asyncio.wait_for(killed.wait(), 60)
-        if not rename_first:
+        if not kill_in_hand_over:
             await system.apply(successor(RULE, **EDITS[RULE]))
         await system.delete(RULE, kinds.name(RULE))
         system.operator = system.start_hooks()

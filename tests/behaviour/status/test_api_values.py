@@ -51,7 +51,7 @@ async def test_protocol_all_is_sent_as_any_without_a_port() -> None:
 
     The value that the cloud shows is no drift.
     """
-    async with running_system(environ={"ARUBA_LISTING_AGE": "20s"}) as system:
+    async with running_system(environ={"ARUBA_LISTING_AGE": "20s"}) as system:  # frequent reads of the cloud
         await kinds.create_prerequisites(system, "SecurityRule")
         await system.apply_until_active(*(item for item, _, _ in RULES_AS_SENT.values()))
         bodies = {
@@ -141,7 +141,7 @@ async def test_a_resource_on_the_last_page_of_the_list_is_found(number: int, lim
     async with running_system() as system:
         await kinds.create_prerequisites(system, "VPC")
         await create_other_resources(system, "VPC", number)
-        await system.set_quirks(pageLimit=limit)
+        await system.set_quirks(pageLimit=limit)  # the most items on a page
         await kill_operator_during_create(system, "VPC")
         since = await last_call_number(system)
         restart_operator(system)
@@ -213,10 +213,10 @@ ADDRESS_ID = "0123456789abcdef01234567"
 @pytest.mark.parametrize("tail", ["", "/"])
 @pytest.mark.field_case(40)
 def test_uris_compare_by_kind_and_id(head: str, collection: str, resource_id: str, tail: str) -> None:
-    """Upper case, a slash at the end or a missing provider make no difference."""
+    """Upper case, a slash at the end or a missing provider make no difference. `Live` wraps a resource's body."""
     uri = f"{head}{collection}/{resource_id}{tail}"
     live = Live({"properties": {"linkedResources": [{"uri": uri}, {"uri": ""}, {"uri": None}, {}]}})
-    assert live.linked("elasticIps") == {ADDRESS_ID}
+    assert live.linked("elasticIps") == {ADDRESS_ID}  # the IDs of the linked resources in this collection
     assert live.linked("securityGroups") == frozenset()
     assert last_segment(uri) == ADDRESS_ID
 
@@ -272,7 +272,7 @@ async def test_an_accepted_attach_without_effect_is_repeated() -> None:
         status = await system.status("CloudServer", "shop")
         assert (status["phase"], status.get("dataVolumeIDs")) == ("WaitingCondition", None)
         assert len(await system.calls(method="POST", path=ATTACH_PATH)) == 1
-        for kind, name, state in (
+        for kind, name, state in (  # the cloud abandons the attach
             ("CloudServer", "shop", "Active"),
             ("BlockStorage", "vol-a", "NotUsed"),
             ("BlockStorage", "vol-b", "NotUsed"),

@@ -20,7 +20,7 @@ from tests.support.system import running_system
 from tests.support.time import virtual_loop
 from tests.support.types import Object
 
-KINDS = ("CloudServer", "ElasticIP")
+SHOWN_KINDS = ("CloudServer", "ElasticIP")
 
 
 @pytest.fixture(scope="module")
@@ -31,11 +31,11 @@ def ready_objects() -> dict[str, Object]:
 
 
 async def create_ready_objects() -> dict[str, Object]:
-    async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:
+    async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:  # frequent reads of the cloud
         await system.set_quirks(serverInterfaces="noSubnet")  # the cloud shows the addresses of a server
         await kinds.create_subject(system, "CloudServer")
         await asyncio.sleep(30)
-        return {kind: await live_subject(system, kind) for kind in KINDS}
+        return {kind: await live_subject(system, kind) for kind in SHOWN_KINDS}
 
 
 async def create_with_status(tool: Kubectl, item: Object) -> None:
@@ -94,7 +94,7 @@ async def test_an_elastic_ip_shows_its_address_and_its_server(tmp_path: Path, re
         assert re.fullmatch(r"\d+\.\d+\.\d+\.\d+", wide["ADDRESS"])
         assert (wide["ADDRESS"], wide["USED BY"]) == (address["address"], "default/shop")
         assert (wide["READY"], wide["REASON"], wide["STATE"]) == ("True", "Available", "Used")
-        narrow = await columns(tool, "eip")
+        narrow = await columns(tool, "eip")  # the short name
         assert narrow["ADDRESS"] == address["address"]
         assert narrow.keys().isdisjoint({"STATE", "USED BY"})
 
@@ -117,7 +117,7 @@ async def test_the_stack_of_the_demo_fits_120_columns_while_it_waits(tmp_path: P
             await tool.ok(
                 "create", "--validate=false", "-f", "-", stdin={"apiVersion": "v1", "kind": "List", "items": batch}
             )
-        table = await tool.ok("get", "aruba")
+        table = await tool.ok("get", "aruba")  # the category of all kinds
     assert table.count("WaitingForReferences") == len(items)
     assert {"CIDR", "PORT", "TARGET", "FLAVOR", "SIZE"} <= set(table.split())
     assert max(line.index("AGE") for line in table.splitlines() if line.startswith("NAME")) + len("9m59s") <= 120

@@ -102,4 +102,4 @@ async def test_a_second_detach_of_the_same_volume_gets_an_event() -> None:
             await system.until(lambda: is_up_to_date(system, "CloudServer"))
         await asyncio.sleep(5)
         detaches = [event for event in await system.events() if "detach BlockStorage default/next" in event["message"]]
-        assert [event["count"] for event in detaches] == [1, 1]
+        assert [event["count"] for event in detaches] == [1, 1]  # two Events, not one with the count 2

@@ -108,7 +108,7 @@ async def fail_in_cloud(system: System) -> None:
 
 async def apply_invalid_spec(system: System) -> None:
     await kinds.create_prerequisites(system, "Subnet")
-    await system.apply(kinds.subject("Subnet", cidr="8.8.8.0/24"))
+    await system.apply(kinds.subject("Subnet", cidr="8.8.8.0/24"))  # not a private range
 
 
 async def delete_in_cloud(system: System) -> None:

@@ -120,7 +120,7 @@ async def test_text_in_the_state_of_a_resource_is_made_harmless() -> None:
     async with running_system() as system:
         resource = await kinds.create_subject(system, "VPC")
         await system.admin("POST", f"resources/{resource}", {"state": "Failed", "failureReason": HOSTILE})
-        await system.annotate("VPC", "shop", reconcile_at="now")
+        await system.annotate("VPC", "shop", reconcile_at="now")  # triggers a read of the cloud
 
         await until_subject_has_reason(system, "VPC", "CloudFailed")
         await assert_reports_are_intact(system)

@@ -92,7 +92,7 @@ async def test_a_hundred_passes_change_nothing(kind: str) -> None:
 async def test_two_ready_statuses_do_not_replace_each_other_without_end() -> None:
     """Two replicas have each reported Active, with other times. Each call shows the version before the last write."""
     async with manual_calls("VPC", settled=True) as caller:  # settled: the subject is Active
-        cached = await caller.parent()
+        cached = await caller.parent()  # the stored object
         conditions = [
             condition | {"lastTransitionTime": "2026-07-01T07:00:00Z"} for condition in cached["status"]["conditions"]
         ]
@@ -102,7 +102,7 @@ async def test_two_ready_statuses_do_not_replace_each_other_without_end() -> Non
             if response.code == 429:
                 break
             await caller.write_status(response.status)
-        assert response.code == 429
+        assert response.code == 429  # the webhook refuses the outdated object, which ends the loop
         assert (await caller.sync()).status == cached["status"]
 
 
@@ -138,4 +138,4 @@ async def test_the_status_is_stable_while_metacontrollers_cache_lags() -> None:
         before, calls = await resource_versions(system), system.metacontroller.calls.total()
         await asyncio.sleep(120)
         assert await resource_versions(system) == before
-        assert system.metacontroller.calls.total() - calls <= 2 * len(before)
+        assert system.metacontroller.calls.total() - calls <= 2 * len(before)  # webhook calls

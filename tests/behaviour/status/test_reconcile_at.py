@@ -25,7 +25,7 @@ async def test_a_new_value_triggers_one_read(kind: str) -> None:
 
     Nothing else in the status changes.
     """
-    async with running_system(environ={"ARUBA_LISTING_AGE": "1h"}) as system:
+    async with running_system(environ={"ARUBA_LISTING_AGE": "1h"}) as system:  # no periodic read during the test
         await kinds.create_subject(system, kind)
         await asyncio.sleep(120)
         before, since = await subject_status(system, kind), await last_call_number(system)

@@ -98,7 +98,7 @@ async def _start_fault(caller: HookCaller, where: str, then: Object) -> None:
 async def test_no_error_erases_an_id_from_the_status(kind: str, finalizing: bool) -> None:
     """After every kind of fault at every place, the response is no 200, or it contains all IDs."""
     async with manual_calls(kind, settled=True) as caller:  # settled: the subject is Active
-        status = (await caller.parent())["status"]
+        status = (await caller.parent())["status"]  # the parent of a call is the stored object
         await caller.system.patch(kind, kinds.name(kind), {"spec": SPEC_EDITS.get(kind, {})})
         if kind == "CloudServer":
             await caller.sync()  # updates the labels for its new references; the next call sends the change
@@ -141,7 +141,7 @@ async def test_calls_with_an_outdated_object_after_a_create_keep_the_id(kind: st
         assert all(
             response.code == 429 or response.status.get("resourceID") == resource_id for response in responses
         ), responses
-        await asyncio.sleep(MAX_LAG + 1)  # now the webhooks take their reply for lost, and no longer return 429
+        await asyncio.sleep(MAX_LAG + 1)  # the webhooks now assume that their reply was lost, and return no 429
         again = await caller.call("sync", stale)
         assert again.status["resourceID"] == resource_id
         assert len(await kinds.create_requests(caller.system, kind)) == 1
@@ -183,7 +183,7 @@ async def test_each_state_of_an_active_resource_gives_the_right_phase_and_condit
         since = await last_call_number(caller.system)
         actual, wanted, resync = {}, {}, {}
         for state in SUMMARY_BY_STATE:
-            resource.state = state
+            resource.state = state  # changes the simulated cloud directly
             caller.system.start_hooks(MANUAL_HOOKS)  # a new replica without a cache
             response = await caller.call("sync", parent)
             actual[state] = summarize(response)

@@ -123,12 +123,12 @@ async def test_an_observed_object_reports_its_create_without_sending_it(kind: st
     async with running_system() as system:
         item = await kinds.create_prerequisites(system, kind)
         item = with_annotations(item, mode="observe")
-        since = (await last_call_number(system)) if kind != "Project" else 0
+        since = await last_call_number(system)
         await system.apply(item)
         await system.until(lambda: has_ready_reason(system, kind, "Observing"))
         status = await subject_status(system, kind)
         assert status["phase"] == "Pending"
-        path = kinds.KINDS[kind].collection.name
+        path = kinds.KINDS[kind].collection.name  # such as "vpcs"
         assert f"/{path} to create {kinds.name(kind)!r}. The operator sends nothing" in status["message"]
         await asyncio.sleep(120)
         assert await system.writes(since) == []
@@ -190,9 +190,9 @@ async def test_observe_mode_applies_to_a_namespace_or_to_all_objects(level: str)
 
 @pytest.mark.parametrize("level", LEVELS)
 async def test_a_policy_can_be_set_in_three_places(level: str) -> None:
-    """The object has priority over its Namespace, and the Namespace over the settings."""
+    """The annotation of the object has priority over its Namespace and over the settings."""
     environ = {"ARUBA_DRIFT_POLICY": "report"} if level == "everywhere" else {}
-    async with running_system(environ={"ARUBA_LISTING_AGE": "10s", **environ}) as system:
+    async with running_system(environ={"ARUBA_LISTING_AGE": "10s", **environ}) as system:  # frequent reads of the cloud
         resource = await kinds.create_subject(system, "VPC")
         if level != "everywhere":
             await annotate_at(system, "VPC", level, drift_policy="report")

@@ -37,7 +37,7 @@ def kstatus(item: Object) -> str:
 
 
 class Sample(NamedTuple):
-    """One write of the subject, and whether its resource was settled in the cloud at that time."""
+    """One write of the subject, and whether its resource was settled (neither changing nor failed) at that time."""
 
     item: Object
     settled: bool
@@ -59,13 +59,13 @@ class SubjectRecorder:
 
     def _settled(self, item: Object) -> bool:
         assert self.system is not None
-        self.system.simulator.world.settle()
+        self.system.simulator.world.settle()  # finishes the operations that are due
         resources = [
             entry for entry in self.system.simulator.world.store if entry.kind.name == self.kind and entry.alive
         ]
         return any(
             split_off_tag({"name": entry.name})["name"] == item["metadata"]["name"] and entry.settled
-            for entry in resources
+            for entry in resources  # the name of a key or KMIP in the cloud ends with the owner tag
         )
 
 
@@ -196,7 +196,6 @@ async def test_the_message_names_references_that_are_not_active() -> None:
         await system.apply(kinds.subject("Project"))
         await asyncio.sleep(95)  # the message is kept for 60 s, and a pass comes every 30 s
         message = (await system.status("Subnet", "shop"))["message"]
-        assert "Project" not in message
         assert message == "Waiting until VPC default/shop is Active"
         await system.set_quirks(neverSettle=None)
         await system.until(system.all_active, within=40)

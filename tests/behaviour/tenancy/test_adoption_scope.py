@@ -62,7 +62,8 @@ async def test_no_metadata_reaches_or_reveals_an_existing_project(claim: str) ->
         await system.until(system.all_gone)
         assert await system.writes() == []
         events = json.dumps(await system.events())
-        assert claim == "created-id" or foreign not in events.replace(advice, "")
+        if claim != "created-id":  # the Event of the release repeats the ID from that annotation
+            assert foreign not in events.replace(advice, "")
 
 
 async def test_a_namespace_adopts_only_in_its_projects_and_keeps_what_it_adopted() -> None:

@@ -1,6 +1,7 @@
 """Tests which tenants an object may use. The operator checks this before it calls Vault or the cloud.
 
 The tenant `OWN_TENANT` logs in with the client ID `one`, and the tenant `OTHER_TENANT` with `two`.
+`system.vault.reads` lists the tenants whose secret was read from Vault. `all_calls` also has the logins and renewals.
 """
 
 from __future__ import annotations
@@ -23,6 +24,7 @@ from tests.support.edits import try_patch
 from tests.support.faults import inject, matching, respond_with_status
 from tests.support.kinds import delete_subject, is_subject_gone, live_subject
 from tests.support.manifests import cloud_object, ref
+from tests.support.manual_calls import kill_operator
 from tests.support.shop import resource_ids
 from tests.support.system import HOOKS, KUBE, System, running_system
 from tests.support.tenants import (
@@ -67,7 +69,7 @@ async def test_a_namespace_may_use_only_its_tenants(kind: str) -> None:
         assert f"'{OWN_TENANT}' is not allowed in Namespace default" in item["status"]["message"]
         assert "arubacloud.com/tenants" in item["status"]["message"]
         assert system.vault.all_calls == []
-        assert await requests_since(system, n=0) == []
+        assert await requests_since(system, n=0) == []  # no call to the cloud, and no token request
         await system.annotate("Namespace", "default", tenants=f"t-100, {OWN_TENANT}")
         await system.until(system.all_active, within=60)
         assert set(system.vault.reads) == {OWN_TENANT}
@@ -120,7 +122,7 @@ async def test_a_forged_tenant_annotation_gives_no_access(kind: str) -> None:
         await system.annotate("Namespace", "default", tenants=OWN_TENANT)
         resource_id = await kinds.create_subject(system, kind)
         uid = (await live_subject(system, kind))["metadata"]["uid"]
-        await asyncio.sleep(2)  # volumes and addresses still look at their new user
+        await asyncio.sleep(2)  # until volumes and addresses have read which server uses them
         since, reads = await last_call_or_login_number(system), len(system.vault.all_calls)
         # The operator's records end with the object's UID.
         await annotate_subject(
@@ -138,7 +140,7 @@ async def test_a_forged_tenant_annotation_gives_no_access(kind: str) -> None:
         assert system.vault.all_calls[reads:] == []
         await annotate_subject(system, kind, delete_policy="orphan")
         await system.until(lambda: is_subject_gone(system, kind))
-        assert OTHER_TENANT not in await client_ids(system, since)  # what a server used reads its own resource again
+        assert "two" not in await client_ids(system, since)  # other objects may still read as "one"
         assert await system.writes(since) == []
         assert resource_id in await resource_ids(system)
 
@@ -150,8 +152,7 @@ async def test_forged_annotations_on_a_new_object_give_no_access(kind: str) -> N
     async with two_tenants(**BY_NAMESPACE) as system:
         await system.annotate("Namespace", "default", tenants=OWN_TENANT)
         item = await kinds.create_prerequisites(system, kind)
-        system.operator.limiter.cancel_all()
-        system.net.cut(HOOKS)
+        kill_operator(system)
         await system.apply(item)
         uid = (await live_subject(system, kind))["metadata"]["uid"]
         since, reads = await last_call_or_login_number(system), len(system.vault.all_calls)
@@ -180,7 +181,7 @@ async def test_a_namespace_that_cannot_be_read_allows_no_tenant(kind: str, statu
         await system.annotate("Namespace", "default", tenants=OWN_TENANT)
         resource_id = await kinds.create_subject(system, kind)
         inject(system.net, KUBE, respond_with_status(status, "Failure"), matching("GET", "/namespaces/default$"))
-        await system.annotate(kind, kinds.name(kind), reconcile_at="now")
+        await system.annotate(kind, kinds.name(kind), reconcile_at="now")  # triggers a read of the cloud
         if status == 403:
             item = await until_subject_has_reason(system, kind, NOT_ALLOWED)
             assert "it cannot be read: " in item["status"]["message"]
@@ -250,10 +251,10 @@ async def test_credentials_are_not_read_for_an_invalid_tenant(tenant: str) -> No
     async def call_without_thread(call: Callable[[str], VaultLookup], name: str) -> VaultLookup:
         return call(name)
 
-    source = TenantCredentialCache(read_secret, CacheAges, LoopClock(), call_without_thread)
-    found = await source.get_credential(tenant)
+    cache = TenantCredentialCache(look_up=read_secret, ages=CacheAges, clock=LoopClock(), run=call_without_thread)
+    found = await cache.get_credential(tenant)
     assert isinstance(found, Failure)
-    assert (found.cause, found.sent, requested) == (Cause.CREDENTIALS, False, [])
+    assert (found.cause, found.sent, requested) == (Cause.CREDENTIALS, False, [])  # sent: whether a request was made
 
 
 async def create_and_change_tenant(system: System, kind: str) -> tuple[str, int, int]:
@@ -277,8 +278,8 @@ async def test_a_changed_tenant_stops_all_changes(kind: str, reason: str) -> Non
 
     The resource is kept and only read, as the tenant that created it, until the tenant matches the parent's again.
     """
-    policy, named_tenants = MISMATCHES[reason]
-    async with two_tenants(**policy, ARUBA_LISTING_AGE="1m") as system:
+    environ, named_tenants = MISMATCHES[reason]
+    async with two_tenants(**environ, ARUBA_LISTING_AGE="1m") as system:  # reads the cloud every minute
         await system.annotate("Namespace", "default", tenants=OWN_TENANT)
         resource_id, since, reads = await create_and_change_tenant(system, kind)
         item = await until_subject_has_reason(system, kind, reason)
@@ -354,7 +355,7 @@ async def test_a_404_for_another_tenant_does_not_prove_a_deletion(kind: str) -> 
 
     The deletion uses the Project's tenant or waits. It must not leave the resource behind.
     """
-    async with two_tenants(ARUBA_PROPAGATION_WINDOW="10s") as system:
+    async with two_tenants(ARUBA_PROPAGATION_WINDOW="10s") as system:  # so that a 404 is believed early
         resource_id, _, _ = await create_and_change_tenant(system, kind)
         await system.apply(cloud_object("Project", "theirs", {"tenant": OTHER_TENANT}))
         await until_subject_has_reason(system, kind, MISMATCH)
@@ -362,13 +363,12 @@ async def test_a_404_for_another_tenant_does_not_prove_a_deletion(kind: str) -> 
         await system.delete(kind, kinds.name(kind))
         await asyncio.sleep(600)
         exists = resource_id in await resource_ids(system)
-        assert exists != await is_subject_gone(system, kind), await system.describe()
+        assert exists != await is_subject_gone(system, kind), await system.describe()  # both or neither are gone
 
 
 @pytest.mark.quick
 @pytest.mark.field_case(81)
 async def test_each_project_uses_the_credentials_of_its_tenant() -> None:
-    """This applies to reads, creates and deletes."""
     async with two_tenants() as system:
         await system.apply(
             cloud_object("Project", "ours", {"tenant": OWN_TENANT}),
@@ -378,25 +378,28 @@ async def test_each_project_uses_the_credentials_of_its_tenant() -> None:
             spec = {**kinds.subject("VPC")["spec"], "tenant": tenant, "projectReference": ref(name)}
             await system.apply_until_active(cloud_object("VPC", name, spec))
         for name, client in (("ours", "one"), ("theirs", "two")):
-            own = (await system.status("Project", name))["resourceID"]
-            assert {row["clientId"] for row in await system.calls(path=own)} == {client}
+            project_id = (await system.status("Project", name))["resourceID"]
+            await system.delete_and_wait("Project", name)
+            sent = {(row["method"], row["clientId"]) for row in await system.calls(path=project_id)}
+            assert sent == {("GET", client), ("POST", client), ("DELETE", client)}
         assert sorted(system.vault.reads) == sorted([OWN_TENANT, OTHER_TENANT])
 
 
+@pytest.mark.parametrize("policy", ["never", "if-unowned", "always", "restore"])
 @pytest.mark.field_case(81)
-async def test_a_resource_of_another_tenant_cannot_be_adopted() -> None:
+async def test_a_resource_of_another_tenant_cannot_be_adopted(policy: str) -> None:
     """The operator searches for the ID with the object's own credentials and does not find it, whatever the policy."""
     async with two_tenants() as system:
         await system.apply_until_active(cloud_object("Project", "theirs", {"tenant": OTHER_TENANT}))
         foreign_id = (await system.status("Project", "theirs"))["resourceID"]
-        item = with_annotations(kinds.subject("Project"), resource_id=foreign_id, adoption_policy="always")
+        item = with_annotations(kinds.subject("Project"), resource_id=foreign_id, adoption_policy=policy)
         since = await last_call_or_login_number(system)
         await system.apply(item)
         await asyncio.sleep(120)
         found = await system.get("Project", "shop") or {}
         assert found["status"].get("resourceID") is None
         assert condition(found, "Ready")["status"] == "False"
-        assert {row["clientId"] for row in await system.calls(since, path=foreign_id)} <= {"one"}
+        assert {row["clientId"] for row in await system.calls(since, path=foreign_id)} == {"one"}
         assert await ready_reason(system, "Project") != NOT_ALLOWED
 
 
@@ -405,8 +408,8 @@ async def test_a_resource_of_another_tenant_cannot_be_adopted() -> None:
 @pytest.mark.field_case(3, 81)
 async def test_a_deletion_uses_the_tenant_of_the_creation(kind: str, reason: str) -> None:
     """An edit to another tenant, even to one that is not allowed, stops the object but not its deletion."""
-    policy, _ = MISMATCHES[reason]
-    async with two_tenants(**policy) as system:
+    environ, _ = MISMATCHES[reason]
+    async with two_tenants(**environ) as system:
         await system.annotate("Namespace", "default", tenants=OWN_TENANT)
         resource_id, _, _ = await create_and_change_tenant(system, kind)
         await until_subject_has_reason(system, kind, reason)

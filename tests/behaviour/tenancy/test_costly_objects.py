@@ -15,7 +15,7 @@ from tests.support.noisy_neighbor import NoisyNeighbor
 from tests.support.system import HOOKS, running_system
 from tests.support.tenants import in_namespace, last_call_or_login_number, until_subject_has_reason
 
-GRANTED = {"ARUBA_REFERENCE_POLICY": "granted"}
+GRANTED = {"ARUBA_REFERENCE_POLICY": "granted"}  # a reference to another Namespace needs its consent
 
 
 async def test_a_list_of_thousands_of_references_is_refused_and_not_followed() -> None:
@@ -63,7 +63,7 @@ async def test_a_reference_to_an_impossible_namespace_is_reported() -> None:
 
 
 async def test_large_objects_that_wait_do_not_take_the_memory_of_other_calls() -> None:
-    """An edit of the Pending VPC starts calls that wait. Their memory is estimated from their braces, too."""
+    """An edit of the Pending VPC starts calls that wait. Each brace in a body raises its estimated memory."""
     async with running_system() as system:
         neighbor = NoisyNeighbor(system, failing=False)
         usual_seconds = await neighbor.prepare()  # the time that an ElasticIP needs to become Active

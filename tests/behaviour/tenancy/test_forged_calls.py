@@ -1,7 +1,8 @@
 """Tests that forged webhook calls have no effect, even with a valid token.
 
 Each test creates real objects, disconnects Metacontroller and sends its own request bodies. Nothing may be written to
-the cloud or to Kubernetes, and the real objects must stay unchanged.
+the cloud or to Kubernetes, and the real objects must stay unchanged. `parent` is Metacontroller's term for the object
+of a call, and `related` for the other objects in its body.
 """
 
 from __future__ import annotations
@@ -29,7 +30,7 @@ from tests.support.checks import condition, owner_tags
 from tests.support.console import last_call_number
 from tests.support.kinds import live_subject
 from tests.support.manifests import cloud_object, ref
-from tests.support.manual_calls import HookCaller, HookResponse, manual_calls
+from tests.support.manual_calls import HookCaller, HookResponse, kill_operator, manual_calls
 from tests.support.shop import renamed
 from tests.support.system import HOOKS, KUBE, PLURALS, System, running_system
 from tests.support.tenants import OTHER_TENANT, OWN_TENANT, annotate_subject, last_call_or_login_number, two_tenants
@@ -38,7 +39,7 @@ from tests.support.types import Object
 pytestmark = [pytest.mark.every_kind("BlockStorage"), pytest.mark.field_case(19)]
 
 FORGER_HOST = "forger.test"
-FINALIZER = "metacontroller.io/compositecontroller-{}.arubacloud.com"
+FINALIZER = "metacontroller.io/compositecontroller-{}.arubacloud.com"  # {} is the plural
 
 
 class Forger(HookCaller):
@@ -90,8 +91,7 @@ async def forger_without_effect(kind: str, settled: bool = True, **options: Any)
 @asynccontextmanager
 async def assert_no_effect(system: System, kind: str) -> AsyncIterator[Forger]:
     """Disconnects Metacontroller, and checks at the end that nothing was sent or changed."""
-    system.operator.limiter.cancel_all()
-    system.net.cut(HOOKS)
+    kill_operator(system)
     system.start_hooks(FORGER_HOST)
     objects, resources = deepcopy(await system.objects()), await system.resources()
     since = await last_call_or_login_number(system)
@@ -225,7 +225,7 @@ async def test_forged_references_create_nothing(kind: str) -> None:
         foreign_id = (await system.status("Project", "victim"))["resourceID"]
         async with assert_no_effect(system, kind) as forger:
             related_objects = await forger._related()
-            for group in list(related_objects):
+            for group in list(related_objects):  # keys such as "VPC.arubacloud.com/v1alpha1"
                 if not refers(kinds.KINDS[kind], group.partition(".")[0]) or group.startswith(kind):
                     continue
                 forged = deepcopy(related_objects)
@@ -375,7 +375,7 @@ async def test_forged_children_are_not_deleted_and_hide_no_real_child() -> None:
         await asyncio.sleep(70)
         system.net.cut(HOOKS)
         await system.delete("VPC", "shop")
-        system.operator.limiter.cancel_all()
+        system.operator.limiter.cancel_all()  # ends the running passes
         system.start_hooks(FORGER_HOST)
         forger = Forger(system, "VPC", "shop")
         other_vpc = await system.get("VPC", "theirs") or {}
@@ -400,8 +400,7 @@ async def test_a_forged_namespace_allows_no_tenant(kind: str) -> None:
         await system.annotate("Namespace", "default", tenants=OWN_TENANT)
         await kinds.create_subject(system, kind)
         await system.annotate("Namespace", "default", tenants="t-900", allow_references_from=None)
-        system.operator.limiter.cancel_all()
-        system.net.cut(HOOKS)
+        kill_operator(system)
         system.start_hooks(FORGER_HOST)
         forger = Forger(system, kind, kinds.name(kind))
         since, reads = await last_call_or_login_number(system), len(system.vault.all_calls)
@@ -411,7 +410,7 @@ async def test_a_forged_namespace_allows_no_tenant(kind: str) -> None:
             response = await forger.post("sync", body, related_objects)
             assert response.code == 429 or condition(response.body, "Ready")["reason"] == "TenantNotAllowed"
         assert await system.calls(since) == []
-        assert system.vault.all_calls[reads:] == []
+        assert system.vault.all_calls[reads:] == []  # no further call to Vault
 
 
 async def test_a_forged_project_of_the_vpc_is_not_inherited() -> None:

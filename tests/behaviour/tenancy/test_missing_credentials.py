@@ -45,14 +45,14 @@ async def test_a_deletion_waits_while_the_credentials_are_missing(kind: str) -> 
 
     The operator removes only its own finalizer.
     """
-    async with two_tenants(ARUBA_CREDENTIALS_AGE="1s") as system:
+    async with two_tenants(ARUBA_CREDENTIALS_AGE="1s") as system:  # the operator soon reads the key from Vault again
         resource_id = await kinds.create_subject(system, kind)
         await system.patch(
             kind, kinds.name(kind), {"metadata": {"finalizers": [*await finalizers(system, kind), FOREIGN_FINALIZER]}}
         )
         credentials = system.vault.secrets.pop(OWN_TENANT)
         await asyncio.sleep(5)  # longer than ARUBA_CREDENTIALS_AGE
-        reads = len(system.vault.reads)
+        reads = len(system.vault.reads)  # the secrets read so far
         await system.delete(kind, kinds.name(kind))
         item = await until_subject_has_reason(system, kind, UNAVAILABLE)
         message = item["status"]["message"]
@@ -186,7 +186,7 @@ def test_serve_reports_all_wrong_settings_at_once(
         ({**VAULT_MODE, "ARUBA_VAULT_AUTH": "kubernetes"}, ["vault-role"]),
         ({**VAULT_MODE, "ARUBA_VAULT_AUTH": "token"}, ["vault-token-file"]),
         ({**VAULT_MODE, **DIRECT_MODE}, ["role-secret"]),
-        ({**DIRECT_MODE, "ARUBA_CREDENTIALS_AGE": "2h"}, ["credentials-kept"]),
+        ({**DIRECT_MODE, "ARUBA_CREDENTIALS_AGE": "2h"}, ["credentials-kept"]),  # it may not be less than the age
     ],
 )
 @pytest.mark.field_case(103)

@@ -91,13 +91,14 @@ async def test_secrets_in_responses_are_masked(place: str, status: int, html: bo
         sent = set() if place == "token" or status == 401 else issued  # after a 401 the operator uses new tokens
         await system.inject_faults({"match": {"path": path}, "then": response_with_secrets(status, sent, html)})
         await system.apply(kinds.subject("SecurityGroup"))
-        await system.annotate("VPC", "shop", reconcile_at="now")
+        await system.annotate("VPC", "shop", reconcile_at="now")  # triggers a read of the cloud
         await system.delete("VPC", "shop")
         await system.until(lambda: has_masked_output_or_waited(system), within=60)
         assert leaked_secrets(await all_output(system), issued) == set()
 
 
 async def has_masked_output_or_waited(system: System) -> bool:
+    """Whether a secret was masked, or 30 s have passed: the operator does not quote every response."""
     return "***" in json.dumps(await system.objects()) + system.log.getvalue() or system.clock.monotonic() > 30
 
 
@@ -128,7 +129,7 @@ async def test_secrets_in_an_unexpected_exception_are_masked(monkeypatch: pytest
     async with running_system(**vault_options(vault, **ENVIRON)) as system:
         await system.admin("POST", "tokens", {"clients": {CLIENT: SECRET}})
         await kinds.create_subject(system, "Project")
-        token = next(iter(system.simulator.world.tokens._tokens))
+        token = next(iter(system.simulator.world.tokens._tokens))  # the one that the operator uses
 
         async def broken(*args: object, **extra: object) -> object:
             headers = {"authorization": f"Bearer {token}", "client_secret": SECRET}

@@ -57,11 +57,8 @@ async def test_a_reference_without_permission_is_rejected(kind: str) -> None:
         assert await system.get(kind, kinds.name(kind), GUEST_NAMESPACE) == item
         assert_refused(item, DENIED)  # not Ready, and Stalled
         for field, named in references(kinds.subject(kind)):
-            message = message_of(item)
-            assert (
-                f"the reference to {KIND_BY_REFERENCE_FIELD[field]} {HOST_NAMESPACE}/{named['name']} is not permitted"
-                in message
-            )
+            target = f"{KIND_BY_REFERENCE_FIELD[field]} {HOST_NAMESPACE}/{named['name']}"
+            assert f"the reference to {target} is not permitted" in message_of(item)
         assert "arubacloud.com/allow-references-from" in message_of(item)
         assert await kinds.create_requests(system, kind) == []
 
@@ -151,7 +148,7 @@ async def test_a_permission_applies_only_to_the_named_namespaces(allowed: str) -
 @pytest.mark.not_for_restore_kinds
 async def test_a_withdrawn_permission_stops_updates(kind: str) -> None:
     """The resource is kept and gets no more updates. It can still be deleted."""
-    async with running_system(environ={**GRANTED, "ARUBA_LISTING_AGE": "1m"}) as system:
+    async with running_system(environ={**GRANTED, "ARUBA_LISTING_AGE": "1m"}) as system:  # frequent reads of the cloud
         resource_id = await create_with_permission(system, kind)
         await system.annotate("Namespace", HOST_NAMESPACE, allow_references_from=None)
         await until_subject_has_reason(system, kind, DENIED, GUEST_NAMESPACE)
@@ -218,7 +215,7 @@ async def test_the_policy_same_tenant_allows_only_references_within_a_tenant() -
         assert f"its tenant is '{OWN_TENANT}', but this object's tenant is '{OTHER_TENANT}'" in message_of(found)
         await asyncio.sleep(60)
         assert await system.writes(since) == []
-        assert system.vault.all_calls[reads:] == []
+        assert system.vault.all_calls[reads:] == []  # no further call to Vault
 
 
 async def test_the_policy_same_tenant_accepts_inherited_tenants() -> None:

@@ -120,7 +120,7 @@ async def parallel_calls(seed: int) -> AsyncIterator[ParallelCalls]:
         yield caller
     finally:
         await system.kubernetes.aclose()
-        system.operator.limiter.cancel_all()
+        system.operator.limiter.cancel_all()  # ends the running passes
 
 
 def tenant_vpc(tenant: str, number: int) -> Object:

@@ -18,7 +18,7 @@ from tests.support.stacks import stack_of
 from tests.support.system import KUBE, System, running_system
 from tests.support.tenants import OTHER_TENANT, annotate_subject, in_namespace, until_subject_has_reason
 
-UNTRUSTED = "evil"
+UNTRUSTED = "evil"  # a Namespace
 
 
 async def forged_labels(system: System, kind: str) -> dict[str, str]:
@@ -84,7 +84,7 @@ async def test_a_resource_keeps_its_protection_after_the_grant_and_an_invalid_va
     async with running_system(environ={"ARUBA_REFERENCE_POLICY": "granted"}) as system:
         await system.annotate("Namespace", "default", allow_references_from="guest")
         await system.apply_until_active(in_namespace(await kinds.create_prerequisites(system, "VPC"), "guest"))
-        await system.annotate("Namespace", "default", allow_references_from=None)
+        await system.annotate("Namespace", "default", allow_references_from=None)  # withdraws the grant
         await system.annotate("VPC", "shop", namespace="guest", deletion_protection="nope")
         await system.delete("Project", "shop")
         message = (await until_subject_has_reason(system, "Project", "DeletionBlocked"))["status"]["message"]
@@ -214,7 +214,7 @@ async def test_moved_from_shows_nothing_about_a_project_in_which_its_author_may_
         await system.apply_until_active(cloud_object("Project", "mine", {}, UNTRUSTED))
         own = (await system.status("Project", "mine", UNTRUSTED))["resourceID"]
         await system.annotate("Namespace", UNTRUSTED, allow_adoption_in=own)
-        await system.delete(kind, "shop")
+        await system.delete(kind, "shop")  # it remains for the deletion-delay, in which it could be taken over
         spec, messages = kinds.subject(kind)["spec"] | {"projectReference": ref("mine", UNTRUSTED)}, set()
         for name in ("shop", "none"):  # an object that exists, and one that does not
             await system.apply(cloud_object(kind, f"guess-{name}", spec, UNTRUSTED, moved_from=f"default/{name}"))

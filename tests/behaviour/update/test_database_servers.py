@@ -18,7 +18,7 @@ DBAAS = "DBaaS"
 async def test_storage_that_autoscaling_has_raised_is_not_shrunk() -> None:
     """The operator's last reading is older than the growth."""
     async with running_system() as system:
-        await system.set_quirks(putResetsOmitted=True)
+        await system.set_quirks(putResetsOmitted=True)  # a PUT resets the settings that it omits
         resource_id = await create_for_edits(system, DBAAS)
         await system.admin("POST", f"resources/{resource_id}", {"properties": {"storage": {"sizeGb": 55}}})
         # Each edit, with the size and the total number of PUTs after it.
@@ -27,7 +27,7 @@ async def test_storage_that_autoscaling_has_raised_is_not_shrunk() -> None:
             await system.until(lambda: is_up_to_date(system, DBAAS))
             assert (await system.status(DBAAS, "shop"))["sizeGB"] == size
             assert [call["status"] for call in await system.calls(method="PUT")] == [200] * puts
-        assert cloud_value(system, DBAAS, resource_id, "autoscaling.stepGB") == 5
+        assert cloud_value(system, DBAAS, resource_id, "autoscaling.stepGB") == 5  # unchanged by the PUTs
         sent = [call["requestBody"]["properties"]["storage"] for call in await system.calls(method="PUT")]
         assert sent == [{"sizeGb": 55}, {"sizeGb": 60}]
 

@@ -65,9 +65,8 @@ async def test_an_edit_waits_while_the_cloud_is_busy(kind: str, field: str) -> N
         await edit(system, kind, field, value)
         await asyncio.sleep(25)
         attempts = [call["status"] for call in await system.writes(since)]
-        assert attempts == [] or (
-            field in ACTION_BY_REFERENCE_FIELD and attempts == [400]
-        )  # ACTIONS: the attachments of a server
+        is_action = field in ACTION_BY_REFERENCE_FIELD  # a server attaches and detaches with a POST, called an action
+        assert attempts == [] or (is_action and attempts == [400])
         item = await live_subject(system, kind)
         assert item["status"]["phase"] == "Updating"
         assert condition(item, "Ready")["status"] == "False"
@@ -113,10 +112,8 @@ async def test_an_edit_during_the_create_is_sent_afterwards(kind: str, field: st
             assert await write_methods(system, kind, resource_id) == ["POST"]
             await system.set_quirks(neverSettle=None)
         await system.until(lambda: is_applied(system, kind, resource_id, field, last), within=60)
-        assert await write_methods(system, kind, resource_id) == [
-            "POST",
-            "POST" if field in ACTION_BY_REFERENCE_FIELD else "PUT",
-        ]
+        update_method = "POST" if field in ACTION_BY_REFERENCE_FIELD else "PUT"
+        assert await write_methods(system, kind, resource_id) == ["POST", update_method]
 
 
 def edit_series(kind: str, field: str) -> list[list[Any]]:
@@ -207,10 +204,10 @@ async def test_a_failed_change_is_reported(kind: str, field: str) -> None:
         calls = await system.writes(since)
         assert [call["status"] // 100 for call in calls] == [5, 5, 2, *[4] * 9]
         assert_invalid_request_backoff(times_of(calls[3:]), attempts=9)
-        grows = kinds.KINDS[kind].by_name[field].grows
+        grows = kinds.KINDS[kind].by_name[field].grows  # whether the value may only increase
         if field == "kubernetesVersion":
             return  # the simulator has no third version to go up to
-        for value in (70,) if grows else (first_value, second_value):
+        for value in (70,) if grows else (first_value, second_value):  # 70: larger than both sizes
             await edit(system, kind, field, value)
             await system.until(lambda wanted=value: is_applied(system, kind, resource_id, field, wanted), within=20)
         assert [call["status"] // 100 for call in await system.writes(since)] == [5, 5, 2, *[4] * 9, 2]

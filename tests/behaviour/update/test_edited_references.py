@@ -34,7 +34,7 @@ async def apply_suspended_copy(system: System, original: Object, name: str, reso
 def immutable_references(kind: str) -> list[tuple[str, str]]:
     """Returns the references of the subject that no request changes, each with the kind that it leads to."""
     declared, spec = kinds.KINDS[kind], kinds.subject(kind)["spec"]
-    changeable = {*declared.mutable, *declared.replace.fields}
+    changeable = {*declared.mutable, *declared.replace.fields}  # by a request, or by a replacement
     return [
         (field.name, field.to.kind)
         for field in declared.references
@@ -65,7 +65,7 @@ async def test_a_reference_follows_a_new_name_but_not_another_resource(kind: str
                 item = await kinds.live_subject(system, kind)
                 assert condition(item, "Ready")["reason"] == reason, (field, item["status"]["message"])
                 assert "delete" not in item["status"].get("message", "")
-                id_field = kinds.KINDS[kind].by_name[field].id_field
+                id_field = kinds.KINDS[kind].by_name[field].id_field  # such as vpcID
                 assert item["status"][id_field] == before["status"][id_field]
             await edit(system, kind, field, named)
             await system.until(lambda: is_up_to_date(system, kind))

@@ -21,7 +21,7 @@ from tests.support.stacks import stack_of
 from tests.support.system import CLOUD, CLOUD_FOR_TESTS, System, running_system
 from tests.support.types import Object
 
-SERVER, SHORT_LISTING_AGE = "CloudServer", {"ARUBA_LISTING_AGE": "20s"}
+SERVER, SHORT_LISTING_AGE = "CloudServer", {"ARUBA_LISTING_AGE": "20s"}  # frequent reads of the cloud
 HIDDEN_LINKS = {"serverInterfaces": "null", "serverLinks": "null", "backLinks": "null"}
 """Quirks with which neither a server nor its attachments show each other."""
 SERVER_QUIRKS: list[Object] = [
@@ -85,7 +85,7 @@ EDITED_ATTACHMENTS = {
     "ElasticIP": {"next"},
     "BlockStorage": {"shop", "next"},
 }
-GROUP_ACTION = ACTION_BY_REFERENCE_FIELD["securityGroupReferences"].name
+GROUP_ACTION = ACTION_BY_REFERENCE_FIELD["securityGroupReferences"].name  # the end of the path of that request
 
 
 def quirks_id(quirks: Object) -> str:
@@ -155,15 +155,15 @@ async def test_every_edit_reaches_the_cloud_once(quirks: Object) -> None:
 async def test_import_finds_what_the_server_does_not_show(quirks: Object) -> None:
     async with running_system() as old_cluster:
         await create_stack(old_cluster, quirks)
-    async with running_system(seed=1) as system:
+    async with running_system(seed=1) as system:  # another seed gives the objects other UIDs
         system.net.hosts |= {CLOUD: old_cluster.simulator.app, CLOUD_FOR_TESTS: old_cluster.simulator.app}
         imported, items = await run_import(system, (await system.resources("Project"))[0]["id"], take_over=True)
         assert imported.skipped == ()
         [spec] = [item["spec"] for item in items if item["kind"] == SERVER]
         # Plural fields are lists.
         names = [item["name"] for field in EDIT for item in (spec[field] if field[-1] == "s" else [spec[field]])]
-        assert names == ["shop", "shop", "shop", "shop-data"]
-        await check_adoption(system, items)
+        assert names == ["shop", "shop", "shop", "shop-data"]  # subnet, group, address and data volume
+        await check_adoption(system, items)  # applies and deletes them; the cloud must not change
 
 
 async def test_a_server_with_hidden_links_is_imported_if_its_vpc_leaves_no_choice() -> None:
@@ -218,10 +218,8 @@ async def test_without_a_record_the_status_counts_and_nothing_is_sent(record: st
         # The operator's records end with the object's UID.
         await system.patch(SERVER, "shop", {"metadata": {"annotations": {ATTACHMENTS: record and f"{record} {uid}"}}})
         await asyncio.sleep(60)
-        assert (is_active_and_ready(await live_subject(system, SERVER)), await writes_since(system, since)) == (
-            True,
-            [],
-        )
+        assert is_active_and_ready(await live_subject(system, SERVER))
+        assert await writes_since(system, since) == []
         assert "cloud does not show spec.subnetReferences" in await subject_message(system, SERVER)
         await edit(system, **EDIT)
         await system.until(lambda: all_active_and_ready(system))

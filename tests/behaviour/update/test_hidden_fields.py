@@ -57,7 +57,7 @@ async def test_only_an_adopted_rule_needs_its_target_to_notice_an_edit() -> None
 )
 async def test_a_refused_replacement_names_the_member_that_would_explain_it(member: str, edit: dict) -> None:
     async with running_system() as system:
-        await system.set_quirks(uniqueNames=True, oneRulePerPort=True)
+        await system.set_quirks(uniqueNames=True, oneRulePerPort=True)  # the old rule is in the way of the new one
         await hide_response_member(system, "SecurityRule", member)
         await kinds.create_subject(system, "SecurityRule")
         await system.patch(*RULE, {"spec": edit})

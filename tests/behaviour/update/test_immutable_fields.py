@@ -46,7 +46,7 @@ from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind
 
-DEFINITIONS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
+CRDS_PATH = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
 TRANSITION_RULES = "x-kubernetes-validations"
 KINDS = [kind for kind in kinds.WITH_ID if any(owner_kind == kind for owner_kind, _ in IMMUTABLE_FIELDS)]
 SHARED_FIELDS = ("region", "zone", "projectReference", "vpcReference")
@@ -77,7 +77,7 @@ async def system_without_transition_rules(kind: str, fields: list[str]) -> Async
         resource_id = await create_with_alternatives(system, kind, fields)
         for crd in crds(system.catalog):
             crd["spec"]["versions"][0]["schema"]["openAPIV3Schema"].pop(TRANSITION_RULES, None)
-            url = f"{DEFINITIONS}/{crd['metadata']['name']}"
+            url = f"{CRDS_PATH}/{crd['metadata']['name']}"
             live = (await system.kube.get(url)).json()["metadata"]
             crd["metadata"]["resourceVersion"] = live["resourceVersion"]
             response = await system.kube.put(url, json=crd)
@@ -150,7 +150,7 @@ async def test_an_edit_of_an_immutable_field_that_bypasses_the_schema_is_reporte
             await edit_with_prerequisites(system, kind, field, other_value(kind, field), other_fields)
             await system.until(lambda: has_status(system, kind, REFUSED), within=30)
             message = await subject_message(system, kind)
-            actual = before if before is not None else DEFAULTS[field]
+            actual = before if before is not None else CLOUD_DEFAULTS[field]
             values = [await as_in_message(system, field, value) for value in (other_value(kind, field), actual)]
             for part in (f"spec.{field}", *values):
                 assert part.lower() in message.lower()
@@ -167,7 +167,7 @@ async def test_an_edit_of_an_immutable_field_that_bypasses_the_schema_is_reporte
         assert len(await system.resources(include_deleted=True)) == count
 
 
-DEFAULTS = {"type": "Standard"}
+CLOUD_DEFAULTS = {"type": "Standard"}
 """The platform's default if the subject has no value."""
 
 

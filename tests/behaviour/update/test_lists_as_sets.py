@@ -19,8 +19,8 @@ from tests.support.types import Object
 pytestmark = pytest.mark.field_case(68)
 
 SHORT_LISTING_AGE = {"ARUBA_LISTING_AGE": "10s"}  # how often the operator reads the cloud
-LISTS = ["dataVolumeReferences", "securityGroupReferences", "subnetReferences"]
-SERVER = kinds.name("CloudServer")
+LIST_FIELDS = ["dataVolumeReferences", "securityGroupReferences", "subnetReferences"]
+SERVER_NAME = kinds.name("CloudServer")
 
 
 def data_volume_spec() -> Object:
@@ -42,7 +42,7 @@ async def create_server_with_two(system: System, field: str, **spec: Any) -> str
     """Creates the server with both objects of `two_targets` in its list. Returns its resource ID."""
     await system.apply_until_active(*kinds.prerequisites("CloudServer"), *two_targets(field))
     await system.apply_until_active(kinds.subject("CloudServer", **{field: [ref("one-more"), ref("two-more")], **spec}))
-    return str((await system.status("CloudServer", SERVER))["resourceID"])
+    return str((await system.status("CloudServer", SERVER_NAME))["resourceID"])
 
 
 def reversed_with_duplicates(system: System, resource_id: str) -> Object:
@@ -60,7 +60,7 @@ def reversed_with_duplicates(system: System, resource_id: str) -> Object:
 
 
 @pytest.mark.sample(1)
-@pytest.mark.parametrize("field", LISTS)
+@pytest.mark.parametrize("field", LIST_FIELDS)
 async def test_another_order_is_no_difference(field: str) -> None:
     """The order changes in the cloud and in the spec. Nothing is sent."""
     async with running_system(environ=SHORT_LISTING_AGE) as system:
@@ -71,7 +71,7 @@ async def test_another_order_is_no_difference(field: str) -> None:
         )
         await asyncio.sleep(30)
         assert is_active_and_ready(await live_subject(system, "CloudServer"))
-        await system.patch("CloudServer", SERVER, {"spec": {field: [ref("two-more"), ref("one-more")]}})
+        await system.patch("CloudServer", SERVER_NAME, {"spec": {field: [ref("two-more"), ref("one-more")]}})
         await asyncio.sleep(30)
         item = await live_subject(system, "CloudServer")
         assert (is_active_and_ready(item), item["status"]["observedGeneration"]) == (True, 2)
@@ -79,7 +79,7 @@ async def test_another_order_is_no_difference(field: str) -> None:
 
 
 @pytest.mark.sample(1)
-@pytest.mark.parametrize("field", LISTS)
+@pytest.mark.parametrize("field", LIST_FIELDS)
 async def test_a_duplicate_in_a_list_is_rejected(field: str) -> None:
     """The message names it and nothing is created. An existing server does not get the edit either."""
     async with running_system() as system:
@@ -90,13 +90,14 @@ async def test_a_duplicate_in_a_list_is_rejected(field: str) -> None:
         assert condition(item, "Failed")["reason"] == "IntentionValidationFailed"
         assert f"[NoDuplicates] spec.{field} names default/one-more more than once" in item["status"]["message"]
         assert await kinds.create_requests(system, "CloudServer") == []
-        await system.patch("CloudServer", SERVER, {"spec": {field: [ref("one-more")]}})
+        await system.patch("CloudServer", SERVER_NAME, {"spec": {field: [ref("one-more")]}})
         await system.until(system.all_active, within=30)
         since = await last_call_number(system)
-        await system.patch("CloudServer", SERVER, {"spec": {field: [ref("one-more")] * 2 + [ref("two-more")]}})
+        await system.patch("CloudServer", SERVER_NAME, {"spec": {field: [ref("one-more")] * 2 + [ref("two-more")]}})
         await system.until(lambda: is_stalled(system), within=10)
-        assert (await system.status("CloudServer", SERVER))["phase"] == "Active"
-        await system.patch("CloudServer", SERVER, {"spec": {field: [ref("one-more")] * 2}})
+        assert (await system.status("CloudServer", SERVER_NAME))["phase"] == "Active"
+        # A duplicate that needs no request is tolerated.
+        await system.patch("CloudServer", SERVER_NAME, {"spec": {field: [ref("one-more")] * 2}})
         await system.until(lambda: is_up_to_date(system, "CloudServer"), within=10)
         assert await system.writes(since) == []
 

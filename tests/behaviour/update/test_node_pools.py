@@ -69,7 +69,7 @@ async def test_neither_the_autoscaler_nor_a_person_is_undone() -> None:
         await edit_and_wait(system, "kubernetesVersion", "1.33.2")
         assert await node_counts(system, resource_id) == {"main": 6, "theirs": 3}
         status = await system.status(KAAS, "shop")
-        assert (status["nodes"], status["kubernetesVersion"]) == (9, "1.33.2")
+        assert (status["nodes"], status["kubernetesVersion"]) == (9, "1.33.2")  # 6 + 3 nodes
 
 
 async def test_the_count_of_a_scaling_pool_is_no_difference_and_follows_new_bounds() -> None:
@@ -114,7 +114,7 @@ async def test_the_operator_owns_a_pool_although_the_response_was_lost(killed: b
         assert "jobs" in await node_counts(system, resource_id)
         await edit(system, KAAS, "nodePools", [MAIN_POOL])
         if killed:
-            system.operator.limiter.cancel_all()
+            system.operator.limiter.cancel_all()  # ends the running passes
             system.start_hooks()
         await system.set_quirks(neverSettle=None)
         await system.until(lambda: is_up_to_date(system, KAAS), within=400)
@@ -166,7 +166,7 @@ async def fail_create_beside_older_cluster(system: System, *hidden_members: str)
         await asyncio.sleep(300)  # the cluster must be clearly older than the object
     await system.apply(*(with_resource_id(item, ids[kind_and_name(item)]) for item in others))
     await system.apply(with_annotations(cluster, resource_name="another"))
-    await until_message(system, KAAS, "Set spec.nodeCIDR")
+    await until_message(system, KAAS, "Set spec.nodeCIDR")  # the older cluster has the same range
     return ids[KAAS, "shop"]
 
 
@@ -274,7 +274,7 @@ async def test_a_change_that_the_cloud_rolls_back_is_sent_again_only_on_request(
         await asyncio.sleep(400)
         await until_message(system, KAAS, "has not applied it (no capacity)")
         assert len(await system.calls(method="PUT")) == 1
-        await system.annotate(KAAS, "shop", reconcile_at="now")
+        await system.annotate(KAAS, "shop", reconcile_at="now")  # triggers a read of the cloud
         await system.until(lambda: is_up_to_date(system, KAAS))
 
 
@@ -304,8 +304,8 @@ async def test_a_pool_is_kept_while_its_successor_may_not_have_nodes() -> None:
 
 
 def test_a_pool_without_nodes_replaces_no_other() -> None:
-    field, wanted = discover()[KAAS].by_name["nodePools"], {"jobs": {"nodes": 1}}
-    assert postponed_removals(field, wanted, {"main": {"nodes": 2}, "jobs": {"nodes": 0}}) == {"nodePools[main]"}
+    wanted, in_cloud = {"jobs": {"nodes": 1}}, {"main": {"nodes": 2}, "jobs": {"nodes": 0}}
+    assert postponed_removals(discover()[KAAS].by_name["nodePools"], wanted, in_cloud) == {"nodePools[main]"}
 
 
 async def test_a_pool_is_removed_only_when_the_cluster_is_ready_with_the_new_one() -> None:

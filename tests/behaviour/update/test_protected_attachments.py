@@ -22,21 +22,21 @@ from tests.support.manifests import KIND_BY_REFERENCE_FIELD, ref
 from tests.support.system import System, running_system
 
 SERVER = "CloudServer"
-DATA = "dataVolumeReferences"
-EXCLUSIVE = (DATA, "elasticIPReference")
+DATA_VOLUMES = "dataVolumeReferences"
+EXCLUSIVE = (DATA_VOLUMES, "elasticIPReference")
 """The fields for resources that only one server can use."""
 PROTECT_ALL = {"ARUBA_DELETION_PROTECTION": "true"}
 
 
 def dropped_name(field: str) -> str:
     """Returns the name of the object that the edits below remove from the spec."""
-    return "next" if field == DATA else "shop"
+    return "next" if field == DATA_VOLUMES else "shop"
 
 
 async def create_server(system: System, field: str) -> int:
     """Creates a server whose data volumes are `next` and `third`. Returns the number of the last call."""
     await create_for_edits(system, SERVER, field)
-    if field == DATA:
+    if field == DATA_VOLUMES:
         await edit(system, SERVER, field, [ref("next"), ref("third")])
         await system.until(lambda: is_up_to_date(system, SERVER), within=30)
     await asyncio.sleep(5)
@@ -44,7 +44,7 @@ async def create_server(system: System, field: str) -> int:
 
 
 async def protect(system: System, where: str, field: str, value: str | None) -> None:
-    """Sets the annotation on the object or on its Namespace. A setting is lifted by the object's own annotation."""
+    """Sets the annotation on the object or on its Namespace. `None` ends the protection, also that of the setting."""
     if where == "namespace":
         await system.annotate("Namespace", "default", deletion_protection=value)
     elif where == "object" or value is None:
@@ -59,7 +59,7 @@ async def test_a_protected_resource_stays_attached(field: str, where: str) -> No
     async with running_system(environ=PROTECT_ALL if where == "setting" else {}) as system:
         since = await create_server(system, field)
         await protect(system, where, field, "true")
-        await edit(system, SERVER, field, [ref("third")] if field == DATA else None)
+        await edit(system, SERVER, field, [ref("third")] if field == DATA_VOLUMES else None)
         expected = f"{KIND_BY_REFERENCE_FIELD[field]} default/{dropped_name(field)} is protected, so it is not detached"
         await until_message(system, SERVER, expected, within=5)
         assert f"add it to spec.{field} again" in await subject_message(system, SERVER)
@@ -79,17 +79,17 @@ async def test_a_protected_resource_stays_attached(field: str, where: str) -> No
 async def test_a_protected_volume_does_not_hold_up_others() -> None:
     """Of two volumes that an edit drops, only the protected volume is kept, and a new volume is attached."""
     async with running_system() as system:
-        since = await create_server(system, DATA)
+        since = await create_server(system, DATA_VOLUMES)
         await system.annotate("BlockStorage", "next", deletion_protection="true")
-        spare = spare_objects(SERVER, DATA)[0]
+        spare = spare_objects(SERVER, DATA_VOLUMES)[0]
         spare["metadata"]["name"] = "fourth"
         await system.apply_until_active(spare)
-        await edit(system, SERVER, DATA, [ref("fourth")])
+        await edit(system, SERVER, DATA_VOLUMES, [ref("fourth")])
         await until_message(system, SERVER, "BlockStorage default/next is protected", within=30)
         [call] = [row for row in await system.writes(since) if "cloudServers" in row["path"]]
-        action = ACTION_BY_REFERENCE_FIELD[DATA]
+        action = ACTION_BY_REFERENCE_FIELD[DATA_VOLUMES]  # `add` and `remove` name the members of its body
         requested = {member: [item["uri"] for item in found] for member, found in call["requestBody"].items()}
-        new, old = [await referenced_uris(system, DATA, ref(name)) for name in ("fourth", "third")]
+        new, old = [await referenced_uris(system, DATA_VOLUMES, ref(name)) for name in ("fourth", "third")]
         assert requested == {action.add: new, action.remove: old}
 
 
@@ -112,9 +112,9 @@ async def test_a_protected_address_is_not_replaced() -> None:
 async def test_nothing_is_detached_while_the_protection_is_unknown() -> None:
     """An old role lacks the permission to read the Namespace, which may protect the volume."""
     async with running_system() as system:
-        since = await create_server(system, DATA)
+        since = await create_server(system, DATA_VOLUMES)
         forbid(system, matching("GET", "/namespaces/[^/]+$"))
-        await edit(system, SERVER, DATA, None)
+        await edit(system, SERVER, DATA_VOLUMES, None)
         await until_message(system, SERVER, "Kubernetes refused a request of the operator", within=5)
         await asyncio.sleep(60)
         assert await system.writes(since) == []

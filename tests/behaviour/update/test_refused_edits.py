@@ -43,9 +43,7 @@ async def test_what_refers_to_a_network_with_a_refused_edit_continues(reason: st
         new["metadata"]["name"] = "later"
         await system.apply(new)
         await asyncio.sleep(40)
-        assert [item["metadata"]["name"] for item in await system.objects() if not is_active_and_ready(item)] == [
-            "shop"
-        ]
+        assert [item["kind"] for item in await system.objects() if not is_active_and_ready(item)] == ["VPC"]
         assert [call["path"].rpartition("/")[2] for call in (await system.writes())[len(before) :]] == ["subnets"]
         await system.patch("VPC", "shop", {"spec": {"tenant": valid_spec["tenant"], "tags": valid_spec.get("tags")}})
         await until_status(system, "VPC", "Active", "Available", stalled=False, within=5)
@@ -55,7 +53,7 @@ async def test_what_refers_to_a_network_with_a_refused_edit_continues(reason: st
 @pytest.mark.parametrize("kind", [kind for kind in kinds.REPORTING_STATE if kind != "SecurityRule"])
 async def test_the_phase_follows_the_resource_while_the_spec_is_refused(kind: str) -> None:
     """The cloud reports a failure, the provider repairs it, and later somebody deletes the resource."""
-    async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:
+    async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:  # frequent reads of the cloud
         resource = await kinds.create_subject(system, kind)
         await system.patch(kind, kinds.name(kind), WRONG_TENANT)
         await until_status(system, kind, "Active", "TenantMismatch", stalled=True, within=5)

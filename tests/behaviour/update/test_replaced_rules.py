@@ -22,7 +22,7 @@ from tests.support.system import CLOUD, HOOKS, KUBE, System, running_system
 from tests.support.types import MERGE_PATCH_HEADERS, Object
 from tests.unit.cli.test_plan_report import plan_report
 
-RULE = ("SecurityRule", "egress-shop")
+RULE = ("SecurityRule", "egress-shop")  # kind and name of the subject
 RULE_CREATES = {"method": "POST", "path": "securityRules"}  # the `match` of a fault rule, like the next two
 RULE_DELETES = {"method": "DELETE", "path": "securityRules"}
 RULE_UPDATES = {"method": "PUT", "path": "securityRules"}
@@ -115,9 +115,9 @@ async def test_an_edit_replaces_the_rule(spec: Object, expected: Object) -> None
         [row] = await system.resources("SecurityRule")
         assert row["id"] == status["resourceID"] != old_id
         assert (await rules(system))[0].items() >= expected.items()
-        assert ("replaces" in status, status.get("message")) == (False, None)
+        assert ("replaces" in status, status.get("message")) == (False, None)  # `replaces` lists the old rules
         await asyncio.sleep(330)  # until the next periodic read of the cloud
-        assert await write_methods(system) == ["POST", "POST", "DELETE"]
+        assert await write_methods(system) == ["POST", "POST", "DELETE"]  # old rule, new rule, old rule
 
 
 @pytest.mark.parametrize("port", ["reverted", "8080"])
@@ -185,7 +185,7 @@ async def test_a_replacement_survives_a_kill_after_any_write(write: int, user_ac
         await edit(system, port=443)
         await asyncio.wait_for(killed.wait(), 60)
         if user_action == "replace":
-            assert await system.replace(kinds.subject("SecurityRule", port=443)) == 200
+            assert await system.replace(kinds.subject("SecurityRule", port=443)) == 200  # kubectl replace
         elif user_action == "delete":
             await system.delete(*RULE)
         system.operator = system.start_hooks()
@@ -345,15 +345,14 @@ async def test_rules_exchange_their_values(field: str, values: list[Any], strict
             await system.until(system.all_active, within=400, every=2)
         rows = sorted(await system.resources("SecurityRule"), key=lambda row: row["name"])
         properties = [system.simulator.world.store.find(row["id"]).properties for row in rows]
-        assert [
-            int(row["port"]) if field == "port" else {"value": row["target"]["value"]} for row in properties
-        ] == wanted
+        actual = [int(row["port"]) if field == "port" else {"value": row["target"]["value"]} for row in properties]
+        assert actual == wanted
 
 
 async def test_a_rule_that_waits_for_a_stuck_one_is_not_deleted_first() -> None:
     async with running_rule(oneRulePerPort=True) as (system, _):
         await system.apply_until_active(named_rule("other", port=443))
-        await system.patch("SecurityRule", "other", {"spec": {"port": "8080-8090"}})
+        await system.patch("SecurityRule", "other", {"spec": {"port": "8080-8090"}})  # the port of the subject
         await edit(system, port=443)
         await asyncio.sleep(60)
         await system.annotate("SecurityRule", "other", suspend="true")

@@ -58,10 +58,11 @@ async def test_the_new_server_gets_the_volumes_the_address_the_power_state_and_t
         status = await system.status(*SERVER)
         assert assert_only_server(system, NEW_FLAVOR, state="Stopped") == status["resourceID"] != old_id
         assert (status["publicIP"], status["flavorName"]) == (address, NEW_FLAVOR)
-        assert not status.keys() & {"resize", "message"}
+        assert not status.keys() & {"resize", "message"}  # `resize` records a resize in progress
         assert RESIZING not in (await system.get(*SERVER))["metadata"]["annotations"]
         [found] = await system.resources("ScheduledJob")
-        assert system.simulator.world.store.find(found["id"]).hidden["server"].id == status["resourceID"]
+        server_of_job = system.simulator.world.store.find(found["id"]).hidden["server"]
+        assert server_of_job.id == status["resourceID"]
         assert await system.event_messages(event_type="Warning") == []
 
 
@@ -184,7 +185,7 @@ async def test_a_resize_survives_a_lost_request_or_response_with_two_replicas(ma
         await resize(system)
         await until_server_has_reason(system)
         assert_only_server(system, NEW_FLAVOR)
-        assert len(await kinds.resources_ever_created(system, "CloudServer")) == 2
+        assert len(await kinds.resources_ever_created(system, "CloudServer")) == 2  # the old and the new server
 
 
 @pytest.mark.parametrize(

@@ -91,7 +91,7 @@ async def test_an_obstacle_keeps_the_server(name: str) -> None:
     async with running_server() as (system, old_id):
         await prepare(system)
         if name == "other zone":
-            await system.annotate(*SERVER, reconcile_at="now")
+            await system.annotate(*SERVER, reconcile_at="now")  # triggers a read of the cloud
         await resize(system)
         status = await until_server_has_reason(system, "ResizeBlocked", text=text)
         assert f"To cancel the resize, set spec.flavorName to {OLD_FLAVOR}" in status["message"]
@@ -186,7 +186,7 @@ async def test_a_server_that_only_the_status_names_is_not_deleted() -> None:
         without_owner_tag = stack()[-1]["spec"].get("tags", [])
         await change_in_console(system, *SERVER, {"metadata": {"tags": without_owner_tag}})
         await asyncio.sleep(90)  # longer than the setting propagation-window (60 s)
-        assert await system.replace(stack(flavorName=NEW_FLAVOR, resizePolicy="Replace")[-1]) == 200
+        assert await system.replace(stack(flavorName=NEW_FLAVOR, resizePolicy="Replace")[-1]) == 200  # kubectl replace
         status = await until_server_has_reason(system, "ResizeBlocked", text="may not have created it")
         assert status["resourceID"] == old_id
 
@@ -226,7 +226,7 @@ async def test_a_server_of_the_go_operator_is_resized_only_by_a_later_edit() -> 
         ids = await create_orphaned_resources(system, *stack())
         system.net.cut(HOOKS)
         for item in stack(flavorName=NEW_FLAVOR, resizePolicy="Replace"):
-            await apply_go_object(system, ACTIVE, item, ids)
+            await apply_go_object(system, ACTIVE, item, ids)  # as the Go operator left it
         start_webhooks(system)
         assert (await until_server_has_reason(system, "ChangeRefused"))["resourceID"] == ids[SERVER]
         await resize(system, OLD_FLAVOR)
@@ -251,7 +251,7 @@ async def test_a_restore_from_before_the_resize_replaces_nothing(source: str) ->
                 if source == "objects"
                 else restore_etcd_snapshot(system, other, saved)
             )
-            for item in saved if source == "etcd" else ():
+            for item in saved if source == "etcd" else ():  # hands the objects to the new installation
                 await other.annotate(item["kind"], item["metadata"]["name"], installation="this")
             await until_server_has_reason(other, "ChangeRefused" if source == "objects" else "Ambiguous")
             assert assert_only_server(system, NEW_FLAVOR) == new
@@ -272,16 +272,13 @@ async def test_plan_shows_the_replacement_and_the_command_why_shows_an_obstacle(
             "+ CloudServer default/shop",
         ]
         # The exit codes are those without and with --detailed-exitcode, where 2 means changes.
-        assert (result.data["problems"], exit_codes(result), assert_only_server(system, OLD_FLAVOR)) == (
-            [],
-            (0, 2),
-            old_id,
-        )
-        await system.set_quirks(serverLinks="null", backLinks="null")
+        assert (result.data["problems"], exit_codes(result)) == ([], (0, 2))
+        assert assert_only_server(system, OLD_FLAVOR) == old_id
+        await system.set_quirks(serverLinks="null", backLinks="null")  # the cloud hides what is attached
         assert (await plan_report(system, *items)).data["problems"] == []
         await system.delete("BlockStorage", "shop-data")
         await resize(system)
         await until_server_has_reason(system, "ResizeBlocked")
         assert "is not resized" in (await plan_report(system, items[-1])).data["problems"][0]["message"]
-        await run_command(system, "why cs shop")
+        await run_command(system, "why cs shop")  # cs is short for CloudServer
         assert "because BlockStorage default/shop-data is Deleting" in capsys.readouterr().out

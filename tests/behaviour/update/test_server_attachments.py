@@ -30,7 +30,7 @@ pytestmark = [pytest.mark.every_kind, pytest.mark.field_case(64)]
 SHORT_LISTING_AGE = {"ARUBA_LISTING_AGE": "10s"}  # how often the operator reads the cloud
 SERVER = "CloudServer"
 ATTACHMENT_FIELDS = sorted(ACTION_BY_REFERENCE_FIELD)
-POLICY = "arubacloud.com/drift-policy"
+DRIFT_POLICY = "arubacloud.com/drift-policy"
 
 
 async def create_server(system: System, field: str, annotations: dict[str, str] | None = None) -> str:
@@ -86,7 +86,7 @@ async def test_a_detached_resource_is_attached_again(field: str) -> None:
 async def test_a_detached_resource_is_only_reported(field: str) -> None:
     """With `drift-policy: report` the message has the field and both values, and nothing is sent. Edits still apply."""
     async with running_system(environ=SHORT_LISTING_AGE) as system:
-        server = await create_server(system, field, {POLICY: "report"})
+        server = await create_server(system, field, {DRIFT_POLICY: "report"})
         await change_attachments(system, field, remove=(detached_name(field),))
         since = await last_call_number(system)
         await until_subject_has_reason(system, SERVER, "Drifted", within=20)
@@ -95,7 +95,7 @@ async def test_a_detached_resource_is_only_reported(field: str) -> None:
         assert (item["status"]["phase"], *(await ready_status_and_reason(system))) == ("Active", "False", "Drifted")
         wanted, actual = await wanted_and_actual(system, server, field)
         assert f"spec.{field} is {wanted}, the cloud has {actual}" in item["status"]["message"]
-        assert f"{POLICY} is report" in item["status"]["message"]
+        assert f"{DRIFT_POLICY} is report" in item["status"]["message"]
         assert await system.writes(since) == []
         assert len(await system.events(kind=SERVER, reason="Drifted")) == 1
         remaining = [entry for entry in as_list(item["spec"][field]) if entry["name"] != detached_name(field)]

@@ -23,12 +23,12 @@ from tests.support.kinds import delete_subject
 from tests.support.system import HOOKS, KUBE, System, running_system
 from tests.unit.cli.test_plan_report import plan_report
 
-GROUPED_PLURALS = [kind.names.plural for kind in discover() if kind.group]
+GROUPED_PLURALS = [kind.names.plural for kind in discover() if kind.group]  # the optional kinds
 
 
 async def restart(system: System, groups: str = "") -> set[str]:
-    """Starts the webhooks as `serve` does. Returns the kinds of groups that they serve."""
-    system.operator.limiter.cancel_all()
+    """Starts the webhooks as `serve` does. Returns the plurals of the optional kinds that they serve."""
+    system.operator.limiter.cancel_all()  # ends the running passes
     system.operator = await start(
         Settings.load({"kind-groups": groups}, {}, system.environ).settings,
         kube=LeanClient(transport=system.net, base_url=f"http://{KUBE}"),
@@ -53,7 +53,7 @@ async def test_without_groups_the_operator_requests_none_of_their_kinds_and_no_s
         await system.delete("Project", "shop")
         await system.until(system.all_gone)
         paths = {item.path for item in kube.requests} | {call["path"] for call in await system.calls()}
-        assert any("elasticips" in path for path in paths)
+        assert any("elasticips" in path for path in paths)  # the recording works
         words = (*GROUPED_PLURALS, "secrets", "Aruba.Database", "Aruba.Container")
         assert [path for path in paths if any(word in path for word in words)] == []
 

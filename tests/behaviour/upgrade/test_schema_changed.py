@@ -20,7 +20,7 @@ from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind("VPC")
 
-TAGGED = [kind for kind in kinds.WITH_ID if "tags" in kinds.KINDS[kind].mutable]
+KINDS_WITH_MUTABLE_TAGS = [kind for kind in kinds.WITH_ID if "tags" in kinds.KINDS[kind].mutable]
 
 
 class OlderSchemaView(Delivery):
@@ -44,7 +44,7 @@ class OlderSchemaView(Delivery):
 
 @pytest.mark.sample(3)
 @pytest.mark.parametrize("has_removed_field", [True, False], ids=["a field is gone", "a field is new"])
-@pytest.mark.parametrize("kind", TAGGED)
+@pytest.mark.parametrize("kind", KINDS_WITH_MUTABLE_TAGS)
 @pytest.mark.field_case(113)
 async def test_an_object_works_although_metacontroller_shows_it_with_an_older_schema(
     kind: str, has_removed_field: bool

@@ -15,17 +15,17 @@ from tests.support.system import PLURALS, SERVER_KINDS, System, running_system
 
 pytestmark = pytest.mark.every_kind
 
-DEFINITIONS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
+CRDS_PATH = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
 
 
 async def delete_crds(system: System, *names: str) -> None:
     for kind in names:
-        response = await system.kube.delete(f"{DEFINITIONS}/{PLURALS[kind]}.arubacloud.com")
+        response = await system.kube.delete(f"{CRDS_PATH}/{PLURALS[kind]}.arubacloud.com")
         assert response.status_code == 200, response.text
 
 
 async def remaining_crds(system: System) -> list[str]:
-    found = (await system.kube.get(DEFINITIONS)).json()["items"]
+    found = (await system.kube.get(CRDS_PATH)).json()["items"]
     return [crd["metadata"]["name"] for crd in found if crd["metadata"]["name"].endswith("arubacloud.com")]
 
 
