@@ -58,7 +58,7 @@ def first_data_seed(episode, stack):
 @pytest.mark.parametrize(("variant", "name"), PLANTED)
 def test_a_seed_notices_a_planted_fault(variant, name):
     fault = PLANTED[variant, name]
-    with plant(fault.target, fault.replace):
+    with plant(fault.target, fault.replace):  # replaces the function `target` within the block
         result = run(variant, fault.seed)
     search = command_line(variant, f'--plant "{name}" --seeds 1000')
     assert any(re.search(fault.finding, text) for text in result.problems), f"{result}\nfind another seed: {search}"
@@ -132,7 +132,7 @@ def test_a_seed_has_the_same_trace_in_another_process_and_after_other_seeds(vari
     """Cut connections and the many references of a server are where the order of a set would show."""
     arguments = [sys.executable, "-m", "tests.properties.campaign", "--operator", variant, "--seed", str(seed)]
     output = subprocess.check_output(arguments, cwd=ROOT, env=os.environ | {"PYTHONHASHSEED": "1"}, text=True)
-    assert run(variant, 5).digest not in output  # any other seed, which runs first in this process
+    assert run(variant, 5).digest not in output  # the trace of any other seed, which runs first in this process
     assert output.splitlines()[-1] == str(run(variant, seed))
 
 
@@ -160,7 +160,7 @@ def test_the_seeds_of_the_ci_contain_every_fault_and_all_frequent_stacks_and_epi
 
 @pytest.mark.quick
 def test_a_thousand_seeds_contain_every_kind():
-    objects = {seed: draw_plan(seed).objects for seed in range(1, 1001)}
+    objects = {seed: draw_plan(seed).objects for seed in range(1, 1001)}  # a stack, or a variant such as "managed"
     services = {managed.draw_plan(seed).objects for seed in objects if objects[seed] == "managed"}
     assert services == {"cluster", "databases"}
     plans = [groups.draw_plan(seed) for seed in objects if objects[seed] == "groups"]

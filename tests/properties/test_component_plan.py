@@ -33,10 +33,10 @@ from tests.unit.component.engine.manifests import (
 )
 
 OWNER, OTHER = owner_id("cluster", "home", "app"), owner_id("cluster", "home", "other")  # two Components
-ORDERS = st.sampled_from(("0", "1", "2"))
+ORDERS = st.sampled_from(("0", "1", "2"))  # numbers of waves; also used as arbitrary data
 PHASES_WITHOUT_PURGE = (Phase.SCHEDULED_FOR_APPLICATION, Phase.CREATING, Phase.UPDATING, Phase.READY)
 MAX_PASSES = 20
-"""More than any of the sets below needs, if each pass ends with the next writes or a stored inventory."""
+"""More passes than any of the generated sets needs."""
 
 
 @st.composite
@@ -94,7 +94,7 @@ def test_planning_ends_and_writes_only_recorded_objects_and_deletes_only_owned_o
     inventory, view = situation
     for _ in range(MAX_PASSES):
         planned = _run_pass(inventory, view)
-        if planned.faults or (planned.done and planned.inventory == inventory):
+        if planned.faults or (planned.done and planned.inventory == inventory):  # invalid, or nothing left to do
             break
         inventory, view = planned.inventory, view._replace(now=view.now + SETTLE_TIME)
     else:
@@ -107,7 +107,7 @@ def test_planning_ends_and_writes_only_recorded_objects_and_deletes_only_owned_o
 
 def _run_pass(inventory: tuple[Item, ...], view: Snapshot) -> Plan:
     """Plans and performs steps in turn, as `Rollout.apply_waves` does, and changes `view.live`."""
-    recorded = {item.key for item in inventory if item.since is None}
+    recorded = {item.key for item in inventory if item.since is None}  # records of objects that are still needed
     while (planned := plan_waves(inventory, view)).steps:
         _check_steps(planned.steps, recorded, {item.key for item in inventory if item.lastAppliedAt}, view)
         written_items = {step.item.key: _apply_step(step, view.live) for step in planned.steps}

@@ -42,6 +42,7 @@ def choose(step: Step, applies: Callable[[Situation], bool]) -> Replace:
 
 
 def accept_older_listing(mark: CreateMark) -> tuple[str, Replace]:
+    """Lets a listing from two ticks too early prove absence, after an EXPIRED window or a REFUSED create."""
     older = wrong_result(lambda since, ctx: since - 2 * TICK if since and ctx.create_mark is mark else since)
     return "aruba.engine.observe.freshness:fresh_since_by_tag", older
 
@@ -52,9 +53,9 @@ FAULTS = {
     "a resource that no read has shown is gone": (
         "new",
         DECIDE,
-        misread("history", History.CREATED, History.CONFIRMED),
+        misread("history", History.CREATED, History.CONFIRMED),  # CREATED: only the POST gave the ID
     ),
-    "a deletion does not wait for a create": (
+    "a deletion does not wait for a create": (  # NOT_FOUND, unlike GONE, does not prove absence
         "new",
         DECIDE,
         choose(Step.DONE, lambda case: case.goal is Goal.DELETE and case.resource is ResourceState.NOT_FOUND),
@@ -67,7 +68,7 @@ FAULTS = {
         "aruba.engine.observe.ownership:ownership_of",
         wrong_result(lambda _, ctx, live: Ownership.OURS if ctx.owner_tag in live.tags else Ownership.OTHERS),
     ),
-    "the old resource is deleted first": (
+    "the old resource is deleted first": (  # LEFT_OVER: a replaced resource must still be deleted
         "replacement announced",
         DECIDE,
         choose(Step.DELETE_REPLACED, lambda situation: situation.replacement is Replacement.LEFT_OVER),

@@ -2,7 +2,8 @@
 
 A `Situation` has what a pass knows: the `goal` (keep, delete, orphan or release), whether the object has its ownership
 metadata (`claimed`), the annotation create-pending (`mark`), and what the status says of the resource (`history`).
-A release removes the finalizer. A phase is `overdue` after its timeout.
+A release removes the finalizer. The goal ORPHAN keeps the resource and releases the object after its children, and the
+goal RELEASE does so at once. A phase is `overdue` after its timeout, and `retry_due` means that the backoff is over.
 """
 
 from __future__ import annotations
@@ -45,10 +46,10 @@ def test_every_situation_has_a_step_and_every_step_a_situation(by_step: Situatio
 def test_a_replaced_resource_is_deleted_after_its_successor_is_ready_and_before_the_object(
     by_step: SituationsByStep,
 ) -> None:
-    # Every seventh case, to save time.
+    # Every seventh case, to save time. LEFT_OVER means that a replaced resource must still be deleted.
     for case in (case._replace(replacement=Replacement.LEFT_OVER) for cases in by_step.values() for case in cases[::7]):
         step = decide(case)
-        assert step is not Step.DONE
+        assert step is not Step.DONE  # DONE: the cloud matches the spec, or the resource is gone
         assert step is not Step.RELEASE or case.goal is not Goal.DELETE or case.history is History.DELETED
         assert step is not Step.DELETE_REPLACED or case.goal is Goal.DELETE or case.resource is ResourceState.READY
 
@@ -58,8 +59,8 @@ def test_create_needs_a_wanted_object_ready_references_and_proven_absence(by_ste
         assert case.goal is Goal.KEEP
         assert case.claimed
         assert case.references is ReferenceState.READY
-        assert case.resource is ResourceState.GONE
-        assert case.mark in (CreateMark.INTENT, CreateMark.REFUSED, CreateMark.EXPIRED)
+        assert case.resource is ResourceState.GONE  # proven, unlike NOT_FOUND
+        assert case.mark in (CreateMark.INTENT, CreateMark.REFUSED, CreateMark.EXPIRED)  # no create in flight
         assert case.history is History.INTENT_RECORDED
         assert case.retry_due
 
@@ -67,16 +68,16 @@ def test_create_needs_a_wanted_object_ready_references_and_proven_absence(by_ste
 def test_delete_needs_an_unwanted_existing_resource_without_dependents(by_step: SituationsByStep) -> None:
     for case in by_step[Step.DELETE]:
         assert case.goal is Goal.DELETE
-        assert case.dependents is DependentState.NONE
+        assert case.dependents is DependentState.NONE  # no object is its child or refers to it
         is_stuck = case.resource is ResourceState.IN_PROGRESS and case.overdue
         assert is_stuck or case.resource in (ResourceState.READY, ResourceState.FAILED, ResourceState.UNKNOWN)
         assert case.retry_due
-        assert case.history is not History.DELETED
+        assert case.history is not History.DELETED  # the status does not say Deleted yet
 
 
 def test_an_object_is_released_only_if_nothing_of_it_is_left(by_step: SituationsByStep) -> None:
     for case in by_step[Step.RELEASE]:
-        has_no_children = case.dependents in (DependentState.NONE, DependentState.IN_USE)
+        has_no_children = case.dependents in (DependentState.NONE, DependentState.IN_USE)  # IN_USE: others refer to it
         foreign = case.resource is ResourceState.NOT_OURS and has_no_children
         orphaned = case.goal is Goal.ORPHAN and case.dependents not in (DependentState.CHILDREN, DependentState.UNKNOWN)
         gone = case.goal is Goal.DELETE and (case.history is History.DELETED or foreign)
@@ -92,6 +93,7 @@ def test_adoption_needs_an_adoptable_resource_and_ready_references(by_step: Situ
 
 def test_nothing_is_deleted_if_it_must_stay_or_is_protected(by_step: SituationsByStep) -> None:
     for step in (Step.DELETE, Step.DELETE_CHILDREN):
+        # A guard blocks the deletion, an owner is orphaned with all its contents, or the dependents cannot be listed.
         blocking = (DependentState.PROTECTED, DependentState.ORPHANED, DependentState.UNKNOWN)
         assert not [case for case in by_step[step] if case.dependents in blocking]
     assert not [case for case in by_step[Step.DELETE] if case.goal is not Goal.DELETE]
@@ -99,6 +101,7 @@ def test_nothing_is_deleted_if_it_must_stay_or_is_protected(by_step: SituationsB
 
 def test_a_lost_create_mark_never_leads_to_a_new_creation(by_step: SituationsByStep) -> None:
     assert not [case for case in by_step[Step.CREATE] if case.mark is CreateMark.MISSING]
+    # No intent was recorded yet, or the status has an ID or says Deleted. So no create has an unknown result.
     known = (History.NEW, History.CREATED, History.ADOPTED, History.CONFIRMED, History.DELETED)
     assert {case.history for case in by_step[Step.RECORD_INTENT] if case.mark is CreateMark.MISSING} <= set(known)
 
@@ -106,14 +109,13 @@ def test_a_lost_create_mark_never_leads_to_a_new_creation(by_step: SituationsByS
 def test_a_resource_that_the_cloud_never_showed_is_awaited(by_step: SituationsByStep) -> None:
     """Neither a new creation nor the end of a deletion comes before the timeout of the phase."""
     for step in (Step.CREATE, Step.RECORD_INTENT, Step.DONE):
-        created = (case for case in by_step[step] if case.history is History.CREATED)
+        created = (case for case in by_step[step] if case.history is History.CREATED)  # only the POST gave its ID
         assert all(case.overdue for case in created if case.resource is ResourceState.GONE)
 
 
 def test_resources_of_other_owners_and_ambiguous_ones_are_not_changed(by_step: SituationsByStep) -> None:
-    for step in (Step.CREATE, Step.UPDATE, Step.RECORD_INTENT):
+    for step in (Step.CREATE, Step.UPDATE, Step.RECORD_INTENT, Step.ADOPT, Step.DELETE):
         assert not {case.resource for case in by_step[step]} & {ResourceState.NOT_OURS, ResourceState.AMBIGUOUS}
-    assert not [case for case in by_step[Step.DELETE] if case.resource is ResourceState.NOT_OURS]
 
 
 def test_an_invalid_spec_leads_to_no_create_or_update(by_step: SituationsByStep) -> None:
@@ -124,13 +126,14 @@ def test_an_invalid_spec_leads_to_no_create_or_update(by_step: SituationsByStep)
 def test_an_update_needs_a_resource_in_a_stable_state(by_step: SituationsByStep) -> None:
     for case in by_step[Step.UPDATE]:
         assert case.resource is ResourceState.READY
-        assert case.diff in (DiffKind.PENDING, DiffKind.BOTH)
+        assert case.diff in (DiffKind.PENDING, DiffKind.BOTH)  # BOTH: an immutable field differs too
         assert case.goal is Goal.KEEP
 
 
 def test_the_intent_is_recorded_first_and_for_a_lost_resource_only_by_policy(by_step: SituationsByStep) -> None:
+    assert {case.history for case in by_step[Step.CREATE]} == {History.INTENT_RECORDED}
     for case in by_step[Step.RECORD_INTENT]:
         assert case.goal is Goal.KEEP
-        if case.history is History.CONFIRMED:
+        if case.history in (History.CREATED, History.CONFIRMED):  # its ID came from the POST, or a lookup showed it
             assert case.resource is ResourceState.GONE
-            assert case.recreates_lost
+            assert case.recreates_lost  # the policy on-external-delete

@@ -26,7 +26,7 @@ async def test_forged_calls_cause_no_5xx_and_no_write(kind: str, count: int) -> 
         await system.until(system.all_gone)
         await kinds.create_subject(system, kind)
         system.net.cut(HOOKS)  # from here on, only the forged calls reach the operator
-        system.start_hooks(MANUAL_HOOKS)
+        system.start_hooks(MANUAL_HOOKS)  # a replica that Metacontroller does not call
         writes, codes = await system.writes(), Counter[int]()
         client = AsyncClient(transport=system.net, base_url=f"http://{MANUAL_HOOKS}", timeout=None)
         for path, body in mutated_calls(list(recorder.calls), count):

@@ -37,8 +37,8 @@ def test_in_the_first_states_nothing_is_outside_the_inventory_or_foreign() -> No
 def test_nothing_is_outside_the_inventory_or_foreign_and_everything_settles(others_change_objects: bool) -> None:
     found = search(Rules(), others_change_objects)
     assert found.violation is None, format_path(found.earlier, found.violation)
-    assert len(found.earlier) > 50_000  # the search did not end early
-    passes = (state.running for state in found.earlier if state.running)
+    assert len(found.earlier) > 50_000  # it has an entry for each state, so the search did not end early
+    passes = (state.running for state in found.earlier if state.running)  # the pass that runs in each state
     assert any(running.settled for running in passes if running.component.generation == DELETED)
     assert (unsettled := found.find_unsettled()) is None, format_path(found.earlier, unsettled)
 
@@ -53,14 +53,14 @@ def test_without_a_rule_outside_the_plan_the_search_finds_a_violation(rule: str)
 
 def test_an_object_is_not_settled_after_another_with_its_name_has_replaced_it() -> None:
     """The search needs very many states to find this case."""
-    assert find_settled(Existing(names=("a",)), owned=("a",))
+    assert find_settled(Existing(names=("a",)), owned=("a",))  # `Existing` is status.existingObjects
     assert not find_settled(Existing(names=("a",), replaced=True), owned=("a",))
 
 
 def plan_without_storing(plan_waves):
     def plan(inventory, view):
         planned = plan_waves(inventory, view)
-        return plan_waves(planned.inventory, view) if planned.must_store else planned
+        return plan_waves(planned.inventory, view) if planned.must_store else planned  # skips the status write
 
     return plan
 

@@ -43,7 +43,7 @@ def test_after_any_events_every_message_becomes_true(number: int) -> None:
 DIFFICULT_HISTORIES: dict[str, list[tuple[str, Object]]] = {
     "an address in use is removed": [("remove_at_console", {"name": "eip-a"})],
     "an address is detached and then fails": [
-        ("rewire_at_console", {"name": "eip-a"}),
+        ("rewire_at_console", {"name": "eip-a"}),  # detaches it from its server
         ("change_state_at_console", {"name": "eip-a", "state": "Failed"}),
     ],
     "a network is removed with its contents": [
@@ -63,4 +63,4 @@ def test_after_a_difficult_history_every_message_becomes_true(steps: list[tuple[
             getattr(machine, name)(**arguments)
             machine.has_no_duplicates()
     finally:
-        machine.teardown()
+        machine.teardown()  # ends all faults, and runs the final checks

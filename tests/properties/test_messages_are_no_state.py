@@ -19,7 +19,8 @@ def test_the_writes_do_not_depend_on_messages(variant, seed):
     assert run_with_nonsense(variant, seed).problems == []
 
 
-def remember_from_message(status):  # this and the next function are planted faults: each decides by a message
+def remember_from_message(status):
+    """A planted fault, like the next function: it takes from the message whether a copy waits for its source."""
     return Remembered(may_have_run=False, awaits_source="deleted" in str(status.get("message")))
 
 

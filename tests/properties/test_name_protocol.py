@@ -17,7 +17,8 @@ from tests.properties.exploration import only_exhaustive
 from tests.properties.name_protocol import Scenario, search
 
 DATABASE, USER = Scenario(), Scenario("DBaaSUser")
-SKIP = AsyncMock(return_value=None)  # replaces a check, which then never objects
+NO_CHECK = AsyncMock(return_value=None)  # replaces a check, which then never objects
+# Two objects with the same name in the cloud. `services` has the DBaaS of each.
 SAME_SERVICE, TWO_SERVICES = Scenario(services=("one", "one"), depth=1), Scenario(services=("one", "two"), depth=1)
 SCENARIOS = [DATABASE, USER, SAME_SERVICE, SAME_SERVICE._replace(kind="DBaaSUser"), TWO_SERVICES]
 AT_ANY_DISTANCE = [DATABASE._replace(max_distance=None), USER._replace(max_distance=None)]  # between two disturbances
@@ -46,8 +47,8 @@ RULES = {
     "the path is part of the ID": (TWO_SERVICES, ByName, "live", id_without("path")),
     "the date is part of the ID": (DATABASE, ByName, "live", id_without("date")),
     "the older object has priority": (SAME_SERVICE, name_checks, "_has_priority", lambda *_: False),
-    "the name is free just before the fence": (USER, create, "check_name_free", SKIP),
-    "the resource is the same just before the DELETE": (DATABASE, delete, "check_name_not_reused", SKIP),
+    "the name is free just before the fence": (USER, create, "check_name_free", NO_CHECK),
+    "the resource is the same just before the DELETE": (DATABASE, delete, "check_name_not_reused", NO_CHECK),
     "data that is found is kept": (DATABASE, adopt, "creation_tag", lambda ctx, _live: ctx.owner_tag),
     "only the time of the request counts": (USER, ownership, "_fits_attempt_time", lambda *_: True),
 }

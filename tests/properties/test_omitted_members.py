@@ -20,8 +20,8 @@ WITH_RESPONSES = [name for name, kind in kinds.KINDS.items() if not kind.invocat
 
 async def members_by_kind(system: System, kind: str) -> dict[str, list[str]]:
     """Prepares the system, and returns the members of the subject and of everything that it refers to."""
-    await prepare(system, kind)
-    lifecycle = ObjectLifecycle(system, kind, number=0)
+    await prepare(system, kind)  # creates the objects that the subject refers to
+    lifecycle = ObjectLifecycle(system, kind, number=0)  # drives the object item-0
     await lifecycle.create()
     members = {name: await response_members(system, name) for name in system.plurals}
     await lifecycle.delete()
@@ -40,7 +40,7 @@ async def test_the_members_in_the_table_of_needs_are_enough(kind: str) -> None:
         await system.set_quirks(omitted=omitted)
         await prepare(system, kind)
         lifecycle = ObjectLifecycle(system, kind, number=1)
-        await lifecycle.run(omitted)
+        await lifecycle.run(omitted)  # creates, edits and deletes the object
         assert lifecycle.stops == []
         if kind in ("VPCPeeringRoute", "VPNRoute"):  # the Project needs members to find what the cloud has added
             await system.set_quirks(omitted=[])
@@ -51,7 +51,7 @@ async def test_the_members_in_the_table_of_needs_are_enough(kind: str) -> None:
 
 
 @pytest.mark.sample(1)
-@pytest.mark.parametrize("responses", [*RESPONSE_TYPES, "create-read-list"])
+@pytest.mark.parametrize("responses", [*RESPONSE_TYPES, "create-read-list"])  # the responses that lack the member
 @pytest.mark.parametrize("kind", WITH_RESPONSES)
 async def test_a_lifecycle_works_without_a_member_or_names_it(
     kind: str, responses: str, subtests: pytest.Subtests

@@ -70,8 +70,8 @@ async def make_plan(system: System, manifests: list[Object]) -> Plan:
     time = ShadowClock(system.clock.now())
     keys = [objects.apply(item, format_time(time.now())) for item in manifests]
     async with RetryingCloud(settings, AsyncClient(transport=system.net), system.clock, "", lambda text: None) as cloud:
-        resources = ShadowCloud(catalog, cloud.for_tenant, time)
-        affected = objects.with_referrers(keys)
+        resources = ShadowCloud(catalog, cloud.for_tenant, time)  # reads the cloud, and only simulates writes
+        affected = objects.with_referrers(keys)  # the applied objects, and those that refer to them
         planned, statuses = await simulate(catalog, objects, resources, time, engine_settings(settings), affected)
     found = [(objects.get(item) or {}) for item in affected]
     ids = {(item["kind"], namespaced_name(item)): (item.get("status") or {}).get("resourceID", "") for item in found}

@@ -38,6 +38,7 @@ TEXTS = (
     "{x}%s",
     "\x00\u202e\n٣h",
 )
+# With these settings, the operator also reads the grants in the Namespace's annotations.
 STRICT_POLICIES = {"ARUBA_REFERENCE_POLICY": "granted", "ARUBA_ADOPTION_SCOPE": "namespace"}
 
 
@@ -47,7 +48,7 @@ STRICT_POLICIES = {"ARUBA_REFERENCE_POLICY": "granted", "ARUBA_ADOPTION_SCOPE": 
 @example(EXTREME_TIMES[1])
 @example("9" * 250_000)
 def test_every_time_and_duration_that_is_read_can_be_used(text: str) -> None:
-    year = timedelta(seconds=MAX_DURATION)
+    year = timedelta(seconds=MAX_DURATION)  # the longest duration that is accepted
     with suppress(ValueError):
         assert timedelta() <= parse_duration(text) <= year
     if at := parse_time(text):

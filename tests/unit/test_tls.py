@@ -39,3 +39,4 @@ def test_the_defaults_of_this_python_do_not_count(tmp_path, monkeypatch) -> None
 )
 def test_the_cause_is_named_without_the_request_or_the_response(error: Exception, text: str) -> None:
     assert describe_connection_error(error).endswith(text)
+    assert "sesame" not in describe_connection_error(error)

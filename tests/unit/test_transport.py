@@ -37,9 +37,9 @@ pytestmark = pytest.mark.real_time
 OK = b"HTTP/1.1 200 OK\r\n"
 PLAIN = OK + b"Content-Length: 2\r\n\r\n{}"
 ZIPPED = gzip.compress(b"{}")
-GZIP_BOMB = OK + b"Content-Encoding: gzip\r\n\r\n" + gzip.compress(b" " * 10_000) + b"<close>"
 CLOSE = b"<close>"
 """In a scripted response, this makes the server close the connection."""
+GZIP_BOMB = OK + b"Content-Encoding: gzip\r\n\r\n" + gzip.compress(b" " * 10_000) + CLOSE
 
 
 @asynccontextmanager
@@ -145,7 +145,7 @@ async def test_a_write_avoids_a_connection_whose_end_the_event_loop_has_not_seen
 
 @pytest.mark.parametrize("url", ["http://a..localhost", "http://127.0.0.1:65537"])
 async def test_an_impossible_address_is_a_failure_and_nothing_is_sent(url: str) -> None:
-    assert not (await create_at(url)).sent
+    assert not (await create_at(url)).sent  # `sent`: the request may have had an effect
 
 
 async def create_at(url: object) -> RawResponse | Failure:
@@ -199,7 +199,7 @@ async def test_requests_to_the_cloud_still_use_a_proxy(monkeypatch: pytest.Monke
     [
         (True, 1, RequestLimits(connect=0.01), ConnectTimeout),
         (False, 1, RequestLimits(respond=0.01), ReadTimeout),
-        (False, 0, RequestLimits(connect=60), PoolTimeout),
+        (False, 0, RequestLimits(connect=60), PoolTimeout),  # a pool without connections
     ],
 )
 async def test_a_request_never_waits_beyond_its_bounds(

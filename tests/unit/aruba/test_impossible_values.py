@@ -21,7 +21,7 @@ def test_each_impossible_value_is_named_and_no_other():
         texts = list(admission_warnings(RULES, item, old=None))
         assert any(f"spec.{field}" in text for text in texts) if field else not texts, (kind, change, texts)
         spec = CATALOG[kind].spec.model_validate(item["spec"])
-        assert field or not any(check.test(spec) for check in CATALOG[kind].checks), change
+        assert field or not any(check.test(spec) for check in CATALOG[kind].checks), change  # the operator's own checks
         warned_texts |= {text.partition(": ")[2] for text in texts}
     untried = {rule["text"] for rule in RULES} - warned_texts
     assert all("needs the name of an object" in text or "more than once" in text for text in untried), untried

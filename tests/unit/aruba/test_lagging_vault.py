@@ -33,7 +33,7 @@ def test_a_token_that_is_not_known_yet_is_an_outage_and_is_used_again() -> None:
     vault = LaggingVault(clock)
     reader = VaultReader(vault, lambda: VaultConfig("https://vault.example"), clock)
     for logins in (1, 2):
-        assert [reader.look_up("a").outcome for _ in range(2)] == [LookupOutcome.DOWN] * 2
+        assert [reader.look_up("a").outcome for _ in range(2)] == [LookupOutcome.DOWN] * 2  # DOWN: an outage
         clock.offset += 3  # Vault knows the token by now
         assert (reader.look_up("a").outcome, len(vault.logins)) == (LookupOutcome.OK, logins)
         vault.revoked = logins

@@ -52,8 +52,8 @@ def test_a_rare_schedule_with_many_copies_has_a_span():
     [
         ("0 2 ? * MON", [4, 11, 18]),
         ("0 2 */2 * 1", [1, 3, 4]),  # odd days, and also Mondays
-        ("0 2 * * 1/2", [1, 4, 6]),
-        ("0 2 * * 7", [3, 10, 17]),
+        ("0 2 * * 1/2", [1, 4, 6]),  # every second weekday from Monday
+        ("0 2 * * 7", [3, 10, 17]),  # Sunday
         ("0 2 L,LW * *", [29, 31, 26]),  # the last day and the last weekday
         ("0 2 * * 5L,fri#2\n", [8, 29, 12]),  # the last and the second Friday
     ],
@@ -66,7 +66,7 @@ def test_days_are_those_of_a_cronjob_or_of_an_extension(expression, days):
 @pytest.mark.parametrize(
     ("zone", "advice"),
     [
-        ("GMT+1", "or Etc/GMT-1 for"),
+        ("GMT+1", "or Etc/GMT-1 for"),  # the zones in Etc have the opposite sign
         ("utc-05:00", "or Etc/GMT+5 for"),
         ("UTC+5:30", "such as Europe/Rome"),
         ("PST", "such as Europe/Rome"),
@@ -76,4 +76,4 @@ def test_days_are_those_of_a_cronjob_or_of_an_extension(expression, days):
     ],
 )
 def test_the_advice_for_an_unknown_zone_keeps_its_offset(zone, advice):
-    assert advice in parse_timetable("@daily", zone)
+    assert advice in parse_timetable("@daily", zone)  # it returns the error message

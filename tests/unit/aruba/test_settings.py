@@ -66,7 +66,7 @@ def test_final_newlines_and_slashes_are_removed():
 
 def test_the_go_operators_names_for_the_vault_role_are_accepted():
     assert load(ROLE_ID="r", ROLE_SECRET="s").settings.role_secret == "s"
-    assert load({"secret-id": "x"}, ROLE_SECRET="s").settings.role_secret == "x"
+    assert load({"secret-id": "x"}, ROLE_SECRET="s").settings.role_secret == "x"  # an alias of role-secret
     assert load(ARUBA_SECRET_ID="y", ROLE_SECRET="s").settings.role_secret == "y"
     assert load(LOG_LEVEL="WARN").settings.log_level == "warn"
 
@@ -134,6 +134,7 @@ def test_an_invalid_secret_is_reported_once_and_not_shown():
 
 def test_secrets_are_not_in_a_repr():
     settings = load({}, {**API_KEY, "role-secret": "r0le", "role-id": "r1d"}).settings
+    assert settings is not None
     assert not any(word in repr(settings) for word in ("s3cr3t", "r0le", "r1d"))
 
 
@@ -181,7 +182,7 @@ def test_invalid_vault_paths_are_rejected(key, value):
 
 
 def test_credentials_kept_cannot_be_shorter_than_credentials_age():
-    _, (line,), _ = load({"credentials-age": "2h"})
+    _, (line,), _ = load({"credentials-age": "2h"})  # credentials-kept is 1h by default
     assert line == "credentials-kept: must be at least as long as credentials-age"
 
 

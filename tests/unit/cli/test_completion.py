@@ -60,7 +60,7 @@ def test_commands_options_and_choices(line, offered, complete):
 @pytest.mark.parametrize(
     ("line", "query"),
     [
-        ("aruba -n ", NameQuery("NAMESPACE")),
+        ("aruba -n ", NameQuery("NAMESPACE")),  # the line follows "kubectl_complete-"
         ("aruba install --context=prod --restrict-to s", NameQuery("NAMESPACE", context="prod")),
         ("aruba why --kubeconfig ~root --context ", NameQuery("CONTEXT", kubeconfig=os.path.expanduser("~root"))),  # noqa: PTH111
         ("aruba -nshop why -o json vpc s", NameQuery("OBJECT", word="s", first="vpc", namespace="shop")),
@@ -97,7 +97,7 @@ def with_plugin(tmp_path):
 
 
 async def test_a_plugin_that_may_ask_is_not_run(with_plugin, tmp_path):
-    with_plugin("IfAvailable", "touch", str(tmp_path / "ran"))
+    with_plugin("IfAvailable", "touch", str(tmp_path / "ran"))  # its interactiveMode, and its command
     assert await find_names(NameQuery("NAMESPACE")) == []
     assert await find_names(NameQuery("CONTEXT")) == ["dev", "prod"]
     assert not (tmp_path / "ran").exists()
@@ -126,7 +126,7 @@ def test_the_lookup_does_not_load_the_kinds():
 
 
 @pytest.mark.parametrize(
-    ("line", "last", "result"),
+    ("line", "last", "result"),  # `last` is the current word for bash, which also splits at = and :
     [("a why ", "", "__complete,why,,"), ("a --context=arn:a", "a", "aws")],
 )
 def test_bash_passes_whole_words_up_to_the_cursor(line, last, result):

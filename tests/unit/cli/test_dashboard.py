@@ -67,7 +67,7 @@ async def test_the_board_follows_an_installation_changes_and_an_outage():
         assert "private" not in str(board.build_state())
 
         server = net.hosts.pop("k8s")
-        await asyncio.sleep(2 * WATCH_TIMEOUT)
+        await asyncio.sleep(2 * WATCH_TIMEOUT)  # until the running watches have ended
         await user.delete(f"{PROJECTS}/shop")
         assert board.build_state()["problems"] == ["the request to the Kubernetes API failed: nobody listens at k8s"]
         assert board.rows()
@@ -133,7 +133,7 @@ def test_a_deletion_shows_the_refused_request_first_and_not_what_waits_for_it():
         ("BlockStorage", "leaving", "Still used"),
     ]
     assert ("BlockStorage", "warn", "Still used") in rows(used)  # its user is not known to be deleted
-    assert rows(reason="DeletionBlocked")[0][1] == "warn"
+    assert rows(reason="DeletionBlocked")[0][1] == "warn"  # the style of the Component's row
 
 
 async def test_a_watch_that_has_expired_is_followed_by_a_list():
@@ -202,7 +202,7 @@ async def test_the_call_log_gets_late_responses_keeps_writes_and_is_emptied_by_a
 
 @pytest.mark.parametrize("terminal", [True, False])
 async def test_the_terminal_shows_a_phase_once_and_no_control_characters(terminal):
-    row = BoardRow(1, "VPC", "default", "main", "Failed", ready=False, message="[red]\x1b]0;title")
+    row = BoardRow(1, "VPC", "default", "main", "Failed", ready=False, message="[red]\x1b]0;title")  # 1 is the depth
     rows, out = [row], io.StringIO()
     console = Console(file=out, force_terminal=terminal, width=120, _environ={})
     async with run_in_background(show_phases(lambda: list(rows), LoopClock(), console)):
@@ -211,7 +211,7 @@ async def test_the_terminal_shows_a_phase_once_and_no_control_characters(termina
         await asyncio.sleep(5)
     assert out.getvalue().count("Failed") == 1
     assert "[red] ]0;title" in out.getvalue()
-    assert ("gone" in out.getvalue()) != terminal
+    assert ("gone" in out.getvalue()) != terminal  # a terminal only removes the row
 
 
 @pytest.mark.parametrize("words", [("--port", "70000"), ("--namespace", "a/b")])

@@ -75,7 +75,7 @@ def test_values_are_merged_in_the_order_of_helm(deploy):
     assert component["values"] == {"a": None, "m": {"x": 1, "z": 2}, "b": "è", "c": "1", "d": "one\ntwo\n"}
 
 
-@pytest.mark.parametrize("options", OTHER_OPTIONS, ids=lambda options: options[0][:20])
+@pytest.mark.parametrize("options", OTHER_OPTIONS, ids=lambda options: options[0][:20])  # each with its expected values
 def test_json_and_literals_are_read_as_helm_does(options, deploy):
     _, component, _ = deploy(CHART | {"v.yaml": VALUES}, "-f", "v.yaml", *options)
     assert component["values"] == yaml.safe_load(VALUES) | OTHER_OPTIONS[options]
@@ -97,7 +97,7 @@ def test_an_option_of_helm_is_accepted_or_names_its_equivalent(deploy, capsys):
 
 
 def test_abbreviations_keep_their_meaning_beside_the_options_of_helm(deploy, capsys):
-    _, component, _ = deploy(CHART, "--hist", "2", "--a", "--ser", "me", "--kube", "file")
+    _, component, _ = deploy(CHART, "--hist", "2", "--a", "--ser", "me", "--kube", "file")  # --a: --auto-rollback
     assert (component["rollback"], component["serviceAccountName"]) == ({"history": 2, "automatic": True}, "me")
     with pytest.raises(SystemExit):
         deploy(CHART, "--d")  # short for --diff
@@ -161,7 +161,7 @@ def test_a_missing_local_path_is_not_taken_for_a_remote_chart(deploy, folder):
 def test_printing_the_manifests_does_not_look_for_a_cluster(deploy, monkeypatch, tmp_path):
     monkeypatch.setattr(os, "environ", {"HOME": str(tmp_path)})
     with lock_state_dir(default_state_dir(os.environ)) as announce:
-        announce({"KUBECONFIG": "local"})
+        announce({"KUBECONFIG": "local"})  # as if local mode were running
         assert deploy(CHART).stderr == ""
 
 
@@ -270,7 +270,7 @@ def test_the_templates_of_a_chart_lead_to_the_chart(deploy, tmp_path):
     assert output == f"deploy: app/templates is part of a chart: deploy {tmp_path / 'app'}\n"
 
 
-def test_rollback_and_timeout_are_set_only_on_request(deploy):
+def test_rollback_and_timeout_are_set_only_on_request(deploy):  # the default history has five revisions
     assert not {"rollback", "timeout"} & deploy(CHART).component_spec.keys()
     spec = deploy({}, "--history", "3", "--ready-within", "90s").component_spec
     assert (spec["rollback"], spec["timeout"]) == ({"history": 3}, "1m30s")

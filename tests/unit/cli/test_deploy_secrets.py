@@ -16,8 +16,8 @@ from hooks.cli.deploy.secret_scan import find_secrets
 from tests.support.artifacts import pack
 from tests.support.component.user import config_map
 
-HEAD = "apiVersion: v1\nkind: Secret\nmetadata: {name: db}\n"
-SECRET = f"{HEAD}stringData:\n  password: made-up-123\n"
+SECRET_HEAD = "apiVersion: v1\nkind: Secret\nmetadata: {name: db}\n"
+SECRET = f"{SECRET_HEAD}stringData:\n  password: made-up-123\n"
 OBJECT = yaml.safe_load(SECRET)
 KEY = ec.derive_private_key(12345678901234567890, ec.SECP256R1())
 PEM = KEY.private_bytes(Encoding.PEM, PrivateFormat.PKCS8, NoEncryption()).decode()
@@ -60,7 +60,7 @@ WITH_SECRET = {
     "windows": SECRET.replace("\n", "\r\n").encode("utf-16"),
     "not utf-8": f"# caff\xe8\n{SECRET}".encode("latin-1"),
     "alias": "x: &all {a: b}\nkind: Secret\nstringData: *all",
-    "partly encrypted": f"{HEAD}data: {{a: '{CIPHER}'}}\nstringData: {{b: made-up}}\nsops: {{mac: '{CIPHER}'}}",
+    "partly encrypted": f"{SECRET_HEAD}data: {{a: '{CIPHER}'}}\nstringData: {{b: made-up}}\nsops: {{mac: '{CIPHER}'}}",
     "text in values": yaml.safe_dump({"extraObjects": [SECRET]}),
     "literal in a branch": TEMPLATE % "password: bWFkZS11cA==",
     "constant in an action": TEMPLATE % 'password: {{ "made-up" | b64enc | quote }}',
@@ -79,8 +79,8 @@ WITH_SECRET = {
     "packed subchart": pack({"sub/Chart.yaml": "", "sub/templates/s.yaml": SECRET}),
 }
 HARMLESS = {
-    "a.yaml": f"{HEAD}data: {{a: '', b: null}}\nstringData: {{c: '${{PASSWORD}}'}}",
-    "sops.yaml": f"{HEAD}data: {{a: '{CIPHER}'}}\nsops: {{mac: '{CIPHER}'}}",
+    "a.yaml": f"{SECRET_HEAD}data: {{a: '', b: null}}\nstringData: {{c: '${{PASSWORD}}'}}",
+    "sops.yaml": f"{SECRET_HEAD}data: {{a: '{CIPHER}'}}\nsops: {{mac: '{CIPHER}'}}",
     "reference.yaml": "kind: ConfigMap\ndata: {a: b}\nspec: {ref: {kind: Secret, name: a}}",
     "templates/values.yaml": TEMPLATE % 'password: "{{ .Values.old }}"',
     "templates/binding.yaml": TEMPLATE % 'type: {{ print "postgresql" | b64enc }}\n  tls: "true"',
@@ -121,7 +121,7 @@ def test_the_files_that_a_kustomization_names_for_a_secret_are_found():
 
 
 def test_braces_in_a_plain_manifest_are_part_of_the_password():
-    assert find_secrets(as_bytes({"a.yaml": f"{HEAD}stringData: {{a: '{{{{ b }}}}'}}"}), templates=False)
+    assert find_secrets(as_bytes({"a.yaml": f"{SECRET_HEAD}stringData: {{a: '{{{{ b }}}}'}}"}), templates=False)
 
 
 def test_files_without_a_secret_raise_no_alarm():

@@ -65,7 +65,7 @@ async def test_an_unauthorized_response_ends_the_checks(installation) -> None:
     installation.paths["/version"] = api_error(401, "Unauthorized")
     (found,) = await installation.run_doctor()
     assert found.level is Level.FAIL
-    assert "Unauthorized" in found.what
+    assert "Unauthorized" in found.what  # `what` is the problem, and `fix` the advice
     assert installation.requests[-1].endswith("/version")
 
 
@@ -78,7 +78,7 @@ def _no_status(live: Object) -> None:
 
 
 def _not_established(live: Object) -> None:
-    live["status"]["conditions"][1] |= {"status": "False", "message": "the name is taken"}
+    live["status"]["conditions"][1] |= {"status": "False", "message": "the name is taken"}  # Established
 
 
 def _deleting(live: Object) -> None:
@@ -119,7 +119,7 @@ async def test_forbidden_lookups_are_only_warnings(installation) -> None:
         if path not in ("/version", installed.READYZ):
             installation.paths[path] = api_error(403, "forbidden for you")
     findings = await installation.run_doctor()
-    assert {finding.level for finding in findings} == {Level.OK, Level.SKIP, Level.WARN}
+    assert {finding.level for finding in findings} == {Level.OK, Level.SKIP, Level.WARN}  # SKIP: not checked
     assert all("forbidden for you" in f.what or "no CompositeController" in f.what for f in problems(findings))
 
 
@@ -225,7 +225,7 @@ async def test_without_access_to_the_proxy_readiness_is_a_warning(installation) 
 
 
 async def test_another_program_at_the_address_of_the_hooks(installation) -> None:
-    installation.paths[installed.READYZ] = (200, [])
+    installation.paths[installed.READYZ] = (200, [])  # status code and body
     found = await only_problem(installation)
     assert found.level is Level.FAIL
     assert "another program returned 200" in found.what

@@ -73,12 +73,12 @@ class ComponentInstallation(installed.InstalledCluster):
 
 async def test_missing_decorators_are_a_failure_unless_the_controllers_are_older():
     installation = ComponentInstallation()
-    installation.paths[DECORATORS]["items"].pop()
+    installation.paths[DECORATORS]["items"].pop()  # the one for Leases
     assert "fail  no DecoratorController reports leases" in await installation.problems()
     with_flux = all_controllers(operator_names(flux_plurals=("buckets",)))
     installation.paths[installed.COMPOSITES]["items"] = of_kind("CompositeController", with_flux)
     assert "reports buckets, leases" in await installation.problems()
-    installation.paths[installed.COMPOSITES]["items"] = composite_controllers(operator_names())
+    installation.paths[installed.COMPOSITES]["items"] = composite_controllers(operator_names())  # as in older releases
     assert "fail " not in await installation.problems()
     assert "from an older release" in await installation.problems()
 
@@ -101,7 +101,7 @@ async def test_missing_and_damaged_parts():
     installation = ComponentInstallation()
     assert await installation.problems() == ""
     del installation.paths[DEPLOYER_PATH], installation.paths[f"{installed.CRDS}/blueprintversions.core.cs.sap.com"]
-    installation.paths[installed.COMPOSITES]["items"].pop()
+    installation.paths[installed.COMPOSITES]["items"].pop()  # the one for Blueprints
     installation.paths[KEY_PATH] = installed.secret(key="short")
     found = await installation.problems()
     assert "blueprintversions.core.cs.sap.com is missing" in found
@@ -119,7 +119,7 @@ async def test_the_random_key_is_missed_only_if_a_component_has_used_it():
 
 
 async def test_permissions_to_impersonate_and_to_watch():
-    installation = ComponentInstallation(watched="ingresses.networking.k8s.io")
+    installation = ComponentInstallation(watched="ingresses.networking.k8s.io")  # the setting for further watched kinds
     installation.is_allowed = lambda spec: not {"shop", "ingresses", "jobs"} & set(spec["resourceAttributes"].values())
     found = await installation.problems()
     for permission in (
@@ -153,7 +153,7 @@ async def test_the_finalizer_of_sap_may_stay_after_the_change_over():
     installation, taken_over = ComponentInstallation(), component(finalizers=[SAP_OPERATOR_NAME])
     installation.paths[f"/apis/{API_VERSION}/components"] = {"items": [taken_over]}
     assert "wrote the current status of shop/app" in await installation.problems()
-    taken_over["status"]["releaseService"] = SAP_OPERATOR_NAME
+    taken_over["status"]["releaseService"] = SAP_OPERATOR_NAME  # only this operator writes the field
     assert await installation.problems() == ""
 
 
@@ -181,7 +181,7 @@ async def test_the_operator_of_sap(mode, level):
         (component("Deleting", deletionTimestamp=CREATION_TIME), 11, "Deleting for 11 min"),
         (component("Pending", "Suspended"), 99, "none stuck"),
         (component(generation=2), 0, "none stuck"),
-        (component(generation=2), 2, "nothing is being reconciled"),
+        (component(generation=2), 2, "nothing is being reconciled"),  # the status is that of generation 1
     ],
 )
 def test_stuck_components(item, minutes, words):
@@ -213,7 +213,7 @@ async def test_an_empty_variable_is_not_taken_for_an_unreadable_one():
 
 async def test_operators_and_settings_are_found():
     installation = ComponentInstallation()
-    assert (await find_installed_operators(installation.cluster))[0] == ["aruba"]
+    assert (await find_installed_operators(installation.cluster))[0] == ["aruba"]  # the operators to check
     installation.paths[f"/apis/{API_VERSION}"] = {"resources": [{"kind": "Component"}]}
     assert (await find_installed_operators(installation.cluster))[0] == ["component"]
     installation.paths[installed.ARUBA_API] = {"resources": [{"kind": "VPC"}]}
@@ -226,4 +226,5 @@ async def test_operators_and_settings_are_found():
     settings, notes = await read_installed_settings(installation.cluster)
     assert (settings["COMPONENT_DEFAULT_SERVICE_ACCOUNT"], notes) == ("deployer", [])
     installation.paths[installed.DEPLOYMENTS] = installed.api_error(403)
-    assert "cannot read the settings" in (await read_installed_settings(installation.cluster))[1][0]
+    _, notes = await read_installed_settings(installation.cluster)
+    assert "cannot read the settings" in notes[0]

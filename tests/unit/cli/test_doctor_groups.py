@@ -46,7 +46,7 @@ async def test_the_crds_of_a_group_that_is_off_matter_only_with_objects() -> Non
 
 async def test_the_admission_policy_must_be_bound() -> None:
     installation = installation_with(controllers="containers", setting="containers")
-    _, collection, binding = SECRET_ACCESS_OBJECTS[-1]
+    _, collection, binding = SECRET_ACCESS_OBJECTS[-1]  # the binding of the admission policy
     del installation.paths[f"/apis/{collection}/{binding}"]
     assert "binding" in (await only_problem(installation)).what
 

@@ -25,7 +25,7 @@ def check(args: tuple[str, ...], objects: int, period: float | None = 300.0) -> 
     return check_limits(
         metacontroller(*args),
         {kind: KindLoad(objects // 3, period) for kind in ("VPC", "Subnet", "KeyPair")},
-        OperatorSetup(ARUBA, InstallMethod.RENDERED),
+        OperatorSetup(ARUBA, InstallMethod.RENDERED),  # installed from the chart, so the advice names its values
     )
 
 
@@ -114,7 +114,7 @@ def test_both_forms_of_flags_are_read_and_only_from_metacontroller() -> None:
     )
     raw["spec"]["template"]["spec"]["containers"].insert(0, {"image": "proxy:1", "args": ["--workers=99"]})
     flags = parse_flags(Workload("StatefulSet", raw))
-    assert (flags.qps, flags.burst, flags.workers, flags.flush_interval) == (70, 10, 8, 3600)
+    assert (flags.qps, flags.burst, flags.workers, flags.flush_interval) == (70, 10, 8, 3600)  # 10 is the default
 
 
 async def test_doctor_counts_the_objects_and_reads_the_resync_periods() -> None:
@@ -151,11 +151,11 @@ async def test_readiness_is_read_from_the_metrics_port_if_there_is_one() -> None
     assert [f.level for f in await installation.run_doctor() if "do not respond" in f.what] == [Level.FAIL]
     installation.paths[METRICS] = {"spec": {"ports": [{"port": 8081}]}}
     installation.paths[METRICS_READYZ] = installed.readiness()
+    installation.requests.clear()
     findings = await installation.run_doctor()
     assert problems(findings) == []
     assert any(f"{installed.NAMESPACE}/{installed.NAME}-metrics are ready" in f.what for f in findings)
-    latest_requests = installation.requests[-40:]  # these belong to the second run
-    assert not [request for request in latest_requests if request.endswith(f"{installed.NAME}:8080/proxy/readyz")]
+    assert not [request for request in installation.requests if request.endswith(installed.READYZ)]
 
 
 async def test_without_a_metrics_service_the_port_of_the_hooks_is_used() -> None:

@@ -6,7 +6,7 @@ from hooks.cli.shared.setup import InstallMethod, OperatorSetup
 from hooks.component.settings import Settings
 
 OPERATOR = ("component-system", "hooks")  # the Namespace and the name of its ServiceAccount
-RENDERED_SETUP = OperatorSetup(COMPONENT, InstallMethod.RENDERED)
+RENDERED_SETUP = OperatorSetup(COMPONENT, InstallMethod.RENDERED)  # from the chart, so the advice names its values
 SEPARATING_SETTINGS = {
     "cross_namespace_sources": False,
     "cross_namespace_dependencies": False,
@@ -14,7 +14,7 @@ SEPARATING_SETTINGS = {
 }
 
 
-def binding(namespace, role, kind, name, /, **subject):
+def binding(namespace, role, kind, name, /, **subject):  # without a Namespace, it is a ClusterRoleBinding
     metadata = {"name": role, "namespace": namespace}
     return {"metadata": metadata, "roleRef": {"name": role}, "subjects": [{"kind": kind, "name": name, **subject}]}
 

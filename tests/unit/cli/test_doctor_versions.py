@@ -70,7 +70,8 @@ def checkout(tmp_path_factory):
 
 
 @pytest.mark.parametrize(
-    ("folder", "levels"), [("", ["ok", "ok"]), ("crds", ["ok", "warn"]), ("helm", ["fail", "fail"])]
+    ("folder", "levels"),  # the levels of the Aruba and the Component operator; crds/ has only the CRDs of the first
+    [("", ["ok", "ok"]), ("crds", ["ok", "warn"]), ("helm", ["fail", "fail"])],
 )
 async def test_a_downgrade_is_checked_for_both_operators(checkout, folder, levels) -> None:
     older = _read_older_crds(str(checkout / folder))
@@ -127,7 +128,7 @@ async def test_hooks_that_the_older_version_has_run_count_only_after_a_change(ch
     async with running_operator_and_job_recorder() as (user, runs):
         restore_objects(runs, recorded_objects("upgraded"))  # what the older release left after an upgrade
         await user.clock.sleep(30)
-        assert "operation" in await user.status()
+        assert "operation" in await user.status()  # this release has written the status
         assert (await component_downgrade_findings(user, older)).startswith("ok")
         await start_new_revision(user)
         await user.clock.sleep(30)

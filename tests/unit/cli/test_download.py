@@ -25,7 +25,7 @@ from tests.support.foreign_project import make_foreign_project
 UNKNOWN_ID = "0" * 24
 SIGNATURE = "example-signature"
 OK = b"HTTP/1.1 200 OK\r\n"
-CHUNKED = OK + b"Transfer-Encoding: chunked\r\n\r\n4\r\ndata\r\n"
+CHUNKED = OK + b"Transfer-Encoding: chunked\r\n\r\n4\r\ndata\r\n"  # lacks the final chunk
 COMPLETE = OK + b"Content-Length: 4\r\n\r\ndata"
 UNFINISHED = OK + b"Content-Length: 9\r\n\r\ndata"
 
@@ -48,7 +48,7 @@ class Account:
 
     def __init__(self, capsys) -> None:
         self.simulator, self.capsys, self.requests, self.threads = Simulator(SystemClock()), capsys, [], []
-        self.foreign = asyncio.run(self._make_project())
+        self.foreign = asyncio.run(self._make_project())  # a project that was made without the operator
         self.project = self.foreign.project
         used = {"vpc": ("VPC", "Shop-Net"), "subnet": ("Subnet", "Shop-Front")}
         used["securityGroup"] = ("SecurityGroup", "Shop-Db")
@@ -131,9 +131,9 @@ def files(folder):
 
 def test_a_backup_is_found_and_saved_without_its_server_and_without_a_cluster(account, tmp_path):
     code, table = account.run()
-    backup, database, server, _, size, state = table.splitlines()[1].split()
+    backup, database, server, _, size, state = table.splitlines()[1].split()  # the row below the header
     assert (code, backup, database, server, state) == (0, account.backup, "shop", "shop-server", "Active")
-    account.respond_with(status=503, headers={"Retry-After": "0"})
+    account.respond_with(status=503, headers={"Retry-After": "0"})  # the request for the link is retried
     code, printed = account.run("--backup", backup)
     [file] = tmp_path.iterdir()
     assert (code, printed.splitlines()[0]) == (0, f"Saved {size} bytes to {file.name}")

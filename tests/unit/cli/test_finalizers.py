@@ -18,9 +18,9 @@ from tests.unit.cli.installed import COMPOSITES, CRDS, api_error
 OUR_FINALIZER = "metacontroller.io/compositecontroller-components.core.cs.sap.com"
 COMPONENTS = f"/apis/{API_VERSION}/components"
 SHOP = f"/apis/{API_VERSION}/namespaces/a/components/shop"
-CONTROLLER = f"{COMPOSITES}/blueprints.core.cs.sap.com"
-OWN_CRD = f"{CRDS}/menus.example.org"
-KUBE_SYSTEM = "/api/v1/namespaces/kube-system"
+CONTROLLER = f"{COMPOSITES}/blueprints.core.cs.sap.com"  # if it exists, the operator is still installed
+OWN_CRD = f"{CRDS}/menus.example.org"  # a CRD that the Component a/shop has applied
+KUBE_SYSTEM = "/api/v1/namespaces/kube-system"  # its UID identifies the cluster
 PRECONDITIONS = {"uid": "u", "resourceVersion": "7"}
 
 

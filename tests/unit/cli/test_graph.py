@@ -41,7 +41,6 @@ def installation_with(*items: Object) -> InstalledCluster:
 
 
 async def read_graph(installation: InstalledCluster, namespace: str = "") -> ObjectGraph:
-    """Returns the graph of the objects in the cluster."""
     async with installation.http_client() as client:
         objects = ObjectClient(ApiClient(client, LoopClock()), discover(), timeout=0)
         return await build_graph(CachedReader(objects), namespace)
@@ -132,7 +131,7 @@ PARENT, CHILD, LOST = (
 GRAPH = ObjectGraph(
     {PARENT: "Active", CHILD: "Failed", LOST: MISSING},
     [GraphEdge(PARENT, CHILD), GraphEdge(CHILD, LOST, "elasticIP")],
-    [],
+    problems=[],
 )
 
 

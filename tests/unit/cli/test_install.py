@@ -75,7 +75,7 @@ def workload(image, namespace="metacontroller", status=None, **container):
 
 def test_an_upgrade_changes_no_value():
     previous = {"image": {"repository": "own"}, "hookAuth": {"mode": "none"}, "metacontroller": {"enabled": True}}
-    assert choose_values(ARUBA, previous, Choices({}), installed=True) == previous
+    assert choose_values(ARUBA, previous, Choices({}), installed=True) == previous  # `Choices` are the user's options
 
 
 def test_a_new_registry_drops_the_digest_of_the_old_image():
@@ -105,7 +105,7 @@ def test_a_further_namespace_is_added_to_the_restriction():
     [
         ({}, {}, [ARUBA, COMPONENT]),
         ({"release": HELM_RELEASE}, {}, [ARUBA]),
-        ({"release": HELM_RELEASE}, {"saved_values": {}}, [ARUBA]),
+        ({"release": HELM_RELEASE}, {"saved_values": {}}, [ARUBA]),  # `uninstall` saves the values
         ({"release": HELM_RELEASE}, {"saved_values": {}, "unfinished": True}, [ARUBA, COMPONENT]),
         ({}, {"saved_values": {}}, [COMPONENT]),
     ],
@@ -131,10 +131,10 @@ def test_the_default_adds_no_operator_to_an_existing_installation(aruba, compone
     ],
 )
 async def test_an_installation_of_another_tool_is_left_alone(controller, release, cause):
-    cluster = FakeCluster(
+    cluster = FakeCluster(  # `main_kind` names a CRD and a CompositeController that every installation has
         {f"compositecontrollers/{ARUBA.main_kind}": controller, f"definitions/{ARUBA.main_kind}": OWNED_BY_HELM}
     )
-    found = await find_installation(cluster, FakeHelm(release), ARUBA, "")
+    found = await find_installation(cluster, FakeHelm(release), ARUBA, namespace="")
     assert (found.name, found.namespace) == ("cloud", "ops")
     assert cause in found.foreign  # why the commands must not change the installation
     assert bool(found.release) == (not cause) == (not found.foreign)
@@ -142,13 +142,13 @@ async def test_an_installation_of_another_tool_is_left_alone(controller, release
 
 async def test_what_cannot_be_read_does_not_count_as_missing():
     with pytest.raises(CommandError, match="cannot read"):
-        await find_installation(FakeCluster({ARUBA.main_kind: KubeFailure("timeout")}), FakeHelm(), ARUBA, "")
+        await find_installation(FakeCluster({ARUBA.main_kind: KubeFailure("timeout")}), FakeHelm(), ARUBA, namespace="")
 
 
 @pytest.mark.parametrize(
     ("state", "namespace", "cause"),
     [
-        ({"release": HELM_RELEASE._replace(version="0.10.0")}, "", "newer than this command"),
+        ({"release": HELM_RELEASE._replace(version="0.10.0")}, "", "newer than this command"),  # the command has 0.2.0
         ({"saved_values": {}, "saved_version": "0.10.0"}, "", "newer than this command"),
         ({"release": HELM_RELEASE}, "elsewhere", "cannot be moved"),
         ({"has_crds": True}, "", "set crds.enabled=false"),
@@ -162,8 +162,9 @@ def test_installations_that_are_refused(state, namespace, cause):
 
 def test_a_running_operator_of_sap_is_not_joined():
     installation = ChartInstallation(COMPONENT, "a", "a", has_crds=True)
+    sap = workload("ghcr.io/sap/component-operator:v1")
     with pytest.raises(CommandError, match=r"from-sap\.md"):
-        check_installation(installation, {}, "0.1.0", "", [workload("ghcr.io/sap/component-operator:v1")])
+        check_installation(installation, {}, "0.1.0", namespace="", workloads=[sap])
 
 
 async def test_an_old_kubernetes_is_refused():
@@ -174,9 +175,9 @@ async def test_an_old_kubernetes_is_refused():
 async def test_a_restriction_neither_stops_a_component_nor_includes_an_operator():
     cluster = FakeCluster({"/components": [{"metadata": {"name": "web", "namespace": "blog"}}]})
     with pytest.raises(CommandError, match="would stop the Components blog/web"):
-        await check_restriction(cluster, ["shop"], set())
+        await check_restriction(cluster, allowed=["shop"], protected=set())
     with pytest.raises(CommandError, match="could act as an operator"):
-        await check_restriction(cluster, ["blog", "ops"], {"ops"})
+        await check_restriction(cluster, allowed=["blog", "ops"], protected={"ops"})
 
 
 NO_WORKLOADS = {"/deployments": [], "/statefulsets": []}
@@ -225,7 +226,7 @@ async def test_closed_options_do_not_stop_the_components_of_another_operator(spe
 @pytest.mark.parametrize(
     ("megabytes", "chosen", "memory"),
     [
-        (100, {}, {"memoryRequest": "256Mi"}),
+        (100, {}, {"memoryRequest": "256Mi"}),  # the size of all Secrets, the user's values, and the resulting values
         (900, {}, {"memoryRequest": "1536Mi", "memoryLimit": "6Gi"}),
         (900, {"memoryLimit": "3Gi"}, {"memoryLimit": "3Gi"}),
         (900, {"resources": {"limits": {"cpu": 1}}}, {"resources": {"limits": {"cpu": 1}}}),
@@ -248,7 +249,7 @@ async def test_the_memory_of_metacontroller_follows_the_secrets_of_the_cluster(m
 
 def test_a_sufficient_memory_limit_is_kept():
     effective = {"metacontroller": {"memoryRequest": "64Mi", "memoryLimit": "512Mi"}}
-    assert raise_memory(effective, {}, MemoryEstimate({})) == {}
+    assert raise_memory(effective, chosen={}, estimate=MemoryEstimate({})) == {}
 
 
 async def test_values_that_both_charts_have_need_no_name_of_an_operator():
@@ -305,7 +306,7 @@ def test_a_pod_with_the_image_of_an_earlier_attempt_is_no_failure():
         }
 
     rolling = workload("new", status={"observedGeneration": 1, "replicas": 2, "updatedReplicas": 1})
-    assert describe_rollout(rolling, [pod("typo")])[0] == "Progressing"
+    assert describe_rollout(rolling, [pod("typo")])[0] == "Progressing"  # the reason
     assert describe_rollout(rolling, [pod("new")])[0] == "ImagePullBackOff"
 
 

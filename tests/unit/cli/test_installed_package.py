@@ -28,7 +28,7 @@ def test_the_local_cluster_counts_only_while_it_runs(tmp_path):
     home = {"HOME": str(tmp_path)}
     with ThreadPoolExecutor() as pool, lock_state_dir(default_state_dir(home)) as announce:
         early = pool.submit(find_running, default_state_dir(home))
-        announce(LOCAL)
+        announce(LOCAL)  # local mode publishes its environment
         assert early.result() == LOCAL
         with pytest.raises(ValueError, match="already running"), lock_state_dir(default_state_dir(home)):
             pass
@@ -77,7 +77,7 @@ GIT = {"url": "file:///a.git", "vcs_info": {"vcs": "git", "commit_id": "abc"}}
 def test_the_hint_fits_the_installation_and_asks_no_index_for_this_package(marker, direct_url, command, tmp_path):
     top = tmp_path / "tool"
     (top / "my checkout").mkdir(parents=True)
-    (top / (marker or "other")).write_text("uv = 1\n")
+    (top / (marker or "other")).write_text("uv = 1\n")  # in pyvenv.cfg, this line shows that uv made it
     if direct_url is not None:
         (info := top / "aruba_cloud_operator-1.dist-info").mkdir()
         (info / "METADATA").write_text("Requires-Dist: other\nRequires-Dist: needed>=1; extra == 'x'\n")

@@ -62,7 +62,7 @@ def reader_for(api):
     [
         ("ConfigMap", "", cached_reader.MAX_NAMESPACED_REQUESTS + 2),
         ("ConfigMap", "/api/v1/configmaps", 101),  # the refused list, and one for each of 100 Namespaces
-        ("Secret", "", 100),
+        ("Secret", "", 100),  # Secrets are never listed in the whole cluster
     ],
 )
 async def test_a_kind_in_many_namespaces_is_listed_once_if_that_is_allowed_and_shows_no_secrets(
@@ -76,7 +76,7 @@ async def test_a_kind_in_many_namespaces_is_listed_once_if_that_is_allowed_and_s
     assert all("as=PartialObjectMetadata" in accepted for _, accepted in api.requests)
 
 
-@pytest.mark.parametrize(("refused", "requests"), [("", 1), ("/api/v1/namespaces", 101)])
+@pytest.mark.parametrize(("refused", "requests"), [("", 1), ("/api/v1/namespaces", 101)])  # the list, and 100 GETs
 async def test_a_plan_lists_many_namespaces_if_it_may(refused, requests):
     api = RecordingApi([], refused)
     await copy_objects(CATALOG, api, projects_in_many_namespaces(100))
@@ -97,7 +97,7 @@ async def test_why_follows_a_chain_that_is_longer_than_the_stack_of_python():
         item["metadata"]["namespace"] = "default"
     api, first = RecordingApi(chain), component_key("default", "app-0")
     read = reader_for(api)
-    await read.list_collection(first._replace(name=""))
+    await read.list_collection(first._replace(name=""))  # caches all Components of the Namespace
     findings = await find_root_causes(SearchContext(read), [Candidate(first, chain[0])])
     assert "Component default/app-1100 does not exist" in "\n".join(
         output.as_text([first], findings, lambda advice: advice)

@@ -69,7 +69,7 @@ def test_invalid_manifests_are_rejected_with_one_line(tmp_path: Path, text: str,
 )
 def test_an_invalid_spec_refuses_only_its_object(tmp_path: Path, spec: str, words: str) -> None:
     file = write_file(tmp_path, "a.yaml", f"{PROJECT.replace('tenant: t', spec)}---\n{PROJECT}")
-    (_,), (refusal,) = validate_manifests(CATALOG, objects_in([file]), "default")
+    (_,), (refusal,) = validate_manifests(CATALOG, objects_in([file]), "default")  # one valid, and one refused
     assert words in refusal.message
 
 
@@ -86,7 +86,7 @@ def test_a_missing_file_ends_with_1_and_one_line(
 
 
 def test_a_wrong_option_does_not_look_like_a_plan_with_changes() -> None:
-    with pytest.raises(SystemExit, match="1"):
+    with pytest.raises(SystemExit, match="1"):  # argparse's usual 2 would mean changes
         main(["plan", "-f", "a.yaml", "--detailed-exitcode", "--no-such"])
 
 

@@ -100,7 +100,7 @@ async def test_refusals_namespaces_and_orphans():
         assert "immutable" in report.data["problems"][0]["message"]
         assert '"team" not found' in as_text(await plan_report(system, project(), namespace="team"))
         misspelled = project() | {"spec": {"tenants": "a"}}
-        report = await plan_report(system, misspelled, project(name="other"), prune="")
+        report = await plan_report(system, misspelled, project(name="other"), prune="")  # --prune without a selector
         assert report.summary.startswith("Plan: 1 to add, 0 to change, 0 to destroy. 1 of 1 objects")
         with pytest.raises(CannotPlan, match="unknown field"):
             await plan_report(system, misspelled, delete=True)

@@ -41,7 +41,7 @@ def test_a_terminal_shows_the_count_and_erases_it(monkeypatch, capsys):
         line.count("Components planned", 1000, total=2000)
         line.count("Components planned", total=2000)
         assert screen.counted.wait(300)
-    assert screen.getvalue().endswith("\x1b[2K")
+    assert screen.getvalue().endswith("\x1b[2K")  # erases the line
     assert capsys.readouterr().out == ""
 
 
@@ -54,5 +54,5 @@ def test_a_pipe_a_quick_command_and_an_image_without_the_library_get_nothing(cas
     threads = threading.active_count()
     with (line := progress.ProgressLine()).display():
         line.count("Objects read")
-        assert case == "quick" or threading.active_count() <= threads
+        assert case == "quick" or threading.active_count() <= threads  # no thread draws the line
     assert screen.getvalue() == ""

@@ -26,7 +26,7 @@ from tests.unit.cli.installed import DEPLOYMENTS, InstalledCluster, api_error, g
 REFERENCE_PAGE = Path(__file__).parents[3] / "docs" / "reference" / "commands" / "finalizers.md"
 KINDS = discover()
 VPC = KINDS["VPC"]
-PATH = f"{ARUBA_API}/namespaces/default/vpcs/net-a"
+VPC_PATH = f"{ARUBA_API}/namespaces/default/vpcs/net-a"
 METACONTROLLER_FINALIZER = "metacontroller.io/compositecontroller-vpcs.arubacloud.com"
 GO_FINALIZER = "vpc.arubacloud.com/finalizer"
 CONTROLLER = ActiveOperator("CompositeController vpcs.arubacloud.com")
@@ -52,7 +52,7 @@ def vpc_with_operator_metadata(*more: str) -> Object:
             "arubacloud.com/create-pending": "none u",  # a create is recorded but not sent; "u" is the UID
             "arubacloud.com/resource-tenant": "t u",
             "arubacloud.com/resource-path": "/p u",
-            "arubacloud.com/resource-name": "mine",
+            "arubacloud.com/resource-name": "mine",  # set by the user
             "team": "shop",
         },
         "labels": {"arubacloud.com/owner-project": "u", "arubacloud.com/uses-123": "true", "app": "shop"},
@@ -65,7 +65,7 @@ def cluster(system: System) -> ApiClient:
 
 
 async def release(system: System, *operators: ActiveOperator, apply: bool = True) -> ReleaseResult:
-    return await release_object(cluster(system), ReleaseTarget(VPC, PATH, operators), apply)
+    return await release_object(cluster(system), ReleaseTarget(VPC, VPC_PATH, operators), apply)
 
 
 async def test_all_traces_of_the_operators_are_removed_and_nothing_else() -> None:
@@ -144,7 +144,7 @@ async def release_with_concurrent_writes(
     system: System, times: int, act: Callable[[], Awaitable[Any]]
 ) -> ReleaseResult:
     async with AsyncClient(transport=ConcurrentWriter(system, times, act), base_url=f"http://{KUBE}") as client:
-        return await release_object(ApiClient(client, system.clock), ReleaseTarget(VPC, PATH, ()), apply=True)
+        return await release_object(ApiClient(client, system.clock), ReleaseTarget(VPC, VPC_PATH, ()), apply=True)
 
 
 async def test_after_a_conflict_the_object_is_read_again() -> None:

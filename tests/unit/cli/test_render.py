@@ -40,7 +40,7 @@ def test_the_chart_of_the_demo_is_printed_by_wave(capsys, monkeypatch):
     out, err = capsys.readouterr()
     first, *_, last = read_objects({"out": out})
     assert (first["kind"], last["kind"], last["metadata"]["namespace"], err) == ("Namespace", "Job", "shop", "")
-    assert "risotto" in out
+    assert "risotto" in out  # from the demo's values
 
 
 def test_a_misspelled_kind_gets_a_suggestion(tmp_path, capsys):
@@ -109,7 +109,7 @@ def test_kubernetes_reads_the_same_values_back():
     assert read_objects({"out": as_yaml(objects)}) == objects
 
 
-def test_without_the_extra_the_command_says_what_to_install():
+def test_without_the_extra_the_command_says_what_to_install():  # the extra `component` of the package
     done = subprocess.run([sys.executable, "-c", WITHOUT_EXTRA], capture_output=True, text=True, check=False)
     assert done.returncode == 2, done.stderr
     assert done.stderr.endswith(f"run `{install_command('component')}`\n")

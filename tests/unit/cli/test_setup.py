@@ -44,7 +44,7 @@ async def group_steps(installation):
     [
         ({"labels": INSTALL_LABELS}, "`aruba-hooks install --operator aruba --force-conflicts --set enableGroups.keys"),
         ({}, "-n ops --reset-then-reuse-values --set enableGroups.keys=true`"),  # Helm 3 has no --force-conflicts
-        ({"apply_method": "ssa"}, "--reset-then-reuse-values --force-conflicts --set"),
+        ({"apply_method": "ssa"}, "--reset-then-reuse-values --force-conflicts --set"),  # as Helm 4 records it
         ({"config": {"crds": {"enabled": False}}}, "To install its CRDs first, run `aruba-hooks manifests crds"),
         ({"version": "0.0.1"}, f"and upgrade the operator from 0.0.1 to {__version__}, run `helm upgrade cloud "),
     ],
@@ -65,7 +65,7 @@ async def test_a_deployment_that_any_user_could_create_does_not_choose_the_relea
     installation = installed.InstalledCluster()
     installation.paths[SECRETS] = with_release().paths[SECRETS]
     labels = {"app.kubernetes.io/part-of": ARUBA.name}
-    installation.paths[installed.STATEFULSETS]["items"] = [impostor := installed.metacontroller("v4.11.0")]
+    installation.paths[installed.STATEFULSETS]["items"] = [impostor := installed.metacontroller("v4.11.0")]  # too old
     impostor["metadata"] |= {"annotations": RELEASE, "labels": labels}
     impostor["spec"]["template"]["metadata"]["labels"] |= labels
     assert "helm upgrade" not in str(await only_problem(installation))

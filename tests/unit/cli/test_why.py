@@ -22,7 +22,7 @@ SPEC = {"nodeName": "one", "initContainers": [{"name": "proxy", "restartPolicy":
         (
             scheduled_pod("Running", container(RUNNING, "first"), crashing(code=3)),
             "CrashLoopBackOff",
-            "exit code 3. Restarts: 4",
+            "exit code 3. Restarts: 4",  # the count of `crashing`
         ),
         (scheduled_pod("Running", crashing(137, "OOMKilled")), "CrashLoopBackOff", "exit code 137 (OOMKilled)"),
         (

@@ -34,8 +34,8 @@ HOSTILE = {
     "sparse": (header(type=tarfile.GNUTYPE_SPARSE), "sparse file"),
     "sparse by pax": (pack({}, tar_entry("a", pax_headers={"GNU.sparse.major": "1"})), "sparse file"),
     "absolute": (pack({"/a": ""}), "not a valid path"),
-    "dotted": (pack({"a/../../b": ""}), "not a valid path"),
-    "dotted by pax": (pack({}, tar_entry("a", pax_headers={"path": "../a"})), "not a valid path"),
+    "parent folder": (pack({"a/../../b": ""}), "not a valid path"),
+    "parent folder by pax": (pack({}, tar_entry("a", pax_headers={"path": "../a"})), "not a valid path"),
     "null in a path": (pack({}, tar_entry("a", pax_headers={"path": "a\0b"})), "not a valid path"),
     "no name": (pack({".": ""}), "not a valid path"),
     "long path": (pack({"a" * 1025: ""}), "more than 1024 characters"),
@@ -47,7 +47,7 @@ HOSTILE = {
     "link as a subchart": (pack(CHART, tar_entry("c/charts/db", type=tarfile.SYMTYPE)), "is a link"),
     "link as values": (pack(CHART, tar_entry("c/prod.yaml", type=tarfile.LNKTYPE)), "is a link"),
     "link beside a chart": (pack(CHART, tar_entry("d/a", type=tarfile.SYMTYPE)), "is a link"),
-    "dotted on Windows": (pack(CHART | {"c\\..\\a": ""}), "not a valid path"),
+    "parent folder on Windows": (pack(CHART | {"c\\..\\a": ""}), "not a valid path"),
     "no end": (gzip.compress(UNCOMPRESSED[:1024]), "damaged"),  # 1024 bytes are the first entry
     "file and folder": (pack({"a/b/c": "", "a.b": "", "a": ""}), "a file and a folder"),
     "bomb": (header(size=399 * MIB) + ZEROS, "larger than 300 MiB"),
@@ -61,7 +61,7 @@ HOSTILE = {
     "entries behind the end": (gzip.compress(UNCOMPRESSED * 2), "damaged"),
     "damaged second header": (gzip.compress(UNCOMPRESSED[:1024] + b"c" + UNCOMPRESSED[1025:]), "damaged"),
     "cut off": (VALID_ARCHIVE[:-20], "damaged"),
-    "wrong checksum": (VALID_ARCHIVE[:-8] + bytes(4) + VALID_ARCHIVE[-4:], "damaged"),
+    "wrong checksum": (VALID_ARCHIVE[:-8] + bytes(4) + VALID_ARCHIVE[-4:], "damaged"),  # gzip ends with CRC and size
     "no gzip": (UNCOMPRESSED, "not a gzipped tar"),
 }
 """Archives, each with a part of the message that refuses it."""
@@ -109,7 +109,7 @@ def test_a_hostile_archive_is_refused_with_little_memory(name):
     tracemalloc.start()
     try:
         assert message in unpack(data)
-        assert tracemalloc.get_traced_memory()[1] < 4 * MIB
+        assert tracemalloc.get_traced_memory()[1] < 4 * MIB  # the peak
     finally:
         tracemalloc.stop()
 

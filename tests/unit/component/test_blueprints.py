@@ -59,7 +59,7 @@ async def running_controller():
         task.cancel()
         await asyncio.gather(task, return_exceptions=True)
         await cluster.api.aclose()
-        limiter.cancel_all()
+        limiter.cancel_all()  # ends the passes that still run
         await asyncio.sleep(0)
 
 
@@ -104,11 +104,11 @@ async def test_a_version_is_kept_until_its_component_has_stored_it():
         await cluster.blueprint("web", a="0")
         await asyncio.sleep(700)
         live = await cluster.component("slow", "web")
-        source = await cluster.resolve(live)
+        source = await cluster.resolve(live)  # creates the version, as a pass does
         await cluster.blueprint("web", a="1")  # starts a search for unused versions at once
         await asyncio.sleep(30)  # within the 60 s for which a new version is kept
         assert await cluster.versions() == ["0"]
-        await cluster.store(live, source)
+        await cluster.store(live, source)  # writes it to the Component's status
         await asyncio.sleep(1300)  # two regular searches
         assert await cluster.versions() == ["0"]
 

@@ -1,4 +1,4 @@
-"""Namespaces take turns at the render workers."""
+"""Namespaces take turns at the render workers. One Namespace may occupy all of them for BORROW_SECONDS."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ QUICK_JOB = build_render_job({})._replace(component_namespace="blue")
 
 
 @pytest.mark.parametrize(("seconds", "used"), [(START_AFTER / 2, 1), (START_AFTER * 1.5, 2)])
-async def test_a_second_worker_starts_only_behind_a_slow_job(seconds, used):
+async def test_a_second_worker_starts_only_behind_a_slow_job(seconds, used):  # slow: longer than START_AFTER
     class Loading(ScriptedWorker):
         async def wait_until_ready(self):
             await asyncio.sleep(0 if self.running else 3)
@@ -31,7 +31,7 @@ async def test_a_second_worker_starts_only_behind_a_slow_job(seconds, used):
 
 
 async def test_namespaces_alternate():
-    turns, order = FairShareLimiter(1), []
+    turns, order = FairShareLimiter(1), []  # one worker
 
     async def work(namespace):
         async with turns.acquire(namespace):

@@ -23,7 +23,7 @@ def test_each_field_that_a_description_names_is_in_the_schema():
         references = (*description.partOf, *description.uses)
         paths = [item.field for item in (*references, *description.irreversible)]
         paths += (reference.idField for reference in references)
-        paths += (field.ifFailed for field in description.irreversible if field.ifFailed != "restore")
+        paths += (field.ifFailed for field in description.irreversible if field.ifFailed != "restore")  # else a path
         for path in filter(None, paths):
             node = crd["spec"]["versions"][0]["schema"]["openAPIV3Schema"]
             for step in path.split("."):

@@ -25,7 +25,7 @@ def redactor_with_secrets() -> Redactor:
         ([A, B], [B, A], ['~ spec (order): ["a", "b"] → ["b", "a"]']),
         ({}, {"emptyDir": {}}, ["+ spec.emptyDir: {}"]),
         ("a\nb\nc\nd\n", "a\nb\nc\ne\n", ["~ spec:", "      c", "    - d", "    + e"]),
-        ("forgotten", "sesame", ["~ spec: (hidden) → (hidden)"]),
+        ("forgotten", "sesame", ["~ spec: (hidden) → (hidden)"]),  # what a secret replaces is hidden too
         ("x\nw=forgotten", "x\nw=sesame", ["~ spec:", "      x", "    - (hidden)", "    + w=(hidden)"]),
         (None, "  AAAA1\n  BBBB2", ["+ spec:", "    +   (hidden)", "    +   (hidden)"]),
         (None, ["c2VzYW1l", "42", "1420"], ['+ spec: ["(hidden)", "(hidden)", "1420"]']),  # sesame in base64

@@ -20,7 +20,7 @@ LONG_SECRET = "correct-horse-battery-staple"
 def filtered(text: str, *secrets: str) -> str:
     redactor = Redactor()
     redactor.learn_texts(secrets)
-    redactor.allow(("shop-web", "Deployment"))
+    redactor.allow(("shop-web", "Deployment"))  # these words are never hidden
     return redactor.redact_message(text)
 
 

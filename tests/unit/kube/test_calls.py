@@ -9,11 +9,12 @@ from starlette.responses import JSONResponse, Response
 
 from hooks.common.kube_types.objects import FencedObject
 from hooks.common.kube_types.results import KubeFailure, Patched, Stale, StatusCause
-from tests.unit.kube.server import PATH, PREFIX, KubeClientHarness, never_respond, status, vpc
+from tests.unit.kube.server import PATH as VPC_PATH
+from tests.unit.kube.server import PREFIX, KubeClientHarness, never_respond, status, vpc
 
 
 async def annotate(harness, annotations=None, labels=None, uid="u-1", version="41", **more):
-    target = FencedObject("vpcs", "team-blue", "net-a", uid, version)
+    target = FencedObject("vpcs", "team-blue", "net-a", uid, version)  # UID and version are preconditions
     return await harness.kube.patch_metadata(
         target, annotations or {}, labels or {}, more.get("deadline") or harness.deadline()
     )
@@ -25,13 +26,13 @@ def harness():
 
 
 async def test_a_patch_sends_uid_and_version_and_returns_the_live_object(harness):
-    harness.api.put(PATH, {**vpc(annotations={"a": "old", "b": "x"}), "spec": {"tenant": "fresh"}})
+    harness.api.put(VPC_PATH, {**vpc(annotations={"a": "old", "b": "x"}), "spec": {"tenant": "fresh"}})
     result = await annotate(harness, {"a": "new", "b": None}, {"owner": "o"})
     assert isinstance(result, Patched)
     assert result.raw["spec"] == {"tenant": "fresh"}
     assert result.raw["metadata"]["annotations"] == {"a": "new"}
     method, path, query, body, media = harness.api.requests[0]
-    assert (method, path, media) == ("PATCH", PATH, "application/merge-patch+json")
+    assert (method, path, media) == ("PATCH", VPC_PATH, "application/merge-patch+json")
     assert query == {"fieldManager": "aruba-cloud-operator"}
     assert body == {
         "metadata": {
@@ -49,12 +50,12 @@ async def replace_finalizers(harness, finalizers, version="41"):
 
 
 async def test_finalizers_are_replaced_with_the_same_preconditions(harness):
-    harness.api.put(PATH, vpc())
+    harness.api.put(VPC_PATH, vpc())
     assert isinstance(await replace_finalizers(harness, ["metacontroller.io/x"]), Patched)
     assert harness.api.requests[0].body == {
         "metadata": {"uid": "u-1", "resourceVersion": "41", "finalizers": ["metacontroller.io/x"]}
     }
-    assert isinstance(await replace_finalizers(harness, [], version="40"), Stale)
+    assert isinstance(await replace_finalizers(harness, [], version="40"), Stale)  # the object has version 41
 
 
 async def test_a_namespace_is_read_from_the_core_group(harness):
@@ -89,16 +90,16 @@ async def test_without_a_selector_all_objects_are_listed(harness):
 
 
 async def test_a_patch_contains_only_the_given_fields(harness):
-    harness.api.put(PATH, vpc())
+    harness.api.put(VPC_PATH, vpc())
     await annotate(harness, {"a": "1"})
     assert set(harness.api.requests[0].body["metadata"]) == {"uid", "resourceVersion", "annotations"}
 
 
 @pytest.mark.parametrize("change", [{"version": "40"}, {"uid": "u-0"}])
 async def test_a_patch_based_on_an_old_version_is_stale(harness, change):
-    harness.api.put(PATH, vpc())
+    harness.api.put(VPC_PATH, vpc())
     assert isinstance(await annotate(harness, {"a": "1"}, **change), Stale)
-    assert "annotations" not in harness.api.objects[PATH]["metadata"]
+    assert "annotations" not in harness.api.objects[VPC_PATH]["metadata"]
 
 
 async def test_a_patch_of_a_missing_object_is_stale():
@@ -119,7 +120,7 @@ def failure(code, text, reason="", **fields):
     return KubeFailure(whole, code=code, reason=reason, server_message=text if reason else "", **fields)
 
 
-REFUSALS = [
+REFUSALS = [  # `permanent` means that the server will refuse the same call again
     (lambda: status(403, "Forbidden", "no vpcs"), failure(403, "no vpcs", "Forbidden", permanent=True)),
     (lambda: status(401, "Unauthorized", "Unauthorized"), failure(401, "Unauthorized", "Unauthorized")),
     (lambda: Response("slow", 429, headers={"Retry-After": "7"}), failure(429, "Too Many Requests", retry_after=7.0)),
@@ -162,7 +163,7 @@ async def test_the_servers_message_becomes_one_line_of_limited_length(harness):
 
 
 async def test_a_list_reads_all_pages_of_all_namespaces(harness):
-    harness.api.page = 2
+    harness.api.page = 2  # objects in each page
     for n in range(5):
         harness.api.put(f"{PREFIX}/namespaces/n/vpcs/{n}", vpc(name=str(n)))
     found = await harness.kube.list_objects("vpcs", "arubacloud.com/uses-u-1", harness.deadline())
@@ -192,11 +193,11 @@ async def test_the_wait_for_a_small_page_ends_at_the_deadline(harness):
 
 
 async def test_delete_sends_the_uid_as_a_precondition(harness):
-    harness.api.put(PATH, vpc())
+    harness.api.put(VPC_PATH, vpc())
     assert isinstance(await harness.kube.delete("vpcs", "team-blue", "net-a", "u-0", harness.deadline()), Stale)
-    assert PATH in harness.api.objects
+    assert VPC_PATH in harness.api.objects
     assert await harness.kube.delete("vpcs", "team-blue", "net-a", "u-1", harness.deadline()) is None
-    assert PATH not in harness.api.objects
+    assert VPC_PATH not in harness.api.objects
     assert await harness.kube.delete("vpcs", "team-blue", "net-a", "u-1", harness.deadline()) is None
 
 
@@ -220,7 +221,7 @@ async def test_an_unreachable_server_is_a_failure(harness):
 
 @pytest.mark.parametrize("name", ["..", "a/../../secrets", "a%2Fb", "a?x=1", "a#", "", "A B"])
 async def test_an_invalid_name_cannot_lead_to_another_path(harness, name):
-    harness.api.put(PATH, vpc())
+    harness.api.put(VPC_PATH, vpc())
     assert isinstance(await harness.kube.get_object("vpcs", "team-blue", name, harness.deadline()), KubeFailure)
     assert not name or isinstance(await harness.kube.get_object("vpcs", name, "net-a", harness.deadline()), KubeFailure)
     assert isinstance(await harness.kube.delete("vpcs", "team-blue", name, "u-1", harness.deadline()), KubeFailure)
@@ -228,7 +229,7 @@ async def test_an_invalid_name_cannot_lead_to_another_path(harness, name):
 
 
 async def test_calls_are_reported_to_the_observer(harness):
-    harness.api.put(PATH, vpc())
+    harness.api.put(VPC_PATH, vpc())
     await annotate(harness, {"a": "1"})
     harness.net.cut("kube")
     await harness.kube.get_object("vpcs", "team-blue", "net-a", harness.deadline())

@@ -14,7 +14,7 @@ from tests.unit.kube.server import PATH, KubeClientHarness, vpc
 async def _offset_after(skew, *more):
     """Returns the client's offset after one response for each argument: the seconds that the server is ahead."""
     harness = KubeClientHarness()
-    harness.api.put(PATH, vpc())
+    harness.api.put(PATH, vpc())  # any object to read
     for seconds in (skew, *more):
         harness.api.skew = timedelta(seconds=seconds)
         await harness.kube.get_object("vpcs", "team-blue", "net-a", harness.deadline())
@@ -44,7 +44,7 @@ async def test_offsets_are_whole_seconds():
 async def test_a_missing_or_invalid_date_does_not_change_the_clock():
     clock = ServerClock(LoopClock())
     for date in (None, "", "tomorrow", "Wed, 99 Jul 2026 08:00:00 GMT"):
-        clock.adjust(date, EPOCH)
+        clock.adjust(date, EPOCH)  # the Date header, and when the request was sent
     assert clock.now() == EPOCH
 
 

@@ -7,7 +7,7 @@ import asyncio
 import pytest
 from starlette.responses import Response
 
-from tests.unit.kube.server import PATH, KubeClientHarness, never_respond, vpc
+from tests.unit.kube.server import KubeClientHarness, never_respond, vpc
 
 EVENTS = "/api/v1/namespaces/team-blue/events"
 
@@ -25,7 +25,7 @@ async def test_an_event_names_the_object_and_its_source(harness):
     harness.kube.record_event(
         vpc(), "VPC", warning=True, reason="ChangeRefused", message="spec.cidr\ncannot\x1b change"
     )
-    await harness.kube.drain(harness.deadline())
+    await harness.kube.drain(harness.deadline())  # sends the queued Events
     (event,) = _stored_events(harness)
     assert event["involvedObject"] == {
         "apiVersion": "arubacloud.com/v1alpha1",
@@ -108,7 +108,10 @@ async def test_events_are_dropped_while_the_server_is_unreachable(harness):
     harness.kube.record_event(vpc(), "VPC", warning=False, reason="Created", message="x")
     harness.kube.record_event({}, "VPC", warning=False, reason="Created", message="an object without a name")
     await harness.kube.drain(harness.deadline())
+    assert [status for _, _, status, _ in harness.observed] == [0, 0]  # two attempts without a response
+    harness.net.hosts["kube"] = harness.api.app
     await harness.kube.drain(harness.deadline())
+    assert harness.api.requests == []
 
 
 async def test_long_messages_and_names_are_shortened(harness):
@@ -124,9 +127,10 @@ async def test_long_messages_and_names_are_shortened(harness):
 
 
 async def test_draining_ends_at_the_deadline(harness):
-    harness.api.responses = [never_respond] * 3
+    harness.api.responses = [never_respond]
     for n in range(3):
         harness.kube.record_event(vpc(), "VPC", warning=False, reason="Created", message=str(n))
     await harness.kube.drain(harness.deadline(seconds=2))
     assert harness.clock.monotonic() == pytest.approx(2, abs=0.1)
-    assert PATH not in harness.api.objects
+    await asyncio.sleep(60)  # the other two would be sent once the first has timed out
+    assert _stored_events(harness) == []

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import asyncio
+
 import pytest
 from starlette.responses import JSONResponse
 
@@ -27,10 +29,18 @@ def with_version(obj, version):
     return {**obj, "metadata": {**obj["metadata"], "resourceVersion": version}}
 
 
+async def create_config_map(harness, name="one", **fields):
+    return await harness.objects.create(CONFIG_MAPS, config_map(name, **fields), harness.deadline())
+
+
+async def apply_config_map(harness, name="one", **fields):
+    return await harness.objects.apply(CONFIG_MAPS, config_map(name, **fields), harness.deadline())
+
+
 class TestReading:
     async def test_an_object_is_read_or_is_not_there(self):
         harness = DynamicClientHarness()
-        created = await harness.objects.create(CONFIG_MAPS, config_map(), harness.deadline())
+        created = await create_config_map(harness)
         assert await harness.objects.get(CONFIG_MAPS, "default", "one", harness.deadline()) == created
         assert await harness.objects.get(CONFIG_MAPS, "default", "two", harness.deadline()) is None
         assert (await harness.objects.get(NAMESPACES, "", "default", harness.deadline()))["kind"] == "Namespace"
@@ -39,17 +49,15 @@ class TestReading:
         harness = DynamicClientHarness()
         failure = await harness.objects.get(TOYS, "default", "one", harness.deadline())
         assert isinstance(failure, KubeFailure)
-        assert not failure.permanent
+        assert not failure.permanent  # the same call may succeed later
         assert isinstance(await harness.objects.list(TOYS, harness.deadline()), KubeFailure)
 
     async def test_lists_are_selected_and_read_page_by_page(self, monkeypatch):
         harness = DynamicClientHarness()
         monkeypatch.setattr(dynamic, "PAGE", 2)
         for number in range(5):
-            await harness.objects.create(
-                CONFIG_MAPS, config_map(f"c{number}", labels={"side": "left"}), harness.deadline()
-            )
-        await harness.objects.create(CONFIG_MAPS, config_map("other"), harness.deadline())
+            await create_config_map(harness, f"c{number}", labels={"side": "left"})
+        await create_config_map(harness, "other")
         harness.observed.clear()
         found = await harness.objects.list(CONFIG_MAPS, harness.deadline(), selector="side=left", namespace="default")
         assert [item["metadata"]["name"] for item in found] == ["c0", "c1", "c2", "c3", "c4"]
@@ -60,7 +68,7 @@ class TestReading:
 
     async def test_lists_of_metadata_have_the_real_kind_and_no_data(self):
         harness = DynamicClientHarness()
-        await harness.objects.create(CONFIG_MAPS, config_map(labels={"side": "left"}), harness.deadline())
+        await create_config_map(harness, labels={"side": "left"})
         (item,) = await harness.objects.list(CONFIG_MAPS, harness.deadline(), metadata_only=True)
         assert (item["apiVersion"], item["kind"], item["metadata"]["name"]) == ("v1", "ConfigMap", "one")
         assert "data" not in item
@@ -83,34 +91,26 @@ class TestReading:
 
     async def test_names_are_quoted(self):
         harness = DynamicClientHarness()
-        await harness.objects.create(CONFIG_MAPS, config_map(), harness.deadline())
+        await create_config_map(harness)
         assert await harness.objects.get(CONFIG_MAPS, "default", "one?x", harness.deadline()) is None
 
 
 class TestApply:
     async def test_creates_only_if_absent(self):
         harness = DynamicClientHarness()
-        created = await harness.objects.apply(
-            CONFIG_MAPS, config_map(resourceVersion=ABSENT_VERSION), harness.deadline()
-        )
+        created = await apply_config_map(harness, resourceVersion=ABSENT_VERSION)
         assert created["metadata"]["managedFields"][0]["manager"] == "maker"  # the harness's field manager
-        second_apply = await harness.objects.apply(
-            CONFIG_MAPS, config_map(data={"a": "2"}, resourceVersion=ABSENT_VERSION), harness.deadline()
-        )
-        assert isinstance(second_apply, Stale)
+        second_apply = await apply_config_map(harness, data={"a": "2"}, resourceVersion=ABSENT_VERSION)
+        assert isinstance(second_apply, Stale)  # a conflict: nothing was changed
         assert await harness.objects.get(CONFIG_MAPS, "default", "one", harness.deadline()) == created
 
     async def test_takes_fields_over_but_only_from_the_version_that_was_read(self):
         harness = DynamicClientHarness()
         created = (await harness.client.post("/api/v1/namespaces/default/configmaps", json=config_map())).json()
         version = created["metadata"]["resourceVersion"]
-        changed = await harness.objects.apply(
-            CONFIG_MAPS, config_map(data={"a": "2"}, resourceVersion=version), harness.deadline()
-        )
+        changed = await apply_config_map(harness, data={"a": "2"}, resourceVersion=version)
         assert changed["data"] == {"a": "2"}
-        stale = await harness.objects.apply(
-            CONFIG_MAPS, config_map(data={"a": "3"}, resourceVersion=version), harness.deadline()
-        )
+        stale = await apply_config_map(harness, data={"a": "3"}, resourceVersion=version)
         assert "has been modified" in stale.text
 
     async def test_fields_that_the_schema_lacks_are_refused_for_good(self):
@@ -123,13 +123,13 @@ class TestApply:
         harness = DynamicClientHarness()
         text = "failed to convert new object (default/one; /v1, Kind=Secret) to proper version: illegal base64 data"
         harness.script(JSONResponse({"kind": "Status", "message": text}, 500))
-        assert (await harness.objects.apply(CONFIG_MAPS, config_map(), harness.deadline())).permanent
+        assert (await apply_config_map(harness)).permanent
 
     async def test_the_reason_after_a_long_value_is_kept(self):
         harness = DynamicClientHarness()
         text = f"spec.template: Invalid value: {{{'x' * 5000}}}: field is immutable"
         harness.script(JSONResponse({"kind": "Status", "message": text}, 422))
-        failure = await harness.objects.apply(CONFIG_MAPS, config_map(), harness.deadline())
+        failure = await apply_config_map(harness)
         assert "spec.template: Invalid value" in failure.text
         assert failure.text.endswith("field is immutable")
 
@@ -144,11 +144,9 @@ class TestApply:
         harness = DynamicClientHarness()
         namespace = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "old"}}
         created = await harness.objects.create(NAMESPACES, namespace, harness.deadline())
-        await harness.objects.create(
-            CONFIG_MAPS, config_map(namespace="old", finalizers=["example.com/hold"]), harness.deadline()
-        )
+        await create_config_map(harness, namespace="old", finalizers=["example.com/hold"])
         await harness.objects.delete(NAMESPACES, created, harness.deadline())
-        failure = await harness.objects.apply(CONFIG_MAPS, config_map("two", namespace="old"), harness.deadline())
+        failure = await apply_config_map(harness, "two", namespace="old")
         assert "because it is being terminated" in failure.text
         assert not failure.permanent
 
@@ -156,25 +154,27 @@ class TestApply:
 class TestOtherWrites:
     async def test_create_never_changes_what_exists(self):
         harness = DynamicClientHarness()
-        await harness.objects.create(CONFIG_MAPS, config_map(), harness.deadline())
-        assert "already exists" in (await harness.objects.create(CONFIG_MAPS, config_map(), harness.deadline())).text
+        created = await create_config_map(harness)
+        refusal = await create_config_map(harness, data={"a": "2"})
+        assert "already exists" in refusal.text
+        assert await harness.objects.get(CONFIG_MAPS, "default", "one", harness.deadline()) == created
 
     async def test_an_invalid_object_is_refused_for_good(self):
         harness = DynamicClientHarness()
-        failure = await harness.objects.create(CONFIG_MAPS, config_map("Not A Name"), harness.deadline())
+        failure = await create_config_map(harness, "Not A Name")
         assert isinstance(failure, KubeFailure)
         assert failure.permanent
 
     async def test_replace_removes_what_is_not_given(self):
         harness = DynamicClientHarness()
-        created = await harness.objects.create(CONFIG_MAPS, config_map(data={"a": "1", "b": "2"}), harness.deadline())
+        created = await create_config_map(harness, data={"a": "1", "b": "2"})
         replaced = await harness.objects.replace(CONFIG_MAPS, {**created, "data": {"b": "3"}}, harness.deadline())
         assert replaced["data"] == {"b": "3"}
         assert isinstance(await harness.objects.replace(CONFIG_MAPS, created, harness.deadline()), Stale)
 
     async def test_a_merge_patch_can_name_the_version_that_was_read(self):
         harness = DynamicClientHarness()
-        created = await harness.objects.create(CONFIG_MAPS, config_map(), harness.deadline())
+        created = await create_config_map(harness)
         change = {"metadata": {"resourceVersion": created["metadata"]["resourceVersion"]}, "data": {"b": "2"}}
         assert (await harness.objects.patch(CONFIG_MAPS, created, change, harness.deadline()))["data"] == {
             "a": "1",
@@ -186,7 +186,7 @@ class TestOtherWrites:
 
     async def test_a_json_patch_can_test_the_version_that_was_read(self):
         harness = DynamicClientHarness()
-        created = await harness.objects.create(CONFIG_MAPS, config_map(), harness.deadline())
+        created = await create_config_map(harness)
         test = {"op": "test", "path": "/metadata/resourceVersion", "value": created["metadata"]["resourceVersion"]}
         change = [test, {"op": "replace", "path": "/data/a", "value": "2"}]
         assert (await harness.objects.patch(CONFIG_MAPS, created, change, harness.deadline()))["data"] == {"a": "2"}
@@ -194,7 +194,7 @@ class TestOtherWrites:
 
     async def test_an_object_that_is_gone_cannot_be_changed(self):
         harness = DynamicClientHarness()
-        created = await harness.objects.create(CONFIG_MAPS, config_map(), harness.deadline())
+        created = await create_config_map(harness)
         assert await harness.objects.delete(CONFIG_MAPS, created, harness.deadline()) is None
         assert isinstance(await harness.objects.replace(CONFIG_MAPS, created, harness.deadline()), Stale)
         assert isinstance(await harness.objects.patch(CONFIG_MAPS, created, {"data": None}, harness.deadline()), Stale)
@@ -203,7 +203,7 @@ class TestOtherWrites:
 class TestDelete:
     async def test_only_the_object_that_was_read(self):
         harness = DynamicClientHarness()
-        created = await harness.objects.create(CONFIG_MAPS, config_map(), harness.deadline())
+        created = await create_config_map(harness)
         version = created["metadata"]["resourceVersion"]
         changed = await harness.objects.patch(CONFIG_MAPS, created, {"data": {"b": "2"}}, harness.deadline())
         assert "ResourceVersion" in (await harness.objects.delete(CONFIG_MAPS, created, harness.deadline())).text
@@ -218,16 +218,14 @@ class TestDelete:
 
     async def test_an_object_with_finalizers_is_returned_and_one_that_is_gone_is_not(self):
         harness = DynamicClientHarness()
-        created = await harness.objects.create(
-            CONFIG_MAPS, config_map(finalizers=["example.com/hold"]), harness.deadline()
-        )
+        created = await create_config_map(harness, finalizers=["example.com/hold"])
         assert (await harness.objects.delete(CONFIG_MAPS, created, harness.deadline()))["metadata"]["deletionTimestamp"]
         account = {"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "one", "namespace": "default"}}
         created = await harness.objects.create(SERVICE_ACCOUNTS, account, harness.deadline())
         assert await harness.objects.delete(SERVICE_ACCOUNTS, created, harness.deadline()) is None
         created = await harness.objects.create(SERVICE_ACCOUNTS, account, harness.deadline())
         path = "/api/v1/namespaces/default/serviceaccounts/one"
-        assert (await harness.client.delete(path)).json()["kind"] == "ServiceAccount"
+        assert (await harness.client.delete(path)).json()["kind"] == "ServiceAccount"  # the server does return it
 
     async def test_a_protected_object_is_refused_for_good(self):
         harness = DynamicClientHarness()
@@ -251,3 +249,5 @@ async def test_a_server_that_does_not_answer_in_time_is_a_failure():
         harness.objects.delete(CONFIG_MAPS, config_map(uid="u", resourceVersion="2"), harness.deadline(seconds=0)),
     ):
         assert "no time was left" in (await call).text
+    harness.script(lambda *_: asyncio.sleep(60))  # a server that hangs
+    assert "did not answer" in (await harness.objects.get(CONFIG_MAPS, "default", "one", harness.deadline(1))).text

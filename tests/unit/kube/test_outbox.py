@@ -31,5 +31,5 @@ async def test_memory_and_connections_are_limited_for_all_senders_together() -> 
     outbox, sent = slow_queue(MAX_QUEUED)
     for rounds in (1, 2):
         assert sum(outbox.put(number, str(number % 10)) for number in range(MAX_QUEUED + 50)) == MAX_QUEUED
-        await outbox.drain(0.5)
+        await outbox.drain(0.5)  # ends before the first sends do, and drops the rest
         assert len(sent) == rounds * MAX_IN_FLIGHT

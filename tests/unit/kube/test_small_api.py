@@ -38,11 +38,8 @@ async def _start_api():
     for path, body in (("/api/v1/namespaces", namespace), (crds, yaml.safe_load(CRD.read_text("utf-8")))):
         assert (await client.post(path, json=body)).status_code == 201
     await asyncio.sleep(1)  # until the kind is served
-    return (
-        KubeClient(client, clock, "arubacloud.com", "v1alpha1", "aruba-cloud-operator"),
-        client,
-        Deadline(clock.monotonic() + 10),
-    )
+    kube = KubeClient(client, clock, "arubacloud.com", "v1alpha1", "aruba-cloud-operator")
+    return kube, client, Deadline(clock.monotonic() + 10)
 
 
 async def _create(client, name, **metadata):
@@ -164,4 +161,4 @@ async def test_readers_gather_behind_a_running_request():
 
 async def test_a_patch_based_on_a_forged_object_fails():
     _, client, _ = await _start_api()
-    await check_conditional_patch(client, LoopClock())
+    await check_conditional_patch(client, LoopClock())  # the assertions, which tests/e2e shares

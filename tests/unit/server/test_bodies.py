@@ -69,7 +69,7 @@ async def test_a_large_body_takes_less_memory_than_its_size_and_lets_others_run(
     try:
         with LoopIterations() as large_body_iterations:
             assert (await harness.post("sync", body)).status_code == 200
-        assert tracemalloc.get_traced_memory()[1] < len(body)
+        assert tracemalloc.get_traced_memory()[1] < len(body)  # the peak
     finally:
         tracemalloc.stop()
     with LoopIterations() as small_body_iterations:
@@ -137,7 +137,7 @@ async def test_passes_wait_for_memory_and_then_get_a_429_but_customize_does_neit
     assert len(harness.engine.calls) == running
     responses = await asyncio.gather(*(harness.post("customize", body) for body in bodies))
     assert ({response.status_code for response in responses}, harness.clock.monotonic()) == ({200}, 8)
-    await asyncio.sleep(4)
+    await asyncio.sleep(4)  # 12 s in all: the first calls have waited too long, but not the last two
     proceed.set()
     codes = [response.status_code for response in await asyncio.gather(*calls)]
     assert codes == [200] * running + [429] * (4 - running) + [200, 200]
@@ -148,7 +148,7 @@ async def test_smaller_calls_do_not_overtake_a_large_one():
     first = await memory.reserve(3)
     large, small = (asyncio.ensure_future(memory.reserve(size)) for size in (10, 1))
     await asyncio.sleep(1)
-    first.shrink(0)
+    first.shrink(0)  # keeps 0 bytes of its reservation
     await asyncio.sleep(1)
     assert (large.done(), small.done()) == (True, False)
     large.result().shrink(9)

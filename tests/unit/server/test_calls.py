@@ -46,7 +46,7 @@ async def test_a_sync_reply_from_finalize_means_not_finalized(harness):
 
 
 async def test_the_engine_gets_the_object_its_related_ones_and_a_deadline():
-    harness = WebhookHarness(ServerLimits(budget=8))
+    harness = WebhookHarness(ServerLimits(budget=8))  # the seconds for a pass
     related = {f"Project.{API}": {"team-blue/p": {"metadata": {}}}}
     await harness.post("sync", hook_call(vpc(status={"phase": "Creating"}), related=related))
     hook, received, deadline = harness.engine.calls[0]
@@ -85,15 +85,8 @@ def _delete_field(parent, *path):
 
 def _deeply_nested_call(levels):
     """Returns a call whose spec is nested this many levels deep."""
-    return (
-        b'{"parent": '
-        + json.dumps(vpc()).encode()[:-1]
-        + b', "spec": '
-        + b'{"a":' * levels
-        + b"1"
-        + b"}" * levels
-        + b"}}"
-    )
+    spec = b'{"a":' * levels + b"1" + b"}" * levels
+    return b'{"parent": %b, "spec": %b}}' % (json.dumps(vpc()).encode().removesuffix(b"}"), spec)
 
 
 def _bad_bodies():

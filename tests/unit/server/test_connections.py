@@ -36,6 +36,7 @@ class Connection:
         return int(head.split()[1])
 
     async def closed(self):
+        """Waits until the server closes the connection. If it does not, the timeout of `listening_port` fails."""
         with suppress(OSError):
             await self.reader.read()
 

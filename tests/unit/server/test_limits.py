@@ -49,6 +49,7 @@ async def test_the_limit_applies_to_calls_that_arrive_together():
 
 
 async def test_a_delayed_reply_has_neither_a_place_nor_memory():
+    """Each of the two limits admits only one call at a time, but three replies are delayed together."""
     harness = WebhookHarness(ServerLimits(in_flight=1, memory=6), reply_delay=lambda _call, _reply: asyncio.sleep(3))
     delayed = []
     for number in range(3):
@@ -109,7 +110,7 @@ async def test_a_pass_that_exceeds_its_deadline_is_cancelled():
     proceed = _block_passes(harness)
     response = await harness.post("sync", timeout=60)
     assert response.status_code == 500
-    assert harness.clock.monotonic() == pytest.approx(15, abs=0.5)  # the budget, and ten seconds of grace
+    assert harness.clock.monotonic() == pytest.approx(15, abs=0.5)  # the hard timeout is three times the budget
     proceed.set()
     assert (await harness.post("sync")).status_code == 200
 
@@ -133,7 +134,7 @@ async def test_a_request_whose_body_never_arrives_is_rejected():
 async def test_while_draining_sync_gets_a_503_and_readiness_ends():
     harness = WebhookHarness()
     assert (await harness.client.get("/readyz")).status_code == 200
-    harness.limiter.stopping = harness.limiter.draining = True
+    harness.limiter.stopping = harness.limiter.draining = True  # not ready, and no new pass starts
     for hook in ("sync", "finalize"):
         refused = await harness.post(hook)
         assert (refused.status_code, refused.headers["connection"]) == (503, "close")

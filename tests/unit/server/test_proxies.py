@@ -51,7 +51,7 @@ def test_which_proxy_a_request_uses(url, no_proxy, variable):
 )
 def test_which_proxy_a_command_uses_for_kubernetes(url, no_proxy, variable):
     environ = {"HTTPS_PROXY": "one", "https_proxy": "two", "ALL_PROXY": "three", "NO_PROXY": no_proxy}
-    assert go_proxy_variable(URL(url), environ) == variable
+    assert go_proxy_variable(URL(url), environ) == variable  # by the rules of Go, as in kubectl
 
 
 @pytest.mark.real_time

@@ -78,7 +78,7 @@ async def test_a_stopping_server_closes_connections_and_ends_its_passes():
     server, closed, proceed = Server(harness.app), [], asyncio.Event()
     harness.engine.before_reply = proceed.wait
 
-    async def close(deadline):
+    async def close(deadline):  # a cleanup that runs last; it records the time that is left for it
         closed.append(deadline.remaining(clock.monotonic()))
 
     async with stop_signal() as stop, AsyncClient(base_url=server.url) as client:

@@ -33,7 +33,7 @@ def listener_security(tmp_path, host=ALL_ADDRESSES, client_ca=None, tls=False, *
 def test_without_authentication_serve_listens_only_on_this_machine(tmp_path, environ, wanted):
     security = listener_security(tmp_path, **environ)
     assert security.host == wanted
-    reasons = security.reasons()
+    reasons = security.reasons()  # why it is not ready
     assert bool(reasons) == (wanted == LOOPBACK)
     for option in ("hook-token", "--client-ca-file", "ARUBA_HOOK_AUTH=none"):
         assert all(option in reason for reason in reasons)
@@ -43,7 +43,7 @@ def test_without_authentication_serve_listens_only_on_this_machine(tmp_path, env
 def test_an_explicit_local_address_needs_no_authentication(tmp_path, host):
     security = listener_security(tmp_path, host)
     assert (security.host, security.reasons(), security.notes()) == (host, (), ())
-    assert security.authorise({}) is None
+    assert security.authorise({}) is None  # None: a request without headers is accepted
 
 
 def test_client_certificates_allow_all_addresses(tmp_path):

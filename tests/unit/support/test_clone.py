@@ -39,7 +39,7 @@ def run(*words: str | Path, cwd: Path, **environ: str) -> subprocess.CompletedPr
 def folders(tmp_path, monkeypatch):
     monkeypatch.setattr(shared, "SHARED", tmp_path / "shared")
     monkeypatch.setattr(shared, "DOWNLOADS", tmp_path / "downloads")
-    monkeypatch.delenv(shared.REQUIRED, raising=False)
+    monkeypatch.delenv(shared.REQUIRED, raising=False)  # with this variable, a missing file fails the test
     return write_files(tmp_path, {"shared/openapi/a": "", "downloads/openapi/a": "", "downloads/openapi/b": ""})
 
 
@@ -84,7 +84,7 @@ def test_a_run_with_workers_ends_with_one_line_for_each_reason_to_skip(tmp_path,
     write_files(tmp_path, {"test_skipping.py": SKIPPING_TESTS})
     environ = {"PYTHONPATH": str(REPO_ROOT), "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"}
     done = run(sys.executable, "-m", "pytest", "-pxdist", "-ptests.support.skips", "-n1", cwd=tmp_path, **environ)
-    assert done.stdout.splitlines()[-3:-1] == [
+    assert done.stdout.splitlines()[-3:-1] == [  # the last line is pytest's summary
         "    3 skipped: needs a file: download it",
         "    1 skipped: needs a program: install it",
     ]

@@ -17,7 +17,7 @@ from tests.support.system import SERVER_KINDS, System
 
 def test_the_engine_is_tested_on_the_core_kinds_and_one_more():
     chosen = [choose_kinds(f"test_{number}", WITH_ID) for number in range(100)]
-    assert {tuple(kinds[:2]) for kinds in chosen} == {CORE}
+    assert {tuple(kinds[:2]) for kinds in chosen} == {CORE}  # the two kinds that every such test runs for
     assert {kind for _, _, kind in chosen} == set(SERVER_KINDS) - set(CORE)
 
 

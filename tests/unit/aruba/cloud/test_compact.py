@@ -29,7 +29,7 @@ async def test_a_listing_stores_equal_parts_once():
 def test_similar_values_stay_different(values):
     text = json.dumps([None, *({"member": value} for value in values), 7])  # None and 7 are rows that are not objects
     rows = json.loads(text)
-    compact_rows(rows)
+    compact_rows(rows)  # in place: equal parts become one object
     assert json.dumps(rows) == text
 
 

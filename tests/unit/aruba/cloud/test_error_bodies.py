@@ -1,4 +1,7 @@
-"""Recorded error bodies: the `Cause` of each, and the text that users see (aruba-api.md §5.3, §5.5)."""
+"""Recorded error bodies: the `Cause` of each, and the text that users see (aruba-api.md §5.3, §5.5).
+
+SEMANTIC is an error in the spec, NOT_READY a refusal that may end by itself, and TECHNICAL a server or network error.
+"""
 
 from __future__ import annotations
 
@@ -11,14 +14,14 @@ from hooks.aruba.cloud.errors import classify_response
 from hooks.aruba.model.failure import Cause, Failure
 from tests.support.types import Object
 
-PROBLEM = {"content-type": "application/problem+json"}
+PROBLEM_HEADERS = {"content-type": "application/problem+json"}
 TRACE = "00-86dd2c3651e19162ea8007a9c961c43a-a89dcb232bcfacd4-00"
 VALIDATION_TITLE = "One or more validation errors occurred."
 RFC = "https://tools.ietf.org/html/rfc9110#section-15.5"
 
 
 def classify(body: Object, status: int = 0) -> Failure:
-    return classify_response(status or body["status"], PROBLEM, json.dumps(body).encode())
+    return classify_response(status or body["status"], PROBLEM_HEADERS, json.dumps(body).encode())
 
 
 def validation_error_body(errors: Any, title: str = VALIDATION_TITLE) -> Object:
@@ -39,7 +42,7 @@ def plain_error_body(detail: str) -> Object:
     return {"type": type_url, "title": "Bad Request", "status": 400, "detail": detail, "traceId": TRACE}
 
 
-REGION_ERROR = "Name: Location Value: string not found."
+REGION_ERROR = "Name: Location Value: string not found."  # the API's words for the unknown region "string"
 SHAPES = {
     "1": ([{"field": "Name", "message": "Location Value: string not found."}], Cause.SEMANTIC, REGION_ERROR),
     "2": ([{"fieldName": "Status", "errorMessage": "Invalid status"}], Cause.NOT_READY, "Status: Invalid status"),
@@ -56,7 +59,8 @@ SHAPES = {
 @pytest.mark.parametrize("shape", SHAPES)
 def test_each_recorded_shape_of_errors_gives_the_same_text(shape: str) -> None:
     errors, cause, line = SHAPES[shape]
-    assert classify(validation_error_body(errors))._replace(fields=()) == Failure(
+    failure = classify(validation_error_body(errors))._replace(fields=())  # ignores the list of faulty fields
+    assert failure == Failure(
         cause,
         f"{VALIDATION_TITLE[:-1]}: Validation: {line} (HTTP 400, trace {TRACE})",  # without the title's full stop
         status=400,
@@ -142,7 +146,7 @@ FIELDS = (
     ("Tag", "length must be at least 4", Cause.SEMANTIC),
     ("Name", "Location Value: string not found.", Cause.SEMANTIC),
 )
-MEMBER_NAMES = (
+MEMBER_NAMES = (  # the keys for the field and for the message in an entry of `errors`
     ("field", "message"),
     ("fieldName", "errorMessage"),
     ("propertyName", "errorMessage"),
@@ -168,7 +172,7 @@ def test_an_invalid_status_with_another_error_is_an_error_in_the_spec() -> None:
 @pytest.mark.parametrize("status", [401, 403, 404, 405, 409, 422, 429, 500, 503])
 def test_the_http_status_decides_the_class_and_the_body_gives_the_text(status: int) -> None:
     """The body says 400, as if a gateway had changed the status of the response."""
-    failure = classify(validation_error_body(SHAPES["1"][0]), status)
+    failure = classify(validation_error_body(SHAPES["1"][0]), status)  # the errors with REGION_ERROR
     expected = {
         401: Cause.CREDENTIALS,
         403: Cause.FORBIDDEN,

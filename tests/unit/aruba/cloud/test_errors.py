@@ -12,14 +12,14 @@ from hooks.common.http import ConnectError, ConnectTimeout, PoolTimeout, ReadErr
 from tests.support.time import EPOCH
 
 JSON = {"Content-Type": "application/json"}
-PROBLEM = {"content-type": "application/problem+json; charset=utf-8"}
+PROBLEM_HEADERS = {"content-type": "application/problem+json; charset=utf-8"}
 HTML = {"content-type": "text/html"}
 TRACE = "00-86dd2c3651e19162ea8007a9c961c43a-a89dcb232bcfacd4-00"
 
 
 def classify(status, body=None, headers=None):
     content = body if isinstance(body, bytes) else b"" if body is None else json.dumps(body).encode()
-    return classify_response(status, PROBLEM if headers is None else headers, content)
+    return classify_response(status, PROBLEM_HEADERS if headers is None else headers, content)
 
 
 def validation_error_body(*entries):
@@ -27,6 +27,7 @@ def validation_error_body(*entries):
 
 
 BAD_NAME = {"field": "Name", "message": "Location Value: string not found."}
+# SEMANTIC is an error in the spec, NOT_READY a refusal that may end by itself, and TECHNICAL a server or network error.
 STATUS_BODY_AND_CAUSE = [
     (400, {"title": "Vpc.Read.InvalidStatus", "detail": "Vpc is in state InCreation"}, Cause.NOT_READY),
     (400, validation_error_body({"fieldName": "Status", "errorMessage": "Invalid status: Updating"}), Cause.NOT_READY),
@@ -52,7 +53,7 @@ STATUS_BODY_AND_CAUSE = [
     (422, validation_error_body(BAD_NAME), Cause.SEMANTIC),
     (425, None, Cause.TECHNICAL),
     (429, None, Cause.THROTTLED),
-    (418, None, Cause.TRANSIENT),
+    (418, None, Cause.TRANSIENT),  # the cause of any other 4xx
     (500, validation_error_body(BAD_NAME), Cause.TECHNICAL),
     (502, None, Cause.TECHNICAL),
     (302, None, Cause.TECHNICAL),
@@ -101,7 +102,7 @@ def test_only_a_4xx_other_than_408_proves_that_the_request_failed(status, sent):
     assert classify(status).sent is sent
 
 
-SHAPES = [
+SHAPES = [  # the member `errors`, and the text that users see
     ([{"field": "Name", "message": "too short"}], "Name: too short"),
     ([{"fieldName": "Name", "errorMessage": "too short"}], "Name: too short"),
     ([{"propertyName": "Name", "errorMessage": "too short"}], "Name: too short"),
@@ -222,7 +223,7 @@ def test_every_form_of_retry_after_is_read(value, headers, seconds):
     [
         (ConnectError("refused"), False, Cause.TECHNICAL),
         (ConnectTimeout("slow"), False, Cause.TECHNICAL),
-        (PoolTimeout("full"), False, Cause.BUSY),
+        (PoolTimeout("full"), False, Cause.BUSY),  # BUSY: a limit of the operator itself
         (ReadError("reset"), True, Cause.TECHNICAL),
         (ReadTimeout("slow"), True, Cause.TECHNICAL),
         (RemoteProtocolError("hung up"), True, Cause.TECHNICAL),

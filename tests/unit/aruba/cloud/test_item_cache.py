@@ -32,7 +32,7 @@ def routes(**responses):
 
 
 def not_found_now(harness):
-    return Reading(live=None, started=harness.clock.now())
+    return Reading(live=None, started=harness.clock.now())  # `live` is the resource; `started` the time of the read
 
 
 async def test_many_reads_from_one_collection_share_one_listing():
@@ -119,7 +119,7 @@ async def test_a_caller_does_not_join_a_get_that_started_too_early():
 async def test_a_clock_set_back_does_not_make_a_cached_read_newer():
     harness = CloudHarness(vpc_collection(["v1"]))
     assert (await harness.get("v1", since=harness.ago(seconds=0), proof=True)).live is not None
-    harness.clock.offset = timedelta(minutes=-10)
+    harness.clock.offset = timedelta(minutes=-10)  # shifts the wall clock, but not monotonic time
     harness.api.handler = routes(item=NOT_FOUND_REPLY, project=Reply(200, resource_json("p1")))
     await asyncio.sleep(1)
     assert await harness.get("v1", since=harness.ago(seconds=0), proof=True) == not_found_now(harness)
@@ -211,4 +211,4 @@ async def test_a_project_is_read_from_the_list_of_projects():
 
 async def test_the_account_depends_on_the_client_id_and_not_on_the_secret() -> None:
     key, renewed, other = Credential("key", "one"), Credential("key", "two"), Credential("other", "one")
-    assert key.account == renewed.account != other.account
+    assert key.account == renewed.account != other.account  # `account` is a digest that identifies the API key

@@ -15,6 +15,7 @@ DELAYED_MESSAGE = "the request was delayed for too long and was not sent"
 
 
 def assert_not_sent_in_time(failure):
+    """BUSY means that a limit of the operator itself stopped the request. `sent` means that it may have an effect."""
     assert (failure.cause, failure.sent, failure.retry_after, failure.text) == (Cause.BUSY, False, 1.0, DELAYED_MESSAGE)
 
 
@@ -25,7 +26,7 @@ async def test_a_create_is_not_repeated_after_a_401():
     failure = await harness.send(seconds=20.0, leave_within=5.0)
     assert failure.cause is Cause.CREDENTIALS
     assert (harness.api.count(), harness.login.count()) == (1, 2)  # one create; the first token and its replacement
-    assert await harness.send(seconds=20.0, leave_within=5.0) == Live({})
+    assert await harness.send(seconds=20.0, leave_within=5.0) == Live({})  # the response of a successful write
 
 
 @pytest.mark.parametrize("meanwhile", ["no token", "no connection", "another key", "no key"])
@@ -59,7 +60,7 @@ async def test_only_a_faulty_field_explains_a_refusal(entry, is_unexplained):
 
 
 async def test_a_refusal_that_is_cut_off_may_be_that_of_a_gateway():
-    harness = CloudHarness(lambda request: Reply(403, b"Request blocked", cut="body"))
+    harness = CloudHarness(lambda request: Reply(403, b"Request blocked", cut="body"))  # the body never ends
     sending = asyncio.create_task(harness.send(leave_within=5.0))
     await asyncio.sleep(1)
     harness.net.cut("cloud")

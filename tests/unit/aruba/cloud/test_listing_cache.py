@@ -35,7 +35,7 @@ async def test_one_complete_page_proves_absence():
     harness = CloudHarness(vpc_collection(["v1", "v2"]))
     listing = await harness.list(since=harness.ago(seconds=0), proof=True)
     rows = (Live(resource_json("v1")), Live(resource_json("v2")))
-    assert listing == Listing(rows, complete=True, started=harness.clock.now())
+    assert listing == Listing(rows, complete=True, started=harness.clock.now())  # complete: it proves absence
     assert harness.api.count() == 1
 
 
@@ -131,7 +131,7 @@ async def test_endless_pages_are_read_only_up_to_a_limit():
     def handler(request):
         return Reply(200, {"total": 10**9, "values": [resource_json(f"v{request.query['offset']}")], "next": "x"})
 
-    harness = CloudHarness(handler, rate=100_000.0)
+    harness = CloudHarness(handler, rate=100_000.0)  # so that the rate limit delays no page
     listing = await harness.list(since=harness.ago(seconds=0))
     assert (len(ids(listing)), listing.complete) == (500, False)  # MAX_PAGES, with one row each
     assert harness.api.count() == 500
@@ -165,7 +165,7 @@ async def test_without_a_total_a_single_short_page_proves_absence(names, offsets
     assert requested == [(VPCS, offset) for offset in offsets]
 
 
-@pytest.mark.parametrize("names", [["v1", "v2"], [""]])
+@pytest.mark.parametrize("names", [["v1", "v2"], [""]])  # "" is a row without an ID
 async def test_without_a_total_a_repeated_page_ends_the_listing_without_proof(names):
     harness = CloudHarness(
         lambda request: Reply(200, {"values": [resource_json(name) for name in names], "next": None})
@@ -364,7 +364,7 @@ async def test_failures_are_not_cached():
 async def test_a_clock_set_back_does_not_make_a_cached_listing_newer(proof):
     harness = CloudHarness(vpc_collection(["v1"]))
     assert ids(await harness.list(since=harness.ago(seconds=0), proof=proof)) == ["v1"]
-    harness.clock.offset = timedelta(minutes=-10)
+    harness.clock.offset = timedelta(minutes=-10)  # shifts the wall clock, but not monotonic time
     harness.api.handler = vpc_collection(["v1", "v2"])
     assert ids(await harness.list(harness.ago(seconds=0), proof=proof)) == ["v1"]  # from the cache: it is recent enough
     await asyncio.sleep(1)
@@ -409,14 +409,12 @@ async def test_the_cache_is_limited(monkeypatch):
     assert len((await harness.list(since)).rows) == 250
     assert len((await harness.list(since)).rows) == 250
     assert harness.api.count() == 6  # too large to keep
-    harness = CloudHarness(vpc_collection(VPC_IDS[:90]))
+    harness = CloudHarness(lambda request: Reply(200, {"total": 90, "values": [*map(resource_json, VPC_IDS[:90])]}))
     for project in ("p1", "p2", "p3"):
-        harness.api.handler = lambda request: Reply(
-            200, {"total": 90, "values": [resource_json(name) for name in VPC_IDS[:90]]}
-        )
         await harness.list(since, path=f"/projects/{project}/providers/Aruba.Network/vpcs")
     (connection,) = harness.cloud._connections.values()
     assert connection.listings.last_listing(VPCS) is None  # p1 was dropped: 3 * 90 rows exceed the limit
+    assert connection.listings.last_listing("/projects/p3/providers/Aruba.Network/vpcs") is not None
     await asyncio.sleep(901)  # past CACHE_TTL (900 s)
     assert connection.listings.last_listing("/projects/p3/providers/Aruba.Network/vpcs") is None
 

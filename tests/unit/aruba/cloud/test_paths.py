@@ -67,7 +67,7 @@ def test_plain_segments_are_accepted(parts):
 
 
 @pytest.mark.parametrize(
-    ("path", "project", "label"),
+    ("path", "project", "label"),  # `label` names the collection in metrics
     [
         ("/projects", "", "projects"),
         ("/projects/p1", "p1", "projects"),

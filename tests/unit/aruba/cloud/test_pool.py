@@ -15,7 +15,7 @@ from hooks.common.deadline import Deadline
 from hooks.common.http import AsyncClient
 from hooks.common.http import Limits as PoolLimits
 
-BODY = b'{"access_token": "token-1", "expires_in": 3600}'
+BODY = b'{"access_token": "token-1", "expires_in": 3600}'  # answers the token request, and each write too
 
 
 class Server:
@@ -61,7 +61,7 @@ async def test_the_pool_still_works_after_many_cancelled_calls():
             task.cancel()
             await asyncio.gather(task, return_exceptions=True)
         responses = await asyncio.gather(*(call() for _ in range(10)))
-        await cloud.drain(5)
+        await cloud.drain(5)  # waits up to 5 s for the requests that still run
     await asyncio.gather(*responder.handlers)
     server.close()
     await server.wait_closed()

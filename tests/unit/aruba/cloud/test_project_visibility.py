@@ -22,7 +22,7 @@ from tests.unit.aruba.cloud.harness import (
 )
 
 PROJECTS = "/projects"
-INVENTORY = f"{PROJECT_PATH}/resources"
+INVENTORY = f"{PROJECT_PATH}/resources"  # lists all resources of the project
 FORBIDDEN = Reply(403, {"title": "Forbidden"})
 SIGN_IN = Reply(200, b"<html>sign in</html>", HTML)
 PROJECT_FOUND = Reply(200, resource_json("p1"))
@@ -150,7 +150,7 @@ async def test_for_a_project_the_list_of_projects_must_respond(case_name: str) -
 
 async def test_for_a_missing_project_other_projects_are_listed() -> None:
     harness = harness_with(projects=list_reply("p2"))
-    assert await visibility(harness, PROJECTS, "p1") is ProjectVisibility.PROJECT_EXISTS  # so the 404 counts
+    assert await visibility(harness, PROJECTS, "p1") is ProjectVisibility.PROJECT_EXISTS  # others exist: the 404 counts
     assert requested_paths(harness) == [PROJECTS]
 
 
@@ -162,7 +162,6 @@ async def test_an_empty_list_does_not_prove_that_an_unseen_project_is_gone(case_
 
 
 async def _let_client_see_project(harness: CloudHarness) -> None:
-    """Lets the client read the project once."""
     responses, harness.api.handler = harness.api.handler, lambda request: PROJECT_FOUND
     await _get_project(harness)
     harness.api.handler = responses

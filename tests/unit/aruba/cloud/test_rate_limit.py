@@ -1,4 +1,4 @@
-"""The operator's own rate limit, and the pause after a 429."""
+"""The operator's own rate limit (cause BUSY), and the pause after a 429 (cause THROTTLED). "t" is the tenant."""
 
 import asyncio
 from email.utils import format_datetime
@@ -33,7 +33,7 @@ async def test_requests_are_sent_at_the_configured_rate():
     times = []
     harness = CloudHarness(lambda request: times.append(harness.clock.monotonic()) or Reply(200, {}), rate=10.0)
     responses = await asyncio.gather(*(harness.send() for _ in range(20)))
-    assert responses == [Live({})] * 20
+    assert responses == [Live({})] * 20  # `Live({})` is the response of a successful write
     assert times[1] - times[0] == 0
     assert times[-1] - times[0] == pytest.approx(1.8)  # a burst of two, and then 18 requests at ten per second
 
@@ -44,7 +44,7 @@ async def test_requests_far_over_the_limit_fail_at_once_as_busy():
     responses = await asyncio.gather(*(harness.send() for _ in range(10)))
     refused = [response for response in responses if isinstance(response, Failure)]
     assert len(refused) == 10 - 5  # one at once, and four within the longest wait of two seconds
-    assert {(item.cause, item.sent) for item in refused} == {(Cause.BUSY, False)}
+    assert {(item.cause, item.sent) for item in refused} == {(Cause.BUSY, False)}  # none was sent
     assert refused[0].retry_after == pytest.approx(2.5)  # the sixth slot, at two per second
     assert harness.clock.monotonic() - before == pytest.approx(2.0)
 
@@ -58,9 +58,9 @@ async def test_no_request_waits_for_the_rate_beyond_its_deadline():
 
 async def test_a_call_with_a_reserved_slot_is_sent_at_once():
     harness = CloudHarness(rate=1.0)
-    assert await harness.cloud.reserve(tenant="t", deadline=harness.deadline()) is None
+    assert await harness.cloud.reserve(tenant="t", deadline=harness.deadline()) is None  # None: no failure
     assert (await harness.send(seconds=0.9)) == Live({})  # uses the reserved slot
-    assert (await harness.send(seconds=0.9)).cause is Cause.BUSY
+    assert (await harness.send(seconds=0.9)).cause is Cause.BUSY  # the next slot comes after the deadline
     before = harness.clock.monotonic()
     assert await harness.cloud.reserve(tenant="t", deadline=harness.deadline()) is None
     assert harness.clock.monotonic() - before == pytest.approx(1.0)

@@ -1,4 +1,4 @@
-"""How users of one credential share its rate, its pauses and its connections."""
+"""How users of one credential share its rate, pauses and connections. `Activity` is how an object's last pass ended."""
 
 import asyncio
 from collections import Counter
@@ -42,8 +42,8 @@ async def test_passes_without_a_turn_return_at_once_and_are_spread_at_the_rate()
     assert len(waiting) == MAX_QUEUED_PER_COLLECTION
     retries_by_second = Counter(ceil(response.retry_after) for response in responses if isinstance(response, Failure))
     assert all(9 <= retries_by_second[second] <= 11 for second in (1, 2, 3, 4))  # about ten retries in each second
-    assert await run_pass(harness, namespace="b", project="p1") == Live({})
-    assert harness.clock.monotonic() < 0.1
+    assert await run_pass(harness, namespace="b", project="p1") == Live({})  # a successful write
+    assert harness.clock.monotonic() < 0.1  # the other Namespace did not wait
     assert await asyncio.gather(*waiting) == [Live({})] * len(waiting)
 
 

@@ -47,7 +47,7 @@ class SimulatedProject:
         return response.json()
 
     async def send(self, method, path, body=None):
-        return await self.cloud.write("t", Call(method, path, body), self.deadline())
+        return await self.cloud.write("t", Call(method, path, body), self.deadline())  # "t" is the tenant
 
     async def create_vpc(self, name):
         body = {"metadata": {"name": name, "tags": ["demo-tag"], **LOCATION}, "properties": {"default": False}}
@@ -91,7 +91,7 @@ async def test_validation_errors_in_every_shape(shape):
     failure = await project.send("POST", project.vpcs, {"metadata": {"name": "main", "tags": ["x"], **LOCATION}})
     assert (failure.cause, failure.sent, failure.status) == (Cause.SEMANTIC, False, 400)  # False: it had no effect
     assert "Tag: length must be at least 4" in failure.text
-    assert failure.trace.startswith("00-")
+    assert failure.trace.startswith("00-")  # the traceId of the response
     assert failure.trace in failure.text
 
 
@@ -178,7 +178,7 @@ async def test_a_parent_that_is_not_ready():
 async def test_ten_unchanged_objects_need_one_listing_per_period():
     project = await create_project()
     created = [await project.create_vpc(f"network-{number}") for number in range(10)]
-    await asyncio.sleep(300)
+    await asyncio.sleep(300)  # so that no earlier read is recent enough
     before = len(await project.admin("GET", "calls?since=0"))
     for live in created:
         since = project.clock.now() - timedelta(seconds=60)

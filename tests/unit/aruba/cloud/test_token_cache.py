@@ -26,17 +26,17 @@ def harness():
 async def test_waiting_calls_share_one_token_request(harness):
     harness.keycloak.delay = 0.5
     responses = await asyncio.gather(*(harness.send() for _ in range(20)))
-    assert responses == [Live({})] * 20
-    assert harness.login.count() == 1
+    assert responses == [Live({})] * 20  # `Live({})` is the response of a successful write
+    assert harness.login.count() == 1  # requests to the token endpoint
     assert {request.bearer_token for request in harness.api.requests} == {"token-1"}
 
 
 async def test_the_accepted_authentication_method_is_remembered(harness):
-    harness.keycloak.accepts = {"basic"}
+    harness.keycloak.accepts = {"basic"}  # only HTTP Basic; the client first tries the form in the body
     harness.keycloak.expires_in = 100
     assert await harness.send() == Live({})
     assert harness.keycloak.attempts == {"body": 1, "basic": 1}
-    await asyncio.sleep(200)
+    await asyncio.sleep(200)  # past `expires_in`
     assert await harness.send() == Live({})
     assert harness.keycloak.attempts == {"body": 1, "basic": 2}
 
@@ -95,7 +95,7 @@ async def test_a_token_is_renewed_in_the_background_before_it_expires(harness):
 @pytest.mark.field_case(76)
 async def test_a_failed_renewal_is_not_retried_with_every_request(harness):
     await harness.send()
-    harness.keycloak.override = Reply(503)
+    harness.keycloak.override = Reply(503)  # replaces every response of the token endpoint
     await asyncio.sleep(3600 - 50)
     for _ in range(20):
         assert await harness.send() == Live({})

@@ -54,7 +54,7 @@ async def test_reads_use_version_1_0_and_a_delete_has_no_body():
 async def test_an_invalid_path_is_rejected_before_any_request(path):
     harness = CloudHarness()
     refused = await harness.send(Call("DELETE", path))
-    assert (refused.cause, refused.sent) == (Cause.SEMANTIC, False)
+    assert (refused.cause, refused.sent) == (Cause.SEMANTIC, False)  # SEMANTIC: an error in the spec
     assert "path" in refused.text
     assert (harness.api.count(), harness.login.count()) == (0, 0)
 
@@ -70,7 +70,7 @@ async def test_an_invalid_id_is_rejected_before_any_request(name, proof):
     assert (harness.api.count(), harness.login.count()) == (0, 0)
 
 
-INCOMPLETE_RESPONSES = [
+INCOMPLETE_RESPONSES = [  # each with the body that the caller gets
     (Reply(201, {"metadata": {"id": "v1"}}), {"metadata": {"id": "v1"}}),
     (Reply(201), {}),
     (Reply(204, None, {}), {}),
@@ -87,7 +87,7 @@ async def test_a_successful_response_may_lack_fields(reply, body):
 
 
 async def test_a_successful_response_with_a_broken_body_counts_as_empty():
-    harness = CloudHarness(lambda request: Reply(201, {"metadata": {"id": "v1"}}, cut="body"))
+    harness = CloudHarness(lambda request: Reply(201, {"metadata": {"id": "v1"}}, cut="body"))  # the body stalls
     sending = asyncio.create_task(harness.send())
     await asyncio.sleep(1)
     harness.net.cut("cloud")
@@ -96,7 +96,7 @@ async def test_a_successful_response_with_a_broken_body_counts_as_empty():
 
 @pytest.mark.field_case(41)
 async def test_a_write_is_not_repeated_if_it_may_have_arrived():
-    for reply in (Reply(cut="head"), Reply(delay=60), Reply(503), Reply(502), Reply(408)):
+    for reply in (Reply(cut="head"), Reply(delay=60), Reply(503), Reply(502), Reply(408)):  # "head": a reset
         harness = CloudHarness(lambda request, reply=reply: reply)
         failure = await harness.send(seconds=3)
         assert (failure.cause, failure.sent) == (Cause.TECHNICAL, True)
@@ -222,7 +222,7 @@ async def test_requests_finish_after_their_pass_was_cancelled():
     for item in passes:
         item.cancel()
     await asyncio.gather(*passes, return_exceptions=True)
-    await asyncio.sleep(3)
+    await asyncio.sleep(3)  # longer than the delay of the responses
     assert harness.api.count() == 30
     observed = [(method, collection, status) for method, collection, status, _ in harness.observed]
     assert [request for request in observed if "token" not in request] == [("POST", "vpcs", 201)] * 30
@@ -315,4 +315,5 @@ async def test_drain_waits_for_running_requests_and_then_cancels_them():
     await harness.cloud.drain(5)
     assert harness.clock.monotonic() - before == pytest.approx(5)
     assert await passes[0] == Live({})
+    assert not harness.cloud._transport.tasks._tasks  # the request for v2 was cancelled
     await asyncio.gather(*passes, return_exceptions=True)

@@ -48,6 +48,11 @@ VAULT_SEALED = VaultLookup(LookupOutcome.DOWN, None, "Vault is sealed")
 SECRET_MISSING = VaultLookup(LookupOutcome.MISSING, None, "there is no secret")
 
 
+@pytest.fixture
+def harness():
+    return CacheHarness(t_1=successful_lookup(FIRST_KEY))
+
+
 async def test_parallel_callers_share_one_lookup_per_tenant() -> None:
     harness = CacheHarness(t_1=successful_lookup(FIRST_KEY), t_2=successful_lookup(SECOND_KEY))
     pairs = await asyncio.gather(*(harness.get_credential(f"t-{number % 2 + 1}") for number in range(40)))
@@ -67,8 +72,7 @@ async def test_a_slow_lookup_delays_only_its_own_tenant() -> None:
     assert await slow == FIRST_KEY
 
 
-async def test_an_old_credential_is_refreshed_in_the_background() -> None:
-    harness = CacheHarness(t_1=successful_lookup(FIRST_KEY))
+async def test_an_old_credential_is_refreshed_in_the_background(harness: CacheHarness) -> None:
     await harness.get_credential()
     harness.results["t-1"], harness.delay["t-1"] = successful_lookup(SECOND_KEY), 5
     await asyncio.sleep(301)  # past `refresh_after`
@@ -81,8 +85,7 @@ async def test_an_old_credential_is_refreshed_in_the_background() -> None:
 
 
 @pytest.mark.field_case(75)
-async def test_during_an_outage_the_old_credential_serves_for_an_hour() -> None:
-    harness = CacheHarness(t_1=successful_lookup(FIRST_KEY))
+async def test_during_an_outage_the_old_credential_serves_for_an_hour(harness: CacheHarness) -> None:
     await harness.get_credential()
     harness.results["t-1"] = VAULT_SEALED
     for _ in range(3590):  # until just before the credential expires
@@ -99,12 +102,11 @@ async def test_during_an_outage_the_old_credential_serves_for_an_hour() -> None:
     assert await harness.get_credential() == FIRST_KEY
 
 
-async def test_a_credential_deleted_in_vault_is_dropped_after_the_next_lookup() -> None:
-    harness = CacheHarness(t_1=successful_lookup(FIRST_KEY))
+async def test_a_credential_deleted_in_vault_is_dropped_after_the_next_lookup(harness: CacheHarness) -> None:
     await harness.get_credential()
     harness.results["t-1"] = SECRET_MISSING
-    await asyncio.sleep(301)
-    await harness.get_credential()
+    await asyncio.sleep(301)  # past `refresh_after`
+    await harness.get_credential()  # starts the lookup in the background
     await asyncio.sleep(1)
     assert isinstance(await harness.get_credential(), Failure)
 
@@ -118,10 +120,9 @@ async def test_a_missing_credential_is_looked_up_less_and_less_often() -> None:
 
 
 @pytest.mark.field_case(79)
-async def test_a_rejected_credential_is_looked_up_again_once() -> None:
-    harness = CacheHarness(t_1=successful_lookup(FIRST_KEY))
+async def test_a_rejected_credential_is_looked_up_again_once(harness: CacheHarness) -> None:
     await harness.get_credential()
-    await asyncio.sleep(REJECTED_BACKOFF)
+    await asyncio.sleep(REJECTED_BACKOFF)  # the shortest time between two lookups after a rejection
     harness.results["t-1"] = successful_lookup(SECOND_KEY)
     for _ in range(100):
         harness.cache.report_rejected("t-1", FIRST_KEY)
@@ -132,8 +133,7 @@ async def test_a_rejected_credential_is_looked_up_again_once() -> None:
 
 
 @pytest.mark.field_case(77)
-async def test_a_credential_that_stays_rejected_is_looked_up_rarely() -> None:
-    harness = CacheHarness(t_1=successful_lookup(FIRST_KEY))
+async def test_a_credential_that_stays_rejected_is_looked_up_rarely(harness: CacheHarness) -> None:
     for _ in range(100):
         credential = await harness.get_credential()
         assert credential == FIRST_KEY
@@ -142,11 +142,12 @@ async def test_a_credential_that_stays_rejected_is_looked_up_rarely() -> None:
     assert 8 <= len(harness.looked_up) <= 100 / REJECTED_BACKOFF + 1
 
 
-@pytest.mark.parametrize("lookup", [VAULT_SEALED, VaultLookup(LookupOutcome.REFUSED, None, "refused")])
+@pytest.mark.parametrize("lookup", [VAULT_SEALED, VaultLookup(LookupOutcome.REFUSED, None, "refused")])  # the login
 @pytest.mark.field_case(79)
-async def test_a_rejected_credential_is_kept_while_vault_is_unavailable(lookup: VaultLookup) -> None:
+async def test_a_rejected_credential_is_kept_while_vault_is_unavailable(
+    harness: CacheHarness, lookup: VaultLookup
+) -> None:
     """No other credential is available, and the rejection may be a mistake."""
-    harness = CacheHarness(t_1=successful_lookup(FIRST_KEY))
     await harness.get_credential()
     await asyncio.sleep(REJECTED_BACKOFF)
     harness.results["t-1"] = lookup
@@ -154,8 +155,7 @@ async def test_a_rejected_credential_is_kept_while_vault_is_unavailable(lookup: 
     assert await harness.get_credential() == FIRST_KEY
 
 
-async def test_a_cancelled_caller_does_not_end_the_lookup_for_the_others() -> None:
-    harness = CacheHarness(t_1=successful_lookup(FIRST_KEY))
+async def test_a_cancelled_caller_does_not_end_the_lookup_for_the_others(harness: CacheHarness) -> None:
     harness.delay["t-1"] = 3
     cancelled, waiting = (asyncio.ensure_future(harness.get_credential()) for _ in range(2))
     await asyncio.sleep(1)

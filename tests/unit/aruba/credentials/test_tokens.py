@@ -20,11 +20,11 @@ from tests.unit.aruba.cloud.harness import CREATE, CloudHarness, Reply
 async def test_a_clock_jump_does_not_change_the_lifetime_of_a_token(jump: timedelta) -> None:
     harness = CloudHarness()
     await harness.send()
-    harness.clock.offset = jump
+    harness.clock.offset = jump  # shifts the wall clock, but not monotonic time
     await asyncio.sleep(60)
     await harness.send()
     assert harness.login.count() == 1
-    await asyncio.sleep(3600)
+    await asyncio.sleep(3600)  # the lifetime of the token
     await harness.send()
     assert harness.login.count() == 2
 
@@ -51,7 +51,7 @@ async def test_after_a_401_one_lookup_and_one_token_request_suffice() -> None:
     harness, vault = CloudHarness(), FakeVault(Credential("id-1", "secret-1"))
     cloud = harness.new_client(TenantCredentialCache(vault.look_up, CacheAges, harness.clock, look_up_without_thread))
     assert await cloud.write("t-100", CREATE, harness.deadline()) == Live({})
-    await asyncio.sleep(REJECTED_BACKOFF)
+    await asyncio.sleep(REJECTED_BACKOFF)  # the shortest time between two lookups after a rejection
     vault.credentials, harness.keycloak.clients = Credential("id-2", "secret-2"), {"id-2": "secret-2"}
     harness.api.handler = lambda request: Reply(401 if request.bearer_token == "token-1" else 200, {}, delay=0.02)
     responses = await asyncio.gather(*(cloud.write("t-100", CREATE, harness.deadline()) for _ in range(100)))

@@ -41,7 +41,7 @@ async def test_only_a_few_unchanged_replies_wait_for_changing_objects(
     others = {"Project.a/v1": {"default/shop": {"metadata": {}, "status": {"phase": related_phase}}}}
     call = SyncCall.model_validate({"parent": parent, "related": others})
     reply = SyncReply(status={"phase": replied_phase}, resyncAfterSeconds=30)
-    delayer = ReplyDelayer(asyncio.sleep, replicas=2)
+    delayer = ReplyDelayer(asyncio.sleep, replicas=2)  # each replica may delay half of MAX_WAITING_WORKERS
     for _ in range(2):  # the second round shows that the waiting places are free again
         calls = [asyncio.ensure_future(delayed_reply(delayer, call, reply)) for _ in range(30)]
         _, pending = await asyncio.wait(calls, timeout=0.01)
@@ -100,4 +100,4 @@ async def test_with_many_waiting_calls_only_the_last_step_of_a_reference_is_urge
 
     waiting, reply = ReplyDelayer(sleep, replicas=1), SyncReply(status=status, resyncAfterSeconds=30)
     await asyncio.gather(*(delayed_reply(waiting, call, reply) for _ in range(MAX_WAITING_WORKERS)))
-    assert (delays[0], delays[-1]) == (SHORT_DELAY, busy_delay * BUSY_FACTOR)
+    assert (delays[0], delays[-1]) == (SHORT_DELAY, busy_delay * BUSY_FACTOR)  # before and after the workers are busy

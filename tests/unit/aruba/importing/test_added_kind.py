@@ -17,7 +17,7 @@ API_SIZES = {"Small": "S1", "Large": "L9", "Default": "D0"}
 TOYS = "/projects/p1/providers/Aruba.Toys/vpcs/v1/toys"
 
 
-def read_key_ids(live):
+def read_key_ids(live):  # for `Seen`, which reads a field from a response
     shown = live.get("keys")
     return None if shown is None else frozenset(shown)
 
@@ -25,7 +25,7 @@ def read_key_ids(live):
 class Wheels(Schema):
     """The wheels of a toy."""
 
-    count: Annotated[int, At("wheels.count")]
+    count: Annotated[int, At("wheels.count")]  # `At`: the path in the API's properties
     """Number of wheels."""
 
 
@@ -64,7 +64,7 @@ def _from_response(live):
 
 
 TOY = Kind(
-    names=Names("Toy", "toys", "ty", "aruty"),
+    names=Names("Toy", "toys", "ty", "aruty"),  # kind, plural, and two short names
     spec=ToySpec,
     status=CommonStatus,
     collection=Collection("/projects/{project}/providers/Aruba.Toys/vpcs/{vpc}/toys"),

@@ -205,7 +205,7 @@ def test_new_manifests_refer_to_the_objects_of_the_cluster_and_overwrite_none(cl
         item = {"metadata": meta, "spec": {"tenant": "ARU-7"}, "status": {"resourceID": resource}}
         cluster.paths[f"{ARUBA_API}/{plural}"] = {"items": [item]}
     monkeypatch.setattr("hooks.cli.import_.existing.open_client", lambda args: (cluster.http_client(), "default"))
-    row = run_import(capsys, "--list", "--context", "c").out.splitlines()[1].split()
+    row = run_import(capsys, "--list", "--context", "c").out.splitlines()[1].split()  # the row below the header
     assert (row[0], row[-1]) == (cloud.project, "team/mine")
     code, out, _ = run_import(capsys, "--project", cloud.project, "--resource", "Spare-Ip", "--context", "c")
     (created,) = yaml.safe_load_all(out)
@@ -217,7 +217,6 @@ def test_new_manifests_refer_to_the_objects_of_the_cluster_and_overwrite_none(cl
 
 
 def add_database_server(cloud):
-    """Adds a DBaaS to the project."""
     rows = {row["kind"]: row for row in reversed(cloud.admin("GET", "state")["resources"])}
     vpc = rows["VPC"]["uri"]
     inside = {row["kind"]: row["uri"] for row in cloud.admin("GET", "state")["resources"] if row["uri"].startswith(vpc)}
@@ -247,8 +246,9 @@ def test_the_steps_allow_the_adoption_of_a_database_before_they_apply(cloud, cap
     ("granted", "value"), [("", "{id}"), ("aaa, bbb", "aaa,bbb,{id} --overwrite"), ("*", None), ("aaa,{id}", None)]
 )
 def test_the_steps_keep_what_the_namespaces_allow_already(cloud, capsys, monkeypatch, granted, value):
+    """`granted` lists the projects in which the Namespace may adopt, and `value` is the advised new list, if any."""
     add_database_server(cloud)
-    cluster = InstalledCluster(("databases",))
+    cluster = InstalledCluster(("databases",))  # the only enabled group of kinds
     cluster.paths[ARUBA_API] = {"resources": [{"kind": "DBaaS"}]}
     project = {"metadata": {"name": "mine", "namespace": "team", "uid": "1"}, "spec": {}}
     cluster.paths[f"{ARUBA_API}/projects"] = {"items": [project | {"status": {"resourceID": cloud.project}}]}
@@ -259,7 +259,7 @@ def test_the_steps_keep_what_the_namespaces_allow_already(cloud, capsys, monkeyp
     err = run_import(capsys, "--project", cloud.project, "-n", "shop", "--context", "c").err
     adoption = [f"kubectl annotate namespace shop {ADOPTION_GRANTS}={value.format(id=cloud.project)}"] if value else []
     references = f"kubectl annotate namespace team {REFERENCE_GRANTS}=blue,shop --overwrite"
-    assert printed_commands(err)[:-2] == [*adoption, references]
+    assert printed_commands(err)[:-2] == [*adoption, references]  # the last two are apply and wait
     assert "disabled in the cluster: connectivity, containers, keys, operations" in err
 
 

@@ -43,7 +43,7 @@ class FakeCloud:
 async def test_every_collection_is_read_once_and_all_resources_are_found():
     cloud = FakeCloud(shop())
     contents = await cloud.read_project()
-    assert {item.live.id for item in contents.found} == set(shop())
+    assert {item.live.id for item in contents.found} == set(shop())  # a small project: its resources by ID
     assert sorted(cloud.listed) == sorted(path for kind, path in PATHS.items() if kind != "Project")
     assert cloud.fetched == []
     assert contents.warnings == ()

@@ -102,7 +102,7 @@ def test_a_resource_that_belongs_to_another_vpc():
 def test_a_reason_is_always_one_line():
     row = found_resource("VPC", "v1", state="Failed", failure_reason="a\n---\nkind: Secret", name="x\ny: z")
     result = import_shop_with(row)
-    assert all("\n" not in str(left) for left in result.skipped)
+    assert {"\n" in str(left) for left in result.skipped} == {False}
 
 
 def test_a_left_out_resource_does_not_change_the_names_of_others():

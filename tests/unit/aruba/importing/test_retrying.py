@@ -44,7 +44,7 @@ async def test_a_temporary_failure_is_retried(cloud, reply):
 
 
 async def test_a_long_retry_after_ends_the_command(cloud):
-    cloud.add_response(429, headers={"retry-after": "500"})
+    cloud.add_response(429, headers={"retry-after": "500"})  # longer than a command waits
     result, messages = await listing()
     assert (result.cause, messages) == (Cause.THROTTLED, [])
 

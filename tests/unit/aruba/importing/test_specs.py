@@ -32,7 +32,7 @@ def test_a_whole_project_is_imported():
     result = import_resources(shop())
     assert result.skipped == ()
     assert set(manifests(result)) == set(shop())
-    assert imported_spec(result, "c1") == {
+    assert imported_spec(result, "c1") == {  # c1 is the ID of the server in `shop()`, a small project
         "region": "ITBG-Bergamo",
         "projectReference": ref("project-p1"),
         "zone": "ITBG-2",
@@ -95,7 +95,7 @@ def test_a_target_group_is_written_as_the_operators_path():
 
 def test_old_billing_periods_are_converted_and_empty_descriptions_omitted():
     result = import_resources(shop())
-    assert imported_spec(result, "e1")["billingPeriod"] == "Hour"
+    assert imported_spec(result, "e1")["billingPeriod"] == "Hour"  # the cloud shows "hourly"
     assert imported_spec(result, "p1") == {}
     rows = shop() | {"p1": found_resource("Project", "p1", {"description": "Web shop"})}
     assert imported_spec(import_resources(rows), "p1") == {"description": "Web shop"}
@@ -160,4 +160,4 @@ def test_a_server_without_an_address_and_data_volumes():
 
 
 def test_the_paths_of_these_tests_match_the_kinds():
-    assert all(row.kind.collection.at(row.kind.collection.ids(PATHS[str(row.kind)])) for row in shop().values())
+    assert all(CATALOG[kind].collection.has(path) for kind, path in PATHS.items())

@@ -25,18 +25,19 @@ def test_every_field_is_compared_or_in_the_path_or_ignored_with_a_reason(name: s
     ignored = {f.name: f.ignored.why for f in kind.fields if f.ignored is not None}
     compared = {f.name for f in kind.fields if f.compared}
     assert in_path == set(kind_data(name).in_path)
-    may_be_ignored = {
+    may_be_ignored = {  # a reference that gives the resource its name
         f.name for f in kind.references if kind.collection.by_name and kind.collection.by_name.field == f.name
     }
-    rotated = set(kind.rotation.fields if kind.rotation else ())
-    may_be_ignored |= {"connectionSecret.name"} if kind.output else set()
-    may_be_ignored |= {kind.resize.policy} if kind.resize else set()
-    may_be_ignored |= {f.name for f in kind.references if kind.invocation} - in_path
+    rotated = set(kind.rotation.fields if kind.rotation else ())  # sent again when their Secret changes
+    may_be_ignored |= {"connectionSecret.name"} if kind.output else set()  # the kind writes a connection Secret
+    may_be_ignored |= {kind.resize.policy} if kind.resize else set()  # the field that allows a resize
+    may_be_ignored |= {f.name for f in kind.references if kind.invocation} - in_path  # a DBaaSRestore only sends a POST
+    # A `seed` names the source of the initial data, and an `on_delete` field is a parameter of the DELETE.
     assert set(ignored) == IGNORED | may_be_ignored | {f.name for f in kind.fields if f.seed or f.on_delete}
     assert all(len(why.split()) > 3 for why in ignored.values())  # the reason is a sentence
     supplying = {f.name for f in kind.fields if f.within}  # compared as the range that they give
     assert compared == {f.name for f in kind.fields} - in_path - set(ignored) - ONLY_SENT - rotated - supplying
-    assert ("tags" in compared) == (kind.collection.flat is None and kind.invocation is None)
+    assert ("tags" in compared) == (kind.collection.flat is None and kind.invocation is None)  # flat: no metadata
     assert kind.mutable - rotated <= compared
 
 
@@ -73,9 +74,9 @@ class WriteOnlySpec(CommonSpec):
 class ValidSpec(CommonSpec):
     """A field for each valid declaration."""
 
-    size: Annotated[int, At("size")] = 1
-    word: Annotated[str, AtMeta("word")] = ""
-    shown: Annotated[str, Seen(lambda live: live.get("other"))] = ""
+    size: Annotated[int, At("size")] = 1  # in the API's properties
+    word: Annotated[str, AtMeta("word")] = ""  # in its metadata
+    shown: Annotated[str, Seen(lambda live: live.get("other"))] = ""  # read by a function
     secret: Annotated[str, At("secret"), Ignored("the cloud never shows it")] = ""
     userReference: Annotated[Ref | None, To("User")] = None  # noqa: N815 - as Kubernetes spells it
 

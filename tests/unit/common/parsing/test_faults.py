@@ -56,7 +56,7 @@ def test_the_cause_is_named(body, message, parse):  # the body begins at line 10
     (fault,) = read_errors({"a.yaml": f"{VALID_OBJECT}---\n{VALID_OBJECT}".encode() + body}, parse=parse)
     assert fault.startswith("a.yaml, ")
     assert message in fault
-    assert "hidden" not in fault
+    assert "hidden" not in fault  # no text of the file is quoted
 
 
 def test_all_faults_of_all_files_are_named_at_once(tmp_path):
@@ -75,7 +75,7 @@ def test_all_faults_of_all_files_are_named_at_once(tmp_path):
     )
     with pytest.raises(InvalidFileError) as raised:
         read_values(files)
-    assert len(raised.value.args) == 5
+    assert len(raised.value.args) == 5  # one for each fault above
 
 
 def test_with_notes_only_what_is_meant_as_an_object_must_be_one():

@@ -73,8 +73,8 @@ def test_a_kubeconfig_and_the_files_that_it_names(file, as_windows_saves):
 
 def test_a_certificate_and_timings(file, capsys):
     assert main(["controllers", "--base-url", "https://hooks.test", "--ca-file", str(file("ca", f"# è\n{CA}"))]) == 0
-    assert "\\r" not in capsys.readouterr().out
-    assert load_timings(str(file("t", "VPC: {create: 3 reads}\n"))) != load_timings("fast")
+    assert "\\r" not in capsys.readouterr().out  # YAML would escape a carriage return
+    assert load_timings(str(file("t", "VPC: {create: 3 reads}\n"))) != load_timings("fast")  # the simulator's timings
 
 
 def test_journals(file, tmp_path):

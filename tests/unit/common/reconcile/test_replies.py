@@ -33,7 +33,7 @@ def test_a_lost_reply_costs_one_call_at_most() -> None:
         CallFreshness.UNKNOWN,
     ]
     replies.record(parent_in_call(version="1", phase="Pending"), CREATING)
-    now += MIN_LAG + 1
+    now += MIN_LAG + 1  # by now, the reply may have been lost
     assert replies.classify(parent_in_call(version="1", phase="Pending")) is CallFreshness.UNKNOWN
 
 

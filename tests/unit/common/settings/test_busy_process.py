@@ -12,7 +12,7 @@ def test_a_change_applies_at_once_or_after_the_interval(tmp_path: Path) -> None:
     now = 0.0
     settings = SettingsWatcher(Settings, tmp_path, None, {}, monotonic=lambda: now)
     (tmp_path / "log-level").write_text("warn")
-    assert settings.refresh()
+    assert settings.refresh()  # True: new settings apply
     for _ in range(BURST):  # uses up the checks that are allowed without a pause
         settings.refresh()
     (tmp_path / "log-level").write_text("error")

@@ -28,7 +28,7 @@ def test_settings_are_read_at_start(tmp_path):
 def test_without_a_change_nothing_is_read(tmp_path):
     watcher = start_watcher(tmp_path)
     before = watcher.current
-    assert watcher.refresh() is False
+    assert watcher.refresh() is False  # whether new settings apply
     assert watcher.current is before
 
 
@@ -40,7 +40,7 @@ def test_a_rotated_secret_is_used(tmp_path):
 
 
 def test_an_update_of_a_mounted_config_map_is_detected(tmp_path):
-    for version, level in (("..1", "info"), ("..2", "debug")):
+    for version, level in (("..1", "info"), ("..2", "debug")):  # the kubelet's folders for two versions
         write_settings(tmp_path / version, log_level=level)
     mount = tmp_path / "config"
     mount.mkdir()

@@ -79,7 +79,7 @@ def test_a_secret_inside_a_text_is_hidden(text):
     log.info("x", body=text)
     log.error("y", exc_info=ValueError(text))
     assert "s3cr3t" not in json.dumps(lines())
-    assert lines()[0]["body"] != HIDDEN
+    assert lines()[0]["body"] != HIDDEN  # the rest of the text is kept
 
 
 @pytest.mark.parametrize("key", ["tokens", "secretName", "collection", "client_id", "tenant"])

@@ -28,7 +28,7 @@ def test_metric_names_have_the_prefix_and_the_documented_labels():
 @pytest.mark.parametrize(("ok", "after"), [(False, "Failed"), (True, "Active")])
 def test_only_a_successful_change_of_phase_counts_as_a_transition(ok, after):
     metrics = Metrics("aruba")
-    metrics.record_pass("VPC", before=("Active", ""), after=(after, ""), ok=ok, seconds=0.1)
+    metrics.record_pass("VPC", before=("Active", ""), after=(after, ""), ok=ok, seconds=0.1)  # phase and reason
     assert value(metrics, "aruba_phase_transitions_total", kind="VPC", **{"from": "Active", "to": after}) is None
 
 

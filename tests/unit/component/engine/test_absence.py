@@ -78,14 +78,14 @@ async def test_a_read_that_began_too_early_proves_nothing() -> None:
     client = AsyncClient(transport=cluster.net, base_url="http://slow.test")
     kube = KubeClient(client, cluster.clock, GROUP, VERSION, SAP_OPERATOR_NAME)
     record = inventory_entry(valid_dependents(config_map(namespace="default"))[0]).model_copy(
-        update={"since": cluster.clock.now() - timedelta(seconds=1)}
+        update={"since": cluster.clock.now() - timedelta(seconds=1)}  # since when the object is not needed
     )
     objects = DynamicClient(client, cluster.clock, SAP_OPERATOR_NAME)
     plan = await Rollout(objects, kube, cluster.deadline(), attempt_id="").apply_waves(
         deleted_component(cluster, record), {}
     )
     assert isinstance(plan, Plan)
-    assert [item.name for item in plan.inventory] == ["a"]
+    assert [item.name for item in plan.inventory] == ["a"]  # the record is kept
 
 
 async def test_objects_of_a_kind_that_is_new_are_found() -> None:

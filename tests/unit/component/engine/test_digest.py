@@ -60,7 +60,7 @@ def test_an_object_that_is_written_once_has_one_digest():
 def test_the_component_counts_only_if_the_policy_says_so():
     on_object, on_both = ReconcilePolicy.ON_OBJECT_CHANGE, ReconcilePolicy.ON_OBJECT_OR_COMPONENT_CHANGE
     assert object_digest(BODY, on_object, "c1") == object_digest(BODY, on_object, "c2") == digest(BODY)
-    assert object_digest(BODY, on_both, "c1") == f"{digest(BODY)}@c1"
+    assert object_digest(BODY, on_both, "c1") == f"{digest(BODY)}@c1"  # c1 is the Component's digest
 
 
 def component(**fields):

@@ -78,7 +78,7 @@ def test_a_null_for_a_displaced_field_is_left_out():
 def test_the_operator_becomes_the_only_owner_of_a_displaced_field():
     shared = {"f:replicas": {}, "f:strategy": {"f:rollingUpdate": {".": {}, "f:maxSurge": {}}}}
     live = object_with_spec(ROLLING, managed_fields_entry("other", shared))
-    assert prepare_managed_fields(live, merged_dependent(object_with_spec(ROLLING))) is None
+    assert prepare_managed_fields(live, merged_dependent(object_with_spec(ROLLING))) is None  # no change
     assert prepare_managed_fields(live, merged_dependent(object_with_spec(RECREATE))) == [
         managed_fields_entry("other", {"f:replicas": {}}),
         managed_fields_entry(SAP_OPERATOR_NAME, {"f:strategy": {"f:rollingUpdate": {}}}, "Apply"),

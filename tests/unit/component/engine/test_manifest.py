@@ -113,7 +113,7 @@ JSON = st.recursive(
     lambda inner: st.lists(inner, max_size=3) | st.dictionaries(TEXTS, inner, max_size=3),
     max_leaves=5,
 )
-PATHS = [
+FIELD_PATHS = [
     (),
     *((field,) for field in ("apiVersion", "kind", "metadata", "spec", "data", "stringData", "status")),
     *(("metadata", field) for field in ("name", "namespace", "generateName", "labels", "annotations", "uid")),
@@ -133,7 +133,7 @@ OBJECTS = [
 ]
 
 
-VALUES = [
+ODD_VALUES = [
     None,
     True,
     0,
@@ -171,16 +171,16 @@ def assert_read_without_exception(objects):
     if isinstance(found, Fault):
         assert found.text.isprintable()
     else:
-        check_pruning([], found)
+        check_pruning([], found)  # must not raise either
 
 
 def test_wrong_values_in_any_field_give_dependents_or_faults():
     for raw in OBJECTS:
-        for path in PATHS:
-            for value in VALUES:
+        for path in FIELD_PATHS:
+            for value in ODD_VALUES:
                 assert_read_without_exception([with_value(raw, path, value)])
 
 
-@given(st.lists(st.tuples(st.sampled_from(OBJECTS), st.sampled_from(PATHS), JSON), min_size=1, max_size=3))
+@given(st.lists(st.tuples(st.sampled_from(OBJECTS), st.sampled_from(FIELD_PATHS), JSON), min_size=1, max_size=3))
 def test_any_json_gives_dependents_or_faults(changes):
     assert_read_without_exception([with_value(*change) for change in changes])

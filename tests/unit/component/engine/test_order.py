@@ -21,7 +21,7 @@ from tests.unit.component.engine.manifests import (
 )
 
 RBAC = "rbac.authorization.k8s.io"
-OTHERS = [
+FURTHER_KINDS = [
     ApiResource("admissionregistration.k8s.io", "v1", "MutatingWebhookConfiguration", "x", namespaced=False),
     ApiResource("storage.k8s.io", "v1", "StorageClass", "storageclasses", namespaced=False),
     ApiResource("", "v1", "Service", "services", namespaced=True),
@@ -48,8 +48,8 @@ OBJECTS = (
 
 
 def dependents():
-    found = valid_dependents(*OBJECTS, cluster=ApiResources([*SERVED, *OTHERS]))
-    return found, [managed for dependent in found for managed in dependent.managed_types]
+    found = valid_dependents(*OBJECTS, cluster=ApiResources([*SERVED, *FURTHER_KINDS]))
+    return found, [managed for dependent in found for managed in dependent.managed_types]  # the kinds that they define
 
 
 @pytest.mark.component_scenario(46, 47)

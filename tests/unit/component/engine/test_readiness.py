@@ -16,6 +16,7 @@ from tests.support.ready_objects import READY, ready_object
 
 CREATED = datetime(2026, 7, 1, 8, tzinfo=UTC)
 LATER = CREATED + timedelta(hours=1)
+# CURRENT is the term of kstatus for ready.
 CURRENT, IN_PROGRESS, FAILED, UNKNOWN = Readiness.CURRENT, Readiness.IN_PROGRESS, Readiness.FAILED, Readiness.UNKNOWN
 
 OBSERVED_GENERATION = "has-observed-generation"
@@ -97,12 +98,8 @@ def test_all_conditions_of_the_hint_are_needed() -> None:
     healthy = {"type": "Healthy", "status": "True"}
     obj = ready_object("Certificate", {"status.conditions": [healthy]})
     assert readiness_of(obj, "conditions=Healthy") == ReadinessResult(CURRENT)
-    assert readiness_of(obj, "conditions=Healthy;Synced") == ReadinessResult(
-        IN_PROGRESS, "condition Synced is not True"
-    )
-    assert readiness_of(obj, "conditions=Healthy,conditions=Synced") == ReadinessResult(
-        IN_PROGRESS, "condition Synced is not True"
-    )
+    for hints in ("conditions=Healthy;Synced", "conditions=Healthy,conditions=Synced"):
+        assert readiness_of(obj, hints) == ReadinessResult(IN_PROGRESS, "condition Synced is not True")
 
 
 @pytest.mark.parametrize(
@@ -141,7 +138,7 @@ CHANGES: list[tuple[str, dict[str, Any], Readiness, str]] = [
         "Certificate",
         {STATUS_0: "False", "status.conditions.0.message": "no\nissuer"},
         IN_PROGRESS,
-        "is False (Any: no issuer)",
+        "is False (Any: no issuer)",  # "Any" is the reason of each condition in the ready objects
     ),
     (
         "ConfigMap",
@@ -180,7 +177,7 @@ CHANGES: list[tuple[str, dict[str, Any], Readiness, str]] = [
     ("Deployment", {"spec.replicas": ...}, IN_PROGRESS, "old replicas still exist: 2"),
     ("Deployment", {STATUS_0: "False"}, IN_PROGRESS, "condition Available is not True"),
     ("Deployment", {REASON_1: "ReplicaSetUpdated"}, IN_PROGRESS, "its new ReplicaSet is not available"),
-    ("Deployment", {REASON_1: "ReplicaSetUpdated", "spec.progressDeadlineSeconds": 2**31 - 1}, CURRENT, ""),
+    ("Deployment", {REASON_1: "ReplicaSetUpdated", "spec.progressDeadlineSeconds": 2**31 - 1}, CURRENT, ""),  # no limit
     ("Deployment", {REASON_1: "ProgressDeadlineExceeded"}, FAILED, "its rollout has exceeded the progress deadline"),
     ("ReplicaSet", {STATUS_0: "True"}, IN_PROGRESS, "condition ReplicaFailure is True (Any)"),
     ("ReplicaSet", {"status.fullyLabeledReplicas": 2}, IN_PROGRESS, "2 of 3 replicas have all labels"),

@@ -29,7 +29,7 @@ from tests.unit.component.engine.manifests import (
 )
 
 
-def gadget(**fields):
+def gadget(**fields):  # a kind of the group that `api_service` serves
     return manifest("Gadget", "g", "y.io/v1", **fields)
 
 
@@ -264,7 +264,7 @@ def test_too_many_objects():
 def test_all_faults_come_together_and_the_status_names_the_first_ones():
     found = validation_fault(*[config_map(f"a{number}", apply_order="x", delete_order="y") for number in range(4)])
     assert len(found.details) == 8  # two for each of four objects
-    assert found.text.count("expected an integer") == 5
+    assert found.text.count("expected an integer") == 5  # the status names five
     assert found.text.startswith("ConfigMap a0: the annotation")
     assert found.text.endswith(". 3 more faults")
     assert invalid("one", "two").text == "One. Two"

@@ -60,7 +60,7 @@ def test_a_variable_that_only_the_cluster_has_is_not_guessed(run):
     specs, messages = run(files | {"apps/b.yaml": release("plain")}, code=1)
     assert (specs["web"]["values"], specs["web"]["suspend"]) == ({"host": "${HOST:=test}"}, True)
     assert "HelmRelease default/web: it has variables from Secret default/settings: import it from the" in messages
-    assert "name in (plain)" in messages
+    assert "name in (plain)" in messages  # the step that deletes Helm's Secrets selects only the other release
 
 
 def test_a_folder_that_a_component_cannot_build_is_an_error_and_another_source_is_not_searched(run):

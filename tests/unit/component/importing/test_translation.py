@@ -14,7 +14,7 @@ from tests.support.component.user import component
 
 KUSTOMIZATION, HELM_RELEASE = "Kustomization", "HelmRelease"
 SECRET = {"kind": "Secret", "name": "more"}
-CHART = {
+CHART = {  # the source of each HelmRelease of `flux_object`
     "apiVersion": "source.toolkit.fluxcd.io/v1",
     "kind": "OCIRepository",
     "metadata": {"name": "chart", "namespace": "default"},
@@ -104,7 +104,7 @@ def depending(name: str, *dependencies: str, kind: str = KUSTOMIZATION, **spec):
         ),
         (HELM_RELEASE, {"upgrade": {"remediation": {"retries": 2}}}, {"rollback": {"history": 5, "retries": 2}}, ""),
         (HELM_RELEASE, {"upgrade": {"remediation": {"retries": -1}}}, {"rollback": None}, "does not roll back"),
-        (HELM_RELEASE, {"maxHistory": 50}, {"rollback": {"history": 10, "automatic": False}}, ""),
+        (HELM_RELEASE, {"maxHistory": 50}, {"rollback": {"history": 10, "automatic": False}}, ""),  # 10 at most
         (
             HELM_RELEASE,
             {"driftDetection": {"ignore": [{"paths": ["/spec/a"], "target": {"name": name}} for name in ("a", "b.*")]}},
@@ -117,7 +117,7 @@ def test_a_field_is_translated_or_named(kind, spec, expected, note):
     result = import_results(flux_object(kind, **spec))["app"]
     assert {name: result.component["spec"].get(name) for name in expected} == expected
     assert note in notes(result) if note else not result.notes
-    assert not result.is_blocked
+    assert not result.is_blocked  # no note is an error
 
 
 @pytest.mark.parametrize(
@@ -265,7 +265,7 @@ def test_an_object_stays_with_flux_as_long_as_one_of_its_dependents_does():
     assert {name for name, result in results.items() if result.takes_over} == {"d"}
     assert "Flux would stop updating Kustomization default/b" in notes(results["a"])
     assert "dependencies" not in results["d"].component["spec"]
-    assert not import_results(*objects[:2], only="a")["a"].takes_over
+    assert not import_results(*objects[:2], only="a")["a"].takes_over  # b is not selected, so it stays with Flux
     assert import_results(objects[0], depending("b", "a", suspend=True), only="a")["a"].takes_over
 
 

@@ -110,7 +110,7 @@ def test_the_notes_can_refuse_values_but_not_an_upgrade():
     files = chart(a=config_map_template(".Release.IsUpgrade"), B=config_map_template(".Release.IsUpgrade", "b")) | {
         "templates/NOTES.txt": notes
     }
-    upgrade = build_render_job(files)._replace(release=2)
+    upgrade = build_render_job(files)._replace(release=2)  # .Release.Revision
     assert [obj["data"]["text"] for obj in run_render_job(upgrade).objects] == ["true", "true"]
     assert "NOTES.txt, line 1: give the password" in render_error(files, values={"bad": True})
 

@@ -36,7 +36,7 @@ def texts(files, **post_build):
         ("${V}", "8080", 8080),
         ("${V}", "a\nb\n", "ab"),
         ("${V}", "a # b", "a"),
-        ("${#V} ${V:2}", "éa", "3 a"),
+        ("${#V} ${V:2}", "éa", "3 a"),  # Flux counts bytes
         ("${UNSET:=default} $${V} $V", "", "default ${V} $V"),
         ('{"path": "C:\\\\${V}\\/"}\n\n', "tmp", '{"path": "C:\\\\tmp\\/"}\n\n'),
         ("${V}", "9007199254740993", 9007199254740992),  # Flux rounds it to a float64

@@ -229,7 +229,7 @@ async def test_a_slow_kustomization_names_the_limit(monkeypatch, tmp_path):
             return WorkerStopped(TOO_SLOW, place)
 
     monkeypatch.chdir(tmp_path)
-    run_render_job(build_render_job(BASE, path="base", skipTemplates=True)._replace(trace=True))
+    run_render_job(build_render_job(BASE, path="base", skipTemplates=True)._replace(trace=True))  # notes its place
     place = (tmp_path / TRACE_FILE).read_text()
     assert place == IN_KUSTOMIZE
     assert (

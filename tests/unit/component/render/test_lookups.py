@@ -67,8 +67,8 @@ async def test_a_job_that_ends_at_a_question_leaves_a_usable_worker():
     failure = KubeFailure("no answer")
     async with aclosing(WorkerProcess()) as worker:
         renderer = Renderer(pool := WorkerPool([worker], seconds=TIMEOUT, trace=TIMEOUT))
-        assert await renderer.render("a", JOB_WITH_ONE_LOOKUP, fail_lookup) is failure
-        assert (pool.running, pool.restarts) == (1, 0)
+        assert await renderer.render("a", JOB_WITH_ONE_LOOKUP, fail_lookup) is failure  # "a" is the Component's UID
+        assert (pool.running, pool.restarts) == (1, 0)  # workers that run, and that a job has stopped
         assert (await renderer.render("b", JOB_WITH_ONE_LOOKUP, kill_worker)).objects[0]["data"] == {"text": "1"}
         rendering = asyncio.ensure_future(renderer.render("c", JOB_WITH_ONE_LOOKUP, cancel_render))
         with pytest.raises(asyncio.CancelledError):
@@ -156,7 +156,7 @@ async def test_a_job_that_waits_for_the_cluster_gives_way(namespace, links, seco
     waiting = asyncio.ensure_future(renderer.render("slow", chain_job(links), answering_after(seconds, questions)))
     await asyncio.sleep(2 * BORROW_SECONDS + 0.001)
     await renderer.render("other", chain_job(links=0, namespace=namespace), answering_after(seconds=0))
-    assert clock() <= 2 * BORROW_SECONDS + 0.001 + ANSWER_WAIT
+    assert clock() <= 2 * BORROW_SECONDS + 0.001 + ANSWER_WAIT  # a waiting job yields after ANSWER_WAIT
     assert not (await waiting).fault
     assert (len(questions), worker.jobs) == (links, 3)  # the slow job starts twice
 

@@ -32,7 +32,7 @@ def send_job(worker, job=JOB, seconds=TIMEOUT):
 async def test_one_process_answers_many_requests_and_leaves_nothing_behind():
     async with aclosing(WorkerProcess()) as worker:
         assert (await send_job(worker)).objects == [THING]
-        first, scratch = worker._process.pid, Path(worker._scratch)
+        first, scratch = worker._process.pid, Path(worker._scratch)  # the worker's temporary folder
         refused = await send_job(worker, build_render_job({"a.yaml": "- 1"}))
         assert refused.fault == "a.yaml, document 1: this is a list, but an object is needed"
         assert worker._process.pid == first
@@ -61,7 +61,7 @@ async def test_the_process_has_limits_and_nothing_of_its_parent(monkeypatch):
     # The columns of /proc/PID/limits: name and soft limit.
     rows = {row[:25].strip(): row[26:46].strip() for row in limits.splitlines()}
     assert rows["Max address space"] == str(2 * 2**30)
-    assert 60 <= int(rows["Max cpu time"]) < 120
+    assert 60 <= int(rows["Max cpu time"]) < 120  # CPU_SECONDS (60), and the CPU time that was used before
 
 
 async def test_a_killed_process_is_replaced_and_its_job_is_finished():
@@ -82,7 +82,7 @@ async def test_what_an_earlier_job_wrote_about_errors_is_cleared():
         errors = Path(worker._scratch, "errors")
         await asyncio.to_thread(errors.write_text, "panic: the password of another Component\n")
         await send_job(worker)  # the next job has begun before the process stops
-        assert "password" not in await worker._kill()
+        assert "password" not in await worker._kill()  # it returns the worker's error output
 
 
 async def test_an_abandoned_request_leaves_no_reply_behind():
@@ -99,8 +99,8 @@ async def test_an_abandoned_request_leaves_no_reply_behind():
     ("command", "message"),
     [
         (["sh", "-c", "sleep 6000 & wait"], TOO_SLOW),  # the child must end too, or the pipe stays open
-        (["cat"], "the render process sent no valid reply"),  # the request itself
-        (["yes"], "the render process sent no valid reply"),  # a length of exabytes
+        (["cat"], "the render process sent no valid reply"),  # it replies with the request
+        (["yes"], "the render process sent no valid reply"),  # its first bytes, read as a length, mean exabytes
         (["sh", "-c", "echo one >&2; echo two >&2"], "the render process stopped: two"),
         (["sh", "-c", "echo 'panic: no' >&2; echo trace >&2"], "the render process stopped: panic: no"),
         (["/missing"], "the render process stopped: [Errno 2] No such file or directory"),
@@ -121,7 +121,6 @@ async def assert_worker_stops(command, message):
 
 
 async def test_the_start_of_a_worker_is_not_part_of_the_time_limit():
-    """The limit is that of the job alone, however long the start takes."""
     limits = []
 
     class RecordingWorker(WorkerProcess):

@@ -19,7 +19,7 @@ from tests.support.rendering import InProcessWorker, build_render_job, config_ma
 
 def answering(value):
     async def ask(question):
-        return value if isinstance(value, KubeFailure) else (value, "")
+        return value if isinstance(value, KubeFailure) else (value, "")  # the object, and no error
 
     return ask
 
@@ -96,10 +96,10 @@ async def test_an_endless_template_ends_within_15_seconds_and_delays_nobody():
     await asyncio.gather(*(caching.render(uid, build_render_job({}), FINDS_NOTHING) for uid in "abc"))
     assert clock() == 2.5  # one second, and three jobs of half a second
     assert (await endless).fault.startswith("rendering took longer than 10 s, and stopped near a.yaml, line 3")
-    await caching.render("endless", job._replace(now=job.now + FAILURE_TTL - 1), FINDS_NOTHING)
+    await caching.render("endless", job._replace(now=job.now + FAILURE_TTL - 1), FINDS_NOTHING)  # not run again
     assert (clock(), caching.refusals) == (13, 1)  # ten seconds, and three more for the run that finds the line
     await caching.render("endless", job._replace(now=job.now + FAILURE_TTL), FINDS_NOTHING)
-    assert (caching.refusals, caching.pool.restarts) == (2, 4)  # each refusal stops two runs
+    assert (caching.refusals, caching.pool.restarts) == (2, 4)  # two failed renders, each with two stopped runs
 
 
 def test_a_set_that_is_too_large_is_refused(monkeypatch):

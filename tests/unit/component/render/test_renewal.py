@@ -51,6 +51,7 @@ def render(manifests: list[str], value: str) -> list:
 @pytest.mark.parametrize("case", RENEWED | STABLE)
 def test_only_triggers_are_renewed(case: str) -> None:
     manifests = (RENEWED | STABLE)[case]
+    # The second argument has the result of each random call, and the third renders again with some calls renewed.
     result = renew_triggers(render(manifests, "first"), {"call": "first"}, lambda _: render(manifests, "other"))
     assert result == render(manifests, "other" if case in RENEWED else "first")
 

@@ -118,7 +118,7 @@ def test_kustomize_runs_a_built_plugin_with_the_path_that_was_checked():
 async def test_the_workers_are_as_before_after_all_hostile_input():
     workers = [WorkerProcess(), WorkerProcess()]
     normal = build_render_job(chart(a=config_map_template("bitwiseOr 1 2")))
-    async with aclosing(WorkerPool(workers, seconds=120, trace=120)) as pool:
+    async with aclosing(WorkerPool(workers, seconds=120, trace=120)) as pool:  # `trace`: the run that finds the line
         before = await pool.run(normal)
         memory = sum(worker.resident_bytes() for worker in workers)
         for name, (files, message) in (REFUSED | STOPPED_BY_LIMITS).items():

@@ -84,7 +84,7 @@ def test_hashes_and_ciphers_can_be_used():
 
 
 def test_time_and_the_order_of_maps_are_fixed():
-    assert text("now.Unix", revised=1234.0) == "1234"
+    assert text("now.Unix", revised=1234.0) == "1234"  # `revised` is when the operation began
     pairs = " ".join(f'"{number}" {number}' for number in range(9, -1, -1))
     assert text(f'keys (dict {pairs}) | join ""') == text(f'values (dict {pairs}) | join ""') == "0123456789"
 

@@ -22,7 +22,7 @@ from tests.support.sops import Key, age_key, decrypted, encrypted, pgp_key
 
 KEY = age_key()
 KEYS = {"one.agekey": KEY.private}
-TEXTS = [
+TEXTS = [  # strings that YAML could read as another type, or that need quotes or escapes
     *("y", "No", "on", "~", "null", "true", "1e3", "0o7", "010", "1_0", "12:30", "2026-01-01", ".inf", "", "<<"),
     *("a: b", "a #b", "a:", "it's", '"', "\\n", "é", "\x00\x7f", "a\x85b", "a\r\nb", "a\n---\nb\n", "long " * 60),
 ]
@@ -142,12 +142,12 @@ def test_an_envelope_is_unwrapped_whatever_the_name(envelope):
 @pytest.mark.parametrize(
     ("old", "new"),
     [
-        (rb"eighty", b"ninety"),
+        (rb"eighty", b"ninety"),  # an unencrypted value
         (rb"(?m)^\W*more\b.*\n", b""),
         (rb"word", b"moved"),
         (rb"type:str", b"type:int"),
         (rb"data:", b"data:A"),
-        (rb"\d{4}(?=-\d\d-\d\dT)", b"1999"),
+        (rb"\d{4}(?=-\d\d-\d\dT)", b"1999"),  # the year in lastmodified
         (rb"mac(?=\W+ENC)", b"gone"),
     ],
 )
@@ -158,7 +158,7 @@ def test_a_changed_file_is_refused(encrypted_samples, name, old, new):
 def test_mac_only_encrypted_allows_changes_of_open_values_only(encrypted_samples):
     ciphertext = encrypted("a.yaml", SAMPLES["a.yaml"], KEY, "--mac-only-encrypted")
     assert b"ninety" in decrypt_file("a.yaml", ciphertext.replace(b"eighty", b"ninety"))
-    assert "MAC" in decryption_error("a.yaml", ciphertext.partition(b"\n")[2])
+    assert "MAC" in decryption_error("a.yaml", ciphertext.partition(b"\n")[2])  # without its first value
     assert "MAC" in decryption_error(
         "a.yaml", b"foreign" + encrypted_samples["a.yaml"].splitlines(keepends=True)[0] + ciphertext
     )

@@ -148,7 +148,7 @@ SOPS_METADATA = f"sops:\n  lastmodified: '2026-01-01T00:00:00Z'\n  mac: {CIPHERT
 HEAD = "apiVersion: v1\nkind: Secret\nmetadata: {name: a}\n"
 
 
-@pytest.mark.parametrize("keys", [None, {}])
+@pytest.mark.parametrize("keys", [None, {}])  # without and with spec.decryption
 @pytest.mark.parametrize(
     "rest",
     [
@@ -234,4 +234,4 @@ def test_other_groups_are_answered_while_one_is_down() -> None:
     ],
 )
 def test_the_whole_list_is_marked_as_incomplete(files: dict[str, str]) -> None:
-    assert render_during_outage(files).unavailable == ("down.example",)
+    assert render_during_outage(files).unavailable == ("down.example",)  # the groups that the result may lack

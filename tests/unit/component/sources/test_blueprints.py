@@ -53,7 +53,7 @@ async def test_the_same_content_again_has_a_new_revision_but_the_same_version():
         seen.append((await resolve_source(cluster)).status)
     assert [status.artifact.revision for status in seen] == ["generation:1", "generation:2", "generation:3"]
     assert seen[0].artifact.digest == seen[2].artifact.digest != seen[1].artifact.digest
-    assert len({status.digest for status in seen}) == 3
+    assert len({status.digest for status in seen}) == 3  # this digest includes the revision
     assert await cluster.versions() == ["1", "2"]  # a.yaml of each BlueprintVersion
 
 
@@ -125,7 +125,7 @@ async def test_wrong_binary_files_are_refused(binary, message):
     cluster = await FakeCluster().prepare()
     await cluster.create(BLUEPRINT, "web", {"files": {"a.yaml": "1"}, "binaryFiles": binary})
     fault = await resolve_source(cluster)
-    assert fault.cause is FaultCause.REFUSED
+    assert fault.cause is FaultCause.REFUSED  # only a change of the source or the spec helps
     assert message in fault.text
 
 

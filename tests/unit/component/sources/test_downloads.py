@@ -32,6 +32,7 @@ class ServerWithCache(ArtifactServer):
         self.cache = ArchiveCache(AsyncClient(transport=net), Unpacker(LoopClock(), size), LoopClock())
 
     async def files(self, path="/a", digest=DIGEST, header="", namespace="red"):
+        """Returns the files or a fault. With a `header`, `digest` is the value of that header and no checksum."""
         return await self.cache.get(ArchiveAddress(self.url + path, digest, header), Deadline(math.inf), namespace)
 
     def respond_slowly(self, seconds):
@@ -142,7 +143,7 @@ async def test_the_cache_drops_the_least_recently_used_and_the_unused():
         await get(name)
     assert server.downloads == ["/a", "/b", "/c", "/b"]
     for _ in range(2):
-        await asyncio.sleep(IDLE_TTL - 1)
+        await asyncio.sleep(IDLE_TTL - 1)  # unused files are dropped after IDLE_TTL
         await get("a")
     await get("b")
     assert server.downloads[4:] == ["/b"]

@@ -140,7 +140,7 @@ async def test_a_failing_source_gives_only_its_own_last_version_and_only_if_the_
     source, first = await fail_source(cluster)
     await cluster.restart()
     found = await cluster.resolve_ref(source.ref, last=first.status, revision="v1")
-    assert found == first._replace(stale=Staleness(ANY, "v1", outdated=False))
+    assert found == first._replace(stale=Staleness(ANY, "v1", outdated=False))  # no newer version is known
     other = await cluster.resolve_ref(await cluster.flux.publish("b", ARCHIVE_V2))
     for last, pins in ((None, {}), (other.status, {}), (first.status, {"revision": "v2"})):
         assert "is not ready (failed to fetch" in (await cluster.resolve_ref(source.ref, last=last, **pins)).text
@@ -162,7 +162,7 @@ async def test_the_last_version_is_outdated_unless_only_the_fetching_fails():
 async def test_a_source_that_does_not_say_which_generation_it_has_observed_is_used():
     cluster = ClusterWithSources()
     ref = await (await cluster.flux.install()).publish("a", ARCHIVE_V1)
-    for observed in (None, -1):
+    for observed in (None, -1):  # -1 is the default in Flux's CRDs
         await cluster.flux.set_status("a", observedGeneration=observed)
         assert (await cluster.resolve_ref(ref)).files == {"a": b"1"}
 
@@ -174,7 +174,7 @@ async def test_the_last_version_stays_in_use_while_a_new_one_cannot_be_downloade
     await cluster.flux.publish("a", ARCHIVE_V2, "v2")
     del cluster.net.hosts["artifacts.test"]
     found = await cluster.resolve_ref(ref, last=first.status)
-    assert found == first._replace(stale=Staleness(ANY, "v1", outdated=True))
+    assert found == first._replace(stale=Staleness(ANY, "v1", outdated=True))  # v1 is used, although v2 exists
     assert "the download failed" in found.stale.text
     assert "spec.revision is v1" in (await cluster.resolve_ref(ref, last=first.status, revision="v1")).text
 

@@ -34,7 +34,7 @@ async def test_keys_and_their_order():
         ("Secret default/b, key values.yml", b"3"),
     )
     assert found.variables == {"values": "", "values.yaml": "4", "values.yml": "3"}
-    assert found.keys == secrets["a"]
+    assert found.keys == secrets["a"]  # the keys for decryption
 
 
 @pytest.mark.parametrize(
@@ -44,7 +44,7 @@ async def test_digests_follow_what_is_used(fields):
     versions = ({"values": b"1"}, {"values": b"2"}, {"values": b"1", "other": b""})
     first, changed, extended = [(await read({"a": data}, **fields)).digests for data in versions]
     assert first != changed
-    assert (first == extended) == ("valuesFrom" in fields)
+    assert (first == extended) == ("valuesFrom" in fields)  # valuesFrom uses one key, and the others use all
 
 
 @pytest.mark.parametrize(

@@ -60,14 +60,14 @@ class CountingCloud(FakeCloud):
         return cloud_resource(tags=[owner_tag(UID)])
 
 
-@pytest.mark.parametrize(("clock_error", "creates"), [(-60, 0), (-3, 1), (0, 1), (3, 1), (60, 0)])
+@pytest.mark.parametrize(("clock_error", "creates"), [(-60, 0), (-3, 1), (0, 1), (3, 1), (60, 0)])  # error in seconds
 async def test_nothing_is_sent_if_the_fence_shows_that_the_clock_was_wrong(clock_error: int, creates: int) -> None:
     """The annotation would have the wrong age, so another replica could send a second request too early."""
     # "none UID" means that the object intends a create, but has not sent it.
     subject = object_under_test("VPC", annotations={"create-pending": f"none {UID}"})
     kube, cloud = ClockCorrectingKube(subject, timedelta(seconds=clock_error)), CountingCloud()
     outcome = await create(subject.assessment(), Ports(cloud, kube, kube), DEADLINE)  # type: ignore[arg-type]
-    assert (cloud.creates, isinstance(outcome, Done if creates else Stale)) == (creates, True)
+    assert (cloud.creates, isinstance(outcome, Done if creates else Stale)) == (creates, True)  # Stale: retry later
     assert [str(annotation).startswith("none ") for annotation in kube.pending_annotations] == (
         [False] if creates else [False, True]  # without a create, the annotation is reset to "none"
     )

@@ -14,8 +14,9 @@ from hooks.common.kube_types.object_meta import ObjectMeta
 
 @pytest.mark.parametrize(("changed", "storage"), [("tags", None), ("sizeGB", {"sizeGb": 60})])
 def test_a_field_in_if_changed_is_only_in_the_request_that_changes_it(changed: str, storage: object) -> None:
-    put = Put(("tags", "sizeGB"), body=("dataCenter",), if_changed=("sizeGB",))
-    references = ResolvedRefs(DBAAS.spec.model_validate({**DBAAS.sample, "sizeGB": 60}), "", (), (), ())
+    put = Put(("tags", "sizeGB"), body=("dataCenter",), if_changed=("sizeGB",))  # `body` is in every request
+    spec = DBAAS.spec.model_validate({**DBAAS.sample, "sizeGB": 60})
+    references = ResolvedRefs(spec, error="", objects=(), waits=(), update_waits=())
     subject = PutSubject(DBAAS, ObjectMeta(name="shop", uid="1"), references, created_by_us=False)
     live = Live({"properties": {"dataCenter": "ITBG-1", "storage": {"sizeGb": 40}}})
     assert put_body(subject, put, [changed], live)["properties"].get("storage") == storage

@@ -13,11 +13,11 @@ from hooks.aruba.model.failure import Cause, Failure
 from tests.support.time import EPOCH
 
 EXPECTED_RULES = {
-    Cause.SEMANTIC: (("ValidationFailed", True, 3600.0), ("DeleteRefused", True, 300.0)),
+    Cause.SEMANTIC: (("ValidationFailed", True, 3600.0), ("DeleteRefused", True, 300.0)),  # an error in the spec
     Cause.NOT_READY: (("DependencyNotReady", False, 300.0), ("DeleteRefused", False, 300.0)),
     Cause.GONE: (("DependencyNotReady", False, 300.0), ("DependencyNotReady", False, 300.0)),
     Cause.CONFLICT: (("Conflict", False, 300.0), ("DeleteRefused", False, 300.0)),
-    Cause.TRANSIENT: (("CloudRefused", False, 300.0), ("DeleteRefused", False, 300.0)),
+    Cause.TRANSIENT: (("CloudRefused", False, 300.0), ("DeleteRefused", False, 300.0)),  # any other 4xx
     Cause.ACCOUNT: (("AccountOrBilling", False, 300.0), ("AccountOrBilling", False, 300.0)),
     Cause.IN_USE: (("DependencyInUse", False, 30.0), ("InUse", True, 300.0)),
     Cause.NOT_VISIBLE: (("TenantUnreadable", False, 60.0), ("TenantUnreadable", False, 60.0)),
@@ -25,7 +25,7 @@ EXPECTED_RULES = {
     Cause.CREDENTIALS: (("CredentialsUnavailable", False, 120.0), ("CredentialsUnavailable", False, 120.0)),
     Cause.FORBIDDEN: (("Forbidden", False, 300.0), ("Forbidden", False, 300.0)),
     Cause.TECHNICAL: (("ApiUnreachable", False, 25.0), ("ApiUnreachable", False, 25.0)),
-    Cause.BUSY: (("Throttled", False, 10.0), ("Throttled", False, 10.0)),
+    Cause.BUSY: (("Throttled", False, 10.0), ("Throttled", False, 10.0)),  # a limit of the operator itself
 }
 """For each cause: the reason, the condition Stalled and the longest backoff of a write, and those of a deletion."""
 
@@ -54,7 +54,7 @@ def test_a_failure_can_override_the_reason_of_its_rule() -> None:
 def delay(
     failure: Failure, elapsed: float, goal: Goal = Goal.KEEP, is_down: bool = False, edited: bool = False
 ) -> float:
-    """Returns the delay after a failure that has lasted for `elapsed` seconds."""
+    """Returns the delay after a failure that has lasted for `elapsed` seconds. The goal KEEP means no deletion."""
     rule, began = rule_for(failure, goal is Goal.DELETE), EPOCH - timedelta(seconds=elapsed)
     previous = SimpleNamespace(refused_since=began, condition=lambda _: {"reason": rule.reason})
     parent = SimpleNamespace(metadata=SimpleNamespace(uid="uid"))

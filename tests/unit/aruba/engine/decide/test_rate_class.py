@@ -13,8 +13,8 @@ from tests.unit.aruba.engine.builders import object_under_test, time_ago
         ("Available", 1, None, Activity.AT_REST),
         ("CreateOutcomeUnknown", 1, None, Activity.FAILING),
         ("CreateOutcomeUnknown", 0, None, Activity.WORKING),  # the object's generation is 1
-        ("InUse", 1, None, Activity.WORKING),
-        ("InUse", 1, time_ago(seconds=1), Activity.FAILING),
+        ("InUse", 1, None, Activity.WORKING),  # it only waits for another object
+        ("InUse", 1, time_ago(seconds=1), Activity.FAILING),  # a request has failed, so there is a backoff
     ],
 )
 def test_only_a_failure_of_the_present_generation_counts(reason, generation, next_attempt, expected):

@@ -13,12 +13,12 @@ from hooks.aruba.engine.observe.observation import Observation, ResourceState
 from hooks.aruba.engine.read.validation import Violation
 from tests.unit.aruba.engine.builders import CATALOG, ObjectUnderTest, absent_object, object_under_test, time_ago
 
-PUT = CATALOG["BlockStorage"].changes[0]
+PUT = CATALOG["BlockStorage"].changes[0]  # the declaration of the request that changes a volume
 EXISTING_STATES = {
     ResourceState.IN_PROGRESS,
     ResourceState.READY,
     ResourceState.FAILED,
-    ResourceState.UNKNOWN,
+    ResourceState.UNKNOWN,  # a state in the cloud that the operator does not know
     ResourceState.DELETING,
 }
 RESIZE, RETAG = PendingChange(PUT, ("sizeGB",), "digest-a"), PendingChange(PUT, ("tags",), "digest-b")
@@ -77,7 +77,7 @@ def test_for_an_existing_resource_only_fields_of_the_next_call_are_checked() -> 
     assert violated_rules(item) == []
     assert violated_rules(item, Diff(changes=(RESIZE,))) == []
     assert violated_rules(item, Diff(changes=(RETAG,))) == ["TagsFit"]
-    assert violated_rules(item, Diff(changes=(RESIZE, RETAG))) == []
+    assert violated_rules(item, Diff(changes=(RESIZE, RETAG))) == []  # a pass sends only the first change
     both = PendingChange(PUT, ("tags", "billingPeriod"), "digest-c")
     assert violated_rules(item, Diff(changes=(both,))) == ["TagsFit", "HourlyOnly"]
 
@@ -108,7 +108,7 @@ def test_a_wrong_parent_is_a_violation(
     wrong_parents: Any, violations: Any, missing: bool, expected: ReferenceState
 ) -> None:
     item = volume()
-    item.others = [absent_object("Project", "shop-prod")] if missing else []
+    item.others = [absent_object("Project", "shop-prod")] if missing else []  # replaces its Project
     assert situation(item, wrong_parents=wrong_parents, violations=violations).references is expected
 
 
@@ -190,8 +190,8 @@ def test_a_new_reconcile_request_ends_every_backoff(handled: str, expected: bool
         ("VPC", None, True),
         ("VPC", "recreate", True),
         ("VPC", "report", False),
-        ("VPC", "odd", False),
-        ("BlockStorage", None, False),
+        ("VPC", "odd", False),  # an invalid value counts as "report"
+        ("BlockStorage", None, False),  # a volume holds data
         ("BlockStorage", "recreate", True),
         ("BlockStorage", "Recreate", False),
     ],

@@ -46,7 +46,7 @@ VALUES = {
     "none": None,
     "ids": frozenset({"b1", "a1"}),
 }
-SCRIPT = f"""
+PRINT_DIGESTS = f"""
 from hooks.aruba.engine.observe.values import digest
 print(digest({VALUES!r}), digest(["attach", frozenset({{"b", "a"}}), frozenset()]))
 """
@@ -56,7 +56,7 @@ print(digest({VALUES!r}), digest(["attach", frozenset({{"b", "a"}}), frozenset()
 def test_a_digest_is_the_same_in_every_process(seed: str) -> None:
     """The order of a set differs between processes, but a replica must recognise a call that another one sent."""
     run = subprocess.run(
-        [sys.executable, "-c", SCRIPT],
+        [sys.executable, "-c", PRINT_DIGESTS],
         cwd=ROOT,
         env=os.environ | {"PYTHONHASHSEED": seed},
         capture_output=True,
@@ -101,14 +101,14 @@ def test_an_up_to_date_resource_needs_no_change() -> None:
     found = diff_of(volume(), cloud_volume())
     assert found.changes == found.immutable == found.unmanaged == found.wrong_parents == ()
     assert found.kind is DiffKind.NONE
-    assert len(found.digest) == 12
+    assert len(found.digest) == 12  # the digest of the desired values
 
 
 def test_one_put_covers_all_its_fields() -> None:
     found = diff_of(volume(size=30, tags=["shop"]), cloud_volume(billingPeriod="Month"))
     (change,) = found.changes
     assert change.fields == ("tags", "sizeGB", "billingPeriod")
-    assert found.kind is DiffKind.PENDING
+    assert found.kind is DiffKind.PENDING  # a request can resolve the difference
     desired_values = {"tags": frozenset({"shop"}), "sizeGB": 30, "billingPeriod": "Hour"}
     assert change.digest == digest(desired_values)
 
@@ -133,10 +133,10 @@ def test_a_change_of_immutable_fields_is_reported_and_the_rest_is_sent() -> None
     found = diff_of(volume(size=30, zone="ITBG-2", type="Performance"), cloud_volume())
     assert [change.fields for change in found.changes] == [("sizeGB",)]
     assert found.immutable == (
-        ImmutableField("zone", "ITBG-2", "ITBG-1"),
+        ImmutableField("zone", "ITBG-2", "ITBG-1"),  # the field, the wanted value, and the actual one
         ImmutableField("type", "Performance", "Standard"),
     )
-    assert found.kind is DiffKind.BOTH
+    assert found.kind is DiffKind.BOTH  # a change to send, and an immutable field
 
 
 def test_without_a_resolved_reference_there_is_no_digest() -> None:
@@ -184,7 +184,7 @@ def test_manually_attached_links_are_reported_and_kept() -> None:
 
 
 def test_only_links_that_the_operator_made_are_removed() -> None:
-    status = {"resourceID": "thing-id", "dataVolumeIDs": ["DISK-A"]}
+    status = {"resourceID": "thing-id", "dataVolumeIDs": ["DISK-A"]}  # what the operator has attached
     resource = cloud_server([SUBNET_ID], f"{STORAGE}/disk-a", f"{STORAGE}/disk-x")
     found = diff_of(server(status), resource)
     (change,) = found.changes
@@ -297,7 +297,7 @@ def drifted_volume(policy: str | None, applied: str | None, **more: Any) -> Diff
     return diff_of(item, cloud_volume(size=10))
 
 
-@pytest.mark.parametrize("policy", ["correct", "report", "odd", None])
+@pytest.mark.parametrize("policy", ["correct", "report", "odd", None])  # an invalid value counts as "report"
 @pytest.mark.parametrize(("applied", "drift"), [("present", True), ("older", False), (None, False)])
 def test_a_difference_is_drift_if_the_spec_was_applied_before(policy: Any, applied: Any, drift: bool) -> None:
     found = drifted_volume(policy, applied)
@@ -313,6 +313,7 @@ def test_with_an_unresolved_reference_a_difference_counts_as_drift() -> None:
 
 
 def test_without_a_difference_there_is_no_drift() -> None:
-    item = volume(annotations={"drift_policy": "report"}, status={"appliedSpec": "now"})
+    applied = diff_of(volume(), cloud_volume()).digest  # so that any difference would be drift
+    item = volume(annotations={"drift_policy": "report"}, status={"appliedSpec": applied})
     found = diff_of(item, cloud_volume())
     assert (found.drifted, found.drift, found.changes) == (False, (), ())

@@ -25,7 +25,7 @@ from tests.unit.aruba.engine.builders import (
     time_ago,
 )
 
-PATH = "/projects/prj-a-id/providers/Aruba.Network/vpcs"
+VPCS = "/projects/prj-a-id/providers/Aruba.Network/vpcs"
 NOTHING_VISIBLE_MESSAGE = (
     "the API shows neither project prj-a-id nor any other project, which may be an error: the operator creates and "
     "deletes nothing"
@@ -65,47 +65,30 @@ async def why_404_is_not_accepted(
     """Returns why the absence is not accepted, and checks the number of calls for that."""
     cloud = FakeCloud(visibility=visibility)
     failure = await confirm_not_found(item.context(), cloud, "thing-id", NOW, DEADLINE)
-    assert cloud.calls == [Read("visibility", f"{PATH}/thing-id", max_age=0.0, proof=True)] * calls
+    assert cloud.calls == [Read("visibility", f"{VPCS}/thing-id", max_age=0.0, proof=True)] * calls
     assert failure is None or failure.cause is Cause.NOT_VISIBLE
     return None if failure is None else failure.text
 
 
 # The object, what the API shows, and why the 404 is not accepted. A deletion waits two create windows of 60 s.
-VISIBILITY_CASES = {
-    "active, the project exists": (active_vpc(), ProjectVisibility.PROJECT_EXISTS, None),
-    "active, the Project object has a new project": (active_vpc(), ProjectVisibility.PROJECT_GONE, None),
-    "active, nothing is visible": (active_vpc(), ProjectVisibility.NOTHING_VISIBLE, NOTHING_VISIBLE_MESSAGE),
-    "deleting, the project exists": (deleting_vpc(seconds=0), ProjectVisibility.PROJECT_EXISTS, None),
-    "missing for the first time, the project is gone": (
-        deleting_vpc(seconds=None),
-        ProjectVisibility.PROJECT_GONE,
-        PROJECT_GONE_MESSAGE,
-    ),
-    "missing for the first time, nothing is visible": (
-        deleting_vpc(seconds=None),
-        ProjectVisibility.NOTHING_VISIBLE,
-        NOTHING_VISIBLE_MESSAGE,
-    ),
-    "missing for 119 s, the project is gone": (deleting_vpc(119), ProjectVisibility.PROJECT_GONE, PROJECT_GONE_MESSAGE),
-    "missing for 120 s, the project is gone": (deleting_vpc(seconds=120), ProjectVisibility.PROJECT_GONE, None),
-    "missing for 60 s, nothing is visible": (
-        deleting_vpc(seconds=60),
-        ProjectVisibility.NOTHING_VISIBLE,
-        NOTHING_VISIBLE_MESSAGE,
-    ),
-    "missing for 119 s, nothing is visible": (
-        deleting_vpc(seconds=119),
-        ProjectVisibility.NOTHING_VISIBLE,
-        NOTHING_VISIBLE_MESSAGE,
-    ),
-    "missing for 120 s, nothing is visible": (deleting_vpc(seconds=120), ProjectVisibility.NOTHING_VISIBLE, None),
-}
+VISIBILITY_CASES = [
+    (active_vpc(), ProjectVisibility.PROJECT_EXISTS, None),
+    (active_vpc(), ProjectVisibility.PROJECT_GONE, None),  # the Project object has a new project
+    (active_vpc(), ProjectVisibility.NOTHING_VISIBLE, NOTHING_VISIBLE_MESSAGE),
+    (deleting_vpc(seconds=0), ProjectVisibility.PROJECT_EXISTS, None),
+    (deleting_vpc(seconds=None), ProjectVisibility.PROJECT_GONE, PROJECT_GONE_MESSAGE),
+    (deleting_vpc(seconds=None), ProjectVisibility.NOTHING_VISIBLE, NOTHING_VISIBLE_MESSAGE),
+    (deleting_vpc(seconds=119), ProjectVisibility.PROJECT_GONE, PROJECT_GONE_MESSAGE),
+    (deleting_vpc(seconds=120), ProjectVisibility.PROJECT_GONE, None),
+    (deleting_vpc(seconds=60), ProjectVisibility.NOTHING_VISIBLE, NOTHING_VISIBLE_MESSAGE),
+    (deleting_vpc(seconds=119), ProjectVisibility.NOTHING_VISIBLE, NOTHING_VISIBLE_MESSAGE),
+    (deleting_vpc(seconds=120), ProjectVisibility.NOTHING_VISIBLE, None),
+]
 
 
-@pytest.mark.parametrize("case_name", VISIBILITY_CASES)
+@pytest.mark.parametrize(("item", "visibility", "expected"), VISIBILITY_CASES)
 @pytest.mark.field_case(14)
-async def test_what_is_visible_decides_whether_a_404_is_accepted(case_name: str) -> None:
-    item, visibility, expected = VISIBILITY_CASES[case_name]
+async def test_what_is_visible_decides_whether_a_404_is_accepted(item, visibility, expected) -> None:
     assert await why_404_is_not_accepted(item, visibility) == expected
 
 
@@ -123,7 +106,7 @@ async def test_after_an_accepted_delete_the_404_of_another_account_does_not_coun
 
 
 async def test_after_a_rejected_delete_a_404_is_not_expected() -> None:
-    refused = deleting_vpc(seconds=5, reason="Synchronizing", nextAttemptTime=time_ago(seconds=-20))
+    refused = deleting_vpc(seconds=5, reason="Synchronizing", nextAttemptTime=time_ago(seconds=-20))  # a backoff
     assert await why_404_is_not_accepted(refused, ProjectVisibility.NOTHING_VISIBLE) == NOTHING_VISIBLE_MESSAGE
 
 
@@ -187,8 +170,8 @@ async def test_a_subnet_that_overlaps_an_existing_one(cidr: Any, state: str, blo
     text = f"spec.cidr 10.20.1.0/24 overlaps {cidr} of subnet 'other-a' (other-a-id) in the same VPC"
     assert (found is not None) is blocks
     if found is not None:
-        assert (found.state, found.live) == (ResourceState.NOT_OURS, other)
-        assert found.violation._replace(advice=()) == Violation("CidrMustNotOverlap", text)
+        assert (found.state, found.live) == (ResourceState.NOT_OURS, other)  # this state blocks the creation
+        assert found.violation._replace(advice=()) == Violation("CidrMustNotOverlap", text)  # any advice
 
 
 async def test_neighbours_are_checked_only_before_the_first_attempt() -> None:
@@ -215,7 +198,7 @@ async def check_target(value: str, cloud: FakeCloud, kind: str = "SecurityGroup"
 async def test_the_target_group_of_a_rule_must_exist(uri: str) -> None:
     existing, gone = (FakeCloud(items={f"{GROUPS}/g-1": seen}) for seen in (cloud_resource(), None))
     assert await check_target(uri, existing) is None
-    assert existing.calls == [Read("item", f"{GROUPS}/g-1", max_age=60.0, proof=True)]
+    assert existing.calls == [Read("item", f"{GROUPS}/g-1", max_age=60.0, proof=True)]  # a recent read suffices
     found = await check_target(uri, gone)
     assert found.state is ResourceState.NOT_OURS
     assert found.violation == Violation("TargetMustExist", f"spec.target.value {uri!r} does not exist in the cloud")

@@ -24,9 +24,9 @@ from tests.unit.aruba.engine.builders import (
     time_ago,
 )
 
-ROOT = "/projects/prj-a-id/providers"
-VOLUMES, ADDRESSES = f"{ROOT}/Aruba.Storage/blockStorages", f"{ROOT}/Aruba.Network/elasticIps"
-SERVERS, SNAPSHOTS = f"{ROOT}/Aruba.Compute/cloudServers", f"{ROOT}/Aruba.Storage/snapshots"
+PROVIDERS = "/projects/prj-a-id/providers"
+VOLUMES, ADDRESSES = f"{PROVIDERS}/Aruba.Storage/blockStorages", f"{PROVIDERS}/Aruba.Network/elasticIps"
+SERVERS, SNAPSHOTS = f"{PROVIDERS}/Aruba.Compute/cloudServers", f"{PROVIDERS}/Aruba.Storage/snapshots"
 DISK, ADDRESS, BOOT = f"{VOLUMES}/disk-a-id", f"{ADDRESSES}/addr-a-id", f"{VOLUMES}/shop-web1-boot-id"
 # The names with `shop-` are the boot volume, the subnet and the security group of the kind's sample.
 ALL_ATTACHMENT_IDS = ("disk-a-id", "addr-a-id", "shop-web1-boot-id", "shop-front-id", "shop-web-id")
@@ -43,7 +43,7 @@ async def in_use_failure(cloud: FakeCloud, *ids: str, item: ObjectUnderTest | No
     return await check_exclusive_use((item or server()).assessment(), ids, ports(cloud), DEADLINE)
 
 
-def in_use(text: str) -> Failure:
+def in_use(text: str) -> Failure:  # `sent=False`: the write was not sent
     return Failure(Cause.IN_USE, text, title="In use", detail=text, sent=False)
 
 
@@ -56,7 +56,7 @@ async def test_free_resources_need_one_lookup_each() -> None:
 async def test_after_a_rejection_the_lookup_must_be_newer_than_it() -> None:
     cloud = FakeCloud(items={DISK: cloud_resource()})
     assert await in_use_failure(cloud, "disk-a-id", item=server(nextAttemptTime=time_ago(seconds=0))) is None
-    assert [read.max_age for read in cloud.calls] == [1.0]
+    assert [read.max_age for read in cloud.calls] == [1.0]  # instead of the usual 15 s
 
 
 async def test_only_resources_that_the_call_attaches_are_looked_up() -> None:
@@ -153,7 +153,7 @@ async def test_a_snapshot_in_any_state_blocks_the_deletion(state: str) -> None:
     found = await check_delete_with_snapshots(
         snapshot("snap-x", volume_id="disk-x"), snapshot("snap-a", volume_id="DISK-A/", state=state)
     )
-    assert found._replace(remedies=()) == expected
+    assert found._replace(remedies=()) == expected  # ignores the advice
 
 
 async def test_the_message_names_up_to_five_snapshots() -> None:

@@ -33,7 +33,7 @@ COMPARISONS = [
     ("VPC", "tags", frozenset({"shop"}), frozenset({"shop", "more"}), True),
     ("VPC", "tags", EMPTY_SET, frozenset({"more"}), True),
     ("VPC", "tags", frozenset({"shop"}), frozenset({"Shop"}), True),
-    ("KeyPair", "tags", frozenset({"shop"}), frozenset({"shop", "more"}), False),
+    ("KeyPair", "tags", frozenset({"shop"}), frozenset({"shop", "more"}), False),  # further tags are tolerated
     ("KeyPair", "tags", frozenset({"shop", "more"}), frozenset({"shop"}), True),
     ("KeyPair", "value", "ssh-ed25519 AAAA ops", "ssh-ed25519 AAAA ops ", False),
     ("KeyPair", "value", "ssh-ed25519 AAAA ops", "ssh-ed25519 aaaa ops", True),
@@ -50,7 +50,7 @@ COMPARISONS = [
     ("CloudServer", "elasticIPReference", None, "b", True),
     ("CloudServer", "elasticIPReference", None, EMPTY_SET, False),
     ("CloudServer", "elasticIPReference", "b", frozenset({"a", "b"}), True),
-    ("CloudServer", "elasticIPReference", "b", None, False),
+    ("CloudServer", "elasticIPReference", "b", None, False),  # the response does not show it
     ("CloudServer", "subnetReferences", frozenset({"a", "b"}), frozenset({"b", "a"}), False),
     ("CloudServer", "subnetReferences", frozenset({"a"}), frozenset({"b", "a"}), True),
     ("CloudServer", "dataVolumeReferences", EMPTY_SET, frozenset({"a"}), True),
@@ -86,7 +86,7 @@ def test_owner_tags_are_not_compared() -> None:
         CATALOG["VPC"], object_under_test("VPC", spec={"tags": ["shop", tag, "k8s-prod"]}).references
     )
     actual = actual_values(CATALOG["VPC"], cloud_resource(tags=["k8s-prod", tag, other, "shop"]))
-    assert desired["tags"] == actual["tags"] == {"shop", "k8s-prod"}
+    assert desired["tags"] == actual["tags"] == {"shop", "k8s-prod"}  # "k8s-prod" only looks like an owner tag
 
 
 def test_references_are_compared_by_id_once_they_are_resolved() -> None:

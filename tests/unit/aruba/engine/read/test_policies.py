@@ -69,7 +69,7 @@ def test_the_object_overrides_its_namespace_and_the_defaults(annotation: str) ->
         assert value_of(annotation, read({}, on_namespace=winning, defaults=losing)) == expected
         assert value_of(annotation, read({}, defaults=winning)) == expected
         assert read(winning).invalid == ()
-    assert value_of(annotation, read({})) == (False if annotation in TRUE_VALUES else "")
+    assert value_of(annotation, read({})) == (False if annotation in TRUE_VALUES else "")  # not set anywhere
 
 
 @pytest.mark.parametrize("value", ["", "Delete", "CORRECT", "recreate ", "yes", "True"])

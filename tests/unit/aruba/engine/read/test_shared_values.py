@@ -30,7 +30,7 @@ MISTAKES: dict[str, tuple[Object, Object, list[Violation]]] = {
             Violation(
                 "TenantMustMatchProject",
                 "spec.tenant is 't-2', but Project default/shop-prod and VPC default/shop-net have 't-1'",
-                "TenantMismatch",
+                "TenantMismatch",  # the reason of the condition Ready
             )
         ],
     ),

@@ -1,4 +1,4 @@
-"""A listed object keeps what passes read, and nothing that its author can make large."""
+"""The summary of a listed object has the fields that passes read, and nothing that its author can make large."""
 
 import json
 
@@ -14,7 +14,7 @@ def test_a_large_object_becomes_a_small_one():
     item["metadata"] |= {
         "labels": dict.fromkeys(many, ""),
         "annotations": dict.fromkeys(many, "") | dict.fromkeys(ALL_ANNOTATIONS, "x" * 10**4) | {PROTECTION: "true"},
-        "finalizers": [*many, go_finalizer("cloudserver")],
+        "finalizers": [*many, go_finalizer("cloudserver")],  # the finalizer of Aruba's Go operator
         "ownerReferences": [{"name": name} for name in many],
     }
     item["spec"] |= {"dataVolumeReferences": [{"name": name} for name in many], "vpcReference": {"name": "x" * 10**5}}
@@ -26,7 +26,7 @@ def test_a_large_object_becomes_a_small_one():
     assert kept["spec"]["subnetReferences"] == item["spec"]["subnetReferences"]
 
 
-def test_no_annotation_of_the_operator_is_lost():
+def test_no_annotation_of_the_operator_is_lost():  # a constant that ends with "-" is only a prefix
     texts = (value for value in vars(annotations).values() if isinstance(value, str))
     assert {*ALL_ANNOTATIONS, annotations.SCHEDULE_LABEL} == {
         text for text in texts if text.startswith("arubacloud.com/") and not text.endswith("-")

@@ -63,7 +63,7 @@ def test_valid_tags(tags: Any) -> None:
         (["shop", ""], "''"),
         (["a" * 31], repr("a" * 31)),
         (["env=prod", "shop", "a b c d", "env=prod"], "'env=prod', 'a b c d'"),
-        (["1", "2", "3", "4", "5", "6"], "'1', '2', '3', '4', '5'"),
+        (["1", "2", "3", "4", "5", "6"], "'1', '2', '3', '4', '5'"),  # the message names five at most
     ],
 )
 def test_invalid_tags(tags: list[str], named: str) -> None:

@@ -39,7 +39,7 @@ def after_a_failed_lookup(item: ObjectUnderTest) -> ObjectUnderTest:
     situation = classify_situation(item.context(), observation, Diff(), (), Dependents())
     assert decide(situation) is Step.WAIT
     ctx = replace(item.assessment(situation), observation=observation)
-    reply = build_reply(Step.WAIT, ctx, Done(), NOW)
+    reply = build_reply(Step.WAIT, ctx, Done(), NOW)  # `Done()` is the outcome of a step without a failure
     assert isinstance(reply, SyncReply)
     assert reply.status["phase"] == "Deleting"
     return replace(item, status=dict(reply.status))
