@@ -195,7 +195,7 @@ ADOPT_UNTAGGED = Remedy(
 RECREATE = Remedy(
     "recreate",
     "The resource was deleted in the cloud",
-    "To create a new resource without the old data or address",
+    "To create a new resource without the old data or address, now and while the annotation remains",
     annotations={keys.ON_EXTERNAL_DELETE: "recreate"},
     once=True,
 )
@@ -304,6 +304,7 @@ RETYPE_SECRET = Remedy(
     "A Secret is missing, or has another type",
     "If the Secret has another type, replace it with a copy, because the type cannot change. To do so",
     "kubectl patch {object} --type=merge -p {patch} --dry-run=client -o yaml | kubectl replace --force -f -",
+    first="set the new type in its manifest or chart too",
 )
 CONFIRM_SECRET = Remedy(
     "confirm-secret",

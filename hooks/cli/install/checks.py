@@ -81,11 +81,26 @@ def check_installation(
 
 
 async def check_restriction(
-    cluster: ApiClient, allowed: list[str], protected: set[str], closing: Sequence[TeamOption] = ()
+    cluster: ApiClient,
+    allowed: list[str],
+    protected: set[str],
+    closing: Sequence[TeamOption] = (),
+    *,
+    is_first: bool = False,
 ) -> None:
-    """Raises `CommandError` if these Namespaces and options would be ineffective, or would stop Components."""
+    """Raises `CommandError` if these Namespaces and options would be ineffective, or would stop Components.
+
+    `is_first`: Components without a ServiceAccount have had the operator's permissions so far.
+    """
     check_namespaces(allowed, protected)
     components = await api.read_all(cluster, f"/apis/{API_VERSION}/components")
+    if is_first and (deleted := [path_name(item) for item in components if meta(item).get("deletionTimestamp")]):
+        raise CommandError(f"--restrict-to could stop the deletion of {list_first(deleted)}. Wait until it has ended")
+    if is_first and (users := [path_name(item) for item in components if _needs_operator_permissions(item)]):
+        raise CommandError(
+            f"--restrict-to would stop the Components {list_first(users)}, because they have objects outside their "
+            f"Namespace. Set their spec.serviceAccountName to an account that may manage those objects ({GUIDE})"
+        )
     if outside := [path_name(item) for item in components if meta(item)["namespace"] not in allowed]:
         raise CommandError(
             f"--restrict-to would stop the Components {list_first(outside)}. Add their Namespaces with --restrict-to"
@@ -96,6 +111,12 @@ async def check_restriction(
                 f"--restrict-to would stop the Components {list_first(users)}, because they {option.feature}. Change "
                 f"them first, or set the Component operator's value options.{option.name} yourself ({GUIDE})"
             )
+
+
+def _needs_operator_permissions(component: Raw) -> bool:
+    has_account = dig(component, "spec", "serviceAccountName") or dig(component, "spec", "kubeConfig")
+    namespaces = {item.get("namespace", "") for item in dig(component, "status", "inventory") or ()}
+    return not has_account and bool(namespaces - {meta(component)["namespace"]})
 
 
 def check_namespaces(allowed: Iterable[str], protected: set[str]) -> None:

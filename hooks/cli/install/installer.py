@@ -143,7 +143,8 @@ class Installer:
         installation, values = target
         closing = [] if installation.version else missing_team_options(values)
         protected = _operator_namespaces(target, found)
-        await check_restriction(self._cluster, values["rbac"]["namespaces"], protected, closing)
+        is_first = not dig(installation.values, "options", "defaultServiceAccount")
+        await check_restriction(self._cluster, values["rbac"]["namespaces"], protected, closing, is_first=is_first)
         return with_closed(values, closing)
 
     async def _with_metacontroller(

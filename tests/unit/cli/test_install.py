@@ -180,6 +180,17 @@ async def test_a_restriction_neither_stops_a_component_nor_includes_an_operator(
         await check_restriction(cluster, allowed=["blog", "ops"], protected={"ops"})
 
 
+@pytest.mark.parametrize(
+    ("meta", "cause"), [({}, "objects outside their Namespace"), ({"deletionTimestamp": "now"}, "stop the deletion")]
+)
+async def test_the_first_restriction_waits_for_components_that_need_the_operators_permissions(meta, cause):
+    web = {"metadata": {"name": "web", "namespace": "blog", **meta}, "status": {"inventory": [{"kind": "ClusterRole"}]}}
+    cluster = FakeCluster({"/components": [web]})
+    await check_restriction(cluster, allowed=["blog"], protected=set())
+    with pytest.raises(CommandError, match=cause):
+        await check_restriction(cluster, allowed=["blog"], protected=set(), is_first=True)
+
+
 NO_WORKLOADS = {"/deployments": [], "/statefulsets": []}
 SEPARATING_OPTIONS = {"crossNamespaceSources": False, "crossNamespaceDependencies": False, "httpSources": ["none"]}
 
