@@ -36,7 +36,7 @@ pytestmark = pytest.mark.real_time
 
 async def type_into_helm(line: str, user: str = "") -> None:
     """Runs a line in a terminal. Helm turns the echo off when it asks for the password."""
-    keyboard, terminal = pty.openpty()
+    keyboard, terminal = pty.openpty()  # Helm reads from `terminal` what is written to `keyboard`
     process = await asyncio.create_subprocess_exec(binary("helm"), *shlex.split(line)[1:], stdin=terminal)
     os.write(keyboard, user.encode())
     # Index 3 has the terminal's local modes.
@@ -58,7 +58,7 @@ async def failed_download(remedy: Remedy, _tool: Tool) -> AsyncIterator[Scripted
                 monkeypatch.setattr(remote, "PULL_TIMEOUT", 0)  # every download times out
             else:
                 store_wrong_passwords(shell)
-            printed = [await shell.run_cli(f"deploy web {source} -o yaml", code=2)]
+            printed = [await shell.run_cli(f"deploy web {source} -o yaml", code=2)]  # the latest output
 
             async def message() -> Message:
                 return parse_advice(printed[0], [remedy])

@@ -30,7 +30,7 @@ from tests.support.component.user import blueprint, component, config_map
 pytestmark = [pytest.mark.real_time, pytest.mark.sample(0)]
 
 ENVIRONMENT: ContextVar[InstallEnvironment] = ContextVar("environment")
-VALUES = "--set controller.replicas=1,controller.revisionHistoryLimit=7"
+VALUES = "--set controller.replicas=1,controller.revisionHistoryLimit=7"  # GET_KEPT_VALUE looks for the 7
 INSTALL = f"aruba-hooks install --operator component -n ops --registry registry.example {VALUES}"
 HELM = (
     "helm upgrade --install component-operator helm/component-operator -n ops --create-namespace --force-conflicts "
@@ -99,7 +99,7 @@ async def refusal_problem(
     env = ENVIRONMENT.get()
     await env.sh(prepare)
     printed = [(await env.sh(command, fails=True)).replace('\\"', '"')]
-    offered = (remedies.REMOVE_FINALIZERS, remedies.KEEP_OPERATOR, remedy)
+    offered = (remedies.REMOVE_FINALIZERS, remedies.KEEP_OPERATOR, remedy)  # all advice that the output may have
 
     async def message() -> Message:
         return parse_advice("".join(printed), offered)
@@ -118,7 +118,7 @@ async def refusal_problem(
 @asynccontextmanager
 async def auth_provider_problem(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
     """kubectl's provider `oidc` sends its stored token while that is valid."""
-    env, proxies, kubeconfig = ENVIRONMENT.get(), [], ["provider"]
+    env, proxies, kubeconfig = ENVIRONMENT.get(), [], ["provider"]  # `kubeconfig` has the file now in use
     config = yaml.safe_load((await env.cluster.account_kubeconfig("default", "default")).read_text())
     login = {"id-token": config["users"][0]["user"]["token"], "idp-issuer-url": env.cloud, "client-id": "test"}
     config["users"][0]["user"] = {"auth-provider": {"name": "oidc", "config": login}}

@@ -48,7 +48,7 @@ HEALTHY = {
         ({'aruba_credentials_total{outcome="refused"}': RISING}, "ArubaCredentialsFailing"),
         ({'aruba_credentials_total{outcome="refused"}': RECENTLY}, None),
         ({'aruba_cloud_requests_total{status="503"}': RISING}, "ArubaCloudFailing"),
-        ({'aruba_cloud_requests_total{status="0"}': RISING}, "ArubaCloudFailing"),
+        ({'aruba_cloud_requests_total{status="0"}': RISING}, "ArubaCloudFailing"),  # status 0: no response
     ],
 )
 def test_only_the_right_alert_fires(tmp_path, series, alert):

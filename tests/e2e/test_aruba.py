@@ -85,6 +85,6 @@ async def test_plan_reports_the_results_of_dry_runs(cluster, tmp_path, capsys, m
         assert "No changes" in await plan(NO_CHANGES, [project()])
         assert "immutable" in await plan(ERROR, [project("ARU-2")])
         output = await plan(ERROR, [project(lables={"a": "b"})])  # a deliberate typo
-        assert ("metadata.lables" in output, "ARU-1" in output) == (True, False)
+        assert ("metadata.lables" in output, "ARU-1" in output) == (True, False)  # the object is not quoted
         assert "1 to destroy" in await plan(CHANGES, [project()], "--delete")
         assert "deletionTimestamp" not in (await system.get("Project", "planned"))["metadata"]

@@ -32,7 +32,7 @@ COLLECTION_PATHS = {
     "ValidatingAdmissionPolicy": f"{ADMISSION}/validatingadmissionpolicies",
     "ValidatingAdmissionPolicyBinding": f"{ADMISSION}/validatingadmissionpolicybindings",
 }
-WITHOUT_CRD = {"CompositeController", "ServiceMonitor"}
+WITHOUT_CRD = {"CompositeController", "ServiceMonitor"}  # kinds that this cluster does not serve
 TENANTS = "arubacloud.com/tenants"
 REFUSED = [
     ({"arubacloud.com/deletion-protection": "true"}, {}, "mine is protected by the annotation"),

@@ -144,7 +144,7 @@ async def test_ordinary_edits_are_applied_or_come_with_advice(cluster: ControlPl
 async def test_rollbacks_and_ignored_fields_work_while_webhooks_are_killed(
     cluster: ControlPlane, tmp_path: Path
 ) -> None:
-    router = ReplicaRouter(cluster)
+    router = ReplicaRouter(cluster)  # sends the calls of a Namespace to webhooks that get killed
     async with real_components(cluster, tmp_path, router.with_default) as user, kubelet(cluster):
         async with router.killing("default", seed=1) as killed:
             await run_concurrently(user, scenarios_daily.SCENARIOS)
@@ -161,7 +161,7 @@ async def test_the_events_of_a_component_and_its_objects_are_accepted(cluster: C
             events = (await user.client.get("/api/v1/namespaces/default/events")).json()["items"]
             return wanted <= {(event["involvedObject"].get("name"), event.get("reason")) for event in events}
 
-        await user.restart_hooks(events="all")
+        await user.restart_hooks(events="all")  # each write to an object then gets an Event
         await user.apply(blueprint("reported", config_map("reported"), role), component("reported"))
         await user.until(recorded)
         await remove(user, "reported")

@@ -174,7 +174,7 @@ async def _take_over_and_give_back(shop: ShopRelease, flags: str, server: Artifa
     await shop.sh(f"helm upgrade shop {url} --set debug=false,trace=false")
     assert await shop.env_names() == {"MODE"}
     assert shop.hook_runs() == ["install", *["upgrade"] * 4]  # three upgrades by Helm, and one by the Component
-    assert "component-hooks" not in await shop.sh("kubectl get secrets")
+    assert "component-hooks" not in await shop.sh("kubectl get secrets")  # it stored the Component's Helm hooks
     await shop.user.delete("Namespace", shop.namespace)
 
 
@@ -217,5 +217,5 @@ async def test_a_component_does_what_helm_does(cluster: ControlPlane, tmp_path: 
     results = await compare_histories(cluster, tmp_path, range(1, 10), at_once=9)
     if reports := [result.difference for result in results if result.difference]:
         pytest.fail("\n\n".join(reports), pytrace=False)
-    assert any(result.kills for result in results)
-    assert any(result.hooks for result in results)
+    assert any(result.kills for result in results)  # the webhooks were killed in some history
+    assert any(result.hooks for result in results)  # and some history has run Helm hooks

@@ -45,7 +45,7 @@ async def test_the_guides_install_restrict_upgrade_and_uninstall(tmp_path: Path)
         # The page quotes the message.
         assert (REPO_ROOT / UNINSTALL_GUIDE).read_text().split("```text\n")[1].split("```")[0].strip() in refusal
         await follow_page(env, UNINSTALL_GUIDE, ["If Helm refuses to uninstall"])
-        await upgrade_with_helm(env, skipped="aruba")
+        await upgrade_with_helm(env, skipped="aruba")  # upgrades only the Component operator
         await follow_page(env, UNINSTALL_GUIDE, ["Component operator: keep the applications"])
         assert await env.sh("kubectl get -f shop.yaml -o jsonpath='{..metadata.finalizers}'") == ""
         assert await env.sh(GET_PASSWORD) == password

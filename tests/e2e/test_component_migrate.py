@@ -49,7 +49,7 @@ async def test_the_migration_and_its_undo_change_no_object(tmp_path: Path) -> No
             )
             await env.until(lambda: sap.forecasts(user))  # the Events that say what the operator would do
             await follow_page(env, PAGE, ["3. Read the forecast"])
-            assert "releaseService" not in await user.status()
+            assert "releaseService" not in await user.status()  # only this operator writes the field
             if SAP_BINARY:
                 await _deploy_component(user, "beside")
                 await env.sh(DELETE.format("beside"))
@@ -148,4 +148,4 @@ async def _roll_out(env: InstallEnvironment, user: AppUser) -> None:
         sources = ("values", "Secret"), ("app", "Blueprint"), (version, "BlueprintVersion")
         names = *sap.DEPENDENTS.items(), *sources, ("odd", "Component"), ("app", "Component")
         sap.RECORDED_FILE.write_text("".join([json.dumps(await user.live(kind, name)) + "\n" for name, kind in names]))
-    await env.sh("kubectl delete component odd")
+    await env.sh("kubectl delete component odd")  # a Component with all fields, which is only needed in the recording

@@ -60,7 +60,7 @@ class Release:
         self.user, self.namespace = user, namespace
         self.is_helm = namespace.startswith("helm-")
         self._cluster, self._folder = cluster, folder / namespace
-        self._count = 0
+        self._count = 0  # the charts so far; each has other values, so that it is an upgrade
         self.component_spec: Object = {}
 
     async def deploy(self, *manifests: str, helm_timeout: str = "", **annotations: str) -> str:
@@ -100,7 +100,7 @@ class Release:
         meta = {"name": "app", "namespace": self.namespace, "annotations": annotations}
         await self.user.apply(component("app", **self.component_spec) | {"metadata": meta})
 
-        async def result() -> list[str] | None:
+        async def result() -> list[str] | None:  # a list, because `until` would keep waiting on an empty text
             status = (await self.get("Component", "app")).get("status", {})
             if status.get("lastAttemptedRevision") != f"generation:{source['metadata']['generation']}":
                 return None

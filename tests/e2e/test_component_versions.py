@@ -36,7 +36,7 @@ async def test_a_removed_api_version_blocks_nothing(cluster: ControlPlane, tmp_p
         await install(name, chart(old=gadgets.manifest(OLD, "a")), flags="", values={})
         await gadgets.remove_old_version()
         await gadgets.deploy(1, gadgets.manifest(NEW, "a", {"extra": 2}))  # as revision 1
-        assert await gadgets.spec("a") == {"extra": 2, "mode": "auto"}
+        assert await gadgets.spec("a") == {"extra": 2, "mode": "auto"}  # `mode` is a default of the CRD
 
     scenarios = SCENARIOS | {
         "server-side": partial(same_chart, "--server-side=true"),

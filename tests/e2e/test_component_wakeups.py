@@ -36,6 +36,7 @@ pytestmark = pytest.mark.real_time
 
 def test_the_kinds_of_flux_get_a_decorator_only_if_they_are_served(tmp_path: Path) -> None:
     values = "image.repository=any,hookAuth.token.existingSecret=token,hookAuth.edition=second"
+    # `-a` tells Helm what the cluster serves. OCIRepository has only an old version, so it gets no decorator.
     served = f"{FLUX_API_VERSION}/GitRepository,source.toolkit.fluxcd.io/v1beta2/OCIRepository"
     command = [binary("helm"), "template", "component-operator", CHART, "-n", NAMESPACE, "--set", values, "-a", served]
     found = yaml.safe_load_all(subprocess.check_output(command, env={"HOME": str(tmp_path)}))

@@ -57,7 +57,7 @@ async def test_why_reaches_each_root_cause(cluster: ControlPlane, tmp_path: Path
         workload("Deployment", "image", {"replicas": 3}),
         workload("StatefulSet", "crash"),
         workload("Deployment", "mount", volumes=[{"name": "key", "secret": {"secretName": "absent"}}]),
-        workload("Deployment", "disk", volumes=disk, nodeName=""),
+        workload("Deployment", "disk", volumes=disk, nodeName=""),  # without a node, so it can be unschedulable
         workload("Deployment", "refused", serviceAccountName="absent"),
         workload("StatefulSet", "refused", serviceAccountName="absent"),
         workload("Job", "run", {"backoffLimit": 0}, restartPolicy="Never"),

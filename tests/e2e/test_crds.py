@@ -27,7 +27,7 @@ pytestmark = pytest.mark.real_time
 
 COPY_GROUP = "whole-status.example"
 """The API group of the copies of our CRDs, so that changing them affects no other test of the shared cluster."""
-ATOMIC_STATUS: Object = {"f:status": {}}
+ATOMIC_STATUS: Object = {"f:status": {}}  # managed fields in which the status is one field
 KINDS = [  # the file of a CRD, a valid spec, and a text field of the status
     ("crds/projects.yaml", {"tenant": "ARU-000001"}, "resourceID"),
     ("component-operator/crds/components.yaml", {"sourceRef": {"blueprint": {"name": "shop"}}}, "lastAppliedDigest"),

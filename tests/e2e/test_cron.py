@@ -81,4 +81,4 @@ async def test_the_api_server_admits_what_works_and_explains_a_refusal(cluster: 
         for expression, reason in REFUSED.items():
             (cause,) = (await try_schedule(expression)).json()["details"]["causes"]
             assert reason in cause["message"]
-            assert reason in parse_timetable(expression, "UTC")
+            assert reason in parse_timetable(expression, "UTC")  # for an invalid expression, it returns the message

@@ -75,7 +75,7 @@ async def test_the_page_follows_a_stack_from_apply_to_deletion(new_reader, secon
         await page.visit(page_url(new_reader))
         await page.until_text("#note", "No objects yet")
         new_reader.run(f"{CREATE_SERVER}\n{CREATE_FAILING_SUBNET}")
-        await page.until_text("#summary", "9 of 10 ready, 1 failed")
+        await page.until_text("#summary", "9 of 10 ready, 1 failed")  # the Subnet of CREATE_FAILING_SUBNET
         await page.until_text("[aria-level='4']", "SecurityRule allow-https Active")
         await page.until_text("#events", "shop-back.*CloudServer shop-web|CloudServer shop-web.*shop-back")
         assert "GET" not in await page.until_text("#calls", r"POST …/cloudServers 20\d")
@@ -99,7 +99,7 @@ async def test_the_page_follows_a_stack_from_apply_to_deletion(new_reader, secon
         await page.visit(page_url(second_reader).replace("127.0.0.1", "rebound.example") + "/state")
         await page.until_text("body", "^Open this page at")
         await page.visit(page_url(second_reader))
-        await page.until_text("#summary", "8 of 10 ready")
+        await page.until_text("#summary", "8 of 10 ready")  # the server has failed too
         new_reader.run("kubectl delete subnets.arubacloud.com/shop-back projects.arubacloud.com/shop-prod")
         await page.until_text("#note", "No objects yet")
         await page.until_text("#calls", "DELETE /projects/")

@@ -94,7 +94,7 @@ WITH_BOTH_FIELDS = "sed 's|  remoteCIDR|  localCIDR: 10.20.1.0/24\\n&|; s/^metad
 
 
 async def test_the_guides_connect_two_vpcs_and_an_office(tmp_path: Path) -> None:
-    enable, binding = (step.text for step in steps(INSTALL_GUIDE) if step.section == MORE_KINDS)
+    enable, binding = (step.text for step in steps(INSTALL_GUIDE) if step.section == MORE_KINDS)  # two commands
     async with install_environment(tmp_path) as env:
         await install_with_network(env)
         printed = await env.sh(enable.replace("databases", "connectivity"))

@@ -20,7 +20,7 @@ from hooks.component.render.flux_substitution import substitute_as_flux
 from tests.e2e.oracles import ask_oracle
 
 TEXT_COUNT = 20_000
-NAMES = ("a", "B_1", "n", "unknown")
+NAMES = ("a", "B_1", "n", "unknown")  # of variables; `random_variables` sets all but the last
 SYMBOLS = (*"aabbB./\\$*?[]^-:#%{}=, \n", "$$", "${", "\\\\", "\\/")
 PATTERNS = (*"ab.**?[]\\", "[ab]", "[^a]", "[a-c]", "[c-a]", "[^c-a]", "]ba[", "[a-]", "[\\]]", "[^]", "\\*", "[*]")
 NUMBERS = ("0", "1", "2", "+3", "9", "-1", "-2", "-9", " 1", "x", "${n}")
@@ -103,7 +103,7 @@ def test_generated_objects_are_substituted_as_in_flux() -> None:
     outputs = list(map(json.loads, ask_oracle("fluxsubst", inputs)))
     for (obj, variables), expected in zip(cases, outputs, strict=True):
         try:
-            (found,) = substitute_as_flux([obj], variables, [])
+            (found,) = substitute_as_flux([obj], variables, [])  # []: no value is secret
         except BadInput:
             found = None
         assert found == expected, (obj, variables)
@@ -111,7 +111,7 @@ def test_generated_objects_are_substituted_as_in_flux() -> None:
 
 
 def _flux_variables(rng: random.Random) -> dict[str, str]:
-    return random_variables(rng) | {"v": rng.choice(VALUES), "q": rng.choice("\"'")}
+    return random_variables(rng) | {"v": rng.choice(VALUES), "q": rng.choice("\"'")}  # a value, and a quote
 
 
 def _random_object(rng: random.Random) -> dict[str, Any]:

@@ -35,7 +35,7 @@ def leaves(schema: dict, path: str = "") -> Iterator[str]:
 
 
 @pytest.mark.parametrize("kind", FIELDS, ids=lambda kind: kind.kind)
-def test_each_field_of_the_crd_has_one_row(kind) -> None:
+def test_each_field_of_the_crd_has_one_row(kind) -> None:  # a row of FIELDS says how `import` treats some fields
     (crd,) = map(yaml.safe_load, flux_definitions(kind.kind))
     specs = (version["schema"]["openAPIV3Schema"]["properties"]["spec"] for version in crd["spec"]["versions"])
     listed = sorted(path for row in FIELDS[kind] for path in row.paths if not path.startswith(NEWER_FIELDS))

@@ -87,7 +87,7 @@ async def test_a_stack_is_applied_again_and_pruned_with_correct_health(
     async with real_system(cluster, tmp_path) as system:
         user = KubectlUser(system, tmp_path, stack_of("full"), mode)
         async with watching(system) as events:
-            await system.set_quirks(neverSettle="VPC")
+            await system.set_quirks(neverSettle="VPC")  # a new VPC does not become ready
             await user.apply()
             await system.until(lambda: _is_waiting_for_vpc(system))
             await user.apply_again()

@@ -60,7 +60,7 @@ async def packaged_environment(folder: Path) -> AsyncIterator[InstallEnvironment
     """
     python = install(folder / "venv", build_wheel(folder))
     async with install_environment(folder) as env:
-        await env.sh("rm helm crds metacontroller component-operator")
+        await env.sh("rm helm crds metacontroller component-operator")  # the links to the checkout
         program = ["env", "HOME=/nonexistent", python.with_name("aruba-hooks")]
         command = as_ordinary_user(program, owns=[env.folder], reads=[folder / "venv", env.cluster.folder])
         env.write("bin/aruba-hooks", f'#!/bin/sh\nexec {shlex.join(command)} "$@"\n')
@@ -112,7 +112,7 @@ async def test_install_can_be_repeated_and_a_reinstallation_keeps_everything(tmp
         output = await env.sh(f"{command.text} {databases} --values settings.yaml {API_KEY_FLAGS}")
         check_output(command, output)
         await env.sh("aruba-hooks install --restrict-to default")
-        assert "aruba-local-secret" not in output + await env.sh("helm get all aruba -n aruba-system")
+        assert "aruba-local-secret" not in output + await env.sh("helm get all aruba -n aruba-system")  # the API key
         await env.sh(f"kubectl apply -f objects.yaml && {WAIT_UNTIL_READY}")
         can_create_roles = "kubectl auth can-i create clusterroles --as=system:serviceaccount:"
         for account in ("default:deployer", "component-system:component-operator-hooks"):

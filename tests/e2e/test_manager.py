@@ -24,7 +24,7 @@ async def test_the_pods_are_ready_and_serve_the_documented_metrics(tmp_path: Pat
         assert restricted.split() == ["namespace/aruba-system", "namespace/metacontroller"]
         await env.sh("kubectl -n metacontroller wait --for=condition=Ready pod/metacontroller-0 --timeout=60s")
         pods = "kubectl -n aruba-system get pods -l app.kubernetes.io/component=hooks"
-        assert len((await env.sh(f"{pods} --field-selector=status.phase=Running -o name")).split()) == 2
+        assert len((await env.sh(f"{pods} --field-selector=status.phase=Running -o name")).split()) == 2  # the replicas
         await env.until(lambda: _have_both_endpoints(env))
         await create_project_tree(env)
         await _check_aggregated_roles(env)

@@ -95,7 +95,7 @@ async def check_observe_mode(baseline: Baseline) -> None:
 
 
 IDLE = ReportedState("Active", "Available")
-EXPECTED_STATES: dict[Key, ReportedState] = {
+EXPECTED_STATES: dict[Key, ReportedState] = {  # gooperator/objects.py has the state in which each object was left
     ("ElasticIP", "waiting"): ReportedState("Pending", "Observing", "Would send POST"),
     ("ElasticIP", "half-way"): ReportedState("Pending", "Observing", "Would adopt"),
     ("BlockStorage", "late"): ReportedState("Pending", "Observing", "Would adopt"),

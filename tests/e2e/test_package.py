@@ -72,7 +72,7 @@ def test_from_a_git_url_three_commands_lead_to_a_ready_component(tmp_path: Path)
     output = sh(script, work.parent, {"HOME": str(tmp_path), "PATH": ":".join(map(str, path))})
     assert "Deployment default/myapp\nReady: All objects are ready (3)\n" in output
     assert "Removed    ServiceAccount default/myapp" in output
-    assert "(3)\nlocal: already running" in output
+    assert "(3)\nlocal: already running" in output  # the third `deploy` has ended with 3 ready objects
     assert "exit code 2" in output  # of the second `local`
 
     sh(f"{sys.executable} -m hatchling build --target wheel --directory ../again", tmp_path / "context")

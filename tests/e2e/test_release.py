@@ -126,7 +126,7 @@ async def test_a_published_release_has_images_that_serve_and_charts_that_name_th
     assert f"published the release {TAG}" in checkout.make("release-page")
     digests = {line.split()[1]: line.split()[0] for line in (published / "OCI-DIGESTS").read_text().splitlines()}
     exported = export_from_wheel(next(published.glob("*.whl")), tmp_path / "unpacked")
-    for operator, name, _ in OPERATORS:
+    for operator, name, _ in OPERATORS:  # `name` is that of the chart and the image
         image = f"{location}/{name}@sha256:{digests[f'{location}/{name}']}"
         index = json.loads(
             run("skopeo", "inspect", "--raw", "--tls-verify=false", f"docker://{location}/{name}:{__version__}")
@@ -163,7 +163,7 @@ def check_contents(container: str, operator: str, sbom: str) -> None:
     installed = set(run("buildah", "run", container, "python", "-c", code).lower().replace("_", "-").split())
     assert installed - listed <= {"aruba-cloud-operator"}
     assert listed <= installed
-    assert ("LGPL" in sbom) == ("pysequoia" in installed)
+    assert ("LGPL" in sbom) == ("pysequoia" in installed)  # only that package has a part under the LGPL
     if operator == "component":
         shell = ["buildah", "run", container, "sh", "-ec"]
         packages = "/opt/aruba-hooks/lib/*/site-packages"

@@ -58,9 +58,9 @@ def helm() -> Path:
 
 @pytest.mark.parametrize("name", CHARTS)
 def test_a_chart_has_the_objects_of_helm_template(name, operator, helm, tmp_path):
-    files, count, values, revision = CHARTS[name]
+    files, object_count, values, revision = CHARTS[name]
     assert compare(operator, helm, write_files(tmp_path, files), dict(values), revision) == (EQUAL, "")
-    assert len(operator.render(files, values=values, revision=revision).objects) == count
+    assert len(operator.render(files, values=values, revision=revision).objects) == object_count
 
 
 @pytest.mark.parametrize(
@@ -102,7 +102,7 @@ def test_rewritten_templates_render_the_same_bytes(name, trace, tmp_path, monkey
     render_chart(job, chart_files(job), dict(case.values), RenderContext(job.answers), both)
     assert both.plain
     for texts in (both.plain, both.rewritten):
-        texts.pop("templates/NOTES.txt", None)  # they get one more line, and nobody reads them
+        texts.pop("templates/NOTES.txt", None)  # the rewritten notes have one more line, and nobody reads them
     assert {path: text for path, text in both.rewritten.items() if text or path in both.plain} == both.plain
 
 

@@ -50,7 +50,7 @@ class LoadGenerator:
 
         So a lost call is no fault if a busy machine left its connection idle for the replica's SHUTDOWN_DELAY.
         """
-        now, last_used = asyncio.get_running_loop().time, math.inf
+        now, last_used = asyncio.get_running_loop().time, math.inf  # inf: the connection is new
         while not self._stopped.is_set():
             began, result = now(), await self._call(client)
             if result.isdecimal() or now() - last_used < SHUTDOWN_DELAY:  # a number is an HTTP status

@@ -32,12 +32,12 @@ pytestmark = pytest.mark.real_time
 
 ANYTHING: Object = {"type": "object", "x-kubernetes-preserve-unknown-fields": True}
 LOOSE: Object = {"type": "object", "properties": {"spec": ANYTHING, "status": ANYTHING}}
-PROBE = {"tenant": "../t-200"}
+INVALID_SPEC = {"tenant": "../t-200"}
 """A spec that every strict schema rejects and every loose one accepts."""
 UNKNOWN_FIELDS = {"colour": "blue", "placement": {"rack": 7}}
 INVALID = "IntentionValidationFailed"
 UNREADABLE = f"{INVALID}: [SpecUnreadable] spec."
-OMITTED = object()
+OMITTED = object()  # as a value for `_broken`, it removes the field
 
 
 def _broken(kind: str, name: str, expected: str, **spec: Any) -> tuple[Object, str]:
@@ -187,7 +187,7 @@ async def _install(kube: AsyncClient, definitions: list[Object], probe_status: i
     for item in definitions:
         await apply(kube, COLLECTION_PATHS["CustomResourceDefinition"], item)
     for kind, plural in PLURALS.items():
-        url, probe = f"{API}/namespaces/default/{plural}", cloud_object(kind, "probe", PROBE)
+        url, probe = f"{API}/namespaces/default/{plural}", cloud_object(kind, "probe", INVALID_SPEC)
 
         async def is_enforced(url: str = url, probe: Object = probe) -> bool:
             return (await kube.post(url, json=probe, params={"dryRun": "All"})).status_code == probe_status

@@ -68,4 +68,4 @@ async def test_a_component_keeps_its_secrets_despite_the_garbage_collector(
         await kubectl("component rollback app")
         await user.delete("Component", "user")
         await user.delete_and_wait("Component", "app")
-        assert await user.get("ConfigMap", "farewell")
+        assert await user.get("ConfigMap", "farewell")  # only the real deletion runs the pre-delete hook

@@ -31,7 +31,7 @@ from tools.charts import CHART
 pytestmark = pytest.mark.real_time
 
 TYPE_OF_TAGS = "{.spec.versions[0].schema.openAPIV3Schema.properties.spec.properties.tags.type}"
-WITHOUT_FRACTION = slice(len("2026-01-01T00:00:00"))
+WITHOUT_FRACTION = slice(len("2026-01-01T00:00:00"))  # cuts a timestamp after its seconds
 NEW_IMAGE = "registry.example/team/aruba-cloud-operator:0.1.0"
 INVALID_OBJECT = (
     "metadata: {name: outdated, namespace: default}\nspec: {tenant: ARU-000001, tags: [UPPER CASE, UPPER CASE]}\n"

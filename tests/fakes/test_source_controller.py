@@ -12,7 +12,7 @@ from hooks.fakes.kubernetes import KubernetesApi
 from hooks.fakes.loopback import Loopback
 from hooks.fakes.source_controller import GROUP, SourceController, git_repository_crd
 
-PATH = f"/apis/{GROUP}/v1/namespaces/default/gitrepositories"
+GIT_REPOSITORIES = f"/apis/{GROUP}/v1/namespaces/default/gitrepositories"
 FIRST, SECOND = {"a.yaml": b"1"}, {"a.yaml": b"2"}
 
 
@@ -32,7 +32,7 @@ async def test_only_settled_and_readable_files_become_the_artifact():
         """Records the result of each round."""
 
         async def sleep(self, seconds):
-            if status := (await client.get(f"{PATH}/shop")).json().get("status"):
+            if status := (await client.get(f"{GIT_REPOSITORIES}/shop")).json().get("status"):
                 archive = await client.get(status["artifact"]["url"])
                 seen.append((status["conditions"][0]["status"], dict(unpack(archive.content))))
             if not reads:
@@ -41,7 +41,7 @@ async def test_only_settled_and_readable_files_become_the_artifact():
     async with AsyncClient(transport=net, base_url="http://kubernetes") as client:
         await client.post(CRDS_PATH, json=git_repository_crd())
         source = {"apiVersion": f"{GROUP}/v1", "kind": "GitRepository", "metadata": {"name": "shop"}, "spec": {}}
-        (await client.post(PATH, json=source)).raise_for_status()
+        (await client.post(GIT_REPOSITORIES, json=source)).raise_for_status()
         net.hosts["artifacts"] = controller = SourceController(read_files, client, ObservingClock())
         await asyncio.wait([asyncio.create_task(controller.run("http://artifacts"))])
     assert seen == [("True", FIRST)] * 3 + [("False", FIRST)] * 2 + [("True", SECOND)]  # Ready, files

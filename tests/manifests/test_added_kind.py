@@ -71,7 +71,7 @@ def test_one_file_adds_a_kind(tmp_path, monkeypatch):
         "additionalPrinterColumns"
     ]
     schema = version["schema"]["openAPIV3Schema"]
-    assert [rule["fieldPath"] for rule in schema["x-kubernetes-validations"]] == [
+    assert [rule["fieldPath"] for rule in schema["x-kubernetes-validations"]] == [  # the fields with limits on edits
         ".spec.region",
         ".spec.colour",
         ".spec.wheels.count",

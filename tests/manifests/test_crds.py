@@ -25,7 +25,7 @@ def test_a_crd_is_valid_and_complete(catalog, crd_of, kind):
     assert status["conditions"]["x-kubernetes-list-map-keys"] == ["type"]
     # The status has the ID of each reference, except for a seed, which only provides the initial data.
     for field in (reference for reference in catalog[kind].references if not reference.seed):
-        assert status[field.id_field]["type"] == ("array" if field.many else "string")
+        assert status[field.id_field]["type"] == ("array" if field.many else "string")  # `many`: a list of references
 
 
 def test_the_validation_finds_a_misspelt_field(crd_of):
@@ -49,6 +49,7 @@ def test_the_validation_finds_a_misspelt_field(crd_of):
         (lambda spec, _: spec.update({"x-kubernetes-preserve-unknown-fields": True}), "preserve-unknown-fields"),
         (lambda _, root: root["x-kubernetes-validations"][0].update(fieldPath=".spec.colour"), "leads nowhere"),
         (lambda _, root: root["x-kubernetes-validations"][0].update(reason="Invalid"), "reason Invalid"),
+        # Our CEL rules may use only a few functions, which structural.py calls the common core.
         (lambda _, root: root["x-kubernetes-validations"][0].update(rule="self.spec.cidr.isIP()"), "common core"),
         (lambda _, root: root["properties"]["metadata"].update(properties={}), "only its type"),
     ],
@@ -85,14 +86,14 @@ def test_numbers_and_times_have_a_format(crd_of):
 @pytest.mark.parametrize("kind", KINDS)
 def test_printer_columns(crd_of, kind):
     columns = crd_of[kind]["spec"]["versions"][0]["additionalPrinterColumns"]
-    assert [(c["name"], c["jsonPath"], c.get("priority", 0)) for c in columns] == [
+    assert [(c["name"], c["jsonPath"], c.get("priority", 0)) for c in columns] == [  # priority 1: only with -o wide
         ("Phase", ".status.phase", 0),
         ("Ready", '.status.conditions[?(@.type=="Ready")].status', 0),
         ("Reason", '.status.conditions[?(@.type=="Ready")].reason', 0),
         ("State", ".status.cloudState", 1),
-        *kind_data(kind).columns,
+        *kind_data(kind).columns,  # the kind's own columns
         ("Resource ID", ".status.resourceID", 1),
         ("Age", ".metadata.creationTimestamp", 0),
         ("Message", ".status.message", 1),
     ]
-    assert columns[-2]["type"] == "date"
+    assert columns[-2]["type"] == "date"  # the column Age

@@ -40,7 +40,7 @@ REGIONAL = {
 ZONE = GoField("string", required=True, default="ITBG-1")
 PERIOD = GoField("string", required=True, default="Hour", enum=("Hour", "Month"))
 
-SPECS: dict[str, dict[str, GoField]] = {
+GO_SPECS: dict[str, dict[str, GoField]] = {
     "Project": {**COMMON, "description": GoField("string", limits={"maxLength": 1000})},
     "VPC": REGIONAL,
     "Subnet": {
@@ -113,7 +113,7 @@ SHORT_NAMES = {
 LOWER_BOUNDS = ("minLength", "minimum", "minItems")
 """The keywords that reject more values as they rise. Those of UPPER_BOUNDS do so as they fall."""
 UPPER_BOUNDS = ("maxLength", "maximum", "maxItems")
-FIELDS = [(kind, name) for kind, fields in SPECS.items() for name in fields]
+FIELDS = [(kind, name) for kind, fields in GO_SPECS.items() for name in fields]
 
 
 def field_schema(spec: dict[str, Any], path: str) -> tuple[dict[str, Any], bool]:
@@ -127,7 +127,7 @@ def field_schema(spec: dict[str, Any], path: str) -> tuple[dict[str, Any], bool]
 
 @pytest.mark.parametrize(("kind", "name"), FIELDS)
 def test_a_field_accepts_every_value_that_the_go_operator_accepts(crd_of, kind, name):
-    theirs = SPECS[kind][name]
+    theirs = GO_SPECS[kind][name]
     ours, required = field_schema(top_level_schema(crd_of[kind], "spec"), name)
     assert theirs.type in (("string", "integer") if ours.get("x-kubernetes-int-or-string") else (ours["type"],))
     assert theirs.required or not required
@@ -139,22 +139,22 @@ def test_a_field_accepts_every_value_that_the_go_operator_accepts(crd_of, kind, 
     assert all(ours[word] >= theirs.limits.get(word, float("inf")) for word in UPPER_BOUNDS if word in ours)
 
 
-@pytest.mark.parametrize("kind", SPECS)
+@pytest.mark.parametrize("kind", GO_SPECS)
 def test_enums_and_limits_are_those_of_the_go_operator(crd_of, kind):
-    for name, theirs in SPECS[kind].items():
+    for name, theirs in GO_SPECS[kind].items():
         ours, _ = field_schema(top_level_schema(crd_of[kind], "spec"), name)
         assert set(ours.get("enum", ())) - {"Year"} == set(theirs.enum), name  # we add the billing period Year
         assert {word: ours[word] for word in theirs.limits} == theirs.limits, name
 
 
-@pytest.mark.parametrize("kind", SPECS)
+@pytest.mark.parametrize("kind", GO_SPECS)
 def test_no_additional_field_is_required(crd_of, kind):
     spec = top_level_schema(crd_of[kind], "spec")
-    assert set(spec.get("required", ())) <= {name for name, field in SPECS[kind].items() if field.required}
-    assert set(spec["properties"]) - ADDITIONAL_FIELDS == {name for name in SPECS[kind] if "." not in name}
+    assert set(spec.get("required", ())) <= {name for name, field in GO_SPECS[kind].items() if field.required}
+    assert set(spec["properties"]) - ADDITIONAL_FIELDS == {name for name in GO_SPECS[kind] if "." not in name}
 
 
-@pytest.mark.parametrize("kind", SPECS)
+@pytest.mark.parametrize("kind", GO_SPECS)
 def test_the_status_has_the_go_operators_fields(crd_of, kind):
     status = top_level_schema(crd_of[kind], "status")["properties"]
     assert {*STATUS, *IDS[kind].split()} <= set(status)

@@ -46,7 +46,8 @@ def test_no_name_hides_a_well_known_kind():
     plurals = {form: name for name in taken for form in (name, f"{name}s", f"{name}es", f"{name[:-1]}ies")}
     clashes = {plurals[name.lower()] for kind in discover() for name in kind.names if name.lower() in plurals}
     assert clashes == RELEASED_CLASHES
-    assert [kind for kind in discover() if kind.group and {name.lower() for name in kind.names} & plurals.keys()] == []
+    optional = [kind for kind in discover() if kind.group]  # the kinds of the groups that a user must enable
+    assert [kind for kind in optional if {name.lower() for name in kind.names} & plurals.keys()] == []
 
 
 def test_no_two_kinds_share_a_name():

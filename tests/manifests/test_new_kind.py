@@ -32,7 +32,7 @@ def test_the_new_file_can_be_imported_and_generates_manifests(root, monkeypatch,
     add_kind(monkeypatch, path.parent, "loadbalancer")
 
     kind = discover()["LoadBalancer"]
-    assert kind.names == ("LoadBalancer", "loadbalancers", "lb", "arulb")
+    assert kind.names == ("LoadBalancer", "loadbalancers", "lb", "arulb")  # kind, plural, and two short names
     assert kind.owner is not None
     assert kind.owner.name == "projectReference"
     created = crd(kind)
@@ -51,7 +51,7 @@ def test_the_test_data_fits_the_new_kind_and_overwrites_none(root, monkeypatch):
     assert (folder / "bus.py").read_text() == "mine"
     add_kind(monkeypatch, root / "hooks" / "aruba" / "kinds", "registry")
     kind, data = discover()["Registry"], runpy.run_path(str(folder / "registry.py"))["DATA"]
-    assert (data.plural, set(data.edits)) == ("registries", kind.mutable)
+    assert (data.plural, set(data.edits)) == ("registries", kind.mutable)  # the data edits each mutable field
     assert {*data.edits, *data.immutable, "tenant"} == {field.name for field in kind.fields}
     kind.spec.model_validate(data.spec)
 

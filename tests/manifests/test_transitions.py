@@ -1,4 +1,8 @@
-"""Immutable fields can change until the cloud resource exists, and never block a deletion."""
+"""Immutable fields can change until the cloud resource exists, and never block a deletion.
+
+The `Mutability` of a field says what an edit does. FREE: it updates the resource. REPLACES: it replaces the resource.
+BOUND: it is refused once the resource exists. RESIZES: the same, unless the spec has a `resizePolicy`.
+"""
 
 from __future__ import annotations
 
@@ -87,7 +91,7 @@ def test_the_immutable_fields_have_a_rule_with_a_message(crd_of, kind):
             end = "cannot be added" if CATALOG[kind].by_name[name].seed else "cannot be added or removed"
         assert rule["message"].startswith(f"{name} {end} once the resource exists")
         assert ("Do not use --force" in rule["message"]) == (kind != "DBaaSGrant")
-        assert ("and its data" in rule["message"]) == (not CATALOG[kind].recreate)
+        assert ("and its data" in rule["message"]) == (not CATALOG[kind].recreate)  # kinds with data
         assert ("create another" in rule["message"]) == (kind != "DBaaSGrant"), "two grants cannot have one user"
         assert rule["reason"] == "FieldValueForbidden"
 
@@ -102,7 +106,7 @@ def test_the_rules_refuse_only_edits_of_immutable_fields(crd_of, kind, subtests)
                 check_mutable(crd_of[kind], kind, field.name)
             elif field.to is not None:  # a reference
                 check_reference_can_be_renamed(crd_of[kind], kind, field.name)
-                if field.optional and field.inherited is None:
+                if field.optional and field.inherited is None:  # `inherited`: it defaults to that of another object
                     check_cannot_be_added_or_removed(crd_of[kind], kind, field.name)
             elif mutability_of(CATALOG[kind], field) in (Mutability.BOUND, Mutability.RESIZES):
                 check_immutable_once_created(crd_of[kind], kind, field.name)

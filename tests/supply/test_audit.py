@@ -23,7 +23,7 @@ OUTPUT_WHEN_UNREACHABLE = ("", "Traceback\nConnectionError: could not resolve os
 
 @cache
 def versions():
-    """Returns the pinned versions by requirements file ("list") and package."""
+    """Returns the pinned versions by requirements file, which these tests call a list, and by package."""
     return {pinned.file: {pin.name: pin.version for pin in pinned.pins} for pinned in offline.read_pin_lists(ROOT)}
 
 
@@ -44,7 +44,7 @@ def scanned_versions():
         pin.name: pin.version
         for pinned in listed
         for pin in pinned.pins
-        if pin.applies_to({}) or pin.applies_to(IMAGE_ENVIRONMENT)
+        if pin.applies_to({}) or pin.applies_to(IMAGE_ENVIRONMENT)  # {} is this machine
     }
 
 

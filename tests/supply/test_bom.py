@@ -82,7 +82,7 @@ def test_it_is_reproducible(text, document):
 
 
 def test_it_has_the_date_of_the_build():
-    dated = json.loads(sbom.build_sbom(ROOT, sbom.parse_build_date("1767225600")))
+    dated = json.loads(sbom.build_sbom(ROOT, sbom.parse_build_date("1767225600")))  # SOURCE_DATE_EPOCH
     assert dated["metadata"]["timestamp"] == "2026-01-01T00:00:00+00:00"
 
 

@@ -10,9 +10,9 @@ from tests.supply.containerfile import stages
 from tools.release.pins import IMAGE_ENVIRONMENT, read_pins
 
 ROOT = Path(__file__).parents[2]
-FILE = ROOT / "Containerfile"
-ARGUMENTS, STAGES = stages(FILE.read_text("utf-8").replace("${REQUIREMENTS}", "runtime"))
-BUILD, RUNTIME = STAGES
+CONTAINERFILE = ROOT / "Containerfile"
+ARGUMENTS, STAGES = stages(CONTAINERFILE.read_text("utf-8").replace("${REQUIREMENTS}", "runtime"))
+BUILD, RUNTIME = STAGES  # `all(word)` returns the arguments of each such instruction in a stage
 
 
 def test_the_python_version_matches_the_bill_of_materials_and_the_project():

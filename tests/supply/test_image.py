@@ -75,7 +75,7 @@ def test_the_component_image_has_its_extra_but_not_local_mode(capfd, engine, fin
     assert "jsonschema-rs" not in names
 
 
-def test_a_failed_build_is_reported(capfd, engine, find):
+def test_a_failed_build_is_reported(engine, find):
     engine("buildah", 'test "$1" = info')  # it passes the check `info`, and fails to build
     assert build_image(ROOT, "x", find=find) == 1
 

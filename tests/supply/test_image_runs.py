@@ -170,7 +170,7 @@ async def test_the_wheel_runs_read_only(public_folder):
         assert snapshot(tree, mounts) == before
 
 
-IMPORT = """
+IMPORT_SERVER_MODULES = """
 import pkgutil, sys
 from importlib import import_module
 
@@ -198,6 +198,6 @@ def test_serve_needs_only_the_packages_of_the_image():
     lacking = [name for name, distributions in owners.items() if name.isidentifier() and not distributions & pinned]
     assert {"rich", "cel", "pytest"} <= set(lacking)  # examples that show that the list is right
     result = subprocess.run(
-        [sys.executable, "-c", IMPORT, *lacking], cwd=ROOT, check=False, capture_output=True, text=True
+        [sys.executable, "-c", IMPORT_SERVER_MODULES, *lacking], cwd=ROOT, check=False, capture_output=True, text=True
     )
     assert result.returncode == 0, result.stderr

@@ -137,7 +137,7 @@ def test_no_role_grants_secrets_or_wildcards():
     seen = set()
     for role, rule in rules():
         seen.add(role.partition(":")[0])
-        core = {"", "*"} & set(rule.get("apiGroups", ()))
+        core = {"", "*"} & set(rule.get("apiGroups", ()))  # the API group of Secrets
         granted = {name.partition("/")[0] for name in rule.get("resources", ())}
         refused = {"*"} if role == f"rbac.yaml: {UNBOUND_SECRETS_ROLE}" else {"secrets", "*"}
         assert not (core and granted & refused), f"{role} reaches Secrets: {rule}"

@@ -33,7 +33,7 @@ async def create_server(cloud: CloudClient, project: Project, **changes: Any) ->
 
 
 async def test_a_new_server_uses_its_boot_volume_and_address_at_once() -> None:
-    cloud, project = await project_with_prerequisites(serverInterfaces="noSubnet")  # they show `subnet: null`
+    cloud, project = await project_with_prerequisites(serverInterfaces="noSubnet")  # its interfaces show `subnet: null`
     response = await create_server(cloud, project)
     assert response.status_code == 201
     uri = response.json()["metadata"]["uri"]
@@ -112,7 +112,7 @@ async def test_a_boot_disk_must_be_free_and_bootable() -> None:
     assert refused.json()["errors"] == [{"field": "BootVolume", "message": "volume is not bootable"}]
     other = await cloud.create(f"{project.storage}/blockStorages", "other", BOOT_VOLUME)
     refused = await create_server(cloud, project, bootVolume={"uri": other})
-    assert refused.json()["detail"] == "elasticIp not in valid status"
+    assert refused.json()["detail"] == "elasticIp not in valid status"  # the first server uses the address
 
 
 async def test_windows_needs_two_cpus_or_more_memory() -> None:
@@ -224,9 +224,9 @@ async def test_the_boot_volume_is_deleted_with_the_server_on_request() -> None:
 async def test_with_unsafe_defaults_an_omitted_flag_counts_as_true() -> None:
     cloud, project = await project_with_server()
     await cloud.set_quirks(unsafeDefaults=True)
-    other = await cloud.create(f"{project.network}/vpcs", "other", {"preset": None})
+    other = await cloud.create(f"{project.network}/vpcs", "other", {"preset": None})  # omits `default` and `preset`
     assert (await cloud.get(other))["properties"]["default"] is True
-    assert len((await cloud.get(f"{other}/subnets"))["values"]) == 1
+    assert len((await cloud.get(f"{other}/subnets"))["values"]) == 1  # a preset VPC comes with a subnet
     await cloud.call("DELETE", project["server"])
     await asyncio.sleep(0.7)  # deleting a server takes 0.6 s
     assert state(await cloud.get(project["boot"])) == "Deleting"
@@ -245,6 +245,6 @@ async def test_a_key_pair_is_there_at_once_and_shows_its_value() -> None:
     body: dict[str, Any] = {"metadata": {"name": "key-2", **LOCATION}, "properties": {"value": "ssh-rsa AAAA you"}}
     response = await cloud.call("POST", f"{project.compute}/keyPairs", body)
     assert (state(response.json()), response.json()["properties"]["value"]) == ("Active", "ssh-rsa AAAA you")
-    assert "ownerId" not in response.json()["metadata"]
+    assert "ownerId" not in response.json()["metadata"]  # unlike most kinds, a key pair does not show its account
     body["metadata"]["name"], body["properties"]["value"] = "key-3", "my key"
     assert (await cloud.call("POST", f"{project.compute}/keyPairs", body)).json()["errors"][0]["field"] == "Value"

@@ -57,10 +57,10 @@ async def test_a_dbaas_blocks_the_deletion_of_its_network_and_is_deleted_with_it
         ({}, {"engine": None}, 400),
         ({}, {"dataCenter": None}, 400),
         ({}, {"storage": {"sizeGb": 19}}, 400),  # the storage cannot shrink from 20 GB
-        ({}, {"flavor": {"name": "DBO4A8"}}, 400),
+        ({}, {"flavor": {"name": "DBO4A8"}}, 400),  # another flavor
         ({"flavorChange": "works"}, {"flavor": {"name": "DBO4A8"}}, 200),
         ({}, {"storage": None}, 400),
-        ({"sizeOptional": True}, {"storage": None}, 200),
+        ({"sizeOptional": True}, {"storage": None}, 200),  # a PUT without `storage` keeps the size
         ({"sameSizeRefused": True}, {}, 200),  # this quirk is accepted, but has no effect
     ],
 )
@@ -75,7 +75,7 @@ async def test_a_put_must_be_complete_and_valid(quirks: dict[str, Any], changes:
     [
         ({}, "POST", "databases", {"name": "shop"}, 400),  # it exists already
         ({"secondCreate": 201}, "POST", "databases", {"name": "shop"}, 201),  # the status of a repeated create
-        ({}, "POST", "databases/shop/grants", GRANT, 400),
+        ({}, "POST", "databases/shop/grants", GRANT, 400),  # it exists already
         ({}, "POST", "databases", {"name": "a-b"}, 400),
         ({"hyphensAllowed": True}, "POST", "databases", {"name": "a-b"}, 201),
         ({}, "GET", "databases/Shop", None, 404),

@@ -59,7 +59,7 @@ async def test_a_preset_vpc_has_a_subnet_and_a_group_and_a_default_vpc_cannot_be
     [group] = (await cloud.get(f"{vpc}/securityGroups"))["values"]
     assert (subnet["properties"]["type"], subnet["properties"]["default"]) == ("Basic", True)
     rules = (await cloud.get(f"{group['metadata']['uri']}/securityRules"))["values"]
-    assert [rule["data"]["private"]["unremovable"] for rule in rules] == [True, False]
+    assert [rule["data"]["private"]["unremovable"] for rule in rules] == [True, False]  # the two preset rules
     assert (await cloud.call("DELETE", rules[0]["metadata"]["uri"])).json()["detail"] == "security rule is unremovable"
     for item in (rules[1], group, subnet):
         assert (await cloud.call("DELETE", item["metadata"]["uri"])).status_code == 202
@@ -178,7 +178,7 @@ async def test_a_rule_put_takes_no_location_and_answers_with_the_port_as_an_obje
     assert empty.status_code == 400
     body = {"metadata": {"name": "ssh", "tags": ["new-tag"]}, "properties": {"port": "23"}}
     response = await cloud.call("PUT", rule, body)
-    assert response.json()["properties"]["port"] == {"value": "22"}
+    assert response.json()["properties"]["port"] == {"value": "22"}  # a PUT cannot change the port
     resource = await cloud.get(rule)
     assert (resource["metadata"]["name"], resource["metadata"]["tags"]) == ("ssh", ["new-tag"])
     assert resource["properties"]["port"] == "22"
@@ -188,8 +188,11 @@ async def test_a_group_with_rules_or_servers_cannot_be_deleted() -> None:
     cloud, project = await project_with_server()
     rule = await cloud.create(f"{project['group']}/securityRules", "ssh-in", RULE, has_location=False)
     assert "can't be deleted because" in (await cloud.call("DELETE", project["group"])).json()["errors"][0]["message"]
-    resource = (await cloud.get(project["group"]))["properties"]["linkedResources"]
-    assert [item["uri"] for item in resource] == [rule, project["server"]]
+    linked = (await cloud.get(project["group"]))["properties"]["linkedResources"]
+    assert [item["uri"] for item in linked] == [rule, project["server"]]
+    await cloud.call("DELETE", project["server"])
+    await cloud.finish_transitions()
+    assert (await cloud.call("DELETE", project["group"])).status_code == 400, "the rule alone blocks it too"
 
 
 async def test_an_elastic_ip_gets_its_address_when_it_is_ready() -> None:

@@ -79,7 +79,7 @@ async def test_the_platform_chooses_the_range_of_a_basic_subnet(keeps_range: boo
 
 @pytest.mark.parametrize(("quirk", "expected"), [(None, ["*", None]), ("null", [None, None]), ("*", ["*", "*"])])
 async def test_the_port_of_rules_that_have_none(quirk: str | None, expected: Any) -> None:
-    cloud, project = await project_with_prerequisites(portlessRules=quirk)
+    cloud, project = await project_with_prerequisites(portlessRules=quirk)  # their `port` in responses
     path = f"{project['group']}/securityRules"
     responses = [await post(cloud, path, ANYWHERE | {"protocol": name}, f"for-{name}") for name in ("ANY", "ICMP")]
     assert [response.json()["properties"]["port"] for response in responses] == expected
@@ -92,11 +92,11 @@ async def test_quirks_restrict_backups_and_delete_them_with_their_volume() -> No
     path, source = f"{project.storage}/backups", {"sourceVolume": project.ref("data")}
     early = await post(cloud, path, source | {"type": "Incremental"})
     assert early.json()["errors"] == [{"field": "Type", "message": "invalid"}]
-    assert (await post(cloud, path, source | {"retentionDays": 8})).status_code == 400
+    assert (await post(cloud, path, source | {"retentionDays": 8})).status_code == 400  # over `retentionLimit`
     project.uris["full"] = await cloud.create(path, "full", source | {"billingPeriod": "Monthly"})
     assert linked_names(project, await properties_of(cloud, project["data"])) == ["full"]  # volumeLinksCopies
     assert (await post(cloud, path, source | {"type": "Incremental"})).status_code == 201
-    await cloud.set_quirks(volumeTakesBackups=True)
+    await cloud.set_quirks(volumeTakesBackups=True)  # backups are deleted with their volume
     await cloud.call("DELETE", project["data"])
     await cloud.finish_transitions()
     assert (await cloud.get(path))["values"] == []
@@ -104,6 +104,7 @@ async def test_quirks_restrict_backups_and_delete_them_with_their_volume() -> No
 
 @pytest.mark.parametrize(("quirk", "status"), [(None, 404), (400, 400), (403, 403), ("Deleted", 200)])
 async def test_the_status_for_a_deleted_resource_depends_on_the_quirk(quirk: Any, status: int) -> None:
+    # `deletedRead` sets the response to a GET, `deletedListed` keeps the resource in lists, `secondDelete` is a status.
     cloud, project = await project_with_prerequisites(deletedRead=quirk, deletedListed=True, secondDelete=204)
     await cloud.call("DELETE", project["ip"])
     await cloud.finish_transitions()

@@ -43,7 +43,7 @@ def names(body: Any) -> list[str]:
     ],
 )
 async def test_errors_in_four_shapes(cloud: CloudClient, shape: int | None, errors: Any) -> None:
-    await cloud.set_quirks(errorShape=shape)
+    await cloud.set_quirks(errorShape=shape)  # the format of `errors`; without the quirk it is 1
     response = await cloud.call("POST", "/projects", {"metadata": {"name": "demo", "tags": ["abc"]}})  # tag too short
     body = response.json()
     assert (response.status_code, body["status"], body["instance"]) == (400, 400, "projects")
@@ -175,15 +175,14 @@ async def test_a_dependency_is_not_found_during_the_read_lag() -> None:
 
 
 @pytest.mark.parametrize(
-    ("quirk", "status", "members"),
-    [("noUri", 201, {"metadata", "status", "properties"}), ("noStatus", 201, {"metadata", "properties"})],
+    ("quirk", "members"), [("noUri", {"metadata", "status", "properties"}), ("noStatus", {"metadata", "properties"})]
 )
-async def test_the_response_to_a_create_may_be_incomplete(quirk: str, status: int, members: set[str]) -> None:
+async def test_the_response_to_a_create_may_be_incomplete(quirk: str, members: set[str]) -> None:
     cloud, project = await empty_project()
     await cloud.set_quirks(thinCreate=quirk)
     body = {"metadata": {"name": "disk", **LOCATION}, "properties": VOLUME}
     response = await cloud.call("POST", f"{project.storage}/blockStorages", body)
-    assert (response.status_code, set(response.json())) == (status, members)
+    assert (response.status_code, set(response.json())) == (201, members)
     assert ("uri" in response.json()["metadata"]) == (quirk != "noUri")
 
 
@@ -200,7 +199,7 @@ async def test_the_response_to_a_create_may_have_no_body(cloud: CloudClient, qui
 )
 async def test_a_second_delete(quirk: int | None, while_deleting: int, after_deletion: int) -> None:
     cloud, project = await project_with_prerequisites()
-    await cloud.set_quirks(secondDelete=quirk)
+    await cloud.set_quirks(secondDelete=quirk)  # the status for a resource that is already being deleted
     assert (await cloud.call("DELETE", project["ip"])).status_code == 202
     assert (await cloud.call("DELETE", project["ip"])).status_code == while_deleting
     await cloud.finish_transitions()

@@ -48,7 +48,7 @@ async def test_a_volume_grows_but_changes_nothing_else() -> None:
     assert (await put(sizeGb=40)).json()["errors"] == [{"field": "SizeGb", "message": "size cannot be decreased"}]
     assert (await put(type="Performance")).json()["errors"][0]["message"] == "type cannot be modified"
     assert (await put(dataCenter="ITBG-2")).json()["errors"][0]["message"] == "dataCenter cannot be modified"
-    response = await put(sizeGb=80, billingPeriod="Month", bootable=True, image="LU24-001")
+    response = await put(sizeGb=80, billingPeriod="Month", bootable=True, image="LU24-001")  # the last two are ignored
     assert (response.status_code, response.json()["status"]["state"]) == (202, "Updating")
     again = await cloud.call("PUT", project["data"], {"metadata": {"name": "data"}, "properties": {}})
     assert again.json()["errors"] == [{"fieldName": "Status", "errorMessage": "Invalid status"}]

@@ -131,7 +131,7 @@ async def test_typed_clients_send_protobuf(client):
     assert created.json()["metadata"]["labels"] == {"x": "y", "z": ""}
     other = body.replace(b"ConfigMap", b"ReplicaSe")  # same length, so the protobuf stays valid
     refused = await client.post(f"{CORE}/configmaps", content=other, headers=headers)
-    assert refused.status_code == 501
+    assert refused.status_code == 501  # protobuf is supported only for a few kinds
     assert (await client.post(f"{CORE}/configmaps", content=b"{}", headers=headers)).status_code == 400
     broken = await client.post(f"{CORE}/configmaps", content=body[:-12], headers=headers)  # truncated
     assert broken.status_code in (400, 422)

@@ -27,7 +27,7 @@ def count_errors(node: Any, value: Any, old: Any) -> int:
     ],
 )
 def test_a_changed_input_is_checked_again(rule: str, good: Any, bad: Any) -> None:
-    node = compile_rules({"properties": {"a-b": {}}, RULES: [{"rule": rule}]})
+    node = compile_rules({"properties": {"a-b": {}}, RULES: [{"rule": rule}]})  # RULES: x-kubernetes-validations
     assert [count_errors(node, value, old=None) for value in (good, bad, bad, good)] == [0, 1, 1, 0]
 
 

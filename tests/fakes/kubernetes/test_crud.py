@@ -28,7 +28,7 @@ async def test_a_new_object_gets_its_identity_and_generation_one(client):
 
 
 async def test_defaults_are_stored_and_unknown_fields_are_not(client):
-    created = await create_widget(client, nested={"foo": 1}, free={"any": [1]}, what="x")
+    created = await create_widget(client, nested={"foo": 1}, free={"any": [1]}, what="x")  # `free` may hold anything
     assert created["spec"] == {
         "region": "it",
         "sizeGB": 10,

@@ -114,7 +114,7 @@ class TestFixedFields:
 async def test_a_service_keeps_its_address(client):
     created = (await client.post(path("Service"), json=manifest("Service", {"ports": [{"port": 80}]}))).json()
     assert created["spec"]["type"] == "ClusterIP"
-    assert created["spec"]["clusterIP"].startswith("10.96.")
+    assert created["spec"]["clusterIP"].startswith("10.96.")  # the usual range of Services
     replaced = await client.put(path("Service", "web"), json=manifest("Service", {"ports": [{"port": 81}]}))
     assert replaced.json()["spec"]["clusterIP"] == created["spec"]["clusterIP"]
     headless = manifest("Service", {"clusterIP": "None"}, "headless")

@@ -70,7 +70,7 @@ async def test_get_in_every_form(tmp_path):
         await tool.ok("create", "-f", "-", stdin=widget(metadata={"labels": {"team": "a"}}))
         table = (await tool.ok("get", "wd")).splitlines()
         assert table[0].split() == ["NAME", "REGION", "SIZE", "READY", "AGE"]
-        assert table[1].split()[:3] == ["one", "it", "10"]  # the default region and size
+        assert table[1].split()[:3] == ["one", "it", "10"]  # the region of `widget`, and the default size
         assert "PHASE" in await tool.ok("get", "widgets", "-o", "wide")
         assert "one" in await tool.ok("get", "toys", "-A")  # a category
         assert await tool.ok("get", "widget", "one", "-o", "jsonpath={.spec.region}") == "it"

@@ -22,7 +22,7 @@ async def test_a_table_shows_the_printer_columns(client):
     table = (await client.get(WIDGETS, headers=TABLE)).json()
     assert (table["kind"], table["apiVersion"]) == ("Table", "meta.k8s.io/v1")
     columns = [(column["name"], column["priority"]) for column in table["columnDefinitions"]]
-    assert columns == [("Name", 0), ("Region", 0), ("Size", 0), ("Ready", 0), ("Phase", 1), ("Age", 0)]
+    assert columns == [("Name", 0), ("Region", 0), ("Size", 0), ("Ready", 0), ("Phase", 1), ("Age", 0)]  # 1: -o wide
     assert table["rows"][0]["cells"] == ["one", "it", 7, "True", "Active", "2m5s"]
     assert table["rows"][0]["object"]["kind"] == "PartialObjectMetadata"
     assert table["metadata"]["resourceVersion"]

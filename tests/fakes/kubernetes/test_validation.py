@@ -125,7 +125,7 @@ class TestUnknownFields:
 
     async def test_ignore_ignores(self, client):
         response = await client.post(WIDGETS, json=widget(foo=1), params={"fieldValidation": "Ignore"})
-        assert "warning" not in response.headers
+        assert (response.status_code, response.headers.get("warning")) == (201, None)
 
     async def test_metadata_is_known_too(self, client):
         body = widget(metadata={"colour": "red"})

@@ -156,11 +156,11 @@ async def test_lists_are_sorted_selected_and_paged(client):
 
 async def test_a_watch_that_is_over_takes_no_more_changes():
     store = Store()
-    by_plural = {resource.plural: resource for resource in builtin_kinds()}
-    watch = Watch(store, by_plural["configmaps"], "", "", {"timeoutSeconds": "5"}, seeded_random(7))
+    by_plural, query = {resource.plural: resource for resource in builtin_kinds()}, {"timeoutSeconds": "5"}
+    watch = Watch(store, by_plural["configmaps"], namespace="", name="", query=query, rng=seeded_random(7))
     assert [event async for event in watch.events()] == []
     store.put("configmaps", {"metadata": {"name": "late", "namespace": "default"}})
-    assert store._table("configmaps").feeds == []
+    assert store._table("configmaps").feeds == []  # the queues of the subscribed watches
 
 
 async def test_closing_the_api_ends_its_watches():

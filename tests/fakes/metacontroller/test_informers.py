@@ -19,11 +19,11 @@ async def test_a_lost_watch_resumes_at_its_last_version():
     harness = await sync_only_harness(vpc())
     async with harness.running():
         await asyncio.sleep(1)
-        harness.net.cut("kube")
+        harness.net.cut("kube")  # breaks the connections to the API server
         await harness.kube.put("vpcs", vpc("two"))
         await asyncio.sleep(1)
         assert not harness.calls_to("sync", "two")
-        harness.net.hosts["kube"] = harness.kube.app  # connects it again
+        harness.net.hosts["kube"] = harness.kube.app  # makes it reachable again
         await asyncio.sleep(5)
         assert harness.calls_to("sync", "two")
     lists = [path for method, path in harness.kube.requests if method == "GET" and path.endswith("/v1/vpcs")]
@@ -39,7 +39,7 @@ async def test_a_version_too_old_makes_it_list_again():
         harness.net.cut("kube")
         await harness.kube.delete("vpcs", "a", "one")
         await harness.kube.put("vpcs", vpc("three"))
-        harness.kube.compact_history()
+        harness.kube.compact_history()  # the version of the lost watch is now too old
         harness.net.hosts["kube"] = harness.kube.app
         await asyncio.sleep(5)
         assert harness.calls_to("sync", "three")

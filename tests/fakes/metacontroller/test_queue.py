@@ -85,7 +85,7 @@ async def test_the_back_off_doubles_from_5_ms_to_1000_s_and_starts_anew_after_a_
         waits.append(round(now() - before, 3))
     assert waits[:6] == [0.005, 0.01, 0.02, 0.04, 0.08, 0.16]
     assert waits[14:] == [81.92, 163.84, 327.68, 655.36, 1000, 1000]
-    queue.forget("a")
+    queue.forget("a")  # as after a successful sync
     before = now()
     queue.retry("a")
     await take_keys(queue, 1)

@@ -109,7 +109,7 @@ async def test_a_related_kind_that_nobody_serves_blocks_the_parent():
 async def test_a_kind_that_is_not_listed_yet_is_waited_for_without_an_event():
     """metacontroller.md §2.6: backoff without an Event."""
     harness = await harness_with_vpcs(VPCS)
-    harness.kube.failures = [("GET", "/v1/vpcs", 503)]
+    harness.kube.failures = [("GET", "/v1/vpcs", 503)]  # fails one request: method, end of the path, status
     async with harness.running():
         await asyncio.sleep(0.5)  # the failed list is repeated after 0.8 s
         assert harness.calls_to("sync") == []

@@ -107,7 +107,7 @@ async def test_a_stale_answer_overwrites_a_newer_status():
 
     harness.kube.before_put = before_put
     await harness.run_for(1)
-    assert seen[0] == "Newer"
+    assert seen[:2] == ["Newer", "call 1"]  # the stored phase before each status write
     assert harness.stored()["status"]["phase"] == "Active"
 
 
@@ -126,6 +126,7 @@ async def test_an_object_of_the_same_name_keeps_its_own_status():
     await harness.run_for(1.5)
     assert harness.stored()["status"]["phase"] == "Active"
     assert [body["parent"]["metadata"]["uid"] for body in harness.sync_requests()] == ["first", "second", "second"]
+    assert len(harness.puts("/status")) == 1  # the response for the first object was never written
     assert harness.events() == []
 
 
@@ -133,7 +134,7 @@ async def test_a_status_conflict_is_tried_four_times():
     """Pauses of 10, 50 and 250 ms. After the fourth conflict the sync still counts as a success."""
     for refusals, stored in ((3, True), (4, False)):
         harness = await sync_only_harness(vpc())
-        harness.kube.failures = [("PUT", "/status", 409)] * refusals
+        harness.kube.failures = [("PUT", "/status", 409)] * refusals  # method, end of the path, status
         await harness.run_for(5)
         assert len(harness.puts("/status")) == 4
         assert ("status" in harness.stored()) == stored
@@ -171,7 +172,7 @@ async def test_a_refused_finalizer_stops_the_sync_before_the_hook():
     await harness.kube.put("vpcs", vpc())
     harness.kube.failures = [("PUT", "/one", 422)] * 2
     await harness.run_for(1)
-    assert len(harness.kube.requests) > 2
+    assert len(harness.puts("/one")) == 3  # two refusals, and the write that succeeds
     assert harness.events()[0]["message"].startswith("Sync error: can't sync finalizer for Vpc a/one: ")
     assert harness.sync_requests()[0]["parent"]["metadata"]["finalizers"] == [FINALIZER]
 
@@ -230,7 +231,7 @@ async def test_a_deleting_object_never_gets_the_finalizer_but_is_finalized():
     await harness.run_for(1)
     assert harness.stored()["metadata"]["finalizers"] == ["example.com/other"]
     assert len(harness.calls_to("finalize")) >= 1
-    assert harness.puts("/one") == []
+    assert harness.puts("/one") == []  # a finalizer is written with a PUT of the object
 
 
 async def test_an_object_whose_labels_stop_matching_is_finalized():

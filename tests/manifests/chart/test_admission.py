@@ -17,7 +17,7 @@ from tools.charts import NAMESPACE
 
 PROTECTED, TENANTS = "deletion-protection.arubacloud.com", "tenants.arubacloud.com"
 IN_USE, CASCADE = "in-use.arubacloud.com", "cascade-orphan.arubacloud.com"
-NAMES = "names.arubacloud.com"
+NAMES = "names.arubacloud.com"  # this and the four above are the names of the policies
 WEB = "CloudServer shop-app/web1"  # a value of the annotation USED_BY
 
 

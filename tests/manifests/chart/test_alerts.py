@@ -27,7 +27,7 @@ def test_queries_name_only_metrics_and_labels_that_exist():
     """Another test compares the reference page with the process."""
     rows = re.findall(r"\n\| `(aruba_\w+)` \| (\w+) \|(.*?)\|", (REPO_ROOT / "docs/reference/metrics.md").read_text())
     served = {}  # the labels of each metric
-    for name, kind, text in rows:
+    for name, kind, text in rows:  # the columns: name, type and labels
         labels = set(re.findall(r"\w+", text))
         served |= (
             {f"{name}_count": labels, f"{name}_bucket": labels | {"le"}} if kind == "histogram" else {name: labels}

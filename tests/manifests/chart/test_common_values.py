@@ -64,7 +64,7 @@ def test_names_labels_and_extra_objects():
     assert (deployment["metadata"]["annotations"], deployment["spec"]["revisionHistoryLimit"]) == ({"a": "b"}, 0)
     unlabelled = {item["kind"] for item in found if item["metadata"].get("labels", {}).get("team") != "1"}
     assert unlabelled == {"CustomResourceDefinition", "Extra"}
-    assert [item["metadata"]["name"] for item in of_kind("Extra", found)] == ["aruba", NAMESPACE]
+    assert [item["metadata"]["name"] for item in of_kind("Extra", found)] == ["aruba", NAMESPACE]  # aruba: the release
 
 
 def test_the_certificate_is_mounted_and_valid_for_the_url():

@@ -70,12 +70,12 @@ def test_a_group_selects_all_that_its_kinds_need(groups):
     }
     for policy in of_kind("ValidatingAdmissionPolicy", found):
         (rule,) = policy["spec"]["matchConstraints"]["resourceRules"]
-        assert sorted(rule["resources"]) in (list(expected.plurals), ["secrets"])
+        assert sorted(rule["resources"]) in (list(expected.plurals), ["secrets"])  # one policy guards Secrets
     metrics = yaml.safe_load(only("ConfigMap", found, f"{HOOKS_NAME}-kube-state-metrics")["data"]["config.yaml"])
     by_plural = sorted(metrics["spec"]["resources"], key=lambda resource: resource["resourcePlural"])
     assert by_plural == kube_state_metrics(catalog)["spec"]["resources"]
     assert kind_groups_setting(found) == groups
-    assert only("ClusterRole", found, SECRETS_ROLE)
+    assert only("ClusterRole", found, SECRETS_ROLE)  # an administrator binds it in single Namespaces
     assert SECRETS_ROLE not in [item["roleRef"]["name"] for item in found if "roleRef" in item]
 
 
@@ -95,7 +95,7 @@ def test_an_unknown_group_is_refused():
     assert "database" in render_error({**MINIMAL_VALUES, "enableGroups": {"database": True}})
     assert all(group in render_error({**MINIMAL_VALUES, "kindGroups": ["database"]}) for group in GROUPS)
     with pytest.raises(ValueError, match="databases"):
-        parse_groups("none,databases")
+        parse_groups("none,databases")  # `none` must stand alone
 
 
 @pytest.mark.sweep

@@ -16,7 +16,7 @@ from tools.charts import CHART, REPO_ROOT
 GUIDES = [
     f"docs/operate/{name}.md" for name in ("install-with-helm", "vault", "tls", "teams-cloud", "rotate", "uninstall")
 ]
-PAGE = "".join((REPO_ROOT / guide).read_text() for guide in GUIDES)
+GUIDES_TEXT = "".join((REPO_ROOT / guide).read_text() for guide in GUIDES)
 VALUES = {
     step.file: yaml.safe_load(step.text)
     for guide in GUIDES[:4]  # the guides with files of values
@@ -61,14 +61,14 @@ def test_the_pages_use_the_charts_names():
     operate = (REPO_ROOT / "docs" / "operate" / "monitor.md").read_text()
     found = render(INSTALLATIONS["token"])
     for name in (f"{HOOKS_NAME}-kube-state-metrics", "aruba-cloud-operator-view", HOOKS_NAME):
-        assert name in operate + PAGE
+        assert name in operate + GUIDES_TEXT
         assert [item for item in found if item["metadata"]["name"] == name]
-    assert f"deployment/{HOOKS_NAME}" in PAGE
+    assert f"deployment/{HOOKS_NAME}" in GUIDES_TEXT
 
 
 @pytest.mark.parametrize("command", ["doctor", "finalizers", "controllers"])
 def test_the_commands_of_page_and_notes_exist(command, capsys):
-    texts = PAGE + notes(INSTALLATIONS["token"]) + notes(INSTALLATIONS["options off"])
+    texts = GUIDES_TEXT + notes(INSTALLATIONS["token"]) + notes(INSTALLATIONS["options off"])
     assert f"aruba-hooks {command}" in texts or f"kubectl aruba {command}" in texts
     with pytest.raises(SystemExit) as exited:
         main([command, "--help"])

@@ -21,8 +21,8 @@ from tools import overlays
 from tools.charts import NAMESPACE, REPO_ROOT
 
 GUIDE = "docs/operate/install-without-helm.md"
-PAGE = "".join((REPO_ROOT / page).read_text() for page in (GUIDE, "docs/reference/installation.md"))
-PAGE_KUSTOMIZATIONS = dict(re.findall(r"```yaml\n# (\S+/kustomization\.yaml)\n(.*?)```", PAGE, re.DOTALL))
+PAGES_TEXT = "".join((REPO_ROOT / page).read_text() for page in (GUIDE, "docs/reference/installation.md"))
+PAGE_KUSTOMIZATIONS = dict(re.findall(r"```yaml\n# (\S+/kustomization\.yaml)\n(.*?)```", PAGES_TEXT, re.DOTALL))
 HELM_LABELS = {"app.kubernetes.io/managed-by", "helm.sh/chart"}
 FOR_EACH_OVERLAY = pytest.mark.parametrize("overlay", overlays.OVERLAYS)
 
@@ -99,7 +99,7 @@ def test_write_updates_files_and_removes_others(tmp_path, capsys):
     assert overlays.main(["--write"], tmp_path) == 0
     assert not stray.exists()
     assert overlays.main([], tmp_path) == 0
-    assert overlays.main(["--wrong"], tmp_path) == 2
+    assert overlays.main(["--wrong"], tmp_path) == 2  # a usage error
 
 
 @pytest.mark.sweep
@@ -194,7 +194,7 @@ def test_the_page_creates_every_secret(overlay):
 
 @pytest.mark.parametrize("name", ["client-id", "client-secret", "role-id", "role-secret"])
 def test_the_page_names_every_key(name):
-    assert f"`{name}`" in PAGE
+    assert f"`{name}`" in PAGES_TEXT
 
 
 def commands() -> list[str]:

@@ -120,7 +120,7 @@ WRONG = [
     ("config.gateway", "api.arubacloud.com"),
     ("settings.mode", "watch"),
     ("hookAuth.mode", "off"),
-    ("hookAuth.edition", "2&x=1"),
+    ("hookAuth.edition", "2&x=1"),  # it becomes a part of the webhooks' URLs
     ("tls.existingSecret", "Not A Name"),
     ("image.digest", "latest"),
     ("compositeControllers.resyncPeriodSeconds", 3600),  # longer than Metacontroller's cache flush interval

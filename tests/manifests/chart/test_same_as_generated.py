@@ -29,7 +29,7 @@ CLIENT_SECRET = SecretLocation(NAMESPACE, "hook-client")
 HTTP, HTTPS = (f"{scheme}://{HOOKS_NAME}.{NAMESPACE}.svc:{port}" for scheme, port in (("http", 8080), ("https", 8443)))
 
 
-@pytest.mark.parametrize(
+@pytest.mark.parametrize(  # `edition` is a text in the URLs that makes Metacontroller read its Secrets again
     ("mode", "base", "auth"),
     [
         ("token", HTTP, WebhookAuth(bearer=BEARER)),

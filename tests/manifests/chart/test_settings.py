@@ -280,7 +280,7 @@ def test_the_settings_for_vault():
 
 def test_numbers_and_durations_keep_their_values():
     settings = settings_of(INSTALLATIONS["options on"])
-    assert (settings.rate_limit, settings.body_limit, settings.replicas) == (20.0, 67108864, 3)
+    assert (settings.rate_limit, settings.body_limit, settings.replicas) == (20.0, 67108864, 3)  # as in OPTIONS_ON
     assert settings.listing_age == timedelta(minutes=10)
     assert settings.tenant_policy == "namespace"
     off = merged(MINIMAL_VALUES, {"settings": {"suspend": False, "rate-limit": 0.5}})
@@ -293,7 +293,7 @@ def test_empty_values_select_the_defaults():
 
 
 def test_the_setting_replicas_is_at_least_one():
-    assert settings_of(INSTALLATIONS["stopped"]).replicas == 1
+    assert settings_of(INSTALLATIONS["stopped"]).replicas == 1  # it has controller.replicas=0
 
 
 @pytest.mark.parametrize("key", SETTINGS)
@@ -301,9 +301,10 @@ def test_every_other_setting_can_be_set(key):
     words = SETTINGS[key].get("enum") or [EXAMPLE_VALUES.get(key, "5m")]
     for word in words:
         settings = settings_of(merged(MINIMAL_VALUES, {"settings": {key: word}}))
-        assert getattr(settings, key.replace("-", "_")) is not None
+        text, field = str(word).lower() if isinstance(word, bool) else str(word), key.replace("-", "_")
+        assert getattr(settings, field) == getattr(Settings.load({key: text}, EXISTING_SECRET_DATA, {}).settings, field)
     if "enum" in SETTINGS[key]:
-        assert Settings.load({key: "nonsense", **EXISTING_SECRET_DATA}, {}, {}).faults
+        assert key in str(Settings.load({key: "nonsense"}, EXISTING_SECRET_DATA, {}).faults)
 
 
 EXAMPLE_VALUES = {  # for the settings that are no enum, and for which "5m" does not fit

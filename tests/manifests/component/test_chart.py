@@ -33,16 +33,16 @@ from tests.manifests.chart.test_restricted import pod_security_violations
 from tests.support.pages import steps
 from tools.charts import COMPONENT_RELEASE, REPO_ROOT, render_chart
 
-CHART = COMPONENT_RELEASE[2]  # COMPONENT is the Namespace, the release name and the chart's folder
-BASE = IMAGE | HOOK_TOKEN
-PAGE = {  # the values files in the guides, by name
+CHART = COMPONENT_RELEASE[2]  # the tuple has the Namespace, the release name and the chart's folder
+REQUIRED_VALUES = IMAGE | HOOK_TOKEN
+GUIDE_VALUES = {  # the values files in the guides, by name
     step.file: yaml.safe_load(step.text)
     for page in ("operate/install-with-helm", "operate/monitor", "reference/security")
     for step in steps(f"docs/{page}.md")
     if step.file in ("component-values.yaml", "monitoring.yaml", "namespaces.yaml")
 }
-RESTRICTED = PAGE["component-values.yaml"] | PAGE["namespaces.yaml"] | {"metacontroller": {}}
-MONITORING = merged(PAGE["monitoring.yaml"], nested("prometheusRule.docsURL", ""))
+RESTRICTED = GUIDE_VALUES["component-values.yaml"] | GUIDE_VALUES["namespaces.yaml"] | {"metacontroller": {}}
+MONITORING = merged(GUIDE_VALUES["monitoring.yaml"], nested("prometheusRule.docsURL", ""))
 VALUES_WITH_ALL_FEATURES = merged(RESTRICTED | MONITORING | TLS, CLIENT_CERT | nested("rbac.aggregate", True))
 CHANGED = {  # another value than the default for each setting
     "mode": "observe",
@@ -64,7 +64,7 @@ CHANGED = {  # another value than the default for each setting
 
 
 def installed(values):
-    return render(merged(BASE, values), *COMPONENT_RELEASE)
+    return render(merged(REQUIRED_VALUES, values), *COMPONENT_RELEASE)
 
 
 def settings(found):
@@ -83,7 +83,7 @@ def test_kubernetes_and_helm_lint_accept_everything():
 
 
 def test_the_defaults_are_those_of_the_process_and_the_key_is_beside_the_release():
-    assert settings(render(BASE, "elsewhere", "other", CHART)) == Settings(namespace="elsewhere")
+    assert settings(render(REQUIRED_VALUES, "elsewhere", "other", CHART)) == Settings(namespace="elsewhere")
 
 
 def test_values_reach_every_setting():
@@ -94,7 +94,7 @@ def test_values_reach_every_setting():
 
 def test_the_page_names_the_value_of_every_setting():
     lines = (REPO_ROOT / "docs/reference/component-operator/settings.md").read_text().splitlines()
-    values = [line.split("|")[-2].strip(" `") for line in lines if line.startswith("| `")]
+    values = [line.split("|")[-2].strip(" `") for line in lines if line.startswith("| `")]  # the last column
     for spec, value in zip(Settings.all_fields(), values, strict=True):
         assert value in {item.path for item in VALUES}
         assert value.startswith("hookAuth." if spec.name.startswith("hook_") else f"options.{to_camel(spec.name)}")
@@ -106,6 +106,7 @@ def test_the_controllers_are_the_generated_ones():
 
 
 def controller_specs(found):
+    """Returns each controller's spec, and the plurals that its annotation lists as having a decorator."""
     controllers = (item for item in found if item and item["kind"].endswith("Controller"))
     return {item["metadata"]["name"]: (item["spec"], decorated_plurals(item)) for item in controllers}
 

@@ -47,7 +47,7 @@ def test_every_field_is_described(kind):
 async def test_a_new_component_has_observed_nothing():
     client = await component_api()
     response = await create(client, component())
-    assert response.json()["status"] == {"observedGeneration": -1}
+    assert response.json()["status"] == {"observedGeneration": -1}  # the schema's default
 
 
 @pytest.mark.component_scenario(6)

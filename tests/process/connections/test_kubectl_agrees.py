@@ -45,7 +45,7 @@ def with_proxy(proxy: str, refusal: str = "") -> Variant:
     return Variant(kubeconfig({"server": "https://kube.test:$PORT", "proxy-url": proxy}), refusal)
 
 
-def with_variables(host: str = ANY_ADDRESS, **environ: str) -> Variant:
+def with_variables(host: str = ANY_ADDRESS, **environ: str) -> Variant:  # ANY_ADDRESS is local, yet proxied
     return Variant(kubeconfig({"server": f"https://{host}:$PORT"}), environ=environ)
 
 
@@ -177,7 +177,7 @@ async def test_kubectl_agrees(name: str, tmp_path, request) -> None:
         tmp_path, {"config": variant.config, **dict(variant.files)}, variant.environ, variant.chain
     ) as station:
         error = station.call_with_kubectl()
-        expected = set(station.api.callers)
+        expected = set(station.api.callers)  # the identity that the API server has seen
         assert (bool(error), len(expected)) == ((True, 0) if variant.refusal else (False, 1)), error
         for lean in (False, True):  # both HTTP clients of the product
             message = await station.call(lean=lean)
@@ -185,5 +185,5 @@ async def test_kubectl_agrees(name: str, tmp_path, request) -> None:
             assert "made-up" not in message  # no message shows a secret
         # For a direct connection, Helm's library would read the proxy variables of this process.
         if not variant.refusal and (ANY_ADDRESS not in variant.config or station.access().config.proxy):
-            assert await Helm(station.access()).read("app", "default") is None
+            assert await Helm(station.access()).read("app", "default") is None  # there is no such release
         assert set(station.api.callers) == expected

@@ -73,7 +73,7 @@ async def test_a_rejected_request_is_sent_again_with_a_new_token(tmp_path) -> No
                 station.api.accepts = lambda caller, valid=valid: caller.authorization == f"Bearer {valid}"
                 async with client.stream("GET", "/version") as watch:
                     assert watch.status_code == 200
-        assert tokens(station) == ["1", "1", "2", "2", "3"]
+        assert tokens(station) == ["1", "1", "2", "2", "3"]  # the tokens 1 and 2 are each accepted, and then rejected
 
 
 async def test_a_plugin_that_does_not_help_runs_only_now_and_then(tmp_path) -> None:
@@ -154,7 +154,7 @@ async def test_a_service_account_and_a_secret_get_the_same_certificate_rules(tmp
     files = {"token": "\ufeffpod\r\n", "ca.crt": CA.pem, "namespace": "shop", "config": ""}
     files["remote"] = kubeconfig({"tls-server-name": "kube.test"})
     with workstation(tmp_path, files, POD_VARIABLES) as station:
-        command = resolve_access(None, "", station.environ, SystemClock(), tmp_path)
+        command = resolve_access(None, "", station.environ, SystemClock(), tmp_path)  # no kubeconfig and no context
         remote = untrusted_client(parse_untrusted((tmp_path / "remote").read_text()), "test")
         for client in (connect(None, "test", station.environ, tmp_path, lean=True), command.client("test"), remote):
             async with client:

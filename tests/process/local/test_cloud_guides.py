@@ -65,7 +65,7 @@ def test_the_tutorial_can_be_followed(reader: GuideReader) -> None:
 
 @pytest.mark.sample(0)
 def test_the_tutorial_works_with_all_plausible_quirks(reader: GuideReader) -> None:
-    reader.simulator("POST", "quirks", plausible_quirks(lag=2.0))
+    reader.simulator("POST", "quirks", plausible_quirks(lag=2.0))  # seconds until a new resource shows
     follow_tutorial(reader, "")
     assert reader.resource_ids() == set()
 

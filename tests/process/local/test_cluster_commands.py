@@ -73,7 +73,7 @@ def test_completion_finds_objects(query: NameQuery, names: str) -> None:
 
 
 def test_completion_finds_namespaces_in_its_own_process(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("hooks.cli.completion.candidates.TIME_LIMIT", None)
+    monkeypatch.setattr("hooks.cli.completion.candidates.TIME_LIMIT", None)  # a busy machine may take longer
     assert "default" in look_up(NameQuery("NAMESPACE"))
 
 
@@ -106,7 +106,7 @@ def test_release_accepts_every_name_and_needs_yes(local: LocalModeProcess, capsy
     assert main(["finalizers", "--cloud", "--remove", "--force", "-n", "default"]) == 0
     assert capsys.readouterr().out.endswith("\nDone.\n")
     assert not finalizers(local)
-    assert local.get("admin", "/calls").json() == []
+    assert local.get("admin", "/calls").json() == []  # no command has called the cloud
 
 
 def finalizers(local: LocalModeProcess) -> list[str]:

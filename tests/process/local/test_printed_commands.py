@@ -53,10 +53,10 @@ def test_the_printed_commands_lead_to_a_running_server(laptop, checkout):
 @pytest.mark.sample(1)
 def test_the_printed_commands_work_with_components(laptop, operator):
     *steps, delete = start_and_read_commands(laptop, f"make local OPERATOR={operator}")
-    assert "Edited" not in laptop.run("\n".join([*steps, "aruba-hooks tree"]))
+    assert "Edited" not in laptop.run("\n".join([*steps, "aruba-hooks tree"]))  # `tree` finds no drift
     laptop.run(delete)
     # The user's own python is not replaced, and the commands work without another folder that has them.
-    added = laptop.run('ls "${PATH%%:*}"').split()
+    added = laptop.run('ls "${PATH%%:*}"').split()  # the folder that local mode puts first in PATH
     assert [name for name in added if not name.startswith("kubectl")] == ["aruba-hooks"]
     assert "No Components" in laptop.run('PATH="${PATH%%:*}:/usr/bin:/bin" kubectl component tree')
     laptop.interrupt()

@@ -49,7 +49,7 @@ def test_every_object_is_active_and_has_one_resource(metacontroller: RealMetacon
 
 def test_idle_objects_do_not_change(metacontroller: RealMetacontroller) -> None:
     versions, calls = metacontroller.wait_until_idle(), metacontroller.hook_calls()
-    pause(5 * LISTING_AGE)  # enough for at least four syncs of each object
+    pause(5 * LISTING_AGE)  # an idle object is synced once in LISTING_AGE, so at least four times
     assert metacontroller.versions() == versions
     assert metacontroller.hook_calls()["sync", "ok"] >= calls["sync", "ok"] + 4 * len(versions)
 
@@ -74,4 +74,4 @@ def test_deleting_the_project_deletes_everything_in_order(metacontroller: RealMe
     assert deletion_order[0]["kind"] == "CloudServer"
     assert [row["kind"] for row in deletion_order][-2:] == ["VPC", "Project"]
     assert metacontroller.logged_errors() == []
-    assert {outcome for _, outcome in metacontroller.hook_calls()} <= {"ok", "busy"}
+    assert {outcome for _, outcome in metacontroller.hook_calls()} <= {"ok", "busy"}  # busy: asked for a retry

@@ -31,7 +31,7 @@ def test_a_server_survives_a_restore_and_a_move(reader: GuideReader) -> None:
     reader.run(f"kubectl apply -f hooks/cli/demo/shop.yaml\n{WAIT_UNTIL_READY}")
     before = reader.run(GET_RESOURCE_IDS).split()
     openshift = [step for step in steps("docs/reference/installation.md") if step.section == "OpenShift"]
-    assert "Active" in reader.follow(openshift[-1])
+    assert "Active" in reader.follow(openshift[-1])  # its commands with the full and short names
 
     reader.follow_page(RESTORE, "1.")
     reader.run(LOSE_THE_OBJECTS)

@@ -50,7 +50,7 @@ def inputs(monkeypatch):
         ("plan -f plan-tabs.json", 0, r"\+ Project default/jsonp"),
         ("plan -f plan-kustomization", 0, r"kustomization.yaml is left out.*: use -k plan-kustomization "),
         ("plan -k plan-kustomization", 0, r"\+ Project default/prod-shop"),
-        ("import --list --secret-dir api-key-bom", 0, r""),
+        ("import --list --secret-dir api-key-bom", 0, r""),  # only the exit code matters
         ("render -f values-two-documents.yaml --files chart", 0, r"text: ciao"),
         ("render -f values-utf16.yaml --files chart", 0, r"text: ciao"),
         ("render -f component.yaml --files utf16-source", 0, r"name: plain .* name: utf16"),

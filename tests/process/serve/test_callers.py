@@ -103,7 +103,7 @@ def test_the_component_operator_has_its_own_settings_and_needs_no_api_key(start_
         "--operator", "component", config={"in-flight": "0"}, secret={}, COMPONENT_HOOK_TOKEN=FIRST_TOKEN
     )
     serve.until(lambda: any(line.startswith("in-flight: '0' (file in-flight)") for line in serve.lines))
-    (serve.config / "in-flight").write_text("10")
+    (serve.config / "in-flight").write_text("10")  # corrects the invalid 0
     serve.wait_until_serving()
     assert serve.readiness().status == 200
     assert [serve.request(path, token=token).status for token in ("", SECOND_TOKEN)] == [401, 401]

@@ -59,7 +59,7 @@ def test_another_ca_or_an_unusable_file_is_reported(tls_vault: TlsVault, ca: str
 def test_environment_variables_do_not_set_the_ca(tls_vault: TlsVault, monkeypatch: pytest.MonkeyPatch) -> None:
     for name in ("REQUESTS_CA_BUNDLE", "CURL_CA_BUNDLE", "VAULT_CACERT", "SSL_CERT_FILE"):
         monkeypatch.setenv(name, str(tls_vault.folder / "ca.crt"))
-    assert look_up(tls_vault, ca="").outcome is LookupOutcome.DOWN
+    assert look_up(tls_vault, ca="").outcome is LookupOutcome.DOWN  # DOWN: Vault cannot be used
 
 
 def test_a_certificate_for_another_host_is_rejected(tls_vault: TlsVault) -> None:

@@ -35,7 +35,7 @@ def test_login_and_read_work_with_every_mount_path_and_namespace(
     ).create()
     with Proxy(bao.url).running() as proxy:
         lookup = mounts.reader(proxy.url).look_up("t-100")
-        assert lookup == (LookupOutcome.OK, CREDENTIAL, "")
+        assert lookup == (LookupOutcome.OK, CREDENTIAL, "")  # outcome, credential and message
         inside = f"{prefix}/" if prefix else ""
         assert proxy.paths() == [
             f"/v1/auth/{path}{number}/login",
@@ -52,7 +52,7 @@ def test_login_and_read_work_with_every_mount_path_and_namespace(
 @pytest.mark.field_case(71)
 def test_a_wrong_role_path_is_reported(mounts: VaultMounts) -> None:
     lookup = mounts.reader(auth_path="elsewhere").look_up("t-100")
-    assert lookup.outcome is LookupOutcome.REFUSED
+    assert lookup.outcome is LookupOutcome.REFUSED  # REFUSED is about the login, DENIED about one secret
     assert "the login at auth/elsewhere is refused" in lookup.text
 
 
@@ -72,7 +72,7 @@ def test_environment_variables_do_not_set_the_token(
     for name, value in {"HOME": str(tmp_path), "VAULT_TOKEN": "another", "VAULT_NAMESPACE": "elsewhere"}.items():
         monkeypatch.setenv(name, value)
     assert mounts.reader(proxy.url).look_up("t-100").credential == CREDENTIAL
-    assert proxy.answered[0].token == ""
+    assert proxy.answered[0].token == ""  # the login has carried no token
     assert {seen.namespace for seen in proxy.answered} == {""}
 
 

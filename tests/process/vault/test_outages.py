@@ -1,4 +1,4 @@
-"""Vault is sealed, down, slow, or a proxy answers in its place."""
+"""Vault is sealed, down, slow, or a proxy answers in its place. The outcome of a lookup is then DOWN."""
 
 from __future__ import annotations
 
@@ -43,7 +43,7 @@ def test_reads_fail_while_vault_is_sealed_and_work_afterwards(private_bao: OpenB
     assert lookup.outcome is LookupOutcome.DOWN
     assert lookup.text == f"Vault at {private_bao.url} cannot be used: Vault is sealed"
     private_bao.unseal()
-    clock.offset += DOWN_BACKOFF
+    clock.offset += DOWN_BACKOFF  # the reader does not ask Vault again before that
     assert reader.look_up("t-100").credential == CREDENTIAL
     private_bao.seal()
     assert reader.look_up("t-100").outcome is LookupOutcome.DOWN
@@ -72,7 +72,7 @@ def test_reads_work_again_after_vault_has_lost_its_storage(private_bao: OpenBao,
 def test_a_response_that_is_not_from_vault_counts_as_an_outage(mounts: VaultMounts, proxy: Proxy, name: str) -> None:
     """Credentials stay in use. Neither the login nor the secret counts as rejected."""
     reader = mounts.reader(proxy.url, clock := AdjustableClock())
-    proxy.replacement = ("/login$", FOREIGN_RESPONSES[name])
+    proxy.replacement = ("/login$", FOREIGN_RESPONSES[name])  # a pattern for the path, and the response
     assert reader.look_up("t-100").outcome is LookupOutcome.DOWN
     proxy.replacement = None
     clock.offset += DOWN_BACKOFF
@@ -121,7 +121,7 @@ def test_a_token_renewal_without_an_answer_blocks_only_one_call(
     with ThreadPoolExecutor(8) as pool:
         result = list(pool.map(reader.look_up, ["t-100", "t-200"] * 8))
     assert {lookup.outcome for lookup in result} == {LookupOutcome.OK}
-    assert len([path for path in proxy.arrived if "renew-self" in path]) == 1
+    assert len([path for path in proxy.arrived if "renew-self" in path]) == 1  # `arrived` includes unanswered requests
 
 
 @pytest.mark.real_time

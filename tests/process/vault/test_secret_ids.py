@@ -25,7 +25,7 @@ def mounted_settings(
     """Returns settings as in a pod: the secret_id from a file, the rest from the environment."""
     (folder / key).write_text(secret_id)
     environ = {**mounts.environ(address, secret_id=""), "ARUBA_CREDENTIALS_AGE": "10s"}
-    watcher = SettingsWatcher(Settings, None, folder, environ)
+    watcher = SettingsWatcher(Settings, None, folder, environ)  # None: no ConfigMap is mounted
     assert watcher.current is not None, watcher.faults
     return watcher
 
@@ -93,9 +93,8 @@ def test_rejected_logins_are_repeated_at_growing_intervals(mounts: VaultMounts, 
     for _ in range(1800):  # one hour, in steps of 2 s
         assert reader.look_up("t-100").outcome is LookupOutcome.REFUSED
         clock.offset += 2
-    least, most = REFUSED_BACKOFF
-    assert 3600 / most <= proxy.logins <= 3600 / most + 6  # 6 allows for the first, shorter delays
-    assert least < most
+    _, longest = REFUSED_BACKOFF
+    assert 1 < proxy.logins - 3600 / longest <= 6  # the first delays are shorter, which adds a few logins
 
 
 @pytest.mark.field_case(73)

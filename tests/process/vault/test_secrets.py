@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 from typing import Any
+from unittest.mock import Mock
 
 import pytest
 
 from hooks.aruba.credentials.credential import Credential
-from hooks.aruba.credentials.tenant_cache import CacheAges, TenantCredentialCache, ThreadedRunner
-from hooks.aruba.credentials.vault_reader import LookupOutcome, VaultLookup, VaultReader
+from hooks.aruba.credentials.vault_reader import LookupOutcome, VaultReader
 from hooks.aruba.model.failure import Cause, Failure
 from tests.process.vault.clock import AdjustableClock
 from tests.process.vault.mounts import CREDENTIAL, OTHER_CREDENTIAL, VaultMounts, credential_cache
@@ -134,20 +134,14 @@ def test_a_kv_engine_of_version_1_is_reported(mounts: VaultMounts) -> None:
 @pytest.mark.real_time
 @pytest.mark.field_case(3)
 async def test_an_invalid_tenant_is_not_sent_to_vault(mounts: VaultMounts, proxy: Proxy, tenant: str) -> None:
-    looked_up: list[str] = []
-    reader = mounts.reader(address=proxy.url)
-
-    def look_up(name: str) -> VaultLookup:
-        looked_up.append(name)
-        return reader.look_up(name)
-
-    tenants = TenantCredentialCache(look_up, CacheAges, AdjustableClock(), ThreadedRunner())
+    reader = Mock(wraps=mounts.reader(address=proxy.url))  # records the lookups
+    tenants = credential_cache(reader, AdjustableClock())
     failure = await tenants.get_credential(tenant)
     assert isinstance(failure, Failure)
-    assert (failure.cause, failure.sent) == (Cause.CREDENTIALS, False)
+    assert (failure.cause, failure.sent) == (Cause.CREDENTIALS, False)  # `sent`: the cloud may have got a request
     assert "is not a valid tenant name" in failure.text or "no tenant is set" in failure.text
     assert "\n" not in failure.text
-    assert (looked_up, proxy.arrived) == ([], [])
+    assert (reader.look_up.call_count, proxy.arrived) == (0, [])  # `arrived` has every request to Vault
 
 
 @pytest.mark.real_time

@@ -46,10 +46,6 @@ async def reason(system: System, kind: str, name: str) -> str:
     return condition(await system.get(kind, name) or {}, "Ready").get("reason", "")
 
 
-async def has_reason(system: System, kind: str, name: str, expected: str) -> bool:
-    return await reason(system, kind, name) == expected
-
-
 async def read_vault_health(system: System) -> dict[str, Any]:
     """Returns what `/readyz` says about Vault. The operator must be alive and ready in any case."""
     async with AsyncClient(transport=system.net, base_url=f"http://{HOOKS}") as client:
@@ -105,6 +101,7 @@ async def test_the_operator_starts_while_vault_is_sealed(private_bao: OpenBao) -
 @pytest.mark.field_case(75)
 async def test_cached_credentials_last_for_a_limited_outage(private_bao: OpenBao) -> None:
     mounts = VaultMounts(private_bao, "kv", "approle").create()
+    # Credentials are read again after CREDENTIALS_AGE. With the short LISTING_AGE, idle objects need them often.
     ages = {"CREDENTIALS_AGE": "1m", "CREDENTIALS_KEPT": "20m", "LISTING_AGE": "30s"}
     async with system_with_vault(mounts, **ages) as system:
         await register_credentials(system)
@@ -126,13 +123,12 @@ async def test_cached_credentials_last_for_a_limited_outage(private_bao: OpenBao
 
 @pytest.mark.field_case(75)
 async def test_a_tenant_without_permission_does_not_delay_others(mounts: VaultMounts) -> None:
-    mounts.allow("t-200")
+    mounts.allow("t-200")  # and no longer t-100
     async with system_with_vault(mounts) as system:
         await register_credentials(system)
         await system.apply(*(project(f"bad-{n}", tenant="t-100") for n in range(20)))
         await system.apply(project("good", tenant="t-200"), vpc_in_project("good-net", "good", "t-200"))
-        took = await system.seconds_until(lambda: has_reason(system, "VPC", "good-net", "Available"))
-        assert took < 10
+        await system.until_reason("VPC", "good-net", "Available", within=10)  # the failing Projects add no wait
         _, ready_reason, message = await read_state(system, "Project", "bad-0")
         assert ready_reason == "CredentialsUnavailable"
         assert f"tenant t-100: Vault at {mounts.bao.url}: no permission to read {mounts.mount}/t-100" in message

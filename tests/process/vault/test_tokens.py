@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
@@ -99,7 +98,7 @@ async def test_a_new_policy_of_the_role_applies_after_some_minutes(mounts: Vault
     """A token keeps the policies of its login. A token without permission is replaced when it is a few minutes old."""
     clock = AdjustableClock()
     reader = mounts.reader(proxy.url, clock)
-    mounts.allow("t-200")
+    mounts.allow("t-200")  # and no longer t-100
     assert reader.look_up("t-100").outcome is LookupOutcome.DENIED
     mounts.call("PUT", "sys/policies/acl/late", {"policy": f'path "{mounts.mount}/data/*" {{capabilities = ["read"]}}'})
     mounts.configure_role(token_policies=[mounts.policy, "late"])
@@ -110,15 +109,13 @@ async def test_a_new_policy_of_the_role_applies_after_some_minutes(mounts: Vault
     assert proxy.logins == 2
 
 
-@pytest.mark.parametrize("change", [lambda mounts: mounts.allow("t-100"), lambda mounts: mounts.allow("*")])
-def test_a_changed_policy_applies_at_once(
-    mounts: VaultMounts, proxy: Proxy, change: Callable[[VaultMounts], None]
-) -> None:
+@pytest.mark.parametrize("allowed", ["t-100", "*"])
+def test_a_changed_policy_applies_at_once(mounts: VaultMounts, proxy: Proxy, allowed: str) -> None:
     mounts.allow("t-200")
     reader = mounts.reader(proxy.url)
     denied = reader.look_up("t-100")
     assert denied.outcome is LookupOutcome.DENIED
     assert f"no permission to read {mounts.mount}/t-100: check the policy of the role" in denied.text
-    change(mounts)
+    mounts.allow(allowed)
     assert reader.look_up("t-100").outcome is LookupOutcome.OK
     assert proxy.logins == 1
