@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.advice.catalog import PAGE, REPO_ROOT, cases, page, remedies
+from tests.advice.catalog import PAGE, REPO_ROOT, cases, page, remedies  # `page()` generates the text of PAGE
 
 FOLDERS_WITHOUT_ADVICE = (
     "hooks/fakes",
@@ -23,7 +23,7 @@ FOLDERS_WITHOUT_ADVICE = (
     "hooks/common/advice",
 )
 """Simulated servers, generators of manifests and pages, the help, and the demos, which run what they print."""
-MENTIONS = {
+TEXTS_WITHOUT_ADVICE = {
     "hooks/aruba/model/naming.py": ("set another name in",),  # for a manifest that is not applied yet
     "hooks/__main__.py": ("kubectl ", "aruba-hooks "),
     "hooks/cli/completion/__init__.py": ("function __aruba_hooks",),
@@ -92,7 +92,7 @@ def undeclared_advice(path: Path) -> Iterator[str]:
         if isinstance(node, ast.Call) and getattr(node.func, "id", "") in ("Advice", "Remedy"):
             yield f"{file}:{node.lineno}: declare a Remedy in a module named remedies, and call its advise"
         text = "" if id(node) in skipped else _text_of(node, names)
-        is_mention = any(part in text for part in MENTIONS.get(file, ()))
+        is_mention = any(part in text for part in TEXTS_WITHOUT_ADVICE.get(file, ()))
         if (_COMMAND.search(text) or _ANNOTATION.search(text)) and not is_mention:
             yield f"{file}:{node.lineno}: {text}"
 

@@ -19,7 +19,7 @@ SAFE, UNSAFE = (
 @pytest.mark.parametrize(
     ("labels", "annotations", "applier"),
     [
-        ({"app.kubernetes.io/managed-by": "Helm"}, {}, Applier()),
+        ({"app.kubernetes.io/managed-by": "Helm"}, {}, Applier()),  # the label alone names no tool
         ({}, HELM, Applier(Tool.HELM, "team/shop")),
         (FLUX, {}, Applier(Tool.FLUX, "flux/apps")),
         (FLUX, {"component-operator.cs.sap.com/owner-id": "1234/team/shop"}, Applier(Tool.COMPONENT, "team/shop")),
@@ -37,7 +37,7 @@ def test_an_annotation_of_a_flux_object_is_also_set_in_its_source():
         "Kustomization flux/apps, and run `kubectl annotate disk.x.io/data -n team --overwrite "
         "--field-manager=flux-client-side-apply a.b/policy=orphan`"
     )
-    assert KEEP.advise(subject._replace(deleting=True)).action == "To keep Disk team/data, run"
+    assert KEEP.advise(subject._replace(deleting=True)).action == "To keep Disk team/data, run"  # without the source
 
 
 def test_a_value_stays_one_word_and_is_no_template():
@@ -51,7 +51,7 @@ def test_advice_that_destroys_data_is_last_and_no_advice_is_repeated():
 
 
 def test_a_long_message_loses_its_cause_or_whole_advice_but_no_part_of_a_command():
-    assert str(Message("x" * 9000, (SAFE,)).fitted()).endswith("…. To keep it, run `keep 'a b'`")
+    assert str(Message("x" * 9000, (SAFE,)).fitted()).endswith("…. To keep it, run `keep 'a b'`")  # `fitted` shortens
     fitted = Message("cause", (SAFE, UNSAFE._replace(command=("y" * 9000,)))).fitted()
     assert fitted == Message("cause", (SAFE,))
 
@@ -65,4 +65,4 @@ def test_a_stored_message_is_read_whole_unless_an_older_release_has_replaced_its
     status = {"details": details_of(message)}
     assert read_message(status, str(message)) == message
     assert read_message(status, "other").advice == ()
-    assert read_message({"details": {"advice": 1}}, "text") == Message("text")
+    assert read_message({"details": {"advice": 1}}, "text") == Message("text")  # malformed details

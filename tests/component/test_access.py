@@ -27,7 +27,7 @@ REMOTE_URL = "http://far.test"
 
 @asynccontextmanager
 async def two_clusters() -> AsyncIterator[tuple[AuditedUser, User]]:
-    """Yields the cluster with the operator, and the administrator of another one."""
+    """Yields a user who can read the log of the operator's requests, and the administrator of a remote cluster."""
     async with running_components(events="all") as cluster:
         log, send_request = list[AuditEntry](), cluster.net.handle_async_request
 

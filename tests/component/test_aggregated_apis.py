@@ -40,7 +40,7 @@ async def test_the_server_is_deleted_before_the_component_is_gone(cluster, user)
 
     user = await install_api(cluster, is_running)
     await user.delete_and_wait("Component", "app")
-    assert await user.get("APIService", f"v1.{GROUP}") is None
+    assert await user.get("APIService", f"v1.{GROUP}") is await user.get("ConfigMap", "server") is None
 
 
 @pytest.mark.quick

@@ -7,7 +7,7 @@ import pytest
 from tests.support.component.user import blueprint, config_map, crd_manifest, custom_object
 
 _DEPLOYMENT = "apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: bad}\nspec: {replicas: many}\n"
-BAD_MANIFESTS = {
+BAD_MANIFESTS = {  # each case has a manifest and a part of its message
     "broken YAML": (
         "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: bad\ndata: {a: b}\n",
         "0.yaml, document 1, near line 3",
@@ -24,7 +24,7 @@ BAD_MANIFESTS = {
         config_map("bad") + "---\n" + config_map("bad"),
         "ConfigMap default/bad is a duplicate object, 2 times in the manifests: remove or rename all but one",
     ),
-    "order upside down": (
+    "an instance before its CRD": (
         crd_manifest("x.io", apply_order=5) + "---\n" + custom_object("x.io", "bad"),
         "Widget default/bad cannot exist without CustomResourceDefinition widgets.x.io, but would be applied before it",
     ),
@@ -46,17 +46,17 @@ BAD_MANIFESTS = {
 @pytest.mark.parametrize("name", BAD_MANIFESTS)
 async def test_a_bad_manifest_is_reported_and_changes_nothing_until_it_is_corrected(user, name) -> None:
     bad, message = BAD_MANIFESTS[name]
-    await user.install(config_map("runs"), config_map("dropped"), missingNamespacesPolicy="DoNotCreate")
-    before = await user.live("ConfigMap", "runs")
-    changed = config_map("runs", text="new", apply_order=10)
+    await user.install(config_map("existing"), config_map("dropped"), missingNamespacesPolicy="DoNotCreate")
+    before = await user.live("ConfigMap", "existing")
+    changed = config_map("existing", text="new", apply_order=10)  # in a later wave than the bad manifest
     await user.apply(blueprint("app", bad, changed))
-    await user.until_state("Error/Error", "app", message)
+    await user.until_state("Error/Error", "app", message)  # state/reason
     await user.clock.sleep(10)
-    assert await user.live("ConfigMap", "runs") == before
+    assert await user.live("ConfigMap", "existing") == before
     assert await user.get("ConfigMap", "dropped")
     assert await user.get("ConfigMap", "bad") is None
 
     await user.apply(blueprint("app", config_map("good"), changed))
     await user.until_state("Ready", "app", within=5)
-    assert (await user.live("ConfigMap", "runs"))["data"] == {"text": "new"}
+    assert (await user.live("ConfigMap", "existing"))["data"] == {"text": "new"}
     assert await user.get("ConfigMap", "dropped") is None

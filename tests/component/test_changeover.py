@@ -90,7 +90,7 @@ async def test_nothing_is_written_and_a_reapply_changes_nothing() -> None:
         await leave_observe_mode(cluster)
         assert written_names(cluster) == set()
         await asyncio.sleep(4000)  # longer than the reapply interval of one hour
-        assert written_names(cluster) == set(sap.DEPENDENTS) - {"post-upgrade"}  # all but a hook
+        assert written_names(cluster) == set(sap.DEPENDENTS) - {"post-upgrade"}  # all objects but the hook Job
         assert await sap.dependents(user) == before
         after = await user.status()
         for field in ("state", "revision", "processingDigest", "lastProcessingDigest", "sourceRef"):
@@ -102,8 +102,8 @@ async def test_a_later_change_writes_only_what_it_changes() -> None:
     async with observing_saps_component() as (cluster, user):
         await leave_observe_mode(cluster)
         await user.apply(secret("values", values="text: new"))
-        await user.until_ready(revision=3, within=800)
-        assert written_names(cluster) == {"shown", "web", "jobs", "pre-upgrade", "post-upgrade"}
+        await user.until_ready(revision=3, within=800)  # the next regular pass reads the Secret
+        assert written_names(cluster) == {"shown", "web", "jobs", "pre-upgrade", "post-upgrade"}  # `jobs`: a POST
         labels = (await user.live("Deployment", "web"))["spec"]["template"]["metadata"]["labels"]
         assert labels == {"heritage": SAP_OPERATOR_NAME, "revision": "3"}
         await user.patch(*APP, {"spec": {"values": {"fixed": "two"}}})
@@ -171,6 +171,7 @@ def test_an_inventory_that_may_be_of_an_older_version_is_not_trusted(status: Obj
 @pytest.mark.sample(1)
 @pytest.mark.parametrize(("old", "revision"), [({"lastProcessingDigest": "old"}, 3), ({"revision": 0}, 1)])
 async def test_the_revision_is_the_one_that_saps_operator_would_use(old: Object, revision: int) -> None:
+    """`old` changes the status of revision 2: its last pass saw another version, or it has no revision yet."""
     async with observing_saps_component(lambda component: component["status"].update(old)) as (cluster, user):
         await leave_observe_mode(cluster)
         assert (await user.status())["revision"] == revision
@@ -225,12 +226,12 @@ async def test_removing_the_finalizers_also_removes_the_finalizer_of_saps_operat
 
 
 async def test_a_component_with_all_fields_has_the_digest_that_saps_operator_gives_it() -> None:
-    parsed = read_component(raw := sap.recorded("Component", "odd"))
+    parsed = read_component(raw := sap.recorded("Component", "odd"))  # the recorded Component with all fields
     async with observing_saps_component() as (cluster, _):
         secrets = await read_secrets("default", parsed.spec, cluster.objects, cluster.deadline())
     references = {
         "source": parsed.status.sourceRef.digest,
-        "spec.kubeConfig": checksum(b"text: hello"),
+        "spec.kubeConfig": checksum(b"text: hello"),  # the content of the Secret that it names
         **secrets.digests,
     }
     assert sap_digest(raw, references) == raw["status"]["processingDigest"]
@@ -256,6 +257,7 @@ async def test_the_same_file_behind_a_redirect_is_no_change() -> None:
 def test_a_source_of_flux_has_the_digest_that_saps_operator_gives_it() -> None:
     ready = {"type": "Ready", "status": "True", "observedGeneration": 1}
     status = {"conditions": [ready], "artifact": {"url": "a", "digest": "b", "revision": "c"}}
+    live = {"metadata": {"uid": "u", "generation": 1}, "status": status}
     # The digest covers UID, generation, annotations, and URL, digest and revision of the artifact.
-    found = read_version(FluxSource("", "", ""), {"metadata": {"uid": "u", "generation": 1}, "status": status})
+    found = read_version(FluxSource(namespace="", name="", kind=""), live)
     assert found.digest == checksum(b'["u",1,null,"a","b","c"]')

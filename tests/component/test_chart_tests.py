@@ -16,7 +16,7 @@ from tests.support.component.runs import hook_job, with_helm_annotations
 from tests.support.component.user import config_map
 from tests.support.rendering import chart
 
-FILES = chart(
+CHART_WITH_TESTS = chart(
     conf=config_map("conf", text="{{ .Values.result }}"),
     input=with_helm_annotations(config_map("input"), hook="test", hook_weight=-1, hook_delete_policy="hook-succeeded"),
     first=hook_job("first", "test-success", policy="hook-succeeded"),
@@ -25,19 +25,18 @@ FILES = chart(
 
 
 async def until_no_test_is_listed(user: AppUser) -> None:
-    async def has_no_records() -> bool:
-        return all("hook" not in item for item in (await user.status())["inventory"])
-
-    await user.until(has_no_records)
+    await user.until_live(  # only the entries of hooks and tests have the field `hook`
+        "Component", "app", lambda live: all("hook" not in item for item in live["status"]["inventory"])
+    )
 
 
 @pytest.mark.quick
 async def test_the_command_runs_the_tests_each_time_and_changes_nothing_else(user, runs) -> None:
-    await user.install_files(FILES, values={"result": "2s"})
+    await user.install_files(CHART_WITH_TESTS, values={"result": "2s"})
     assert runs.take_started() == []
     for _ in range(2):
         printed = await Commands(user)("component test app")
-        assert [line for line in printed.splitlines() if "log" not in line] == [
+        assert [line for line in printed.splitlines() if "log" not in line] == [  # without notes about Pod logs
             "Job default/first: passed",
             "Job default/second: passed",
             "All tests passed (2)",
@@ -50,13 +49,13 @@ async def test_the_command_runs_the_tests_each_time_and_changes_nothing_else(use
 
 
 async def test_the_objects_of_the_tests_are_kept_while_the_request_annotation_exists(user, runs) -> None:
-    await user.install_files(FILES, values={"result": "2s"})
+    await user.install_files(CHART_WITH_TESTS, values={"result": "2s"})
     await user.annotate("Component", "app", {TEST_AT: "1"})  # requests the tests, as the command does
     await user.until_live("Component", "app", lambda live: "result" in live["status"].get("tests", {}))
     await user.restart_hooks()
     await user.clock.sleep(700)  # longer than the default requeue interval
     assert await user.get("Job", "first")
-    await user.install_files(FILES, as_revision=2, values={"result": "1s"})
+    await user.install_files(CHART_WITH_TESTS, as_revision=2, values={"result": "1s"})
     assert runs.take_started() == ["first", "second"]
     await user.remove()
 
@@ -64,7 +63,7 @@ async def test_the_objects_of_the_tests_are_kept_while_the_request_annotation_ex
 @pytest.mark.sample(1)
 @pytest.mark.parametrize(("result", "text"), [("failed", "Job default/second failed"), ("never", "did not finish")])
 async def test_a_failure_on_request_does_not_count_for_the_component(user, result, text) -> None:
-    await user.install_files(FILES, values={"result": result}, rollback={"history": 2}, timeout="10s")
+    await user.install_files(CHART_WITH_TESTS, values={"result": result}, rollback={"history": 2}, timeout="10s")
     with pytest.raises(CommandError, match=text):
         await Commands(user)("component test app --timeout 60s")
     assert TEST_AT not in (await user.live("Component", "app"))["metadata"].get("annotations", {})
@@ -74,10 +73,10 @@ async def test_a_failure_on_request_does_not_count_for_the_component(user, resul
 
 
 async def test_a_failed_test_rolls_the_upgrade_back(user, runs) -> None:
-    files = FILES | chart(both=hook_job("both", "post-install,post-upgrade,test", hook_weight=-2))
+    files = CHART_WITH_TESTS | chart(both=hook_job("both", "post-install,post-upgrade,test", hook_weight=-2))
     spec = {"runTests": True, "rollback": {"history": 3}}
     await user.install_files(files, values={"result": "2s"}, **spec)
-    assert runs.take_started() == ["both", "both", "first", "second"]
+    assert runs.take_started() == ["both", "both", "first", "second"]  # `both` runs as a hook, then as a test
     await user.deploy_files(files, values={"result": "failed"}, **spec)
     await user.until_status("Error/RolledBack", "test hook Job default/second failed", within=120)
     assert runs.take_started() == ["both", "both", "first", "second"]
@@ -99,7 +98,7 @@ async def test_the_log_is_read_before_the_pod_is_deleted(user, monkeypatch) -> N
         if not path.endswith("/log"):
             return await send(self, method, path, **options)
         await self.clock.sleep(30)
-        pod = await send(self, method, path.removesuffix("/log"))
+        pod = await send(self, method, path.removesuffix("/log"))  # the log below has an escape sequence
         return Response(200, text=f"{options['query']['container']}: ok\x1b[2J\n") if pod.is_success else pod
 
     monkeypatch.setattr(ApiClient, "request", with_logs)

@@ -164,7 +164,7 @@ async def test_generated_certificates_agree_across_waves_replicas_and_revisions(
         leaf.verify_directly_issued_by(ca)
         return data
 
-    second = cluster.start_hooks()
+    second = cluster.start_hooks()  # a second replica
     alternate_between(cluster.operator, second)
     await user.deploy_files(files, requeueInterval="10s", **spec)
     await user.until_live("Deployment", "web")
@@ -180,10 +180,10 @@ async def test_generated_certificates_agree_across_waves_replicas_and_revisions(
     assert sum(path.endswith("/components/app") for _, path in cluster.requests) >= 10  # one pass every ten seconds
     assert {method for method, _ in cluster.requests} == {"GET"}
     assert b"component_renders_total 2.0" in second.telemetry.metrics.render(), (
-        "the second render has another random seed"
+        "one render, and one with another seed that shows which fields are generated"
     )
     _is_ready, health = second.health.report(draining=False)
-    assert health["peers"]["render"]["workers"] == 1
+    assert health["peers"]["render"]["workers"] == 1  # the size of the pool in `start_hooks`
 
     await user.install_files(files, as_revision=2, **spec)
     assert await verified_secret_data() == first

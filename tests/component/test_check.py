@@ -36,12 +36,12 @@ PROJECT = "{apiVersion: arubacloud.com/v1alpha1, kind: Project, metadata: {name:
 
 
 @pytest.fixture
-def run(tmp_path, monkeypatch, capsys):
-    """Writes files into an empty folder, and returns the errors and what is not checked as `FILE:LINE: MESSAGE`."""
+def run_check(tmp_path, monkeypatch, capsys):
+    """Writes files and runs `check`. Returns the errors and what is not checked, each as `FILE:LINE: MESSAGE`."""
     monkeypatch.chdir(tmp_path)
     monkeypatch.setattr(check, "WorkerProcess", InProcessWorker)
 
-    def run(files: dict[str, str], *words: str) -> tuple[list[str], list[str]]:
+    def run_check(files: dict[str, str], *words: str) -> tuple[list[str], list[str]]:
         for name, text in files.items():
             Path(name).parent.mkdir(parents=True, exist_ok=True)
             Path(name).write_text(text)
@@ -53,7 +53,7 @@ def run(tmp_path, monkeypatch, capsys):
             for part in ("errors", "notChecked")
         )
 
-    return run
+    return run_check
 
 
 def copy_example(case: str) -> None:
@@ -65,16 +65,16 @@ def git_component(name: str, path: str, source: str = "all", **spec) -> str:
 
 
 @pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16", pytest.param("utf-8", marks=pytest.mark.sample(0))])
-def test_each_mistake_of_the_shop_is_found_also_as_windows_saves_it(run, encoding):
+def test_each_mistake_of_the_shop_is_found_also_as_windows_saves_it(run_check, encoding):
     copy_example("shop-mistakes")
     for path in Path().rglob("*.yaml"):
         path.write_text(path.read_text(), encoding, newline="\r\n")
-    errors, _ = run({})
+    errors, _ = run_check({})
     # The text of the error, by line number.
     expected = {17: "VPC shop-prod/shpo does not exist", 33: "70000", 48: "postgres-16", 83: "invalid hour"}
     for line, text in expected.items():
         assert any(error.startswith(f"{CLOUD_FILE}:{line}: ") and text in error for error in errors), errors
-    assert not any("postgres-16" in error for error in run({}, "--allow-unlisted")[0])
+    assert not any("postgres-16" in error for error in run_check({}, "--allow-unlisted")[0])
 
 
 @pytest.mark.sample(10)
@@ -115,14 +115,14 @@ def test_each_mistake_of_the_shop_is_found_also_as_windows_saves_it(run, encodin
         (PROD_FILE, "  rollback", "   rollback", 26, "did not find expected key"),
     ],
 )
-def test_one_mistake_gives_one_error_at_its_line(run, file, old, new, line, text):
+def test_one_mistake_gives_one_error_at_its_line(run_check, file, old, new, line, text):
     copy_example("shop")
-    (error,), _ = run({file: Path(file).read_text().replace(old, new, 1)}, "envs/prod")
+    (error,), _ = run_check({file: Path(file).read_text().replace(old, new, 1)}, "envs/prod")
     assert error.startswith(f"{file}:{line}: "), error
     assert text in error
 
 
-def test_each_file_counts_once_whether_it_is_applied_built_or_rendered(run):
+def test_each_file_counts_once_whether_it_is_applied_built_or_rendered(run_check):
     files = {
         "root.yaml": git_component("root", "apps"),
         "apps/network.yaml": git_component("network", "network/prod"),
@@ -139,13 +139,13 @@ def test_each_file_counts_once_whether_it_is_applied_built_or_rendered(run):
         "build/copy.yaml": VPC,
         ".gitignore": "build/",
     }
-    errors, not_checked = run(files)
-    assert (errors, len(not_checked)) == ([], 2)
-    (error,), _ = run({"copy.yaml": VPC})
+    errors, not_checked = run_check(files)
+    assert (errors, len(not_checked)) == ([], 2)  # for each Component: its GitRepository is not in the files
+    (error,), _ = run_check({"copy.yaml": VPC})
     assert "it is also defined by copy.yaml" in error
 
 
-def test_what_cannot_be_checked_offline_is_listed_and_hides_no_other_file(run):
+def test_what_cannot_be_checked_offline_is_listed_and_hides_no_other_file(run_check):
     lookup = '{{ (mustLookup "v1" "Secret" "default" "a").data }}'
     adopted = PROJECT.replace(
         "name: shop", "name: shop, annotations: {arubacloud.com/resource-id: 66a10244f62b99c686572a9f}"
@@ -160,7 +160,7 @@ def test_what_cannot_be_checked_offline_is_listed_and_hides_no_other_file(run):
         "f/Chart.yaml": "{apiVersion: v2, name: f, version: 1.0.0}",
         "g/kustomization.yaml": "resources:\n- https://git.example/a.yaml",
     }
-    errors, not_checked = run(files)
+    errors, not_checked = run_check(files)
     assert errors == []
     reasons = ("Secret default/values", "lookups find nothing", "not this repository", "no usable schema for Widget")
     for reason in (*reasons, "need what exists already", "uses this chart", "remote address"):
@@ -168,7 +168,7 @@ def test_what_cannot_be_checked_offline_is_listed_and_hides_no_other_file(run):
 
 
 @pytest.mark.parametrize("only_data", [True, False])
-def test_only_the_encrypted_values_of_a_folder_are_not_checked(run, only_data):
+def test_only_the_encrypted_values_of_a_folder_are_not_checked(run_check, only_data):
     secret = {"apiVersion": "v1", "kind": "Secret", "data": {"a": "ZXhhbXBsZQ=="}, "stringData": {"b": "example"}}
     options = ["--encrypted-regex=^(data|stringData)$"] * only_data
     texts = {f"apps/{name}": json.dumps(secret | {"metadata": {"name": name}}) for name in ("a.yaml", "b.json")}
@@ -177,12 +177,12 @@ def test_only_the_encrypted_values_of_a_folder_are_not_checked(run, only_data):
         "root.yaml": git_component("root", "apps", decryption={"secretRef": {"name": "keys"}}),
         "apps/vpc.yaml": VPC,
     }
-    (error,), not_checked = run(files | secrets)
+    (error,), not_checked = run_check(files | secrets)
     assert "Project default/shop does not exist" in error
     assert any("encrypted values are not read" in item for item in not_checked)
 
 
-def test_objects_that_exist_elsewhere_are_passed_with_f(run):
+def test_objects_that_exist_elsewhere_are_passed_with_f(run_check):
     schema = {"type": "object", "properties": {"spec": {"type": "object", "properties": {"size": {"type": "integer"}}}}}
     spec = {
         "group": "example.com",
@@ -197,13 +197,13 @@ def test_objects_that_exist_elsewhere_are_passed_with_f(run):
     }
     widget = "{apiVersion: example.com/v1, kind: Widget, metadata: {name: d}, spec: {size: large}}"
     files = {"team/a.yaml": f"{VPC}---\n{widget}", "given.yaml": f"{PROJECT}\n---\n{json.dumps(crd)}"}
-    assert "Project default/shop does not exist" in "".join(run(files, "team")[0])
-    (error,), _ = run(files, "team", "-f", "given.yaml")
+    assert "Project default/shop does not exist" in "".join(run_check(files, "team")[0])
+    (error,), _ = run_check(files, "team", "-f", "given.yaml")
     assert "spec.size" in error
 
 
-def test_errors_are_printed_as_text_or_as_github_annotations(run, capsys):
-    run({"a,b.yaml": VPC.replace("projectReference", "100%")})
+def test_errors_are_printed_as_text_or_as_github_annotations(run_check, capsys):
+    run_check({"a,b.yaml": VPC.replace("projectReference", "100%")})  # GitHub needs `,` and `%` escaped
     assert main(["check", "-o", "github"]) == 1
     assert capsys.readouterr().out.startswith(
         '::error file=a%2Cb.yaml,line=5,title=error::VPC default/main: unknown field "spec.100%25"'

@@ -17,21 +17,21 @@ from tests.support import rbac
 from tests.support.component.app import advised_confirmation, deployment, manifest
 from tests.support.component.cloud_objects import (
     BOOT_DISK,
-    KINDS,
-    NETWORK,
-    ORPHAN_POLICY,
+    KINDS,  # the kinds that `running_both_operators` starts by default
+    NETWORK,  # Project, VPC, Subnet and SecurityGroup, all named `shop`
+    ORPHAN_POLICY,  # an annotation with which the Component operator keeps an object
     PROJECT,
-    PROTECTED,
-    PlatformTeam,
+    PROTECTED,  # the annotation deletion-protection of the Aruba operator
+    PlatformTeam,  # its `assert_untouched(kinds)` checks that the cloud has exactly resources of these kinds
     cloud_manifest,
     database,
     dbaas,
-    disk,
+    disk,  # a BlockStorage, by default `data` with 20 GB
     running_both_operators,
-    schedule,
+    schedule,  # the BackupSchedule `nightly` for the disk `data`
     security_rule,
     server,
-    user_with_secrets,
+    user_with_secrets,  # a DBaaSUser, its Secret, and the Secret `app` with the same password
 )
 from tests.support.component.runs import hook_job
 from tests.support.component.user import blueprint, component, config_map, crd_manifest
@@ -68,7 +68,7 @@ async def make_backups(platform: PlatformTeam, count: int) -> None:
 # Annotations that users set
 
 
-@pytest.mark.parametrize("policy", ["SsaOverride", "Replace", "Recreate", "drift"])
+@pytest.mark.parametrize("policy", ["SsaOverride", "Replace", "Recreate", "drift"])  # or the annotation drift=correct
 async def test_no_update_removes_an_annotation_of_the_cloud_operator_that_the_manifests_did_not_set(
     policy: str,
 ) -> None:
@@ -88,7 +88,7 @@ async def test_no_update_removes_an_annotation_of_the_cloud_operator_that_the_ma
         for annotations in (await platform.annotations("VPC", "shop"), await platform.annotations("Namespace", "team")):
             assert annotations[f"{ARUBA}drift-policy"] == "report"
             assert annotations.keys().isdisjoint((f"{ARUBA}timeout", "example.com/note"))
-        assert f"{ARUBA}created-id" in await platform.annotations("VPC", "shop")
+        assert f"{ARUBA}created-id" in await platform.annotations("VPC", "shop")  # the Aruba operator's own record
         assert await platform.system.calls(method="DELETE") == []
 
 
@@ -292,7 +292,7 @@ async def test_a_blocked_pruning_deletes_nothing_and_a_revert_cancels_it() -> No
 async def test_a_moved_disk_keeps_the_project_of_its_former_component() -> None:
     async with running_both_operators(kinds=ONLY_DISKS) as platform:
         await platform.deploy(PROJECT, disk(), disk("other"))
-        await platform.deploy(PROJECT, disk("data", {MOVED: "true"}), disk("other"))
+        await platform.deploy(PROJECT, disk("data", {MOVED: "true"}), disk("other"))  # `app` gives the disk up
         await platform.deploy(disk(), name="second")
         assert "BlockStorage default/data of Component default/second still needs" in await platform.blocked_deletion()
         await platform.annotate("Component", "app", {CONFIRM: advised_confirmation(await platform.user.status())})
@@ -313,6 +313,7 @@ async def test_copies_block_the_deletion_of_their_source_but_not_that_of_the_pro
 
 
 async def test_a_reference_from_another_namespace_blocks_only_with_the_id_of_its_target() -> None:
+    """No Namespace grants the reference, so the disk never gets the Project's ID, and does not block its deletion."""
     async with running_both_operators(environ={"ARUBA_REFERENCE_POLICY": "granted"}) as platform:
         await platform.deploy(PROJECT)
         foreign_disk = disk_in_other_namespace(PROTECTED)
@@ -344,7 +345,7 @@ async def test_a_project_stays_for_a_disk_in_a_namespace_that_its_account_cannot
         await platform.deploy(PROJECT, serviceAccountName="team")
         foreign_disk = disk_in_other_namespace(ORPHAN_POLICY)
         await platform.deploy(manifest("Namespace", "other"), yaml.safe_dump(foreign_disk), name="second")
-        if not has_id_field:
+        if not has_id_field:  # a description without `idField`, the field in which a disk has its Project's ID
             description = json.dumps({"partOf": [{"field": "spec.projectReference", "kind": "Project"}]})
             await platform.annotate(*DISK_CRD, {KIND_DESCRIPTION: description})
         await platform.remove()
@@ -399,7 +400,7 @@ async def test_related_objects_that_cannot_be_read_block_a_deletion(dropped: str
         await allow_team(platform, resources)
         await platform.deploy(*NETWORK, dbaas(), name="base")
         await platform.deploy(dropped, serviceAccountName="team")
-        with platform.restricted_operator():
+        with platform.restricted_operator():  # the operator's own account may not read cloud objects
             assert cause in await platform.blocked_deletion()
         await platform.user.until_gone("Component", "app", within=900)
 
@@ -525,7 +526,7 @@ async def test_a_rollback_keeps_a_password_that_the_cloud_has_also_in_the_secret
     async with running_both_operators() as platform:
         for value in ("Old-example-12!", "New-example-34!"):
             await platform.deploy(*NETWORK, dbaas(), *user_with_secrets(value), **HISTORY)
-        await asyncio.sleep(120)
+        await asyncio.sleep(120)  # time for the cloud to get the new password
         since = len(await platform.system.calls())
         message = await platform.roll_back()
         assert "Secret default/app keeps the present password in url" in message
@@ -545,7 +546,7 @@ async def test_a_rollback_adopts_the_resource_that_the_upgrade_has_orphaned(wher
         await platform.roll_back()
         (resource,) = await platform.system.resources("BlockStorage")
         assert (await platform.system.status("BlockStorage", "data"))["resourceID"] == resource["id"]
-        assert "leftResources" not in await platform.user.status()
+        assert "leftResources" not in await platform.user.status()  # the status no longer lists an orphaned resource
 
 
 @pytest.mark.parametrize("how", ["rename", "adoption"])
@@ -594,7 +595,7 @@ async def test_a_failed_backup_blocks_no_upgrade() -> None:
         await platform.deploy(PROJECT, disk(), schedule(), config_map("settings"))
 
 
-@pytest.mark.parametrize("is_pruned", [True, False])
+@pytest.mark.parametrize("is_pruned", [True, False])  # whether the upgrade gets as far as pruning the old name
 async def test_a_rollback_keeps_the_new_name_of_a_schedule(is_pruned: bool) -> None:
     renamed = yaml.safe_load(schedule())
     renamed["metadata"] = {"name": "daily", "annotations": {f"{ARUBA}moved-from": "nightly"}}

@@ -21,16 +21,16 @@ from hooks.component.planning.planner import ComponentPlan
 from tests.support import rbac
 from tests.support.component import deploying
 from tests.support.component.cloud_objects import (
-    NETWORK,
-    ORPHAN_POLICY,
+    NETWORK,  # Project, VPC, Subnet and SecurityGroup, all named `shop`
+    ORPHAN_POLICY,  # an annotation with which the Component operator keeps an object
     PROJECT,
-    PROTECTED,
+    PROTECTED,  # the annotation deletion-protection of the Aruba operator
     PlatformTeam,
     cloud_manifest,
     dbaas,
-    disk,
+    disk,  # a BlockStorage, by default `data`
     running_both_operators,
-    schedule,
+    schedule,  # the BackupSchedule `nightly`, which runs at "0 3 * * *"
     security_rule,
 )
 from tests.support.component.commands import Commands
@@ -56,7 +56,7 @@ async def plan_both(platform: PlatformTeam, *manifests: str) -> tuple[PlanOutput
     output = await plan(platform.user, blueprint("app", *manifests), component("app"))
     rendered = find_rendered([ComponentPlan(("default", "app"), changes=output.changes)])
     report = await cloud_plan.check_rendered(
-        rendered, Namespace(), ApiClient(platform.user.client, platform.user.clock)
+        rendered, args=Namespace(), cluster=ApiClient(platform.user.client, platform.user.clock)
     )
     return output, report.succeeds, " ".join(as_text(report).split())
 
@@ -118,6 +118,7 @@ async def test_remove_is_not_blocked_by_a_dependent_resource_that_it_deletes_too
     async with with_credentials(monkeypatch) as platform:
         await deploying.deploy(platform.user, deploying.manifests(*NETWORK, dbaas(), disk("data", ORPHAN_POLICY)))
         await platform.user.until_state("Ready", "app", within=600)
+        # All but the disk and its Project: DBaaS, VPC, Subnet and SecurityGroup.
         assert "4 to destroy" in await Commands(platform.user)("component remove app --dry-run")
 
 
@@ -154,6 +155,7 @@ async def test_the_preview_of_a_rollback_says_what_it_leaves(monkeypatch: pytest
         await platform.roll_back()
         cluster = ApiClient(platform.user.client, platform.user.clock)
         found = await find_live_edits(cluster, await platform.user.live("Component", "app"))
+        # The operator will revert no edit. `reverted` is None if that is unknown.
         assert [edit.summary for edit in found.edits if edit.fate.reverted is not False] == []
 
 
@@ -186,6 +188,7 @@ async def test_previews_include_the_objects_of_a_child_component(monkeypatch: py
         assert output.says("Component default/child")
         assert output.says("delete BlockStorage default/data (WITH ITS DATA)")
         assert "1 to destroy" in text
+        # The Project and both disks.
         assert "3 to destroy" in await Commands(platform.user)("component remove app --dry-run")
 
 

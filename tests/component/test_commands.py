@@ -35,7 +35,7 @@ CLOUD_MANIFESTS = [yaml.safe_dump(project()), yaml.safe_dump(vpc(tenant="ARU-000
 
 @pytest.fixture(autouse=True)
 def _terminal(monkeypatch):
-    monkeypatch.setenv("COLUMNS", "120")
+    monkeypatch.setenv("COLUMNS", "120")  # the width at which the commands wrap their output
 
 
 @pytest.mark.quick
@@ -85,7 +85,7 @@ async def test_why_finds_the_pod_of_a_failed_hook_and_reconcile_runs_it_again(us
         "      For the log of Pod default/pod-0, run:\n"
         "        kubectl logs pod/pod-0 -n default -c main\n"
     ) in await kubectl("component why app")
-    kubectl.forbidden = ("/pods",)
+    kubectl.forbidden = ("/pods",)  # the commands get a 403 for paths with this text
     assert "further causes" in (await kubectl.root_causes("component why app"))["Job/migrate"]["message"]
     runs.take_started()
     await kubectl("component reconcile app")
@@ -173,8 +173,8 @@ async def test_cloud_objects_are_below_their_component_and_lead_to_the_cause() -
             (1, "Project"),
             (2, "VPC"),
         ]
-        assert tree["elsewhere"] == {"team": 1}
-        async with run_in_background((board := Board(user.client, user.clock)).run()):
+        assert tree["elsewhere"] == {"team": 1}  # the number of objects in other Namespaces
+        async with run_in_background((board := Board(user.client, user.clock)).run()):  # the model of the live page
             await asyncio.sleep(1)
             rows = [(row.depth, row.name) for row in board.rows()]
         assert rows == [(0, "prj-a"), (1, "prj-a"), (2, "net-a"), (2, "net-b")]
@@ -250,7 +250,7 @@ async def test_why_needs_no_details_from_an_older_operator(cluster, user) -> Non
     await asyncio.sleep(5)
     cluster.net.cut(HOOKS)
     for name, cause in (("app", "Job/migrate"), ("base", "Component/user"), ("lost", "Blueprint/lost")):
-        await user.set_status("Component", name, details=None, waits=None)
+        await user.set_status("Component", name, details=None, waits=None)  # an older operator writes neither field
         assert list(await kubectl.root_causes(f"component why {name}")) == [cause]
     assert await user.message() in " ".join((await kubectl("component why app")).split())
 
@@ -275,7 +275,7 @@ async def test_why_looks_below_an_object_in_all_namespaces_or_says_that_it_canno
 
 async def test_no_command_writes_as_a_field_manager_that_flux_takes_over(tmp_path, monkeypatch) -> None:
     """Flux removes the fields of each manager that begins with `kubectl`, as the names of our plugins do."""
-    monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
+    monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))  # for the journal of `undelete`
     async with both_operators() as (user, system):
         kubectl, managers = Commands(user), set()
 
@@ -300,6 +300,7 @@ async def test_no_command_writes_as_a_field_manager_that_flux_takes_over(tmp_pat
     managers |= {release.FIELD_MANAGER, deploy.FIELD_MANAGER, install.MANAGER, object_client.FIELD_MANAGER}
     assert all(name.startswith("aruba-") for name in managers), managers
 
+    # `import` prints commands for a Namespace that Flux applies.
     namespaces = {"shop": {"metadata": {"labels": {"kustomize.toolkit.fluxcd.io/name": "teams"}}}}
     grants = [Grant("shop", "arubacloud.com/grant", "a")]
     lines = format_commands(SimpleNamespace(imported=()), "shop", grants, namespaces, "shop.yaml")

@@ -52,6 +52,7 @@ async def deploy(user, built):
 
 
 async def read_files(spec):
+    """Reads a Blueprint without secret files, which needs no client."""
     return await blueprints.read_all_files("default", "app", spec, "default", None, Unpacker(LoopClock()), Deadline(0))
 
 
@@ -113,7 +114,7 @@ def test_an_older_operator_refuses_the_files_that_it_sees():
 
 
 def test_the_digest_depends_only_on_the_files():
-    assert bundle("a", {"b": b"", **LARGE}).component == bundle("a", {**LARGE, "b": b""}).component
+    assert bundle("a", {"b": b"", **LARGE}).component == bundle("a", {**LARGE, "b": b""}).component  # in any order
 
 
 @pytest.mark.parametrize(
@@ -123,7 +124,7 @@ def test_the_digest_depends_only_on_the_files():
         (pack({"a": ""}), {GUARD_PATH: "", "a": ""}, "'a' is in spec.files and in spec.archive"),
         (pack({"a/b": ""}), {GUARD_PATH: "", "a": ""}, "is a file and the folder of"),
         (pack({"a": ""})[:-9], {GUARD_PATH: ""}, "spec.archive: the archive is damaged"),  # truncated
-        (pack({"a": bytes(33 << 20)}), {GUARD_PATH: ""}, "larger than 32 MiB when it is unpacked"),
+        (pack({"a": bytes(33 * 2**20)}), {GUARD_PATH: ""}, "larger than 32 MiB when it is unpacked"),
     ],
     ids=lambda value: value if isinstance(value, str) else "",
 )

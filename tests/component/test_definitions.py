@@ -5,7 +5,8 @@ from __future__ import annotations
 import pytest
 
 from hooks.component.model.names import OWNER_ID, SAP_OPERATOR_NAME
-from tests.support.component.user import User, blueprint, component, config_map, crd_manifest, custom_object
+from tests.support.component.app import AppUser
+from tests.support.component.user import blueprint, component, config_map, crd_manifest, custom_object
 from tests.support.types import Object
 
 GROUP = "shop.example.com"
@@ -32,14 +33,9 @@ async def test_a_definition_whose_label_was_removed_stays_and_can_be_deleted_by_
     await user.delete_and_wait(*CRD)
 
 
-async def _until_recreated(user: User, old: Object) -> None:
+async def _until_recreated(user: AppUser, old: Object) -> None:
     """Waits until a new definition has replaced the old one, and the Component is ready."""
-
-    async def recreated() -> bool:
-        live = await user.get(*CRD)
-        return live is not None and live["metadata"]["uid"] != old["metadata"]["uid"]
-
-    await user.until(recreated)
+    await user.until_live(*CRD, lambda live: live["metadata"]["uid"] != old["metadata"]["uid"])
     await user.until_state("Ready", "app")
 
 

@@ -80,7 +80,7 @@ async def test_only_the_stored_manifests_run(user, runs, damage) -> None:
     await user.install_files(DELETE_HOOKS_CHART)
     (stored,) = await user.list_secrets()
     name, (key,) = stored["metadata"]["name"], stored["data"]
-    forged = b64encode(helm_hooks.pack_hooks([])).decode()
+    forged = b64encode(helm_hooks.pack_hooks([])).decode()  # a valid record without hooks
     await (user.delete("Secret", name) if damage == "deleted" else user.patch("Secret", name, {"data": {key: forged}}))
     await user.delete("Component", "app")
     assert (await user.until_status("Deleting/DeletionBlocked", f"{name} with the pre-delete")).endswith(

@@ -61,7 +61,7 @@ async def test_a_second_run_removes_files_and_values_of_anybody_and_keeps_the_ot
     assert message.endswith("Removed ConfigMap default/old")
 
 
-@pytest.mark.parametrize("by_hand", [False, True])
+@pytest.mark.parametrize("by_hand", [False, True])  # whether the first version comes from kubectl or from `deploy`
 async def test_files_are_never_rendered_with_the_values_of_another_run(cluster, user, by_hand):
     rendered_texts = set()
     old, new = (config_map("a", text=f"{age} files, {{{{ .age }}}} values") for age in ("old", "new"))
@@ -164,7 +164,7 @@ async def test_deploy_follows_the_retries_and_the_rollback_and_keeps_the_other_f
     assert "Rolled back to revision" in message
     # The first word of each line of progress, except those about waves.
     steps = [line.split()[0] for line in capsys.readouterr().out.splitlines() if not line.startswith("  wa")]
-    assert steps == ["error", "trying", "error", "rolling"]
+    assert steps == ["error", "trying", "error", "rolling"]  # a failure, its retry, the second failure, the rollback
     code, message = await deploy(user, '{{ fail "on purpose" }}', timeout=timedelta(seconds=20))
     assert (code, message.startswith("Error: "), "on purpose" in message) == (1, True, True)
     spec = (await user.live("Component", "app"))["spec"]
@@ -197,7 +197,7 @@ async def test_the_exit_code_does_not_depend_on_the_wording_of_the_message(clust
     refuse_ingresses(cluster, seconds=1000)
     await deploy(user, manifest)
     live = await user.live("Component", "app")
-    for message in ("Altre parole", "Cannot render the manifests. No rollback is possible: none"):  # any other wording
+    for message in ("Other words", "Cannot render the manifests. No rollback is possible: none"):  # any other wording
         live["status"]["conditions"][0]["message"] = message
         assert has_failed(live, unchanged_for=timedelta(0)) is failed
 

@@ -33,7 +33,7 @@ async def fetching_flux():
                 live = await user.get("GitRepository", "app") or {"metadata": {}}
                 request = live["metadata"].get("annotations", {}).get(FETCH_REQUEST)
                 if request != live.get("status", {}).get("lastHandledReconcileAt"):
-                    flux._tags[GIT_SOURCE] = live["spec"]["ref"].get("tag")
+                    flux._tags[GIT_SOURCE] = live["spec"]["ref"].get("tag")  # the tag that the fake fetches next
                     await flux.fetch(GIT_SOURCE)
                     await flux.set_status("app", "GitRepository", "default", lastHandledReconcileAt=request)
 
@@ -78,7 +78,7 @@ async def test_a_component_changes_its_source_and_remove_deletes_both_unless_flu
 
 async def test_a_source_of_somebody_else_is_not_replaced(capsys):
     async with fetching_flux() as flux:
-        await flux.select(GIT_SOURCE)
+        await flux.select(GIT_SOURCE)  # creates the GitRepository without `deploy`
         await flux.user.apply(component("app", sourceRef=GIT_SOURCE.ref, path="prod", skipTemplates=True))
         assert await deploy_git(flux.user, URL, "--tag", "v1") == 1
         assert await deploy(flux.user, manifests(config_map("b"))) == 1

@@ -14,7 +14,7 @@ from tests.support.component.runs import with_helm_annotations
 from tests.support.component.user import config_map
 from tests.support.rendering import chart
 
-FILES = manifests(config_map("a"))
+ONE_CONFIG_MAP = manifests(config_map("a"))
 
 
 async def rollback_spec(user):
@@ -22,7 +22,7 @@ async def rollback_spec(user):
 
 
 async def test_a_stuck_upgrade_is_not_rolled_back_by_itself_but_can_be(user):
-    assert await deploy(user, FILES, "--ready-within", "5s") == 0
+    assert await deploy(user, ONE_CONFIG_MAP, "--ready-within", "5s") == 0
     assert await deploy(user, manifests(deployment("web"))) == 1
     await user.clock.sleep(120)
     assert await user.get("Deployment", "web")
@@ -41,16 +41,16 @@ async def test_only_options_change_the_history_of_an_existing_component(user):
         ("", None),
         ("--auto-rollback", {"history": 5, "automatic": True}),
     ):
-        assert await deploy(user, FILES, *flags.split()) == 0
+        assert await deploy(user, ONE_CONFIG_MAP, *flags.split()) == 0
         assert await rollback_spec(user) == expected, flags
 
 
 async def test_an_operator_that_may_not_store_the_history_still_deploys(cluster, user, capsys):
     refuse(cluster, "POST", "/default/secrets$")  # the history is stored in Secrets
-    assert await deploy(user, FILES) == 0
+    assert await deploy(user, ONE_CONFIG_MAP) == 0
     out, err = capsys.readouterr()
     assert ("cannot be stored for a rollback" in out, "add --history 0" in err) == (True, True)
-    assert await deploy(user, FILES, "--history", "0") == 0
+    assert await deploy(user, ONE_CONFIG_MAP, "--history", "0") == 0
     assert "stored" not in "".join(capsys.readouterr())
 
 

@@ -52,6 +52,7 @@ async def has_claim(user):
 
 @pytest.mark.parametrize("flags", ["--timeout 0s", "--set disk.size=2,text=a", "--reuse-values --reset-values"])
 async def test_a_run_without_some_earlier_values_writes_nothing_if_it_would_delete_data(user, flags, capsys):
+    """No case sets `disk.enabled`. The first case has no values at all, and does not wait for the result."""
     assert await deploy(user, chart(), *DISK_FLAGS) == 0
     before = await stored_specs(user)
     assert await deploy(user, chart(other=config_map("b")), *flags.split()) == 1
@@ -64,7 +65,7 @@ async def test_values_may_be_dropped_if_no_data_is_lost_and_a_value_may_remove_d
     await deploy(user, chart(), *DISK_FLAGS)
     assert await deploy(user, chart(), "--set", "disk.enabled=true") == 0
     assert await has_claim(user)
-    assert (await user.live("Component", "app"))["metadata"].get("annotations") is None
+    assert (await user.live("Component", "app"))["metadata"].get("annotations") is None  # no `prune: confirm-data`
     assert (await deploy(user, chart(), "--set", "disk.enabled=false"), await has_claim(user)) == (0, False)
 
 

@@ -40,7 +40,7 @@ SWITCHED_OFF = {  # sources whose manifests the values have switched off
 @pytest.mark.parametrize("name", BLANK)
 def test_a_source_without_manifests_is_blank(name: str) -> None:
     result = run_render_job(build_render_job(BLANK[name]))
-    assert (result.fault, result.objects, result.blank) == ("", [], True)
+    assert (result.fault, result.objects, result.blank) == ("", [], True)  # no error and no objects
 
 
 @pytest.mark.parametrize("name", SWITCHED_OFF)

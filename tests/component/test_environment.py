@@ -6,7 +6,7 @@ import asyncio
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 
-from hooks.cli.demo.both import MANIFESTS, RESOURCE_COUNT
+from hooks.cli.demo.both import MANIFESTS, RESOURCE_COUNT  # the demo with the Component `shop`
 from tests.support.checks import assert_no_leftovers, rejected_writes
 from tests.support.component.running import running_components
 from tests.support.component.user import User

@@ -131,6 +131,7 @@ async def test_an_annotation_disables_the_events_on_objects() -> None:
 async def test_an_account_that_may_not_write_events_costs_one_request_in_five_minutes() -> None:
     async with running_components(events="all") as cluster:
         user, forbidding_receiver = cluster.user(), EventReceiver(cluster, KUBE_FOR_HOOKS, status=403, only="/closed")
+        # The account may do everything, but `forbidding_receiver` refuses its Events in the Namespace `closed`.
         await user.apply(role("deployer", "", rule("*", "*", "*")), binding("deployer", "", cluster_role="deployer"))
         manifests = [*(config_map(name, namespace="closed") for name in "abc"), config_map("open", apply_order=1)]
         await user.install(*manifests, serviceAccountName="deployer")

@@ -83,7 +83,7 @@ async def test_without_labels_or_the_same_name_a_suspended_kustomization_of_the_
     )
     await user.apply(bare_object("Namespace", "shop"))
     await installed_by_flux(user, "Kustomization", config_map("a", "shop"), name="shop", path=path, suspend=suspend)
-    await user.apply(component("app", sourceRef=source))
+    await user.apply(component("app", sourceRef=source))  # it uses the root folder
     await user.until_status(state)
 
 
@@ -149,7 +149,7 @@ async def test_a_chart_keeps_the_digest_that_flux_has_appended_to_its_version(
     )
     await deploy("v1.2.0", digest="a", n=1)
     await user.until_ready()
-    assert not (await user.status())["operation"]["takeover"].get("otherChart")
+    assert not (await user.status())["operation"]["takeover"].get("otherChart")  # it counts as the installed chart
     await deploy("v1.2.0", digest="a", n=2)
     await until_rendered_text(user, f"{installed} 2")
     await deploy("v1.3.0", digest="b", n=2)

@@ -77,7 +77,7 @@ async def test_hooks_run_one_after_the_other_by_weight_and_name(user, runs) -> N
     )
     await user.install_files(files)
     assert runs.take_started() == ["z-first", "a-schema", "b-seed", "twice", "plain", "twice", "last"]
-    assert runs.overlaps == runs.killed == []
+    assert runs.overlaps == runs.killed == []  # no Job ran beside another, or was deleted while it ran
 
 
 async def test_a_hook_and_an_ordinary_object_can_have_one_name(user) -> None:
@@ -133,7 +133,7 @@ async def test_the_secret_and_the_pvc_of_a_hook_are_kept(user, key) -> None:
         uids.add((await uid(user, "Secret", "key"), await uid(user, "PersistentVolumeClaim", "data")))
     await user.remove()
     uids.add((await uid(user, "Secret", "key"), await uid(user, "PersistentVolumeClaim", "data")))
-    assert len(uids) == 1
+    assert (len(uids), all(uids.pop())) == (1, True)  # both objects exist, and were never created again
     assert len(await user.list_secrets()) == 1  # only the Secret `key`
 
 
@@ -199,7 +199,7 @@ async def test_a_failed_hook_runs_again_when_a_person_deletes_it(user, runs) -> 
     await user.deploy_files(chart(init=hook_job("init", "pre-install", takes="failed")))
     await user.until_status("Error", " failed (")
     await user.delete("Job", "init")
-    await asyncio.sleep(70)
+    await asyncio.sleep(70)  # time for the next retry
     assert runs.take_started() == ["init", "init"]
 
 
@@ -237,7 +237,7 @@ async def test_a_definition_that_is_a_hook_is_updated_in_place(user) -> None:
         crd_manifest(WIDGET_GROUP),
         hook=INSTALL_AND_UPGRADE,
         hook_delete_policy="before-hook-creation,hook-succeeded",
-        n="{{ .Values.n }}",
+        n="{{ .Values.n }}",  # the annotation helm.sh/n, which shows the update
     )
     files = chart(crd=crd, own=widget("own"))
     await user.install_files(files, values={"n": 1})
@@ -279,7 +279,7 @@ async def test_a_job_that_is_no_hook_is_not_deleted_for_one(user, runs) -> None:
     await user.apply(job("init"))
     await user.deploy_files(chart(init=hook_job("init", "pre-install")))
     await user.until_status("Error", "Job default/init already exists and is not a hook")
-    assert runs.take_started() == ["init"]
+    assert (runs.take_started(), bool(await uid(user, "Job", "init"))) == (["init"], True)
 
 
 async def test_the_finished_job_of_an_earlier_component_does_not_count_as_a_run(user, runs) -> None:
@@ -332,7 +332,7 @@ async def test_a_deletion_leaves_no_running_job_and_no_finalizer(user, runs) -> 
 
 
 @pytest.mark.parametrize("every", [2, pytest.param(3, marks=pytest.mark.sample(0))])
-@pytest.mark.parametrize("lost", ["reply", "request"])
+@pytest.mark.parametrize("lost", ["reply", "request"])  # "request" is the case with the kills
 async def test_lost_replies_and_restarts_of_the_operator_repeat_and_skip_no_hook(
     cluster, user, runs, every, lost
 ) -> None:

@@ -33,7 +33,7 @@ async def hook_secrets(user: AppUser) -> list[Object]:
     return [item for item in await user.list_secrets() if item["metadata"]["name"].startswith("component-hooks")]
 
 
-@pytest.mark.parametrize("renamed", [False, True])
+@pytest.mark.parametrize("renamed", [False, True])  # whether `app` first installs a release with its own name
 @pytest.mark.parametrize("more", [{}, chart(hook=hook_job("hook", "pre-upgrade"))], ids=["plain", "pre-hook"])
 async def test_no_delete_hook_runs_for_the_release_of_another_component(user, runs, renamed, more) -> None:
     await user.apply(blueprint("first") | {"spec": {"files": RELEASE_NAMED_CHART}}, component("first"))
@@ -89,7 +89,7 @@ async def test_a_finished_hook_needs_no_permissions(user, runs) -> None:
 
 @pytest.mark.parametrize("method", ["finalizer", "annotation"])
 async def test_the_stored_hooks_are_deleted_with_a_component_that_abandons_its_cluster(cluster, user, method) -> None:
-    remote, _ = add_cluster(cluster), add_cluster(cluster, "next.test", seed=3)
+    remote, _ = add_cluster(cluster), add_cluster(cluster, "next.test", seed=3)  # another seed gives another cluster ID
     await user.apply(secret("far", value=kubeconfig()))
     await user.install_files(DELETE_HOOKS_CHART, kubeConfig=KUBECONFIG_REF)
     if method == "finalizer":
@@ -101,7 +101,7 @@ async def test_the_stored_hooks_are_deleted_with_a_component_that_abandons_its_c
         await user.apply(secret("far", value=kubeconfig("next.test")))
         await user.deploy_files(chart(a=config_map("a")), kubeConfig=KUBECONFIG_REF)
         await user.until_status("Error", CLUSTER)
-        await user.annotate("Component", "app", {CLUSTER: "http://next.test"})
+        await user.annotate("Component", "app", {CLUSTER: "http://next.test"})  # confirms the move
         await user.until_status("Ready")
         await user.remove()
     await asyncio.sleep(5)
@@ -166,4 +166,4 @@ async def test_a_refused_post_delete_hook_shows_no_secret(user) -> None:
     await user.delete("Component", "app")
     await user.until_status("Deleting/DeletionBlocked", "Job default/hook")
     await asyncio.sleep(30)
-    assert "an example word" not in await user.message()
+    assert "an example word" not in await user.until_status("Deleting", "(hidden)", within=0)

@@ -94,7 +94,7 @@ async def test_only_due_hooks_run_and_the_next_operations_are_right(user, runs, 
     if "init" in due:  # the installation has begun again, which may replace the Secret `key`
         before[0] = (await fingerprints(user, unchanged[0]))[0]
     assert await fingerprints(user, *unchanged) == before
-    assert await user.get("ConfigMap", "patched")
+    assert await user.get("ConfigMap", "patched")  # an object of the recorded chart
 
     revision = (await user.status())["revision"]
     await user.patch("Component", "app", {"spec": {"values": {"n": 9}}})
@@ -125,4 +125,4 @@ async def test_a_deletion_needs_no_render(user, runs, state) -> None:
     await user.until_gone("Component", "app")
     assert runs.take_started() == []
     assert await user.get("Deployment", "web") is await user.get("Secret", "db") is None
-    assert state == "deleting" or await fingerprints(user, *HOOK_OBJECTS)
+    assert state == "deleting" or await fingerprints(user, *HOOK_OBJECTS)  # fails if one of them is missing

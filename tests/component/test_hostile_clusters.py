@@ -26,7 +26,7 @@ from tests.support.component.user import blueprint, component, config_map, secre
 from tests.support.faults import inject, matching, respond_with
 from tests.support.rendering import config_map_template
 from tests.support.time import LoopClock
-from tests.unit.test_transport import OK, answering
+from tests.unit.test_transport import OK, answering  # a status line, and a local server that sends given bytes
 
 LOOKUP = config_map_template('lookupWithKubeConfig "v1" "ConfigMap" "default" "a" .far')
 REFUSED = {
@@ -65,12 +65,12 @@ async def test_an_endless_list_cannot_fill_the_memory() -> None:
     clock = SystemClock()
     async with (
         answering(*[head + b"\r\n" + page] * 10) as (client, _),
-        aclosing(RemoteCluster(client, clock, "red", lambda _: None)) as remote,
+        aclosing(RemoteCluster(client, clock, namespace="red", on_request=lambda _: None)) as remote,
     ):
         deadline = Deadline(clock.monotonic() + 60)
         assert "too large" in str(await remote.new_client(memory=500_000).list(NAMESPACES, deadline))
         assert isinstance(await remote.new_client(memory=500_000).list(NAMESPACES, deadline, limit=1), list)
-        assert (len((await client.get("/")).headers), len(client.cookies)) == (0, 0)
+        assert (len((await client.get("/")).headers), len(client.cookies)) == (0, 0)  # neither is stored
 
 
 async def test_a_queued_event_is_small() -> None:
@@ -87,10 +87,11 @@ async def test_a_malformed_response_is_shown_and_is_no_internal_error(cluster, u
     malformed = JSONResponse({"kind": "Status", "details": 1, "items": [1]}, status)
     inject(cluster.net, "far.test", respond_with(malformed), matching(path=f"{ending}$"))
     await user.apply(secret("far", value=kubeconfig()))
+    # With `remote`, the Component's objects are in that cluster. Otherwise, only a lookup reads it.
     spec = {"kubeConfig": KUBECONFIG_REF} if remote else {"values": {"far": kubeconfig()}}
     await user.deploy(config_map("a") if remote else LOOKUP, **spec)
     await user.until_status("Error", "does not answer like a Kubernetes API")
-    assert '"ERROR"' not in cluster.log.getvalue()
+    assert '"ERROR"' not in cluster.log.getvalue()  # the level of a log line
 
 
 async def test_lookups_in_a_cluster_that_hangs_delay_no_other_component(cluster, user) -> None:

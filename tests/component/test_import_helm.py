@@ -39,7 +39,7 @@ class ImportOutput(NamedTuple):
 
 @pytest.fixture(autouse=True)
 def _no_repositories(tmp_path, monkeypatch):
-    monkeypatch.setenv("HELM_REPOSITORY_CONFIG", str(tmp_path / "absent"))
+    monkeypatch.setenv("HELM_REPOSITORY_CONFIG", str(tmp_path / "absent"))  # hides the repositories of this machine
 
 
 async def run_import(user, *words: str) -> ImportOutput:
@@ -50,7 +50,7 @@ async def run_import(user, *words: str) -> ImportOutput:
     return ImportOutput(code, list(yaml.safe_load_all(out.getvalue())), err.getvalue())
 
 
-def with_manifest(secret: Object, manifest: str) -> Object:
+def with_manifest(secret: Object, manifest: str) -> Object:  # replaces the rendered manifest in a record of Helm
     content = json.loads(gzip.decompress(b64decode(b64decode(secret["data"]["release"])))) | {"manifest": manifest}
     return secret | {"data": {"release": b64encode(b64encode(gzip.compress(json.dumps(content).encode()))).decode()}}
 
@@ -132,7 +132,7 @@ async def test_a_takeover_that_would_change_something_is_suspended(user):
         (
             [release_secret(1, "deployed"), component("app") | {"spec": component("app")["spec"] | {"name": "b"}}],
             1,
-            "its name",
+            "its name",  # a Component `app` exists, but for the release `b`
         ),
     ],
 )

@@ -12,7 +12,7 @@ import yaml
 from hooks.component.model.names import ROLLBACK
 from hooks.component.planning.offline import read_manifests
 from hooks.component.render.fault import BadInput
-from tests.component.test_live_edits import HISTORY, unwrapped
+from tests.component.test_live_edits import HISTORY, unwrapped  # HISTORY: a spec that allows manual rollbacks
 from tests.support.component import pod_states
 from tests.support.component.app import AppUser, deployment, job, manifest
 from tests.support.component.commands import Commands
@@ -50,7 +50,7 @@ async def test_the_history_names_the_chart_and_what_changed_but_no_value(user) -
         await user.patch("Component", "app", {"spec": {"suspend": None}})
         await user.until_status("Ready")
     text = await Commands(user)("component history app")
-    assert ["shop-1.1.0" in row for row in text.splitlines()[1:]] == [True, False]
+    assert ["shop-1.1.0" in row for row in text.splitlines()[1:]] == [True, False]  # the rows below the head
     changes = "values: from Secret default/extra, image.tag; changed: ConfigMap/a"
     assert unwrapped(text).endswith(f"shop-1.2.0 1 in use {changes}")  # 1 is the number of objects
     assert "-word" not in json.dumps(await user.status())
@@ -72,7 +72,7 @@ async def test_a_rollback_first_says_what_it_will_do(user) -> None:
     await user.install_files(files("old"), **HISTORY)
     await user.install_files(files("new", b=config_map("b"), c=kept), as_revision=2, **HISTORY)
     preview = (await kubectl("component rollback app --dry-run")).splitlines()
-    assert preview[1:-1] == [
+    assert preview[1:-1] == [  # without the heading and the note about --dry-run
         "  delete   ConfigMap default/b",
         "  keep     ConfigMap default/c: it is protected, shared or adopted",
         "  keep     PersistentVolumeClaim default/new: it is deleted only after you confirm that",
@@ -82,7 +82,7 @@ async def test_a_rollback_first_says_what_it_will_do(user) -> None:
         "  run      Job default/migrate: it runs again, with its older manifest",
         "  run      Job undo: pre-rollback hook",
     ]
-    kubectl.forbidden = ("/secrets",)
+    kubectl.forbidden = ("/secrets",)  # the command gets a 403 for the stored revisions
     assert "cannot be shown" in await kubectl("component rollback app --dry-run", code=1)
     assert ROLLBACK not in (await user.live("Component", "app"))["metadata"].get("annotations", {})
     kubectl.forbidden = ()
@@ -121,7 +121,7 @@ async def test_why_names_the_finished_pod_that_holds_a_pvc(user) -> None:
 
 
 @pytest.mark.parametrize(
-    ("kind", "strategy", "revision", "advised"),
+    ("kind", "strategy", "revision", "advised"),  # `revision` is that of the Pod, and "new" is the current one
     [
         ("DaemonSet", "OnDelete", "old", True),
         ("DaemonSet", "RollingUpdate", "old", False),

@@ -31,6 +31,7 @@ async def test_an_update_finishes_after_a_restart_of_the_operator_at_any_request
     restart_operator_after(cluster, lambda _scope: next(numbers) == request_number)
     await user.set_manifests(*_manifests("2"))
     await user.until_ready(revision=2)
+    assert next(numbers) > request_number, "the operator has restarted"
     phases = {item["name"]: item["phase"] for item in (await user.status())["inventory"]}
     ready = dict.fromkeys(("first", "recreated", "only-2", "last"), Phase.READY)
     assert phases == {**ready, "migrate": Phase.COMPLETED}

@@ -19,7 +19,7 @@ from tests.support.rendering import config_map_template, in_folder
 from tests.support.sops import age_key, encrypted
 
 CONFIG = ".component-config.yaml"
-PAGE = Path(__file__).parents[2] / "docs/reference/component-operator/templates.md"
+TEMPLATES_PAGE = Path(__file__).parents[2] / "docs/reference/component-operator/templates.md"
 
 
 @pytest.mark.parametrize("path", ["", "apps/shop"])
@@ -86,7 +86,7 @@ async def test_variables_are_replaced(user) -> None:
     await until_rendered_text(user, text)
     await user.apply(secret("more", A="loses", C="c"))
     await user.deploy(*manifests, postBuild={"substitute": {"A": "x"}, "substituteFrom": [{"name": "more"}]})
-    await until_rendered_text(user, "x  d ${A} c")
+    await until_rendered_text(user, "x  d ${A} c")  # B is unset, and `$$` escapes
     await user.until_ready(revision=2)
     assert await config_map_text(user, "script") == text
 
@@ -127,11 +127,11 @@ async def test_encrypted_files_are_applied_only_with_the_right_key(user) -> None
 
 
 async def test_each_function_has_an_example_with_the_right_result(cluster, user) -> None:
-    examples = dict(re.findall(r"^\| `([^`]+)` \| `([^`]+)` \|", PAGE.read_text(), re.MULTILINE))
-    assert set(template_functions(RenderContext({}), {})) - set(re.findall(r"\w+", " ".join(examples))) == set()
-    files = {f"{number}.yaml": config_map_template(example, f"n{number}") for number, example in enumerate(examples)}
+    results = dict(re.findall(r"^\| `([^`]+)` \| `([^`]+)` \|", TEMPLATES_PAGE.read_text(), re.MULTILINE))
+    assert set(template_functions(RenderContext({}), {})) - set(re.findall(r"\w+", " ".join(results))) == set()
+    files = {f"{number}.yaml": config_map_template(example, f"n{number}") for number, example in enumerate(results)}
     url = str(cluster.client.base_url)
     await user.apply(secret("db") | {"metadata": {"name": "db", "labels": {"team": "shop"}}})
     await user.install_files(files | {"notes/a.txt": "hello"}, values={"kubeconfig": kubeconfig(url)})
-    for number, (example, result) in enumerate(examples.items()):
+    for number, (example, result) in enumerate(results.items()):
         assert await config_map_text(user, f"n{number}") == result, example

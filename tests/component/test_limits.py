@@ -43,7 +43,7 @@ NAME_WITH_SLASH = {"name": "a/b"}
 )
 async def test_an_invalid_name_in_the_spec_is_an_error(user, spec, message) -> None:
     await user.deploy(config_map("a"), **spec)
-    await user.until_status("Error/Error", message)
+    await user.until_status("Error/Error", message)  # state/reason
     await user.remove()
 
 
@@ -111,7 +111,7 @@ async def test_a_call_about_an_earlier_component_of_the_same_name_changes_nothin
     earlier = await user.live("Component", "app")
     earlier["metadata"]["uid"] = "earlier"
     response = await cluster.client.post(f"http://{HOOKS}/v2/components/sync", json={"parent": earlier})
-    assert (response.status_code, "does not exist any more" in response.text) == (429, True)
+    assert (response.status_code, "does not exist any more" in response.text) == (429, True)  # 429: call again
 
 
 @pytest.mark.quick

@@ -19,7 +19,7 @@ from tests.support.component.upgrades import autoscaler, changed_database, datab
 from tests.support.component.user import User, blueprint, config_map, secret
 from tests.support.types import Object
 
-HISTORY = {"rollback": {"history": 2, "automatic": False}}
+HISTORY = {"rollback": {"history": 2, "automatic": False}}  # spec fields that allow manual rollbacks
 WEB_PATH = "/apis/apps/v1/namespaces/default/deployments/web"
 IMAGE_FIELD = "spec.template.spec.containers[main].image"
 
@@ -122,7 +122,8 @@ async def test_a_suspended_component_keeps_edits_and_deletions_until_it_is_resum
     assert "ConfigMap default/b was deleted. It is not created again while" in text
     assert (text.count("kubectl component resume"), "reconcile" in text) == (1, False)
     await kubectl("component resume app")
-    assert (await repair_events(user))[1:] == ["ConfigMap default/b had been deleted, and was created again"]
+    _reverted_edit, recreation = await repair_events(user)
+    assert recreation == "ConfigMap default/b had been deleted, and was created again"
 
 
 async def test_what_cannot_be_checked_is_unknown(user) -> None:

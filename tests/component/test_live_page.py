@@ -9,7 +9,7 @@ from contextlib import asynccontextmanager
 import yaml
 
 from hooks.cli.dashboard.board import Board
-from hooks.cli.dashboard.details import GONE
+from hooks.cli.dashboard.details import GONE as NOT_FOUND_NOTE
 from hooks.cli.dashboard.server import create_app, run_in_background
 from hooks.common.http import AsyncClient
 from hooks.fakes.kubernetes.kinds.readiness import FAILED
@@ -24,7 +24,7 @@ from tests.support.component.user import User, blueprint, component, config_map,
 async def live_page(user, namespace=""):
     """Serves the page, and yields a function that reads one of its JSON endpoints."""
     board = Board(user.client, user.clock, namespace)
-    browser = AsyncClient(transport=Loopback({"localhost": create_app(board, None)}), base_url="http://localhost")
+    browser = AsyncClient(transport=Loopback({"localhost": create_app(board, calls=None)}), base_url="http://localhost")
 
     async def read(path, name=""):
         await asyncio.sleep(1)
@@ -78,4 +78,4 @@ async def test_the_details_have_the_history_and_the_live_edits_without_values() 
         # The page reads nothing outside its namespace, whatever its address says.
         async with live_page(user, "other") as read_other:
             for name in ("default/app", "", "a/b/c", "../secrets"):
-                assert (await read_other("details", name))["edits"] == {"items": [], "note": GONE}
+                assert (await read_other("details", name))["edits"] == {"items": [], "note": NOT_FOUND_NOTE}

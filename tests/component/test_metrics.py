@@ -7,7 +7,7 @@ import re
 
 import yaml
 
-from hooks.component.monitoring.collectors import LISTING_TTL
+from hooks.component.monitoring.collectors import LISTING_TTL  # seconds for which scrapes share a list
 from tests.support.alerts import check_names, queries
 from tests.support.component.app import deployment
 from tests.support.component.monitoring import metric_values, scrape
@@ -17,11 +17,11 @@ from tests.support.faults import KUBE_FOR_HOOKS
 from tests.support.pages import REPO_ROOT
 
 MONITORING = REPO_ROOT / "helm/component-operator/monitoring"
-PAGE = REPO_ROOT / "docs/reference/component-operator/metrics.md"
+METRICS_PAGE = REPO_ROOT / "docs/reference/component-operator/metrics.md"
 
 
 async def test_a_replica_without_passes_shows_the_same_components_and_none_that_is_gone(cluster, user) -> None:
-    cluster.start_hooks("idle.test")
+    cluster.start_hooks("idle.test")  # a replica that Metacontroller never calls
     await user.apply(component("paused", suspend=True))
     await user.deploy(config_map("a"), deployment("web"))
     await user.until_status("Processing", "Deployment")
@@ -74,7 +74,8 @@ async def test_page_dashboard_and_alerts_name_only_metrics_and_labels_that_exist
             item for item in await scrape(cluster) if item.samples and not re.search("^process_|_created$", item.name)
         ]
 
-    rows = re.findall(r"\n\| `(component_\w+)` \| (\w+) \|(.*?)\|", PAGE.read_text())
+    rows = re.findall(r"\n\| `(component_\w+)` \| (\w+) \|(.*?)\|", METRICS_PAGE.read_text())
+    # `le` is the bound of a histogram's bucket.
     assert {name: (kind, set(re.findall(r"\w+", labels))) for name, kind, labels in rows} == {
         item.samples[0].name.removesuffix("_bucket"): (item.type, set(item.samples[0].labels) - {"le"}) for item in page
     }

@@ -11,7 +11,8 @@ from tests.support.component.app import advised_confirmation
 from tests.support.component.user import blueprint, component, config_map, crd_manifest, custom_object
 
 GROUP = "things.example"
-DESCRIPTION = json.dumps({"data": True, "protectedBy": [{"annotation": f"{GROUP}/protected"}]})
+PROTECTABLE_KIND = json.dumps({"data": True, "protectedBy": [{"annotation": f"{GROUP}/protected"}]})
+"""A kind description: objects of the kind hold data, and this annotation protects them."""
 
 
 async def confirm(user, name: str) -> None:
@@ -23,7 +24,7 @@ async def confirm(user, name: str) -> None:
 
 async def test_a_confirmation_does_not_apply_to_a_child_that_was_created_again(user) -> None:
     child, other = yaml.safe_dump(component("child")), config_map("a")
-    await user.install_crd(crd_manifest(GROUP, kind_description=DESCRIPTION))
+    await user.install_crd(crd_manifest(GROUP, kind_description=PROTECTABLE_KIND))
     await user.apply(blueprint("child", custom_object(GROUP, "w")))
     await user.install(child, other)
     await user.patch("Widget", "w", {"metadata": {"annotations": {f"{GROUP}/protected": "yes"}}})

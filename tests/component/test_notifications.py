@@ -104,7 +104,7 @@ async def test_a_status_that_cannot_be_stored_is_posted_once(cluster, user) -> N
     assert [body["reason"] for body in receiver.bodies] == ["Retrying"]
 
 
-@pytest.mark.parametrize(("delay", "last"), [(0.5, "Ready"), (4, "Processing")])
+@pytest.mark.parametrize(("delay", "last"), [(0.5, "Ready"), (4, "Processing")])  # the receiver's seconds for each POST
 async def test_a_replica_that_stops_sends_for_two_more_seconds(cluster, user, delay, last) -> None:
     receiver = enable_notifications(cluster, delay=delay)
     await user.install(config_map("a"))

@@ -28,7 +28,7 @@ async def test_a_deletion_needs_only_the_secret_with_the_kubeconfig(cluster, use
         await user.delete(kind, name)
     await user.until_status("DeletionPending/DeletionRetrying", "Secret default/far does not exist")
     assert await remote.get("ConfigMap", "a")
-    await user.apply(secret("far", **{"value.yml": kubeconfig()}))
+    await user.apply(secret("far", **{"value.yml": kubeconfig()}))  # another default key
     await user.until_gone("Component", "app", within=15)
     assert await remote.get("ConfigMap", "a") is None
 
@@ -53,7 +53,7 @@ async def test_with_cluster_goes_with_secret_only_a_deleted_secret_means_a_delet
 async def test_with_cluster_goes_with_secret_only_a_new_secret_of_the_same_name_leads_to_a_new_cluster(
     cluster, user
 ) -> None:
-    _, second = add_cluster(cluster), add_cluster(cluster, "near.test", seed=3)
+    _, second = add_cluster(cluster), add_cluster(cluster, "near.test", seed=3)  # another seed gives another ID
     await user.apply(secret("far", value=kubeconfig()), secret("near", value=kubeconfig("near.test")))
     await user.install(config_map("a"), kubeConfig=DELETED_WITH_SECRET, requeueInterval="10s")
     await user.patch("Component", "app", {"spec": {"kubeConfig": {"secretRef": {"name": "near"}}}})
@@ -145,7 +145,7 @@ async def test_connections_are_limited_in_number_and_time() -> None:
     for number in range(MAX_KUBECONFIGS):
         await remotes.get(kubeconfig(token=str(number)), "blue")
         assert await remotes.get(kubeconfig("user:made-up@far.test"), "blue") is often_used
-    assert often_used.server == "http://far.test"
+    assert often_used.server == "http://far.test"  # without the password
     assert [client for client in clients if client.is_closed] == [clients[1]]  # the least recently used
     await asyncio.sleep(IDLE_SECONDS)
     await remotes.close_unused()

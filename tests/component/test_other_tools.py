@@ -60,6 +60,7 @@ async def test_objects_that_argo_deletes_only_after_a_confirmation_need_a_confir
         with_directive(config_map(name), f"{ARGO}/sync-options: Prune=confirm,Delete=confirm") for name in "ab"
     )
     await deploy(user, "app", first, second)
+    # A confirmation names an object as KIND/NAMESPACE/NAME@UID.
     await confirm_as_advised(user, await change_manifests(user, "app", second, text="ConfigMap/default/a@"))
     await user.until_gone("ConfigMap", "a")
     await user.delete("Component", "app")
@@ -159,7 +160,7 @@ async def test_a_large_number_that_helm_got_as_an_integer_stops_the_takeover_and
     assert output.says('data.text: "21600000" → 2.16e+07')
     await user.apply(*objects)
     message = await user.until_status("Error/TakeoverBlocked")
-    assert output.says(message.split()[-1].rstrip("`"))
+    assert output.says(message.split()[-1].rstrip("`"))  # the same confirmation as in the status
     assert await config_map_text(user, "a") == "21600000"
 
 

@@ -37,7 +37,7 @@ async def test_nothing_is_written_and_generated_values_stay(user) -> None:
     objects = blueprint("app", RANDOM_SECRET), component("app", namespace="new")
     output = await plan(user, *objects)
     assert await cluster_resource_version(user) == before
-    assert output.verbs == {"new": "create", "made": "create"}
+    assert output.verbs == {"new": "create", "made": "create"}  # the planned action by the name of each object
     assert output.says("generated passwords, keys and names will differ from those shown")
     await user.apply(*objects)
     await user.until_ready()
@@ -64,7 +64,7 @@ async def test_a_plan_shows_the_conflict_with_another_component_or_the_adoption(
     await user.install(config_map("a"))
     source = blueprint("other", config_map("a"), config_map("b"))
     output = await plan(user, source, component("other"))
-    assert (output.code, output.changes) == (1, [])
+    assert (output.code, output.changes) == (1, [])  # exit code 1: the plan fails
     assert output.says("ConfigMap default/a already exists and is owned by")
     output = await plan(user, source, component("other", adoptionPolicy="Always"))
     assert output.says("adopt ConfigMap default/a (is taken from Component default/app)")
@@ -115,7 +115,7 @@ async def test_a_plan_reads_a_remote_cluster_and_writes_nothing_there(cluster, u
     output = await plan(user, *objects, net=cluster.net)
     assert output.says("in cluster http://far.test Wave 0 adopt ConfigMap default/a ~ data.text: there → hello")
     assert await cluster_resource_version(remote) == before
-    assert (await plan(user, *objects)).says("No plan")
+    assert (await plan(user, *objects)).says("No plan")  # without `net`, the remote cluster is unreachable
 
 
 async def test_no_plan_for_a_user_who_may_not_impersonate(user) -> None:

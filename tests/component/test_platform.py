@@ -7,7 +7,7 @@ import asyncio
 import pytest
 import yaml
 
-from hooks.cli.demo.platform import MANIFESTS, PROPAGATION_TIMEOUT
+from hooks.cli.demo.platform import MANIFESTS, PROPAGATION_TIMEOUT  # seconds for a new password to arrive
 from hooks.component.model.names import ROLLBACK
 from tests.support.checks import assert_no_leftovers
 from tests.support.databases import delete_in_console, password_in_cloud, valid_password
@@ -16,7 +16,7 @@ from tests.support.platform import running_platform, secret_value
 
 async def test_a_new_password_reaches_the_application_which_is_deleted_before_its_cluster() -> None:
     async with running_platform() as platform:
-        (_, user, system), remote = platform, await platform.new_cluster()
+        (_, user, system), remote = platform, await platform.new_cluster()  # `remote` is the managed cluster
         await user.apply(MANIFESTS.read_text())
         await platform.until_ready()
         assert await secret_value(remote, "database", "password") == await password_in_cloud(system)
@@ -73,8 +73,8 @@ async def test_data_stays_when_it_leaves_the_chart_and_a_rollback_shrinks_nothin
         assert (await user.live("DBaaS", "shop"))["spec"]["sizeGB"] == 40
         assert (await user.live("KaaS", "shop"))["spec"]["kubernetesVersion"] == "1.34.1"
         await user.annotate("Component", "shop", {ROLLBACK: None})
-        files = dict.fromkeys(f"templates/{name}.yaml" for name in ("cluster", "database", "application"))
-        await user.patch("Blueprint", "platform", {"spec": {"files": files}})
+        removed = dict.fromkeys(f"templates/{name}.yaml" for name in ("cluster", "database", "application"))
+        await user.patch("Blueprint", "platform", {"spec": {"files": removed}})  # None removes a file
         await user.until_state("Ready", "shop", "need your confirmation")
         assert {"DBaaS", "DBaaSDatabase", "KaaS"} <= {row["kind"] for row in await system.resources()}
 

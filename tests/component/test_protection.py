@@ -58,7 +58,7 @@ async def test_only_its_own_annotation_recreates_a_claim(user) -> None:
 
 
 async def test_a_job_runs_again_and_is_purged_although_the_spec_says_orphan(user) -> None:
-    others = [job("once", purge_order=0), config_map("data", purge_order=0)]
+    others = [job("once", purge_order=0), config_map("data", purge_order=0)]  # purged: deleted at the end of wave 0
     await deploy(user, "app", job("hook", update_policy="recreate"), *others, deletePolicy="Orphan")
     before = await uid(user, "Job", "hook")
     await change_manifests(user, "app", job("hook", "example.org/job:2", update_policy="recreate"), *others)

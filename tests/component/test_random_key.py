@@ -14,7 +14,7 @@ from tests.support.component.faults import refuse
 from tests.support.component.plans import plan
 from tests.support.component.user import blueprint, component, config_map
 
-PASSWORD = "apiVersion: v1\nkind: Secret\nmetadata: {name: db}\nstringData:\n  word: a{{ randAlphaNum 20 }}\n"
+PASSWORD_TEMPLATE = "apiVersion: v1\nkind: Secret\nmetadata: {name: db}\nstringData:\n  word: a{{ randAlphaNum 20 }}\n"
 OTHER_KEY = b64encode(b"k" * 32).decode()
 
 
@@ -23,7 +23,7 @@ async def password(user: AppUser, name: str = "db") -> str:
 
 
 async def deploy_password(user: AppUser) -> str:
-    await user.install(PASSWORD, requeueInterval="5s")
+    await user.install(PASSWORD_TEMPLATE, requeueInterval="5s")
     return await password(user)
 
 
@@ -70,15 +70,15 @@ async def test_a_confirmation_is_for_one_new_key(user, key) -> None:
 async def test_a_short_key_is_refused(user) -> None:
     await user.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NAMESPACE}})
     await set_key(user, b64encode(b"k" * 31).decode())
-    await user.deploy(PASSWORD)
+    await user.deploy(PASSWORD_TEMPLATE)
     await user.until_status("Error", "needs 32 random bytes")
     assert await user.get("Secret", "db") is None
 
 
 async def test_only_a_component_with_random_functions_has_a_fingerprint(user) -> None:
-    await user.install(PASSWORD.replace("{{ randAlphaNum 20 }}", "fixed"))
+    await user.install(PASSWORD_TEMPLATE.replace("{{ randAlphaNum 20 }}", "fixed"))
     assert "keyFingerprint" not in await user.status()
-    await user.set_manifests(PASSWORD)
+    await user.set_manifests(PASSWORD_TEMPLATE)
     await user.until_ready(revision=2)
     assert "keyFingerprint" in await user.status()
 
@@ -104,9 +104,9 @@ async def test_a_key_that_was_lost_before_the_status_had_a_fingerprint_overwrite
 
 @pytest.mark.quick
 async def test_a_new_component_does_not_overwrite_a_password_that_it_finds(user) -> None:
-    await user.apply(PASSWORD.replace("{{ randAlphaNum 20 }}", "old"), config_map("plain", text="old"))
+    await user.apply(PASSWORD_TEMPLATE.replace("{{ randAlphaNum 20 }}", "old"), config_map("plain", text="old"))
     before = await password(user)
-    await user.deploy(PASSWORD, config_map("plain"))
+    await user.deploy(PASSWORD_TEMPLATE, config_map("plain"))
     message = await user.until_status("Error", "would overwrite those in Secret default/db. ")
     assert await password(user) == before
     await confirm_as_advised(user, message)
@@ -118,7 +118,7 @@ async def test_the_fingerprint_of_another_component_gives_no_password(user) -> N
     before = await deploy_password(user)
     other = component("other")
     other["metadata"]["annotations"] = {CONFIRM: f"restored:{(await user.status())['keyFingerprint']}"}
-    await user.apply(blueprint("other", PASSWORD.replace("db", "copy")), other)
+    await user.apply(blueprint("other", PASSWORD_TEMPLATE.replace("db", "copy")), other)
     message = await user.until_state("Error", "other", "does not contain the random key")
     await confirm_as_advised(user, message, "other")  # the advised value still has the token `restored:...`
     await user.until_state("Ready", "other")

@@ -86,7 +86,7 @@ async def test_what_another_component_needs_is_not_deleted(user):
     await user.apply(component("other", **other))
     assert "it is the source of Component default/other" in await kubectl("component remove app")
     await user.delete("Component", "other")
-    kubectl.forbidden = ("v1alpha1/components",)
+    kubectl.forbidden = ("v1alpha1/components",)  # a 403 for the list of all Namespaces' Components
     assert "cannot check whether other Namespaces use it" in await kubectl("component remove app")
     assert "deletionTimestamp" not in (await user.live("Blueprint", "app"))["metadata"]
 

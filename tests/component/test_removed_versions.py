@@ -11,7 +11,7 @@ from hooks.component.model.names import ROLLBACK
 from tests.support.component.commands import Commands
 from tests.support.component.helm_releases import apply_as_helm
 from tests.support.component.scenarios_edits import removed_versions
-from tests.support.component.scenarios_versions import NEW, OLD, SCENARIOS, Gadgets, take_over
+from tests.support.component.scenarios_versions import NEW, OLD, SCENARIOS, Gadgets, take_over  # API versions
 from tests.support.types import Object
 from tests.unit.component.engine.manifests import component_defaults
 
@@ -31,9 +31,9 @@ async def test_a_takeover_is_checked_without_a_write(user, manager) -> None:
 
 
 async def test_a_rollback_to_a_kind_that_is_gone_asks_for_its_crd(user) -> None:
-    gadgets = Gadgets(user, "app")
-    await gadgets.install()
-    await gadgets.deploy(1, gadgets.manifest(OLD, "a"), rollback={"history": 3})
+    gadgets = Gadgets(user, "app")  # manages the Component and its custom kind `App`
+    await gadgets.install()  # installs the CRD
+    await gadgets.deploy(1, gadgets.manifest(OLD, "a"), rollback={"history": 3})  # revision 1
     await gadgets.deploy(2, rollback={"history": 3})
     await user.delete("CustomResourceDefinition", "apps.app.example")
     with pytest.raises(CommandError, match=r"would fail: .*install its CRD again"):

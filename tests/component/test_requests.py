@@ -87,7 +87,7 @@ async def test_a_wait_for_a_workload_is_not_polled(cluster, user) -> None:
 
 async def test_a_wait_for_a_workload_and_for_an_unwatched_object_is_polled(cluster, user) -> None:
     await user.install_crd(crd_manifest(GATE_GROUP, "Gate"))
-    await user.deploy(gate("slow"), deployment("web"))
+    await user.deploy(gate("slow"), deployment("web"))  # a Gate is an unwatched custom object that stays unready
     await user.until_status("Processing", "is not ready")
     take_request_counts(cluster)  # resets the counts
     await asyncio.sleep(5)
@@ -210,7 +210,7 @@ async def test_a_replica_that_has_missed_the_creation_still_finds_the_object(clu
     item = mark_unneeded(Item.model_validate(await user.inventory_entry("a")), cluster.clock.now())
     label = (await user.live("ConfigMap", "a"))["metadata"]["labels"][OWNER_ID]
     served = await cluster.objects.resources(cluster.deadline())
-    live = await read_live_objects(
+    live = await read_live_objects(  # `absent` is what the replica remembers
         [item], {}, OwnerId(text="", label=label), served, cluster.objects, cluster.deadline(), absent={item.key}
     )
     assert item.key in live

@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 from uuid import UUID
 
-from hooks.component.model.names import STORED_FOR
+from hooks.component.model.names import STORED_FOR  # the label that names the Component of a Lease
 from hooks.component.model.resources import COMPONENT, LEASES
 from hooks.component.sources.secrets import SECRET
 from tests.support.component.runs import hook_job

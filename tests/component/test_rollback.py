@@ -23,14 +23,14 @@ from tests.support.component.faults import is_write, refuse, restart_operator_af
 from tests.support.component.plans import plan
 from tests.support.component.remote import KUBECONFIG_REF, add_cluster, kubeconfig
 from tests.support.component.rollbacks import (
-    ROLLBACK_TIMEOUT,
+    ROLLBACK_TIMEOUT,  # seconds within which an upgrade fails and its rollback ends
     ROLLS_BACK_SOON,
     claim,
     config_map_text,
     deploy_versions,
     history_secrets,
-    request_rollback,
-    until_rolled_back,
+    request_rollback,  # sets the annotation `rollback` to a revision, or removes it
+    until_rolled_back,  # the state is Error after a failed upgrade, and Pending after a request
     version_manifests,
 )
 from tests.support.component.runs import RunRecorder, hook_job, start_new_revision
@@ -151,7 +151,7 @@ async def test_a_rollback_obeys_the_guards_and_leaves_what_was_there_before(user
     added = claim("theirs"), claim("new"), claim("grown", "2Gi"), config_map("kept", delete_policy="orphan")
     await user.set_manifests(*version_manifests("2", takes="never"), *added)
     message = await until_rolled_back(user)
-    assert "PersistentVolumeClaim/default/new@" in message
+    assert "PersistentVolumeClaim/default/new@" in message  # it asks for a confirmation to delete this PVC
     assert "theirs" not in message
     await confirm_as_advised(user, message)
     await user.until_gone("PersistentVolumeClaim", "new")
@@ -257,6 +257,7 @@ async def test_what_a_lookup_changes_within_a_revision_is_stored(user) -> None:
 async def test_no_rollback_goes_past_a_revision_that_is_too_large(user, monkeypatch) -> None:
     monkeypatch.setattr(revisions, "MAX_PACKED_BYTES", 2000)
     await deploy_versions(user, count=1)
+    # Random text, which compression cannot bring below the limit.
     await user.set_manifests(config_map("large", text=b64encode(shake_128(b"noise").digest(2000)).decode()))
     await user.until_status("Ready", "This revision cannot be stored for a rollback: its manifests take")
     await user.set_manifests(*version_manifests("3", takes="never"))
@@ -320,7 +321,7 @@ async def test_the_commands_list_the_revisions_and_go_back_step_by_step(user) ->
         printed = await kubectl("component rollback app")
         assert await config_map_text(user) == text
     assert "Rolled back to revision 1, as requested" in printed
-    rows = [line.split() for line in (await kubectl("component history component/app")).splitlines()[1:4]]
+    rows = [line.split() for line in (await kubectl("component history component/app")).splitlines()[1:4]]  # no head
     changes = "changed: ConfigMap/a, Deployment/web; added: ConfigMap/only-{}; removed: ConfigMap/only-{}"
     assert [" ".join([row[0], *row[2:]]) for row in rows] == [  # revision, source, number of objects and remark
         "1 generation:1 3 in use",
@@ -364,11 +365,11 @@ async def test_the_command_rolls_back_to_the_revision_in_use_and_not_to_an_aband
 
 async def test_an_upgrade_that_has_changed_nothing_goes_on_when_its_conflict_ends(user) -> None:
     await user.apply(blueprint("other", config_map("theirs")), component("other"))
-    moved_away = config_map("gone", moved="true")
+    moved_away = config_map("gone", moved="true")  # a placeholder for an object that another Component has now
     await user.install(*version_manifests("1"), moved_away, **ROLLS_BACK_SOON)
     await user.set_manifests(*version_manifests("2"), moved_away, config_map("theirs"))
     await asyncio.sleep(100)
-    await user.until_status("Error/Error", "theirs", within=0)
+    await user.until_status("Error/Error", "theirs", within=0)  # state/reason
     await user.delete("Component", "other")
     await user.until_ready(revision=2, within=ROLLBACK_TIMEOUT)
 
@@ -380,7 +381,7 @@ async def test_a_consent_or_a_pause_by_kubectl_apply_is_no_new_attempt(user) -> 
     resource_version = (await user.live("ConfigMap", "a"))["metadata"]["resourceVersion"]
     for suspend in (True, False):
         annotations = {"kubectl.kubernetes.io/last-applied-configuration": str(suspend), DIGEST: str(suspend)}
-        annotations[CONFIRM] = str(suspend)
+        annotations[CONFIRM] = str(suspend)  # any value that changes
         await user.patch("Component", "app", {"metadata": {"annotations": annotations}, "spec": {"suspend": suspend}})
         await asyncio.sleep(5)
     await until_rolled_back(user)

@@ -7,7 +7,7 @@ import asyncio
 import pytest
 import yaml
 
-from hooks.component.model.names import PARENT_ROLLBACK
+from hooks.component.model.names import PARENT_ROLLBACK  # a label on a child while its parent is rolled back
 from tests.component.test_stateful_sets import db, spec_of  # both are about the StatefulSet `db`
 from tests.support.component.app import AppUser, confirm_as_advised
 from tests.support.component.commands import Commands

@@ -41,7 +41,7 @@ async def text_readable_by_viewers(user):
 async def test_files_move_into_the_secret_stay_there_and_move_back_only_on_request(user, capsys):
     assert await deploy(user, source("first-made-up"), "--history", "3") == 0
     assert "warning: db.yaml contains a Secret with unencrypted data" in capsys.readouterr().err
-    await user.annotate("Blueprint", "app", {LAST_APPLIED: "first-made-up"})
+    await user.annotate("Blueprint", "app", {LAST_APPLIED: "first-made-up"})  # as `kubectl apply` leaves it
     before = (await user.live("Secret", "db"))["metadata"]["resourceVersion"]
     assert await deploy(user, source("first-made-up"), "--secret-files") == 0
     assert (await user.live("Secret", "db"))["metadata"]["resourceVersion"] == before
@@ -95,7 +95,7 @@ async def test_another_namespace_cannot_use_the_secret_and_it_is_deleted_with_th
 
 async def test_neither_a_plan_nor_a_message_shows_the_content(user):
     bundle = build_bundle("app", source("made-up"), values={}, secret_paths=["db.yaml"])
-    output = await plan(user, bundle.secret(None), *bundle.objects(None))
+    output = await plan(user, bundle.secret(namespace=None), *bundle.objects(namespace=None))
     assert (output.verbs, "made-up" in output.text) == ({"a": "create", "db": "create"}, False)
     failing = {".env": "TOKEN=made-up-token", "b.yaml": '{{ fail (readFile ".env" | toString) }}'}
     assert await deploy(user, source("made-up", **failing), "--secret-files") == 1

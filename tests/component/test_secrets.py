@@ -71,12 +71,12 @@ async def test_a_secret_of_any_origin_is_hidden(user, origin) -> None:
 
 
 async def test_large_secrets_are_read_once_and_off_the_event_loop(user, monkeypatch) -> None:
-    threads, read = [], Redactor._parse_inputs
+    threads, read = [], Redactor._parse_inputs  # `threads` gets the thread of each parse that has input
     monkeypatch.setattr(
         Redactor, "_parse_inputs", lambda redactor: (redactor.size and threads.append(current_thread()), read(redactor))
     )
     await user.apply(secret("values", values=f"a: {PASSWORD}\nb: {'x' * 40_000}"))
-    await user.deploy("{{ fail .a }}", valuesFrom=VALUES_FROM)
+    await user.deploy("{{ fail .a }}", valuesFrom=VALUES_FROM)  # the values come from the Secret `values`
     await user.until_status("Error", "(hidden)")
     await asyncio.sleep(10)
     assert len(threads) == 1

@@ -13,12 +13,12 @@ from tests.support.component.user import blueprint, component, crd_manifest
 from tests.support.rendering import chart
 
 CRD = ("CustomResourceDefinition", f"widgets.{WIDGET_GROUP}")
-FILES = chart(own=widget("{{ .Release.Name }}")) | {"crds/widgets.yaml": crd_manifest(WIDGET_GROUP)}
+CHART_WITH_CRD = chart(own=widget("{{ .Release.Name }}")) | {"crds/widgets.yaml": crd_manifest(WIDGET_GROUP)}
 
 
 async def install(user: AppUser, names: str, **spec: object) -> None:
     """Installs one Component for each letter of `names`."""
-    await user.apply(blueprint("app") | {"spec": {"files": FILES}})
+    await user.apply(blueprint("app") | {"spec": {"files": CHART_WITH_CRD}})
     for name in names:
         await user.apply(component(name, sourceRef={"blueprint": {"name": "app"}}, reapplyInterval="10m", **spec))
         await user.until_state("Ready", name)
@@ -42,12 +42,12 @@ async def test_a_crd_is_kept_while_any_component_needs_it(user, order, policy) -
 async def test_the_next_owner_updates_the_definition(user) -> None:
     await install(user, names="ab")
     await user.delete_and_wait("Component", "a")
-    changed = FILES | {"crds/widgets.yaml": crd_manifest(WIDGET_GROUP).replace("singular: widget", "singular: thing")}
-    await user.apply(blueprint("app") | {"spec": {"files": changed}})
+    new_crd = crd_manifest(WIDGET_GROUP).replace("singular: widget", "singular: thing")
+    await user.apply(blueprint("app") | {"spec": {"files": CHART_WITH_CRD | {"crds/widgets.yaml": new_crd}}})
     await user.until_live(*CRD, lambda live: live["spec"]["names"]["singular"] == "thing")
     annotations = (await user.live(*CRD))["metadata"]["annotations"]
-    assert annotations[OWNER_ID].endswith("/b")
-    assert not [name for name in annotations if name.startswith(SHARED_WITH_PREFIX)]
+    assert annotations[OWNER_ID].endswith("/b")  # the Component `b`
+    assert not [name for name in annotations if name.startswith(SHARED_WITH_PREFIX)]  # no further user
 
 
 async def test_subcharts_can_bring_the_same_definition(user) -> None:
@@ -55,7 +55,7 @@ async def test_subcharts_can_bring_the_same_definition(user) -> None:
         "charts/a/Chart.yaml": "{apiVersion: v2, name: a, version: 1.0.0}",
         "charts/a/crds/a.yaml": crd_manifest(WIDGET_GROUP),
     }
-    await user.install_files(FILES | inner)
+    await user.install_files(CHART_WITH_CRD | inner)
 
 
 @pytest.mark.quick
@@ -70,6 +70,6 @@ async def test_skipped_definitions_are_not_applied_and_stay(user) -> None:
 
 
 async def test_the_status_names_an_instance_that_is_held_back(user) -> None:
-    await user.deploy_files(FILES | chart(web=deployment("web")))
+    await user.deploy_files(CHART_WITH_CRD | chart(web=deployment("web")))
     message = await user.until_status("Processing", "because this Component defines the kind: Widget default/app")
     assert "annotate that object with component-operator.cs.sap.com/apply-order=1" in message

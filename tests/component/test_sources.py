@@ -15,8 +15,7 @@ from tests.support.component import scenarios_sources as scenarios
 from tests.support.component.app import deployment
 from tests.support.component.running import controllers_with_flux, running_components
 from tests.support.component.scenarios_sources import config_map_archive, deploy_from_git, until_applied
-from tests.support.component.user import blueprint, component, config_map
-from tests.support.types import Object
+from tests.support.component.user import blueprint, component, config_map, secret
 
 
 @asynccontextmanager
@@ -27,10 +26,6 @@ async def running_flux(installed: bool = True) -> AsyncIterator[FakeSourceContro
             await flux.install()
             await cluster.clock.sleep(CRD_RETRY_DELAY)  # until Metacontroller watches the new kinds
         yield flux
-
-
-def settings_secret(**data: str) -> Object:
-    return {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "settings"}, "stringData": data}
 
 
 @pytest.mark.component_scenario(10)
@@ -63,6 +58,7 @@ async def test_an_archive_with_only_folders_removes_nothing() -> None:
         await deploy_from_git(flux, "app")
         await flux.publish("app", pack({}, tar_entry(".", type=tarfile.DIRTYPE)), "v2")
         await flux.user.until_state("Error", "app", "has no manifest, so ConfigMap default/app would be removed")
+        assert await flux.user.get("ConfigMap", "app")
 
 
 @pytest.mark.component_scenario(15)
@@ -129,7 +125,7 @@ async def test_the_shared_scenario_for_a_changing_or_failing_source_succeeds(
 @pytest.mark.component_scenario(13)
 async def test_flux_is_installed_later_and_polled_until_it_is_watched() -> None:
     async with running_flux(installed=False) as flux:
-        await scenarios.flux_is_installed_after_the_component(flux)
+        await scenarios.flux_is_installed_after_the_component(flux)  # creates the Component `cs13`
         await flux.publish("cs13", config_map_archive("cs13", "two"), "v2")
         await until_applied(flux, "cs13", text="two", revision=2, within=31)  # it is polled every 30 seconds
 
@@ -166,7 +162,7 @@ async def test_a_setting_forbids_other_namespaces(cluster, user) -> None:
         {"blueprint": foreign},
     ):
         await user.apply(component("app", sourceRef=ref))
-        await user.until_status("Error/Error", "cross-namespace-sources is false")
+        await user.until_status("Error/Error", "cross-namespace-sources is false")  # state/reason
     await user.delete_and_wait("Blueprint", "app", namespace="kube-system")
 
 
@@ -189,17 +185,17 @@ async def test_a_sticky_component_finishes_its_version_of_a_flux_source() -> Non
 async def test_a_missing_secret_or_key_is_waited_for(user) -> None:
     await user.deploy(config_map("one"), valuesFrom=[{"name": "settings"}], requeueInterval="20s")
     await user.until_status("Pending/Retrying", "Secret default/settings does not exist")
-    await user.apply(settings_secret(other="a: 1"))
+    await user.apply(secret("settings", other="a: 1"))
     await user.until_status("Pending/Retrying", "has no key values or values.yaml or values.yml", within=11)
-    await user.apply(settings_secret(values="a: 1"))
+    await user.apply(secret("settings", values="a: 1"))
     await user.until_ready(within=11)  # the operator tries again after ten seconds
-    await user.apply(settings_secret(values="a: 2"))
+    await user.apply(secret("settings", values="a: 2"))
     await user.until_ready(revision=2)
 
 
 @pytest.mark.component_scenario(77)
 async def test_a_deleted_values_secret_does_not_block_the_deletion(user) -> None:
-    await user.apply(settings_secret(values="a: 1"))
+    await user.apply(secret("settings", values="a: 1"))
     await user.install(config_map("one"), valuesFrom=[{"name": "settings"}])
     await user.delete("Secret", "settings")
     await user.remove()

@@ -18,7 +18,7 @@ from tests.support.faults import KUBE_FOR_HOOKS, inject, matching, respond_with_
 from tests.support.rbac import binding, role, rule
 from tests.support.types import MERGE_PATCH_HEADERS, Object
 
-PATH = "/apis/apps/v1/namespaces/default/statefulsets/db"
+STATEFUL_SET_PATH = "/apis/apps/v1/namespaces/default/statefulsets/db"
 DELETE_WHEN_SCALED = {"persistentVolumeClaimRetentionPolicy": {"whenScaled": "Delete"}}
 
 
@@ -56,7 +56,7 @@ async def suspend(user: AppUser) -> None:
 
 async def delete_and_resume(user: AppUser) -> None:
     """Deletes the StatefulSet of a suspended Component as the status advises, and resumes the Component."""
-    assert (await user.client.request("DELETE", PATH, json={"propagationPolicy": "Orphan"})).is_success
+    assert (await user.client.request("DELETE", STATEFUL_SET_PATH, json={"propagationPolicy": "Orphan"})).is_success
     await user.patch("Component", "app", {"spec": {"suspend": False}})
     await user.until_live("StatefulSet", "db")
 
@@ -67,6 +67,8 @@ async def forget_record(user: AppUser, **fields: Object) -> None:
     await user.set_status("Component", "app", inventory=[item | fields])
 
 
+DB_WITHOUT_REPLICAS = database_stateful_set(**DELETE_WHEN_SCALED)
+RETAINING_DB = database_stateful_set(replicas=1)  # unlike `db`, it keeps its PVCs when it is scaled down
 REPLACEMENTS = {
     # "Unseen" means while the Component is suspended, and `db(3)` has three replicas. Each case has the manifest before
     # and after, the ordinals of the remaining PVCs, those of the Pods, and those expected of the new StatefulSet.
@@ -78,32 +80,14 @@ REPLACEMENTS = {
     "lowered, but scaled up unseen": (db(3), db(2), range(4), range(4), range(4)),
     "a PVC of an earlier scale-down": (db(2), db(2), (0, 1, 7), range(2), range(2)),
     "a gap and a copy": (db(1), db(1), (0, 3, 2024), (), range(4)),  # data-db-2024 is a manual copy, not a replica
-    "replicas removed from the manifest": (
-        db(3),
-        database_stateful_set(**DELETE_WHEN_SCALED),
-        range(3),
-        range(3),
-        range(3),
-    ),
-    "replaced by an older operator": (
-        database_stateful_set(replicas=1),
-        database_stateful_set(replicas=1),
-        (),
-        (),
-        range(3),
-    ),
+    "replicas removed from the manifest": (db(3), DB_WITHOUT_REPLICAS, range(3), range(3), range(3)),
+    "replaced by an older operator": (RETAINING_DB, RETAINING_DB, (), (), range(3)),
     "another first ordinal": (db(2, start=5), db(2, start=5), range(5, 8), (), range(5, 8)),
     "moved unseen": (db(2), db(2), (4, 5), (4, 5), range(4, 6)),
     "the first replica is lost": (db(2), db(2), (1, 2), (1, 2), range(3)),
     "moved in the manifest": (db(2), db(2, start=1), range(2), range(2), range(1, 3)),
     "retained, without replicas": (database_stateful_set(), database_stateful_set(), range(5), range(3), range(3)),
-    "retained, with replicas": (
-        database_stateful_set(replicas=1),
-        database_stateful_set(replicas=1),
-        range(3),
-        range(3),
-        range(1),
-    ),
+    "retained, with replicas": (RETAINING_DB, RETAINING_DB, range(3), range(3), range(1)),
 }
 
 
@@ -154,11 +138,11 @@ async def test_nothing_is_created_while_a_listing_fails(cluster, user) -> None:
     error, is_list = respond_with_status(503, "ServiceUnavailable"), matching(path="/persistentvolumeclaims$")
     outage = inject(cluster.net, KUBE_FOR_HOOKS, error, lambda scope: is_list(scope) and len(outage.requests) < 3)
     await delete_and_resume(user)
-    assert await ordinals(user) == range(3)
+    assert (len(outage.requests), await ordinals(user)) == (3, range(3))
 
 
 async def test_kept_replicas_are_no_drift(user) -> None:
-    await deploy(user, "app", database_stateful_set(**DELETE_WHEN_SCALED), annotations={"drift": "correct"})
+    await deploy(user, "app", DB_WITHOUT_REPLICAS, annotations={"drift": "correct"})
     await scale(user, "statefulsets", "db", replicas=3)
     before = (await user.inventory_entry("db"))["lastAppliedAt"]
     await user.clock.sleep(700)  # longer than the default requeue interval
@@ -198,10 +182,10 @@ async def test_without_the_permission_to_list_the_claims_are_retained_until_surp
 async def test_no_update_policy_resets_replicas_that_the_manifest_lacks(user, policy) -> None:
     await deploy(user, "app", db(replicas=2), updatePolicy=policy)
     await user.client.patch(
-        f"{PATH}?fieldManager=kubectl-edit", json={"spec": {"replicas": 3}}, headers=MERGE_PATCH_HEADERS
+        f"{STATEFUL_SET_PATH}?fieldManager=kubectl-edit", json={"spec": {"replicas": 3}}, headers=MERGE_PATCH_HEADERS
     )
     await create_claims_and_pods(user, claims=(0, 1, 2, 7))
-    await change_manifests(user, "app", database_stateful_set(minReadySeconds=1, **DELETE_WHEN_SCALED))
+    await change_manifests(user, "app", database_stateful_set(minReadySeconds=1, **DELETE_WHEN_SCALED))  # any edit
     assert await ordinals(user) == range(3)
 
 
@@ -216,7 +200,7 @@ async def test_the_end_of_an_autoscaler_or_of_a_rollback_is_no_scale_down(user) 
     await change_manifests(user, "app", db(replicas=3, minReadySeconds=3), text="keeps its 5 replicas")
     await change_manifests(user, "app", db(replicas=2))
     assert await ordinals(user) == range(2)
-    await roll_back(user, (await user.status())["history"][-2]["revision"])
+    await roll_back(user, (await user.status())["history"][-2]["revision"])  # the revision before the current one
     await change_manifests(user, "app", db(replicas=2, minReadySeconds=4), text="keeps its 3 replicas")
 
 
@@ -255,7 +239,7 @@ async def test_a_new_stateful_set_keeps_its_size_while_it_has_claims(user, claim
     await create_claims_and_pods(user, claims, size="2Gi")
     await change_manifests(user, "app", db(replicas=1), state="Error", text="cannot shrink")
     await suspend(user)
-    assert (await user.client.request("DELETE", PATH, json={"propagationPolicy": "Orphan"})).is_success
+    assert (await user.client.request("DELETE", STATEFUL_SET_PATH, json={"propagationPolicy": "Orphan"})).is_success
     output = await plan(user, component("app", suspend=False))
     assert (output.says("keeps its 3 replicas"), output.says("keeps the size 2Gi")) == (bool(claims),) * 2
     await user.patch("Component", "app", {"spec": {"suspend": False}})

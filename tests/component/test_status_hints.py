@@ -45,7 +45,7 @@ async def test_more_conditions_are_expected(user) -> None:
 @pytest.mark.component_scenario(49)
 async def test_an_unknown_hint_is_an_error(user) -> None:
     await user.deploy(crd_manifest(WIDGET_GROUP), widget("one", status_hint="is-nice"))
-    await user.until_status("Error/Error")
+    await user.until_status("Error/Error")  # state/reason
     assert (await user.message()).startswith("Widget one: ")
     assert names.STATUS_HINT in await user.message()
     assert "is-nice" in await user.message()

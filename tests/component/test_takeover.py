@@ -14,7 +14,7 @@ from tests.support.component.scenarios_rendering import until_rendered_text
 from tests.support.component.user import config_map, secret
 from tests.support.rendering import chart
 
-PASSWORD = """{{ $password := randAlphaNum 7 }}
+PASSWORD_TEMPLATE = """{{ $password := randAlphaNum 7 }}
 apiVersion: v1
 kind: Secret
 metadata: {name: db}
@@ -76,7 +76,7 @@ async def test_a_release_for_another_namespace_and_kept_objects_do_not_count(use
     kept = with_helm_annotations(config_map("kept"), resource_policy="keep")
     await apply_as_helm(user, kept, release_secret(revision=1, state="deployed", namespace="other"))
     await user.install_files(HELM_CHART | chart(kept=kept), values={"n": 1})
-    assert runs.take_started() == ["install", "install"]
+    assert runs.take_started() == ["install", "install"]  # that Job is both a pre-install and a post-install hook
 
 
 async def test_a_component_that_is_created_again_over_its_objects_runs_no_install_hook(user, runs) -> None:
@@ -86,15 +86,17 @@ async def test_a_component_that_is_created_again_over_its_objects_runs_no_instal
     assert runs.take_started() == ["install", "install", "upgrade"]
 
 
+async def install_password_with_helm(user, files: dict) -> dict:
+    """Creates revision 1 as Helm leaves it, and returns the Secret with its generated password."""
+    generated = secret("db", password="example", url="db:example")
+    await apply_as_helm(user, generated, INSTALLED_CONFIG_MAP, release_secret(1, "deployed", files))
+    return generated
+
+
 @pytest.mark.quick
 async def test_generated_passwords_stay_also_after_an_upgrade(user) -> None:
-    files = HELM_CHART | chart(db=PASSWORD)
-    await apply_as_helm(
-        user,
-        before := secret("db", password="example", url="db:example"),
-        INSTALLED_CONFIG_MAP,
-        release_secret(1, "deployed", files),
-    )
+    files = HELM_CHART | chart(db=PASSWORD_TEMPLATE)
+    before = await install_password_with_helm(user, files)
     for revision in (1, 2):
         await user.install_files(files, as_revision=revision, values={"n": revision})
         assert (await user.live("Secret", "db"))["data"] == before["data"]
@@ -102,21 +104,16 @@ async def test_generated_passwords_stay_also_after_an_upgrade(user) -> None:
 
 
 async def test_passwords_are_kept_also_if_helm_has_managed_the_objects_in_between(user) -> None:
-    files = HELM_CHART | chart(db=PASSWORD)
+    files = HELM_CHART | chart(db=PASSWORD_TEMPLATE)
     await user.install_files(files, values={"n": 1}, deletePolicy="Orphan")
     await user.remove()
-    await apply_as_helm(
-        user,
-        before := secret("db", password="example", url="db:example"),
-        INSTALLED_CONFIG_MAP,
-        release_secret(1, "deployed", files),
-    )
+    before = await install_password_with_helm(user, files)
     await user.install_files(files, values={"n": 1})
     assert (await user.live("Secret", "db"))["data"] == before["data"]
 
 
 async def test_a_generated_value_that_cannot_be_kept_stops_the_takeover(user) -> None:
-    files = HELM_CHART | chart(db=PASSWORD.replace("password: {{ $password }}, ", ""))
+    files = HELM_CHART | chart(db=PASSWORD_TEMPLATE.replace("password: {{ $password }}, ", ""))
     await apply_as_helm(user, before := secret("db", url="db:example"), release_secret(1, "deployed", files))
     await user.deploy_files(files, values={"n": 1})
     await user.until_status("Error", "pass them to the chart in spec.valuesFrom")

@@ -72,7 +72,7 @@ async def test_a_refused_reference_neither_learns_nor_changes_nor_blocks_anythin
         await asyncio.sleep(QUIET_AFTER)
         cluster.requests.clear()
         await user.install(config_map("a"))
-        assert HAS_DEPENDERS not in await labels(cluster, "app")
+        assert HAS_DEPENDERS not in await labels(cluster, "app")  # the label of a Component that others depend on
         await user.apply(*component_depending_on("own", "app"))
         await user.set_manifests(config_map("b"))
         await user.until_ready(revision=2)
@@ -112,7 +112,7 @@ async def test_a_forged_label_does_not_wake_a_deletion_of_another_team() -> None
         await user.until_status("DeletionPending")
         await user.apply(of_team_a(component("listener"), labels={DEPENDS_ON_APP: "unknown"}))
         await asyncio.sleep(QUIET_AFTER)
-        assert WOKEN not in await labels(cluster, "app")
+        assert WOKEN not in await labels(cluster, "app")  # the label with which the operator wakes a Component
 
 
 @pytest.mark.parametrize("hangs", [False, True])
@@ -148,7 +148,7 @@ async def test_a_workload_that_claims_a_component_has_no_effect() -> None:
         cluster.requests.clear()
         await cluster.user().apply(await with_forged_owner(cluster, deployment("web"), "app"))
         await asyncio.sleep(QUIET_AFTER)
-        assert [method for method, _ in cluster.requests] == ["GET"]
+        assert [method for method, _ in cluster.requests] == ["GET"]  # one read, and no write
 
 
 @pytest.mark.parametrize("settings", [NO_CROSS_NAMESPACE, {}])
@@ -183,6 +183,7 @@ def use_own_account(cluster: ComponentSystem) -> list[str]:
 async def test_the_restricted_role_allows_the_whole_lifecycle_of_a_component() -> None:
     async with running_components(default_service_account="deployer", **NO_CROSS_NAMESPACE) as cluster:
         user = cluster.user()
+        # With a list of Namespaces, the role is the restricted one.
         await user.apply(bare_object("Namespace", NAMESPACE), *operator_rbac(operator_names(), ["default"]))
         await user.apply(binding("deployer", "default", cluster_role="edit"))
         refused, spec = use_own_account(cluster), {"rollback": {"history": 2}, "dependencies": [{"name": "db"}]}
@@ -224,5 +225,5 @@ async def test_the_status_of_an_own_flux_source_does_not_lead_to_the_artifact_of
         artifacts.answers[f"{own}/redirect.tar.gz"] = RedirectResponse(artifacts.url + theirs)
         await flux.set_status("app", artifact={"url": artifacts.url + path.format(own=own, theirs=theirs)})
         await user.apply(component("app", sourceRef=ref))
-        await user.until_status("Error/Error", "cross-namespace-sources")
+        await user.until_status("Error/Error", "cross-namespace-sources")  # state/reason
         assert not [path for path in artifacts.downloads if "team-a" in path]

@@ -57,7 +57,7 @@ async def test_a_429_is_waited_for_and_is_no_error(cluster, user, host, method, 
     if method == "DELETE":
         await user.until_ready()
         await user.delete("Component", "app")
-    for number in range(14):  # each edit makes Metacontroller call
+    for number in range(14):  # 70 seconds, with edits that make Metacontroller call the webhook
         await asyncio.sleep(5)
         await user.patch("Component", "app", {"metadata": {"labels": {"edit": str(number)}}})
     gaps = gaps_between(throttled)

@@ -18,11 +18,11 @@ from tests.support.component.scenarios_protection import change_manifests, deplo
 from tests.support.component.scenarios_transitions import (
     PVC,
     SCENARIOS,
-    create_owned_claim,
+    create_owned_claim,  # creates a PVC with an owner reference to the given object
     delete_component,
-    lose_lease,
+    lose_lease,  # deletes the Lease of a Component
     reapply,
-    stateful_set,
+    stateful_set,  # `whenScaled` and `whenDeleted` are its retention policy for PVCs
     with_metadata,
 )
 from tests.support.component.user import config_map, crd_manifest, operator_annotations
@@ -230,7 +230,7 @@ async def test_no_hook_runs_for_an_operation_that_an_older_operator_has_left_beh
     user, runs, operation, suspended
 ) -> None:
     """After a downgrade, the older operator leaves the field `operation` of the newer one unchanged."""
-    objects = recorded_objects("upgraded")
+    objects = recorded_objects("upgraded")  # as an older release has left them
     app = next(item for _, item in objects if (item["kind"], item["metadata"]["name"]) == ("Component", "app"))
     app["status"]["operation"] = operation | {
         "revision": 1,
@@ -240,7 +240,7 @@ async def test_no_hook_runs_for_an_operation_that_an_older_operator_has_left_beh
     if suspended:
         app["status"]["state"] = "Pending"
     restore_objects(runs, objects)
-    before = await fingerprints(user, ("Secret", "key"))
+    before = await fingerprints(user, ("Secret", "key"))  # UID and data of the Secret that a hook has made
     await asyncio.sleep(60)
     await user.until_ready(app["status"]["revision"])
     assert runs.take_started() == []

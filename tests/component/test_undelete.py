@@ -70,7 +70,7 @@ async def assert_unchanged(user: User, runs: RunRecorder, secret: dict, state: s
     await asyncio.sleep(15)
     await user.until_state(state, "app")
     live = await user.live("Component", "app")
-    assert UNDELETE not in live["metadata"].get("annotations", {})
+    assert UNDELETE not in live["metadata"].get("annotations", {})  # the command sets it while it works
     assert (await user.live("Secret", "generated"), runs.take_started()) == (secret, [])
     for entry in live["status"]["history"]:
         (owner,) = (await user.live("Secret", entry["secret"]))["metadata"]["ownerReferences"]
@@ -177,7 +177,7 @@ async def test_a_running_delete_hook_is_stopped_and_runs_in_the_next_deletion(us
     await user.until_state("Deleting", "app", "has not finished")
     assert RESULT_FINALIZER in (await user.live("Job", "cleanup"))["metadata"]["finalizers"]
     assert "Job default/cleanup" in await Commands(user)("component undelete app")
-    assert runs.killed == runs.take_started() == ["cleanup"]
+    assert runs.killed == runs.take_started() == ["cleanup"]  # it was deleted while it ran
     await user.delete_and_wait("Component", "app")
     assert runs.take_started() == ["cleanup"]
 
@@ -233,7 +233,8 @@ async def test_a_parent_is_undeleted_with_its_child_and_their_cloud_objects() ->
         assert "example.com/slow" in (await user.live("Component", "app"))["metadata"]["finalizers"]
         live = await system.get("VPC", "net-a")
         assert OWNER_ID in live["metadata"]["labels"]
-        assert live["status"]["origin"] == "Created"
+        assert live["status"]["origin"] == "Created"  # and not "Adopted"
+        # The command leaves none of its temporary annotations.
         assert not {"arubacloud.com/mode", "arubacloud.com/suspend"} & {*live["metadata"]["annotations"]}
 
 

@@ -6,7 +6,7 @@ import asyncio
 
 import pytest
 
-from hooks.component.model.names import DIGEST
+from hooks.component.model.names import DIGEST  # the annotation with the digest of the applied manifest
 from tests.support.component.running import ComponentSystem
 from tests.support.component.user import config_map
 

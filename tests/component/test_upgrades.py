@@ -6,7 +6,7 @@ import asyncio
 
 import pytest
 
-from hooks.component.controllers.customize import CONFIG_POLL
+from hooks.component.controllers.customize import CONFIG_POLL  # seconds between passes with a restart policy
 from hooks.component.model.names import CONFIG_DIGESTS, RESTART_POLICY
 from tests.support.component.app import WIDGET_GROUP, AppUser, job, manifest, widget
 from tests.support.component.plans import plan
@@ -19,12 +19,12 @@ from tests.support.component.upgrades import (
     autoscaler,
     claim_spec,
     database_stateful_set,
-    pod_mounting,
-    pod_using,
+    pod_mounting,  # a Pod spec with this PVC
+    pod_using,  # a Pod spec that uses the given ConfigMap, Secret or image tag
     scale,
     size_of,
     storage_class,
-    workload,
+    workload,  # a Deployment
 )
 from tests.support.component.user import blueprint, config_map, crd_manifest, secret
 from tests.support.rendering import chart
@@ -127,7 +127,7 @@ async def test_config_of_a_rollback_and_an_optional_secret_restart_the_workload(
     await user.until_live(
         "Deployment", "web", lambda live: live["spec"]["template"] != pod_templates[-1], within=CONFIG_POLL + 10
     )
-    assert len(set(map(str, pod_templates))) == 3
+    assert len(set(map(str, pod_templates))) == 3  # the rollback restarts the Pods too
     assert (await user.live("Deployment", "exempt"))["metadata"]["generation"] == 1
 
 
@@ -206,7 +206,7 @@ async def test_a_replacement_keeps_the_replicas_after_a_kill_at_any_request(clus
 
     cluster.api._store.observers.append(kill)
     await change_manifests(user, "app", database_stateful_set("2Gi", **DELETES_CLAIMS))
-    await asyncio.gather(*kills)
+    assert await asyncio.gather(*kills), "the operator was killed at least once"
     await reapply(user, "app")
     after = await spec_of(user, "db", "StatefulSet")
     assert (after["replicas"], after["template"]["metadata"]["annotations"]) == (2, {"restartedAt": "noon"})

@@ -61,10 +61,9 @@ async def test_the_fields_of_kubectl_are_taken_over_but_not_those_of_helm_outsid
 async def test_an_object_without_last_applied_at_is_applied_again_after_one_interval(user) -> None:
     await user.install(config_map("one"), requeueInterval="30s", reapplyInterval="1m")
     await asyncio.sleep(1)
-    live = await user.live("Component", "app")
-    del live["status"]["inventory"][0]["lastAppliedAt"]
-    path = f"/apis/{live['apiVersion']}/namespaces/default/components/app/status"
-    assert (await user.client.put(path, json=live)).is_success
+    entry = await user.inventory_entry("one")
+    del entry["lastAppliedAt"]
+    await user.set_status("Component", "app", inventory=[entry])
     await user.patch("ConfigMap", "one", {"data": {"text": "changed"}})
     await user.until_live("ConfigMap", "one", lambda item: item["data"]["text"] == "hello", within=130)
 
@@ -74,7 +73,7 @@ async def test_a_role_is_written_before_its_binding(cluster, user) -> None:
     binding = manifest("RoleBinding", "a", f"{group}/v1") + f"roleRef: {{apiGroup: {group}, kind: Role, name: b}}"
     await user.install(binding, manifest("Role", "b", f"{group}/v1"))
     written = [path.rpartition("/")[2] for method, path in cluster.requests if method == "PATCH" and group in path]
-    assert written == ["b", "a"]
+    assert written == ["b", "a"]  # the Role, then the RoleBinding
 
 
 @pytest.mark.parametrize("as_chart", [False, True])
@@ -109,4 +108,4 @@ def test_a_definition_is_ready_when_its_kinds_can_be_used(group: str, kind: str,
     for given in (needed[:-1], needed):
         status = {"conditions": [{"type": name, "status": "True"} for name in given]}
         live = {"apiVersion": f"{group}.k8s.io/v1", "kind": kind, "metadata": {}, "status": status}
-        assert assess_readiness(live, EPOCH).ready == (given == needed)
+        assert assess_readiness(live, EPOCH).ready == (given == needed)  # the time does not matter

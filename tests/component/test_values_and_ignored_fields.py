@@ -105,6 +105,7 @@ async def test_values_come_from_files_then_from_objects_then_from_the_spec(user,
 async def test_a_values_file_that_is_not_there_changes_nothing(user, path, message) -> None:
     await user.deploy_files({"app/a.yaml": config_map("a")}, path="app", valuesFiles=[path])
     await user.until_status("Error", f"valuesFiles[0] {message}")
+    assert await user.get("ConfigMap", "a") is None
 
 
 async def test_a_values_file_is_decrypted(user) -> None:
@@ -120,7 +121,7 @@ async def test_a_values_file_is_decrypted(user) -> None:
 
 
 async def test_variables_come_from_a_watched_config_map(user) -> None:
-    await user.restart_hooks(watched=("configmaps",))
+    await user.restart_hooks(watched=("configmaps",))  # a change of a ConfigMap now starts a pass
     await user.apply(config_map_with("variables", word="first"))
     spec = {"postBuild": {"substituteFrom": [{"kind": "ConfigMap", "name": "variables"}]}}
     await user.deploy(config_map("shown", text="${word}"), **spec)
@@ -258,11 +259,11 @@ async def test_an_expression_that_has_stopped_a_worker_does_not_run_again_at_onc
 
     async def time_out(job: object) -> RenderResult:
         jobs.append(job)
-        return RenderResult([], "too slow", expires=1.0)
+        return RenderResult([], "too slow", expires=1.0)  # a fault with `expires` counts as too costly
 
     health = HealthChecker(SimpleNamespace(run=time_out), LoopClock())
     parsed = read_component(
         {"metadata": {"namespace": "a", "uid": "b"}, "spec": {"sourceRef": {}} | health_check(current="true")}
     )
-    messages = [(await health.build_check(parsed, Deadline(1e9), {})).text for _ in range(2)]
+    messages = [(await health.build_check(parsed, Deadline(1e9), live={})).text for _ in range(2)]
     assert (messages, len(jobs)) == ([TOO_COSTLY] * 2, 1)

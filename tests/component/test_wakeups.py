@@ -74,7 +74,7 @@ async def test_a_workload_that_fails_is_noticed_at_once(controllers) -> None:
         await user.mark_deployment_ready("web")
         await user.until_ready(revision=1, within=0.2)
         labels = (await user.live("Component", "app"))["metadata"].get("labels", {})
-        assert (WOKEN in labels) == (controllers is all_controllers)
+        assert (WOKEN in labels) == (controllers is all_controllers)  # WOKEN is the label of a wake-up
 
 
 @pytest.mark.parametrize("scenario", [scenarios.a_deleted_workload_comes_back, scenarios.a_chain_and_a_cycle])
@@ -130,12 +130,12 @@ async def test_drift_of_a_ready_workload_is_corrected_at_once(user) -> None:
 async def test_a_workload_that_is_restored_to_an_older_manifest_is_applied_again_at_once(user) -> None:
     await user.install(deployment("web", ready_after=0))
     await asyncio.sleep(QUIET_AFTER)
-    await user.annotate("Deployment", "web", {DIGEST: "old"})
+    await user.annotate("Deployment", "web", {DIGEST: "old"})  # the digest of the applied manifest
     await user.until_live("Deployment", "web", lambda live: live["metadata"]["annotations"][DIGEST] != "old", within=1)
 
 
 @pytest.mark.sample(1)
-@pytest.mark.parametrize("seconds", [100, 105])
+@pytest.mark.parametrize("seconds", [100, 105])  # a poll every ten seconds cannot be in time for both
 async def test_the_end_of_a_long_helm_hook_is_noticed_at_once(user, seconds) -> None:
     await user.deploy_files(chart(migrate=hook_job("migrate", "pre-install", takes=f"{seconds}s"), a=config_map("a")))
     await user.until_ready(within=seconds + 1)
@@ -146,9 +146,10 @@ async def test_a_wake_up_that_fails_is_repeated(cluster, user) -> None:
     await deploy_ready_workload(cluster)
     end = now() + 1
     error = respond_with_status(500, "InternalError")
-    inject(cluster.net, KUBE_FOR_HOOKS, error, lambda scope: scope["method"] == "PATCH" and now() < end)
+    failing = inject(cluster.net, KUBE_FOR_HOOKS, error, lambda scope: scope["method"] == "PATCH" and now() < end)
     await user.set_status("Deployment", "web", availableReplicas=0, readyReplicas=0)
     await user.until_status("Processing", "is not ready", within=5)  # it is repeated after two seconds
+    assert failing.requests
 
 
 async def test_a_workload_that_only_a_pass_has_seen_ready_is_checked_again(cluster, user) -> None:
@@ -198,7 +199,7 @@ async def test_a_dependency_that_was_replaced_without_its_labels_still_wakes(use
     await user.apply(*component_depending_on("later", "app"))
     await user.until_state("Pending", "later", "is not ready")
     await asyncio.sleep(QUIET_AFTER)
-    await user.patch("Component", "app", {"metadata": {"labels": {HAS_DEPENDERS: None}}})
+    await user.patch("Component", "app", {"metadata": {"labels": {HAS_DEPENDERS: None}}})  # set if others depend on it
     await user.mark_deployment_ready("web")
     await user.until_state("Ready", "later", within=0.5)
 
@@ -257,7 +258,7 @@ async def test_a_source_of_flux_wakes_its_components_once_for_each_version() -> 
         assert (await flux.user.live("ConfigMap", "app"))["data"]["text"] == "v2"
         await until_applied(flux, "app", "v2", revision=2)
         await asyncio.sleep(QUIET_AFTER)
-        assert count_passes(cluster) == before + 2
+        assert count_passes(cluster) == before + 2  # two passes apply the new version
 
 
 async def test_a_component_that_ignores_a_new_version_is_woken_only_once(cluster, user) -> None:
@@ -336,7 +337,7 @@ async def test_the_leases_of_an_older_release_are_labelled_and_kept(cluster, use
     await deploy_ready_workload(cluster, requeueInterval="100s")
     before = [lease["metadata"] for lease in (await cluster.client.get(path)).json()["items"]]
     for meta in before:
-        await user.patch("Lease", meta["name"], {"metadata": {"labels": {STORED_FOR: None}}})
+        await user.patch("Lease", meta["name"], {"metadata": {"labels": {STORED_FOR: None}}})  # older releases lack it
     await asyncio.sleep(100)
     after = (await cluster.client.get(path, params={"labelSelector": STORED_FOR})).json()["items"]
     assert [lease["metadata"]["uid"] for lease in after] == [meta["uid"] for meta in before]
@@ -415,6 +416,7 @@ async def test_a_deletion_removes_only_its_own_leases_and_before_the_workloads(c
     deleted = [path.split("/")[-2] for method, path in cluster.requests if method == "DELETE"]
     assert deleted == ["leases", "deployments"]
     (lease,) = await list_watch_leases(cluster)
+    # The Namespace and name of the Component, then the kind and name of the workload.
     assert lease["metadata"]["annotations"] == {WATCHES_DELETION: "default/other/Deployment/other"}
 
 

@@ -10,7 +10,7 @@ from hooks.component.model.names import DRIFT, OWNER_ID
 from tests.support.component import scenarios_watching as scenarios
 from tests.support.component.user import User, config_map, secret
 
-CHANGE = {"data": {"text": "changed"}}
+TEXT_EDIT = {"data": {"text": "changed"}}
 
 
 async def test_drift_is_corrected_within_seconds(user) -> None:
@@ -25,10 +25,10 @@ async def test_a_watched_kind_needs_no_polling(cluster, user, watched, within, p
     await user.deploy(config_map("a", drift="correct", update_policy=policy))
     await asyncio.sleep(10)
     cluster.requests.clear()
-    await asyncio.sleep(21)
+    await asyncio.sleep(21)  # four polls of an unwatched kind
     assert {method for method, path in cluster.requests if "configmaps" in path} == (set() if watched else {"GET"})
     uid = (await user.live("ConfigMap", "a"))["metadata"]["uid"]
-    await user.patch("ConfigMap", "a", CHANGE)
+    await user.patch("ConfigMap", "a", TEXT_EDIT)
     await user.until_live("ConfigMap", "a", lambda live: live["data"]["text"] == "hello", within)
     assert (await user.live("ConfigMap", "a"))["metadata"]["uid"] == uid
 
@@ -38,7 +38,7 @@ async def test_a_program_that_changes_it_back_causes_few_writes(cluster, user) -
     await user.install(config_map("a", drift="correct"))
     cluster.requests.clear()
     for _ in range(45):
-        await User(user.client, user.clock, manager="script").patch("ConfigMap", "a", CHANGE)
+        await User(user.client, user.clock, manager="script").patch("ConfigMap", "a", TEXT_EDIT)
         await asyncio.sleep(0.2)
     assert cluster.requests.count(("PATCH", "/api/v1/namespaces/default/configmaps/a")) <= 5  # for 45 edits
     await user.until_live("ConfigMap", "a", lambda live: live["data"]["text"] == "hello", within=4)
@@ -48,8 +48,8 @@ async def test_create_once_objects_foreign_objects_and_restarts_are_not_correcte
     names = ("taken", "restarted")
     once = config_map("once", drift="correct", reconcile_policy="once")
     await user.install(once, *(config_map(name, drift="correct") for name in names))
-    await user.patch("ConfigMap", "once", CHANGE)
-    await user.patch("ConfigMap", "taken", CHANGE | {"metadata": {"labels": {OWNER_ID: "another"}}})
+    await user.patch("ConfigMap", "once", TEXT_EDIT)
+    await user.patch("ConfigMap", "taken", TEXT_EDIT | {"metadata": {"labels": {OWNER_ID: "another"}}})
     rollout = User(user.client, user.clock, manager="kubectl-rollout")
     await rollout.patch("ConfigMap", "restarted", {"metadata": {"annotations": {"restartedAt": "now"}}})
     before = [await user.live("ConfigMap", name) for name in ("once", *names)]

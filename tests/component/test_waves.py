@@ -91,7 +91,7 @@ WRONG_ORDER = {
 async def test_an_order_that_contradicts_a_prerequisite_is_an_error(user, case) -> None:
     manifests, named = WRONG_ORDER[case]
     await user.deploy(config_map("innocent"), *manifests)
-    await user.until_status("Error/Error")
+    await user.until_status("Error/Error")  # state/reason
     message = await user.message()
     assert message.startswith(f"{named} cannot exist without ")
     assert "-order=" in message, "it says which order would be right"
@@ -126,7 +126,7 @@ async def test_a_job_is_purged_at_the_end_of_its_wave(user) -> None:
     await user.mark_deployment_ready("later")
     await user.until_ready()
     item = await user.inventory_entry("migrate")
-    assert (item["phase"], item.get("status")) == ("Completed", None)
+    assert (item["phase"], item.get("status")) == ("Completed", None)  # a purged object has no readiness
 
     await asyncio.sleep(200)  # longer than the reapply interval
     assert await user.get("Job", "migrate") is None
@@ -195,7 +195,7 @@ async def test_a_pass_that_runs_out_of_time_is_continued_by_the_next() -> None:
     """The API server is so slow that a pass has no time for all objects. The next one continues where it stopped."""
     async with running_components() as cluster, recording_components(cluster.client) as versions:
         user = cluster.user()
-        cluster.net.latency = 1.5
+        cluster.net.latency = 1.5  # seconds for each request
         await user.deploy(*(config_map(f"c{number}") for number in range(300)))
         await user.until_ready(within=300)
         messages = {each["message"] for item in versions for each in item["status"].get("conditions", ())}

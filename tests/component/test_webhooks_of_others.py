@@ -27,7 +27,7 @@ async def remove_digest(app, scope, receive, send) -> None:
 async def test_a_webhook_removes_the_digest(cluster, user) -> None:
     webhook = inject(cluster.net, KUBE_FOR_HOOKS, remove_digest, matching("PATCH", "/configmaps/"))
     await user.deploy(config_map("hello"))
-    await user.until_status("Error/Error", "ConfigMap default/hello is modified again after each write")
+    await user.until_status("Error/Error", "ConfigMap default/hello is modified again after each write")  # state/reason
     await asyncio.sleep(600)
     cluster.requests.clear()
     await asyncio.sleep(600)

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from hooks.aruba.model.published import PUBLISHED
+from hooks.aruba.model.published import PUBLISHED  # by field, the values that the operator knows
 from hooks.fakes.aruba_cloud.compute.flavors import FLAVORS
 from hooks.fakes.aruba_cloud.container import kaas, pools
 from hooks.fakes.aruba_cloud.database import dbaas
@@ -16,7 +16,7 @@ from hooks.fakes.aruba_cloud.storage.volume import IMAGES
 from hooks.fakes.aruba_cloud.validation import ZONES
 from tests.fakes.contract.openapi import load
 
-PAGE = Path(__file__).parents[2] / "docs" / "reference" / "catalog.md"
+CATALOG_PAGE = Path(__file__).parents[2] / "docs" / "reference" / "catalog.md"
 
 
 @pytest.mark.parametrize(
@@ -32,7 +32,7 @@ PAGE = Path(__file__).parents[2] / "docs" / "reference" / "catalog.md"
     ],
 )
 def test_the_simulator_accepts_the_listed_values(title: str, pattern: str, values: Collection[str]) -> None:
-    section = PAGE.read_text().split(f"\n## {title}\n")[1].split("\n## ")[0]
+    section = CATALOG_PAGE.read_text().split(f"\n## {title}\n")[1].split("\n## ")[0]
     assert set(re.findall(f"`({pattern})`", section)) == set(values)
 
 

@@ -26,14 +26,14 @@ PAGES = {
     "cases": ("../../tests/behaviour/field-cases.md",),
     "CS": ("../../tests/component/scenarios.md",),
 }
-"""The pages that each short form of a citation stands for, relative to BACKGROUND."""
+"""The pages that each short form ("word") of a citation stands for, relative to BACKGROUND."""
 WORD_BY_PAGE = {(BACKGROUND / page).resolve(): word for word, pages in PAGES.items() for page in pages}
 SECTION = re.compile(r"\b(api|mc|protocol|inventory|go) §([\d.]*\d)((?:(?:,|,? and| to)\s+§[\d.]*\d)*)")
 FILE_NAME = re.compile(rf"\b({'|'.join(pages[0] for pages in PAGES.values())})(?= §)")
 BARE_SECTION = re.compile(r"§([\d.]*\d)")
 CASES = re.compile(r"(?<!  )\b[Cc]ases? (\d{1,3}(?:(?:, | and )\d{1,3})*)(?!\d)|\bmark\.field_case\(([\d, ]+)\)")
 SCENARIOS = re.compile(r"\bCS (\d+(?:(?:, | and )\d+)*)|\bmark\.component_scenario\(([\d, ]+)\)")
-GO_OPERATOR_FAULT = re.compile(r"\b(W\d+)\b(?![\"'=])")
+GO_OPERATOR_FAULT = re.compile(r"\b(W\d+)\b(?![\"'=])")  # a numbered fault of the Go operator, on a page of `go`
 PROMISE = re.compile(r"\b((?:EN|IT|CO)-\d+)\b")
 UNKNOWN_DOCUMENT = re.compile(r"\b(?:design|behaviour|interfaces|declarations) §|\b(?:declarations|interfaces)\.md\b")
 """Names of documents that are not in the repository."""
@@ -54,7 +54,7 @@ def headings(page: str) -> set[str]:
 
 
 def citations(text: str, own_word: str = "") -> Iterator[tuple[str, str]]:
-    """Each citation as the word of its page and its number."""
+    """Yields each citation as a key of PAGES and a number. `own_word` is the key of the page that has the text."""
     text = FILE_NAME.sub(lambda name: WORD_BY_PAGE[BACKGROUND / name[0]], text)
     for word, first, more in SECTION.findall(text):
         yield from ((word, number) for number in (first, *BARE_SECTION.findall(more)))

@@ -31,7 +31,7 @@ INSTALLATION_PAGES = (
     "docs/cloud/from-go-operator.md",
 )
 """Pages for clusters that may hold other groups with the same names. Here, reading commands name the group too."""
-PATTERNS = ("*.md", "docs/**/*.md", "crds/*", "helm/**/*", "hooks/**/*.py", "metacontroller/**/*")
+CHECKED_FILES = ("*.md", "docs/**/*.md", "crds/*", "helm/**/*", "hooks/**/*.py", "metacontroller/**/*")
 COMMAND = re.compile(r"kubectl\b((?:\\\n|[^`;|&\n])*)")
 CALL = re.compile(r"kubectl\(([^()]*)")
 """A command in Python: `kubectl("delete", "project", ...)`."""
@@ -49,7 +49,7 @@ def ambiguous_commands(text: str, verbs: frozenset[str]) -> Iterator[str]:
 
 
 def files() -> list[Path]:
-    found = {path for place in PATTERNS for path in ROOT.glob(place) if path.is_file()}
+    found = {path for place in CHECKED_FILES for path in ROOT.glob(place) if path.is_file()}
     return sorted(path for path in found if path.suffix in (".md", ".py", ".txt", ".yaml", ".json", ".tpl"))
 
 

@@ -6,7 +6,7 @@ import re
 
 import pytest
 
-from tests.docs.messages import CHAPTERS, PAGE, group_rows, page, run_one
+from tests.docs.messages import CHAPTERS, PAGE, group_rows, page, run_one  # a situation provokes one message
 
 ALL_SITUATIONS = [(chapter.title, situation) for chapter in CHAPTERS for situation in chapter.situations]
 ABOUT_OTHERS = (

@@ -88,6 +88,7 @@ def test_a_row_shows_type_default_requirement_and_mutability():
     assert rows(page("Project"), "Spec")["tenant"][1] == "no"
     assert rows(page("CloudServer"), "Spec")["dataVolumeReferences"][0] == "list of [BlockStorage](blockstorage.md)"
     assert rows(page("CloudServer"), "Status")["volumeIDs"][0] == "list of strings"
+    # All answers to "Can it change?".
     assert {*rows(page("common"), "Reading the tables"), "yes", "no"} == set(Mutability)
 
 

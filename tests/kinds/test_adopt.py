@@ -36,8 +36,8 @@ OPTIONAL_FIELDS = [
     for kind in kinds.WITH_ID
     for field in kinds.KINDS[kind].fields
     if field.optional and field.compared and "." not in field.name  # the tests remove whole members of a spec
-    if field.name not in supplied_fields(kind)
-    if field.name not in kind_data(kind).paired
+    if field.name not in supplied_fields(kind)  # a reference gives the value of these
+    if field.name not in kind_data(kind).paired  # these can be removed only together with another field
 ]
 """Every field of every kind that a manifest can omit, and that the operator compares with the cloud."""
 CONSOLE_CHANGES: dict[Any, Object] = {
@@ -77,8 +77,7 @@ async def adopt_without_field(system: System, kind: str, field: str) -> str:
         )
     subject["spec"].pop(field, None)
     before, since = stored_resource(system, resource_id), await last_call_number(system)
-    await system.apply(*(with_resource_id(item, ids[kind_and_name(item)]) for item in items))
-    await system.until(system.all_active)
+    await system.apply_until_active(*(with_resource_id(item, ids[kind_and_name(item)]) for item in items))
     await asyncio.sleep(30)  # time for a wrong write
     assert is_active_and_ready(await live_subject(system, kind)), (await live_subject(system, kind))["status"]
     assert (await system.writes(since), stored_resource(system, resource_id)) == ([], before)
@@ -91,7 +90,7 @@ async def test_an_imported_resource_is_adopted_without_a_write(kind: str) -> Non
     async with running_system() as system:
         ids = await create_orphaned_resources(system, *kinds.prerequisites(kind), kinds.subject(kind))
         result, items = await run_import(system, ids["Project", "shop"])
-        assert result.skipped == ()
+        assert result.skipped == ()  # `import` has left out no resource
         assert nulls_in([item["spec"] for item in items]) == []
         await check_adoption(system, items)
 
@@ -125,7 +124,7 @@ def member_of(kind: str, field: str) -> str:
         return "links" if field in KIND_BY_REFERENCE_FIELD else "state"
     if field == "podCIDR":
         return "podcidr"
-    at = kinds.KINDS[kind].by_name[field].at
+    at = kinds.KINDS[kind].by_name[field].at  # its path in the `properties` of the cloud
     return at.path.split(".")[0] if at is not None else "location" if field == "region" else field
 
 

@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from tests.kinds.data import SECOND, kind_data
+from tests.kinds.data import SECOND, kind_data  # SECOND: a reference to the name `second`
 from tests.support import kinds
 from tests.support.edits import edit, initial_value, is_up_to_date, try_patch
 from tests.support.fixed_fields import IMMUTABLE_FIELDS, extra_objects, immutable_fields, subject_with
@@ -37,13 +37,12 @@ async def create_objects_for(system: System, kind: str, field: str) -> None:
             cloud_object(item["kind"], f"{item['metadata']['name']}-2", item["spec"] | {field: SECOND})
             for item in rules
         ]
-    await system.apply(*kinds.prerequisites(kind), *found)
-    await system.until(system.all_active)
+    await system.apply_until_active(*kinds.prerequisites(kind), *found)
 
 
 def values_of(kind: str, field: str) -> list[Any]:
     """Returns the other values that a test uses."""
-    invalid, valid = kind_data(kind).immutable[field]
+    invalid, valid = kind_data(kind).immutable[field]  # each may be None
     return [value for value in (invalid and invalid.value, valid) if value is not None]
 
 

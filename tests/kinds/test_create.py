@@ -29,7 +29,7 @@ async def create_until_active(system: System, items: list[Object]) -> Object:
 
 def expected_resources(items: list[Object]) -> int:
     """Returns the number of cloud resources for these objects."""
-    return sum(1 + kind_data(item["kind"]).extra_resources for item in items)
+    return sum(1 + kind_data(item["kind"]).extra_resources for item in items)  # the cloud adds resources to some kinds
 
 
 @pytest.mark.parametrize("full", [False, True], ids=["minimal", "full"])
@@ -103,7 +103,7 @@ async def test_a_crash_after_the_post_creates_no_second_resource(kind: str) -> N
         assert len(await kinds.create_requests(system, kind)) == 1
         assert len(await system.resources()) == expected_resources(items)
         await assert_no_duplicates(system)
-        replica.limiter.cancel_all()
+        replica.limiter.cancel_all()  # cleanup: ends the passes of the new replica
 
 
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
@@ -120,7 +120,7 @@ async def test_create_and_delete_contain_every_flag_that_the_api_declares(kind: 
         for call in (*posts, *deletes):
             members, query = declared_flags(call["method"], call["path"])  # the booleans in the OpenAPI files
             sent = (call["requestBody"] or {}).get("properties", {})
-            unset = members - set(kind_data(kind).flags_from_spec)
+            unset = members - set(kind_data(kind).flags_from_spec)  # those that the spec does not set
             assert {name: sent.get(name) for name in unset} == dict.fromkeys(unset, False)
             assert {name: call["query"].get(name) for name in query} == dict.fromkeys(query, "false")
 

@@ -14,7 +14,7 @@ from tests.support.manifests import name_of
 from tests.support.system import System, running_system
 
 FAST_POLLING = {"ARUBA_LISTING_AGE": "30s"}  # the longest time between two checks of an idle object
-POLICY = "arubacloud.com/on-external-delete"
+ON_EXTERNAL_DELETE = "arubacloud.com/on-external-delete"
 USED_BY_SERVER = ("VPC", "Subnet", "SecurityGroup", "KeyPair", "BlockStorage", "ElasticIP")
 
 
@@ -28,7 +28,7 @@ async def delete_in_cloud(system: System, kind: str) -> str:
 async def create_with_policy(system: System, kind: str, policy: str = "") -> None:
     items = [*kinds.prerequisites(kind), kinds.subject(kind)]
     if policy:
-        items[-1]["metadata"]["annotations"] = {POLICY: policy}
+        items[-1]["metadata"]["annotations"] = {ON_EXTERNAL_DELETE: policy}
     await system.apply(*items)
     await system.until(lambda: all_active_and_ready(system))
 
@@ -42,7 +42,7 @@ async def has_new_resource(system: System, kind: str, old_id: str) -> bool:
 @pytest.mark.not_for_restore_kinds
 @pytest.mark.sample(6)
 async def test_a_lost_resource_is_recreated(kind: str) -> None:
-    """This is the default if no data is lost with the resource. For other kinds the annotation asks for it."""
+    """This is the default (`recreated`) if no data is lost with the resource. Other kinds need the annotation."""
     async with running_system(environ=FAST_POLLING) as system:
         await create_with_policy(system, kind, policy="" if kind_data(kind).recreated else "recreate")
         lost_id = await delete_in_cloud(system, kind)
@@ -63,13 +63,12 @@ async def test_a_lost_resource_is_reported(kind: str) -> None:
         lost_id = await delete_in_cloud(system, kind)
         await system.until_reason(kind, kinds.name(kind), "ExternallyDeleted")
         await asyncio.sleep(90)  # several reads of the cloud
-        live = await system.get(kind, kinds.name(kind))
-        assert live is not None
+        live = await kinds.live_subject(system, kind)
         assert (live["status"]["phase"], live["status"]["resourceID"]) == ("Failed", lost_id)
         assert condition(live, "Stalled")["status"] == "True"
         assert lost_id in live["status"]["message"]
         assert len(await system.writes()) == writes
-        await system.patch(kind, kinds.name(kind), {"metadata": {"annotations": {POLICY: "recreate"}}})
+        await system.patch(kind, kinds.name(kind), {"metadata": {"annotations": {ON_EXTERNAL_DELETE: "recreate"}}})
         await system.until(lambda: has_new_resource(system, kind, lost_id), within=120)
 
 
@@ -87,9 +86,7 @@ async def test_an_object_whose_resource_is_lost_can_be_deleted(kind: str) -> Non
 async def test_deletions_wait_for_the_server_that_needs_the_resources() -> None:
     """Each object names the server. Nothing is sent to the cloud until the server is deleted."""
     async with running_system() as system:
-        items = [*kinds.prerequisites("CloudServer"), kinds.subject("CloudServer")]
-        await system.apply(*items)
-        await system.until(lambda: all_active_and_ready(system))
+        await create_with_policy(system, "CloudServer")
         writes, resources = len(await system.writes()), len(await system.resources())
         for kind in USED_BY_SERVER:
             await system.delete(kind, "shop")

@@ -49,7 +49,7 @@ async def sync_repeatedly(caller: HookCaller, times: int) -> Object:
 @pytest.mark.field_case(15)
 async def test_another_spelling_is_no_drift(kind: str) -> None:
     """After 100 reads the operator has written nothing and the spec is unchanged. A real difference is still found."""
-    async with manual_calls(kind, settled=True, environ={"ARUBA_LISTING_AGE": "1s"}) as caller:
+    async with manual_calls(kind, settled=True, environ={"ARUBA_LISTING_AGE": "1s"}) as caller:  # settled: Active
         system, resource_id, spec = caller.system, await resource_id_of(caller), (await caller.parent())["spec"]
         await system.set_quirks(uriCasing=True)  # the cloud spells URIs with other capitals
         spelled = {"properties": {}, "metadata": {}, **kind_data(kind).other_spelling}
@@ -62,7 +62,7 @@ async def test_another_spelling_is_no_drift(kind: str) -> None:
         assert is_active_and_ready({"status": status})
         assert (await caller.parent())["spec"] == spec
 
-        change, reaction = kind_data(kind).drift
+        change, reaction = kind_data(kind).drift  # the reaction is "PUT", or the field that the message names
         await system.admin("POST", f"resources/{resource_id}", change)
         status = await sync_repeatedly(caller, times=3)
         writes = [call["method"] for call in await system.writes(since)]
@@ -81,6 +81,7 @@ NULLABLE = ("description", "folderId", "dataCenter")
 def changes_hiding_fields(kind: str) -> list[Object]:
     """Returns one change for each member of the kind's requests that hides its value."""
     requested = {field.at.path.split(".")[0] for field in kinds.KINDS[kind].fields if field.at is not None}
+    # `put({})` has the properties of a PUT. Without those in `required_for_put`, the PUT would differ or be omitted.
     members = sorted({*requested, *kind_data(kind).put({})} - {*NULLABLE, *kind_data(kind).required_for_put})
     metadata = ["name", "location"] if kind_data(kind).put_has_region else ["name"]
     return [{"properties": {name: None}} for name in members] + [{"metadata": {name: None}} for name in metadata]
@@ -123,6 +124,7 @@ async def check_hidden_field(kind: str, change: Object) -> None:
         assert body["metadata"]["name"] == kinds.name(kind)
         assert ("location" in body["metadata"]) == kind_data(kind).put_has_region
         assert [tag for tag in body["metadata"]["tags"] if not OWNER_TAG.fullmatch(tag)] == ["new-tag"]
+        # A PUT never makes the resource the default one.
         assert body.get("properties", {}).get("default") in (None, False)
 
 
@@ -159,8 +161,7 @@ async def test_values_that_the_platform_chose(kind: str) -> None:
     """The operator neither copies these values into the spec nor changes them in the cloud."""
     async with running_system(environ=FAST_POLLING) as system:
         items = sample_with_dependencies(kind)
-        await system.apply(*items)
-        await system.until(system.all_active)
+        await system.apply_until_active(*items)
         item = await system.get(kind, "sample") or {}
         since = await last_call_number(system)
         chosen = PLATFORM_VALUES.get(kind, {})

@@ -54,7 +54,7 @@ def without_owner_tag(body: Object) -> Object:
 
 async def change_in_console(system: System, kind: str, resource_id: str) -> None:
     """Changes the resource long after the operator last read it."""
-    if kind_data(kind).put is None:
+    if kind_data(kind).put is None:  # the API has no PUT for this kind
         return
     await asyncio.sleep(400)  # longer than the default listing-age of 300 s
     change = {"metadata": {"name": NAME_FROM_CONSOLE}, "properties": kind_data(kind).console_properties}
@@ -69,10 +69,10 @@ async def check_request(system: System, kind: str, field: str, before: Any, call
         assert call["path"].endswith(f"/{resource_id}/power{item['spec'][field].lower()}")
         assert call["status"] == 202
         return
-    if field not in ACTION_BY_REFERENCE_FIELD:  # ACTIONS has the fields of a server that a POST of their own changes
+    if field not in ACTION_BY_REFERENCE_FIELD:  # these fields of a server are changed by a POST of their own
         assert (call["method"], call["path"].rsplit("/", 1)[1], call["status"] < 300) == ("PUT", resource_id, True)
         created = (await kinds.create_requests(system, kind))[-1]["requestBody"]["properties"]
-        repeated = {name: created[name] for name in kind_data(kind).put_copies_from_create}
+        repeated = {name: created[name] for name in kind_data(kind).put_copies_from_create}  # as in the create
         assert without_owner_tag(call["requestBody"]) == put_body(kind, item["spec"], repeated)
         return
     action = ACTION_BY_REFERENCE_FIELD[field]
@@ -202,8 +202,7 @@ def refused_by_schema(kind: str, name: str, value: Any) -> bool:
 async def test_the_api_server_rejects_an_edit_of_an_immutable_field(kind: str) -> None:
     """It answers 422 with the field's name, also if the value is removed. Nothing is sent."""
     async with running_system() as system:
-        await system.apply(*kinds.prerequisites(kind), kinds.subject(kind))
-        await system.until(system.all_active)
+        await system.apply_until_active(*kinds.prerequisites(kind), kinds.subject(kind))
         before, since = await live_subject(system, kind), await last_call_number(system)
         edits = [(field, other_value(kind, field)) for field in refused_fields(kind)]
         edits += [

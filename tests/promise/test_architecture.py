@@ -13,8 +13,7 @@ from tests.support.system import System, running_system
 async def test_resources_are_managed_declaratively() -> None:
     async with running_system() as system:
         assert await system.calls() == []
-        await system.apply(vpc(tags=["front"]), project(description="Web shop"))
-        await system.until(system.all_active)
+        await system.apply_until_active(vpc(tags=["front"]), project(description="Web shop"))
         resources = {row["kind"]: row for row in await system.resources()}
         assert {kind: row["name"] for kind, row in resources.items()} == {"Project": "prj-a", "VPC": "net-a"}
         assert set(resources["VPC"]["tags"]) - owner_tags(resources["VPC"]) == {"front"}
@@ -27,8 +26,7 @@ async def test_resources_are_managed_declaratively() -> None:
 async def test_the_cloud_is_kept_in_line_with_the_cluster() -> None:
     """A VPC is created, restored after somebody deleted it in the console, updated and deleted."""
     async with running_system() as system:
-        await system.apply(project(), vpc())
-        await system.until(system.all_active)
+        await system.apply_until_active(project(), vpc())
         (before,) = await system.resources("VPC")
         await system.admin("DELETE", f"resources/{before['id']}")
         # The cloud is read every 300 seconds, plus up to 10% of jitter.

@@ -1,4 +1,7 @@
-"""The promises EN-41 to EN-48 of aruba-operator.md, about the topic "Cascade Deletion"."""
+"""The promises EN-41 to EN-48 of aruba-operator.md, about the topic "Cascade Deletion".
+
+The fixture `lifecycle` (conftest.py) has recorded a stack of 11 objects from its creation to its Project's deletion.
+"""
 
 from __future__ import annotations
 
@@ -42,12 +45,12 @@ def delete_request_time(lifecycle: History, kind: str, name: str = "shop") -> da
 
 
 @pytest.mark.promise("EN-41")
-def test_deleting_a_parent_deletes_its_direct_children(lifecycle: History) -> None:  # fixtures: see histories.py
+def test_deleting_a_parent_deletes_its_direct_children(lifecycle: History) -> None:
     for parent, kinds in PARENTS_WITH_CHILDREN:
         began = deletion_time(lifecycle, parent, "shop")
         for kind, name in children(lifecycle, kinds):
             assert began <= deletion_time(lifecycle, kind, name) < delete_request_time(lifecycle, parent), (kind, name)
-    assert began == lifecycle.marks["delete"]  # the last parent is the Project, which the history deletes
+    assert began == lifecycle.marks["delete"]  # the time at which the recording deleted the last parent, the Project
 
 
 @pytest.mark.promise("EN-42")
@@ -83,6 +86,7 @@ def test_the_finalizer_is_removed_last(lifecycle: History) -> None:
     """The object keeps the finalizer in phase Deleted, until a 404 has shown that the resource is gone."""
     for (kind, name), versions in lifecycle.objects().items():
         finalizer = f"metacontroller.io/compositecontroller-{kind.lower()}s.arubacloud.com"
+        # `verb` is the type of the watch event that had this version.
         with_finalizer = [version for version in versions[1:] if version.verb == "MODIFIED"]
         assert {tuple(version.meta.get("finalizers", [])) for version in with_finalizer} == {(finalizer,)}
         assert with_finalizer[-1].phase == "Deleted"
@@ -120,8 +124,7 @@ async def test_a_deep_hierarchy_may_take_minutes_and_still_ends(tmp_path: Path) 
     file = tmp_path / "slow.yaml"
     file.write_text(yaml.safe_dump({kind: {"create": "1s", "update": "1s", "delete": "240s"} for kind in kinds}))
     async with running_system(timings=load_timings(str(file))) as system:
-        await system.apply(*stack_of("rules"))
-        await system.until(system.all_active)
+        await system.apply_until_active(*stack_of("rules"))
         await system.delete("Project", "shop")
         seen: set[str] = set()
         took = await system.seconds_until(lambda: _record_phases_until_gone(system, seen), within=840, every=5)
@@ -168,7 +171,7 @@ async def _is_namespace_gone(system: System, name: str) -> bool:
 
 @pytest.mark.promise("EN-48")
 async def test_everything_beneath_the_project_is_deleted() -> None:
-    """This includes other Namespaces. Objects of another Project stay, even in the same Namespaces."""
+    """This includes other Namespaces. A second stack, named `other` instead of `shop`, stays in the same ones."""
     async with running_system() as system:
         namespaces = ["blue", "green", "red"]
         await system.apply(

@@ -81,7 +81,7 @@ async def test_errors_are_retried_less_and_less_often() -> None:
     async with running_components() as cluster:
         user = cluster.user()
         await user.deploy(config_map("hello", apply_order="wrong"))
-        await user.until_status("Error/Error")
+        await user.until_status("Error/Error")  # state/reason
 
         async def count_passes(seconds: float) -> int:
             """Returns how often the operator reads the Component in this time."""

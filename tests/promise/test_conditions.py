@@ -1,4 +1,8 @@
-"""The promises EN-18 to EN-26 of aruba-operator.md, about the topic "Conditions"."""
+"""The promises EN-18 to EN-26 of aruba-operator.md, about the topic "Conditions".
+
+The fixture `lifecycle` (conftest.py) has recorded a stack of 11 objects from its creation to its Project's deletion.
+The fixture `stuck` has recorded objects that time out and later recover; histories.py describes their faults.
+"""
 
 from __future__ import annotations
 
@@ -33,7 +37,7 @@ def versions_with_status(*histories: History) -> list[ObjectVersion]:
 
 
 @pytest.mark.promise("EN-18")
-def test_conditions_are_kubernetes_conditions(lifecycle: History, stuck: History) -> None:  # fixtures: see histories.py
+def test_conditions_are_kubernetes_conditions(lifecycle: History, stuck: History) -> None:
     for version in versions_with_status(lifecycle, stuck):
         conditions = version.status["conditions"]
         assert len({c["type"] for c in conditions}) == len(conditions)
@@ -94,7 +98,6 @@ def create_and_delete_times(lifecycle: History, kind: str, name: str) -> tuple[d
 
 @pytest.mark.promise("EN-20")
 def test_shall_synchronize_means_recorded_and_not_yet_sent(lifecycle: History) -> None:
-    recorded = 0
     for (kind, name), versions in lifecycle.objects().items():
         created, deleted = create_and_delete_times(lifecycle, kind, name)
         written = [after for before, after in pairwise(versions) if after.status != before.status]
@@ -103,8 +106,7 @@ def test_shall_synchronize_means_recorded_and_not_yet_sent(lifecycle: History) -
         intent = first_in_phase(versions, "Creating", "ShallSynchronize")
         # The annotation has "none" instead of a time until the create request is sent.
         assert intent.meta["annotations"]["arubacloud.com/create-pending"] == f"none {intent.meta['uid']}"
-        recorded += 1
-    assert recorded == 11  # the objects of the stack
+    assert len(lifecycle.objects()) == 11  # the objects of the stack
 
 
 @pytest.mark.promise("EN-21")
@@ -117,9 +119,10 @@ def test_synchronizing_means_sent_and_not_yet_confirmed(lifecycle: History) -> N
             deleted <= first_in_phase(versions, "Deleting", "Synchronizing").at < first_in_phase(versions, "Deleted").at
         )
         assert condition(sent.object, "Ready")["status"] == "False"
-        reads = [
-            c for c in lifecycle.sent("GET") if sent.at <= arrival_time(c) <= first_in_phase(versions, "Active").at
-        ]
+        active = first_in_phase(versions, "Active")
+        uri = next(row["uri"] for row in lifecycle.resources if row["id"] == active.status["resourceID"])
+        own_reads = [c for c in lifecycle.sent("GET") if c["path"] in (uri, uri.rpartition("/")[0])]  # or of its list
+        reads = [c for c in own_reads if sent.at <= arrival_time(c) <= active.at]
         assert reads, f"{kind} {name} became Active without a read"
 
 
@@ -133,7 +136,7 @@ def test_synchronized_means_confirmed_and_stable(lifecycle: History) -> None:
             assert condition(version.object, "Ready")["status"] == "True"
             assert version.status.get("cloudState", "") in ready
             assert version.status["resourceID"] in {row["id"] for row in lifecycle.resources}
-    idle_changes = [
+    idle_changes = [  # `marks` has the times at which all objects were Active, and at which the deletion began
         each for each in lifecycle.versions if lifecycle.marks["active"] < each.at < lifecycle.marks["delete"]
     ]
     assert idle_changes == []
@@ -202,8 +205,7 @@ async def test_intention_validation_failed_means_a_conflict_before_any_call() ->
 async def test_post_validation_failed_means_the_cloud_and_the_objects_disagree_about_parents() -> None:
     """The check runs after creation: the live resource is in another project than spec.projectReference leads to."""
     async with running_system(environ={"ARUBA_LISTING_AGE": "20s"}) as system:  # reads the cloud that often
-        await system.apply(project(), vpc())
-        await system.until(system.all_active)
+        await system.apply_until_active(project(), vpc())
         project_id = (await system.status("Project", "prj-a"))["resourceID"]
         vpc_id = (await system.status("VPC", "net-a"))["resourceID"]
         await system.admin("POST", f"resources/{vpc_id}", {"metadata": {"project": {"id": "a" * 24}}})

@@ -1,6 +1,7 @@
 """The promises EN-49 to EN-55 of aruba-operator.md, about the topic "Authentication Modes".
 
 tests/process/vault repeats these tests with a real Vault.
+The fixture `lifecycle` (conftest.py) has recorded a stack of 11 objects from its creation to its Project's deletion.
 """
 
 from __future__ import annotations
@@ -26,12 +27,12 @@ CONFIG = {"api-gateway": "http://cloud.test", "keycloak-url": "http://cloud.test
 def test_the_config_map_chooses_the_mode() -> None:
     """Direct mode is the default. With `vault-enabled: "true"` the direct credentials are never used."""
     for chosen in ({}, {"vault-enabled": "false"}, {"vault-enabled": ""}):
-        loaded = Settings.load({**CONFIG, **chosen}, SECRET, {})
-        assert loaded.faults == ()
+        loaded = Settings.load({**CONFIG, **chosen}, SECRET, environ={})
+        assert loaded.faults == ()  # no invalid setting
         assert loaded.settings is not None
         assert loaded.settings.vault_enabled is False
         assert loaded.settings.client_id == "aruba-local"
-    vault = Settings.load({**CONFIG, "vault-enabled": "true"}, SECRET, {})
+    vault = Settings.load({**CONFIG, "vault-enabled": "true"}, SECRET, environ={})
     assert vault.settings is None
     assert [fault.partition(":")[0] for fault in vault.faults] == ["vault-address", "role-id", "role-secret"]
 
@@ -58,7 +59,7 @@ async def _token_calls(system: System) -> list[Object]:
 
 
 @pytest.mark.promise("EN-51")
-def test_tenant_may_be_given_on_each_resource(lifecycle: History) -> None:  # fixtures: see histories.py
+def test_tenant_may_be_given_on_each_resource(lifecycle: History) -> None:
     """Every object keeps its tenant. An annotation records the tenant whose credentials created the resource."""
     for versions in lifecycle.objects().values():
         version = first_in_phase(versions, "Active")
@@ -71,6 +72,7 @@ async def test_with_vault_each_tenant_has_credentials_of_its_own() -> None:
     """Two tenants share one operator. Calls for an object use the credentials that Vault has for its tenant."""
     vault = FakeVault(t_100=("one", "s1"), t_200=("two", "s2"))  # client ID and secret of t-100 and t-200
     async with running_system(**vault_options(vault)) as system:
+        # The logins that the cloud accepts.
         await system.admin("POST", "tokens", {"clients": {"one": "s1", "two": "s2"}})
         clients = {"t-100": "one", "t-200": "two"}
         for tenant in clients:
@@ -104,10 +106,10 @@ async def _has_message(system: System, name: str, text: str) -> bool:
 @pytest.mark.promise("EN-54")
 async def test_tenant_can_be_changed_except_on_a_project() -> None:
     """The API server accepts the change for every other kind, with and without a cloud resource."""
-    system = System()
+    system = System()  # only the API server, without the operator
     await system.prepare()
     try:
-        items = [*stack_of("full")]
+        items = stack_of("full")
         await system.apply(*items)
         for has_resource in (False, True):
             for item in items:
@@ -143,12 +145,10 @@ async def _change_tenant(system: System, item: Object, tenant: str) -> None:
 async def test_a_wrong_tenant_is_corrected_in_place() -> None:
     async with running_system() as system:
         await system.apply(project(tenant="t-100"), vpc(tenant="t-999"))
-        await until_phase(system, "VPC", "net-a", "Failed")
-        before = await system.get("VPC", "net-a")
+        before = await until_phase(system, "VPC", "net-a", "Failed")
         await system.patch("VPC", "net-a", {"spec": {"tenant": "t-100"}})
         await system.until(system.all_active, within=10)
         after = await system.get("VPC", "net-a")
-        assert before is not None
         assert after is not None
         assert before["metadata"]["uid"] == after["metadata"]["uid"]
         assert "resourceID" not in before["status"]

@@ -1,4 +1,7 @@
-"""The promises EN-34 to EN-40 of aruba-operator.md, about the topic "Creation Ordering"."""
+"""The promises EN-34 to EN-40 of aruba-operator.md, about the topic "Creation Ordering".
+
+The fixture `lifecycle` (conftest.py) has recorded a stack of 11 objects from its creation to its Project's deletion.
+"""
 
 from __future__ import annotations
 
@@ -37,7 +40,7 @@ def dependencies_of(item: Object) -> list[tuple[str, str]]:
 
 
 @pytest.mark.promise("EN-34")
-def test_creation_follows_dependency_order(lifecycle: History) -> None:  # fixtures: see histories.py
+def test_creation_follows_dependency_order(lifecycle: History) -> None:
     """The objects are applied in reverse order. Their resources are still created in order of dependency."""
     for (kind, name), versions in lifecycle.objects().items():
         for other in dependencies_of(versions[0].object):

@@ -1,4 +1,7 @@
-"""The promises EN-03 to EN-09 of aruba-operator.md, about the topic "Resource Ownership"."""
+"""The promises EN-03 to EN-09 of aruba-operator.md, about the topic "Resource Ownership".
+
+The fixture `lifecycle` (conftest.py) has recorded a stack of 11 objects from its creation to its Project's deletion.
+"""
 
 from __future__ import annotations
 
@@ -8,7 +11,7 @@ import pytest
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crds
-from hooks.aruba.model.annotations import user_label
+from hooks.aruba.model.annotations import user_label  # the label `uses-...` for the UID of a used object
 from tests.promise.histories import has_phase, until_phase
 from tests.support.history import History, ObjectVersion, arrival_time
 from tests.support.stacks import stack_of
@@ -61,7 +64,7 @@ def schemas() -> dict[str, dict[str, dict[str, object]]]:
 
 
 @pytest.mark.promise("EN-03")
-def test_kinds_form_one_hierarchy(lifecycle: History) -> None:  # fixtures: see histories.py
+def test_kinds_form_one_hierarchy(lifecycle: History) -> None:
     owners = {version.kind: named["kind"] for version in last_active_versions(lifecycle) if (named := owner(version))}
     assert owners == OWNERS
     for kind in OWNERS:
@@ -104,8 +107,7 @@ def test_cascade_delete_removes_children_before_the_parent(lifecycle: History) -
 @pytest.mark.promise("EN-06")
 async def test_each_owner_is_deleted_with_its_children() -> None:
     async with running_system() as system:
-        await system.apply(*stack_of("network-and-volume"))
-        await system.until(system.all_active)
+        await system.apply_until_active(*stack_of("network-and-volume"))
         left = ["Project", "VPC", "Subnet", "SecurityGroup", "SecurityRule", "BlockStorage"]
         for parent, deleted_kinds in [
             ("SecurityGroup", {"SecurityGroup", "SecurityRule"}),
@@ -143,7 +145,7 @@ def test_a_server_uses_network_group_key_volume_and_address(lifecycle: History) 
     fields = {name for name in properties if name.endswith(("Reference", "References"))}
     assert fields == {"projectReference", *USED_BY_SERVER}
     ids = {(version.kind, version.name): version.status["resourceID"] for version in last_active_versions(lifecycle)}
-    (post,) = lifecycle.sent("POST", "cloudServers")[:1]
+    (post,) = lifecycle.sent("POST", "cloudServers")[:1]  # the create; the second POST attaches a volume
     body = post["requestBody"]["properties"]
     single = {"vpc": "VPC", "keyPair": "KeyPair", "bootVolume": "BlockStorage", "elasticIp": "ElasticIP"}
     assert {name: body[name]["uri"].rsplit("/", 1)[1] for name in single} == {
@@ -162,8 +164,7 @@ def test_a_server_uses_network_group_key_volume_and_address(lifecycle: History) 
 async def test_deleting_what_a_server_uses_leaves_the_server() -> None:
     """Everything that the server uses waits in Deleting and names the server."""
     async with running_system() as system:
-        await system.apply(*stack_of("full"))
-        await system.until(system.all_active)
+        await system.apply_until_active(*stack_of("full"))
         (server,) = await system.resources("CloudServer")
         for kind in ("VPC", "KeyPair", "BlockStorage", "ElasticIP"):
             await system.delete(kind, "shop")
@@ -173,9 +174,7 @@ async def test_deleting_what_a_server_uses_leaves_the_server() -> None:
             assert message.startswith("Still used by CloudServer default/shop"), f"{kind}: {message}"
         for kind in ("Subnet", "SecurityGroup"):  # the contents of the network stay until the server is gone
             assert await has_phase(system, kind, "shop", "Active")
-        item = await system.get("CloudServer", "shop")
-        assert item is not None
+        item = await until_phase(system, "CloudServer", "shop", "Active", within=0)
         assert "deletionTimestamp" not in item["metadata"]
-        assert item["status"]["phase"] == "Active"
         assert [row["id"] for row in await system.resources("CloudServer")] == [server["id"]]
         assert await system.calls(method="DELETE") == []

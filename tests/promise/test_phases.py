@@ -1,4 +1,8 @@
-"""The promises EN-10 to EN-17 of aruba-operator.md, about the topic "Resource Lifecycle (Phases)"."""
+"""The promises EN-10 to EN-17 of aruba-operator.md, about the topic "Resource Lifecycle (Phases)".
+
+The fixture `lifecycle` (conftest.py) has recorded a stack of 11 objects from its creation to its Project's deletion.
+The fixture `stuck` has recorded objects that time out and later recover; histories.py describes their faults.
+"""
 
 from __future__ import annotations
 
@@ -39,7 +43,7 @@ FAILED_VPC_MESSAGE = "Waiting: VPC default/net-a has failed. See the message of 
 
 
 @pytest.mark.promise("EN-10")
-def test_every_kind_goes_through_the_phases_in_order(lifecycle: History) -> None:  # fixtures: see histories.py
+def test_every_kind_goes_through_the_phases_in_order(lifecycle: History) -> None:
     assert {kind for kind, _ in lifecycle.objects()} == set(PHASES_BY_KIND)
     assert {key: phase_sequence(versions) for key, versions in lifecycle.objects().items()} == {
         (kind, name): PHASES_BY_KIND[kind] for kind, name in lifecycle.objects()
@@ -73,8 +77,7 @@ def test_transitory_phases_time_out_after_ten_minutes(stuck: History) -> None:
 async def test_an_update_that_is_never_applied_times_out_after_ten_minutes() -> None:
     """A cloud that accepts a change but never applies it makes no progress."""
     async with running_system() as system:
-        await system.apply(project(), vpc())
-        await system.until(system.all_active)
+        await system.apply_until_active(project(), vpc())
         ignored_put = {"match": {"method": "PUT", "path": "vpcs/"}, "times": None, "then": {"status": 200, "body": {}}}
         await system.inject_faults(ignored_put)
         await system.patch("VPC", "net-a", {"spec": {"tags": ["blue"]}})
@@ -165,7 +168,7 @@ async def test_a_corrected_cause_is_retried_without_being_asked() -> None:
         await system.apply(project(), vpc(tags=["blue"]), _group())
         await until_phase(system, "VPC", "net-a", "Failed")
         await system.until(lambda: _has_message(system, "SecurityGroup", "sg-a", FAILED_VPC_MESSAGE))
-        await asyncio.sleep(120)
+        await asyncio.sleep(120)  # time for four more attempts
         assert_invalid_request_backoff(times_of(await system.calls(method="POST", path="vpcs")), attempts=5)
         await system.admin("DELETE", "faults")
         await system.patch("VPC", "net-a", {"spec": {"tags": ["abcd"]}})  # any other valid tag

@@ -1,4 +1,7 @@
-"""The promises EN-27 to EN-33 of aruba-operator.md, about the topic "Cross-Resource References"."""
+"""The promises EN-27 to EN-33 of aruba-operator.md, about the topic "Cross-Resource References".
+
+The fixture `lifecycle` (conftest.py) has recorded a stack of 11 objects from its creation to its Project's deletion.
+"""
 
 from __future__ import annotations
 
@@ -76,7 +79,7 @@ async def test_name_and_namespace_identify_the_object() -> None:
 
 
 @pytest.mark.promise("EN-29")
-def test_the_referenced_resource_id_goes_into_the_call(lifecycle: History) -> None:  # fixtures: see histories.py
+def test_the_referenced_resource_id_goes_into_the_call(lifecycle: History) -> None:
     """All IDs in the path and body of a create request are the status.resourceID of referenced objects."""
     ids = {
         key: first_in_phase(versions, "Active").status["resourceID"] for key, versions in lifecycle.objects().items()
@@ -84,14 +87,14 @@ def test_the_referenced_resource_id_goes_into_the_call(lifecycle: History) -> No
     collections = {row["uri"].rpartition("/")[0]: row["kind"] for row in lifecycle.resources}
     checked = 0
     for call in lifecycle.sent("POST"):
-        if call["path"] not in collections:
+        if call["path"] not in collections:  # an action, and no create
             continue
         kind, name = collections[call["path"]], call["requestBody"]["metadata"]["name"]
         item = lifecycle.of(kind, name)[0].object
         wanted = {
-            (KIND_BY_REFERENCE_FIELD[f], reference["name"])
-            for f, reference in references(item)
-            if f != "dataVolumeReferences"
+            (KIND_BY_REFERENCE_FIELD[field], reference["name"])
+            for field, reference in references(item)
+            if field != "dataVolumeReferences"  # data volumes are attached after the create
         }
         text = f"{call['path']} {json.dumps(call['requestBody'])}"
         used = {key for key, resource_id in ids.items() if resource_id in text}
@@ -112,8 +115,7 @@ async def test_references_and_ownership_cross_namespaces() -> None:
             if reference["namespace"] != _namespace_of(item)
         ]
         assert len(crossing) >= 8  # most references cross a Namespace
-        await system.apply(*reversed(items))
-        await system.until(system.all_active)
+        await system.apply_until_active(*reversed(items))
         for item in await system.objects():
             assert "ownerReferences" not in item["metadata"]
             if item["kind"] != "Project":
@@ -165,8 +167,7 @@ async def test_references_are_checked_against_each_other_before_provisioning() -
         group = cloud_object("SecurityGroup", "sg-a", {**IN_PROJECT, "vpcReference": ref("net-a")})
         key = cloud_object("KeyPair", "key-a", {**IN_PROJECT, "value": "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJqk"})
         boot = cloud_object("BlockStorage", "boot-a", {**IN_PROJECT, "bootable": True, "image": "LU24-001"})
-        await system.apply(project(), project("prj-b"), vpc(), vpc("net-b"), subnet, group, key, boot)
-        await system.until(system.all_active)
+        await system.apply_until_active(project(), project("prj-b"), vpc(), vpc("net-b"), subnet, group, key, boot)
         await system.apply(*INCONSISTENT_OBJECTS.values())
         for rule, item in INCONSISTENT_OBJECTS.items():
             live = await until_phase(system, item["kind"], name_of(item), "Failed", within=5)
@@ -207,10 +208,11 @@ async def test_a_mismatch_fails_before_any_api_call() -> None:
         failed = [item for item in await system.objects() if item["kind"] != "Project"]
         assert {item["kind"] for item in failed} == set(CHILDREN)
         for item in failed:
-            current = {c["type"]: c["reason"] for c in phase_conditions(item).values() if c["status"] == "True"}
-            assert current == {"Failed": "IntentionValidationFailed"}
+            by_phase = phase_conditions(item)  # all conditions but Ready and Stalled
+            reasons = {phase: found["reason"] for phase, found in by_phase.items() if found["status"] == "True"}
+            assert reasons == {"Failed": "IntentionValidationFailed"}  # the operator's own check, before any request
             assert "[TenantMustMatchProject]" in item["status"]["message"]
-        assert await system.calls(path="/providers/") == []
+        assert await system.calls(path="/providers/") == []  # the path of every kind but Project
 
 
 async def _all_failed(system: System) -> bool:
