@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from tests.support.results import expected, run_and_check_scenario
+from tests.support.results import recorded_results, run_and_check_scenario
 from tests.support.shared_scenarios import SCENARIOS
 from tests.support.system import running_system
 
@@ -17,6 +17,6 @@ async def test_a_scenario_has_its_recorded_result(name: str) -> None:
 
 
 def test_every_scenario_has_a_result_without_leftovers() -> None:
-    assert [*expected()] == [*SCENARIOS]  # expected() reads that file
+    assert [*recorded_results()] == [*SCENARIOS]
     # No refused write, and no resource left.
-    assert {(found["refused"], *found["left"]) for found in expected().values()} == {(0,)}
+    assert {(found["refused"], *found["left"]) for found in recorded_results().values()} == {(0,)}

@@ -78,7 +78,7 @@ async def test_an_upgrade_keeps_the_stored_objects(tmp_path: Path) -> None:
         await env.sh("kubectl wait --for=condition=Ready -f tree.yaml --timeout=60s")
         assert (await read_uids(env), await env.cloud_writes()) == (before, calls)
         refused = await env.sh("kubectl create -f invalid.yaml --dry-run=server", fails=True)
-        assert "outdated" in refused
+        assert '"outdated" is invalid' in refused
         await env.sh('kubectl patch vpc shop --type=merge -p \'{"spec":{"tags":["new-field"]}}\'')
         await env.until(lambda: _has_sent_one_put(env, len(calls)))
         events = await env.sh("kubectl get events -A -o jsonpath='{.items[*].reason}'")

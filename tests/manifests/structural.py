@@ -29,7 +29,7 @@ INT_OR_STRING = "x-kubernetes-int-or-string"
 COMMON_KEYWORDS = {"type", "description", "default", "nullable", RULES}
 REASONS = {"FieldValueInvalid", "FieldValueForbidden", "FieldValueRequired", "FieldValueDuplicate"}
 VERSION_FUNCTIONS = {"int", "split"}  # for the rules that compare version numbers
-CORE_FUNCTIONS = {"has", "matches", "size"}  # the only other CEL functions that our rules may use
+ALLOWED_FUNCTIONS = {"has", "matches", "size"}  # the only other CEL functions that our rules may use
 PYTHON_TYPES = {"string": str, "integer": int, "number": (int, float), "boolean": bool, "array": list, "object": dict}
 
 
@@ -103,8 +103,8 @@ def _rules(node: Node, path: str) -> Iterator[str]:
         where = f"{path}: rule {rule.get('rule', '')[:30]!r}"
         program = cel.compile(rule["rule"])
         called = {name for name in program.functions() if name.isidentifier() and name[0] != "_"}  # without operators
-        if others := called - CORE_FUNCTIONS - VERSION_FUNCTIONS:
-            yield f"{where}: outside the common core: {others}"
+        if others := called - ALLOWED_FUNCTIONS - VERSION_FUNCTIONS:
+            yield f"{where}: CEL functions that are not allowed: {others}"
         if rule.get("reason", "FieldValueInvalid") not in REASONS:
             yield f"{where}: reason {rule['reason']}"
         if not rule.get("message", "").strip() or "\n" in rule["message"]:

@@ -49,8 +49,7 @@ def test_the_validation_finds_a_misspelt_field(crd_of):
         (lambda spec, _: spec.update({"x-kubernetes-preserve-unknown-fields": True}), "preserve-unknown-fields"),
         (lambda _, root: root["x-kubernetes-validations"][0].update(fieldPath=".spec.colour"), "leads nowhere"),
         (lambda _, root: root["x-kubernetes-validations"][0].update(reason="Invalid"), "reason Invalid"),
-        # Our CEL rules may use only a few functions, which structural.py calls the common core.
-        (lambda _, root: root["x-kubernetes-validations"][0].update(rule="self.spec.cidr.isIP()"), "common core"),
+        (lambda _, root: root["x-kubernetes-validations"][0].update(rule="self.spec.cidr.isIP()"), "not allowed"),
         (lambda _, root: root["properties"]["metadata"].update(properties={}), "only its type"),
     ],
 )

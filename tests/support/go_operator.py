@@ -6,7 +6,7 @@ from tests.support import kinds
 from tests.support.checks import phase_conditions
 from tests.support.kinds import live_subject
 from tests.support.system import System
-from tests.support.tag_in_name import metadata
+from tests.support.tag_in_name import name_and_tags
 from tests.support.types import Object
 
 SHORT_LISTING_AGE = {"ARUBA_LISTING_AGE": "10s"}
@@ -46,7 +46,7 @@ def match_item(kind: str, method: str) -> Object:
 def is_create_of(call: Object, kind: str) -> bool:
     """Checks whether a call tries to create the subject's resource."""
     collection = call["method"] == "POST" and call["path"].endswith(f"/{kinds.KINDS[kind].collection.name}")
-    return collection and metadata(call["requestBody"])["name"] == kinds.name(kind)
+    return collection and name_and_tags(call["requestBody"])["name"] == kinds.name(kind)
 
 
 async def apply_with_rejected_create(system: System, kind: str) -> None:

@@ -138,16 +138,16 @@ async def delete_subject(system: System, kind: str, namespace: str = "default", 
     await system.delete_and_wait(kind, name(kind), namespace, within)
 
 
-async def fail_creates(system: System, kind: str, then: Object, times: int | None = None) -> None:
+async def inject_create_fault(system: System, kind: str, then: Object, times: int | None = None) -> None:
     """Applies the fault rule `then`, such as a delay or an error, to `times` creates of this kind, or to all."""
     match = {"method": "POST", "path": collection_pattern(kind)}
     await system.inject_faults({"match": match, "times": times, "then": then})
 
 
 async def apply_with_create_fault(system: System, kind: str, then: Object, times: int | None = None) -> None:
-    """Creates everything that the subject needs, calls `fail_creates`, and applies the subject."""
+    """Creates everything that the subject needs, calls `inject_create_fault`, and applies the subject."""
     item = await create_prerequisites(system, kind)
-    await fail_creates(system, kind, then, times)
+    await inject_create_fault(system, kind, then, times)
     await system.apply(item)
 
 

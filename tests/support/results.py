@@ -33,10 +33,10 @@ UNCOMPARED_KIND_AND_PHASE = ("CloudServer", "Updating")
 async def run_and_check_scenario(system: System, name: str) -> None:
     """Runs one scenario and compares its result with results.json."""
     found = await result(system, name)
-    assert found == expected()[name], json.dumps(found, indent=1)
+    assert found == recorded_results()[name], json.dumps(found, indent=1)
 
 
-def expected() -> dict[str, Object]:
+def recorded_results() -> dict[str, Object]:
     return dict(json.loads(FILE.read_text()))
 
 
@@ -100,7 +100,7 @@ def main() -> None:
             for name, summary in found.items()
         )
         FILE.write_text("{\n" + ",\n".join(entries) + "\n}\n")
-    sys.exit(found != expected())
+    sys.exit(found != recorded_results())
 
 
 if __name__ == "__main__":

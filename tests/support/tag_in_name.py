@@ -19,7 +19,7 @@ def split_off_tag(named: Object) -> Object:
     return named | ({"name": name, "tags": [tag]} if _TAG.fullmatch(tag) else {"tags": []})
 
 
-def metadata(body: Object) -> Object:
+def name_and_tags(body: Object) -> Object:
     """Returns name and tags of a create, whatever its shape."""
     return body.get("metadata") or split_off_tag(body)
 

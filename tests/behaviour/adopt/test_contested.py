@@ -28,8 +28,8 @@ from tests.support.console import last_call_number
 from tests.support.faults import DelayedEvents, add_second_replica
 from tests.support.kinds import (
     delete_subject,
-    fail_creates,
     has_ready_reason,
+    inject_create_fault,
     is_subject_gone,
     live_subject,
     subject_message,
@@ -396,7 +396,7 @@ async def test_an_id_to_adopt_that_is_set_during_a_create_is_reported_and_not_ad
     """
     async with running_system() as system:
         item = await kinds.create_prerequisites(system, kind)
-        await fail_creates(system, kind, {"drop": "after"}, times=1)  # the response is lost
+        await inject_create_fault(system, kind, {"drop": "after"}, times=1)  # the response is lost
         await system.set_quirks(listLag=40.0)  # seconds until lists show a new resource
         await system.apply(item)
         await system.until(lambda: kinds.create_requests(system, kind), every=0.05)
@@ -415,7 +415,7 @@ async def test_an_id_to_adopt_that_is_set_during_a_create_is_reported_and_not_ad
 async def test_an_object_that_is_suspended_during_an_unclear_create_finds_its_resource_later(kind: str) -> None:
     async with running_system() as system:
         item = await kinds.create_prerequisites(system, kind)
-        await fail_creates(system, kind, {"drop": "after"}, times=1)
+        await inject_create_fault(system, kind, {"drop": "after"}, times=1)
         await system.apply(item)
         await system.until(lambda: kinds.create_requests(system, kind), every=0.01)
         await annotate_subject(system, kind, suspend="true")

@@ -16,7 +16,7 @@ from tests.support.kinds import (
     apply_with_create_fault,
     assert_created_once,
     delete_subject,
-    fail_creates,
+    inject_create_fault,
     live_subject,
     was_create_sent,
 )
@@ -74,7 +74,7 @@ async def test_a_second_call_during_the_post_gets_a_429(kind: str) -> None:
     """A 200 without the ID could overwrite the status that the first call returns (create-protocol.md §6)."""
     async with manual_calls(kind) as caller:
         await caller.sync_until_create_pending("none")  # "none": no POST was sent yet; the next call sends it
-        await fail_creates(caller.system, kind, {"delay": 15})
+        await inject_create_fault(caller.system, kind, {"delay": 15})
         parent = await caller.parent()  # the stored object, which a webhook call names its parent
         first = asyncio.ensure_future(caller.call("sync", parent))
         await asyncio.sleep(10)

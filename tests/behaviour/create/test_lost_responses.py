@@ -23,7 +23,7 @@ from tests.support.kinds import (
     apply_with_create_fault,
     assert_created_once,
     delete_subject,
-    fail_creates,
+    inject_create_fault,
     live_subject,
     subject_status,
 )
@@ -217,7 +217,7 @@ async def test_an_older_create_pending_annotation_causes_no_second_create(kind: 
     async with running_system() as system:
         item = await kinds.create_prerequisites(system, kind)
         await asyncio.sleep(60)  # what the object needs is visible by now
-        await fail_creates(system, kind, {"drop": "after"}, times=1)
+        await inject_create_fault(system, kind, {"drop": "after"}, times=1)
         await system.set_quirks(listLag=50)  # seconds until lists show a new resource
         await system.apply(item)
         await system.until(lambda: kinds.was_create_sent(system, kind), within=60)

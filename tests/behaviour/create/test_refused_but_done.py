@@ -15,7 +15,7 @@ from tests.support.console import last_call_number
 from tests.support.kinds import (
     apply_with_create_fault,
     delete_subject,
-    fail_creates,
+    inject_create_fault,
     subject_message,
     subject_status,
 )
@@ -76,7 +76,7 @@ async def test_one_resource_is_created_if_lists_show_the_result_of_a_refused_req
         item = await kinds.create_prerequisites(system, "ElasticIP")
         await asyncio.sleep(20)  # what the object needs is visible by now
         await system.set_quirks(readLag=12, listLag=12)
-        await fail_creates(system, "ElasticIP", REFUSALS[refusal] | {"work": True}, times=1)
+        await inject_create_fault(system, "ElasticIP", REFUSALS[refusal] | {"work": True}, times=1)
         await system.apply(item)
         await system.until(lambda: kinds.resources_ever_created(system, "ElasticIP"), within=20, every=0.05)
         if action == "edit":
@@ -100,7 +100,7 @@ async def test_a_resource_of_somebody_else_in_the_response_is_not_taken(kind: st
         item = await kinds.create_prerequisites(system, kind)
         # The ID of somebody else's resource.
         foreign = {"metadata": {"id": "f" * 24, "name": "made-by-hand", "tags": []}, "status": {"state": "Active"}}
-        await fail_creates(system, kind, {"status": 200, "body": foreign, "work": True}, times=1)
+        await inject_create_fault(system, kind, {"status": 200, "body": foreign, "work": True}, times=1)
         since = await last_call_number(system)
         await system.apply_until_active(item, within=150)
         [resource] = await kinds.resources_ever_created(system, kind)

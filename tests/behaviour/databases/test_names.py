@@ -20,7 +20,7 @@ from tests.support.databases import (
     grant,
     until_reason_message,
 )
-from tests.support.kinds import fail_creates
+from tests.support.kinds import inject_create_fault
 from tests.support.shop import renamed
 from tests.support.system import System, running_system
 
@@ -117,7 +117,7 @@ async def test_a_lost_database_is_created_again_only_with_an_annotation_on_its_o
 async def test_a_database_that_is_found_after_a_lost_response_is_deleted_only_with_its_dbaas(alone: bool) -> None:
     async with running_system() as system:
         await create_dbaas(system)
-        await fail_creates(system, "DBaaSDatabase", {"status": 500, "work": True})
+        await inject_create_fault(system, "DBaaSDatabase", {"status": 500, "work": True})
         await system.apply(database())
         assert "somebody else may have created" in await until_reason_message(system, "DBaaSDatabase", "Available")
         assert (await system.status("DBaaSDatabase", "shop"))["origin"] == "Adopted"
@@ -130,7 +130,7 @@ async def test_a_database_that_appears_after_a_refusal_can_be_adopted_as_the_mes
         await create_dbaas(system)
         await allow_any_adoption(system)  # sets allow-adoption-in to "*" on the Namespace
         refusal = {"status": 422, "work": True, "body": {"title": "No", "status": 422}}
-        await fail_creates(system, "DBaaSDatabase", refusal)
+        await inject_create_fault(system, "DBaaSDatabase", refusal)
         await system.apply(database())
         message = await until_reason_message(system, "DBaaSDatabase", "AlreadyExists")
         await system.annotate("DBaaSDatabase", "shop", resource_id=re.findall(r"resource-id=([^\s`']+)", message)[0])

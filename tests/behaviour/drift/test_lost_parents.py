@@ -108,7 +108,7 @@ async def test_a_create_that_was_refused_as_invalid_is_repeated_for_a_new_parent
     """The cloud may call a request invalid because what it refers to is gone. A new parent ends the backoff."""
     async with running_system() as system:
         await create_with_parents(system, "VPC", RECREATE)
-        await kinds.fail_creates(system, "Subnet", {"status": 422}, times=1)
+        await kinds.inject_create_fault(system, "Subnet", {"status": 422}, times=1)
         await system.apply(kinds.subject("Subnet"))
         await system.until(lambda: kinds.has_ready_reason(system, "Subnet", "ValidationFailed"))
         await asyncio.sleep(60)

@@ -35,7 +35,9 @@ async def test_a_429_pauses_the_requests(kind: str) -> None:
     async with running_system() as system:
         item = await kinds.create_prerequisites(system, kind)
         await asyncio.sleep(2)  # a volume reads which server uses it
-        await kinds.fail_creates(system, kind, {"status": 429, "headers": {"Retry-After": str(RETRY_AFTER)}}, times=1)
+        await kinds.inject_create_fault(
+            system, kind, {"status": 429, "headers": {"Retry-After": str(RETRY_AFTER)}}, times=1
+        )
         await system.apply(item)
         await system.until(lambda: was_throttled(system), within=20)
         refused = next(c for c in await system.calls() if c["status"] == 429)

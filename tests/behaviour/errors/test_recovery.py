@@ -102,7 +102,7 @@ async def test_a_failed_object_with_an_unknown_resource_is_deleted(kind: str) ->
         lists = {"method": "GET", "path": kinds.collection_pattern(kind)}
         # The first list, before the create, succeeds.
         await system.inject_faults({"match": lists, "after": 1, "then": {"status": 500, "body": {}}})
-        await kinds.fail_creates(system, kind, {"drop": "after"})  # the response is lost
+        await kinds.inject_create_fault(system, kind, {"drop": "after"})  # the response is lost
         await system.apply(kinds.subject(kind))
         await asyncio.sleep(TIMEOUT)
         assert (await live_subject(system, kind))["status"]["phase"] == "Failed"

@@ -26,7 +26,7 @@ from tests.support.go_operator import (
 from tests.support.history import arrival_time, first_in_phase, phase_steps, recording
 from tests.support.kinds import live_subject, subject_message
 from tests.support.system import PLURALS, running_system
-from tests.support.tag_in_name import metadata
+from tests.support.tag_in_name import name_and_tags
 
 pytestmark = [pytest.mark.every_kind, pytest.mark.sample(1)]
 
@@ -112,7 +112,7 @@ async def test_a_corrected_spec_is_sent_at_once_after_a_rejected_create(kind: st
         assert "refusedSince" not in await kinds.subject_status(system, kind)
         *refused, accepted = await kinds.create_requests(system, kind)
         assert ([post["status"] for post in refused], accepted["status"]) == ([400] * 4, 201)
-        assert "longer-tag" in metadata(accepted["requestBody"])["tags"]  # name and tags of the request
+        assert "longer-tag" in name_and_tags(accepted["requestBody"])["tags"]
         steps = phase_steps(history.of(kind, kinds.name(kind)))
         assert steps[0] == "Failed/ValidationFailed"
         assert steps[-2:] == ["Creating/Synchronizing", "Active/Synchronized"]
@@ -127,7 +127,7 @@ async def test_a_create_that_is_rejected_without_field_errors_is_retried(kind: s
     async with running_system() as system:
         item = await kinds.create_prerequisites(system, kind)
         body = {"title": "Conflict", "status": 409, "detail": "not now"}
-        await kinds.fail_creates(system, kind, {"status": 409, "body": body}, times=2)
+        await kinds.inject_create_fault(system, kind, {"status": 409, "body": body}, times=2)
         async with recording(system) as history:
             await system.apply_until_active(item)
     versions = history.of(kind, kinds.name(kind))
@@ -147,7 +147,7 @@ async def test_a_create_that_gets_a_503_is_retried_after_a_search(kind: str) -> 
     async with running_system() as system:
         item = await kinds.create_prerequisites(system, kind)
         body = {"title": "Service Unavailable", "status": 503, "detail": "try later"}
-        await kinds.fail_creates(system, kind, {"status": 503, "body": body}, times=1)
+        await kinds.inject_create_fault(system, kind, {"status": 503, "body": body}, times=1)
         async with recording(system) as history:
             await system.apply_until_active(item)
         assert [row["deletedAt"] for row in await kinds.resources_ever_created(system, kind)] == [None]

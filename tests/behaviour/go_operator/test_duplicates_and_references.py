@@ -18,7 +18,7 @@ from tests.support.go_operator import phase_and_reason, until_phase
 from tests.support.history import arrival_time, first_in_phase, recording
 from tests.support.kinds import delete_subject, live_subject, subject_message
 from tests.support.system import System, running_system
-from tests.support.tag_in_name import metadata
+from tests.support.tag_in_name import name_and_tags
 
 pytestmark = [pytest.mark.every_kind, pytest.mark.sample(1)]
 
@@ -51,7 +51,7 @@ async def test_two_resources_with_the_owner_tag_of_an_object_are_ambiguous(kind:
         await kinds.apply_with_create_fault(system, kind, {"drop": "before"}, times=1)  # the request is lost
         await system.until(lambda: kinds.create_requests(system, kind))
         [attempted] = await kinds.create_requests(system, kind)
-        tags = metadata(attempted["requestBody"])["tags"]
+        tags = name_and_tags(attempted["requestBody"])["tags"]
         ids = [await create_foreign_resource(system, kind, tags) for _ in range(2)]
         since = await last_call_number(system)
         await until_phase(system, kind, "Failed/IntentionValidationFailed")

@@ -15,7 +15,7 @@ from tests.support import kinds
 from tests.support.checks import condition
 from tests.support.console import last_call_number
 from tests.support.faults import record_requests
-from tests.support.kinds import apply_with_create_fault, fail_creates, live_subject, subject_status
+from tests.support.kinds import apply_with_create_fault, inject_create_fault, live_subject, subject_status
 from tests.support.manifests import cloud_object, ref
 from tests.support.manual_calls import kill_operator, restart_operator
 from tests.support.stacks import stack_of
@@ -120,7 +120,7 @@ async def test_a_create_is_retried_while_a_new_volume_is_not_visible_to_another_
 
 async def kill_operator_during_create(system: System, kind: str) -> None:
     """Creates the subject's resource and kills the operator before it gets the response."""
-    await fail_creates(system, kind, {"delay": 1}, times=1)
+    await inject_create_fault(system, kind, {"delay": 1}, times=1)
     await system.apply(kinds.subject(kind))
     await system.until(lambda: kinds.create_requests(system, kind))
     kill_operator(system)

@@ -9,7 +9,7 @@ import pytest
 
 from tests.support import kinds
 from tests.support.faults import inject, matching, respond_unavailable
-from tests.support.kinds import apply_with_create_fault, fail_creates, subject_status, until_message
+from tests.support.kinds import apply_with_create_fault, inject_create_fault, subject_status, until_message
 from tests.support.system import CLOUD, System, running_system
 from tests.support.types import Object
 
@@ -28,7 +28,7 @@ async def test_another_refusal_of_a_create_replaces_the_message(kind: str) -> No
         await apply_with_create_fault(system, kind, conflict("The quota is used up"))
         await until_message(system, kind, "The quota is used up", within=10)
         await system.admin("DELETE", "faults")
-        await fail_creates(system, kind, conflict("The region is closed"))
+        await inject_create_fault(system, kind, conflict("The region is closed"))
         await until_message(system, kind, "The region is closed", within=20)
         status = await subject_status(system, kind)
         assert status["message"].endswith(f"The operator retries at {status['nextAttemptTime']}")

@@ -19,7 +19,7 @@ from tests.support.faults import (
     inject,
     record_requests,
 )
-from tests.support.kinds import fail_creates
+from tests.support.kinds import inject_create_fault
 from tests.support.manifests import project, vpc
 from tests.support.manual_calls import MANUAL_HOOKS, HookCaller, manual_calls
 from tests.support.stacks import stack_of
@@ -42,7 +42,7 @@ async def test_a_throttled_create_causes_few_calls() -> None:
     """The first POST gets a 429 while an event of the operator's own PATCH is on its way."""
     async with running_system() as system:
         calls = record_webhook_calls(system)
-        await fail_creates(system, "Project", {"status": 429})
+        await inject_create_fault(system, "Project", {"status": 429})
         await system.apply(project())
         await asyncio.sleep(30)
         assert len(calls) < 40  # an endless loop would reach 300

@@ -116,7 +116,7 @@ async def test_the_setting_none_overrides_the_namespace() -> None:
 
 async def test_an_object_finds_its_own_resource_after_a_lost_response_and_reveals_no_other_of_its_name() -> None:
     async with running_system(environ=NO_ADOPTION) as system:
-        await kinds.fail_creates(system, "Project", {"drop": "after"}, times=1)  # the response is lost
+        await kinds.inject_create_fault(system, "Project", {"drop": "after"}, times=1)  # the response is lost
         await system.apply_until_active(project("shop"))
         assert len(await system.resources()) == 1
         foreign = await system.admin(

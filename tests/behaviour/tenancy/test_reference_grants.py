@@ -221,7 +221,7 @@ async def test_the_policy_same_tenant_allows_only_references_within_a_tenant() -
 async def test_the_policy_same_tenant_accepts_inherited_tenants() -> None:
     """Children without a tenant use their Project's, even before anything is created."""
     async with two_tenants(**SAME_TENANT) as system:
-        await kinds.fail_creates(system, "Project", {"status": 503, "body": {}})
+        await kinds.inject_create_fault(system, "Project", {"status": 503, "body": {}})
         await system.apply(kinds.subject("Project"), *(kinds.subject(kind, tenant="") for kind in ("VPC", "Subnet")))
         await until_subject_has_reason(system, "Subnet", "WaitingForReferences", within=2)
         await system.admin("DELETE", "faults")

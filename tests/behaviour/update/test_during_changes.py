@@ -97,7 +97,7 @@ async def test_an_edit_during_the_create_is_sent_afterwards(kind: str, field: st
     first, last = two_new_values(kind, field)
     async with running_system() as system:
         item = await prepare_for_edits(system, kind, field)
-        await kinds.fail_creates(system, kind, {"delay": 2})
+        await kinds.inject_create_fault(system, kind, {"delay": 2})
         if kind != "Project":
             await system.set_quirks(neverSettle=kind)  # its operations never finish
         await system.apply(item)

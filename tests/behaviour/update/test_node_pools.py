@@ -125,7 +125,7 @@ async def test_the_operator_owns_a_pool_although_the_response_was_lost(killed: b
 async def test_the_operator_owns_a_pool_of_the_create_although_the_spec_dropped_it_at_once() -> None:
     async with running_system() as system:
         await prepare_for_edits(system, KAAS)
-        await kinds.fail_creates(system, KAAS, {"drop": "after"}, times=1)  # the response is lost
+        await kinds.inject_create_fault(system, KAAS, {"drop": "after"}, times=1)  # the response is lost
         await system.apply(kinds.subject(KAAS, nodePools=[MAIN_POOL, JOBS_POOL]))
         await system.until(lambda: kinds.was_create_sent(system, KAAS), every=0.01)
         await edit_and_wait(system, "nodePools", [MAIN_POOL])

@@ -141,7 +141,7 @@ class KubeClientHarness:
 
 
 PREFIX = "/apis/arubacloud.com/v1alpha1"
-PATH = f"{PREFIX}/namespaces/team-blue/vpcs/net-a"
+VPC_PATH = f"{PREFIX}/namespaces/team-blue/vpcs/net-a"
 
 
 def vpc(**metadata):

@@ -9,8 +9,7 @@ from starlette.responses import JSONResponse, Response
 
 from hooks.common.kube_types.objects import FencedObject
 from hooks.common.kube_types.results import KubeFailure, Patched, Stale, StatusCause
-from tests.unit.kube.server import PATH as VPC_PATH
-from tests.unit.kube.server import PREFIX, KubeClientHarness, never_respond, status, vpc
+from tests.unit.kube.server import PREFIX, VPC_PATH, KubeClientHarness, never_respond, status, vpc
 
 
 async def annotate(harness, annotations=None, labels=None, uid="u-1", version="41", **more):

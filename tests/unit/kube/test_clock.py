@@ -8,13 +8,13 @@ import pytest
 
 from hooks.kube.clock import ServerClock
 from tests.support.time import EPOCH, LoopClock
-from tests.unit.kube.server import PATH, KubeClientHarness, vpc
+from tests.unit.kube.server import VPC_PATH, KubeClientHarness, vpc
 
 
 async def _offset_after(skew, *more):
     """Returns the client's offset after one response for each argument: the seconds that the server is ahead."""
     harness = KubeClientHarness()
-    harness.api.put(PATH, vpc())  # any object to read
+    harness.api.put(VPC_PATH, vpc())  # any object to read
     for seconds in (skew, *more):
         harness.api.skew = timedelta(seconds=seconds)
         await harness.kube.get_object("vpcs", "team-blue", "net-a", harness.deadline())
