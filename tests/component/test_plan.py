@@ -32,9 +32,9 @@ async def test_the_operator_does_what_the_plan_says(user) -> None:
 
 
 async def test_nothing_is_written_and_generated_values_stay(user) -> None:
-    """The operator would store a BlueprintVersion, its key, two Namespaces and Events."""
+    """The operator would store a copy of the Blueprint, its random key, two Namespaces and Events."""
     before = await cluster_resource_version(user)
-    objects = blueprint("app", RANDOM_SECRET), component("app", namespace="new")
+    objects = blueprint("app", RANDOM_SECRET), component("app", namespace="new")  # spec.namespace
     output = await plan(user, *objects)
     assert await cluster_resource_version(user) == before
     assert output.verbs == {"new": "create", "made": "create"}  # the planned action by the name of each object

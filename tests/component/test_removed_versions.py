@@ -11,7 +11,7 @@ from hooks.component.model.names import ROLLBACK
 from tests.support.component.commands import Commands
 from tests.support.component.helm_releases import apply_as_helm
 from tests.support.component.scenarios_edits import removed_versions
-from tests.support.component.scenarios_versions import NEW, OLD, SCENARIOS, Gadgets, take_over  # API versions
+from tests.support.component.scenarios_versions import NEW, OLD, SCENARIOS, Gadgets, check_takeover  # API versions
 from tests.support.types import Object
 from tests.unit.component.engine.manifests import component_defaults
 
@@ -27,7 +27,7 @@ async def test_a_takeover_is_checked_without_a_write(user, manager) -> None:
     async def install(values: Object) -> None:
         await apply_as_helm(user, *values["all"].split("---\n"), manager=manager)
 
-    await take_over(Gadgets(user, "app"), install)
+    await check_takeover(Gadgets(user, "app"), install)
 
 
 async def test_a_rollback_to_a_kind_that_is_gone_asks_for_its_crd(user) -> None:

@@ -37,7 +37,7 @@ METACONTROLLER_CRDS = os.environ.get("METACONTROLLER_CRDS") or str(
 API_KEY = {"client-id": "aruba-local", "client-secret": "aruba-local-secret"}  # of the simulated cloud
 
 
-FAST_FLAGS = ["--discovery-interval=1s", "--client-go-qps=500", "--client-go-burst=1000", "--workers=20"]
+FAST_METACONTROLLER_FLAGS = ["--discovery-interval=1s", "--client-go-qps=500", "--client-go-burst=1000", "--workers=20"]
 """Flags with which Metacontroller does not slow the tests down."""
 
 
@@ -182,7 +182,7 @@ async def install_environment(folder: Path) -> AsyncIterator[InstallEnvironment]
                 yield env
 
 
-async def install_metacontroller(env: InstallEnvironment, flags: list[str] = FAST_FLAGS) -> None:
+async def install_metacontroller(env: InstallEnvironment, flags: list[str] = FAST_METACONTROLLER_FLAGS) -> None:
     """Installs what Metacontroller's own chart does: CRDs, an account with all permissions, and a StatefulSet."""
     await env.sh(f"kubectl apply --server-side -f {METACONTROLLER_CRDS}")
     env.write("metacontroller.yaml", METACONTROLLER_MANIFESTS.replace("FLAGS", json.dumps(flags)))

@@ -11,7 +11,7 @@ from tests.e2e.components import real_components, run_concurrently
 from tests.e2e.controlplane.cluster import ControlPlane
 from tests.e2e.install_environment import AdminShell
 from tests.support.component.app import AppUser
-from tests.support.component.scenarios_versions import CHART, NEW, OLD, SCENARIOS, Gadgets, take_over
+from tests.support.component.scenarios_versions import CHART, NEW, OLD, SCENARIOS, Gadgets, check_takeover
 from tests.support.rendering import chart
 from tests.support.types import Object
 
@@ -28,7 +28,7 @@ async def test_a_removed_api_version_blocks_nothing(cluster: ControlPlane, tmp_p
         await shell.sh(f"helm install {name} ./{name} -f {name}.yaml {flags}")
 
     async def same_chart(flags: str, user: AppUser, name: str) -> None:
-        await take_over(Gadgets(user, name), partial(install, name, CHART, flags))
+        await check_takeover(Gadgets(user, name), partial(install, name, CHART, flags))
 
     async def corrected_chart(user: AppUser, name: str) -> None:
         gadgets = Gadgets(user, name)  # a CRD of this scenario, with the API versions OLD and NEW

@@ -11,7 +11,12 @@ import pytest
 import yaml
 
 from tests.e2e.helm_installation import INSTALL_GUIDE
-from tests.e2e.install_environment import FAST_FLAGS, InstallEnvironment, install_environment, install_metacontroller
+from tests.e2e.install_environment import (
+    FAST_METACONTROLLER_FLAGS,
+    InstallEnvironment,
+    install_environment,
+    install_metacontroller,
+)
 from tests.e2e.pages import follow_page
 from tests.supply.test_image_runs import build_wheel, install
 from tests.support.component.user import blueprint, component, config_map
@@ -100,7 +105,7 @@ async def assert_teams_are_separated(env: InstallEnvironment) -> None:
 
 async def test_install_can_be_repeated_and_a_reinstallation_keeps_everything(tmp_path: Path) -> None:
     async with packaged_environment(tmp_path) as env:
-        write_settings_file(env, metacontroller={"args": FAST_FLAGS})
+        write_settings_file(env, metacontroller={"args": FAST_METACONTROLLER_FLAGS})
         env.write("wrong", "not-the-secret")
         assert "refuses the API key" in await env.sh(INSTALL.replace("file client-secret", "file wrong"), fails=True)
         assert "-system" not in (await env.sh("kubectl get namespaces -o name")).replace("kube-system", "")
@@ -108,7 +113,7 @@ async def test_install_can_be_repeated_and_a_reinstallation_keeps_everything(tmp
         sections = "1. Build the images", "2. Install"
         build, command = (step for step in steps(INSTALL_GUIDE) if step.section in sections)
         assert len(f"{build.text}\n{command.text}".splitlines()) == 2  # the guide needs only two commands
-        databases = "--databases-in shop --databases-in default"
+        databases = "--databases-in shop --databases-in default"  # lets the operator read Secrets there
         output = await env.sh(f"{command.text} {databases} --values settings.yaml {API_KEY_FLAGS}")
         check_output(command, output)
         await env.sh("aruba-hooks install --restrict-to default")
@@ -137,7 +142,7 @@ async def test_install_can_be_repeated_and_a_reinstallation_keeps_everything(tmp
         await env.sh("helm upgrade aruba carried/helm/aruba-cloud-operator -n aruba-system --reuse-values")
         assert (await env.sh(GET_POD_UIDS), await secrets(env)) == (pods, stored)
 
-        assert "still need" in await env.sh("aruba-hooks uninstall --operator aruba", fails=True)
+        assert "still need" in await env.sh("aruba-hooks uninstall --operator aruba", fails=True)  # its Metacontroller
         assert "would uninstall" in await env.sh("aruba-hooks uninstall --dry-run")
         assert len((await env.sh(LIST_RELEASES)).split()) == 2  # one release for each operator
         assert "all cloud resources" in await env.sh("aruba-hooks uninstall")

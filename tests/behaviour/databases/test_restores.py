@@ -91,7 +91,7 @@ async def test_a_restore_without_consent_blocks_the_deletion_of_its_backup_too()
         await system.delete(BACKUP, "shop")
         await until_object_has_reason(system, "InUse", name="shop", kind=BACKUP)
         await system.delete(KIND, "v1.2")
-        await system.until_gone(BACKUP, "shop", within=19)  # the deletion continues at once
+        await system.until_gone(BACKUP, "shop", within=19)  # sooner than its next periodic pass, after 30 s
 
 
 @pytest.mark.quick
@@ -115,7 +115,7 @@ async def test_the_consent_of_a_database_of_the_same_name_on_another_server_does
         await system.apply(server, namesake)
         await create_stack(system)
         await system.apply(restore(database="other"))
-        assert "Dbaas" in await until_object_has_reason(system, "IntentionValidationFailed")  # in the name of the rule
+        assert "DbaasMustMatch" in await until_object_has_reason(system, "IntentionValidationFailed")
         assert await restore_requests(system) == []
 
 
@@ -183,7 +183,7 @@ async def test_a_restore_waits_some_seconds_if_the_cloud_shows_no_progress():
         await create_stack(system, allow_restore="undo")
         await system.set_quirks(silentDatabaseRestore=True)  # the DBaaS stays Active
         await system.apply(restore())
-        assert 15 <= await system.seconds_until(system.all_active) < 40
+        assert 15 <= await system.seconds_until(system.all_active) < 40  # it waits 15 s for the DBaaS to become busy
 
 
 async def test_a_server_that_fails_meanwhile_is_no_success():
@@ -267,7 +267,7 @@ async def test_with_the_restore_policy_a_finished_restore_is_ready_again():
         await run_restore(first)
         objects = await first.objects()
         await asyncio.sleep(5)
-        async with second_cluster(first, ARUBA_ADOPTION_POLICY="restore") as second:
+        async with second_cluster(first, ARUBA_ADOPTION_POLICY="restore") as second:  # adopts, but creates nothing
             await allow_any_adoption(second)
             await apply_saved_objects(objects, second)
             await until_object_has_reason(second, "Available")

@@ -2,6 +2,7 @@
 
 `resize` sets `resizePolicy: Replace` and a flavor, by default `NEW_FLAVOR`. `assert_only_server` asserts that the cloud
 has exactly one server, with the given flavor, and returns its ID. The last manifest of `stack()` is the server.
+Without a reason, `until_server_has_reason` waits for `Available`.
 """
 
 from __future__ import annotations
@@ -105,7 +106,7 @@ async def test_a_flavor_outside_the_catalog_needs_a_confirmation() -> None:
             await resize(system, flavor)
             assert (await until_server_has_reason(system, "ResizeBlocked", text=text))["resourceID"] == old_id
         await resize(system, flavor="CSO4A9")
-        await system.annotate(*SERVER, allow_flavor="CSO4A9")
+        await system.annotate(*SERVER, allow_flavor="CSO4A9")  # the resize starts, and the cloud rejects the flavor
         await until_server_has_reason(system, "ValidationFailed", text=f"set spec.flavorName to {OLD_FLAVOR}")
 
 
@@ -182,6 +183,7 @@ async def test_a_change_in_the_console_that_no_listing_has_shown_yet_replaces_no
 
 
 async def test_a_server_that_only_the_status_names_is_not_deleted() -> None:
+    """The console removes the owner tag, and `kubectl replace` removes the operator's annotations."""
     async with running_server(SHORT_LISTING_AGE) as (system, old_id):
         without_owner_tag = stack()[-1]["spec"].get("tags", [])
         await change_in_console(system, *SERVER, {"metadata": {"tags": without_owner_tag}})

@@ -109,7 +109,7 @@ class TestNamespaces:
         assert (await client.get(f"{NAMESPACES}/other")).status_code == 404
         assert (await client.get(f"{WIDGETS}/one")).json() == unrelated
 
-    async def test_an_empty_namespace_is_deleted_at_once_with_a_watch_event(self, client):
+    async def test_an_empty_namespace_is_deleted_with_a_watch_event(self, client):
         await client.post(NAMESPACES, json=namespace("other"))
         async with watching(client, NAMESPACES, fieldSelector="metadata.name=other") as watch:
             await client.delete(f"{NAMESPACES}/other")
@@ -118,7 +118,7 @@ class TestNamespaces:
                 seen.append((await watch.next())["type"])
             assert seen[0] == "ADDED"
 
-    async def test_the_initial_namespaces_cannot_be_deleted(self, client):
+    async def test_the_default_namespace_cannot_be_deleted(self, client):
         response = await client.delete(f"{NAMESPACES}/default")
         assert (response.status_code, response.json()["reason"]) == (403, "Forbidden")
 

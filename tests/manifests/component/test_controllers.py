@@ -40,8 +40,8 @@ def test_the_hooks_have_all_rights_and_the_role_says_why():
 def test_metacontroller_writes_only_our_kinds_and_watches_workloads():
     (role,) = metacontroller_watch_rbac(operator_names())
     allowed = {(r["apiGroups"][0], name): set(r["verbs"]) for r in role["rules"] for name in r["resources"]}
-    writable = {name for (_, name), verbs in allowed.items() if "update" in verbs}
-    assert writable == {"components", "components/status", "blueprints", "blueprints/status"}
+    writable = {name for (_, name), verbs in allowed.items() if verbs - {"get", "list", "watch"}}
+    assert writable == {"components", "components/status", "blueprints", "blueprints/status", "events"}
     for workload in (("apps", "deployments"), ("apps", "statefulsets"), ("apps", "daemonsets"), ("batch", "jobs")):
         assert allowed[workload] == {"get", "list", "watch"}
     for source in ("gitrepositories", "ocirepositories", "buckets", "helmcharts"):

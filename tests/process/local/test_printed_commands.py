@@ -31,8 +31,8 @@ def laptop(checkout):
 
 def start_and_read_commands(laptop: GuideReader, command: str) -> list[str]:
     laptop.start(command)
-    source, *commands = re.findall(r"^  (\S.*)", laptop.output.partition("Press Ctrl-C")[0], re.MULTILINE)
-    laptop.export(source)
+    load_variables, *commands = re.findall(r"^  (\S.*)", laptop.output.partition("Press Ctrl-C")[0], re.MULTILINE)
+    laptop.export(load_variables)  # the reader runs it before each later command
     return commands
 
 

@@ -167,7 +167,7 @@ async def rolled_back(user: AppUser, name: str) -> None:
     assert await gadgets.spec("a") == {"size": 2, "mode": "auto"}
 
 
-async def take_over(gadgets: Gadgets, install: Callable[[Object], Awaitable[object]]) -> None:
+async def check_takeover(gadgets: Gadgets, install: Callable[[Object], Awaitable[object]]) -> None:
     """`install` installs `CHART` with the given values as Helm or Flux. The Component then uses the new version."""
     user, name, spec = gadgets.user, gadgets.name, {"size": 1, "extra": 1}
     await gadgets.install()

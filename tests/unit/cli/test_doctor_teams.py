@@ -31,7 +31,7 @@ def team_findings(objects, cluster_wide=False, **settings):
 
 
 def test_the_summary_has_the_namespaces_and_roles_that_are_bound():
-    key_binding = binding(OPERATOR[0], "hooks-key", "ServiceAccount", "hooks")
+    key_binding = binding(OPERATOR[0], "hooks-key", "ServiceAccount", "hooks")  # the operator's own, so no team
     objects = [key_binding, *team_bindings("a"), *team_bindings("b", "edit"), team_bindings("c")[0]]
     assert team_findings(objects)[0].endswith(
         "they run only in a, b, c, by default as the ServiceAccount deployer, "
@@ -59,7 +59,7 @@ def test_every_way_to_bind_an_account_elsewhere_is_named():
     ]
     [warning] = (line for line in team_findings([*team_bindings("a"), *others]) if line.startswith("warn"))
     assert "a/* (RoleBinding b/view), a/bot (ClusterRoleBinding view), a/ci (RoleBinding b/edit), all" in warning
-    assert "all (RoleBinding b/admin)  —" in warning
+    assert "all (RoleBinding b/admin)  —" in warning  # the dash ends the list, and begins the advice
 
 
 def test_namespaces_without_a_quota_are_named():

@@ -54,6 +54,7 @@ def test_an_accepted_id_becomes_one_unchanged_segment_of_the_url(text):
     try:
         path = paths.item_path("/projects/p1/providers/Aruba.Network/vpcs", text)
     except ValueError:
+        assert not (text.isascii() and text.isalnum() and len(text) <= 24)
         return
     url = URL("https://api.example" + path)
     assert url.raw_path.decode() == path == f"/projects/p1/providers/Aruba.Network/vpcs/{text}"

@@ -66,7 +66,7 @@ async def test_the_process_has_limits_and_nothing_of_its_parent(monkeypatch):
 
 async def test_a_killed_process_is_replaced_and_its_job_is_finished():
     async with aclosing(WorkerProcess()) as worker:
-        pool = WorkerPool([worker], seconds=TIMEOUT, trace=TIMEOUT)
+        pool = WorkerPool([worker], seconds=TIMEOUT, trace=TIMEOUT)  # for a render, and for its traced repetition
         await send_job(worker)
         os.kill(worker._process.pid, signal.SIGSTOP)
         running = asyncio.create_task(pool.run(JOB))

@@ -1,4 +1,4 @@
-"""The Component operator knows cloud kinds only from their descriptions."""
+"""The Component operator knows cloud kinds only from their descriptions, which are annotations of their CRDs."""
 
 from __future__ import annotations
 
