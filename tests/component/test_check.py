@@ -7,10 +7,14 @@ import shutil
 from pathlib import Path
 
 import pytest
+import yaml
 
 from hooks.__main__ import main
 from hooks.cli import check
 from hooks.cli.check import schemas
+from hooks.cli.deploy.packing import pack_files
+from hooks.component.render.fault import BadInput
+from tests.support.component.user import crd_manifest
 from tests.support.pages import REPO_ROOT
 from tests.support.rendering import InProcessWorker
 from tests.support.sops import age_key, encrypted
@@ -54,6 +58,29 @@ def run_check(tmp_path, monkeypatch, capsys):
         )
 
     return run_check
+
+
+def test_nulls_and_the_dialect_of_other_crds_are_no_errors(run_check):
+    def crd_and_object(kind: str, pattern: str) -> str:
+        crd = yaml.safe_load(crd_manifest(f"{kind}.example"))
+        spec = {"type": "object", "properties": {"text": {"type": "string", "pattern": pattern}}}
+        crd["spec"]["versions"][0]["schema"]["openAPIV3Schema"] = {"type": "object", "properties": {"spec": spec}}
+        item = {"apiVersion": f"{kind}.example/v1", "kind": "Widget", "metadata": {"name": "a"}, "spec": {"text": "ab"}}
+        return yaml.safe_dump_all([crd, item])
+
+    nulls = "{apiVersion: v1, kind: ConfigMap, metadata: {name: a, creationTimestamp: null, labels: null}}"
+    files = {"a.yaml": crd_and_object("range", r"^[\w-.]+$"), "b.yaml": crd_and_object("posix", "^[[:alnum:]]+$")}
+    errors, unchecked = run_check(files | {"c.yaml": nulls, "project.yaml": PROJECT})
+    assert (errors, [line[:6] for line in unchecked]) == ([], ["a.yaml", "b.yaml"])
+
+
+def test_a_base_is_not_looked_for_beside_a_link_to_its_overlay(tmp_path):
+    for name, entry in {"cluster": "web", "apps/prod": "../base", "cluster/base": "", "apps/base": ""}.items():
+        (tmp_path / name).mkdir(parents=True)
+        (tmp_path / name / "kustomization.yaml").write_text(f"resources: [{entry}]")
+    (tmp_path / "cluster/web").symlink_to("../apps/prod")
+    with pytest.raises(BadInput, match=r'"\.\./base" leads out of it: refer to \S*apps/prod instead'):
+        pack_files(tmp_path / "cluster", templates=None)
 
 
 def copy_example(case: str) -> None:

@@ -94,7 +94,7 @@ async def create_requests(system: System, kind: str) -> list[Object]:
     segment = f"/{KINDS[kind].collection.name}"
     wanted = name(kind)
     rows = [row for row in await system.calls(method="POST") if row["path"].endswith(segment)]
-    return [row for row in rows if tag_in_name.metadata(row["requestBody"])["name"] == wanted]
+    return [row for row in rows if tag_in_name.name_and_tags(row["requestBody"])["name"] == wanted]
 
 
 async def resources_ever_created(system: System, kind: str) -> list[Object]:

@@ -60,7 +60,7 @@ def name_in_body(body: bytes) -> str:
     except ValueError:
         return ""
     has_name = isinstance(request, dict) and {"metadata", "name"} & request.keys()
-    return str(tag_in_name.metadata(request).get("name")) if has_name else ""
+    return str(tag_in_name.name_and_tags(request).get("name")) if has_name else ""
 
 
 def build_response(then: Object) -> Response:

@@ -7,6 +7,7 @@ import re
 from collections.abc import Iterable, Iterator
 from functools import cache
 from pathlib import Path
+from typing import Any
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.annotations import ALL_ANNOTATIONS
@@ -25,6 +26,8 @@ from hooks.fakes.kubernetes.schema.structural import prune
 
 _METADATA = "meta.v1.ObjectMeta"
 _ANY = {"x-kubernetes-preserve-unknown-fields": True, "nullable": True}
+_DIFFERS_FROM_GO = re.compile(r"evaluating rule|should match '.*\[\[:|must be of type (duration|uri):")
+"""The errors in which our libraries for CEL, patterns and formats may disagree with those of the API server."""
 _MISSPELT = 0.9
 """The similarity above which an unknown `apiVersion/kind` is taken for a mistake in a known one."""
 _MISSPELT_ANNOTATION = 0.93
@@ -82,7 +85,9 @@ class SchemaCheck:
         if "sops" in obj.raw:
             yield unchecked("it is encrypted", obj)
         elif schema := self._schema(name):
-            yield from _validate(obj, schema)
+            is_built_in = name in _kubernetes_fields()["kinds"]  # the API server reads their nulls as missing fields
+            raw = _without_nulls(obj.raw) if is_built_in else obj.raw
+            yield from _validate(obj, raw, schema, is_foreign=name not in self._certain)
         elif name not in self._sources and (hint := self._misspelling(name)) is not None:
             yield error(f"{obj.raw['apiVersion']} has no kind {obj.key.kind}{hint}", obj, "kind")
         else:
@@ -97,7 +102,9 @@ class SchemaCheck:
                 source = schema_of_kind(discover(), self._cloud_kinds[name])
             try:
                 self._compiled[name] = Schema(source) if source else None
-            except ValueError:  # a CEL rule of another project's CRD
+                if schema := self._compiled[name]:
+                    schema.validate({}, None)  # compiles the patterns
+            except ValueError:  # a CEL rule or a pattern of another project's CRD
                 self._compiled[name] = None
         return self._compiled[name]
 
@@ -112,8 +119,14 @@ def _group(name: str) -> str:
     return name.rpartition("/")[0].rpartition("/")[0]
 
 
-def _validate(obj: CheckedObject, schema: Schema) -> Iterator[CheckFinding]:
-    known, unknown = schema.prune({name: value for name, value in obj.raw.items() if name != "status"})
+def _without_nulls(value: Any) -> Any:
+    if isinstance(value, dict):
+        return {name: _without_nulls(item) for name, item in value.items() if item is not None}
+    return [_without_nulls(item) for item in value if item is not None] if isinstance(value, list) else value
+
+
+def _validate(obj: CheckedObject, raw: Raw, schema: Schema, is_foreign: bool) -> Iterator[CheckFinding]:
+    known, unknown = schema.prune({name: value for name, value in raw.items() if name != "status"})
     prune(obj.raw["metadata"], _built_in_schema(_METADATA), "metadata", unknown)
     for path in unknown:
         *parents, name = re.sub(r"\[\d+\]", "", path).split(".")
@@ -122,8 +135,10 @@ def _validate(obj: CheckedObject, schema: Schema) -> Iterator[CheckFinding]:
         yield error(f'unknown field "{path}"{suggest(name, siblings)}', obj, path)._replace(is_about_name=True)
     yield from _check_metadata(obj)
     for fault in schema.validate(schema.apply_defaults(known, applied=False), None):
+        if is_foreign and _DIFFERS_FROM_GO.search(str(fault)):
+            yield unchecked(f"only the API server can judge {fault.field}", obj, fault.field)
         # Where a misspelt field is required, the first finding says all.
-        if not (unknown and fault.reason == "FieldValueRequired") and fault != RULES_NOT_CHECKED:
+        elif not (unknown and fault.reason == "FieldValueRequired") and fault != RULES_NOT_CHECKED:
             yield error(str(fault).removeprefix("<nil>: "), obj, fault.field)
 
 

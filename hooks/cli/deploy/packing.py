@@ -19,7 +19,12 @@ from hooks.component.render.documents import find_objects, read_map
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import apply_ignore_file, as_bytes, as_text, files_below, is_inside, resolve_path
 from hooks.component.render.helm import ignore
-from hooks.component.render.kustomize_paths import KUSTOMIZATION_FILES, OutsideSourceError, kustomization_in
+from hooks.component.render.kustomize_paths import (
+    KUSTOMIZATION_FILES,
+    OutsideSourceError,
+    kustomization_in,
+    named_paths,
+)
 from hooks.component.render.manifest_files import MANIFEST_SUFFIXES, find_manifests, find_resources, suggest_folder
 from hooks.component.render.templates import CONFIG_FILE, IGNORE_FILE
 from hooks.component.sources.blueprint_archive import MAX_UNPACKED_BYTES
@@ -166,6 +171,8 @@ def _read_kustomization(
     def load(names: Sequence[str]) -> dict[str, bytes]:
         existing = (name for name in names if (name in own_paths if is_inside(path, name) else reader.has_file(name)))
         files.update(found := reader.read(existing))
+        for name in (name for name in found if posixpath.basename(name) in KUSTOMIZATION_FILES):
+            _check_linked_folder(reader, name, found[name])
         return found
 
     if not load([posixpath.join(path, name) for name in KUSTOMIZATION_FILES]):  # they are in subfolders
@@ -173,6 +180,15 @@ def _read_kustomization(
         entries = [posixpath.join(path, name) for name in find_resources(manifests)]
         load([*entries, *(posixpath.join(entry, name) for entry in entries for name in KUSTOMIZATION_FILES)])
     return kustomize.build(dict(files), path, load, False)
+
+
+def _check_linked_folder(reader: FolderReader, file: str, content: bytes) -> None:
+    """Raises BadInput if `..` leaves a linked folder. Kustomize resolves the link first, but we pack no links."""
+    folder = reader.path(file).parent
+    for entry in named_paths(file, content) if folder.resolve() != folder else ():
+        if os.path.realpath(folder / entry) != os.path.realpath(os.path.normpath(folder / entry)):
+            link, real = os.path.relpath(folder), os.path.relpath(folder.resolve())
+            raise BadInput(f'{link} is reached through a link, and "{entry}" leads out of it: refer to {real} instead')
 
 
 def _add_includes(

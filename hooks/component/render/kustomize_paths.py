@@ -51,6 +51,12 @@ def kustomization_in(tree: Mapping[str, bytes], folder: str) -> str | None:
     return next((path for name in KUSTOMIZATION_FILES if (path := posixpath.join(folder, name)) in tree), None)
 
 
+def named_paths(file: str, text: bytes) -> Iterator[str]:
+    """Yields the files and bases that a kustomization names. Raises BadInput."""
+    entries = _field_entries(read_map(file, text), (*_BASE_FIELDS, *_PLUGIN_FIELDS, *_FILE_FIELDS))
+    return (entry.split("=", 1)[-1] for _, entry in entries if not _INLINE.search(entry))
+
+
 class FileCollector(NamedTuple):
     """Adds files to `tree`. `run` returns the output of kustomize for a tree, a folder, and a name for errors."""
 
