@@ -56,7 +56,7 @@ async def test_a_component_continues_when_its_service_account_gets_the_permissio
 
 @pytest.mark.quick
 @pytest.mark.component_scenario(85)
-async def test_an_account_for_config_maps_creates_nothing_else() -> None:
+async def test_a_service_account_that_may_only_write_config_maps_creates_nothing_else() -> None:
     async with two_clusters() as (user, _):
         await scenarios.only_config_maps(user)
 
@@ -75,13 +75,13 @@ async def test_objects_are_applied_and_deleted_in_a_remote_cluster() -> None:
 
 
 @pytest.mark.component_scenario(38)
-async def test_lookup_reads_the_remote_cluster_and_local_lookup_the_own_one() -> None:
+async def test_lookup_reads_the_remote_cluster_and_local_lookup_reads_the_operators_cluster() -> None:
     async with two_clusters() as (user, remote):
         await scenarios.lookups_in_two_clusters(user, remote, kubeconfig(REMOTE_URL))
 
 
 @pytest.mark.parametrize("namespace", ["team", "default"])
-async def test_a_deleted_namespace_waits_only_for_objects_outside_of_it(user, namespace) -> None:
+async def test_lost_permissions_block_a_namespace_deletion_only_for_objects_outside_it(user, namespace) -> None:
     account = {"kind": "ServiceAccount", "name": "deployer", "namespace": "team"}
     await user.apply(bare_object("Namespace", "team"), role("deployer", namespace, rule("configmaps")))
     await user.apply(binding("deployer", namespace) | {"subjects": [account]})

@@ -33,7 +33,7 @@ async def install_api(cluster: ComponentSystem, is_running: Callable[[], Awaitab
     return user
 
 
-async def test_the_server_is_deleted_before_the_component_is_gone(cluster, user) -> None:
+async def test_deleting_the_component_deletes_the_api_service_and_its_server(cluster, user) -> None:
 
     async def is_running() -> bool:
         return (await cluster.client.get("/api/v1/namespaces/default/configmaps/server")).status_code == 200
@@ -59,7 +59,7 @@ async def test_nothing_is_deleted_while_the_server_is_down(cluster, user) -> Non
     await user.until_gone("Component", "app")
 
 
-async def test_the_namespace_of_another_component_stays_while_the_server_is_down(cluster, user) -> None:
+async def test_the_namespace_of_another_component_is_kept_while_the_server_is_down(cluster, user) -> None:
     """Objects of that API may be in it."""
     down = True
 

@@ -110,7 +110,7 @@ async def test_a_later_change_writes_only_what_it_changes() -> None:
         await user.until_live("ConfigMap", "fixed", lambda live: live["data"]["text"] == "two")
 
 
-async def test_the_digests_outlast_a_first_pass_that_fails() -> None:
+async def test_the_digests_of_saps_operator_are_kept_if_the_first_pass_fails() -> None:
     """The recorded Component is at revision 2, and no new revision starts."""
     async with observing_saps_component() as (cluster, user):
         await user.delete("Secret", "values")
@@ -136,7 +136,7 @@ async def test_a_change_during_the_switch_is_forecast_and_not_lost() -> None:
         await until_rendered_text(user, "b")
 
 
-async def test_the_forecast_names_an_object_that_differs_and_leaves_it() -> None:
+async def test_the_forecast_names_a_drifted_object_and_does_not_correct_it() -> None:
     async with observing_saps_component() as (_, user):
         await user.patch("ConfigMap", "shown", {"data": {"text": "other"}})
         await asyncio.sleep(FORECAST_INTERVAL + 30)
@@ -198,7 +198,7 @@ async def test_a_deletion_is_left_to_saps_operator_until_the_switch(before_switc
             assert (await user.get(kind, name) is None) == (name != "post-upgrade")  # the Job of a hook is kept
 
 
-async def test_a_deletion_that_nobody_else_would_finish_waits(cluster, user, capsys) -> None:
+async def test_a_deletion_waits_in_observe_mode_if_saps_operator_would_not_finish_it(cluster, user, capsys) -> None:
     await user.install(config_map("one"))
     cluster.start_hooks(mode="observe")
     await user.delete(*APP)

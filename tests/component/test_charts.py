@@ -53,7 +53,7 @@ async def test_the_first_default_key_of_a_values_secret_counts_and_a_change_is_r
 
 
 @pytest.mark.component_scenario(26)
-async def test_the_release_follows_the_revision(user) -> None:
+async def test_the_release_object_in_templates_has_the_name_and_the_revision_of_the_component(user) -> None:
     files = chart(
         a=config_map_template("cat .Release.Name .Release.Revision .Release.IsInstall .Release.IsUpgrade now.Hour")
     )

@@ -252,7 +252,7 @@ async def test_a_suspended_object_stops_a_deletion_also_if_it_was_adopted() -> N
         await platform.blocked_deletion()
 
 
-async def test_what_an_orphaned_disk_needs_is_recorded_before_the_disk_is_deleted(monkeypatch) -> None:
+async def test_the_inventory_marks_objects_as_kept_for_an_orphaned_disk_before_the_disk_is_deleted(monkeypatch) -> None:
     async with running_both_operators(kinds=ONLY_DISKS) as platform:
         await platform.deploy(PROJECT, disk("data", ORPHANED))
         api_store, recorded = platform.system.kubernetes._store, []
@@ -300,7 +300,7 @@ async def test_a_moved_disk_keeps_the_project_of_its_former_component() -> None:
         await platform.assert_untouched(["BlockStorage", "Project"])
 
 
-async def test_copies_block_the_deletion_of_their_source_but_not_that_of_the_project() -> None:
+async def test_scheduled_backups_block_the_pruning_of_their_disk_but_not_the_deletion_of_the_project() -> None:
     async with running_both_operators() as platform:
         await platform.deploy(PROJECT, disk(), schedule())
         await make_backups(platform, count=1)
@@ -328,7 +328,7 @@ async def allow_team(platform: PlatformTeam, resources: str) -> None:
 
 
 @pytest.mark.parametrize("how", ["deletion", "pruning"])
-async def test_a_database_stays_in_a_server_that_its_account_cannot_see(how: str) -> None:
+async def test_a_database_is_kept_in_a_server_that_its_service_account_cannot_see(how: str) -> None:
     async with running_both_operators() as platform:
         await allow_team(platform, "dbaasdatabases")
         await platform.deploy(*NETWORK, security_rule(), dbaas(), name="base")
@@ -339,7 +339,7 @@ async def test_a_database_stays_in_a_server_that_its_account_cannot_see(how: str
 
 
 @pytest.mark.parametrize("has_id_field", [True, False])
-async def test_a_project_stays_for_a_disk_in_a_namespace_that_its_account_cannot_see(has_id_field: bool) -> None:
+async def test_a_project_is_kept_for_a_disk_in_a_namespace_that_its_account_cannot_see(has_id_field: bool) -> None:
     async with running_both_operators() as platform:
         await allow_team(platform, "projects")
         await platform.deploy(PROJECT, serviceAccountName="team")
@@ -423,7 +423,7 @@ async def test_a_used_object_is_updated_instead_of_being_re_created() -> None:
         assert await platform.system.calls(method="DELETE") == []
 
 
-async def test_the_message_names_a_dropped_server_that_keeps_its_successor_waiting() -> None:
+async def test_a_renamed_server_that_waits_for_the_old_one_gets_the_advice_to_use_moved_from() -> None:
     async with running_both_operators() as platform:
         await platform.deploy(*NETWORK, BOOT_DISK, server())
         await platform.deploy(*NETWORK, BOOT_DISK, server("renamed"), state="Processing")
@@ -522,7 +522,7 @@ async def test_an_automatic_rollback_undoes_what_has_failed_and_keeps_what_has_n
         assert str((await platform.user.live("SecurityRule", "shop"))["spec"]["port"]) == "80"
 
 
-async def test_a_rollback_keeps_a_password_that_the_cloud_has_also_in_the_secret_of_the_application() -> None:
+async def test_a_rollback_keeps_the_current_database_password_also_in_the_secret_of_the_application() -> None:
     async with running_both_operators() as platform:
         for value in ("Old-example-12!", "New-example-34!"):
             await platform.deploy(*NETWORK, dbaas(), *user_with_secrets(value), **HISTORY)

@@ -135,7 +135,7 @@ async def test_a_user_who_sees_less_than_the_operator_is_not_stopped(monkeypatch
         assert (output.code, output.says("delete BlockStorage default/data (WITH ITS DATA)")) == (0, True), output.text
 
 
-async def test_the_preview_of_a_rollback_says_what_it_leaves(monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_the_preview_of_a_rollback_lists_what_is_kept(monkeypatch: pytest.MonkeyPatch) -> None:
     history = {"rollback": {"history": 5}}
     async with with_credentials(monkeypatch) as platform:
         await platform.deploy(PROJECT, disk("older", tags=["first"]), disk(), schedule(keep=1), **history)

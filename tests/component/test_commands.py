@@ -92,7 +92,7 @@ async def test_why_finds_the_pod_of_a_failed_hook_and_reconcile_runs_it_again(us
     assert runs.take_started() == ["migrate"]
 
 
-async def test_a_suspension_lasts_although_another_component_has_the_object(cluster, user) -> None:
+async def test_suspending_a_child_component_lasts_although_its_parent_applies_it(cluster, user) -> None:
     inner = yaml.safe_dump_all([blueprint("inner", config_map("a")), component("inner")])
     kubectl = Commands(user)
     await user.install(inner)
@@ -186,7 +186,7 @@ async def test_cloud_objects_are_below_their_component_and_lead_to_the_cause() -
         assert "suspend" not in (await user.live("Component", "prj-a"))["spec"]
 
 
-async def test_what_cannot_be_read_is_not_taken_for_absent() -> None:
+async def test_an_unreadable_object_is_not_reported_as_missing() -> None:
     async with both_operators() as (user, _):
         kubectl = Commands(user)
         await user.apply(blueprint("app", *CLOUD_MANIFESTS), component("app"))
@@ -208,7 +208,7 @@ async def test_what_cannot_be_read_is_not_taken_for_absent() -> None:
         assert "may have more dependents" in await kubectl("aruba tree")
 
 
-async def test_more_objects_need_no_more_requests(user) -> None:
+async def test_the_number_of_requests_of_why_does_not_grow_with_the_number_of_objects(user) -> None:
     kubectl, counts = Commands(user), []
     for size in (5, 25):
         await user.deploy(*(deployment(f"web-{number}") for number in range(size)))
@@ -255,7 +255,7 @@ async def test_why_needs_no_details_from_an_older_operator(cluster, user) -> Non
     assert await user.message() in " ".join((await kubectl("component why app")).split())
 
 
-async def test_why_looks_below_an_object_in_all_namespaces_or_says_that_it_cannot() -> None:
+async def test_why_searches_all_namespaces_for_dependents_or_says_what_it_cannot_read() -> None:
     async with both_operators() as (user, system):
         kubectl = Commands(user)
         await user.apply(blueprint("app", yaml.safe_dump(project())), component("app"))

@@ -26,7 +26,7 @@ async def test_a_definition_that_moved_to_another_component_does_not_block_the_o
     )
 
 
-async def test_a_definition_whose_label_was_removed_stays_and_can_be_deleted_by_hand(user) -> None:
+async def test_a_definition_whose_label_was_removed_is_kept_and_can_be_deleted_by_hand(user) -> None:
     await user.install(crd_manifest(GROUP))
     await user.patch(*CRD, {"metadata": {"labels": {OWNER_ID: None}}})
     await user.delete_and_wait("Component", "app")

@@ -76,7 +76,7 @@ async def test_a_failed_delete_hook_blocks_the_deletion_and_the_message_says_how
 
 
 @pytest.mark.parametrize("damage", ["deleted", "changed"])
-async def test_only_the_stored_manifests_run(user, runs, damage) -> None:
+async def test_a_missing_or_changed_secret_with_the_delete_hooks_blocks_the_deletion(user, runs, damage) -> None:
     await user.install_files(DELETE_HOOKS_CHART)
     (stored,) = await user.list_secrets()
     name, (key,) = stored["metadata"]["name"], stored["data"]
@@ -117,7 +117,7 @@ async def test_delete_hooks_do_not_block_the_deletion_of_their_namespace(user, r
     assert runs.take_started() == []
 
 
-async def test_hooks_that_are_too_large_to_store_are_refused_first(user, monkeypatch) -> None:
+async def test_delete_hooks_too_large_to_store_are_refused_before_anything_is_applied(user, monkeypatch) -> None:
     monkeypatch.setattr(helm_hooks, "MAX_PACKED_BYTES", 2048)
     large = with_helm_annotations(config_map("large", text=token_hex(4096)), hook="pre-delete")
     await user.deploy_files(chart(a=config_map("a"), large=large))

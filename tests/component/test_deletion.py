@@ -68,7 +68,7 @@ async def test_a_namespace_is_deleted_after_its_contents(user) -> None:
 
 @pytest.mark.quick
 @pytest.mark.component_scenario(72)
-async def test_orphans_do_not_block(user) -> None:
+async def test_a_foreign_instance_of_a_crd_does_not_block_an_orphaning_deletion(user) -> None:
     await user.install(crd_manifest(GROUP), config_map("kept"), deletePolicy="Orphan")
     await user.apply(custom_object(GROUP, "foreign"))
     await user.delete_and_wait("Component", "app")

@@ -68,7 +68,7 @@ async def test_a_dependency_is_deleted_after_its_depender(cluster, user, way) ->
     await user.until_gone("ConfigMap", "db", within=1)
 
 
-async def test_a_depender_that_comes_during_the_deletion_holds_it_too(user) -> None:
+async def test_a_depender_that_is_created_during_the_deletion_of_its_dependency_blocks_it_too(user) -> None:
     await user.apply(*component_depending_on("db"), *component_depending_on("web", "db"))
     await user.until_state("Ready", "web")
     await user.delete("Component", "db")
@@ -94,7 +94,7 @@ async def test_a_cycle_among_ready_components_is_found_and_can_be_broken(user, m
     await user.until_state("Ready", "c", within=1)
 
 
-async def test_a_cycle_stays_while_another_component_needs_one_member(user) -> None:
+async def test_a_cycle_is_not_deleted_while_another_component_depends_on_one_of_its_members(user) -> None:
     await user.apply(
         *component_depending_on("a", "b"),
         *component_depending_on("b", "a", "b"),

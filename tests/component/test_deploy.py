@@ -91,7 +91,7 @@ async def test_if_the_files_are_refused_the_component_is_as_before(cluster, user
     assert (await user.live("Component", "app"))["spec"] == before
 
 
-async def test_the_exit_code_is_about_this_run(user, capsys):
+async def test_the_exit_code_reports_the_result_of_this_run_and_not_of_an_earlier_one(user, capsys):
     assert (await deploy(user, config_map("a")))[0] == 0
     code, message = await deploy(user, '{{ fail "on purpose" }}')
     assert (code, message.endswith("on purpose")) == (1, True)
@@ -106,7 +106,7 @@ async def test_the_exit_code_is_about_this_run(user, capsys):
 
 
 @pytest.mark.quick
-async def test_what_belongs_to_something_else_is_not_replaced(user):
+async def test_deploy_does_not_replace_objects_that_have_another_owner(user):
     await user.apply(blueprint("app", config_map("theirs")))
     with pytest.raises(DeployError, match="was not created by this command"):
         await deploy(user, config_map("a"))
@@ -216,7 +216,7 @@ async def test_an_earlier_rollback_is_not_the_result_of_new_files(user):
     ("refused_seconds", "others", "code"),  # `deploy` tolerates an error for 30 seconds, or while `others` start
     [(10, (), 0), (80, (web(starts="80s"),), 0), (1000, (), 1), (1000, (web(starts="80s"),), 1)],
 )
-async def test_an_error_is_a_failure_when_it_lasts_and_nothing_starts_any_more(
+async def test_deploy_fails_only_if_an_error_lasts_and_no_workload_is_still_starting(
     cluster, user, refused_seconds, others, code, capsys
 ):
     refuse_ingresses(cluster, refused_seconds)

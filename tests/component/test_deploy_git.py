@@ -60,7 +60,7 @@ async def test_each_run_waits_for_the_files_that_flux_fetches_for_it(capsys):
         assert (spec["ref"], "secretRef" in spec, await config_map_text(user)) == ({"tag": "v9"}, False, "two")
 
 
-async def test_a_component_changes_its_source_and_remove_deletes_both_unless_flux_needs_one():
+async def test_after_a_switch_to_git_remove_deletes_the_old_and_the_new_source_unless_flux_uses_it():
     async with fetching_flux() as flux:
         user = flux.user
         assert await deploy(user, manifests(config_map("a"))) == 0

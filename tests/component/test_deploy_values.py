@@ -91,13 +91,13 @@ async def test_reusing_the_values_of_an_upgrade_that_was_rolled_back_gives_a_war
     assert "keeps the values of the upgrade that was rolled back" in capsys.readouterr().err
 
 
-async def test_fewer_replicas_count_if_their_volumes_are_deleted(user):
+async def test_dropping_a_value_is_refused_if_the_scale_down_would_delete_volumes(user):
     assert await deploy(user, chart(other=STATEFUL_SET), "--set", "replicas=2") == 0
     assert await deploy(user, chart(other=STATEFUL_SET)) == 1
     assert (await user.live("StatefulSet", "db"))["spec"]["replicas"] == 2
 
 
-async def test_an_object_counts_if_it_owns_a_claim(user):
+async def test_dropping_a_value_is_refused_if_it_would_prune_the_owner_of_a_pvc(user):
     await user.install_crd(crd_manifest("db.example", "Database"))
     database = chart(optional=custom_object("db.example", "db", "Database"))
     assert await deploy(user, database, *DISK_FLAGS) == 0

@@ -38,7 +38,7 @@ def team_permissions(group: str) -> list[dict]:
         ({"targetNamespace": "shop"}, "uses shop", {"postBuild": {"syntax": "Flux", "targetNamespace": "shop"}}),
     ],
 )
-async def test_a_protecting_setting_needs_its_counterpart(user, setting, text, counterpart) -> None:
+async def test_a_takeover_needs_an_equivalent_of_each_safeguard_of_flux(user, setting, text, counterpart) -> None:
     """`setting` is in Flux's Kustomization, and `counterpart` is its equivalent in the Component's spec."""
     target_namespace = setting.get("targetNamespace", "default")
     await user.apply(bare_object("Namespace", "shop"), secret("keys"), *team_permissions(group=""))
@@ -75,7 +75,7 @@ async def test_the_labels_lead_to_a_kustomization_with_another_name_and_a_confir
 @pytest.mark.parametrize(
     ("path", "suspend", "state"), [("./", True, BLOCKED), ("b", True, "Ready"), ("", None, "Ready")]
 )
-async def test_without_labels_or_the_same_name_a_suspended_kustomization_of_the_same_folder_counts(
+async def test_a_suspended_kustomization_of_the_same_folder_is_compared_despite_another_name_and_no_labels(
     cluster, user, path, suspend, state
 ):
     source = await (await FakeSourceController(user, ArtifactServer(cluster.net)).install()).publish(

@@ -210,7 +210,7 @@ async def test_drift_is_repaired_while_a_post_hook_has_failed(user) -> None:
     await user.until_live("ConfigMap", "a")
 
 
-async def test_a_change_lets_a_working_hook_finish(user, runs) -> None:
+async def test_a_new_upgrade_waits_for_the_running_hook_of_the_previous_operation(user, runs) -> None:
     files = chart(migrate=hook_job("migrate", INSTALL_AND_UPGRADE, takes=DURATION_FROM_VALUES))
     await user.deploy_files(files, values={"takes": "10s"})
     await user.until_live("Job", "migrate")
@@ -249,7 +249,7 @@ async def test_a_definition_that_is_a_hook_is_updated_in_place(user) -> None:
     assert await user.get("Widget", "theirs")
 
 
-async def test_the_folder_crds_comes_before_the_hooks_and_stays_with_their_objects(user) -> None:
+async def test_the_folder_crds_is_applied_before_the_hooks_and_is_kept_with_the_objects_of_hooks(user) -> None:
     files = chart(hook=with_helm_annotations(widget("default"), hook="pre-install")) | {
         "crds/a.yaml": crd_manifest(WIDGET_GROUP)
     }
@@ -275,7 +275,7 @@ async def test_waves_beyond_those_of_the_hooks_come_before_and_after_the_hooks(u
     assert runs.take_started() == ["c", "hook", "b", "hook", "a"]
 
 
-async def test_a_job_that_is_no_hook_is_not_deleted_for_one(user, runs) -> None:
+async def test_an_ordinary_job_is_not_replaced_by_a_hook_of_the_same_name(user, runs) -> None:
     await user.apply(job("init"))
     await user.deploy_files(chart(init=hook_job("init", "pre-install")))
     await user.until_status("Error", "Job default/init already exists and is not a hook")

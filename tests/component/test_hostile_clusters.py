@@ -48,7 +48,7 @@ def test_a_kubeconfig_cannot_block_the_process_or_choose_the_path(case: str) -> 
         parse_untrusted(text)
 
 
-def test_no_password_is_tried_on_a_key() -> None:
+def test_an_encrypted_client_key_is_refused() -> None:
     issued = trustme.CA().issue_cert("tenant.test")
     key = keys.load_pem_private_key(issued.private_key_pem.bytes(), None)
     locked = key.private_bytes(keys.Encoding.PEM, keys.PrivateFormat.PKCS8, keys.BestAvailableEncryption(b"a"))

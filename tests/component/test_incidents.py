@@ -106,7 +106,7 @@ async def test_why_ends_with_advice_on_how_to_leave_a_stuck_rollout(user, histor
     assert unwrapped(await Commands(user)("component why app")).endswith(advice)
 
 
-async def test_why_names_the_finished_pod_that_holds_a_pvc(user) -> None:
+async def test_why_names_the_finished_pod_that_blocks_the_deletion_of_a_pvc(user) -> None:
     kubectl = Commands(user)
     await user.install_files(chart(data=claim("data"), hook=hook_job("seed", "post-install")))
     await user.patch("PersistentVolumeClaim", "data", {"metadata": {"finalizers": ["kubernetes.io/pvc-protection"]}})

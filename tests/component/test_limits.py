@@ -68,7 +68,7 @@ async def test_a_component_that_is_already_too_large_stays_ready_and_can_be_dele
     assert await user.get("ConfigMap", "a") is None
 
 
-async def test_no_record_is_larger_than_its_estimate(user, monkeypatch) -> None:
+async def test_an_inventory_entry_is_not_larger_than_its_estimate(user, monkeypatch) -> None:
     estimates, record = list[Object](), limits._estimate_record
     monkeypatch.setattr(
         limits, "_estimate_record", lambda dependent: estimates.append(record(dependent)) or estimates[-1]
@@ -92,7 +92,7 @@ async def test_a_call_about_a_very_deep_component_is_answered(cluster, user, lev
 
 @pytest.mark.quick
 @pytest.mark.parametrize("malformed", ["[" * 5000 + "]" * 5000, '"no object"'], ids=["deep", "wrong type"])
-async def test_an_unreadable_component_fails_no_list_and_still_counts(cluster, user, malformed) -> None:
+async def test_a_malformed_component_still_blocks_the_deletion_of_what_it_uses(cluster, user, malformed) -> None:
     source = {"blueprint": {"name": "app"}, "httpRepository": "HERE"}  # "HERE" is replaced in the JSON text
     other = component("other", sourceRef=source, dependencies=[{"name": "app"}])
     other["metadata"]["namespace"] = "default"

@@ -20,7 +20,7 @@ MONITORING = REPO_ROOT / "helm/component-operator/monitoring"
 METRICS_PAGE = REPO_ROOT / "docs/reference/component-operator/metrics.md"
 
 
-async def test_a_replica_without_passes_shows_the_same_components_and_none_that_is_gone(cluster, user) -> None:
+async def test_an_idle_replica_reports_the_same_components_and_drops_deleted_ones(cluster, user) -> None:
     cluster.start_hooks("idle.test")  # a replica that Metacontroller never calls
     await user.apply(component("paused", suspend=True))
     await user.deploy(config_map("a"), deployment("web"))
@@ -57,7 +57,7 @@ async def test_scrapes_share_one_list_and_show_no_old_state_if_it_fails(cluster,
     assert (metric_values(page, "listing_success"), metric_values(page, "component_state")) == ([0], [])
 
 
-async def test_passes_that_only_observe_count_so_that_no_alert_fires(cluster, user) -> None:
+async def test_passes_in_observe_mode_are_counted_so_that_no_alert_fires(cluster, user) -> None:
     cluster.operator = cluster.start_hooks(mode="observe")
     await user.apply(component("app"))
     await asyncio.sleep(600)

@@ -56,7 +56,7 @@ async def test_each_event_is_posted_once_with_revision_and_token(cluster, user) 
     assert first["core.cs.sap.com/token"] != second["core.cs.sap.com/token"]
 
 
-async def test_flux_gets_the_steps_that_have_no_event(cluster, user) -> None:
+async def test_flux_is_also_notified_of_states_that_get_no_kubernetes_event(cluster, user) -> None:
     receiver = enable_notifications(cluster, event_level="changes")
     await user.install(config_map("a"))
     assert await reasons(user, "Component") == ["Ready"]

@@ -33,7 +33,7 @@ async def test_a_deletion_needs_only_the_secret_with_the_kubeconfig(cluster, use
     assert await remote.get("ConfigMap", "a") is None
 
 
-async def test_with_cluster_goes_with_secret_only_a_deleted_secret_means_a_deleted_cluster(cluster, user) -> None:
+async def test_a_cluster_tied_to_its_secret_counts_as_deleted_only_if_the_secret_is_deleted(cluster, user) -> None:
     add_cluster(cluster)
     await user.apply(secret("far", value=kubeconfig()))
     await user.install(config_map("a"), kubeConfig=DELETED_WITH_SECRET)
@@ -50,7 +50,7 @@ async def test_with_cluster_goes_with_secret_only_a_deleted_secret_means_a_delet
     await user.until_gone("Component", "app", within=30)
 
 
-async def test_with_cluster_goes_with_secret_only_a_new_secret_of_the_same_name_leads_to_a_new_cluster(
+async def test_a_cluster_that_is_tied_to_its_secret_can_change_only_when_the_secret_is_created_again(
     cluster, user
 ) -> None:
     _, second = add_cluster(cluster), add_cluster(cluster, "near.test", seed=3)  # another seed gives another ID

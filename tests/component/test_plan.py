@@ -31,7 +31,7 @@ async def test_the_operator_does_what_the_plan_says(user) -> None:
     await check_plans_of_a_lifecycle(user)
 
 
-async def test_nothing_is_written_and_generated_values_stay(user) -> None:
+async def test_a_plan_writes_nothing_and_keeps_generated_values(user) -> None:
     """The operator would store a copy of the Blueprint, its random key, two Namespaces and Events."""
     before = await cluster_resource_version(user)
     objects = blueprint("app", RANDOM_SECRET), component("app", namespace="new")  # spec.namespace
@@ -92,7 +92,7 @@ async def test_a_long_chain_is_searched_for_cycles_in_one_list(user, monkeypatch
     assert (output.code, len(output.changes), len(lists)) == (0, 6, 1)
 
 
-async def test_an_object_that_is_not_ready_matters_unless_it_changes(user) -> None:
+async def test_a_plan_fails_for_an_unready_object_unless_it_changes_that_object(user) -> None:
     await user.deploy(deployment("web"), config_map("late", apply_order=1))
     await user.until_status("Processing", "not ready")
     output = await plan(user, component("app"))
@@ -135,7 +135,7 @@ async def test_a_plan_for_a_component_of_saps_operator_shows_no_changes() -> Non
         assert (output.code, output.changes) == (0, []), output.text
 
 
-async def test_a_folder_stands_for_a_source_that_is_out_of_reach(user) -> None:
+async def test_a_plan_can_use_local_files_instead_of_an_unreachable_source(user) -> None:
     app = component("app", sourceRef={"httpRepository": {"url": "http://inside.test/a.tgz"}})
     output = await plan(user, app)
     assert (output.code, output.says("--files")) == (1, True)

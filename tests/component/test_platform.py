@@ -61,7 +61,7 @@ async def test_the_application_moves_to_the_cluster_that_replaces_a_deleted_one(
         assert len(await system.resources("KaaS")) == 1
 
 
-async def test_data_stays_when_it_leaves_the_chart_and_a_rollback_shrinks_nothing() -> None:
+async def test_data_that_is_removed_from_the_chart_is_kept_and_a_rollback_shrinks_nothing() -> None:
     async with running_platform() as platform:
         (_, user, system), _ = platform, await platform.new_cluster()
         await user.apply(MANIFESTS.read_text())

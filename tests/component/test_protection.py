@@ -92,7 +92,7 @@ async def test_a_namespace_that_is_older_than_the_component_is_kept_without_the_
     assert await uid(user, "Namespace", "shop")
 
 
-async def test_a_namespace_with_another_component_stays(user) -> None:
+async def test_a_namespace_that_contains_another_component_is_kept(user) -> None:
     await deploy(user, "app", namespace("shop"))
     guest = component("guest", suspend=True)
     guest["metadata"]["namespace"] = "shop"
@@ -142,7 +142,7 @@ async def test_the_policy_of_a_new_manifest_counts_before_the_object_has_it(user
     assert await uid(user, "ConfigMap", "data") == before
 
 
-async def test_a_plan_shows_what_waits_for_consent_and_what_stays(user) -> None:
+async def test_a_plan_shows_what_waits_for_consent_and_what_is_kept(user) -> None:
     objects = claim("data"), config_map("plain"), config_map("goes")
     await deploy(user, "app", *objects, annotations={"prune": "confirm-data"})
     output = await plan(user, blueprint("app", manifest("ConfigMap", "goes", moved="true")))
@@ -151,7 +151,7 @@ async def test_a_plan_shows_what_waits_for_consent_and_what_stays(user) -> None:
     assert output.says(f"PersistentVolumeClaim/default/data@{(await uid(user, 'PersistentVolumeClaim', 'data'))[-8:]}")
 
 
-async def test_without_the_right_to_leases_there_is_a_warning_and_no_deletion(cluster, user) -> None:
+async def test_without_permission_for_leases_there_is_a_warning_and_no_deletion(cluster, user) -> None:
 
     inject(cluster.net, KUBE_FOR_HOOKS, without_permissions, matching(path="/leases"))
     await deploy(user, "app", config_map("data"))

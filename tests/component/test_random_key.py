@@ -56,7 +56,7 @@ async def test_a_lost_key_stops_the_component_until_it_is_restored(user, key, te
 
 
 @pytest.mark.parametrize("key", [None, OTHER_KEY])
-async def test_a_confirmation_is_for_one_new_key(user, key) -> None:
+async def test_a_confirmation_accepts_one_new_key_and_not_the_next_loss_of_the_key(user, key) -> None:
     before = await deploy_password(user)
     await set_key(user, key)
     await confirm_as_advised(user, await user.until_status("Error", f"{CONFIRM}=new-key:"))
@@ -114,7 +114,7 @@ async def test_a_new_component_does_not_overwrite_a_password_that_it_finds(user)
     assert await password(user) != before
 
 
-async def test_the_fingerprint_of_another_component_gives_no_password(user) -> None:
+async def test_a_copied_fingerprint_does_not_reveal_the_password_of_another_component(user) -> None:
     before = await deploy_password(user)
     other = component("other")
     other["metadata"]["annotations"] = {CONFIRM: f"restored:{(await user.status())['keyFingerprint']}"}
@@ -125,7 +125,7 @@ async def test_the_fingerprint_of_another_component_gives_no_password(user) -> N
     assert await password(user, "copy") != before
 
 
-async def test_a_plan_needs_no_right_to_read_the_key(cluster, user) -> None:
+async def test_a_plan_needs_no_permission_to_read_the_key(cluster, user) -> None:
     await deploy_password(user)
 
     refuse(cluster, method="", path=f"{KEY_SECRET}$", host=KUBE)
@@ -192,7 +192,7 @@ async def test_an_upgrade_that_shifts_generated_passwords_needs_a_confirmation(u
     assert await password(user) != before
 
 
-async def test_a_config_map_gets_a_further_generated_value_but_no_other_without_a_confirmation(user) -> None:
+async def test_a_config_map_needs_a_confirmation_to_change_a_generated_value_but_not_to_add_one(user) -> None:
     await user.install(config_map("a", text="id={{ randAlpha 9 }}"))
     await user.deploy(config_map("a", text="log=debug id={{ randAlpha 9 }} more={{ randAlpha 9 }}"))
     await user.until_ready(revision=2)

@@ -136,7 +136,7 @@ async def test_a_few_objects_are_read_without_a_search_of_their_namespace(cluste
     assert (len(lists), len(by_name)) == expected
 
 
-async def test_a_name_with_the_signs_of_a_selector_is_found(user) -> None:
+async def test_an_object_whose_name_has_selector_characters_is_found(user) -> None:
     name = "a,b=c\\d"
     await user.install(manifest("ClusterRole", name, "rbac.authorization.k8s.io/v1"))
     await user.remove()
@@ -182,7 +182,7 @@ async def test_a_wave_of_deletions_lists_all_components_once(cluster, user) -> N
     assert cluster.requests.count(ALL_COMPONENTS) == 1
 
 
-async def test_a_list_from_before_the_deletion_does_not_count(user) -> None:
+async def test_a_deletion_does_not_look_for_dependers_in_a_list_that_is_older_than_the_deletion(user) -> None:
     await user.apply(*component_depending_on("other"), *component_depending_on("db"))
     await user.until_state("Ready", "db")
     await user.delete("Component", "other")
@@ -236,7 +236,7 @@ async def test_a_deletion_waits_for_an_object_that_is_missing(cluster, user) -> 
     assert await cluster.until_gone() >= SETTLE_TIME.total_seconds()
 
 
-async def test_an_object_at_rest_is_pruned_without_a_wait(user) -> None:
+async def test_an_object_that_was_not_created_recently_is_pruned_without_a_wait(user) -> None:
     await user.deploy(config_map("a"))
     await asyncio.sleep(60)
     await user.deploy(config_map("b"))

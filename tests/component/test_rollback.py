@@ -64,7 +64,7 @@ async def test_an_upgrade_that_times_out_is_undone_until_the_next_change(user) -
     assert await history_secrets(user) == []
 
 
-async def test_only_a_real_change_or_an_annotation_tries_again(user) -> None:
+async def test_a_rolled_back_upgrade_is_retried_only_after_a_relevant_change_or_an_annotation(user) -> None:
     def files(text: str, takes: str, readme: str = "") -> Object:
         return {"app/all.yaml": "---\n".join(version_manifests(text, takes)), "readme.txt": readme}
 
@@ -141,7 +141,7 @@ async def test_nothing_is_rolled_back_without_history_or_with_automatic_false(us
     assert len(await history_secrets(user)) == (1 if "rollback" in spec else 0)
 
 
-async def test_a_rollback_obeys_the_guards_and_leaves_what_was_there_before(user) -> None:
+async def test_a_rollback_asks_before_it_deletes_data_and_keeps_adopted_and_orphaned_objects(user) -> None:
     await user.apply(claim("theirs"))
     await user.set_manifests(*version_manifests("1"), claim("grown"))
     await user.apply(
@@ -192,7 +192,7 @@ async def test_a_requested_rollback_needs_no_source_and_lasts_until_it_is_withdr
     assert await config_map_text(user) == "3"
 
 
-async def test_a_failed_upgrade_goes_back_to_what_was_in_use_and_an_old_request_is_not_repeated(user) -> None:
+async def test_a_failed_upgrade_returns_to_the_revision_in_use_and_an_old_request_is_not_repeated(user) -> None:
     await deploy_versions(user, count=2)
     await request_rollback(user, value="1")
     await until_rolled_back(user, to=1, state="Pending")
@@ -224,7 +224,7 @@ async def test_a_rollback_request_on_a_new_component_is_ignored(user) -> None:
     await user.until_ready(within=0)
 
 
-async def test_a_changed_secret_is_never_applied_and_is_written_again(user) -> None:
+async def test_a_corrupted_history_secret_is_never_applied_and_is_written_again(user) -> None:
     async def corrupt_history() -> None:
         name = (await user.status())["history"][-1]["secret"]
         await user.patch("Secret", name, {"data": {"manifests": b64encode(b"other").decode()}})
@@ -241,7 +241,7 @@ async def test_a_changed_secret_is_never_applied_and_is_written_again(user) -> N
     await user.until_status("Error", "restore it. To cancel the rollback")
 
 
-async def test_what_a_lookup_changes_within_a_revision_is_stored(user) -> None:
+async def test_a_changed_lookup_result_updates_the_stored_revision(user) -> None:
     copy = config_map("a", text="TEXT").replace("TEXT", '{{ (lookup "v1" "ConfigMap" "default" "given").data.text }}')
     await user.apply(config_map("given", text="first"))
     await user.install_files(chart(a=copy), **ROLLS_BACK_SOON)
@@ -254,7 +254,7 @@ async def test_what_a_lookup_changes_within_a_revision_is_stored(user) -> None:
     assert len(await history_secrets(user)) == 1
 
 
-async def test_no_rollback_goes_past_a_revision_that_is_too_large(user, monkeypatch) -> None:
+async def test_a_rollback_does_not_skip_over_a_revision_that_was_too_large_to_store(user, monkeypatch) -> None:
     monkeypatch.setattr(revisions, "MAX_PACKED_BYTES", 2000)
     await deploy_versions(user, count=1)
     # Random text, which compression cannot bring below the limit.
@@ -337,7 +337,7 @@ async def test_the_commands_list_the_revisions_and_go_back_step_by_step(user) ->
     assert [item["inUse"] for item in history["revisions"]] == [False, False, True]
 
 
-async def test_the_command_ends_an_upgrade_that_hangs_and_says_what_it_cannot_do(user) -> None:
+async def test_the_rollback_command_ends_a_hanging_upgrade_and_says_what_it_cannot_do(user) -> None:
     await deploy_versions(user, count=2, timeout="1h")
     await user.set_manifests(*version_manifests("3", takes="never"))
     await user.until_live("ConfigMap", "only-3")
@@ -535,7 +535,7 @@ async def test_a_request_abandons_a_version_that_has_not_begun_and_an_edit_ends_
     await user.until_status("Ready")
 
 
-async def test_the_command_refuses_what_the_operator_would_not_do(user) -> None:
+async def test_the_rollback_command_refuses_what_the_operator_would_not_do(user) -> None:
     await deploy_versions(user, count=2)
     with pytest.raises(CommandError, match="no manual rollback"):
         await Commands(user)("component rollback app --undo")
@@ -547,7 +547,7 @@ async def test_the_command_refuses_what_the_operator_would_not_do(user) -> None:
         await Commands(user)("component rollback app")
 
 
-async def test_an_old_revision_is_deleted_at_once_unless_a_rollback_begins_with_it(cluster, user) -> None:
+async def test_a_revision_beyond_the_history_limit_is_deleted_at_once_unless_a_rollback_needs_it(cluster, user) -> None:
     for number in (1, 2, 3):
         await asyncio.sleep(5)
         await user.deploy(config_map("a", text="{{ .text }}"), values={"text": f"{number}"}, rollback={"history": 2})
@@ -563,7 +563,7 @@ async def test_an_old_revision_is_deleted_at_once_unless_a_rollback_begins_with_
     assert await config_map_text(user) == "2"
 
 
-async def test_what_a_lookup_has_left_unready_is_not_stored(user) -> None:
+async def test_a_changed_lookup_result_does_not_update_the_stored_revision_while_objects_are_unready(user) -> None:
     web = deployment("web", ready_after="TAKES").replace("app:1", "app:TAKES")
     web = web.replace("TAKES", '{{ (lookup "v1" "ConfigMap" "default" "given").data.text }}')
     await user.apply(config_map("given", text="1s"))

@@ -1,4 +1,4 @@
-"""Tests that data outlasts the rollback of a parent Component, and the end of a rollback."""
+"""Tests that no data is deleted when a parent Component is rolled back, or when a requested rollback is withdrawn."""
 
 from __future__ import annotations
 
@@ -83,7 +83,7 @@ async def test_the_rollback_of_a_parent_has_the_same_guards_in_its_children(user
     assert await user.get(PVC, "new") is None
 
 
-async def test_a_change_that_reaches_a_child_in_parts_prunes_nothing_that_the_rollback_has_kept(user) -> None:
+async def test_changing_both_blueprint_and_spec_of_a_child_prunes_no_pvc_that_a_rollback_has_kept(user) -> None:
     for version in (0, 1):
         await user.deploy(*in_spec(*VERSIONS[version]), rollback={"history": 3}, skipTemplates=True)
         await until_applied(user, version)
@@ -98,7 +98,7 @@ async def test_a_change_that_reaches_a_child_in_parts_prunes_nothing_that_the_ro
     await user.until_state("Ready", "db", "PersistentVolumeClaim/default/new@")
 
 
-async def test_data_that_only_a_rollback_has_brought_back_waits_for_confirmation_after_it(user) -> None:
+async def test_withdrawing_a_rollback_prunes_a_pvc_that_it_brought_back_only_after_a_confirmation(user) -> None:
     for revision, manifests in enumerate(([claim("files"), config_map("old")], []), 1):
         await user.install(config_map("a"), *manifests, as_revision=revision, **ROLLS_BACK_SOON)
     await request_rollback(user, value="1")

@@ -57,7 +57,7 @@ async def test_files_move_into_the_secret_stay_there_and_move_back_only_on_reque
 
 
 @pytest.mark.quick
-async def test_without_the_right_secret_nothing_is_pruned(user):
+async def test_nothing_is_pruned_if_the_secret_with_the_files_is_missing_or_does_not_match(user):
     await deploy(user, source("made-up"), "--secret-files")
     await user.patch("Component", "app", {"spec": {"digest": None, "requeueInterval": "5s"}})  # unpins the files
     kept = await user.live("Secret", FILES_SECRET)

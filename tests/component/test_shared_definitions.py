@@ -59,7 +59,7 @@ async def test_subcharts_can_bring_the_same_definition(user) -> None:
 
 
 @pytest.mark.quick
-async def test_skipped_definitions_are_not_applied_and_stay(user) -> None:
+async def test_skipped_definitions_are_neither_applied_nor_deleted(user) -> None:
     files = chart(web=deployment("web", ready_after="0s")) | {"crds/widgets.yaml": crd_manifest(WIDGET_GROUP)}
     for revision, skip in enumerate((True, False, True), 1):
         await user.install_files(files, as_revision=revision, skipCrds=skip)

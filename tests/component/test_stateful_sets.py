@@ -234,7 +234,7 @@ async def test_a_rollback_in_the_middle_of_a_growth_keeps_replicas_and_size(user
 
 
 @pytest.mark.parametrize("claims", [range(3), ()], ids=["PVCs remain", "PVCs are deleted"])
-async def test_a_new_stateful_set_keeps_its_size_while_it_has_claims(user, claims) -> None:
+async def test_a_recreated_stateful_set_keeps_its_volume_size_while_its_pvcs_exist(user, claims) -> None:
     await deploy(user, "app", db(replicas=1, size="2Gi"))
     await create_claims_and_pods(user, claims, size="2Gi")
     await change_manifests(user, "app", db(replicas=1), state="Error", text="cannot shrink")
@@ -247,7 +247,7 @@ async def test_a_new_stateful_set_keeps_its_size_while_it_has_claims(user, claim
     assert size_of((await spec_of(user))["volumeClaimTemplates"][0]) == ("2Gi" if claims else "1Gi")
 
 
-async def test_what_a_rollback_has_kept_does_not_fail_at_the_next_reapply(user) -> None:
+async def test_sizes_and_crd_versions_that_a_rollback_has_kept_do_not_fail_the_next_reapply(user) -> None:
     def manifests(size: str, *versions: str) -> list[str]:
         crd = yaml.safe_load(crd_manifest(WIDGET_GROUP))
         first = crd["spec"]["versions"][0]

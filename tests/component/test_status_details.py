@@ -29,7 +29,7 @@ async def test_the_details_name_the_source_the_dependency_and_the_blocker_of_a_d
     assert await named_objects(user, "base") == ["Component app"]
 
 
-async def test_the_waits_divide_the_message_by_object(user) -> None:
+async def test_status_waits_splits_the_message_into_a_summary_and_one_entry_for_each_object(user) -> None:
     await user.deploy(deployment("web"), config_map("later", apply_order=1), timeout="30s")
     message = await user.until_status("Error/Timeout")
     waits = (await user.status())["waits"]
@@ -61,7 +61,7 @@ async def test_a_secret_is_in_no_part_of_the_status_and_breaks_no_command(user) 
     assert "hunter2" not in str(await user.status())
 
 
-async def test_an_event_has_a_whole_command_or_none(user) -> None:
+async def test_an_event_omits_an_advised_command_rather_than_truncating_it(user) -> None:
     objects = [config_map(f"existing-{number}") for number in range(5)]
     await user.apply(*objects)
     await user.deploy(*objects, adoptionPolicy="Never")

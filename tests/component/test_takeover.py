@@ -94,7 +94,7 @@ async def install_password_with_helm(user, files: dict) -> dict:
 
 
 @pytest.mark.quick
-async def test_generated_passwords_stay_also_after_an_upgrade(user) -> None:
+async def test_generated_passwords_are_kept_also_after_an_upgrade(user) -> None:
     files = HELM_CHART | chart(db=PASSWORD_TEMPLATE)
     before = await install_password_with_helm(user, files)
     for revision in (1, 2):

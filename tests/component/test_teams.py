@@ -64,7 +64,7 @@ async def with_forged_owner(cluster: ComponentSystem, manifest: str, owner: str)
 
 
 @pytest.mark.quick
-async def test_a_refused_reference_neither_learns_nor_changes_nor_blocks_anything() -> None:
+async def test_a_refused_cross_namespace_reference_reveals_changes_and_blocks_nothing() -> None:
     async with two_teams(**NO_CROSS_NAMESPACE) as cluster:
         user, forged = cluster.user(), {DEPENDS_ON_APP: "unknown"}
         references = {"sourceRef": BLUEPRINT_OF_TEAM_B, "dependencies": [{"name": "app", "namespace": "default"}]}
@@ -141,7 +141,7 @@ async def test_a_component_that_cannot_be_labelled_stalls_no_pass_of_its_bluepri
         assert await labels(cluster, "listener", "team-a") != before
 
 
-async def test_a_workload_that_claims_a_component_has_no_effect() -> None:
+async def test_a_workload_with_a_forged_owner_label_causes_no_write() -> None:
     async with two_teams(**NO_CROSS_NAMESPACE) as cluster:
         await cluster.user().deploy(deployment("web", ready_after="0s"))
         await asyncio.sleep(QUIET_AFTER)

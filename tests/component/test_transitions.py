@@ -81,7 +81,7 @@ async def test_an_owner_is_not_pruned_with_a_claim_that_is_kept_or_still_in_the_
 @pytest.mark.parametrize(
     "looked_up", [pytest.param((PVC, "data"), marks=pytest.mark.quick), ("ConfigMap", "once")], ids=["itself", "other"]
 )
-async def test_an_object_that_is_created_once_stays_until_its_template_is_removed(user, looked_up) -> None:
+async def test_an_object_that_is_created_once_is_kept_until_its_template_is_removed(user, looked_up) -> None:
     rest = chart(other=config_map("other", text="{{ .Values.n }}"))
     files = rest | chart(
         data=unless_found(*looked_up, claim("data")), once=unless_found("ConfigMap", "once", config_map("once"))
@@ -109,7 +109,7 @@ async def test_a_chart_recognizes_its_own_object_by_the_metadata_of_helm(user) -
     assert (await user.live("ConfigMap", "shared"))["data"] == {"text": "v2"}
 
 
-async def test_a_guard_of_the_installation_fails_only_for_a_claim_that_existed_before(user) -> None:
+async def test_a_template_check_at_installation_fails_only_for_a_pvc_that_existed_before(user) -> None:
     guard = """{{ if and .Release.IsInstall (lookup "v1" "PersistentVolumeClaim" "default" "data") }}
 {{ fail "in use" }}{{ end }}"""
     await user.apply(claim("data"))

@@ -100,7 +100,7 @@ async def test_an_install_and_a_rollback_continue_without_a_write_or_a_hook() ->
         await assert_deletable(user, runs)
 
 
-async def test_each_run_continues_an_interrupted_one(tmp_path) -> None:
+async def test_undelete_continues_an_interrupted_run(tmp_path) -> None:
     async with component_with_depender() as (user, runs, kubectl):
         for step in count():
             secret, writes = await begin_deletion(user, runs), count()
@@ -121,7 +121,7 @@ async def test_each_run_continues_an_interrupted_one(tmp_path) -> None:
         await assert_deletable(user, runs)
 
 
-async def test_a_component_that_a_tool_creates_first_gets_the_status() -> None:
+async def test_undelete_restores_the_status_also_if_another_tool_creates_the_component_first() -> None:
     async with component_with_depender() as (user, runs, kubectl):
         secret = await begin_deletion(user, runs)
 

@@ -53,7 +53,7 @@ async def forget_rules_version(user: AppUser) -> None:
     await user.set_status("Component", "app", operation={"rulesVersion": None})
 
 
-async def test_random_triggers_change_with_each_upgrade_and_passwords_do_not(user, runs) -> None:
+async def test_random_pod_annotations_and_job_names_change_with_each_upgrade_and_passwords_do_not(user, runs) -> None:
     templates, passwords = [], []
     for number in (1, 2, 3):
         await user.install_files(CHART_WITH_RANDOM_VALUES, as_revision=number, values={"n": number}, **ROLLS_BACK_SOON)
@@ -277,7 +277,7 @@ async def test_a_renamed_workload_does_not_wait_for_its_predecessor(user, new) -
 
 
 @pytest.mark.quick
-async def test_the_predecessor_serves_while_the_new_pods_can_start_beside_it(user) -> None:
+async def test_a_renamed_workload_replaces_the_old_one_early_only_if_its_pods_cannot_be_created(user) -> None:
     await deploy(user, "app", workload("old"), timeout="5s")
     await user.set_manifests(workload("new", ready_after="never"))
     await user.until_status("Error/Timeout", "Still running until then: Deployment default/old")
@@ -310,7 +310,7 @@ async def test_nothing_is_pruned_early_that_may_still_be_needed(user, case) -> N
 
 
 @pytest.mark.parametrize(("mode", "state"), [("WaitForFirstConsumer", "Ready"), ("Immediate", "Error/Timeout")])
-async def test_a_claim_that_waits_for_its_first_pod_does_not_hold_its_wave(user, mode, state) -> None:
+async def test_a_pvc_that_waits_for_its_first_pod_does_not_block_its_wave(user, mode, state) -> None:
     claim = manifest(PVC, "data", spec=claim_spec(storage_class="disks"), apply_order=-1, ready_after="never")
     await user.apply(storage_class("disks", volumeBindingMode=mode))
     await user.deploy(claim, workload("web", pod_mounting("data")), timeout="30s")
@@ -333,7 +333,7 @@ async def test_only_a_pause_in_the_manifest_counts_as_ready(user) -> None:
     await change_manifests(user, "app", workload("web", spec={"paused": True}, ready_after="never"))
 
 
-async def test_an_observed_generation_of_digits_is_a_number(user) -> None:
+async def test_an_observed_generation_that_is_a_string_of_digits_is_read_as_a_number(user) -> None:
     await user.install_crd(crd_manifest(WIDGET_GROUP))
     await user.deploy(widget("rollout", status_hint="has-observed-generation"))
     await user.until_live("Widget", "rollout")

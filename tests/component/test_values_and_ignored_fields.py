@@ -151,7 +151,7 @@ async def test_the_result_of_a_health_expression_decides_the_state(user, express
     await user.until_status(state, message)
 
 
-async def test_an_expression_does_not_end_a_hook_and_a_plan_uses_it(user) -> None:
+async def test_a_health_expression_applies_to_a_plan_but_not_to_a_hook(user) -> None:
     files = chart(a=config_map("a"), hook=hook_job("hook", "pre-install", takes="never"))
     await user.deploy_files(files, **health_check(current="true", kind="Job", version="batch/v1"), timeout="40s")
     await asyncio.sleep(30)
@@ -172,7 +172,7 @@ async def test_a_secret_keeps_an_ignored_value_without_correction_of_drift(user,
     assert (await user.live("Secret", "a"))["data"] == {"word": b64encode(b"first").decode()}
 
 
-async def test_items_with_one_name_keep_their_own_values(user) -> None:
+async def test_list_items_with_the_same_name_each_keep_their_own_ignored_value(user) -> None:
     def version(number: int) -> str:
         mounts = [{"name": "files", "mountPath": f"/{item}", "subPath": f"{item}{number}"} for item in "ab"]
         return to_yaml_texts(workload("web", main={"volumeMounts": mounts}, pod={"volumes": [{"name": "files"}]}))[0]

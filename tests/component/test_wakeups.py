@@ -242,7 +242,7 @@ async def test_a_blueprint_wakes_only_its_own_components(cluster, user, selectab
     assert count_passes(cluster) == before + 2  # two passes apply the new version of `a`, and `b` has none
 
 
-async def test_the_search_for_users_reads_none_of_a_source_with_the_same_name_elsewhere(user) -> None:
+async def test_the_search_for_users_of_a_source_skips_those_of_a_namesake_in_another_namespace(user) -> None:
     await scenarios.only_the_users_of_a_source_are_read(user)
 
 

@@ -33,7 +33,7 @@ async def test_a_watched_kind_needs_no_polling(cluster, user, watched, within, p
     assert (await user.live("ConfigMap", "a"))["metadata"]["uid"] == uid
 
 
-async def test_a_program_that_changes_it_back_causes_few_writes(cluster, user) -> None:
+async def test_drift_that_a_program_keeps_repeating_causes_few_writes(cluster, user) -> None:
     cluster.operator = cluster.start_hooks(watched=("configmaps",))
     await user.install(config_map("a", drift="correct"))
     cluster.requests.clear()

@@ -139,7 +139,7 @@ async def test_a_job_is_purged_at_the_end_of_its_wave(user) -> None:
 
 @pytest.mark.parametrize("kind", ["Namespace", "CustomResourceDefinition"])
 @pytest.mark.component_scenario(51)
-async def test_no_purge_order_for_kinds_that_contain_others(user, kind) -> None:
+async def test_a_purge_order_on_a_namespace_or_a_crd_is_an_error(user, kind) -> None:
     manifests = {"Namespace": manifest("Namespace", "team", purge_order=0)}
     await user.deploy(manifests.get(kind) or crd_manifest(WIDGET_GROUP, purge_order=0))
     await user.until_status("Error/Error")

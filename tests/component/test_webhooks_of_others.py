@@ -24,7 +24,7 @@ async def remove_digest(app, scope, receive, send) -> None:
     await app(scope, receive_mutated, send)
 
 
-async def test_a_webhook_removes_the_digest(cluster, user) -> None:
+async def test_a_webhook_that_removes_the_digest_causes_an_error_and_a_backoff_until_it_stops(cluster, user) -> None:
     webhook = inject(cluster.net, KUBE_FOR_HOOKS, remove_digest, matching("PATCH", "/configmaps/"))
     await user.deploy(config_map("hello"))
     await user.until_status("Error/Error", "ConfigMap default/hello is modified again after each write")  # state/reason

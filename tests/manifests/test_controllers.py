@@ -15,7 +15,7 @@ def test_each_kind_has_one_controller_with_a_fixed_name(catalog):
     assert all(len(name) <= 43 for name in names)  # so the finalizer's name fits in 63 characters
 
 
-def test_the_controller_of_a_kind(catalog):
+def test_the_controller_of_a_kind_has_the_expected_resync_period_urls_and_timeouts(catalog):
     subnets = composite_controllers(operator_names(catalog))[PLURALS.index("subnets")]
     base = "http://aruba-cloud-operator-hooks.aruba-system.svc:8080/v2/subnets"
     assert subnets == {

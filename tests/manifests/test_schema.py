@@ -65,12 +65,12 @@ def test_a_map_keeps_the_type_of_its_values():
     assert field(dict[str, int])["additionalProperties"] == {"type": "integer", "format": "int64"}
 
 
-def test_a_field_for_any_json_needs_a_keyword():
+def test_a_field_of_type_any_is_accepted_with_preserve_unknown_fields():
     keep = {"x-kubernetes-preserve-unknown-fields": True}
     assert field(Annotated[Any, Field(json_schema_extra=keep)], x=None) == keep
 
 
-def test_a_keyword_is_removed_at_all_levels():
+def test_strip_keyword_removes_a_keyword_at_all_levels_but_no_property_of_that_name():
     inner = {"type": "string", "default": "a"}
     outer = {"type": "array", "items": {"type": "object", "properties": {"default": inner}}, "default": []}
     assert strip_keyword(outer, "default") == {

@@ -157,7 +157,7 @@ def test_an_existing_volume_can_grow_but_not_shrink(crd_of):
     assert rejected_fields(crd_of["BlockStorage"], old, with_field(old, "sizeGB", None)) == [".spec.sizeGB"]
 
 
-def test_a_version_goes_up_by_its_numbers_or_back_to_the_one_that_runs(crd_of):
+def test_the_kubernetes_version_can_only_increase_or_return_to_the_running_version(crd_of):
     old = with_field(active_object("KaaS", resourceID="abc", kubernetesVersion="1.8.0"), "kubernetesVersion", "1.9.9")
     for version in ("1.9.9", "1.9.10", "1.10.0", "2.0.0", "1.8.0", "1.9.8", "1.8.999", "0.10.10"):
         lower = [".spec.kubernetesVersion"] * (version in ("1.9.8", "1.8.999", "0.10.10"))

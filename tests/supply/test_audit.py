@@ -86,7 +86,7 @@ def test_the_licence_list_names_the_lgpl_part_of_pysequoia(capsys):
     assert "LGPL-2.0-or-later" in line
 
 
-def test_no_list_names_an_index():
+def test_no_requirements_file_names_a_package_index():
     for path in sorted((ROOT / "requirements").glob("*.txt")):
         assert "://" not in path.read_text("utf-8"), path
 

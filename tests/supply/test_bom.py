@@ -29,7 +29,7 @@ def document(text):
     return json.loads(text)
 
 
-def test_it_is_valid_cyclonedx_1_6(text, document):
+def test_the_bom_is_valid_cyclonedx_1_6(text, document):
     assert (document["bomFormat"], document["specVersion"]) == ("CycloneDX", "1.6")
     assert JsonStrictValidator(SchemaVersion.V1_6).validate_str(text) is None
 
@@ -41,7 +41,7 @@ def test_the_operator_is_the_root(document):
     assert root["licenses"][0]["license"]["id"] == "Apache-2.0"
 
 
-def test_it_has_exactly_the_packages_of_the_image(document):
+def test_the_bom_has_exactly_the_packages_of_the_image(document):
     pins = {
         pin.name: pin
         for pin in read_pins(ROOT / "requirements" / "runtime.txt").pins
@@ -71,7 +71,7 @@ def test_every_package_is_a_dependency(document):
     assert len(needs) == len(document["components"]) + 1  # the packages and the operator itself
 
 
-def test_it_is_reproducible(text, document):
+def test_the_bom_is_reproducible(text, document):
     assert sbom.build_sbom(ROOT) == text
     assert "timestamp" not in document["metadata"]
 
@@ -81,7 +81,7 @@ def test_it_is_reproducible(text, document):
     assert json.loads(sbom.build_sbom(ROOT, lookup=relicensed))["serialNumber"] != document["serialNumber"]
 
 
-def test_it_has_the_date_of_the_build():
+def test_the_bom_has_the_date_of_the_build():
     dated = json.loads(sbom.build_sbom(ROOT, sbom.parse_build_date("1767225600")))  # SOURCE_DATE_EPOCH
     assert dated["metadata"]["timestamp"] == "2026-01-01T00:00:00+00:00"
 

@@ -43,7 +43,7 @@ def test_the_build_list_has_the_requirements_of_the_build_system():
     assert {"hatchling"} <= {pin.name for pin in read_pins(ROOT / "requirements" / "build.txt").pins}
 
 
-def test_it_runs_as_a_numeric_user_without_root_rights():
+def test_the_image_runs_as_a_numeric_user_other_than_root():
     assert RUNTIME.all("USER") == ["65532:65532"]
     after = RUNTIME.steps[[word for word, _ in RUNTIME.steps].index("USER") :]
     assert not {"RUN", "COPY", "ADD"} & {word for word, _ in after}

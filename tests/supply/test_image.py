@@ -57,7 +57,7 @@ def test_the_first_working_engine_is_used(engine, find):
     assert find_engine(find) == (podman, "")  # no error message
 
 
-def test_it_builds_with_the_given_name_and_base(capfd, engine, find):
+def test_the_image_is_built_with_the_given_name_and_base(capfd, engine, find):
     engine("podman", 'test "$1" = info || echo "BUILT $@"')
     assert build_image(ROOT, "shop.example/operator:1", "python@sha256:abc", find=find) == 0
     output = capfd.readouterr().out

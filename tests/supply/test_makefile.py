@@ -17,7 +17,7 @@ def would_run(tmp_path, *words):
     return subprocess.run(command, cwd=ROOT, env=environ, capture_output=True, text=True, check=True).stdout
 
 
-def test_every_list_is_installed_with_hashes(tmp_path):
+def test_every_requirements_file_is_installed_with_hashes(tmp_path):
     output = would_run(tmp_path, "demo", "demo-component", "audit") + would_run(tmp_path, "demo", "TENANTS=vault")
     installs = [line for line in output.splitlines() if " pip install " in line]
     assert installs

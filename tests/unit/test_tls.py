@@ -21,7 +21,7 @@ def test_no_other_module_makes_a_context() -> None:
     assert found == ["common/http/tls.py"]
 
 
-def test_the_defaults_of_this_python_do_not_count(tmp_path, monkeypatch) -> None:
+def test_the_verify_flags_do_not_depend_on_the_defaults_of_the_python_version(tmp_path, monkeypatch) -> None:
     trustme.CA().cert_pem.write_to_path(tmp_path / "ca.pem")
     monkeypatch.setenv("SSL_CERT_FILE", str(tmp_path / "ca.pem"))  # with it, the library starts from those defaults
     assert tls.system_context().verify_flags == ssl.VERIFY_X509_TRUSTED_FIRST | ssl.VERIFY_X509_PARTIAL_CHAIN

@@ -202,7 +202,7 @@ async def test_requests_to_the_cloud_still_use_a_proxy(monkeypatch: pytest.Monke
         (False, 0, RequestLimits(connect=60), PoolTimeout),  # a pool without connections
     ],
 )
-async def test_a_request_never_waits_beyond_its_bounds(
+async def test_a_request_times_out_at_its_limits_for_connecting_responding_and_the_pool(
     tls: bool, connections: int, bounds: RequestLimits, error: type[Exception]
 ) -> None:
     with socket.create_server(("127.0.0.1", 0)) as silent:

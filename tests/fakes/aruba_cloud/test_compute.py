@@ -76,7 +76,7 @@ async def test_an_invalid_server_is_refused_with_field_errors(changes: dict[str,
     assert {error["field"] for error in response.json()["errors"]} == fields
 
 
-async def test_a_create_needs_version_1_1() -> None:
+async def test_creating_a_server_needs_api_version_1_1() -> None:
     cloud, project = await project_with_prerequisites()
     body = {"metadata": {"name": "web-1", **LOCATION}, "properties": project.server_properties()}
     response = await cloud.call("POST", f"{project.compute}/cloudServers", body, api_version="1.0")

@@ -24,12 +24,12 @@ WEDNESDAY = datetime.fromisoformat("2026-07-01T08:00:00Z")
         ("0 0 30 2 *", None),  # there is no 30 February
     ],
 )
-def test_the_next_run(text: str, due: str | None) -> None:
+def test_the_next_run_follows_from_the_cron_expression(text: str, due: str | None) -> None:
     found = parse(text).next_after(WEDNESDAY)
     assert (found and found.isoformat()[:16]) == due
 
 
 @pytest.mark.parametrize("text", ["", "* * * *", "60 * * * *", "* 9-1 * * *", "*/0 * * * *", "* * * mon *"])
-def test_an_invalid_expression(text: str) -> None:
+def test_an_invalid_cron_expression_is_refused(text: str) -> None:
     with pytest.raises(ValueError):  # noqa: PT011 - the caller writes the message
         parse(text)

@@ -106,7 +106,7 @@ async def test_requests_for_databases_users_and_grants_get_the_status_of_the_qui
 
 
 @pytest.mark.parametrize("quotes", [False, True])
-async def test_only_an_accepted_password_counts(quotes: bool) -> None:
+async def test_a_refused_password_does_not_replace_the_stored_one(quotes: bool) -> None:
     cloud, _, dbaas = await project_with_dbaas(refusalQuotesPassword=quotes)
     user = (await create_contents(cloud, dbaas))["DBaaSUser"]
     await cloud.call("PUT", f"{dbaas}/users/shop/password", {"password": base64_text(STRONG_PASSWORD * 2)})

@@ -77,7 +77,7 @@ async def test_a_delay_follows_the_simulated_clock(cloud: CloudClient) -> None:
     assert (await task).status_code == 201
 
 
-async def test_the_first_match_wins_and_passes_on_when_used_up(cloud: CloudClient) -> None:
+async def test_the_first_matching_fault_applies_until_it_is_used_up_and_then_the_next(cloud: CloudClient) -> None:
     await add_project_fault(cloud, {"status": 500}, times=1)
     await cloud.admin("POST", "/faults", [{"then": {"status": 501}}])  # without `match`, it affects every request
     statuses = [(await cloud.call("POST", "/projects", PROJECT)).status_code for _ in range(3)]

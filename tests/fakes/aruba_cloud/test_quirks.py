@@ -78,7 +78,7 @@ async def test_the_platform_chooses_the_range_of_a_basic_subnet(keeps_range: boo
 
 
 @pytest.mark.parametrize(("quirk", "expected"), [(None, ["*", None]), ("null", [None, None]), ("*", ["*", "*"])])
-async def test_the_port_of_rules_that_have_none(quirk: str | None, expected: Any) -> None:
+async def test_the_port_of_a_rule_without_ports_depends_on_the_quirk(quirk: str | None, expected: Any) -> None:
     cloud, project = await project_with_prerequisites(portlessRules=quirk)  # their `port` in responses
     path = f"{project['group']}/securityRules"
     responses = [await post(cloud, path, ANYWHERE | {"protocol": name}, f"for-{name}") for name in ("ANY", "ICMP")]

@@ -42,7 +42,7 @@ def names(body: Any) -> list[str]:
         (4, {"Tag": ["length must be at least 4"]}),
     ],
 )
-async def test_errors_in_four_shapes(cloud: CloudClient, shape: int | None, errors: Any) -> None:
+async def test_a_quirk_selects_the_format_of_errors(cloud: CloudClient, shape: int | None, errors: Any) -> None:
     await cloud.set_quirks(errorShape=shape)  # the format of `errors`; without the quirk it is 1
     response = await cloud.call("POST", "/projects", {"metadata": {"name": "demo", "tags": ["abc"]}})  # tag too short
     body = response.json()
@@ -70,7 +70,7 @@ async def test_wrong_metadata_is_refused(metadata: Any, error: tuple[str, str]) 
     assert [(item["field"], item["message"]) for item in response.json()["errors"]] == [error]
 
 
-async def test_pages_and_their_links(cloud: CloudClient) -> None:
+async def test_a_list_has_pages_with_links(cloud: CloudClient) -> None:
     project = await project_with_volumes(cloud, count=5)
     path = f"{project.storage}/blockStorages"
     page = await cloud.get(path, offset=2, limit=2)
@@ -99,7 +99,7 @@ async def test_pages_and_their_links(cloud: CloudClient) -> None:
         ("properties.sizeGb:between([1,49])", []),
     ],
 )
-async def test_filters(cloud: CloudClient, text: str, found: list[str]) -> None:
+async def test_a_list_can_be_filtered(cloud: CloudClient, text: str, found: list[str]) -> None:
     project = await project_with_volumes(cloud, count=3)
     response = await cloud.get(f"{project.storage}/blockStorages", filter=text)
     assert (names(response), response["total"]) == (found, len(found))
@@ -197,7 +197,7 @@ async def test_the_response_to_a_create_may_have_no_body(cloud: CloudClient, qui
 @pytest.mark.parametrize(
     ("quirk", "while_deleting", "after_deletion"), [(None, 400, 404), (202, 202, 404), (400, 400, 400), (404, 404, 404)]
 )
-async def test_a_second_delete(quirk: int | None, while_deleting: int, after_deletion: int) -> None:
+async def test_a_second_delete_follows_its_quirk(quirk: int | None, while_deleting: int, after_deletion: int) -> None:
     cloud, project = await project_with_prerequisites()
     await cloud.set_quirks(secondDelete=quirk)  # the status for a resource that is already being deleted
     assert (await cloud.call("DELETE", project["ip"])).status_code == 202
@@ -206,7 +206,7 @@ async def test_a_second_delete(quirk: int | None, while_deleting: int, after_del
     assert (await cloud.call("DELETE", project["ip"])).status_code == after_deletion
 
 
-async def test_uris_in_another_spelling() -> None:
+async def test_linked_uris_may_use_another_letter_case() -> None:
     cloud, project = await project_with_server()
     await cloud.set_quirks(uriCasing=True)
     server = await cloud.get(project["server"])

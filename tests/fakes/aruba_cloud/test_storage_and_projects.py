@@ -59,7 +59,7 @@ async def test_a_volume_grows_but_changes_nothing_else() -> None:
     assert resource["properties"] == wanted | {"image": None, "linkedResources": []}
 
 
-async def test_a_used_volume_goes_back_to_used() -> None:
+async def test_an_attached_volume_returns_to_the_state_used_after_a_resize() -> None:
     cloud, project = await project_with_server()
     await cloud.call("PUT", project["boot"], {"metadata": {"name": "boot"}, "properties": {"sizeGb": 60}})
     await cloud.finish_transitions()

@@ -69,7 +69,7 @@ async def test_other_authorization_headers_are_refused(cloud: CloudClient, heade
     assert (await cloud.call("GET", "/projects")).status_code == 401
 
 
-async def test_tokens_are_revoked_shortened_and_clients_added(cloud: CloudClient) -> None:
+async def test_the_admin_api_revokes_tokens_sets_their_lifetime_and_adds_clients(cloud: CloudClient) -> None:
     assert await cloud.admin("POST", "/tokens", {"revoke": "two"}) == {"revoked": 0, "lifetime": 3600.0}
     assert (await cloud.call("GET", "/projects")).status_code == 200
     await cloud.admin("POST", "/tokens", {"revoke": "one", "lifetime": 10, "clients": {"new": "s"}})

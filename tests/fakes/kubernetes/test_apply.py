@@ -91,7 +91,7 @@ async def test_what_is_no_longer_applied_is_removed_unless_another_owns_it(clien
     assert "labels" not in remaining["metadata"]
 
 
-async def test_an_empty_map_that_gets_entries_stays(client):
+async def test_an_applied_empty_map_can_get_entries_in_the_next_apply(client):
     await apply(client, "a", widget(labels={}))
     filled = (await apply(client, "a", widget(labels={"x": "1"}))).json()
     assert filled["spec"]["labels"] == {"x": "1"}
@@ -106,7 +106,7 @@ async def test_an_applied_null_is_refused(client):
     )
 
 
-async def test_an_update_takes_what_it_changes_and_conflicts_name_its_time(client):
+async def test_an_update_takes_ownership_of_changed_fields_and_a_conflict_names_its_time(client):
     await apply(client, "a", widget(sizeGB=5))
     edited = (await merge_patch(client, WIDGET, {"spec": {"sizeGB": 8}}, fieldManager="edit")).json()
     assert owners(edited) == {
@@ -144,7 +144,7 @@ async def test_status_is_owned_through_its_subresource(client):
     assert found["s", "Apply", "status"] == {"f:status": {"f:resourceID": {}}}
 
 
-async def test_apply_is_validated_and_keeps_rules(client):
+async def test_an_apply_is_checked_against_cel_rules_and_the_schema(client):
     await apply(client, "a", widget())
     other = widget()
     other["spec"]["region"] = "de"
@@ -166,7 +166,7 @@ async def test_managed_fields_can_be_reset(client):
     assert "managedFields" not in cleared["metadata"]
 
 
-async def test_an_apply_that_names_a_version_creates_or_conflicts(client):
+async def test_an_apply_with_a_stale_resource_version_conflicts_only_if_the_object_exists(client):
     for name, version in (("one", "1"), ("two", "4711")):
         created = await apply(
             client, "a", widget(name, {"resourceVersion": version}), f"{WIDGETS}/{name}", force="true"

@@ -64,7 +64,7 @@ async def test_an_event_must_be_in_the_namespace_of_its_object(client):
     ]
 
 
-async def test_an_event_table(client):
+async def test_events_can_be_listed_as_a_table(client):
     await client.post(f"{CORE}/events", json=EVENT)
     table = (await client.get(f"{CORE}/events", headers={"accept": "application/json;as=Table;v=v1"})).json()
     assert table["rows"][0]["cells"] == ["one.1", "60s", "Normal", "Made", "widget/one", "it is made"]

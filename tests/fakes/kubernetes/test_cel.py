@@ -91,7 +91,7 @@ def test_items_of_a_keyed_list_have_their_own_old_self():
     assert validation_errors(schema, [{"name": "b", "n": 0}], old) == ['f[0]: Invalid value: "object": no']
 
 
-def test_a_rule_without_a_message_is_quoted():
+def test_the_error_of_a_rule_without_a_message_quotes_the_rule():
     schema = Schema(
         {"type": "object", "properties": {"f": {"type": "integer", "x-kubernetes-validations": [{"rule": "self > 1"}]}}}
     )

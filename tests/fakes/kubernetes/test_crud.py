@@ -38,12 +38,12 @@ async def test_defaults_are_stored_and_unknown_fields_are_not(client):
     }
 
 
-async def test_status_is_not_taken_at_creation(client):
+async def test_a_status_in_a_create_request_is_ignored(client):
     response = await client.post(WIDGETS, json={**widget(), "status": {"phase": "Active"}})
     assert "status" not in response.json()
 
 
-async def test_a_name_is_taken_once(client):
+async def test_a_second_object_with_the_same_name_is_refused(client):
     await create_widget(client)
     again = await client.post(WIDGETS, json=widget())
     assert (again.status_code, again.json()["reason"]) == (409, "AlreadyExists")
@@ -86,7 +86,7 @@ async def test_an_unserved_path_gets_a_clear_error(client):
     assert (await client.request("POST", WIDGET, json={})).status_code == 405
 
 
-async def test_a_spec_change_moves_the_generation_and_a_label_does_not(client):
+async def test_a_spec_change_increases_the_generation_and_a_label_does_not(client):
     await create_widget(client)
     labelled = (await merge_patch(client, WIDGET, {"metadata": {"labels": {"a": "b"}}})).json()
     assert labelled["metadata"]["generation"] == 1
@@ -177,7 +177,7 @@ async def test_a_patch_of_what_is_gone_is_404(client):
     assert (await merge_patch(client, WIDGET, {"spec": {}})).status_code == 404
 
 
-async def test_a_merge_patch_takes_away_by_null_and_replaces_lists(client):
+async def test_a_merge_patch_removes_null_fields_and_replaces_lists(client):
     await create_widget(client, code="ab", note="x", tags=["a", "b"], labels={"x": "1", "y": "2"})
     patched = (await merge_patch(client, WIDGET, {"spec": {"note": None, "tags": ["c"], "labels": {"x": None}}})).json()
     assert patched["spec"] == {
@@ -313,7 +313,7 @@ class TestDeletion:
             'found new finalizers []string{"toys.example.com/more"}'
         )
 
-    async def test_preconditions_are_kept(self, client):
+    async def test_a_deletion_checks_its_uid_precondition(self, client):
         created = await create_widget(client)
         body = {"preconditions": {"uid": "else"}}
         response = await client.request("DELETE", WIDGET, json=body)

@@ -78,7 +78,7 @@ class TestMerging:
         await asyncio.sleep(5)  # a write would now get another time in managedFields
         assert (await apply(client, body)).json() == before
 
-    async def test_types_are_checked_where_people_make_mistakes(self, client):
+    async def test_an_apply_refuses_a_number_as_env_value_and_a_misspelled_field(self, client):
         body = manifest("Deployment", deepcopy(WORKLOAD_SPEC))
         body["spec"]["template"]["spec"]["containers"][0]["env"] = [{"name": "PORT", "value": 80}]
         message = (await apply(client, body)).json()["message"]

@@ -82,7 +82,7 @@ async def test_get_in_every_form(tmp_path):
         assert missing.err == f'Error from server (NotFound): widgets.{GROUP} "two" not found\n'
 
 
-async def test_changes_by_hand(tmp_path):
+async def test_label_annotate_patch_edit_and_replace_change_an_object(tmp_path):
     async with kubectl(tmp_path) as tool:
         await tool.ok("create", "-f", "-", stdin=widget())
         await tool.ok("label", "wd", "one", "a=b")
@@ -136,7 +136,7 @@ async def test_watching_prints_each_change(tmp_path):
         await process.wait()
 
 
-async def test_describe_and_events(tmp_path):
+async def test_describe_get_and_events_show_the_events_of_an_object(tmp_path):
     async with kubectl(tmp_path) as tool:
         await tool.ok("create", "-f", "-", stdin=widget())
         uid = (await tool.json("get", "wd", "one"))["metadata"]["uid"]
@@ -165,7 +165,7 @@ async def test_describe_and_events(tmp_path):
         assert "it is made" in await tool.ok("events", "--for", "widget/one")
 
 
-async def test_namespaces_and_typed_kinds(tmp_path):
+async def test_namespaces_and_built_in_kinds_can_be_created_patched_and_deleted(tmp_path):
     async with kubectl(tmp_path) as tool:
         assert await tool.ok("create", "namespace", "other") == "namespace/other created\n"
         assert "other         Active" in await tool.ok("get", "ns")
@@ -182,7 +182,7 @@ async def test_namespaces_and_typed_kinds(tmp_path):
         assert await deletion == 'namespace "other" deleted\n'
 
 
-async def test_deleting_many_and_the_definition(tmp_path):
+async def test_delete_works_for_one_object_for_all_objects_and_for_the_crd(tmp_path):
     async with kubectl(tmp_path) as tool:
         for name in ("one", "two", "three"):
             await tool.ok("create", "-f", "-", stdin=widget(name))

@@ -112,22 +112,22 @@ async def test_null_is_kept_where_the_schema_allows_it(client):
 
 
 class TestUnknownFields:
-    async def test_strict_refuses(self, client):
+    async def test_strict_validation_refuses_an_unknown_field(self, client):
         response = await client.post(WIDGETS, json=widget(foo=1), params={"fieldValidation": "Strict"})
         assert (response.status_code, response.json()["reason"]) == (400, "BadRequest")
         assert 'strict decoding error: unknown field "spec.foo"' in response.json()["message"]
 
-    async def test_warn_warns_and_is_the_default(self, client):
+    async def test_a_warning_about_an_unknown_field_is_the_default(self, client):
         for number, params in enumerate(({}, {"fieldValidation": "Warn"})):
             response = await client.post(WIDGETS, json=widget(f"w{number}", foo=1), params=params)
             assert response.status_code == 201
             assert response.headers["warning"] == '299 - "unknown field \\"spec.foo\\""'
 
-    async def test_ignore_ignores(self, client):
+    async def test_the_mode_ignore_accepts_an_unknown_field_without_a_warning(self, client):
         response = await client.post(WIDGETS, json=widget(foo=1), params={"fieldValidation": "Ignore"})
         assert (response.status_code, response.headers.get("warning")) == (201, None)
 
-    async def test_metadata_is_known_too(self, client):
+    async def test_strict_refuses_unknown_fields_in_metadata_too(self, client):
         body = widget(metadata={"colour": "red"})
         response = await client.post(WIDGETS, json=body, params={"fieldValidation": "Strict"})
         assert 'unknown field "metadata.colour"' in response.json()["message"]
@@ -161,7 +161,7 @@ class TestRules:
         assert (await merge_patch(client, f"{WIDGET}/status", {"status": {"phase": "Active"}})).status_code == 200
         assert (await merge_patch(client, WIDGET, {"metadata": {"labels": {"a": "b"}}})).status_code == 200
 
-    async def test_reason_message_expression_and_names(self, client):
+    async def test_a_rule_can_use_reason_message_expression_and_the_name_of_the_object(self, client):
         rule = {
             "rule": "self.metadata.name.startsWith('x') && self.spec.sizeGB < 50",
             "messageExpression": "'bad size ' + string(self.spec.sizeGB) + ' of ' + self.metadata.name",

@@ -92,7 +92,7 @@ async def test_an_expired_version_gets_error_410():
     assert (error["object"]["code"], error["object"]["reason"]) == (410, "Expired")
 
 
-async def test_a_watch_list_ends_its_first_part_with_a_bookmark(client):
+async def test_a_watch_list_ends_its_initial_events_with_a_bookmark(client):
     await create_widget(client, "one")
     params = {
         "sendInitialEvents": "true",
@@ -107,7 +107,7 @@ async def test_a_watch_list_ends_its_first_part_with_a_bookmark(client):
         assert bookmark["object"]["kind"] == "Widget"
 
 
-async def test_bookmarks_come_once_a_minute_and_move_on(client):
+async def test_bookmarks_come_once_a_minute_with_the_latest_resource_version(client):
     created = await create_widget(client, "one")
     params = {"allowWatchBookmarks": "true", "resourceVersion": created["metadata"]["resourceVersion"]}
     async with watching(client, **params) as watch:

@@ -66,7 +66,7 @@ async def test_a_change_restarts_the_waiting(client):
     assert (await status_of(client, "Deployment"))["readyReplicas"] == 2
 
 
-async def test_a_label_restarts_nothing_and_times_stay(client):
+async def test_a_new_label_keeps_the_status_and_scaling_keeps_the_times_of_the_conditions(client):
     await apply(client, manifest("Deployment", WORKLOAD_SPEC))
     before = await status_of(client, "Deployment")
     await asyncio.sleep(60)
@@ -171,7 +171,7 @@ async def test_watches_see_the_workload_before_it_is_ready(client):
         assert (second["type"], second["object"]["status"]["readyReplicas"]) == ("MODIFIED", 1)
 
 
-async def test_closing_the_api_ends_what_is_pending():
+async def test_closing_the_api_cancels_the_readiness_timers():
     api = KubernetesApi(LoopClock(), seeded_random(1))
     async with AsyncClient(transport=Loopback({"k8s": api.app}), base_url="http://k8s") as client:
         before = asyncio.all_tasks()

@@ -31,7 +31,7 @@ async def test_a_lost_watch_resumes_at_its_last_version():
     assert harness.kube.watches == 2  # the lost watch and the resumed one
 
 
-async def test_a_version_too_old_makes_it_list_again():
+async def test_the_cache_lists_again_if_its_resource_version_is_too_old():
     """After error 410 the cache lists again, removes deleted objects and adds new ones."""
     harness = await sync_only_harness(vpc("one"), vpc("two"))
     async with harness.running():
@@ -50,7 +50,7 @@ async def test_a_version_too_old_makes_it_list_again():
     assert harness.events() == []
 
 
-async def test_an_error_inside_the_watch_makes_it_list_again_too():
+async def test_the_cache_lists_again_after_an_error_event_in_the_watch():
     harness = await sync_only_harness(vpc())
     async with harness.running():
         await asyncio.sleep(1)

@@ -111,7 +111,7 @@ async def test_closing_leaves_no_timer():
     assert await next_key_or_none(queue) is None
 
 
-def test_a_bucket_gives_its_burst_and_then_one_an_interval():
+def test_a_token_bucket_allows_its_burst_and_then_one_request_per_interval():
     bucket = TokenBucket(interval=300, burst=25)
     assert [bucket.allow(now=0) for _ in range(26)] == [True] * 25 + [False]
     assert [bucket.allow(now=at) for at in (299, 300, 301, 600, 600)] == [False, True, False, True, False]

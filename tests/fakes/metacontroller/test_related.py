@@ -251,7 +251,7 @@ async def test_a_slow_customize_delays_every_controller_of_that_kind():
     assert round(harness.calls_to("sync", "second")[0].at) == 17  # queued at 2 s, and 15 s of waiting
 
 
-async def test_only_the_kind_the_namespace_and_the_name_of_a_rule_wake():
+async def test_only_an_object_with_the_kind_namespace_and_name_of_a_rule_wakes_the_parent():
     harness = await harness_with_vpcs(VPCS | {"namespace": "c", "names": ["other"]}, NAMESPACES | {"names": ["a"]})
     async with harness.running():
         await asyncio.sleep(1)

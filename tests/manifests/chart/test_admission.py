@@ -135,7 +135,7 @@ def test_controllers_that_delete_whole_hierarchies_may_delete_objects_in_use(use
 @pytest.mark.parametrize("own", [None, "delete", "orphan", "wrong"])
 @pytest.mark.parametrize("namespace_annotations", [None, "delete", "orphan", "wrong"])
 @pytest.mark.parametrize("origin", [CREATED, ADOPTED])
-def test_an_object_in_use_can_be_deleted_if_its_resource_stays(own, namespace_annotations, origin):
+def test_an_object_in_use_can_be_deleted_if_its_cloud_resource_is_kept(own, namespace_annotations, origin):
     """The policy and the webhooks agree on whether the resource stays."""
     annotations = {USED_BY: WEB} if own is None else {USED_BY: WEB, DELETE_POLICY: own}
     inherited = {} if namespace_annotations is None else {DELETE_POLICY: namespace_annotations}

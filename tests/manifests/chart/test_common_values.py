@@ -58,7 +58,7 @@ def test_both_workloads_get_registry_pull_secrets_and_pod_values(kind, image):
     assert item["spec"]["selector"]["matchLabels"].items() <= pod["metadata"]["labels"].items()
 
 
-def test_names_labels_and_extra_objects():
+def test_values_set_the_name_annotations_common_labels_and_extra_objects():
     found = render(ALL_OPTIONS)
     deployment = only("Deployment", found, "cloud")
     assert (deployment["metadata"]["annotations"], deployment["spec"]["revisionHistoryLimit"]) == ({"a": "b"}, 0)

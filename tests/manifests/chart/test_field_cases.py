@@ -49,7 +49,7 @@ def test_the_notes_explain_how_to_uninstall():
 
 
 @pytest.mark.field_case(107)
-def test_the_crds_stay_after_an_uninstallation():
+def test_the_crds_are_kept_after_an_uninstallation():
     found = of_kind("CustomResourceDefinition", render(MINIMAL_VALUES))
     assert len(found) == len(kinds.CORE_KINDS)
     for item in found:
@@ -87,7 +87,7 @@ def test_no_object_refers_to_a_secret_without_a_name(variant):
 
 @pytest.mark.parametrize("variant", ["multi direct", "multi with empty references"])
 @pytest.mark.field_case(108)
-def test_an_empty_reference_leaves_the_value_in_force(variant):
+def test_an_empty_secret_reference_does_not_override_the_inline_value(variant):
     assert only("Secret", render(CREDENTIAL_VALUES[variant]))["stringData"] == {"role-id": "r", "role-secret": "s"}
 
 
@@ -213,6 +213,6 @@ def test_the_notes_are_complete(mode):
         ({"args": ["--client-go-qps=100", "--client-go-burst=200"]}, "--client-go-qps=100 --client-go-burst=200"),
     ],
 )
-def test_the_request_limit_counts_unless_the_user_has_arguments_of_their_own(given, flags):
+def test_request_limit_sets_the_flags_of_metacontroller_unless_the_user_gives_args(given, flags):
     workload = only("StatefulSet", render(merged(MINIMAL_VALUES, {"metacontroller": {"enabled": True, **given}})))
     assert workload["spec"]["template"]["spec"]["containers"][0]["args"] == flags.split()

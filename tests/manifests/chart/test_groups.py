@@ -79,7 +79,7 @@ def test_a_group_selects_all_that_its_kinds_need(groups):
     assert SECRETS_ROLE not in [item["roleRef"]["name"] for item in found if "roleRef" in item]
 
 
-def test_the_switches_add_to_the_list():
+def test_enable_groups_adds_to_the_list_of_kind_groups():
     switches = {"enableGroups": {"keys": True, "databases": True, "containers": False, "operations": False}}
     assert with_groups(["containers", "keys"], MINIMAL_VALUES | switches) == with_groups(
         ["containers", "databases", "keys"]
@@ -100,7 +100,7 @@ def test_an_unknown_group_is_refused():
 
 @pytest.mark.sweep
 @pytest.mark.parametrize("groups", CHOICES)
-def test_the_components_of_an_overlay_do_the_same(groups, tmp_path):
+def test_the_kustomize_components_enable_the_same_groups_as_the_chart(groups, tmp_path):
     shutil.copytree(REPO_ROOT / "metacontroller", tmp_path / "metacontroller")
     own = {
         "resources": ["metacontroller/overlays/direct", "metacontroller/secrets"],

@@ -105,7 +105,7 @@ def test_without_options_only_the_webhooks_remain():
     assert kinds == ["ConfigMap", "Deployment", "Service", "Service"]
 
 
-def test_default_objects():
+def test_the_default_values_render_the_policies_and_controllers_but_no_secret_or_monitor():
     kinds = {item["kind"] for item in render(MINIMAL_VALUES)}
     assert not {"ServiceMonitor", "Secret"} & kinds
     assert [p["metadata"]["name"] for p in of_kind("ValidatingAdmissionPolicy", render(MINIMAL_VALUES))] == [
@@ -117,7 +117,7 @@ def test_default_objects():
     assert {"NetworkPolicy", "PodDisruptionBudget", "CustomResourceDefinition", "CompositeController"} <= kinds
 
 
-def test_another_release_name_and_namespace():
+def test_bindings_and_webhooks_follow_the_namespace_of_the_release():
     found = render(MINIMAL_VALUES, namespace="elsewhere", name="second")
     assert only("ClusterRoleBinding", found)["subjects"][0]["namespace"] == "elsewhere"
     hook = of_kind("CompositeController", found)[0]["spec"]["hooks"]["sync"]["webhook"]

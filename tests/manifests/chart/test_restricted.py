@@ -88,7 +88,7 @@ def test_probes_and_metrics_need_no_token():
 
 
 @pytest.mark.parametrize(("kind", "section"), [("Deployment", "controller"), ("StatefulSet", "metacontroller")])
-def test_a_slow_start_is_not_killed_and_each_probe_has_a_value(kind, section):
+def test_the_startup_probe_allows_ten_minutes_and_values_can_override_the_other_probes(kind, section):
     values = merged(MINIMAL_VALUES, {"metacontroller": {"enabled": True}})
     changed = merged(
         values, {section: {"livenessProbe": {"periodSeconds": 77}, "readinessProbe": {"exec": {"command": ["true"]}}}}

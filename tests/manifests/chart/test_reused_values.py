@@ -35,7 +35,7 @@ TOKEN_HOST = nested("config.auth.idp", "https://mylogin.aruba.it/auth")
         ("166ccbf", COMPONENT_CHART, IMAGE | HOOK_TOKEN),
     ],
 )
-def test_the_values_of_a_release_give_the_same_objects(tmp_path, commit, chart, values):
+def test_the_values_file_of_an_older_release_renders_the_same_objects(tmp_path, commit, chart, values):
     file = f"helm/{chart.name}/values.yaml"
     reused = shutil.copytree(chart, tmp_path / "new" / chart.name)
     shutil.copy(extract_release(commit, tmp_path, file) / file, reused)

@@ -116,7 +116,7 @@ def test_metacontrollers_account_gets_its_roles(catalog):
         ]
 
 
-def test_the_configuration_of_kube_state_metrics(catalog):
+def test_the_configuration_of_kube_state_metrics_is_the_generated_one_and_covers_all_kinds(catalog):
     text = only("ConfigMap", render(MINIMAL_VALUES), f"{HOOKS_NAME}-kube-state-metrics")["data"]["config.yaml"]
     assert yaml.safe_load(text) == kube_state_metrics(catalog)
     kinds = {item["groupVersionKind"]["kind"] for item in yaml.safe_load(text)["spec"]["resources"]}

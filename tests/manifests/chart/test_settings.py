@@ -185,7 +185,7 @@ ONLY_REFUSED = {"controller.manager.args", "metricsService.ports", "vault", f"{V
 """Values of the Go operator's chart that exist only for a useful error message (test_refusals.py)."""
 
 
-def test_the_table_has_every_value():
+def test_every_chart_value_is_listed_in_a_table_of_this_file():
     assert {value.path for value in VALUES} == set(CHANGED) | ONLY_REFUSED | READ_BY_HELM
 
 
@@ -339,7 +339,7 @@ def test_only_settings_that_need_a_restart_cause_one():
     assert "annotations" not in pod(MINIMAL_VALUES)["metadata"]
 
 
-def test_the_templates_have_the_same_list_of_these_settings():
+def test_the_templates_list_exactly_the_settings_that_need_a_restart():
     text = (CHART / "templates" / "_helpers.tpl").read_text().partition('define "aruba.atStart"')[2]
     assert tuple(text.partition("{{ list ")[2].partition("|")[0].replace('"', "").split()) == STARTUP_SETTINGS
 

@@ -82,7 +82,7 @@ def test_kubernetes_and_helm_lint_accept_everything():
     assert helm_python.lint(str(CHART), VALUES_WITH_ALL_FEATURES, strict=True)["errors"] == []
 
 
-def test_the_defaults_are_those_of_the_process_and_the_key_is_beside_the_release():
+def test_the_chart_keeps_the_default_settings_except_for_the_namespace_of_the_release():
     assert settings(render(REQUIRED_VALUES, "elsewhere", "other", CHART)) == Settings(namespace="elsewhere")
 
 
@@ -157,7 +157,7 @@ def test_metacontroller_may_watch_the_watched_resources():
     ]
 
 
-def test_no_service_selects_the_check_before_an_uninstallation():
+def test_no_service_selects_the_pod_that_checks_an_uninstallation():
     found = installed({})
     for service in of_kind("Service", found):
         assert not service["spec"]["selector"].items() <= only("Pod", found)["metadata"]["labels"].items()

@@ -51,7 +51,7 @@ async def test_a_new_component_has_observed_nothing():
 
 
 @pytest.mark.component_scenario(6)
-async def test_columns():
+async def test_the_table_of_components_has_the_printer_columns():
     client = await component_api()
     await create(client, component())
     ready = {"type": "Ready", "status": "Unknown", "reason": "Restarting"}

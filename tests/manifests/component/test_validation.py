@@ -39,7 +39,7 @@ async def test_no_source_or_several_are_refused():
 
 @pytest.mark.parametrize("field", ["requeueInterval", "retryInterval", "timeout"])
 @pytest.mark.component_scenario(2)
-async def test_durations(field):
+async def test_only_valid_durations_are_accepted(field):
     valid, invalid = ("10m", "1h30m", "0.5h", "100ms", "5µs"), ("10", "10 m", "-1m", "", "1d")
     assert await refusals(*(component(**{field: text}) for text in valid)) == [""] * len(valid)
     for message in await refusals(*(component(**{field: text}) for text in invalid)):
@@ -56,7 +56,7 @@ async def test_durations(field):
     ],
 )
 @pytest.mark.component_scenario(3)
-async def test_policies(field, valid, invalid):
+async def test_only_known_policies_are_accepted(field, valid, invalid):
     assert await refusals(*(component(**{field: word}) for word in valid)) == [""] * len(valid)
     for message in await refusals(*(component(**{field: word}) for word in invalid)):
         assert f"spec.{field}: Unsupported value" in message

@@ -32,13 +32,13 @@ def test_each_kind_with_checks_has_warnings():
     assert [str(kind) for kind in CATALOG if len(kind.impossible) < len(kind.checks)] == ["DBaaSUser"]
 
 
-def test_the_name_of_an_object_is_free_if_the_spec_names_the_resource():
+def test_the_object_name_gets_no_warning_if_the_spec_names_the_cloud_resource():
     for kind, warned in (("DBaaS", True), ("DBaaSDatabase", False)):
         item = stored_object(kind, {}) | {"metadata": {"name": "db"}}  # the name is too short for the cloud
         assert bool(list(admission_warnings(RULES, item, old=None))) == warned
 
 
-def test_only_the_write_that_makes_it_wrong_is_warned_and_no_adoption():
+def test_only_the_write_that_introduces_an_impossible_value_gets_a_warning_and_no_adoption_does():
     # A bootable volume needs an image.
     right, wrong = stored_object("BlockStorage", {}), stored_object("BlockStorage", {"bootable": True})
     assert list(admission_warnings(RULES, wrong, old=right))

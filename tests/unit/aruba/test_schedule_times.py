@@ -19,7 +19,7 @@ parse_time = datetime.fromisoformat
         ("@hourly", "2026-10-24T23:30Z", "25 00:00, 25 01:00, 25 02:00"),
     ],
 )
-def test_each_time_comes_once_from_any_start(expression, start, expected):
+def test_each_scheduled_time_occurs_once_across_a_change_of_daylight_saving_time(expression, start, expected):
     timetable = parse_timetable(expression, "Europe/Rome")
     times = list(islice(timetable.times_after(parse_time(start)), 3))
     assert ", ".join(f"{time:%d %H:%M}" for time in times) == expected
@@ -43,7 +43,7 @@ def test_the_longest_span_includes_weekends_and_long_months(expression, runs, da
     assert longest_span(parse_timetable(expression, "UTC"), runs) == timedelta(days=days)
 
 
-def test_a_rare_schedule_with_many_copies_has_a_span():
+def test_the_longest_span_is_computed_also_for_a_rare_schedule_with_many_copies():
     assert longest_span(parse_timetable("0 0 29 2 *", "UTC"), 1000) > timedelta(days=3650)
 
 
@@ -58,7 +58,7 @@ def test_a_rare_schedule_with_many_copies_has_a_span():
         ("0 2 * * 5L,fri#2\n", [8, 29, 12]),  # the last and the second Friday
     ],
 )
-def test_days_are_those_of_a_cronjob_or_of_an_extension(expression, days):
+def test_day_fields_support_the_syntax_of_a_cronjob_and_its_extensions(expression, days):
     times = parse_timetable(expression, "UTC").times_after(parse_time("2027-01-01T00:00Z"))
     assert [time.day for time in islice(times, 3)] == days
 

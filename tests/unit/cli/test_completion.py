@@ -96,7 +96,7 @@ def with_plugin(tmp_path):
         yield write
 
 
-async def test_a_plugin_that_may_ask_is_not_run(with_plugin, tmp_path):
+async def test_an_interactive_credential_plugin_is_not_run(with_plugin, tmp_path):
     with_plugin("IfAvailable", "touch", str(tmp_path / "ran"))  # its interactiveMode, and its command
     assert await find_names(NameQuery("NAMESPACE")) == []
     assert await find_names(NameQuery("CONTEXT")) == ["dev", "prod"]

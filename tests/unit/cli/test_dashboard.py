@@ -110,7 +110,7 @@ def deleted(kind: str, reason: str, message: str, **status) -> dict:
     return {"kind": kind, "metadata": metadata, "status": {"conditions": [ready], "message": message, **status}}
 
 
-def test_a_deletion_shows_the_refused_request_first_and_not_what_waits_for_it():
+def test_a_refused_deletion_is_shown_before_the_objects_that_wait_for_it():
     volume, server = (
         {"group": "arubacloud.com", "kind": kind, "namespace": "default", "name": "shop"}
         for kind in ("BlockStorage", "CloudServer")
@@ -161,7 +161,7 @@ async def test_missing_permissions_are_reported_unless_they_are_for_the_other_op
         assert board.build_state()["problems"] == ["the Kubernetes API answered 403: no"] * reported
 
 
-async def test_the_page_answers_only_reads_under_the_names_of_this_machine():
+async def test_the_page_answers_only_get_requests_with_a_local_host_header():
     async with running_board() as (board, _, _):
         browser = AsyncClient(
             transport=Loopback({"localhost": create_app(board, None)}), base_url="http://localhost:8090"

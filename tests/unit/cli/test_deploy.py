@@ -165,7 +165,7 @@ def test_printing_the_manifests_does_not_look_for_a_cluster(deploy, monkeypatch,
         assert deploy(CHART).stderr == ""
 
 
-def test_each_byte_of_a_chart_arrives(deploy):
+def test_the_files_of_a_chart_are_packed_byte_for_byte(deploy):
     odd = {"charts/sub.tgz": b"{\0\xff", "è": "è".encode("latin-1"), "crlf": b"\xef\xbb\xbfa \r\n", "empty": b""}
     packed, component, _ = deploy(CHART | {f"app/{name}": content for name, content in odd.items()})
     assert odd.items() <= packed.items()
@@ -212,7 +212,7 @@ def test_plain_files_are_no_templates_unless_the_user_asks(deploy):
     assert (component["values"], "skipTemplates" in component) == ({"x": 1}, False)
 
 
-def test_templates_bring_what_they_include_and_read(deploy):
+def test_files_that_templates_include_or_read_are_packed_too(deploy):
     files = {
         "app/.component-config.yaml": "{includedFiles: [../logo], includedKustomizations: [../base]}",
         "app/.component-ignore": "*.txt",
@@ -223,7 +223,7 @@ def test_templates_bring_what_they_include_and_read(deploy):
     assert (set(packed), component["path"]) == (set(files) - {"app/private.txt"}, "app")
 
 
-def test_a_kustomization_brings_its_bases_and_nothing_else(deploy):
+def test_a_kustomization_is_packed_with_its_bases_and_nothing_else(deploy):
     files = {
         "overlays/app/kustomization.yaml": "{resources: [../../base], configMapGenerator: [{name: c, envs: [c.env]}]}",
         "overlays/app/c.env": "a=b",
@@ -265,7 +265,7 @@ def test_a_wrong_folder_is_refused_with_its_cause(deploy, files, folder, output)
     assert output in deploy(files, folder=folder, code=2)
 
 
-def test_the_templates_of_a_chart_lead_to_the_chart(deploy, tmp_path):
+def test_deploying_the_templates_folder_of_a_chart_is_refused_with_the_path_of_the_chart(deploy, tmp_path):
     output = deploy(CHART | {"app/templates/b.yaml": "{{- if .a }}\n{{- end }}"}, folder="app/templates", code=2)
     assert output == f"deploy: app/templates is part of a chart: deploy {tmp_path / 'app'}\n"
 

@@ -224,14 +224,14 @@ async def test_without_access_to_the_proxy_readiness_is_a_warning(installation) 
     assert "no proxy for you" in found.what
 
 
-async def test_another_program_at_the_address_of_the_hooks(installation) -> None:
+async def test_another_program_at_the_address_of_the_webhooks_is_a_failure(installation) -> None:
     installation.paths[installed.READYZ] = (200, [])  # status code and body
     found = await only_problem(installation)
     assert found.level is Level.FAIL
     assert "another program returned 200" in found.what
 
 
-async def test_peers_that_the_hooks_cannot_reach(installation) -> None:
+async def test_a_server_that_the_webhooks_cannot_reach_is_reported(installation) -> None:
     installation.paths[installed.READYZ] = installed.readiness(
         cloud={"state": "failing", "detail": "answered 503", "for": 9.0}, kubernetes={"state": "unknown"}
     )
@@ -294,7 +294,7 @@ async def test_without_access_reviews_the_permissions_are_a_warning(installation
 
 
 @pytest.mark.parametrize(("has_controllers", "level"), [(True, Level.FAIL), (False, Level.WARN)])
-async def test_a_running_go_operator(installation, has_controllers: bool, level: Level) -> None:
+async def test_a_running_go_operator_is_reported(installation, has_controllers: bool, level: Level) -> None:
     installation.paths[installed.DEPLOYMENTS]["items"].append(installed.go_operator())
     if not has_controllers:
         installation.paths[installed.COMPOSITES] = {"items": []}

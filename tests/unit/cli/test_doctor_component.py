@@ -97,7 +97,7 @@ async def test_the_chart_must_be_upgraded_after_flux_is_installed_or_removed():
     assert "warn  Flux's helmcharts were installed after the chart" in await installation.problems()
 
 
-async def test_missing_and_damaged_parts():
+async def test_missing_and_damaged_parts_of_the_installation_are_reported():
     installation = ComponentInstallation()
     assert await installation.problems() == ""
     del installation.paths[DEPLOYER_PATH], installation.paths[f"{installed.CRDS}/blueprintversions.core.cs.sap.com"]
@@ -118,7 +118,7 @@ async def test_the_random_key_is_missed_only_if_a_component_has_used_it():
     assert "with the key for random functions does not exist" in await installation.problems()
 
 
-async def test_permissions_to_impersonate_and_to_watch():
+async def test_missing_permissions_to_impersonate_and_to_watch_are_reported():
     installation = ComponentInstallation(watched="ingresses.networking.k8s.io")  # the setting for further watched kinds
     installation.is_allowed = lambda spec: not {"shop", "ingresses", "jobs"} & set(spec["resourceAttributes"].values())
     found = await installation.problems()
@@ -130,7 +130,7 @@ async def test_permissions_to_impersonate_and_to_watch():
         assert f"lacks permissions: {permission}" in found
 
 
-async def test_what_the_chart_installs():
+async def test_doctor_understands_the_objects_that_the_chart_renders():
     installation, found = ComponentInstallation(), render_chart_objects(VALUES_WITH_ALL_FEATURES)
     (hooks,), (service,) = of_kind("Deployment", found), of_kind("Service", found, ACCOUNT)
     namespace_path, port = f"/api/v1/namespaces/{NAMESPACE}", service["spec"]["ports"][0]["port"]
@@ -157,7 +157,7 @@ async def test_the_finalizer_of_sap_may_stay_after_the_change_over():
     assert await installation.problems() == ""
 
 
-async def test_no_default_account():
+async def test_a_missing_default_service_account_is_reported():
     installation = ComponentInstallation(default_service_account="")
     assert "has all permissions in the cluster" in await installation.problems()
     installation.is_allowed = lambda spec: spec["resourceAttributes"]["verb"] != "*"
@@ -165,7 +165,7 @@ async def test_no_default_account():
 
 
 @pytest.mark.parametrize(("mode", "level"), [("manage", "fail"), ("observe", "warn")])
-async def test_the_operator_of_sap(mode, level):
+async def test_a_running_operator_of_sap_is_a_failure_or_in_observe_mode_a_warning(mode, level):
     installation = ComponentInstallation(mode=mode)
     installation.paths[installed.DEPLOYMENTS]["items"].append(
         installed.workload("old", "a", "mirror/sap/component-operator:v1", {})
@@ -184,7 +184,7 @@ async def test_the_operator_of_sap(mode, level):
         (component(generation=2), 2, "nothing is being reconciled"),  # the status is that of generation 1
     ],
 )
-def test_stuck_components(item, minutes, words):
+def test_stuck_components_are_reported_with_their_state_and_duration(item, minutes, words):
     assert words in check_components([item], parse_time(CREATION_TIME) + timedelta(minutes=minutes))[0].what
 
 

@@ -24,7 +24,7 @@ from tests.unit.cli.installed import ARUBA_API, InstalledCluster, api_error
 from tests.unit.cli.test_doctor import only_problem
 
 
-async def test_a_name_that_another_group_has_too() -> None:
+async def test_a_plural_that_another_api_group_also_has_is_reported() -> None:
     installation = InstalledCluster()
     groups = [f"{name}/v1" for name in ("velero.io", "silent.example", "arubacloud.com")]
     installation.paths["/apis"] = {

@@ -251,5 +251,5 @@ def test_an_unknown_or_unfinished_backup_is_refused(account, tmp_path):
     assert ("wait until it is complete" in account.save().printed, files(tmp_path)) == (True, {})
 
 
-def test_without_a_cluster_a_name_leads_to_the_ids(account, capsys):
+def test_without_a_cluster_a_backup_name_gets_the_advice_to_pass_ids(account, capsys):
     assert (main(["download", "nightly"]), "pass --project ID" in capsys.readouterr().err) == (2, True)

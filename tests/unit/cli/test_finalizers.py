@@ -72,11 +72,11 @@ async def test_the_objects_with_the_finalizer_are_named(capsys):
 
 
 @pytest.mark.parametrize(("response", "code"), [(list_response(), 0), (api_error(404), 0), (api_error(403), 1)])
-async def test_only_a_certain_answer_allows_the_uninstallation(response, code):
+async def test_uninstalling_is_allowed_for_an_empty_list_or_a_404_but_not_for_a_403(response, code):
     assert await run({COMPONENTS: response}) == (code, {})
 
 
-async def test_other_finalizers_and_the_crds_of_others_stay():
+async def test_other_finalizers_and_the_crds_of_others_are_kept():
     patches = {OWN_CRD: PRECONDITIONS | {"finalizers": []}, SHOP: PRECONDITIONS | {"finalizers": ["example.org/other"]}}
     assert await run({}, remove=True) == (0, patches)
 

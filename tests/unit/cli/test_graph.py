@@ -70,7 +70,7 @@ async def test_all_kinds_with_every_reference() -> None:
     assert all(edge.end.kind in KIND_BY_REFERENCE_FIELD.values() for edge in graph.edges if edge.label)
 
 
-async def test_lines_that_follow_from_others_are_left_out() -> None:
+async def test_transitive_edges_are_left_out() -> None:
     whole = await read_graph(installation_with(*kinds.prerequisites("CloudServer"), SUBJECTS["CloudServer"]))
     edges = remove_transitive_edges(whole, {"BlockStorage", "ElasticIP"}).edges
     assert {(edge.start.kind, edge.end.kind) for edge in edges} == {
@@ -135,7 +135,7 @@ GRAPH = ObjectGraph(
 )
 
 
-def test_mermaid() -> None:
+def test_the_graph_is_printed_as_mermaid() -> None:
     lines = format_graph(GRAPH, "mermaid").splitlines()
     assert lines[:6] == [
         "flowchart LR",
@@ -148,7 +148,7 @@ def test_mermaid() -> None:
     assert all(line.startswith("  classDef ") for line in lines[6:-1])
 
 
-def test_dot() -> None:
+def test_the_graph_is_printed_as_dot() -> None:
     lines = format_graph(GRAPH, "dot").splitlines()
     assert lines[0] == "digraph aruba {"
     assert lines[-1] == "}"

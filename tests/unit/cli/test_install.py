@@ -84,7 +84,7 @@ def test_a_new_registry_drops_the_digest_of_the_old_image():
     assert (image["repository"], image["digest"], image["pullPolicy"]) == (f"r.example/a/{ARUBA.name}", "", "Always")
 
 
-def test_saved_values_choose_their_metacontroller_anew():
+def test_a_reinstallation_drops_the_saved_namespace_and_account_of_metacontroller():
     saved = {"metacontroller": {"namespace": "gone", "serviceAccount": "a", "requestLimit": 7}}
     assert choose_values(COMPONENT, saved, Choices({}), installed=False)["metacontroller"] == {"requestLimit": 7}
 
@@ -154,13 +154,13 @@ async def test_what_cannot_be_read_does_not_count_as_missing():
         ({"has_crds": True}, "", "set crds.enabled=false"),
     ],
 )
-def test_installations_that_are_refused(state, namespace, cause):
+def test_an_installation_that_conflicts_with_the_existing_one_is_refused_with_its_cause(state, namespace, cause):
     installation = ChartInstallation(ARUBA, "a", "a", **state)
     with pytest.raises(CommandError, match=cause):
         check_installation(installation, effective_values(ARUBA, {}), "0.2.0", namespace, workloads=[])
 
 
-def test_a_running_operator_of_sap_is_not_joined():
+def test_install_refuses_while_saps_operator_is_running():
     installation = ChartInstallation(COMPONENT, "a", "a", has_crds=True)
     sap = workload("ghcr.io/sap/component-operator:v1")
     with pytest.raises(CommandError, match=r"from-sap\.md"):
@@ -172,7 +172,7 @@ async def test_an_old_kubernetes_is_refused():
         await check_cluster(FakeCluster({"/version": {"gitVersion": "v1.29.9-gke.1"}}))
 
 
-async def test_a_restriction_neither_stops_a_component_nor_includes_an_operator():
+async def test_a_restriction_is_refused_if_it_stops_a_component_or_includes_an_operators_namespace():
     cluster = FakeCluster({"/components": [{"metadata": {"name": "web", "namespace": "blog"}}]})
     with pytest.raises(CommandError, match="would stop the Components blog/web"):
         await check_restriction(cluster, allowed=["shop"], protected=set())
@@ -202,7 +202,7 @@ async def plan_restricted_options(cluster, helm, **options):
     return target.values["options"]
 
 
-async def test_a_new_restricted_installation_closes_what_the_user_has_not_chosen():
+async def test_a_new_restricted_installation_separates_teams_except_for_options_that_the_user_has_set():
     options = await plan_restricted_options(FakeCluster(NO_WORKLOADS), FakeHelm(), remoteClusters=True)
     assert options == {"defaultServiceAccount": "deployer", "remoteClusters": True, **SEPARATING_OPTIONS}
 
@@ -225,7 +225,7 @@ async def test_a_restriction_keeps_the_options_of_an_earlier_installation(status
         ({"kubeConfig": {"secretRef": {"name": "a"}}}, "remoteClusters"),
     ],
 )
-async def test_closed_options_do_not_stop_the_components_of_another_operator(spec, option):
+async def test_options_that_separate_teams_are_refused_if_they_would_stop_existing_components(spec, option):
     cluster = FakeCluster(
         {**NO_WORKLOADS, "/components": [{"metadata": {"name": "web", "namespace": "shop"}, "spec": spec}]}
     )
@@ -275,7 +275,7 @@ async def test_a_workload_that_only_has_the_name_of_metacontroller_gets_no_permi
     assert await metacontroller.find_metacontroller(cluster, [impostor, real]) is real
 
 
-async def test_metacontrollers_that_cannot_serve():
+async def test_a_label_restricted_hidden_or_outdated_metacontroller_is_refused():
     with pytest.raises(CommandError, match="target-label-selector"):
         metacontroller.check_usable(
             workload("metacontroller:v4.17.2", args=["--target-label-selector=a=b"]), OperatorSetup(ARUBA)

@@ -74,7 +74,7 @@ GIT = {"url": "file:///a.git", "vcs_info": {"vcs": "git", "commit_id": "abc"}}
         ("", None, "TOP/bin/python -m pip install --requirement TOP/requirements/x.txt"),
     ],
 )
-def test_the_hint_fits_the_installation_and_asks_no_index_for_this_package(marker, direct_url, command, tmp_path):
+def test_the_install_hint_fits_the_environment_and_avoids_a_package_index(marker, direct_url, command, tmp_path):
     top = tmp_path / "tool"
     (top / "my checkout").mkdir(parents=True)
     (top / (marker or "other")).write_text("uv = 1\n")  # in pyvenv.cfg, this line shows that uv made it
@@ -89,7 +89,7 @@ def test_the_hint_fits_the_installation_and_asks_no_index_for_this_package(marke
     ("part", "kind"),
     [("crds", "CustomResourceDefinition"), ("controllers", "CompositeController"), ("examples", "Blueprint")],
 )
-def test_printed_parts_are_objects(part, kind, capsys):
+def test_the_command_manifests_prints_the_objects_of_each_part_and_no_kustomization(part, kind, capsys):
     assert main(["manifests", part, "--operator", "component"]) == 0
     kinds = {item["kind"] for item in yaml.load_all(capsys.readouterr().out, yaml.CSafeLoader) if item}
     assert kind in kinds

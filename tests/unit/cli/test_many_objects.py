@@ -83,7 +83,7 @@ async def test_a_plan_lists_many_namespaces_if_it_may(refused, requests):
     assert sum(path.startswith("/api/v1/namespaces") for path, _ in api.requests) == requests
 
 
-async def test_only_a_slim_list_loses_the_fields_of_the_managers():
+async def test_only_a_slim_list_drops_the_field_sets_of_managed_fields():
     api = RecordingApi([{"metadata": {"managedFields": [{"time": "then", "fieldsV1": {}}]}}])
     assert await api.list_items("/all") == api.stored
     assert await api.list_items("/all", slim=True) == [{"metadata": {"managedFields": [{"time": "then"}]}}]

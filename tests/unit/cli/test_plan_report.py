@@ -90,7 +90,7 @@ async def test_plans_for_the_creation_change_and_deletion_of_a_stack():
         assert {call.partition("?")[0] for change in report.data["changes"] for call in change["calls"]} == sent
 
 
-async def test_refusals_namespaces_and_orphans():
+async def test_a_plan_reports_refused_objects_missing_namespaces_and_orphaned_resources():
     async with running_system() as system:
         await system.apply(project(namespace="default", annotations={"arubacloud.com/delete-policy": "orphan"}))
         await system.until(system.all_active)
@@ -121,7 +121,7 @@ async def test_refusals_namespaces_and_orphans():
         assert report.data["notes"] == ["Project default/other does not exist"]
 
 
-async def test_a_reader_gets_a_note_and_a_refused_patch_is_not_quoted(httpx2_mock):
+async def test_a_read_only_user_gets_a_note_and_a_refused_patch_is_not_quoted(httpx2_mock):
     httpx2_mock.add_response(403, json={"message": 'User "ci" cannot create resource "projects"'})
     httpx2_mock.add_response(422, json={"message": r' "" is invalid: patch: Invalid value: "{\"a\":\"sesame\"}": why'})
     async with AsyncClient(base_url="http://kube.test") as client:

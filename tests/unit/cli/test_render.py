@@ -66,7 +66,7 @@ def test_nobody_can_predict_a_password(tmp_path, capsys):
     assert len(outputs) == 2
 
 
-def test_a_fault_prints_its_place_and_no_object(tmp_path, capsys):
+def test_a_template_error_prints_its_file_and_line_and_no_object(tmp_path, capsys):
     (tmp_path / "link").symlink_to(tmp_path)
     assert render(tmp_path, 'fail "no dishes"') == 1
     out, err = capsys.readouterr()
@@ -101,7 +101,7 @@ def test_a_folder_has_only_plain_files_outside_git(tmp_path):
     assert (folder.skipped, list(folder), folder["a/.env"]) == (["link", "pipe"], ["a/.env"], b"text")
 
 
-def test_kubernetes_reads_the_same_values_back():
+def test_the_printed_yaml_is_read_back_with_the_same_values():
     texts = ["".join(letters) for size in range(4) for letters in product("01eo.-_ \n\t#y", repeat=size)]
     texts += ["N", "0X1F", "1e-05", "12:30", "2026-1-2", "~", "=", "a\n---\nb", "a\x85b\n", "\u2028", "é😀\0", "a\n\n"]
     spec = {"numbers": [1e-05, 2**62 + 1, None, True], "texts": {text: text for text in texts}}

@@ -49,7 +49,7 @@ async def group_steps(installation):
         ({"version": "0.0.1"}, f"and upgrade the operator from 0.0.1 to {__version__}, run `helm upgrade cloud "),
     ],
 )
-async def test_the_step_for_a_helm_release(release, words):
+async def test_the_advised_command_fits_the_way_the_helm_release_was_installed(release, words):
     assert words in await group_steps(with_release(**release))
 
 

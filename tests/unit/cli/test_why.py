@@ -60,7 +60,7 @@ def test_only_a_job_waits_for_a_pod_that_has_failed():
     assert (blocks_workload(pod, job=True), blocks_workload(pod, job=False)) == (True, False)
 
 
-def test_a_pod_does_not_need_what_is_optional():
+def test_optional_secrets_are_not_part_of_the_required_config_of_a_pod():
     volumes = [{"secret": {"secretName": "a"}}, {"projected": {"sources": [{"configMap": {"name": "b"}}]}}]
     env = [{"value": "x"}, {"valueFrom": {"secretKeyRef": {"name": "c", "optional": True}}}]
     spec = {"volumes": volumes, "containers": [{"env": env, "envFrom": [{"secretRef": {"name": "d"}}]}]}

@@ -68,13 +68,13 @@ HOSTILE = {
 
 
 @pytest.mark.parametrize("form", [tarfile.USTAR_FORMAT, tarfile.GNU_FORMAT, tarfile.PAX_FORMAT])
-def test_all_formats(form):
+def test_every_tar_format_is_unpacked(form):
     files = {"empty": b"", "ü/" * 40 + "long": b"1", "..a": seeded_random(1).randbytes(100_001), "zeros": bytes(MIB)}
     folders = [tar_entry(name, type=tarfile.DIRTYPE) for name in (".", "./ü")]
     assert unpack(pack({f"./{path}": data for path, data in files.items()}, *folders, form=form)) == files
 
 
-def test_the_global_header_of_git_and_several_gzip_members():
+def test_an_archive_with_a_global_header_of_git_and_several_gzip_members_is_unpacked():
     data = (
         header(b"13 comment=a\n", type=tarfile.XGLTYPE)
         + gzip.compress(UNCOMPRESSED[:700])
@@ -118,7 +118,7 @@ def test_a_hostile_archive_is_refused_with_little_memory(name):
     ("limit", "enough"),  # the smallest value that accepts the archive, which unpacks to five tar blocks
     [("MAX_ENTRIES", 2), ("MAX_PACKED_BYTES", len(VALID_ARCHIVE)), ("MAX_UNPACKED_BYTES", 5 * 512)],
 )
-def test_limits(limit, enough, monkeypatch):
+def test_an_archive_is_accepted_up_to_each_limit(limit, enough, monkeypatch):
     monkeypatch.setattr(archive, limit, enough)
     assert isinstance(unpack(VALID_ARCHIVE), dict)
     monkeypatch.setattr(archive, limit, enough - 1)

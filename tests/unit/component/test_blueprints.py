@@ -130,7 +130,7 @@ async def test_a_component_that_is_being_deleted_needs_no_version():
         assert await cluster.get(BLUEPRINT, "web") is None
 
 
-async def test_a_blueprint_stays_while_components_use_it():
+async def test_a_blueprint_is_kept_while_components_use_it():
     async with running_controller() as cluster:
         await cluster.blueprint("web", a="1")
         await cluster.blueprint("next", a="2")

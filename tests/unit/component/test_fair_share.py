@@ -42,7 +42,7 @@ async def test_namespaces_alternate():
     assert "".join(order) == "abcabaa"
 
 
-async def test_a_cancelled_wait_takes_no_place():
+async def test_a_cancelled_wait_occupies_no_slot():
     turns = FairShareLimiter(1)
     async with turns.acquire("a"):
         with pytest.raises(TimeoutError):

@@ -61,7 +61,7 @@ async def test_only_namespaced_kinds_get_a_namespace_and_a_guess_is_named():
     ("selector", "names"),
     [("", "abc"), ("k=1", "a"), ("k!=1", "bc"), ("!k", "c"), ("k in (1, 2)", "ab"), ("k, k notin (1,3)", "b")],
 )
-async def test_a_list_has_the_selected_objects(selector, names):
+async def test_lookup_list_returns_the_objects_that_match_the_label_selector(selector, names):
     given = item("Pod", "b", labels={"k": "2"}), item("Pod", "a", labels={"k": "1"}), item("Pod", "c"), item("Service")
     files = {"a.yaml": config_map_template(f'lookupList "v1" "Pod" "" "{selector}" | toJson')}
     found = json.loads((await preview(files, component(), *given)).objects[0]["data"]["text"])

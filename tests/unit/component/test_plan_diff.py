@@ -33,7 +33,7 @@ def redactor_with_secrets() -> Redactor:
         (None, [{"name": "sesame", "v": 1}], ["+ spec[(hidden)].v: 1"]),
     ],
 )
-def test_lines(old, new, lines):
+def test_each_change_becomes_a_line_of_the_diff(old, new, lines):
     assert (
         list(diff_lines({"metadata": {}, "spec": old}, {"metadata": {}, "spec": new}, redactor_with_secrets())) == lines
     )
@@ -45,5 +45,5 @@ def test_a_secret_shows_only_its_keys():
     assert list(lines) == ["~ data.a: (hidden)", "- data.b: (hidden)", "+ data.c: (hidden)"]
 
 
-def test_a_message_may_quote_only_a_part():
+def test_a_truncated_secret_in_a_message_is_hidden_too():
     assert redactor_with_secrets().redact_message('wrong: "correct-horse-bat…"') == 'wrong: "(hidden)…"'

@@ -46,12 +46,12 @@ def filtered(text: str, *secrets: str) -> str:
         (LONG_SECRET, LONG_SECRET[5:20]),
     ],
 )
-def test_forms(secret: str, quoted: str) -> None:
+def test_a_secret_is_hidden_in_each_form_that_a_message_can_give_it(secret: str, quoted: str) -> None:
     assert filtered(f'Invalid value: "{quoted}"', secret) == 'Invalid value: "(hidden)"'
 
 
 @pytest.mark.parametrize("place", range(2, len(LONG_SECRET)))
-def test_no_cut_leaves_a_part(place: int) -> None:
+def test_truncating_a_message_leaves_no_part_of_a_secret_visible(place: int) -> None:
     assert filtered(one_line(f"is {LONG_SECRET} ok", place + 4), LONG_SECRET) == "is (hidden)…"
     # A long message keeps 450 characters at each end.
     message = f"{'#' * (450 - place)}{LONG_SECRET}{'#' * 500}{LONG_SECRET}{'#' * (450 - place)}"

@@ -44,7 +44,7 @@ async def test_an_unchanged_list_is_not_sent_again():
     assert [status for _, what, status, _ in harness.observed if what == "discovery"] == [200, 200, 304, 304]
 
 
-async def test_what_changed_before_a_failure_is_not_lost():
+async def test_a_change_that_a_partly_failed_discovery_has_read_is_not_lost():
     harness = DynamicClientHarness()
 
     def group(plural):

@@ -21,7 +21,7 @@ pytestmark = pytest.mark.real_time
 
 
 @pytest.mark.parametrize("encoding", ["gzip", "identity"])
-async def test_large_objects_are_read_in_small_pages_and_only_their_summaries_stay(encoding):
+async def test_large_objects_are_read_in_small_pages_and_only_their_summaries_are_kept(encoding):
     padding = "x" * (MAX_PAGE_BYTES // SMALL_PAGE)
     items = [{"metadata": {"name": str(n)}, "spec": padding if 100 <= n < 120 else ""} for n in range(250)]
     limits = []

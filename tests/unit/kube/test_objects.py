@@ -201,7 +201,7 @@ class TestOtherWrites:
 
 
 class TestDelete:
-    async def test_only_the_object_that_was_read(self):
+    async def test_a_deletion_requires_the_uid_and_version_that_were_read(self):
         harness = DynamicClientHarness()
         created = await create_config_map(harness)
         version = created["metadata"]["resourceVersion"]

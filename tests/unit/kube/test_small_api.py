@@ -147,7 +147,7 @@ async def test_a_namespace_is_read_again_unless_the_caller_names_the_known_versi
     assert len(urls) == 2
 
 
-async def test_readers_gather_behind_a_running_request():
+async def test_readers_that_arrive_during_a_request_share_the_next_one():
     kube, client, deadline = await _start_api()
     urls = _record_requests(client, answer_after=2)
 

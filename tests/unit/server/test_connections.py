@@ -141,7 +141,7 @@ async def test_accepted_connections_are_limited_too():
         assert await connections[1].request_status(SYNC) == 200
 
 
-async def test_a_watch_is_not_displaced():
+async def test_idle_connections_do_not_displace_a_streaming_response():
     proceed = asyncio.Event()
 
     async def app(_scope, _receive, send):

@@ -48,7 +48,7 @@ async def test_the_limit_applies_to_calls_that_arrive_together():
     assert sorted(response.status_code for response in await asyncio.gather(*calls)) == [200] * 3 + [429] * 7
 
 
-async def test_a_delayed_reply_has_neither_a_place_nor_memory():
+async def test_a_delayed_reply_holds_neither_an_in_flight_slot_nor_memory():
     """Each of the two limits admits only one call at a time, but three replies are delayed together."""
     harness = WebhookHarness(ServerLimits(in_flight=1, memory=6), reply_delay=lambda _call, _reply: asyncio.sleep(3))
     delayed = []

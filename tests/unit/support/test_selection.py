@@ -21,7 +21,7 @@ def test_the_engine_is_tested_on_the_core_kinds_and_one_more():
     assert {kind for _, _, kind in chosen} == set(SERVER_KINDS) - set(CORE)
 
 
-def test_a_new_kind_changes_no_choice():
+def test_a_new_kind_does_not_change_the_kinds_that_are_chosen_for_a_test():
     assert all(
         choose_kinds(f"test_{n}", [*WITH_ID, "Registry"]) == choose_kinds(f"test_{n}", WITH_ID) for n in range(100)
     )

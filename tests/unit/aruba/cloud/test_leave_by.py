@@ -53,7 +53,7 @@ async def test_no_later_failure_hides_that_a_create_got_a_401(meanwhile, body):
 @pytest.mark.parametrize(
     ("entry", "is_unexplained"), [({"message": "exists"}, True), ("exists", True), ({"field": "a"}, False)]
 )
-async def test_only_a_faulty_field_explains_a_refusal(entry, is_unexplained):
+async def test_a_refusal_counts_as_explained_only_if_it_names_a_field(entry, is_unexplained):
     """`unexplained` means that the API named no faulty field, so the create may have succeeded."""
     harness = CloudHarness(lambda request: Reply(409, {"title": "Conflict", "errors": [entry]}))
     assert (await harness.send(leave_within=5.0)).unexplained is is_unexplained
@@ -73,7 +73,7 @@ async def test_a_page_with_an_impossible_character_reference_leaves_the_result_u
     assert (failure.status, failure.sent) == (504, True)
 
 
-async def test_a_fault_after_the_request_is_not_taken_for_an_invalid_path(monkeypatch):
+async def test_a_value_error_after_the_request_is_not_reported_as_an_invalid_path(monkeypatch):
     monkeypatch.setattr(session, "to_failure", Mock(side_effect=ValueError("a bug")))
     with pytest.raises(ValueError, match="a bug"):
         await CloudHarness(lambda request: Reply(504)).send(leave_within=5.0)

@@ -308,7 +308,7 @@ async def test_a_recent_result_is_reused_if_it_is_new_enough() -> None:
         pytest.param(NOT_FOUND_REPLY, list_reply("other"), True, id="an empty collection returns 404"),
     ],
 )
-async def test_a_404_counts_unless_the_inventory_contradicts_it(vpcs, inventory, is_believed) -> None:
+async def test_a_404_is_believed_unless_the_projects_inventory_contradicts_it(vpcs, inventory, is_believed) -> None:
     harness = harness_with(PROJECT_FOUND, **{VPCS: vpcs, INVENTORY: inventory})
     assert (await visibility(harness, f"{VPCS}/v1/subnets", "s1") is ProjectVisibility.PROJECT_EXISTS) is is_believed
 
@@ -317,7 +317,7 @@ async def test_a_404_counts_unless_the_inventory_contradicts_it(vpcs, inventory,
     ("name", "replies"), [("v1", {f"{VPCS}/v1": Reply(200, resource_json("v1"))}), ("", {VPCS: list_reply("v1")})]
 )
 @pytest.mark.field_case(14)
-async def test_a_gateway_is_repaired_after_a_wrong_404(name: str, replies: dict[str, Reply]) -> None:
+async def test_a_404_is_a_failure_if_the_resource_appears_again(name: str, replies: dict[str, Reply]) -> None:
     """The project answers, but by then the API shows the resource too."""
     response = await visibility(harness_with(PROJECT_FOUND, **replies), name=name)
     text = f"the Aruba API did not show {VPCS}/v1 at first, but shows it now"

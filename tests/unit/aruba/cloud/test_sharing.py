@@ -36,7 +36,7 @@ async def start_passes(harness, projects):
     return [item.result() for item in passes if item.done()], [item for item in passes if not item.done()]
 
 
-async def test_passes_without_a_turn_return_at_once_and_are_spread_at_the_rate():
+async def test_passes_beyond_the_queue_limit_return_at_once_and_their_retries_are_spread_at_the_rate():
     harness = CloudHarness(rate=10.0)
     responses, waiting = await start_passes(harness, ["p1"] * 60)
     assert len(waiting) == MAX_QUEUED_PER_COLLECTION
@@ -78,7 +78,7 @@ async def test_objects_at_rest_read_at_an_even_pace():
 
 
 @pytest.mark.field_case(89)
-async def test_a_pause_widens_with_the_evidence():
+async def test_repeated_429s_pause_the_collection_then_the_project_then_the_whole_api_key():
     harness = CloudHarness(lambda request: TOO_MANY_REQUESTS)
     calls = [create_call("p1", collection) for collection in ("vpcs", "vpcs", "elasticIps", "keyPairs")]
     calls += [create_call("p2"), create_call("p3")]
@@ -87,7 +87,7 @@ async def test_a_pause_widens_with_the_evidence():
 
 
 @pytest.mark.field_case(89)
-async def test_a_limit_on_the_whole_key_gets_few_requests():
+async def test_a_throttled_api_key_gets_few_requests_because_its_pause_doubles():
     harness = CloudHarness(lambda request: TOO_MANY_REQUESTS)
     for number in range(59):
         assert (await harness.send(create_call(number))).cause is Cause.THROTTLED

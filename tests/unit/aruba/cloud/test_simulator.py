@@ -113,7 +113,7 @@ async def test_a_404_for_an_empty_list_counts_as_empty():
 
 
 @pytest.mark.field_case(39)
-async def test_short_pages_and_rows_that_move_between_them():
+async def test_a_listing_is_complete_with_short_pages_but_not_with_skipped_rows():
     project = await create_project(page=5)
     for number in range(12):
         await project.create_vpc(f"network-{number}")
@@ -166,7 +166,7 @@ async def test_a_404_from_a_wrong_proxy_does_not_prove_absence():
 
 
 @pytest.mark.field_case(47)
-async def test_a_parent_that_is_not_ready():
+async def test_a_create_below_a_parent_that_is_not_ready_fails_as_not_ready():
     project = await create_project()
     vpc = await project.create_vpc("main-net")
     subnet = {"type": "Advanced", "network": {"address": "10.0.1.0/24"}, "dhcp": {"enabled": True}}

@@ -171,7 +171,7 @@ async def test_the_message_names_the_settings_but_not_the_secret(harness):
 
 
 @pytest.mark.parametrize("status", [400, 401, 403])
-async def test_a_page_of_a_firewall_does_not_blame_the_key(harness, status):
+async def test_an_error_page_of_a_firewall_is_not_reported_as_a_wrong_api_key(harness, status):
     harness.keycloak.override = Reply(status, b"<html><title>Access denied</title></html>", HTML)
     failure = await harness.send()
     assert (failure.cause, failure.sent) == (Cause.TECHNICAL, False)

@@ -50,7 +50,7 @@ async def test_only_a_few_unchanged_replies_wait_for_changing_objects(
 
 
 @pytest.mark.parametrize(("reply", "delayed"), [(RETRY_WHEN_STORED, True), (RetryLater(1, "the cloud is busy"), False)])
-async def test_a_call_that_shows_an_old_status_also_waits(reply: RetryLater, delayed: bool) -> None:
+async def test_the_retry_reply_to_a_call_with_a_stale_status_is_delayed_too(reply: RetryLater, delayed: bool) -> None:
     parent = {"apiVersion": "a/v1", "kind": "VPC", "metadata": {"name": "net", "uid": "u-1"}}
     call = SyncCall.model_validate({"parent": parent, "related": {"Project.a/v1": {"default/shop": {"metadata": {}}}}})
     waiting = asyncio.ensure_future(delayed_reply(ReplyDelayer(asyncio.sleep, replicas=1), call, reply))
@@ -85,7 +85,7 @@ async def test_a_few_calls_wait_for_lookups_that_are_about_to_be_due(
 
 
 @pytest.mark.parametrize(("reason", "busy_delay"), [("Synchronizing", SHORT_DELAY), ("ShallSynchronize", LONG_DELAY)])
-async def test_with_many_waiting_calls_only_the_last_step_of_a_reference_is_urgent(
+async def test_under_load_the_delay_is_short_only_if_the_referenced_object_has_sent_its_request(
     reason: str, busy_delay: float
 ) -> None:
     # The reason Synchronizing means that the reference has sent its request; ShallSynchronize that it has not.

@@ -245,7 +245,7 @@ def test_the_steps_allow_the_adoption_of_a_database_before_they_apply(cloud, cap
 @pytest.mark.parametrize(
     ("granted", "value"), [("", "{id}"), ("aaa, bbb", "aaa,bbb,{id} --overwrite"), ("*", None), ("aaa,{id}", None)]
 )
-def test_the_steps_keep_what_the_namespaces_allow_already(cloud, capsys, monkeypatch, granted, value):
+def test_the_printed_steps_keep_the_existing_grants_of_the_namespaces(cloud, capsys, monkeypatch, granted, value):
     """`granted` lists the projects in which the Namespace may adopt, and `value` is the advised new list, if any."""
     add_database_server(cloud)
     cluster = InstalledCluster(("databases",))  # the only enabled group of kinds

@@ -20,7 +20,7 @@ from tests.unit.aruba.importing.shop import (
 )
 
 
-def test_a_key_pair_without_a_value_and_the_server_that_uses_it():
+def test_a_key_pair_without_a_value_is_left_out_with_the_server_that_uses_it():
     result = import_shop_with(found_resource("KeyPair", "k1", {}, name="Ops"))
     assert skip_reasons(result) == {
         "k1": "the cloud returns no value for spec.value",
@@ -29,7 +29,7 @@ def test_a_key_pair_without_a_value_and_the_server_that_uses_it():
     assert str(result.skipped[0]) == "KeyPair Ops (k1) is left out: the cloud returns no value for spec.value"
 
 
-def test_a_server_whose_boot_volume_is_missing_in_the_response():
+def test_a_server_whose_boot_volume_is_missing_in_the_response_is_left_out():
     server = {name: value for name, value in SERVER.items() if name != "bootVolume"}
     reasons = skip_reasons(import_shop_with(found_resource("CloudServer", "c1", server)))
     assert "spec.bootVolumeReference" in reasons["c1"]
@@ -44,7 +44,7 @@ def test_the_reason_for_a_failed_resource_comes_from_the_cloud(state):
     assert all("which is left out" in why for why in reasons.values())
 
 
-def test_a_resource_that_is_being_deleted():
+def test_a_resource_that_is_being_deleted_is_left_out():
     reasons = skip_reasons(import_shop_with(found_resource("ElasticIP", "e1", state="Deleting")))
     assert reasons["e1"] == "it is being deleted in the cloud"
     assert set(reasons) == {"e1", "c1"}
@@ -64,13 +64,13 @@ def test_a_resource_that_is_being_updated_is_imported_with_a_remark():
     assert "Updating" in next(item.remarks[0] for item in result.imported if item.found.live.id == "v1")
 
 
-def test_a_reference_to_a_missing_resource():
+def test_a_resource_that_refers_to_a_missing_resource_is_left_out():
     gone = SERVER | {"keyPair": {"uri": f"{COMPUTE}/keyPairs/gone"}}
     reasons = skip_reasons(import_shop_with(found_resource("CloudServer", "c1", gone)))
     assert reasons == {"c1": "it refers to KeyPair gone, which was not found in this project"}
 
 
-def test_two_addresses_for_a_field_that_allows_one():
+def test_a_server_with_two_addresses_for_a_field_that_allows_one_is_left_out():
     links = [*SERVER["linkedResources"], {"uri": f"{NET}/elasticIps/e2"}]
     rows = shop() | {
         "e2": found_resource("ElasticIP", "e2", {"billingPlan": {"billingPeriod": "Hour"}}, state="Used"),
@@ -81,7 +81,7 @@ def test_two_addresses_for_a_field_that_allows_one():
     assert "spec.elasticIPReference can refer to one resource only" in reasons["c1"]
 
 
-def test_a_value_that_the_schema_does_not_allow():
+def test_a_resource_with_a_value_that_the_schema_does_not_allow_is_left_out():
     reasons = skip_reasons(import_shop_with(found_resource("BlockStorage", "b1", BOOT | {"billingPeriod": "Week"})))
     assert "spec.billingPeriod" in reasons["b1"]
     assert set(reasons) == {"b1", "c1"}
@@ -94,7 +94,7 @@ def test_validation_errors_are_reported_as_the_engine_words_them():
     assert reasons == {"c1": "spec.region is 'ITBG-Bergamo', but KeyPair shop/keypair-k1 has 'ITMI-Milan'"}
 
 
-def test_a_resource_that_belongs_to_another_vpc():
+def test_a_resource_that_belongs_to_another_vpc_is_left_out():
     row = found_resource("SecurityGroup", "g1", {"vpc": {"uri": f"{NET}/vpcs/other"}})
     assert "the cloud shows it in VPC other" in skip_reasons(import_shop_with(row))["g1"]
 

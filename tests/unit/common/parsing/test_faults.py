@@ -78,7 +78,7 @@ def test_all_faults_of_all_files_are_named_at_once(tmp_path):
     assert len(raised.value.args) == 5  # one for each fault above
 
 
-def test_with_notes_only_what_is_meant_as_an_object_must_be_one():
+def test_with_a_note_callback_documents_that_are_not_manifests_are_skipped_with_a_note():
     notes = []
     files = {"values": "a: 1", "patch": "- op: add", "Chart": "apiVersion: v2", "joined": VALID_OBJECT * 2}
     assert [name for name, _ in read_objects(files, notes.append)] == ["joined"]
@@ -92,7 +92,7 @@ def test_every_unicode_encoding_is_read(encoding):
     assert read_map("a", content) == read_json("a", content) == read_values({"a": content}) == {"a": "è😀"}
 
 
-def test_a_component_names_all_faulty_values_and_takes_a_repeated_entry_last():
+def test_all_invalid_values_files_are_named_and_a_repeated_entry_applies_at_its_last_position():
     def job(*entries):
         return build_render_job({})._replace(values_from=entries)
 

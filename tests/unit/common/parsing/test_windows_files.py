@@ -77,7 +77,7 @@ def test_a_certificate_and_timings(file, capsys):
     assert load_timings(str(file("t", "VPC: {create: 3 reads}\n"))) != load_timings("fast")  # the simulator's timings
 
 
-def test_journals(file, tmp_path):
+def test_journals_saved_on_windows_are_read(file, tmp_path):
     probe = ProbeJournal.begin("account", EPOCH)
     assert ProbeJournal.load(file("probe.json", probe.model_dump_json(indent=2))) == probe
     journal = UndeleteJournal("server", {"XDG_STATE_HOME": str(tmp_path)})
@@ -112,7 +112,7 @@ SOURCES = {
 
 
 @pytest.mark.parametrize("name", SOURCES)
-def test_sources(name, as_windows_saves):
+def test_sources_saved_on_windows_render_the_same_objects(name, as_windows_saves):
     expected = render_objects(SOURCES[name])
     assert expected
     assert render_objects({path: as_windows_saves(text) for path, text in SOURCES[name].items()}) == expected

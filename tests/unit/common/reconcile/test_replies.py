@@ -24,7 +24,7 @@ def test_only_the_replied_status_is_current() -> None:
     assert replies.classify(parent_in_call(version="3", phase="Active")) is CallFreshness.UNKNOWN
 
 
-def test_a_lost_reply_costs_one_call_at_most() -> None:
+def test_after_a_lost_reply_at_most_one_call_counts_as_behind() -> None:
     now = 0.0
     replies = ReplyCache(lambda: now)
     replies.record(parent_in_call(version="1", phase="Pending"), CREATING)

@@ -8,7 +8,7 @@ from hooks.common.settings.watcher import BURST, CHECK_INTERVAL, SettingsWatcher
 from hooks.component.settings import Settings
 
 
-def test_a_change_applies_at_once_or_after_the_interval(tmp_path: Path) -> None:
+def test_a_change_applies_at_once_or_after_the_interval_if_many_checks_came_before(tmp_path: Path) -> None:
     now = 0.0
     settings = SettingsWatcher(Settings, tmp_path, None, {}, monotonic=lambda: now)
     (tmp_path / "log-level").write_text("warn")

@@ -39,7 +39,7 @@ def test_equal_values_have_equal_digests(value):
 @pytest.mark.parametrize(
     ("one", "other"), [(1e16, 10**16), (-0.0, 0), ([1.5e300], [int(1.5e300)]), ({"a": 1.0}, {"a": 1})]
 )
-def test_one_number_has_one_digest(one, other):
+def test_an_integer_and_the_equal_float_have_the_same_digest(one, other):
     assert digest(one) == digest(other)
 
 
@@ -57,7 +57,7 @@ def test_an_object_that_is_written_once_has_one_digest():
 
 
 @pytest.mark.component_scenario(60)
-def test_the_component_counts_only_if_the_policy_says_so():
+def test_the_digest_of_an_object_includes_the_component_only_if_the_reconcile_policy_says_so():
     on_object, on_both = ReconcilePolicy.ON_OBJECT_CHANGE, ReconcilePolicy.ON_OBJECT_OR_COMPONENT_CHANGE
     assert object_digest(BODY, on_object, "c1") == object_digest(BODY, on_object, "c2") == digest(BODY)
     assert object_digest(BODY, on_both, "c1") == f"{digest(BODY)}@c1"  # c1 is the Component's digest

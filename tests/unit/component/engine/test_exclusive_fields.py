@@ -85,7 +85,7 @@ def test_the_operator_becomes_the_only_owner_of_a_displaced_field():
     ]
 
 
-def test_only_entries_of_removed_versions_get_another_one():
+def test_only_managed_fields_of_a_removed_api_version_are_moved_to_a_served_version():
     served = ApiResources(ApiResource("apps", version, "Thing", "things", namespaced=True) for version in ("v1", "v2"))
     newer = managed_fields_entry("other", {"f:c": {}}, version="apps/v2")
     live = object_with_spec(

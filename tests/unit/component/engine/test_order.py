@@ -114,12 +114,12 @@ def test_instances_are_deleted_first_in_their_wave():
     ],
 )
 @pytest.mark.component_scenario(73)
-def test_wildcards_of_groups(pattern, group, matches):
+def test_a_wildcard_in_a_type_selector_matches_api_groups(pattern, group, matches):
     types = selected_types([TypeSelector(group=pattern, kind="*")])
     assert covers_kind(types, group, "v1", "Widget") is matches
 
 
-def test_kinds_and_versions_must_match_too():
+def test_a_managed_type_must_match_group_version_and_kind():
     types = [ManagedType(group="x.io", version="*", kind="Widget"), ManagedType(group="y.io", version="v1", kind="*")]
     assert covers_kind(types, "x.io", "v9", "Widget")
     assert not covers_kind(types, "x.io", "v9", "Gadget")

@@ -21,14 +21,14 @@ def live_object(owner=None):
 
 
 @pytest.mark.component_scenario(5)
-def test_the_ids_of_an_owner():
+def test_the_text_and_the_label_of_an_owner_id_never_change():
     assert OURS.text == "c1/team/shop"
     # A literal value: another hash would make all existing objects foreign.
     assert OURS.label == "yklsnfsmvfrpqp6ofw2ju5oqylhrkimua7mxubu2nqulx3pjtjeq"
     assert re.fullmatch("[a-z2-7]{52}", OURS.label)
 
 
-def test_the_label_decides_whose_an_object_is():
+def test_the_owner_label_decides_which_component_owns_an_object():
     assert is_owned_by(live_object(OURS), OURS)
     assert not is_owned_by(live_object(OTHER), OURS)
     assert not is_owned_by(live_object(), OURS)
@@ -44,13 +44,13 @@ def test_an_object_of_the_same_component_is_always_taken_over(policy):
 
 @pytest.mark.parametrize("policy", AdoptionPolicy)
 @pytest.mark.component_scenario(66)
-def test_an_object_without_owner(policy):
+def test_an_object_without_owner_is_adopted_unless_the_policy_is_never(policy):
     assert refuses_adoption(live_object(), OURS, policy) is (policy is AdoptionPolicy.NEVER)
 
 
 @pytest.mark.parametrize("policy", AdoptionPolicy)
 @pytest.mark.component_scenario(67)
-def test_an_object_of_another_component(policy):
+def test_an_object_of_another_component_is_adopted_only_with_the_policy_always(policy):
     assert refuses_adoption(live_object(OTHER), OURS, policy) is (policy is not AdoptionPolicy.ALWAYS)
 
 

@@ -41,7 +41,7 @@ def role(**fields):
 
 
 @pytest.mark.component_scenario(65)
-def test_namespaces_are_completed_and_removed():
+def test_namespaced_objects_get_a_default_namespace_and_cluster_scoped_ones_lose_theirs():
     absent, named, cluster_role = valid_dependents(
         config_map(), config_map("b", namespace="shop"), role(namespace="shop"), namespace="apps"
     )
@@ -75,7 +75,7 @@ def test_objects_of_additional_types_can_come_before_their_kind():
     assert validation_fault(manifest("Thing", "t", "z.io/v1"), additionalManagedTypes=[selector])
 
 
-def test_unknown_kinds():
+def test_an_unknown_kind_or_version_is_refused_with_advice():
     assert validation_fault(widget(), manifest("Deployment", "d", "apps/v1beta1")).details == (
         "Widget w: the cluster has no Widget in apiVersion x.io/v1",
         "Deployment d: the cluster has no Deployment in apiVersion apps/v1beta1: write apps/v1",
@@ -110,7 +110,7 @@ def test_policies_come_from_the_component_and_annotations_take_precedence():
     assert (first.reapply_interval, second.reapply_interval) == (timedelta(minutes=5), timedelta(minutes=90))
 
 
-def test_defaults_without_any_policy():
+def test_an_object_without_annotations_gets_the_default_policies():
     found = valid_dependents(config_map(apply_order="", reapply_interval="0"))[0]
     assert (found.adoption, found.reconcile) == (AdoptionPolicy.IF_UNOWNED, ReconcilePolicy.ON_OBJECT_CHANGE)
     assert (found.update, found.delete) == (UpdatePolicy.SSA_OVERRIDE, DeletePolicy.DELETE)
@@ -118,14 +118,14 @@ def test_defaults_without_any_policy():
     assert found.reapply_interval == timedelta(hours=1)
 
 
-def test_a_wrong_reapply_interval_of_the_component():
+def test_an_invalid_reapply_interval_of_the_component_is_refused():
     spec = ComponentSpec.model_validate({"sourceRef": {}, "reapplyInterval": "soon"})
     assert read_defaults(spec, "home", component_digest="") == invalid(
         'spec.reapplyInterval is "soon": expected a duration such as 90s, 10m or 1h30m, at most 8760h'
     )
 
 
-def test_orders():
+def test_orders_are_read_from_annotations():
     found = valid_dependents(config_map(apply_order="-32768", delete_order="+7", purge_order="32767"))[0]
     assert (found.apply_order, found.delete_order, found.purge_order) == (-32768, 7, 32767)
 
@@ -133,7 +133,7 @@ def test_orders():
 @pytest.mark.parametrize("order", ["40000", "-32769", "abc", "1.0", "1_0", "٣", "9" * 5000])
 @pytest.mark.parametrize("name", ["apply-order", "delete-order", "purge-order"])
 @pytest.mark.component_scenario(52)
-def test_invalid_orders(order, name):
+def test_invalid_orders_are_refused(order, name):
     (text,) = validation_fault(config_map(**{name.replace("-", "_"): order})).details
     assert text.startswith(f'ConfigMap a: the annotation {PREFIX}{name} is "{order[:50]}')
     assert text.endswith(": expected an integer from -32768 to 32767")
@@ -150,21 +150,21 @@ def test_invalid_orders(order, name):
         ("reapply-interval", "a duration such as 90s, 10m or 1h30m, at most 8760h"),
     ],
 )
-def test_invalid_policies(name, expected):
+def test_invalid_policies_are_refused(name, expected):
     assert validation_fault(config_map(**{name.replace("-", "_"): "Foo"})).details == (
         f'ConfigMap a: the annotation {PREFIX}{name} is "Foo": expected {expected}',
     )
 
 
 @pytest.mark.component_scenario(49)
-def test_unknown_status_hints():
+def test_unknown_status_hints_are_refused():
     valid_dependents(config_map(status_hint="has-ready-condition,conditions=Synced;Healthy"))
     (text,) = validation_fault(config_map(status_hint="has-ready-condition,ready")).details
     assert text.startswith(f'ConfigMap a: the annotation {PREFIX}status-hint contains "ready": expected ')
 
 
 @pytest.mark.component_scenario(51)
-def test_purge_orders_of_objects_that_others_need():
+def test_a_purge_order_is_refused_on_namespaces_crds_and_api_services():
     assert valid_dependents(config_map(purge_order="0"))[0].purge_order == 0
     for needed in (manifest("Namespace", "n", purge_order="0"), crd(purge_order="0"), api_service(purge_order="0")):
         (text,) = validation_fault(needed).details
@@ -185,7 +185,7 @@ def test_the_reconcile_policy_decides_about_the_digest():
 
 
 @pytest.mark.component_scenario(63)
-def test_duplicate_objects():
+def test_duplicate_objects_are_refused():
     # The second ConfigMap has no Namespace, so it gets the Component's.
     found = validation_fault(config_map(namespace="home"), config_map(), crd(), crd())
     assert found.details == (
@@ -229,13 +229,13 @@ def test_a_wrong_order_is_reported_once():
     assert len(validation_fault(crd(apply_order="abc"), widget(apply_order="-5")).details) == 1
 
 
-def test_definitions_in_the_set():
+def test_crds_and_api_services_declare_the_types_that_they_manage():
     first, second = valid_dependents(crd(), api_service())
     assert first.managed_types == (ManagedType(group="x.io", version="*", kind="Widget"),)
     assert second.managed_types == (ManagedType(group="y.io", version="v1", kind="*"),)
 
 
-def test_a_definition_that_defines_nothing():
+def test_a_crd_or_api_service_that_does_not_name_its_kinds_is_refused():
     broken = crd()
     broken["spec"] |= {"scope": "namespaced", "names": {}}
     assert validation_fault(broken).details == (
@@ -253,7 +253,7 @@ def test_no_objects_are_a_valid_set():
     assert valid_dependents() == ()
 
 
-def test_too_many_objects():
+def test_too_many_objects_are_refused():
     many = [config_map(f"a{number}") for number in range(MAX_OBJECTS + 1)]
     assert validation_fault(*many).details == (
         "the manifests have 3501 objects: use several Components with at most 3500 each",
@@ -274,7 +274,7 @@ def test_all_faults_come_together_and_the_status_names_the_first_ones():
 
 
 @pytest.mark.parametrize("needed", [crd(), api_service(), manifest("Namespace", "n")], ids=lambda each: each["kind"])
-def test_what_others_need_cannot_be_dropped(needed):
+def test_an_object_that_others_still_need_cannot_be_pruned(needed):
     members = [widget(namespace="n"), gadget(namespace="n")]
     known = ApiResources(
         [
@@ -294,7 +294,7 @@ def test_what_others_need_cannot_be_dropped(needed):
     assert check_pruning(inventory, valid_dependents()) is None
 
 
-def test_a_namespace_that_stays_can_leave_the_manifests():
+def test_a_namespace_that_is_kept_can_be_removed_from_the_manifests():
     inside = config_map(namespace="n")
     for policy, stays in (("orphan", True), ("orphan-on-apply", True), ("orphan-on-delete", False)):
         inventory = [
@@ -304,7 +304,7 @@ def test_a_namespace_that_stays_can_leave_the_manifests():
         assert (check_pruning(inventory, valid_dependents(inside)) is None) is stays
 
 
-def test_objects_that_are_still_to_be_deleted_count_too():
+def test_objects_that_are_still_to_be_deleted_count_towards_the_object_limit():
     inventory = [
         inventory_entry(dependent)
         for dependent in valid_dependents(*(config_map(f"old{number}") for number in range(3000)))

@@ -113,7 +113,7 @@ def depending(name: str, *dependencies: str, kind: str = KUSTOMIZATION, **spec):
         ),
     ],
 )
-def test_a_field_is_translated_or_named(kind, spec, expected, note):
+def test_a_field_of_flux_is_translated_or_gets_a_note(kind, spec, expected, note):
     result = import_results(flux_object(kind, **spec))["app"]
     assert {name: result.component["spec"].get(name) for name in expected} == expected
     assert note in notes(result) if note else not result.notes
@@ -194,7 +194,7 @@ def test_a_chart_template_becomes_the_helm_chart_that_flux_has_created():
         ({"@git/prod/a/**": "@artifact/prod/a/"}, None),
     ],
 )
-def test_an_external_artifact_is_traced_back_only_if_the_folders_keep_their_positions(copies, path):
+def test_an_external_artifact_is_replaced_by_its_source_only_if_it_keeps_the_folder_layout(copies, path):
     artifact = {"name": "apps", "copy": [{"from": origin, "to": target} for origin, target in copies.items()]}
     spec = {"sources": [{"alias": "git", "kind": "GitRepository", "name": "all"}], "artifacts": [artifact]}
     generator = CHART | {"apiVersion": "source.extensions.fluxcd.io/v1beta1", "kind": "ArtifactGenerator", "spec": spec}
@@ -220,7 +220,7 @@ def test_an_optional_reference_is_left_out_only_if_it_is_known_to_be_absent():
     assert len(result.notes) == 2  # one for each reference
 
 
-def test_the_component_keeps_what_protects_the_object_from_its_parent():
+def test_the_component_keeps_the_flux_markers_that_disable_pruning_and_substitution():
     parent, child = (
         flux_object(KUSTOMIZATION, "parent", postBuild={"substitute": {"A": "a"}}),
         flux_object(HELM_RELEASE, values={"a": "${B}"}),

@@ -27,7 +27,7 @@ def texts(files: Files, **spec: object) -> list[str]:
 
 
 @pytest.mark.parametrize("start", ["\n  ", "  ---\n", "---", "------\n", "# a\n---\n  "])
-def test_a_document_of_a_chart_may_begin_untidily(start):
+def test_a_document_of_a_chart_may_begin_with_stray_blanks_or_dashes(start):
     assert texts(chart(a=start + config_map_template("1"))) == ["1"]
 
 
@@ -74,7 +74,7 @@ def test_a_helmignore_that_helm_cannot_use_is_read_as_git_reads_it(rules):
     assert texts(chart(a=config_map_template("1"), b=config_map_template("2")) | {".helmignore": rules}) == ["2"]
 
 
-def test_values_returns_the_entries_themselves():
+def test_the_template_function_values_returns_the_entries_and_not_copies():
     change = '{{ $d := dict "a" dict }}{{ range $i, $one := values $d }}{{ $_ := set $one "n" $i }}{{ end }}'
     files = chart(
         a=change + config_map_template("$d"),
@@ -104,7 +104,7 @@ def test_the_version_of_kubernetes_is_printed_as_text():
     assert texts({"a.yaml": text}) == ["v1.36.3 36"]
 
 
-def test_the_notes_can_refuse_values_but_not_an_upgrade():
+def test_a_fail_in_notes_txt_refuses_bad_values_but_does_not_stop_an_upgrade():
     """SAP's operator does not read NOTES.txt. Helm renders a.yaml before NOTES.txt, and B.yaml after it."""
     notes = '{{ if or .Release.IsUpgrade .Values.bad }}{{ fail "give the password" }}{{ end -}}'
     files = chart(a=config_map_template(".Release.IsUpgrade"), B=config_map_template(".Release.IsUpgrade", "b")) | {

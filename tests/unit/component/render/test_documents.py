@@ -49,7 +49,7 @@ def fault(text):
         ("!mine 5", "5"),
     ],
 )
-def test_scalars(text, value):
+def test_scalars_get_the_types_that_kubernetes_gives_them(text, value):
     (found,) = objects(f"{HEAD}a: {text}\n")
     assert found == thing(a=value)
     assert type(found["a"]) is type(value)
@@ -119,7 +119,7 @@ def test_empty_documents_are_skipped(text):
     assert objects(text) == []
 
 
-def test_lists_are_opened():
+def test_list_objects_are_replaced_by_their_items():
     nested = {
         "apiVersion": "v1",
         "kind": "List",
@@ -160,7 +160,7 @@ def test_lists_are_opened():
         (f"{HEAD}a: .inf", "a.yaml, document 1: infinity and NaN need quotes, since JSON has no such numbers"),
     ],
 )
-def test_faults_name_the_place(text, message):
+def test_errors_name_the_file_and_the_line(text, message):
     assert fault(text) == message
 
 
@@ -183,7 +183,7 @@ def test_the_parser_refuses_still_deeper_ones():
     assert fault(deep(50_000)) == "a.yaml, document 1, near line 3: exceeded max depth of 10000"
 
 
-def test_the_deepest_object():
+def test_an_object_at_the_depth_limit_is_accepted():
     assert len(objects(deep(MAX_DEPTH - 1))) == 1
 
 

@@ -95,11 +95,11 @@ def test_a_subfolder_with_a_kustomization_is_built_as_a_base():
 
 
 @pytest.mark.parametrize(("name", "text"), [("Kustomization", "namePrefix: web-"), (KUSTOMIZATION, "# empty")])
-def test_a_kustomization_in_a_subfolder_that_was_never_read_stays_unused(name, text):
+def test_an_empty_or_unrecognized_kustomization_file_in_a_subfolder_is_ignored(name, text):
     assert texts({f"web/{name}": text, "web/a.yaml": config_map()}) == {"a": "plain"}
 
 
-def test_only_named_files_count_as_inputs():
+def test_only_files_that_a_kustomization_refers_to_change_the_digest_of_the_inputs():
     def inputs(changed):
         return run_render_job(build_render_job(files | changed, path="base/prod"), files | changed).inputs
 
@@ -112,13 +112,13 @@ def test_only_named_files_count_as_inputs():
     assert len({inputs({}), inputs({"base/a.yaml": config_map()}), inputs({"b/a": config_map("c")})}) == 3
 
 
-def test_an_ignored_file_stays_out():
+def test_a_kustomization_cannot_use_a_file_that_the_ignore_file_excludes():
     files = {KUSTOMIZATION: "resources: [a.yaml]", "a.yaml": config_map(), IGNORE_FILE: "a.yaml"}
     assert f"or {IGNORE_FILE} leaves it out" in render_error(files)
 
 
 @pytest.mark.parametrize(("path", "other", "entry"), [("a", "a/b", "b"), ("a/b", "a", "..")])
-def test_an_included_folder_may_lie_inside_or_around(path, other, entry):
+def test_an_included_kustomization_may_be_in_a_subfolder_or_in_the_parent_folder(path, other, entry):
     files = {
         f"{path}/{CONFIG_FILE}": f"{{includedKustomizations: [{entry}], values: {{who: own}}}}",
         f"{path}/{KUSTOMIZATION}": f"resources: [own.yaml, {entry}/other.yaml]",
@@ -145,7 +145,7 @@ def test_templates_can_be_switched_off():
 
 
 @pytest.mark.parametrize("pipeline", ['fail "no"', 'mustLookup "v1" "Secret" "a" "b"'])
-def test_a_template_that_means_to_fail_gets_no_advice(pipeline):
+def test_a_deliberate_template_failure_gets_no_advice_to_skip_templates(pipeline):
     message = render_error({"checks.tpl": f"{{{{ {pipeline} }}}}", "README.md": "{{ .a }}"})
     assert message.startswith("checks.tpl, line 1: ")
     assert "skipTemplates" not in message
@@ -158,7 +158,7 @@ def test_files_for_readers_and_other_tools_do_not_matter(name):
     assert texts(files)["b"] == "app"
 
 
-def test_a_document_that_is_used_stays_a_template():
+def test_a_markdown_file_that_a_kustomization_uses_is_rendered_as_a_template():
     files = {KUSTOMIZATION: GENERATED + "[{name: a, files: [text=a.md]}]", "a.md": "{{ name }}", "README.md": WORKFLOW}
     assert texts(files) == {"a": "app"}
 
@@ -181,11 +181,11 @@ def test_a_document_that_is_used_stays_a_template():
         ),
     ],
 )
-def test_a_forgotten_path_is_named(files, message):
+def test_the_error_suggests_spec_path_if_the_chart_or_kustomization_is_in_a_subfolder(files, message):
     assert render_error(in_folder("top", files), path="top").startswith(message)
 
 
-def test_another_mistake_is_no_forgotten_path():
+def test_other_errors_do_not_suggest_spec_path():
     assert "spec.path" not in render_error(BASE | {KUSTOMIZATION: "resources: [missing]"}, skipTemplates=True)
     assert "spec.path" not in render_error(BASE | {IGNORE_FILE: "base", "a.yaml": "5"})
 
@@ -204,7 +204,7 @@ DELETE = {"patch": "{apiVersion: v1, kind: Pod, metadata: {name: c}, $patch: del
     [([{"patch": config_map(text="new")}, DELETE], [2, 1, 3]), ([RENAME, {"patch": config_map("z")}], [3, 6])],
     ids=["in batches", "renamed"],
 )
-def test_many_objects_are_patched_as_few_are(monkeypatch, patches, sizes):
+def test_patching_in_batches_gives_the_same_objects_as_patching_at_once(monkeypatch, patches, sizes):
     def patch_and_count(objects, changes):
         seen.append(len(objects))
         return patch_objects(objects, changes)
@@ -226,12 +226,12 @@ async def test_a_slow_kustomization_names_the_limit(monkeypatch, tmp_path):
             pass
 
         async def send(self, request, seconds):
-            return WorkerStopped(TOO_SLOW, place)
+            return WorkerStopped(TOO_SLOW, last_step)
 
     monkeypatch.chdir(tmp_path)
-    run_render_job(build_render_job(BASE, path="base", skipTemplates=True)._replace(trace=True))  # notes its place
-    place = (tmp_path / TRACE_FILE).read_text()
-    assert place == IN_KUSTOMIZE
+    run_render_job(build_render_job(BASE, path="base", skipTemplates=True)._replace(trace=True))  # writes TRACE_FILE
+    last_step = (tmp_path / TRACE_FILE).read_text()
+    assert last_step == IN_KUSTOMIZE
     assert (
         "kustomize, which handles about 1,200 objects"
         in (await WorkerPool([TimingOutWorker()]).run(build_render_job({}))).fault

@@ -51,7 +51,7 @@ async def test_all_allowed_lookups_need_one_run():
 
 
 @pytest.mark.real_time
-async def test_a_job_that_ends_at_a_question_leaves_a_usable_worker():
+async def test_a_worker_is_usable_after_a_job_fails_or_is_cancelled_during_a_lookup():
     async def kill_worker(question):
         os.kill(worker._process.pid, signal.SIGKILL)
         await worker._process.wait()
@@ -143,14 +143,14 @@ async def test_waiting_for_the_cluster_is_no_render_time():
     assert ([worker.jobs for worker in workers], pool.restarts) == ([1, 1], 0)
 
 
-async def test_the_work_between_all_questions_shares_the_time():
+async def test_the_work_between_all_lookups_counts_against_one_time_limit():
     result = await Renderer(WorkerPool([LookupChainWorker()])).render("uid", chain_job(20, work=1), answering_after(0))
     assert result.fault == "rendering took longer than 10 s"
 
 
 @pytest.mark.parametrize("namespace", ["red", "blue"])
 @pytest.mark.parametrize(("links", "seconds"), [(2, 8), (MAX_LOOKUPS, 0.01)], ids=["slow answers", "many answers"])
-async def test_a_job_that_waits_for_the_cluster_gives_way(namespace, links, seconds):
+async def test_a_job_that_waits_for_the_cluster_yields_its_worker_to_other_jobs(namespace, links, seconds):
     renderer = Renderer(WorkerPool([worker := LookupChainWorker()]))
     clock, questions = asyncio.get_running_loop().time, []
     waiting = asyncio.ensure_future(renderer.render("slow", chain_job(links), answering_after(seconds, questions)))

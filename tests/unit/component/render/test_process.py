@@ -107,7 +107,7 @@ async def test_an_abandoned_request_leaves_no_reply_behind():
     ],
 )
 @pytest.mark.parametrize("loop", [asyncio.new_event_loop, uvloop.new_event_loop])
-def test_failures_are_values(command, message, loop):
+def test_a_hanging_or_broken_worker_returns_a_failure_instead_of_raising(command, message, loop):
     with asyncio.Runner(loop_factory=loop) as runner:
         runner.run(assert_worker_stops(command, message))
 

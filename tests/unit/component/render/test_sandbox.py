@@ -94,7 +94,7 @@ STOPPED_BY_LIMITS = {
 
 
 @pytest.mark.parametrize("name", REFUSED)
-def test_the_operator_itself_refuses_it_without_landlock(name):
+def test_hostile_input_is_refused_also_without_landlock(name):
     files, message = REFUSED[name]
     assert message in render_error(files)
 

@@ -105,13 +105,13 @@ def test_every_short_text_stays_the_same_text():
     assert parse(decrypt_file("a.yaml", encrypted("a.yaml", json.dumps(values), KEY)).decode()) == values
 
 
-def test_templates_get_no_escapes_and_no_folds():
+def test_decryption_neither_escapes_nor_folds_template_actions():
     action = '{{ .x | default "é😀" ' + "| trim " * 30 + "}}"
     text = f"# {action}\na: '{action}'\nb: x-{action}\nc: |\n  {action}\n  d\n"
     assert decrypt_file("a.yaml", encrypted("a.yaml", text, KEY)).decode() == text
 
 
-def test_json():
+def test_a_json_file_is_decrypted():
     values = {"a": VALUES, "b_unencrypted": VALUES}
     ours = decrypt_file("a.json", encrypted("a.json", json.dumps(values), KEY))
     assert json.loads(ours) == parse(ours.decode()) == values
@@ -133,7 +133,7 @@ def test_other_formats_have_the_bytes_that_sops_writes(name, content):
 
 
 @pytest.mark.parametrize("envelope", ["json", "yaml"])
-def test_an_envelope_is_unwrapped_whatever_the_name(envelope):
+def test_a_file_encrypted_as_binary_is_decrypted_whatever_its_extension(envelope):
     ciphertext = encrypted("a.yaml", "{{ no YAML", KEY, "--input-type", "binary", "--output-type", envelope)
     assert decrypt_file("a.yaml", ciphertext) == b"{{ no YAML"
 
@@ -191,7 +191,7 @@ def test_other_key_services_are_refused(encrypted_samples):
 
 
 @pytest.mark.parametrize("name", ["a.yaml", "a.ini"])
-def test_pgp(name):
+def test_a_file_is_decrypted_with_a_pgp_key(name):
     key, other = pgp_key(), pgp_key()
     ciphertext = encrypted(name, SAMPLES[name], key)
     wrong = {"a.asc": other.private, "b.asc": other.private[:300] + other.private[-60:], "c.txt": key.private}

@@ -59,7 +59,7 @@ SOURCES = {
 
 @pytest.mark.parametrize("source", SOURCES)
 @pytest.mark.parametrize("case", UNSEPARATED_OBJECTS)
-def test_objects_that_run_together(case: str, source: str) -> None:
+def test_objects_without_a_separator_between_them_are_refused(case: str, source: str) -> None:
     text, line = UNSEPARATED_OBJECTS[case]
     fault = render_error(SOURCES[source](text))
     if (case, source) == ("indented", "chart"):  # Helm removes the blanks before the first line
@@ -83,15 +83,15 @@ def test_other_repeated_keys_render_as_with_helm(more: str) -> None:
 
 
 @pytest.mark.parametrize("text", [f"{A}---\n{B}".replace("\n", "\r"), f"{A}\ufeff---\n{B}", f"{A}---\n\ufeff{B}"])
-def test_no_marker_is_overlooked(text: str) -> None:
+def test_a_separator_is_found_also_beside_a_carriage_return_or_a_byte_order_mark(text: str) -> None:
     assert names({"a.yaml": text}) == ["a", "b"]
 
 
-def test_a_list_that_is_cut_off() -> None:
+def test_a_truncated_list_without_items_is_refused() -> None:
     assert "has no items field" in render_error({"a.yaml": LIST.removesuffix("items:\n")})
 
 
-def test_json_and_endings_in_any_case() -> None:
+def test_json_manifests_and_file_extensions_in_any_letter_case_are_read() -> None:
     files = {"a.YAML": A, "b.Yml": B, "c.json": as_json("c") + as_json("d"), "e.JSON": "\ufeff" + as_json("e")}
     assert names(files) == list("abcde")
     base = {"app/kustomization.yaml": "resources: [../base]", f"app/{CONFIG_FILE}": "includedKustomizations: [../base]"}
@@ -101,7 +101,7 @@ def test_json_and_endings_in_any_case() -> None:
     )
 
 
-def test_the_escapes_of_json() -> None:
+def test_json_escapes_are_decoded() -> None:
     text = as_json("a", data={"a": "😀 / \\"}).replace("/", "\\/")
     assert render_objects({"a.json": text})[0]["data"] == {"a": "😀 / \\"}
 
@@ -172,7 +172,7 @@ def test_ciphertext_is_refused(rest: str, keys: dict[str, bytes] | None) -> None
 
 
 @pytest.mark.parametrize("end", ["", SOPS_METADATA])
-def test_ciphertext_in_values_is_refused_also_behind_a_hash(end: str) -> None:
+def test_ciphertext_in_values_is_refused_also_if_the_template_only_hashes_it(end: str) -> None:
     job = build_render_job(chart(a=config_map_template("sha256sum .Values.db.word")))
     fault = run_render_job(job._replace(values_from=(("Secret", f"db:\n  word: {CIPHERTEXT}\n{end}".encode()),))).fault
     assert fault.startswith("the value db.word is still encrypted with SOPS")
@@ -207,11 +207,11 @@ def render_during_outage(files: dict[str, str]):
         'tpl "{{ .Capabilities.APIVersions.Has `down.example/v1` }}" .',
     ],
 )
-def test_a_question_about_a_group_that_is_down(pipeline: str) -> None:
+def test_a_capabilities_check_for_an_unavailable_api_group_fails_the_render(pipeline: str) -> None:
     assert "the API group down.example is down" in render_during_outage(chart(a=config_map_template(pipeline))).fault
 
 
-def test_has_is_exact_for_a_variable_with_the_list() -> None:
+def test_api_versions_has_gives_exact_answers_also_through_a_variable() -> None:
     template = "{{ $apis := .Capabilities.APIVersions }}\n" + config_map_template(
         'cat ($apis.Has "v1/Secret") ($apis.Has "policy/v1beta1")'
     )

@@ -13,7 +13,7 @@ ALLOWED = _parse_http_sources("https://files.test/team/, http://open.test:8080")
 @pytest.mark.parametrize(
     "url", ["https://FILES.test:443/team/a.tgz?x=1", "https://files.test/team", "http://open.test:8080/a"]
 )
-def test_allowed(url):
+def test_a_url_that_the_setting_lists_is_allowed(url):
     assert is_allowed(url, ALLOWED)
     assert is_allowed(url, _parse_http_sources("any"))
     assert not is_allowed(url, _parse_http_sources("none"))
@@ -35,11 +35,11 @@ def test_allowed(url):
         "https://[",
     ],
 )
-def test_not_allowed(url):
+def test_a_url_that_the_setting_does_not_list_is_refused(url):
     assert not is_allowed(url, ALLOWED)
 
 
 @pytest.mark.parametrize("text", ["files.test", "none,https://files.test", "https://files.test/?a", ","])
-def test_a_wrong_setting(text):
+def test_an_invalid_setting_is_refused(text):
     with pytest.raises(ValueError, match="expected"):
         _parse_http_sources(text)

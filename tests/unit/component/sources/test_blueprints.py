@@ -26,7 +26,7 @@ async def resolve_source(cluster, wanted=None, **more):
     return await cluster.sources.resolve("default", wanted or spec(), cluster.deadline(), **more)
 
 
-async def test_the_files_and_what_identifies_them():
+async def test_a_blueprint_resolves_to_its_files_with_a_digest_a_revision_and_a_stored_version():
     cluster = await FakeCluster().prepare()
     await cluster.blueprint("web", a="one: 1\n", b="ü: 2\n")
     source = await resolve_source(cluster)
@@ -129,7 +129,7 @@ async def test_wrong_binary_files_are_refused(binary, message):
     assert message in fault.text
 
 
-async def test_a_blueprint_in_another_namespace():
+async def test_a_blueprint_in_another_namespace_is_resolved_stored_and_watched_there():
     cluster = await FakeCluster().prepare()
     await cluster.create(BLUEPRINT, "web", {"files": {"a.yaml": "1"}}, namespace="kube-system")
     wanted = spec({"name": "web", "namespace": "kube-system"})
@@ -184,7 +184,7 @@ async def test_a_kept_version_is_read_again_after_the_blueprint_has_changed_or_i
     assert (await resolve_source(cluster)).cause is FaultCause.MISSING
 
 
-async def test_a_kept_version_yields_to_another_source_another_pin_and_its_own_deletion():
+async def test_a_kept_version_is_dropped_for_another_source_or_pin_and_when_it_is_deleted():
     cluster = await FakeCluster().prepare()
     await cluster.blueprint("web", a="1")
     first = await resolve_source(cluster)
@@ -249,7 +249,7 @@ async def test_without_a_stored_version_no_files_are_handed_out(code, message, e
         assert answer.permanent == (code == 403)
 
 
-async def test_long_names_of_blueprints():
+async def test_versions_of_blueprints_with_long_names_fit_the_name_limit():
     cluster = await FakeCluster().prepare()
     # From 188 characters on, the name and the digest exceed the limit of 253.
     names = ["a" * 169 + "." + "b" * length for length in (17, 18, 60, 83)]

@@ -45,7 +45,7 @@ class ServerWithCache(ArtifactServer):
 
 
 @pytest.mark.real_time
-async def test_a_real_socket_and_a_server_that_calls_the_gzip_an_encoding():
+async def test_an_archive_with_content_encoding_gzip_is_downloaded_intact_and_no_cookie_is_kept():
     async with serving_artifacts() as artifacts, clients.outbound_client() as client:
         url = artifacts.put("/a", DATA, **{"content-encoding": "gzip", "set-cookie": "a=b"})
         assert (await Downloader(client, Unpacker(LoopClock())).download(ArchiveAddress(url, DIGEST))).files == FILES

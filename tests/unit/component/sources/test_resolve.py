@@ -45,7 +45,7 @@ def http_source(**fields):
     return {"httpRepository": {"url": URL, **fields}}
 
 
-async def test_a_rule_has_the_served_version_and_in_doubt_there_is_none():
+async def test_a_watch_rule_has_the_served_api_version_and_is_omitted_if_that_is_unknown():
     """A rule tells Metacontroller which source to watch. It must have the API version that the cluster serves."""
     cluster, ref = ClusterWithSources(), SourceRef.model_validate({"fluxBucket": {"name": "a"}})
     assert await cluster.sources.watch_rules("default", ref) == []
@@ -59,7 +59,7 @@ async def test_a_rule_has_the_served_version_and_in_doubt_there_is_none():
         assert await cluster.sources.watch_rules("default", ref) == []
 
 
-async def test_a_source_that_is_not_ready():
+async def test_the_fault_for_an_unready_source_quotes_its_ready_condition():
     cluster = ClusterWithSources()
     ref = await (await cluster.flux.install()).publish("a", ARCHIVE_V1)
     failed = {"type": "Ready", "status": "False", "observedGeneration": 1, "message": "no such branch"}
@@ -68,7 +68,7 @@ async def test_a_source_that_is_not_ready():
         assert text in (await cluster.resolve_ref(ref)).text
 
 
-async def test_a_kept_version_yields_to_another_source_and_its_removal_but_not_to_an_outage():
+async def test_a_kept_version_is_dropped_for_another_source_or_a_removed_artifact_but_not_in_an_outage():
     cluster = ClusterWithSources()
     ref = await (await cluster.flux.install()).publish("a", ARCHIVE_V1)
     first = await cluster.resolve_ref(ref)
@@ -94,7 +94,7 @@ async def test_a_version_behind_a_url_is_kept_as_long_as_it_is_in_memory():
     assert (await cluster.resolve_ref(http_source(), keep=first.status)).files == {"a": b"2"}
 
 
-async def test_redirects_and_other_headers():
+async def test_redirects_are_followed_and_custom_headers_can_give_digest_and_revision():
     cluster = ClusterWithSources()
     cluster.server.put("/b", ARCHIVE_V1, etag="1", sum="of the store")
     cluster.server.answers["/a"] = RedirectResponse("/b?signed=1")

@@ -24,7 +24,7 @@ async def read(secrets, **fields):
     return await read_secrets("default", spec, cluster.objects, cluster.deadline())
 
 
-async def test_keys_and_their_order():
+async def test_the_keys_of_referenced_secrets_are_read_in_the_order_of_the_references():
     secrets = {"a": {"values.yaml": b"1", "values": b""}, "b": {"values.yml": b"3", "values.yaml": b"4"}}
     refs = [B, A, {**B, "key": "values.yml"}]
     found = await read(secrets, valuesFrom=refs, postBuild={"substituteFrom": [A, B]}, decryption={"secretRef": A})
@@ -40,7 +40,7 @@ async def test_keys_and_their_order():
 @pytest.mark.parametrize(
     "fields", [{"valuesFrom": [A]}, {"postBuild": {"substituteFrom": [A]}}, {"decryption": {"secretRef": A}}]
 )
-async def test_digests_follow_what_is_used(fields):
+async def test_the_digest_of_a_secret_depends_only_on_the_keys_that_are_used(fields):
     versions = ({"values": b"1"}, {"values": b"2"}, {"values": b"1", "other": b""})
     first, changed, extended = [(await read({"a": data}, **fields)).digests for data in versions]
     assert first != changed
@@ -64,7 +64,7 @@ async def test_digests_follow_what_is_used(fields):
         ),
     ],
 )
-async def test_faults(fields, result, text):
+async def test_a_missing_or_invalid_secret_is_reported(fields, result, text):
     fault = await read({"a": {"values": b"\xff"}}, **fields)
     assert fault.cause is result
     assert text in fault.text

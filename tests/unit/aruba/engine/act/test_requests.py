@@ -13,7 +13,7 @@ from hooks.common.kube_types.object_meta import ObjectMeta
 
 
 @pytest.mark.parametrize(("changed", "storage"), [("tags", None), ("sizeGB", {"sizeGb": 60})])
-def test_a_field_in_if_changed_is_only_in_the_request_that_changes_it(changed: str, storage: object) -> None:
+def test_a_field_listed_in_if_changed_is_sent_only_when_it_has_changed(changed: str, storage: object) -> None:
     put = Put(("tags", "sizeGB"), body=("dataCenter",), if_changed=("sizeGB",))  # `body` is in every request
     spec = DBAAS.spec.model_validate({**DBAAS.sample, "sizeGB": 60})
     references = ResolvedRefs(spec, error="", objects=(), waits=(), update_waits=())

@@ -17,7 +17,7 @@ from tests.unit.aruba.engine.builders import object_under_test, time_ago
         ("InUse", 1, time_ago(seconds=1), Activity.FAILING),  # a request has failed, so there is a backoff
     ],
 )
-def test_only_a_failure_of_the_present_generation_counts(reason, generation, next_attempt, expected):
+def test_an_object_counts_as_failing_only_for_its_current_generation(reason, generation, next_attempt, expected):
     ready = {"type": "Ready", "status": str(reason == "Available"), "reason": reason, "observedGeneration": generation}
     status = {"conditions": [ready], "nextAttemptTime": next_attempt}
     assert rate_limit_identity(object_under_test("VPC", status=status).context()).activity is expected

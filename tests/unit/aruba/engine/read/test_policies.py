@@ -56,7 +56,7 @@ def parsed(annotation: str, value: str) -> Any:
     return value == TRUE_VALUES[annotation] if annotation in TRUE_VALUES else value
 
 
-def test_every_policy_has_a_member() -> None:
+def test_the_table_of_policy_fields_covers_every_policy() -> None:
     assert set(POLICY_FIELDS) == set(ALLOWED_VALUES)
 
 
@@ -124,5 +124,5 @@ def test_an_adopted_resource_is_deleted_only_if_the_object_itself_says_so() -> N
         ({"metadata": {"annotations": {"a": "b", "c": 1}}}, {"a": "b"}),
     ],
 )
-def test_annotations_of_a_namespace(raw: Any, expected: dict[str, str]) -> None:
+def test_missing_or_non_string_annotations_of_a_namespace_are_ignored(raw: Any, expected: dict[str, str]) -> None:
     assert dict(namespace_annotations(raw)) == expected
