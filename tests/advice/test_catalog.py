@@ -70,7 +70,7 @@ def test_advice_that_destroys_data_says_so_first():
         assert says_so or not remedy.destroys_data, remedy.name
 
 
-def test_the_reference_is_fresh():
+def test_the_reference_page_is_up_to_date():
     assert PAGE.read_text() == page(), "run python -m tests.advice.catalog --write"
 
 

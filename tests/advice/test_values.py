@@ -40,7 +40,7 @@ def test_an_annotation_of_a_flux_object_is_also_set_in_its_source():
     assert KEEP.advise(subject._replace(deleting=True)).action == "To keep Disk team/data, run"  # without the source
 
 
-def test_a_value_stays_one_word_and_is_no_template():
+def test_a_value_in_a_command_is_quoted_for_the_shell_and_is_not_expanded():
     advice = Remedy("show", "", "To see it", "cat {file} | head").advise(file="a b; {rm} $(x)")
     assert shlex.split(advice.command_line) == ["cat", "a b; {rm} $(x)", "|", "head"]
 
@@ -50,17 +50,17 @@ def test_advice_that_destroys_data_is_last_and_no_advice_is_repeated():
     assert str(joined) == "a; b. To keep it, run `keep 'a b'`. To delete data, run `rm`"
 
 
-def test_a_long_message_loses_its_cause_or_whole_advice_but_no_part_of_a_command():
+def test_shortening_a_message_cuts_its_cause_or_drops_advice_but_never_cuts_a_command():
     assert str(Message("x" * 9000, (SAFE,)).fitted()).endswith("…. To keep it, run `keep 'a b'`")  # `fitted` shortens
     fitted = Message("cause", (SAFE, UNSAFE._replace(command=("y" * 9000,)))).fitted()
     assert fitted == Message("cause", (SAFE,))
 
 
-def test_advice_that_destroys_data_is_omitted_with_the_safe_advice_before_it():
+def test_destructive_advice_is_omitted_if_the_safe_advice_before_it_does_not_fit():
     assert Message("cause", (SAFE._replace(command=("y" * 9000,)), UNSAFE)).fitted().advice == ()
 
 
-def test_a_stored_message_is_read_whole_unless_an_older_release_has_replaced_its_text():
+def test_stored_advice_is_ignored_if_an_older_release_has_replaced_the_text_of_the_message():
     message = Message("cause", (SAFE, UNSAFE), (ObjectName("Disk", "team", "data"),))
     status = {"details": details_of(message)}
     assert read_message(status, str(message)) == message

@@ -95,7 +95,7 @@ DESIGN_ANCHORS = anchors((ROOT / "docs" / "design.md").read_text())
 PROMISES = {row for page in (ROOT / "tests" / "promise").glob("*.md") for row in PROMISE.findall(page.read_text())}
 
 
-def test_the_words_are_explained() -> None:
+def test_the_background_readme_links_every_page_that_can_be_cited() -> None:
     readme = (BACKGROUND / "README.md").read_text()
     for page in (page for pages in PAGES.values() for page in pages):
         assert headings(page)

@@ -18,6 +18,6 @@ def test_spacing_ages_and_omitted_text_may_differ():
     check_output(DOCUMENTED_STEP, "NAME   READY   AGE\nweb    2/2     1m5s\nReady: All objects\n  are ready (3)\n")
 
 
-def test_another_value_is_noticed():
+def test_a_different_value_in_the_output_is_detected():
     with pytest.raises(AssertionError, match="The page shows:\nweb 2/2 20s\n"):
         check_output(DOCUMENTED_STEP, "NAME READY AGE\nweb 1/2 20s\nReady: All objects are ready (3)\n")

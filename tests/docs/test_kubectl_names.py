@@ -88,5 +88,5 @@ def test_an_ambiguous_command_is_found(text: str) -> None:
         "kubectl -n project delete secret key",
     ],
 )
-def test_other_commands_are_fine(text: str) -> None:
+def test_unambiguous_commands_are_not_reported(text: str) -> None:
     assert list(ambiguous_commands(text, WRITES)) == []

@@ -34,7 +34,7 @@ INVALID_FIELD = re.compile(r"validation failed: .*(spec\.\w+| must | is not perm
 
 
 @pytest.mark.sweep
-def test_the_page_is_fresh_and_each_message_has_a_next_step() -> None:
+def test_the_page_is_up_to_date_and_each_message_has_a_next_step() -> None:
     """If this fails after a change of a message: run `python -m tests.docs.messages --write`."""
     entries = [run_one(chapter, situation) for chapter, situation in ALL_SITUATIONS]
     for (_, situation), (_, report) in zip(ALL_SITUATIONS, entries, strict=True):
@@ -43,7 +43,7 @@ def test_the_page_is_fresh_and_each_message_has_a_next_step() -> None:
     assert page(group_rows(entries)) == PAGE.read_text()
 
 
-def test_messages_about_others_name_them() -> None:
+def test_messages_about_other_objects_name_those_objects() -> None:
     assert [
         situation.title
         for _, situation in ALL_SITUATIONS

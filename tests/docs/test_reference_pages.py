@@ -146,7 +146,7 @@ def test_the_example_of_a_component_is_valid():
     assert ComponentSpec.model_validate(spec).model_dump(mode="json", exclude_unset=True) == spec
 
 
-def test_pages_of_the_component_operator():
+def test_the_pages_of_the_component_operator_show_types_nested_fields_and_links():
     pages = COMPONENT_PAGES
     spec = rows(pages["component.md"], "Spec")
     assert spec["sourceRef"][0] == "[object, required](#specsourceref)"

@@ -7,7 +7,7 @@ from tools.docs.site.navigation import expand_nav, search_weight
 from tools.docs.site.sources import collect_pages, find_external_urls
 
 
-def test_a_new_page_goes_to_the_longest_pattern():
+def test_a_new_page_is_listed_under_the_longest_navigation_pattern_that_matches():
     nav = [{"A": [{"First": "a/z.md"}, "a/*"]}, {"B": ["a/b-*"]}]
     assert expand_nav(nav, ["a/1.md", "a/z.md", "a/b-new.md", "a/README.md"]) == [
         {"A": [{"First": "a/z.md"}, "a/README.md", "a/1.md"]},
@@ -43,7 +43,7 @@ def test_a_list_item_keeps_its_paragraphs():
     assert indent_lists(f"{code}1. a\n\n   b\n2. c\n") == f"{code}1. a\n\n    b\n\n2. c\n"
 
 
-def test_cells_know_their_columns():
+def test_table_cells_are_labelled_with_the_title_of_their_column():
     html = label_cells("<table><thead><th><b>A</b></th><th></th></thead><td>1\\|2</td><td>3</td><td>4</td></table>")
     assert '<td data-title="A">1|2</td><td data-title="">3</td><td data-title="A">4' in html
 

@@ -85,13 +85,13 @@ async def test_protected_objects_and_data_are_not_deleted(cluster: ControlPlane,
         await run_concurrently(user, scenarios_protection.SCENARIOS)
 
 
-async def test_transitions_keep_data_and_content(cluster: ControlPlane, tmp_path: Path) -> None:
+async def test_the_scenarios_about_transitions_pass(cluster: ControlPlane, tmp_path: Path) -> None:
     async with real_components(cluster, tmp_path) as user, asyncio.TaskGroup() as group:
         for number, (name, scenario) in enumerate(scenarios_transitions.ON_A_REAL_SERVER.items()):
             group.create_task(scenario(user, f"transition-{number}"), name=name)
 
 
-async def test_the_definitions_accept_all_valid_objects(cluster: ControlPlane) -> None:
+async def test_the_crds_accept_all_valid_objects(cluster: ControlPlane) -> None:
     """The API server reports unknown fields, because the validation is strict."""
     samples = [(kind.names["plural"], sample) for kind in served_kinds() for sample in kind.samples.values()]
     odd = [("components", component(f"odd-{number}", **spec)) for number, spec in enumerate(UNUSUAL_SPECS)]
@@ -112,7 +112,7 @@ async def test_a_component_with_all_fields_waits_and_can_be_deleted(cluster: Con
             await user.delete_and_wait(kind, f"{kind.lower()}-sample")
 
 
-async def test_a_refused_change_of_a_claim_loses_nothing(cluster: ControlPlane, tmp_path: Path) -> None:
+async def test_a_refused_change_of_a_pvc_loses_nothing(cluster: ControlPlane, tmp_path: Path) -> None:
     """Only a real API server knows the immutable fields and the valid values."""
 
     def claim(mode: str, **annotations: str) -> str:

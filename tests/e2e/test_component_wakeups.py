@@ -34,7 +34,7 @@ from tests.unit.component.engine.manifests import valid_dependents
 pytestmark = pytest.mark.real_time
 
 
-def test_the_kinds_of_flux_get_a_decorator_only_if_they_are_served(tmp_path: Path) -> None:
+def test_a_flux_kind_gets_a_decorator_controller_only_if_the_cluster_serves_it(tmp_path: Path) -> None:
     values = "image.repository=any,hookAuth.token.existingSecret=token,hookAuth.edition=second"
     # `-a` tells Helm what the cluster serves. OCIRepository has only an old version, so it gets no decorator.
     served = f"{FLUX_API_VERSION}/GitRepository,source.toolkit.fluxcd.io/v1beta2/OCIRepository"

@@ -114,7 +114,7 @@ async def test_an_object_of_an_earlier_release_keeps_its_status(
             await kube.delete(f"{COLLECTION_PATHS['CustomResourceDefinition']}/{definition['metadata']['name']}")
 
 
-async def test_a_fixed_field_can_be_edited_only_while_the_cloud_differs(cluster: ControlPlane) -> None:
+async def test_an_immutable_field_can_be_edited_only_while_the_cloud_has_another_value(cluster: ControlPlane) -> None:
     kind = discover()["CloudServer"]
     async with cluster.client() as kube:
         definition = await install_crd_copy(kube, yaml.safe_dump(crds([kind])[0]))

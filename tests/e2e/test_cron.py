@@ -46,7 +46,7 @@ def random_field(rng: random.Random, values: tuple[object, ...]) -> str:
     return ",".join(term() for _ in range(rng.choice([1, 1, 2])))
 
 
-def test_the_times_are_those_of_the_library_of_cronjob() -> None:
+def test_run_times_match_the_cron_library_that_kubernetes_uses() -> None:
     rng = random.Random(1)  # noqa: S311 - repeatable test data
     generated = [f"5 {' '.join(random_field(rng, values) for values in VALUES)}" for _ in range(1500)]
     # Days that some months lack, with each range and step of months.

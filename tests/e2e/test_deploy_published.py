@@ -123,7 +123,7 @@ async def test_a_chart_is_installed_previewed_upgraded_and_removed(
             assert await user.get(kind, "published") is None
 
 
-async def test_each_kind_of_address_works_or_says_why_not(shell: ChartClient) -> None:
+async def test_each_form_of_chart_address_works_or_is_refused_with_a_reason(shell: ChartClient) -> None:
     async with published_charts(shell):
         oci, url = f"oci://{shell.registry}/charts", shell.repository
 

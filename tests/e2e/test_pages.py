@@ -26,7 +26,7 @@ PAGES = {
 
 
 @pytest.mark.parametrize("page", PAGES)
-def test_every_section_with_a_command_is_walked(page: str) -> None:
+def test_every_section_with_a_command_is_run_by_a_test(page: str) -> None:
     code = "".join((REPO_ROOT / "tests" / "e2e" / f"{name}.py").read_text() for name in PAGES[page])
     named = set(re.findall(r'"([^"\n]+)"', code))
     with_commands = {step.section for step in steps(page) if not step.file}

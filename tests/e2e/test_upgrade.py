@@ -140,7 +140,7 @@ async def _has_sent_one_put(env: InstallEnvironment, since: int) -> bool:
     return [call.split()[0] for call in (await env.cloud_writes())[since:]] == ["PUT"]
 
 
-async def test_kinds_that_were_applied_are_taken_over_with_their_objects(tmp_path: Path) -> None:
+async def test_helm_takes_over_crds_that_kubectl_applied_and_keeps_their_objects(tmp_path: Path) -> None:
     """The CRDs were installed with `kubectl apply -k crds`. The Helm release takes them over and changes no object."""
     async with install_environment(tmp_path) as env:
         await env.sh("kubectl apply -k crds && kubectl wait --for=condition=Established crd --all")

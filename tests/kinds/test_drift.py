@@ -130,7 +130,7 @@ async def check_hidden_field(kind: str, change: Object) -> None:
 
 @pytest.mark.parametrize("kind", sorted(set(kinds.WITH_ID) - set(WITH_PUT)))
 @pytest.mark.field_case(16)
-async def test_a_field_that_the_cloud_does_not_show_for_kinds_without_put(kind: str) -> None:
+async def test_a_field_that_the_cloud_does_not_show_is_no_drift_for_kinds_without_put(kind: str) -> None:
     """The operator sends nothing, and the status keeps all IDs."""
     async with running_system(environ=FAST_POLLING) as system:
         resource_id = await kinds.create_subject(system, kind)

@@ -23,7 +23,7 @@ async def test_resources_are_managed_declaratively() -> None:
 
 
 @pytest.mark.promise("EN-02")
-async def test_the_cloud_is_kept_in_line_with_the_cluster() -> None:
+async def test_the_cloud_is_reconciled_with_the_objects_in_the_cluster() -> None:
     """A VPC is created, restored after somebody deleted it in the console, updated and deleted."""
     async with running_system() as system:
         await system.apply_until_active(project(), vpc())

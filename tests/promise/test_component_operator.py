@@ -20,7 +20,7 @@ def _written_config_maps(cluster: ComponentSystem, method: str) -> list[str]:
 
 
 @pytest.mark.promise("CO-29")
-async def test_one_set_of_manifests_in_two_namespaces() -> None:
+async def test_one_blueprint_can_be_deployed_to_two_namespaces() -> None:
     async with running_user() as user:
         await user.apply(blueprint("app", config_map("hello")))
         for name in ("one", "two"):
@@ -31,7 +31,7 @@ async def test_one_set_of_manifests_in_two_namespaces() -> None:
 
 
 @pytest.mark.promise("CO-32")
-async def test_the_range_of_wave_numbers() -> None:
+async def test_waves_are_applied_in_order_from_the_lowest_to_the_highest_allowed_number() -> None:
     async with running_components() as cluster:
         user = cluster.user()
         orders = {"last": 32767, "late": 1, "early": -1, "first": -32768}
@@ -57,7 +57,7 @@ async def test_updates_follow_the_waves_too() -> None:
 
 
 @pytest.mark.promise("CO-41")
-async def test_delete_policies() -> None:
+async def test_only_orphan_and_orphan_on_delete_keep_an_object_when_its_component_is_deleted() -> None:
     async with running_user() as user:
         policies = ("delete", "orphan", "orphan-on-apply", "orphan-on-delete")
         await user.install(*(config_map(policy, delete_policy=policy) for policy in policies))
@@ -137,7 +137,7 @@ async def test_drift_is_reverted_after_the_timeout() -> None:
 
 
 @pytest.mark.promise("CO-83")
-async def test_a_change_starts_the_countdown_again() -> None:
+async def test_a_change_of_the_manifests_or_the_spec_restarts_the_timeout() -> None:
     async with running_user() as user:
         await user.deploy(deployment("web"), timeout="20s")
         await user.until_status("Processing/Processing")

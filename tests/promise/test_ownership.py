@@ -161,7 +161,7 @@ def test_a_server_uses_network_group_key_volume_and_address(lifecycle: History) 
 
 
 @pytest.mark.promise("EN-09")
-async def test_deleting_what_a_server_uses_leaves_the_server() -> None:
+async def test_deleting_what_a_server_uses_does_not_delete_the_server() -> None:
     """Everything that the server uses waits in Deleting and names the server."""
     async with running_system() as system:
         await system.apply_until_active(*stack_of("full"))

@@ -121,7 +121,7 @@ def test_provisioning_and_waiting_condition_are_shown(lifecycle: History) -> Non
 
 
 @pytest.mark.promise("EN-15")
-def test_the_pipeline_advances_without_the_user(lifecycle: History) -> None:
+def test_an_object_passes_the_phases_without_any_action_of_the_user(lifecycle: History) -> None:
     """The spec stays at its first generation until the object is Active."""
     provisioned = [versions for versions in lifecycle.objects().values() if "Provisioning" in phase_sequence(versions)]
     assert len(provisioned) == 6  # VPC, subnet, address, two volumes and server
@@ -159,7 +159,7 @@ async def test_failed_is_recoverable(stuck: History) -> None:
 
 
 @pytest.mark.promise("EN-17")
-async def test_a_corrected_cause_is_retried_without_being_asked() -> None:
+async def test_an_object_continues_automatically_after_an_invalid_field_is_corrected() -> None:
     """The user corrects an invalid field. The object and everything that waits for it continue automatically."""
     async with running_system() as system:
         wrong = {"title": "Validation", "status": 400, "errors": [{"field": "Tag", "message": "must not be blue"}]}

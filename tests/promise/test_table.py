@@ -168,7 +168,7 @@ def test_every_promise_test_is_named_in_the_row_of_its_marker() -> None:
         ("later: wings for everybody", None),
     ],
 )
-def test_a_row_that_does_not_hold_is_found(proof: str, reason: str | None) -> None:
+def test_an_invalid_row_is_detected(proof: str, reason: str | None) -> None:
     found = problem(Row("EN-99", "It flies.", proof, source=""))
     assert found is None if reason is None else found is not None and reason in found
 
@@ -180,6 +180,6 @@ def test_a_new_or_changed_sentence_is_found() -> None:
     assert compare("Flight\nIt swims.", [flies]) == ([flies], ["Flight", "It", "swims."])
 
 
-def test_a_quote_is_found() -> None:
+def test_a_quotation_of_the_published_text_is_detected() -> None:
     assert word_sequences("So `it` flies, and then lands.") & word_sequences("It flies and then lands safely.")
     assert not word_sequences("It flies and then sinks.") & word_sequences("It flies and then lands safely.")

@@ -71,7 +71,7 @@ def test_the_seed_of_a_planted_fault_passes_without_the_fault(variant, seed):
 
 
 @pytest.mark.quick
-def test_every_planted_fault_has_its_target_and_every_deletion_guard_has_a_planted_fault():
+def test_every_planted_fault_targets_existing_code_and_every_deletion_guard_has_a_planted_fault():
     for fault in PLANTED.values():
         with plant(fault.target, fault.replace):
             pass  # `plant` raises if the target is missing

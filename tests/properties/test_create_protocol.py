@@ -97,7 +97,7 @@ def test_the_engine_never_duplicates_loses_or_takes_a_resource(start: str) -> No
 
 
 @pytest.mark.parametrize("rule", Rules._fields)
-def test_without_a_rule_outside_the_decision_the_search_finds_a_violation(rule: str) -> None:
+def test_the_search_finds_a_violation_if_a_safeguard_outside_of_decide_is_disabled(rule: str) -> None:
     _, violation = search("new", decide_by_engine, Rules(**{rule: False}))
     assert violation is not None
 

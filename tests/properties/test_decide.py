@@ -91,7 +91,7 @@ def test_adoption_needs_an_adoptable_resource_and_ready_references(by_step: Situ
         assert case.goal is Goal.DELETE or (case.claimed and case.references is ReferenceState.READY)
 
 
-def test_nothing_is_deleted_if_it_must_stay_or_is_protected(by_step: SituationsByStep) -> None:
+def test_nothing_is_deleted_if_it_must_be_kept_or_is_protected(by_step: SituationsByStep) -> None:
     for step in (Step.DELETE, Step.DELETE_CHILDREN):
         # A guard blocks the deletion, an owner is orphaned with all its contents, or the dependents cannot be listed.
         blocking = (DependentState.PROTECTED, DependentState.ORPHANED, DependentState.UNKNOWN)

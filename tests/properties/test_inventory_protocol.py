@@ -28,13 +28,13 @@ def _fresh_decisions() -> Iterator[None]:
     find_settled.cache_clear()
 
 
-def test_in_the_first_states_nothing_is_outside_the_inventory_or_foreign() -> None:
+def test_a_search_of_the_first_100000_states_finds_no_violation() -> None:
     found = search(Rules(), limit=100_000)
     assert found.violation is None, format_path(found.earlier, found.violation)
 
 
 @pytest.mark.parametrize("others_change_objects", [False, only_exhaustive(True)])
-def test_nothing_is_outside_the_inventory_or_foreign_and_everything_settles(others_change_objects: bool) -> None:
+def test_the_full_search_finds_no_violation_and_every_state_can_settle(others_change_objects: bool) -> None:
     found = search(Rules(), others_change_objects)
     assert found.violation is None, format_path(found.earlier, found.violation)
     assert len(found.earlier) > 50_000  # it has an entry for each state, so the search did not end early
@@ -44,7 +44,7 @@ def test_nothing_is_outside_the_inventory_or_foreign_and_everything_settles(othe
 
 
 @pytest.mark.parametrize("rule", Rules._fields)
-def test_without_a_rule_outside_the_plan_the_search_finds_a_violation(rule: str) -> None:
+def test_the_search_finds_a_violation_if_a_safeguard_outside_of_plan_waves_is_disabled(rule: str) -> None:
     violation = search(Rules()._replace(**{rule: False})).violation
     assert violation is not None
     expected = "belongs to somebody else" if rule == "writes_are_conditional" else "outside the stored inventory"

@@ -25,7 +25,7 @@ AT_ANY_DISTANCE = [DATABASE._replace(max_distance=None), USER._replace(max_dista
 
 
 @pytest.mark.parametrize("scenario", [*SCENARIOS, *map(only_exhaustive, AT_ANY_DISTANCE)], ids=str)
-async def test_nothing_of_a_person_is_touched_and_nothing_is_left(scenario: Scenario) -> None:
+async def test_no_resource_from_the_console_is_changed_and_no_own_resource_is_left_behind(scenario: Scenario) -> None:
     runs, violation = await search(scenario)
     assert violation is None
     assert runs > 50  # the search did not end early

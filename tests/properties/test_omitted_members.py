@@ -92,7 +92,7 @@ async def test_a_lost_response_and_a_missing_member_never_give_two_resources(
         ("DBaaSBackup", "properties.database.name", "DBaaSRestore", {}),
     ],
 )
-async def test_an_object_names_the_member_that_it_needs_of_another_kind(needed_kind, member, kind, spec) -> None:
+async def test_an_object_reports_a_member_missing_from_a_related_kind(needed_kind, member, kind, spec) -> None:
     async def message_names_member() -> bool:
         return member in (await system.status(kind, kinds.name(kind))).get("message", "")
 

@@ -17,7 +17,7 @@ import pytest
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests.samples import stack_samples
-from hooks.aruba.model.published import unpublished
+from hooks.aruba.model.published import unpublished as fields_not_in_catalog
 from hooks.aruba.operator import engine_settings
 from hooks.aruba.planning import FinalStatus, PlannedAction, ShadowCloud, simulate
 from hooks.aruba.planning.simulation import ShadowClock
@@ -168,7 +168,7 @@ async def test_a_plan_matches_the_calls_and_results_that_follow(seed: int) -> No
             assert status["phase"] == planned.phase, (planned, status)
 
 
-async def test_a_plan_follows_short_references_and_hides_user_data() -> None:
+async def test_a_plan_resolves_references_without_a_namespace_and_hides_user_data() -> None:
     items = [item for kind in discover() for item in stack_samples(discover(), kind).values()]
     for item in items:
         item["metadata"]["namespace"] = "default"
@@ -192,7 +192,7 @@ async def test_a_plan_matches_the_changes_of_a_cluster_and_a_database_server() -
         first = await make_plan(system, deepcopy(items))
         assert {final.phase for final in first.final_statuses} == {"Active"}
         assert "nodePools[jobs].flavorName" in first.report()
-        assert [field for item in items for field in unpublished(item["spec"])] == []  # all values are in the catalog
+        assert [field for item in items for field in fields_not_in_catalog(item["spec"])] == []
         await system.apply_until_active(*items)
         cluster = (await system.status("KaaS", "shop"))["resourceID"]
         await system.admin("POST", f"resources/{cluster}/pools", {"name": "theirs"})  # a pool from the console

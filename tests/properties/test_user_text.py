@@ -47,7 +47,7 @@ STRICT_POLICIES = {"ARUBA_REFERENCE_POLICY": "granted", "ARUBA_ADOPTION_SCOPE": 
 @example(EXTREME_TIMES[0])
 @example(EXTREME_TIMES[1])
 @example("9" * 250_000)
-def test_every_time_and_duration_that_is_read_can_be_used(text: str) -> None:
+def test_every_time_and_duration_that_parses_can_be_used_without_an_exception(text: str) -> None:
     year = timedelta(seconds=MAX_DURATION)  # the longest duration that is accepted
     with suppress(ValueError):
         assert timedelta() <= parse_duration(text) <= year

@@ -219,7 +219,7 @@ async def rule_without_tags(system):
     return "SecurityRule"
 
 
-async def late_move(system):
+async def late_rename(system):
     """The new object `files` gets `moved-from` only after it has created a volume of its own."""
     await kinds.create_subject(system, "BlockStorage")
     await system.apply(renamed(kinds.subject("BlockStorage"), "files"))
@@ -229,7 +229,7 @@ async def late_move(system):
     return "BlockStorage"
 
 
-async def misspelt_move(system):
+async def typo_in_rename(system):
     await adopting.renamed_from("shpo", "files")(system)  # "shop" is misspelt on purpose
     await system.delete("BlockStorage", "shop")
     return "BlockStorage"
@@ -325,7 +325,7 @@ async def invalid_name(system):
     return "VPC", "net.a"
 
 
-def server_with(flavor: str = resizing.NEW_FLAVOR, **annotations: str):
+def resized_server_with(flavor: str = resizing.NEW_FLAVOR, **annotations: str):
     """Returns a problem: a server with these annotations is resized to the flavor."""
 
     async def produce(system):
@@ -567,7 +567,7 @@ ROWS = [  # remedy, title, what produces the problem, what shows that it is solv
         remedies.NEW_RESOURCE, "misspelt move", adopting.renamed_from("shpo", "files"), has_resources("BlockStorage", 2)
     ),
     CloudCase(remedies.NEW_RESOURCE, "may not adopt", may_not_adopt, has_resources("VPC", 2), environ=BY_NAMESPACE),
-    CloudCase(remedies.NEW_RESOURCE, "old object waits", seen_from_new_object(misspelt_move), old_volume_still_waits),
+    CloudCase(remedies.NEW_RESOURCE, "old object waits", seen_from_new_object(typo_in_rename), old_volume_still_waits),
     CloudCase(
         remedies.NEW_RESOURCE,
         "namesake waits",
@@ -577,13 +577,13 @@ ROWS = [  # remedy, title, what produces the problem, what shows that it is solv
     CloudCase(remedies.UNDELETE, "volume of a lost server", lost_server_with_deleted_volume, can_get_new_server),
     CloudCase(remedies.CORRECT_ID, "other resource", adopting.annotation_names_other_id, has_no_message),
     CloudCase(remedies.TAKE_OVER, "asked for by name", adopting.wanted_by_other_object, new_object_has_the_volume),
-    CloudCase(remedies.TAKE_OVER, "misspelt move", misspelt_move, new_object_has_the_volume),
+    CloudCase(remedies.TAKE_OVER, "misspelt move", typo_in_rename, new_object_has_the_volume),
     CloudCase(remedies.TAKE_OVER, "same ID", adopting.id_owned_by_other_object, has_resources("VPC", count=1)),
     CloudCase(
         remedies.NAME_OLD_OBJECT, "same range", renamed_subnet, has_resources("Subnet", 1), annotates(moved_from="shop")
     ),
     CloudCase(remedies.ALLOW_MOVE, "other Namespace", move_to_other_namespace, has_resources("BlockStorage", count=1)),
-    CloudCase(remedies.REPEAT_MOVE, "late", late_move, has_volume_when_applied_again, loses=VOLUME_KINDS),
+    CloudCase(remedies.REPEAT_MOVE, "late", late_rename, has_volume_when_applied_again, loses=VOLUME_KINDS),
     CloudCase(remedies.SEND_AGAIN, "no effect", change_without_effect, is_ready, environ=FAST_POLLING),
     CloudCase(remedies.TAKE_BACK, "successor is gone", successor_is_gone, has_resources("BlockStorage", count=1)),
     CloudCase(
@@ -601,10 +601,10 @@ ROWS = [  # remedy, title, what produces the problem, what shows that it is solv
     ),
     CloudCase(remedies.CORRECT_DRIFT, "size", active.drifted("report"), has_no_message, environ=FAST_POLLING),
     CloudCase(remedies.ALLOW_REPLACEMENT, "rule", edited_adopted_rule, has_resources("SecurityRule", count=1)),
-    CloudCase(remedies.ALLOW_REPLACEMENT, "resize", server_with(delete_policy="orphan"), is_resized),
+    CloudCase(remedies.ALLOW_REPLACEMENT, "resize", resized_server_with(delete_policy="orphan"), is_resized),
     CloudCase(remedies.UNPROTECT, "address", adopting.protected_address, is_ready),
-    CloudCase(remedies.UNPROTECT, "resize", server_with(**PROTECTED), is_resized),
-    CloudCase(remedies.ALLOW_FLAVOR, "new flavor", server_with(UNLISTED_FLAVOR), is_resized),
+    CloudCase(remedies.UNPROTECT, "resize", resized_server_with(**PROTECTED), is_resized),
+    CloudCase(remedies.ALLOW_FLAVOR, "new flavor", resized_server_with(UNLISTED_FLAVOR), is_resized),
     CloudCase(remedies.RENAME_SERVER, "same name", server_name_is_taken, is_resized),
     CloudCase(remedies.FORGET_REPLACED, "forged", replaced_without_proof, has_resources("SecurityRule", count=2)),
     CloudCase(remedies.ALLOW_RESTORE, "volume", creating.no_consent, is_ready, kinds=RESTORE_KINDS),

@@ -207,26 +207,26 @@ async def refused_database(problem: Problem, text: str, changed: str) -> list[st
     return [advice.name for advice in (await problem.message()).advice]
 
 
-async def longer_selector(problem: Problem) -> None:
+async def extended_selector(problem: Problem) -> None:
     await refused_database(problem, "changed: spec.selector; the new", changed_database(SMALL, {"tier": "data"}))
 
 
-async def added_claim(problem: Problem) -> None:
+async def added_pvc(problem: Problem) -> None:
     await refused_database(problem, "new volumes for logs would be empty", changed_database(SMALL, claims="data logs"))
 
 
-async def renamed_claim(problem: Problem) -> None:
+async def renamed_pvc(problem: Problem) -> None:
     shown = await refused_database(problem, "no longer have the data", changed_database(SMALL, claims="pgdata"))
     assert shown == [remedies.KEEP_LIVE_VALUE.name]
 
 
-async def larger_annotated_claim(problem: Problem) -> None:
+async def larger_annotated_pvc(problem: Problem) -> None:
     changed = changed_database(LARGE, annotations={"chart": "v2"})
     text = "changed: spec.volumeClaimTemplates[data].metadata.annotations, the size of data in"
     assert remedies.REPLACE_STATEFUL_SET.name not in await refused_database(problem, text, changed)
 
 
-async def larger_claim_and_longer_selector(problem: Problem) -> None:
+async def larger_pvc_and_extended_selector(problem: Problem) -> None:
     await refused_database(problem, "stop all its Pods", changed_database(LARGE, {"tier": "data"}))
 
 
@@ -638,11 +638,11 @@ CASES = as_cases(  # each row: remedy, what produces the problem, and perhaps a 
         ),
         Row(remedies.SCALE_DOWN, kept_replicas, solved=has_replicas(count=1)),
         Row(remedies.REPLACE_STATEFUL_SET, changed_service_name, solved=has_replicas(count=3)),
-        Row(remedies.REPLACE_WITH_PODS, longer_selector, solved=is_replaced("1Gi", keeps_pods=False)),
-        Row(remedies.REPLACE_WITH_PODS, added_claim, solved=is_replaced("1Gi", keeps_pods=False)),
-        Row(remedies.EXPAND_AND_REPLACE, larger_annotated_claim, solved=is_replaced("2Gi", keeps_pods=True)),
-        Row(remedies.EXPAND_AND_REPLACE, larger_claim_and_longer_selector, solved=is_replaced("2Gi", keeps_pods=False)),
-        Row(remedies.KEEP_LIVE_VALUE, renamed_claim, publishes(SMALL), is_replaced("1Gi", keeps_pods=True)),
+        Row(remedies.REPLACE_WITH_PODS, extended_selector, solved=is_replaced("1Gi", keeps_pods=False)),
+        Row(remedies.REPLACE_WITH_PODS, added_pvc, solved=is_replaced("1Gi", keeps_pods=False)),
+        Row(remedies.EXPAND_AND_REPLACE, larger_annotated_pvc, solved=is_replaced("2Gi", keeps_pods=True)),
+        Row(remedies.EXPAND_AND_REPLACE, larger_pvc_and_extended_selector, solved=is_replaced("2Gi", keeps_pods=False)),
+        Row(remedies.KEEP_LIVE_VALUE, renamed_pvc, publishes(SMALL), is_replaced("1Gi", keeps_pods=True)),
         Row(remedies.DELETE_OBJECT, shrinking_widget),
         Row(remedies.DELETE_OBJECT, foreign_widget, solved=Problem.is_gone),
         Row(remedies.SKIP_CRDS, dropped_version_in_crds, solved=has_text("new")),

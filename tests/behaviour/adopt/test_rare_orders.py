@@ -121,7 +121,7 @@ async def test_a_child_that_is_protected_one_second_before_the_deletion_of_its_p
 
 @pytest.mark.parametrize("state", ["missing reference", "suspended", "another resource"])
 @pytest.mark.field_case(20)
-async def test_a_younger_object_that_names_the_resource_does_not_block_the_owner(state: str) -> None:
+async def test_a_newer_object_with_the_same_resource_id_does_not_block_the_owner(state: str) -> None:
     async with running_system() as system:
         ids = await create_resource_and_adopt_prerequisites(system, "VPC")
         resource = ids["VPC", kinds.name("VPC")]
@@ -212,7 +212,7 @@ async def test_another_object_does_not_adopt_a_resource_that_the_go_operator_was
         assert (await subject_status(system, "VPC")).get("resourceID") == resource
 
 
-async def test_a_lost_adopted_resource_is_replaced_by_another_id() -> None:
+async def test_an_object_adopts_another_id_after_its_adopted_resource_is_lost() -> None:
     """The old resource is gone and the annotation names a new one. The operator adopts the new one."""
     async with running_system() as system:
         resource = await adopt_subject(system, "BlockStorage")
@@ -244,7 +244,7 @@ async def test_an_object_with_an_unknown_phase_can_be_suspended() -> None:
         assert condition(await live_subject(system, "VPC"), "Suspended").get("status") == "True"
 
 
-async def test_protection_during_a_deletion_is_reported() -> None:
+async def test_a_protection_that_is_set_during_a_deletion_is_reported() -> None:
     """The children are already being deleted. Only the deletion of the object itself waits."""
     async with running_system() as system:
         await system.apply_until_active(*kinds.prerequisites("VPC"), kinds.subject("VPC"))

@@ -181,7 +181,7 @@ def assumptions_with(report, verdict: str) -> dict[str, str]:
 
 
 @pytest.mark.quick
-async def test_the_simulator_confirms_every_assumption_and_the_report_identifies_nobody(tmp_path):
+async def test_the_simulator_confirms_every_assumption_and_the_report_is_anonymous(tmp_path):
     cloud = ProbedCloud(tmp_path)
     assert await cloud.probe("--billable") == 0
     assert cloud.assumptions_with("confirmed").keys() == ASSUMPTIONS.keys() - MANAGED_ASSUMPTIONS - TRIAL_ASSUMPTIONS
@@ -232,7 +232,7 @@ async def test_a_cleanup_clears_a_default_flag_that_the_cloud_does_not_show(tmp_
     assert (await cloud.probe("--cleanup", str(cloud.journal), "--timeout=2m"), await cloud.resources()) == (0, [])
 
 
-async def test_a_default_vpc_that_cannot_be_deleted_is_named_and_keeps_nothing_billed(tmp_path, capsys):
+async def test_an_undeletable_default_vpc_is_reported_and_all_billable_resources_are_deleted(tmp_path, capsys):
     cloud = await cloud_with_quirks(tmp_path, {"firstVpcDefault": True, "defaultStays": True})
     assert await cloud.probe("--billable", "--timeout=5m") == 2
     assert {row["kind"] for row in await cloud.resources()} == {"Project", "VPC"}
@@ -295,7 +295,7 @@ def test_the_probe_asks_before_it_creates_anything_and_keeps_an_old_journal(tmp_
     assert "--cleanup probe-journal.json" in capsys.readouterr().err
 
 
-def test_the_shape_of_a_response_has_no_values():
+def test_an_anonymized_response_keeps_its_structure_but_no_names_or_ids():
     body = {"name": "shop", "10.0.0.1": 1, "size": 20, "state": "Active", "type": "a b", "uri": "/projects/1/vpcs/2"}
     assert anonymize([body, body]) == [{"name": "…", "size": 0, "state": "Active", "type": "…", "uri": "…/vpcs/…"}]
 

@@ -94,7 +94,7 @@ async def test_a_quirk_contradicts_its_assumption_and_no_other(tmp_path, first):
     assert {"pods-reach", "kubeconfig-life"} <= cloud.assumptions_with("not tried").keys()  # no cluster answers
 
 
-async def test_a_hidden_allow_list_and_a_hidden_bound_of_a_pool_are_found(tmp_path, capsys):
+async def test_the_probe_reports_a_missing_allow_list_and_a_missing_min_count_of_a_pool(tmp_path, capsys):
     cloud = ProbedCloud(tmp_path)
     members = ("apiServerAccessProfile.authorizedIpRanges", "nodePools.minCount")
     await cloud.set_quirks({"omitted": [{"kind": "KaaS", "member": f"properties.{member}"} for member in members]})
@@ -105,7 +105,7 @@ async def test_a_hidden_allow_list_and_a_hidden_bound_of_a_pool_are_found(tmp_pa
     assert "confirmed     the operator needs properties.nodePools.maxCount of KaaS" in printed
 
 
-async def test_shifted_dates_a_short_login_and_an_unreachable_database_are_found(tmp_path):
+async def test_the_probe_reports_shifted_dates_a_short_lived_kubeconfig_and_an_unreachable_database(tmp_path):
     cloud = CloudWithCluster(tmp_path, exit_code=EXIT_UNREACHABLE, shift=timedelta(hours=2))
     await cloud.set_kubeconfig(timedelta(hours=8))
     assert await cloud.probe("--managed") == 1

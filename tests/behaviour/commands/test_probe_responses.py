@@ -48,7 +48,7 @@ async def test_a_missing_required_member_is_a_contradiction_and_every_leftover_i
     assert all(f"left: {name} " in printed.err for name in leftovers)
 
 
-async def test_what_the_operator_tolerates_is_only_observed(tmp_path, capsys):
+async def test_a_missing_optional_member_is_reported_as_observed_and_is_no_contradiction(tmp_path, capsys):
     cloud = ProbedCloud(tmp_path)
     members = [("Project", "metadata.name"), ("VPC", "metadata.tags"), ("Subnet", "properties.dhcp")]
     await omit(cloud, *members, ("KeyPair", "metadata.location"))
@@ -83,7 +83,7 @@ async def test_a_value_that_comes_back_different_is_a_contradiction(tmp_path, ca
     assert f"{member} of {field.split()[-1]} is changed in: get, list" in capsys.readouterr().out
 
 
-async def test_a_server_may_show_other_attachments_and_be_refused_at_first(tmp_path, capsys):
+async def test_the_probe_passes_if_a_server_is_refused_at_first_and_shows_other_security_groups(tmp_path, capsys):
     id_of_linked_group = r"(?<=/securityGroups/)[0-9a-f]{24}(?=\",\"strict)"
     cloud = RewritingCloud(tmp_path, id_of_linked_group, "0" * 24)
     await cloud.set_quirks({"ruleBusiesGroup": 120.0, "releaseLag": 120.0})  # seconds in which a server is refused

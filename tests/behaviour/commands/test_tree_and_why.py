@@ -60,7 +60,7 @@ async def test_tree_and_why_respect_namespaces_and_explain_wrong_names(output_of
                 await run_command(system, f"why {argument}")
 
 
-async def test_why_follows_a_deletion(output_of):
+async def test_why_names_the_child_that_holds_up_a_deletion(output_of):
     async with running_system() as system:
         await system.apply_until_active(project(), vpc())
         await system.set_quirks(neverSettle="VPC")  # its operations never finish
@@ -106,7 +106,7 @@ async def test_a_refused_backup_is_shown_as_failing(output_of):
                 assert (row["tone"], row["words"]) == ("warn", "failing")  # the colour and the note of the row
 
 
-async def test_reconcile_does_not_wait_for_a_key_that_is_refused(output_of):
+async def test_reconcile_fails_at_once_if_the_api_key_is_refused(output_of):
     async with running_system() as system:
         await system.apply_until_active(project())
         await system.inject_faults({"match": {}, "then": {"status": 401}})

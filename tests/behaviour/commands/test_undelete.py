@@ -93,7 +93,7 @@ async def test_a_second_run_finishes_an_interrupted_one(step, tmp_path):
 
 
 @pytest.mark.parametrize("fault", [{"delay": 3}, {"delay": 3, "drop": "after"}], ids=["slow", "response lost"])
-async def test_a_delete_in_flight_is_too_late_but_the_owner_stays(fault, capsys):
+async def test_undelete_restores_the_project_but_not_a_vpc_whose_delete_was_already_sent(fault, capsys):
     async with running_with_vpc() as system:
         await system.inject_faults({"match": {"method": "DELETE"}, "times": 1, "then": fault})
         await system.delete("Project", "prj-a")
@@ -106,7 +106,7 @@ async def test_a_delete_in_flight_is_too_late_but_the_owner_stays(fault, capsys)
 
 
 @pytest.mark.quick
-async def test_a_pass_that_is_about_to_delete_is_stopped():
+async def test_undelete_stops_a_pass_that_is_about_to_send_the_delete():
     async with running_with_vpc(ARUBA_DELETION_DELAY="0s") as system:  # the pass starts to delete at once
         writes = await system.writes()
         await asyncio.sleep(5)
@@ -117,7 +117,7 @@ async def test_a_pass_that_is_about_to_delete_is_stopped():
         await assert_undeleted(system, writes)
 
 
-async def test_an_object_that_gitops_creates_first_gets_the_resource():
+async def test_an_object_that_gitops_recreates_before_undelete_does_gets_the_resource():
     async with running_with_vpc() as system:
         writes = await system.writes()
         await start_blocked_deletion(system)
@@ -132,7 +132,7 @@ async def test_an_object_that_gitops_creates_first_gets_the_resource():
 
 
 @pytest.mark.quick
-async def test_the_object_stays_if_it_cannot_be_replaced():
+async def test_undelete_fails_and_keeps_the_old_object_if_it_cannot_create_the_new_object():
     async with running_with_vpc() as system:
         finalizers = (await system.list("VPC"))[0]["metadata"]["finalizers"]
         await system.patch("VPC", "net-a", {"metadata": {"finalizers": [*finalizers, "example.com/keep"]}})
@@ -190,7 +190,7 @@ async def test_an_adopted_resource_stays_adopted():
         assert (await system.status("Project", "theirs"))["origin"] == "Adopted"
 
 
-async def test_the_status_keeps_reported_drift_and_proves_the_ownership():
+async def test_undelete_needs_no_adoption_and_does_not_correct_drift_that_is_only_reported():
     async with running_with_vpc(ARUBA_ADOPTION_SCOPE="none") as system:  # so that no adoption can replace that proof
         await system.patch("VPC", "net-a", {"spec": {"tags": ["ours"]}})
         await system.until(system.all_active)
@@ -216,7 +216,7 @@ async def test_a_user_who_may_not_write_the_status_cannot_get_around_the_adoptio
         await assert_undeleted(system, writes)
 
 
-async def test_a_second_run_keeps_an_edit_from_the_meantime():
+async def test_a_second_run_keeps_an_edit_that_was_made_after_the_interrupted_run():
     async with running_with_vpc() as system:
         await start_blocked_deletion(system)
 

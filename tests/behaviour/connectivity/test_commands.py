@@ -32,7 +32,7 @@ def all_manifests() -> list[Object]:
     )
 
 
-async def test_a_plan_foresees_the_creation_and_deletion_of_peerings_and_tunnels() -> None:
+async def test_a_plan_predicts_the_creation_and_deletion_of_peerings_and_tunnels() -> None:
     async with running_system() as system:
         items = all_manifests()
         report = await plan_report(system, *items)
@@ -47,7 +47,7 @@ async def test_a_plan_foresees_the_creation_and_deletion_of_peerings_and_tunnels
         assert (exit_codes(report), f"{len(items)} to destroy" in report.summary) == ((0, 2), True), report.lines
 
 
-async def test_a_plan_foresees_routes_of_a_subnet_whose_range_the_platform_chooses() -> None:
+async def test_a_plan_predicts_routes_of_a_subnet_whose_range_the_platform_chooses() -> None:
     items = all_manifests()
     for subnet in (item for item in items if item["kind"] == "Subnet"):
         subnet["spec"] = {"vpcReference": subnet["spec"]["vpcReference"]}
@@ -68,14 +68,14 @@ async def test_the_openapi_file_declares_every_request() -> None:
         assert [fault for call in writes for fault in request_violations(call, "network-provider.json")] == []
 
 
-async def test_a_plan_foresees_that_an_adopted_tunnel_refuses_a_change() -> None:
+async def test_a_plan_predicts_that_an_adopted_tunnel_refuses_a_change() -> None:
     async with running_system() as system:
         await adopt_subject(system, "VPNTunnel")
         report = await plan_report(system, kinds.subject("VPNTunnel", tags=["other"]))
         assert (exit_codes(report)[0], "SecretMustBeConfirmed" in str(report.lines)) == (1, True), report.lines
 
 
-async def test_a_plan_shows_a_new_key_that_goes_with_another_change() -> None:
+async def test_a_plan_shows_a_new_pre_shared_key_and_new_tags_as_one_call() -> None:
     async with running_system() as system:
         await kinds.create_subject(system, "VPNTunnel")
         secret = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "password"}}

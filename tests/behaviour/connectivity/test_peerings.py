@@ -44,7 +44,7 @@ async def create_foreign_mirror(system: System) -> Object:
 
 @pytest.mark.quick
 @pytest.mark.parametrize("lost", [False, True], ids=["by name", "after a lost request"])
-async def test_a_mirror_is_not_taken_for_the_resource(lost: bool) -> None:
+async def test_a_mirror_is_not_mistaken_for_the_peering_of_the_object(lost: bool) -> None:
     async with running_system() as system:
         await system.apply_until_active(*kinds.prerequisites("VPCPeering"), vpc("third"))
         if lost:

@@ -91,7 +91,7 @@ async def test_an_adopted_tunnel_keeps_its_key_until_its_secret_changes() -> Non
 
 
 @pytest.mark.parametrize("origin", ["created", "adopted"])
-async def test_a_label_changes_no_key_and_a_confirmation_changes_only_the_key_of_an_adopted_tunnel(origin: str) -> None:
+async def test_the_key_is_sent_again_only_if_the_secret_of_an_adopted_tunnel_is_marked_confirmed(origin: str) -> None:
     async with running_system() as system:
         await (adopt_subject if origin == "adopted" else kinds.create_subject)(system, TUNNEL)
         since = await last_call_number(system)

@@ -79,7 +79,7 @@ async def test_a_lost_volume_is_never_made_again_without_its_data() -> None:
         assert first == second
 
 
-async def test_a_bootable_volume_needs_no_image_beside_its_copy() -> None:
+async def test_a_bootable_volume_that_starts_from_a_copy_needs_no_image() -> None:
     async with running_system() as system:
         await system.apply(restored_volume(SNAPSHOT, bootable=True))
         await create_volume_with_copies(system)
@@ -101,7 +101,7 @@ async def test_the_deletion_of_a_copy_waits_while_a_volume_is_created_from_it() 
         assert await system.resources("Snapshot") == []
 
 
-async def test_two_sources_are_refused() -> None:
+async def test_a_volume_with_two_sources_is_refused() -> None:
     async with running_system() as system:
         await create_volume_with_copies(system)
         await system.apply(restored_volume(SNAPSHOT, backupReference={"name": BACKUP[1]}))

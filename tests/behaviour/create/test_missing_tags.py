@@ -57,7 +57,7 @@ async def test_a_resource_without_a_tag_is_owned_if_the_cloud_confirmed_its_crea
 
 
 @pytest.mark.kinds("VPC")
-async def test_tags_that_vanish_later_are_sent_once_and_then_count_as_hidden() -> None:
+async def test_tags_that_the_cloud_stops_showing_are_sent_once_and_then_count_as_hidden() -> None:
     async with running_system() as system:
         await kinds.create_subject(system, "VPC")
         await system.set_quirks(omitted=[{"kind": "VPC", "member": "metadata.tags"}])
@@ -124,7 +124,7 @@ async def test_a_response_that_names_another_resource_is_not_believed(metadata: 
         assert (await system.status(RULE, NAME))["resourceID"] == rule["id"]
 
 
-async def test_a_forged_record_does_not_give_an_older_rule_to_a_namespace_that_may_not_adopt() -> None:
+async def test_a_forged_created_id_gives_no_existing_rule_to_a_namespace_that_may_not_adopt() -> None:
     async with running_system(environ=NO_ADOPTION) as system:
         item = await kinds.create_prerequisites(system, RULE)
         foreign_id = await create_rule_in_console(system)

@@ -86,7 +86,7 @@ async def test_dhcp_settings_are_sent_and_kept_by_a_put_and_cannot_be_edited() -
         ({"dhcp": {"range": {"start": "192.168.1.999", "count": 2}}}, "is not inside spec.cidr"),
     ],
 )
-async def test_settings_that_do_not_fit_are_not_sent(spec: Object, text: str) -> None:
+async def test_a_subnet_with_inconsistent_settings_is_reported_and_not_created(spec: Object, text: str) -> None:
     async with running_system() as system:
         await system.apply(with_spec(await kinds.create_prerequisites(system, "Subnet"), **spec))
         await until_message(system, "Subnet", text)
@@ -101,7 +101,7 @@ async def test_a_server_can_take_the_zone_of_its_boot_volume() -> None:
         assert properties_in_cloud(system, "CloudServer")["dataCenter"] == "ITBG-2"
 
 
-async def test_an_existing_volume_without_a_zone_can_grow_although_its_spec_has_the_default() -> None:
+async def test_a_volume_can_grow_if_the_cloud_shows_no_zone_and_the_spec_has_the_default_zone() -> None:
     async with running_system() as system:
         resource = (await create_with_spec(system, "BlockStorage"))["status"]["resourceID"]
         await system.admin("POST", f"resources/{resource}", {"properties": {"dataCenter": None}})
@@ -161,7 +161,7 @@ async def test_a_new_network_is_neither_the_default_nor_filled_by_the_platform()
 
 
 @pytest.mark.quick
-async def test_the_boot_volume_stays_when_its_server_is_deleted() -> None:
+async def test_the_boot_volume_is_kept_when_its_server_is_deleted() -> None:
     """It has an object of its own, with its own policies."""
     async with running_system() as system:
         await kinds.create_subject(system, "CloudServer")

@@ -163,7 +163,7 @@ async def test_a_finished_restore_stays_ready_without_its_record_in_the_cloud():
         await system.delete_and_wait(KIND, "undo", within=LONG_WAIT)
 
 
-async def test_a_record_that_disappears_before_the_end_is_no_success():
+async def test_a_restore_whose_record_disappears_while_it_runs_is_reported_as_may_have_run():
     async with running_system() as system:
         await create_stack(system, allow_restore="undo")
         await system.set_quirks(neverSettle=KIND)  # its operations never finish
@@ -233,7 +233,7 @@ async def test_a_restored_cluster_does_not_repeat_the_restore(source, reason):
             assert len(await restore_requests(first)) == 1
 
 
-async def test_a_snapshot_of_etcd_from_before_the_request_finds_the_record():
+async def test_a_restore_is_not_repeated_after_etcd_is_reset_to_before_its_request():
     async with running_system(environ={"ARUBA_CLUSTER_NAME": "prod"}) as first:
         await create_stack(first, allow_restore="undo")
         await first.apply(restore())
@@ -257,7 +257,7 @@ async def test_a_consent_that_was_just_withdrawn_does_not_count():
         assert await restore_requests(system) == []
 
 
-async def test_a_plan_marks_the_overwrite_and_foresees_a_missing_consent():
+async def test_a_plan_marks_the_overwrite_and_predicts_a_missing_consent():
     async with running_system() as system:
         await create_stack(system)
         report = await plan_report(system, restore())

@@ -71,7 +71,7 @@ async def test_an_inherited_project_needs_the_same_permissions(tenant: str, gran
         await system.until(system.all_active)
 
 
-async def test_a_server_keeps_its_project_if_another_vpc_takes_the_name() -> None:
+async def test_a_server_keeps_its_project_if_another_vpc_gets_the_name_of_its_vpc() -> None:
     async with running_system() as system:
         await system.apply_until_active(
             in_short_form(await kinds.create_prerequisites(system, "CloudServer")), cloud_object("Project", "other", {})

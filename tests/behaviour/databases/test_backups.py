@@ -99,7 +99,7 @@ async def test_a_lost_reply_is_resolved_if_only_a_get_shows_the_tags() -> None:
 
 
 @pytest.mark.parametrize("source", ["DBaaS", "DBaaSDatabase"])
-async def test_the_deletion_of_an_original_waits_for_its_backup(source: str) -> None:
+async def test_the_deletion_of_the_source_of_a_backup_waits_for_that_backup(source: str) -> None:
     async with running_system() as system:
         await create_dbaas(system, database(), backup())
         await system.delete(source, "shop")
@@ -130,7 +130,7 @@ async def test_a_project_keeps_its_backups_while_their_dbaas_cannot_be_deleted(r
         await assert_no_rejected_writes(system)
 
 
-async def test_a_new_database_leaves_the_backup_of_the_lost_one_ready() -> None:
+async def test_a_backup_stays_ready_when_its_lost_database_is_created_again() -> None:
     async with running_system(environ={"ARUBA_LISTING_AGE": "30s"}) as system:  # frequent reads of the cloud
         await create_dbaas(system, database(), backup())
         [service] = await system.resources("DBaaS")

@@ -53,7 +53,7 @@ async def test_databases_users_and_grants_are_imported_without_a_write() -> None
         assert len(await system.writes()) == writes
 
 
-async def test_a_plan_foresees_creation_deletion_and_a_database_that_blocks_the_deletion() -> None:
+async def test_a_plan_predicts_creation_deletion_and_a_database_that_blocks_the_deletion() -> None:
     async with running_system() as system:
         items = [*kinds.prerequisites("DBaaS"), kinds.subject("DBaaS"), database(), dbaas_user(), grant()]
         report = await plan_report(system, *items)

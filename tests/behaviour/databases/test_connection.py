@@ -171,7 +171,7 @@ async def test_the_password_of_another_namespace_is_left_out() -> None:
 
 
 @with_database_kinds
-async def test_an_adopted_user_gives_its_password_after_the_first_change() -> None:
+async def test_the_secret_has_the_password_of_an_adopted_user_only_after_the_password_is_changed() -> None:
     async with running_system() as system:
         await create_dbaas(system, database())
         await create_in_console(system, "DBaaSUser")

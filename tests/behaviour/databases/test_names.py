@@ -62,7 +62,7 @@ async def test_two_services_can_have_the_same_name() -> None:
         assert (await cloud_names(system), await system.all_active()) == (["shop"], True)
 
 
-async def test_of_two_objects_with_one_name_the_older_gets_it() -> None:
+async def test_the_older_of_two_objects_with_the_same_database_name_gets_the_database() -> None:
     async with running_system() as system:
         await system.apply(database("older"))
         await asyncio.sleep(2)
@@ -89,7 +89,7 @@ async def test_a_database_that_a_person_has_created_again_is_kept(noticed: bool)
         assert (await cloud_names(system), await kinds.deleted_paths(system)) == (["shop"], [])
 
 
-async def test_a_name_in_another_case_is_another_database() -> None:
+async def test_database_names_are_case_sensitive() -> None:
     async with running_system() as system:
         await create_dbaas(system)
         await create_in_console(system, "DBaaSDatabase", name="Shop")
@@ -175,7 +175,7 @@ async def test_a_name_with_a_hyphen_is_refused_until_it_is_edited() -> None:
 
 
 @pytest.mark.quick
-async def test_another_namespace_needs_allow_references_from_whatever_the_settings_are() -> None:
+async def test_a_reference_from_another_namespace_always_needs_allow_references_from() -> None:
     async with running_system() as system:
         await create_dbaas(system, database())
         await system.apply(dbaas_user(namespace="team"))
@@ -197,7 +197,7 @@ async def test_another_namespace_needs_allow_references_from_whatever_the_settin
 
 @pytest.mark.quick
 @pytest.mark.parametrize(("namespace", "is_object_first"), [("default", False), ("team", True)])
-async def test_a_forged_lost_request_claims_no_database(namespace: str, is_object_first: bool) -> None:
+async def test_forged_create_pending_adopts_no_existing_database(namespace: str, is_object_first: bool) -> None:
     async with running_system() as system:
         await create_dbaas(system)
         await system.annotate("Namespace", "default", allow_references_from="team", allow_adoption_in=None)

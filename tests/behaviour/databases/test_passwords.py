@@ -190,7 +190,7 @@ async def test_adding_a_secret_to_an_adopted_user_sets_its_password(secret_comes
 
 
 @pytest.mark.parametrize("origin", ["created", "adopted"])
-async def test_a_status_without_a_digest_sends_nothing_and_gets_one(origin: str) -> None:
+async def test_a_status_without_a_digest_of_the_secret_causes_no_password_change(origin: str) -> None:
     """An earlier release recorded only the version of the Secret."""
     async with running_system() as system:
         await (adopt_user(system) if origin == "adopted" else create_dbaas(system, dbaas_user()))
@@ -217,7 +217,7 @@ async def test_the_old_password_is_sent_again_if_the_reply_to_a_new_one_was_lost
         assert (await cloud_has_password(system, valid_password()), len(await system.calls(method="PUT"))) == (True, 2)
 
 
-async def test_taking_back_a_refused_password_leaves_an_adopted_user_alone() -> None:
+async def test_reverting_a_refused_password_does_not_change_an_adopted_user() -> None:
     async with running_system() as system:
         await adopt_user(system)
         await set_password(system, "weak")

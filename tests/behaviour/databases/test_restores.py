@@ -123,7 +123,7 @@ async def test_the_consent_of_a_database_of_the_same_name_on_another_server_does
     "fault",
     [{"drop": "after"}, pytest.param({"status": 429, "work": True}, marks=pytest.mark.quick), {"status": 403}],
 )
-async def test_a_request_without_an_acceptance_is_never_repeated(fault):
+async def test_a_restore_request_with_an_unclear_result_is_never_repeated(fault):
     async with running_system() as system:
         await create_stack(system, allow_restore="undo")
         await system.inject_faults({"match": RESTORE_REQUESTS, "times": 1, "then": fault})
@@ -186,7 +186,7 @@ async def test_a_restore_waits_some_seconds_if_the_cloud_shows_no_progress():
         assert 15 <= await system.seconds_until(system.all_active) < 40  # it waits 15 s for the DBaaS to become busy
 
 
-async def test_a_server_that_fails_meanwhile_is_no_success():
+async def test_a_restore_fails_if_its_server_fails_while_it_runs():
     async with running_system(timings=SLOW) as system:
         await create_stack(system, allow_restore="undo")
         await system.apply(restore())
@@ -211,7 +211,7 @@ async def test_a_database_that_was_lost_and_created_again_gets_its_data_back():
         assert len(await restore_requests(system)) == 1
 
 
-async def test_neither_a_replace_nor_the_same_manifest_repeats_the_restore():
+async def test_neither_kubectl_replace_nor_the_same_manifest_repeats_the_restore():
     async with running_system() as system:
         await run_restore(system)
         assert await system.replace(restore()) == 200
@@ -278,7 +278,7 @@ async def test_with_the_restore_policy_a_finished_restore_is_ready_again():
             assert (len(await restore_requests(first)), await first.calls(method="DELETE")) == (1, [])
 
 
-async def test_a_plan_marks_the_overwrite_and_foresees_a_missing_consent():
+async def test_a_plan_marks_the_overwrite_and_predicts_a_missing_consent():
     async with running_system() as system:
         await create_stack(system)
         report = await plan_report(system, restore())

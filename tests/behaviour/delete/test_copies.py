@@ -47,7 +47,7 @@ async def delete_in_console(system: System, key: tuple[str, str]) -> str:
     return lost
 
 
-async def test_copies_show_their_volume_and_do_not_occupy_it() -> None:
+async def test_copies_show_their_volume_and_are_not_listed_as_its_users() -> None:
     async with running_system() as system:
         await create_volume_with_copies(system)
         await asyncio.sleep(5)
@@ -98,7 +98,7 @@ async def test_a_project_deletes_copies_first_and_nothing_while_one_is_protected
         assert (sorted(order[:2]), order[2:]) == (["backups", "snapshots"], ["blockStorages", "projects"])
 
 
-async def test_only_its_own_annotation_replaces_a_lost_copy() -> None:
+async def test_a_lost_copy_is_recreated_only_with_an_annotation_on_its_own_object() -> None:
     async with running_system(environ=RECREATE_BY_DEFAULT) as system:
         await create_volume_with_copies(system)
         for key in (SNAPSHOT, BACKUP):

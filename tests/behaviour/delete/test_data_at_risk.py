@@ -26,7 +26,7 @@ async def backup_names_in_cloud(system: System) -> list[str]:
 
 
 @pytest.mark.kinds("Backup")
-async def test_a_volume_waits_until_its_backups_are_known() -> None:
+async def test_the_deletion_of_a_volume_waits_while_backups_cannot_be_listed() -> None:
     async with running_system() as system:
         await kinds.create_subject(system, "BlockStorage")
         await system.inject_faults({"match": {"method": "GET", "path": "/backups$"}, "then": {"status": 503}})
@@ -51,7 +51,7 @@ async def test_a_blocked_volume_with_an_invalid_policy_does_not_rewrite_its_stat
 
 @pytest.mark.kinds("DBaaSGrant", "DBaaSBackup")
 @pytest.mark.parametrize("kind", ["DBaaS", "DBaaSDatabase"])
-async def test_an_orphaned_backup_keeps_its_database_with_the_grants(kind: str) -> None:
+async def test_an_orphaned_backup_blocks_the_deletion_of_its_database_and_the_grants(kind: str) -> None:
     async with running_system() as system:
         other = database("other")
         other["spec"]["name"] = "other"
@@ -68,7 +68,7 @@ async def test_an_orphaned_backup_keeps_its_database_with_the_grants(kind: str) 
 
 
 @pytest.mark.kinds("Backup")
-async def test_a_backup_waits_for_the_later_increments_of_its_chain() -> None:
+async def test_the_deletion_of_a_backup_waits_for_the_later_incremental_backups() -> None:
     async with running_system() as system:
         await system.apply_until_active(*kinds.prerequisites("Backup"))
         for name in ("full-1", "incremental-1", "incremental-2", "full-2", "incremental-3", "full-3"):
@@ -99,7 +99,7 @@ async def test_a_schedule_keeps_the_backup_before_an_incremental_one() -> None:
 
 @pytest.mark.kinds(REGISTRY[0])
 @pytest.mark.parametrize("policy", [{"deletion_protection": "true"}, {"delete_policy": "orphan"}], ids=str)
-async def test_a_registry_waits_while_its_volume_is_to_be_kept(policy: dict[str, str]) -> None:
+async def test_the_deletion_of_a_registry_waits_while_its_volume_is_to_be_kept(policy: dict[str, str]) -> None:
     async with running_system() as system:
         await kinds.create_subject(system, REGISTRY[0])
         await system.annotate("BlockStorage", "registry", **policy)
@@ -112,7 +112,7 @@ async def test_a_registry_waits_while_its_volume_is_to_be_kept(policy: dict[str,
 
 @pytest.mark.kinds("DBaaSRestore")
 @pytest.mark.parametrize("kept", [{"deletion_protection": "true"}, {"delete_policy": "orphan"}], ids=str)
-async def test_a_restore_names_the_other_databases_and_needs_the_consent_of_a_kept_one(kept: dict) -> None:
+async def test_a_restore_names_the_other_databases_and_needs_the_consent_of_those_to_be_kept(kept: dict) -> None:
     async with running_system() as system:
         await system.apply(restores.database("ledger", **kept), restores.database("scratch"))
         await restores.create_stack(system)  # the database shop and its backup

@@ -103,7 +103,7 @@ async def test_a_dbaas_that_waits_for_a_backup_keeps_its_contents() -> None:
         await until_objects_are_gone(system, ("DBaaS", "shop"))
 
 
-async def test_an_owner_that_skips_its_check_leaves_the_check_to_its_children() -> None:
+async def test_allow_delete_on_a_vpc_does_not_delete_the_rules_that_an_orphaned_server_needs() -> None:
     async with running_system() as system:
         await system.apply_until_active(*stack_of("server"))
         await system.annotate(*SERVER, delete_policy="orphan")

@@ -121,7 +121,7 @@ async def test_a_preset_with_a_tag_that_lists_omit_is_kept() -> None:
         await assert_nothing_is_deleted(system)
 
 
-async def test_a_preset_to_which_somebody_has_added_is_kept_and_named() -> None:
+async def test_a_preset_vpc_with_a_subnet_from_the_console_blocks_the_deletion_and_is_named() -> None:
     async with running_system() as system:
         await system.set_quirks(projectPreset=True)
         await system.apply_until_active(*stack_of("address"))

@@ -69,7 +69,7 @@ async def test_an_orphaned_owner_keeps_its_data_and_the_access_to_it(owner, orde
 
 
 @pytest.mark.parametrize("policy", [PROTECTED, ORPHAN], ids=["protected", "orphan"])
-async def test_a_deleted_namespace_leaves_a_project_with_such_a_policy_whole(policy):
+async def test_deleting_a_namespace_deletes_nothing_in_a_protected_or_orphaned_project(policy):
     async with running_system() as system:
         await system.ensure_namespace("team")
         items = [*network(), *key_store(), *volume_and_backup()]
@@ -86,7 +86,7 @@ async def test_a_deleted_namespace_leaves_a_project_with_such_a_policy_whole(pol
         assert await system.writes(since) == []
 
 
-async def test_the_policy_delete_on_a_database_does_not_outweigh_its_server():
+async def test_the_policy_orphan_of_a_server_overrides_the_policy_delete_of_its_database():
     async with running_system() as system:
         await apply_and_wait(system, *network(), *database_server(**ORPHAN)[:2])  # the DBaaS and its database
         await system.annotate("DBaaSDatabase", "shop", delete_policy="delete", deletion_protection="false")
@@ -208,7 +208,7 @@ async def test_a_descendant_that_would_wait_stops_the_deletion_before_it_begins(
         assert await system.writes(since) == []
 
 
-async def test_a_deletion_that_waited_for_something_else_continues_without_the_object_of_its_owner():
+async def test_a_blocked_deletion_can_finish_after_the_object_of_its_owner_was_removed_by_force():
     async with running_system() as system:
         await apply_and_wait(system, *network())
         [project], [vpc] = await system.resources("Project"), await system.resources("VPC")
@@ -224,7 +224,7 @@ async def test_a_deletion_that_waited_for_something_else_continues_without_the_o
         assert await system.resources("VPC") == []
 
 
-async def test_a_protected_owner_counts_if_the_reference_to_it_cannot_be_read():
+async def test_a_protected_project_protects_a_volume_whose_project_reference_is_unreadable():
     async with running_system() as system:
         items = [renamed(network()[0], "shop", **PROTECTED), volume_and_backup()[0]]  # a Project and a BlockStorage
         await apply_and_wait(system, *items)

@@ -41,7 +41,7 @@ async def test_a_protected_volume_keeps_its_backup_until_the_protection_ends() -
         await until_objects_are_gone(system, BACKUP, VOLUME)
 
 
-async def test_a_volume_in_use_keeps_its_backup_unless_that_is_deleted_on_purpose() -> None:
+async def test_a_volume_in_use_keeps_its_backup_unless_the_backup_has_allow_delete() -> None:
     async with running_system() as system:
         _, backup = shop.volume_and_backup()  # the server's boot volume has the same name as this volume
         await shop.apply_and_wait(system, *kinds.prerequisites("CloudServer"), kinds.subject("CloudServer"), backup)
@@ -53,7 +53,7 @@ async def test_a_volume_in_use_keeps_its_backup_unless_that_is_deleted_on_purpos
         await until_objects_are_gone(system, BACKUP)
 
 
-async def test_a_protected_backup_keeps_the_others_of_its_source() -> None:
+async def test_a_protected_backup_blocks_the_deletion_of_the_other_backups_of_its_source() -> None:
     async with running_system() as system:
         manifests = [*shop.database_server(), database_backup(), database_backup("year", deletion_protection="true")]
         await shop.apply_and_wait(system, *shop.network(), *manifests)
@@ -94,7 +94,7 @@ async def test_a_copy_without_an_object_keeps_everything_that_was_deleted_with_i
 
 
 @pytest.mark.parametrize("annotation", [{"delete_policy": "orphan"}, {"suspend": "true"}])
-async def test_a_copy_that_is_not_deleted_with_its_object_keeps_the_others(annotation: dict[str, str]) -> None:
+async def test_a_backup_to_be_kept_blocks_the_deletion_of_the_other_backups(annotation: dict[str, str]) -> None:
     async with running_system() as system:
         manifests = [*shop.volume_and_backup(), cloud_object("Backup", "year", {"volumeReference": ref("shop")})]
         await shop.apply_and_wait(system, PROJECT, *manifests)

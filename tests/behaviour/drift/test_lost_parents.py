@@ -91,7 +91,7 @@ async def test_nothing_inside_a_lost_server_stays_ready() -> None:
 
 
 @pytest.mark.kinds("SecurityRule")
-async def test_young_children_are_not_ready_while_their_absence_is_no_proof_yet() -> None:
+async def test_new_children_of_a_lost_vpc_show_resource_missing_until_they_are_recreated() -> None:
     async with running_system() as system:
         await create_with_parents(system, "VPC", annotations={})
         await system.apply_until_active(kinds.subject("SecurityGroup"), kinds.subject("SecurityRule"))

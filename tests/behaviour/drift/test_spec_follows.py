@@ -30,19 +30,19 @@ async def change_in_console_and_spec(system: System, kind: str, field: str, memb
 
 
 @pytest.mark.quick
-async def test_the_spec_follows_a_new_flavor_and_is_immutable_again_afterwards() -> None:
+async def test_the_spec_accepts_a_flavor_from_the_console_and_is_immutable_again_afterwards() -> None:
     async with running_system() as system:
         await change_in_console_and_spec(system, "CloudServer", "flavorName", member="flavorName", value="CSO1A2")
         assert (await try_patch(system, "CloudServer", {"flavorName": "CSO8A16"})).status_code == 422
 
 
-async def test_the_spec_follows_a_volume_that_has_grown() -> None:
+async def test_the_spec_accepts_the_size_of_a_volume_that_was_enlarged_in_the_console() -> None:
     async with running_system() as system:
         await change_in_console_and_spec(system, "BlockStorage", "sizeGB", member="sizeGb", value=70)
 
 
 @pytest.mark.kinds("ScheduledJob")
-async def test_the_spec_follows_a_cron_and_can_return_to_the_old_one() -> None:
+async def test_the_spec_accepts_a_cron_from_the_console_and_can_return_to_the_old_value() -> None:
     async with running_system() as system:
         await change_in_console_and_spec(system, "ScheduledJob", "cron", member="cron", value="5 5 * * *")
         await edit(system, "ScheduledJob", "cron", initial_value("ScheduledJob", "cron"))

@@ -31,14 +31,14 @@ async def assert_survives_404(system: System, kind: str, path: str) -> None:
 
 
 @pytest.mark.parametrize("kind", ["SecurityRule", "Subnet"])
-async def test_a_resource_with_tags_is_recognized(kind: str) -> None:
+async def test_a_resource_with_tags_is_found_again_after_temporary_404s(kind: str) -> None:
     async with running_system() as system:
         await kinds.create_subject(system, kind)
         await assert_survives_404(system, kind, "Aruba.Network")
 
 
 @pytest.mark.kinds("DBaaSUser")
-async def test_a_resource_without_tags_is_recognized() -> None:
+async def test_a_resource_without_tags_is_found_again_after_temporary_404s() -> None:
     async with running_system() as system:
         await create_dbaas(system, dbaas_user())
         await assert_survives_404(system, "DBaaSUser", "Aruba.Database")
@@ -46,7 +46,7 @@ async def test_a_resource_without_tags_is_recognized() -> None:
 
 @pytest.mark.quick
 @pytest.mark.parametrize(("kind", "service"), [("CloudServer", "Aruba.Compute"), ("SecurityRule", "Aruba.Network")])
-async def test_the_inventory_prevents_that_a_resource_is_given_up_or_left_behind(kind: str, service: str) -> None:
+async def test_a_404_is_not_believed_while_the_inventory_lists_the_resource(kind: str, service: str) -> None:
     async with running_system() as system:
         await kinds.create_subject(system, kind)
         before = await kinds.subject_status(system, kind)

@@ -79,7 +79,7 @@ async def test_an_edit_of_a_backup_is_applied_after_its_restore() -> None:
 
 @pytest.mark.kinds("VPC")
 @pytest.mark.parametrize("field", ["Resource", "Resources"])
-async def test_a_delete_that_the_cloud_refuses_because_of_a_dependent_does_not_call_for_a_person(field: str) -> None:
+async def test_a_delete_that_the_cloud_refuses_because_of_a_dependent_needs_no_manual_action(field: str) -> None:
     body = {"title": "Invalid", "errors": [{"field": field, "message": "can't be deleted"}]}
     async with running_system() as system:
         await kinds.create_subject(system, "VPC")
@@ -149,7 +149,7 @@ async def test_a_dbaas_works_with_the_response_that_the_sdk_expects() -> None:
 
 
 @pytest.mark.kinds("DBaaSUser")
-async def test_a_403_may_mean_that_the_cloud_lacks_the_call() -> None:
+async def test_a_403_to_a_password_change_is_reported_as_possibly_unsupported_by_the_cloud() -> None:
     async with running_system() as system:
         await system.set_quirks(noPasswordCall=403)  # the response to every change of a password
         await create_dbaas(system, dbaas_user())
@@ -158,7 +158,7 @@ async def test_a_403_may_mean_that_the_cloud_lacks_the_call() -> None:
 
 
 @pytest.mark.kinds("VPC")
-async def test_a_vpc_that_stays_the_default_gets_advice() -> None:
+async def test_a_vpc_whose_default_flag_cannot_be_cleared_shows_advice_when_it_is_deleted() -> None:
     async with running_system() as system:
         await system.set_quirks(firstVpcDefault=True, defaultStays=True)  # a PUT cannot clear the flag
         await kinds.create_subject(system, "VPC")

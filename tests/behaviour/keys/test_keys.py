@@ -101,7 +101,7 @@ async def test_a_project_deletes_its_keys_last() -> None:
         await until_all_deleted(system)
 
 
-async def test_deletions_finish_although_they_seem_to_fail_or_must_be_repeated() -> None:
+async def test_deletions_finish_although_the_cloud_returns_500_or_ignores_the_first_deletes() -> None:
     async with running_system() as system:
         await system.apply_until_active(*kms_with_key_and_kmip())
         await system.set_quirks(kmipDeleteErrs=True, kmsIgnoresDeletes=2)  # the DELETE of a KMIP works, but gets a 500
@@ -125,7 +125,7 @@ async def test_a_wrong_404_does_not_hide_a_deletion_that_the_cloud_has_dropped()
         assert await system.resources("KMS") == []
 
 
-async def test_a_failed_order_is_reported_and_not_repeated() -> None:
+async def test_a_kms_whose_purchase_fails_is_reported_and_not_created_again() -> None:
     async with running_system() as system:
         await system.set_quirks(kmsOrderFails=True)
         await system.apply(*kms_with_key_and_kmip())

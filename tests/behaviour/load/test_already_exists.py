@@ -26,7 +26,7 @@ def lists_projects(scope: Any) -> bool:
 
 @pytest.mark.parametrize("by_id", [False, True])
 @pytest.mark.parametrize("has_object", [False, True])
-async def test_waiting_objects_list_nothing(by_id: bool, has_object: bool) -> None:
+async def test_objects_in_already_exists_do_not_list_their_kind(by_id: bool, has_object: bool) -> None:
     async with running_system() as system:
         resource_id = await (
             kinds.create_subject(system, "Project")

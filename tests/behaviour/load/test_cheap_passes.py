@@ -59,7 +59,7 @@ async def test_waiting_objects_are_written_once_and_a_phase_starts_once() -> Non
             assert len({repr(status) for status in statuses if text in status.get("message", "")}) <= limit, key
 
 
-async def test_a_long_wait_names_only_what_is_left_and_reads_nothing() -> None:
+async def test_a_waiting_object_names_only_unready_references_and_does_not_read_kubernetes() -> None:
     async with running_system() as system:
         await system.set_quirks(neverSettle="Subnet")  # its operations never finish
         await system.apply(*stack_of("full"))
@@ -83,7 +83,7 @@ async def create_and_count_lookups(system: System, name: str) -> CreationCost:
     return CreationCost(len(await system.calls(sent, method="GET", path="vpcs")), took)
 
 
-async def test_lookups_follow_the_speed_of_the_cloud_in_both_directions() -> None:
+async def test_the_polling_interval_adapts_to_a_slower_and_to_a_faster_cloud() -> None:
     async with running_system(timings=REALISTIC) as system:
         await system.apply(project())
         slow = [await create_and_count_lookups(system, f"slow-{number}") for number in range(6)]

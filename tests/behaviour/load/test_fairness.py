@@ -35,7 +35,7 @@ async def test_many_objects_of_one_user_do_not_delay_another_user(
             await asyncio.sleep(1)
 
 
-async def test_failing_objects_leave_half_of_the_rate_and_recover() -> None:
+async def test_failing_objects_use_at_most_half_of_the_rate_limit_and_recover() -> None:
     async with running_system(environ={"ARUBA_RATE_LIMIT": "2"}) as system:  # requests per second
         neighbor = NoisyNeighbor(system)
         await neighbor.prepare(projects=12)
@@ -51,7 +51,7 @@ async def test_failing_objects_leave_half_of_the_rate_and_recover() -> None:
 
 @pytest.mark.parametrize("hanging", ["reads", "creates"])
 @pytest.mark.field_case(52)
-async def test_a_hanging_project_occupies_the_workers_only_once(hanging: str) -> None:
+async def test_a_hanging_project_does_not_keep_delaying_other_projects(hanging: str) -> None:
     async with running_system() as system:
         neighbor = NoisyNeighbor(system, delay=8)  # each of its creates fails after 8 s
         undisturbed_seconds = await neighbor.prepare()

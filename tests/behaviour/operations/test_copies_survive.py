@@ -158,7 +158,7 @@ async def test_a_schedule_is_not_ready_until_its_copies_are_reconnected():
             assert await copy_names(second) == copy_names_of_days(2)
 
 
-async def test_saved_objects_that_arrive_last_keep_their_protection():
+async def test_saved_copies_that_are_applied_after_their_schedule_keep_their_protection():
     async with running_system() as first:
         await create_schedule(first)
         await run_nights(first, 2)
@@ -353,7 +353,7 @@ async def test_an_existing_copy_needs_no_source(kind, way):
 
 
 @pytest.mark.parametrize("way", ["restore", "rename"])
-async def test_an_existing_volume_needs_no_backup(way):
+async def test_an_existing_volume_is_renamed_or_restored_although_its_source_backup_is_gone(way):
     async with running_system() as first:
         volume_id = await kinds.create_subject(first, "BlockStorage")
         spec = kinds.subject("BlockStorage", backupReference=ref("expired"))["spec"]
@@ -380,7 +380,7 @@ async def rename_schedule(system, old, new, **spec):
     await asyncio.sleep(30)
 
 
-async def test_a_rename_hands_the_copies_over_once():
+async def test_a_renamed_schedule_takes_over_the_copies_of_the_old_schedule_only_once():
     async with running_system() as system:
         await create_schedule(system)
         await run_nights(system, 2)
@@ -407,7 +407,7 @@ async def test_a_rename_hands_the_copies_over_once():
         assert await copy_names(system) == copy_names_of_days(7, stem="daily") + copy_names_of_days(4, 5, 6)
 
 
-async def test_a_newer_schedule_is_no_predecessor_and_an_old_one_runs_again_without_its_successor():
+async def test_moved_from_ignores_a_newer_schedule_and_the_old_one_resumes_if_its_successor_is_deleted():
     async with running_system() as system:
         await create_schedule(system)
         await system.apply(schedule("weekly"))

@@ -125,7 +125,7 @@ async def test_a_deleted_job_that_stays_readable_blocks_nothing(state: str) -> N
         await assert_no_rejected_writes(system)
 
 
-async def test_a_power_state_of_the_server_is_reported_before_and_after_the_create() -> None:
+async def test_a_job_reports_a_conflicting_power_state_of_its_server_before_and_after_its_create() -> None:
     async with running_system() as system:
         job = await kinds.create_prerequisites(system, JOB)
         await edit(system, "CloudServer", "powerState", "On")
@@ -140,7 +140,7 @@ async def test_a_power_state_of_the_server_is_reported_before_and_after_the_crea
         assert f"{JOB} default/{kinds.name(JOB)} is affected" in (await system.status("CloudServer", "shop"))["message"]
 
 
-async def test_another_namespace_needs_a_grant_to_switch_a_server() -> None:
+async def test_another_namespace_needs_a_grant_to_power_a_server_on_or_off() -> None:
     async with running_system() as system:
         await kinds.create_prerequisites(system, JOB)
         await system.apply(one_time_job("2027-01-01T00:00:00Z", namespace="other"))

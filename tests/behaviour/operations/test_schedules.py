@@ -126,7 +126,7 @@ async def test_nothing_is_deleted_while_the_users_of_a_copy_cannot_be_listed():
         assert await copy_names(system) == copy_names_of_days(2, 3)
 
 
-async def test_an_object_is_kept_if_its_resource_would_stay_billed():
+async def test_a_schedule_keeps_an_old_copy_whose_delete_policy_is_orphan():
     async with running_system() as system:
         await create_schedule(system, schedule(keep=1))
         await system.annotate("Namespace", "default", delete_policy="orphan")
@@ -335,7 +335,7 @@ async def test_an_object_that_only_has_the_label_is_not_a_copy():
         assert await copy_names(system) == [*copy_names_of_days(3), "shop"]
 
 
-async def test_the_api_server_refuses_what_it_can_check():
+async def test_the_api_server_refuses_an_invalid_schedule():
     async with running_system() as system:
         for item, text in (
             (schedule(schedule="* * * * *"), "at most once an hour"),
@@ -351,7 +351,7 @@ async def test_the_api_server_refuses_what_it_can_check():
             assert (response.status_code, text in response.text) == (422, True), response.text
 
 
-async def test_other_bad_input_is_explained_and_removes_nothing():
+async def test_invalid_values_that_the_api_server_accepts_are_reported_and_delete_no_copy():
     async with running_system() as system:
         await create_schedule(system)
         await run_nights(system, 2, 3)
@@ -377,7 +377,7 @@ async def test_other_bad_input_is_explained_and_removes_nothing():
         assert await copy_names(system) == copy_names_of_days(2, 3)
 
 
-async def test_plan_and_tree_know_schedules(capsys):
+async def test_plan_and_tree_show_schedules(capsys):
     async with running_system() as system:
         report = await plan_report(system, *kinds.prerequisites("Backup"), schedule())
         assert "+ BackupSchedule default/nightly  (next run at 2026-07-02T02:30:00Z)" in report.lines

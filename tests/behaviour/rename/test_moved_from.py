@@ -158,7 +158,7 @@ async def test_the_contents_of_a_dbaas_that_another_object_asks_for_are_kept_too
 
 
 @pytest.mark.quick
-async def test_an_empty_successor_of_the_same_name_needs_consent():
+async def test_replacing_a_volume_by_an_empty_volume_of_the_same_cloud_name_needs_allow_delete():
     async with running_with_volume() as system:
         before = await resource_ids(system, "BlockStorage")
         await system.apply(renamed(VOLUME, "files", resource_name="shop"))
@@ -182,7 +182,7 @@ async def test_a_wrong_old_name_creates_nothing_and_deletes_nothing(value):
         assert await system.writes(since) == []
 
 
-async def test_an_annotation_that_comes_too_late_still_keeps_the_old_data():
+async def test_a_moved_from_annotation_that_is_set_too_late_still_keeps_the_old_data():
     async with running_with_volume() as system:
         await apply_and_wait(system, renamed(VOLUME, "files"))
         await system.annotate("BlockStorage", "files", moved_from="shop")
@@ -205,7 +205,7 @@ async def test_the_old_object_never_deletes_what_the_new_one_has_orphaned():
         assert len(await system.resources("BlockStorage")) == 1
 
 
-async def test_a_replace_of_the_old_object_does_not_give_it_the_resource_back():
+async def test_kubectl_replace_of_the_old_object_does_not_give_it_the_resource_back():
     async with running_with_volume() as system:
         await system.apply(renamed(VOLUME, "files", moved_from="shop"))
         await until_reason_message(system, "BlockStorage", "Available", name="files")
@@ -325,7 +325,7 @@ async def test_a_rename_that_is_reverted_before_its_prune_keeps_the_data():
         assert await system.writes(since) == []
 
 
-async def test_an_object_in_another_namespace_cannot_capture_a_reference():
+async def test_moved_from_in_another_namespace_does_not_redirect_a_reference():
     async with running_system() as system:
         await apply_and_wait(system, PROJECT, renamed(VOLUME, "bait", namespace="team"))
         await system.annotate("BlockStorage", "bait", namespace="team", moved_from="default/shop")
@@ -335,7 +335,7 @@ async def test_an_object_in_another_namespace_cannot_capture_a_reference():
         assert "BlockStorage default/shop does not exist" in message
 
 
-async def test_deletions_of_a_large_kind_share_a_list_only_if_it_began_after_their_delay(monkeypatch):
+async def test_deletions_reuse_a_cached_list_of_objects_only_if_it_was_read_after_the_deletion_delay(monkeypatch):
     monkeypatch.setattr(claimants, "MIN_OBJECTS_TO_CACHE", 1)  # makes three objects a large kind
     async with running_system() as system:
         await apply_and_wait(system, PROJECT, *(renamed(VOLUME, name) for name in ("first", "second", "shop")))
@@ -356,7 +356,7 @@ async def test_deletions_of_a_large_kind_share_a_list_only_if_it_began_after_the
 
 
 @pytest.mark.kinds("SecurityRule")
-async def test_a_reference_to_the_new_name_is_no_edit_of_the_values_that_the_cloud_hides():
+async def test_changing_a_reference_to_the_new_name_does_not_send_hidden_fields_again():
     async with running_system() as system:
         await apply_and_wait(
             system, *kinds.prerequisites("SecurityRule"), kinds.subject("SecurityRule", tags=["hidden"])

@@ -43,7 +43,7 @@ async def test_a_plain_rename_gets_a_warning(prune, deletion):
         assert report.data["summary"]["destroy"] == (0 if prune is None else 1)
 
 
-async def test_another_volume_or_a_selector_that_spares_the_old_one_gets_no_warning():
+async def test_there_is_no_warning_for_a_different_volume_or_if_the_old_volume_is_not_pruned():
     async with running_with_volume() as system:
         larger = renamed(VOLUME | {"spec": VOLUME["spec"] | {"sizeGB": 50}}, "files")
         assert (await plan_report(system, PROJECT, larger)).data["notes"] == []

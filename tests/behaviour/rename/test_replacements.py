@@ -170,7 +170,7 @@ async def test_the_new_object_finds_the_result_of_a_lost_response(kind: str) -> 
 
 
 @pytest.mark.kinds("CloudServer")
-async def test_a_resize_ends_while_the_old_object_exists() -> None:
+async def test_a_resize_finishes_after_a_rename_although_the_old_object_still_exists() -> None:
     async with running_server() as (system, old):
         await resize(system)
         await system.until(lambda: system.calls(method="DELETE"), every=0.01)

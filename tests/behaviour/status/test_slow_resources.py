@@ -52,7 +52,7 @@ async def test_a_slow_create_times_out_at_its_limit_and_the_object_recovers(
 
 
 @pytest.mark.parametrize("trouble", ["unreachable", "unknown state"])
-async def test_only_a_reading_that_shows_work_is_progress(trouble: str) -> None:
+async def test_an_unreachable_cloud_or_an_unknown_state_does_not_extend_the_timeout(trouble: str) -> None:
     async with running_system() as system:
         item = await kinds.create_prerequisites(system, "DBaaS")
         await system.set_quirks(neverSettle="DBaaS")

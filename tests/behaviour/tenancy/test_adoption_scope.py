@@ -40,7 +40,7 @@ The test fills in the ID of that project, the UID of the object, and a time in t
 
 
 @pytest.mark.parametrize("claim", CLAIMS)
-async def test_no_metadata_reaches_or_reveals_an_existing_project(claim: str) -> None:
+async def test_forged_metadata_neither_adopts_nor_reveals_an_existing_project(claim: str) -> None:
     async with running_system(environ=BY_NAMESPACE) as system:
         foreign = await create_foreign_resource(system, "Project", [EARLIER_OWNER_TAG] if "tag" in claim else [])
         item = cloud_object(

@@ -70,7 +70,7 @@ async def assert_unused(system: System) -> None:
 
 
 @pytest.mark.parametrize("policy", ["granted", "same-tenant"])
-async def test_a_real_server_does_not_use_an_address_that_it_may_not_name(policy: str) -> None:
+async def test_a_server_does_not_count_as_the_user_of_an_address_that_it_may_not_refer_to(policy: str) -> None:
     async with running_system(environ={"ARUBA_REFERENCE_POLICY": policy}) as system:
         await system.apply(*stack_of("full", stem="theirs", namespace=UNTRUSTED, tenant=OTHER_TENANT))
         await kinds.create_subject(system, "ElasticIP")
@@ -80,7 +80,7 @@ async def test_a_real_server_does_not_use_an_address_that_it_may_not_name(policy
         await assert_unused(system)
 
 
-async def test_a_resource_keeps_its_protection_after_the_grant_and_an_invalid_value_is_named() -> None:
+async def test_a_child_stays_protected_after_its_grant_is_withdrawn_and_an_invalid_value_is_reported() -> None:
     async with running_system(environ={"ARUBA_REFERENCE_POLICY": "granted"}) as system:
         await system.annotate("Namespace", "default", allow_references_from="guest")
         await system.apply_until_active(in_namespace(await kinds.create_prerequisites(system, "VPC"), "guest"))
@@ -121,7 +121,7 @@ async def test_an_untrusted_object_with_the_id_of_an_address_does_not_keep_it_at
 
 @pytest.mark.parametrize(("allowed", "reason"), [("another-project", "Available"), ("*", "AlreadyExists")])
 @pytest.mark.parametrize("record", ["adopting", "resource_path"])
-async def test_forged_annotations_stop_no_adoption_that_their_author_may_not_make(
+async def test_forged_annotations_block_an_adoption_only_if_their_namespace_may_adopt_the_resource(
     record: str, allowed: str, reason: str
 ) -> None:
     async with running_system(environ={"ARUBA_ADOPTION_SCOPE": "namespace"}) as system:
@@ -149,7 +149,7 @@ async def test_large_objects_with_the_label_of_an_address_do_not_stop_its_update
         assert "edited" in (await system.resources("ElasticIP"))[0]["tags"]
 
 
-async def test_untrusted_objects_do_not_push_the_real_user_of_an_address_out_of_its_call() -> None:
+async def test_untrusted_objects_do_not_displace_the_real_user_of_an_address_from_the_webhook_call() -> None:
     async with running_system() as system:
         await kinds.create_prerequisites(system, "CloudServer")
         item, labels = in_namespace(kinds.subject("CloudServer"), UNTRUSTED), await forged_labels(system, "ElasticIP")
@@ -185,7 +185,7 @@ async def test_annotations_without_a_status_count_only_if_their_author_may_adopt
 
 
 @pytest.mark.kinds(*schedules.KINDS)
-async def test_a_label_does_not_keep_an_old_copy_of_a_schedule() -> None:
+async def test_a_forged_user_label_does_not_stop_a_schedule_from_deleting_an_old_copy() -> None:
     async with running_system() as system:
         await schedules.create_schedule(system, schedules.schedule(kind="Snapshot", keep=1))
         await schedules.run_nights(system, 2)  # days of July 2026

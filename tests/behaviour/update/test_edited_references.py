@@ -74,7 +74,7 @@ async def test_a_reference_follows_a_new_name_but_not_another_resource(kind: str
 
 @pytest.mark.quick
 @pytest.mark.kinds("Subnet")
-async def test_the_deletion_of_a_refused_new_owner_does_not_delete_the_object() -> None:
+async def test_deleting_the_target_of_a_refused_reference_edit_does_not_delete_the_object() -> None:
     async with running_system() as system:
         resource_id = await kinds.create_subject(system, "Subnet")
         other = kinds.subject("VPC")

@@ -128,7 +128,7 @@ async def test_an_exchange_waits_for_a_suspended_server_and_ends_after_a_timeout
         await until_attached(system, SWAPPED_LAYOUT)
 
 
-async def test_a_server_keeps_its_address_while_the_holder_waits_for_another_server() -> None:
+async def test_a_server_keeps_its_address_while_the_user_of_its_new_address_waits_for_a_third_server() -> None:
     async with running_with_servers(INITIAL_LAYOUT | {"c": "c"}) as system:
         since = await last_call_number(system)
         await apply(system, {"a": "b", "b": "c"})
@@ -136,7 +136,7 @@ async def test_a_server_keeps_its_address_while_the_holder_waits_for_another_ser
         assert await system.writes(since) == []
 
 
-async def test_a_server_keeps_its_address_if_the_other_one_is_protected() -> None:
+async def test_a_server_keeps_its_address_if_the_address_that_it_should_get_is_protected() -> None:
     async with running_with_servers(INITIAL_LAYOUT) as system:
         await system.annotate("ElasticIP", "address-b", deletion_protection="true")
         await system.patch(SERVER, "server-b", {"spec": server("b", "a", dataVolumeReferences=[ref("data-a")])["spec"]})
@@ -146,7 +146,7 @@ async def test_a_server_keeps_its_address_if_the_other_one_is_protected() -> Non
 
 
 @pytest.mark.kinds(SERVER, "DBaaS")
-async def test_an_address_moves_to_another_kind_before_the_server_sees_it_free() -> None:
+async def test_a_server_does_not_detach_its_old_address_again_after_a_dbaas_has_taken_it() -> None:
     async with running_with_servers({"a": "a"}, **HIDDEN_LINKS) as system:
 
         async def suspend_once(cloud: Any, *request: Any) -> None:

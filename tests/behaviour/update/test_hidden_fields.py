@@ -20,7 +20,7 @@ async def hide_response_member(system: System, kind: str, member: str) -> None:
     await system.set_quirks(omitted=[{"kind": kind, "member": member}])
 
 
-async def test_emptying_hidden_tags_is_sent() -> None:
+async def test_removing_all_tags_is_sent_although_the_cloud_does_not_show_tags() -> None:
     async with running_system() as system:
         await hide_response_member(system, "BlockStorage", "metadata.tags")
         await kinds.create_subject(system, "Project")
@@ -32,7 +32,7 @@ async def test_emptying_hidden_tags_is_sent() -> None:
         assert "first" not in (await system.resources("BlockStorage"))[0]["tags"]
 
 
-async def test_a_server_without_a_flavor_says_that_it_cannot_be_resized() -> None:
+async def test_a_server_whose_flavor_the_cloud_hides_reports_that_an_edit_of_it_has_no_effect() -> None:
     async with running_system() as system:
         await hide_response_member(system, "CloudServer", "properties.flavor")
         await kinds.create_subject(system, "CloudServer")
@@ -40,7 +40,7 @@ async def test_a_server_without_a_flavor_says_that_it_cannot_be_resized() -> Non
         assert "spec.flavorName has no effect, because the cloud does not show properties.flavor.name" in message
 
 
-async def test_only_an_adopted_rule_needs_its_target_to_notice_an_edit() -> None:
+async def test_a_target_that_the_cloud_hides_is_reported_for_an_adopted_rule_but_not_a_created_rule() -> None:
     async with running_system() as system:
         await hide_response_member(system, "SecurityRule", "properties.target")
         rule_id = await kinds.create_subject(system, "SecurityRule")
@@ -55,7 +55,7 @@ async def test_only_an_adopted_rule_needs_its_target_to_notice_an_edit() -> None
 @pytest.mark.parametrize(
     ("member", "edit"), [("metadata.name", {"port": "23"}), ("properties.port", {"target": {"value": "10.9.0.0/16"}})]
 )
-async def test_a_refused_replacement_names_the_member_that_would_explain_it(member: str, edit: dict) -> None:
+async def test_a_refused_replacement_reports_the_hidden_field_of_the_old_rule(member: str, edit: dict) -> None:
     async with running_system() as system:
         await system.set_quirks(uniqueNames=True, oneRulePerPort=True)  # the old rule is in the way of the new one
         await hide_response_member(system, "SecurityRule", member)

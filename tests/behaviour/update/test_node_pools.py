@@ -54,7 +54,7 @@ async def hide_members(system: System, *members: str) -> None:
 
 
 @pytest.mark.quick
-async def test_neither_the_autoscaler_nor_a_person_is_undone() -> None:
+async def test_an_update_keeps_the_changes_of_the_autoscaler_and_those_from_the_console() -> None:
     """The operator's last reading is older than both changes."""
     async with running_system() as system:
         resource_id = await create_for_edits(system, KAAS)
@@ -72,7 +72,7 @@ async def test_neither_the_autoscaler_nor_a_person_is_undone() -> None:
         assert (status["nodes"], status["kubernetesVersion"]) == (9, "1.33.2")  # 6 + 3 nodes
 
 
-async def test_the_count_of_a_scaling_pool_is_no_difference_and_follows_new_bounds() -> None:
+async def test_the_node_count_of_an_autoscaled_pool_is_no_drift_and_follows_new_bounds() -> None:
     async with running_system(environ=SHORT_LISTING_AGE) as system:
         resource_id = await create_for_edits(system, KAAS)
         await edit_and_wait(system, "nodePools", [SCALING])
@@ -90,7 +90,7 @@ async def test_the_count_of_a_scaling_pool_is_no_difference_and_follows_new_boun
             assert await node_counts(system, resource_id) == {"main": nodes}
 
 
-async def test_no_put_for_what_somebody_has_done_meanwhile() -> None:
+async def test_no_put_is_sent_if_the_same_change_was_already_made_in_the_console() -> None:
     async with running_system() as system:
         resource_id = await create_for_edits(system, KAAS)
         await asyncio.sleep(30)
@@ -133,7 +133,7 @@ async def test_the_operator_owns_a_pool_of_the_create_although_the_spec_dropped_
 
 
 @pytest.mark.parametrize("history", ["replaced", "removed", "lost", "refused", "named"])
-async def test_a_pool_from_the_console_is_kept_whatever_its_name_once_meant(history: str) -> None:
+async def test_a_pool_from_the_console_is_kept_even_if_the_operator_once_used_its_name(history: str) -> None:
     """The operator once created the pool `jobs`, tried to create it, or found it in the spec."""
     async with running_system(environ=SHORT_LISTING_AGE) as system:
         resource_id = await create_for_edits(system, KAAS)
@@ -216,7 +216,7 @@ async def test_nothing_is_sent_while_the_cloud_hides_pools(cloud_pools: Any) -> 
 
 
 @pytest.mark.parametrize("member", ["autoscaling", "minCount"])
-async def test_a_cluster_is_ready_without_the_autoscaling_of_a_pool_and_an_edit_names_the_member(member: str) -> None:
+async def test_hidden_autoscaling_fields_leave_a_cluster_ready_but_block_an_edit_of_its_pools(member: str) -> None:
     async with running_system() as system:
         await prepare_for_edits(system, KAAS)
         await hide_members(system, f"properties.nodePools.{member}")
@@ -290,7 +290,7 @@ async def test_a_change_that_is_rolled_back_without_a_reason_is_repeated_with_gr
         await system.until(lambda: is_up_to_date(system, KAAS), within=4000, every=60)
 
 
-async def test_a_pool_is_kept_while_its_successor_may_not_have_nodes() -> None:
+async def test_an_old_pool_is_kept_until_the_new_pool_is_known_to_have_nodes() -> None:
     async with running_system() as system:
         resource_id = await create_for_edits(system, KAAS)
         await system.inject_faults({"match": {"method": "PUT"}, "times": 1, "then": {"status": 202, "body": {}}})
@@ -303,7 +303,7 @@ async def test_a_pool_is_kept_while_its_successor_may_not_have_nodes() -> None:
         assert await node_counts(system, resource_id) == {"jobs": 1}
 
 
-def test_a_pool_without_nodes_replaces_no_other() -> None:
+def test_the_removal_of_a_pool_is_postponed_while_the_new_pool_has_no_nodes() -> None:
     wanted, in_cloud = {"jobs": {"nodes": 1}}, {"main": {"nodes": 2}, "jobs": {"nodes": 0}}
     assert postponed_removals(discover()[KAAS].by_name["nodePools"], wanted, in_cloud) == {"nodePools[main]"}
 

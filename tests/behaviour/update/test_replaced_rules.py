@@ -199,7 +199,7 @@ async def test_a_replacement_survives_a_kill_after_any_write(write: int, user_ac
 
 
 @pytest.mark.quick
-async def test_the_old_rule_stays_while_the_new_one_is_refused() -> None:
+async def test_the_old_rule_is_kept_while_the_new_rule_is_refused() -> None:
     async with running_rule() as (system, old_id):
         await edit(system, port="90-80")  # an invalid range
         assert (await until_rule_has_reason(system, "IntentionValidationFailed"))["resourceID"] == old_id
@@ -217,7 +217,7 @@ async def targets(system: System) -> list[str]:
 
 
 @pytest.mark.parametrize("then", [None, refusal(409), refusal(400)], ids=["field", "conflict", "no field"])
-async def test_the_old_rule_is_deleted_first_if_it_has_the_port(then: Object | None) -> None:
+async def test_the_old_rule_is_deleted_first_if_its_port_blocks_the_new_rule(then: Object | None) -> None:
     async with running_rule(deleted_first=1, oneRulePerPort=True, uniqueNames=True) as (system, old_id):
         await system.inject_faults(*([{"match": RULE_CREATES, "then": then}] if then else []))
         await edit(system, target=NARROW_TARGET)
@@ -230,7 +230,7 @@ async def test_the_old_rule_is_deleted_first_if_it_has_the_port(then: Object | N
         assert await targets(system) == [NARROW_TARGET["value"]]
 
 
-async def test_without_a_rule_the_create_is_repeated_every_minute_and_a_revert_brings_it_back() -> None:
+async def test_after_the_old_rule_is_deleted_the_create_is_retried_each_minute_and_a_revert_works() -> None:
     async with running_rule(deleted_first=1, oneRulePerPort=True) as (system, old_id):
         await system.inject_faults({"match": RULE_CREATES, "then": refusal(400, field="Unknown")})
         await edit(system, target=NARROW_TARGET)
@@ -280,7 +280,7 @@ async def test_the_old_rule_is_deleted_first_only_after_consecutive_conflicts_in
         assert await targets(system) == ["0.0.0.0/0"]
 
 
-async def test_a_port_that_another_rule_has_too_keeps_the_old_rule() -> None:
+async def test_the_old_rule_is_kept_if_a_third_rule_also_blocks_the_port() -> None:
     async with running_rule() as (system, _):
         await system.apply_until_active(named_rule("other", target={"type": "Ip", "value": "10.2.0.0/16"}))
         await system.set_quirks(oneRulePerPort=True)
@@ -311,7 +311,7 @@ async def test_a_revert_before_the_deletion_keeps_the_old_rule(scope: str) -> No
 @pytest.mark.parametrize(
     "then", [None, {"status": 500}, {"status": 200, "body": {}}], ids=["works", "fails", "ignored"]
 )
-async def test_an_edit_does_not_depend_on_the_rename(then: Object | None) -> None:
+async def test_an_edit_succeeds_even_if_the_old_rule_cannot_be_renamed(then: Object | None) -> None:
     """With unique names, a PUT renames the old rule to free its name. If that fails, the old rule is deleted first."""
     async with running_rule(deleted_first=bool(then), uniqueNames=True, rulePutNeedsProperties=True) as (system, _):
         await system.inject_faults(*([{"match": RULE_UPDATES, "then": then}] if then else []))
@@ -349,7 +349,7 @@ async def test_rules_exchange_their_values(field: str, values: list[Any], strict
         assert actual == wanted
 
 
-async def test_a_rule_that_waits_for_a_stuck_one_is_not_deleted_first() -> None:
+async def test_a_rule_is_not_deleted_first_while_a_suspended_rule_has_the_port_that_it_needs() -> None:
     async with running_rule(oneRulePerPort=True) as (system, _):
         await system.apply_until_active(named_rule("other", port=443))
         await system.patch("SecurityRule", "other", {"spec": {"port": "8080-8090"}})  # the port of the subject
@@ -403,7 +403,7 @@ async def test_an_adopted_rule_is_replaced_only_if_it_may_be_deleted() -> None:
         assert await ports(system) == ["443"]
 
 
-async def test_the_annotation_cannot_delete_the_rule_of_somebody_else() -> None:
+async def test_a_forged_replaced_annotation_does_not_delete_the_rule_of_somebody_else() -> None:
     async with running_system() as system:
         await system.apply_until_active(*stack_of("rules"))
         other_rule = await system.get("SecurityRule", "ingress-shop")

@@ -128,7 +128,7 @@ async def test_a_revert_after_a_delete_that_never_arrived_keeps_the_server() -> 
 
 
 @pytest.mark.parametrize("policy", [PROTECTED, ORPHAN], ids=["protected", "orphan"])
-async def test_a_policy_that_comes_after_the_delete_keeps_the_new_server(policy: dict[str, str]) -> None:
+async def test_a_policy_set_during_a_resize_prevents_deleting_the_new_server(policy: dict[str, str]) -> None:
     async with running_server() as (system, _):
         await resize(system)
         await system.until(lambda: system.calls(method="DELETE"), every=0.05)
@@ -154,7 +154,7 @@ async def test_a_revert_by_kubectl_replace_just_after_the_delete_brings_the_serv
         assert (await until_server_has_reason(system))["resourceID"] == assert_only_server(system, OLD_FLAVOR) != old_id
 
 
-async def test_an_edit_during_a_create_that_was_refused_but_done_resizes_again() -> None:
+async def test_an_edit_during_a_create_that_succeeded_despite_an_error_resizes_again() -> None:
     async with running_server() as (system, _):
         refusal = {"status": 403, "body": {"title": "No", "status": 403}, "work": True}
         await system.inject_faults({"match": SERVER_CREATES, "times": 1, "then": refusal})
@@ -196,7 +196,7 @@ async def test_a_resize_survives_a_lost_request_or_response_with_two_replicas(ma
     ],
     ids=["hidden links", "late lists"],
 )
-async def test_a_resize_works_on_a_cloud_that_shows_less(quirks: Object) -> None:
+async def test_a_resize_works_although_the_cloud_omits_fields_from_its_responses(quirks: Object) -> None:
     async with running_server(**quirks) as (system, _):
         await resize(system)
         await until_server_has_reason(system)
@@ -261,7 +261,7 @@ MAX_WRITES, MAX_REQUESTS = 19, 125
 """Upper limits for the writes and for all requests of a resize, to the cloud and for the server's object."""
 
 
-async def test_the_kills_cover_the_whole_resize() -> None:
+async def test_the_kill_tests_cover_every_request_of_a_resize() -> None:
     for number, writes_only in ((MAX_WRITES, True), (MAX_REQUESTS, False)):
         async with running_server() as (system, _):
             assert not await kill_after(system, number + 1, writes_only)

@@ -59,7 +59,7 @@ async def test_without_groups_the_operator_requests_none_of_their_kinds_and_no_s
 
 
 @pytest.mark.kinds("KaaS")
-async def test_a_group_stays_on_while_it_has_objects() -> None:
+async def test_a_group_stays_enabled_while_it_has_objects() -> None:
     async with running_system() as system:
         await kinds.create_subject(system, "KaaS")
         assert await restart(system) == {"containerregistries", "kaases"}

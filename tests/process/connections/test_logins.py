@@ -76,7 +76,7 @@ async def test_a_rejected_request_is_sent_again_with_a_new_token(tmp_path) -> No
         assert tokens(station) == ["1", "1", "2", "2", "3"]  # the tokens 1 and 2 are each accepted, and then rejected
 
 
-async def test_a_plugin_that_does_not_help_runs_only_now_and_then(tmp_path) -> None:
+async def test_a_plugin_that_fails_or_gives_rejected_tokens_runs_again_only_after_a_delay(tmp_path) -> None:
     clock = ManualClock()
     with with_counting_plugin(tmp_path) as station:
         station.api.accepts = lambda _: False
@@ -136,7 +136,7 @@ async def test_helm_renews_an_expired_token_before_it_is_rejected(tmp_path, monk
         ({"config": kubeconfig(**{"current-context": ""})}, "$DIR/config", "set current-context"),
     ],
 )
-async def test_no_other_user_or_cluster_is_used_instead(files, listed, message, tmp_path) -> None:
+async def test_a_broken_kubeconfig_has_no_fallback_to_another_login(files, listed, message, tmp_path) -> None:
     with workstation(tmp_path, files, POD_VARIABLES | {"KUBECONFIG": listed}) as station:
         assert message in await station.call()
 

@@ -67,7 +67,7 @@ def test_an_error_at_the_start_is_on_the_terminal(laptop):  # "fastest" is not a
     assert re.search("^local: .*fastest", laptop.run("! make local TIMINGS=fastest 2>&1"), re.MULTILINE)
 
 
-def test_own_credentials_are_neither_written_nor_replaced():
+def test_the_printed_exports_neither_contain_nor_replace_the_users_own_credentials():
     assert "ARUBA_CLIENT_SECRET" in OLD_EXPORTS
     assert "ARUBA_CLIENT_SECRET" not in shell_exports(
         f"http://127.0.0.1:2{ADMIN_PATH}", {"ARUBA_CLIENT_SECRET": "example"}

@@ -41,7 +41,7 @@ def test_check_accepts_the_shop_and_finds_misspelt_values(tmp_path: Path, capsys
     assert "'protect'" in printed
 
 
-def test_the_example_is_not_copied_among_other_files(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_copying_the_example_refuses_a_non_empty_folder(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     (tmp_path / "README.md").write_text("mine")
     assert main(["local", "--example", str(tmp_path), "--state-dir", str(tmp_path / "state")]) == 2
     assert "pass a new folder" in capsys.readouterr().err

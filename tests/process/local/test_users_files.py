@@ -65,7 +65,7 @@ def test_each_file_gives_its_result_or_the_cause(run, arguments, code, output):
     assert re.search(output, run(arguments, code))
 
 
-def test_a_lost_separator_is_named(run, tmp_path):
+def test_a_missing_yaml_document_separator_is_reported_as_a_repeated_key(run, tmp_path):
     text = (INPUTS / "lost-separator.yaml").read_text()
     write_files(tmp_path, {"inner.yaml": text.replace("      ---\n", ""), "outer.yaml": text.replace("\n---\n", "\n")})
     assert "disks.yaml, document 1, near line 5: the key apiVersion is" in run(
@@ -90,7 +90,7 @@ def test_an_impossible_value_gets_a_warning(local):
     assert "spec.image is needed" in local.kubectl(*arguments, text=volume.replace("boot}", "other}"), fails=True)
 
 
-def test_nothing_in_a_folder_is_left_out_in_silence(run, tmp_path, monkeypatch):
+def test_no_file_in_a_folder_is_skipped_silently(run, tmp_path, monkeypatch):
     files = {"one.yaml": "aaaa", "TWO.YAML": "bbbb", "inner/deep/three.yml": "cccc"}
     monkeypatch.chdir(
         write_files(tmp_path, {path: PROJECT_TEMPLATE.format(name, "12:30") for path, name in files.items()})

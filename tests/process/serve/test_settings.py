@@ -52,7 +52,7 @@ def run_serve(*arguments: str, env: dict[str, str] | None = None) -> subprocess.
     return subprocess.run(command, env=env, capture_output=True, text=True, timeout=REAL_TIMEOUT, check=False)
 
 
-def test_without_mounted_files_it_exits_with_one_line_per_error():
+def test_without_mounted_files_serve_exits_with_one_line_per_error():
     result = run_serve(
         "--port", "0", env={"ARUBA_PHASE_TIMEOUT": "banana", "ARUBA_CLIENT_ID": "id", "PATH": "/usr/bin"}
     )
