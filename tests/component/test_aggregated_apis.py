@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from tests.support.component.running import ComponentSystem
-from tests.support.component.scenarios_outages import with_stale_group
+from tests.support.component.scenarios_outages import with_unavailable_group
 from tests.support.component.user import User, blueprint, component, config_map, crd_manifest, custom_object
 from tests.support.faults import KUBE_FOR_HOOKS
 
@@ -29,7 +29,7 @@ async def install_api(cluster: ComponentSystem, is_running: Callable[[], Awaitab
     user = cluster.user()
     await user.apply(crd_manifest(GROUP))
     await user.install(API_SERVICE, config_map("server"), custom_object(GROUP, "one"))
-    cluster.net.hosts[KUBE_FOR_HOOKS] = with_stale_group(cluster.api.app, GROUP, is_running)
+    cluster.net.hosts[KUBE_FOR_HOOKS] = with_unavailable_group(cluster.api.app, GROUP, is_running)
     return user
 
 

@@ -17,12 +17,12 @@ from tests.support import rbac
 from tests.support.component.app import advised_confirmation, deployment, manifest
 from tests.support.component.cloud_objects import (
     BOOT_DISK,
+    KEEP_OBJECT,  # an annotation with which the Component operator keeps an object
     KINDS,  # the kinds that `running_both_operators` starts by default
     NETWORK,  # Project, VPC, Subnet and SecurityGroup, all named `shop`
-    ORPHAN_POLICY,  # an annotation with which the Component operator keeps an object
     PROJECT,
     PROTECTED,  # the annotation deletion-protection of the Aruba operator
-    PlatformTeam,  # its `assert_untouched(kinds)` checks that the cloud has exactly resources of these kinds
+    PlatformTeam,  # its `assert_cloud_has_only(kinds)` checks that the cloud has exactly resources of these kinds
     cloud_manifest,
     database,
     dbaas,
@@ -126,10 +126,10 @@ async def test_an_invalid_kind_description_blocks_a_deletion_until_it_is_correct
 @pytest.mark.parametrize(
     ("manifests", "remaining"),
     [
-        ((PROJECT, disk("data", ORPHAN_POLICY), disk("other")), ["BlockStorage", "Project"]),
+        ((PROJECT, disk("data", KEEP_OBJECT), disk("other")), ["BlockStorage", "Project"]),
         ((PROJECT, disk("data", ORPHANED), disk("other")), ["BlockStorage", "Project"]),
         ((*NETWORK, security_rule(), dbaas({"helm.sh/resource-policy": "keep"}), database(), disk()), DATABASE_KINDS),
-        ((*NETWORK, security_rule(), dbaas(), database(ORPHAN_POLICY), disk()), DATABASE_KINDS),
+        ((*NETWORK, security_rule(), dbaas(), database(KEEP_OBJECT), disk()), DATABASE_KINDS),
         ((ORPHANED_PROJECT, disk()), ["BlockStorage", "Project"]),
         ((cloud_manifest("Project", "shop", ORPHANED | {DELETE_ORDER: "1"}), disk()), ["BlockStorage", "Project"]),
     ],
@@ -141,7 +141,7 @@ async def test_a_kept_object_keeps_the_objects_that_it_needs_and_contains(
     async with running_both_operators() as platform:
         await platform.deploy(*manifests)
         await platform.remove()
-        await platform.assert_untouched(remaining)
+        await platform.assert_cloud_has_only(remaining)
 
 
 async def test_a_database_in_the_server_of_another_component_is_deleted_with_that_server() -> None:
@@ -150,7 +150,7 @@ async def test_a_database_in_the_server_of_another_component_is_deleted_with_tha
         second = cloud_manifest("DBaaSDatabase", "test", {DELETE_POLICY: "delete"}, dbaasReference="shop", name="test")
         await platform.deploy(database(), second)
         await platform.remove()
-        await platform.assert_untouched(DATABASE_KINDS)
+        await platform.assert_cloud_has_only(DATABASE_KINDS)
         assert OWNER_ID not in await platform.annotations("DBaaSDatabase", "shop")
         assert "DBaaSDatabase default/shop is kept for DBaaS default/shop" in str(await platform.system.events())
         await platform.remove("base")
@@ -162,7 +162,7 @@ async def test_an_object_that_waits_for_a_confirmation_keeps_the_objects_that_it
         await platform.deploy(*NETWORK, security_rule(), dbaas(), database())
         await platform.annotate("Component", "app", {PRUNE: "confirm-data"})
         await platform.deploy(PROJECT)
-        await platform.assert_untouched(DATABASE_KINDS)
+        await platform.assert_cloud_has_only(DATABASE_KINDS)
         await platform.annotate("Component", "app", {CONFIRM: advised_confirmation(await platform.user.status())})
         await platform.user.until_gone("VPC", "shop", within=600)
 
@@ -238,7 +238,7 @@ async def test_an_orphaned_project_does_not_wait_for_another_component() -> None
         await platform.user.delete("Component", "second")
         await platform.user.until_state("Deleting", "second")
         await platform.user.delete("Component", "app")
-        await platform.assert_untouched(["BlockStorage", "BlockStorage", "Project"])
+        await platform.assert_cloud_has_only(["BlockStorage", "BlockStorage", "Project"])
 
 
 async def test_a_suspended_object_stops_a_deletion_also_if_it_was_adopted() -> None:
@@ -270,9 +270,9 @@ async def test_the_inventory_marks_objects_as_kept_for_an_orphaned_disk_before_t
 
 async def test_an_orphaned_project_that_is_kept_keeps_its_other_disks() -> None:
     async with running_both_operators(kinds=ONLY_DISKS) as platform:
-        await platform.deploy(ORPHANED_PROJECT, disk("data", ORPHAN_POLICY), disk("other"))
+        await platform.deploy(ORPHANED_PROJECT, disk("data", KEEP_OBJECT), disk("other"))
         await platform.remove()
-        await platform.assert_untouched(["BlockStorage", "BlockStorage", "Project"])
+        await platform.assert_cloud_has_only(["BlockStorage", "BlockStorage", "Project"])
 
 
 async def test_a_blocked_pruning_deletes_nothing_and_a_revert_cancels_it() -> None:
@@ -285,7 +285,7 @@ async def test_a_blocked_pruning_deletes_nothing_and_a_revert_cancels_it() -> No
             (everything[1:], "which is in the manifests, still needs Project default/shop"),
         ):
             assert cause in await platform.deploy(*remaining, state="Error")
-            await platform.assert_untouched(DATABASE_KINDS)
+            await platform.assert_cloud_has_only(DATABASE_KINDS)
             await platform.deploy(*everything)
 
 
@@ -297,7 +297,7 @@ async def test_a_moved_disk_keeps_the_project_of_its_former_component() -> None:
         assert "BlockStorage default/data of Component default/second still needs" in await platform.blocked_deletion()
         await platform.annotate("Component", "app", {CONFIRM: advised_confirmation(await platform.user.status())})
         await platform.user.until_gone("Component", "app", within=600)
-        await platform.assert_untouched(["BlockStorage", "Project"])
+        await platform.assert_cloud_has_only(["BlockStorage", "Project"])
 
 
 async def test_scheduled_backups_block_the_pruning_of_their_disk_but_not_the_deletion_of_the_project() -> None:
@@ -335,7 +335,7 @@ async def test_a_database_is_kept_in_a_server_that_its_service_account_cannot_se
         other = cloud_manifest("DBaaSDatabase", "test", {DELETE_POLICY: "delete"}, dbaasReference="shop", name="test")
         await platform.deploy(database(), other, serviceAccountName="team")
         await (platform.remove() if how == "deletion" else platform.deploy(other, serviceAccountName="team"))
-        await platform.assert_untouched(sorted(DATABASE_KINDS + ["DBaaSDatabase"] * (how == "pruning")))
+        await platform.assert_cloud_has_only(sorted(DATABASE_KINDS + ["DBaaSDatabase"] * (how == "pruning")))
 
 
 @pytest.mark.parametrize("has_id_field", [True, False])
@@ -343,13 +343,13 @@ async def test_a_project_is_kept_for_a_disk_in_a_namespace_that_its_account_cann
     async with running_both_operators() as platform:
         await allow_team(platform, "projects")
         await platform.deploy(PROJECT, serviceAccountName="team")
-        foreign_disk = disk_in_other_namespace(ORPHAN_POLICY)
+        foreign_disk = disk_in_other_namespace(KEEP_OBJECT)
         await platform.deploy(manifest("Namespace", "other"), yaml.safe_dump(foreign_disk), name="second")
         if not has_id_field:  # a description without `idField`, the field in which a disk has its Project's ID
             description = json.dumps({"partOf": [{"field": "spec.projectReference", "kind": "Project"}]})
             await platform.annotate(*DISK_CRD, {KIND_DESCRIPTION: description})
         await platform.remove()
-        await platform.assert_untouched(["BlockStorage", "Project"])
+        await platform.assert_cloud_has_only(["BlockStorage", "Project"])
         cause = "BlockStorage other/theirs" if has_id_field else "a BlockStorage of another Namespace"
         assert f"Project default/shop is kept for {cause}" in str(await platform.system.events())
 
@@ -372,7 +372,7 @@ async def test_another_namespace_cannot_redirect_a_reference_with_moved_from() -
         renamed["metadata"]["namespace"] = "other"
         await platform.user.apply(manifest("Namespace", "other"), renamed)
         await platform.remove()
-        await platform.assert_untouched(sorted(set(DATABASE_KINDS) - {"SecurityRule"}))
+        await platform.assert_cloud_has_only(sorted(set(DATABASE_KINDS) - {"SecurityRule"}))
 
 
 async def test_a_blocking_object_in_another_namespace_is_not_named_without_the_id_of_its_target() -> None:
@@ -488,7 +488,7 @@ async def test_a_rollback_keeps_the_new_name_of_a_renamed_object(names: str) -> 
             snapshot = cloud_manifest("Snapshot", volumeReference=f"disk-{new}")
             await platform.deploy(PROJECT, disk(f"disk-{new}", annotations), snapshot, **HISTORY)
         assert f"disk-{names[-1]} keeps its name instead of disk-a" in await platform.roll_back()
-        await platform.assert_untouched(["BlockStorage", "Project", "Snapshot"])
+        await platform.assert_cloud_has_only(["BlockStorage", "Project", "Snapshot"])
         assert len(await platform.system.list("BlockStorage")) == 1
 
 
@@ -517,7 +517,9 @@ async def test_an_automatic_rollback_undoes_what_has_failed_and_keeps_what_has_n
         renamed = disk("newer", {f"{ARUBA}moved-from": "older"}, sizeGB=40)
         invalid_rule = security_rule(port=70000)
         await platform.deploy(*NETWORK, invalid_rule, renamed, state="Error/RolledBack", **spec)
-        await platform.assert_untouched(["BlockStorage", "Project", "SecurityGroup", "SecurityRule", "Subnet", "VPC"])
+        await platform.assert_cloud_has_only(
+            ["BlockStorage", "Project", "SecurityGroup", "SecurityRule", "Subnet", "VPC"]
+        )
         assert [obj["spec"]["sizeGB"] for obj in await platform.system.list("BlockStorage")] == [40]
         assert str((await platform.user.live("SecurityRule", "shop"))["spec"]["port"]) == "80"
 
@@ -583,7 +585,7 @@ async def test_a_rollback_does_not_bring_back_a_schedule_that_would_delete_copie
         await make_backups(platform, count=2)
         await platform.deploy(PROJECT, disk(), **HISTORY)
         assert "BackupSchedule default/nightly is not created again" in await platform.roll_back()
-        await platform.assert_untouched(["Backup", "Backup", "BlockStorage", "Project"])
+        await platform.assert_cloud_has_only(["Backup", "Backup", "BlockStorage", "Project"])
 
 
 async def test_a_failed_backup_blocks_no_upgrade() -> None:

@@ -21,8 +21,8 @@ from hooks.component.planning.planner import ComponentPlan
 from tests.support import rbac
 from tests.support.component import deploying
 from tests.support.component.cloud_objects import (
+    KEEP_OBJECT,  # an annotation with which the Component operator keeps an object
     NETWORK,  # Project, VPC, Subnet and SecurityGroup, all named `shop`
-    ORPHAN_POLICY,  # an annotation with which the Component operator keeps an object
     PROJECT,
     PROTECTED,  # the annotation deletion-protection of the Aruba operator
     PlatformTeam,
@@ -102,7 +102,7 @@ async def test_remove_lists_what_is_kept_and_refuses_what_cannot_finish(monkeypa
     async with with_credentials(monkeypatch) as platform:
         kubectl = Commands(platform.user)
         assert await deploying.deploy(platform.user, deploying.manifests(PROJECT, disk(), disk("other"))) == 0
-        await platform.annotate("BlockStorage", "data", ORPHAN_POLICY)
+        await platform.annotate("BlockStorage", "data", KEEP_OBJECT)
         text = await kubectl("component remove app --dry-run")
         assert "Project default/shop (for BlockStorage default/data)" in text.partition("Will be kept")[2]
         assert "1 to destroy" in text
@@ -116,7 +116,7 @@ async def test_remove_is_not_blocked_by_a_dependent_resource_that_it_deletes_too
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     async with with_credentials(monkeypatch) as platform:
-        await deploying.deploy(platform.user, deploying.manifests(*NETWORK, dbaas(), disk("data", ORPHAN_POLICY)))
+        await deploying.deploy(platform.user, deploying.manifests(*NETWORK, dbaas(), disk("data", KEEP_OBJECT)))
         await platform.user.until_state("Ready", "app", within=600)
         # All but the disk and its Project: DBaaS, VPC, Subnet and SecurityGroup.
         assert "4 to destroy" in await Commands(platform.user)("component remove app --dry-run")

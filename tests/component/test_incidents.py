@@ -12,7 +12,7 @@ import yaml
 from hooks.component.model.names import ROLLBACK
 from hooks.component.planning.offline import read_manifests
 from hooks.component.render.fault import BadInput
-from tests.component.test_live_edits import HISTORY, unwrapped  # HISTORY: a spec that allows manual rollbacks
+from tests.component.test_live_edits import HISTORY, in_one_line  # HISTORY: a spec that allows manual rollbacks
 from tests.support.component import pod_states
 from tests.support.component.app import AppUser, deployment, job, manifest
 from tests.support.component.commands import Commands
@@ -52,7 +52,7 @@ async def test_the_history_names_the_chart_and_what_changed_but_no_value(user) -
     text = await Commands(user)("component history app")
     assert ["shop-1.1.0" in row for row in text.splitlines()[1:]] == [True, False]  # the rows below the head
     changes = "values: from Secret default/extra, image.tag; changed: ConfigMap/a"
-    assert unwrapped(text).endswith(f"shop-1.2.0 1 in use {changes}")  # 1 is the number of objects
+    assert in_one_line(text).endswith(f"shop-1.2.0 1 in use {changes}")  # 1 is the number of objects
     assert "-word" not in json.dumps(await user.status())
     for item in await history_secrets(user):  # an older operator fails at any other key
         content = json.loads(zlib.decompress(b64decode(item["data"]["manifests"])))
@@ -103,7 +103,7 @@ async def test_why_ends_with_advice_on_how_to_leave_a_stuck_rollout(user, histor
     await user.install(*version_manifests("1"), **history)
     await user.set_manifests(*version_manifests("2", takes="never"))
     await user.until_status("Processing", "web is not ready")
-    assert unwrapped(await Commands(user)("component why app")).endswith(advice)
+    assert in_one_line(await Commands(user)("component why app")).endswith(advice)
 
 
 async def test_why_names_the_finished_pod_that_blocks_the_deletion_of_a_pvc(user) -> None:

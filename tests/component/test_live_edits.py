@@ -51,7 +51,7 @@ async def repair_events(user: AppUser) -> list[str]:
     return sorted(await user.event_messages(reason="EditReverted") + await user.event_messages(reason="Recreated"))
 
 
-def unwrapped(text: str) -> str:
+def in_one_line(text: str) -> str:
     """Returns the text in one line, with single spaces."""
     return " ".join(text.split())
 
@@ -70,14 +70,14 @@ async def test_every_command_shows_the_edits_and_no_value(user) -> None:
     assert json.loads(planned.json)["hasChanges"]
     why, tree = await kubectl("component why app"), await kubectl("component tree")
     outputs = [planned.text, why, tree]
-    for text in map(unwrapped, outputs):
+    for text in map(in_one_line, outputs):
         assert (
             f"Deployment default/web was edited: kubectl-set changed {IMAGE_FIELD}. It will be reverted in 60 m" in text
         )
         assert "kubectl-edit changed data.password; somebody removed data.user." in text
         assert re.search("To revert now, run:? `?kubectl component reconcile app -n default", text)
         assert "No action is needed" not in text
-    assert "Deployment/web Ready True Edited" in unwrapped(tree)
+    assert "Deployment/web Ready True Edited" in in_one_line(tree)
     reconciled, events = await kubectl("component reconcile app"), await repair_events(user)
     outputs += [planned.json, reconciled, *events]
     assert f"Reverted in Deployment default/web: kubectl-set changed {IMAGE_FIELD}" in reconciled
@@ -117,7 +117,7 @@ async def test_a_suspended_component_keeps_edits_and_deletions_until_it_is_resum
     await kubectl("component suspend app")
     await as_manager(user, "kubectl-edit").patch("ConfigMap", "a", {"data": {"text": "edited"}})
     await user.delete("ConfigMap", "b")
-    text = unwrapped(await kubectl("component why app"))
+    text = in_one_line(await kubectl("component why app"))
     assert "kubectl-edit set data.text. It is not reverted while the Component is suspended." in text
     assert "ConfigMap default/b was deleted. It is not created again while" in text
     assert (text.count("kubectl component resume"), "reconcile" in text) == (1, False)
@@ -158,7 +158,7 @@ async def test_after_an_automatic_rollback_no_advice_deploys_the_failed_version(
     assert await repair_events(user) == []
     await set_image(user)
     text = await Commands(user)("component why app")
-    assert (f"changed {IMAGE_FIELD}" in unwrapped(text), "reconcile" in text) == (True, False)
+    assert (f"changed {IMAGE_FIELD}" in in_one_line(text), "reconcile" in text) == (True, False)
 
 
 async def test_scaling_by_hand_is_reverted_unless_an_autoscaler_decides(user) -> None:
@@ -179,7 +179,7 @@ async def test_replicas_that_are_kept_for_their_volumes_are_not_called_reverted(
     )
     await as_manager(user, "kubectl").patch("StatefulSet", "db", {"spec": {"replicas": 5}})
     predicted, text = await will_be_reverted(kubectl), await kubectl("component reconcile app")
-    assert ("keeps its 5 replicas" in unwrapped(text), "Reverted" in text) == (True, False)
+    assert ("keeps its 5 replicas" in in_one_line(text), "Reverted" in text) == (True, False)
     assert (predicted, await repair_events(user)) == ({"db spec.replicas": False}, [])
 
 

@@ -7,7 +7,7 @@ from contextlib import asynccontextmanager
 
 import pytest
 
-from tests.support.component.scenarios_outages import GROUP, SCENARIOS, with_stale_group
+from tests.support.component.scenarios_outages import GROUP, SCENARIOS, with_unavailable_group
 from tests.support.faults import KUBE_FOR_HOOKS
 
 
@@ -20,7 +20,7 @@ async def test_an_outage_removes_nothing(cluster, user, name) -> None:
 
     @asynccontextmanager
     async def outage() -> AsyncIterator[None]:
-        cluster.net.hosts[KUBE_FOR_HOOKS] = with_stale_group(cluster.api.app, GROUP, _never)
+        cluster.net.hosts[KUBE_FOR_HOOKS] = with_unavailable_group(cluster.api.app, GROUP, _never)
         await cluster.clock.sleep(60)  # the hooks keep the list of kinds for a while
         yield
         cluster.net.hosts[KUBE_FOR_HOOKS] = cluster.api.app

@@ -1,7 +1,7 @@
 """Tests the history of a Component, and rollbacks after a failed upgrade or on request.
 
 `version_manifests("2")` has the ConfigMap `a` with the text "2", the ConfigMap `only-2`, and the Deployment `web`.
-`ROLLS_BACK_SOON` stores three revisions, and lets an upgrade time out after 20 seconds.
+`WITH_QUICK_ROLLBACK` stores three revisions, and lets an upgrade time out after 20 seconds.
 """
 
 from __future__ import annotations
@@ -24,7 +24,7 @@ from tests.support.component.plans import plan
 from tests.support.component.remote import KUBECONFIG_REF, add_cluster, kubeconfig
 from tests.support.component.rollbacks import (
     ROLLBACK_TIMEOUT,  # seconds within which an upgrade fails and its rollback ends
-    ROLLS_BACK_SOON,
+    WITH_QUICK_ROLLBACK,
     claim,
     config_map_text,
     deploy_versions,
@@ -68,11 +68,11 @@ async def test_a_rolled_back_upgrade_is_retried_only_after_a_relevant_change_or_
     def files(text: str, takes: str, readme: str = "") -> Object:
         return {"app/all.yaml": "---\n".join(version_manifests(text, takes)), "readme.txt": readme}
 
-    await user.install_files(files("1", takes="1s"), path="app", **ROLLS_BACK_SOON)
-    await user.deploy_files(files("2", takes="never"), path="app", **ROLLS_BACK_SOON)
+    await user.install_files(files("1", takes="1s"), path="app", **WITH_QUICK_ROLLBACK)
+    await user.deploy_files(files("2", takes="never"), path="app", **WITH_QUICK_ROLLBACK)
     await until_rolled_back(user)
     resource_version = (await user.live("ConfigMap", "a"))["metadata"]["resourceVersion"]
-    await user.deploy_files(files("2", takes="never", readme="another commit"), path="app", **ROLLS_BACK_SOON)
+    await user.deploy_files(files("2", takes="never", readme="another commit"), path="app", **WITH_QUICK_ROLLBACK)
     for suspend in (True, False):
         await asyncio.sleep(5)
         await user.patch("Component", "app", {"spec": {"suspend": suspend}})
@@ -145,7 +145,7 @@ async def test_a_rollback_asks_before_it_deletes_data_and_keeps_adopted_and_orph
     await user.apply(claim("theirs"))
     await user.set_manifests(*version_manifests("1"), claim("grown"))
     await user.apply(
-        component("app", **ROLLS_BACK_SOON) | {"metadata": {"name": "app", "annotations": {PRUNE: "confirm-data"}}}
+        component("app", **WITH_QUICK_ROLLBACK) | {"metadata": {"name": "app", "annotations": {PRUNE: "confirm-data"}}}
     )
     await user.until_ready()
     added = claim("theirs"), claim("new"), claim("grown", "2Gi"), config_map("kept", delete_policy="orphan")
@@ -166,8 +166,8 @@ async def test_a_rollback_asks_before_it_deletes_data_and_keeps_adopted_and_orph
 async def test_a_crd_is_not_rolled_back(user, path) -> None:
     old = crd_manifest("things.example")
     new = old.replace("    singular:", "    shortNames: [wd]\n    singular:")
-    await user.install_files(chart(web=deployment("web", ready_after="1s")) | {path: old}, **ROLLS_BACK_SOON)
-    await user.deploy_files(chart(web=deployment("other")) | {path: new}, **ROLLS_BACK_SOON)
+    await user.install_files(chart(web=deployment("web", ready_after="1s")) | {path: old}, **WITH_QUICK_ROLLBACK)
+    await user.deploy_files(chart(web=deployment("other")) | {path: new}, **WITH_QUICK_ROLLBACK)
     await until_rolled_back(user)
     assert (await user.live("CustomResourceDefinition", "widgets.things.example"))["spec"]["names"]["shortNames"]
 
@@ -187,7 +187,7 @@ async def test_a_requested_rollback_needs_no_source_and_lasts_until_it_is_withdr
     await start_new_revision(user)
     await asyncio.sleep(60)
     await until_rolled_back(user, to=2, state="Pending")
-    await request_rollback(user, value=None)
+    await request_rollback(user, value=None)  # removes the request
     await user.until_status("Ready")
     assert await config_map_text(user) == "3"
 
@@ -205,7 +205,7 @@ async def test_a_failed_upgrade_returns_to_the_revision_in_use_and_an_old_reques
 
 @pytest.mark.parametrize("source", ["app", "gone"])
 async def test_each_request_runs_the_hooks_also_without_a_source(user, runs, source) -> None:
-    await user.install_files(chart(hook=hook_job("hook", "pre-rollback")), **ROLLS_BACK_SOON)
+    await user.install_files(chart(hook=hook_job("hook", "pre-rollback")), **WITH_QUICK_ROLLBACK)
     await user.patch("Component", "app", {"spec": {"sourceRef": {"blueprint": {"name": source}}}})
     for token in "ab":
         await request_rollback(user, f"1@{token}")
@@ -217,7 +217,7 @@ async def test_each_request_runs_the_hooks_also_without_a_source(user, runs, sou
 async def test_a_rollback_request_on_a_new_component_is_ignored(user) -> None:
     await user.set_manifests(*version_manifests("1"))
     await user.apply(
-        component("app", **ROLLS_BACK_SOON) | {"metadata": {"name": "app", "annotations": {ROLLBACK: "1"}}}
+        component("app", **WITH_QUICK_ROLLBACK) | {"metadata": {"name": "app", "annotations": {ROLLBACK: "1"}}}
     )
     await user.until_ready()
     await asyncio.sleep(700)  # longer than the default requeue interval
@@ -244,10 +244,10 @@ async def test_a_corrupted_history_secret_is_never_applied_and_is_written_again(
 async def test_a_changed_lookup_result_updates_the_stored_revision(user) -> None:
     copy = config_map("a", text="TEXT").replace("TEXT", '{{ (lookup "v1" "ConfigMap" "default" "given").data.text }}')
     await user.apply(config_map("given", text="first"))
-    await user.install_files(chart(a=copy), **ROLLS_BACK_SOON)
+    await user.install_files(chart(a=copy), **WITH_QUICK_ROLLBACK)
     await user.apply(config_map("given", text="second"))
     await asyncio.sleep(700)  # longer than the default requeue interval
-    await user.deploy_files(chart(a=config_map("a"), web=deployment("web")), **ROLLS_BACK_SOON)
+    await user.deploy_files(chart(a=config_map("a"), web=deployment("web")), **WITH_QUICK_ROLLBACK)
     await until_rolled_back(user)
     assert await config_map_text(user) == "second"
     assert await stored_revisions(user) == [1]
@@ -269,7 +269,7 @@ async def test_the_history_is_deleted_when_it_is_switched_off_and_with_an_orphan
     await user.apply(component("app"))
     await user.until_ready(revision=3)
     assert (await history_secrets(user), await stored_revisions(user)) == ([], [])
-    await user.apply(component("app", **ROLLS_BACK_SOON))
+    await user.apply(component("app", **WITH_QUICK_ROLLBACK))
     await user.until_ready(revision=4)
     assert await stored_revisions(user) == [2]  # revisions 3 and 4 have changed no manifest
     await delete_component(user, "app", propagation="Orphan")
@@ -302,7 +302,7 @@ async def test_the_old_objects_and_passwords_return_although_the_operator_restar
         return is_new
 
     restart_operator_after(cluster, is_another_write)
-    await user.deploy_files(files("1", takes="1s", prefix=8), **ROLLS_BACK_SOON)
+    await user.deploy_files(files("1", takes="1s", prefix=8), **WITH_QUICK_ROLLBACK)
     await user.until_ready(within=ROLLBACK_TIMEOUT)
     password = (await user.live("Secret", "db"))["data"]
     await user.apply(blueprint("app") | {"spec": {"files": files("2", takes="never", prefix=9)}})
@@ -366,7 +366,7 @@ async def test_the_command_rolls_back_to_the_revision_in_use_and_not_to_an_aband
 async def test_an_upgrade_that_has_changed_nothing_goes_on_when_its_conflict_ends(user) -> None:
     await user.apply(blueprint("other", config_map("theirs")), component("other"))
     moved_away = config_map("gone", moved="true")  # a placeholder for an object that another Component has now
-    await user.install(*version_manifests("1"), moved_away, **ROLLS_BACK_SOON)
+    await user.install(*version_manifests("1"), moved_away, **WITH_QUICK_ROLLBACK)
     await user.set_manifests(*version_manifests("2"), moved_away, config_map("theirs"))
     await asyncio.sleep(100)
     await user.until_status("Error/Error", "theirs", within=0)  # state/reason
@@ -394,8 +394,8 @@ async def test_a_rollback_hook_that_fails_says_how_to_go_on(user, runs) -> None:
             all="---\n".join(version_manifests(text, takes)), hook=hook_job("down", "pre-rollback", takes="failed")
         )
 
-    await user.install_files(files("1", takes="1s"), **ROLLS_BACK_SOON)
-    await user.deploy_files(files("2", takes="never"), **ROLLS_BACK_SOON)
+    await user.install_files(files("1", takes="1s"), **WITH_QUICK_ROLLBACK)
+    await user.deploy_files(files("2", takes="never"), **WITH_QUICK_ROLLBACK)
     await user.until_status("Error", "To roll back without hooks", within=ROLLBACK_TIMEOUT)
     await user.patch("Component", "app", {"spec": {"skipHooks": True}})
     await until_rolled_back(user, to=1)
@@ -411,7 +411,7 @@ async def test_a_refusal_shows_no_password_of_the_old_revision(cluster, user, re
     first = manifest("Secret", "db") + f"stringData: {{word: {old}}}\n" if rendered else config_map("b", text="${word}")
     await user.apply(secret("given", word="other" if rendered else old))
     await user.install(
-        config_map("a", text="1"), first, postBuild={"substituteFrom": [{"name": "given"}]}, **ROLLS_BACK_SOON
+        config_map("a", text="1"), first, postBuild={"substituteFrom": [{"name": "given"}]}, **WITH_QUICK_ROLLBACK
     )
     await user.set_manifests(config_map("a", text="2"))
     await user.apply(secret("given", word="word-two"))
@@ -460,7 +460,7 @@ async def test_no_rollback_follows_a_first_installation_a_later_outage_or_an_upg
     assert "rollback" not in await user.until_status("Error/Timeout", within=0)
     await user.deploy(*version_manifests("2"), timeout="5s")
     await user.until_status("Ready")
-    await user.deploy(*version_manifests("3", takes="never"), **ROLLS_BACK_SOON)
+    await user.deploy(*version_manifests("3", takes="never"), **WITH_QUICK_ROLLBACK)
     await user.until_status("Error/Timeout", "deploy or commit the previous files", within=ROLLBACK_TIMEOUT)
     await user.mark_deployment_ready("web")
     await user.until_status("Ready")
@@ -497,8 +497,10 @@ async def test_an_upgrade_in_which_only_a_hook_has_run_is_undone(user, runs) -> 
 async def test_a_rollback_in_another_cluster_returns_to_the_old_namespace(cluster, user) -> None:
     far = add_cluster(cluster)
     await user.apply(secret("far", value=kubeconfig()))
-    await user.install(config_map("a"), kubeConfig=KUBECONFIG_REF, namespace="old", **ROLLS_BACK_SOON)
-    await user.deploy(config_map("a"), deployment("web"), kubeConfig=KUBECONFIG_REF, namespace="new", **ROLLS_BACK_SOON)
+    await user.install(config_map("a"), kubeConfig=KUBECONFIG_REF, namespace="old", **WITH_QUICK_ROLLBACK)
+    await user.deploy(
+        config_map("a"), deployment("web"), kubeConfig=KUBECONFIG_REF, namespace="new", **WITH_QUICK_ROLLBACK
+    )
     await until_rolled_back(user)
     assert [bool(await far.get("ConfigMap", "a", item)) for item in ("old", "new")] == [True, False]
     assert len(await history_secrets(user)) == 1
@@ -523,7 +525,7 @@ async def test_a_rollback_without_a_source_outlasts_the_end_of_the_history_and_e
 
 async def test_a_request_abandons_a_version_that_has_not_begun_and_an_edit_ends_the_rollback_at_any_stage(user) -> None:
     await user.install_files(
-        chart(a=config_map("a", text="1"), down=hook_job("down", "post-rollback", takes="never")), **ROLLS_BACK_SOON
+        chart(a=config_map("a", text="1"), down=hook_job("down", "post-rollback", takes="never")), **WITH_QUICK_ROLLBACK
     )
     change = {"metadata": {"annotations": {ROLLBACK: "1"}}, "spec": {"values": {"new": 1}}}
     await user.patch("Component", "app", change)
@@ -567,7 +569,7 @@ async def test_a_changed_lookup_result_does_not_update_the_stored_revision_while
     web = deployment("web", ready_after="TAKES").replace("app:1", "app:TAKES")
     web = web.replace("TAKES", '{{ (lookup "v1" "ConfigMap" "default" "given").data.text }}')
     await user.apply(config_map("given", text="1s"))
-    await user.install_files(chart(web=web), requeueInterval="20s", **ROLLS_BACK_SOON)
+    await user.install_files(chart(web=web), requeueInterval="20s", **WITH_QUICK_ROLLBACK)
     before = (await user.status())["history"]
     await user.apply(config_map("given", text="never"))
     await user.until_status("Error/Timeout")

@@ -13,7 +13,7 @@ from tests.support.component.app import AppUser, confirm_as_advised
 from tests.support.component.commands import Commands
 from tests.support.component.rollbacks import (
     ROLLBACK_TIMEOUT,
-    ROLLS_BACK_SOON,
+    WITH_QUICK_ROLLBACK,
     claim,
     request_rollback,
     until_rolled_back,
@@ -71,7 +71,7 @@ async def test_the_rollback_of_a_parent_has_the_same_guards_in_its_children(user
     # The message asks for a confirmation to delete this PVC.
     await user.until_state("Ready", "db", "PersistentVolumeClaim/default/new@")
 
-    await request_rollback(user, value=None)
+    await request_rollback(user, value=None)  # removes the request
     await until_applied(user, version=1)
     assert (await user.live(PVC, "new"))["metadata"]["uid"] == added
     await user.until_state("Ready", "db", "PersistentVolumeClaim/default/old@")
@@ -100,10 +100,10 @@ async def test_changing_both_blueprint_and_spec_of_a_child_prunes_no_pvc_that_a_
 
 async def test_withdrawing_a_rollback_prunes_a_pvc_that_it_brought_back_only_after_a_confirmation(user) -> None:
     for revision, manifests in enumerate(([claim("files"), config_map("old")], []), 1):
-        await user.install(config_map("a"), *manifests, as_revision=revision, **ROLLS_BACK_SOON)
+        await user.install(config_map("a"), *manifests, as_revision=revision, **WITH_QUICK_ROLLBACK)
     await request_rollback(user, value="1")
     await until_rolled_back(user, state="Pending")
-    await request_rollback(user, value=None)
+    await request_rollback(user, value=None)  # removes the request
     message = await user.until_status("Ready", "PersistentVolumeClaim/default/files@")
     assert await user.get("ConfigMap", "old") is None
     await confirm_as_advised(user, message)

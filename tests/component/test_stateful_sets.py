@@ -9,7 +9,7 @@ from hooks.component.model.names import RECONCILE_AT, ROLLBACK
 from tests.support.component.app import WIDGET_GROUP, AppUser, manifest
 from tests.support.component.commands import Commands
 from tests.support.component.plans import plan
-from tests.support.component.rollbacks import ROLLS_BACK_SOON, roll_back
+from tests.support.component.rollbacks import WITH_QUICK_ROLLBACK, roll_back
 from tests.support.component.scenarios_protection import change_manifests, deploy, uid
 from tests.support.component.scenarios_transitions import delete_component, reapply, with_metadata
 from tests.support.component.upgrades import PVC, autoscaler, claim_spec, database_stateful_set, scale, size_of
@@ -190,7 +190,7 @@ async def test_no_update_policy_resets_replicas_that_the_manifest_lacks(user, po
 
 
 async def test_the_end_of_an_autoscaler_or_of_a_rollback_is_no_scale_down(user) -> None:
-    await deploy(user, "app", db(replicas=2), **ROLLS_BACK_SOON)
+    await deploy(user, "app", db(replicas=2), **WITH_QUICK_ROLLBACK)
     await change_manifests(user, "app", db(replicas=3), autoscaler("db", "StatefulSet"))
     await scale(user, "statefulsets", "db", replicas=5)
     await change_manifests(user, "app", db(replicas=3, minReadySeconds=1), autoscaler("db", "StatefulSet"))
@@ -205,7 +205,7 @@ async def test_the_end_of_an_autoscaler_or_of_a_rollback_is_no_scale_down(user) 
 
 
 async def test_a_rollback_keeps_the_first_ordinal(user) -> None:
-    await deploy(user, "app", db(replicas=2, start=2), **ROLLS_BACK_SOON)
+    await deploy(user, "app", db(replicas=2, start=2), **WITH_QUICK_ROLLBACK)
     await change_manifests(user, "app", db(replicas=2))
     assert "it keeps its first ordinal 0" in await Commands(user)("component rollback app --dry-run")
     assert "keeps 0 in spec.ordinals.start" in await roll_back(user)
@@ -216,7 +216,7 @@ async def test_a_rollback_keeps_the_first_ordinal(user) -> None:
 
 @pytest.mark.quick
 async def test_a_rollback_in_the_middle_of_a_growth_keeps_replicas_and_size(user) -> None:
-    await deploy(user, "app", db(replicas=2), **ROLLS_BACK_SOON)
+    await deploy(user, "app", db(replicas=2), **WITH_QUICK_ROLLBACK)
     await change_manifests(user, "app", db(replicas=4))
     await create_claims_and_pods(user, claims=range(4))
     await user.patch("StatefulSet", "db", {"metadata": {"finalizers": ["example.org/hold"]}})
@@ -254,7 +254,7 @@ async def test_sizes_and_crd_versions_that_a_rollback_has_kept_do_not_fail_the_n
         crd["spec"]["versions"] = [first | {"name": name, "storage": name == versions[-1]} for name in versions]
         return [db(replicas=1, size=size), manifest(PVC, "logs", spec=claim_spec(size)), yaml.safe_dump(crd)]
 
-    await deploy(user, "app", *manifests("1Gi", "v1"), **ROLLS_BACK_SOON)
+    await deploy(user, "app", *manifests("1Gi", "v1"), **WITH_QUICK_ROLLBACK)
     await change_manifests(user, "app", *manifests("2048Mi", "v1", "v2"))
     await roll_back(user)
     await change_manifests(

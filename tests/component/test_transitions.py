@@ -12,7 +12,7 @@ import pytest
 from hooks.component.model.names import CONFIRM, OWNER_ID
 from tests.component.test_hooks_of_older_release import fingerprints, recorded_objects, restore_objects
 from tests.support.component.app import WIDGET_GROUP, confirm_as_advised, widget
-from tests.support.component.rollbacks import ROLLS_BACK_SOON, claim, roll_back
+from tests.support.component.rollbacks import WITH_QUICK_ROLLBACK, claim, roll_back
 from tests.support.component.runs import hook_job, start_new_revision, with_helm_annotations
 from tests.support.component.scenarios_protection import change_manifests, deploy, uid
 from tests.support.component.scenarios_transitions import (
@@ -86,17 +86,17 @@ async def test_an_object_that_is_created_once_is_kept_until_its_template_is_remo
     files = rest | chart(
         data=unless_found(*looked_up, claim("data")), once=unless_found("ConfigMap", "once", config_map("once"))
     )
-    await user.deploy_files(files, values={"n": 1}, **ROLLS_BACK_SOON)
+    await user.deploy_files(files, values={"n": 1}, **WITH_QUICK_ROLLBACK)
     await user.until_live(PVC, "data")
     before = await uid(user, PVC, "data")
     await user.until_ready()
     await user.patch("ConfigMap", "once", {"data": {"text": "rotated"}})
-    await user.install_files(files, as_revision=2, values={"n": 2}, **ROLLS_BACK_SOON)
+    await user.install_files(files, as_revision=2, values={"n": 2}, **WITH_QUICK_ROLLBACK)
     assert "need your confirmation" not in await roll_back(user)
     assert await uid(user, PVC, "data") == before
     assert (await user.live("ConfigMap", "once"))["data"] == {"text": "rotated"}
 
-    await user.deploy_files(rest, values={"n": 2}, **ROLLS_BACK_SOON)
+    await user.deploy_files(rest, values={"n": 2}, **WITH_QUICK_ROLLBACK)
     await user.until_gone(PVC, "data")
 
 
@@ -135,7 +135,7 @@ async def test_data_that_leaves_the_manifests_without_an_edit_waits_for_consent(
 
 @pytest.mark.quick
 async def test_a_rollback_deletes_no_newer_data_without_consent(user) -> None:
-    await deploy(user, "app", stateful_set("db", replicas=1, whenScaled="Delete"), **ROLLS_BACK_SOON)
+    await deploy(user, "app", stateful_set("db", replicas=1, whenScaled="Delete"), **WITH_QUICK_ROLLBACK)
     newer = claim("uploads"), stateful_set("cache"), stateful_set("queue", whenDeleted="Delete")
     await change_manifests(user, "app", stateful_set("db", replicas=3, whenScaled="Delete"), *newer)
     message = await roll_back(user)
@@ -169,12 +169,12 @@ async def test_data_is_pruned_only_after_the_upgrade_has_succeeded(user) -> None
     def version(name: str, hook_takes: str) -> dict:
         return chart(data=claim(name), check=hook_job("check", "post-upgrade", takes=hook_takes))
 
-    await user.install_files(version("one", hook_takes="1s"), **ROLLS_BACK_SOON)
+    await user.install_files(version("one", hook_takes="1s"), **WITH_QUICK_ROLLBACK)
     before = await uid(user, PVC, "one")
-    await user.deploy_files(version("two", hook_takes="failed"), **ROLLS_BACK_SOON)
+    await user.deploy_files(version("two", hook_takes="failed"), **WITH_QUICK_ROLLBACK)
     await user.until_status("Error/RolledBack", within=300)
     assert await uid(user, PVC, "one") == before
-    await user.deploy_files(version("two", hook_takes="1s"), **ROLLS_BACK_SOON)
+    await user.deploy_files(version("two", hook_takes="1s"), **WITH_QUICK_ROLLBACK)
     await user.until_gone(PVC, "one")
 
 
@@ -191,7 +191,7 @@ async def test_a_hook_that_owns_a_claim_is_updated_and_not_replaced(user) -> Non
 
 
 async def test_a_rollback_leaves_out_what_has_moved_to_another_component(user) -> None:
-    await deploy(user, "app", claim("data"), config_map("a", text="one"), **ROLLS_BACK_SOON)
+    await deploy(user, "app", claim("data"), config_map("a", text="one"), **WITH_QUICK_ROLLBACK)
     await change_manifests(user, "app", claim("data", moved="true"), config_map("a", text="two"))
     await deploy(user, "taker", claim("data"))
     before = (await user.live(PVC, "data"))["metadata"]["labels"][OWNER_ID]

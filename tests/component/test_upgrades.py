@@ -10,7 +10,7 @@ from hooks.component.controllers.customize import CONFIG_POLL  # seconds between
 from hooks.component.model.names import CONFIG_DIGESTS, RESTART_POLICY
 from tests.support.component.app import WIDGET_GROUP, AppUser, job, manifest, widget
 from tests.support.component.plans import plan
-from tests.support.component.rollbacks import ROLLS_BACK_SOON, roll_back
+from tests.support.component.rollbacks import WITH_QUICK_ROLLBACK, roll_back
 from tests.support.component.runs import hook_job, start_new_revision
 from tests.support.component.scenarios_protection import change_manifests, deploy, uid
 from tests.support.component.scenarios_transitions import create_owned_claim, reapply
@@ -56,7 +56,9 @@ async def forget_rules_version(user: AppUser) -> None:
 async def test_random_pod_annotations_and_job_names_change_with_each_upgrade_and_passwords_do_not(user, runs) -> None:
     templates, passwords = [], []
     for number in (1, 2, 3):
-        await user.install_files(CHART_WITH_RANDOM_VALUES, as_revision=number, values={"n": number}, **ROLLS_BACK_SOON)
+        await user.install_files(
+            CHART_WITH_RANDOM_VALUES, as_revision=number, values={"n": number}, **WITH_QUICK_ROLLBACK
+        )
         templates.append(str(await pod_template(user)))
         passwords.append(str((await user.live("Secret", "key"))["data"]))
     # Distinct Pod templates, passwords and Job names.
@@ -117,7 +119,7 @@ async def test_config_of_a_rollback_and_an_optional_secret_restart_the_workload(
         workload(name, pod_using(config_map="conf", secret="late", optional=True)) for name in ("web", "exempt")
     )
     exempt = exempt.replace("annotations: {}\n  name:", f"annotations: {{{RESTART_POLICY}: never}}\n  name:")
-    await deploy(user, "app", config_map("conf"), web, exempt, **RESTART_ON_CONFIG_CHANGE, **ROLLS_BACK_SOON)
+    await deploy(user, "app", config_map("conf"), web, exempt, **RESTART_ON_CONFIG_CHANGE, **WITH_QUICK_ROLLBACK)
     pod_templates = [await pod_template(user)]
     await change_manifests(user, "app", config_map("conf", text="new"), web, exempt)
     pod_templates.append(await pod_template(user))
@@ -149,7 +151,7 @@ async def test_an_autoscaler_owns_the_replicas_from_its_first_upgrade_to_its_las
 
 
 async def test_an_autoscaler_outside_the_manifests_counts_as_long_as_it_exists(user) -> None:
-    await deploy(user, "app", workload("web", spec={"replicas": 2}), **ROLLS_BACK_SOON)
+    await deploy(user, "app", workload("web", spec={"replicas": 2}), **WITH_QUICK_ROLLBACK)
     await user.apply(autoscaler("web"))
     await scale(user, "deployments", "web", replicas=6)
     await change_manifests(user, "app", workload("web", pod_using(image="2"), spec={"replicas": 2}))
@@ -178,7 +180,7 @@ async def claim_sizes(user: AppUser) -> list[str]:
 
 @pytest.mark.quick
 async def test_volumes_grow_and_a_rollback_keeps_their_size(user) -> None:
-    await deploy_scaled_database(user, **ROLLS_BACK_SOON)
+    await deploy_scaled_database(user, **WITH_QUICK_ROLLBACK)
     before = await spec_of(user, "db", "StatefulSet")
     output = await plan(user, blueprint("app", database_stateful_set("2Gi", **DELETES_CLAIMS), config_map("conf")))
     assert (output.code, output.verbs) == (0, {"db": "re-create"})

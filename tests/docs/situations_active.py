@@ -19,7 +19,7 @@ from tests.docs.situations_creating import (
 )
 from tests.support import kinds
 from tests.support.console import change_attachments, set_in_cloud
-from tests.support.edits import spare_objects
+from tests.support.edits import objects_for_edits
 from tests.support.empty_tenant import EMPTY_TENANT, create_with_contents
 from tests.support.manifests import ref
 from tests.support.system import CLOUD, System
@@ -109,7 +109,7 @@ async def drift_being_corrected(system: System) -> str:
 
 async def group_attached_in_cloud(system: System) -> str:
     await kinds.create_subject(system, "CloudServer")
-    await system.apply_until_active(*spare_objects("CloudServer", "securityGroupReferences"))
+    await system.apply_until_active(*objects_for_edits("CloudServer", "securityGroupReferences"))
     await change_attachments(system, "securityGroupReferences", add=("next",))  # the name of the spare security group
     return "CloudServer"
 
@@ -201,7 +201,7 @@ async def attach_timeout(system: System) -> str:
     server = kinds.subject("CloudServer", dataVolumeReferences=[ref("next")])
     server["metadata"]["annotations"] = SHORT_TIMEOUT
     await system.apply(
-        *kinds.prerequisites("CloudServer"), *spare_objects("CloudServer", "dataVolumeReferences"), server
+        *kinds.prerequisites("CloudServer"), *objects_for_edits("CloudServer", "dataVolumeReferences"), server
     )
     return "CloudServer"
 

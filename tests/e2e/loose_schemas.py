@@ -9,7 +9,7 @@ from tests.support.types import Object
 CHECKS = ("pattern", "x-kubernetes-validations", "enum", "minLength", "maxLength", "minimum", "maximum", "maxItems")
 
 
-def loosen(schema: Object, *more: str) -> None:
+def remove_checks(schema: Object, *more: str) -> None:
     """Removes all checks from the schema in place. `more` are further keywords to remove, such as `required`."""
     for part in _subschemas(schema):
         for keyword in (*CHECKS, *more):

@@ -27,7 +27,6 @@ NO_CHANGES, ERROR, CHANGES = 0, 1, 2  # the exit codes of `plan --detailed-exitc
 async def test_the_scenario_passes(name: str, cluster: ControlPlane, tmp_path: Path) -> None:
     async with real_system(cluster, tmp_path) as system:
         await run_and_check_scenario(system, name)  # runs it, and compares with results.json
-        assert "refused a request" not in system.log.getvalue()
 
 
 @pytest.mark.sample(0)

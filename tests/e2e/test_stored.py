@@ -102,7 +102,7 @@ async def test_objects_stored_before_the_installation_work_or_report_why_not(
     good = _with_unknown_fields(stack_of("full"))
     async with cluster.client() as kube:
         await install(kube)  # the Aruba operator's CRDs and roles
-        await loosen(kube)
+        await remove_checks(kube)
         for item in [*good, *(item for item, _ in BROKEN), _without_spec()]:
             response = await kube.post(f"{API}/namespaces/default/{PLURALS[item['kind']]}", json=item)
             assert response.status_code == 201, response.text
@@ -126,7 +126,7 @@ async def test_objects_stored_before_the_installation_work_or_report_why_not(
 async def test_active_objects_survive_stricter_schemas(cluster: ControlPlane, tmp_path: Path) -> None:
     """The schemas become strict while everything is running. Nothing is lost or sent, and edits still work."""
     async with real_system(cluster, tmp_path) as system:
-        await loosen(system.kube)
+        await remove_checks(system.kube)
         await system.apply(*_with_unknown_fields(stack_of("full")))
         await system.until(lambda: all_active_and_ready(system))
         before, writes = {display_name(item): item for item in await system.objects()}, len(await system.writes())
@@ -155,7 +155,7 @@ async def test_objects_with_unreadable_specs_keep_their_resources(cluster: Contr
     async with real_system(cluster, tmp_path) as system:
         await system.apply(*stack_of("full"))
         await system.until(lambda: all_active_and_ready(system))
-        await loosen(system.kube)
+        await remove_checks(system.kube)
         writes = len(await system.writes())
         ids = {display_name(item): item["status"]["resourceID"] for item in await system.objects()}
         for item in await system.objects():
@@ -169,7 +169,7 @@ async def test_objects_with_unreadable_specs_keep_their_resources(cluster: Contr
         await delete_all(system, seeded_random(115))
 
 
-async def loosen(kube: AsyncClient) -> None:
+async def remove_checks(kube: AsyncClient) -> None:
     """Installs the CRDs without any checks."""
     definitions = deepcopy(crds(discover()))
     for item in definitions:

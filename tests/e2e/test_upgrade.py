@@ -22,7 +22,7 @@ from tests.e2e.helm_installation import (
     upgrade_with_helm,
 )
 from tests.e2e.install_environment import InstallEnvironment, install_environment
-from tests.e2e.loose_schemas import loosen
+from tests.e2e.loose_schemas import remove_checks
 from tests.e2e.pages import follow_page
 from tests.support.releases import RELEASES, extract_release
 from tests.support.stacks import stack_of
@@ -44,7 +44,7 @@ def write_older_chart(folder: Path) -> None:
     for file in sorted((folder / "generated" / "crds").glob("*.yaml")):
         definition = yaml.safe_load(file.read_text())
         spec = definition["spec"]["versions"][0]["schema"]["openAPIV3Schema"]["properties"]["spec"]
-        loosen(spec, "required")
+        remove_checks(spec, "required")
         if file.stem == "vpcs":
             del spec["properties"]["tags"]
         file.write_text(yaml.safe_dump(definition))

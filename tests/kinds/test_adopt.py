@@ -21,7 +21,7 @@ from tests.support.edits import (
     edit_values,
     initial_value,
     is_up_to_date,
-    spare_objects,
+    objects_for_edits,
 )
 from tests.support.fixed_fields import supplied_fields
 from tests.support.importing import check_adoption, run_import
@@ -67,8 +67,8 @@ async def adopt_without_field(system: System, kind: str, field: str) -> str:
     """Adopts a resource that has a value for this field, with a manifest that omits it. Returns the resource's ID."""
     subject = kinds.subject(kind)
     if field == "dataVolumeReferences":
-        subject["spec"][field] = [ref("next")]  # one of the `spare_objects`
-    items = [*kinds.prerequisites(kind), *spare_objects(kind, *({field} & set(KIND_BY_REFERENCE_FIELD))), subject]
+        subject["spec"][field] = [ref("next")]  # one of the `objects_for_edits`
+    items = [*kinds.prerequisites(kind), *objects_for_edits(kind, *({field} & set(KIND_BY_REFERENCE_FIELD))), subject]
     ids = await create_orphaned_resources(system, *items)
     resource_id = ids[kind, kinds.name(kind)]
     if field not in KIND_BY_REFERENCE_FIELD:  # it is no reference

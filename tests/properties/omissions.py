@@ -18,7 +18,7 @@ from tests.support import kinds
 from tests.support.checks import is_active_and_ready
 from tests.support.console import TOKEN_FORM, last_call_number
 from tests.support.databases import set_password, valid_password
-from tests.support.edits import as_cloud_value, cloud_value, nest_value, spare_objects
+from tests.support.edits import as_cloud_value, cloud_value, nest_value, objects_for_edits
 from tests.support.system import System
 from tests.support.types import Object
 
@@ -56,10 +56,10 @@ async def response_members(system: System, kind: str) -> list[str]:
     return sorted(found)
 
 
-async def prepare(system: System, kind: str) -> None:
+async def create_referenced_objects(system: System, kind: str) -> None:
     """Creates the objects that the subject and its edits refer to."""
     await set_password(system, valid_password())
-    await system.apply(*kinds.prerequisites(kind), *spare_objects(kind, *kind_data(kind).edits))
+    await system.apply(*kinds.prerequisites(kind), *objects_for_edits(kind, *kind_data(kind).edits))
     await system.until(system.all_active, within=900, every=1)
 
 

@@ -8,7 +8,13 @@ from __future__ import annotations
 import pytest
 
 from tests.kinds.data import SHOP
-from tests.properties.omissions import RESPONSE_TYPES, ObjectLifecycle, is_needed, prepare, response_members
+from tests.properties.omissions import (
+    RESPONSE_TYPES,
+    ObjectLifecycle,
+    create_referenced_objects,
+    is_needed,
+    response_members,
+)
 from tests.support import kinds
 from tests.support.adoption import annotations_patch
 from tests.support.checks import assert_no_leftovers
@@ -20,7 +26,7 @@ WITH_RESPONSES = [name for name, kind in kinds.KINDS.items() if not kind.invocat
 
 async def members_by_kind(system: System, kind: str) -> dict[str, list[str]]:
     """Prepares the system, and returns the members of the subject and of everything that it refers to."""
-    await prepare(system, kind)  # creates the objects that the subject refers to
+    await create_referenced_objects(system, kind)  # creates the objects that the subject refers to
     lifecycle = ObjectLifecycle(system, kind, number=0)  # drives the object item-0
     await lifecycle.create()
     members = {name: await response_members(system, name) for name in system.plurals}
@@ -38,7 +44,7 @@ async def test_the_members_in_the_table_of_needs_are_enough(kind: str) -> None:
     assert omitted
     async with running_system() as system:  # the objects that the subject refers to never see these members either
         await system.set_quirks(omitted=omitted)
-        await prepare(system, kind)
+        await create_referenced_objects(system, kind)
         lifecycle = ObjectLifecycle(system, kind, number=1)
         await lifecycle.run(omitted)  # creates, edits and deletes the object
         assert lifecycle.stops == []
@@ -98,7 +104,7 @@ async def test_an_object_reports_a_member_missing_from_a_related_kind(needed_kin
 
     async with running_system() as system:
         await system.set_quirks(omitted=[{"kind": needed_kind, "member": member}])
-        await prepare(system, kind)
+        await create_referenced_objects(system, kind)
         missing = [] if await kinds.live_subject(system, needed_kind) else [kinds.subject(needed_kind)]
         await system.apply(*missing, kinds.subject(kind, **spec))
         await system.until(message_names_member)

@@ -66,7 +66,7 @@ def _data_volume_spec() -> Object:
     return spec
 
 
-def spare_objects(kind: str, *fields: str) -> list[Object]:
+def objects_for_edits(kind: str, *fields: str) -> list[Object]:
     """Returns the additional objects that edits of these server fields refer to."""
     found = {
         "subnetReferences": [
@@ -81,7 +81,7 @@ def spare_objects(kind: str, *fields: str) -> list[Object]:
 
 async def prepare_for_edits(system: System, kind: str, *fields: str) -> Object:
     """Creates everything that the subject and edits of these fields need. Returns the subject, not yet applied."""
-    await system.apply_until_active(*kinds.prerequisites(kind), *spare_objects(kind, *fields))
+    await system.apply_until_active(*kinds.prerequisites(kind), *objects_for_edits(kind, *fields))
     return kinds.subject(kind)
 
 

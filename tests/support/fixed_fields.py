@@ -98,7 +98,7 @@ def _subject_copy_with_needs(kind: str, name: str) -> list[Object]:
     return [*before, item]
 
 
-async def resource_of(system: System, field: str, reference: Object) -> str:
+async def referenced_resource_id(system: System, field: str, reference: Object) -> str:
     """Returns the ID of the referenced object's resource."""
     return str((await system.status(KIND_BY_REFERENCE_FIELD[field], reference["name"]))["resourceID"])
 

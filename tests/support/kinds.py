@@ -25,7 +25,7 @@ WITH_ID = sorted(name for name, kind in KINDS.items() if name not in BY_NAME and
 CORE_KINDS = sorted(name for name, kind in KINDS.items() if not kind.group)
 """The kinds that an installation serves if no optional group of kinds is enabled."""
 IN_A_PROJECT = [name for name in WITH_ID if name != "Project"]  # kinds that are inside a project
-REPORTING_STATE = [name for name in WITH_ID if kind_data(name).ready_state is not None]
+WITH_STATE = [name for name in WITH_ID if kind_data(name).ready_state is not None]
 """Kinds whose resources report a state. The others are ready as soon as they exist."""
 WITH_EDITABLE_TAGS = [name for name in WITH_ID if "tags" in kind_data(name).edits]
 """Kinds whose tags can be changed."""

@@ -32,7 +32,7 @@ async def create_schedule(system: System, item: Object | None = None) -> None:
     await asyncio.sleep(2)  # for the schedule's first pass
 
 
-def skip_to(system: System, time: datetime | str) -> None:
+def set_clock(system: System, time: datetime | str) -> None:
     """Sets the date. Timers do not notice that, so the hours between two runs cost nothing."""
     system.clock.skipped += (datetime.fromisoformat(time) if isinstance(time, str) else time) - system.clock.now()
 
@@ -40,7 +40,7 @@ def skip_to(system: System, time: datetime | str) -> None:
 async def run_nights(system: System, *days: int) -> None:
     """Lets the runs at 02:30 UTC of these days of July 2026 happen."""
     for day in days:
-        skip_to(system, f"2026-07-{day:02}T02:24:00Z")  # early enough for a resync to set the timer
+        set_clock(system, f"2026-07-{day:02}T02:24:00Z")  # early enough for a resync to set the timer
         await asyncio.sleep(2 * RESYNC_SECONDS)
 
 

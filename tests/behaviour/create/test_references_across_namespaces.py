@@ -23,7 +23,7 @@ OTHER_NAMESPACE = "team-green"
 SLOW_CREATES = {
     kind: {**durations, "create": AfterSeconds(7)}
     for kind, durations in FAST.durations.items()
-    if kind in kinds.REPORTING_STATE
+    if kind in kinds.WITH_STATE
 }
 SLOW = Timings({**FAST.durations, **SLOW_CREATES})
 NAME_ANNOTATION = "arubacloud.com/resource-name"

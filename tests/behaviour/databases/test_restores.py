@@ -267,7 +267,7 @@ async def test_with_the_restore_policy_a_finished_restore_is_ready_again():
         await run_restore(first)
         objects = await first.objects()
         await asyncio.sleep(5)
-        async with second_cluster(first, ARUBA_ADOPTION_POLICY="restore") as second:  # adopts, but creates nothing
+        async with second_cluster(first, ARUBA_ADOPTION_POLICY="restore") as second:  # the policy for a lost cluster
             await allow_any_adoption(second)
             await apply_saved_objects(objects, second)
             await until_object_has_reason(second, "Available")

@@ -210,7 +210,7 @@ async def _remove_by_force(system: System, kind: str, name: str) -> None:
 
 
 @pytest.mark.quick
-@pytest.mark.parametrize("kind", kinds.REPORTING_STATE)
+@pytest.mark.parametrize("kind", kinds.WITH_STATE)
 @pytest.mark.not_for_restore_kinds
 @pytest.mark.field_case(57)
 async def test_a_resource_that_is_deleted_outside_of_kubernetes_is_not_replaced_until_it_is_gone(kind: str) -> None:

@@ -121,7 +121,7 @@ async def delete_and_forbid_reads(system: System, kind: str) -> str:
     return resource
 
 
-@pytest.mark.parametrize("kind", kinds.REPORTING_STATE)
+@pytest.mark.parametrize("kind", kinds.WITH_STATE)
 @pytest.mark.field_case(56)
 async def test_a_deletion_waits_while_reads_get_a_403_after_the_delete(kind: str) -> None:
     """The operator sends no second DELETE and removes the object soon after a 404.
@@ -138,7 +138,7 @@ async def test_a_deletion_waits_while_reads_get_a_403_after_the_delete(kind: str
         assert len(await kinds.deleted_paths(system)) == 1
 
 
-@pytest.mark.parametrize("kind", kinds.REPORTING_STATE)
+@pytest.mark.parametrize("kind", kinds.WITH_STATE)
 @pytest.mark.field_case(56)
 async def test_the_policy_orphan_releases_an_object_whose_reads_get_a_403_after_the_delete(kind: str) -> None:
     """The message names the annotation that releases the object. It works at once and without a call."""

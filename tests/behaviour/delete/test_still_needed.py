@@ -11,7 +11,7 @@ import pytest
 from tests.support import kinds
 from tests.support.checks import condition
 from tests.support.console import last_call_number
-from tests.support.edits import is_up_to_date, spare_objects
+from tests.support.edits import is_up_to_date, objects_for_edits
 from tests.support.manifests import ref
 from tests.support.system import System, running_system
 from tests.support.types import Object
@@ -52,7 +52,9 @@ def referenced_objects(field: str) -> list[Object]:
     """Returns everything that both servers refer to."""
     boot = kinds.subject("BlockStorage")
     boot["metadata"]["name"] = "second-boot"
-    more = [] if field == "bootVolumeReference" else spare_objects("CloudServer", field)  # each has an object "next"
+    more = (
+        [] if field == "bootVolumeReference" else objects_for_edits("CloudServer", field)
+    )  # each has an object "next"
     return [*kinds.prerequisites("CloudServer"), boot, *more]
 
 

@@ -51,7 +51,7 @@ async def test_a_failed_create_recovers(kind: str, edited: bool) -> None:
         assert len(await kinds.resources_ever_created(system, kind)) == 1
 
 
-@pytest.mark.parametrize("kind", kinds.REPORTING_STATE)
+@pytest.mark.parametrize("kind", kinds.WITH_STATE)
 @pytest.mark.needs_tags_or_region
 async def test_an_object_with_a_failed_resource_is_deleted(kind: str) -> None:
     async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:  # frequent reads of the cloud
@@ -64,7 +64,7 @@ async def test_an_object_with_a_failed_resource_is_deleted(kind: str) -> None:
         assert [path.rpartition("/")[2] for path in await kinds.deleted_paths(system)] == [resource]
 
 
-@pytest.mark.parametrize("kind", kinds.REPORTING_STATE)
+@pytest.mark.parametrize("kind", kinds.WITH_STATE)
 async def test_an_object_that_timed_out_is_deleted(kind: str) -> None:
     """The resource was created but never became ready. The deletion sends a DELETE."""
     async with running_system() as system:

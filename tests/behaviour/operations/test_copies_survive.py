@@ -31,7 +31,7 @@ from tests.support.schedules import (
     reason_and_message,
     run_nights,
     schedule,
-    skip_to,
+    set_clock,
 )
 from tests.support.second_cluster import apply_saved_objects, second_cluster
 from tests.support.shop import resource_ids, until_all_ready
@@ -48,7 +48,7 @@ async def has_no_resources(system, *of_kinds):
 async def new_cluster(first):
     """Starts a second cluster with the cloud account and the date of the first."""
     async with second_cluster(first) as second:
-        second.clock.skipped = first.clock.skipped  # the time that `skip_to` has added
+        second.clock.skipped = first.clock.skipped  # the time that `set_clock` has added
         yield second
 
 
@@ -67,7 +67,7 @@ async def end_restore(system):
 async def run_nights_in_both(first, second, *days):
     """Lets the second cluster run on these nights. The cloud has the clock of the first cluster."""
     for day in days:
-        skip_to(first, f"2026-07-{day:02}T02:24:00Z")
+        set_clock(first, f"2026-07-{day:02}T02:24:00Z")
         await run_nights(second, day)
 
 
@@ -428,7 +428,7 @@ async def test_a_restore_does_not_repeat_a_rename_whose_old_name_is_in_use_again
         await asyncio.sleep(5)
         await rename_schedule(system, "nightly", "daily")
         await end_restore(system)
-        skip_to(system, "2026-07-02T01:00:00Z")
+        set_clock(system, "2026-07-02T01:00:00Z")
         await asyncio.sleep(RESYNC_SECONDS)
         assert (await reason_and_message(system))[0] != "Moved"
         await system.annotate("Namespace", "default", adoption_policy="restore")  # the policy was not removed

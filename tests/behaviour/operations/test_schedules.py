@@ -31,7 +31,7 @@ from tests.support.schedules import (
     reason_and_message,
     run_nights,
     schedule,
-    skip_to,
+    set_clock,
 )
 from tests.support.second_cluster import apply_saved_objects, restore_status
 from tests.support.system import HOOKS, KUBE, running_system
@@ -243,7 +243,7 @@ async def test_a_restored_copy_that_has_not_adopted_its_resource_yet_is_kept(mis
 async def test_an_outage_is_followed_by_one_run_and_a_deleted_copy_is_not_made_again():
     async with running_system() as system:
         await create_schedule(system, schedule(keep=9))
-        skip_to(system, "2026-07-09T11:00:00Z")
+        set_clock(system, "2026-07-09T11:00:00Z")
         await asyncio.sleep(RESYNC_SECONDS)
         assert await cloud_names(system) == copy_names_of_days(9)
         await system.delete("Backup", copy_name(9))

@@ -7,7 +7,7 @@ import asyncio
 import pytest
 
 from tests.support import kinds
-from tests.support.edits import create_for_edits, edit, is_up_to_date, spare_objects
+from tests.support.edits import create_for_edits, edit, is_up_to_date, objects_for_edits
 from tests.support.kinds import apply_with_create_fault
 from tests.support.manifests import ref
 from tests.support.shop import renamed
@@ -54,9 +54,11 @@ async def test_events_that_repeat_the_status_need_the_setting(environ: dict[str,
 async def test_a_server_reports_what_it_attaches_and_detaches() -> None:
     """It also waits for a volume that grows. None of this is a Warning."""
     async with running_system() as system:
-        server = kinds.subject("CloudServer", dataVolumeReferences=[ref("next")])  # `spare_objects` are next and third
+        server = kinds.subject(
+            "CloudServer", dataVolumeReferences=[ref("next")]
+        )  # `objects_for_edits` are next and third
         await system.apply_until_active(
-            *kinds.prerequisites("CloudServer"), *spare_objects("CloudServer", "dataVolumeReferences"), server
+            *kinds.prerequisites("CloudServer"), *objects_for_edits("CloudServer", "dataVolumeReferences"), server
         )
         await system.patch("BlockStorage", "next", {"spec": {"sizeGB": 80}})
         await asyncio.sleep(20)

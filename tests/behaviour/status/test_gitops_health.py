@@ -12,7 +12,7 @@ from tests.support import kinds
 from tests.support.argo import Health, health
 from tests.support.checks import condition
 from tests.support.console import change_attachments, set_in_cloud
-from tests.support.edits import is_up_to_date, spare_objects
+from tests.support.edits import is_up_to_date, objects_for_edits
 from tests.support.history import History, recording
 from tests.support.kinds import is_subject_gone, live_subject, until_message
 from tests.support.system import CLOUD, System, running_system
@@ -140,7 +140,7 @@ async def exceed_timeout(system: System) -> None:
 
 async def attach_extra_group(system: System) -> None:
     await kinds.create_subject(system, "CloudServer")
-    await system.apply_until_active(*spare_objects("CloudServer", "securityGroupReferences"))
+    await system.apply_until_active(*objects_for_edits("CloudServer", "securityGroupReferences"))
     await change_attachments(system, "securityGroupReferences", add=("next",))
     await until_message(system, "CloudServer", "The cloud also has", within=30)
 

@@ -201,7 +201,7 @@ def summarize(response: HookResponse) -> Summary:
     return response.status["phase"], ready["status"], ready["reason"], condition(item, "Stalled")["status"]
 
 
-@pytest.mark.parametrize("kind", kinds.REPORTING_STATE)
+@pytest.mark.parametrize("kind", kinds.WITH_STATE)
 @pytest.mark.field_case(33)
 @pytest.mark.sample(1)
 async def test_each_state_of_a_new_resource_gives_the_right_phase_and_conditions(kind: str) -> None:

@@ -39,7 +39,7 @@ from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind
 
-FIELDS_OF_KINDS_WITH_STATE = [(kind, field) for kind, field in EDITABLE_FIELDS if kind in kinds.REPORTING_STATE]
+FIELDS_OF_KINDS_WITH_STATE = [(kind, field) for kind, field in EDITABLE_FIELDS if kind in kinds.WITH_STATE]
 
 
 async def is_applied(system: System, kind: str, resource_id: str, field: str, value: Any) -> bool:

@@ -13,7 +13,7 @@ from tests.behaviour.commands.test_probe import DATA_QUIRKS, MANAGED_QUIRKS
 from tests.support.apply_and_delete import all_active_and_ready, until_all_deleted
 from tests.support.checks import assert_no_rejected_writes, condition, is_active_and_ready
 from tests.support.console import last_call_number
-from tests.support.edits import ACTION_BY_REFERENCE_FIELD, spare_objects
+from tests.support.edits import ACTION_BY_REFERENCE_FIELD, objects_for_edits
 from tests.support.importing import check_adoption, run_import
 from tests.support.kinds import live_subject, subject_message
 from tests.support.manifests import ref
@@ -96,7 +96,7 @@ async def create_stack(system: System, quirks: Object, wait: bool = True) -> Non
     await system.set_quirks(**quirks)
     *items, server = stack_of("full")
     server["spec"]["flavorName"] = "CSO1A2"  # the only flavor that the quirk trialAccount allows
-    spares = [item for field in EDIT for item in spare_objects(SERVER, field) if item["metadata"]["name"] == "next"]
+    spares = [item for field in EDIT for item in objects_for_edits(SERVER, field) if item["metadata"]["name"] == "next"]
     await system.apply(*items, *spares, server)
     if wait:
         await system.until(lambda: all_active_and_ready(system), within=300)

@@ -28,7 +28,7 @@ from tests.support.edits import (
     initial_value,
     is_up_to_date,
     nest_value,
-    spare_objects,
+    objects_for_edits,
     try_patch,
 )
 from tests.support.fixed_fields import (
@@ -36,8 +36,8 @@ from tests.support.fixed_fields import (
     extra_objects,
     immutable_fields,
     other_value,
+    referenced_resource_id,
     refused_fields,
-    resource_of,
 )
 from tests.support.kinds import live_subject, subject_message
 from tests.support.manifests import KIND_BY_REFERENCE_FIELD, name_of, ref
@@ -57,7 +57,9 @@ async def create_with_alternatives(system: System, kind: str, fields: list[str])
     """Creates the subject and the objects that other values of these fields refer to. Returns its resource ID."""
     found = [item for field in fields for item in extra_objects(kind, field, other_name(kind, field))]
     unique = {(item["kind"], name_of(item)): item for item in found}
-    await system.apply(*kinds.prerequisites(kind), *unique.values(), *spare_objects(kind, "securityGroupReferences"))
+    await system.apply(
+        *kinds.prerequisites(kind), *unique.values(), *objects_for_edits(kind, "securityGroupReferences")
+    )
     await system.until(system.all_active)
     await system.apply_until_active(kinds.subject(kind))
     return str((await live_subject(system, kind))["status"]["resourceID"])
@@ -87,7 +89,7 @@ async def system_without_transition_rules(kind: str, fields: list[str]) -> Async
 
 async def edit_with_prerequisites(system: System, kind: str, field: str, value: Any, other_fields: Object) -> None:
     """Edits the subject, and first the objects that must agree with it."""
-    for item in [*kinds.prerequisites(kind), *spare_objects(kind, *other_fields)] if field in SHARED_FIELDS else []:
+    for item in [*kinds.prerequisites(kind), *objects_for_edits(kind, *other_fields)] if field in SHARED_FIELDS else []:
         if field in item["spec"]:
             await system.patch(item["kind"], name_of(item), {"spec": {field: value}})
     await system.patch(kind, kinds.name(kind), {"spec": {**nest_value(field, value), **other_fields}})
@@ -96,7 +98,7 @@ async def edit_with_prerequisites(system: System, kind: str, field: str, value: 
 async def as_in_message(system: System, field: str, value: Any) -> str:
     """Returns a value in the form of a message: references as the resource's ID."""
     if field in KIND_BY_REFERENCE_FIELD:
-        return await resource_of(system, field, value)
+        return await referenced_resource_id(system, field, value)
     return ", ".join(value) if isinstance(value, list) else str(value)
 
 

@@ -13,8 +13,8 @@ from tests.support.edits import (
     create_for_edits,
     edit,
     is_up_to_date,
+    objects_for_edits,
     referenced_uris,
-    spare_objects,
 )
 from tests.support.faults import forbid, matching
 from tests.support.kinds import subject_message, until_message
@@ -81,7 +81,7 @@ async def test_a_protected_volume_does_not_hold_up_others() -> None:
     async with running_system() as system:
         since = await create_server(system, DATA_VOLUMES)
         await system.annotate("BlockStorage", "next", deletion_protection="true")
-        spare = spare_objects(SERVER, DATA_VOLUMES)[0]
+        spare = objects_for_edits(SERVER, DATA_VOLUMES)[0]
         spare["metadata"]["name"] = "fourth"
         await system.apply_until_active(spare)
         await edit(system, SERVER, DATA_VOLUMES, [ref("fourth")])

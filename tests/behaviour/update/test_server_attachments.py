@@ -16,8 +16,8 @@ from tests.support.edits import (
     cloud_value,
     initial_value,
     is_up_to_date,
+    objects_for_edits,
     referenced_uris,
-    spare_objects,
 )
 from tests.support.kinds import delete_subject, live_subject, subject_message, until_message
 from tests.support.manifests import ref
@@ -41,7 +41,7 @@ async def create_server(system: System, field: str, annotations: dict[str, str] 
     if field == "dataVolumeReferences":
         server["spec"][field] = [ref("next"), ref("third")]
     server["metadata"]["annotations"] = annotations or {}
-    await system.apply_until_active(*kinds.prerequisites(SERVER), *spare_objects(SERVER, field), server)
+    await system.apply_until_active(*kinds.prerequisites(SERVER), *objects_for_edits(SERVER, field), server)
     return str((await system.status(SERVER, "shop"))["resourceID"])
 
 
@@ -140,7 +140,7 @@ async def test_an_additional_resource_is_reported_and_stays(field: str) -> None:
         group = kinds.subject("SecurityGroup")
         group["metadata"]["name"] = "also"
         await system.apply_until_active(
-            *kinds.prerequisites(SERVER), group, *spare_objects(SERVER, field), server_without_address()
+            *kinds.prerequisites(SERVER), group, *objects_for_edits(SERVER, field), server_without_address()
         )
         server = str((await system.status(SERVER, "shop"))["resourceID"])
         [uri] = await referenced_uris(system, field, ref(extra))
@@ -189,7 +189,7 @@ async def test_an_additional_volume_survives_the_deletion_of_the_server() -> Non
     """A volume that was attached in the console still exists and is free afterwards."""
     async with running_system(environ=SHORT_LISTING_AGE) as system:
         await system.apply(
-            *kinds.prerequisites(SERVER), *spare_objects(SERVER, "dataVolumeReferences"), server_without_address()
+            *kinds.prerequisites(SERVER), *objects_for_edits(SERVER, "dataVolumeReferences"), server_without_address()
         )
         await system.until(system.all_active)
         await change_attachments(system, "dataVolumeReferences", add=("next",))

@@ -10,7 +10,7 @@ import yaml
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crds
-from tests.e2e.loose_schemas import loosen
+from tests.e2e.loose_schemas import remove_checks
 from tests.support.kinds import GO_OPERATOR_KINDS
 from tests.support.types import Object
 
@@ -55,7 +55,7 @@ def _loosened(crd: Object) -> Object:
     columns = {"Phase", "Resource ID", "Message", "Age"}
     version["additionalPrinterColumns"] = [c for c in version["additionalPrinterColumns"] if c["name"] in columns]
     schema = version["schema"]["openAPIV3Schema"]
-    loosen(schema)
+    remove_checks(schema)
     for name in ("apiVersion", "kind", "spec", "status"):
         schema["properties"][name]["description"] = f"{name} in its own words."
     status = schema["properties"]["status"]["properties"]

@@ -51,7 +51,7 @@ def vault(**more: Any) -> Object:
     return merged(IMAGE, HOOK_TOKEN, {"config": {"auth": {"mode": "multi", "multi": {"vault": settings}}}})
 
 
-ROLE_FROM = {
+VAULT_ROLE_FROM_SECRETS = {
     "roleIdFrom": {"secretKeyRef": {"name": "vault-role", "key": "id"}},
     "roleSecretFrom": {"secretKeyRef": {"name": "vault-secret", "key": "secret"}},
 }
@@ -141,7 +141,7 @@ def _modes() -> dict[str, Object]:
         "keys in values": merged(IMAGE, HOOK_TOKEN, direct),
         "no authentication": merged(IMAGE, API_KEY, {"hookAuth": {"mode": "none"}}),
         "approle": vault(roleId="role", roleSecret="secret"),  # this and the next four differ in the login to Vault
-        "approle from secrets": vault(**ROLE_FROM, kvPrefix="aruba", roleNamespace="platform"),
+        "approle from secrets": vault(**VAULT_ROLE_FROM_SECRETS, kvPrefix="aruba", roleNamespace="platform"),
         "approle existing": merged(vault(), API_KEY),
         "kubernetes": vault(auth="kubernetes", role="aruba", ca={"configMap": "vault-ca"}),
         "token file": vault(auth="token", tokenFile="/vault/secrets/token", ca={"secret": "vault-ca", "key": "ca.pem"}),

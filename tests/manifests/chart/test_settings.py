@@ -19,8 +19,8 @@ from tests.manifests.chart.rendering import (
     IMAGE,
     INSTALLATIONS,
     MINIMAL_VALUES,
-    ROLE_FROM,
     TLS,
+    VAULT_ROLE_FROM_SECRETS,
     merged,
     minimal_values_with,
     nested,
@@ -42,7 +42,7 @@ APPROLE = vault(roleId="r", roleSecret="s")
 MUTUAL_TLS = merged(MINIMAL_VALUES, TLS, CLIENT_CERT)
 SINGLE = merged(IMAGE, HOOK_TOKEN, {"config": {"auth": {"single": {"clientId": "i", "clientSecret": "s"}}}})
 MONITORED = minimal_values_with("serviceMonitor.enabled", True)
-ROLE_FROM_SECRETS = vault(**ROLE_FROM)
+ROLE_FROM_SECRETS = vault(**VAULT_ROLE_FROM_SECRETS)
 VAULT_CA = vault(roleId="r", roleSecret="s", ca={"configMap": "c"})
 VOLUME = {"name": "held", "emptyDir": {}}
 

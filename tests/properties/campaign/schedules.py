@@ -17,7 +17,7 @@ from hooks.fakes.aruba_cloud.resource import Resource
 from tests.properties.driver.replicas import Replicas
 from tests.properties.driver.result import Result
 from tests.support.faults import FaultyKubernetes, drop_connection, lose_response, pass_through
-from tests.support.schedules import KINDS, RESYNC_SECONDS, SCHEDULE, create_schedule, schedule, skip_to
+from tests.support.schedules import KINDS, RESYNC_SECONDS, SCHEDULE, create_schedule, schedule, set_clock
 from tests.support.system import CLOUD, System, running_system
 
 ROME = ZoneInfo("Europe/Rome")
@@ -56,7 +56,9 @@ class NightlyScheduleHarness:
         self.protected: set[str] = set()
 
     async def run(self) -> None:
-        skip_to(self.system, scheduled_time(self.days[0]) - timedelta(hours=9))  # the afternoon before the first night
+        set_clock(
+            self.system, scheduled_time(self.days[0]) - timedelta(hours=9)
+        )  # the afternoon before the first night
         await create_schedule(self.system, self.manifest)
         self.replicas.add()
         faults: list[str] = []
@@ -108,7 +110,7 @@ class NightlyScheduleHarness:
 
     async def _skip_to(self, time: datetime) -> None:
         """Timers do not notice the new date, so an edit starts a pass, which sets the schedule's timer again."""
-        skip_to(self.system, time)
+        set_clock(self.system, time)
         await self.system.patch(SCHEDULE, "nightly", {"metadata": {"annotations": {"example.com/night": str(time)}}})
 
     async def _set_faults(self, faults: list[str]) -> None:

@@ -12,7 +12,7 @@ from tests.properties.campaign.plan import Plan, draw_plan
 from tests.properties.campaign.user import SWAPPED_FIELDS, USED_BY_SERVER, User
 from tests.properties.driver.result import Result, run_concurrently
 from tests.support.checks import owner_tags
-from tests.support.edits import spare_objects
+from tests.support.edits import objects_for_edits
 from tests.support.stacks import stack_of
 from tests.support.system import System
 from tests.support.types import Object
@@ -32,7 +32,7 @@ async def _scenario(harness: ArubaHarness) -> None:
     wanted = [_with_recreation(item) for item in stack_of(harness.plan.objects)]
     if "edit_server" in extras and wanted[-1]["kind"] == "CloudServer":
         # Inserted before the server, which stays last.
-        wanted[-1:-1] = map(_with_recreation, spare_objects("CloudServer", *SWAPPED_FIELDS))
+        wanted[-1:-1] = map(_with_recreation, objects_for_edits("CloudServer", *SWAPPED_FIELDS))
     await harness.set_lasting_quirks(more={})
     leaf_kinds = _leaf_kinds(wanted)
     chaos = harness.chaos = Chaos(harness, leaf_kinds)

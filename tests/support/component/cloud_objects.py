@@ -18,7 +18,7 @@ from tests.support.faults import KUBE_FOR_HOOKS
 from tests.support.system import System, running_system
 
 KINDS = ("CloudServer", "SecurityRule", "Backup", "Snapshot", "VolumeRestore", "DBaaSGrant", "DBaaSBackup", "KMSKey")
-ORPHAN_POLICY = {DELETE_POLICY: "orphan"}  # the Component operator keeps an object with this annotation
+KEEP_OBJECT = {DELETE_POLICY: "orphan"}  # the Component operator keeps an object with this annotation
 PROTECTED = {"arubacloud.com/deletion-protection": "true"}  # an annotation of the Aruba operator
 
 
@@ -143,10 +143,10 @@ class PlatformTeam:
         before = await self.cloud_kinds()
         await self.user.delete("Component", name)
         message = await self.user.until_state("Deleting/DeletionBlocked", name)
-        await self.assert_untouched(before)
+        await self.assert_cloud_has_only(before)
         return message
 
-    async def assert_untouched(self, before: list[str]) -> None:
+    async def assert_cloud_has_only(self, before: list[str]) -> None:
         """Checks that the cloud's resources have exactly the kinds in `before`, and that no object is being deleted."""
         await asyncio.sleep(30)
         assert await self.cloud_kinds() == before

@@ -8,7 +8,7 @@ from tests.support.component.app import AppUser, deployment, manifest
 from tests.support.component.user import config_map
 from tests.support.types import Object
 
-ROLLS_BACK_SOON = {"rollback": {"history": 3}, "timeout": "20s"}
+WITH_QUICK_ROLLBACK = {"rollback": {"history": 3}, "timeout": "20s"}
 """Fields of a Component's spec with which a failed upgrade is soon rolled back."""
 
 
@@ -52,7 +52,7 @@ async def until_rolled_back(user: AppUser, to: int = 1, state: str = "Error") ->
 async def deploy_versions(user: AppUser, count: int, **spec: object) -> None:
     """Deploys the versions 1 to `count`, and waits until each is Ready."""
     for number in range(1, count + 1):
-        await user.deploy(*version_manifests(str(number)), **ROLLS_BACK_SOON | spec)
+        await user.deploy(*version_manifests(str(number)), **WITH_QUICK_ROLLBACK | spec)
         await user.until_ready(number)
 
 

@@ -16,7 +16,7 @@ Outage = Callable[[], AbstractAsyncContextManager[None]]
 """`GROUP` is down inside this context."""
 
 
-def with_stale_group(app: Any, name: str, is_up: Callable[[], Awaitable[Any]]) -> Any:
+def with_unavailable_group(app: Any, name: str, is_up: Callable[[], Awaitable[Any]]) -> Any:
     """Wraps the small Kubernetes API, so that discovery cannot list the kinds of the group `name` unless `is_up`."""
 
     async def discovery(scope: Any, receive: Any, send: Any) -> None:

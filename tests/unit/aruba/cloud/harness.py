@@ -25,8 +25,8 @@ from tests.support.time import LoopClock
 
 PROJECT_PATH = "/projects/p1"
 VPCS = f"{PROJECT_PATH}/providers/Aruba.Network/vpcs"
-PROBLEM = {"content-type": "application/problem+json"}  # the headers of the API's own errors
-HTML = {"content-type": "text/html; charset=utf-8"}
+PROBLEM_HEADERS = {"content-type": "application/problem+json"}  # the headers of the API's own errors
+HTML_HEADERS = {"content-type": "text/html; charset=utf-8"}
 NOT_FOUND = {"title": "Not Found", "status": 404, "traceId": "00-4bf9-00f0-00"}
 CREATE = Call("POST", VPCS, {"metadata": {"name": "main"}})
 
@@ -64,7 +64,7 @@ class Reply:
 
 
 Handler = Callable[[ReceivedRequest], Reply]
-NOT_FOUND_REPLY = Reply(404, NOT_FOUND, PROBLEM)
+NOT_FOUND_REPLY = Reply(404, NOT_FOUND, PROBLEM_HEADERS)
 EMPTY_LIST = Reply(200, {"total": 0, "values": []})
 
 

@@ -13,7 +13,7 @@ from tests.support.time import EPOCH
 
 JSON = {"Content-Type": "application/json"}
 PROBLEM_HEADERS = {"content-type": "application/problem+json; charset=utf-8"}
-HTML = {"content-type": "text/html"}
+HTML_HEADERS = {"content-type": "text/html"}
 TRACE = "00-86dd2c3651e19162ea8007a9c961c43a-a89dcb232bcfacd4-00"
 
 
@@ -70,14 +70,14 @@ def test_the_same_status_code_can_have_two_meanings(status, body, cause):
 
 @pytest.mark.field_case(7)
 def test_a_400_with_html_does_not_reject_the_request():
-    assert classify(400, b"<html><body>Bad gateway rule</body></html>", HTML).cause is Cause.NOT_READY
+    assert classify(400, b"<html><body>Bad gateway rule</body></html>", HTML_HEADERS).cause is Cause.NOT_READY
 
 
 @pytest.mark.parametrize(
     ("body", "headers", "cause"),
     [
-        (b"<html><h1>404 Not Found</h1></html>", HTML, Cause.TECHNICAL),
-        (b"", HTML, Cause.TECHNICAL),
+        (b"<html><h1>404 Not Found</h1></html>", HTML_HEADERS, Cause.TECHNICAL),
+        (b"", HTML_HEADERS, Cause.TECHNICAL),
         (b"404 page not found", {"content-type": "text/plain"}, Cause.TECHNICAL),
         (b'{"message": "no Route matched with those values"}', JSON, Cause.TECHNICAL),
         (b'{"title": "Not Found"}', {"content-type": "text/plain"}, Cause.GONE),
@@ -150,7 +150,7 @@ def test_only_the_visible_text_of_html_is_shown():
     page = (
         b"<html><head><style>b{}</style><title>502</title></head><body><h1>Bad&nbsp;Gateway</h1>\n<script>x()</script>"
     )
-    failure = classify(502, page, HTML)
+    failure = classify(502, page, HTML_HEADERS)
     assert failure.text == "Unknown API error: 502 Bad Gateway (HTTP 502)"
     assert (failure.title, failure.detail) == ("Unknown API error", "502 Bad Gateway")
 
@@ -170,7 +170,7 @@ def test_a_body_of_two_megabytes_keeps_the_field_and_the_trace():
     assert len(failure.text) <= 1024  # the limit of a message
     assert "Name: Location Value: string not found." in failure.text
     assert failure.text.endswith(f"(HTTP 400, trace {TRACE})")
-    assert len(classify(500, b"<" * 2_000_000, HTML).text) <= 1024
+    assert len(classify(500, b"<" * 2_000_000, HTML_HEADERS).text) <= 1024
     assert classify(400, b"[" * 200_000, JSON).cause is Cause.NOT_READY
     assert classify(400, b'{"a":' * 200_000, JSON).cause is Cause.NOT_READY
 

@@ -11,9 +11,9 @@ from hooks.aruba.model.live import Live
 from hooks.aruba.model.wire import Reading
 from tests.unit.aruba.cloud.harness import (
     EMPTY_LIST,
-    HTML,
+    HTML_HEADERS,
     NOT_FOUND_REPLY,
-    PROBLEM,
+    PROBLEM_HEADERS,
     PROJECT_PATH,
     VPCS,
     CloudHarness,
@@ -44,14 +44,14 @@ async def test_many_reads_from_one_collection_share_one_listing():
     assert (harness.api.count(), harness.api.count("GET", VPCS)) == (1, 1)
 
 
-@pytest.mark.parametrize("broken", [Reply(500), Reply(403, {}, PROBLEM), Reply(200, "<html>", HTML)])
+@pytest.mark.parametrize("broken", [Reply(500), Reply(403, {}, PROBLEM_HEADERS), Reply(200, "<html>", HTML_HEADERS)])
 async def test_if_the_collection_cannot_be_listed_the_resource_is_read_by_id(broken):
     harness = CloudHarness(routes(item=Reply(200, resource_json("v1")), listing=broken))
     assert (await harness.get("v1", since=harness.ago(seconds=0))).live == Live(resource_json("v1"))
 
 
 async def test_if_no_read_works_the_failure_of_the_listing_is_reported():
-    harness = CloudHarness(routes(item=Reply(500), listing=Reply(403, {}, PROBLEM)))
+    harness = CloudHarness(routes(item=Reply(500), listing=Reply(403, {}, PROBLEM_HEADERS)))
     failure = await harness.get("v1", since=harness.ago(seconds=0))
     assert isinstance(failure, Failure)
     assert failure.cause is Cause.FORBIDDEN
@@ -158,11 +158,11 @@ async def test_a_404_from_the_api_proves_the_absence_of_a_project():
 @pytest.mark.parametrize(
     ("response", "cause"),
     [
-        (Reply(404, b"<html>nothing here</html>", HTML), Cause.TECHNICAL),
+        (Reply(404, b"<html>nothing here</html>", HTML_HEADERS), Cause.TECHNICAL),
         (Reply(404, {"message": "no Route matched"}), Cause.TECHNICAL),
         (Reply(503), Cause.TECHNICAL),
         (Reply(403, {"title": "Forbidden"}), Cause.FORBIDDEN),
-        (Reply(200, b"<html>sign in</html>", HTML), Cause.TECHNICAL),
+        (Reply(200, b"<html>sign in</html>", HTML_HEADERS), Cause.TECHNICAL),
     ],
 )
 @pytest.mark.field_case(14)

@@ -10,7 +10,7 @@ from hooks.aruba.model.live import Live
 from hooks.aruba.model.wire import Listing
 from tests.unit.aruba.cloud.harness import (
     EMPTY_LIST,
-    HTML,
+    HTML_HEADERS,
     NOT_FOUND_REPLY,
     PROJECT_PATH,
     VPCS,
@@ -239,8 +239,8 @@ async def test_a_404_for_a_listing_without_proof_is_incomplete():
 @pytest.mark.parametrize(
     "reply",
     [
-        Reply(404, b"<html>not here</html>", HTML),
-        Reply(200, b"<html>sign in</html>", HTML),
+        Reply(404, b"<html>not here</html>", HTML_HEADERS),
+        Reply(200, b"<html>sign in</html>", HTML_HEADERS),
         Reply(200),
         Reply(200, {}),
         Reply(200, resource_json("v1")),

@@ -12,7 +12,7 @@ from hooks.aruba.model.wire import Call, ProjectVisibility
 from tests.unit.aruba.cloud.harness import (
     CREATE,
     EMPTY_LIST,
-    HTML,
+    HTML_HEADERS,
     NOT_FOUND_REPLY,
     PROJECT_PATH,
     VPCS,
@@ -24,7 +24,7 @@ from tests.unit.aruba.cloud.harness import (
 PROJECTS = "/projects"
 INVENTORY = f"{PROJECT_PATH}/resources"  # lists all resources of the project
 FORBIDDEN = Reply(403, {"title": "Forbidden"})
-SIGN_IN = Reply(200, b"<html>sign in</html>", HTML)
+SIGN_IN = Reply(200, b"<html>sign in</html>", HTML_HEADERS)
 PROJECT_FOUND = Reply(200, resource_json("p1"))
 EMPTY_LIST_REPLIES = {
     "an empty list": EMPTY_LIST,
@@ -116,7 +116,7 @@ CASES = {
     "the project is forbidden": Case(FORBIDDEN, EMPTY_LIST, NO_PERMISSION, [PROJECT_PATH]),
     "the project returns status 500": Case(Reply(500), EMPTY_LIST, SERVER_ERROR, [PROJECT_PATH]),
     "a 404 in HTML": Case(
-        Reply(404, b"<html>no</html>", HTML),
+        Reply(404, b"<html>no</html>", HTML_HEADERS),
         EMPTY_LIST,
         (Cause.TECHNICAL, "Unknown API error: no (HTTP 404)"),
         [PROJECT_PATH],

@@ -8,7 +8,7 @@ from hooks.aruba.credentials.credential import Credential, StaticCredentials
 from hooks.aruba.model.failure import Cause
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.wire import Call
-from tests.unit.aruba.cloud.harness import CREATE, HTML, VPCS, CloudHarness, CredentialsByTenant, Reply
+from tests.unit.aruba.cloud.harness import CREATE, HTML_HEADERS, VPCS, CloudHarness, CredentialsByTenant, Reply
 
 UPDATE = Call("PUT", f"{VPCS}/v1", {})
 
@@ -172,7 +172,7 @@ async def test_the_message_names_the_settings_but_not_the_secret(harness):
 
 @pytest.mark.parametrize("status", [400, 401, 403])
 async def test_an_error_page_of_a_firewall_is_not_reported_as_a_wrong_api_key(harness, status):
-    harness.keycloak.override = Reply(status, b"<html><title>Access denied</title></html>", HTML)
+    harness.keycloak.override = Reply(status, b"<html><title>Access denied</title></html>", HTML_HEADERS)
     failure = await harness.send()
     assert (failure.cause, failure.sent) == (Cause.TECHNICAL, False)
     assert "a gateway or firewall in front of" in failure.text

@@ -12,10 +12,10 @@ from hooks.common.http import AsyncClient, ConnectError, ConnectTimeout, PoolTim
 from tests.unit.aruba.cloud.harness import (
     CREATE,
     EMPTY_LIST,
-    HTML,
+    HTML_HEADERS,
     NOT_FOUND,
     NOT_FOUND_REPLY,
-    PROBLEM,
+    PROBLEM_HEADERS,
     VPCS,
     CloudHarness,
     Reply,
@@ -147,7 +147,9 @@ async def test_a_failed_read_is_retried_once_after_a_short_pause(reply):
     assert 0.1 <= harness.clock.monotonic() - before <= 0.3  # the range of the random pause
 
 
-@pytest.mark.parametrize("reply", [Reply(500), Reply(404, b"<html>", HTML), Reply(503, None, {"retry-after": "9"})])
+@pytest.mark.parametrize(
+    "reply", [Reply(500), Reply(404, b"<html>", HTML_HEADERS), Reply(503, None, {"retry-after": "9"})]
+)
 async def test_other_failures_of_a_read_are_not_retried(reply):
     harness = CloudHarness(lambda request: reply)
     failure = await harness.list(since=harness.ago(seconds=0))
@@ -298,7 +300,7 @@ async def test_deleting_a_missing_resource_is_reported_as_gone():
 
 
 async def test_a_404_with_a_broken_body_does_not_prove_absence():
-    harness = CloudHarness(lambda request: Reply(404, NOT_FOUND, PROBLEM, cut="body"))
+    harness = CloudHarness(lambda request: Reply(404, NOT_FOUND, PROBLEM_HEADERS, cut="body"))
     reading = asyncio.create_task(harness.get("v1", since=harness.ago(seconds=0), proof=True))
     await asyncio.sleep(1)
     harness.net.cut("cloud")
