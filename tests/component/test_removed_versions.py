@@ -25,7 +25,7 @@ async def test_the_shared_scenario_for_removed_versions_succeeds(user, scenario)
 async def test_a_takeover_is_checked_without_a_write(user, manager) -> None:
 
     async def install(values: Object) -> None:
-        await apply_as_helm(user, *values["all"].split("---\n"), manager=manager)
+        await apply_as_helm(user, *values["manifests"].split("---\n"), manager=manager)
 
     await check_takeover(Gadgets(user, "app"), install)
 

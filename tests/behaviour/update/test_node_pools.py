@@ -16,6 +16,7 @@ from hooks.aruba.model.keyed import postponed_removals
 from tests.kinds.data.kaas import JOBS_POOL, MAIN_POOL
 from tests.support import kinds
 from tests.support.adoption import create_orphaned_resources, kind_and_name, with_annotations, with_resource_id
+from tests.support.backoff import times_of
 from tests.support.console import last_call_number
 from tests.support.edits import create_for_edits, edit, is_up_to_date, prepare_for_edits, try_patch
 from tests.support.kinds import delete_subject, until_message
@@ -285,9 +286,10 @@ async def test_a_change_that_is_rolled_back_without_a_reason_is_repeated_with_gr
         await edit(system, KAAS, "kubernetesVersion", "1.33.2")
         await asyncio.sleep(2 * 3600)
         await until_message(system, KAAS, "accepted the change of spec.kubernetesVersion, but has not applied it")
-        assert len(await system.calls(method="PUT")) < 15
+        *_, previous, last = times_of(await system.calls(method="PUT"))
+        assert last - previous > 20 * 60  # half the time since the first request
         await system.admin("DELETE", "faults")
-        await system.until(lambda: is_up_to_date(system, KAAS), within=4000, every=60)
+        await system.until(lambda: is_up_to_date(system, KAAS), within=4000, every=60)  # a pause is at most 1 h
 
 
 async def test_an_old_pool_is_kept_until_the_new_pool_is_known_to_have_nodes() -> None:

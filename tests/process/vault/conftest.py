@@ -39,7 +39,7 @@ def proxy(mounts: VaultMounts) -> Iterator[Proxy]:
 
 
 @pytest.fixture
-def private_bao(tmp_path_factory: pytest.TempPathFactory) -> Iterator[OpenBao]:
+def unshared_bao(tmp_path_factory: pytest.TempPathFactory) -> Iterator[OpenBao]:
     """A private server, which the test may seal and stop."""
     with running_dev_server(tmp_path_factory.mktemp("bao")) as server:
         yield server

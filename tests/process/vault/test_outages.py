@@ -36,35 +36,35 @@ FOREIGN_RESPONSES = {
 
 
 @pytest.mark.field_case(75)
-def test_reads_fail_while_vault_is_sealed_and_work_afterwards(private_bao: OpenBao) -> None:
-    reader = VaultMounts(private_bao, "kv", "approle").create().reader(clock=(clock := AdjustableClock()))
-    private_bao.seal()
+def test_reads_fail_while_vault_is_sealed_and_work_afterwards(unshared_bao: OpenBao) -> None:
+    reader = VaultMounts(unshared_bao, "kv", "approle").create().reader(clock=(clock := AdjustableClock()))
+    unshared_bao.seal()
     lookup = reader.look_up("t-100")
     assert lookup.outcome is LookupOutcome.DOWN
-    assert lookup.text == f"Vault at {private_bao.url} cannot be used: Vault is sealed"
-    private_bao.unseal()
+    assert lookup.text == f"Vault at {unshared_bao.url} cannot be used: Vault is sealed"
+    unshared_bao.unseal()
     clock.offset += DOWN_BACKOFF  # the reader does not ask Vault again before that
     assert reader.look_up("t-100").credential == CREDENTIAL
-    private_bao.seal()
+    unshared_bao.seal()
     assert reader.look_up("t-100").outcome is LookupOutcome.DOWN
-    private_bao.unseal()
+    unshared_bao.unseal()
     assert reader.look_up("t-100").credential == CREDENTIAL
 
 
 @pytest.mark.field_case(75)
-def test_reads_work_again_after_vault_has_lost_its_storage(private_bao: OpenBao, tmp_path: Path) -> None:
+def test_reads_work_again_after_vault_has_lost_its_storage(unshared_bao: OpenBao, tmp_path: Path) -> None:
     """The old token, role and secrets are unknown after the restart. The operator logs in again."""
-    config = VaultMounts(private_bao, "kv", "approle").create().config()
+    config = VaultMounts(unshared_bao, "kv", "approle").create().config()
     clock = AdjustableClock()
     reader = VaultReader(vault, lambda: config, clock)
     assert reader.look_up("t-100").credential == CREDENTIAL
-    private_bao.process.kill()
-    private_bao.process.wait()
+    unshared_bao.process.kill()
+    unshared_bao.process.wait()
     lookup = reader.look_up("t-100")
     assert lookup.outcome is LookupOutcome.DOWN
-    assert lookup.text == f"Vault at {private_bao.url} cannot be used: the connection was refused"
-    private_bao.process = private_bao.restart(tmp_path).process
-    config = VaultMounts(private_bao, "kv", "approle").create().config()
+    assert lookup.text == f"Vault at {unshared_bao.url} cannot be used: the connection was refused"
+    unshared_bao.process = unshared_bao.restart(tmp_path).process
+    config = VaultMounts(unshared_bao, "kv", "approle").create().config()
     assert reader.look_up("t-100").credential == CREDENTIAL
 
 
@@ -126,8 +126,8 @@ def test_a_token_renewal_without_an_answer_blocks_only_one_call(
 
 @pytest.mark.real_time
 @pytest.mark.field_case(75)
-async def test_cached_credentials_are_used_for_a_limited_time(private_bao: OpenBao) -> None:
-    config = VaultMounts(private_bao, "kv", "approle").create().config()
+async def test_cached_credentials_are_used_for_a_limited_time(unshared_bao: OpenBao) -> None:
+    config = VaultMounts(unshared_bao, "kv", "approle").create().config()
     clock, outcomes = AdjustableClock(), []
     look_up = reader_for(config, clock).look_up
     tenants = TenantCredentialCache(
@@ -138,7 +138,7 @@ async def test_cached_credentials_are_used_for_a_limited_time(private_bao: OpenB
         lambda outcome, _: outcomes.append(outcome),
     )
     assert await tenants.get_credential("t-100") == CREDENTIAL
-    private_bao.seal()
+    unshared_bao.seal()
     for offset in (11, 60, 99):  # between refresh_after and expire_after
         clock.offset = offset
         assert await tenants.get_credential("t-100") == CREDENTIAL
@@ -146,9 +146,9 @@ async def test_cached_credentials_are_used_for_a_limited_time(private_bao: OpenB
     clock.offset = 101  # just after expire_after
     failure = await tenants.get_credential("t-100")
     assert isinstance(failure, Failure)
-    cause = f"Vault at {private_bao.url} cannot be used: Vault is sealed"
+    cause = f"Vault at {unshared_bao.url} cannot be used: Vault is sealed"
     assert failure.text == f"no credentials for tenant t-100: {cause}"
-    private_bao.unseal()
+    unshared_bao.unseal()
     clock.offset = 200
     assert await tenants.get_credential("t-100") == CREDENTIAL
     assert set(outcomes) == {LookupOutcome.OK, LookupOutcome.DOWN}

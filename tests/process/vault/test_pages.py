@@ -1,4 +1,4 @@
-"""Runs every shell command of the page about Vault against a real server."""
+"""Runs every `bao` command of the page about Vault against a real server."""
 
 from __future__ import annotations
 
@@ -64,19 +64,19 @@ def settings(bao: OpenBao, **secret: str) -> Settings:
 
 
 @pytest.mark.real_time
-async def test_the_pages_for_setup_and_rotation_work(private_bao: OpenBao, tmp_path: Path) -> None:
-    shell = VaultAdminShell(private_bao, tmp_path)
+async def test_the_pages_for_setup_and_rotation_work(unshared_bao: OpenBao, tmp_path: Path) -> None:
+    shell = VaultAdminShell(unshared_bao, tmp_path)
     shell.run(SETUP)
     role, first = shell.read("role-id"), shell.read("role-secret")
-    current = settings(private_bao, role_id=role, role_secret=first)
+    current = settings(unshared_bao, role_id=role, role_secret=first)
     source = credential_source(lambda: current, clock := AdjustableClock())
     assert await source.get_credential("ARU-000001") == Credential("cmp-5a1b7c", "secret-one")
-    other = settings(private_bao, vault_auth="token", vault_token_file=str(tmp_path / "token"))
+    other = settings(unshared_bao, vault_auth="token", vault_token_file=str(tmp_path / "token"))
     by_file = credential_source(lambda: other, AdjustableClock())
     assert await by_file.get_credential("ARU-000001") == Credential("cmp-5a1b7c", "secret-one")
     shell.run(ROTATION)
-    private_bao.call("GET", "kv/data/aruba/ARU-000001?version=2")  # fails unless the rotation has written it
-    current = settings(private_bao, role_id=role, role_secret=shell.read("role-secret.new"))
+    unshared_bao.call("GET", "kv/data/aruba/ARU-000001?version=2")  # fails unless the rotation has written it
+    current = settings(unshared_bao, role_id=role, role_secret=shell.read("role-secret.new"))
     clock.offset = 301  # just past credentials-age, which is 5 minutes by default
     result = await source.get_credential("ARU-000001")
     assert isinstance(result, Credential)
@@ -84,17 +84,17 @@ async def test_the_pages_for_setup_and_rotation_work(private_bao: OpenBao, tmp_p
     # The page ends with a rollback to the first secret.
     assert await fresh.get_credential("ARU-000001") == Credential("cmp-5a1b7c", "secret-one")
     messages: list[str] = []
-    old = settings(private_bao, role_id=role, role_secret=first)
+    old = settings(unshared_bao, role_id=role, role_secret=first)
     revoked = credential_source(lambda: old, AdjustableClock(), on_lookup=lambda outcome, text: messages.append(text))
     await revoked.get_credential("ARU-000001")
     assert "the login at auth/approle is refused: invalid role or secret ID" in messages[0]
 
 
-def test_the_policy_of_the_page_allows_only_reads(private_bao: OpenBao, tmp_path: Path) -> None:
-    shell = VaultAdminShell(private_bao, tmp_path)
+def test_the_policy_of_the_page_allows_only_reads(unshared_bao: OpenBao, tmp_path: Path) -> None:
+    shell = VaultAdminShell(unshared_bao, tmp_path)
     shell.run(SETUP)
     token = shell.read("token").strip()
-    assert private_bao.request("GET", "kv/data/aruba/ARU-000001", token=token).status_code == 200
+    assert unshared_bao.request("GET", "kv/data/aruba/ARU-000001", token=token).status_code == 200
     for method, path in [
         ("LIST", "kv/metadata/aruba"),
         ("GET", "kv/metadata/aruba/ARU-000001"),
@@ -103,7 +103,7 @@ def test_the_policy_of_the_page_allows_only_reads(private_bao: OpenBao, tmp_path
         ("GET", "kv/data/other"),
         ("GET", "sys/mounts"),
     ]:
-        assert private_bao.request(method, path, {}, token=token).status_code == 403, path
+        assert unshared_bao.request(method, path, {}, token=token).status_code == 403, path
 
 
 def test_every_message_of_the_table_exists_in_the_code() -> None:

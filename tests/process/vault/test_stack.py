@@ -78,35 +78,35 @@ async def test_each_tenant_uses_its_own_credentials(mounts: VaultMounts) -> None
 
 
 @pytest.mark.field_case(75)
-async def test_the_operator_starts_while_vault_is_sealed(private_bao: OpenBao) -> None:
+async def test_the_operator_starts_while_vault_is_sealed(unshared_bao: OpenBao) -> None:
     """The pod is ready, so that its objects can show the reason. It recovers when Vault is unsealed."""
-    mounts = VaultMounts(private_bao, "kv", "approle").create()
+    mounts = VaultMounts(unshared_bao, "kv", "approle").create()
     environ = mounts.environ()
-    private_bao.seal()
+    unshared_bao.seal()
     async with running_system(vault=vault, environ=environ) as system:
         await register_credentials(system)
         await system.apply(project(tenant="t-100"))
         await system.until_reason("Project", "prj-a", "CredentialsUnavailable")
         _, _, message = await read_state(system, "Project", "prj-a")
-        assert f"tenant t-100: Vault at {private_bao.url} cannot be used: Vault is sealed" in message
+        assert f"tenant t-100: Vault at {unshared_bao.url} cannot be used: Vault is sealed" in message
         health = await read_vault_health(system)
         assert (health["state"], "Vault is sealed" in health["detail"]) == ("failing", True)
         assert await count_lookups(system, "unreachable") >= 1
         assert await system.calls() == []
-        private_bao.unseal()
+        unshared_bao.unseal()
         await system.until(system.all_active, within=180)
         assert (await read_vault_health(system))["state"] == "ok"
 
 
 @pytest.mark.field_case(75)
-async def test_cached_credentials_last_for_a_limited_outage(private_bao: OpenBao) -> None:
-    mounts = VaultMounts(private_bao, "kv", "approle").create()
+async def test_cached_credentials_last_for_a_limited_outage(unshared_bao: OpenBao) -> None:
+    mounts = VaultMounts(unshared_bao, "kv", "approle").create()
     # Credentials are read again after CREDENTIALS_AGE. With the short LISTING_AGE, idle objects need them often.
     ages = {"CREDENTIALS_AGE": "1m", "CREDENTIALS_KEPT": "20m", "LISTING_AGE": "30s"}
     async with system_with_vault(mounts, **ages) as system:
         await register_credentials(system)
         await system.apply_until_active(project("prj-1", tenant="t-100"), project("prj-2", tenant="t-200"))
-        private_bao.seal()
+        unshared_bao.seal()
         began = system.clock.monotonic()
         await system.apply(vpc_in_project("net-1", "prj-1", "t-100"), project("prj-3", tenant="t-300"))
         await system.until_reason("VPC", "net-1", "Available")
@@ -116,7 +116,7 @@ async def test_cached_credentials_last_for_a_limited_outage(private_bao: OpenBao
         earlier = await system.calls()
         phase, _, message = await read_state(system, "VPC", "net-1")
         assert (phase, "Vault is sealed" in message) == ("Active", True)
-        private_bao.unseal()
+        unshared_bao.unseal()
         await system.until_reason("VPC", "net-1", "Available", within=300)
         assert len(await system.calls()) > len(earlier)
 

@@ -19,7 +19,7 @@ from tests.support.types import MERGE_PATCH_HEADERS, Object
 
 SCENARIOS = Scenarios()
 OLD, NEW = "v1beta1", "v1"
-CHART = chart(all="{{ .Values.all }}")  # its manifests come from the value `all`
+CHART = chart(all="{{ .Values.manifests }}")
 INVALID_IN_NEW_VERSION = "which the cluster no longer serves, and is not valid in"
 
 
@@ -64,7 +64,7 @@ class Gadgets:
         await self.user.apply(source, component(self.name, values=self.values(*manifests), **spec))
 
     def values(self, *manifests: str) -> Object:
-        return {"all": "---\n".join((config_map(self.name), *manifests))}
+        return {"manifests": "---\n".join((config_map(self.name), *manifests))}
 
     async def deploy(self, revision: int, *manifests: str, **spec: object) -> None:
         """Sets the manifests, and waits until the Component is Ready with this revision."""
