@@ -81,6 +81,16 @@ async def test_a_component_with_the_same_name_in_another_cluster_is_another_owne
     assert (await user.live("ConfigMap", "shared"))["data"] == {"text": "other"}
 
 
+async def test_a_component_that_is_restored_with_its_status_adopts_its_unchanged_objects(user) -> None:
+    await user.install(config_map("one"))
+    own, lost = (await user.live("ConfigMap", "one"))["metadata"]["labels"], owner_id("lost", "default", "app")
+    restored = {"labels": {OWNER_ID: lost.label}, "annotations": {OWNER_ID: lost.text}}
+    await user.patch("ConfigMap", "one", {"metadata": restored})
+    await user.patch("Component", "app", {"spec": {"adoptionPolicy": "Always"}})
+    await user.until_state("Ready", "app")
+    assert (await user.live("ConfigMap", "one"))["metadata"]["labels"] == own
+
+
 async def test_a_component_applies_and_deletes_a_child_component(user) -> None:
     inner = yaml.safe_dump_all([blueprint("inner", config_map("one")), component("inner")])
     await user.apply(blueprint("outer", inner, config_map("later", apply_order=1)), component("outer"))

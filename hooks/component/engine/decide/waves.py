@@ -47,6 +47,7 @@ from hooks.component.engine.observe.ownership import (
     has_owner,
     is_deleting,
     is_foreign,
+    is_of_other_cluster,
     is_owned_by,
     refuses_adoption,
 )
@@ -306,7 +307,8 @@ class _WavePlanner(PlanBuilder):
         """Says whether the object has the wanted manifest, and whether it is not yet time to apply it again."""
         if applied_digest(live) != dependent.digest or has_new_config(dependent, live):
             return False
-        if item.lastAppliedAt is None:  # the reply of the pass that wrote the object was lost
+        # The reply of the pass that wrote the object was lost, or the record comes from a backup.
+        if item.lastAppliedAt is None or is_of_other_cluster(live, self._snapshot.owner):
             if is_owned_by(live, self._snapshot.owner):
                 self._update_record(dependent.key, lastAppliedAt=self._snapshot.now)
                 return True

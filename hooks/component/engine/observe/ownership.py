@@ -77,6 +77,11 @@ def is_foreign(live: Raw, owner: OwnerId) -> bool:
     return has_owner(live) and not is_owned_by(live, owner)
 
 
+def is_of_other_cluster(live: Raw, owner: OwnerId) -> bool:
+    """Says whether the object belongs to the Component of the same name in another cluster, as after a restore."""
+    return is_foreign(live, owner) and owner_of(live).partition("/")[2] == owner.text.partition("/")[2]
+
+
 def owner_of(live: Raw) -> str:
     """Returns the readable ID of the object's owner, or else the hashed one."""
     return one_line(str(_owner_value(live, "annotations") or _owner_value(live, "labels")))
@@ -101,19 +106,21 @@ def refuses_adoption(live: Raw, owner: OwnerId, policy: AdoptionPolicy) -> bool:
 
 def describe_conflicts(refused: Iterable[Raw], owner: OwnerId, advisor: Advisor) -> tuple[Message, ...]:
     """Returns one message for each owner of the objects that may not be adopted."""
-    by_owner: dict[str, list[Key]] = {}
+    by_owner: dict[tuple[str, bool], list[Key]] = {}
     for live in refused:
-        by_owner.setdefault(describe_owner(live, owner) if has_owner(live) else "", []).append(Key.of(live))
-    return tuple(_conflict_message(keys, holder, advisor) for holder, keys in by_owner.items())
+        holder = describe_owner(live, owner) if has_owner(live) else ""
+        by_owner.setdefault((holder, is_of_other_cluster(live, owner)), []).append(Key.of(live))
+    return tuple(_conflict_message(keys, *holder, advisor) for holder, keys in by_owner.items())
 
 
-def _conflict_message(keys: list[Key], other_owner: str, advisor: Advisor) -> Message:
+def _conflict_message(keys: list[Key], other_owner: str, may_be_restored: bool, advisor: Advisor) -> Message:
     exist, are, its = ("exist", "are", "their") if keys[1:] else ("exists", "is", "its")
     subject, rename = f"{list_first(list(map(str, keys)))} already {exist}", advisor.for_component(remedies.RENAME)
     adopt = advisor.annotate_manifests(remedies.ADOPT, keys, ADOPTION_POLICY, "always" if other_owner else "if-unowned")
     if other_owner:
         move = advisor.for_component(remedies.MOVE, owner=other_owner)
-        return explain(f"{subject} and {are} owned by {other_owner}", move, rename, adopt)
+        hint = " (after a restore, see docs/operate/restore-components.md)" if may_be_restored else ""
+        return explain(f"{subject} and {are} owned by {other_owner}{hint}", move, rename, adopt)
     return explain(f"{subject} without an owner, and {its} adoption policy is never", rename, adopt)
 
 
