@@ -46,7 +46,7 @@ class CloudCase(NamedTuple):
     environ: Mapping[str, str] = MappingProxyType({})
     read: Callable[[CloudProblem], Awaitable[Message]] | None = None
     """Returns what a command prints. The default is the status."""
-    has_no_safe_way: bool = False
+    all_advice_destroys_data: bool = False
     run: Callable[[CloudProblem, str], Awaitable[None]] | None = None
     """Runs a command line that needs more than the Kubernetes API."""
 
@@ -106,7 +106,7 @@ class CloudProblem:
         annotations.pop(annotation, None)
         annotations |= {} if value is None else {annotation: value}
 
-    async def take_other_steps(self, advice: Advice) -> None:
+    async def take_manual_steps(self, advice: Advice) -> None:
         if self._case.other_steps:
             await self._case.other_steps(self)
 
@@ -176,7 +176,9 @@ def as_cases(rows: Iterable[CloudCase]) -> list[Case]:
         tools = row.remedy.shown_for if row.remedy.depends_on_applier else (Tool.HAND,)
         if any(case.remedy is row.remedy for case in cases):
             tools = (Tool.FLUX,) if Tool.FLUX in tools else tools[-1:]
-        cases.append(Case(row.remedy, row.title, lambda tool, row=row: _start(row, tool), tools, row.has_no_safe_way))
+        cases.append(
+            Case(row.remedy, row.title, lambda tool, row=row: _start(row, tool), tools, row.all_advice_destroys_data)
+        )
     return cases
 
 

@@ -116,7 +116,7 @@ class ComponentProblem:
         assert key == ObjectName("Component", "default", "app")
         self.manifest = merge_patch(self.manifest, {"metadata": {"annotations": {annotation: value}}})
 
-    async def take_other_steps(self, advice: Advice) -> None:
+    async def take_manual_steps(self, advice: Advice) -> None:
         if "put the following change into" in advice.action:
             change = json.loads(advice.command[advice.command.index("-p") + 1])
             self.manifest = (json_patch if "--type=json" in advice.command else merge_patch)(self.manifest, change)

@@ -32,7 +32,7 @@ class Problem(Protocol):
     async def edit_manifest(self, key: ObjectName, annotation: str, value: str | None) -> None:
         """Sets or removes an annotation where the tool keeps the manifest, without applying it."""
 
-    async def take_other_steps(self, advice: Advice) -> None:
+    async def take_manual_steps(self, advice: Advice) -> None:
         """Does what the sentence asks for besides its command, such as an edit of the spec."""
 
     async def run(self, line: str) -> None:
@@ -56,7 +56,7 @@ class Case(NamedTuple):
     start: Callable[[Tool], AbstractAsyncContextManager[Problem]]
     tools: Sequence[Tool] = (Tool.HAND,)
     """The tools that apply the objects, each in a run of its own. `Tool.HAND` is a person with kubectl."""
-    has_no_safe_way: bool = False
+    all_advice_destroys_data: bool = False
     """The remedy destroys data, and there is no safe one."""
 
 
@@ -79,13 +79,15 @@ async def follow(case: Case, tool: Tool) -> None:
         await problem.until(shown)
         advice, message, data = (await shown())[0], await problem.message(), await problem.data()
         assert not await problem.is_solved(), "the case has no problem"
-        assert case.has_no_safe_way or not message.advice[0].destroys_data, f"no safe way is offered first: {message}"
+        assert case.all_advice_destroys_data or not message.advice[0].destroys_data, (
+            f"no safe way is offered first: {message}"
+        )
 
         for step in (*_REMOVE.finditer(advice.action), *_SET.finditer(advice.action)):
             namespace, _, name = step["path"].rpartition("/")
             key = ObjectName(step["kind"], namespace, name)
             await problem.edit_manifest(key, step["key"], step.groupdict().get("value"))
-        await problem.take_other_steps(advice)
+        await problem.take_manual_steps(advice)
         if advice.command:
             await problem.run(advice.command_line)
 

@@ -22,7 +22,7 @@ class ScriptedProblem:
 
     message: Callable[[], Awaitable[Message]]
     run: Callable[[str], Awaitable[Any]] = _nothing
-    take_other_steps: Callable[[Advice], Awaitable[Any]] = _nothing
+    take_manual_steps: Callable[[Advice], Awaitable[Any]] = _nothing
     apply_again: Callable[[], Awaitable[Any]] = _nothing
     data: Callable[[], Awaitable[set[str]]] = _nothing
     check: Callable[[], Awaitable[Any]] | None = None

@@ -20,7 +20,7 @@ from tests.docs.situations_creating import (
 from tests.support import kinds
 from tests.support.console import change_attachments, set_in_cloud
 from tests.support.edits import objects_for_edits
-from tests.support.empty_tenant import EMPTY_TENANT, create_with_contents
+from tests.support.empty_tenant import EMPTY_TENANT, create_in_nonempty_project
 from tests.support.manifests import ref
 from tests.support.system import CLOUD, System
 from tests.support.types import Object
@@ -149,7 +149,7 @@ def reads_fail(*faults: Object) -> Setup:
     """The resource is Active, and then its reads meet these faults."""
 
     async def setup(system: System) -> str:
-        await create_with_contents(system, "VPC")
+        await create_in_nonempty_project(system, "VPC")
         await asyncio.sleep(20)
         await system.inject_faults(*faults)
         return "VPC"

@@ -47,7 +47,7 @@ async def faults_hiding_project(system: System) -> list[Object]:
     ]
 
 
-async def create_with_contents(system: System, kind: str, *more: Object) -> Object:
+async def create_in_nonempty_project(system: System, kind: str, *more: Object) -> Object:
     """Creates the subject in a project that contains something, since an empty project could really be gone."""
     item = await kinds.create_prerequisites(system, kind)
     vpc = [kinds.subject("VPC")] if kind == "Project" else []

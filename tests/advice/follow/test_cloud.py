@@ -634,7 +634,7 @@ ROWS = [  # remedy, title, what produces the problem, what shows that it is solv
         copy_of_deleted_schedule,
         has_complete_copy,
         kinds=schedules.KINDS,
-        has_no_safe_way=True,
+        all_advice_destroys_data=True,
     ),
     CloudCase(
         remedies.GRANT, "tenant", tenant_is_not_listed, keeps_other_tenant, environ={"ARUBA_TENANT_POLICY": "namespace"}

@@ -497,7 +497,7 @@ async def renamed_server(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
         async def servers() -> set[str]:
             return {row["id"] for row in await platform.system.resources("CloudServer")}
 
-        yield ScriptedProblem(partial(message_until_ready, user), take_other_steps=annotate, data=servers)
+        yield ScriptedProblem(partial(message_until_ready, user), take_manual_steps=annotate, data=servers)
 
 
 @asynccontextmanager
@@ -538,7 +538,7 @@ async def orphaned_volume(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
             )
 
         undelete = partial(advice_of, kubectl, "aruba undelete blockstorage/shop")
-        yield ScriptedProblem(undelete, take_other_steps=apply_manifest, check=has_volume)
+        yield ScriptedProblem(undelete, take_manual_steps=apply_manifest, check=has_volume)
 
 
 @asynccontextmanager
@@ -561,7 +561,7 @@ async def renamed_volume(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
         async def resources() -> set[str]:
             return {row["id"] for row in await system.resources()}
 
-        yield ScriptedProblem(message, take_other_steps=annotate_and_apply, data=resources)
+        yield ScriptedProblem(message, take_manual_steps=annotate_and_apply, data=resources)
 
 
 def problem_printed_by_deploy(user: User, run, remedy) -> ScriptedProblem:
@@ -606,7 +606,7 @@ async def dropped_values(remedy, _tool: Tool) -> AsyncIterator[ScriptedProblem]:
         async def is_deployed() -> bool:
             return "Ready: " in printed[0] and bool(await user.get(PVC, "data")) != remedy.destroys_data
 
-        yield ScriptedProblem(message, take_other_steps=repeat, check=is_deployed)
+        yield ScriptedProblem(message, take_manual_steps=repeat, check=is_deployed)
 
 
 @asynccontextmanager

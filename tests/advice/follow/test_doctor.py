@@ -73,7 +73,7 @@ async def damaged_installation(
                 re.sub(r"https://\S+", str(ARUBA.folder / "charts/metacontroller/crds/kinds.yaml"), line), kube
             )
 
-        async def take_other_steps(advice: Advice) -> None:
+        async def take_manual_steps(advice: Advice) -> None:
             for step in (await message()).advice:
                 source.follow(step)
                 source.extra = [item for item in map(partial(_edit, step), source.extra) if item]
@@ -84,7 +84,7 @@ async def damaged_installation(
             crds = (await kube.get("/apis/apiextensions.k8s.io/v1/customresourcedefinitions")).json()["items"]
             return {crd["metadata"]["uid"] for crd in crds}
 
-        problem = ScriptedProblem(message, run, take_other_steps, source.apply_again, data)
+        problem = ScriptedProblem(message, run, take_manual_steps, source.apply_again, data)
         problem.until = partial(problem.until, within=1)
         yield problem
     await api.aclose()

@@ -74,7 +74,7 @@ async def problem_found_by_doctor(remedy: Remedy, damage: str, _tool: Tool) -> A
             if damage:
                 await home_folder.restart()
                 await home_folder.sh(damage)
-            yield ScriptedProblem(message, take_other_steps=restart, check=is_healthy)
+            yield ScriptedProblem(message, take_manual_steps=restart, check=is_healthy)
         finally:
             await home_folder.stop()
 
@@ -100,7 +100,7 @@ async def delete_with_cascade_orphan(_tool: Tool) -> AsyncIterator[ScriptedProbl
             await home_folder.sh(
                 f"kubectl apply -f - <<< {shlex.quote(PROJECT)}; kubectl wait --for=condition=Ready project/shop"
             )
-            yield ScriptedProblem(message, take_other_steps=delete, data=data)
+            yield ScriptedProblem(message, take_manual_steps=delete, data=data)
         finally:
             await home_folder.stop()
 
@@ -111,7 +111,7 @@ CASES = [
         RESTART_LOCAL,
         "no CRD",
         partial(problem_found_by_doctor, RESTART_LOCAL, "kubectl delete crd vpcs.arubacloud.com"),
-        has_no_safe_way=True,
+        all_advice_destroys_data=True,
     ),
     Case(ORPHAN_BY_POLICY, "project", delete_with_cascade_orphan),
 ]

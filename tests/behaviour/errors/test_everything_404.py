@@ -13,7 +13,7 @@ from tests.support.edits import is_up_to_date
 from tests.support.empty_tenant import (
     EMPTY_TENANT,
     another_project,
-    create_with_contents,
+    create_in_nonempty_project,
     expected_reason,
     phase_and_conditions,
 )
@@ -63,7 +63,7 @@ async def test_a_tenant_that_looks_empty_is_not_believed(kind: str, has_other_pr
     When the cloud responds correctly again, the object is Ready.
     """
     async with running_system(environ=SHORT_LISTING_AGE) as system:
-        item = await create_with_contents(system, kind, *([another_project()] if has_other_project else []))
+        item = await create_in_nonempty_project(system, kind, *([another_project()] if has_other_project else []))
         for variant in EMPTY_TENANT:
             await assert_survives_empty_tenant(system, kind, variant)
         after = await system.status(kind, kinds.name(kind))
@@ -77,7 +77,7 @@ async def test_a_tenant_that_looks_empty_is_not_believed(kind: str, has_other_pr
 async def test_a_restart_while_all_lists_are_empty_recreates_nothing(kind: str) -> None:
     """A new replica without a cache must not recreate anything, even with the policy `recreate`."""
     async with running_system(environ=SHORT_LISTING_AGE) as system:
-        item = await create_with_contents(system, kind)
+        item = await create_in_nonempty_project(system, kind)
         await system.annotate(kind, kinds.name(kind), on_external_delete="recreate")
         await asyncio.sleep(5)
         since = await last_call_number(system)
@@ -110,7 +110,7 @@ async def collection_writes(system: System, kind: str, since: int) -> list[tuple
 async def test_a_resource_that_is_really_lost_after_the_fault_is_noticed(kind: str) -> None:
     """The rest of the project still responds. The policy of the kind decides, and at most one resource is created."""
     async with running_system(environ=SHORT_LISTING_AGE) as system:
-        item = await create_with_contents(system, kind, another_project())
+        item = await create_in_nonempty_project(system, kind, another_project())
         resource = item["status"]["resourceID"]
         await assert_survives_empty_tenant(system, kind, "problem")  # 404 with a JSON problem document
         since = await last_call_number(system)
