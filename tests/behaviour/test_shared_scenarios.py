@@ -1,4 +1,4 @@
-"""Runs the scenarios of all backends in virtual time. Writes and phases must match tests/support/results.json."""
+"""Runs the scenarios shared with local mode and e2e in virtual time. Writes and phases must match results.json."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from tests.support.system import running_system
 @pytest.mark.parametrize("name", SCENARIOS)
 async def test_a_scenario_has_its_recorded_result(name: str) -> None:
     async with running_system() as system:
-        await run_and_check_scenario(system, name)
+        await run_and_check_scenario(system, name)  # compares with tests/support/results.json
 
 
 def test_every_scenario_has_a_result_without_leftovers() -> None:

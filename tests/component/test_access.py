@@ -28,7 +28,7 @@ REMOTE_URL = "http://far.test"
 @asynccontextmanager
 async def two_clusters() -> AsyncIterator[tuple[AuditedUser, User]]:
     """Yields a user who can read the log of the operator's requests, and the administrator of a remote cluster."""
-    async with running_components(events="all") as cluster:
+    async with running_components(events="all") as cluster:  # an Event for each step and each write
         log, send_request = list[AuditEntry](), cluster.net.handle_async_request
 
         async def audited(request: Request) -> Response:

@@ -33,7 +33,7 @@ async def until_no_test_is_listed(user: AppUser) -> None:
 @pytest.mark.quick
 async def test_the_command_runs_the_tests_each_time_and_changes_nothing_else(user, runs) -> None:
     await user.install_files(CHART_WITH_TESTS, values={"result": "2s"})
-    assert runs.take_started() == []
+    assert runs.take_started() == []  # the Jobs and Pods that have started since the last call
     for _ in range(2):
         printed = await Commands(user)("component test app")
         assert [line for line in printed.splitlines() if "log" not in line] == [  # without notes about Pod logs

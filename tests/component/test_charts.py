@@ -66,7 +66,7 @@ async def test_the_release_object_in_templates_has_the_name_and_the_revision_of_
 
 @pytest.mark.component_scenario(27)
 async def test_capabilities_are_those_of_the_cluster(user) -> None:
-    await capabilities(user)
+    await capabilities(user)  # asserts the Kubernetes version and the APIs in `.Capabilities`
 
 
 @pytest.mark.component_scenario(28)

@@ -80,7 +80,7 @@ def test_a_base_is_not_looked_for_beside_a_link_to_its_overlay(tmp_path):
         (tmp_path / name / "kustomization.yaml").write_text(f"resources: [{entry}]")
     (tmp_path / "cluster/web").symlink_to("../apps/prod")
     with pytest.raises(BadInput, match=r'"\.\./base" leads out of it: refer to \S*apps/prod instead'):
-        pack_files(tmp_path / "cluster", templates=None)
+        pack_files(tmp_path / "cluster", templates=None)  # None: the folder's files decide whether they are templates
 
 
 def copy_example(case: str) -> None:

@@ -108,6 +108,7 @@ async def test_protection_counts_also_if_the_crds_have_no_kind_description() -> 
         await platform.deploy(PROJECT, disk())
         await platform.annotate("BlockStorage", "data", PROTECTED)
         await platform.reapply()
+        # `blocked_deletion` deletes the Component, waits for DeletionBlocked, and returns the message.
         assert "BlockStorage default/data is protected" in await platform.blocked_deletion()
 
 
@@ -393,7 +394,7 @@ async def test_a_blocking_object_in_another_namespace_is_not_named_without_the_i
         (cloud_manifest("Project", "second"), "*", "in all Namespaces: Backup.arubacloud.com"),
         (database(), "dbaasdatabases", "is the data of DBaaS default/shop, which may be kept"),
     ],
-    ids=["parts", "parent"],
+    ids=["parts", "parent"],  # what cannot be read: the Project's children, or the database's DBaaS
 )
 async def test_related_objects_that_cannot_be_read_block_a_deletion(dropped: str, resources: str, cause: str) -> None:
     async with running_both_operators() as platform:
@@ -460,7 +461,7 @@ async def test_a_rollback_destroys_and_replaces_nothing() -> None:
         await platform.deploy(*NETWORK, *later, **HISTORY)
         await make_backups(platform, count=3)
         since = len(await platform.system.calls())
-        message = await platform.roll_back()
+        message = await platform.roll_back()  # to revision 1 by default
         assert "BackupSchedule default/nightly keeps spec.keep (14)" in message
         assert "before they are pruned: SecurityGroup default/second" in message
         await platform.reapply(state="Pending")

@@ -195,6 +195,7 @@ async def test_previews_include_the_objects_of_a_child_component(monkeypatch: py
 async def test_a_plan_with_the_placeholder_of_a_moved_object_reports_no_edit(monkeypatch: pytest.MonkeyPatch) -> None:
     async with with_credentials(monkeypatch) as platform:
         await platform.deploy(PROJECT, disk())
+        # A manifest with MOVED is a placeholder: it is never applied, and gives the object up to another Component.
         output, _, _ = await plan_both(platform, PROJECT, disk("data", {MOVED: "true"}))
         assert "somebody" not in output.text
         assert output.says("orphan BlockStorage default/data")

@@ -33,7 +33,10 @@ LARGE = {"large.txt": b"<" * 250_000}
 
 
 def bundle(text, more=LARGE, secret_paths=()):
-    """Returns what `deploy` would apply for the ConfigMap `a` with this text, and for the files in `more`."""
+    """Returns what `deploy` would apply for the ConfigMap `a` with this text, and for the files in `more`.
+
+    With `literal`, the files are used as they are, and not as templates.
+    """
     files = {"a.yaml": config_map("a", text=text).encode(), **more}
     return build_bundle(
         "app", PackedFiles("files", files, literal=True), {}, {"rollback": {"history": 3}}, secret_paths

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from hooks.component.model.names import OWNER_ID, SAP_OPERATOR_NAME
+from hooks.component.model.names import OWNER_ID, SAP_OPERATOR_NAME  # the latter is the finalizer on managed CRDs
 from tests.support.component.app import AppUser
 from tests.support.component.user import blueprint, component, config_map, crd_manifest, custom_object
 from tests.support.types import Object

@@ -36,7 +36,7 @@ async def test_delete_hooks_run_around_the_deletion_when_the_source_is_gone(clus
     server.put("/a", pack(DELETE_HOOKS_CHART), etag="1")
     await user.apply(component("app", sourceRef={"httpRepository": {"url": "http://files.test/a"}}))
     await user.until_ready()
-    assert runs.take_started() == []
+    assert runs.take_started() == []  # the names of the Jobs and Pods that have started since the last call
     del cluster.net.hosts["files.test"]
     await user.restart_hooks()  # the new process has no copy of the archive
     await user.delete("Component", "app")

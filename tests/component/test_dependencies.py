@@ -20,7 +20,7 @@ async def test_a_chain_is_applied_in_order_and_a_cycle_is_reported(user) -> None
 
 @pytest.mark.component_scenario(79)
 async def test_a_ready_dependency_wakes_its_depender(user) -> None:
-    await user.apply(*component_depending_on("web", "app"))
+    await user.apply(*component_depending_on("web", "app"))  # the Component `web`, which depends on `app`
     await user.until_state("Pending/Retrying", "web", "default/app is not found")
     await user.deploy(deployment("db"))
     await user.until_state("Pending/Retrying", "web", "default/app is not ready", within=1)
@@ -144,6 +144,7 @@ async def test_the_edit_that_closes_a_cycle_finds_it_while_the_others_are_still_
 
 
 async def test_a_sticky_component_finishes_although_its_dependency_has_the_next_version(user) -> None:
+    """With `sticky`, a Component ignores newer source versions until its objects are ready or its timeout expires."""
     files = {"db/a.yaml": config_map("db"), "web/a.yaml": deployment("web")}
     await user.apply(component("db", sourceRef={"blueprint": {"name": "app"}}, path="db"))
     for more in ({}, {"web/b.yaml": config_map("next")}):

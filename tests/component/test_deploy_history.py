@@ -22,7 +22,7 @@ async def rollback_spec(user):
 
 
 async def test_a_stuck_upgrade_is_not_rolled_back_by_itself_but_can_be(user):
-    assert await deploy(user, ONE_CONFIG_MAP, "--ready-within", "5s") == 0
+    assert await deploy(user, ONE_CONFIG_MAP, "--ready-within", "5s") == 0  # sets spec.timeout, also for later runs
     assert await deploy(user, manifests(deployment("web"))) == 1
     await user.clock.sleep(120)
     assert await user.get("Deployment", "web")

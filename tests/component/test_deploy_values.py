@@ -9,7 +9,7 @@ from hooks.cli.deploy.bundle import PackedFiles
 from hooks.component.model.names import ROLLBACK
 from tests.component.test_deploy_git import GIT_SOURCE, URL, fetching_flux
 from tests.support.artifacts import pack
-from tests.support.component.deploying import deploy, deploy_git
+from tests.support.component.deploying import deploy, deploy_git  # `deploy` returns the exit code
 from tests.support.component.rollbacks import claim
 from tests.support.component.upgrades import PVC
 from tests.support.component.user import config_map, crd_manifest, custom_object

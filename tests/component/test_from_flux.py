@@ -42,7 +42,7 @@ async def test_a_takeover_needs_an_equivalent_of_each_safeguard_of_flux(user, se
     """`setting` is in Flux's Kustomization, and `counterpart` is its equivalent in the Component's spec."""
     target_namespace = setting.get("targetNamespace", "default")
     await user.apply(bare_object("Namespace", "shop"), secret("keys"), *team_permissions(group=""))
-    await installed_by_flux(user, "Kustomization", config_map("a", target_namespace), **setting)
+    await installed_by_flux(user, "Kustomization", config_map("a", target_namespace), **setting)  # suspended
     await user.deploy(config_map("a"))
     await user.until_status(BLOCKED, text)
     assert OWNER_ID not in (await user.live("ConfigMap", "a", target_namespace))["metadata"]["labels"]
@@ -109,7 +109,7 @@ async def test_a_helm_release_of_flux_must_be_the_same_release_and_a_confirmatio
     await user.deploy_files(HELM_CHART, values={"n": 1})
     await confirm_as_advised(user, await user.until_status(BLOCKED, "would leave out ConfigMap default/extra"))
     await user.until_status("Ready")
-    assert runs.take_started() == []
+    assert runs.take_started() == []  # the names of the Jobs and Pods that have started
 
 
 async def test_the_record_of_helm_replaces_the_inventory_of_an_older_flux(user) -> None:
@@ -176,7 +176,7 @@ async def test_import_notes_secret_values_that_a_parent_component_substitutes(us
     await user.apply(secret("variables", PASSWORD="example"))
     await user.install(yaml.safe_dump(child), postBuild={"substituteFrom": [{"name": "variables"}]})
     setup = await read_cluster(ApiClient(user.client, user.clock), "")
-    (result,) = import_flux(setup, setup.applied)
+    (result,) = import_flux(setup, setup.applied)  # `applied`: all Kustomizations and HelmReleases
     assert "values from a Secret in plain text" in result.notes[0].text
 
 

@@ -50,7 +50,7 @@ async def test_a_job_runs_once_for_each_operation(user, runs, ttl, policy) -> No
     for revision in (1, 2):
         await user.install_files(files, as_revision=revision, values={"n": revision}, requeueInterval="10s")
         await asyncio.sleep(25)
-        assert runs.take_started() == ["migrate"]
+        assert runs.take_started() == ["migrate"]  # the Jobs and Pods that have started since the last call
         live = await user.get("Job", "migrate")
         assert bool(live) == (ttl is None and not policy)
         assert not (live and live["metadata"].get("finalizers"))

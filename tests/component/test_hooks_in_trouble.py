@@ -43,7 +43,7 @@ async def test_no_delete_hook_runs_for_the_release_of_another_component(user, ru
     await user.deploy_files(RELEASE_NAMED_CHART | more, name="first")
     await user.until_status("Error", "is owned by")
     await user.remove()
-    assert runs.take_started() == (["clean-app"] if renamed else [])
+    assert runs.take_started() == (["clean-app"] if renamed else [])  # Jobs and Pods started since the last call
     assert len(await hook_secrets(user)) == 1  # that of the Component `first`
 
 
@@ -155,7 +155,7 @@ async def test_an_interruption_repeats_no_hook(user, runs, stage, edit) -> None:
         await asyncio.sleep(20)
         await user.deploy_files(files)
     await user.until_status("Ready")
-    assert (runs.take_started(), runs.killed) == (["pre", "post"], [])
+    assert (runs.take_started(), runs.killed) == (["pre", "post"], [])  # killed: deleted while running
     await user.until_gone("Job", "pre")
 
 

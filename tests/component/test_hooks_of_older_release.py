@@ -1,6 +1,7 @@
 """Tests that Components continue from the status of commit 166ccbf, which ran Helm hooks as ordinary waves.
 
 The recording has the objects that this version left in local mode in several states. Their Blueprint has the chart.
+The fixture `runs` records the Jobs that start, and in `killed` those that are deleted while they run.
 """
 
 from __future__ import annotations
@@ -65,14 +66,14 @@ async def unblock(user: AppUser, state: str) -> None:
         ("installed", []),
         ("upgraded", []),
         ("suspended", []),
-        ("waiting", []),
+        ("waiting", []),  # for its dependency `base`, which is suspended
         ("waiting-to-upgrade", UPGRADE_HOOKS),
-        ("pre-install", ["plain", "notify"]),
+        ("pre-install", ["plain", "notify"]),  # recorded while a hook of this event was running
         ("post-install", []),
         ("pre-upgrade", ["notify"]),
         ("post-upgrade", []),
         ("failed-install", ["init", "migrate", "plain", "notify"]),
-        ("failed-twice", ["init", "migrate", "plain", "notify"]),
+        ("failed-twice", ["init", "migrate", "plain", "notify"]),  # the install has also failed in revision 2
         ("failed-upgrade", UPGRADE_HOOKS),
     ],
 )

@@ -28,7 +28,7 @@ from tests.support.rendering import config_map_template
 from tests.support.time import LoopClock
 from tests.unit.test_transport import OK, answering  # a status line, and a local server that sends given bytes
 
-LOOKUP = config_map_template('lookupWithKubeConfig "v1" "ConfigMap" "default" "a" .far')
+LOOKUP = config_map_template('lookupWithKubeConfig "v1" "ConfigMap" "default" "a" .far')  # `.far`: a kubeconfig
 REFUSED = {
     "wide": ("[" + "a," * 60_000 + "]", "few entries"),
     "deep": ("[" * 3000, "few entries|not a valid"),
@@ -68,6 +68,7 @@ async def test_an_endless_list_cannot_fill_the_memory() -> None:
         aclosing(RemoteCluster(client, clock, namespace="red", on_request=lambda _: None)) as remote,
     ):
         deadline = Deadline(clock.monotonic() + 60)
+        # `memory` is the number of bytes that all responses to this client may take.
         assert "too large" in str(await remote.new_client(memory=500_000).list(NAMESPACES, deadline))
         assert isinstance(await remote.new_client(memory=500_000).list(NAMESPACES, deadline, limit=1), list)
         assert (len((await client.get("/")).headers), len(client.cookies)) == (0, 0)  # neither is stored

@@ -79,7 +79,7 @@ async def test_a_release_with_large_numbers_is_taken_over_without_a_hook(user, r
     assert file.stat().st_mode & 0o077 == 0  # only the owner can read it
     await user.apply(*yaml.safe_load_all(file.read_text()))
     await user.until_ready()
-    assert runs.take_started() == []
+    assert runs.take_started() == []  # no Job or Pod has started
     code, objects, _ = await run_import(user)
     assert (code, objects) == (0, []), "the release has a Component now"
 

@@ -13,7 +13,7 @@ from tests.support.component.user import config_map
 
 
 def _manifests(version: str) -> list[str]:
-    """Returns three waves with a Job that is purged, an object that is recreated, and one of this version only."""
+    """Returns three waves: a Job is deleted after its wave, one object is recreated, one is only in this version."""
     return [
         config_map("first", text=version, apply_order=-1),
         config_map("recreated", text=version, update_policy="recreate"),
@@ -28,7 +28,7 @@ def _manifests(version: str) -> list[str]:
 async def test_an_update_finishes_after_a_restart_of_the_operator_at_any_request(cluster, user, request_number) -> None:
     await user.install(*_manifests("1"))
     numbers = count(1)
-    restart_operator_after(cluster, lambda _scope: next(numbers) == request_number)
+    restart_operator_after(cluster, lambda _scope: next(numbers) == request_number)  # counts requests to Kubernetes
     await user.set_manifests(*_manifests("2"))
     await user.until_ready(revision=2)
     assert next(numbers) > request_number, "the operator has restarted"

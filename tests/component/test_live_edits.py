@@ -130,7 +130,7 @@ async def test_what_cannot_be_checked_is_unknown(user) -> None:
     kubectl = Commands(user)
     await user.install(config_map("a"), yaml.safe_dump(secret("login", password="first")), **HISTORY)
     await as_manager(user, "kubectl-edit").patch("ConfigMap", "a", {"data": {"text": "edited"}})
-    kubectl.forbidden = ("/secrets",)
+    kubectl.forbidden = ("/secrets",)  # requests whose path contains this text get a 403
     assert await will_be_reverted(kubectl) == {"a data.text": True}
     assert (await live_edits(kubectl))["unknown"] == [
         "Live edits are unknown (no permission to read): Secret default/login.",
@@ -189,6 +189,7 @@ async def test_what_a_plan_proposes_but_does_not_write_is_no_edit(user, cause) -
     if cause == "paused":
         pause = {"metadata": {"annotations": {"kustomize.toolkit.fluxcd.io/reconcile": "disabled"}}}
         await as_manager(user, "flux-controller").patch("StatefulSet", "db", pause)
+    # The proposal adds a label to the immutable selector. "too small" also shrinks the volume.
     proposed = changed_database(database_stateful_set("1Mi" if cause == "too small" else "1Gi"), {"tier": "data"})
     output = await plan(user, blueprint("app", proposed))
     assert (output.code, output.says("was edited")) == (int(cause != "paused"), False), output.text

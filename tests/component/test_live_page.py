@@ -71,7 +71,7 @@ async def test_the_details_have_the_history_and_the_live_edits_without_values() 
         details = await read("details", "default/app")
         (edit,) = details["edits"]["items"]
         assert (edit["object"], edit["change"]) == ("Secret default/login", "kubectl-edit changed data.password")
-        assert "will be reverted" in edit["fate"]
+        assert "will be reverted" in edit["fate"]  # what the operator will do about the edit
         assert "example-" not in str(details)
         assert "ZXhhbXBsZS0" not in str(details)  # "example-" in base64
 

@@ -27,7 +27,7 @@ from tests.support.pages import steps
 
 @pytest.mark.component_scenario(89)
 async def test_each_event_is_posted_once_with_revision_and_token(cluster, user) -> None:
-    """Without a revision and a token, Flux shows no revision, and takes the next rollout for a duplicate."""
+    """Both are metadata of the Event. Flux shows the revision, and tells its rollouts apart by the token."""
     receiver, forwarded = enable_notifications(cluster), {"event.toolkit.fluxcd.io/env": "prod"}
     # Of these annotations, `big` is too large and `private` lacks Flux's prefix.
     annotations = {"event.toolkit.fluxcd.io/big": "x" * 5000, "private": "yes", **forwarded}
@@ -57,7 +57,7 @@ async def test_each_event_is_posted_once_with_revision_and_token(cluster, user) 
 
 
 async def test_flux_is_also_notified_of_states_that_get_no_kubernetes_event(cluster, user) -> None:
-    receiver = enable_notifications(cluster, event_level="changes")
+    receiver = enable_notifications(cluster, event_level="changes")  # the setting `events`: no Event for each step
     await user.install(config_map("a"))
     assert await reasons(user, "Component") == ["Ready"]
     assert [body["reason"] for body in receiver.bodies] == ["Processing", "Ready"]
@@ -97,7 +97,7 @@ async def test_a_new_replica_repeats_an_error_only_after_five_minutes(cluster, u
 async def test_a_status_that_cannot_be_stored_is_posted_once(cluster, user) -> None:
     receiver = enable_notifications(cluster)
 
-    refuse(cluster, method="", path="/status$", status=500, host=KUBE)
+    refuse(cluster, method="", path="/status$", status=500, host=KUBE)  # "" matches every method
     await user.apply(component("app"))
     await asyncio.sleep(1)
     assert metric_values(await scrape(cluster), "reconcile_total")[0] > 2  # several passes have run

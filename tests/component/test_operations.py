@@ -52,7 +52,7 @@ async def test_only_other_values_or_files_start_an_upgrade(user, runs, is_chart)
         await asyncio.sleep(60)
         await change
         await user.until_ready(revision + 1)
-        return await config_map_text(user, "shown"), runs.take_started()
+        return await config_map_text(user, "shown"), runs.take_started()  # the hook Jobs started since the last call
 
     async def suspend_and_resume() -> None:
         await user.patch("Component", "app", {"spec": {"suspend": True}})
@@ -65,7 +65,7 @@ async def test_only_other_values_or_files_start_an_upgrade(user, runs, is_chart)
     assert started == hooks_of_upgrade
     files |= {"docs/readme.txt": "more"} | ({"app/README.md": "ignored"} if is_chart else {})
     assert await text_and_hooks_after(user.deploy_files(files, **spec)) == (text, [])
-    assert await text_and_hooks_after(start_new_revision(user)) == (text, [])
+    assert await text_and_hooks_after(start_new_revision(user)) == (text, [])  # changes only an annotation
     assert await text_and_hooks_after(suspend_and_resume()) == (text, [])
     assert await text_and_hooks_after(user.apply(secret("values", values="# the same\n{a: 2}"))) == (text, [])
     assert await text_and_hooks_after(user.deploy_files(files, **spec, timeout="1h")) == (text, [])

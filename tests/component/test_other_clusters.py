@@ -37,7 +37,7 @@ async def test_a_cluster_tied_to_its_secret_counts_as_deleted_only_if_the_secret
     add_cluster(cluster)
     await user.apply(secret("far", value=kubeconfig()))
     await user.install(config_map("a"), kubeConfig=DELETED_WITH_SECRET)
-    cluster.net.cut("far.test")
+    cluster.net.cut("far.test")  # makes the host unreachable
     await asyncio.sleep(20)
     await user.delete("Component", "app")
     await user.until_status("DeletionPending/DeletionRetrying", "is not available")

@@ -11,7 +11,7 @@ from tests.support.component.scenarios_outages import GROUP, SCENARIOS, with_una
 from tests.support.faults import KUBE_FOR_HOOKS
 
 
-async def _never() -> bool:
+async def _never() -> bool:  # tells `with_unavailable_group` whether the group is up
     return False
 
 

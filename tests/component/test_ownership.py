@@ -48,8 +48,8 @@ async def test_an_object_of_another_component_is_adopted_only_with_the_policy_al
 @pytest.mark.quick
 @pytest.mark.component_scenario(62)
 async def test_dropped_objects_are_deleted_last_and_as_their_policy_says(user) -> None:
-    kept = config_map("kept", delete_policy="orphan-on-apply")
-    deleted = config_map("deleted", delete_policy="orphan-on-delete")
+    kept = config_map("kept", delete_policy="orphan-on-apply")  # is kept when it is pruned
+    deleted = config_map("deleted", delete_policy="orphan-on-delete")  # is kept only when the Component is deleted
     await user.install(config_map("plain"), kept, deleted)
     await user.set_manifests(job("job", ready_after="20s"))
     await user.until_state("Processing", "app", "Job default/job")

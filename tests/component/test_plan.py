@@ -38,7 +38,7 @@ async def test_a_plan_writes_nothing_and_keeps_generated_values(user) -> None:
     output = await plan(user, *objects)
     assert await cluster_resource_version(user) == before
     assert output.verbs == {"new": "create", "made": "create"}  # the planned action by the name of each object
-    assert output.says("generated passwords, keys and names will differ from those shown")
+    assert output.says("generated passwords, keys and names will differ from those shown")  # searches the text
     await user.apply(*objects)
     await user.until_ready()
     assert await cluster_resource_version(user) != before
@@ -129,7 +129,7 @@ async def test_no_plan_for_a_user_who_may_not_impersonate(user) -> None:
 
 
 async def test_a_plan_for_a_component_of_saps_operator_shows_no_changes() -> None:
-    async with observing_saps_component() as (_, user):
+    async with observing_saps_component() as (_, user):  # mode `observe`, with objects recorded from SAP's operator
         live = await user.live("Component", "app")
         output = await plan(user, component("app", **live["spec"]), mode="observe")
         assert (output.code, output.changes) == (0, []), output.text

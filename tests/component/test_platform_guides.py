@@ -63,7 +63,7 @@ async def successor_of(old: ManagedPlatform) -> AsyncIterator[ManagedPlatform]:
 @pytest.mark.parametrize("event", ["loss", pytest.param("move", marks=pytest.mark.sample(0))])
 async def test_a_platform_continues_in_another_cluster(event: str) -> None:
     async with running_platform() as old:
-        remote = await old.new_cluster()
+        remote = await old.new_cluster()  # a client of the managed cluster, whose host is kaas.test
 
         async def state(platform: ManagedPlatform) -> tuple[object, ...]:
             return (

@@ -116,6 +116,7 @@ async def test_copies_of_the_labels_do_not_keep_a_namespace(user) -> None:
 
 
 async def test_a_moved_object_is_kept_if_its_placeholder_is_removed_before_the_object_is_released(user) -> None:
+    """A placeholder is a manifest with the annotation `moved`: the Component gives up the object to another."""
     await deploy(user, "app", config_map("data"))
     waiting = job("slow", ready_after="never")
     await change_manifests(

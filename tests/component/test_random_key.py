@@ -128,7 +128,7 @@ async def test_a_copied_fingerprint_does_not_reveal_the_password_of_another_comp
 async def test_a_plan_needs_no_permission_to_read_the_key(cluster, user) -> None:
     await deploy_password(user)
 
-    refuse(cluster, method="", path=f"{KEY_SECRET}$", host=KUBE)
+    refuse(cluster, method="", path=f"{KEY_SECRET}$", host=KUBE)  # any method
     output = await plan(user, component("app"))
     assert (output.code, output.says("may wrongly appear as changed")) == (0, True)
 

@@ -18,7 +18,7 @@ from tests.unit.component.engine.manifests import component_defaults
 
 @pytest.mark.parametrize("scenario", [*SCENARIOS.values(), removed_versions])
 async def test_the_shared_scenario_for_removed_versions_succeeds(user, scenario) -> None:
-    await scenario(user, "app")
+    await scenario(user, "app")  # `removed_versions` edits an object whose fields were written in removed versions
 
 
 @pytest.mark.parametrize("manager", ["helm", "kustomize-controller"])

@@ -207,9 +207,9 @@ async def test_a_blocked_deletion_sees_a_new_depender_at_once(user) -> None:
 
 async def test_a_replica_that_has_missed_the_creation_still_finds_the_object(cluster, user) -> None:
     await user.install(config_map("a"))
-    item = mark_unneeded(Item.model_validate(await user.inventory_entry("a")), cluster.clock.now())
+    item = mark_unneeded(Item.model_validate(await user.inventory_entry("a")), cluster.clock.now())  # to be deleted
     label = (await user.live("ConfigMap", "a"))["metadata"]["labels"][OWNER_ID]
-    served = await cluster.objects.resources(cluster.deadline())
+    served = await cluster.objects.resources(cluster.deadline())  # the kinds that the API server serves
     live = await read_live_objects(  # `absent` is what the replica remembers
         [item], {}, OwnerId(text="", label=label), served, cluster.objects, cluster.deadline(), absent={item.key}
     )

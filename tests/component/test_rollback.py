@@ -99,7 +99,7 @@ async def test_a_failed_hook_is_tried_again_and_the_old_chart_runs_its_rollback_
     # The first attempt and two retries.
     assert (runs.take_started(), await config_map_text(user)) == (["check"] * 3 + ["before-1", "after-1"], "1")
     await user.remove()
-    assert runs.take_started() == ["end-1"]
+    assert runs.take_started() == ["end-1"]  # the Jobs that have started since the last call
 
 
 async def test_a_refusal_that_ends_soon_is_no_failure(user) -> None:
@@ -115,7 +115,7 @@ async def test_an_outage_of_the_operator_is_no_failure(cluster, user) -> None:
     await deploy_versions(user, count=1, timeout="60s")
     await user.set_manifests(deployment("new", ready_after="10s"), deployment("next", ready_after="50s", apply_order=1))
     await user.until_status("Processing", "Deployment default/new is not ready")
-    outage = refuse(cluster, "GET", "/components/app", 503)
+    outage = refuse(cluster, "GET", "/components/app", 503)  # fails these requests of the operator until `remove`
     await asyncio.sleep(600)
     assert await user.get("Deployment", "next") is None
     outage.remove()

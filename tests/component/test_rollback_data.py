@@ -68,7 +68,7 @@ async def test_the_rollback_of_a_parent_has_the_same_guards_in_its_children(user
     await until_applied(user, version=0)
     await until_rolled_back(user, state="Pending")
     assert ((await spec_of(user))["replicas"], size_of(await user.live(PVC, "grown"))) == (4, "2Gi")
-    # The message asks for a confirmation to delete this PVC.
+    # The message asks for a confirmation to delete this PVC, which it names as kind/namespace/name@end-of-UID.
     await user.until_state("Ready", "db", "PersistentVolumeClaim/default/new@")
 
     await request_rollback(user, value=None)  # removes the request

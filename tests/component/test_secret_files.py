@@ -70,7 +70,7 @@ async def test_nothing_is_pruned_if_the_secret_with_the_files_is_missing_or_does
     await user.apply(secret(FILES_SECRET) | {"data": kept["data"]})
     await user.until_status("Error", "does not have the type")
     assert await deploy(user, source("another"), "--secret-files") == 1, "it replaces no foreign Secret"
-    # An older CRD drops the field, and an older operator does not read it.
+    # An older CRD or operator does not know secretFilesDigest. An invalid path in spec.files then prevents a prune.
     assert "not a valid path" in decode_files(
         BlueprintSpec(files=(await user.live("Blueprint", "app"))["spec"]["files"])
     )
@@ -95,7 +95,7 @@ async def test_another_namespace_cannot_use_the_secret_and_it_is_deleted_with_th
 
 async def test_neither_a_plan_nor_a_message_shows_the_content(user):
     bundle = build_bundle("app", source("made-up"), values={}, secret_paths=["db.yaml"])
-    output = await plan(user, bundle.secret(namespace=None), *bundle.objects(namespace=None))
+    output = await plan(user, bundle.secret(namespace=None), *bundle.objects(namespace=None))  # has a verb per object
     assert (output.verbs, "made-up" in output.text) == ({"a": "create", "db": "create"}, False)
     failing = {".env": "TOKEN=made-up-token", "b.yaml": '{{ fail (readFile ".env" | toString) }}'}
     assert await deploy(user, source("made-up", **failing), "--secret-files") == 1

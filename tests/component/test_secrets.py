@@ -92,7 +92,7 @@ async def test_a_failed_patch_reports_the_rendered_secrets_to_the_redactor() -> 
 
 
 async def test_the_forecast_of_the_mode_observe_hides_secrets(cluster, user) -> None:
-    cluster.start_hooks(mode="observe")
+    cluster.start_hooks(mode="observe")  # the operator only reports what it would do
     await user.apply(secret("values", values=f"a: {PASSWORD}"))
     await user.deploy("{{ fail .a }}", valuesFrom=VALUES_FROM)
     await asyncio.sleep(5)

@@ -171,7 +171,7 @@ async def test_a_sticky_component_finishes_its_version_of_a_flux_source() -> Non
     async with running_flux() as flux:
         user = flux.user
         ref = await flux.publish("app", pack({"a.yaml": deployment("slow")}))
-        await user.apply(component("app", sourceRef=ref, sticky=True))
+        await user.apply(component("app", sourceRef=ref, sticky=True))  # ignores newer versions until it is ready
         await user.until_status("Processing", "slow")
         await user.restart_hooks()
         await flux.publish("app", config_map_archive("app", "two"), "v2")

@@ -75,7 +75,7 @@ REPLACEMENTS = {
     "scaled up unseen": (db(1), db(1), range(3), (), range(3)),
     "only Pods remain": (db(1), db(1), (), range(3), range(3)),
     "no record": (db(1), db(1), range(3), range(1), range(3)),
-    "no status": (db(1), db(1), range(3), (), range(3)),
+    "no status": (db(1), db(1), range(3), (), range(3)),  # the Component is created again
     "lowered in the manifest": (db(3), db(2), range(3), range(3), range(2)),
     "lowered, but scaled up unseen": (db(3), db(2), range(4), range(4), range(4)),
     "a PVC of an earlier scale-down": (db(2), db(2), (0, 1, 7), range(2), range(2)),
@@ -194,6 +194,7 @@ async def test_the_end_of_an_autoscaler_or_of_a_rollback_is_no_scale_down(user) 
     await change_manifests(user, "app", db(replicas=3), autoscaler("db", "StatefulSet"))
     await scale(user, "statefulsets", "db", replicas=5)
     await change_manifests(user, "app", db(replicas=3, minReadySeconds=1), autoscaler("db", "StatefulSet"))
+    # `text` is expected in the message of the Component, once the new revision is Ready.
     await change_manifests(user, "app", db(replicas=3, minReadySeconds=2), text="keeps its 5 replicas")
     await change_manifests(user, "app", db(replicas=4), text="keeps its 5 replicas")
     await roll_back(user, revision=4)
@@ -208,7 +209,7 @@ async def test_a_rollback_keeps_the_first_ordinal(user) -> None:
     await deploy(user, "app", db(replicas=2, start=2), **WITH_QUICK_ROLLBACK)
     await change_manifests(user, "app", db(replicas=2))
     assert "it keeps its first ordinal 0" in await Commands(user)("component rollback app --dry-run")
-    assert "keeps 0 in spec.ordinals.start" in await roll_back(user)
+    assert "keeps 0 in spec.ordinals.start" in await roll_back(user)  # to revision 1
     assert await ordinals(user) == range(2)
     await user.patch("StatefulSet", "db", {"spec": {"ordinals": {"start": 1}}})
     await change_manifests(user, "app", db(replicas=2, minReadySeconds=1), text="keeps 1 in spec.ordinals.start")

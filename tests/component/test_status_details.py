@@ -13,7 +13,7 @@ async def named_objects(user: AppUser, name: str = "app") -> list[str]:
 
 async def test_the_details_name_the_source_the_dependency_and_the_blocker_of_a_deletion(user) -> None:
     await user.apply(component("app", dependencies=[{"name": "base"}]))
-    await user.until_status("Pending", "Blueprint")
+    await user.until_status("Pending", "Blueprint")  # the state, and a text in the message
     assert await named_objects(user) == ["Blueprint app"]
 
     await user.set_manifests()

@@ -2,6 +2,7 @@
 
 The Component `app` of team B is in the Namespace `default`. The operator "wakes" a Component, that is, starts a pass,
 by changing one of its labels. `DEPENDS_ON_APP` is the label by which it finds those that depend on `app`.
+The value of that label is the state of `app` that a Component has last seen.
 """
 
 from __future__ import annotations
@@ -73,7 +74,7 @@ async def test_a_refused_cross_namespace_reference_reveals_changes_and_blocks_no
         cluster.requests.clear()
         await user.install(config_map("a"))
         assert HAS_DEPENDERS not in await labels(cluster, "app")  # the label of a Component that others depend on
-        await user.apply(*component_depending_on("own", "app"))
+        await user.apply(*component_depending_on("own", "app"))  # the Component `own`, which depends on `app`
         await user.set_manifests(config_map("b"))
         await user.until_ready(revision=2)
         await user.delete("Component", "own")

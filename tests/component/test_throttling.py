@@ -151,7 +151,7 @@ async def test_another_replica_honours_the_retry_after_of_a_source_and_reports_t
 
 
 async def test_the_retry_after_of_a_source_does_not_delay_the_end_of_the_mode_observe() -> None:
-    async with running_components(mode="observe") as cluster:
+    async with running_components(mode="observe") as cluster:  # the operator only reports what it would do
         user, url = cluster.user(), ArtifactServer(cluster.net).put("/a", pack(CHART), etag="1")
         throttled = throttle(cluster, "artifacts.test", "HEAD", "/a", wait="3600")
         await deploy_from_url(user, url)

@@ -43,7 +43,7 @@ async def test_the_time_between_passes_follows_the_intervals_in_the_spec(cluster
 
 async def test_polls_become_slower_also_with_a_new_replica(cluster, user) -> None:
     await user.install_crd(crd_manifest(GATE_GROUP, "Gate"))
-    await user.deploy(gate("slow"))
+    await user.deploy(gate("slow"))  # an object that never becomes ready in this test
     await asyncio.sleep(50)
     await user.restart_hooks()
     await asyncio.sleep(70)
@@ -93,6 +93,7 @@ async def test_each_change_resets_the_timeout(user) -> None:
 @pytest.mark.parametrize("end", ["ready", "timeout"])
 @pytest.mark.component_scenario(84)
 async def test_a_sticky_component_skips_versions(cluster, user, end) -> None:
+    """With `sticky`, newer versions of the source are ignored until all objects are ready or the timeout expires."""
     await user.deploy(deployment("web"), sticky=True, timeout="20s")
     for name in ("second", "third"):
         await asyncio.sleep(5)

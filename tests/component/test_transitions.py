@@ -51,7 +51,7 @@ async def test_the_annotation_of_an_owner_does_not_recreate_the_claims_below_it(
     await create_owned_claim(user, "data", await user.live("StatefulSet", "db"))
     await change_manifests(user, "app", widget("db", size=2, update_policy="recreate"))
     assert (await user.live("Widget", "db"))["spec"] == {"size": 2}
-    assert await uid(user, PVC, "data")
+    assert await uid(user, PVC, "data")  # None if the object is gone or being deleted
 
 
 async def test_confirm_data_also_counts_for_a_recreation_and_for_an_owner(user) -> None:
@@ -243,7 +243,7 @@ async def test_no_hook_runs_for_an_operation_that_an_older_operator_has_left_beh
     before = await fingerprints(user, ("Secret", "key"))  # UID and data of the Secret that a hook has made
     await asyncio.sleep(60)
     await user.until_ready(app["status"]["revision"])
-    assert runs.take_started() == []
+    assert runs.take_started() == []  # no Job or Pod has started
     assert await fingerprints(user, ("Secret", "key")) == before
 
 

@@ -60,7 +60,7 @@ async def component_with_depender() -> AsyncIterator[tuple[User, RunRecorder, Co
 
 async def begin_deletion(user: User, runs: RunRecorder) -> dict:
     """Deletes `app`, waits until that is blocked, and returns the Secret with the generated values."""
-    runs.take_started()
+    runs.take_started()  # clears the list of the Jobs that have started
     await user.delete("Component", "app")
     await user.until_state("DeletionPending", "app", "kubectl component undelete app -n default")
     return await user.live("Secret", "generated")
@@ -257,7 +257,7 @@ async def test_a_deletion_that_protection_blocks_is_cancelled_without_a_write() 
     async with running_both_operators() as platform:
         await platform.deploy(PROJECT, disk("data", PROTECTED))
         before = [obj["metadata"] for obj in await platform.system.objects()]
-        message = await platform.blocked_deletion()
+        message = await platform.blocked_deletion()  # deletes `app`, and waits for DeletionBlocked
         assert message.split("`")[1] == "kubectl component undelete app -n default"  # the first command in it
         with pytest.raises(CommandError, match="kubectl component undelete app"):
             await Commands(platform.user)("aruba undelete blockstorage/data")

@@ -61,11 +61,11 @@ async def test_random_pod_annotations_and_job_names_change_with_each_upgrade_and
         )
         templates.append(str(await pod_template(user)))
         passwords.append(str((await user.live("Secret", "key"))["data"]))
-    # Distinct Pod templates, passwords and Job names.
+    # Distinct Pod templates, passwords and Job names. `take_started` returns the Jobs started since its last call.
     assert (len(set(templates)), len(set(passwords)), len(set(runs.take_started()))) == (3, 1, 3)
 
     await user.restart_hooks()
-    await start_new_revision(user)
+    await start_new_revision(user)  # changes only an annotation of the Component
     await user.until_ready(revision=4)
     assert (str(await pod_template(user)), runs.take_started()) == (templates[-1], [])
     await roll_back(user, revision=2)

@@ -13,13 +13,13 @@ from hooks.component.controllers.health_checks import TOO_COSTLY, HealthChecker
 from hooks.component.engine.decide.ignored_fields import with_live_values
 from hooks.component.engine.read.component import read_component
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.model.names import DRIFT, SAP_OPERATOR_NAME
+from hooks.component.model.names import DRIFT, SAP_OPERATOR_NAME  # the latter is also our field manager
 from hooks.component.model.policies import UpdatePolicy
 from hooks.component.render.process import RenderResult
 from tests.support.component.app import WIDGET_GROUP, manifest, widget
 from tests.support.component.plans import plan
 from tests.support.component.runs import hook_job
-from tests.support.component.scenarios_daily import SCENARIOS
+from tests.support.component.scenarios_daily import SCENARIOS  # rollbacks, ignored fields, health expressions
 from tests.support.component.scenarios_edits import to_yaml_texts, workload
 from tests.support.component.scenarios_rendering import until_rendered_text
 from tests.support.component.user import User, blueprint, component, config_map, crd_manifest, secret

@@ -21,7 +21,7 @@ async def test_drift_is_corrected_within_seconds(user) -> None:
 @pytest.mark.parametrize("policy", ["ssa-override", "ssa-merge", "replace", "recreate"])
 @pytest.mark.parametrize(("watched", "within"), [((), 6), (("configmaps", "unknown.example.org"), 0.2)])
 async def test_a_watched_kind_needs_no_polling(cluster, user, watched, within, policy) -> None:
-    cluster.operator = cluster.start_hooks(watched=watched)
+    cluster.operator = cluster.start_hooks(watched=watched)  # a setting: resources whose changes start a pass
     await user.deploy(config_map("a", drift="correct", update_policy=policy))
     await asyncio.sleep(10)
     cluster.requests.clear()

@@ -1,4 +1,4 @@
-"""Objects are applied wave by wave."""
+"""Objects are applied wave by wave. An object with a `purge_order` is purged: deleted at the end of that wave."""
 
 from __future__ import annotations
 

@@ -34,7 +34,7 @@ BARE_SECTION = re.compile(r"§([\d.]*\d)")
 CASES = re.compile(r"(?<!  )\b[Cc]ases? (\d{1,3}(?:(?:, | and )\d{1,3})*)(?!\d)|\bmark\.field_case\(([\d, ]+)\)")
 SCENARIOS = re.compile(r"\bCS (\d+(?:(?:, | and )\d+)*)|\bmark\.component_scenario\(([\d, ]+)\)")
 GO_OPERATOR_FAULT = re.compile(r"\b(W\d+)\b(?![\"'=])")  # a numbered fault of the Go operator, on a page of `go`
-PROMISE = re.compile(r"\b((?:EN|IT|CO)-\d+)\b")
+PROMISE = re.compile(r"\b((?:EN|IT|CO)-\d+)\b")  # tests/promise: Aruba in English or Italian, or Component
 UNKNOWN_DOCUMENT = re.compile(r"\b(?:design|behaviour|interfaces|declarations) §|\b(?:declarations|interfaces)\.md\b")
 """Names of documents that are not in the repository."""
 DESIGN = re.compile(r"\bdesign\.md#([\w-]+)")

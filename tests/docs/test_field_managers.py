@@ -14,7 +14,7 @@ ANNOTATE_COMMAND = re.compile(r"kubectl .*\bannotate .*(?:arubacloud\.com|cs\.sa
 
 
 def test_temporary_annotations_have_a_field_manager_that_flux_keeps() -> None:
-    (flag,) = Applier(Tool.FLUX).kubectl_flags
+    (flag,) = Applier(Tool.FLUX).kubectl_flags  # --field-manager with a name whose fields Flux keeps
     pages = {str(path.relative_to(REPO_ROOT)) for pattern in PAGES for path in REPO_ROOT.glob(pattern)}
     pages -= set(PAGES_WITH_LASTING_POLICIES)
     blocks = (step.text.replace("\\\n", "") for page in pages for step in steps(page))

@@ -66,6 +66,7 @@ def test_the_index_names_every_kind():
 
 @pytest.mark.parametrize("kind", [str(kind) for kind in CATALOG])
 def test_every_field_has_its_row(kind):
+    # The `parts` of a keyed list are the fields of its items.
     parts = {f"{field.name}[].{part.name}" for field in CATALOG[kind].fields for part in field.parts}
     assert set(documented_rows(kind, "Spec")) == {field.name for field in CATALOG[kind].fields} | parts
     status = CRDS[kind]["spec"]["versions"][0]["schema"]["openAPIV3Schema"]["properties"]["status"]["properties"]

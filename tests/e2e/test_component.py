@@ -65,7 +65,7 @@ async def test_values_that_python_cannot_parse_are_refused(cluster: ControlPlane
     """Needs the real Metacontroller, because the simulated one is written in Python too."""
     async with real_components(cluster, tmp_path) as user:
         await scenarios_limits.deep_values(user, levels=1200)  # beyond Python's default recursion limit of 1000
-        await scenarios_limits.deep_values(user, levels=3000, padding=200_000)  # the call then exceeds SMALL_BODY
+        await scenarios_limits.deep_values(user, levels=3000, padding=200_000)  # too large to parse in one step
 
 
 async def test_the_largest_status_that_is_accepted_can_be_stored(cluster: ControlPlane, tmp_path: Path) -> None:
@@ -145,6 +145,7 @@ async def test_rollbacks_and_ignored_fields_work_while_webhooks_are_killed(
     cluster: ControlPlane, tmp_path: Path
 ) -> None:
     router = ReplicaRouter(cluster)  # sends the calls of a Namespace to webhooks that get killed
+    # `with_default` gives the router the ordinary replica, for all other calls.
     async with real_components(cluster, tmp_path, router.with_default) as user, kubelet(cluster):
         async with router.killing("default", seed=1) as killed:
             await run_concurrently(user, scenarios_daily.SCENARIOS)

@@ -34,7 +34,7 @@ async def test_rbac_decides_as_the_simulated_api_server_assumes(remote_cluster: 
 
 @pytest.mark.parametrize("name", scenarios.SCENARIOS)
 async def test_the_scenario_passes(name: str, cluster: ControlPlane, tmp_path: Path) -> None:
-    async with audited_components(cluster, tmp_path) as audited:
+    async with audited_components(cluster, tmp_path) as audited:  # a user who can read the API server's audit log
         await scenarios.SCENARIOS[name](audited)
 
 

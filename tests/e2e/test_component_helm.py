@@ -168,6 +168,7 @@ async def _take_over_and_give_back(shop: ShopRelease, flags: str, server: Artifa
     assert await shop.passwords() == passwords
 
     shop.write("values.yaml", {"debug": False})
+    # The function runs in place of each command that contains "charts.example".
     await follow_page(shop, PAGE, ["Undo"], {"charts.example": lambda command: shop.sh(with_local_url(command))})
     # Only the first password, which `lookup` finds, survives an upgrade by Helm.
     assert (await shop.passwords())[0] == passwords[0]

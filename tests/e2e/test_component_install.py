@@ -72,7 +72,7 @@ async def test_the_guides_install_restrict_upgrade_and_uninstall(tmp_path: Path)
 
 async def prepare_installation(env: InstallEnvironment) -> None:
     """Creates the Namespace, the token and the values, but installs nothing."""
-    skipped = {"helm install": skip_command, "rollout status": skip_command}
+    skipped = {"helm install": skip_command, "rollout status": skip_command}  # by a part of the command's text
     await follow_page(env, HELM_GUIDE, ["2. Install the Component operator"], skipped, _for_this_cluster)
 
 

@@ -95,7 +95,8 @@ async def _reapply(env: InstallEnvironment, user: AppUser) -> None:
 async def _snapshot(user: AppUser) -> Object:
     """Returns the revision, the inventory and the objects of the Component.
 
-    The inventory has the time of each write, also for deleted Jobs. SAP's operator ignores `standsFor` and `hook`.
+    The inventory has the time of each write, also for deleted Jobs. SAP's operator ignores `hook`, and
+    `standsFor`, which is our own digest of a manifest whose `digest` is still that of SAP's operator.
     """
     status = await user.status()
     records = {item["name"]: item | {"standsFor": None, "hook": None} for item in status["inventory"]}

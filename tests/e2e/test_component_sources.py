@@ -25,7 +25,7 @@ pytestmark = pytest.mark.real_time
 
 @pytest.fixture
 def definitions() -> list[str]:
-    """Returns the definitions that Flux's command prints, unless SOURCE_CONTROLLER_CRDS names a manifest."""
+    """Returns the CRDs that `flux install --export` prints, unless SOURCE_CONTROLLER_CRDS names a manifest."""
     if manifest := os.environ.get("SOURCE_CONTROLLER_CRDS"):
         return [yaml.safe_dump(crd) for crd in documents(Path(manifest).read_text())]
     return flux_definitions(*KINDS)

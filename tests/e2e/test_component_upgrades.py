@@ -171,7 +171,7 @@ async def _deploy_database(release: Release, class_name: str) -> Callable[[str],
 
 async def larger_volumes(release: Release) -> object:
     """Returns whether each upgrade has failed, and the sizes of the PVCs."""
-    deploy = await _deploy_database(release, "expands")
+    deploy = await _deploy_database(release, "expands")  # a StorageClass that allows volume expansion
     before = await release.uids("pods"), await release.uids("persistentvolumeclaims")
     errors = [bool(await deploy("3Gi")), bool(await deploy("3072Mi"))]  # the same size in another unit
     assert (await release.uids("pods"), await release.uids("persistentvolumeclaims")) == before
@@ -181,20 +181,20 @@ async def larger_volumes(release: Release) -> object:
 
 async def refused_volumes(release: Release) -> object:
     """Returns whether each error explains the refusal, and the last size that reached the ConfigMap."""
-    deploy = await _deploy_database(release, "fixed")
+    deploy = await _deploy_database(release, "fixed")  # a StorageClass without volume expansion
     advice = ["cannot shrink" in await deploy("1Gi"), "StorageClass fixed of" in await deploy("3Gi")]
     return advice, (await release.get("ConfigMap", "conf"))["data"]["text"]
 
 
 async def claim_without_a_pod(release: Release) -> object:
-    """Returns whether the installation fails."""
+    """Returns whether the installation fails. The StorageClass `late` binds a PVC only when a Pod uses it."""
     return bool(
         await release.deploy(manifest(PVC, "data", spec=claim_spec(storage_class="late")), helm_timeout=SHORT_TIMEOUT)
     )
 
 
 async def rollouts_that_wait_for_a_person(release: Release) -> object:
-    """Returns whether the upgrade fails."""
+    """Returns whether the upgrade of a paused Deployment and a DaemonSet with the strategy OnDelete fails."""
 
     def manifests(image: str, **paused: bool) -> list[str]:
         agent = yaml.safe_load(workload("agent", pod_using(image=image), spec={"updateStrategy": {"type": "OnDelete"}}))
@@ -257,7 +257,7 @@ async def advised_replacement_with_pods(release: Release) -> None:
     small, large = (database_stateful_set(size, "expands", replicas=2, **DELETES_CLAIMS) for size in ("1Gi", "2Gi"))
     assert not await release.deploy(small)
     before, old = await _bind_claims(release, count=2), await release.get("StatefulSet", "db")
-    message = await release.deploy(changed_database(large, {"tier": "data"}))
+    message = await release.deploy(changed_database(large, {"tier": "data"}))  # adds this label to the selector
     assert "changed: spec.selector, the size of data in spec.volumeClaimTemplates;" in message
     await release.shell().sh(message.split("`")[-2])  # the last command of the message
     assert await _claims_of_successor(release, old["metadata"]["uid"]) == before

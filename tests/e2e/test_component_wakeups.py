@@ -35,6 +35,7 @@ pytestmark = pytest.mark.real_time
 
 
 def test_a_flux_kind_gets_a_decorator_controller_only_if_the_cluster_serves_it(tmp_path: Path) -> None:
+    # `edition` is any text. A change makes Metacontroller read the token again.
     values = "image.repository=any,hookAuth.token.existingSecret=token,hookAuth.edition=second"
     # `-a` tells Helm what the cluster serves. OCIRepository has only an old version, so it gets no decorator.
     served = f"{FLUX_API_VERSION}/GitRepository,source.toolkit.fluxcd.io/v1beta2/OCIRepository"
@@ -50,7 +51,7 @@ async def test_the_search_for_the_components_of_a_source_ignores_other_namespace
     async with cluster.client() as kube:
         await install_components(kube)
         await scenarios_watching.only_the_users_of_a_source_are_read(
-            AppUser(kube, SystemClock(), read_log=str, restart_hooks=None)
+            AppUser(kube, SystemClock(), read_log=str, restart_hooks=None)  # `str()` gives an empty log
         )
 
 
@@ -70,4 +71,4 @@ async def test_an_update_that_arrives_after_the_deletion_creates_nothing(policy:
         live, kind = (await writer.apply([create])).live[role.key], served.find(*role.key[:2])  # by group and kind
         assert not isinstance(await client.delete(kind, live, deadline), Stale)
         result = await writer.apply([create._replace(action=WriteAction.UPDATE, live=live)])
-        assert (result.faults, await client.get(kind, "default", policy, deadline)) == ([], None)
+        assert (result.faults, await client.get(kind, "default", policy, deadline)) == ([], None)  # faults: refusals

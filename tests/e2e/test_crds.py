@@ -1,4 +1,4 @@
-"""Checks the CRDs on a real API server: `status` is one field in `managedFields`, and fixed fields cannot be edited."""
+"""The CRDs on a real API server: `status` is one field in `managedFields`, and immutable fields cannot be edited."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ import yaml
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crds, samples
-from hooks.aruba.model.marks import PASSWORD
+from hooks.aruba.model.marks import PASSWORD  # the type of a Secret that holds a password
 from hooks.aruba.model.remedies import RETYPE_SECRET
 from hooks.common.advice import ObjectName, Subject
 from hooks.common.http import AsyncClient, Response
@@ -118,7 +118,7 @@ async def test_an_immutable_field_can_be_edited_only_while_the_cloud_has_another
     kind = discover()["CloudServer"]
     async with cluster.client() as kube:
         definition = await install_crd_copy(kube, yaml.safe_dump(crds([kind])[0]))
-        server = StoredObject(kube, definition, samples(kind)["full"]["spec"])
+        server = StoredObject(kube, definition, samples(kind)["full"]["spec"])  # the sample with all fields
 
         async def edit(**spec: object) -> int:
             return (await merge_patch(kube, server.path, {"spec": spec})).status_code

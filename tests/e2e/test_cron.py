@@ -52,7 +52,7 @@ def test_run_times_match_the_cron_library_that_kubernetes_uses() -> None:
     # Days that some months lack, with each range and step of months.
     ranges = product((30, 31), (2, 4, 6, 9, 11), ("", *(f"-{end}" for end in range(2, 13))), range(1, 14))
     expressions = [*ACCEPTED, *generated, *(f"0 0 {day} {start}{end}/{step} *" for day, start, end, step in ranges)]
-    outputs = ask_oracle("cron", expressions)
+    outputs = ask_oracle("cron", expressions)  # a Go program with that library; one line of JSON for each
     for expression, response in zip(expressions, outputs, strict=True):
         expected, timetable = json.loads(response), parse_timetable(expression, "UTC")
         if expected:  # the library returns no times for an invalid expression
@@ -67,7 +67,7 @@ async def test_the_api_server_admits_what_works_and_explains_a_refusal(cluster: 
     job = {"jobTemplate": {"spec": {"template": {"spec": pod}}}}
     async with cluster.client() as kube:
         await install_crd_copy(kube, (REPO_ROOT / "crds/operations/backupschedules.yaml").read_text())
-        path = f"/apis/{COPY_GROUP}/v1alpha1/namespaces/default/backupschedules"
+        path = f"/apis/{COPY_GROUP}/v1alpha1/namespaces/default/backupschedules"  # the copy has its own API group
 
         async def try_schedule(expression: str):
             item = schedule(schedule=expression) | {"apiVersion": f"{COPY_GROUP}/v1alpha1"}

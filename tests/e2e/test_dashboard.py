@@ -91,7 +91,7 @@ async def test_the_page_follows_a_stack_from_apply_to_deletion(new_reader, secon
             assert not await page.evaluate(SCROLLS_SIDEWAYS), name
         await page.type("#filter", "failed subnet")
         await page.until_text("#objects", "^Subnet shop-back Failed")
-        # A script error or a blocked request to another host would be in the browser's log.
+        # A script error or a blocked request to another host would be in the browser's log, which `se/log` returns.
         assert await page.post("se/log", type="browser") == []
 
         second_reader.start(f"source ~/{STATE_FOLDER}/env\naruba-hooks dashboard")

@@ -30,7 +30,7 @@ def test_generated_texts_expand_as_in_the_library() -> None:
     rng = random.Random(1)  # noqa: S311 - repeatable test data
     cases = [(random_text(rng), random_variables(rng)) for _ in range(TEXT_COUNT)]
     inputs = ({"text": text, "variables": variables} for text, variables in cases)
-    outputs = list(map(json.loads, ask_oracle("envsubst", inputs)))
+    outputs = list(map(json.loads, ask_oracle("envsubst", inputs)))  # runs a Go program that uses the library
     for (text, variables), (outcome, expected) in zip(cases, outputs, strict=True):
         try:
             found = expand(text, variables)

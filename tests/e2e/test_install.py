@@ -68,7 +68,7 @@ async def test_an_upgrade_a_rotation_and_a_reinstallation_lose_nothing(tmp_path:
     async with install_environment(tmp_path) as env:
         printed = await install_with_helm(env)
         assert "fail" not in printed.partition("aruba-hooks doctor")[2]
-        await create_project_tree(env)
+        await create_project_tree(env)  # writes and applies tree.yaml
         await upgrade_with_helm(env)
         await _rotate_credentials(env)
         before, calls = await read_uids(env), await env.cloud_writes()

@@ -75,7 +75,7 @@ async def packaged_environment(folder: Path) -> AsyncIterator[InstallEnvironment
 
 
 def write_settings_file(env: InstallEnvironment, **aruba: object) -> None:
-    cloud = yaml.safe_load(env.with_simulator_url("{}"))
+    cloud = yaml.safe_load(env.with_simulator_url("{}"))  # chart values with only the simulator's URLs
     env.write("settings.yaml", {"aruba": cloud | ONE_REPLICA | aruba, "component": dict(ONE_REPLICA)})
 
 

@@ -42,7 +42,7 @@ async def test_workloads_end_as_their_annotations_say(cluster: ControlPlane) -> 
             await until(has_text, describe=lambda: f"{item['metadata']['name']} lacks {text}")
 
         async def have_all_ended() -> bool:
-            return all(run.end for run in node.finite_runs(NAMESPACE))
+            return all(run.end for run in node.finite_runs(NAMESPACE))  # the runs of Pods that are meant to end
 
         await user.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NAMESPACE}})
         await until(lambda: user.get("ServiceAccount", "default", NAMESPACE))

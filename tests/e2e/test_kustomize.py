@@ -37,7 +37,7 @@ async def test_the_guide_installs_upgrades_and_uninstalls_without_helm(tmp_path:
         assert await env.cloud_writes() == []
         _leave_observe_mode(env)
         await _add_groups(env)
-        # Only the installation of the operator, again.
+        # Installs only the operator again. `edit` keeps the changed files, which the page would overwrite.
         await follow_page(env, PAGE, STEPS[1:2], edit=lambda name, _: (env.folder / name).read_text())
         assert (await env.sh("aruba-hooks doctor")).count("ok    the group") == len(GROUPS)
         await create_project_tree(env)

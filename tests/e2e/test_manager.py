@@ -26,7 +26,7 @@ async def test_the_pods_are_ready_and_serve_the_documented_metrics(tmp_path: Pat
         pods = "kubectl -n aruba-system get pods -l app.kubernetes.io/component=hooks"
         assert len((await env.sh(f"{pods} --field-selector=status.phase=Running -o name")).split()) == 2  # the replicas
         await env.until(lambda: _have_both_endpoints(env))
-        await create_project_tree(env)
+        await create_project_tree(env)  # a Project with a VPC and an ElasticIP, all Ready
         await _check_aggregated_roles(env)
         served: set[str] = set()
         await env.until(lambda: _collect_metrics(env, served))

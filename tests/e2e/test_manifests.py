@@ -41,7 +41,7 @@ DRY_RUN = {"dryRun": "All"}
 
 
 def count_warnings(response: Response, old: Any = None) -> int:
-    """Checks that the write succeeded with the warnings of local mode, and counts them."""
+    """Checks that the write succeeded with the warnings that `admission_warnings` computes, and counts them."""
     assert response.is_success, response.text
     texts = [text.partition(f"binding '{POLICY}': ")[2].rstrip('"') for text in response.headers.get_list("warning")]
     assert texts == list(admission_warnings(warning_rules(discover()), response.json(), old))
@@ -76,7 +76,7 @@ async def test_other_names_tags_and_impossible_values_cause_a_warning_and_stay_v
 
 
 async def _check_impossible_values(kube: AsyncClient) -> None:
-    for kind, change, invalid_field in CASES:
+    for kind, change, invalid_field in CASES:  # `invalid_field` is empty if the cloud would accept the change
         url = f"{API}/namespaces/default/{discover()[kind].names.plural}"
         response = await kube.post(url, json=changed_sample(kind, change), params=DRY_RUN)
         assert bool(count_warnings(response)) == bool(invalid_field), change

@@ -49,7 +49,7 @@ async def migrate_to_observe_mode(baseline: Baseline, section: str) -> str:
     assert "the Go operator is running" in report
     await follow_page(env, PAGE, [section])
     third = ["3. Install this operator in observe mode"]
-    instead = {"oci://": partial(replace_metacontroller_chart, env)}
+    instead = {"oci://": partial(replace_metacontroller_chart, env)}  # runs in place of that command of the page
     await follow_page(env, PAGE, third, instead, lambda _name, text: env.with_simulator_url(text))
     await env.until(lambda: _are_all_observed(baseline))
     return await follow_page(env, PAGE, ["4. Check the result"])
@@ -150,7 +150,7 @@ async def test_the_migration_from_a_helm_release_and_its_undo_lose_nothing(tmp_p
         write_go_chart(env.folder)
         write_go_values(env)
         await env.sh(f"{INSTALL_GO} && {WAIT_FOR_DEPLOYMENTS}")
-        baseline = await create_baseline(env)
+        baseline = await create_baseline(env)  # the Go operator's objects, and the state that must not change
         check_report(await migrate_to_observe_mode(baseline, "2. Stop the Go operator"))
         manifest = await env.sh("helm get manifest arubacloud-operator --namespace aruba-system")
         assert "replicas: 0" in manifest

@@ -46,7 +46,7 @@ async def test_the_demo_leaves_nothing_and_shows_no_password(
                 # tests/component/test_platform.py checks in virtual time that a password arrives within a minute.
                 await platform.run_scenario(endpoints, tmp_path, platform.new_view(clock), clock, timeout=WAIT_TIMEOUT)
     output = " ".join(capsys.readouterr().out.split())
-    assert "duplicates 0 leftovers 0" in output
+    assert "duplicates 0 leftovers 0" in output  # no cloud resource existed twice, and none is left
     assert "aA1!" not in output + (tmp_path / "local.log").read_text()  # a part of each password of the demo
 
 

@@ -39,7 +39,7 @@ def run(*arguments, cwd=REPO_ROOT) -> str:
 
 @pytest.fixture
 def buildah(tmp_path, monkeypatch):
-    for name, value in debian.engine(tmp_path).items():
+    for name, value in debian.engine(tmp_path).items():  # makes buildah keep its images in tmp_path
         monkeypatch.setenv(name, value)
     yield
     run("buildah", "rm", "--all")
@@ -66,7 +66,7 @@ class Checkout:
         (home / "bin/gh").write_text(f"#!{sys.executable}\n{(REPO_ROOT / 'tests/support/fake_gh.py').read_text()}")
         (home / "bin/gh").chmod(0o755)
         self.github = home / "github.json"
-        self.github.write_text(json.dumps({"tags": {}, "pages": []}))
+        self.github.write_text(json.dumps({"tags": {}, "pages": []}))  # the fake gh's Git tags and release pages
         self.git("init")
         self.commit()
 

@@ -94,7 +94,10 @@ class ComparingEngine(HelmEngine):
 @pytest.mark.parametrize("trace", [False, True], ids=["usual", "traced"])
 @pytest.mark.parametrize("name", CHARTS)
 def test_rewritten_templates_render_the_same_bytes(name, trace, tmp_path, monkeypatch):
-    """With a trace, all templates are rewritten; without, only those that mention a replaced function."""
+    """The operator rewrites the calls of some template functions, because Helm's engine cannot be given functions.
+
+    With a trace, all templates are rewritten; without, only those that mention such a function.
+    """
     monkeypatch.chdir(tmp_path)
     case = CHARTS[name]
     job = build_render_job(case.files)._replace(trace=trace, revision=case.revision)
@@ -192,7 +195,7 @@ def test_an_archive_of_another_tool_has_the_objects_of_helm_template(name, opera
     check_archive(operator, helm, archive, path, count)
 
 
-@pytest.mark.parametrize("name", TREES)
+@pytest.mark.parametrize("name", TREES)  # file trees with a kustomization in the folder `app`
 def test_a_tree_has_the_objects_of_kubectl_kustomize(name, operator, tmp_path):
     folder = write_files(tmp_path, TREES[name]) / "app"
     theirs = subprocess.run([kubectl_path(), "kustomize", folder], capture_output=True, check=True).stdout.decode()

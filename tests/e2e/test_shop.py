@@ -45,7 +45,7 @@ async def install(env: InstallEnvironment, stack: AsyncExitStack) -> None:
 
     shutil.copytree(REPO_ROOT / "examples/shop", env.folder / "shop")
     write_settings_file(env, metacontroller={"args": FAST_METACONTROLLER_FLAGS})
-    instead = {"flux install": install_flux, "aruba-hooks install": install_operators}
+    instead = {"flux install": install_flux, "aruba-hooks install": install_operators}  # run in place of these commands
     await follow_page(env, PAGE, ["2. Move it to a cluster", "Check the result"], instead)
 
 

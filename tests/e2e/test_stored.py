@@ -109,7 +109,7 @@ async def test_objects_stored_before_the_installation_work_or_report_why_not(
         await tighten(kube)
     async with real_system(cluster, tmp_path) as system:
         await system.until(lambda: _have_expected_statuses(system))
-        await system.assert_idle()
+        await system.assert_idle()  # for ten seconds, no object is written or reconciled in a loop
         await _label_all(system)
         await system.assert_idle()
         assert await _have_expected_statuses(system)

@@ -23,7 +23,7 @@ async def test_the_webhooks_require_a_client_certificate_and_a_token(tmp_path: P
         write_certificates(env.folder)
         await install_with_helm(env, skip=["aruba-hooks doctor"])
         await follow_page(env, "docs/operate/tls.md", ["1. Create the Secrets", "2. Upgrade the release"])
-        await create_project_tree(env)
+        await create_project_tree(env)  # a Project with a VPC and an ElasticIP, all Ready
         report = await env.sh("aruba-hooks doctor")
         assert "fail" not in report
         await _check_unauthenticated_calls(env)

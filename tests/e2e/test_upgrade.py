@@ -61,7 +61,7 @@ async def test_an_upgrade_keeps_the_stored_objects(tmp_path: Path) -> None:
         (env.folder / "helm").unlink()
         write_older_chart(env.folder / "helm" / "aruba-cloud-operator")
         await install_with_helm(env, skip=["aruba-hooks doctor"])  # it would report the old CRDs
-        await create_project_tree(env)
+        await create_project_tree(env)  # applies PROJECT_TREE, whose kinds are TREE_KINDS
         env.write("invalid.yaml", f"apiVersion: arubacloud.com/v1alpha1\nkind: ElasticIP\n{INVALID_OBJECT}")
         await env.sh("kubectl apply -f invalid.yaml")
         before, calls = await read_uids(env), await env.cloud_writes()
@@ -94,12 +94,13 @@ async def test_a_released_version_is_upgraded_in_place(tmp_path: Path, commit: s
     old = extract_release(commit, tmp_path / "old", "helm", "hooks", "crds")
     use_old_code = [{"name": "PYTHONSAFEPATH", "value": "1"}, {"name": "PYTHONPATH", "value": str(old)}]
     async with install_environment(tmp_path) as env:
-        await install_with_helm(env, skip=INSTALLING_COMMANDS)
+        await install_with_helm(env, skip=INSTALLING_COMMANDS)  # only prepares Metacontroller, Secrets and values
         env.write("old.yaml", {"controller": {"extraEnv": use_old_code}})
         await env.sh(f"helm install aruba {old}/helm/{CHART.name} -n aruba-system -f aruba-values.yaml -f old.yaml")
         env.write("stack.yaml", yaml.safe_dump_all(stack_of("full")))
         await env.sh("kubectl wait --for=condition=Established crd --all && kubectl apply -f stack.yaml")
         await env.sh("kubectl wait --for=condition=Ready -f stack.yaml --timeout=90s")
+        # The annotation REQUESTED is a digest of the values that were sent for a rule.
         assert REQUESTED not in await env.sh("kubectl get securityrules -o yaml"), "only the new webhooks write it"
         calls = await env.cloud_writes()
 
@@ -109,7 +110,7 @@ async def test_a_released_version_is_upgraded_in_place(tmp_path: Path, commit: s
         await env.sh("kubectl wait --for=condition=Ready -f stack.yaml --timeout=90s")
         assert await env.cloud_writes() == calls
         assert "dbaas" not in await env.sh("kubectl get crd,compositecontrollers -o name"), "groups stay off"
-        await env.sh(f"aruba-hooks doctor --back-to {old}/crds")
+        await env.sh(f"aruba-hooks doctor --back-to {old}/crds")  # checks that the old version can read the objects
 
         await env.sh("kubectl delete -f stack.yaml --timeout=90s")
         assert await env.cloud_resources() == []

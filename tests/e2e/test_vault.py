@@ -29,7 +29,7 @@ async def test_the_webhooks_log_in_to_vault_with_their_service_account(tmp_path:
     with running_dev_server(tmp_path / "bao") as server:
         async with install_environment(tmp_path) as env:
             env.environ |= {"BAO_ADDR": server.url, "BAO_TOKEN": server.token}
-            await install_with_helm(env, skip=INSTALLING_COMMANDS)
+            await install_with_helm(env, skip=INSTALLING_COMMANDS)  # prepares Metacontroller, Secrets and values
             await _configure_vault(env)
             await follow_page(
                 env, VAULT, ["4. Configure the operator"], edit=lambda _, text: _with_bao(env, server.url, text)
@@ -48,7 +48,7 @@ async def test_the_webhooks_log_in_to_vault_with_their_service_account(tmp_path:
 
 
 async def _configure_vault(env: InstallEnvironment) -> None:
-    """Follows the page, with the address and key of this test."""
+    """Follows the page. Commands that contain the cluster's address or the API key run with those of this test."""
 
     async def with_cluster_url(command: str) -> str:
         return await env.sh(command.replace("https://kubernetes.example:6443", env.cluster.url))

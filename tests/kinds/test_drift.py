@@ -120,6 +120,7 @@ async def check_hidden_field(kind: str, change: Object) -> None:
         [put] = await system.writes(since)
         body = put["requestBody"]
         assert nulls_in(body) == []
+        # `put_copies_from_create` names the further properties that a PUT must repeat from the create.
         assert set(body.get("properties", {})) == {*kind_data(kind).put({}), *kind_data(kind).put_copies_from_create}
         assert body["metadata"]["name"] == kinds.name(kind)
         assert ("location" in body["metadata"]) == kind_data(kind).put_has_region

@@ -29,5 +29,5 @@ async def test_the_samples_become_ready_in_any_order_and_are_deleted_with_their_
         for project in await system.list("Project"):
             await system.delete("Project", project["metadata"]["name"])
         await system.until(system.all_gone, within=7200, every=1 if timings is FAST else 60)
-        await until_all_deleted(system)
+        await until_all_deleted(system)  # also checks the cloud for leftovers and duplicates
         await assert_no_rejected_writes(system)

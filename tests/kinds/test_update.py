@@ -37,7 +37,7 @@ NAME_FROM_CONSOLE = "named-at-console"
 
 
 def put_body(kind: str, spec: Object, more: Object) -> Object:
-    """Returns the complete PUT according to the API's documentation (aruba-api.md §8), without the owner tag."""
+    """Returns the documented PUT body (aruba-api.md §8), with the further properties `more` and no owner tag."""
     metadata = {"name": NAME_FROM_CONSOLE, "tags": sorted(spec.get("tags", []))}
     properties = kind_data(kind).put(spec) | more
     body = {"metadata": metadata | ({"location": BERGAMO} if kind_data(kind).put_has_region else {})}
@@ -204,7 +204,7 @@ async def test_the_api_server_rejects_an_edit_of_an_immutable_field(kind: str) -
     async with running_system() as system:
         await system.apply_until_active(*kinds.prerequisites(kind), kinds.subject(kind))
         before, since = await live_subject(system, kind), await last_call_number(system)
-        edits = [(field, other_value(kind, field)) for field in refused_fields(kind)]
+        edits = [(field, other_value(kind, field)) for field in refused_fields(kind)]  # others cause a replacement
         edits += [
             (f, None) for f, _ in edits if kinds.KINDS[kind].by_name[f].optional and initial_value(kind, f) is not None
         ]

@@ -65,7 +65,7 @@ def test_one_file_adds_a_kind(tmp_path, monkeypatch):
     assert run(generate, "--root", str(root)) == 0
 
     crd = yaml.safe_load((root / "crds" / "toys.yaml").read_text())
-    assert crd["spec"]["names"]["shortNames"] == ["ty", "aruty"]
+    assert crd["spec"]["names"]["shortNames"] == ["ty", "aruty"]  # the last two arguments of `Names`
     version = crd["spec"]["versions"][0]
     assert {"name": "Wheels", "type": "integer", "jsonPath": ".spec.wheels.count"} in version[
         "additionalPrinterColumns"

@@ -37,6 +37,7 @@ def test_without_arguments_the_output_is_the_committed_file(capsys):
 
 def test_every_hook_has_ca_token_and_client_certificate(capsys, ca):
     words = ["--base-url", f"{BASE}/", "--ca-file", str(ca), "--bearer-secret", "aruba-system/hook-token"]
+    # The edition is an arbitrary string, whose change makes Metacontroller reload the Secrets.
     controllers, _ = run_controllers(capsys, *words, "--client-secret", "aruba-system/hook-client", "--edition", "2 a")
     hooks = [(c, name, hook) for c in controllers for name, hook in c["spec"]["hooks"].items()]
     assert len(hooks) == 3 * len(kinds.CORE_KINDS)  # sync, finalize and customize

@@ -18,7 +18,7 @@ TROUBLESHOOTING = "docs/troubleshooting.md"
 
 def rendered(chart: str, values: Object) -> list[Object]:
     if chart == "component-operator":
-        return render(merged(IMAGE | HOOK_TOKEN, values), *COMPONENT_RELEASE)
+        return render(merged(IMAGE | HOOK_TOKEN, values), *COMPONENT_RELEASE)  # Namespace, release name, chart folder
     return render(merged(MINIMAL_VALUES, values))
 
 

@@ -101,7 +101,7 @@ def test_the_rules_refuse_only_edits_of_immutable_fields(crd_of, kind, subtests)
     for field in CATALOG[kind].fields:
         with subtests.test(field.name):
             if field.name in kind_data(kind).paired:
-                continue  # the kind's own rules apply, which have their own tests
+                continue  # added or removed only together with another field; those rules have their own tests
             if mutability_of(CATALOG[kind], field) in (Mutability.FREE, Mutability.REPLACES):
                 check_mutable(crd_of[kind], kind, field.name)
             elif field.to is not None:  # a reference

@@ -63,7 +63,7 @@ def test_the_parent_waits_for_its_children_to_be_deleted(lifecycle: History) -> 
         after_delay = [  # without the first wait, in which a renamed object could take over the resource
             each for each in lifecycle.of(parent) if "may still take over" not in each.status.get("message", "")
         ]
-        waiting = first_in_phase(after_delay, "Deleting", "ShallSynchronize")
+        waiting = first_in_phase(after_delay, "Deleting", "ShallSynchronize")  # this reason: no request was sent yet
         assert waiting.status["message"].startswith("Waiting until these are deleted: ")
         named = [kind for kind in kinds if f"{kind} default/" in waiting.status["message"]]
         assert named, waiting.status["message"]

@@ -66,10 +66,11 @@ def _check_transition_times(versions: list[ObjectVersion]) -> None:
 @pytest.mark.promise("EN-19")
 def test_the_condition_is_named_after_the_phase_and_its_reason_refines_it(lifecycle: History, stuck: History) -> None:
     for version in versions_with_status(lifecycle, stuck):
+        # The phase conditions are all conditions except Ready and Stalled.
         current = [c for c in phase_conditions(version.object).values() if c["status"] == "True"]
         assert [c["type"] for c in current] == [version.phase]
         assert {c["reason"] for c in phase_conditions(version.object).values()} <= REASONS
-    assert phase_steps(lifecycle.of("VPC")) == [
+    assert phase_steps(lifecycle.of("VPC")) == [  # each phase with the reason of its condition
         "Pending/Synchronized",
         "Creating/ShallSynchronize",
         "Creating/Synchronizing",

@@ -70,7 +70,7 @@ async def test_the_project_comes_first(lifecycle: History) -> None:
         await system.inject_faults(
             {"match": {"method": "POST", "path": "projects$"}, "times": None, "then": {"status": 503}}
         )
-        await system.apply(*reversed(stack_of("no-server")))
+        await system.apply(*reversed(stack_of("no-server")))  # a network, volume, address and key pair
         await asyncio.sleep(90)
         assert {call["path"] for call in await system.calls()} == {"/projects"}
         others = [item for item in await system.objects() if item["kind"] != "Project"]

@@ -42,7 +42,7 @@ USED_BY_SERVER = {
 def last_active_versions(lifecycle: History) -> list[ObjectVersion]:
     """Returns the last version of every object before its Project is deleted."""
     return [
-        [each for each in versions if each.at <= lifecycle.marks["delete"]][-1]
+        [each for each in versions if each.at <= lifecycle.marks["delete"]][-1]  # `marks` has the time of each step
         for versions in lifecycle.objects().values()
     ]
 

@@ -108,6 +108,7 @@ def test_a_rare_episode_loses_no_data(episode, stack):
     ],
 )
 def test_objects_survive_all_kinds_of_faults_at_once(variant, objects, seed, left_out):
+    """`cold_start` also creates the prerequisites during the faults. `no_consent` sets allow-restore only if asked."""
     module = {"groups": groups, "managed": managed}.get(variant)
     faults, extras = (module.FAULTS, module.EXTRAS) if module else (FAULTS, EXTRAS)
     plan = Plan(objects, tuple(faults), tuple(name for name in extras if name not in left_out.split()))

@@ -13,7 +13,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from hooks.common.kube_types.objects import Raw
-from hooks.component.engine.decide.settling import SETTLE_TIME
+from hooks.component.engine.decide.settling import SETTLE_TIME  # how long an abandoned pass's write can take
 from hooks.component.engine.decide.steps import Plan, Snapshot, Step, WriteAction
 from hooks.component.engine.decide.waves import plan_waves
 from hooks.component.engine.observe.ownership import has_owner, is_owned_by, owner_id
@@ -63,7 +63,7 @@ def dependent_sets(draw: st.DrawFn) -> tuple[Dependent, ...]:
 
 @st.composite
 def situations(draw: st.DrawFn) -> tuple[tuple[Item, ...], Snapshot]:
-    """Returns an inventory from earlier manifests, and a view in which anybody may have changed the objects."""
+    """Returns an inventory from earlier manifests, and the desired and live objects, which anybody may have changed."""
     before = {item.key: item for item in draw(dependent_sets())}
     wanted = {item.key: item for item in draw(st.one_of(dependent_sets(), st.just(())))}
     inventory, live = [], {}

@@ -24,7 +24,7 @@ DECIDE = "aruba.engine.decide.step:decide"
 
 
 def misread(field: str, real: object, wrong: object) -> Replace:
-    """Lets `decide` see another value in a field of its situation. With a wrong mark, it also trusts any absence."""
+    """Lets `decide` see `wrong` where a field is `real`. With a wrong mark, an unproven absence also becomes GONE."""
 
     def change(situation: Situation) -> Situation:
         if getattr(situation, field) is not real:
@@ -89,7 +89,7 @@ def _uncached_decisions() -> Iterator[None]:
     engine_decision.cache_clear()
 
 
-@pytest.mark.parametrize("start", STARTS)
+@pytest.mark.parametrize("start", STARTS)  # the named initial states of the search
 def test_the_engine_never_duplicates_loses_or_takes_a_resource(start: str) -> None:
     states, violation = search(start, decide_by_engine, Rules())
     assert violation is None

@@ -2,7 +2,8 @@
 
 The *inventory* in a Component's status must have a *record* for each of its objects. An object is *settled* when it has
 existed for `SETTLE_TIME`, after which no create of a killed pass can still arrive. The Component settles if nothing is
-left to do. The *rules* are the protocol's protections outside of `plan_waves`.
+left to do. The *rules* are the protocol's protections outside of `plan_waves`. `MAX_WRITE_DELAY` is the number of
+seconds in which a write of a killed pass can still take effect. A Component in deletion has the generation `DELETED`.
 """
 
 from __future__ import annotations

@@ -29,7 +29,7 @@ def test_every_state_has_a_way_to_active_and_a_way_to_deletion(stride: int, subt
     searches together reach every reason.
     """
     reached: set[Pair] = set()
-    for kind in SPECS:
+    for kind in SPECS:  # the kinds of the search, each with its spec
         search = Search(kind, stride)
         search.run(STATES)
         reached |= search.pairs

@@ -67,7 +67,7 @@ async def make_plan(system: System, manifests: list[Object]) -> Plan:
     settings = Settings.load({}, {}, system.environ).settings
     assert settings is not None
     objects = await copy_objects(catalog, ApiClient(system.kube, system.clock), manifests)
-    time = ShadowClock(system.clock.now())
+    time = ShadowClock(system.clock.now())  # the plan's own simulated time
     keys = [objects.apply(item, format_time(time.now())) for item in manifests]
     async with RetryingCloud(settings, AsyncClient(transport=system.net), system.clock, "", lambda text: None) as cloud:
         resources = ShadowCloud(catalog, cloud.for_tenant, time)  # reads the cloud, and only simulates writes
@@ -192,6 +192,7 @@ async def test_a_plan_matches_the_changes_of_a_cluster_and_a_database_server() -
         first = await make_plan(system, deepcopy(items))
         assert {final.phase for final in first.final_statuses} == {"Active"}
         assert "nodePools[jobs].flavorName" in first.report()
+        # This catalog is the list of published values for spec fields, not the result of discover().
         assert [field for item in items for field in fields_not_in_catalog(item["spec"])] == []
         await system.apply_until_active(*items)
         cluster = (await system.status("KaaS", "shop"))["resourceID"]

@@ -11,7 +11,10 @@ from hooks.component.render.job import RenderContext
 from tests.support.rendering import build_render_job, chart, engine
 
 CUSTOM_FUNCTIONS = {"ours": Replacement("list", ' | join " "'), "word": Replacement("list", " | len | toString")}
-"""Functions that the engine does not know. They do the same as `cat` and `(toString 0)`."""
+"""Functions that the engine does not know. They do the same as `cat` and `(toString 0)`.
+
+A `Replacement` has the text that replaces the function's name, and the text that follows its arguments.
+"""
 LEFT, RIGHT, OURS, WORD = "\1\2\3\4"
 """Placeholders for the two delimiters and the two custom functions."""
 

@@ -96,7 +96,7 @@ async def test_no_text_raises_an_exception(seed: int) -> None:
     pausing = (annotations.SUSPEND, annotations.MODE, annotations.INSTALLATION)
     async with running_system(environ=STRICT_POLICIES if seed >= 6 else {}) as system:
         await kinds.create_subject(system, "VPC")
-        await asyncio.sleep(61)  # beyond the create window of 60 seconds
+        await asyncio.sleep(61)  # beyond the 60 s in which a new resource may be missing from listings
         await system.apply(kinds.subject("Subnet"))
         for round_number in range(6):  # the last two rounds run during the deletion
             if round_number == 4:

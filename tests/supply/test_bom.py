@@ -103,7 +103,7 @@ def test_the_component_image_names_the_lgpl_part_of_pysequoia():
 
 
 def test_the_known_copyleft_parts_are_those_that_the_wheels_list():
-    """Many compiled wheels have a bill of materials of their own."""
+    """Many compiled wheels have a bill of materials of their own. `applies_to({})` checks the current environment."""
     found = set()
     for pin in read_pins(ROOT / "requirements" / "runtime-component.txt").pins:
         bills = [file for file in files(pin.name) if file.parent.name == "sboms"] if pin.applies_to({}) else []

@@ -1,4 +1,4 @@
-"""The make targets install only what has a pinned hash, and their commands run the right checkout."""
+"""The make targets install only what has a pinned hash, and commands such as kubectl-aruba run their checkout."""
 
 from __future__ import annotations
 

@@ -25,4 +25,4 @@ def test_an_outage_of_the_package_index_does_not_drop_an_architecture(monkeypatc
     failed = subprocess.CompletedProcess([], 1, "Could not fetch URL x", "No matching distribution found for a==1")
     monkeypatch.setattr(subprocess, "run", lambda *_, **__: failed)
     with pytest.raises(ReleaseError, match="try again: Could not fetch URL"):
-        find_missing_wheel(REPO_ROOT, extra="", architecture="arm64")
+        find_missing_wheel(REPO_ROOT, extra="", architecture="arm64")  # no extra: the pins of runtime.txt

@@ -46,7 +46,10 @@ GZIP_BOMB = OK + b"Content-Encoding: gzip\r\n\r\n" + gzip.compress(b" " * 10_000
 async def answering(
     *responses: bytes, largest: float = inf, tls: ssl.SSLContext | None = None, encoding: str = "gzip"
 ) -> AsyncIterator[tuple[AsyncClient, asyncio.Queue[int]]]:
-    """Yields a client, and a queue with the source port of each request. The same port means the same connection."""
+    """Yields a client, and a queue with the source port of each request. The same port means the same connection.
+
+    `largest` limits the bytes of a response, and `encoding` is the client's Accept-Encoding.
+    """
     remaining, ports = list(responses), asyncio.Queue[int]()
 
     async def serve(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:

@@ -191,6 +191,7 @@ async def suspended_by_namespace(system):
 
 
 async def deleted_elsewhere(system):
+    """The annotation `installation` (a cluster's name and ID) says that another cluster manages the deleted VPC."""
     await adopting.annotated_when_active(installation="prod other-cluster {uid}")(system)
     await system.until_reason("VPC", "shop", "ManagedElsewhere")
     await system.delete("VPC", "shop")
@@ -541,6 +542,7 @@ ROWS = [  # remedy, title, what produces the problem, what shows that it is solv
     ),
     CloudCase(remedies.ADOPT, "lost tags", adopting.tags_and_response_lost, has_resources("VPC", count=1)),
     CloudCase(remedies.ADOPT_AS_OWN, "rule", rule_without_tags, has_delete_policy_delete),
+    # FOREIGN: the VPC has the owner tag of an object that is not in this cluster.
     CloudCase(remedies.ADOPT_ABANDONED, "by name", adopting.FOREIGN_BY_NAME, has_resources("VPC", count=1)),
     CloudCase(remedies.ADOPT_ABANDONED, "by ID", adopting.FOREIGN_BY_ID, has_resources("VPC", count=1)),
     CloudCase(remedies.ADOPT_UNTAGGED, "refused tag", tags_are_refused, is_ready, create_by_hand),
@@ -570,7 +572,7 @@ ROWS = [  # remedy, title, what produces the problem, what shows that it is solv
     CloudCase(remedies.NEW_RESOURCE, "old object waits", seen_from_new_object(typo_in_rename), old_volume_still_waits),
     CloudCase(
         remedies.NEW_RESOURCE,
-        "namesake waits",
+        "namesake waits",  # the old object waits, because the new object asks for its resource by name
         seen_from_new_object(adopting.wanted_by_other_object),
         old_volume_still_waits,
     ),
@@ -634,7 +636,7 @@ ROWS = [  # remedy, title, what produces the problem, what shows that it is solv
         copy_of_deleted_schedule,
         has_complete_copy,
         kinds=schedules.KINDS,
-        all_advice_destroys_data=True,
+        all_advice_destroys_data=True,  # so the harness does not require a safe step first
     ),
     CloudCase(
         remedies.GRANT, "tenant", tenant_is_not_listed, keeps_other_tenant, environ={"ARUBA_TENANT_POLICY": "namespace"}

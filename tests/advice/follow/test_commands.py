@@ -88,13 +88,13 @@ class Problem(ComponentProblem):
 
     def __init__(self, *arguments) -> None:
         super().__init__(*arguments)
-        self.kubectl, self.has_chart = Commands(self.user), False
+        self.kubectl, self.has_chart = Commands(self.user), False  # the source has plain manifests, not a chart
 
     async def message(self) -> Message:
         return await advice_of(self.kubectl, self.line)
 
     async def deploy_by_command(self, *manifests: str) -> None:
-        self.manifest, self.line = None, "component remove app"
+        self.manifest, self.line = None, "component remove app"  # no tool applies the Component again
         assert await deploying.deploy(self.user, deploying.manifests(*manifests)) == 0
 
 
@@ -153,7 +153,7 @@ async def read_log(problem: Problem, line: str) -> None:
 
 
 async def stuck_upgrade(problem: Problem) -> None:
-    await problem.install(OLD, **HISTORY)
+    await problem.install(OLD, **HISTORY)  # stores revisions for a rollback
     await problem.set_manifests(NEW, deployment("web", ready_after="never"))
 
 
@@ -251,7 +251,7 @@ async def list_objects(problem: Problem, line: str) -> None:
 
 
 async def removal_with_data(problem: Problem) -> None:
-    await problem.deploy_by_command(VOLUME)
+    await problem.deploy_by_command(VOLUME)  # the PVC `files`
 
 
 async def removal_of_applied(problem: Problem) -> None:
@@ -311,6 +311,7 @@ ROWS = [  # remedy, what produces the problem, and perhaps a further step and wh
     Row(remove.REMOVE_AT_SOURCE, removal_of_applied_with_data, Problem.delete, Problem.is_gone),
     Row(remove.DELETE_SOURCE, removal_with_one_namespace, solved=is_absent("Blueprint", "app")),
 ]
+# Remedies that destroy data and have no safe alternative.
 WITHOUT_SAFE_WAY = (why.RELEASE_VOLUME, component_operator.DELETE_OBJECT, remove.REMOVE_AT_SOURCE)
 
 
@@ -441,7 +442,7 @@ async def pruned_by_component(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
         yield ScriptedProblem(
             partial(advice_of, kubectl, "aruba why vpc/net-a"),
             partial(run_line, client=user.client),
-            lambda _: user.apply(blueprint("app", *manifests)),
+            lambda _: user.apply(blueprint("app", *manifests)),  # the manual step: puts the VPC back into the source
             data=resources,
             check=is_back,
         )
@@ -549,6 +550,7 @@ async def renamed_volume(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
         new = shop.renamed(old, "files")
 
         async def message() -> Message:
+            # An empty `prune` is a label selector that matches all objects.
             return Message("", as_advice((await plan_report(system, owner, new, prune="")).data["remedies"]))
 
         async def annotate_and_apply(advice: Advice) -> None:

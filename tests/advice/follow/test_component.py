@@ -60,7 +60,7 @@ def publishes(*manifests: str):
 
 
 def has_text(text: str):
-    """Returns a check that the Component is ready and that the ConfigMap `a` has this text."""
+    """Returns a check that the Component is ready and that the ConfigMap `a` in its target cluster has this text."""
 
     async def solved(problem: Problem) -> bool:
         return await problem.is_ready() and (await problem.target.live("ConfigMap", "a"))["data"]["text"] == text
@@ -105,7 +105,7 @@ async def changed_job(problem: Problem) -> None:
 
 async def changed_job_after_deploy(problem: Problem) -> None:
     """The Component comes from `deploy` and has a patch of the user, which the advice must keep."""
-    problem.manifest = None
+    problem.manifest = None  # so no tool applies the Component again
     await deploying.deploy(problem.user, deploying.manifests(job("migrate")))
     patch = {"target": {"kind": "Job"}, "patch": "{kind: Job, metadata: {name: any, labels: {mine: kept}}}"}
     await problem.user.patch("Component", "app", {"spec": {"postBuild": {"patches": [patch]}}})
@@ -140,7 +140,7 @@ async def leftover_field(problem: Problem) -> None:
 
 
 async def recreated_namespace(problem: Problem) -> None:
-    problem.has_chart = False
+    problem.has_chart = False  # plain manifests, not the templates of a chart
     await problem.install(namespace("shop", update_policy="recreate"))
     await problem.user.apply(config_map("data", "shop", delete_policy="orphan"))
     await problem.set_manifests(namespace("shop", label="b", update_policy="recreate"))
@@ -686,7 +686,7 @@ CASES = as_cases(  # each row: remedy, what produces the problem, and perhaps a 
         Row(remedies.ADOPT, object_of_a_deleted_component, solved=has_text("new")),
         Row(remedies.MATCH_RELEASE, takeover, publishes(OLD)),
         Row(remedies.SUSPEND_FLUX, resumed_kustomization),
-        Row(remedies.IMPORT_FLUX, kustomization_that_keeps_objects, run=apply_output),
+        Row(remedies.IMPORT_FLUX, kustomization_that_keeps_objects, run=apply_output),  # `run` runs the command
         Row(remedies.CONFIRM_TAKEOVER, takeover, solved=has_text("new")),
         Row(remedies.CONFIRM_TAKEOVER, password_of_flux),
         Row(remedies.RESTORE_KEY, lost_key, restore_key, has_text("old")),

@@ -55,7 +55,7 @@ async def damaged_installation(
     api = KubernetesApi(LoopClock(), seeded_random(0))
     async with (
         AsyncClient(transport=Loopback({"kube.test": api.app}), base_url="http://kube.test") as kube,
-        AsyncClient(transport=InstalledCluster()) as webhook_client,
+        AsyncClient(transport=InstalledCluster()) as webhook_client,  # scripted responses
     ):
         source = source_class(kube, tool, operator)
         source.values = values
@@ -80,7 +80,7 @@ async def damaged_installation(
                 if step.command and step != advice:
                     await run(step.command_line)
 
-        async def data() -> set[str]:
+        async def data() -> set[str]:  # what following the advice must not delete
             crds = (await kube.get("/apis/apiextensions.k8s.io/v1/customresourcedefinitions")).json()["items"]
             return {crd["metadata"]["uid"] for crd in crds}
 
@@ -119,7 +119,7 @@ def adding(text: str) -> Damage:
     """Returns a function that damages the installation by adding manifests to the tool's source."""
 
     async def add(source: ManifestSource) -> None:
-        source.extra, source.is_due = list(yaml.safe_load_all(text)), True
+        source.extra, source.is_due = list(yaml.safe_load_all(text)), True  # is_due: a person or Helm applies again
         await source.apply_again()
 
     return add

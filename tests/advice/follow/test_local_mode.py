@@ -111,7 +111,7 @@ CASES = [
         RESTART_LOCAL,
         "no CRD",
         partial(problem_found_by_doctor, RESTART_LOCAL, "kubectl delete crd vpcs.arubacloud.com"),
-        all_advice_destroys_data=True,
+        all_advice_destroys_data=True,  # the remedy has no alternative that keeps the data
     ),
     Case(ORPHAN_BY_POLICY, "project", delete_with_cascade_orphan),
 ]

@@ -52,7 +52,7 @@ async def output_of(command: Awaitable[object]) -> str:
 async def managed_object(tool: Tool) -> AsyncIterator[ScriptedProblem]:
     async with system_without_operator() as system:
         source = ManifestSource(system.kube, tool, "aruba")
-        source.extra = composite_controllers(operator_names(discover(())))
+        source.extra = composite_controllers(operator_names(discover(())))  # more manifests in that repository
         await apply_as_tool(system.kube, *metacontroller_crds(ARUBA))
         await source.apply_again()
         await system.apply(vpc_with_operator_metadata())
@@ -96,7 +96,7 @@ async def unfinished_probe(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
 @asynccontextmanager
 async def upgraded_chart(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
     with TemporaryDirectory() as folder:
-        # This release runs hooks as waves.
+        # The CRDs of the release at this commit, which runs Helm hooks as waves.
         older = _read_older_crds(str(extract_release("166ccbf", Path(folder), "component-operator/crds")))
     async with running_operator_and_job_recorder() as (user, _):
         await user.install_files(CHART | {"templates/migrate.yaml": hook_job("migrate", "pre-upgrade")})

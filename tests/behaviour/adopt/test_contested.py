@@ -652,7 +652,7 @@ async def test_deleting_the_crd_deletes_the_resource_of_an_object_with_delete_po
 @pytest.mark.sample(3)
 async def test_an_object_of_the_go_operator_keeps_its_resource_without_metadata_or_status(kind: str, loss: str) -> None:
     """The finalizer still proves the ownership. The operator finds the resource and deletes it with its object."""
-    async with left_by_go(kind, ACTIVE) as (system, resource, since):  # the webhooks are not running yet
+    async with left_by_go(kind, ACTIVE) as (system, resource, since):  # an Active object; the webhooks are not running
         start_webhooks(system)
         await system.until(system.all_active)
         await ERASE[loss](system, kind)

@@ -176,7 +176,7 @@ async def test_a_rejected_object_creates_its_own_resource_later() -> None:
 
 
 async def test_a_resource_of_the_go_operator_is_found_without_status_and_name() -> None:
-    """An annotation also has the ID, so no second resource is created."""
+    """The Go operator left its object Active. An annotation also has the ID, so no second resource is created."""
     async with left_by_go("VPC", ACTIVE) as (system, resource, since):  # the webhooks are not running yet
         start_webhooks(system)
         await asyncio.sleep(30)
@@ -199,7 +199,7 @@ async def test_kubectl_replace_does_not_start_drift_correction_after_a_takeover(
 
 async def test_another_object_does_not_adopt_a_resource_that_the_go_operator_was_creating() -> None:
     """The Go operator left its object in Creating without an ID. This object gets the resource, no other."""
-    async with left_by_go("VPC", WITHOUT_ID["creating, Synchronizing"]) as (system, resource, _):
+    async with left_by_go("VPC", WITHOUT_ID["creating, Synchronizing"]) as (system, resource, _):  # phase, reason
         other = in_namespace(kinds.subject("VPC"), "team-b")
         other = with_annotations(other, adoption_policy="if-unowned")
         await annotate_subject(system, "VPC", suspend="true")

@@ -27,7 +27,7 @@ from tests.support.time import LoopClock
 class CloudWithCluster(ProbedCloud):
     """A cloud whose cluster runs the probe's Pod, which ends with `exit_code`.
 
-    The dates of databases are off by `shift`.
+    The dates of databases are off by `shift`. The probe is killed after its write number `kill_at`; 0 is never.
     """
 
     def __init__(self, folder, kill_at=0, exit_code=0, shift=timedelta(0)) -> None:
@@ -74,7 +74,7 @@ async def test_all_assumptions_are_confirmed_in_time_and_no_output_shows_a_passw
     await cloud.set_quirks({"clusterVolume": "kept"})  # the cluster makes a volume, which outlives it
     assert await cloud.probe("--managed") == 0
     assert cloud.assumptions_with("confirmed").keys() >= MANAGED_ASSUMPTIONS
-    assert (await cloud.resources(), cloud.journal.exists()) == ([], False)
+    assert (await cloud.resources(), cloud.journal.exists()) == ([], False)  # the journal is the input of --cleanup
     # No address, ID, resource name, host of the cluster or tenant.
     assert not re.search(r"\d+\.\d+\.\d+\.\d+|[0-9a-f]{14}|probe|kaas\.test|ARU-", cloud.report.read_text())
     assert not re.search(r"aA1!|x\.eyJ", "".join(capsys.readouterr()))  # parts of a password and of the token

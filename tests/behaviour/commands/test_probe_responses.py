@@ -44,6 +44,7 @@ async def test_a_missing_required_member_is_a_contradiction_and_every_leftover_i
     assert f"contradicted  the operator needs {need.member} of {kind};" in printed.out
     assert contradicted_needs(cloud) == [(kind, need.member)]
     leftovers = {row["kind"] for row in await cloud.resources()}
+    # The journal is the file for `probe --cleanup`.
     assert (leftovers, cloud.journal.exists()) == (UNDELETABLE.get((kind, need.member), set()), bool(leftovers))
     assert all(f"left: {name} " in printed.err for name in leftovers)
 
@@ -77,8 +78,9 @@ async def test_a_missing_optional_member_is_reported_as_observed_and_is_no_contr
 )
 @pytest.mark.sample(1)
 async def test_a_value_that_comes_back_different_is_a_contradiction(tmp_path, capsys, old, new, field, member):
-    cloud = RewritingCloud(tmp_path, old, new)
+    cloud = RewritingCloud(tmp_path, old, new)  # replaces the pattern `old` in the responses to reads
     assert await cloud.probe("--network") == 1
+    # "as-sent" is the assumption that a ready resource shows the values that were sent.
     assert (cloud.assumptions_with("contradicted"), await cloud.resources()) == ({"as-sent": f"another {field}"}, [])
     assert f"{member} of {field.split()[-1]} is changed in: get, list" in capsys.readouterr().out
 
@@ -93,7 +95,7 @@ async def test_the_probe_passes_if_a_server_is_refused_at_first_and_shows_other_
 
 @pytest.mark.parametrize(("kind", "member"), [("VPC", "status.state"), ("Project", "metadata.id")])
 async def test_a_probe_that_only_reads_finds_a_missing_required_member(tmp_path, kind, member):
-    cloud = ProbedCloud(tmp_path, kill_at=2)  # killed, so that there are resources to read
+    cloud = ProbedCloud(tmp_path, kill_at=2)  # killed after its second write, so that there are resources to read
     await cloud.probe("--network")
     await omit(cloud, (kind, member))
     assert (await cloud.probe(), contradicted_needs(cloud), len(cloud.writes)) == (1, [(kind, member)], 2)

@@ -17,9 +17,9 @@ from tests.support.time import LoopClock
 
 async def test_all_assumptions_are_confirmed_and_every_kind_has_a_trial(tmp_path, capsys):
     cloud = ProbedCloud(tmp_path)
-    assert await cloud.probe("--all", "--trial", "kms-month") == 0
+    assert await cloud.probe("--all", "--trial", "kms-month") == 0  # --all omits it: it is billed for a month
     assert cloud.assumptions_with("confirmed").keys() >= TRIAL_ASSUMPTIONS
-    assert (await cloud.resources(), cloud.journal.exists()) == ([], False)
+    assert (await cloud.resources(), cloud.journal.exists()) == ([], False)  # the journal is for --cleanup
     report, output = cloud.report.read_text(), "".join(capsys.readouterr())
     untried = {str(kind) for kind in discover() if f"get {kind}" not in json.loads(report)["responses"]}
     assert untried == {"DBaaSRestore"}, "the cloud has no record to read"
@@ -103,7 +103,7 @@ async def test_a_cleanup_after_a_kill_at_each_of_its_creates_leaves_nothing(tmp_
     ]
     assert creates
     for kill_at in creates:
-        cloud = ProbedCloud(tmp_path, kill_at)
+        cloud = ProbedCloud(tmp_path, kill_at)  # the probe is killed after this write, so it has no exit code
         assert await cloud.probe("--trial", trial) is None
         assert await cloud.probe("--cleanup", str(cloud.journal)) == 0, kill_at
         assert (await cloud.resources(), cloud.journal.exists()) == ([], False), kill_at

@@ -191,7 +191,7 @@ async def test_an_adopted_resource_stays_adopted():
 
 
 async def test_undelete_needs_no_adoption_and_does_not_correct_drift_that_is_only_reported():
-    async with running_with_vpc(ARUBA_ADOPTION_SCOPE="none") as system:  # so that no adoption can replace that proof
+    async with running_with_vpc(ARUBA_ADOPTION_SCOPE="none") as system:  # no Namespace may adopt a resource
         await system.patch("VPC", "net-a", {"spec": {"tags": ["ours"]}})
         await system.until(system.all_active)
         await system.annotate("VPC", "net-a", drift_policy="report")

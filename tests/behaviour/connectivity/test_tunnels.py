@@ -155,7 +155,7 @@ async def test_vpc_and_address_are_deleted_after_the_tunnel_and_its_subnet() -> 
 @pytest.mark.sample(1)
 async def test_the_subnet_of_a_route_is_read_in_every_shape(shape: str) -> None:
     async with running_system() as system:
-        await system.set_quirks(cloudSubnet=shape)  # the form in which a route shows its subnet
+        await system.set_quirks(cloudSubnet=shape)  # a route shows the CIDR, the whole subnet, or its properties
         ids = await create_orphaned_resources(system, *kinds.prerequisites("VPNRoute"), kinds.subject("VPNRoute"))
         result, items = await run_import(system, ids["Project", "shop"])
         assert (result.skipped, len(items)) == ((), len(ids))

@@ -22,7 +22,7 @@ pytestmark = pytest.mark.every_kind
 
 NAME_ANNOTATION = "arubacloud.com/resource-name"
 BAD_NAMES = ["db", "net.a.example", "n" * 63]  # too short, with dots, too long
-NAME_RULE = (
+NAME_RULE = (  # a message begins with the name of the violated rule, in brackets
     "[NameFits] the name {!r} is invalid in the cloud, which accepts 4 to 50 letters, digits and hyphens, with no "
     "hyphen at the start or end"
 )

@@ -150,7 +150,7 @@ async def test_a_replaced_child_without_its_labels_is_deleted_with_its_project()
     async with running_system() as system:
         items = stack_of("vpc")
         await apply_all(system, items, seeded_rng(0))
-        system.net.cut(HOOKS)
+        system.net.cut(HOOKS)  # the webhooks are unreachable
         assert await system.replace(with_labels(items[1])) == 200  # the VPC
         await asyncio.sleep(1)
         await system.delete("Project", "shop")

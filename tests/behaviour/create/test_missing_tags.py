@@ -50,7 +50,7 @@ async def test_a_resource_without_a_tag_is_owned_if_the_cloud_confirmed_its_crea
         await asyncio.sleep(700)  # more than twice the setting listing-age (300 s)
         status = await subject_status(system, kind)
         assert await is_up_to_date(system, kind)
-        assert (status["origin"], status["hiddenFields"]) == ("Created", ["tags"])
+        assert (status["origin"], status["hiddenFields"]) == ("Created", ["tags"])  # accepted, but not shown
         assert (len(await kinds.create_requests(system, kind)), await system.calls(method="PUT")) == (1, [])
         await system.delete("Project", "shop")
         await until_all_deleted(system, within=300)

@@ -117,13 +117,14 @@ async def test_import_finds_the_values_of_optional_fields() -> None:
         "ElasticIP": {"billingPeriod": "Year"},
         "CloudServer": {"keyPairReference": None, "powerState": "Off"},
     }
-    async with running_system() as lost:
+    async with running_system() as lost:  # a cluster that is then lost, while its resources remain
         await lost.apply(*(with_spec(item, **unusual.get(item["kind"], {})) for item in stack_of("server")))
         await lost.until(lambda: all_active_and_ready(lost))
         await assert_no_rejected_writes(lost)
         assert properties_in_cloud(lost, "BlockStorage")["dataCenter"] is None
     async with running_system(seed=1) as system:  # another seed gives the objects other UIDs
         system.net.hosts |= {CLOUD: lost.simulator.app, CLOUD_FOR_TESTS: lost.simulator.app}  # the same cloud account
+        # `take_over` also imports resources that have the owner tags of the lost cluster.
         result, items = await run_import(system, (await system.resources("Project"))[0]["id"], take_over=True)
         specs = {item["kind"]: item["spec"] for item in items}
         assert result.skipped == ()

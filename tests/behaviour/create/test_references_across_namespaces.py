@@ -23,7 +23,7 @@ OTHER_NAMESPACE = "team-green"
 SLOW_CREATES = {
     kind: {**durations, "create": AfterSeconds(7)}
     for kind, durations in FAST.durations.items()
-    if kind in kinds.WITH_STATE
+    if kind in kinds.WITH_STATE  # the other kinds are ready as soon as they exist
 }
 SLOW = Timings({**FAST.durations, **SLOW_CREATES})
 NAME_ANNOTATION = "arubacloud.com/resource-name"

@@ -242,7 +242,7 @@ async def test_a_restore_is_not_repeated_after_etcd_is_reset_to_before_its_reque
         await until_restore_has_reason(first, "Available")
         async with second_cluster(first, ARUBA_CLUSTER_NAME="prod") as second:
             await restore_etcd_snapshot(first, second, before)
-            await until_restore_has_reason(second, "Ambiguous")
+            await until_restore_has_reason(second, "Ambiguous")  # the record may belong to this object, or not
             assert len(await restore_requests(first)) == 1
 
 

@@ -81,7 +81,7 @@ async def test_a_server_keeps_its_project_if_another_vpc_gets_the_name_of_its_vp
         await system.apply(cloud_object("VPC", "shop", {"projectReference": {"name": "other"}}))
         server = await until_subject_has_reason(system, "CloudServer", "IntentionValidationFailed")
         assert "spec.projectReference is 'default/shop', but VPC" in server["status"]["message"]
-        # The orphaned VPC would stop the deletion before it begins.
+        # The orphaned VPC would block the deletion. allow-delete, set to the object's own name, overrides that.
         await system.annotate("Project", "shop", allow_delete="shop")
         await system.delete("Project", "shop")
         await system.until(lambda: kinds.is_subject_gone(system, "CloudServer"))

@@ -65,7 +65,7 @@ async def test_only_a_secret_of_the_type_in_the_own_namespace_is_used() -> None:
     async with running_system(environ={"ARUBA_LOG_LEVEL": "debug"}) as system:
         sent = record_user_data(system)
         await create_secret(system, "default", "Opaque")
-        await create_secret(system, "kube-system", USER_DATA)
+        await create_secret(system, "kube-system", USER_DATA)  # the Secret type arubacloud.com/user-data
         source = {"secretKeyRef": {"name": "init", "key": "text", "namespace": "kube-system"}}
         await system.apply(*kinds.prerequisites("CloudServer"), kinds.subject("CloudServer", userDataFrom=source))
         waiting = await until_subject_has_reason(system, "CloudServer", "DependencyNotReady")

@@ -124,7 +124,7 @@ async def test_a_project_keeps_its_backups_while_their_dbaas_cannot_be_deleted(r
         assert await kinds.deleted_paths(system) == []
         if remedy == "drop":  # the person drops the database
             await system.admin("DELETE", f"resources/{blog['id']}")
-        else:
+        else:  # the user consents to deleting the DBaaS with that database
             await system.annotate("DBaaS", "shop", delete_policy="delete")
         await until_all_deleted(system, within=400)
         await assert_no_rejected_writes(system)

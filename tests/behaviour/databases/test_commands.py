@@ -41,7 +41,7 @@ async def test_databases_users_and_grants_are_imported_without_a_write() -> None
         await system.delete("Project", "shop")
         await system.until(system.all_gone)
         [project], writes = await system.resources("Project"), len(await system.writes())
-        result, items = await run_import(system, project["id"], take_over=True)
+        result, items = await run_import(system, project["id"], take_over=True)  # also resources with an owner tag
         assert result.skipped == ()
         imported = [item["kind"] for item in items if item["kind"] in DBAAS_CHILD_KINDS]
         assert imported == ["DBaaSDatabase", *DBAAS_CHILD_KINDS]  # with the database from the console

@@ -100,7 +100,7 @@ async def test_database_names_are_case_sensitive() -> None:
 
 
 async def test_a_lost_database_is_created_again_only_with_an_annotation_on_its_own_object() -> None:
-    async with running_system(environ={"ARUBA_ON_EXTERNAL_DELETE": "recreate"}) as system:  # counts only for the user
+    async with running_system(environ={"ARUBA_ON_EXTERNAL_DELETE": "recreate"}) as system:  # applies to the DBaaSUser
         await create_dbaas(system, database(), dbaas_user())
         await asyncio.sleep(100)
         for kind in DBAAS_CHILD_KINDS[:2]:  # the database and the user
@@ -113,7 +113,7 @@ async def test_a_lost_database_is_created_again_only_with_an_annotation_on_its_o
 
 
 @pytest.mark.quick
-@pytest.mark.parametrize("alone", [True, False])
+@pytest.mark.parametrize("alone", [True, False])  # whether only the database is deleted, or the whole Project
 async def test_a_database_that_is_found_after_a_lost_response_is_deleted_only_with_its_dbaas(alone: bool) -> None:
     async with running_system() as system:
         await create_dbaas(system)

@@ -54,7 +54,7 @@ async def test_a_changed_secret_changes_the_password_once_and_keeps_the_user() -
             ("PUT", "password")
         ]
         await until_reason_message(system, "DBaaSUser", "Available")
-        await assert_not_reported(system, valid_password(), valid_password(2))
+        await assert_not_reported(system, valid_password(), valid_password(2))  # in no object, Event or log line
 
 
 @pytest.mark.parametrize("exists", [False, True])
@@ -158,7 +158,7 @@ async def test_a_confirmation_sets_the_password_of_an_adopted_user_once() -> Non
         since = await last_call_number(system)
         await patch_secret_and_wait(system, annotations={"confirmed": "today"})
         assert await cloud_has_password(system, valid_password())
-        assert (await secret_values(system))["password"] == valid_password()
+        assert (await secret_values(system))["password"] == valid_password()  # in the grant's Secret `out`
         await patch_secret_and_wait(system, annotations={"confirmed": "tomorrow"})
         assert len(await system.writes(since)) == 1
 
@@ -199,6 +199,7 @@ async def test_a_status_without_a_digest_of_the_secret_causes_no_password_change
         await asyncio.sleep(30)
         await patch_secret_and_wait(system, labels={"team": "shop"})
         if origin == "adopted":  # the Secret changed during the upgrade, so the status has an older version of it
+            # "unsent" means that the user keeps the password that it had before its adoption.
             await patch_status(system, secretDigest=None, sentSecret="uid/1/password unsent")
             await asyncio.sleep(30)
         assert await system.writes(since) == []

@@ -144,6 +144,7 @@ async def test_groups_that_name_each_other_wait_together_and_finish_together(wit
 
 @pytest.mark.kinds("VPCPeering", "Subnet")
 async def test_projects_that_are_peered_with_each_other_wait_together_and_finish_together() -> None:
+    """`stem` replaces `shop` in the names of the second stack."""
     async with running_system() as system:
         networks = (*stack_of("subnet"), *stack_of("subnet", stem="tools"), vpc("spare"))
         await system.apply_until_active(*networks, peering("there", "shop", "tools"), peering("back", "tools", "spare"))

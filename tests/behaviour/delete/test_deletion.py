@@ -252,7 +252,7 @@ async def test_a_new_resource_is_deleted_although_reads_lag_and_its_annotations_
         item = await kinds.create_prerequisites(system, "ElasticIP")
         await asyncio.sleep(30)  # all reads show the project
         await system.apply_until_active(item)
-        assert await system.replace(kinds.subject("ElasticIP")) == 200
+        assert await system.replace(kinds.subject("ElasticIP")) == 200  # `kubectl replace` drops the annotations
         await asyncio.sleep(2)
         await system.set_quirks(listLag=20, readLag=20)  # seconds until lists and reads show a new resource
         await delete_subject(system, "ElasticIP")

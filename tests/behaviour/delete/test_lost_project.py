@@ -59,7 +59,7 @@ async def test_an_object_is_removed_after_its_project_was_deleted_in_the_console
         await asyncio.sleep(2 * WINDOW - 5)
         item = await live_subject(system, kind)
         assert (item["status"]["phase"], item["metadata"]["uid"]) == ("Deleting", uid)
-        assert condition(item, "Ready")["reason"] == "TenantUnreadable"
+        assert condition(item, "Ready")["reason"] == "TenantUnreadable"  # the API does not show the project
         await system.until(lambda: is_subject_gone(system, kind), within=100, every=1)
         assert [row["status"] for row in await system.writes(since)] in ([], [404])  # at most one DELETE
         await assert_one_deleted_event(system, uid)
@@ -121,7 +121,7 @@ async def delete_and_forbid_reads(system: System, kind: str) -> str:
     return resource
 
 
-@pytest.mark.parametrize("kind", kinds.WITH_STATE)
+@pytest.mark.parametrize("kind", kinds.WITH_STATE)  # the kinds whose resources report a state
 @pytest.mark.field_case(56)
 async def test_a_deletion_waits_while_reads_get_a_403_after_the_delete(kind: str) -> None:
     """The operator sends no second DELETE and removes the object soon after a 404.

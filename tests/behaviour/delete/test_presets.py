@@ -11,7 +11,7 @@ from hooks.aruba.model.annotations import DELETE_POLICY
 from tests.support import kinds
 from tests.support.apply_and_delete import all_active_and_ready
 from tests.support.checks import condition
-from tests.support.importing import run_import
+from tests.support.importing import run_import  # `take_over` also adopts resources that have an owner tag
 from tests.support.system import System, running_system
 
 

@@ -143,7 +143,7 @@ GO_OPERATOR_MESSAGE = (
 )
 
 
-@pytest.mark.go_scenario(12)
+@pytest.mark.go_scenario(12)  # see tests/behaviour/go_operator/scenarios.md
 @pytest.mark.sample(1)
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.field_case(29)

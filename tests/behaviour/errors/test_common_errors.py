@@ -57,7 +57,7 @@ async def was_throttled(system: System) -> bool:
 async def test_revoked_tokens_do_not_disturb_creates_and_deletes() -> None:
     """A revoked token costs one 401 and one new token, and the request is repeated."""
     async with running_system() as system:
-        await apply_all(system, stack_of("project"), seeded_rng(0))
+        await apply_all(system, stack_of("project"), seeded_rng(0))  # in random order; waits until all are Ready
         revoking = asyncio.create_task(keep_revoking(system))
         await apply_all(system, [i for i in stack_of("server") if i["kind"] != "Project"], seeded_rng(1))
         await delete_all(system, seeded_rng(2))
@@ -170,6 +170,6 @@ async def test_an_exception_causes_one_warning_without_its_text(monkeypatch: pyt
         await asyncio.sleep(1)
         [event] = await caller.system.events(reason="InternalError")
         assert (event["type"], event["count"]) == ("Warning", 1)
-        assert event["involvedObject"]["uid"] == (await caller.parent())["metadata"]["uid"]
+        assert event["involvedObject"]["uid"] == (await caller.parent())["metadata"]["uid"]  # the live Project
         assert "OverflowError" in event["message"]
         assert "confidential" not in event["message"]

@@ -169,13 +169,13 @@ async def test_every_error_response_to_a_create_is_shown_and_retried(kind: str) 
     """
     async with running_system() as system:
         harness = ErrorResponseHarness(system, kind, "creating", ON_CREATE)
-        await harness.start_responding(by_id=False)
+        await harness.start_responding(by_id=False)  # the stub finds a new resource by its name
         await harness.apply()
         await harness.assert_reasons(has_resource=False)
         await harness.assert_retries_are_paced()
         first, second = (await harness.attempt_times("503"))[:2]
         assert second - first >= 60  # seconds for which lists may lag
-        await harness.assert_recovery(tag="first")
+        await harness.assert_recovery(tag="first")  # the tag that the edits set
         assert await kinds.deleted_paths(system) == []
 
 

@@ -47,7 +47,7 @@ SLOWDOWNS: Mapping[str, Fault] = MappingProxyType(
     {
         "slow": faults.delay_request(4.0),
         "writes performed with 504": respond_with_status(504, "Timeout", WRITES, is_performed=True),
-        "every version too old": faults.expire_versions,
+        "every version too old": faults.expire_versions,  # 410 for each watch and each later page of a list
         "watches that end at once": faults.end_watches,
         "watches without events": faults.stall_watches,
     }

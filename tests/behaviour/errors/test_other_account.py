@@ -36,7 +36,7 @@ async def test_a_wanted_resource_keeps_its_id_with_a_wrong_key(kind: str) -> Non
         await system.apply(another_project())
         resource = await kinds.create_subject(system, kind)
         since = await last_call_number(system)
-        await system.inject_faults(*await faults_hiding_project(system))
+        await system.inject_faults(*await faults_hiding_project(system))  # hides only the project `shop`
         await system.until(lambda: has_ready_reason(system, kind, "TenantUnreadable"), within=100)
         await asyncio.sleep(100)
         assert (await live_subject(system, kind))["status"]["resourceID"] == resource

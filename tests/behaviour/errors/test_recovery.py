@@ -51,7 +51,7 @@ async def test_a_failed_create_recovers(kind: str, edited: bool) -> None:
         assert len(await kinds.resources_ever_created(system, kind)) == 1
 
 
-@pytest.mark.parametrize("kind", kinds.WITH_STATE)
+@pytest.mark.parametrize("kind", kinds.WITH_STATE)  # the kinds whose resources report a state
 @pytest.mark.needs_tags_or_region
 async def test_an_object_with_a_failed_resource_is_deleted(kind: str) -> None:
     async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:  # frequent reads of the cloud

@@ -190,8 +190,8 @@ async def location_of_duplicate(system: System, kind: str) -> Object:
     if kind == "Project":
         return {}
     location = {"projectId": (await system.status("Project", kinds.name("Project")))["resourceID"]}
-    if kind in SERVER_KINDS and kind != "CloudServer":
+    if kind in SERVER_KINDS and kind != "CloudServer":  # the kinds of a server and its network
         return location
-    if kind in ("VPCPeering", "VPCPeeringRoute"):  # there are two VPCs, and a mirror
+    if kind in ("VPCPeering", "VPCPeeringRoute"):  # the cloud shows a peering in both VPCs, so name the parent
         location["parentId"] = (await kinds.create_requests(system, kind))[0]["path"].split("/")[-2]
     return {**location, "properties": (await kinds.create_requests(system, kind))[0]["requestBody"]["properties"]}

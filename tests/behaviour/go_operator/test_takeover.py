@@ -54,6 +54,7 @@ WITH_ID = {
     "timed out while updating": GoState(
         (*CREATED_PHASES, ("Active", "Synchronized"), ("Updating", "Failed"), ("Failed", "Failed"))
     ),
+    # The Go operator fails a child without a tenant after its create, if the parent has one (scenarios.md, W16).
     "strict about an empty tenant": GoState((*CREATED_PHASES, ("Failed", "PostValidationFailed"))),
     "refused an update": GoState((*CREATED_PHASES, ("Active", "Synchronized"), ("Failed", "ValidationFailed"))),
 }

@@ -149,7 +149,7 @@ async def test_certificate_and_key_come_from_one_download() -> None:
     async with running_system() as system:
         incomplete = {"status": 200, "body": {"cert": "-----BEGIN A-----\n-----END A-----", "key": "pending"}}
         await system.inject_faults({"match": {"path": "/download$"}, "then": incomplete})
-        await system.apply(*kinds.prerequisites("KMIP"), kinds.subject("KMIP", **WITH_SECRET))
+        await system.apply(*kinds.prerequisites("KMIP"), kinds.subject("KMIP", **WITH_SECRET))  # a connectionSecret
         await system.until(lambda: system.calls(path="/download"))
         assert "download" in await until_reason_message(system, "KMIP", "WaitingForSecret")
         assert await secret_values(system) == {}
@@ -166,7 +166,7 @@ async def test_certificate_and_key_come_from_one_download() -> None:
         await system.kube.delete(secret_url())
         await until_secret_value(system, "tls.key", secret["tls.key"], within=400)
         await system.admin("DELETE", f"resources/{(await system.status('KMIP', 'shop'))['resourceID']}")
-        await until_secret_value(system, "tls.key", text=None, within=400)
+        await until_secret_value(system, "tls.key", text=None, within=400)  # until the Secret has no such key
         await until_reason_message(system, "KMIP", "ExternallyDeleted")
 
 
@@ -194,7 +194,7 @@ async def test_plan_and_import_cover_key_stores_and_registries() -> None:
         await system.delete("Project", "shop")
         await system.until(system.all_gone)
         [project], writes = await system.resources("Project"), await system.writes()
-        imported, found = await run_import(system, project["id"], take_over=True)
+        imported, found = await run_import(system, project["id"], take_over=True)  # also those with an owner tag
         assert (imported.skipped, len(found)) == ((), len(items) + 1)  # with the key from the console
         await system.annotate("Namespace", "adopted", allow_adoption_in=project["id"])  # the Namespace of the import
         await system.apply_until_active(*reversed(found))

@@ -25,7 +25,7 @@ def lists_projects(scope: Any) -> bool:
 
 
 @pytest.mark.parametrize("by_id", [False, True])
-@pytest.mark.parametrize("has_object", [False, True])
+@pytest.mark.parametrize("has_object", [False, True])  # whether the resource's owner is an object in this cluster
 async def test_objects_in_already_exists_do_not_list_their_kind(by_id: bool, has_object: bool) -> None:
     async with running_system() as system:
         resource_id = await (
@@ -48,7 +48,7 @@ async def test_objects_in_already_exists_do_not_list_their_kind(by_id: bool, has
 async def test_a_failed_list_is_repeated() -> None:
     async with running_system() as system:
         await kinds.create_subject(system, "Project")
-        injection = forbid(system, lists_projects)
+        injection = forbid(system, lists_projects)  # these requests get a 403
         await system.apply(project("shop", namespace="team-a"))
         await until_subject_has_reason(system, "Project", "AlreadyExists", namespace="team-a")
         injection.remove()

@@ -112,7 +112,7 @@ async def test_a_project_that_does_not_respond_does_not_delay_another_project() 
 
 
 class NotReadyRecorder:
-    """Records every write that shows Ready other than True."""
+    """A `delivery` rule for Metacontroller's watch events. It records each object whose Ready is not True."""
 
     def __init__(self) -> None:
         self.not_ready: list[Object] = []
@@ -162,7 +162,7 @@ async def restart_and_check_calls(system: System) -> None:
 
 
 REFUSALS = {"with errors": ("invalid", 4), "without": ("not ready", 3)}
-"""The name of a response in `RESPONSES`, and the number of objects that get it."""
+"""A 400 with or without field errors: its name in `RESPONSES`, and the number of objects that get it."""
 
 
 @pytest.mark.parametrize("refusal", sorted(REFUSALS))
@@ -206,7 +206,7 @@ async def test_an_edit_resets_the_pause(refusal: str, moment: str) -> None:
         # One object, whose case is named "it".
         stub = ObjectPerResponse(system, "VPC", {"it": RESPONSES[REFUSALS[refusal][0]]})
         if moment == "create":
-            await stub.start_responding(by_id=False)
+            await stub.start_responding(by_id=False)  # the resource has no ID yet, so it is matched by name
             await stub.apply()
         else:
             await stub.apply()

@@ -119,6 +119,7 @@ async def test_the_data_comes_back_after_the_loss_of_volume_database_server_and_
 @pytest.mark.parametrize("kind", [pytest.param("Backup", marks=pytest.mark.quick), "Snapshot", "DBaaSBackup"])
 @pytest.mark.sample(1)
 async def test_a_schedule_from_git_continues_with_its_copies_but_not_with_one_that_was_kept(kind):
+    """The kept copy is that of day 2, which has deletion protection."""
     async with running_system() as first:
         await create_schedule(first, schedule(kind=kind))
         await run_nights(first, 2)
@@ -222,6 +223,7 @@ async def test_after_a_restore_copies_of_an_empty_database_do_not_replace_those_
         await create_schedule(first, schedule(kind="DBaaSBackup", keep=1))
         await run_nights(first, 2)
         await databases.delete_in_console(first, "DBaaSDatabase")
+        # A new value of `reconcile_at` makes the operator read the cloud at once.
         await first.annotate("DBaaSDatabase", "shop", on_external_delete="recreate", reconcile_at="1")
         await run_nights(first, 3)
         saved = await lose_cluster(first)
@@ -325,6 +327,7 @@ async def test_deleting_an_adopted_project_does_not_delete_the_copies_of_a_volum
 )
 @pytest.mark.sample(4)
 async def test_an_existing_copy_needs_no_source(kind, way):
+    """The new object finds the copy by its name, as a saved object, through `import`, or by ID before a rename."""
     async with running_system() as first:
         copy_id = await kinds.create_subject(first, kind)
         saved = [item for item in deepcopy(await first.objects()) if item["kind"] in ("Project", kind)]

@@ -357,6 +357,7 @@ async def test_deletions_reuse_a_cached_list_of_objects_only_if_it_was_read_afte
 
 @pytest.mark.kinds("SecurityRule")
 async def test_changing_a_reference_to_the_new_name_does_not_send_hidden_fields_again():
+    """The tags of a SecurityRule are hidden: the cloud does not return them."""
     async with running_system() as system:
         await apply_and_wait(
             system, *kinds.prerequisites("SecurityRule"), kinds.subject("SecurityRule", tags=["hidden"])

@@ -143,6 +143,7 @@ async def test_a_hand_over_whose_reply_is_lost_is_repeated() -> None:
         await asyncio.sleep(35)
         killed = asyncio.Event()
 
+        # The new object inherits the annotation REPLACED, which lists the resources that edits have replaced.
         async def kill_after_hand_over(app: Any, scope: Any, receive: Any, send: Any) -> None:
             await app(scope, receive, send)
             if not killed.is_set() and REPLACED in (await system.get(RULE, "second"))["metadata"]["annotations"]:

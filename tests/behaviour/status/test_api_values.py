@@ -137,7 +137,7 @@ async def create_other_resources(system: System, kind: str, number: int) -> None
 @pytest.mark.parametrize(("number", "limit"), [(250, 100), (25, 10)], ids=["our pages", "pages cut by the cloud"])
 @pytest.mark.field_case(39)
 async def test_a_resource_on_the_last_page_of_the_list_is_found(number: int, limit: int) -> None:
-    """The operator finds its resource by the owner tag behind `number` others, with few requests."""
+    """The operator finds its resource by the owner tag behind `number` others. It asks for pages of 100 items."""
     async with running_system() as system:
         await kinds.create_prerequisites(system, "VPC")
         await create_other_resources(system, "VPC", number)
@@ -149,7 +149,7 @@ async def test_a_resource_on_the_last_page_of_the_list_is_found(number: int, lim
         assert len(await kinds.create_requests(system, "VPC")) == 1
         offsets = [int(row["query"]["offset"]) for row in await system.calls(since, method="GET", path="/vpcs")]
         assert max(offsets) == number // limit * limit  # the last page
-        assert len(offsets) <= 4 * (number // limit + 1)  # each page at most four times
+        assert len(offsets) <= 4 * (number // limit + 1)  # few requests: each page at most four times
 
 
 @pytest.mark.field_case(39)

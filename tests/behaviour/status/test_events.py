@@ -54,9 +54,8 @@ async def test_events_that_repeat_the_status_need_the_setting(environ: dict[str,
 async def test_a_server_reports_what_it_attaches_and_detaches() -> None:
     """It also waits for a volume that grows. None of this is a Warning."""
     async with running_system() as system:
-        server = kinds.subject(
-            "CloudServer", dataVolumeReferences=[ref("next")]
-        )  # `objects_for_edits` are next and third
+        # `objects_for_edits` returns the volumes `next` and `third`.
+        server = kinds.subject("CloudServer", dataVolumeReferences=[ref("next")])
         await system.apply_until_active(
             *kinds.prerequisites("CloudServer"), *objects_for_edits("CloudServer", "dataVolumeReferences"), server
         )

@@ -38,7 +38,7 @@ def assert_tools_agree(history: History, kind: str) -> None:
     assert len(versions) > 2
     for version in versions:
         found = health(version.object)
-        assert found.status == ARGO_HEALTH[kstatus(version.object)], version.step
+        assert found.status == ARGO_HEALTH[kstatus(version.object)], version.step  # its phase and reason
         assert found.message == version.status.get("message", "") or found.message.startswith("Waiting ")
 
 

@@ -116,7 +116,7 @@ async def test_two_statuses_of_a_released_object_do_not_replace_each_other_witho
         await system.apply_until_active(item)
         await system.delete("Project", item["metadata"]["name"])
         await asyncio.sleep(30)
-        system.net.cut(HOOKS)
+        system.net.cut(HOOKS)  # Metacontroller no longer reaches the webhooks, so only the test calls them
         system.start_hooks(MANUAL_HOOKS)
         caller = HookCaller(system, "Project", item["metadata"]["name"])
         cached = await caller.parent()

@@ -8,7 +8,7 @@ import pytest
 
 from hooks.common.clock import seeded_random
 from hooks.common.reconcile.reply_cache import MAX_LAG
-from tests.behaviour.create.test_concurrent_calls import SPEC_EDITS
+from tests.behaviour.create.test_concurrent_calls import SPEC_EDITS  # a valid change of the spec, by kind
 from tests.support import kinds
 from tests.support.checks import condition
 from tests.support.console import last_call_number

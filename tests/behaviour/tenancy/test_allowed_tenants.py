@@ -69,7 +69,7 @@ async def test_a_namespace_may_use_only_its_tenants(kind: str) -> None:
         assert f"'{OWN_TENANT}' is not allowed in Namespace default" in item["status"]["message"]
         assert "arubacloud.com/tenants" in item["status"]["message"]
         assert system.vault.all_calls == []
-        assert await requests_since(system, n=0) == []  # no call to the cloud, and no token request
+        assert await requests_since(system, n=0) == []  # since the start, no call to the cloud and no token request
         await system.annotate("Namespace", "default", tenants=f"t-100, {OWN_TENANT}")
         await system.until(system.all_active, within=60)
         assert set(system.vault.reads) == {OWN_TENANT}
@@ -218,7 +218,7 @@ async def test_the_schema_rejects_an_invalid_tenant(kind: str, tenant: str) -> N
 async def test_an_invalid_tenant_that_bypassed_the_schema_is_not_used(kind: str, tenant: str) -> None:
     """Nothing is sent to Vault or the cloud, and the object can still be deleted."""
     async with two_tenants() as system:
-        system.net.cut(HOOKS)
+        system.net.cut(HOOKS)  # the webhooks are unreachable until `start_hooks`
         await system.apply(kinds.subject(kind))
         store_without_validation(system, await live_subject(system, kind), tenant=tenant)
         system.operator = system.start_hooks()

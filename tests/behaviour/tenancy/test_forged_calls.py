@@ -255,7 +255,7 @@ async def forger_before_create(kind: str) -> AsyncIterator[Forger]:
         await system.apply(cloud_object("Project", "victim", {"tenant": OWN_TENANT}))
         item = await kinds.create_prerequisites(system, kind)
         await system.until(system.all_active)
-        system.net.cut(HOOKS)
+        system.net.cut(HOOKS)  # Metacontroller's calls no longer reach the webhooks
         system.start_hooks(FORGER_HOST)
         await system.apply(item)
         caller = Forger(system, kind, kinds.name(kind))

@@ -135,7 +135,7 @@ async def test_an_empty_key_in_vault_is_reported(kind: str, credentials: tuple[s
         project = await until_subject_has_reason(system, "Project", UNAVAILABLE)
         assert key in project["status"]["message"]
         await asyncio.sleep(120)
-        assert await requests_since(system, n=0) == []
+        assert await requests_since(system, n=0) == []  # all calls, including token requests
         system.vault.secrets[OWN_TENANT] = ("one", "s1")  # the valid client ID and secret
         await system.until(system.all_active, within=400)
 

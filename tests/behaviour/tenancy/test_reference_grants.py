@@ -203,7 +203,7 @@ async def test_a_missing_permission_does_not_block_a_deletion() -> None:
 
 async def test_the_policy_same_tenant_allows_only_references_within_a_tenant() -> None:
     """References to objects of the same tenant are allowed from every Namespace, all others are rejected."""
-    async with two_tenants(**SAME_TENANT) as system:
+    async with two_tenants(**SAME_TENANT) as system:  # Vault mode, with keys for OWN_TENANT and OTHER_TENANT
         await kinds.create_prerequisites(system, "Subnet")
         await system.apply_until_active(in_namespace(kinds.subject("Subnet"), GUEST_NAMESPACE))
         await system.apply_until_active(cloud_object("Project", "theirs", {"tenant": OTHER_TENANT}))

@@ -120,7 +120,7 @@ async def test_an_untrusted_object_with_the_id_of_an_address_does_not_keep_it_at
 
 
 @pytest.mark.parametrize(("allowed", "reason"), [("another-project", "Available"), ("*", "AlreadyExists")])
-@pytest.mark.parametrize("record", ["adopting", "resource_path"])
+@pytest.mark.parametrize("record", ["adopting", "resource_path"])  # the operator's annotation that is forged
 async def test_forged_annotations_block_an_adoption_only_if_their_namespace_may_adopt_the_resource(
     record: str, allowed: str, reason: str
 ) -> None:
@@ -140,7 +140,7 @@ async def test_large_objects_with_the_label_of_an_address_do_not_stop_its_update
     async with running_system(environ={"ARUBA_BODY_LIMIT": str(2**20)}) as system:  # eight objects exceed it
         await kinds.create_subject(system, "ElasticIP")
         item = in_namespace(kinds.subject("CloudServer"), UNTRUSTED)
-        item["metadata"] |= annotations_patch(suspend="true", ballast="x" * 200_000)["metadata"]
+        item["metadata"] |= annotations_patch(suspend="true", ballast="x" * 200_000)["metadata"]  # ballast is padding
         item["metadata"]["labels"] = await forged_labels(system, "ElasticIP")
         await system.apply(*({**item, "metadata": {**item["metadata"], "name": f"fat-{n}"}} for n in range(8)))
         await asyncio.sleep(5)

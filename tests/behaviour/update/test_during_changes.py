@@ -13,7 +13,7 @@ from typing import Any
 import pytest
 
 from hooks.aruba.model.annotations import owner_tag
-from tests.behaviour.create.test_concurrent_calls import SPEC_EDITS
+from tests.behaviour.create.test_concurrent_calls import SPEC_EDITS  # a valid change of the spec, by kind
 from tests.support import kinds
 from tests.support.backoff import assert_invalid_request_backoff, times_of
 from tests.support.checks import condition

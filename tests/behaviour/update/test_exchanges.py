@@ -25,7 +25,7 @@ Layout = Mapping[str, str]
 """By server: a letter for its address and its data volume, or an empty text if it has neither."""
 SERVER = "CloudServer"
 HIDDEN_LINKS = {"serverLinks": "null", "backLinks": "null"}
-"""Quirks with which neither a server nor its attachments show each other."""
+"""Quirks that hide `linkedResources` of a server (`serverLinks`) and of what is attached to it (`backLinks`)."""
 INITIAL_LAYOUT = {"a": "a", "b": "b"}
 SWAPPED_LAYOUT = {"a": "b", "b": "a"}
 RESIZE = {"flavorName": OLD_FLAVOR, "resizePolicy": "Replace"}  # differs from the flavor of the subject

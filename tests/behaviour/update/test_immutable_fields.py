@@ -37,7 +37,7 @@ from tests.support.fixed_fields import (
     immutable_fields,
     other_value,
     referenced_resource_id,
-    refused_fields,
+    refused_fields,  # the immutable fields, except those whose edit replaces the resource
 )
 from tests.support.kinds import live_subject, subject_message
 from tests.support.manifests import KIND_BY_REFERENCE_FIELD, name_of, ref
@@ -125,7 +125,7 @@ async def count_events(system: System, kind: str, reason: str) -> int:
 
 
 def mutable_edit(kind: str, turn: int) -> Object:
-    """Returns a mutable field with a new value, for the same edit."""
+    """Returns a mutable field with a value that changes in each `turn`, to patch along with an immutable field."""
     if not kinds.KINDS[kind].mutable:
         return {}
     if kind == "CloudServer":

@@ -135,7 +135,7 @@ async def test_the_operator_owns_a_pool_of_the_create_although_the_spec_dropped_
 
 @pytest.mark.parametrize("history", ["replaced", "removed", "lost", "refused", "named"])
 async def test_a_pool_from_the_console_is_kept_even_if_the_operator_once_used_its_name(history: str) -> None:
-    """The operator once created the pool `jobs`, tried to create it, or found it in the spec."""
+    """The operator created `jobs` (replaced, removed), tried to (lost, refused), or found it in the spec (named)."""
     async with running_system(environ=SHORT_LISTING_AGE) as system:
         resource_id = await create_for_edits(system, KAAS)
         if history in ("replaced", "removed"):

@@ -50,7 +50,7 @@ async def test_what_refers_to_a_network_with_a_refused_edit_continues(reason: st
 
 
 @pytest.mark.sample(1)
-@pytest.mark.parametrize("kind", [kind for kind in kinds.WITH_STATE if kind != "SecurityRule"])
+@pytest.mark.parametrize("kind", [kind for kind in kinds.WITH_STATE if kind != "SecurityRule"])  # has a cloud state
 async def test_the_phase_follows_the_resource_while_the_spec_is_refused(kind: str) -> None:
     """The cloud reports a failure, the provider repairs it, and later somebody deletes the resource."""
     async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:  # frequent reads of the cloud

@@ -143,6 +143,7 @@ async def test_another_spelling_or_other_tags_replace_nothing() -> None:
 
 @pytest.mark.parametrize(
     "quirks",
+    # `deletedRuleLag`: seconds for which a deleted rule can still be read. `thinCreate`: what the POST's reply lacks.
     [{"uniqueNames": True}, {"listLag": 12.0, "deletedRuleLag": 30.0}, {"thinCreate": "noBody", "listLag": 12.0}],
     ids=str,
 )
@@ -216,6 +217,7 @@ async def targets(system: System) -> list[str]:
     return [properties["target"]["value"] for properties in await rules(system)]
 
 
+# With `oneRulePerPort`, the cloud refuses a second rule with the same direction, protocol and port in a group.
 @pytest.mark.parametrize("then", [None, refusal(409), refusal(400)], ids=["field", "conflict", "no field"])
 async def test_the_old_rule_is_deleted_first_if_its_port_blocks_the_new_rule(then: Object | None) -> None:
     async with running_rule(deleted_first=1, oneRulePerPort=True, uniqueNames=True) as (system, old_id):
@@ -325,7 +327,7 @@ def named_rule(name: str, **spec: Any) -> Object:
 
 
 @pytest.mark.sample(2)
-@pytest.mark.parametrize("strict", [False, True])
+@pytest.mark.parametrize("strict", [False, True])  # whether the cloud refuses duplicate ports and names
 @pytest.mark.parametrize(
     ("field", "values"),
     [("port", [81, 82]), ("port", [81, 82, 83]), ("target", [NARROW_TARGET, {"value": "10.2.0.0/16"}])],

@@ -70,7 +70,7 @@ async def test_after_a_resize_the_power_state_is_left_alone_and_a_lost_server_is
     async with running_server(SHORT_LISTING_AGE) as (system, _):
         await act_in_console(system, "poweroff")
         await resize(system)
-        await until_server_has_reason(system)
+        await until_server_has_reason(system)  # by default, Available
         await act_in_console(system, "poweron")
         await asyncio.sleep(60)
         assert_only_server(system, NEW_FLAVOR)
@@ -148,7 +148,7 @@ async def test_a_revert_by_kubectl_replace_just_after_the_delete_brings_the_serv
             return RESIZING in (await system.get(*SERVER))["metadata"]["annotations"]
 
         await system.until(has_resizing_annotation, every=0.05)
-        system.net.cut(HOOKS)
+        system.net.cut(HOOKS)  # drops running webhook calls, and refuses new ones
         assert await system.replace(stack()[-1]) == 200  # the original server
         system.operator = system.start_hooks()
         assert (await until_server_has_reason(system))["resourceID"] == assert_only_server(system, OLD_FLAVOR) != old_id
@@ -190,7 +190,7 @@ async def test_a_resize_survives_a_lost_request_or_response_with_two_replicas(ma
 
 @pytest.mark.parametrize(
     "quirks",
-    [
+    [  # deletedRead: the response to a GET of a deleted resource. thinCreate: what the response to a create lacks
         {"serverInterfaces": "null", "serverLinks": "null", "backLinks": "null", "deletedRead": 400},
         {"uniqueNames": True, "listLag": 12.0, "thinCreate": "noBody", "deletedRead": "Deleted", "deletedListed": True},
     ],

@@ -226,7 +226,7 @@ async def test_an_adopted_server_needs_an_edit_and_the_permission_to_delete_it()
 async def test_a_server_of_the_go_operator_is_resized_only_by_a_later_edit() -> None:
     async with running_system() as system:
         ids = await create_orphaned_resources(system, *stack())
-        system.net.cut(HOOKS)
+        system.net.cut(HOOKS)  # the webhooks are unreachable
         for item in stack(flavorName=NEW_FLAVOR, resizePolicy="Replace"):
             await apply_go_object(system, ACTIVE, item, ids)  # as the Go operator left it
         start_webhooks(system)

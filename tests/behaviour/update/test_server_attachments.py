@@ -37,7 +37,7 @@ async def create_server(system: System, field: str, annotations: dict[str, str] 
     """Creates a server with two entries in the list, if the field is one. Returns its resource ID."""
     server = kinds.subject(SERVER)
     if field in ("subnetReferences", "securityGroupReferences"):
-        server["spec"][field] = [ref("shop"), ref("next")]
+        server["spec"][field] = [ref("shop"), ref("next")]  # `objects_for_edits` has the objects `next` and `third`
     if field == "dataVolumeReferences":
         server["spec"][field] = [ref("next"), ref("third")]
     server["metadata"]["annotations"] = annotations or {}

@@ -32,7 +32,7 @@ async def remaining_crds(system: System) -> list[str]:
 @pytest.mark.field_case(61)
 async def test_deletions_wait_while_the_operator_is_not_installed() -> None:
     async with running_system() as system:
-        await system.apply_until_active(*stack_of("rules"))
+        await system.apply_until_active(*stack_of("rules"))  # a Project, VPC and SecurityGroup, with SecurityRules
         kill_operator(system)
         for item in await system.objects():
             await system.delete(item["kind"], item["metadata"]["name"])

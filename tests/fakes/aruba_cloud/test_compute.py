@@ -40,7 +40,7 @@ async def test_a_new_server_uses_its_boot_volume_and_address_at_once() -> None:
     assert state(response.json()) == "InCreation"
     assert response.json()["properties"]["networkInterfaces"][0]["ips"] == ["203.0.113.1"]  # its elastic IP
     for name in ("boot", "ip"):
-        resource = await cloud.get(project[name])
+        resource = await cloud.get(project[name])  # `project[name]` is the URI of a resource in the project
         assert (state(resource), linked_uris(resource)) == ("Used", [uri])
     await cloud.finish_transitions()
     server = await cloud.get(uri)

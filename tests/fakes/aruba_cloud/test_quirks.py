@@ -61,7 +61,7 @@ async def test_a_server_and_its_resources_may_both_omit_their_links(quirk: str, 
 
 
 async def test_a_list_may_show_less_than_a_get() -> None:
-    cloud, project = await project_with_server(thinServerList=True, listsOmitTags=True)
+    cloud, project = await project_with_server(thinServerList=True, listsOmitTags=True)  # thin: links are null
     [row] = (await cloud.get(f"{project.compute}/cloudServers"))["values"]
     server = await cloud.get(project["server"])
     assert (row["metadata"]["tags"], linked_names(project, row["properties"])) == (None, None)

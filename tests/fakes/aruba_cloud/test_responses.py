@@ -179,7 +179,7 @@ async def test_a_dependency_is_not_found_during_the_read_lag() -> None:
 )
 async def test_the_response_to_a_create_may_be_incomplete(quirk: str, members: set[str]) -> None:
     cloud, project = await empty_project()
-    await cloud.set_quirks(thinCreate=quirk)
+    await cloud.set_quirks(thinCreate=quirk)  # what the response lacks
     body = {"metadata": {"name": "disk", **LOCATION}, "properties": VOLUME}
     response = await cloud.call("POST", f"{project.storage}/blockStorages", body)
     assert (response.status_code, set(response.json())) == (201, members)

@@ -39,7 +39,7 @@ async def test_a_wrong_volume_is_refused(changes: Any, field: str) -> None:
 
 
 async def test_a_volume_grows_but_changes_nothing_else() -> None:
-    cloud, project = await project_with_prerequisites()
+    cloud, project = await project_with_prerequisites()  # project["data"] is the URI of its data volume
 
     async def put(**properties: Any) -> Any:
         await cloud.finish_transitions()

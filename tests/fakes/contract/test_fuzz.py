@@ -106,7 +106,7 @@ def _ids(path: str, uris: Mapping[str, str]) -> dict[str, str]:
     }
     if "/kms/" in path:
         names |= {"id": "kms", "keyId": "keys", "kmipId": "kmip"}
-    names |= {"jobId": "job"} | ({"id": "dump"} if "Database/backups" in path else {})
+    names |= {"jobId": "job"} | ({"id": "dump"} if "Database/backups" in path else {})  # a database backup
     fixed_names = {"databaseName": "shop", "name": "shop", "username": "shop", "nodePoolName": "main"}
     return fixed_names | {name: id_of(uris[kind]) for name, kind in names.items()}
 

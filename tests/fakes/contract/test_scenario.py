@@ -1,4 +1,4 @@
-"""The published OpenAPI files declare every response in the contract scenario."""
+"""The published OpenAPI files declare every response of the simulator to the requests in scenario.py."""
 
 from __future__ import annotations
 

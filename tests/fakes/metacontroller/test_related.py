@@ -15,7 +15,7 @@ NAMESPACES = {"apiVersion": "v1", "resource": "namespaces"}
 
 async def harness_with_vpcs(*rules):
     """Returns a harness whose parent is the Subnet a/s, with these rules. The Namespaces `a` and `b` have two VPCs."""
-    harness = MetacontrollerHarness(composite("subnets", hooks=("sync", "customize")))
+    harness = MetacontrollerHarness(composite("subnets", hooks=("sync", "customize")))  # a CompositeController
     harness.responses["customize"] = [{"relatedResources": list(rules)}]
     await harness.kube.put("namespaces", {"metadata": {"name": "a", "labels": {"team": "x"}}})
     for namespace, name, color in (

@@ -27,7 +27,7 @@ async def test_the_finalizer_is_stored_before_the_first_hook_call():
 
 
 async def test_the_request_has_exactly_the_five_fields():
-    harness = await sync_only_harness(vpc())
+    harness = await sync_only_harness(vpc())  # its controller has no finalize hook
     await harness.run_for(1)
     body = harness.sync_requests()[0]
     assert set(body) == {"controller", "parent", "children", "related", "finalizing"}
@@ -236,7 +236,7 @@ async def test_a_deleting_object_never_gets_the_finalizer_but_is_finalized():
 
 async def test_an_object_whose_labels_stop_matching_is_finalized():
     """metacontroller.md §1.1, §3.7: only while it has the finalizer. Afterwards the controller ignores it."""
-    harness = MetacontrollerHarness(composite(parent=ONLY_MANAGED))
+    harness = MetacontrollerHarness(composite(parent=ONLY_MANAGED))  # a CompositeController with this selector
     await harness.kube.put("vpcs", vpc(metadata={"labels": {"managed": "yes"}}))
     await harness.kube.put("vpcs", vpc("unselected"))
     harness.responses["finalize"] = [ACTIVE_RESPONSE | {"finalized": True}]

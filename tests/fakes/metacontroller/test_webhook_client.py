@@ -250,7 +250,7 @@ def test_replies_that_decode(raw, expected):
     ],
 )
 def test_replies_that_do_not_decode(raw):
-    """metacontroller.md §2.5, column `strict`."""
+    """metacontroller.md §2.5: the replies of v2 are decoded strictly by default."""
     with pytest.raises(WebhookError):
         parse_composite_reply(raw)
 
@@ -285,7 +285,7 @@ def test_child_resources_are_refused():
     ],
 )
 def test_rules_that_do_not_decode(rule):
-    """metacontroller.md §2.5: in loose mode, a misspelled field would select everything."""
+    """metacontroller.md §2.5: `responseUnMarshallMode: loose` would ignore a misspelled field and select all."""
     with pytest.raises((WebhookError, UnsupportedError)):
         parse_customize_reply(b'{"relatedResources": [' + rule + b"]}")
 

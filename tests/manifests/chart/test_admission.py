@@ -22,7 +22,10 @@ WEB = "CloudServer shop-app/web1"  # a value of the annotation USED_BY
 
 
 class Policy:
-    """Evaluates a policy like the API server: conditions, then variables, then validations."""
+    """Evaluates a policy like the API server: conditions, then variables, then validations.
+
+    The installation "options on" has the optional settings of the chart, such as the policy for tenants.
+    """
 
     def __init__(self, name: str) -> None:
         self.spec = only("ValidatingAdmissionPolicy", render(INSTALLATIONS["options on"]), name)["spec"]

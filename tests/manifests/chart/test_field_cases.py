@@ -12,7 +12,7 @@ from hooks.aruba.settings import Settings
 from hooks.cli.generate import find_outdated
 from hooks.manifests import WEBHOOK_TIMEOUT
 from tests.manifests.chart.rendering import (
-    INSTALLATIONS,
+    INSTALLATIONS,  # the chart's values for each tested installation; a `mode` is one of its keys
     MINIMAL_VALUES,
     merged,
     minimal_values_with,

@@ -59,7 +59,7 @@ def test_the_command_of_the_readme_renders():
 
 def test_the_pages_use_the_charts_names():
     operate = (REPO_ROOT / "docs" / "operate" / "monitor.md").read_text()
-    found = render(INSTALLATIONS["token"])
+    found = render(INSTALLATIONS["token"])  # the minimal values, with a token for the webhooks
     for name in (f"{HOOKS_NAME}-kube-state-metrics", "aruba-cloud-operator-view", HOOKS_NAME):
         assert name in operate + GUIDES_TEXT
         assert [item for item in found if item["metadata"]["name"] == name]
@@ -67,7 +67,7 @@ def test_the_pages_use_the_charts_names():
 
 
 @pytest.mark.parametrize("command", ["doctor", "finalizers", "controllers"])
-def test_the_commands_of_page_and_notes_exist(command, capsys):
+def test_the_commands_of_page_and_notes_exist(command, capsys):  # the notes are the chart's NOTES.txt
     texts = GUIDES_TEXT + notes(INSTALLATIONS["token"]) + notes(INSTALLATIONS["options off"])
     assert f"aruba-hooks {command}" in texts or f"kubectl aruba {command}" in texts
     with pytest.raises(SystemExit) as exited:

@@ -14,6 +14,7 @@ def test_openshift_can_choose_the_user():
     (values,) = [
         yaml.safe_load(step.text) for step in steps("docs/reference/installation.md") if step.file == "openshift.yaml"
     ]
+    # The installation "token" has the chart's minimal values.
     created = render(merged(INSTALLATIONS["token"], values | {"metacontroller": {"enabled": True}}))
     pods = [item["spec"]["template"]["spec"] for item in created if item["kind"] in ("Deployment", "StatefulSet")]
     assert len(pods) == 2  # the webhooks and Metacontroller

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 import yaml
 
-from tests.manifests.chart.rendering import INSTALLATIONS, merged, only, render
+from tests.manifests.chart.rendering import INSTALLATIONS, merged, only, render  # "token" is the minimal installation
 from tests.support.pages import steps
 
 

@@ -52,7 +52,7 @@ REFUSED = {
         merged(MINIMAL_VALUES, TLS, nested("tls.ca", "ca.crt")),
         "tls.ca contains no certificate in PEM format",
     ),
-    "only an accepted key": (
+    "only an accepted key": (  # `acceptedKey` is the Secret's key with all tokens that the webhooks accept
         merged(IMAGE, API_KEY, nested("hookAuth.mode", "none"), nested("hookAuth.token.acceptedKey", "all")),
         "hookAuth.token.acceptedKey is set without",
     ),

@@ -11,7 +11,7 @@ import pytest
 import yaml
 
 from tests.manifests.chart.rendering import (
-    INSTALLATIONS,
+    INSTALLATIONS,  # the chart's values for each tested installation, by name
     MINIMAL_VALUES,
     OPTIONS_OFF,
     PEM,

@@ -37,6 +37,7 @@ HTTP, HTTPS = (f"{scheme}://{HOOKS_NAME}.{NAMESPACE}.svc:{port}" for scheme, por
         ("tls", HTTPS, WebhookAuth(ca=PEM, bearer=BEARER)),
         ("client certificate", HTTPS, WebhookAuth(ca=PEM, client=CLIENT_SECRET)),
         ("token and client certificate", HTTPS, WebhookAuth(ca=PEM, bearer=BEARER, client=CLIENT_SECRET, edition="2")),
+        # The values of an installation of the Go operator's chart.
         ("go chart", f"http://{HOOKS_NAME}.{NAMESPACE}.svc.cluster.local:8080", WebhookAuth(bearer=BEARER)),
     ],
 )

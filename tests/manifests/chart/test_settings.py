@@ -201,7 +201,7 @@ def applied_files(values) -> dict[str, str] | None:
 @pytest.mark.field_case(109)
 def test_every_value_has_an_effect(path):
     values, other = CHANGED[path]
-    changed = applied_files(merged(values, nested(path, other)))
+    changed = applied_files(merged(values, nested(path, other)))  # nested("a.b", 1) is {"a": {"b": 1}}
     assert changed is not None
     assert changed != applied_files(values)
 

@@ -41,8 +41,9 @@ GUIDE_VALUES = {  # the values files in the guides, by name
     for step in steps(f"docs/{page}.md")
     if step.file in ("component-values.yaml", "monitoring.yaml", "namespaces.yaml")
 }
+# Components work only in the listed Namespaces, and act as the ServiceAccount `deployer`.
 RESTRICTED = GUIDE_VALUES["component-values.yaml"] | GUIDE_VALUES["namespaces.yaml"] | {"metacontroller": {}}
-MONITORING = merged(GUIDE_VALUES["monitoring.yaml"], nested("prometheusRule.docsURL", ""))
+MONITORING = merged(GUIDE_VALUES["monitoring.yaml"], nested("prometheusRule.docsURL", ""))  # path to nested dicts
 VALUES_WITH_ALL_FEATURES = merged(RESTRICTED | MONITORING | TLS, CLIENT_CERT | nested("rbac.aggregate", True))
 CHANGED = {  # another value than the default for each setting
     "mode": "observe",

@@ -38,7 +38,7 @@ def with_certificate(certificate: str, key: str, **more: Any) -> Variant:
 
 
 def with_plugin(script: str, refusal: str = "", **fields: Any) -> Variant:
-    return Variant(kubeconfig(user=plugin(**fields)), refusal, {"login": script})
+    return Variant(kubeconfig(user=plugin(**fields)), refusal, {"login": script})  # the plugin's command is ./login
 
 
 def with_proxy(proxy: str, refusal: str = "") -> Variant:
@@ -179,7 +179,7 @@ async def test_kubectl_agrees(name: str, tmp_path, request) -> None:
         error = station.call_with_kubectl()
         expected = set(station.api.callers)  # the identity that the API server has seen
         assert (bool(error), len(expected)) == ((True, 0) if variant.refusal else (False, 1)), error
-        for lean in (False, True):  # both HTTP clients of the product
+        for lean in (False, True):  # lean: the product's cheaper ApiServerClient, where the kubeconfig allows it
             message = await station.call(lean=lean)
             assert (variant.refusal in message) if variant.refusal else not message, message
             assert "made-up" not in message  # no message shows a secret

@@ -110,7 +110,7 @@ def test_helm_gets_the_login_of_the_command_and_a_new_one_after_a_rejection(tmp_
     with with_counting_plugin(tmp_path) as station:
         access = station.access()
         access.plugin.log_in()
-        with lend_access(access) as connection, Config(**connection) as helm:
+        with lend_access(access) as connection, Config(**connection) as helm:  # `connection` passes our login to Helm
             helm.list()
             station.api.accepts = lambda caller: caller.authorization != "Bearer 1"
             with pytest.raises(HelmError):  # Helm does not repeat a request; its waits do
@@ -138,7 +138,7 @@ async def test_helm_renews_an_expired_token_before_it_is_rejected(tmp_path, monk
 )
 async def test_a_broken_kubeconfig_has_no_fallback_to_another_login(files, listed, message, tmp_path) -> None:
     with workstation(tmp_path, files, POD_VARIABLES | {"KUBECONFIG": listed}) as station:
-        assert message in await station.call()
+        assert message in await station.call()  # `call` sends one request and returns its error
 
 
 async def test_a_closed_port_is_named(tmp_path) -> None:

@@ -28,10 +28,10 @@ tar czf podinfo-6.9.2.tgz podinfo
 
 @pytest.mark.quick
 def test_the_tutorial_can_be_followed(reader: GuideReader) -> None:
-    reader.follow_page("docs/start/local-mode.md", "Check")
+    reader.follow_page("docs/start/local-mode.md", "Check")  # only the sections whose titles begin with this text
     reader.follow_page(TUTORIAL)
     assert reader.run(LIST_ALL_OBJECTS) == ""
-    reader.interrupt()
+    reader.interrupt()  # Ctrl-C stops local mode
     reader.run("! kubectl get components --request-timeout=5s 2>/dev/null")
 
 

@@ -59,7 +59,7 @@ def test_the_tutorial_can_be_followed(reader: GuideReader) -> None:
     assert "Warning" not in printed
     assert re.search(r"deploy@\d+\.\d+\.\d+\.\d+", printed)
     assert reader.resource_ids() == set()
-    reader.interrupt()
+    reader.interrupt()  # Ctrl-C in the first terminal
     reader.run("! kubectl get projects --request-timeout=5s 2>/dev/null")
 
 
@@ -136,7 +136,7 @@ def follow_guide_to_downloads(reader: GuideReader) -> None:
 
 @for_both_readers()
 def test_a_project_is_imported_and_then_taken_over_from_terraform(reader: GuideReader) -> None:
-    foreign = reader.in_cloud(lambda http: make_foreign_project(http, server=False))
+    foreign = reader.in_cloud(lambda http: make_foreign_project(http, server=False))  # http: a client of the cloud
     before = reader.resource_ids()
     for step in steps("docs/cloud/import.md"):
         reader.follow(step._replace(text=f"PROJECT_ID={foreign.project}\n{step.text}"))
@@ -145,5 +145,5 @@ def test_a_project_is_imported_and_then_taken_over_from_terraform(reader: GuideR
     reader.follow(Step("", "kubectl apply -f shop/\nkubectl wait --for=condition=Ready -f shop/ --timeout=1m"))
     reader.follow_page("docs/cloud/from-terraform.md")
     assert set(reader.run(GET_RESOURCE_IDS).split()) == before
-    reader.follow(Step("", "kubectl delete -f shop/elasticip-spare-ip.yaml"))
+    reader.follow(Step("", "kubectl delete -f shop/elasticip-spare-ip.yaml"))  # a command without a section
     assert before - reader.resource_ids() == {foreign.id("ElasticIP", "Spare-Ip")}

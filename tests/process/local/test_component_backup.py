@@ -28,11 +28,11 @@ def test_generated_passwords_survive_a_restore(
 ) -> None:
     objects = [blueprint("db", SECRET_TEMPLATE), component("db"), blueprint("web", config_map("web")), component("web")]
     (checkout / "shop.json").write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": objects}))
-    new_reader.start_local_mode()
+    new_reader.start_local_mode()  # a GuideReader runs the commands of pages, as a user would
     new_reader.run(f"kubectl create namespace shop; kubectl -n shop create -f shop.json; {WAIT_UNTIL_READY}")
     password, uids = new_reader.run(GET_PASSWORD), new_reader.run(GET_UIDS).split()
     new_reader.follow_page(PAGE, "1.")
-    new_reader.interrupt()
+    new_reader.interrupt()  # stops the first cluster with Ctrl-C
 
     second_cluster = GuideReader(checkout)
     request.addfinalizer(second_cluster.close)
@@ -43,12 +43,12 @@ def test_generated_passwords_survive_a_restore(
     create, fingerprints = step.text.split("\n", 1)  # the first line, and the loop that restores the fingerprints
     second_cluster.run(f"{create}; {WAIT_UNTIL_ERROR}")
     assert second_cluster.run(GET_PASSWORD) == password
-    second_cluster.run(fingerprints)
+    second_cluster.run(fingerprints)  # the saved `status.keyFingerprint` of each Component
     second_cluster.follow_page(PAGE, "4.")
     assert not set(second_cluster.run(GET_UIDS).split()) & set(uids)  # it really is another cluster
     assert second_cluster.run(GET_PASSWORD) == password
 
-    second_cluster.follow_page(PAGE, "If only the key")
+    second_cluster.follow_page(PAGE, "If only the key")  # the section "If only the key is lost"
     second_cluster.run(
         "kubectl -n shop delete secret db; kubectl -n shop annotate component db component-operator.cs.sap.com/confirm-"
     )

@@ -23,7 +23,7 @@ OLD_EXPORTS = shell_exports(f"http://127.0.0.1:1{ADMIN_PATH}", {})
 
 
 @pytest.fixture
-def laptop(checkout):
+def laptop(checkout):  # `checkout` is a temporary folder with links to this repository
     """A reader behind a proxy that cannot be reached, whose terminal has variables of an earlier start."""
     with closing(GuideReader(checkout, **UNREACHABLE_PROXY, **OLD_EXPORTS)) as reader:
         yield reader

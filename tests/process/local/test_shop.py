@@ -1,4 +1,7 @@
-"""Runs examples/shop in local mode. tests/e2e/test_shop.py follows the rest of its guide."""
+"""Runs examples/shop in local mode, which a `new_reader` has yet to start.
+
+tests/e2e/test_shop.py follows the rest of its guide.
+"""
 
 from __future__ import annotations
 

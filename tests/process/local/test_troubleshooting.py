@@ -37,7 +37,7 @@ def until_kubectl_shows(reader: GuideReader, name: str, text: str) -> None:
 
 
 def test_the_entries_about_cloud_objects_work_as_printed(reader: GuideReader) -> None:
-    reader.follow_page("docs/cloud/tutorial.md", "1.", "2.", "3.", "4.")
+    reader.follow_page("docs/cloud/tutorial.md", "1.", "2.", "3.", "4.")  # the beginnings of section titles
     reader.run(SUBNET_WITH_TYPO)
     reader.follow_page(PAGE, "An object is not Ready", "Credentials are refused", "Requests to the cloud fail")
 

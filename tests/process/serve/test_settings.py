@@ -16,7 +16,7 @@ from tests.support.waiting import REAL_TIMEOUT
 def test_serve_waits_until_wrong_settings_are_corrected(start_serve):
     """The log and `/readyz` name every wrong setting. After the correction `serve` starts to work without a restart."""
     wrong = {"phase-timeout": "banana", "listing-age": "-5s", "api-gateway": "no-scheme", "mode": "watch"}
-    serve = start_serve(config=wrong, secret={"client-id": "only-half"})
+    serve = start_serve(config=wrong, secret={"client-id": "only-half"})  # the files of its two mounted folders
     lines = serve.until(lambda: [line for line in serve.lines if line.startswith("serve: waiting")] and serve.lines)
     named = [line.partition(":")[0] for line in lines if not line.startswith("serve:")]
     assert named == ["api-gateway", "mode", "phase-timeout", "listing-age", "client-secret"]

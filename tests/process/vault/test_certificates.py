@@ -81,5 +81,5 @@ def test_a_changed_ca_file_applies_to_the_next_call(tls_vault: TlsVault, tmp_pat
     reader = tls_vault.mounts.reader(clock=(clock := AdjustableClock()), ca_file=str(file))
     assert reader.look_up("t-100").outcome is LookupOutcome.DOWN
     file.write_bytes(file.read_bytes() + (tls_vault.folder / "ca.crt").read_bytes())
-    clock.offset += DOWN_BACKOFF
+    clock.offset += DOWN_BACKOFF  # the wait before the next attempt after the outcome DOWN
     assert reader.look_up("t-100").credential == CREDENTIAL

@@ -29,7 +29,7 @@ from tests.process.vault.token_review import token_review_server
 def test_login_and_read_work_with_every_mount_path_and_namespace(
     bao: OpenBao, mount_numbers: Iterator[int], mount: str, path: str, namespace: str, prefix: str
 ) -> None:
-    number = next(mount_numbers)
+    number = next(mount_numbers)  # makes the names unique on the shared server
     mounts = VaultMounts(
         bao, f"{mount}{number}", f"{path}{number}", prefix, namespace and f"{namespace}{number}"
     ).create()

@@ -39,7 +39,7 @@ FOREIGN_RESPONSES = {
 def test_reads_fail_while_vault_is_sealed_and_work_afterwards(unshared_bao: OpenBao) -> None:
     reader = VaultMounts(unshared_bao, "kv", "approle").create().reader(clock=(clock := AdjustableClock()))
     unshared_bao.seal()
-    lookup = reader.look_up("t-100")
+    lookup = reader.look_up("t-100")  # t-100 is a tenant, and CREDENTIAL is its API key
     assert lookup.outcome is LookupOutcome.DOWN
     assert lookup.text == f"Vault at {unshared_bao.url} cannot be used: Vault is sealed"
     unshared_bao.unseal()

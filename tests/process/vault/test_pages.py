@@ -1,4 +1,4 @@
-"""Runs every `bao` command of the page about Vault against a real server."""
+"""Runs every `bao` command of the page about Vault against a real OpenBao. Each test has its own: `unshared_bao`."""
 
 from __future__ import annotations
 

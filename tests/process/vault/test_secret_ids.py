@@ -1,4 +1,7 @@
-"""The operator's secret_id is rotated, revoked or used up."""
+"""The operator's secret_id is rotated, revoked or used up.
+
+`mounts` has the API keys of two tenants in a real OpenBao, and `proxy` records the requests that it forwards there.
+"""
 
 from __future__ import annotations
 

@@ -14,7 +14,7 @@ from hooks.cli.local.aruba import run_local
 from hooks.cli.local.stack import LocalOptions
 from hooks.common.clock import SystemClock
 from hooks.common.http import AsyncClient
-from tests.process.vault.mounts import VaultMounts
+from tests.process.vault.mounts import VaultMounts  # an OpenBao server and the settings for its mounts
 from tests.process.vault.proxy import Proxy
 from tests.support.checks import condition
 from tests.support.manifests import cloud_object, project, ref

@@ -1,4 +1,7 @@
-"""The complete system with a real server. Calls to Vault block, so virtual time stands still meanwhile."""
+"""The complete system with a real server. Calls to Vault block, so virtual time stands still meanwhile.
+
+`mounts` is a KV engine and an AppRole in OpenBao, with the API keys (CLIENTS) of the tenants t-100 and t-200.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The operator's Vault token is renewed, replaced in time, and requested only once."""
+"""The operator's Vault token is renewed, replaced in time, and requested only once. `proxy` records the requests."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ async def outcomes_during(reader: VaultReader, seconds: float, every: float = 0.
 @pytest.mark.field_case(72)
 async def test_a_token_is_replaced_at_the_end_of_its_life(mounts: VaultMounts, proxy: Proxy) -> None:
     """Tokens are valid for 2 s and can be renewed up to 3 s, so the 5 s of reads need at least two logins."""
-    mounts.configure_role(token_ttl="2s", token_max_ttl="3s")
+    mounts.configure_role(token_ttl="2s", token_max_ttl="3s")  # `mounts`: this test's own KV engine and AppRole
     assert await outcomes_during(mounts.reader(proxy.url), seconds=5) == {LookupOutcome.OK}
     assert proxy.count_responses(403) <= 1
     assert 2 <= proxy.logins <= 4

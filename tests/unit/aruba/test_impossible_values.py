@@ -28,7 +28,7 @@ def test_each_impossible_value_is_named_and_no_other():
 
 
 def test_each_kind_with_checks_has_warnings():
-    """Only a new user needs a password, and the policy cannot know whether an object adopts one by its name."""
+    """Only a new user needs a password, and the admission policy cannot know whether an object adopts one by name."""
     assert [str(kind) for kind in CATALOG if len(kind.impossible) < len(kind.checks)] == ["DBaaSUser"]
 
 

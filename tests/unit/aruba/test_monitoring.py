@@ -16,7 +16,7 @@ def test_the_documented_metrics_and_labels_are_used():
     metrics = Metrics(METRICS_PREFIX)
     cloud = CloudMetrics(metrics)
     cloud.record_request("GET", "vpcs", 200, 0.3)  # it took 0.3 s
-    cloud.count_create("VPC", "made")
+    cloud.count_create("VPC", "made")  # the other outcomes are "refused" and "unknown"
     cloud.count_credential("single", "ok")
     cloud.record_listing_age("vpcs", 42)
     value = metrics.registry.get_sample_value

@@ -43,4 +43,4 @@ def test_both_names_of_an_option_are_refused_together(build, released, current, 
 
 
 def test_the_released_names_of_marks_are_aliases() -> None:
-    assert (model.Seen, model.Follows) == (model.ReadBy, model.DefaultFrom)
+    assert (model.Seen, model.Follows) == (model.ReadBy, model.DefaultFrom)  # marks annotate the fields of a model

@@ -99,7 +99,7 @@ INVALID_VALUES = [
 
 def test_a_short_propagation_window_is_raised_with_a_warning():
     settings, errors, (warning,) = load({"propagation-window": "5s"})
-    assert (settings.create_window.total_seconds(), errors) == (10, ())
+    assert (settings.create_window.total_seconds(), errors) == (10, ())  # propagation-window, but at least 10 s
     assert "so 10s is used" in warning
 
 

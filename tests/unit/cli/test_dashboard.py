@@ -146,7 +146,7 @@ async def test_a_watch_that_has_expired_is_followed_by_a_list():
             lists.append({"metadata": {"uid": f"uid-{len(lists)}"}})
             await JSONResponse({"metadata": {"resourceVersion": "1"}, "items": lists[-1:]})(scope, *rest)
 
-    informer = Informer(
+    informer = Informer(  # `dict` transforms each object, and the lambda is called after a change
         AsyncClient(transport=Loopback({"k8s": api}), base_url="http://k8s"), "/all", dict, lambda: None
     )
     async with run_in_background(informer.run(LoopClock())):

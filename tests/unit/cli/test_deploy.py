@@ -61,6 +61,7 @@ def test_set_is_read_as_helm_does(line, tmp_path):
     """Each --set adds its values to those of the file `VALUES`, or fails with its error."""
     (file := tmp_path / "values.yaml").write_text(VALUES)
     if line in VALUES_BY_ARGUMENT:
+        # The arguments are the values of -f, --set, --set-string and --set-file.
         assert merge_values([str(file)], [line], [], []) == yaml.safe_load(VALUES) | VALUES_BY_ARGUMENT[line]
         return
     with pytest.raises(InvalidFileError) as refused:

@@ -104,7 +104,7 @@ def as_bytes(files):
 
 @pytest.mark.parametrize("case", WITH_SECRET)
 def test_a_secret_is_found_by_the_content_of_the_file(case):
-    assert list(find_secrets(as_bytes({"file": WITH_SECRET[case]}), templates=True)) == ["file"]
+    assert list(find_secrets(as_bytes({"file": WITH_SECRET[case]}), templates=True)) == ["file"]  # may be Go templates
 
 
 def test_the_files_that_a_kustomization_names_for_a_secret_are_found():

@@ -38,7 +38,7 @@ async def only_problem(installation: InstalledCluster) -> Finding:
 
 @pytest.fixture
 def installation():
-    return InstalledCluster()
+    return InstalledCluster()  # a fake: `paths` has the responses of Kubernetes, `urls` those of other servers
 
 
 async def test_a_complete_installation_has_no_problems() -> None:

@@ -40,7 +40,10 @@ DECORATORS = installed.COMPOSITES.replace("compositecontrollers", "decoratorcont
 
 
 class ComponentInstallation(installed.InstalledCluster):
-    """A cluster with the Component operator, whose teams are separated unless `settings` say otherwise."""
+    """A cluster with the Component operator, whose teams are separated unless `settings` say otherwise.
+
+    `paths` has the API server's response for each path, and `is_allowed` answers access reviews.
+    """
 
     def __init__(self, **settings: str) -> None:
         super().__init__()

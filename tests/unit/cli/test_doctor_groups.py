@@ -11,7 +11,7 @@ from tests.unit.cli.test_doctor import only_problem, problems
 def installation_with(controllers: str, setting: str) -> InstalledCluster:
     """Returns a cluster that has the controllers of these groups, and this value of the setting `kind-groups`."""
     installation = InstalledCluster(tuple(controllers.split()))
-    installation.paths[DEPLOYMENTS] = {
+    installation.paths[DEPLOYMENTS] = {  # `paths` has the cluster's response for each API path
         "items": [hooks_deployment(env=[{"name": "ARUBA_KIND_GROUPS", "value": setting}])]
     }
     installation.paths |= {f"/apis/{path}/{name}": {"kind": what} for what, path, name in SECRET_ACCESS_OBJECTS}
@@ -24,7 +24,7 @@ async def test_a_group_is_checked_like_the_other_kinds() -> None:
     installation.is_allowed = lambda spec: (
         "hooks" not in spec["user"] or spec["resourceAttributes"]["resource"] != "kaases"
     )
-    assert "kaases" in (await only_problem(installation)).what
+    assert "kaases" in (await only_problem(installation)).what  # `what` is the text of a finding
     installation = installation_with(controllers="containers", setting="containers")
     del installation.paths[f"{CRDS}/kaases.arubacloud.com"]
     assert "--kind-groups containers" in str(await only_problem(installation))

@@ -177,4 +177,4 @@ async def test_a_closed_metrics_port_of_ready_pods_is_only_a_warning() -> None:
     installation.paths[METRICS] = {"spec": {"ports": [{"port": 8081}]}}
     installation.paths[METRICS_READYZ] = installed.api_error(503, "error trying to reach service: i/o timeout")
     (found,) = problems(await installation.run_doctor())
-    assert (found.level, "metricsFrom" in str(found.fix)) == (Level.WARN, True)
+    assert (found.level, "metricsFrom" in str(found.fix)) == (Level.WARN, True)  # a chart value of the NetworkPolicy

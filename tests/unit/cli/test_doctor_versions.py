@@ -25,7 +25,7 @@ from tests.unit.cli.test_doctor import only_problem
 
 
 async def test_a_plural_that_another_api_group_also_has_is_reported() -> None:
-    installation = InstalledCluster()
+    installation = InstalledCluster()  # a fake: `paths` has the responses of Kubernetes
     groups = [f"{name}/v1" for name in ("velero.io", "silent.example", "arubacloud.com")]
     installation.paths["/apis"] = {
         "groups": [{"name": group.removesuffix("/v1"), "preferredVersion": {"groupVersion": group}} for group in groups]

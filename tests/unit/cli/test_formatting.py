@@ -48,7 +48,7 @@ def test_a_pipe_gets_one_line_without_control_characters():
 
 
 def test_a_command_has_its_own_line():
-    destructive = Advice("a", "To delete all data, run", ("rm",), destroys_data=True)
+    destructive = Advice("a", "To delete all data, run", ("rm",), destroys_data=True)  # "a" names its Remedy
     advice = (destructive, Advice("b", "Run", tuple(shlex.split(COMMAND))))
     lines = printed(Message("The rollout is stuck", advice), Terminal())
     assert lines == ["The rollout is stuck", "  Run:", f"    {COMMAND}", "  To delete all data, run:", "    rm"]

@@ -72,7 +72,7 @@ async def test_all_kinds_with_every_reference() -> None:
 
 async def test_transitive_edges_are_left_out() -> None:
     whole = await read_graph(installation_with(*kinds.prerequisites("CloudServer"), SUBJECTS["CloudServer"]))
-    edges = remove_transitive_edges(whole, {"BlockStorage", "ElasticIP"}).edges
+    edges = remove_transitive_edges(whole, {"BlockStorage", "ElasticIP"}).edges  # kinds drawn after their users
     assert {(edge.start.kind, edge.end.kind) for edge in edges} == {
         ("Project", "KeyPair"), ("Project", "VPC"), ("VPC", "Subnet"), ("VPC", "SecurityGroup"),
         ("KeyPair", "CloudServer"), ("Subnet", "CloudServer"), ("SecurityGroup", "CloudServer"),

@@ -177,7 +177,7 @@ async def test_a_restriction_is_refused_if_it_stops_a_component_or_includes_an_o
     with pytest.raises(CommandError, match="would stop the Components blog/web"):
         await check_restriction(cluster, allowed=["shop"], protected=set())
     with pytest.raises(CommandError, match="could act as an operator"):
-        await check_restriction(cluster, allowed=["blog", "ops"], protected={"ops"})
+        await check_restriction(cluster, allowed=["blog", "ops"], protected={"ops"})  # `ops` is an operator's Namespace
 
 
 @pytest.mark.parametrize(

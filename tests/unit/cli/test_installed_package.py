@@ -38,7 +38,7 @@ def test_the_local_cluster_counts_only_while_it_runs(tmp_path):
 
 
 def test_the_local_cluster_never_replaces_what_the_user_has_configured(tmp_path, capsys):
-    home, cloud = {"HOME": str(tmp_path)}, {"secret_dir": None, "config_dir": None}
+    home, cloud = {"HOME": str(tmp_path)}, {"secret_dir": None, "config_dir": None}  # options of cloud commands
     with lock_state_dir(default_state_dir(home)) as announce:
         announce(LOCAL)
         assert selected_kubeconfig(home | {"KUBECONFIG": "own"}) == "own"

@@ -12,7 +12,7 @@ from importlib import import_module
 import pytest
 
 from hooks.__main__ import main
-from hooks.cli.probe.optional_trials import TRIALS
+from hooks.cli.probe.optional_trials import TRIALS  # the choices of `probe --trial`
 from hooks.cli.shared import operators
 from hooks.cli.usage import COMMANDS, HIDDEN_COMMANDS, module_name, usage_of
 from hooks.cli.usage.options import OPERATORS

@@ -32,7 +32,7 @@ CATALOG = discover()
 
 
 class RecordingApi(cluster.ApiClient):
-    """Answers with `items`, whatever their kind, and records path and Accept of each request."""
+    """Lists `items` for any kind, returns 403 for the path `refused`, and records path and Accept of each request."""
 
     def __init__(self, items, refused="nothing"):
         super().__init__(AsyncClient(transport=Loopback({})), LoopClock())
@@ -111,6 +111,7 @@ class EmptyCloud:
 
 
 async def test_a_plan_needs_the_same_passes_and_looks_at_the_same_rows_for_each_child_of_a_project(monkeypatch):
+    """`rows` counts reads of a cloud resource's name. A plan runs the engine on `Shadow…` stand-ins for its I/O."""
     counts = Counter()
     monkeypatch.setattr(Live, "name", property(lambda live, name=Live.name: counts.update(["rows"]) or name.fget(live)))
 

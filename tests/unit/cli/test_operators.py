@@ -54,7 +54,7 @@ def test_a_missing_package_is_named_in_one_line(command, monkeypatch, capsys):
 
 def test_controllers_of_the_chosen_operator(capsys):
     assert main(["controllers", "--operator", "component"]) == 0
-    items = list(yaml.safe_load_all(capsys.readouterr().out))
+    items = list(yaml.safe_load_all(capsys.readouterr().out))  # "wake" controllers watch related objects
     assert [item["metadata"]["name"] for item in items] == [
         f"{name}.core.cs.sap.com" for name in ("components", "blueprints", "wake", "wake-leases")
     ]

@@ -19,7 +19,7 @@ PROJECT = "apiVersion: arubacloud.com/v1alpha1\nkind: Project\nmetadata: {name: 
 
 
 def objects_in(names):
-    return read_objects(read_named_files(names, print))
+    return read_objects(read_named_files(names, print))  # `print` receives the notes for the user
 
 
 def write_file(folder: Path, name: str, text: str) -> str:
@@ -104,7 +104,7 @@ def test_apply_merges_the_manifest_and_removes_fields_applied_before() -> None:
         "metadata": {**meta, "annotations": annotations, "labels": {"old": "1", "kept": "2"}},
         "spec": {"tenant": "t", "tags": ["a"], "description": "b"},
     }
-    objects = ShadowObjects(CATALOG, [existing], {})
+    objects = ShadowObjects(CATALOG, [existing], {})  # the plan's in-memory Kubernetes objects; no Namespaces
     head = {"kind": "Project", "metadata": {"name": "shop", "namespace": "a"}}
     key = objects.apply(head | {"spec": {"tenant": "t", "tags": ["c"]}}, now="")
     found = objects.get(key) or {}

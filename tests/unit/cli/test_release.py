@@ -50,8 +50,8 @@ def vpc_with_operator_metadata(*more: str) -> Object:
         "annotations": {
             "arubacloud.com/owner-references": "[]",
             "arubacloud.com/create-pending": "none u",  # a create is recorded but not sent; "u" is the UID
-            "arubacloud.com/resource-tenant": "t u",
-            "arubacloud.com/resource-path": "/p u",
+            "arubacloud.com/resource-tenant": "t u",  # the tenant and the UID
+            "arubacloud.com/resource-path": "/p u",  # the path of the resource's collection, and the UID
             "arubacloud.com/resource-name": "mine",  # set by the user
             "team": "shop",
         },
@@ -226,7 +226,7 @@ async def active_operator_names(installation: InstalledCluster) -> list[str]:
 
 
 async def test_active_operators_are_found() -> None:
-    installation = InstalledCluster()
+    installation = InstalledCluster()  # scripted responses of a cluster that has the operator, by path
     assert await active_operator_names(installation) == ["CompositeController vpcs.arubacloud.com"]
     installation.paths["/apis/metacontroller.k8s.io/v1alpha1/compositecontrollers"] = {"items": []}
     assert await active_operator_names(installation) == []

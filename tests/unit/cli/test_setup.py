@@ -23,7 +23,7 @@ RELEASE = {"meta.helm.sh/release-name": "cloud", "meta.helm.sh/release-namespace
 
 def with_release(chart=ARUBA.name, version=__version__, labels=(), **record):
     """Returns a cluster whose operator belongs to a Helm release. `record` goes into Helm's record of it."""
-    installation = installed.InstalledCluster()
+    installation = installed.InstalledCluster()  # a fake API server; `paths` has its responses
     own = {"app.kubernetes.io/part-of": ARUBA.name, "app.kubernetes.io/version": version, "helm.sh/chart": "a"}
     for item in installation.paths[installed.COMPOSITES]["items"]:
         item["metadata"] |= {"annotations": RELEASE, "labels": own}

@@ -70,7 +70,7 @@ async def message(cluster):
 
 async def test_a_version_is_deleted_when_no_component_uses_it():
     async with running_controller() as cluster:
-        await cluster.blueprint("web", a="1")
+        await cluster.blueprint("web", a="1")  # a Blueprint whose file a.yaml has the text "1"
         await cluster.blueprint("other", a="other")
         for name in ("one", "two"):
             await cluster.component(name, "web")

@@ -20,7 +20,7 @@ def test_only_the_permissions_of_the_component_operator_name_the_cloud_group():
 def test_each_field_that_a_description_names_is_in_the_schema():
     for crd in crds(discover()):
         description = KindDescription.model_validate_json(crd["metadata"]["annotations"][KIND_DESCRIPTION])
-        references = (*description.partOf, *description.uses)
+        references = (*description.partOf, *description.uses)  # its owners, and the objects that it needs
         paths = [item.field for item in (*references, *description.irreversible)]
         paths += (reference.idField for reference in references)
         paths += (field.ifFailed for field in description.irreversible if field.ifFailed != "restore")  # else a path

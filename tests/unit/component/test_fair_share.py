@@ -55,6 +55,7 @@ async def test_a_cancelled_wait_occupies_no_slot():
 @pytest.mark.parametrize("after", [0.1, 1.5, 9])
 async def test_endless_templates_of_one_namespace_leave_a_worker_to_others(after):
     pool, clock = WorkerPool([ScriptedWorker(), ScriptedWorker()]), asyncio.get_running_loop().time
+    # A ScriptedWorker times out on a job named "endless".
     # The turn is that of the Component's own Namespace, whatever its spec says.
     jobs = [build_render_job({}, name="endless", namespace=f"team-{number}") for number in range(8)]
     endless = asyncio.gather(*(pool.run(job) for job in jobs), return_exceptions=True)

@@ -52,7 +52,7 @@ async def test_a_change_that_a_partly_failed_discovery_has_read_is_not_lost():
         return {"items": [{"metadata": {}, "versions": [{"version": "v1", "resources": [resource]}]}]}
 
     one, two = group("one"), {"items": []}
-    harness.script(JSONResponse(one, headers={"ETag": "a"}), JSONResponse(two, headers={"ETag": "b"}))
+    harness.script(JSONResponse(one, headers={"ETag": "a"}), JSONResponse(two, headers={"ETag": "b"}))  # next responses
     await harness.objects.resources(harness.deadline())
     changed = JSONResponse(group("two"), headers={"ETag": "c"})
     harness.script(changed, JSONResponse({}, 503), JSONResponse(None, 304), JSONResponse(None, 304))

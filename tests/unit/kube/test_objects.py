@@ -10,7 +10,7 @@ from starlette.responses import JSONResponse
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.results import KubeFailure, Stale
 from hooks.kube import dynamic
-from hooks.kube.dynamic import ABSENT_VERSION
+from hooks.kube.dynamic import ABSENT_VERSION  # a resourceVersion that no existing object has
 from tests.unit.kube.dynamic_harness import DynamicClientHarness
 
 CONFIG_MAPS = ApiResource("", "v1", "ConfigMap", "configmaps", namespaced=True)
@@ -58,7 +58,7 @@ class TestReading:
         for number in range(5):
             await create_config_map(harness, f"c{number}", labels={"side": "left"})
         await create_config_map(harness, "other")
-        harness.observed.clear()
+        harness.observed.clear()  # `observed` has one entry for each request of `harness.objects`
         found = await harness.objects.list(CONFIG_MAPS, harness.deadline(), selector="side=left", namespace="default")
         assert [item["metadata"]["name"] for item in found] == ["c0", "c1", "c2", "c3", "c4"]
         assert {(item["apiVersion"], item["kind"]) for item in found} == {("v1", "ConfigMap")}

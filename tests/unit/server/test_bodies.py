@@ -209,6 +209,7 @@ async def test_objects_of_other_namespaces_cannot_use_up_the_memory_of_a_call():
     async def parts():
         yield encode(hook_call(related={SUBNETS: foreign_objects | {own_key: foreign_objects["a/s-0"]}}))
 
+    # For an `unmetered` kind, objects of other Namespaces are skipped beyond a budget, unless they are the parent's.
     parser = streaming_json.StreamingParser(parts(), "arubacloud.com", 2**20, may_drop_related=False, unmetered=belongs)
     received = (await parser.read())["related"]
     assert {"a/s-0", "a/s-399", own_key} < received[SUBNETS].keys()

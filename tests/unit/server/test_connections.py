@@ -45,7 +45,7 @@ class Connection:
 async def listening_port(app=None, tls=None, **limits):
     """Yields `connect`. `trusted` limits authenticated connections, `untrusted` others."""
     harness = WebhookHarness(authorise=lambda headers: None if "authorization" in headers else "no token")
-    harness.limiter.limits = replace(harness.limiter.limits, budget=600)
+    harness.limiter.limits = replace(harness.limiter.limits, budget=600)  # the seconds that a pass may take
     server = Server(app or harness.app, tls=tls, limits=replace(PortLimits(header_time=600, body_time=600), **limits))
     connections = []
 

@@ -14,7 +14,7 @@ from tests.unit.server.harness import WebhookHarness
 async def test_failing_peers_are_listed_but_do_not_change_readiness():
     clock, faults = LoopClock(), []
     cloud, token = PeerHealth(clock), PeerHealth(clock)
-    health = HealthChecks(
+    health = HealthChecks(  # `notes` are problems that do not make the process unready
         unready=lambda: tuple(faults), notes=lambda: ("mode: bad",), peers={"cloud": cloud, "token": token}
     )
     harness = WebhookHarness(health=health)

@@ -49,7 +49,7 @@ async def test_the_limit_applies_to_calls_that_arrive_together():
 
 
 async def test_a_delayed_reply_holds_neither_an_in_flight_slot_nor_memory():
-    """Each of the two limits admits only one call at a time, but three replies are delayed together."""
+    """`in_flight` and `memory` (bytes) each admit only one call at a time, but three replies are delayed together."""
     harness = WebhookHarness(ServerLimits(in_flight=1, memory=6), reply_delay=lambda _call, _reply: asyncio.sleep(3))
     delayed = []
     for number in range(3):

@@ -79,7 +79,7 @@ def test_one_message_says_what_to_do(names, advice):
 
 
 def test_a_complete_folder_needs_no_tool(tmp_path, monkeypatch):
-    for name in (*PACKAGES, *ORACLES):
+    for name in (*PACKAGES, *ORACLES):  # programs from conda-forge, and wrappers of libraries that Go builds
         (tmp_path / name).touch()
     monkeypatch.setenv("PREBUILT", str(tmp_path))
     assert command().returncode == 0

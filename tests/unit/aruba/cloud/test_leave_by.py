@@ -1,4 +1,7 @@
-"""A write is sent before the time `leave_by` or not at all. Later, another replica may send its own create."""
+"""A write is sent before the time `leave_by` or not at all. Later, another replica may send its own create.
+
+In `harness.send`, `leave_within` is the number of seconds until `leave_by`, and `seconds` that until the deadline.
+"""
 
 import asyncio
 from unittest.mock import Mock

@@ -1,4 +1,7 @@
-"""After a 404, the client checks if it sees the project, only other projects, or nothing. "t" is the tenant."""
+"""After a 404, the client checks if it sees the project, only other projects, or nothing. "t" is the tenant.
+
+A read must have started at or after `since`. With `proof`, it must be able to show that a resource does not exist.
+"""
 
 from __future__ import annotations
 

@@ -53,7 +53,7 @@ async def test_no_request_waits_for_the_rate_beyond_its_deadline():
     harness = CloudHarness(rate=1.0)
     await harness.send()
     assert (await harness.send(seconds=1.2)).cause is Cause.BUSY  # 1 s of waiting leaves under 0.3 s to send
-    assert await harness.send(seconds=1.5) == Live({})
+    assert await harness.send(seconds=1.5) == Live({})  # `seconds` is the time until the deadline
 
 
 async def test_a_call_with_a_reserved_slot_is_sent_at_once():

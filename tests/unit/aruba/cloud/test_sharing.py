@@ -21,7 +21,7 @@ def create_call(project, collection="vpcs"):
 
 
 async def run_pass(harness, namespace, project, activity=Activity.WORKING):
-    """Sends one create as a reconcile pass of this Namespace does, if the rate limiter admits it."""
+    """Sends one create as a reconcile pass of this Namespace does, or returns the refusal of `admit_write`."""
     call = create_call(project)
     harness.cloud.begin_pass(Requester(namespace, call.path, activity))
     return await harness.cloud.admit_write(tenant="t", deadline=harness.deadline()) or await harness.send(call)

@@ -281,7 +281,7 @@ async def test_tenants_with_the_same_credential_share_a_token(harness):
     assert harness.login.count() == 1
 
 
-async def test_direct_mode_strips_whitespace_from_credentials():
+async def test_direct_mode_strips_whitespace_from_credentials():  # direct mode: a single API key
     assert await StaticCredentials(lambda: ("id-1\n", " secret-1\n")).get_credential("any") == Credential(
         "id-1", "secret-1"
     )

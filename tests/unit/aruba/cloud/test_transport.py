@@ -1,4 +1,7 @@
-"""HTTP requests: contents, time limits, retries and cancellation. `sent` means that one may have had an effect."""
+"""HTTP requests: contents, time limits, retries and cancellation. `sent` means that one may have had an effect.
+
+`since` is the time of the oldest cached read to accept. With `proof`, `get` reads by the ID, not from a listing.
+"""
 
 import asyncio
 import json
@@ -90,7 +93,7 @@ async def test_a_successful_response_with_a_broken_body_counts_as_empty():
     harness = CloudHarness(lambda request: Reply(201, {"metadata": {"id": "v1"}}, cut="body"))  # the body stalls
     sending = asyncio.create_task(harness.send())
     await asyncio.sleep(1)
-    harness.net.cut("cloud")
+    harness.net.cut("cloud")  # drops the running requests to this host, and rejects new ones
     assert await sending == Live({})
 
 
@@ -98,7 +101,7 @@ async def test_a_successful_response_with_a_broken_body_counts_as_empty():
 async def test_a_write_is_not_repeated_if_it_may_have_arrived():
     for reply in (Reply(cut="head"), Reply(delay=60), Reply(503), Reply(502), Reply(408)):  # "head": a reset
         harness = CloudHarness(lambda request, reply=reply: reply)
-        failure = await harness.send(seconds=3)
+        failure = await harness.send(seconds=3)  # `seconds` is the deadline
         assert (failure.cause, failure.sent) == (Cause.TECHNICAL, True)
         assert harness.api.count() == 1
 

@@ -80,7 +80,7 @@ async def test_a_few_calls_wait_for_lookups_that_are_about_to_be_due(
     call, delayer = SyncCall.model_validate({"parent": parent}), ReplyDelayer(asyncio.sleep, replicas=1)
     reconcile = always_replying(SyncReply(status=status, resyncAfterSeconds=due))
     await asyncio.gather(*(delayer.reconcile_through_polls(call, reconcile) for _ in range(30)))
-    # A call waits for 0.6 s at most, which is enough for two lookups that are due after 0.25 s.
+    # A lookup is the next poll of the cloud. A call waits 0.6 s at most, enough for two lookups 0.25 s apart.
     assert reconcile.await_count == 30 + MAX_POLL_WAITERS * extra_passes
 
 

@@ -139,7 +139,7 @@ def test_resources_that_the_platform_creates_get_a_remark():
     rows = shop() | {
         "g1": found_resource("SecurityGroup", "g1", {"default": True}),
         "r1": rule,
-        "b1": found_resource("BlockStorage", "b1", BOOT, state="Used", managed="KaaS"),
+        "b1": found_resource("BlockStorage", "b1", BOOT, state="Used", managed="KaaS"),  # sets metadata.managedBy
     }
     remarks = {item.found.live.id: " / ".join(item.remarks) for item in import_resources(rows).imported}
     assert "the default SecurityGroup" in remarks["g1"]

@@ -1,4 +1,4 @@
-"""Owner tags, labels and annotations."""
+"""Owner tags, annotations, and the user label, which marks the objects that refer to the object with a given UID."""
 
 from __future__ import annotations
 

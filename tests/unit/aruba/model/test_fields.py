@@ -109,7 +109,7 @@ def test_only_references_named_by_the_path_are_part_of_it() -> None:
         toy(LooseReferenceSpec, "/owners/{owner}/users/{user}/toys")
 
 
-@pytest.mark.parametrize("change", [Put(("secret",)), Action("turn", "secret", "on", "off")])
+@pytest.mark.parametrize("change", [Put(("secret",)), Action("turn", "secret", "on", "off")])  # both change `secret`
 def test_a_change_of_a_field_that_cannot_be_read_back_is_rejected(change: Put | Action) -> None:
     with pytest.raises(ValueError, match=r"^Toy: the changed field secret cannot be read back$"):
         toy(WriteOnlySpec, changes=(change,))

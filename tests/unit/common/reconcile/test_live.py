@@ -95,5 +95,5 @@ async def test_different_values_are_stale(object_in_call: Object) -> None:
     ],
 )
 async def test_missing_or_additional_fields_mean_another_schema(object_in_call: Object) -> None:
-    """The live object is used instead."""
+    """A change of the CRD prunes or defaults fields without a new resourceVersion. The live object is used instead."""
     assert await check(object_in_call) == SchemaChanged(LIVE)

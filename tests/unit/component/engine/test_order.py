@@ -10,7 +10,7 @@ from hooks.component.model.kinds import covers_kind
 from hooks.component.model.spec import TypeSelector
 from hooks.component.model.status import ManagedType, selected_types
 from tests.unit.component.engine.manifests import (
-    SERVED,
+    SERVED,  # the kinds that the tests' cluster serves
     api_service,
     config_map,
     crd,

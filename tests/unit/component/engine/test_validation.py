@@ -1,4 +1,8 @@
-"""How a set of manifests becomes dependents, the objects that a Component applies, and what makes it invalid."""
+"""How a set of manifests becomes dependents, the objects that a Component applies, and what makes it invalid.
+
+Keywords with underscores, such as `apply_order`, become annotations of a manifest. Further keywords of
+`valid_dependents` and `validation_fault` configure the Component, except `cluster`: the kinds that the cluster serves.
+"""
 
 from __future__ import annotations
 
@@ -165,7 +169,7 @@ def test_unknown_status_hints_are_refused():
 
 @pytest.mark.component_scenario(51)
 def test_a_purge_order_is_refused_on_namespaces_crds_and_api_services():
-    assert valid_dependents(config_map(purge_order="0"))[0].purge_order == 0
+    assert valid_dependents(config_map(purge_order="0"))[0].purge_order == 0  # deleted after wave 0, once ready
     for needed in (manifest("Namespace", "n", purge_order="0"), crd(purge_order="0"), api_service(purge_order="0")):
         (text,) = validation_fault(needed).details
         assert text.endswith(f"objects of this kind cannot have the annotation {PREFIX}purge-order: remove it")

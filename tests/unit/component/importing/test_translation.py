@@ -23,7 +23,10 @@ CHART = {  # the source of each HelmRelease of `flux_object`
 
 
 def import_results(*objects, only=None, parents=(), absent=()):
-    """Returns the results by the name of the Flux object (app by default). `parents` are pairs of child and parent."""
+    """Returns the results by the name of the Flux object (app by default). `only` has the names to import.
+
+    `parents` pairs an object with the Kustomization that applies it. `absent` has the keys of missing optional Secrets.
+    """
     by_key = {Key.of(obj): obj for obj in (CHART, *objects)}
     setup = FluxSetup(by_key, {Key.of(child): Key.of(parent) for child, parent in parents}, frozenset(absent))
     selected = [key for key in setup.applied if only is None or key.name in only]
@@ -160,7 +163,7 @@ def test_a_field_of_flux_is_translated_or_gets_a_note(kind, spec, expected, note
 def test_a_component_that_would_differ_takes_nothing_over(kind, spec, error):
     result = import_results(flux_object(kind, **spec))["app"]
     assert error in notes(result)
-    assert (result.is_blocked, result.takes_over) == (True, False)
+    assert (result.is_blocked, result.takes_over) == (True, False)  # takes_over: it replaces Flux's object when applied
 
 
 @pytest.mark.parametrize("kind", ["apiextensions.k8s.io_CustomResourceDefinition", "_Namespace"])
@@ -178,6 +181,7 @@ def test_a_chart_template_becomes_the_helm_chart_that_flux_has_created():
     source = {"kind": "HelmRepository", "name": "charts"}
     template = {"spec": {"chart": "team/web", "version": "1.x", "sourceRef": source | {"namespace": "flux-system"}}}
     result = import_results(flux_object(HELM_RELEASE, chartRef=None, chart=template))["app"]
+    # `inputs` are the new objects that the Component refers to.
     ((chart,), reference) = result.inputs, {"name": "default-app", "namespace": "flux-system"}
     assert chart["metadata"] == result.component["spec"]["sourceRef"]["fluxHelmChart"] == reference
     assert chart["spec"] == {"interval": "10m", "chart": "team/web", "version": "1.x", "sourceRef": source}

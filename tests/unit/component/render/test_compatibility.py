@@ -16,7 +16,7 @@ from tests.support.rendering import (
     run_render_job,
 )
 
-CONFIG = ".component-config.yaml"
+CONFIG = ".component-config.yaml"  # a folder's template settings and default values
 HEAD = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata:\n"
 OVERLAY = {f"app/{CONFIG}": "includedKustomizations: [../base]", "app/kustomization.yaml": "resources: [../base]"}
 
@@ -28,7 +28,7 @@ def texts(files: Files, **spec: object) -> list[str]:
 
 @pytest.mark.parametrize("start", ["\n  ", "  ---\n", "---", "------\n", "# a\n---\n  "])
 def test_a_document_of_a_chart_may_begin_with_stray_blanks_or_dashes(start):
-    assert texts(chart(a=start + config_map_template("1"))) == ["1"]
+    assert texts(chart(a=start + config_map_template("1"))) == ["1"]  # `a` is templates/a.yaml
 
 
 def test_blanks_before_a_separator_are_dropped_and_lines_keep_their_numbers():

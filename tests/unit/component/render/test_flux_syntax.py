@@ -163,6 +163,7 @@ def test_only_the_syntax_flux_changes_the_digest_of_the_inputs():
     ],
 )
 def test_components_and_the_target_namespace_need_a_folder_in_the_source(files, post_build, fault):
+    """`postBuild.components` names folders with kustomize components, not objects of the kind Component."""
     assert fault in render_error(files, postBuild=post_build)
 
 

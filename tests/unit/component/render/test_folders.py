@@ -101,7 +101,7 @@ def test_an_empty_or_unrecognized_kustomization_file_in_a_subfolder_is_ignored(n
 
 def test_only_files_that_a_kustomization_refers_to_change_the_digest_of_the_inputs():
     def inputs(changed):
-        return run_render_job(build_render_job(files | changed, path="base/prod"), files | changed).inputs
+        return run_render_job(build_render_job(files | changed, path="base/prod"), files | changed).inputs  # the digest
 
     files = BASE | {
         f"base/prod/{KUSTOMIZATION}": "resources: [../a.yaml, ../../b]",

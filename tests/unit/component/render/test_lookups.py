@@ -28,7 +28,7 @@ JOB_WITH_ONE_LOOKUP = build_render_job({"a.yaml": config_map_template('(lookup "
 
 
 class CountingWorker(WorkerProcess):
-    """Counts how often a job begins."""
+    """Counts how often a job begins. A later `send` within the job answers a lookup."""
 
     jobs = 0
 
@@ -66,6 +66,7 @@ async def test_a_worker_is_usable_after_a_job_fails_or_is_cancelled_during_a_loo
 
     failure = KubeFailure("no answer")
     async with aclosing(WorkerProcess()) as worker:
+        # `seconds` limits a render, and `trace` the second render after a worker has stopped.
         renderer = Renderer(pool := WorkerPool([worker], seconds=TIMEOUT, trace=TIMEOUT))
         assert await renderer.render("a", JOB_WITH_ONE_LOOKUP, fail_lookup) is failure  # "a" is the Component's UID
         assert (pool.running, pool.restarts) == (1, 0)  # workers that run, and that a job has stopped
@@ -119,7 +120,7 @@ class LookupChainWorker:
 
 
 def chain_job(links, work=0.0, namespace="red"):
-    """Returns a job with `links` lookups and `work` seconds of work before each. It reuses two fields for that."""
+    """Returns a job with `links` lookups and `work` seconds before each, stored in its `values` and `revised`."""
     return build_render_job({})._replace(values=links, revised=work, component_namespace=namespace)
 
 

@@ -125,7 +125,7 @@ async def test_the_start_of_a_worker_is_not_part_of_the_time_limit():
 
     class RecordingWorker(WorkerProcess):
         async def send(self, request, seconds):
-            limits.append((self._ready, round(seconds)))
+            limits.append((self._ready, round(seconds)))  # `_ready`: the process has finished starting
             return await super().send(request, seconds)
 
     async with aclosing(RecordingWorker(["sh", "-c", 'sleep 1; exec "$@"', "-", *module.COMMAND])) as worker:

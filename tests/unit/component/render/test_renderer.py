@@ -24,7 +24,7 @@ def answering(value):
     return ask
 
 
-FINDS_NOTHING = answering(None)
+FINDS_NOTHING = answering(None)  # answers each `lookup` of a template with no object
 JOB_WITH_LOOKUP = build_render_job({"a.yaml": config_map_template('(lookup "v1" "Secret" "a" "b").text')})
 
 
@@ -97,6 +97,7 @@ async def test_an_endless_template_ends_within_15_seconds_and_delays_nobody():
     assert clock() == 2.5  # one second, and three jobs of half a second
     assert (await endless).fault.startswith("rendering took longer than 10 s, and stopped near a.yaml, line 3")
     await caching.render("endless", job._replace(now=job.now + FAILURE_TTL - 1), FINDS_NOTHING)  # not run again
+    # `refusals` counts the failed renders that did not come from the cache.
     assert (clock(), caching.refusals) == (13, 1)  # ten seconds, and three more for the run that finds the line
     await caching.render("endless", job._replace(now=job.now + FAILURE_TTL), FINDS_NOTHING)
     assert (caching.refusals, caching.pool.restarts) == (2, 4)  # two failed renders, each with two stopped runs

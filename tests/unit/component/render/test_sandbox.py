@@ -49,7 +49,7 @@ REFUSED = {
     "missing subchart": (chart(meta={"dependencies": [{"name": "db"}]}), '"db" is not in the folder charts'),
     "readFile": ({"a": f'{{{{ readFile "{TOKEN_PATH}" }}}}'}, "a, line 1: readFile: the file"),
     "includedFiles": ({".component-config.yaml": "includedFiles: [../etc]"}, "is outside the source"),
-    "account": (
+    "account": (  # reads the service account's token
         kustomization(f"configMapGenerator: [{{name: a, files: [t={TOKEN_PATH}]}}]"),
         f'kustomization.yaml, line 2: "{TOKEN_PATH}" in configMapGenerator.files is outside the source',
     ),
@@ -59,7 +59,7 @@ REFUSED = {
     "URL in a base": (kustomization("bases: [b]", **{"b/Kustomization": f"crds: ['{URL}']"}), "is a remote address"),
     "URL in a plugin": (kustomization("transformers: [p]", p=URL_PLUGIN), "is a remote address"),
     "URL in an inline plugin": (kustomization(f"transformers: [{json.dumps(URL_PLUGIN)}]"), "is a remote address"),
-    "path in a built plugin": (
+    "path in a built plugin": (  # built: its configuration is the output of another kustomization
         kustomization("transformers: [b]", **{"b/Kustomization": PATH_PATCH, "b/p": LOCAL_PLUGIN}, a=""),
         "is outside the source",
     ),

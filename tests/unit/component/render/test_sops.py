@@ -125,7 +125,7 @@ def test_a_json_file_is_decrypted():
         ("a.ini", '[s]\na=1\n[t_unencrypted]\n; note\na=`b;c`\nb=" d"\ne=\ni="""j\nk"""\n'),
         ("a.bin", bytes(range(256))),
     ],
-    ids=["dotenv", "ini", "open ini", "binary"],
+    ids=["dotenv", "ini", "open ini", "binary"],  # "open" means unencrypted
 )
 def test_other_formats_have_the_bytes_that_sops_writes(name, content):
     ciphertext = encrypted(name, content, KEY)

@@ -28,7 +28,7 @@ async def resolve_source(cluster, wanted=None, **more):
 
 async def test_a_blueprint_resolves_to_its_files_with_a_digest_a_revision_and_a_stored_version():
     cluster = await FakeCluster().prepare()
-    await cluster.blueprint("web", a="one: 1\n", b="ü: 2\n")
+    await cluster.blueprint("web", a="one: 1\n", b="ü: 2\n")  # each keyword becomes the file <keyword>.yaml
     source = await resolve_source(cluster)
     assert source.files == {"a.yaml": "one: 1\n", "b.yaml": "ü: 2\n"}
     artifact = source.status.artifact

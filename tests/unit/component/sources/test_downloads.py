@@ -26,7 +26,7 @@ DIGEST = digest_of(DATA)
 
 
 class ServerWithCache(ArtifactServer):
-    def __init__(self, size=archive.MAX_UNPACKED_BYTES):
+    def __init__(self, size=archive.MAX_UNPACKED_BYTES):  # the capacity of the cache, in unpacked bytes
         net = Loopback({})
         super().__init__(net)
         self.cache = ArchiveCache(AsyncClient(transport=net), Unpacker(LoopClock(), size), LoopClock())

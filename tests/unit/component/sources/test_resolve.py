@@ -29,11 +29,11 @@ class ClusterWithSources(FakeCluster):
 
     async def restart(self):
         """Empties the cache of archives, as a restart of the webhooks does."""
-        self.sources = SourceResolver(self.objects, self.client, self.clock, lambda: True)
+        self.sources = SourceResolver(self.objects, self.client, self.clock, lambda: True)  # allows other Namespaces
 
     async def resolve_ref(self, ref, keep=None, last=None, **pins):
         """`keep` is the version that a running rollout still uses, and `last` the one to use during an outage."""
-        spec = ComponentSpec.model_validate({"sourceRef": ref, **pins})
+        spec = ComponentSpec.model_validate({"sourceRef": ref, **pins})  # pins: spec fields such as `revision`
         return await self.sources.resolve("default", spec, self.deadline(), keep, last)
 
 
@@ -74,11 +74,11 @@ async def test_a_kept_version_is_dropped_for_another_source_or_a_removed_artifac
     first = await cluster.resolve_ref(ref)
     await cluster.flux.publish("a", ARCHIVE_V2, "v2")
     assert await cluster.resolve_ref(ref, keep=first.status) == first
-    cluster.server.put("/a", ARCHIVE_V2, etag="2")
+    cluster.server.put("/a", ARCHIVE_V2, etag="2")  # keywords become response headers
     for other in (await cluster.flux.publish("b", ARCHIVE_V2), http_source()):
         assert (await cluster.resolve_ref(other, keep=first.status)).files == {"a": b"2"}
     await cluster.restart()
-    cluster.server.answers[cluster.server.downloads[0]] = Response(status_code=503)
+    cluster.server.answers[cluster.server.downloads[0]] = Response(status_code=503)  # the path of the first GET
     assert (await cluster.resolve_ref(ref, keep=first.status)).cause is FaultCause.MISSING
     del cluster.server.answers[cluster.server.downloads[0]]
     assert (await cluster.resolve_ref(ref, keep=first.status)).files == {"a": b"2"}

@@ -53,7 +53,7 @@ class CountingCloud(FakeCloud):
     creates = 0
 
     async def reserve(self, tenant: str, deadline: Deadline) -> None:
-        """Has a free slot at once."""
+        """Returns at once, without waiting for a token or the rate limit."""
 
     async def write(self, tenant: str, call: Call, deadline: Deadline, leave_by: float) -> Live:
         self.creates += 1

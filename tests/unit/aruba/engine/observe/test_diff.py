@@ -81,6 +81,7 @@ def test_a_digest_depends_on_the_values_but_not_on_their_order() -> None:
 def volume(
     size: int = 20, annotations: dict[str, str] | None = None, status: Any = None, others: Any = (), **spec: Any
 ) -> ObjectUnderTest:
+    """`others` replace the objects that are generated for the volume's references."""
     desired = {"sizeGB": size, **spec}
     return object_under_test(
         "BlockStorage", spec=desired, annotations=annotations or {}, status=status, others=list(others)
@@ -150,6 +151,7 @@ def test_without_a_resolved_reference_there_is_no_digest() -> None:
 
 
 def server(status: dict[str, Any] | None = None, others: tuple[Any, ...] = (), **spec: Any) -> ObjectUnderTest:
+    """The default status has `thing-id`, the default ID of a `cloud_resource`."""
     return object_under_test("CloudServer", spec=spec, status=status or {"resourceID": "thing-id"}, others=list(others))
 
 
@@ -302,7 +304,7 @@ def drifted_volume(policy: str | None, applied: str | None, **more: Any) -> Diff
 def test_a_difference_is_drift_if_the_spec_was_applied_before(policy: Any, applied: Any, drift: bool) -> None:
     found = drifted_volume(policy, applied)
     reported = drift and policy in ("report", "odd")
-    assert found.drifted is drift
+    assert found.drifted is drift  # `drifted`: the cloud has changed; `drift`: the changes that are only reported
     assert [change.fields for change in (found.drift if reported else found.changes)] == [("sizeGB",)]
     assert not (found.changes if reported else found.drift)
     assert found.kind is (DiffKind.NONE if reported else DiffKind.PENDING)

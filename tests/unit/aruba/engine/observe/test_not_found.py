@@ -1,4 +1,4 @@
-"""When a 404 counts as proof that a resource is gone, and which neighbours prevent a creation."""
+"""When a 404 counts as proof that a resource is gone, and which other resources (neighbours) prevent a creation."""
 
 from __future__ import annotations
 
@@ -70,7 +70,7 @@ async def why_404_is_not_accepted(
     return None if failure is None else failure.text
 
 
-# The object, what the API shows, and why the 404 is not accepted. A deletion waits two create windows of 60 s.
+# The object, what the API shows, and why the 404 is not accepted. A deletion waits 2 x propagation-window (60 s).
 VISIBILITY_CASES = [
     (active_vpc(), ProjectVisibility.PROJECT_EXISTS, None),
     (active_vpc(), ProjectVisibility.PROJECT_GONE, None),  # the Project object has a new project
@@ -100,7 +100,7 @@ async def test_after_an_accepted_delete_a_404_is_expected(visibility: ProjectVis
 
 async def test_after_an_accepted_delete_the_404_of_another_account_does_not_count() -> None:
     """The deletion may have failed after it was accepted. A new key of the same account still sees the project."""
-    item = deleting_vpc(seconds=5, reason="Synchronizing", account="earlier-key")
+    item = deleting_vpc(seconds=5, reason="Synchronizing", account="earlier-key")  # the API key that last saw the VPC
     assert "API key is not the one" in await why_404_is_not_accepted(item, ProjectVisibility.PROJECT_GONE)
     assert await why_404_is_not_accepted(item, ProjectVisibility.PROJECT_EXISTS) is None
 

@@ -48,6 +48,7 @@ def in_use(text: str) -> Failure:  # `sent=False`: the write was not sent
 
 
 async def test_free_resources_need_one_lookup_each() -> None:
+    """`linked_resource(*uris)` has these URIs in `linkedResources`, where the cloud names the users of a resource."""
     cloud = FakeCloud(items={DISK: cloud_resource(), ADDRESS: linked_resource(), BOOT: linked_resource()})
     assert await in_use_failure(cloud, *ALL_ATTACHMENT_IDS) is None
     assert cloud.calls == [Read("item", path, max_age=15.0, proof=False) for path in (BOOT, DISK, ADDRESS)]
@@ -129,7 +130,7 @@ def snapshot(name: str, volume_id: str = "disk-a", state: str = "Active") -> Liv
 
 
 async def check_delete(item: ObjectUnderTest, *arguments: Any) -> Failure | None:
-    assessment = item.assessment()
+    assessment = item.assessment()  # the state of a pass that has not checked the cloud yet
     return await check_delete_blockers(assessment, assessment.resource_path, *arguments)
 
 

@@ -54,6 +54,6 @@ def test_an_accepted_delete_stays_accepted_after_a_failed_lookup() -> None:
 @pytest.mark.parametrize("seconds_ago", [5, -5], ids=["due", "paused"])
 def test_other_deletes_do_not_become_accepted_after_a_failed_lookup(seconds_ago: float) -> None:
     """Otherwise the operator would accept the next 404 without a check, although the cloud rejected the DELETE."""
-    item = deleting_vpc(nextAttemptTime=time_ago(seconds_ago))
+    item = deleting_vpc(nextAttemptTime=time_ago(seconds_ago))  # "paused": the retry is not due yet
     assert not is_deletion_accepted(item.context())
     assert not is_deletion_accepted(after_a_failed_lookup(item).context())
