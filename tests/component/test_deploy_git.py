@@ -21,7 +21,7 @@ KUSTOMIZATION = """
 
 
 @asynccontextmanager
-async def fetching_flux():
+async def running_source_controller():
     """Yields a fake source controller that handles each request to fetch within five seconds."""
     async with running_components() as cluster:
         user = cluster.user()
@@ -46,7 +46,7 @@ async def fetching_flux():
 
 
 async def test_each_run_waits_for_the_files_that_flux_fetches_for_it(capsys):
-    async with fetching_flux() as flux:
+    async with running_source_controller() as flux:
         user = flux.user
         assert await deploy_git(user, URL, "--branch", "main", "--path", "prod", "--git-secret", "login") == 0
         assert await config_map_text(user) == "{{ one }}"  # the file is not rendered as a template
@@ -61,7 +61,7 @@ async def test_each_run_waits_for_the_files_that_flux_fetches_for_it(capsys):
 
 
 async def test_after_a_switch_to_git_remove_deletes_the_old_and_the_new_source_unless_flux_uses_it():
-    async with fetching_flux() as flux:
+    async with running_source_controller() as flux:
         user = flux.user
         assert await deploy(user, manifests(config_map("a"))) == 0
         uid = (await user.live("ConfigMap", "a"))["metadata"]["uid"]
@@ -77,7 +77,7 @@ async def test_after_a_switch_to_git_remove_deletes_the_old_and_the_new_source_u
 
 
 async def test_a_source_of_somebody_else_is_not_replaced(capsys):
-    async with fetching_flux() as flux:
+    async with running_source_controller() as flux:
         await flux.select(GIT_SOURCE)  # creates the GitRepository without `deploy`
         await flux.user.apply(component("app", sourceRef=GIT_SOURCE.ref, path="prod", skipTemplates=True))
         assert await deploy_git(flux.user, URL, "--tag", "v1") == 1

@@ -7,7 +7,7 @@ import yaml
 
 from hooks.cli.deploy.bundle import PackedFiles
 from hooks.component.model.names import ROLLBACK
-from tests.component.test_deploy_git import GIT_SOURCE, URL, fetching_flux
+from tests.component.test_deploy_git import GIT_SOURCE, URL, running_source_controller
 from tests.support.artifacts import pack
 from tests.support.component.deploying import deploy, deploy_git  # `deploy` returns the exit code
 from tests.support.component.rollbacks import claim
@@ -114,7 +114,7 @@ async def test_a_run_that_cannot_be_rendered_does_not_let_the_next_run_delete_da
 
 
 async def test_with_git_the_operator_waits_for_a_confirmation(capsys):
-    async with fetching_flux() as flux:
+    async with running_source_controller() as flux:
         await flux.release(GIT_SOURCE, "v2", pack(dict(chart().files)))
         assert await deploy_git(flux.user, URL, "--tag", "v2", *DISK_FLAGS) == 0
         assert (await deploy_git(flux.user, URL, "--tag", "v2"), await has_claim(flux.user)) == (0, True)

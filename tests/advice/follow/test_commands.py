@@ -37,7 +37,7 @@ from tests.advice.harness import Case, follow, parameters
 from tests.advice.scripted import ScriptedProblem, parse_advice
 from tests.advice.shell import run_line
 from tests.component import test_import_helm as helm
-from tests.component.test_deploy_git import URL, fetching_flux
+from tests.component.test_deploy_git import URL, running_source_controller
 from tests.component.test_deploy_values import chart  # has the PVC `data` only if `disk.enabled` is true
 from tests.component.test_environment import both_operators
 from tests.component.test_incidents import add_pod
@@ -254,7 +254,7 @@ async def removal_with_data(problem: Problem) -> None:
     await problem.deploy_by_command(VOLUME)  # the PVC `files`
 
 
-async def removal_of_applied(problem: Problem) -> None:
+async def removal_of_component_from_manifest(problem: Problem) -> None:
     await problem.install(VOLUME)
     problem.line = "component remove app"
 
@@ -276,7 +276,7 @@ async def forget_manifest(problem: Problem) -> None:
     problem.manifest = None
 
 
-async def removal_with_one_namespace(problem: Problem) -> None:
+async def removal_without_cluster_wide_list(problem: Problem) -> None:
     await problem.deploy_by_command(OLD)
     problem.kubectl.forbidden = ("v1alpha1/components",)  # Components cannot be listed in all Namespaces
 
@@ -306,10 +306,10 @@ ROWS = [  # remedy, what produces the problem, and perhaps a further step and wh
     Row(why.RELEASE_VOLUME, volume_of_finished_job, solved=is_absent("Pod", "pod-0")),
     Row(component_operator.ORPHAN, removal_with_data, solved=Problem.is_gone),
     Row(remove.REMOVE_WITH_DATA, removal_with_data, solved=is_absent(PVC, "files")),
-    Row(component_operator.DELETE_OBJECT, removal_of_applied, forget_manifest, Problem.is_gone),
-    Row(remove.REMOVE_AT_SOURCE, removal_of_applied, take_out_of_source, Problem.is_gone),
+    Row(component_operator.DELETE_OBJECT, removal_of_component_from_manifest, forget_manifest, Problem.is_gone),
+    Row(remove.REMOVE_AT_SOURCE, removal_of_component_from_manifest, take_out_of_source, Problem.is_gone),
     Row(remove.REMOVE_AT_SOURCE, removal_of_applied_with_data, Problem.delete, Problem.is_gone),
-    Row(remove.DELETE_SOURCE, removal_with_one_namespace, solved=is_absent("Blueprint", "app")),
+    Row(remove.DELETE_SOURCE, removal_without_cluster_wide_list, solved=is_absent("Blueprint", "app")),
 ]
 # Remedies that destroy data and have no safe alternative.
 WITHOUT_SAFE_WAY = (why.RELEASE_VOLUME, component_operator.DELETE_OBJECT, remove.REMOVE_AT_SOURCE)
@@ -583,7 +583,7 @@ def problem_printed_by_deploy(user: User, run, remedy) -> ScriptedProblem:
 
 @asynccontextmanager
 async def suspended_repository(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
-    async with fetching_flux() as flux:
+    async with running_source_controller() as flux:
         run = partial(deploying.deploy_git, flux.user, URL, "--tag", "v1", "--path", "prod")
         assert await run() == 0
         await flux.user.patch("GitRepository", "app", {"spec": {"suspend": True}})

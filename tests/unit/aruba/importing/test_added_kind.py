@@ -52,7 +52,7 @@ def _to_request_body(body):
     return {**body, "size": API_SIZES[body["size"]]}
 
 
-def _to_api_values(values):
+def _to_comparable_values(values):
     code = values.get("code")
     return {**values, "size": API_SIZES.get(values.get("size"), values.get("size")), "code": code and f"<{code}>"}
 
@@ -68,7 +68,7 @@ TOY = Kind(
     spec=ToySpec,
     status=CommonStatus,
     collection=Collection("/projects/{project}/providers/Aruba.Toys/vpcs/{vpc}/toys"),
-    translation=Translation(_to_request_body, _from_response, _to_api_values),
+    translation=Translation(_to_request_body, _from_response, _to_comparable_values),
     sample={},
 )
 CATALOG = Catalog([*discover(), TOY])

@@ -26,7 +26,7 @@ def test_a_large_object_becomes_a_small_one():
     assert kept["spec"]["subnetReferences"] == item["spec"]["subnetReferences"]
 
 
-def test_no_annotation_of_the_operator_is_lost():  # a constant that ends with "-" is only a prefix
+def test_the_list_of_all_annotations_has_every_annotation_constant():  # a constant that ends with "-" is only a prefix
     texts = (value for value in vars(annotations).values() if isinstance(value, str))
     assert {*ALL_ANNOTATIONS, annotations.SCHEDULE_LABEL} == {
         text for text in texts if text.startswith("arubacloud.com/") and not text.endswith("-")
