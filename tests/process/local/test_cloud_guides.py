@@ -53,7 +53,7 @@ def apply_diffs(page: str, file: Path) -> None:
         file.write_text(file.read_text().replace(old, new))
 
 
-@for_both_readers()
+@for_both_readers(sampled=1)
 def test_the_tutorial_can_be_followed(reader: GuideReader) -> None:
     printed = follow_tutorial(reader, "")  # "" matches every section
     assert "Warning" not in printed
@@ -104,7 +104,7 @@ def test_the_guides_that_add_resources_also_remove_them(reader: GuideReader, gui
         assert reader.resource_ids() == before, guide
 
 
-@for_both_readers(sampled=1)
+@for_both_readers()
 def test_the_guide_to_backups_can_be_followed(reader: GuideReader) -> None:
     follow_tutorial(reader, "1.", "2.", "3.", "4.")
     reader.follow_page("docs/cloud/database.md", "1.", "2.")
