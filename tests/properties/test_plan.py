@@ -17,7 +17,7 @@ import pytest
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests.samples import stack_samples
-from hooks.aruba.model.published import fields_not_in_catalog
+from hooks.aruba.model.published import unpublished as fields_not_in_catalog
 from hooks.aruba.operator import engine_settings
 from hooks.aruba.planning import FinalStatus, PlannedAction, ShadowCloud, simulate
 from hooks.aruba.planning.simulation import ShadowClock

@@ -38,7 +38,7 @@ _OF_DATABASES = {
 """The kind DBaaS explains their refusals itself."""
 
 
-def fields_not_in_catalog(spec: Raw) -> Iterator[tuple[str, str]]:
+def unpublished(spec: Raw) -> Iterator[tuple[str, str]]:
     """Yields each field whose value is not in the catalog, with a sentence about it."""
     for field, (values, _, beside) in (*PUBLISHED.items(), *_OF_DATABASES.items()):
         given, by_lowercase = str(spec.get(field) or ""), {value.lower(): value for value in values}
@@ -49,16 +49,14 @@ def fields_not_in_catalog(spec: Raw) -> Iterator[tuple[str, str]]:
 
 def correction_advice(spec: Raw, refusal: str) -> str:
     """Names the fields that the cloud's refusal is about."""
-    unknown = dict(fields_not_in_catalog(spec))
+    unknown = dict(unpublished(spec))
     texts = [unknown.get(name, f"the cloud refuses spec.{name}") for name in _refused_fields(refusal) if name in spec]
     return f"Correct the spec: {'; '.join(texts)}" if texts else ""
 
 
 def repeats_refused_value(spec: Raw, refused: Raw, refusal: str) -> bool:
     """Whether an edited spec still has an unknown value that the cloud has named in its refusal."""
-    return any(
-        name in _refused_fields(refusal) and spec[name] == refused.get(name) for name, _ in fields_not_in_catalog(spec)
-    )
+    return any(name in _refused_fields(refusal) and spec[name] == refused.get(name) for name, _ in unpublished(spec))
 
 
 def _refused_fields(refusal: str) -> list[str]:

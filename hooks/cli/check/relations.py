@@ -9,7 +9,7 @@ from typing import Self
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.annotations import ADOPTION_POLICY, MODE, MOVED_FROM, RESOURCE_ID, SUSPEND
 from hooks.aruba.model.failure import Cause, Failure
-from hooks.aruba.model.published import fields_not_in_catalog
+from hooks.aruba.model.published import unpublished
 from hooks.aruba.model.wire import Listing
 from hooks.aruba.planning import FinalStatus
 from hooks.aruba.schedules.model import SCHEDULE
@@ -74,7 +74,7 @@ def check_pod_inputs(objects: Sequence[CheckedObject], everything: Sequence[Chec
 
 def check_catalog(objects: Sequence[CheckedObject]) -> Iterator[CheckFinding]:
     for obj in (obj for obj in objects if is_cloud_object(obj.raw) and isinstance(obj.raw.get("spec"), dict)):
-        for field, text in fields_not_in_catalog(obj.raw["spec"]):
+        for field, text in unpublished(obj.raw["spec"]):
             yield error(f"{text}. If the value is new, pass --allow-unlisted", obj, f"spec.{field}")
 
 

@@ -14,7 +14,7 @@ from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.groups import missing_group_hint
 from hooks.aruba.model.phases import API_VERSION
-from hooks.aruba.model.published import fields_not_in_catalog
+from hooks.aruba.model.published import unpublished
 from hooks.aruba.planning import CloudReader, ShadowCloud, ShadowObjects, simulate
 from hooks.aruba.planning.shadow_cluster import ObjectKey, SecretName
 from hooks.aruba.planning.simulation import FinalStatus, PlannedAction, PlanVerb, ShadowClock
@@ -284,7 +284,7 @@ def _warn_of_rejections(manifests: list[Raw], planned: list[PlannedAction], obje
         kind, path = item["kind"], path_name(item)
         added = (kind, path, PlanVerb.ADD) in verbs
         if added:
-            yield from (f"{kind} {path}: {text}" for _, text in fields_not_in_catalog(item.get("spec") or {}))
+            yield from (f"{kind} {path}: {text}" for _, text in unpublished(item.get("spec") or {}))
         if objects.key(item) in objects.refused and (added or (kind, path, PlanVerb.CHANGE) in verbs):
             yield f"{kind} {path}: the cloud refused the previous spec, and only the cloud can check the new spec"
 

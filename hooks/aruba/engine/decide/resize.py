@@ -16,7 +16,7 @@ from hooks.aruba.engine.read.validation import check_create
 from hooks.aruba.model import remedies
 from hooks.aruba.model.annotations import ALLOW_FLAVOR, DELETE_POLICY, PROTECTION
 from hooks.aruba.model.live import Live
-from hooks.aruba.model.published import PUBLISHED, fields_not_in_catalog
+from hooks.aruba.model.published import PUBLISHED, unpublished
 from hooks.aruba.model.resize import Resize
 from hooks.common.advice import Message
 
@@ -97,9 +97,7 @@ def _check_value(ctx: Context, resize: Resize) -> Iterator[Message]:
     wanted = str(ctx.parent.spec.get(resize.field))
     confirmed = ctx.parent.metadata.annotations.get(ALLOW_FLAVOR) == wanted or _goes_back(ctx, resize)
     if wanted not in PUBLISHED[resize.field].values and not confirmed:
-        text = dict(fields_not_in_catalog(ctx.parent.spec)).get(
-            resize.field, f"the catalog spells spec.{resize.field} otherwise"
-        )
+        text = dict(unpublished(ctx.parent.spec)).get(resize.field, f"the catalog spells spec.{resize.field} otherwise")
         yield Message(f"{text}: check the value", (remedies.ALLOW_FLAVOR.advise(ctx.subject, value=wanted[:64]),))
     referenced = {reference.field: reference.spec for reference in ctx.references.objects}
     if problem := resize.check(ctx.references.spec, referenced):
