@@ -114,12 +114,27 @@ async def test_a_template_check_at_installation_fails_only_for_a_pvc_that_existe
 {{ fail "in use" }}{{ end }}"""
     await user.apply(claim("data"))
     await asyncio.sleep(2)  # creation times have whole seconds
-    await user.deploy_files(chart(guard=guard, a=config_map("a")))
+    once = unless_found("ConfigMap", "once", config_map("once"))
+    await user.deploy_files(chart(a=once, guard=guard, z=once.replace("once", "later"), b=config_map("b")))
     await user.until_status("Error", "in use")
     await user.delete(PVC, "data")
     await user.until_state("Ready", "app", within=600)
     await user.apply(claim("data"))  # as the controller of a StatefulSet does
-    await reapply(user, "app")
+    for name in ("once", "later"):
+        await user.patch("ConfigMap", name, {"data": {"text": "edited"}})
+    await asyncio.sleep(4000)  # until after the hourly reapply
+    assert (await user.status())["state"] == "Ready"
+    assert [(await user.live("ConfigMap", name))["data"]["text"] for name in ("once", "later")] == ["edited"] * 2
+
+
+async def test_a_claim_that_is_created_once_is_kept_if_an_upgrade_requires_another_object(user) -> None:
+    check = """{{ if and .Release.IsUpgrade (not (lookup "v1" "ConfigMap" "default" "a")) }}{{ fail "no" }}{{ end }}"""
+    files = chart(check=check, a=config_map("a", text="v{{ .Values.n }}"), b=unless_found(PVC, "data", claim("data")))
+    await user.install_files(files, values={"n": 1})
+    before = await uid(user, PVC, "data")
+    await user.install_files(files, as_revision=2, values={"n": 2})
+    await asyncio.sleep(120)
+    assert await uid(user, PVC, "data") == before
 
 
 async def test_data_that_leaves_the_manifests_without_an_edit_waits_for_consent(user) -> None:

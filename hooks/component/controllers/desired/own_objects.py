@@ -4,7 +4,7 @@ Helm renders once, before its first write. The operator renders in every pass, s
 has done so far. A second render, in which lookups miss some objects, shows what depends on that.
 """
 
-from collections.abc import Awaitable, Callable, Container, Iterator
+from collections.abc import Awaitable, Callable, Container, Iterator, Sequence
 from functools import partial
 
 from hooks.common.kube_types.objects import Raw
@@ -24,6 +24,8 @@ from hooks.component.model.resources import PVCS
 from hooks.component.model.status import ComponentStatus, Key, OperationType
 from hooks.component.render.process import RenderResult
 
+MAX_GUARDS = 5
+"""Each costs a render in every pass, until the first upgrade."""
 Render = Callable[[IsHidden | None], Awaitable[RenderResult | KubeFailure]]
 
 
@@ -34,25 +36,33 @@ async def render_beside_own_objects(
     rendered = await render(None)
     if isinstance(rendered, KubeFailure) or not (component.status.inventory and _lookups(rendered)):
         return rendered
-    if rendered.fault:
-        installs = status.operation is not None and status.operation.type is OperationType.INSTALL
-        first = await render(partial(_is_from_installation, component, owner)) if installs else rendered
-        if isinstance(first, KubeFailure):
-            return first
-        return (
-            rendered
-            if first.fault or current_operation(status, first.inputs).type is not OperationType.INSTALL
-            else first
-        )
+    guards: list[tuple[str, ...]] = []  # the lookups after which the installation has failed
+    trips_guard, failed = partial(_trips_guard, component, owner, guards), rendered
+    installs = status.operation is not None and status.operation.type is OperationType.INSTALL
+    while rendered.fault and installs and len(guards) < MAX_GUARDS:
+        if not (lookups := _lookups(rendered)) or lookups[-1] in guards:
+            break
+        guards.append(lookups[-1])
+        if isinstance(rendered := await render(trips_guard), KubeFailure):
+            return rendered
+    if rendered.fault or (guards and current_operation(status, rendered.inputs).type is not OperationType.INSTALL):
+        return failed
     once_keys = _find_created_once(component, rendered)
-    fresh = await render(partial(is_owned_by, owner=owner)) if once_keys else rendered
+    fresh = await render(lambda live: is_owned_by(live, owner) or trips_guard(live)) if once_keys else rendered
+    if isinstance(fresh, RenderResult) and fresh.fault:  # as a chart does that requires its Secret in an upgrade
+        fresh = await render(lambda live: Key.of(live) in once_keys or trips_guard(live))
     return fresh if isinstance(fresh, KubeFailure) else _with_created_once(component, rendered, fresh, once_keys)
 
 
-def _is_from_installation(component: Component, owner: OwnerId, live: Raw) -> bool:
-    """The PVCs of a StatefulSet do not have the label of the Component."""
-    created, since = parse_time(live["metadata"].get("creationTimestamp")), creation_time(component.raw)
-    return bool(created and since and created >= since) and (is_owned_by(live, owner) or live.get("kind") == PVCS.kind)
+def _trips_guard(component: Component, owner: OwnerId, guards: Sequence[tuple[str, ...]], live: Raw) -> bool:
+    """Says whether a guard finds an object that the installation has created, such as the PVC of a StatefulSet.
+
+    A Secret does not count, because the templates would generate its passwords again if they missed it.
+    """
+    key, since = Key.of(live), creation_time(component.raw)
+    created = parse_time(live["metadata"].get("creationTimestamp"))
+    is_own = key.kind == PVCS.kind or (is_owned_by(live, owner) and key.kind != "Secret")
+    return bool(created and since and created >= since) and is_own and any(_can_find(guard, key) for guard in guards)
 
 
 def _find_created_once(component: Component, rendered: RenderResult) -> set[Key]:
