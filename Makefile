@@ -17,7 +17,7 @@ RUN := $(VENV)/bin/python
 BIN := $(VENV)/bin
 PYTEST = $(RUN) -m pytest -n $(WORKERS) --dist worksteal
 # Each worker takes one test at a time, in the order of tests/e2e/conftest.py.
-# The test of the release takes three minutes alone, and four times as long beside the others.
+# The test of the release takes three minutes alone, and about nine beside the others.
 E2E = $(RUN) -m pytest tests/e2e -n $(WORKERS) --dist load --maxschedchunk 1 -o faulthandler_timeout=1500
 COMMANDS := $(addprefix $(BIN)/,aruba-hooks kubectl-aruba kubectl_complete-aruba kubectl-component kubectl_complete-component)
 INSTALL := $(RUN) -m pip install --quiet --disable-pip-version-check --require-hashes

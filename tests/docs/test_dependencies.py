@@ -16,7 +16,7 @@ def test_the_table_of_dependencies_matches_pyproject() -> None:
     groups = {"": project["dependencies"], **project["optional-dependencies"], **declared["dependency-groups"]}
     section = (REPO_ROOT / "RELEASING.md").read_text().split("\n## Dependencies\n")[1]
     rows = re.findall(r"^\| (.+?) \| (.+?) \| .+ \|$", section, re.MULTILINE)[1:]  # without the head of the table
-    listed = {  # package and group; a user without backticks stands for the main dependencies, whose group is ""
+    listed = {  # package and group; the group is "" for the main dependencies, which have no backticks
         (name, user.strip("`") if user.startswith("`") else "")
         for names, users in rows
         for name in names.split(", ")

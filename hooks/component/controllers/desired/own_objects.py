@@ -25,7 +25,7 @@ from hooks.component.model.status import ComponentStatus, Key, OperationType
 from hooks.component.render.process import RenderResult
 
 MAX_GUARDS = 5
-"""Each costs a render in every pass, until the first upgrade."""
+"""How many failing checks an installation skips. Each costs a render in every pass, until the first upgrade."""
 Render = Callable[[IsHidden | None], Awaitable[RenderResult | KubeFailure]]
 
 
@@ -49,7 +49,7 @@ async def render_beside_own_objects(
         return failed
     once_keys = _find_created_once(component, rendered)
     fresh = await render(lambda live: is_owned_by(live, owner) or trips_guard(live)) if once_keys else rendered
-    if isinstance(fresh, RenderResult) and fresh.fault:  # as a chart does that requires its Secret in an upgrade
+    if isinstance(fresh, RenderResult) and fresh.fault:  # for example, an upgrade requires the hidden Secret
         fresh = await render(lambda live: Key.of(live) in once_keys or trips_guard(live))
     return fresh if isinstance(fresh, KubeFailure) else _with_created_once(component, rendered, fresh, once_keys)
 

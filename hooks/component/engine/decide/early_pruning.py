@@ -56,7 +56,7 @@ def with_early_pruning(plan: Plan, snapshot: Snapshot) -> Plan:
 def _describe_rivals(plan: Plan, dropped: Sequence[Item], snapshot: Snapshot) -> Iterator[Message]:
     """Names a dropped object for which an unready one of its kind may be waiting.
 
-    That is likely if both use the same object with data, or if the new one has failed, as on the old one's range.
+    That is likely if both use the same object with data, or if the new one has failed, as overlapping subnets do.
     """
     kinds, advisor = snapshot.policies.kinds, snapshot.advisor
     old_keys = [item.key for item in dropped if kinds[item.key[:2]].uses or kinds[item.key[:2]].external]

@@ -1,6 +1,6 @@
 """Recorded error bodies: the `Cause` of each, and the text that users see (aruba-api.md §5.3, §5.5).
 
-SEMANTIC is an error in the spec, NOT_READY a refusal that may end by itself, and TECHNICAL a server or network error.
+SEMANTIC is an error in the spec, NOT_READY a possibly temporary refusal, and TECHNICAL a server or network error.
 """
 
 from __future__ import annotations

@@ -27,7 +27,7 @@ def validation_error_body(*entries):
 
 
 BAD_NAME = {"field": "Name", "message": "Location Value: string not found."}
-# SEMANTIC is an error in the spec, NOT_READY a refusal that may end by itself, and TECHNICAL a server or network error.
+# SEMANTIC is an error in the spec, NOT_READY a possibly temporary refusal, and TECHNICAL a server or network error.
 STATUS_BODY_AND_CAUSE = [
     (400, {"title": "Vpc.Read.InvalidStatus", "detail": "Vpc is in state InCreation"}, Cause.NOT_READY),
     (400, validation_error_body({"fieldName": "Status", "errorMessage": "Invalid status: Updating"}), Cause.NOT_READY),
