@@ -74,13 +74,14 @@ def test_nulls_and_the_dialect_of_other_crds_are_no_errors(run_check):
     assert (errors, [line[:6] for line in unchecked]) == ([], ["a.yaml", "b.yaml"])
 
 
-def test_a_base_is_not_looked_for_beside_a_link_to_its_overlay(tmp_path):
+@pytest.mark.parametrize("templates", [False, True])
+def test_a_base_is_not_looked_for_beside_a_link_to_its_overlay(tmp_path, templates):
     for name, entry in {"cluster": "web", "apps/prod": "../base", "cluster/base": "", "apps/base": ""}.items():
         (tmp_path / name).mkdir(parents=True)
         (tmp_path / name / "kustomization.yaml").write_text(f"resources: [{entry}]")
     (tmp_path / "cluster/web").symlink_to("../apps/prod")
     with pytest.raises(BadInput, match=r'"\.\./base" leads out of it: refer to \S*apps/prod instead'):
-        pack_files(tmp_path / "cluster", templates=None)  # None: the folder's files decide whether they are templates
+        pack_files(tmp_path / "cluster", templates)
 
 
 def copy_example(case: str) -> None:

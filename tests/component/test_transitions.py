@@ -137,6 +137,15 @@ async def test_a_claim_that_is_created_once_is_kept_if_an_upgrade_requires_anoth
     assert await uid(user, PVC, "data") == before
 
 
+async def test_an_upgrade_does_not_prune_a_claim_that_the_chart_requires(user) -> None:
+    check = f'{{{{ if .Release.IsUpgrade }}}}{{{{ $_ := required "no" (lookup "v1" "{PVC}" "default" "data").spec }}}}'
+    files = chart(check=check + "{{ end }}", b=unless_found(PVC, "data", claim("data")), c=config_map("c"))
+    await user.install_files(files)
+    await user.deploy_files(files | chart(c=config_map("c", text="new")))
+    await user.until_status("Error", f"templates omit {PVC} default/data")
+    assert await uid(user, PVC, "data")
+
+
 async def test_data_that_leaves_the_manifests_without_an_edit_waits_for_consent(user) -> None:
     files = chart(a=unless_found("Secret", "off", claim("data")), b=unless_found("Secret", "off", config_map("extra")))
     await user.install_files(files | chart(c=config_map("c")), requeueInterval="10s")

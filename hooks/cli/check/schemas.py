@@ -26,8 +26,6 @@ from hooks.fakes.kubernetes.schema.structural import prune
 
 _METADATA = "meta.v1.ObjectMeta"
 _ANY = {"x-kubernetes-preserve-unknown-fields": True, "nullable": True}
-_DIFFERS_FROM_GO = re.compile(r"evaluating rule|should match '.*\[\[:|must be of type (duration|uri):")
-"""The errors in which our libraries for CEL, patterns and formats may disagree with those of the API server."""
 _MISSPELT = 0.9
 """The similarity above which an unknown `apiVersion/kind` is taken for a mistake in a known one."""
 _MISSPELT_ANNOTATION = 0.93
@@ -135,7 +133,7 @@ def _validate(obj: CheckedObject, raw: Raw, schema: Schema, is_foreign: bool) ->
         yield error(f'unknown field "{path}"{suggest(name, siblings)}', obj, path)._replace(is_about_name=True)
     yield from _check_metadata(obj)
     for fault in schema.validate(schema.apply_defaults(known, applied=False), None):
-        if is_foreign and _DIFFERS_FROM_GO.search(str(fault)):
+        if is_foreign and fault.is_uncertain:
             yield unchecked(f"only the API server can judge {fault.field}", obj, fault.field)
         # Where a misspelt field is required, the first finding says all.
         elif not (unknown and fault.reason == "FieldValueRequired") and fault != RULES_NOT_CHECKED:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import os
 import posixpath
 from collections.abc import Collection, Iterable, Mapping, Sequence
+from contextlib import suppress
 from pathlib import Path
 
 from hooks.cli.deploy.bundle import PackedFiles
@@ -171,8 +172,7 @@ def _read_kustomization(
     def load(names: Sequence[str]) -> dict[str, bytes]:
         existing = (name for name in names if (name in own_paths if is_inside(path, name) else reader.has_file(name)))
         files.update(found := reader.read(existing))
-        for name in (name for name in found if posixpath.basename(name) in KUSTOMIZATION_FILES):
-            _check_linked_folder(reader, name, found[name])
+        _check_linked_folders(reader, found)
         return found
 
     if not load([posixpath.join(path, name) for name in KUSTOMIZATION_FILES]):  # they are in subfolders
@@ -182,13 +182,17 @@ def _read_kustomization(
     return kustomize.build(dict(files), path, load, False)
 
 
-def _check_linked_folder(reader: FolderReader, file: str, content: bytes) -> None:
+def _check_linked_folders(reader: FolderReader, files: Mapping[str, bytes]) -> None:
     """Raises BadInput if `..` leaves a linked folder. Kustomize resolves the link first, but we pack no links."""
-    folder = reader.path(file).parent
-    for entry in named_paths(file, content) if folder.resolve() != folder else ():
-        if os.path.realpath(folder / entry) != os.path.realpath(os.path.normpath(folder / entry)):
-            link, real = os.path.relpath(folder), os.path.relpath(folder.resolve())
-            raise BadInput(f'{link} is reached through a link, and "{entry}" leads out of it: refer to {real} instead')
+    for file in (name for name in files if posixpath.basename(name) in KUSTOMIZATION_FILES):
+        folder, entries = reader.path(file).parent, []
+        with suppress(BadInput):  # the build reports an invalid file, and a template need not be valid
+            entries = list(named_paths(file, files[file])) if folder.resolve() != folder else []
+        for entry in entries:
+            if os.path.realpath(folder / entry) != os.path.realpath(os.path.normpath(folder / entry)):
+                link, real = os.path.relpath(folder), os.path.relpath(folder.resolve())
+                problem = f'{link} is reached through a link, and "{entry}" leads out of it'
+                raise BadInput(f"{problem}: refer to {real} instead")
 
 
 def _add_includes(
@@ -214,6 +218,7 @@ def _add_includes(
             raise
         except BadInput:  # templates need not be valid before they are rendered
             continue
+    _check_linked_folders(reader, files)
     return files
 
 

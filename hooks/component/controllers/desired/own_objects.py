@@ -4,11 +4,12 @@ Helm renders once, before its first write. The operator renders in every pass, s
 has done so far. A second render, in which lookups miss some objects, shows what depends on that.
 """
 
-from collections.abc import Awaitable, Callable, Container, Iterator, Sequence
+from collections.abc import Awaitable, Callable, Iterator, Sequence
 from functools import partial
 
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
+from hooks.common.text import list_first
 from hooks.common.times import parse_time
 from hooks.component.controllers.desired.lookups import IsHidden
 from hooks.component.engine.decide.operation import current_operation
@@ -47,11 +48,7 @@ async def render_beside_own_objects(
             return rendered
     if rendered.fault or (guards and current_operation(status, rendered.inputs).type is not OperationType.INSTALL):
         return failed
-    once_keys = _find_created_once(component, rendered)
-    fresh = await render(lambda live: is_owned_by(live, owner) or trips_guard(live)) if once_keys else rendered
-    if isinstance(fresh, RenderResult) and fresh.fault:  # for example, an upgrade requires the hidden Secret
-        fresh = await render(lambda live: Key.of(live) in once_keys or trips_guard(live))
-    return fresh if isinstance(fresh, KubeFailure) else _with_created_once(component, rendered, fresh, once_keys)
+    return await _with_created_once(component, owner, rendered, render, trips_guard)
 
 
 def _trips_guard(component: Component, owner: OwnerId, guards: Sequence[tuple[str, ...]], live: Raw) -> bool:
@@ -76,16 +73,28 @@ def _find_created_once(component: Component, rendered: RenderResult) -> set[Key]
     return {key for key in recorded if looked_up and key not in in_render and (key in looked_up or may_hold_data(key))}
 
 
-def _with_created_once(
-    component: Component, rendered: RenderResult, fresh: RenderResult, once_keys: Container[Key]
-) -> RenderResult:
-    """Adds the `once_keys` from `fresh`, whose lookups missed them. As with Helm, they are never updated."""
+async def _with_created_once(
+    component: Component, owner: OwnerId, rendered: RenderResult, render: Render, is_hidden: IsHidden
+) -> RenderResult | KubeFailure:
+    """Adds the objects that the templates render only while lookups miss them. They are never updated."""
+    if not (missing := _find_created_once(component, rendered)):
+        return rendered
+    fresh = await render(lambda live: is_owned_by(live, owner) or is_hidden(live))
+    if isinstance(fresh, RenderResult) and fresh.fault:  # for example, an upgrade requires a hidden Secret
+        fresh = await render(lambda live: Key.of(live) in missing or is_hidden(live))
+    if isinstance(fresh, KubeFailure):
+        return fresh
+    if fresh.fault:
+        items = (item for item in component.status.inventory if item.key in missing)
+        pruned = [str(item.key) for item in items if not item.deletePolicy.keeps(deleting=False)]
+        problem = f"the templates omit {list_first(pruned)}, but would fail after the pruning"
+        return rendered._replace(fault=f"{problem}: render each object also when it exists") if pruned else rendered
     added = [
         manifest | {"metadata": manifest["metadata"] | {"annotations": annotations_of(manifest) | CREATE_ONLY}}
         for manifest in _without_hooks(fresh)
-        if any(key in once_keys for key in _possible_keys(manifest, component))
+        if missing.intersection(_possible_keys(manifest, component))
     ]
-    return rendered._replace(objects=[*rendered.objects, *added]) if added and not fresh.fault else rendered
+    return rendered._replace(objects=[*rendered.objects, *added]) if added else rendered
 
 
 async def mark_irreplaceable(

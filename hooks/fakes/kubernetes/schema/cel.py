@@ -7,7 +7,7 @@ unsupported function is invalid; `cel_values.FUNCTIONS` lists the supported ones
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import cached_property, lru_cache
 from typing import Any
 
@@ -157,7 +157,8 @@ def _evaluate(rule: Rule, variables: dict[str, Any], context: cel.Context, path:
         if rule.program.execute(context):
             return None
     except (ArithmeticError, KeyError, LookupError, RuntimeError, TypeError, ValueError) as error:
-        return invalid_value(field, rule.schema_type, f"{_error_text(error)} evaluating rule: {rule.explain()}")
+        detail = f"{_error_text(error)} evaluating rule: {rule.explain()}"
+        return replace(invalid_value(field, rule.schema_type, detail), is_uncertain=True)
     reason = rule.source.get("reason") or "FieldValueInvalid"
     return _rule_error(f"{field}{rule.source.get('fieldPath', '')}".lstrip("."), rule, reason, variables)
 

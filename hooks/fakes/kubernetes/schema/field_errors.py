@@ -25,6 +25,8 @@ class FieldError:
     field: str
     reason: str
     text: str
+    is_uncertain: bool = False
+    """Our library for CEL, patterns or formats may disagree with that of the API server here."""
 
     def __str__(self) -> str:
         return f"{self.field or '<nil>'}: {self.text}"

@@ -8,6 +8,7 @@ import binascii
 import json
 import re
 from collections.abc import Callable
+from dataclasses import replace
 from functools import lru_cache
 from typing import Any
 
@@ -125,7 +126,8 @@ def _convert_error(error: ValidationError) -> FieldError:
             return invalid_value(field, actual, detail, "FieldValueTypeInvalid")
         case "format":
             detail = f"{field} in body must be of type {details['format']}: {format_value(value)}"
-            return invalid_value(field, value, detail, "FieldValueTypeInvalid")
+            fault = invalid_value(field, value, detail, "FieldValueTypeInvalid")
+            return replace(fault, is_uncertain=details["format"] in ("duration", "uri"))
         case "required":
             return field_error(f"{field}.{details['property']}" if field else details["property"], "FieldValueRequired")
         case "enum":
@@ -138,7 +140,8 @@ def _convert_error(error: ValidationError) -> FieldError:
         case "minItems":
             return invalid_value(field, len(value), f"{field} in body should have at least {details['limit']} items")
     template = _MESSAGES.get(error.kind.name)
-    return invalid_value(field, value, f"{field} in body {template.format_map(details) if template else error.message}")
+    detail = f"{field} in body {template.format_map(details) if template else error.message}"
+    return replace(invalid_value(field, value, detail), is_uncertain="[[:" in details.get("pattern", ""))
 
 
 _MESSAGES = {
