@@ -1,4 +1,4 @@
-"""Messages, remedies and their stored form."""
+"""Tests the value types of advice (`Message`, `Remedy`, `Applier`), and how a status stores a message."""
 
 import shlex
 
@@ -19,7 +19,7 @@ SAFE, UNSAFE = (
 @pytest.mark.parametrize(
     ("labels", "annotations", "applier"),
     [
-        ({"app.kubernetes.io/managed-by": "Helm"}, {}, Applier()),  # the label alone names no tool
+        ({"app.kubernetes.io/managed-by": "Helm"}, {}, Applier()),  # the label alone means applied by hand
         ({}, HELM, Applier(Tool.HELM, "team/shop")),
         (FLUX, {}, Applier(Tool.FLUX, "flux/apps")),
         (FLUX, {"component-operator.cs.sap.com/owner-id": "1234/team/shop"}, Applier(Tool.COMPONENT, "team/shop")),

@@ -21,7 +21,7 @@ from tests.support.rendering import chart, config_map_template
 
 @pytest.mark.component_scenario(22)
 async def test_only_a_folder_with_chart_yaml_is_a_chart(user) -> None:
-    files = chart(a=config_map_template('hasKey . "Release"'))
+    files = chart(a=config_map_template('hasKey . "Release"'))  # a template `a` that renders this expression
     await user.deploy_files(files)
     await until_rendered_text(user, "true")
     del files["Chart.yaml"]

@@ -13,7 +13,7 @@ from tests.support.component.user import config_map
 
 
 def _manifests(version: str) -> list[str]:
-    """Returns three waves: a Job is deleted after its wave, one object is recreated, one is only in this version."""
+    """Returns three waves. `purge_order=0` deletes the Job at the end of wave 0, once it has completed."""
     return [
         config_map("first", text=version, apply_order=-1),
         config_map("recreated", text=version, update_policy="recreate"),

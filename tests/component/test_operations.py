@@ -13,9 +13,9 @@ from tests.support.component.scenarios_rendering import until_rendered_text
 from tests.support.component.user import config_map, secret
 from tests.support.rendering import chart, config_map_template, in_folder
 
-RELEASE = config_map_template("cat .Release.Revision .Release.IsInstall .Release.IsUpgrade")
+RELEASE_INFO = config_map_template("cat .Release.Revision .Release.IsInstall .Release.IsUpgrade")
 """The ConfigMap `shown`, whose text is "REVISION IS_INSTALL IS_UPGRADE"."""
-DATABASE = """
+DATABASE_SECRET = """
 {{- if and .Release.IsUpgrade (not (lookup "v1" "Secret" .Release.Namespace "db")) }}{{ fail "no password" }}{{ end }}
 apiVersion: v1
 kind: Secret
@@ -26,7 +26,7 @@ stringData: {size: {{ required "size is needed" .Values.size | quote }} }
 
 @pytest.mark.quick
 async def test_each_operation_is_an_installation_until_one_has_succeeded(user) -> None:
-    files = chart(db=DATABASE, a=RELEASE, web=deployment("web", ready_after="{{ .Values.takes }}"))
+    files = chart(db=DATABASE_SECRET, a=RELEASE_INFO, web=deployment("web", ready_after="{{ .Values.takes }}"))
     await user.deploy_files(files)
     await user.until_status("Error", "size is needed")
     await user.deploy_files(files, values={"size": 1, "takes": "never"})
@@ -75,7 +75,7 @@ async def test_only_other_values_or_files_start_an_upgrade(user, runs, is_chart)
 
 
 async def test_a_change_that_is_undone_before_it_renders_starts_nothing(user, runs) -> None:
-    files = chart(db=DATABASE, hook=hook_job("hook", "pre-upgrade"))
+    files = chart(db=DATABASE_SECRET, hook=hook_job("hook", "pre-upgrade"))
     for values, state in (({"size": 1}, "Ready"), ({}, "Error"), ({"size": 1}, "Ready")):
         await user.deploy_files(files, values=values)
         await user.until_status(state)

@@ -16,7 +16,7 @@ from tests.support.component.upgrades import PVC
 from tests.support.component.user import blueprint, component, config_map, operator_annotations, secret
 
 
-async def existing(user, *keys):
+async def existing_keys(user, *keys):
     """Returns those of the keys, such as `ConfigMap/a`, whose object exists."""
     return [key for key in keys if await user.get(*key.split("/"))]
 
@@ -25,7 +25,7 @@ async def existing(user, *keys):
 async def test_remove_lists_what_it_deletes_and_needs_consent_for_data(user):
     claims = (claim(name) for name in ("cache", "orders"))
     files = manifests(config_map("a"), json.dumps(secret("db", password="made-up")), *claims)
-    await deploy(user, files, "--secret-files")
+    await deploy(user, files, "--secret-files")  # runs the command `deploy app` with this option
     await user.patch(PVC, "orders", {"metadata": {"annotations": operator_annotations({"delete_policy": "orphan"})}})
     # Without an owner, the Secret with the files is not garbage-collected, so `remove` itself must delete it.
     await user.patch("Secret", "blueprint-files-app", {"metadata": {"ownerReferences": None}})
@@ -38,9 +38,9 @@ async def test_remove_lists_what_it_deletes_and_needs_consent_for_data(user):
     assert f"{PVC} default/orders (by its delete policy)" in kept
     with pytest.raises(CommandError, match=rf"data would be lost with {PVC} default/cache\. "):
         await kubectl("component remove app")
-    assert await existing(user, *everything) == list(everything)
+    assert await existing_keys(user, *everything) == list(everything)
     await kubectl("component remove app --delete-data")
-    assert await existing(user, *everything) == [f"{PVC}/orders"]
+    assert await existing_keys(user, *everything) == [f"{PVC}/orders"]
     assert "Nothing to remove" in await kubectl("component remove app")
 
 

@@ -1,4 +1,4 @@
-"""Runs the scenarios about sources with a real API server, Flux's real definitions, and archives behind a socket.
+"""Runs the scenarios about sources with a real API server, Flux's real CRDs, and archives behind a socket.
 
 Flux's source controller is simulated, or is the real controller if SOURCE_CONTROLLER is the path of its binary.
 """
@@ -24,7 +24,7 @@ pytestmark = pytest.mark.real_time
 
 
 @pytest.fixture
-def definitions() -> list[str]:
+def flux_crds() -> list[str]:
     """Returns the CRDs that `flux install --export` prints, unless SOURCE_CONTROLLER_CRDS names a manifest."""
     if manifest := os.environ.get("SOURCE_CONTROLLER_CRDS"):
         return [yaml.safe_dump(crd) for crd in documents(Path(manifest).read_text())]
@@ -33,13 +33,13 @@ def definitions() -> list[str]:
 
 @pytest.mark.component_scenario(10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21)
 async def test_components_follow_flux_and_http_sources(
-    definitions: list[str], cluster: ControlPlane, tmp_path: Path
+    flux_crds: list[str], cluster: ControlPlane, tmp_path: Path
 ) -> None:
     """At the end Flux is removed, and all Components can still be deleted."""
     async with serving_artifacts() as artifacts, real_components(cluster, tmp_path) as user:
-        simulated = FakeSourceController(user, artifacts, definitions)
-        chosen = real_flux(user, artifacts, definitions, cluster, tmp_path) if BINARY else nullcontext(simulated)
-        async with chosen as flux:
+        simulated = FakeSourceController(user, artifacts, flux_crds)
+        running_flux = real_flux(user, artifacts, flux_crds, cluster, tmp_path) if BINARY else nullcontext(simulated)
+        async with running_flux as flux:
             await scenarios.flux_is_installed_after_the_component(flux)
             async with asyncio.TaskGroup() as group:
                 for group_of_scenarios, controller in (
@@ -49,7 +49,7 @@ async def test_components_follow_flux_and_http_sources(
                     for scenario in group_of_scenarios:
                         group.create_task(scenario(controller), name=scenario.__name__)
 
-            for name in (yaml.safe_load(text)["metadata"]["name"] for text in definitions):
+            for name in (yaml.safe_load(text)["metadata"]["name"] for text in flux_crds):
                 await user.delete_and_wait("CustomResourceDefinition", name)
         deleted = await user.client.delete("/apis/core.cs.sap.com/v1alpha1/namespaces/default/components")
         for item in deleted.json()["items"]:

@@ -8,7 +8,7 @@ from pathlib import Path
 from tests.manifests.commands import kustomize
 from tests.support import kinds
 
-TOP = Path(__file__).parents[2]
+REPO_ROOT = Path(__file__).parents[2]
 
 
 def count_kinds(folder: Path) -> Counter[str]:
@@ -16,7 +16,7 @@ def count_kinds(folder: Path) -> Counter[str]:
 
 
 def test_the_folder_of_the_component_operator_has_its_own_kinds():
-    assert count_kinds(TOP / "component-operator" / "metacontroller") == {
+    assert count_kinds(REPO_ROOT / "component-operator" / "metacontroller") == {
         "CustomResourceDefinition": 3,
         "CompositeController": 2,
         "DecoratorController": 2,
@@ -27,7 +27,7 @@ def test_the_folder_of_the_component_operator_has_its_own_kinds():
 
 
 def test_the_folder_metacontroller_has_the_whole_installation():
-    assert count_kinds(TOP / "metacontroller") == {
+    assert count_kinds(REPO_ROOT / "metacontroller") == {
         "CustomResourceDefinition": len(kinds.CORE_KINDS),
         "CompositeController": len(kinds.CORE_KINDS),
         "ServiceAccount": 1,

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 
-from tests.kinds.data import SHOP
+from tests.kinds.data import SHOP  # a reference to the object named shop
 from tests.properties.omissions import (
     RESPONSE_TYPES,
     ObjectLifecycle,
@@ -90,7 +90,7 @@ async def test_a_lost_response_and_a_missing_member_never_give_two_resources(
 
 @pytest.mark.kinds("SecurityRule", "DBaaSGrant", "DBaaSRestore")
 @pytest.mark.parametrize(
-    ("needed_kind", "member", "kind", "spec"),
+    ("related_kind", "member", "kind", "spec"),
     [
         ("ElasticIP", "properties.address", "SecurityRule", {"target": {"type": "Ip", "elasticIPReference": SHOP}}),
         ("DBaaS", "properties.privateIpAddress", "DBaaSGrant", {"connectionSecret": {"name": "login"}}),
@@ -98,14 +98,14 @@ async def test_a_lost_response_and_a_missing_member_never_give_two_resources(
         ("DBaaSBackup", "properties.database.name", "DBaaSRestore", {}),
     ],
 )
-async def test_an_object_reports_a_member_missing_from_a_related_kind(needed_kind, member, kind, spec) -> None:
+async def test_an_object_reports_a_member_missing_from_a_related_kind(related_kind, member, kind, spec) -> None:
     async def message_names_member() -> bool:
         return member in (await system.status(kind, kinds.name(kind))).get("message", "")
 
     async with running_system() as system:
-        await system.set_quirks(omitted=[{"kind": needed_kind, "member": member}])
+        await system.set_quirks(omitted=[{"kind": related_kind, "member": member}])
         await create_referenced_objects(system, kind)
-        missing = [] if await kinds.live_subject(system, needed_kind) else [kinds.subject(needed_kind)]
+        missing = [] if await kinds.live_subject(system, related_kind) else [kinds.subject(related_kind)]
         await system.apply(*missing, kinds.subject(kind, **spec))
         await system.until(message_names_member)
 

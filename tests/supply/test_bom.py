@@ -20,18 +20,18 @@ ROOT = Path(__file__).parents[2]
 
 
 @pytest.fixture(scope="module")
-def text():
+def sbom_json():
     return sbom.build_sbom(ROOT)
 
 
 @pytest.fixture(scope="module")
-def document(text):
-    return json.loads(text)
+def document(sbom_json):
+    return json.loads(sbom_json)
 
 
-def test_the_bom_is_valid_cyclonedx_1_6(text, document):
+def test_the_bom_is_valid_cyclonedx_1_6(sbom_json, document):
     assert (document["bomFormat"], document["specVersion"]) == ("CycloneDX", "1.6")
-    assert JsonStrictValidator(SchemaVersion.V1_6).validate_str(text) is None
+    assert JsonStrictValidator(SchemaVersion.V1_6).validate_str(sbom_json) is None
 
 
 def test_the_operator_is_the_root(document):
@@ -71,8 +71,8 @@ def test_every_package_is_a_dependency(document):
     assert len(needs) == len(document["components"]) + 1  # the packages and the operator itself
 
 
-def test_the_bom_is_reproducible(text, document):
-    assert sbom.build_sbom(ROOT) == text
+def test_the_bom_is_reproducible(sbom_json, document):
+    assert sbom.build_sbom(ROOT) == sbom_json
     assert "timestamp" not in document["metadata"]
 
     def relicensed(name):
@@ -112,7 +112,7 @@ def test_the_known_copyleft_parts_are_those_that_the_wheels_list():
                 terms = entry.get("expression") or entry["license"].get("id", "")
                 if all("GPL" in choice for choice in terms.split(" OR ")):
                     found.add((pin.name, part["name"], terms))
-    assert found == {
+    assert found == {  # `BUNDLED` lists the copyleft libraries that are compiled into each package
         (name, library, inside.licence) for name, inside in BUNDLED.items() for library in inside.libraries
     }
 
@@ -126,9 +126,9 @@ def test_an_invalid_date_is_rejected(tmp_path, capsys):
 
 
 @pytest.mark.parametrize(
-    ("found", "words"),
+    ("found", "message"),
     [(None, "is not installed here"), (InstalledPackage("0", "MIT", "", ()), "but 0 is installed")],
 )
-def test_other_installed_versions_are_rejected(found, words):
-    with pytest.raises(sbom.SbomError, match=words):
+def test_other_installed_versions_are_rejected(found, message):
+    with pytest.raises(sbom.SbomError, match=message):
         sbom.build_sbom(ROOT, lookup=lambda name: found)

@@ -156,7 +156,7 @@ async def test_an_adopted_object_without_metadata_and_status_asks_for_the_id_aga
 async def test_nothing_is_written_if_metadata_or_status_is_lost_during_an_adoption(kind: str, loss: str) -> None:
     """Nothing is created, changed or deleted at any moment. Setting the annotation again completes the adoption."""
     async with running_system() as system:
-        ids = await create_resource_and_adopt_prerequisites(system, kind)
+        ids = await create_resource_and_adopt_prerequisites(system, kind)  # the resource has no object yet
         resource, since = ids[kind, kinds.name(kind)], await last_call_number(system)
         for moment in (0.0, 0.3):  # seconds after the object was applied
             await system.apply(with_resource_id(kinds.subject(kind), resource))
@@ -189,7 +189,7 @@ async def test_the_next_replica_completes_an_adoption_after_a_crash_between_clai
     async with running_system() as system:
         ids = await create_resource_and_adopt_prerequisites(system, kind)
         resource, since = ids[kind, kinds.name(kind)], await last_call_number(system)
-        system.net.latency = 0.05  # so that the kill can fall between claim and status
+        system.net.latency = 0.05  # so that the kill can fall between the annotation `adopting` and the status
         await system.apply(with_resource_id(kinds.subject(kind), resource))
         await system.until(lambda: has_claim(system, kind), every=0.01)
         kill_operator(system)

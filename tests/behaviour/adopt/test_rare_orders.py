@@ -123,7 +123,7 @@ async def test_a_child_that_is_protected_one_second_before_the_deletion_of_its_p
 @pytest.mark.field_case(20)
 async def test_a_newer_object_with_the_same_resource_id_does_not_block_the_owner(state: str) -> None:
     async with running_system() as system:
-        ids = await create_resource_and_adopt_prerequisites(system, "VPC")
+        ids = await create_resource_and_adopt_prerequisites(system, "VPC")  # the VPC resource has no object yet
         resource = ids["VPC", kinds.name("VPC")]
         await system.apply(with_resource_id(kinds.subject("VPC"), resource, suspend="true"))
         await asyncio.sleep(5)
@@ -134,7 +134,7 @@ async def test_a_newer_object_with_the_same_resource_id_does_not_block_the_owner
         elif state == "suspended":
             other = with_resource_id(other, resource, suspend="true")
         else:
-            other = with_annotations(other, resource_name="other")
+            other = with_annotations(other, resource_name="other")  # it creates a resource with this name
         await system.apply(other)
         await asyncio.sleep(10)
         if state == "another resource":

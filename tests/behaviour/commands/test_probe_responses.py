@@ -16,7 +16,7 @@ REQUIRED_MEMBERS = [
     for kind in discover()
     if need.applies_to(kind)
 ]
-UNDELETABLE = {
+LEFT_IF_NO_ID = {
     ("Project", "metadata.id"): {"Project"},
     ("KMSKey", "keyId"): {"Project", "KMS", "KMSKey"},
     ("KMIP", "id"): {"Project", "KMS", "KMIP"},
@@ -24,9 +24,9 @@ UNDELETABLE = {
 """What is left if no response has the ID. The other kinds have a URI, or are deleted with their owner."""
 
 
-async def omit(cloud: ProbedCloud, *members: tuple[str, str], **more: list[str]) -> None:
+async def omit(cloud: ProbedCloud, *members: tuple[str, str], **options: list[str]) -> None:
     """Makes the cloud omit members, each given as its kind and its path."""
-    await cloud.set_quirks({"omitted": [{"kind": kind, "member": member, **more} for kind, member in members]})
+    await cloud.set_quirks({"omitted": [{"kind": kind, "member": member, **options} for kind, member in members]})
 
 
 def contradicted_needs(cloud: ProbedCloud) -> list[tuple[str, str]]:
@@ -45,7 +45,7 @@ async def test_a_missing_required_member_is_a_contradiction_and_every_leftover_i
     assert contradicted_needs(cloud) == [(kind, need.member)]
     leftovers = {row["kind"] for row in await cloud.resources()}
     # The journal is the file for `probe --cleanup`.
-    assert (leftovers, cloud.journal.exists()) == (UNDELETABLE.get((kind, need.member), set()), bool(leftovers))
+    assert (leftovers, cloud.journal.exists()) == (LEFT_IF_NO_ID.get((kind, need.member), set()), bool(leftovers))
     assert all(f"left: {name} " in printed.err for name in leftovers)
 
 

@@ -42,7 +42,7 @@ async def cloud_names(system: System, kind: str = "DBaaSDatabase") -> list[str]:
 async def test_each_resource_is_created_once_and_deleted_with_the_project(quirks: dict[str, object]) -> None:
     async with running_system() as system:
         await system.set_quirks(**quirks)
-        await create_dbaas(system, grant(), dbaas_user(), database())
+        await create_dbaas(system, grant(), dbaas_user(), database())  # creates the DBaaS and these objects
         assert [await cloud_names(system, kind) for kind in DBAAS_CHILD_KINDS] == [["shop"]] * 3
         await asyncio.sleep(400)  # longer than the setting listing-age (300 s)
         assert await system.all_active()
@@ -75,14 +75,14 @@ async def test_the_older_of_two_objects_with_the_same_database_name_gets_the_dat
         assert await cloud_names(system) == ["shop"]
 
 
-@pytest.mark.parametrize("noticed", [True, pytest.param(False, marks=pytest.mark.quick)])
-async def test_a_database_that_a_person_has_created_again_is_kept(noticed: bool) -> None:
+@pytest.mark.parametrize("is_reported_first", [True, pytest.param(False, marks=pytest.mark.quick)])
+async def test_a_database_that_a_person_has_created_again_is_kept(is_reported_first: bool) -> None:
     async with running_system() as system:
         await create_dbaas(system, database())
         await asyncio.sleep(100)  # longer than the setting propagation-window (60 s)
         await delete_in_console(system, "DBaaSDatabase")
         await create_in_console(system, "DBaaSDatabase")
-        if noticed:
+        if is_reported_first:
             assert "was not created at the time" in await until_reason_message(system, "DBaaSDatabase", "Ambiguous")
         await system.delete("DBaaSDatabase", "shop")
         await asyncio.sleep(600)

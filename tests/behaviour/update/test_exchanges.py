@@ -22,7 +22,7 @@ from tests.support.types import Object
 from tests.unit.cli.test_plan_report import plan_report
 
 Layout = Mapping[str, str]
-"""By server: a letter for its address and its data volume, or an empty text if it has neither."""
+"""Maps servers to attachments: `{"a": "b"}` gives server-a address-b and data-b, and `{"a": ""}` gives it neither."""
 SERVER = "CloudServer"
 HIDDEN_LINKS = {"serverLinks": "null", "backLinks": "null"}
 """Quirks that hide `linkedResources` of a server (`serverLinks`) and of what is attached to it (`backLinks`)."""
@@ -55,12 +55,12 @@ async def running_with_servers(layout: Layout, **quirks: Any) -> AsyncIterator[S
             boot, address = kinds.subject("BlockStorage"), kinds.subject("ElasticIP")
             await system.apply(renamed(boot, f"boot-{letter}"), renamed(address, f"address-{letter}"))
             await system.apply(renamed(data, f"data-{letter}"))
-        await apply(system, layout)
+        await apply_layout(system, layout)
         await until_attached(system, layout)
         yield system
 
 
-async def apply(system: System, layout: Layout, **spec: Any) -> None:
+async def apply_layout(system: System, layout: Layout, **spec: Any) -> None:
     """Creates or edits the servers of the layout."""
     for item in (server(name, letter, **spec) for name, letter in layout.items()):
         if await system.get(SERVER, item["metadata"]["name"]):
@@ -69,7 +69,7 @@ async def apply(system: System, layout: Layout, **spec: Any) -> None:
             await system.apply(item)
 
 
-def attached(system: System) -> dict[str, set[str]]:
+def attachments_in_cloud(system: System) -> dict[str, set[str]]:
     """Returns the names of the address and data volumes that each server has in the cloud."""
     linked = {row.name: (*row.linked("ElasticIP"), *row.linked("BlockStorage")) for row in servers(system)}
     return {name: {item.name for item in items if "boot" not in item.name} for name, items in linked.items()}
@@ -88,7 +88,7 @@ async def until_attached(system: System, layout: Layout) -> None:
         return is_ready and await system.all_active()
 
     await system.until(is_done, within=300, every=2)
-    assert attached(system) == expected_attachments(layout)
+    assert attachments_in_cloud(system) == expected_attachments(layout)
 
 
 @pytest.mark.parametrize(
@@ -109,7 +109,7 @@ async def test_an_exchange_of_attachments_finishes(before: Layout, after: Layout
     async with running_with_servers(before, **quirks) as system:
         result = await plan_report(system, *(server(name, letter, **spec) for name, letter in after.items()))
         assert result.data["problems"] == []
-        await apply(system, after, **spec)
+        await apply_layout(system, after, **spec)
         await until_attached(system, after)
         assert len(await system.calls(method="DELETE")) == (len(before) if spec else 0)  # a resize deletes each server
 
@@ -118,12 +118,12 @@ async def test_an_exchange_waits_for_a_suspended_server_and_ends_after_a_timeout
     async with running_with_servers(INITIAL_LAYOUT) as system:
         for name in INITIAL_LAYOUT:
             await system.annotate(SERVER, f"server-{name}", timeout="30s")
-        await apply(system, {"a": "b"})
+        await apply_layout(system, {"a": "b"})
         await asyncio.sleep(60)
         await system.annotate(SERVER, "server-a", suspend="true")
-        await apply(system, {"b": "a"})
+        await apply_layout(system, {"b": "a"})
         await asyncio.sleep(60)
-        assert attached(system) == expected_attachments(INITIAL_LAYOUT)
+        assert attachments_in_cloud(system) == expected_attachments(INITIAL_LAYOUT)
         await system.annotate(SERVER, "server-a", suspend=None)
         await until_attached(system, SWAPPED_LAYOUT)
 
@@ -131,7 +131,7 @@ async def test_an_exchange_waits_for_a_suspended_server_and_ends_after_a_timeout
 async def test_a_server_keeps_its_address_while_the_user_of_its_new_address_waits_for_a_third_server() -> None:
     async with running_with_servers(INITIAL_LAYOUT | {"c": "c"}) as system:
         since = await last_call_number(system)
-        await apply(system, {"a": "b", "b": "c"})
+        await apply_layout(system, {"a": "b", "b": "c"})
         await asyncio.sleep(60)
         assert await system.writes(since) == []
 
@@ -142,7 +142,7 @@ async def test_a_server_keeps_its_address_if_the_address_that_it_should_get_is_p
         await system.patch(SERVER, "server-b", {"spec": server("b", "a", dataVolumeReferences=[ref("data-a")])["spec"]})
         await system.patch(SERVER, "server-a", {"spec": {"elasticIPReference": ref("address-b")}})
         await asyncio.sleep(60)
-        assert attached(system) == expected_attachments(INITIAL_LAYOUT)
+        assert attachments_in_cloud(system) == expected_attachments(INITIAL_LAYOUT)
 
 
 @pytest.mark.kinds(SERVER, "DBaaS")
@@ -155,7 +155,7 @@ async def test_a_server_does_not_detach_its_old_address_again_after_a_dbaas_has_
             await cloud(*request)
 
         injection = inject(system.net, CLOUD, suspend_once, matching("POST", "/cloudServers/"))
-        await apply(system, {"a": "a"}, elasticIPReference=ref("address-b"))
+        await apply_layout(system, {"a": "a"}, elasticIPReference=ref("address-b"))
         missing = [item for item in kinds.prerequisites("DBaaS") if not await system.get(item["kind"], name_of(item))]
         await system.apply(*missing, kinds.subject("DBaaS", elasticIPReference=ref("address-a")))
         await asyncio.sleep(60)

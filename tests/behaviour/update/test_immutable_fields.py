@@ -48,14 +48,14 @@ pytestmark = pytest.mark.every_kind
 
 CRDS_PATH = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
 TRANSITION_RULES = "x-kubernetes-validations"
-KINDS = [kind for kind in kinds.WITH_ID if any(owner_kind == kind for owner_kind, _ in IMMUTABLE_FIELDS)]
+KINDS_WITH_IMMUTABLE_FIELDS = [kind for kind in kinds.WITH_ID if any(name == kind for name, _ in IMMUTABLE_FIELDS)]
 SHARED_FIELDS = ("region", "zone", "projectReference", "vpcReference")
 """Fields that must agree with the referenced objects, so tests edit all of these objects."""
 
 
 async def create_with_alternatives(system: System, kind: str, fields: list[str]) -> str:
     """Creates the subject and the objects that other values of these fields refer to. Returns its resource ID."""
-    found = [item for field in fields for item in extra_objects(kind, field, other_name(kind, field))]
+    found = [item for field in fields for item in extra_objects(kind, field, other_reference_name(kind, field))]
     unique = {(item["kind"], name_of(item)): item for item in found}
     await system.apply(
         *kinds.prerequisites(kind), *unique.values(), *objects_for_edits(kind, "securityGroupReferences")
@@ -65,7 +65,7 @@ async def create_with_alternatives(system: System, kind: str, fields: list[str])
     return str((await live_subject(system, kind))["status"]["resourceID"])
 
 
-def other_name(kind: str, field: str) -> str:
+def other_reference_name(kind: str, field: str) -> str:
     """Returns the name of the object that the field's other value refers to, or "" if the field is no reference."""
     value = other_value(kind, field)
     return value["name"] if isinstance(value, dict) else ""
@@ -87,12 +87,12 @@ async def system_without_transition_rules(kind: str, fields: list[str]) -> Async
         yield system, resource_id
 
 
-async def edit_with_prerequisites(system: System, kind: str, field: str, value: Any, other_fields: Object) -> None:
+async def edit_with_prerequisites(system: System, kind: str, field: str, value: Any, mutable_spec: Object) -> None:
     """Edits the subject, and first the objects that must agree with it."""
-    for item in [*kinds.prerequisites(kind), *objects_for_edits(kind, *other_fields)] if field in SHARED_FIELDS else []:
+    for item in [*kinds.prerequisites(kind), *objects_for_edits(kind, *mutable_spec)] if field in SHARED_FIELDS else []:
         if field in item["spec"]:
             await system.patch(item["kind"], name_of(item), {"spec": {field: value}})
-    await system.patch(kind, kinds.name(kind), {"spec": {**nest_value(field, value), **other_fields}})
+    await system.patch(kind, kinds.name(kind), {"spec": {**nest_value(field, value), **mutable_spec}})
 
 
 async def as_in_message(system: System, field: str, value: Any) -> str:
@@ -133,7 +133,7 @@ def mutable_edit(kind: str, turn: int) -> Object:
     return {"tags": [f"turn-{turn}"]}
 
 
-@pytest.mark.parametrize("kind", KINDS)
+@pytest.mark.parametrize("kind", KINDS_WITH_IMMUTABLE_FIELDS)
 @pytest.mark.field_case(69)
 async def test_an_edit_of_an_immutable_field_that_bypasses_the_schema_is_reported(kind: str) -> None:
     """The object stays Active. Ready is False with `ChangeRefused`, the field and both values.
@@ -148,8 +148,8 @@ async def test_an_edit_of_an_immutable_field_that_bypasses_the_schema_is_reporte
         skipped += (("DBaaSBackup", "dbaasReference"),)  # it must agree with the database
         for turn, field in enumerate(name for name in refused_fields(kind) if (kind, name) not in skipped):
             since, before = await last_call_number(system), initial_value(kind, field)
-            other_fields = mutable_edit(kind, turn)
-            await edit_with_prerequisites(system, kind, field, other_value(kind, field), other_fields)
+            mutable_spec = mutable_edit(kind, turn)
+            await edit_with_prerequisites(system, kind, field, other_value(kind, field), mutable_spec)
             await system.until(lambda: has_status(system, kind, REFUSED), within=30)
             message = await subject_message(system, kind)
             actual = before if before is not None else CLOUD_DEFAULTS[field]
@@ -158,13 +158,13 @@ async def test_an_edit_of_an_immutable_field_that_bypasses_the_schema_is_reporte
                 assert part.lower() in message.lower()
             await asyncio.sleep(20)
             assert await has_status(system, kind, REFUSED)
-            for name, value in other_fields.items():
+            for name, value in mutable_spec.items():
                 assert cloud_value(system, kind, resource_id, name) == await as_cloud_value(system, name, value)
-            assert len(await system.writes(since)) == len(other_fields)
+            assert len(await system.writes(since)) == len(mutable_spec)
             assert await count_events(system, kind, "ChangeRefused") == turn + 1
-            await edit_with_prerequisites(system, kind, field, before, other_fields)
+            await edit_with_prerequisites(system, kind, field, before, mutable_spec)
             await system.until(lambda: has_status(system, kind, AVAILABLE), within=30)
-            assert len(await system.writes(since)) == len(other_fields)
+            assert len(await system.writes(since)) == len(mutable_spec)
         assert (await live_subject(system, kind))["status"]["resourceID"] == resource_id
         assert len(await system.resources(include_deleted=True)) == count
 

@@ -58,10 +58,10 @@ class TestMerging:
         container = body["spec"]["template"]["spec"]["containers"][0]
         container |= {"env": [{"name": "A", "value": "1"}], "ports": [{"containerPort": 80}], "args": ["a", "b"]}
         assert (await apply(client, body)).status_code == 201
-        sidecar = {"name": "main", "env": [{"name": "B", "value": "2"}], "ports": [{"containerPort": 81}]}
-        pods = {"spec": {"containers": [sidecar, {"name": "proxy"}], "volumes": [{"name": "tmp", "emptyDir": {}}]}}
+        main_patch = {"name": "main", "env": [{"name": "B", "value": "2"}], "ports": [{"containerPort": 81}]}
+        pods = {"spec": {"containers": [main_patch, {"name": "proxy"}], "volumes": [{"name": "tmp", "emptyDir": {}}]}}
         other = manifest("Deployment", {"template": pods})
-        merged = (await apply(client, other, "other")).json()["spec"]["template"]["spec"]
+        merged = (await apply(client, other, manager="other")).json()["spec"]["template"]["spec"]
         main, proxy = merged["containers"]
         assert (main["image"], proxy) == ("web:1", {"name": "proxy"})
         assert main["env"] == [{"name": "A", "value": "1"}, {"name": "B", "value": "2"}]

@@ -35,7 +35,7 @@ async def authorization(client, httpx2_mock):
 
 
 async def test_server_and_token_come_from_the_kubeconfig(tmp_path, httpx2_mock):
-    client = connect(write_kubeconfig(tmp_path), "test")
+    client = connect(write_kubeconfig(tmp_path), user_agent="test")
     assert str(client.base_url) == "http://127.0.0.1:6443"
     assert await authorization(client, httpx2_mock) == "Bearer t-1"
 
@@ -114,6 +114,6 @@ async def test_inside_a_cluster_the_service_account_is_used(tmp_path, httpx2_moc
     (tmp_path / "token").write_text("sa-token")
     (tmp_path / "ca.crt").write_bytes(trustme.CA().cert_pem.bytes())
     environ = {"KUBERNETES_SERVICE_HOST": "fd00::1", "KUBERNETES_SERVICE_PORT": "6443"}
-    client = connect(None, "test", environ, tmp_path)
+    client = connect(None, "test", environ, account=tmp_path)  # the folder of the ServiceAccount's files
     assert str(client.base_url) == "https://[fd00::1]:6443"
     assert await authorization(client, httpx2_mock) == "Bearer sa-token"

@@ -18,7 +18,7 @@ from tests.unit.server.harness import WebhookHarness
 
 pytestmark = pytest.mark.real_time
 
-PROBE = b"GET /healthz HTTP/1.1\r\n\r\n"
+GET_HEALTHZ = b"GET /healthz HTTP/1.1\r\n\r\n"
 UNAUTHENTICATED_POST = b"POST /v2/vpcs/sync HTTP/1.1\r\n"
 POST = UNAUTHENTICATED_POST + b"Authorization: x\r\n"
 SYNC = POST + b"Content-Length: %d\r\n\r\n%b" % (len(CALL_BODY), CALL_BODY)
@@ -29,14 +29,14 @@ class Connection:
     def __init__(self, reader, writer):
         self.reader, self.writer = reader, writer
 
-    async def request_status(self, data=b""):
+    async def send_and_read_status(self, data=b""):
         self.writer.write(data)
         head = await self.reader.readuntil(b"\r\n\r\n")
         await self.reader.readexactly(int(head.split(b"content-length: ")[1].split()[0]))
         return int(head.split()[1])
 
-    async def closed(self):
-        """Waits until the server closes the connection. If it does not, the timeout of `listening_port` fails."""
+    async def until_closed(self):
+        """If the server does not close the connection, the timeout of `listening_port` fails the test."""
         with suppress(OSError):
             await self.reader.read()
 
@@ -74,22 +74,22 @@ def tls_contexts():
 OVERSIZED_REQUESTS = {
     "lines": POST + b"a: b\r\n" * 200,
     "endless line": POST + b"a: " + b"b" * 40_000,
-    "complete line": PROBE[:-2] + b"a: " + b"b" * 40_000 + b"\r\n\r\n",
+    "complete line": GET_HEALTHZ[:-2] + b"a: " + b"b" * 40_000 + b"\r\n\r\n",
     "url": b"GET /" + b"a" * 40_000 + b" HTTP/1.1\r\n\r\n",
     "empty lines": b"\r\n" * 20_000,
     "trailers": CHUNKED + b"1\r\n{\r\n0\r\n" + b"a: b\r\n" * 200,
     "endless trailer": CHUNKED + b"1\r\n{\r\n0\r\na: " + b"b" * 40_000,
     "chunk line": CHUNKED + b"1;" + b"a" * 40_000,
     "unread body": UNAUTHENTICATED_POST + b"Content-Length: 99999999\r\n\r\n" + b"a" * 2**21,
-    "pipeline": PROBE * 50,
+    "pipeline": GET_HEALTHZ * 50,
 }
 
 
 @pytest.mark.parametrize("name", OVERSIZED_REQUESTS)
 async def test_too_many_bytes_close_the_connection(name):
     async with listening_port() as connect:
-        await (await connect(OVERSIZED_REQUESTS[name])).closed()
-        assert await (await connect()).request_status(PROBE) == 200
+        await (await connect(OVERSIZED_REQUESTS[name])).until_closed()
+        assert await (await connect()).send_and_read_status(GET_HEALTHZ) == 200
 
 
 async def test_bodies_and_earlier_requests_do_not_count_as_headers():
@@ -97,26 +97,26 @@ async def test_bodies_and_earlier_requests_do_not_count_as_headers():
         connection = await connect()
         chunks = b"".join(b"1\r\n%c\r\n" % byte for byte in CALL_BODY)
         chunks += b"100000\r\n" + b" " * 2**20  # a chunk of 1 MiB
-        assert await connection.request_status(CHUNKED + chunks + b"\r\n0\r\n\r\n") == 200
-        assert {await connection.request_status(SYNC) for _ in range(10)} == {200}
+        assert await connection.send_and_read_status(CHUNKED + chunks + b"\r\n0\r\n\r\n") == 200
+        assert {await connection.send_and_read_status(SYNC) for _ in range(10)} == {200}
 
 
 async def test_slow_callers_are_dropped():
     unfinished = b"Content-Length: 9\r\n\r\n{"
     async with listening_port(header_time=0.1) as connect:
         for connection in [
-            await connect(data) for data in (b"", POST, PROBE + b"G", UNAUTHENTICATED_POST + unfinished)
+            await connect(data) for data in (b"", POST, GET_HEALTHZ + b"G", UNAUTHENTICATED_POST + unfinished)
         ]:
-            await connection.closed()
+            await connection.until_closed()
         connection = await connect(POST + b"a: ")
-        closed = asyncio.ensure_future(connection.closed())
+        closed = asyncio.ensure_future(connection.until_closed())
         while not closed.done():
             connection.writer.write(b"b")
             await asyncio.wait([closed], timeout=0.02)
     async with listening_port(header_time=0.1, body_time=0.1) as connect:
-        await (await connect(POST + unfinished)).closed()
+        await (await connect(POST + unfinished)).until_closed()
     async with listening_port(tls=tls_contexts()[0], header_time=0.1) as connect:
-        await (await connect(b"\x16\x03\x01")).closed()  # the start of a TLS handshake
+        await (await connect(b"\x16\x03\x01")).until_closed()  # the start of a TLS handshake
 
 
 @pytest.mark.parametrize("encrypted", [False, True])
@@ -124,21 +124,21 @@ async def test_unauthenticated_connections_displace_only_each_other(encrypted):
     tls, trust = tls_contexts() if encrypted else (None, None)
     async with listening_port(tls=tls, untrusted=3) as connect:
         metacontroller, denied = await connect(SYNC, trust), await connect(UNAUTHENTICATED_POST + b"\r\n", trust)
-        assert (await metacontroller.request_status(), await denied.request_status()) == (200, 401)
+        assert (await metacontroller.send_and_read_status(), await denied.send_and_read_status()) == (200, 401)
         silent = [await connect() for _ in range(10)]
         for connection in (denied, *silent[:7]):  # only the newest three are kept
-            await connection.closed()
-        assert await metacontroller.request_status(SYNC) == 200
-        assert await (await connect(PROBE, trust)).request_status() == 200
-        assert await (await connect(SYNC, trust)).request_status() == 200
+            await connection.until_closed()
+        assert await metacontroller.send_and_read_status(SYNC) == 200
+        assert await (await connect(GET_HEALTHZ, trust)).send_and_read_status() == 200
+        assert await (await connect(SYNC, trust)).send_and_read_status() == 200
 
 
 async def test_accepted_connections_are_limited_too():
     async with listening_port(trusted=2) as connect:
         connections = [await connect() for _ in range(3)]
-        assert [await connection.request_status(SYNC) for connection in connections] == [200] * 3
-        await connections[0].closed()
-        assert await connections[1].request_status(SYNC) == 200
+        assert [await connection.send_and_read_status(SYNC) for connection in connections] == [200] * 3
+        await connections[0].until_closed()
+        assert await connections[1].send_and_read_status(SYNC) == 200
 
 
 async def test_idle_connections_do_not_displace_a_streaming_response():
@@ -150,9 +150,9 @@ async def test_idle_connections_do_not_displace_a_streaming_response():
         await send({"type": "http.response.body", "body": b"event"})
 
     async with listening_port(app, untrusted=2) as connect:
-        watch = await connect(PROBE)
+        watch = await connect(GET_HEALTHZ)
         await watch.reader.readline()
         silent = [await connect() for _ in range(2)]
-        await silent[0].closed()
+        await silent[0].until_closed()
         proceed.set()
         await watch.reader.readuntil(b"event")

@@ -10,7 +10,7 @@ from hooks.component.engine.read.digest import component_digest, digest, object_
 from hooks.component.model.policies import ReconcilePolicy
 
 BODY = {"kind": "ConfigMap", "data": {"a": "ü", "b": "1.0"}, "n": [1, 2.5, True, None]}
-VALUES = st.recursive(
+JSON_VALUES = st.recursive(
     st.none() | st.booleans() | st.integers() | st.floats(allow_nan=False, allow_infinity=False) | st.text(),
     lambda inner: st.lists(inner) | st.dictionaries(st.text(), inner),
     max_leaves=10,
@@ -31,7 +31,7 @@ def _written_differently(value):
     return float(value) if small else value
 
 
-@given(VALUES)
+@given(JSON_VALUES)
 def test_equal_values_have_equal_digests(value):
     assert digest(_written_differently(value)) == digest(value)
 
@@ -69,7 +69,7 @@ def component(**fields):
 
 
 def test_what_the_digest_of_a_component_depends_on():
-    before = component_digest(component(), {"source": "s1"})
+    before = component_digest(component(), {"source": "s1"})  # s1 is the digest of the referenced source
     assert before == component_digest(component(labels={"a": "b"}, resourceVersion="8"), {"source": "s1"})
     assert before == component_digest(component() | {"status": {"revision": 2}}, {"source": "s1"})
     others = [
