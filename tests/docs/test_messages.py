@@ -9,7 +9,7 @@ import pytest
 from tests.docs.messages import CHAPTERS, PAGE, group_rows, page, run_one  # a situation provokes one message
 
 ALL_SITUATIONS = [(chapter.title, situation) for chapter in CHAPTERS for situation in chapter.situations]
-ABOUT_OTHERS = (
+REASONS_THAT_NEED_A_NAME = (
     "WaitingForReferences",
     "DependencyFailed",
     "DependencyInUse",
@@ -47,5 +47,5 @@ def test_messages_about_other_objects_name_those_objects() -> None:
     assert [
         situation.title
         for _, situation in ALL_SITUATIONS
-        if situation.reason in ABOUT_OTHERS and not situation.must_name
+        if situation.reason in REASONS_THAT_NEED_A_NAME and not situation.must_name
     ] == []

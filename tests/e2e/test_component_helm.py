@@ -97,7 +97,7 @@ def hook(name: str, events: str) -> str:
     return with_helm_annotations(manifest("Pod", name, spec=spec), hook=events)
 
 
-SHOP = chart(
+SHOP_CHART = chart(
     secrets=SECRETS,
     settings=config_map("settings", text="{{ .Values.size }}"),
     workloads=WORKLOADS,
@@ -121,7 +121,7 @@ class ShopRelease(AdminShell):
     async def live(self, kind: str, name: str = "shop") -> Object:
         return await self.user.live(kind, name, self.namespace)
 
-    def hook_runs(self) -> list[str]:
+    def hook_runs(self) -> list[str]:  # the name of the hook Pod of each run
         return [run.owner.removeprefix("Pod/") for run in self.node.finite_runs(self.namespace)]
 
     async def passwords(self) -> list[str]:
@@ -143,7 +143,7 @@ async def test_a_release_is_taken_over_and_given_back(cluster: ControlPlane, tmp
 
 
 async def _take_over_and_give_back(shop: ShopRelease, flags: str, server: ArtifactServer) -> None:
-    for name, text in sorted(SHOP.items()):
+    for name, text in sorted(SHOP_CHART.items()):
         shop.write(f"shop/{name}", text)
     await shop.sh("helm package shop")
     url = server.put(f"/{shop.namespace}/shop-1.0.0.tgz", (shop.folder / "shop-1.0.0.tgz").read_bytes(), etag="1")
@@ -204,11 +204,11 @@ async def test_a_webhook_and_a_token_come_after_what_they_need(cluster: ControlP
         await until(have_tokens)
         body = yaml.safe_load(config_map("late"))
 
-        async def refuses() -> bool:
+        async def webhook_refuses_writes() -> bool:
             response = await user.client.post("/api/v1/namespaces/ordered/configmaps?dryRun=All", json=body)
             return "ordered.example.org" in response.text
 
-        await until(refuses)
+        await until(webhook_refuses_writes)
         await user.remove()
         await user.delete("Namespace", "ordered")
 

@@ -21,27 +21,27 @@ pytestmark = pytest.mark.real_time
 async def test_a_removed_api_version_blocks_nothing(cluster: ControlPlane, tmp_path: Path) -> None:
     shell = AdminShell(cluster, tmp_path)
 
-    async def install(name: str, files: Object, flags: str, values: Object) -> None:
+    async def helm_install(name: str, files: Object, flags: str, values: Object) -> None:
         for path, content in sorted(files.items()):
             shell.write(f"{name}/{path}", content)
         shell.write(f"{name}.yaml", values)
         await shell.sh(f"helm install {name} ./{name} -f {name}.yaml {flags}")
 
-    async def same_chart(flags: str, user: AppUser, name: str) -> None:
-        await check_takeover(Gadgets(user, name), partial(install, name, CHART, flags))
+    async def take_over_release(flags: str, user: AppUser, name: str) -> None:
+        await check_takeover(Gadgets(user, name), partial(helm_install, name, CHART, flags))
 
-    async def corrected_chart(user: AppUser, name: str) -> None:
+    async def take_over_with_new_api_version(user: AppUser, name: str) -> None:
         gadgets = Gadgets(user, name)  # a CRD of this scenario, with the API versions OLD and NEW
         await gadgets.install()
-        await install(name, chart(old=gadgets.manifest(OLD, "a")), flags="", values={})
+        await helm_install(name, chart(old=gadgets.manifest(OLD, "a")), flags="", values={})
         await gadgets.remove_old_version()
         await gadgets.deploy(1, gadgets.manifest(NEW, "a", {"extra": 2}))  # as revision 1
         assert await gadgets.spec("a") == {"extra": 2, "mode": "auto"}  # `mode` is a default of the CRD
 
     scenarios = SCENARIOS | {
-        "server-side": partial(same_chart, "--server-side=true"),
-        "client-side": partial(same_chart, "--server-side=false"),
-        "corrected-chart": corrected_chart,
+        "server-side": partial(take_over_release, "--server-side=true"),
+        "client-side": partial(take_over_release, "--server-side=false"),
+        "corrected-chart": take_over_with_new_api_version,
     }
     async with real_components(cluster, tmp_path) as user:
         await run_concurrently(user, scenarios)

@@ -22,7 +22,7 @@ def test_helm_reads_and_refuses_the_same_arguments(tmp_path):
 
     for line in ERROR_BY_ARGUMENT:
         assert "failed parsing --set" in template("--set", line).stderr, line
-    # Both tables map valid arguments to the values that they set on top of the file VALUES.
+    # Both tables map valid arguments to what they set on top of the file VALUES. OTHER_OPTIONS has the `--set-*` flags.
     for options, values in (
         {("--set", line): values for line, values in VALUES_BY_ARGUMENT.items()} | OTHER_OPTIONS
     ).items():

@@ -1,4 +1,4 @@
-"""Checks the tables of promises: that they cover the published texts in other words, and that their tests exist."""
+"""Checks the tables of promises: that they paraphrase all of the published texts, and that their tests exist."""
 
 from __future__ import annotations
 
@@ -24,14 +24,14 @@ class Table(NamedTuple):
     text: str
     page: str
     column: str
-    other_words: int
+    uncovered_words: int
     """How many words of the text promise nothing: headings, dates, table heads and lead-ins."""
 
 
 TABLES = {
-    "EN": Table("aruba-operator.en.txt", "aruba-operator.md", "English", other_words=29),
-    "IT": Table("aruba-operator.it.txt", "aruba-operator.md", "Italian", other_words=32),
-    "CO": Table("component-operator.en.txt", "component-operator.md", "English", other_words=230),
+    "EN": Table("aruba-operator.en.txt", "aruba-operator.md", "English", uncovered_words=29),
+    "IT": Table("aruba-operator.it.txt", "aruba-operator.md", "Italian", uncovered_words=32),
+    "CO": Table("component-operator.en.txt", "component-operator.md", "English", uncovered_words=230),
 }
 """The tables by the prefix of their row numbers."""
 NAMED_TEST = re.compile(r"`(tests/[\w/]+\.py)::(\w+)`")
@@ -70,7 +70,7 @@ def digest(words: Iterable[str]) -> str:
     return hashlib.sha256(" ".join(words).encode()).hexdigest()[:6]
 
 
-def compare(text: str, sources: Iterable[str]) -> tuple[list[str], list[str]]:
+def match_sources(text: str, sources: Iterable[str]) -> tuple[list[str], list[str]]:
     """Returns the sources that the text does not have in this order, and the words that no source covers."""
     placed = [(number, word) for number, line in enumerate(text.splitlines(), 1) for word in line.split()]
     words = [word for _, word in placed]
@@ -97,11 +97,11 @@ def word_sequences(text: str) -> set[tuple[str, ...]]:
 def promise_tests() -> frozenset[tuple[str, str]]:
     """Returns the path and name of every test in this folder, except for this file."""
     files = [file for file in sorted(HERE.glob("test_*.py")) if file != Path(__file__)]
-    return frozenset((str(file.relative_to(ROOT)), name) for file in files for name in functions(file))
+    return frozenset((str(file.relative_to(ROOT)), name) for file in files for name in names_of_tests(file))
 
 
 @cache
-def functions(file: Path) -> list[str]:
+def names_of_tests(file: Path) -> list[str]:
     tree = ast.parse(file.read_text(encoding="utf-8"))
     defs = [node for node in tree.body if isinstance(node, ast.FunctionDef | ast.AsyncFunctionDef)]
     names = [node.name for node in defs if node.name.startswith("test_")]
@@ -111,10 +111,10 @@ def functions(file: Path) -> list[str]:
 
 def exists(path: str, name: str) -> bool:
     file = ROOT / path
-    return file.is_file() and name in functions(file)
+    return file.is_file() and name in names_of_tests(file)
 
 
-def problem(entry: Row) -> str | None:
+def row_error(entry: Row) -> str | None:
     """Returns why this row is wrong, or None."""
     named = NAMED_TEST.findall(entry.proof)
     if missing := [each for each in named if not exists(*each)]:
@@ -125,10 +125,10 @@ def problem(entry: Row) -> str | None:
 
 @pytest.mark.parametrize("prefix", TABLES)
 def test_the_rows_cover_the_published_text(prefix: str) -> None:
-    missing, uncovered = compare(published(prefix), (entry.source for entry in rows(prefix)))
+    missing, uncovered = match_sources(published(prefix), (entry.source for entry in rows(prefix)))
     assert missing == []
     assert [word for word in uncovered if word.endswith(".")] == [], "a sentence has no row"
-    assert len(uncovered) == TABLES[prefix].other_words
+    assert len(uncovered) == TABLES[prefix].uncovered_words
 
 
 @pytest.mark.parametrize("prefix", TABLES)
@@ -145,7 +145,7 @@ def test_the_numbers_have_no_gap(prefix: str) -> None:
 
 @pytest.mark.parametrize("prefix", TABLES)
 def test_every_row_names_an_existing_test_or_what_is_missing(prefix: str) -> None:
-    found = {entry.number: problem(entry) for entry in rows(prefix)}
+    found = {entry.number: row_error(entry) for entry in rows(prefix)}
     assert {number: reason for number, reason in found.items() if reason} == {}
 
 
@@ -169,15 +169,15 @@ def test_every_promise_test_is_named_in_the_row_of_its_marker() -> None:
     ],
 )
 def test_an_invalid_row_is_detected(proof: str, reason: str | None) -> None:
-    found = problem(Row("EN-99", "It flies.", proof, source=""))
+    found = row_error(Row("EN-99", "It flies.", proof, source=""))
     assert found is None if reason is None else found is not None and reason in found
 
 
 def test_a_new_or_changed_sentence_is_found() -> None:
     flies = f"2/2/{digest(['It', 'flies.'])}"  # line 2, 2 words, and their digest
-    assert compare("Flight\nIt flies.", [flies]) == ([], ["Flight"])
-    assert compare("Flight\nIt flies. It lands.", [flies]) == ([], ["Flight", "It", "lands."])
-    assert compare("Flight\nIt swims.", [flies]) == ([flies], ["Flight", "It", "swims."])
+    assert match_sources("Flight\nIt flies.", [flies]) == ([], ["Flight"])
+    assert match_sources("Flight\nIt flies. It lands.", [flies]) == ([], ["Flight", "It", "lands."])
+    assert match_sources("Flight\nIt swims.", [flies]) == ([flies], ["Flight", "It", "swims."])
 
 
 def test_a_quotation_of_the_published_text_is_detected() -> None:

@@ -22,7 +22,7 @@ OUTPUT_WHEN_UNREACHABLE = ("", "Traceback\nConnectionError: could not resolve os
 
 
 @cache
-def versions():
+def pinned_versions():
     """Returns the pinned versions by requirements file, which these tests call a list, and by package."""
     return {pinned.file: {pin.name: pin.version for pin in pinned.pins} for pinned in offline.read_pin_lists(ROOT)}
 
@@ -30,7 +30,7 @@ def versions():
 @cache
 def installed_package(name):
     """Returns the installed package. Those of the audit and of the site always count as installed."""
-    listed = versions()
+    listed = pinned_versions()
     optional = listed["audit.txt"] | listed["docs.txt"]
     if name in optional and (name not in listed["test.txt"] or name == "colorama"):  # tests need it only on Windows
         return InstalledPackage(optional[name], "MIT", python="", requirements=())
@@ -148,7 +148,7 @@ def test_a_package_missing_in_the_answer_counts_as_not_checked(capsys):
 
 
 @pytest.mark.parametrize(
-    ("change", "words"),
+    ("change", "expected_text"),
     [
         ({"version": "0.0"}, "but 0.0 is installed"),
         ({"licence": ""}, "names no licence that is known"),
@@ -157,7 +157,7 @@ def test_a_package_missing_in_the_answer_counts_as_not_checked(capsys):
         (None, "is pinned and not installed here"),
     ],
 )
-def test_problems_of_an_installed_package_are_reported(capsys, change, words):
+def test_problems_of_an_installed_package_are_reported(capsys, change, expected_text):
     def changed_package(name):
         found = installed_package(name)
         if name != "h11":
@@ -166,7 +166,7 @@ def test_problems_of_an_installed_package_are_reported(capsys, change, words):
 
     code, lines, _ = run_audit(capsys, [pip_audit_output()], lookup=changed_package)
     assert code == 1
-    assert any(line.startswith("WRONG h11 ") and words in line for line in lines), lines
+    assert any(line.startswith("WRONG h11 ") and expected_text in line for line in lines), lines
     assert lines[-1].startswith("audit: pins WRONG; no known vulnerabilities")
 
 
@@ -205,7 +205,7 @@ def test_an_unreadable_list_is_not_sent_to_a_service(tmp_path, capsys):
 
 
 @pytest.mark.parametrize(
-    ("offered", "name"),
+    ("licence_texts", "name"),
     [
         (["MIT"], "MIT"),
         ([None, "Apache 2.0"], "Apache-2.0"),
@@ -214,8 +214,8 @@ def test_an_unreadable_list_is_not_sent_to_a_service(tmp_path, capsys):
         ([None, "All rights reserved", ""], ""),
     ],
 )
-def test_licence_texts_become_spdx_names(offered, name):
-    assert to_spdx(offered) == name
+def test_licence_texts_become_spdx_names(licence_texts, name):
+    assert to_spdx(licence_texts) == name
 
 
 @pytest.mark.parametrize(

@@ -44,7 +44,7 @@ HEX = reverse("9f3a70c1d85e4b26af91c0d37e5b8264")
 
 
 @pytest.mark.parametrize(
-    ("text", "shape"),
+    ("text", "shape"),  # `shape` is the type of secret that the scanner reports
     [
         ("-----BEGIN " + "RSA PRIVATE KEY-----\nMIIE", "private key"),
         ("  key: |\n    -----BEGIN " + "PRIVATE KEY-----", "private key"),
@@ -139,8 +139,8 @@ def test_no_role_grants_secrets_or_wildcards():
         seen.add(role.partition(":")[0])
         core = {"", "*"} & set(rule.get("apiGroups", ()))  # the API group of Secrets
         granted = {name.partition("/")[0] for name in rule.get("resources", ())}
-        refused = {"*"} if role == f"rbac.yaml: {UNBOUND_SECRETS_ROLE}" else {"secrets", "*"}
-        assert not (core and granted & refused), f"{role} reaches Secrets: {rule}"
+        forbidden = {"*"} if role == f"rbac.yaml: {UNBOUND_SECRETS_ROLE}" else {"secrets", "*"}
+        assert not (core and granted & forbidden), f"{role} reaches Secrets: {rule}"
         assert "*" not in rule["verbs"], f"{role} grants every verb: {rule}"
         assert "*" not in rule.get("apiGroups", ()), f"{role} grants every group: {rule}"
     assert seen == {"rbac-hooks.yaml", "rbac-metacontroller.yaml", "rbac.yaml"}

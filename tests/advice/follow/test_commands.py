@@ -259,12 +259,12 @@ async def removal_of_component_from_manifest(problem: Problem) -> None:
     problem.line = "component remove app"
 
 
-async def removal_of_applied_with_data(problem: Problem) -> None:
+async def removal_with_data_under_flux(problem: Problem) -> None:
     await problem.deploy_by_command(VOLUME)
     await problem.user.patch("Component", "app", {"metadata": TOOL_METADATA[Tool.FLUX]})
 
 
-async def take_out_of_source(problem: Problem) -> None:
+async def remove_from_source(problem: Problem) -> None:
     problem.manifest = None
     if problem.tool is Tool.COMPONENT:
         await problem.user.apply(blueprint("parent", config_map("other")))
@@ -273,7 +273,7 @@ async def take_out_of_source(problem: Problem) -> None:
 
 
 async def forget_manifest(problem: Problem) -> None:
-    problem.manifest = None
+    problem.manifest = None  # no tool applies the Component again
 
 
 async def removal_without_cluster_wide_list(problem: Problem) -> None:
@@ -307,8 +307,8 @@ ROWS = [  # remedy, what produces the problem, and perhaps a further step and wh
     Row(component_operator.ORPHAN, removal_with_data, solved=Problem.is_gone),
     Row(remove.REMOVE_WITH_DATA, removal_with_data, solved=is_absent(PVC, "files")),
     Row(component_operator.DELETE_OBJECT, removal_of_component_from_manifest, forget_manifest, Problem.is_gone),
-    Row(remove.REMOVE_AT_SOURCE, removal_of_component_from_manifest, take_out_of_source, Problem.is_gone),
-    Row(remove.REMOVE_AT_SOURCE, removal_of_applied_with_data, Problem.delete, Problem.is_gone),
+    Row(remove.REMOVE_AT_SOURCE, removal_of_component_from_manifest, remove_from_source, Problem.is_gone),
+    Row(remove.REMOVE_AT_SOURCE, removal_with_data_under_flux, Problem.delete, Problem.is_gone),
     Row(remove.DELETE_SOURCE, removal_without_cluster_wide_list, solved=is_absent("Blueprint", "app")),
 ]
 # Remedies that destroy data and have no safe alternative.
@@ -385,7 +385,7 @@ async def volume_in_use_below_project(system):
     return "BlockStorage"
 
 
-async def is_released(problem: cloud.CloudProblem) -> bool:
+async def is_object_gone(problem: cloud.CloudProblem) -> bool:
     """Whether the object is gone. The harness checks that its resource is kept."""
     return await problem.live() is None
 
@@ -398,7 +398,7 @@ CLOUD_ROWS = [
         cloud_operator.KEEP_RESOURCE,
         "deleted Namespace",
         volume_in_deleted_namespace,
-        is_released,
+        is_object_gone,
         read=advice_from("why blockstorage/shop -n team"),
     ),
     cloud.CloudCase(shared.RESUME, "VPC", suspended_vpc, is_ready, read=advice_from("why vpc/shop")),
@@ -411,7 +411,7 @@ CLOUD_ROWS = [
         read=advice_from("why blockstorage/shop"),
     ),
 ]
-APPLIED_VPC = cloud.CloudCase(
+VPC_SUSPENDED_IN_MANIFEST = cloud.CloudCase(
     shared.RESUME_APPLIED, "VPC", suspended_vpc, is_ready, remove_suspension, read=advice_from("why vpc/shop")
 )
 
@@ -650,7 +650,7 @@ async def chart_with_tests(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
 CASES = [
     *map(as_case, ROWS),
     *cloud.as_cases(CLOUD_ROWS),
-    cloud.as_cases([APPLIED_VPC])[0]._replace(tools=(Tool.FLUX,)),
+    cloud.as_cases([VPC_SUSPENDED_IN_MANIFEST])[0]._replace(tools=(Tool.FLUX,)),
     Case(cloud_operator.UNDELETE_APPLIED, "pruned", pruned_by_component, (Tool.COMPONENT,)),
     Case(component_operator.ORPHAN, "remove", removal_with_cloud_data),
     Case(component_operator.NAME_PREDECESSOR, "server", renamed_server),

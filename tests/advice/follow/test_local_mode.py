@@ -28,7 +28,7 @@ pytestmark = pytest.mark.real_time
 
 
 class HomeFolder:
-    """A home folder without a kubeconfig."""
+    """Runs shell lines and local mode (the process `local`) in a home folder that starts without a kubeconfig."""
 
     def __init__(self, home: str) -> None:
         self.environ = {"HOME": home, "PATH": f"{KUBECTL.parent}:/usr/bin:/bin"}
@@ -54,8 +54,8 @@ class HomeFolder:
 
 
 @asynccontextmanager
-async def problem_found_by_doctor(remedy: Remedy, damage: str, _tool: Tool) -> AsyncIterator[ScriptedProblem]:
-    """Starts local mode and runs the command line `damage`. If that is empty, local mode is not started."""
+async def problem_found_by_doctor(remedy: Remedy, breaking_command: str, _tool: Tool) -> AsyncIterator[ScriptedProblem]:
+    """Starts local mode and runs `breaking_command`. If that is empty, local mode is not started."""
     with TemporaryDirectory() as home:
         home_folder, printed = HomeFolder(home), []
 
@@ -71,9 +71,9 @@ async def problem_found_by_doctor(remedy: Remedy, damage: str, _tool: Tool) -> A
             return "Summary" in printed[0] and "fail" not in printed[0]
 
         try:
-            if damage:
+            if breaking_command:
                 await home_folder.restart()
-                await home_folder.sh(damage)
+                await home_folder.sh(breaking_command)
             yield ScriptedProblem(message, take_manual_steps=restart, check=is_healthy)
         finally:
             await home_folder.stop()

@@ -72,16 +72,16 @@ async def test_everything_that_a_running_server_uses_can_be_undeleted_twice():
         await assert_undeleted(system, writes)
 
 
-@pytest.mark.parametrize("step", range(12))  # the number of the write that is interrupted
+@pytest.mark.parametrize("interrupted_write", range(12))  # counts the writes of `undelete`
 @pytest.mark.sample(4)
-async def test_a_second_run_finishes_an_interrupted_one(step, tmp_path):
+async def test_a_second_run_finishes_an_interrupted_one(interrupted_write, tmp_path):
     async with running_with_vpc() as system:
         writes, counter = await system.writes(), count()
         await start_blocked_deletion(system)
         await start_blocked_deletion(system, "Project", name="prj-a")
 
         async def interrupt(_method, _request):  # `run_command` calls it before each write
-            if next(counter) == step:
+            if next(counter) == interrupted_write:
                 raise InterruptedError
 
         with pytest.raises(InterruptedError):
@@ -122,12 +122,12 @@ async def test_an_object_that_gitops_recreates_before_undelete_does_gets_the_res
         writes = await system.writes()
         await start_blocked_deletion(system)
 
-        async def create_first(method, request):
+        async def recreate_before_undelete(method, request):
             if method == "POST" and "dryRun" not in request["query"]:
                 await system.apply(vpc())
                 await asyncio.sleep(10)
 
-        assert await run_command(system, "undelete net-a", create_first) == 0
+        assert await run_command(system, "undelete net-a", recreate_before_undelete) == 0
         await assert_undeleted(system, writes)
 
 

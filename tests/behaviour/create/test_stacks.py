@@ -32,14 +32,14 @@ async def test_the_full_stack_is_created_and_deleted() -> None:
     await create_and_delete(stack_of("full"), seed=10)
 
 
-@pytest.mark.parametrize("first", range(4))
+@pytest.mark.parametrize("first_set", range(4))
 @pytest.mark.sample(1)
-async def test_the_go_operators_sets_are_created_and_deleted(first: int, subtests: pytest.Subtests) -> None:
+async def test_the_go_operators_sets_are_created_and_deleted(first_set: int, subtests: pytest.Subtests) -> None:
     """Each case takes every fourth set."""
     sets = sample_sets("fixtureSets")  # the names of the manifests, by set
     del sets["Test11"]  # its server has no boot volume
     assert len(sets) == 14
-    for name, members in list(sets.items())[first::4]:
+    for name, members in list(sets.items())[first_set::4]:
         with subtests.test(name):
             await create_and_delete(samples(members), seed=crc32(name.encode()))
 

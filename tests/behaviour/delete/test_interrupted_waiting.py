@@ -1,4 +1,4 @@
-"""Tests that a deletion that waits for consent keeps waiting after another status has interrupted it, or an upgrade."""
+"""Tests that a deletion that waits for the annotation allow-delete keeps waiting after another status or an upgrade."""
 
 import asyncio
 
@@ -47,8 +47,10 @@ INTERRUPTIONS = {
 """Functions that make an object show another status for a while."""
 
 
-@pytest.mark.parametrize("name", [pytest.param("suspension", marks=pytest.mark.quick), *list(INTERRUPTIONS)[1:]])
-async def test_a_volume_keeps_waiting_when_its_protected_project_has_no_object(name):
+@pytest.mark.parametrize(
+    "interruption", [pytest.param("suspension", marks=pytest.mark.quick), *list(INTERRUPTIONS)[1:]]
+)
+async def test_a_volume_keeps_waiting_when_its_protected_project_has_no_object(interruption):
     async with running_system() as system:
         items = [network()[0], volume_and_backup()[0]]  # a Project and a BlockStorage
         await apply_and_wait(system, *items)
@@ -56,7 +58,7 @@ async def test_a_volume_keeps_waiting_when_its_protected_project_has_no_object(n
         await delete_objects(system, items)
         await until_reason_message(system, "BlockStorage", "DeletionBlocked")
         await system.patch("Project", "shop", {"metadata": {"finalizers": None}})  # removes the object
-        await INTERRUPTIONS[name](system, "BlockStorage")
+        await INTERRUPTIONS[interruption](system, "BlockStorage")
         await asyncio.sleep(330)  # until the next periodic read of the cloud
         assert "has no object" in await until_reason_message(system, "BlockStorage", "DeletionBlocked")
         assert await system.calls(method="DELETE") == []
@@ -67,8 +69,8 @@ async def test_a_volume_keeps_waiting_when_its_protected_project_has_no_object(n
 
 
 @pytest.mark.sample(1)
-@pytest.mark.parametrize("name", INTERRUPTIONS)
-async def test_a_copy_keeps_waiting_when_its_source_is_orphaned(name):
+@pytest.mark.parametrize("interruption", INTERRUPTIONS)
+async def test_a_copy_keeps_waiting_when_its_source_is_orphaned(interruption):
     async with running_system() as system:
         await apply_and_wait(system, network()[0], *volume_and_backup())  # a Project, a volume and its Backup
         await system.annotate("BlockStorage", "shop", **PROTECTED)
@@ -76,7 +78,7 @@ async def test_a_copy_keeps_waiting_when_its_source_is_orphaned(name):
         await until_reason_message(system, "Backup", "WaitingForSource")
         await system.annotate("BlockStorage", "shop", delete_policy="orphan")
         await system.until_gone("BlockStorage", "shop", within=600)
-        await INTERRUPTIONS[name](system, "Backup")
+        await INTERRUPTIONS[interruption](system, "Backup")
         await asyncio.sleep(330)  # until the next periodic read of the cloud
         assert await system.calls(method="DELETE") == []
 

@@ -67,13 +67,13 @@ def spec_value(kind: str, field: str) -> Any:
     return ["from-owner"] if field == "tags" else SPEC_VALUES[kind, field]
 
 
-async def event_reasons(system: System, kind: str) -> list[str]:
+async def change_event_reasons(system: System, kind: str) -> list[str]:
     """Returns the reasons of the subject's Events about changes."""
     reasons = ("DriftCorrected", "Drifted", "Changing", "Updated", "ChangeRefused")
     return sorted(event["reason"] for event in await system.events(kind=kind) if event["reason"] in reasons)
 
 
-async def writes_since(system: System, since: int) -> list[tuple[str, int]]:
+async def write_results(system: System, since: int) -> list[tuple[str, int]]:
     """Returns the method and the first digit of the HTTP status of each write to the cloud."""
     return [(row["method"], row["status"] // 100) for row in await system.writes(since)]
 
@@ -94,8 +94,8 @@ async def test_drift_is_corrected(kind: str, field: str, policy: str | None) -> 
         await system.until(lambda: cloud_value(system, kind, resource, field) == wanted, within=15)
         await system.until(lambda: is_up_to_date(system, kind), within=15)
         await asyncio.sleep(30)
-        assert (await is_up_to_date(system, kind), await writes_since(system, since)) == (True, [("PUT", 2)])  # 2xx
-        assert await event_reasons(system, kind) == ["DriftCorrected", "Updated"]
+        assert (await is_up_to_date(system, kind), await write_results(system, since)) == (True, [("PUT", 2)])  # 2xx
+        assert await change_event_reasons(system, kind) == ["DriftCorrected", "Updated"]
 
 
 def as_in_message(kind: str, field: str, value: Any) -> str:
@@ -127,13 +127,13 @@ async def test_drift_is_only_reported(kind: str, field: str, policy: str) -> Non
         in_cloud = as_in_message(kind, field, console_value(kind, field))
         assert f"spec.{field} is {in_spec}, the cloud has {in_cloud}" in item["status"]["message"]
         assert POLICY_ANNOTATION in item["status"]["message"]
-        assert (await writes_since(system, since), await event_reasons(system, kind)) == ([], ["Drifted"])
+        assert (await write_results(system, since), await change_event_reasons(system, kind)) == ([], ["Drifted"])
         await edit(system, kind, field, spec_value(kind, field))
         await system.until(lambda: is_up_to_date(system, kind), within=15)
         new = await as_cloud_value(system, field, spec_value(kind, field))
         assert cloud_value(system, kind, resource, field) == new
         calls = [] if spec_value(kind, field) == console_value(kind, field) else [("PUT", 2)]
-        assert await writes_since(system, since) == calls
+        assert await write_results(system, since) == calls
 
 
 @pytest.mark.parametrize(("kind", "field"), ONE_FIELD_PER_KIND)
@@ -147,13 +147,13 @@ async def test_reported_drift_ends_when_the_value_is_restored_or_the_policy_is_r
         since = await last_call_number(system)
         await set_in_cloud(system, kind, field, initial_value(kind, field))
         await system.until(lambda: is_up_to_date(system, kind), within=20)
-        assert await writes_since(system, since) == []
+        assert await write_results(system, since) == []
 
         await set_in_cloud(system, kind, field, console_value(kind, field))
         await until_subject_has_reason(system, kind, "Drifted", within=30)
         await system.annotate(kind, kinds.name(kind), drift_policy=None)
         await system.until(lambda: is_up_to_date(system, kind), within=15)
-        assert await writes_since(system, since) == [("PUT", 2)]
+        assert await write_results(system, since) == [("PUT", 2)]
 
 
 @pytest.mark.parametrize("kind", ["KeyPair"])
@@ -165,4 +165,4 @@ async def test_an_additional_tag_is_no_drift_if_tags_cannot_change(kind: str) ->
         wanted = initial_value(kind, "tags") or []
         await set_in_cloud(system, kind, "tags", [*wanted, "from-console"])
         await asyncio.sleep(40)
-        assert (await is_up_to_date(system, kind), await writes_since(system, since)) == (True, [])
+        assert (await is_up_to_date(system, kind), await write_results(system, since)) == (True, [])

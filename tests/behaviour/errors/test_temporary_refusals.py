@@ -34,7 +34,7 @@ def would_kubectl_wait_return(item: Object) -> bool:
     return current and found.get("status") == "True"
 
 
-FAILURES = {  # a response for each reason of Ready
+RESPONSE_BY_READY_REASON = {
     "ValidationFailed": {"status": 400, "body": field_errors(NAME_ERROR)},
     "Forbidden": {"status": 403, "body": {"title": "Forbidden"}},
     "DependencyNotReady": {"status": 400, "body": {"title": "Bad Request", "detail": "BootVolume in use"}},
@@ -43,7 +43,7 @@ FAILURES = {  # a response for each reason of Ready
 
 
 @pytest.mark.sample(4)
-@pytest.mark.parametrize("reason", sorted(FAILURES))
+@pytest.mark.parametrize("reason", sorted(RESPONSE_BY_READY_REASON))
 @pytest.mark.parametrize("kind", sorted(SPEC_EDITS))
 @pytest.mark.field_case(97)
 async def test_ready_is_false_while_an_update_fails(kind: str, reason: str) -> None:
@@ -55,7 +55,7 @@ async def test_ready_is_false_while_an_update_fails(kind: str, reason: str) -> N
         history.system = system  # starts the recording
         match = {"path": f"/{resource}(/|$)"}
         for method in ("PUT", "POST"):
-            await system.inject_faults({"match": {**match, "method": method}, "then": FAILURES[reason]})
+            await system.inject_faults({"match": {**match, "method": method}, "then": RESPONSE_BY_READY_REASON[reason]})
         since = await last_call_number(system)
         await system.patch(kind, kinds.name(kind), {"spec": SPEC_EDITS[kind]})
         await asyncio.sleep(40)
@@ -82,10 +82,10 @@ THROTTLED_REQUESTS = {"reads": {"method": "GET", "path": "/projects"}, "everythi
 
 
 @pytest.mark.sample(3)
-@pytest.mark.parametrize("where", sorted(THROTTLED_REQUESTS))
+@pytest.mark.parametrize("throttled", sorted(THROTTLED_REQUESTS))
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.field_case(104)
-async def test_a_429_does_not_change_ready(kind: str, where: str) -> None:
+async def test_a_429_does_not_change_ready(kind: str, throttled: str) -> None:
     """Reads get a 429 for some minutes, also after a restart. Ready stays True with the same reason.
 
     The operator retries each collection only as often as the cloud allows.
@@ -97,9 +97,9 @@ async def test_a_429_does_not_change_ready(kind: str, where: str) -> None:
         history.system = system
         before = await ready_condition(system, kind)
         await system.inject_faults(
-            {"match": THROTTLED_REQUESTS[where], "then": {"status": 429, "headers": {"retry-after": "25"}}}
+            {"match": THROTTLED_REQUESTS[throttled], "then": {"status": 429, "headers": {"retry-after": "25"}}}
         )
-        if where == "token":
+        if throttled == "token":
             await system.admin("POST", "tokens", {"revoke": "all"})
         since = (await system.admin("GET", "calls"))[-1]["n"]  # the number of the last call
         await asyncio.sleep(70)

@@ -23,12 +23,12 @@ from tests.support.system import System, running_system
 
 SERVER = "CloudServer"
 DATA_VOLUMES = "dataVolumeReferences"
-EXCLUSIVE = (DATA_VOLUMES, "elasticIPReference")
+SINGLE_SERVER_FIELDS = (DATA_VOLUMES, "elasticIPReference")
 """The fields for resources that only one server can use."""
 PROTECT_ALL = {"ARUBA_DELETION_PROTECTION": "true"}
 
 
-def dropped_name(field: str) -> str:
+def name_to_drop(field: str) -> str:
     """Returns the name of the object that the edits below remove from the spec."""
     return "next" if field == DATA_VOLUMES else "shop"
 
@@ -48,19 +48,19 @@ async def protect(system: System, where: str, field: str, value: str | None) -> 
     if where == "namespace":
         await system.annotate("Namespace", "default", deletion_protection=value)
     elif where == "object" or value is None:
-        await system.annotate(KIND_BY_REFERENCE_FIELD[field], dropped_name(field), deletion_protection=value or "false")
+        await system.annotate(KIND_BY_REFERENCE_FIELD[field], name_to_drop(field), deletion_protection=value or "false")
 
 
 @pytest.mark.sample(2)
 @pytest.mark.parametrize("where", ["object", "namespace", "setting"])
-@pytest.mark.parametrize("field", EXCLUSIVE)
+@pytest.mark.parametrize("field", SINGLE_SERVER_FIELDS)
 async def test_a_protected_resource_stays_attached(field: str, where: str) -> None:
     """The server keeps running and names the object. When the protection ends, the resource is detached."""
     async with running_system(environ=PROTECT_ALL if where == "setting" else {}) as system:
         since = await create_server(system, field)
         await protect(system, where, field, "true")
         await edit(system, SERVER, field, [ref("third")] if field == DATA_VOLUMES else None)
-        expected = f"{KIND_BY_REFERENCE_FIELD[field]} default/{dropped_name(field)} is protected, so it is not detached"
+        expected = f"{KIND_BY_REFERENCE_FIELD[field]} default/{name_to_drop(field)} is protected, so it is not detached"
         await until_message(system, SERVER, expected, within=5)
         assert f"add it to spec.{field} again" in await subject_message(system, SERVER)
         await asyncio.sleep(660)  # longer than the phase timeout

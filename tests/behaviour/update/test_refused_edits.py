@@ -19,7 +19,7 @@ INVALID_EDITS: dict[str, Object] = {
     "TenantMismatch": {"tenant": "ARU-000009"},
 }
 """For each reason of Ready, an edit: a tag that is too short, and a tenant that differs from the Project's."""
-WRONG_TENANT = {"spec": {"tenant": "ARU-000009"}}
+WRONG_TENANT_PATCH = {"spec": {"tenant": "ARU-000009"}}
 
 
 async def until_status(system: System, kind: str, phase: str, reason: str, *, stalled: bool, within: float) -> None:
@@ -54,14 +54,14 @@ async def test_what_refers_to_a_network_with_a_refused_edit_continues(reason: st
 async def test_the_phase_follows_the_resource_while_the_spec_is_refused(kind: str) -> None:
     """The cloud reports a failure, the provider repairs it, and later somebody deletes the resource."""
     async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:  # frequent reads of the cloud
-        resource = await kinds.create_subject(system, kind)
-        await system.patch(kind, kinds.name(kind), WRONG_TENANT)
+        resource_id = await kinds.create_subject(system, kind)
+        await system.patch(kind, kinds.name(kind), WRONG_TENANT_PATCH)
         await until_status(system, kind, "Active", "TenantMismatch", stalled=True, within=5)
-        await system.admin("POST", f"resources/{resource}", {"state": "Failed", "failureReason": "no power"})
+        await system.admin("POST", f"resources/{resource_id}", {"state": "Failed", "failureReason": "no power"})
         await until_status(system, kind, "Failed", "CloudFailed", stalled=True, within=45)
-        await system.admin("POST", f"resources/{resource}", {"state": kinds.final_state(kind)})
+        await system.admin("POST", f"resources/{resource_id}", {"state": kinds.final_state(kind)})
         await until_status(system, kind, "Active", "TenantMismatch", stalled=True, within=45)
-        await system.admin("DELETE", f"resources/{resource}")
+        await system.admin("DELETE", f"resources/{resource_id}")
         await until_status(system, kind, "Failed", "TenantMismatch", stalled=True, within=45)
 
 

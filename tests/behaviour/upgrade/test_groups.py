@@ -23,10 +23,10 @@ from tests.support.kinds import delete_subject
 from tests.support.system import HOOKS, KUBE, System, running_system
 from tests.unit.cli.test_plan_report import plan_report
 
-GROUPED_PLURALS = [kind.names.plural for kind in discover() if kind.group]  # the optional kinds
+OPTIONAL_PLURALS = [kind.names.plural for kind in discover() if kind.group]  # a kind group, not an API group
 
 
-async def restart(system: System, groups: str = "") -> set[str]:
+async def restart_webhooks(system: System, groups: str = "") -> set[str]:
     """Starts the webhooks as `serve` does. Returns the plurals of the optional kinds that they serve."""
     system.operator.limiter.cancel_all()  # ends the running passes
     system.operator = await start(
@@ -39,7 +39,7 @@ async def restart(system: System, groups: str = "") -> set[str]:
     )
     system.net.hosts[HOOKS] = system.operator.app
     responses = {
-        plural: await system.cloud.post(f"http://{HOOKS}/v2/{plural}/sync", json={}) for plural in GROUPED_PLURALS
+        plural: await system.cloud.post(f"http://{HOOKS}/v2/{plural}/sync", json={}) for plural in OPTIONAL_PLURALS
     }
     return {plural for plural, response in responses.items() if response.status_code != 404}
 
@@ -48,13 +48,13 @@ async def restart(system: System, groups: str = "") -> set[str]:
 async def test_without_groups_the_operator_requests_none_of_their_kinds_and_no_secret() -> None:
     async with running_system() as system:
         kube = FaultyKubernetes(system)  # without a fault, it only records the requests
-        assert await restart(system) == set()
+        assert await restart_webhooks(system) == set()
         await kinds.create_subject(system, "CloudServer")
         await system.delete("Project", "shop")
         await system.until(system.all_gone)
         paths = {item.path for item in kube.requests} | {call["path"] for call in await system.calls()}
         assert any("elasticips" in path for path in paths)  # the recording works
-        words = (*GROUPED_PLURALS, "secrets", "Aruba.Database", "Aruba.Container")
+        words = (*OPTIONAL_PLURALS, "secrets", "Aruba.Database", "Aruba.Container")
         assert [path for path in paths if any(word in path for word in words)] == []
 
 
@@ -62,17 +62,17 @@ async def test_without_groups_the_operator_requests_none_of_their_kinds_and_no_s
 async def test_a_group_stays_enabled_while_it_has_objects() -> None:
     async with running_system() as system:
         await kinds.create_subject(system, "KaaS")
-        assert await restart(system) == {"containerregistries", "kaases"}
+        assert await restart_webhooks(system) == {"containerregistries", "kaases"}
         assert "containers remains enabled" in system.operator.health.notes()[0]
         await delete_subject(system, "KaaS")
-        assert await restart(system) == set()
-        assert await restart(system, groups="containers") == {"containerregistries", "kaases"}
+        assert await restart_webhooks(system) == set()
+        assert await restart_webhooks(system, groups="containers") == {"containerregistries", "kaases"}
 
 
 @pytest.mark.kinds("Subnet")
 async def test_a_plan_names_the_missing_group_and_lists_none_of_its_kinds() -> None:
     async with running_system() as system:
-        forbid(system, lambda scope: scope["path"].rpartition("/")[2] in GROUPED_PLURALS)
+        forbid(system, lambda scope: scope["path"].rpartition("/")[2] in OPTIONAL_PLURALS)
         assert (await ApiClient(system.kube, system.clock).served_kinds(discover())).groups == ()
         result = await plan_report(
             system, *kinds.prerequisites("KaaS"), kinds.subject("KaaS", connectionSecret={"name": "out"})

@@ -5,9 +5,9 @@ from hooks.cli.shared.operators import COMPONENT
 from hooks.cli.shared.setup import InstallMethod, OperatorSetup
 from hooks.component.settings import Settings
 
-OPERATOR = ("component-system", "hooks")  # the Namespace and the name of its ServiceAccount
+OPERATOR = ("component-system", "hooks")  # the Namespace and name of the operator's ServiceAccount
 RENDERED_SETUP = OperatorSetup(COMPONENT, InstallMethod.RENDERED)  # from the chart, so the advice names its values
-SEPARATING_SETTINGS = {
+SEPARATING_SETTINGS = {  # the values that separate teams; the tests call any other value "open"
     "cross_namespace_sources": False,
     "cross_namespace_dependencies": False,
     "remote_clusters": False,

@@ -32,11 +32,11 @@ CATALOG = discover()
 
 
 class RecordingApi(cluster.ApiClient):
-    """Lists `items` for any kind, returns 403 for the path `refused`, and records path and Accept of each request."""
+    """Lists `items` for any kind, returns 403 for `refused_path`, and records path and Accept of each request."""
 
-    def __init__(self, items, refused="nothing"):
+    def __init__(self, items, refused_path="nothing"):
         super().__init__(AsyncClient(transport=Loopback({})), LoopClock())
-        self.stored, self.refused, self.requests = items, refused, []
+        self.stored, self.refused_path, self.requests = items, refused_path, []
 
     async def discover_resources(self):
         served = [ApiResource("", "v1", kind, f"{kind.lower()}s", namespaced=True) for kind in ("Secret", "ConfigMap")]
@@ -44,7 +44,7 @@ class RecordingApi(cluster.ApiClient):
 
     async def request(self, method, path, query=None, headers=None):
         self.requests.append((path, (headers or {}).get("Accept", "")))
-        if path == self.refused:
+        if path == self.refused_path:
             return Response(403)
         return Response(200, json={"items": self.stored} if query else {"metadata": {}})
 
@@ -58,7 +58,7 @@ def reader_for(api):
 
 
 @pytest.mark.parametrize(
-    ("kind", "refused", "requests"),
+    ("kind", "refused_path", "requests"),
     [
         ("ConfigMap", "", cached_reader.MAX_NAMESPACED_REQUESTS + 2),
         ("ConfigMap", "/api/v1/configmaps", 101),  # the refused list, and one for each of 100 Namespaces
@@ -66,9 +66,9 @@ def reader_for(api):
     ],
 )
 async def test_a_kind_in_many_namespaces_is_listed_once_if_that_is_allowed_and_shows_no_secrets(
-    kind, refused, requests
+    kind, refused_path, requests
 ):
-    api = RecordingApi(items := projects_in_many_namespaces(100), refused)
+    api = RecordingApi(items := projects_in_many_namespaces(100), refused_path)
     read = reader_for(api)
     for item in items:
         assert isinstance(await read.get(ObjectKey(kind, *map(item["metadata"].get, ("namespace", "name")), "")), dict)
@@ -76,9 +76,9 @@ async def test_a_kind_in_many_namespaces_is_listed_once_if_that_is_allowed_and_s
     assert all("as=PartialObjectMetadata" in accepted for _, accepted in api.requests)
 
 
-@pytest.mark.parametrize(("refused", "requests"), [("", 1), ("/api/v1/namespaces", 101)])  # the list, and 100 GETs
-async def test_a_plan_lists_many_namespaces_if_it_may(refused, requests):
-    api = RecordingApi([], refused)
+@pytest.mark.parametrize(("refused_path", "requests"), [("", 1), ("/api/v1/namespaces", 101)])  # 1 list, 100 GETs
+async def test_a_plan_lists_many_namespaces_if_it_may(refused_path, requests):
+    api = RecordingApi([], refused_path)
     await copy_objects(CATALOG, api, projects_in_many_namespaces(100))
     assert sum(path.startswith("/api/v1/namespaces") for path, _ in api.requests) == requests
 
@@ -115,7 +115,7 @@ async def test_a_plan_needs_the_same_passes_and_looks_at_the_same_rows_for_each_
     counts = Counter()
     monkeypatch.setattr(Live, "name", property(lambda live, name=Live.name: counts.update(["rows"]) or name.fget(live)))
 
-    async def cost(children):
+    async def count_passes_and_rows(children):
         counts.clear()
         spec = {"tenant": "t-100", "projectReference": ref("prj-a")}
         items = [project(), *(cloud_object("ElasticIP", f"ip-{number}", spec) for number in range(children))]
@@ -136,6 +136,6 @@ async def test_a_plan_needs_the_same_passes_and_looks_at_the_same_rows_for_each_
             assert [(outcome.goal, outcome.done) for outcome in outcomes] == [(goal, True)] * len(items), outcomes
         return counts.copy()
 
-    few, more, most = [await cost(children) for children in (2, 6, 10)]
+    few, more, most = [await count_passes_and_rows(children) for children in (2, 6, 10)]
     assert most - more == more - few
     assert (most - more)["passes"] <= 4 * 14  # four more children, with at most 14 passes each
