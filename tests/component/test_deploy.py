@@ -42,7 +42,7 @@ async def deploy(
     return code, str(message)
 
 
-def is_deploy_write(scope):
+def is_deploy_write(scope):  # `scope` is the ASGI scope of a request
     return b"deploy" in scope["query_string"] and "dryRun" not in query(scope)  # `deploy` is in the field manager
 
 
@@ -143,9 +143,9 @@ async def test_deploy_does_not_wait_for_a_version_that_somebody_has_rolled_back(
     assert (code, "--undo" in message) == (1, True)
 
 
-def web(starts):
-    """Returns a Deployment that becomes ready after the duration `starts`. Each duration gives another image."""
-    return deployment("web", ready_after=starts).replace("app:1", f"app:{starts}")
+def web(ready_after):
+    """Returns a Deployment that becomes ready after the duration `ready_after`. Each duration gives another image."""
+    return deployment("web", ready_after=ready_after).replace("app:1", f"app:{ready_after}")
 
 
 def refuse_ingresses(cluster, seconds):
@@ -155,10 +155,10 @@ def refuse_ingresses(cluster, seconds):
 
 
 async def test_deploy_follows_the_retries_and_the_rollback_and_keeps_the_other_fields(user, capsys):
-    await deploy(user, web(starts="0s"), rollback={"history": 1})
+    await deploy(user, web(ready_after="0s"), rollback={"history": 1})
     other_fields = {"timeout": "2m", "dependencies": [], "ignoreFields": [{"paths": ["/spec/replicas"]}]}
     await user.patch("Component", "app", {"spec": other_fields | {"rollback": {"retries": 1}}})
-    code, message = await deploy(user, web(starts="never"), timeout=None, rollback={"history": 3})
+    code, message = await deploy(user, web(ready_after="never"), timeout=None, rollback={"history": 3})
     assert code == 1
     assert message.startswith("Error: The upgrade failed")
     assert "Rolled back to revision" in message
@@ -172,18 +172,18 @@ async def test_deploy_follows_the_retries_and_the_rollback_and_keeps_the_other_f
 
 
 async def test_the_failure_that_causes_a_rollback_is_printed_once(user, capsys):
-    await deploy(user, web(starts="0s"), rollback={"history": 1})
+    await deploy(user, web(ready_after="0s"), rollback={"history": 1})
     await user.patch("Component", "app", {"spec": {"timeout": "5s"}})
-    _, message = await deploy(user, web(starts="never"))
+    _, message = await deploy(user, web(ready_after="never"))
     progress = capsys.readouterr().out
     assert "error (Timeout): a rollback follows" in progress
     assert (progress.count("Not finished within 5s"), message.count("Not finished within 5s")) == (0, 1)
 
 
 async def test_deploy_does_not_wait_for_a_rollback_that_cannot_come(cluster, user):
-    await deploy(user, web(starts="0s"), rollback={"history": 0})
+    await deploy(user, web(ready_after="0s"), rollback={"history": 0})
     await user.patch("Component", "app", {"spec": {"timeout": "5s"}})
-    code, message = await deploy(user, web(starts="never"), rollback={"history": 1})
+    code, message = await deploy(user, web(ready_after="never"), rollback={"history": 1})
     assert (code, message.startswith("Error: "), "no earlier revision is stored" in message) == (1, True, True)
     await deploy(user, config_map("a"))
     await user.apply(blueprint("other", config_map("b")), component("other"))
@@ -203,10 +203,10 @@ async def test_the_exit_code_does_not_depend_on_the_wording_of_the_message(clust
 
 
 async def test_an_earlier_rollback_is_not_the_result_of_new_files(user):
-    await deploy(user, web(starts="0s"), rollback={"history": 1})
+    await deploy(user, web(ready_after="0s"), rollback={"history": 1})
     await user.patch("Component", "app", {"spec": {"timeout": "5s"}})
-    await deploy(user, web(starts="never"))
-    bundle = build_bundle("app", PackedFiles("files", {"a.yaml": web(starts="1s").encode()}), {})
+    await deploy(user, web(ready_after="never"))
+    bundle = build_bundle("app", PackedFiles("files", {"a.yaml": web(ready_after="1s").encode()}), {})
     await user.patch("Component", "app", {"spec": {"digest": bundle.component["digest"]}})
     await user.until_status("Error/RolledBack", "The current version cannot be applied")
     assert not has_failed(await user.live("Component", "app"), unchanged_for=timedelta(0))
@@ -214,7 +214,7 @@ async def test_an_earlier_rollback_is_not_the_result_of_new_files(user):
 
 @pytest.mark.parametrize(
     ("refused_seconds", "others", "code"),  # `deploy` tolerates an error for 30 seconds, or while `others` start
-    [(10, (), 0), (80, (web(starts="80s"),), 0), (1000, (), 1), (1000, (web(starts="80s"),), 1)],
+    [(10, (), 0), (80, (web(ready_after="80s"),), 0), (1000, (), 1), (1000, (web(ready_after="80s"),), 1)],
 )
 async def test_deploy_fails_only_if_an_error_lasts_and_no_workload_is_still_starting(
     cluster, user, refused_seconds, others, code, capsys

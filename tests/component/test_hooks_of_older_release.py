@@ -20,7 +20,7 @@ from tests.support.types import Object
 RECORDING = Path(support.__file__).with_name("hooks_as_waves.jsonl")
 UPGRADE_HOOKS = ["moved", "migrate", "notify"]
 """The Jobs that the recorded chart runs in an upgrade."""
-HOOK_OBJECTS = (("Secret", "key"), ("PersistentVolumeClaim", "data"))
+HOOK_OBJECTS = (("Secret", "key"), ("PersistentVolumeClaim", "data"))  # Helm hooks that outlast the Component
 
 
 def recorded_objects(state: str) -> list[tuple[str, Object]]:
@@ -90,7 +90,7 @@ async def test_only_due_hooks_run_and_the_next_operations_are_right(user, runs, 
     await unblock(user, state)
     await user.until_status("Ready", within=200)
     await asyncio.sleep(30)
-    assert (runs.take_started(), runs.killed) == (due, [])
+    assert (runs.take_started(), runs.killed) == (due, [])  # the Jobs started since the last call
     assert await user.get("Job", "init") is await user.get("Job", "notify") is None
     if "init" in due:  # the installation has begun again, which may replace the Secret `key`
         before[0] = (await fingerprints(user, unchanged[0]))[0]

@@ -22,7 +22,7 @@ async def test_the_shared_protection_scenario_succeeds(user, name) -> None:
     "policies", [{}, {"update_policy": "replace"}, {"update_policy": "ssa-merge"}, {"drift": "correct"}], ids=str
 )
 async def test_an_annotation_that_keeps_a_live_object_outlasts_updates(user, policies) -> None:
-    await deploy(user, "app", config_map("data", **policies), config_map("other"))
+    await deploy(user, "app", config_map("data", **policies), config_map("other"))  # also waits until Ready
     for annotation in ({DELETE_POLICY: "orphan"}, {RESOURCE_POLICY: "keep"}):
         await user.annotate("ConfigMap", "data", annotation)
         edit = config_map("data", text=str(annotation), **policies)
@@ -44,7 +44,7 @@ async def test_an_adopted_namespace_is_kept_when_the_manifests_drop_it_a_second_
         await change_manifests(user, "app", config_map("data"), namespace("shop"))
         await change_manifests(user, "app", config_map("data"))
         await user.clock.sleep(30)
-        assert await uid(user, "Namespace", "shop")
+        assert await uid(user, "Namespace", "shop")  # None if the object is gone or being deleted
 
 
 @pytest.mark.quick
@@ -126,7 +126,7 @@ async def test_a_moved_object_is_kept_if_its_placeholder_is_removed_before_the_o
     assert await uid(user, "ConfigMap", "data")
 
 
-async def test_consent_is_for_pruning_only_and_an_unknown_value_is_an_error(user) -> None:
+async def test_consent_is_for_pruning_only_and_an_unknown_value_is_an_error(user) -> None:  # consent: a confirmation
     await deploy(user, "app", claim("data"), claim("logs"), annotations={"prune": "confirm-data"})
     await change_manifests(user, "app", claim("data"), text="PersistentVolumeClaim/default/logs@")
     await user.annotate("Component", "app", {"component-operator.cs.sap.com/prune": "ask"})
@@ -147,7 +147,7 @@ async def test_a_plan_shows_what_waits_for_consent_and_what_is_kept(user) -> Non
     objects = claim("data"), config_map("plain"), config_map("goes")
     await deploy(user, "app", *objects, annotations={"prune": "confirm-data"})
     output = await plan(user, blueprint("app", manifest("ConfigMap", "goes", moved="true")))
-    assert output.verbs == {"plain": "delete", "goes": "orphan"}
+    assert output.verbs == {"plain": "delete", "goes": "orphan"}  # the planned action for each object
     # A confirmation names an object with the last eight characters of its UID.
     assert output.says(f"PersistentVolumeClaim/default/data@{(await uid(user, 'PersistentVolumeClaim', 'data'))[-8:]}")
 

@@ -20,8 +20,8 @@ pytestmark = [pytest.mark.real_time, pytest.mark.sample(0)]
 NAMESPACE = "kubelet"
 
 
-def workload(kind: str, name: str, annotations: Object, policy: str = "Never", **spec: object) -> Object:
-    pod = {"containers": [{"name": "main", "image": "example.org/app:1"}], "restartPolicy": policy}
+def workload(kind: str, name: str, annotations: Object, restart_policy: str = "Never", **spec: object) -> Object:
+    pod = {"containers": [{"name": "main", "image": "example.org/app:1"}], "restartPolicy": restart_policy}
     spec |= {"template": {"metadata": {"labels": {"app": name}}, "spec": pod}}
     if kind != "Job":
         spec |= {"selector": {"matchLabels": {"app": name}}}

@@ -6,7 +6,7 @@ from collections import Counter
 
 from hooks.aruba.kinds import discover
 
-TAKEN = {
+WELL_KNOWN_NAMES = {
     "Kubernetes": """binding componentstatus cs configmap cm endpoints ep endpointslice event ev limitrange limits
         namespace ns node no persistentvolumeclaim pvc persistentvolume pv pod po podtemplate replicationcontroller rc
         resourcequota quota secret serviceaccount sa service svc customresourcedefinition crd apiservice
@@ -38,11 +38,11 @@ TAKEN = {
     "External Secrets, Kyverno": "externalsecret es secretstore ss pushsecret password policy pol clusterpolicy cpol",
 }
 RELEASED_CLASHES = {"backup", "cs", "eip", "project", "sg", "snapshot", "subnet", "vpc"}
-"""Older kinds keep their names. The docs use their short names with `aru`, and `doctor` reports a clash."""
+"""Older kinds keep their names. The docs use short names such as `arucs`, and `doctor` reports a clash."""
 
 
 def test_no_name_hides_a_well_known_kind():
-    taken = {name for names in TAKEN.values() for name in names.split()}
+    taken = {name for names in WELL_KNOWN_NAMES.values() for name in names.split()}
     plurals = {form: name for name in taken for form in (name, f"{name}s", f"{name}es", f"{name[:-1]}ies")}
     clashes = {plurals[name.lower()] for kind in discover() for name in kind.names if name.lower() in plurals}
     assert clashes == RELEASED_CLASHES

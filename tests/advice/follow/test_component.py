@@ -46,7 +46,7 @@ from tests.support.types import MERGE_PATCH_HEADERS
 Problem = ComponentProblem
 # A Secret whose value comes from a template expression.
 PASSWORD = "{apiVersion: v1, kind: Secret, metadata: {name: data}, stringData: {word: 'a{{ %s }}'}}"
-GENERATED = PASSWORD % '.Values.word | default (randAlphaNum 20) | trimPrefix "a"'
+RANDOM_SECRET = PASSWORD % '.Values.word | default (randAlphaNum 20) | trimPrefix "a"'
 VOLUME = manifest(PVC, "files", spec=claim_spec())
 DELETES_CLAIMS = {"persistentVolumeClaimRetentionPolicy": {"whenScaled": "Delete"}}
 SMALL, LARGE = (database_stateful_set(size, **DELETES_CLAIMS) for size in ("1Gi", "2Gi"))  # manifests of a StatefulSet
@@ -86,7 +86,7 @@ def with_wave(kind: str, order: int):
     return {"patches": [{"target": {"kind": kind}, "patch": yaml.safe_dump(patch)}]}
 
 
-def crd_with(**rule: str) -> str:
+def crd_with_rule(**rule: str) -> str:
     """Returns the CRD of Widgets with a rule for their spec."""
     crd = yaml.safe_load(crd_manifest(WIDGET_GROUP))
     spec = {"type": "object", "properties": {name: {"type": "integer"} for name in ("size", "limit")}}
@@ -133,7 +133,9 @@ async def has_both_entries(problem: Problem) -> bool:
 
 async def leftover_field(problem: Problem) -> None:
     """Another manager has set `limit`, and the CRD's rule refuses a size above it."""
-    await problem.user.install_crd(crd_with(rule="!has(self.limit) || self.size <= self.limit", message="too large"))
+    await problem.user.install_crd(
+        crd_with_rule(rule="!has(self.limit) || self.size <= self.limit", message="too large")
+    )
     await problem.install(widget("w"))
     await User(problem.user.client, problem.user.clock, manager="other").patch("Widget", "w", {"spec": {"limit": 1}})
     await problem.set_manifests(widget("w", size=2))
@@ -152,7 +154,7 @@ async def changed_selector_in_another_cluster(problem: Problem) -> None:
 
 
 async def shrinking_widget(problem: Problem) -> None:
-    await problem.user.install_crd(crd_with(rule="self.size >= oldSelf.size", message="it only grows"))
+    await problem.user.install_crd(crd_with_rule(rule="self.size >= oldSelf.size", message="it only grows"))
     await problem.install(widget("w", size=2))
     await problem.set_manifests(widget("w", size=1))
 
@@ -250,12 +252,12 @@ def has_replicas(count: int):
     return solved
 
 
-async def kept_replicas(problem: Problem) -> None:
+async def kept_replicas(problem: Problem) -> None:  # the manifest still says 1 after scaling to 3
     await scaled_database(problem, replicas=1)
     await problem.set_manifests(database_stateful_set(**DELETES_CLAIMS, replicas=1, minReadySeconds=1))
 
 
-def with_versions(*names: str) -> str:
+def crd_with_versions(*names: str) -> str:
     """Returns the CRD of Widgets with these versions. The last one is the storage version."""
     crd = yaml.safe_load(crd_manifest(WIDGET_GROUP))
     (version,) = crd["spec"]["versions"]
@@ -264,14 +266,14 @@ def with_versions(*names: str) -> str:
 
 
 async def dropped_version_in_crds(problem: Problem) -> None:
-    await problem.install(OLD, files={"crds/widgets.yaml": with_versions("v1")})
+    await problem.install(OLD, files={"crds/widgets.yaml": crd_with_versions("v1")})
     await problem.user.apply(widget("w"))
-    await problem.set_manifests(NEW, files={"crds/widgets.yaml": with_versions("v2")})
+    await problem.set_manifests(NEW, files={"crds/widgets.yaml": crd_with_versions("v2")})
 
 
 async def dropped_version(problem: Problem) -> None:
-    await problem.install(with_versions("v1"))
-    await problem.set_manifests(with_versions("v2"))
+    await problem.install(crd_with_versions("v1"))
+    await problem.set_manifests(crd_with_versions("v2"))
 
 
 async def missing_namespace(problem: Problem) -> None:
@@ -439,10 +441,10 @@ async def apply_output(problem: Problem, line: str) -> None:
 
 
 async def lost_key(problem: Problem) -> None:
-    await problem.install(GENERATED)
+    await problem.install(RANDOM_SECRET)
     problem.saved = (await problem.user.live("Secret", KEY_SECRET, NAMESPACE))["data"]
     await problem.user.delete("Secret", KEY_SECRET, NAMESPACE)
-    await problem.set_manifests(GENERATED, OLD)
+    await problem.set_manifests(RANDOM_SECRET, OLD)
 
 
 async def restore_key(problem: Problem) -> None:
@@ -452,13 +454,13 @@ async def restore_key(problem: Problem) -> None:
 
 async def existing_password(problem: Problem) -> None:
     await problem.user.apply(secret("data", word="an-old-word"))
-    await problem.deploy(GENERATED)
+    await problem.deploy(RANDOM_SECRET)
 
 
 async def password_of_flux(problem: Problem) -> None:
     """The takeover needs two confirmations. This gives the first one, which the advice must not replace."""
     await apply_as_flux(problem.user, yaml.safe_dump(secret("word", word="an-old-word")))
-    await problem.deploy(GENERATED.replace("name: data", "name: word"))
+    await problem.deploy(RANDOM_SECRET.replace("name: data", "name: word"))
     await problem.user.until_status("Error", "would overwrite")
     await run_line((await problem.message()).advice[-1].command_line, problem.user.client)
 
@@ -469,8 +471,8 @@ async def pass_password(problem: Problem) -> None:
 
 
 async def restored_component(problem: Problem) -> None:
-    await problem.install(GENERATED, deletePolicy="Orphan")
-    problem.saved = (await problem.user.status())["keyFingerprint"]
+    await problem.install(RANDOM_SECRET, deletePolicy="Orphan")
+    problem.saved = (await problem.user.status())["keyFingerprint"]  # kept for `set_fingerprint`
     await problem.user.delete("Component", "app")
     await problem.until(problem.is_gone)
     await problem.apply_again()
@@ -646,7 +648,7 @@ CASES = as_cases(  # each row: remedy, what produces the problem, and perhaps a 
         Row(remedies.DELETE_OBJECT, shrinking_widget),
         Row(remedies.DELETE_OBJECT, foreign_widget, solved=Problem.is_gone),
         Row(remedies.SKIP_CRDS, dropped_version_in_crds, solved=has_text("new")),
-        Row(remedies.KEEP_STORED_VERSION, dropped_version, publishes(with_versions("v1", "v2"))),
+        Row(remedies.KEEP_STORED_VERSION, dropped_version, publishes(crd_with_versions("v1", "v2"))),
         Row(remedies.CREATE_NAMESPACE, missing_namespace),
         Row(remedies.SET_ORDER, object_before_its_namespace),
         Row(remedies.SET_ORDER, argo_hook),

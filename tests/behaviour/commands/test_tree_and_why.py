@@ -82,7 +82,7 @@ async def test_the_commands_wait_for_the_operator(output_of):
         for line in ("resume prj-a", "reconcile --all -A"):
             assert await output_of(system, line) == "Project default/prj-a is Active (Available)\n"
             assert calls != (calls := await system.calls())  # each command made the operator call the cloud
-        system.net.cut(HOOKS)
+        system.net.cut(HOOKS)  # the operator's webhooks become unreachable
         assert "annotated" in await output_of(system, "reconcile prj-a --no-wait")
         with pytest.raises(CommandError, match=r"within 5s\. To check the operator, run `kubectl aruba doctor"):
             await run_command(system, "reconcile prj-a --timeout 5s")

@@ -24,7 +24,7 @@ RESTORED = ("BlockStorage", "restored")  # kind and name, like SNAPSHOT, BACKUP 
 
 
 def restored_volume(copy: tuple[str, str], **more):
-    """Returns the volume from the guide `PAGE`, with this copy as its source."""
+    """Returns the volume from the guide to volume backups (`PAGE`), with this copy as its source."""
     copy_kind, copy_name = copy
     [text] = [step.text for step in steps(PAGE) if step.file and "# or snapshotReference" in step.text]
     item = yaml.safe_load(text)
@@ -35,7 +35,7 @@ def restored_volume(copy: tuple[str, str], **more):
     return item
 
 
-async def sources_in_creates(system: System) -> list[str]:
+async def requested_copies(system: System) -> list[str]:
     """Returns the copy in each create of the restored volume, as collection and ID."""
     bodies = [call["requestBody"] for call in await system.calls(method="POST", path="blockStorages")]
     properties = [body["properties"] for body in bodies if body["metadata"]["name"] == RESTORED[1]]
@@ -48,7 +48,7 @@ async def test_the_volume_waits_for_its_copy_and_then_outlives_it(copy) -> None:
     async with running_system() as system:
         await system.apply(restored_volume(copy))
         await create_volume_with_copies(system)
-        assert await sources_in_creates(system) == [f"{copy[0].lower()}s/{(await system.status(*copy))['resourceID']}"]
+        assert await requested_copies(system) == [f"{copy[0].lower()}s/{(await system.status(*copy))['resourceID']}"]
         await system.annotate(*copy, deletion_protection=None)
         await system.delete(*copy)
         await asyncio.sleep(400)  # longer than the setting listing-age (300 s)
@@ -75,7 +75,7 @@ async def test_a_lost_volume_is_never_made_again_without_its_data() -> None:
         await system.annotate(*RESTORED, on_external_delete="recreate")
         await delete_in_console(system, RESTORED)
         await asyncio.sleep(900)
-        first, second = await sources_in_creates(system)  # the first create, and the one after the loss
+        first, second = await requested_copies(system)  # the first create, and the one after the loss
         assert first == second
 
 
@@ -93,7 +93,7 @@ async def test_the_deletion_of_a_copy_waits_while_a_volume_is_created_from_it() 
         await create_volume_with_copies(system)
         await system.set_quirks(neverSettle="BlockStorage")  # its operations never finish
         await system.apply(restored_volume(SNAPSHOT))
-        await system.until(lambda: sources_in_creates(system))
+        await system.until(lambda: requested_copies(system))
         await system.delete(*SNAPSHOT)
         assert "restored" in (await system.until_reason(*SNAPSHOT, "InUse", within=400))["status"]["message"]
         await system.set_quirks(neverSettle=None)
@@ -107,4 +107,4 @@ async def test_a_volume_with_two_sources_is_refused() -> None:
         await system.apply(restored_volume(SNAPSHOT, backupReference={"name": BACKUP[1]}))
         await asyncio.sleep(20)
         assert "are both sources" in (await system.status(*RESTORED))["message"]
-        assert await sources_in_creates(system) == []
+        assert await requested_copies(system) == []

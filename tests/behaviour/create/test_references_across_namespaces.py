@@ -25,7 +25,7 @@ SLOW_CREATES = {
     for kind, durations in FAST.durations.items()
     if kind in kinds.WITH_STATE  # the other kinds are ready as soon as they exist
 }
-SLOW = Timings({**FAST.durations, **SLOW_CREATES})
+SLOW_CREATE_TIMINGS = Timings({**FAST.durations, **SLOW_CREATES})
 NAME_ANNOTATION = "arubacloud.com/resource-name"
 
 
@@ -50,7 +50,7 @@ def prerequisites_in_other_namespace(kind: str) -> list[Object]:
     return items
 
 
-def reference_names(kind: str) -> list[str]:
+def references_as_in_messages(kind: str) -> list[str]:
     """Returns the subject's references in the form in which a message names them."""
     return [
         f"{KIND_BY_REFERENCE_FIELD[field]} {OTHER_NAMESPACE}/{found['name']}"
@@ -75,13 +75,15 @@ async def test_an_object_of_the_same_name_in_the_own_namespace_is_not_used(kind:
 
     It is created within seconds after the last one is Active, not at the next periodic reconcile.
     """
-    async with running_system(timings=SLOW) as system:
+    async with running_system(timings=SLOW_CREATE_TIMINGS) as system:
         await kinds.create_prerequisites(system, kind)
         await system.apply(refer_to_other_namespace(kinds.subject(kind)))
         await asyncio.sleep(100)
         status = await subject_status(system, kind)
         assert status["phase"] == "Pending"
-        assert [name for name in reference_names(kind) if f"{name} does not exist" not in status["message"]] == []
+        assert [
+            name for name in references_as_in_messages(kind) if f"{name} does not exist" not in status["message"]
+        ] == []
         assert await kinds.create_requests(system, kind) == []
         async with recording(system) as history:
             await system.apply_until_active(*prerequisites_in_other_namespace(kind))

@@ -15,7 +15,7 @@ from tests.support.types import Object
 
 pytestmark = [pytest.mark.field_case(27), pytest.mark.kinds("Subnet")]
 
-IMPOSSIBLE = {
+INVALID_RANGES = {
     "not-an-address": ("999.168.1.0/24", "is not an IPv4 range"),
     "host-bits": ("10.0.0.5/24", "is not an IPv4 range: 10.0.0.5/24 has host bits set"),
     "public": ("8.8.8.0/24", "is not inside 10.0.0.0/8, 172.16.0.0/12 or 192.168.0.0/16"),
@@ -34,30 +34,30 @@ async def test_an_impossible_range_is_rejected_before_any_call() -> None:
     async with running_system() as system:
         await kinds.create_prerequisites(system, "Subnet")
         for cidr in ("fd00::/64", "10.0.0.0", "10.0.0.0/24,10.1.0.0/24"):
-            response = await system.kube.post(system.path(subnet("sixth", cidr)), json=subnet("sixth", cidr))
+            response = await system.kube.post(system.path(subnet("refused", cidr)), json=subnet("refused", cidr))
             assert (response.status_code, "spec.cidr" in response.json()["message"]) == (422, True)
-        await system.apply(*(subnet(name, cidr) for name, (cidr, _) in IMPOSSIBLE.items()))
+        await system.apply(*(subnet(name, cidr) for name, (cidr, _) in INVALID_RANGES.items()))
         await asyncio.sleep(40)
         assert await calls_to_collection(system, "Subnet") == []
-        for name, (cidr, text) in IMPOSSIBLE.items():
+        for name, (cidr, text) in INVALID_RANGES.items():
             message = await rejection_message(system, "Subnet", name)
             assert message.startswith(f"validation failed: [CidrMustBeValid] spec.cidr {cidr} ")
             assert text in message
-        for number, name in enumerate(IMPOSSIBLE):
+        for number, name in enumerate(INVALID_RANGES):
             await system.patch("Subnet", name, {"spec": {"cidr": f"10.0.{number}.0/24"}})
         await system.until(system.all_active, within=30)
-        assert len(await system.calls(method="POST", path="/subnets")) == len(IMPOSSIBLE)
+        assert len(await system.calls(method="POST", path="/subnets")) == len(INVALID_RANGES)
 
 
-@pytest.mark.parametrize("by_hand", [False, True], ids=["of an object", "made by hand"])
-async def test_a_range_that_overlaps_another_subnet_is_not_sent(by_hand: bool) -> None:
+@pytest.mark.parametrize("in_console", [False, True], ids=["of an object", "made by hand"])
+async def test_a_range_that_overlaps_another_subnet_is_not_sent(in_console: bool) -> None:
     """Nothing is sent, since the cloud's message would not name the other subnet.
 
     The operator's message names it. The subnet is created automatically when the other one is gone.
     """
     async with running_system() as system:
         await kinds.create_prerequisites(system, "Subnet")
-        if by_hand:
+        if in_console:
             project = (await system.status("Project", "shop"))["resourceID"]
             network = {"type": "Advanced", "network": {"address": "10.7.0.0/16"}}
             body = {"kind": "Subnet", "projectId": project, "name": "first-here", "properties": network}
@@ -73,7 +73,7 @@ async def test_a_range_that_overlaps_another_subnet_is_not_sent(by_hand: bool) -
         assert message.startswith("validation failed: [CidrMustNotOverlap] spec.cidr 10.7.9.0/24 overlaps 10.7.0.0/16 ")
         assert f"of subnet 'first-here' ({other}) in the same VPC" in message
         assert len(await system.calls(method="POST", path="/subnets")) == posts
-        await (system.admin("DELETE", f"resources/{other}") if by_hand else system.delete("Subnet", "first-here"))
+        await (system.admin("DELETE", f"resources/{other}") if in_console else system.delete("Subnet", "first-here"))
         await system.until(system.all_active, within=120)
         assert len(await system.calls(method="POST", path="/subnets")) == posts + 1
 

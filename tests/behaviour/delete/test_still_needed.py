@@ -32,7 +32,7 @@ def contested_name(field: str) -> str:
     return "shop" if field == "bootVolumeReference" else "next"
 
 
-def servers(field: str) -> tuple[Object, Object]:
+def competing_servers(field: str) -> tuple[Object, Object]:
     """Returns two servers that refer to the same object and share nothing else."""
     first = kinds.subject("CloudServer")
     first["spec"].pop("elasticIPReference")
@@ -52,15 +52,14 @@ def referenced_objects(field: str) -> list[Object]:
     """Returns everything that both servers refer to."""
     boot = kinds.subject("BlockStorage")
     boot["metadata"]["name"] = "second-boot"
-    more = (
-        [] if field == "bootVolumeReference" else objects_for_edits("CloudServer", field)
-    )  # each has an object "next"
+    # These include the object named "next", which both servers want.
+    more = [] if field == "bootVolumeReference" else objects_for_edits("CloudServer", field)
     return [*kinds.prerequisites("CloudServer"), boot, *more]
 
 
 async def create_first_server(system: System, field: str) -> tuple[Object, str]:
     """Creates everything but the second server. Returns the second server and the ID of the first."""
-    first, second = servers(field)
+    first, second = competing_servers(field)
     await system.apply_until_active(*referenced_objects(field), first)
     return second, str((await system.status("CloudServer", "shop"))["resourceID"])
 
@@ -69,14 +68,14 @@ async def ready_reason(system: System, name: str) -> str:
     return str(condition(await system.get("CloudServer", name) or {}, "Ready").get("reason"))
 
 
-async def assert_waits_for_holder(system: System, field: str, holder: str) -> None:
+async def assert_waits_for_holder(system: System, field: str, holder_id: str) -> None:
     """Checks that the object shows `DependencyInUse` and names the other server, and that nobody must act."""
     await system.until_reason("CloudServer", SECOND_SERVER, "DependencyInUse", within=20)
     await asyncio.sleep(40)
     item = await system.get("CloudServer", SECOND_SERVER) or {}
     ready, stalled = condition(item, "Ready"), condition(item, "Stalled")
     assert (ready["status"], ready["reason"], stalled["status"]) == ("False", "DependencyInUse", "False")
-    expected = f"{KIND_BY_FIELD[field]} default/{contested_name(field)} is in use by cloudServers 'shop' ({holder})"
+    expected = f"{KIND_BY_FIELD[field]} default/{contested_name(field)} is in use by cloudServers 'shop' ({holder_id})"
     assert expected in item["status"]["message"]
 
 
@@ -105,7 +104,7 @@ async def test_a_server_waits_for_a_resource_that_another_server_uses(field: str
     Data volumes are attached to an existing server.
     """
     async with running_system() as system:
-        second, holder = await create_first_server(system, field)
+        second, holder_id = await create_first_server(system, field)
         await asyncio.sleep(20)
         if field == "dataVolumeReferences":
             without_volume = deepcopy(second)
@@ -116,7 +115,7 @@ async def test_a_server_waits_for_a_resource_that_another_server_uses(field: str
         else:
             since = await last_call_number(system)
             await system.apply(second)
-        await assert_waits_for_holder(system, field, holder)
+        await assert_waits_for_holder(system, field, holder_id)
         assert await system.writes(since) == []
         await system.delete("CloudServer", "shop")
         await assert_continues_when_free(system, field, since)
@@ -126,10 +125,10 @@ async def test_a_new_server_waits_for_a_data_volume_that_another_server_uses() -
     """The server is created and shows `WaitingCondition` until the volume is free."""
     field = "dataVolumeReferences"
     async with running_system() as system:
-        second, holder = await create_first_server(system, field)
+        second, holder_id = await create_first_server(system, field)
         await asyncio.sleep(20)
         await system.apply(second)
-        await assert_waits_for_holder(system, field, holder)
+        await assert_waits_for_holder(system, field, holder_id)
         assert (await system.status("CloudServer", SECOND_SERVER))["phase"] == "WaitingCondition"
         since = await last_call_number(system)
         await system.delete("CloudServer", "shop")
@@ -140,13 +139,13 @@ async def test_an_edit_waits_for_an_elastic_ip_that_another_server_uses() -> Non
     """The operator sends no request. When an edit of the first server releases the address, the second gets it."""
     field = "elasticIPReference"
     async with running_system() as system:
-        second, holder = await create_first_server(system, field)
+        second, holder_id = await create_first_server(system, field)
         second["spec"].pop(field)
         await system.apply_until_active(second)
         await asyncio.sleep(20)
         since = await last_call_number(system)
         await system.patch("CloudServer", SECOND_SERVER, {"spec": {field: ref("next")}})
-        await assert_waits_for_holder(system, field, holder)
+        await assert_waits_for_holder(system, field, holder_id)
         assert await system.writes(since) == []
         await system.patch("CloudServer", "shop", {"spec": {field: None}})
         await system.until(lambda: system.calls(since, method="POST"), within=5)
@@ -157,7 +156,7 @@ async def test_an_edit_waits_for_an_elastic_ip_that_another_server_uses() -> Non
 async def test_only_one_of_two_new_servers_gets_an_elastic_ip_that_both_want() -> None:
     """The cloud gives it to one of them. The other names the holder and does not repeat the request."""
     async with running_system() as system:
-        first, second = servers("elasticIPReference")
+        first, second = competing_servers("elasticIPReference")
         await system.apply_until_active(*referenced_objects("elasticIPReference"))
         await system.apply(first, second)
         await asyncio.sleep(120)

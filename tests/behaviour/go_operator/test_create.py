@@ -43,7 +43,7 @@ async def test_a_new_object_passes_the_phases_to_active(kind: str) -> None:
         await system.apply_until_active(*kinds.prerequisites(kind), within=900)
         async with recording(system) as history:
             await system.apply_until_active(kinds.subject(kind), within=300)
-    versions = history.of(kind, kinds.name(kind))
+    versions = history.of(kind, kinds.name(kind))  # each stored version of the object
     pending = [] if kind == "Project" else ["Pending/Synchronized"]  # each step is a phase and its reason
     provisioning = [] if kind in READY_AT_ONCE else ["Provisioning/Synchronizing"]
     creating = ["Creating/ShallSynchronize", "Creating/Synchronizing"]
@@ -70,7 +70,7 @@ async def test_a_child_waits_until_its_parent_is_ready(kind: str) -> None:
             assert await phase_and_reason(system, kind) == "Pending/Synchronized"
             assert f"{parent} default/{kinds.name(parent)}" in await subject_message(system, kind)
             await system.until(system.all_active)
-    ready = max(
+    ready = max(  # the time at which the last prerequisite became Active
         first_in_phase(history.of(prerequisite["kind"], prerequisite["metadata"]["name"]), "Active").at
         for prerequisite in kinds.prerequisites(kind)
     )

@@ -16,7 +16,7 @@ DBAAS = "DBaaS"
 
 
 async def test_storage_that_autoscaling_has_raised_is_not_shrunk() -> None:
-    """The operator's last reading is older than the growth."""
+    """The cloud raises the size after the operator has last read the resource."""
     async with running_system() as system:
         await system.set_quirks(putResetsOmitted=True)  # a PUT resets the settings that it omits
         resource_id = await create_for_edits(system, DBAAS)

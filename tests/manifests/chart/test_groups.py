@@ -22,10 +22,10 @@ from tools.charts import CHART, REPO_ROOT
 from tools.overlays import OVERLAYS
 
 ALL_GROUPS = discover().groups
-CHOICES = [*(pytest.param((group,), marks=pytest.mark.sweep) for group in ALL_GROUPS), ALL_GROUPS]
+GROUP_SELECTIONS = [*(pytest.param((group,), marks=pytest.mark.sweep) for group in ALL_GROUPS), ALL_GROUPS]
 
 
-def with_groups(groups, values=MINIMAL_VALUES):
+def render_groups(groups, values=MINIMAL_VALUES):
     return render({**values, "kindGroups": list(groups)})
 
 
@@ -33,7 +33,7 @@ def names(kind, found):
     return sorted(item["metadata"]["name"] for item in of_kind(kind, found))
 
 
-def rights(found, role_prefix):
+def permissions(found, role_prefix):
     roles = (item for item in of_kind("ClusterRole", found) if item["metadata"]["name"].startswith(role_prefix))
     return set(permissions_in(roles))
 
@@ -54,18 +54,18 @@ def test_without_groups_the_chart_has_the_objects_and_rights_of_the_release(tmp_
         assert names(kind, now) == names(kind, before)
     assert permissions_in(of_kind("ClusterRole", now)) == permissions_in(of_kind("ClusterRole", before))
     assert kind_groups_setting(now) == ()
-    assert with_groups([""]) == now, "what --set kindGroups={} gives"
+    assert render_groups([""]) == now, "what --set kindGroups={} gives"
 
 
-@pytest.mark.parametrize("groups", CHOICES)
+@pytest.mark.parametrize("groups", GROUP_SELECTIONS)
 def test_a_group_selects_all_that_its_kinds_need(groups):
-    found, catalog = with_groups(groups), discover(groups)
+    found, catalog = render_groups(groups), discover(groups)
     expected = operator_names(catalog)
     for kind in ("CustomResourceDefinition", "CompositeController"):
         assert names(kind, found) == [f"{plural}.arubacloud.com" for plural in expected.plurals]
-    assert rights(found, HOOKS_NAME) == set(permissions_in(webhooks_rbac(expected)))
-    assert rights(found, expected.metacontroller_role) >= set(permissions_in(metacontroller_rbac(expected)))
-    assert {right.resource for right in rights(found, "aruba-cloud-operator-edit") if right.verb == "create"} == {
+    assert permissions(found, HOOKS_NAME) == set(permissions_in(webhooks_rbac(expected)))
+    assert permissions(found, expected.metacontroller_role) >= set(permissions_in(metacontroller_rbac(expected)))
+    assert {right.resource for right in permissions(found, "aruba-cloud-operator-edit") if right.verb == "create"} == {
         *expected.plurals
     }
     for policy in of_kind("ValidatingAdmissionPolicy", found):
@@ -81,7 +81,7 @@ def test_a_group_selects_all_that_its_kinds_need(groups):
 
 def test_enable_groups_adds_to_the_list_of_kind_groups():
     switches = {"enableGroups": {"keys": True, "databases": True, "containers": False, "operations": False}}
-    assert with_groups(["containers", "keys"], MINIMAL_VALUES | switches) == with_groups(
+    assert render_groups(["containers", "keys"], MINIMAL_VALUES | switches) == render_groups(
         ["containers", "databases", "keys"]
     )
 
@@ -99,7 +99,7 @@ def test_an_unknown_group_is_refused():
 
 
 @pytest.mark.sweep
-@pytest.mark.parametrize("groups", CHOICES)
+@pytest.mark.parametrize("groups", GROUP_SELECTIONS)
 def test_the_kustomize_components_enable_the_same_groups_as_the_chart(groups, tmp_path):
     shutil.copytree(REPO_ROOT / "metacontroller", tmp_path / "metacontroller")
     own = {
@@ -107,9 +107,9 @@ def test_the_kustomize_components_enable_the_same_groups_as_the_chart(groups, tm
         "components": [f"metacontroller/overlays/{group}" for group in groups],
     }
     (tmp_path / "kustomization.yaml").write_text(yaml.safe_dump(own))
-    found, expected = kustomize(tmp_path), with_groups(groups, OVERLAYS["direct"])
+    found, expected = kustomize(tmp_path), render_groups(groups, OVERLAYS["direct"])  # the values of that overlay
     assert kind_groups_setting(found) == groups
-    assert rights(found, role_prefix="") == rights(expected, role_prefix="")
+    assert permissions(found, role_prefix="") == permissions(expected, role_prefix="")
     for kind in ("CompositeController", "ValidatingAdmissionPolicy"):
         assert names(kind, found) == names(kind, expected)
     for item in (
@@ -129,6 +129,6 @@ def test_the_command_manifests_prints_the_groups_on_request(capsysbinary):
     assert len(printed("crds", "--kind-groups", "databases")) == len(list(discover(["databases"])))
     found, expected = printed("controllers", "--kind-groups", ",".join(ALL_GROUPS)), operator_names(discover())
     assert len(of_kind("CompositeController", found)) == len(expected.plurals)
-    bound = [rights(found, item["roleRef"]["name"]) for item in of_kind("ClusterRoleBinding", found)]
+    bound = [permissions(found, item["roleRef"]["name"]) for item in of_kind("ClusterRoleBinding", found)]
     assert set().union(*bound) == set(permissions_in(webhooks_rbac(expected)))
     assert only("ClusterRole", found, SECRETS_ROLE)

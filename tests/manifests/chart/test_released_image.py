@@ -9,27 +9,27 @@ from tests.manifests.chart.rendering import API_KEY, HOOK_TOKEN, nested, render
 from tools.charts import REPO_ROOT
 from tools.release.chart_archive import copy_with_image
 
-OURS, OTHER = f"sha256:{'a' * 64}", f"sha256:{'b' * 64}"
-RELEASED = "released.example:5000/owner/operator"
+RELEASED_DIGEST, USER_DIGEST = f"sha256:{'a' * 64}", f"sha256:{'b' * 64}"
+REPOSITORY = "released.example:5000/owner/operator"
 
 
 @pytest.fixture(scope="module", params=["aruba-cloud-operator", "component-operator"])
 def chart(request, tmp_path_factory):
     target = tmp_path_factory.mktemp("released") / request.param
-    copy_with_image(REPO_ROOT / "helm" / request.param, target, f"{RELEASED}@{OURS}")
+    copy_with_image(REPO_ROOT / "helm" / request.param, target, f"{REPOSITORY}@{RELEASED_DIGEST}")
     return target
 
 
 @pytest.mark.parametrize(
     ("values", "expected"),
     [
-        ({}, f"{RELEASED}@{OURS}"),
-        (nested("image.tag", "9"), f"{RELEASED}:9"),
-        (nested("image", {"tag": "9", "digest": OTHER}), f"{RELEASED}@{OTHER}"),
-        (nested("image.registry", "mirror.example/cache/"), f"mirror.example/cache/owner/operator@{OURS}"),
+        ({}, f"{REPOSITORY}@{RELEASED_DIGEST}"),
+        (nested("image.tag", "9"), f"{REPOSITORY}:9"),
+        (nested("image", {"tag": "9", "digest": USER_DIGEST}), f"{REPOSITORY}@{USER_DIGEST}"),
+        (nested("image.registry", "mirror.example/cache/"), f"mirror.example/cache/owner/operator@{RELEASED_DIGEST}"),
         (
             nested("image.registry", "a.example") | nested("global.imageRegistry", "b.example"),
-            f"b.example/owner/operator@{OURS}",
+            f"b.example/owner/operator@{RELEASED_DIGEST}",
         ),
         (nested("image.repository", "own.example/operator"), f"own.example/operator:{__version__}"),
         (nested("image", {"registry": "own.example", "repository": "operator", "tag": "9"}), "own.example/operator:9"),

@@ -21,7 +21,7 @@ CURRENT, IN_PROGRESS, FAILED, UNKNOWN = Readiness.CURRENT, Readiness.IN_PROGRESS
 
 OBSERVED_GENERATION = "has-observed-generation"
 READY_CONDITION = "has-ready-condition"
-TEST_CONDITION = "conditions=Test"
+CUSTOM_HINT = "conditions=Test"  # requires a condition of the type Test
 
 
 def readiness_of(obj: dict[str, Any], hints: str | None = None) -> ReadinessResult:
@@ -34,7 +34,7 @@ def readiness_of(obj: dict[str, Any], hints: str | None = None) -> ReadinessResu
     return found
 
 
-@pytest.mark.parametrize("kind", READY)
+@pytest.mark.parametrize("kind", READY)  # READY has a ready sample object for each kind
 def test_the_sample_of_each_kind_is_ready(kind: str) -> None:
     assert readiness_of(ready_object(kind)) == ReadinessResult(CURRENT)
 
@@ -63,13 +63,13 @@ def test_the_sample_of_each_kind_is_ready(kind: str) -> None:
         (READY_CONDITION, 3, ("Ready", "True"), True),
         (f"{OBSERVED_GENERATION},{READY_CONDITION}", 3, None, False),
         (f"{OBSERVED_GENERATION},{READY_CONDITION}", None, ("Ready", "True", 3), True),
-        (TEST_CONDITION, None, None, False),
-        (TEST_CONDITION, 3, ("Test", "Unknown"), False),
-        (TEST_CONDITION, 3, ("Test", "False"), False),
-        (TEST_CONDITION, None, ("Test", "True"), True),
-        (TEST_CONDITION, 1, ("Test", "True"), False),
-        (TEST_CONDITION, 3, ("Test", "True"), True),
-        (f"{OBSERVED_GENERATION},{TEST_CONDITION}", None, ("Test", "True"), False),
+        (CUSTOM_HINT, None, None, False),
+        (CUSTOM_HINT, 3, ("Test", "Unknown"), False),
+        (CUSTOM_HINT, 3, ("Test", "False"), False),
+        (CUSTOM_HINT, None, ("Test", "True"), True),
+        (CUSTOM_HINT, 1, ("Test", "True"), False),
+        (CUSTOM_HINT, 3, ("Test", "True"), True),
+        (f"{OBSERVED_GENERATION},{CUSTOM_HINT}", None, ("Test", "True"), False),
     ],
 )
 def test_hints_and_generations(
@@ -242,6 +242,6 @@ def test_a_new_pod_has_15_seconds_to_find_a_node() -> None:
 @pytest.mark.parametrize("field", ["apiVersion", "kind", "metadata", "status"])
 def test_hints_on_a_malformed_object_raise_nothing(field: str, value: object) -> None:
     obj = ready_object(
-        "Ingress", {"metadata.annotations": {STATUS_HINT: f"{OBSERVED_GENERATION},{READY_CONDITION},{TEST_CONDITION}"}}
+        "Ingress", {"metadata.annotations": {STATUS_HINT: f"{OBSERVED_GENERATION},{READY_CONDITION},{CUSTOM_HINT}"}}
     )
     assert isinstance(assess_readiness({**obj, field: value}, LATER), ReadinessResult)

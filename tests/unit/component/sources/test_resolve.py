@@ -16,7 +16,7 @@ from tests.support.artifacts import GROUP, ArtifactServer, FakeSourceController,
 from tests.support.component.app import AppUser
 from tests.support.component.cluster import KUBE, FakeCluster
 
-ARCHIVE_V1, ARCHIVE_V2 = pack({"a": "1"}), pack({"a": "2"})
+ARCHIVE_V1, ARCHIVE_V2 = pack({"a": "1"}), pack({"a": "2"})  # archives with one file, `a`
 URL = "http://artifacts.test/a"
 
 
@@ -97,7 +97,7 @@ async def test_a_version_behind_a_url_is_kept_as_long_as_it_is_in_memory():
 async def test_redirects_are_followed_and_custom_headers_can_give_digest_and_revision():
     cluster = ClusterWithSources()
     cluster.server.put("/b", ARCHIVE_V1, etag="1", sum="of the store")
-    cluster.server.answers["/a"] = RedirectResponse("/b?signed=1")
+    cluster.server.answers["/a"] = RedirectResponse("/b?signed=1")  # `answers` has the response for each path
     first = await cluster.resolve_ref(http_source())
     cluster.server.answers["/a"] = RedirectResponse("/b?signed=2", headers={"sum": "s", "release": "r"})
     assert await cluster.resolve_ref(http_source()) == first
@@ -126,7 +126,7 @@ async def test_faults_of_a_url(ref, result, text):
     assert text in fault.text
 
 
-async def fail_source(cluster):
+async def publish_then_fail_source(cluster):
     """Returns a source whose server has just gone down, and its last version."""
     source = Repository("a")
     first = await cluster.resolve_ref(await (await cluster.flux.install()).publish("a", ARCHIVE_V1))
@@ -137,7 +137,7 @@ async def fail_source(cluster):
 
 async def test_a_failing_source_gives_only_its_own_last_version_and_only_if_the_pins_allow_it():
     cluster = ClusterWithSources()
-    source, first = await fail_source(cluster)
+    source, first = await publish_then_fail_source(cluster)
     await cluster.restart()
     found = await cluster.resolve_ref(source.ref, last=first.status, revision="v1")
     assert found == first._replace(stale=Staleness(ANY, "v1", outdated=False))  # no newer version is known
@@ -148,7 +148,7 @@ async def test_a_failing_source_gives_only_its_own_last_version_and_only_if_the_
 
 async def test_the_last_version_is_outdated_unless_only_the_fetching_fails():
     cluster = ClusterWithSources()
-    source, first = await fail_source(cluster)
+    source, first = await publish_then_fail_source(cluster)
     ready = {"type": "Ready", "status": "False", "observedGeneration": 1}
     for status, outdated in (
         ({"artifact": {"digest": "sha256:0"}}, True),

@@ -19,11 +19,11 @@ def test_a_large_object_becomes_a_small_one():
     }
     item["spec"] |= {"dataVolumeReferences": [{"name": name} for name in many], "vpcReference": {"name": "x" * 10**5}}
     item["status"] = {"projectReference": {"name": "x" * 10**5}}
-    kept = summarize(discover(), "cloudservers", item)
-    assert len(json.dumps(kept)) < 24 * 2**10  # 24 KiB, from megabytes
-    assert kept["metadata"]["annotations"][PROTECTION] == "true"
-    assert kept["metadata"]["finalizers"] == [go_finalizer("cloudserver")]
-    assert kept["spec"]["subnetReferences"] == item["spec"]["subnetReferences"]
+    summary = summarize(discover(), "cloudservers", item)
+    assert len(json.dumps(summary)) < 24 * 2**10  # 24 KiB, from megabytes
+    assert summary["metadata"]["annotations"][PROTECTION] == "true"
+    assert summary["metadata"]["finalizers"] == [go_finalizer("cloudserver")]
+    assert summary["spec"]["subnetReferences"] == item["spec"]["subnetReferences"]
 
 
 def test_the_list_of_all_annotations_has_every_annotation_constant():  # a constant that ends with "-" is only a prefix
