@@ -54,7 +54,7 @@ def test_each_remedy_is_followed_by_a_test():
     assert [remedy.name for remedy in remedies() if remedy not in followed] == []
 
 
-def test_advice_that_depends_on_the_tool_is_followed_for_each_tool():
+def test_advice_that_depends_on_the_tool_is_followed_for_each_tool():  # the tool, or applier, applies the objects
     followed = {(case.remedy, tool) for case in cases() for tool in case.tools}
     wanted = {(remedy, tool) for remedy in remedies() if remedy.depends_on_applier for tool in remedy.shown_for}
     assert sorted((remedy.name, tool) for remedy, tool in wanted - followed) == []
@@ -85,13 +85,13 @@ def undeclared_advice(path: Path) -> Iterator[str]:
     file = str(path.relative_to(REPO_ROOT))
     if file.startswith(FOLDERS_WITHOUT_ADVICE) or path.name == "remedies.py":
         return
-    tree, names = ast.parse(path.read_text()), vars(import_module(file.removesuffix(".py").replace("/", ".")))
+    tree, module_globals = ast.parse(path.read_text()), vars(import_module(file.removesuffix(".py").replace("/", ".")))
     skipped = {id(inner) for node in ast.walk(tree) for part in _documentation(node) for inner in ast.walk(part)}
     skipped |= {id(part) for node in ast.walk(tree) if isinstance(node, ast.JoinedStr) for part in node.values}
     for node in ast.walk(tree):
         if isinstance(node, ast.Call) and getattr(node.func, "id", "") in ("Advice", "Remedy"):
             yield f"{file}:{node.lineno}: declare a Remedy in a module named remedies, and call its advise"
-        text = "" if id(node) in skipped else _text_of(node, names)
+        text = "" if id(node) in skipped else _text_of(node, module_globals)
         is_mention = any(part in text for part in TEXTS_WITHOUT_ADVICE.get(file, ()))
         if (_COMMAND.search(text) or _ANNOTATION.search(text)) and not is_mention:
             yield f"{file}:{node.lineno}: {text}"
@@ -107,13 +107,13 @@ def _documentation(node: ast.AST) -> Iterator[ast.AST]:
         yield node
 
 
-def _text_of(node: ast.AST, names: dict[str, object]) -> str:
+def _text_of(node: ast.AST, module_globals: dict[str, object]) -> str:
     """Returns the text of a literal, with `<annotation>` for each key of an annotation."""
     if isinstance(node, ast.JoinedStr):
-        return "".join(_text_of(part, names) for part in node.values)
+        return "".join(_text_of(part, module_globals) for part in node.values)
     if isinstance(node, ast.FormattedValue):
         first, *attributes = ast.unparse(node.value).split(".")
-        value = names.get(first)
+        value = module_globals.get(first)
         for name in attributes:
             value = getattr(value, name, None)
         return "<annotation>" if isinstance(value, str) and re.fullmatch(r"[a-z.-]+\.\w+/[\w-]+", value) else "{}"

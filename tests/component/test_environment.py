@@ -35,7 +35,7 @@ async def test_a_component_is_ready_after_its_cloud_resources_and_deletes_them_i
         await user.apply(MANIFESTS.read_text())
         await user.until_state("Processing", "shop", "CloudServer default/shop")
 
-        async def active() -> bool:
+        async def cloud_is_active() -> bool:
             state = (await user.live("Component", "shop"))["status"]["state"]
             application = await user.get("Deployment", "shop")
             if await system.all_active():
@@ -43,7 +43,7 @@ async def test_a_component_is_ready_after_its_cloud_resources_and_deletes_them_i
             assert (state, application) == ("Processing", None)
             return False
 
-        assert await system.seconds_until(active, within=600, every=1) > 10  # the cloud is not instant
+        assert await system.seconds_until(cloud_is_active, within=600, every=1) > 10  # the cloud is not instant
         await user.until_state("Ready", "shop")
         assert len(await system.resources()) == RESOURCE_COUNT
         (container,) = (await user.live("Deployment", "shop"))["spec"]["template"]["spec"]["containers"]

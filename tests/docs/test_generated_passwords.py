@@ -17,7 +17,7 @@ def test_a_guide_generates_12_to_16_characters_of_all_four_classes(page: str) ->
     for expression in expressions:
         password = subprocess.check_output(["/bin/sh", "-c", f"printf %s {expression}"], text=True)
         assert 12 <= len(password) <= 16, expression
-        assert password.endswith("aA1!"), expression  # one character of each class
+        assert password.endswith("aA1!"), expression  # lowercase, uppercase, digit and symbol
 
 
 @pytest.mark.parametrize("demo", ["platform", "wordpress"])

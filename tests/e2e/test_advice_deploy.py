@@ -50,15 +50,15 @@ async def type_into_helm(line: str, user: str = "") -> None:
 @asynccontextmanager
 async def failed_download(remedy: Remedy, _tool: Tool) -> AsyncIterator[ScriptedProblem]:
     with TemporaryDirectory() as folder, pytest.MonkeyPatch.context() as monkeypatch:
-        async with published_charts(shell := isolate_helm_configuration(Path(folder), monkeypatch)):
+        async with published_charts(client := isolate_helm_configuration(Path(folder), monkeypatch)):
             is_registry = remedy is remedies.LOG_IN_TO_REGISTRY
-            source = f"oci://{shell.registry}/charts/web --plain-http" if is_registry else "ours/web --version 1.0.0"
+            source = f"oci://{client.registry}/charts/web --plain-http" if is_registry else "ours/web --version 1.0.0"
             if remedy is remedies.PULL_CHART:
-                source = f"web --repo {shell.repository}/public --version 1.0.0"
+                source = f"web --repo {client.repository}/public --version 1.0.0"
                 monkeypatch.setattr(remote, "PULL_TIMEOUT", 0)  # every download times out
             else:
-                store_wrong_passwords(shell)
-            printed = [await shell.run_cli(f"deploy web {source} -o yaml", code=2)]  # the latest output
+                store_wrong_passwords(client)
+            printed = [await client.run_cli(f"deploy web {source} -o yaml", code=2)]  # the latest output
 
             async def message() -> Message:
                 return parse_advice(printed[0], [remedy])
@@ -66,13 +66,13 @@ async def failed_download(remedy: Remedy, _tool: Tool) -> AsyncIterator[Scripted
             async def run(line: str) -> None:
                 await type_into_helm(line, user=f"{USER}\n" if is_registry else "")
                 next_source = "web-1.0.0.tgz" if remedy is remedies.PULL_CHART else source
-                printed[0] = await shell.run_cli(f"deploy web {next_source} -o yaml")
+                printed[0] = await client.run_cli(f"deploy web {next_source} -o yaml")
 
             yield ScriptedProblem(message, run)
 
 
-def store_wrong_passwords(shell: ChartClient) -> None:
-    for file in (shell.folder / "HELM_REGISTRY_CONFIG", shell.folder / "HELM_CONFIG_HOME/repositories.yaml"):
+def store_wrong_passwords(client: ChartClient) -> None:
+    for file in (client.folder / "HELM_REGISTRY_CONFIG", client.folder / "HELM_CONFIG_HOME/repositories.yaml"):
         file.write_text(
             file.read_text().replace(PASSWORD, WRONG_PASSWORD).replace(basic_auth(PASSWORD), basic_auth(WRONG_PASSWORD))
         )

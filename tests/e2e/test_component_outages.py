@@ -8,14 +8,14 @@ from pathlib import Path
 
 import pytest
 
-from hooks.kube.discovery import ACCEPT
+from hooks.kube.discovery import ACCEPT  # the media type of aggregated discovery
 from tests.e2e.components import real_components
 from tests.e2e.controlplane.cluster import ControlPlane
 from tests.support.component.scenarios_outages import GROUP, SCENARIOS
 
 pytestmark = pytest.mark.real_time
 
-SERVICE = f"v1.{GROUP}"
+API_SERVICE = f"v1.{GROUP}"
 WITHOUT_SERVER = {
     "metadata": {"labels": None},  # with its label, Kubernetes would undo the change
     "spec": {"service": {"namespace": "default", "name": "missing"}, "insecureSkipTLSVerify": True},
@@ -36,12 +36,12 @@ async def test_an_outage_removes_nothing(name: str, cluster: ControlPlane, tmp_p
 
         @asynccontextmanager
         async def outage() -> AsyncIterator[None]:
-            await user.patch("APIService", SERVICE, WITHOUT_SERVER)
+            await user.patch("APIService", API_SERVICE, WITHOUT_SERVER)
             try:
                 await until_discovery_says("Stale")
                 yield
             finally:
-                await user.delete("APIService", SERVICE)  # Kubernetes creates it again for the definition
+                await user.delete("APIService", API_SERVICE)  # Kubernetes creates it again for the definition
             await until_discovery_says("Current")
 
         await SCENARIOS[name](user, outage)

@@ -48,7 +48,7 @@ spec: {sourceRef: {blueprint: {name: shop}}}
 """
 WAIT_UNTIL_READY = "kubectl wait --for=condition=Ready vpc/first component/shop --timeout=90s"
 GET_POD_UIDS = "kubectl get pods -A -o jsonpath='{.items[*].metadata.uid}'"
-BREAK_TEAMS = """
+BREAK_RESTRICTED_NAMESPACES = """
 kubectl delete namespace shop --timeout=90s
 kubectl delete rolebinding component-operator-hooks-components
 kubectl create rolebinding component-operator-hooks-components --clusterrole=view --user=somebody
@@ -123,7 +123,7 @@ async def test_install_can_be_repeated_and_a_reinstallation_keeps_everything(tmp
         for account in ("default:deployer", "component-system:component-operator-hooks"):
             await env.sh(can_create_roles + account, fails=True)
         await assert_teams_are_separated(env)
-        await env.sh(BREAK_TEAMS)
+        await env.sh(BREAK_RESTRICTED_NAMESPACES)
         refusal = await env.sh("aruba-hooks install --operator component", fails=True)
         advice = "add --restrict-to shop. To give it up, add --operator component --set 'rbac.namespaces={default}'"
         assert advice in refusal
@@ -138,8 +138,8 @@ async def test_install_can_be_repeated_and_a_reinstallation_keeps_everything(tmp
         again = await env.sh("ARUBA_CLIENT_ID=another ARUBA_CLIENT_SECRET=example aruba-hooks install")
         assert "The stored API key is kept" in again
         assert "Components are restricted" in again
-        await env.sh("aruba-hooks manifests charts --to carried")
-        await env.sh("helm upgrade aruba carried/helm/aruba-cloud-operator -n aruba-system --reuse-values")
+        await env.sh("aruba-hooks manifests charts --to exported")
+        await env.sh("helm upgrade aruba exported/helm/aruba-cloud-operator -n aruba-system --reuse-values")
         assert (await env.sh(GET_POD_UIDS), await secrets(env)) == (pods, stored)
 
         assert "still need" in await env.sh("aruba-hooks uninstall --operator aruba", fails=True)  # its Metacontroller

@@ -70,7 +70,7 @@ def test_a_chart_has_the_objects_of_helm_template(name, operator, helm, tmp_path
         # No cluster serves this version any more.
         (config_map_template('.Capabilities.APIVersions.Has "extensions/v1beta1"'), DIFFERENT),
         (config_map_template('fail "no"'), BOTH_REFUSE),
-        (hook("job", "pre-delete"), EQUAL),
+        (hook("job", "pre-delete"), EQUAL),  # a Job named `job` that is this Helm hook
         (hook("job", "post-delete"), EQUAL),
     ],
     ids=["random", "removed API", "invalid", "pre-delete", "post-delete"],
@@ -170,27 +170,27 @@ def test_helm_packages_a_subchart_twice_if_its_folder_is_its_repository(is_edite
     check_archive(operator, helm, archive, "My.shop", count=2)
 
 
-SMALL = chart(a=config_map_template('.Files.Glob "**" | toJson')) | {"d/file": "1"}
+CHART = chart(a=config_map_template('.Files.Glob "**" | toJson')) | {"d/file": "1"}
 SUBCHART = chart("db", a=config_map_template("2", "db"))
-WITH_BOM = {name: f"\ufeff{text}" for name, text in (SMALL | {"values.yaml": "a: 1"}).items()}
-OTHER_PACKERS = {  # each archive, with the path of its chart and the number of its objects
-    "from inside the folder": (pack(in_folder(".", SMALL | {"charts/db.tgz": pack(in_folder(".", SUBCHART))})), "", 2),
-    "backslashes": (pack({name.replace("/", "\\"): text for name, text in in_folder("a", SMALL).items()}), "a", 1),
+WITH_BOM = {name: f"\ufeff{text}" for name, text in (CHART | {"values.yaml": "a: 1"}).items()}
+ARCHIVES_OF_OTHER_TOOLS = {  # each archive, with the path of its chart and the number of its objects
+    "from inside the folder": (pack(in_folder(".", CHART | {"charts/db.tgz": pack(in_folder(".", SUBCHART))})), "", 2),
+    "backslashes": (pack({name.replace("/", "\\"): text for name, text in in_folder("a", CHART).items()}), "a", 1),
     "byte order marks": (
         pack(in_folder("a", WITH_BOM | {"templates/b.yaml": "\ufeff" + config_map_template("len (randAlpha 3)", "b")})),
         "a",
         2,
     ),
-    "links": (pack(in_folder("a", SMALL), tar_entry("a/LICENSE", type=tarfile.SYMTYPE, linkname="../LICENSE")), "a", 1),
-    "global header": (pack(in_folder("a", SMALL), tar_entry("pax_global_header", type=tarfile.XGLTYPE)), "a", 1),
-    "contiguous file": (pack(in_folder("a", SMALL), tar_entry("a/b", type=tarfile.CONTTYPE)), "a", 1),
-    "bytes behind the gzip": (pack(in_folder("a", SMALL)) + b"\n", "a", 1),
+    "links": (pack(in_folder("a", CHART), tar_entry("a/LICENSE", type=tarfile.SYMTYPE, linkname="../LICENSE")), "a", 1),
+    "global header": (pack(in_folder("a", CHART), tar_entry("pax_global_header", type=tarfile.XGLTYPE)), "a", 1),
+    "contiguous file": (pack(in_folder("a", CHART), tar_entry("a/b", type=tarfile.CONTTYPE)), "a", 1),
+    "bytes behind the gzip": (pack(in_folder("a", CHART)) + b"\n", "a", 1),
 }
 
 
-@pytest.mark.parametrize("name", OTHER_PACKERS)
+@pytest.mark.parametrize("name", ARCHIVES_OF_OTHER_TOOLS)
 def test_an_archive_of_another_tool_has_the_objects_of_helm_template(name, operator, helm, tmp_path):
-    data, path, count = OTHER_PACKERS[name]
+    data, path, count = ARCHIVES_OF_OTHER_TOOLS[name]
     (archive := tmp_path / "chart.tgz").write_bytes(data)
     check_archive(operator, helm, archive, path, count)
 

@@ -36,7 +36,7 @@ def misread(field: str, real: object, wrong: object) -> Replace:
     return lambda decide: lambda situation: decide(change(situation))
 
 
-def choose(step: Step, applies: Callable[[Situation], bool]) -> Replace:
+def force_step(step: Step, applies: Callable[[Situation], bool]) -> Replace:
     """Lets `decide` return this step in some situations."""
     return wrong_result(lambda real, situation: step if applies(situation) else real)
 
@@ -58,7 +58,7 @@ FAULTS = {
     "a deletion does not wait for a create": (  # NOT_FOUND, unlike GONE, does not prove absence
         "new",
         DECIDE,
-        choose(Step.DONE, lambda case: case.goal is Goal.DELETE and case.resource is ResourceState.NOT_FOUND),
+        force_step(Step.DONE, lambda case: case.goal is Goal.DELETE and case.resource is ResourceState.NOT_FOUND),
     ),
     "nobody looks for the owner tag": ("new", "aruba.engine.observe.resource:_match_by_tag", always(None)),
     "an old listing proves absence": ("new", *accept_older_listing(CreateMark.EXPIRED)),
@@ -71,7 +71,7 @@ FAULTS = {
     "the old resource is deleted first": (  # LEFT_OVER: a replaced resource must still be deleted
         "replacement announced",
         DECIDE,
-        choose(Step.DELETE_REPLACED, lambda situation: situation.replacement is Replacement.LEFT_OVER),
+        force_step(Step.DELETE_REPLACED, lambda situation: situation.replacement is Replacement.LEFT_OVER),
     ),
     "the old resource is kept": (
         "replacement created",
@@ -96,7 +96,7 @@ def test_the_engine_never_duplicates_loses_or_takes_a_resource(start: str) -> No
     assert states > {"new": 100_000, "copied in the console": 400}.get(start, 1000)  # the search did not end early
 
 
-@pytest.mark.parametrize("rule", Rules._fields)
+@pytest.mark.parametrize("rule", Rules._fields)  # each field switches one safeguard of the model
 def test_the_search_finds_a_violation_if_a_safeguard_outside_of_decide_is_disabled(rule: str) -> None:
     _, violation = search("new", decide_by_engine, Rules(**{rule: False}))
     assert violation is not None

@@ -39,7 +39,7 @@ from tests.support.manifests import cloud_object, ref
 from tests.support.shop import PROTECTED, renamed
 
 FAST_POLLING = creating.FAST_POLLING["environ"]  # the operator reads the cloud often
-BY_NAMESPACE = {"ARUBA_ADOPTION_SCOPE": "namespace"}  # a Namespace needs a grant to adopt
+NEEDS_GRANT = {"ARUBA_ADOPTION_SCOPE": "namespace"}  # a Namespace needs a grant to adopt
 RESTORE_KINDS, DATABASE_KINDS, BACKUP_KINDS = ("VolumeRestore",), ("DBaaSGrant",), ("Backup",)
 
 UNLISTED_FLAVOR = "CSO4A9"  # the cloud accepts it, but the operator's catalog lacks it
@@ -190,7 +190,7 @@ async def suspended_by_namespace(system):
     return "BlockStorage"
 
 
-async def deleted_elsewhere(system):
+async def deleted_while_managed_elsewhere(system):
     """The annotation `installation` (a cluster's name and ID) says that another cluster manages the deleted VPC."""
     await adopting.annotated_when_active(installation="prod other-cluster {uid}")(system)
     await system.until_reason("VPC", "shop", "ManagedElsewhere")
@@ -363,7 +363,7 @@ async def replaced_without_proof(system):
     return "SecurityRule"
 
 
-async def failed_copy(system):
+async def failed_copy(system):  # a copy is a Backup that a BackupSchedule has created
     await schedules.create_schedule(system)
     await system.annotate(schedules.SCHEDULE, "nightly", run_at="1")  # any new value starts a run
     await system.until(lambda: system.resources("Backup"))
@@ -438,7 +438,7 @@ async def grant_references(problem: CloudProblem) -> None:
 
 async def secret_of_other_type(system):
     await system.ensure_namespace("default")
-    await databases.set_password(system, databases.valid_password(), kind="Opaque")
+    await databases.set_password(system, databases.valid_password(), kind="Opaque")  # `kind` is the Secret's type
     await system.apply(*shop.network(), *shop.database_server())
     return "DBaaSUser"
 
@@ -485,7 +485,7 @@ ROWS = [  # remedy, title, what produces the problem, what shows that it is solv
     CloudCase(KEEP, "protected child", adopting.child_annotated(**PROTECTED), is_gone),
     CloudCase(KEEP, "protected owner", adopting.owner_is_protected, is_gone),
     CloudCase(KEEP, "suspended", adopting.deleted_with(suspend="true"), is_gone),
-    CloudCase(KEEP, "managed elsewhere", deleted_elsewhere, is_gone),
+    CloudCase(KEEP, "managed elsewhere", deleted_while_managed_elsewhere, is_gone),
     CloudCase(KEEP, "unreachable", deleting.api_unreachable, is_gone),
     CloudCase(KEEP, "snapshots", deleting.has_snapshots, is_gone),
     CloudCase(KEEP, "waits for its owner", deleting.is_deleted_with_its_owner, is_gone),
@@ -525,7 +525,7 @@ ROWS = [  # remedy, title, what produces the problem, what shows that it is solv
     ),
     deleting_case(remedies.RESUME_DELETION, "observed child", adopting.child_annotated(mode="observe"), *NETWORK_KINDS),
     deleting_case(remedies.RESUME_DELETION, "Namespace", suspended_by_namespace, "BlockStorage"),
-    deleting_case(remedies.DELETE_FROM_HERE, "deleted", deleted_elsewhere, "VPC"),
+    deleting_case(remedies.DELETE_FROM_HERE, "deleted", deleted_while_managed_elsewhere, "VPC"),
     CloudCase(remedies.UNDELETE, "source of a copy", copy_of_deleted_volume, volume_is_back, kinds=BACKUP_KINDS),
     CloudCase(
         remedies.UNDELETE_APPLIED, "source of a copy", copy_of_deleted_volume, volume_is_back, kinds=BACKUP_KINDS
@@ -568,7 +568,7 @@ ROWS = [  # remedy, title, what produces the problem, what shows that it is solv
     CloudCase(
         remedies.NEW_RESOURCE, "misspelt move", adopting.renamed_from("shpo", "files"), has_resources("BlockStorage", 2)
     ),
-    CloudCase(remedies.NEW_RESOURCE, "may not adopt", may_not_adopt, has_resources("VPC", 2), environ=BY_NAMESPACE),
+    CloudCase(remedies.NEW_RESOURCE, "may not adopt", may_not_adopt, has_resources("VPC", 2), environ=NEEDS_GRANT),
     CloudCase(remedies.NEW_RESOURCE, "old object waits", seen_from_new_object(typo_in_rename), old_volume_still_waits),
     CloudCase(
         remedies.NEW_RESOURCE,
@@ -641,7 +641,7 @@ ROWS = [  # remedy, title, what produces the problem, what shows that it is solv
     CloudCase(
         remedies.GRANT, "tenant", tenant_is_not_listed, keeps_other_tenant, environ={"ARUBA_TENANT_POLICY": "namespace"}
     ),
-    CloudCase(remedies.GRANT, "adoption", may_not_adopt, has_resources("VPC", count=1), environ=BY_NAMESPACE),
+    CloudCase(remedies.GRANT, "adoption", may_not_adopt, has_resources("VPC", count=1), environ=NEEDS_GRANT),
     CloudCase(
         remedies.GRANT_REFERENCES,
         "Project",

@@ -34,9 +34,9 @@ def backup(name: str = "shop", database_name: str = "shop") -> Object:
 
 
 async def create_foreign_backup(system: System, database_name: str) -> None:
-    [service] = await system.resources("DBaaS")
+    [dbaas] = await system.resources("DBaaS")
     await create_in_console(
-        system, BACKUP, "theirs", dataCenter="ITBG-1", dbaas={"uri": service["uri"]}, database={"name": database_name}
+        system, BACKUP, "theirs", dataCenter="ITBG-1", dbaas={"uri": dbaas["uri"]}, database={"name": database_name}
     )
 
 
@@ -133,8 +133,8 @@ async def test_a_project_keeps_its_backups_while_their_dbaas_cannot_be_deleted(r
 async def test_a_backup_stays_ready_when_its_lost_database_is_created_again() -> None:
     async with running_system(environ={"ARUBA_LISTING_AGE": "30s"}) as system:  # frequent reads of the cloud
         await create_dbaas(system, database(), backup())
-        [service] = await system.resources("DBaaS")
-        await system.admin("DELETE", f"resources/{service['id']}")
+        [dbaas] = await system.resources("DBaaS")
+        await system.admin("DELETE", f"resources/{dbaas['id']}")
         await until_reason_message(system, "DBaaS", "ExternallyDeleted")
         await system.annotate("DBaaS", "shop", on_external_delete="recreate")
         await system.until(lambda: system.resources("DBaaS"))
@@ -143,7 +143,7 @@ async def test_a_backup_stays_ready_when_its_lost_database_is_created_again() ->
         assert len(await kinds.create_requests(system, BACKUP)) == 1
 
 
-@pytest.mark.parametrize("replaced", [False, True])
+@pytest.mark.parametrize("replaced", [False, True])  # whether `kubectl replace` has overwritten the object
 @pytest.mark.parametrize("reason", ["Available", "ExternallyDeleted"])
 @pytest.mark.sample(2)
 async def test_a_restored_cluster_finds_its_backup_and_makes_no_other(reason: str, replaced: bool) -> None:

@@ -36,12 +36,12 @@ async def assert_one_deleted_event(system: System, uid: str) -> None:
     assert events.count("Deleted") == 1
 
 
-LOSSES = [(kind, has_other_project) for has_other_project in (True, False) for kind in kinds.IN_A_PROJECT]
+LOST_PROJECT_CASES = [(kind, has_other_project) for has_other_project in (True, False) for kind in kinds.IN_A_PROJECT]
 """Each kind, with and without another project in the account."""
 
 
 @pytest.mark.sample(2)
-@pytest.mark.parametrize(("kind", "has_other_project"), LOSSES)
+@pytest.mark.parametrize(("kind", "has_other_project"), LOST_PROJECT_CASES)
 @pytest.mark.field_case(55)
 async def test_an_object_is_removed_after_its_project_was_deleted_in_the_console(
     kind: str, has_other_project: bool

@@ -15,7 +15,7 @@ from tests.support.system import System, running_system
 
 
 async def change_in_console_and_spec(system: System, kind: str, field: str, member: str, value: Any) -> None:
-    """Changes `member` of the resource and then `field` of the spec. Checks that nothing is sent."""
+    """Sets the cloud's property `member` and then the spec's `field` to the value. Checks that no write is sent."""
     resource_id, since = await kinds.create_subject(system, kind), await last_call_number(system)
     await system.admin("POST", f"resources/{resource_id}", {"properties": {member: value}})
     await system.annotate(kind, kinds.name(kind), reconcile_at="now")  # triggers a read of the cloud

@@ -16,7 +16,7 @@ from tests.support.tenants import annotate_subject
 
 pytestmark = [pytest.mark.every_kind, pytest.mark.field_case(67)]
 
-INVALID = {"title": "Bad Request", "status": 400, "errors": [{"field": "Name", "message": "is not liked"}]}
+VALIDATION_ERROR = {"title": "Bad Request", "status": 400, "errors": [{"field": "Name", "message": "is not liked"}]}
 
 
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
@@ -66,7 +66,7 @@ async def test_a_change_in_the_cloud_is_found_at_once(kind: str) -> None:
 async def test_a_rejected_request_is_repeated_at_once(kind: str) -> None:
     """Each new value of the annotation repeats an invalid request once, long before its next attempt is due."""
     async with running_system() as system:
-        await apply_with_create_fault(system, kind, {"status": 400, "body": INVALID})
+        await apply_with_create_fault(system, kind, {"status": 400, "body": VALIDATION_ERROR})
         await asyncio.sleep(700)
         assert len(await kinds.create_requests(system, kind)) == 10  # the attempts of the backoff in 700 s
         await annotate_subject(system, kind, reconcile_at="try-again")
@@ -94,6 +94,6 @@ async def test_the_value_is_recorded_after_the_read(kind: str) -> None:
         assert "lastHandledReconcileAt" not in live["status"]
         ready = condition(live, "Ready")
         assert (live["status"]["phase"], ready["status"], ready["reason"]) == ("Active", "Unknown", "ApiUnreachable")
-        system.net.hosts[CLOUD] = system.simulator.app
+        system.net.hosts[CLOUD] = system.simulator.app  # undoes `cut`: the cloud is reachable again
         await system.until(lambda: is_up_to_date(system, kind), within=40)
         assert (await subject_status(system, kind))["lastHandledReconcileAt"] == "incident-13"

@@ -16,7 +16,7 @@ from tests.unit.cli.test_plan_report import plan_report
 RULE = "SecurityRule", kinds.name("SecurityRule")  # kind and name
 
 
-async def hide_response_member(system: System, kind: str, member: str) -> None:
+async def hide_response_member(system: System, kind: str, member: str) -> None:  # a member is a JSON field
     await system.set_quirks(omitted=[{"kind": kind, "member": member}])
 
 

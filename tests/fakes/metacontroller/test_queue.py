@@ -92,7 +92,7 @@ async def test_the_back_off_doubles_from_5_ms_to_1000_s_and_starts_anew_after_a_
     assert round(now() - before, 3) == 0.005
 
 
-async def test_retries_of_one_controller_share_a_bucket():
+async def test_retries_of_one_controller_share_a_bucket():  # a token bucket, which limits their rate
     """metacontroller.md §2.6: 100 at once, then ten per second."""
     queue = WorkQueue(LoopClock())
     for n in range(120):

@@ -19,7 +19,7 @@ from tests.manifests.chart.rendering import (
     vault,
 )
 
-ROLE = {"roleId": "r", "roleSecret": "s"}
+VAULT_APPROLE = {"roleId": "r", "roleSecret": "s"}
 
 
 def test_without_values_all_missing_ones_are_named():
@@ -68,7 +68,7 @@ REFUSED = {
         minimal_values_with("config.auth.single.clientId", "i"),
         "config.existingSecret cannot be combined with",
     ),
-    "no vault": (vault(address="", **ROLE), "config.auth.multi.vault.address missing"),
+    "no vault": (vault(address="", **VAULT_APPROLE), "config.auth.multi.vault.address missing"),
     "no role_id": (vault(roleSecret="s"), "the role_id is missing"),
     "no secret_id": (vault(roleId="r"), "the secret_id is missing"),
     "no role": (vault(auth="kubernetes"), "config.auth.multi.vault.role missing"),
@@ -90,7 +90,7 @@ REFUSED = {
     "ports of another kind": (minimal_values_with("metricsService.ports", [{"port": 8443}]), "metricsService.ports"),
     "a bundled Vault": (minimal_values_with("vault.enabled", True), "this chart does not install Vault"),
     "setup of Vault": (
-        merged(vault(**ROLE), nested("config.auth.multi.setup", "auto")),
+        merged(vault(**VAULT_APPROLE), nested("config.auth.multi.setup", "auto")),
         "this chart does not install Vault",
     ),
 }
@@ -113,7 +113,7 @@ MISSPELT = [
     ("hookAuth.token.secret", "x"),
     ("admission.tenant", True),
 ]
-WRONG = [
+INVALID_VALUES = [
     ("controller.replicas", "two"),
     ("controller.replicas", -1),
     ("config.auth.mode", "direct"),
@@ -134,7 +134,7 @@ def test_unknown_values_are_rejected(path, value):
     assert path.rpartition(".")[2] in message
 
 
-@pytest.mark.parametrize(("path", "value"), WRONG)
+@pytest.mark.parametrize(("path", "value"), INVALID_VALUES)
 def test_values_with_a_wrong_type_are_rejected(path, value):
     message = render_error(minimal_values_with(path, value))
     assert path.replace(".", "/") in message, message

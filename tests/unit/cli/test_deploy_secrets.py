@@ -21,8 +21,8 @@ SECRET = f"{SECRET_HEAD}stringData:\n  password: made-up-123\n"
 OBJECT = yaml.safe_load(SECRET)
 KEY = ec.derive_private_key(12345678901234567890, ec.SECP256R1())
 PEM = KEY.private_bytes(Encoding.PEM, PrivateFormat.PKCS8, NoEncryption()).decode()
-PUBLIC = KEY.public_key().public_bytes(Encoding.PEM, PublicFormat.SubjectPublicKeyInfo).decode()
-CIPHER = "ENC[AES256_GCM,data:YWJj,iv:YWJj,tag:YWJj,type:str]"
+PUBLIC_PEM = KEY.public_key().public_bytes(Encoding.PEM, PublicFormat.SubjectPublicKeyInfo).decode()
+CIPHER = "ENC[AES256_GCM,data:YWJj,iv:YWJj,tag:YWJj,type:str]"  # a value that SOPS has encrypted
 SOPS_ENV = f"A={CIPHER}\nsops_lastmodified=2026-01-01T00:00:00Z\nsops_mac={CIPHER}\n"
 KUBECONFIG = "kind: Config\nusers:\n- name: a\n  user:\n    %s\n"
 CHART = {"Chart.yaml": "apiVersion: v2\nname: demo\nversion: 1.0.0\n", "templates/cm.yaml": config_map("demo")}
@@ -88,7 +88,7 @@ HARMLESS = {
     "values.yaml": "# key: |\n#   -----BEGIN " + "RSA PRIVATE KEY-----\n#   MIIE...\n#   -----END RSA PRIVATE KEY-----",
     "README.md": SECRET,
     "exec.kubeconfig": KUBECONFIG % "exec: {command: login}",
-    "public.key": PUBLIC,
+    "public.key": PUBLIC_PEM,
     ".env.example": "PASSWORD=change-me",
     "empty.env": "# PASSWORD=x\nPASSWORD=\n",
     "sops.env": SOPS_ENV,
@@ -144,14 +144,14 @@ def deploy(tmp_path, monkeypatch, capsys):
 
 
 @pytest.mark.parametrize(
-    ("files", "named", "ignore_file"),
+    ("files", "secret_files", "ignore_file"),
     [
         (OVERLAY, ["db.env"], ".component-ignore"),
         (CHART | {".env": "DB_PASSWORD=made-up\n", "tls.key": "made-up"}, [".env", "tls.key"], ".helmignore"),
     ],
 )
 def test_deploy_warns_and_the_flag_moves_the_files_without_changing_the_render(
-    deploy, capsys, files, named, ignore_file
+    deploy, capsys, files, secret_files, ignore_file
 ):
     def rendered(output):
         Path("out.yaml").write_text(output)
@@ -163,7 +163,7 @@ def test_deploy_warns_and_the_flag_moves_the_files_without_changing_the_render(
 
     plain, stderr = deploy(files)
     *warnings, advice = stderr.splitlines()
-    assert [line.split()[2] for line in warnings] == named  # the file in each warning
+    assert [line.split()[2] for line in warnings] == secret_files  # the file in each warning
     assert all(word in advice for word in ("--secret-files", "SOPS", ignore_file))
     assert next(yaml.safe_load_all(plain))["spec"]["files"] == files
     hidden, note = deploy(files, "--secret-files")

@@ -10,7 +10,7 @@ import pytest
 import yaml
 
 from hooks.aruba.kinds import discover
-from hooks.aruba.planning import ShadowObjects
+from hooks.aruba.planning import ShadowObjects  # the in-memory objects on which a plan runs the engine
 from hooks.aruba.planning.values import created_values
 from hooks.aruba.settings import Settings
 from hooks.cli.plan.admission import check_admission
@@ -155,10 +155,10 @@ async def test_what_the_cloud_has_refused_stays_refused_until_the_manifest_chang
             "BlockStorage default/boot: spec.region 'Bergamo' is not in the catalog",
             "BlockStorage default/boot: spec.image 'ubuntu-24.04' is not in the catalog",
         ]
-        spelt_out = volume(
+        with_full_reference = volume(
             image="ubuntu-24.04", region="Bergamo", projectReference={"name": "shop", "namespace": "default"}
         )
-        await system.apply(owner, spelt_out)
+        await system.apply(owner, with_full_reference)
         for seconds in (30, 3500):  # the second time, the operator would soon try again
             await asyncio.sleep(seconds)
             report = await plan_report(system, wrong)

@@ -13,13 +13,13 @@ VALID = re.compile(r"[a-z0-9](?:[a-z0-9.-]*[a-z0-9])?")
 IDS = ("66a10244f62b99c686572a9f", "66a10244f62b99c686572aa0")
 
 
-def names(*rows):
+def kubernetes_names(*rows):
     named = assign_names(rows)
     return [named[row.key] for row in rows]
 
 
 @pytest.mark.parametrize(
-    ("cloud", "expected"),
+    ("cloud_name", "expected"),
     [
         ("shop-net", "shop-net"),
         ("shop.net", "shop.net"),
@@ -34,22 +34,20 @@ def names(*rows):
         ("x\n---\nkind: Secret", "x-kind-secret"),
     ],
 )
-def test_a_cloud_name_becomes_a_valid_kubernetes_name(cloud, expected):
-    assert names(found_resource("VPC", IDS[0], name=cloud)) == [expected]
+def test_a_cloud_name_becomes_a_valid_kubernetes_name(cloud_name, expected):
+    assert kubernetes_names(found_resource("VPC", IDS[0], name=cloud_name)) == [expected]
     assert VALID.fullmatch(expected)
 
 
 def test_equal_names_get_a_suffix_from_the_id_in_any_order():
     rows = [found_resource("VPC", IDS[0], name="Shop"), found_resource("VPC", IDS[1], name="shop")]
-    assert names(*rows) == ["shop-572a9f", "shop-572aa0"]
-    assert names(*reversed(rows)) == ["shop-572aa0", "shop-572a9f"]
+    assert kubernetes_names(*rows) == ["shop-572a9f", "shop-572aa0"]
+    assert kubernetes_names(*reversed(rows)) == ["shop-572aa0", "shop-572a9f"]
 
 
 def test_equal_names_of_different_kinds_are_unchanged():
-    assert names(found_resource("VPC", IDS[0], name="shop"), found_resource("KeyPair", IDS[1], name="shop")) == [
-        "shop",
-        "shop",
-    ]
+    rows = [found_resource("VPC", IDS[0], name="shop"), found_resource("KeyPair", IDS[1], name="shop")]
+    assert kubernetes_names(*rows) == ["shop", "shop"]
 
 
 def test_names_stay_unique_if_suffixes_are_equal():
@@ -58,12 +56,12 @@ def test_names_stay_unique_if_suffixes_are_equal():
         found_resource("VPC", "2" + IDS[0], name="shop"),
         found_resource("VPC", IDS[1], name="shop-572a9f"),
     ]
-    result = names(*rows)
+    result = kubernetes_names(*rows)
     assert len(set(result)) == 3
     assert all(VALID.fullmatch(name) and len(name) <= 63 for name in result)
 
 
 def test_long_equal_names_stay_within_the_limit():
-    result = names(*(found_resource("VPC", item, name="x" * 70) for item in IDS))
+    result = kubernetes_names(*(found_resource("VPC", item, name="x" * 70) for item in IDS))
     assert len(set(result)) == 2
     assert all(len(name) == 63 for name in result)

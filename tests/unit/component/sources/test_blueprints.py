@@ -62,7 +62,7 @@ async def test_a_second_pass_writes_nothing():
     await cluster.blueprint("web", a="1")
     first = await resolve_source(cluster)
     before = await cluster.list(BLUEPRINT_VERSION)
-    cluster.net.hosts[KUBE] = refusing(cluster.api.app, 403, "no writes")
+    cluster.net.hosts[KUBE] = refusing_writes(cluster.api.app, 403, "no writes")
     assert await resolve_source(cluster) == first
     assert await cluster.list(BLUEPRINT_VERSION) == before
 
@@ -215,7 +215,7 @@ async def test_a_file_cannot_be_a_folder():
     assert "'a' in spec.files is a file and the folder of 'a/b/c'" in refused.text
 
 
-def refusing(app, code, message):
+def refusing_writes(app, code, message):
     """Returns the app with this answer to each write."""
 
     async def run(scope, receive, send):
@@ -240,13 +240,13 @@ def refusing(app, code, message):
 async def test_without_a_stored_version_no_files_are_handed_out(code, message, expected_cause, text):
     cluster = await FakeCluster().prepare()
     await cluster.blueprint("web", a="1")
-    cluster.net.hosts[KUBE] = refusing(cluster.api.app, code, message)
+    cluster.net.hosts[KUBE] = refusing_writes(cluster.api.app, code, message)
     answer = await resolve_source(cluster)
     assert getattr(answer, "cause", type(answer)) is expected_cause
     assert text in answer.text
     assert message in answer.text
     if isinstance(answer, KubeFailure):
-        assert answer.permanent == (code == 403)
+        assert answer.permanent == (code == 403)  # the server would refuse the same call again
 
 
 async def test_versions_of_blueprints_with_long_names_fit_the_name_limit():
