@@ -19,10 +19,10 @@ from tests.support.rendering import chart
 FLUX, ARGO = "kustomize.toolkit.fluxcd.io", "argocd.argoproj.io"
 
 
-def with_directive(text: str, directive: str, part: str = "annotations") -> str:
+def with_directive(text: str, directive: str, metadata_field: str = "annotations") -> str:
     """Adds `NAME: VALUE` to the annotations or the labels of a manifest."""
     name, _, value = directive.partition(": ")
-    return with_metadata(text, part, **{name: value})
+    return with_metadata(text, metadata_field, **{name: value})
 
 
 @pytest.mark.quick
@@ -43,7 +43,7 @@ async def test_objects_outlast_the_pruning_and_the_deletion_as_the_annotations_o
     await change_manifests(user, "app", *deleted)
     await remove(user, "app")
     for name, (_, _, *kept) in cases.items():
-        assert [bool(await uid(user, PVC, f"{name}-{end}")) for end in "ab"] == kept, name
+        assert [bool(await uid(user, PVC, f"{name}-{end}")) for end in "ab"] == kept, name  # no UID: deleted
 
 
 @pytest.mark.parametrize("policy", ["SsaOverride", "Replace"])
@@ -60,7 +60,7 @@ async def test_objects_that_argo_deletes_only_after_a_confirmation_need_a_confir
         with_directive(config_map(name), f"{ARGO}/sync-options: Prune=confirm,Delete=confirm") for name in "ab"
     )
     await deploy(user, "app", first, second)
-    # A confirmation names an object as KIND/NAMESPACE/NAME@UID.
+    # `text` is expected in the status message, whose confirmation names an object as KIND/NAMESPACE/NAME@UID.
     await confirm_as_advised(user, await change_manifests(user, "app", second, text="ConfigMap/default/a@"))
     await user.until_gone("ConfigMap", "a")
     await user.delete("Component", "app")

@@ -11,7 +11,7 @@ from tests.support.component.scenarios_outages import GROUP, SCENARIOS, with_una
 from tests.support.faults import KUBE_FOR_HOOKS
 
 
-async def _never() -> bool:  # tells `with_unavailable_group` whether the group is up
+async def _is_group_up() -> bool:
     return False
 
 
@@ -20,7 +20,7 @@ async def test_an_outage_removes_nothing(cluster, user, name) -> None:
 
     @asynccontextmanager
     async def outage() -> AsyncIterator[None]:
-        cluster.net.hosts[KUBE_FOR_HOOKS] = with_unavailable_group(cluster.api.app, GROUP, _never)
+        cluster.net.hosts[KUBE_FOR_HOOKS] = with_unavailable_group(cluster.api.app, GROUP, _is_group_up)
         await cluster.clock.sleep(60)  # the hooks keep the list of kinds for a while
         yield
         cluster.net.hosts[KUBE_FOR_HOOKS] = cluster.api.app

@@ -26,7 +26,7 @@ from tests.support.component.rollbacks import (
     ROLLBACK_TIMEOUT,  # seconds within which an upgrade fails and its rollback ends
     WITH_QUICK_ROLLBACK,
     claim,
-    config_map_text,
+    config_map_text,  # the text of the ConfigMap `a`
     deploy_versions,
     history_secrets,
     request_rollback,  # sets the annotation `rollback` to a revision, or removes it
@@ -295,13 +295,13 @@ async def test_the_old_objects_and_passwords_return_although_the_operator_restar
 
     runs, writes = RunRecorder(cluster), []
 
-    def is_another_write(scope) -> bool:
+    def differs_from_last_write(scope) -> bool:
         write = scope["method"], scope["path"]
         if is_new := is_write(scope) and writes[-1:] != [write]:
             writes.append(write)
         return is_new
 
-    restart_operator_after(cluster, is_another_write)
+    restart_operator_after(cluster, differs_from_last_write)
     await user.deploy_files(files("1", takes="1s", prefix=8), **WITH_QUICK_ROLLBACK)
     await user.until_ready(within=ROLLBACK_TIMEOUT)
     password = (await user.live("Secret", "db"))["data"]
@@ -321,7 +321,7 @@ async def test_the_commands_list_the_revisions_and_go_back_step_by_step(user) ->
         printed = await kubectl("component rollback app")
         assert await config_map_text(user) == text
     assert "Rolled back to revision 1, as requested" in printed
-    rows = [line.split() for line in (await kubectl("component history component/app")).splitlines()[1:4]]  # no head
+    rows = [line.split() for line in (await kubectl("component history component/app")).splitlines()[1:4]]  # no header
     changes = "changed: ConfigMap/a, Deployment/web; added: ConfigMap/only-{}; removed: ConfigMap/only-{}"
     assert [" ".join([row[0], *row[2:]]) for row in rows] == [  # revision, source, number of objects and remark
         "1 generation:1 3 in use",
@@ -404,12 +404,13 @@ async def test_a_rollback_hook_that_fails_says_how_to_go_on(user, runs) -> None:
     assert (await plan(user, blueprint("app") | {"spec": {"files": files("3", "1s")}})).verbs["only-3"] == "create"
 
 
-@pytest.mark.parametrize("rendered", [True, False])
-async def test_a_refusal_shows_no_password_of_the_old_revision(cluster, user, rendered) -> None:
+@pytest.mark.parametrize("from_manifest", [True, False])
+async def test_a_refusal_shows_no_password_of_the_old_revision(cluster, user, from_manifest) -> None:
     """The password came from a Secret of that revision, or from values that have changed since."""
     old = "word-of-the-first"
-    first = manifest("Secret", "db") + f"stringData: {{word: {old}}}\n" if rendered else config_map("b", text="${word}")
-    await user.apply(secret("given", word="other" if rendered else old))
+    db_secret = manifest("Secret", "db") + f"stringData: {{word: {old}}}\n"
+    first = db_secret if from_manifest else config_map("b", text="${word}")
+    await user.apply(secret("given", word="other" if from_manifest else old))
     await user.install(
         config_map("a", text="1"), first, postBuild={"substituteFrom": [{"name": "given"}]}, **WITH_QUICK_ROLLBACK
     )

@@ -17,7 +17,7 @@ from hooks.component.model.spec import ComponentSpec
 
 CATALOG = discover()
 CRDS = {crd["spec"]["names"]["kind"]: crd for crd in crds(CATALOG)}
-PAGES = {path: text for path, text in generate_files().items() if path.startswith("docs/reference/kinds/")}
+ARUBA_PAGES = {path: text for path, text in generate_files().items() if path.startswith("docs/reference/kinds/")}
 
 COMPONENT_PAGES = {
     path.rpartition("/")[2]: text for path, text in component.generate_files().items() if "/kinds/" in path
@@ -25,7 +25,7 @@ COMPONENT_PAGES = {
 
 
 def page(kind: str) -> str:
-    return PAGES[f"docs/reference/kinds/{kind.lower()}.md"]
+    return ARUBA_PAGES[f"docs/reference/kinds/{kind.lower()}.md"]
 
 
 def rows(text: str, title: str) -> dict[str, list[str]]:
@@ -57,7 +57,7 @@ def documented_rows(kind: str, title: str) -> dict[str, list[str]]:
 
 
 def test_the_index_names_every_kind():
-    index = PAGES["docs/reference/kinds/README.md"]
+    index = ARUBA_PAGES["docs/reference/kinds/README.md"]
     assert [re.findall(r"\| \[(\w+)\]", line)[0] for line in index.splitlines() if line.startswith("| [")] == [
         str(kind) for kind in CATALOG
     ]
@@ -70,9 +70,9 @@ def test_every_field_has_its_row(kind):
     parts = {f"{field.name}[].{part.name}" for field in CATALOG[kind].fields for part in field.parts}
     assert set(documented_rows(kind, "Spec")) == {field.name for field in CATALOG[kind].fields} | parts
     status = CRDS[kind]["spec"]["versions"][0]["schema"]["openAPIV3Schema"]["properties"]["status"]["properties"]
-    implied = re.findall(r"`(\w+)`", "".join(re.findall("From references: .*", page(kind))))
-    records = re.findall(r"`(\w+)`", "".join(re.findall("its own records in .*", page("common"))))
-    assert set(status) <= {*documented_rows(kind, "Status"), *implied, *records}
+    from_references = re.findall(r"`(\w+)`", "".join(re.findall("From references: .*", page(kind))))
+    own_records = re.findall(r"`(\w+)`", "".join(re.findall("its own records in .*", page("common"))))
+    assert set(status) <= {*documented_rows(kind, "Status"), *from_references, *own_records}
     columns = CRDS[kind]["spec"]["versions"][0]["additionalPrinterColumns"]
     for column in columns:
         wide = ", with `-o wide`" if column.get("priority") else ""
@@ -130,7 +130,7 @@ def test_fields_of_cloud_kinds_link_to_their_behaviour():
     assert "| [`nodePools[].autoscaling.min`](../../cloud/kubernetes.md#" in page("KaaS")
     for key, target in page_guidance.FIELD_LINKS.items():
         kind, field = key.split(".", 1) if key[0].isupper() else ("", key)
-        text = page(kind) if kind else "".join(PAGES.values())
+        text = page(kind) if kind else "".join(ARUBA_PAGES.values())
         assert re.search(rf"\[`{field}[.\w]*`\]\({re.escape(target)}\)", text.replace("[]", "")), key
 
 

@@ -57,7 +57,8 @@ async def test_lookups_reach_a_remote_cluster_with_a_client_certificate(
     async with audited_components(cluster, tmp_path) as audited, remote_cluster.client() as admin:
         remote = User(admin, SystemClock())
         await remote.apply(binding("visitor", "default", cluster_role="edit", kind="User"))
-        await scenarios.lookups_in_two_clusters(audited, remote, remote_cluster.user_kubeconfig("visitor", "visitors"))
+        kubeconfig = remote_cluster.user_kubeconfig("visitor", group="visitors")
+        await scenarios.lookups_in_two_clusters(audited, remote, kubeconfig)
 
 
 async def _follow_page(cluster: ControlPlane, folder: Path, page: str) -> None:

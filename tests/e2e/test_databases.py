@@ -16,8 +16,8 @@ from tests.support.releases import extract_release
 
 pytestmark = [pytest.mark.real_time, pytest.mark.sample(0)]
 
-PAGE = "docs/cloud/database.md"
-MORE_KINDS = "Enable more kinds"
+DATABASE_GUIDE = "docs/cloud/database.md"
+MORE_KINDS_SECTION = "Enable more kinds"
 KUBECTL_AS_OPERATOR = "kubectl --as system:serviceaccount:aruba-system:aruba-cloud-operator-hooks"
 UPGRADE = "helm upgrade aruba ./helm/aruba-cloud-operator -n aruba-system --reuse-values"
 DISABLE_DATABASES = f"{UPGRADE} --set enableGroups.databases=false"
@@ -66,19 +66,20 @@ async def test_a_database_works_until_its_group_is_disabled(tmp_path: Path) -> N
         await install_with_network(env)
         assert "dbaas" not in await env.sh("kubectl get crd -o name")
 
-        printed = await follow_page(env, INSTALL_GUIDE, [MORE_KINDS])
-        printed += await follow_page(env, PAGE, ["1. Create a password", "2. Create the database", "Check the result"])
+        printed = await follow_page(env, INSTALL_GUIDE, [MORE_KINDS_SECTION])
+        sections = ["1. Create a password", "2. Create the database", "Check the result"]
+        printed += await follow_page(env, DATABASE_GUIDE, sections)
         assert "Warning" not in printed
         assert await is_password_in_sync(env)
         assert "ok    the group databases is enabled" in await env.sh("aruba-hooks doctor")
-        await follow_page(env, PAGE, ["Change the password"])
+        await follow_page(env, DATABASE_GUIDE, ["Change the password"])
         await env.sh("kubectl annotate dbaasuser shop arubacloud.com/reconcile-at=now")  # saves the wait for a poll
         await env.until(lambda: is_password_in_sync(env))
         rename = """kubectl patch dbaasgrant shop --type=merge -p '{"spec":{"connectionSecret":{"name":"renamed"}}}'"""
         await env.sh(f"{rename} && kubectl wait --for=delete secret/shop-database --timeout=60s")
         assert "kindGroups lacks databases, but the cluster has objects" in await env.sh(DISABLE_DATABASES, fails=True)
 
-        await follow_page(env, PAGE, ["Undo"])
+        await follow_page(env, DATABASE_GUIDE, ["Undo"])
         await env.sh("kubectl wait --for=delete secret/renamed --timeout=60s")
         assert sorted(row["kind"] for row in await env.cloud_resources()) == ["Project", "Subnet", "VPC"]
         await env.sh(DISABLE_DATABASES)
@@ -87,26 +88,26 @@ async def test_a_database_works_until_its_group_is_disabled(tmp_path: Path) -> N
         assert "Forbidden" in await env.sh(f"{KUBECTL_AS_OPERATOR} get secret renamed", fails=True)
 
 
-PEERING = ["1. Describe the second VPC", "2. Add a peering and a route", "Check the result"]
-VPN = ["1. Create the pre-shared key", "2. Create the tunnel"]
+PEERING_SECTIONS = ["1. Describe the second VPC", "2. Add a peering and a route", "Check the result"]
+VPN_SECTIONS = ["1. Create the pre-shared key", "2. Create the tunnel"]
 # Adds localCIDR to the route, and renames the objects.
-WITH_BOTH_FIELDS = "sed 's|  remoteCIDR|  localCIDR: 10.20.1.0/24\\n&|; s/^metadata: {name: /&new-/' office.yaml"
+PRINT_WITH_LOCAL_CIDR = "sed 's|  remoteCIDR|  localCIDR: 10.20.1.0/24\\n&|; s/^metadata: {name: /&new-/' office.yaml"
 
 
 async def test_the_guides_connect_two_vpcs_and_an_office(tmp_path: Path) -> None:
-    enable, binding = (step.text for step in steps(INSTALL_GUIDE) if step.section == MORE_KINDS)  # two commands
+    enable, allow_secrets = (step.text for step in steps(INSTALL_GUIDE) if step.section == MORE_KINDS_SECTION)
     async with install_environment(tmp_path) as env:
         await install_with_network(env)
         printed = await env.sh(enable.replace("databases", "connectivity"))
-        printed += await follow_page(env, "docs/cloud/peering.md", PEERING)
-        await env.sh(binding)
-        printed += await follow_page(env, "docs/cloud/vpn.md", VPN)
+        printed += await follow_page(env, "docs/cloud/peering.md", PEERING_SECTIONS)
+        await env.sh(allow_secrets)
+        printed += await follow_page(env, "docs/cloud/vpn.md", VPN_SECTIONS)
         assert "Warning" not in printed
         address = await env.sh("kubectl get elasticip office -o jsonpath={.status.address}")
         assert address.strip() in await env.sh("kubectl get vpntunnel office")
         kinds = {row["kind"] for row in await env.cloud_resources()}
         assert {"VPCPeering", "VPCPeeringRoute", "VPNTunnel", "VPNRoute"} <= kinds
-        refusal = await env.sh(f"{WITH_BOTH_FIELDS} | kubectl apply --dry-run=server -f -", fails=True)
+        refusal = await env.sh(f"{PRINT_WITH_LOCAL_CIDR} | kubectl apply --dry-run=server -f -", fails=True)
         assert "set either subnetReference or localCIDR" in refusal
 
         await env.sh("kubectl delete project.arubacloud.com website --timeout=300s")

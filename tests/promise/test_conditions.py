@@ -19,7 +19,7 @@ from tests.support.history import History, ObjectVersion, arrival_time, first_in
 from tests.support.manifests import project, vpc
 from tests.support.system import System, running_system
 
-REASONS = {
+PHASE_CONDITION_REASONS = {
     "ShallSynchronize",
     "Synchronizing",
     "Synchronized",
@@ -28,7 +28,7 @@ REASONS = {
     "IntentionValidationFailed",
     "PostValidationFailed",
 }
-KUBERNETES_REASON = re.compile(r"[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?")
+VALID_REASON_PATTERN = re.compile(r"[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?")
 TIME = re.compile(r"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ")
 
 
@@ -44,7 +44,7 @@ def test_conditions_are_kubernetes_conditions(lifecycle: History, stuck: History
         for item in conditions:
             assert set(item) == {"type", "status", "reason", "message", "lastTransitionTime", "observedGeneration"}
             assert item["status"] in ("True", "False", "Unknown")
-            assert KUBERNETES_REASON.fullmatch(item["reason"])
+            assert VALID_REASON_PATTERN.fullmatch(item["reason"])
             assert TIME.fullmatch(item["lastTransitionTime"])
             assert datetime.fromisoformat(item["lastTransitionTime"]) <= version.at
             assert item["observedGeneration"] <= version.meta["generation"]
@@ -69,7 +69,7 @@ def test_the_condition_is_named_after_the_phase_and_its_reason_refines_it(lifecy
         # The phase conditions are all conditions except Ready and Stalled.
         current = [c for c in phase_conditions(version.object).values() if c["status"] == "True"]
         assert [c["type"] for c in current] == [version.phase]
-        assert {c["reason"] for c in phase_conditions(version.object).values()} <= REASONS
+        assert {c["reason"] for c in phase_conditions(version.object).values()} <= PHASE_CONDITION_REASONS
     assert phase_steps(lifecycle.of("VPC")) == [  # each phase with the reason of its condition
         "Pending/Synchronized",
         "Creating/ShallSynchronize",
@@ -101,8 +101,8 @@ def create_and_delete_times(lifecycle: History, kind: str, name: str) -> tuple[d
 def test_shall_synchronize_means_recorded_and_not_yet_sent(lifecycle: History) -> None:
     for (kind, name), versions in lifecycle.objects().items():
         created, deleted = create_and_delete_times(lifecycle, kind, name)
-        written = [after for before, after in pairwise(versions) if after.status != before.status]
-        for version in [version for version in written if version.reason == "ShallSynchronize"]:
+        status_changes = [after for before, after in pairwise(versions) if after.status != before.status]
+        for version in [version for version in status_changes if version.reason == "ShallSynchronize"]:
             assert version.at < (created if version.phase == "Creating" else deleted)
         intent = first_in_phase(versions, "Creating", "ShallSynchronize")
         # The annotation has "none" instead of a time until the create request is sent.

@@ -16,17 +16,17 @@ from tools.release import promote, publish, registry
 from tools.release.architectures import MACHINES
 from tools.release.release import OPERATORS, ReleaseError
 
-LOCATION, VERSION, TAG = "registry.example/team", "1.0.0", "v1.0.0"
-PUBLISHED = "already published: release a new version"
+REGISTRY_PATH, VERSION, TAG = "registry.example/team", "1.0.0", "v1.0.0"
+ALREADY_PUBLISHED_ERROR = "already published: release a new version"
 
 
 class FakeRelease:
-    """A fake registry and GitHub. Call number `fails_at` fails; with `after_effect`, only its response is lost."""
+    """A fake registry and GitHub. Call number `fails_at` fails, after taking effect if `only_response_lost`."""
 
     def __init__(self, root, monkeypatch):
         self.root, self.manifests, self.github = root, {}, {"tags": {}, "pages": []}
         self.commit = self.machine = ""
-        self.calls, self.fails_at, self.after_effect = 0, None, False
+        self.calls, self.fails_at, self.only_response_lost = 0, None, False
         (root / "CHANGELOG.md").write_text(f"## {VERSION}\nNotes")
         for module in (publish, promote, registry):
             monkeypatch.setattr(module, "run_program", self.run_program)
@@ -47,11 +47,11 @@ class FakeRelease:
             image = {"architecture": architecture, "config": {"Labels": {registry.REVISION_LABEL: self.commit}}}
             for _, name, _ in OPERATORS:
                 (self.root / f"{name}-{VERSION}.image.oci.tar").write_text(json.dumps(image))
-            publish.push_images(self.root, VERSION, LOCATION, base=None, find=None, archives=self.root)
-        publish.publish_charts(self.root, VERSION, LOCATION, self.root / "publish")
+            publish.push_images(self.root, VERSION, REGISTRY_PATH, base=None, find=None, archives=self.root)
+        publish.publish_charts(self.root, VERSION, REGISTRY_PATH, self.root / "publish")
 
     def promote(self):
-        promote.promote(self.root, VERSION, LOCATION, self.root / "publish")
+        promote.promote(self.root, VERSION, REGISTRY_PATH, self.root / "publish")
 
     def write_packages(self, _root, folder, _version, images):
         (folder / f"{self.commit}.whl").touch()
@@ -60,7 +60,7 @@ class FakeRelease:
 
     def run_program(self, program, *words):
         self.calls += 1
-        if self.calls == self.fails_at and not self.after_effect:
+        if self.calls == self.fails_at and not self.only_response_lost:
             raise ReleaseError("outage")
         words = list(map(str, words))
         try:
@@ -93,8 +93,8 @@ class FakeRelease:
         return any(not page["isDraft"] for page in self.github["pages"])
 
 
-@pytest.mark.parametrize("after_effect", [False, True], ids=["request lost", "response lost"])
-def test_after_a_failure_at_any_call_one_commit_is_published_completely(tmp_path, monkeypatch, after_effect):
+@pytest.mark.parametrize("only_response_lost", [False, True], ids=["request lost", "response lost"])
+def test_after_a_failure_at_any_call_one_commit_is_published_completely(tmp_path, monkeypatch, only_response_lost):
     expected = {}
     for commit in ("first", "fix"):
         (release := FakeRelease(tmp_path, monkeypatch)).release(commit)
@@ -103,21 +103,21 @@ def test_after_a_failure_at_any_call_one_commit_is_published_completely(tmp_path
     failures_after_the_page = 0  # failures after the release page on GitHub was published
     for call in count(1):
         release = FakeRelease(tmp_path, monkeypatch)
-        release.fails_at, release.after_effect = call, after_effect
+        release.fails_at, release.only_response_lost = call, only_response_lost
         with suppress(ReleaseError):
             release.release("first")
             break
         if release.is_published():
             failures_after_the_page += 1
             release.promote()  # the failed job runs again
-            with pytest.raises(ReleaseError, match=PUBLISHED):
+            with pytest.raises(ReleaseError, match=ALREADY_PUBLISHED_ERROR):
                 release.release("fix")
             assert release.visible() == expected["first"], call
         else:
             release.release("fix")
             assert release.visible() == expected["fix"], call
     assert call > release.calls  # the loop has ended because every call has had its failure
-    assert failures_after_the_page == 2 + after_effect  # the calls for the final tag, and the one that publishes
+    assert failures_after_the_page == 2 + only_response_lost  # the calls for the final tag, and the one that publishes
 
 
 @pytest.mark.parametrize("page", ["published", "a draft, because the tag was deleted", "deleted"])
@@ -129,7 +129,7 @@ def test_a_published_version_is_never_overwritten(tmp_path, monkeypatch, page):
     before = release.visible()
     release.commit = release.github["tags"][TAG] = "fix"
     release.build()
-    with pytest.raises(ReleaseError, match=PUBLISHED):
+    with pytest.raises(ReleaseError, match=ALREADY_PUBLISHED_ERROR):
         release.promote()
     assert release.visible() == before
 

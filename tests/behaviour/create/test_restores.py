@@ -31,14 +31,14 @@ def restore(name="undo", namespace="default"):
     return cloud_object(KIND, name, {"backupReference": ref("shop"), "volumeReference": ref("scratch")}, namespace)
 
 
-def stack(**annotations):
+def backup_and_target(**annotations):
     """Returns a Backup with all that it needs, and the target volume with these annotations."""
     volume = cloud_object(VOLUME, "scratch", {"projectReference": ref("shop")}, **annotations)
     return [*kinds.prerequisites("Backup"), kinds.subject("Backup"), volume]
 
 
-async def create_stack(system, **annotations):
-    await system.apply_until_active(*stack(**annotations))
+async def create_backup_and_target(system, **annotations):
+    await system.apply_until_active(*backup_and_target(**annotations))
 
 
 async def restore_requests(system):
@@ -51,7 +51,7 @@ async def until_restore_has_reason(system, reason, name="undo", namespace="defau
 
 
 async def run_restore(system):
-    await create_stack(system, allow_restore="undo")
+    await create_backup_and_target(system, allow_restore="undo")
     await system.apply(restore())
     await until_restore_has_reason(system, "Available")  # the restore has finished
 
@@ -73,7 +73,7 @@ async def delete_record_in_cloud(system):
 @pytest.mark.sample(1)
 async def test_a_restore_waits_until_the_volume_names_it(annotations):
     async with running_system() as system:
-        await create_stack(system, **annotations)
+        await create_backup_and_target(system, **annotations)
         await system.apply(restore())
         message = await until_restore_has_reason(system, "ConsentMissing")
         assert message.endswith(
@@ -91,7 +91,7 @@ async def test_a_restore_waits_until_the_volume_names_it(annotations):
 
 async def test_a_restore_of_the_same_name_in_another_namespace_has_no_consent():
     async with running_system() as system:
-        await create_stack(system, allow_restore="undo")
+        await create_backup_and_target(system, allow_restore="undo")
         await system.apply(restore(namespace="team"))
         message = await until_restore_has_reason(system, "ConsentMissing", namespace="team")
         assert (await restore_requests(system), message.rpartition("=")[2].rstrip("`")) == ([], "team/undo")
@@ -106,7 +106,7 @@ async def test_a_restore_of_the_same_name_in_another_namespace_has_no_consent():
 @pytest.mark.sample(2)
 async def test_a_request_with_an_unclear_result_is_never_repeated(fault):
     async with running_system() as system:
-        await create_stack(system, allow_restore="undo")
+        await create_backup_and_target(system, allow_restore="undo")
         await system.inject_faults({"match": RESTORE_REQUESTS, "times": 1, "then": fault})
         await system.apply(restore())
         assert "gives up at" in await until_restore_has_reason(system, "CreateOutcomeUnknown")
@@ -120,12 +120,12 @@ async def test_a_request_with_an_unclear_result_is_never_repeated(fault):
 
 async def test_an_unclear_request_is_not_repeated_if_the_volume_is_replaced_and_consents_again():
     async with running_system() as system:
-        await create_stack(system, allow_restore="undo")
+        await create_backup_and_target(system, allow_restore="undo")
         await system.inject_faults({"match": RESTORE_REQUESTS, "times": 1, "then": {"drop": "before"}})
         await system.apply(restore())
         await until_restore_has_reason(system, "CreateOutcomeUnknown")
         uid = (await system.get(KIND, "undo"))["metadata"]["uid"]
-        assert await system.replace(stack(allow_restore=uid)[-1]) == 200  # the volume
+        assert await system.replace(backup_and_target(allow_restore=uid)[-1]) == 200  # the volume
         await until_restore_has_reason(system, "MayHaveRun")
         assert len(await restore_requests(system)) == 1
 
@@ -133,7 +133,7 @@ async def test_an_unclear_request_is_not_repeated_if_the_volume_is_replaced_and_
 @pytest.mark.parametrize("status", [403, 429])
 async def test_a_request_that_was_clearly_refused_is_repeated(status):
     async with running_system() as system:
-        await create_stack(system, allow_restore="undo")
+        await create_backup_and_target(system, allow_restore="undo")
         await system.inject_faults({"match": RESTORE_REQUESTS, "times": 1, "then": {"status": status}})
         await system.apply(restore())
         await until_restore_has_reason(system, "Available")
@@ -143,8 +143,8 @@ async def test_a_request_that_was_clearly_refused_is_repeated(status):
 async def test_a_restore_waits_while_a_server_uses_the_volume():
     async with running_system(kinds=[KIND, "CloudServer"]) as system:
         server = kinds.subject("CloudServer", dataVolumeReferences=[ref("scratch")])
-        # The last two of the stack are the Backup and the target volume.
-        await system.apply_until_active(*kinds.prerequisites("CloudServer"), server, *stack(allow_restore="undo")[-2:])
+        *_, backup, volume = backup_and_target(allow_restore="undo")
+        await system.apply_until_active(*kinds.prerequisites("CloudServer"), server, backup, volume)
         await system.apply(restore())
         assert "in use by cloudServers 'shop'" in await until_restore_has_reason(system, "DependencyInUse")
         await system.patch("CloudServer", "shop", {"spec": {"dataVolumeReferences": []}})
@@ -165,7 +165,7 @@ async def test_a_finished_restore_stays_ready_without_its_record_in_the_cloud():
 
 async def test_a_restore_whose_record_disappears_while_it_runs_is_reported_as_may_have_run():
     async with running_system() as system:
-        await create_stack(system, allow_restore="undo")
+        await create_backup_and_target(system, allow_restore="undo")
         await system.set_quirks(neverSettle=KIND)  # its operations never finish
         await system.apply(restore())
         await until_restore_has_reason(system, "Provisioning")
@@ -182,7 +182,7 @@ async def test_the_same_manifest_again_needs_a_new_consent(volume_replaced):
         await run_restore(system)
         await system.delete_and_wait(KIND, "undo", within=LONG_WAIT)
         if volume_replaced:
-            assert await system.replace(stack(allow_restore="undo")[-1]) == 200  # the volume
+            assert await system.replace(backup_and_target(allow_restore="undo")[-1]) == 200  # the volume
         await system.apply(restore())
         message = await until_restore_has_reason(system, "ConsentMissing")
         assert len(await restore_requests(system)) == 1
@@ -219,8 +219,9 @@ async def test_an_object_that_loses_status_and_annotations_does_not_run_again():
 @pytest.mark.sample(3)
 async def test_a_restored_cluster_does_not_repeat_the_restore(source, reason):
     async with running_system() as first:
-        await create_stack(first, allow_restore="undo")
-        saved = {"git": [*stack(allow_restore="undo"), restore()], "early backup": [*await first.objects(), restore()]}
+        await create_backup_and_target(first, allow_restore="undo")
+        in_git = [*backup_and_target(allow_restore="undo"), restore()]
+        saved = {"git": in_git, "early backup": [*await first.objects(), restore()]}
         await first.apply(restore())
         await until_restore_has_reason(first, "Available")
         saved["late backup"] = await first.objects()  # from after the restore; the early one is from before it
@@ -235,7 +236,7 @@ async def test_a_restored_cluster_does_not_repeat_the_restore(source, reason):
 
 async def test_a_restore_is_not_repeated_after_etcd_is_reset_to_before_its_request():
     async with running_system(environ={"ARUBA_CLUSTER_NAME": "prod"}) as first:
-        await create_stack(first, allow_restore="undo")
+        await create_backup_and_target(first, allow_restore="undo")
         await first.apply(restore())
         before = await first.objects()
         assert await restore_requests(first) == []
@@ -247,9 +248,8 @@ async def test_a_restore_is_not_repeated_after_etcd_is_reset_to_before_its_reque
 
 
 async def test_a_consent_that_was_just_withdrawn_does_not_count():
-
     async with running_system(delivery=(cache := DelayedEvents(5, "blockstorages", is_on=False))) as system:
-        await create_stack(system, allow_restore="undo")
+        await create_backup_and_target(system, allow_restore="undo")
         cache.is_on = True
         await system.annotate(VOLUME, "scratch", allow_restore=None)
         await system.apply(restore())
@@ -259,11 +259,11 @@ async def test_a_consent_that_was_just_withdrawn_does_not_count():
 
 async def test_a_plan_marks_the_overwrite_and_predicts_a_missing_consent():
     async with running_system() as system:
-        await create_stack(system)
+        await create_backup_and_target(system)
         report = await plan_report(system, restore())
         assert exit_codes(report)[0] == 1  # without --detailed-exitcode
         assert "does not allow this restore" in " ".join(map(str, report.lines))
-        report = await plan_report(system, *stack(allow_restore="undo"), restore())
+        report = await plan_report(system, *backup_and_target(allow_restore="undo"), restore())
         assert report.lines[:2] == [
             "+ VolumeRestore default/undo  (overwrites all data of BlockStorage default/scratch)",
             "    this cannot be undone",

@@ -30,7 +30,7 @@ async def keep_failing_deletion(system: System, resource: str) -> None:
 
 @pytest.mark.sample(1)
 @pytest.mark.parametrize("kind", KINDS_WITH_STATE)
-@pytest.mark.needs_tags_or_region
+@pytest.mark.needs_tags_or_region  # also leaves out the kinds whose API gives no reason for a failure
 async def test_a_deletion_that_fails_is_stalled_and_repeated_slowly(kind: str) -> None:
     """The pauses grow from one minute to about five. The deletion finishes when the provider has repaired the cause."""
     async with running_system() as system:

@@ -25,8 +25,7 @@ FOREIGN_CHILDREN = {
     "SecurityGroup": [("SecurityRule", "left-rule")],
 }
 """The resources that somebody created inside each parent in the console."""
-BEFORE_NAMES = "because no Kubernetes object manages them: "
-"""The text of the message before the list of the foreign resources."""
+TEXT_BEFORE_FOREIGN_RESOURCES = "because no Kubernetes object manages them: "
 
 
 async def create_foreign_child(system: System, parent: str, kind: str, name: str) -> str:
@@ -60,7 +59,7 @@ async def test_resources_without_an_object_are_named(kind: str) -> None:
         await system.delete(kind, kinds.name(kind))
         await until_subject_has_reason(system, kind, "DeleteRefused", within=10)
         item = await live_subject(system, kind)
-        named = item["status"]["message"].partition(BEFORE_NAMES)[2]
+        named = item["status"]["message"].partition(TEXT_BEFORE_FOREIGN_RESOURCES)[2]
         assert sorted(named.partition(". ")[0].split(", ")) == sorted(
             f"{child} {name!r} ({resource})" for (child, name), resource in foreign.items()
         )

@@ -27,7 +27,7 @@ KINDS_WITH_MUTABLE_TAGS = [kind for kind in kinds.WITH_ID if "tags" in kinds.KIN
 
 
 @pytest.mark.parametrize("kind", KINDS_WITH_MUTABLE_TAGS)
-@pytest.mark.go_scenario(16)
+@pytest.mark.go_scenario(16)  # the scenario's number in scenarios.md
 async def test_an_edit_of_the_tags_is_sent(kind: str) -> None:
     """One PUT sends the new tags, also of a SecurityRule (W14) and if the last tag is removed (W19)."""
     async with running_system() as system:
@@ -55,7 +55,7 @@ IMMUTABLE_EDITS = [
 @pytest.mark.sample(4)
 @pytest.mark.every_kind("KeyPair")
 @pytest.mark.parametrize(("kind", "field", "value"), IMMUTABLE_EDITS)
-@pytest.mark.needs_tags_or_region
+@pytest.mark.needs_tags_or_region  # leaves out the kinds whose API has no region
 @pytest.mark.go_scenario(17, 18)
 async def test_the_api_server_rejects_the_edit_of_an_immutable_field(kind: str, field: str, value: str) -> None:
     """The Go operator rolls the spec back instead (W14), or silently ignores the edit (W2)."""

@@ -24,13 +24,13 @@ def lists_projects(scope: Any) -> bool:
     return scope["path"] == f"{API}/projects" and not is_watch(scope)
 
 
-@pytest.mark.parametrize("by_id", [False, True])
-@pytest.mark.parametrize("has_object", [False, True])  # whether the resource's owner is an object in this cluster
-async def test_objects_in_already_exists_do_not_list_their_kind(by_id: bool, has_object: bool) -> None:
+@pytest.mark.parametrize("by_id", [False, True])  # whether the objects ask for the resource by its ID, or by name
+@pytest.mark.parametrize("owner_in_cluster", [False, True])
+async def test_objects_in_already_exists_do_not_list_their_kind(by_id: bool, owner_in_cluster: bool) -> None:
     async with running_system() as system:
         resource_id = await (
             kinds.create_subject(system, "Project")
-            if has_object
+            if owner_in_cluster
             else create_foreign_resource(system, "Project", [owner_tag("x")])
         )
         for team in TEAMS:

@@ -20,11 +20,11 @@ pytestmark = pytest.mark.every_kind
 
 NOT_FOUND = {"title": "Not Found", "status": 404}
 INVALID = {"title": "Bad Request", "status": 400, "errors": [{"fieldName": "Name", "errorMessage": "is not liked"}]}
-BUSY = {"title": "Bad Request", "status": 400, "errors": [{"fieldName": "Status", "errorMessage": "is Updating"}]}
+UPDATING = {"title": "Bad Request", "status": 400, "errors": [{"fieldName": "Status", "errorMessage": "is Updating"}]}
 HTML = {"text": "<html><body>Bad gateway</body></html>", "headers": {"content-type": "text/html"}}
 FAULTS: dict[str, Object] = {
     "invalid": {"status": 400, "body": INVALID},
-    "not ready": {"status": 400, "body": BUSY},
+    "not ready": {"status": 400, "body": UPDATING},
     "bare 400": {"status": 400, "body": {"title": "Vpc.Read.InvalidStatus", "status": 400}},
     "html 400": {"status": 400, **HTML},
     "401": {"status": 401, "body": {"title": "Unauthorized"}},
@@ -52,7 +52,7 @@ FAULT_TARGETS: dict[str, list[Object]] = {  # the `match` of the fault rules for
     "writes": [{"method": method} for method in ("PUT", "POST", "DELETE")],
     "token": [{"path": "/token$"}],
 }
-PHASE_CONDITIONS = {
+CONDITIONS_BY_MOMENT = {
     "CREATED": {"Creating": ("True", "Synchronizing")},
     "ACTIVE": {},
     "DELETING": {"Creating": ("False", "Synchronized"), "Deleting": ("True", "Synchronizing")},
@@ -66,9 +66,9 @@ def id_fields(status: Object) -> Object:
 
 def status_at(status: Object, moment: str) -> Object:
     """Returns the status of an Active object as it was in an earlier or later phase."""
-    if not PHASE_CONDITIONS[moment]:
+    if not CONDITIONS_BY_MOMENT[moment]:
         return dict(status)
-    phase = list(PHASE_CONDITIONS[moment])[-1]
+    phase = list(CONDITIONS_BY_MOMENT[moment])[-1]
     conditions = [
         {
             "type": name,
@@ -78,16 +78,16 @@ def status_at(status: Object, moment: str) -> Object:
             "observedGeneration": 1,
             "lastTransitionTime": EPOCH.strftime("%Y-%m-%dT%H:%M:%SZ"),
         }
-        for name, (value, reason) in PHASE_CONDITIONS[moment].items()
+        for name, (value, reason) in CONDITIONS_BY_MOMENT[moment].items()
     ]
     started = EPOCH.strftime("%Y-%m-%dT%H:%M:%S.000Z")
     return {**status, "phase": phase, "phaseStartTime": started, "conditions": conditions}
 
 
-async def _start_fault(caller: HookCaller, where: str, then: Object) -> None:
+async def _start_fault(caller: HookCaller, target: str, then: Object) -> None:
     """Starts the fault and a new replica without a cache, so that the fault takes effect."""
     await caller.system.admin("DELETE", "faults")
-    await caller.system.inject_faults(*({"match": match, "then": then} for match in FAULT_TARGETS[where]))
+    await caller.system.inject_faults(*({"match": match, "then": then} for match in FAULT_TARGETS[target]))
     caller.system.start_hooks(MANUAL_HOOKS)
 
 
@@ -106,16 +106,16 @@ async def test_no_error_erases_an_id_from_the_status(kind: str, finalizing: bool
             await caller.system.delete(kind, kinds.name(kind))
         rng = seeded_random(12)
         lost, successes = [], 0
-        for where in FAULT_TARGETS:
+        for target in FAULT_TARGETS:
             for fault, then in FAULTS.items():
-                moment = list(PHASE_CONDITIONS)[int(rng.uniform(0, len(PHASE_CONDITIONS)))]
+                moment = list(CONDITIONS_BY_MOMENT)[int(rng.uniform(0, len(CONDITIONS_BY_MOMENT)))]
                 before = status_at(status, moment)
-                await _start_fault(caller, where, then)
+                await _start_fault(caller, target, then)
                 await caller.write_status(before)
                 response = await caller.call("finalize" if finalizing else "sync", await caller.parent())
                 successes += response.code == 200
                 if not keeps_ids(response, before):
-                    lost.append((where, fault, moment, response))
+                    lost.append((target, fault, moment, response))
         assert lost == []
         assert successes > len(FAULTS)  # enough responses had a status to check
 

@@ -33,11 +33,11 @@ async def apply_suspended_copy(system: System, original: Object, name: str, reso
 
 def immutable_references(kind: str) -> list[tuple[str, str]]:
     """Returns the references of the subject that no request changes, each with the kind that it leads to."""
-    declared, spec = kinds.KINDS[kind], kinds.subject(kind)["spec"]
-    changeable = {*declared.mutable, *declared.replace.fields}  # by a request, or by a replacement
+    declaration, spec = kinds.KINDS[kind], kinds.subject(kind)["spec"]
+    changeable = {*declaration.mutable, *declaration.replace.fields}  # by a request, or by a replacement
     return [
         (field.name, field.to.kind)
-        for field in declared.references
+        for field in declaration.references
         if field.name in spec and field.name not in changeable and not field.seed  # a seed only gives the initial data
     ]
 
@@ -48,26 +48,26 @@ async def test_a_reference_follows_a_new_name_but_not_another_resource(kind: str
     async with running_system() as system:
         await kinds.create_subject(system, kind)
         since, before = await last_call_number(system), await kinds.live_subject(system, kind)
-        for turn, (field, target) in enumerate(immutable_references(kind)):
-            named = before["spec"][field]
+        for index, (field, target) in enumerate(immutable_references(kind)):
+            reference = before["spec"][field]
             if any(field in item["spec"] for item in kinds.prerequisites(kind)) and (kind, field) != RESTORE_TARGET:
                 continue  # the other references must agree with it, which the validation checks
-            original = await system.get(target, named["name"]) or {}
-            await apply_suspended_copy(system, original, f"same-{turn}", original["status"]["resourceID"])
-            await apply_suspended_copy(system, original, f"other-{turn}", "0123456789abcdef01234567")
+            original = await system.get(target, reference["name"]) or {}
+            await apply_suspended_copy(system, original, f"same-{index}", original["status"]["resourceID"])
+            await apply_suspended_copy(system, original, f"other-{index}", "0123456789abcdef01234567")
             for name, reason in (
                 ("other", "ChangeRefused"),
                 ("missing", "WaitingForReferences"),
                 ("same", "Available"),
             ):
-                await edit(system, kind, field, ref(f"{name}-{turn}"))
+                await edit(system, kind, field, ref(f"{name}-{index}"))
                 await asyncio.sleep(15)
                 item = await kinds.live_subject(system, kind)
                 assert condition(item, "Ready")["reason"] == reason, (field, item["status"]["message"])
                 assert "delete" not in item["status"].get("message", "")
                 id_field = kinds.KINDS[kind].by_name[field].id_field  # such as vpcID
                 assert item["status"][id_field] == before["status"][id_field]
-            await edit(system, kind, field, named)
+            await edit(system, kind, field, reference)
             await system.until(lambda: is_up_to_date(system, kind))
         assert await system.writes(since) == []
 

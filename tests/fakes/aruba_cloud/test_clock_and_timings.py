@@ -22,7 +22,7 @@ async def test_a_manual_clock_stands_still_and_switching_it_causes_no_jump() -> 
     await asyncio.sleep(100)
     assert clock.now() == EPOCH + timedelta(seconds=5)
     clock.advance(10)
-    clock.switch("real")
+    clock.switch("real")  # the clock follows the event loop's time again
     assert clock.now() == EPOCH + timedelta(seconds=15)
     await asyncio.sleep(1)
     assert clock.now() == EPOCH + timedelta(seconds=16)

@@ -15,7 +15,7 @@ from tests.fakes.kubernetes.widgets import (
     widget,
 )
 
-UNCHECKED = "some validation rules were not checked because the object was invalid"
+CEL_RULES_SKIPPED = "some validation rules were not checked because the object was invalid"
 
 
 @pytest.mark.parametrize(
@@ -98,7 +98,7 @@ async def test_a_value_is_refused(client, spec, field, reason, message):
     assert (response.status_code, response.json()["reason"]) == (422, "Invalid")
     first, last = response.json()["details"]["causes"]
     assert first == {"reason": reason, "message": message, "field": field}
-    assert UNCHECKED in last["message"]
+    assert CEL_RULES_SKIPPED in last["message"]
     assert response.json()["message"].startswith(f'Widget.toys.example.com "one" is invalid: [{field}: {message}')
     assert response.json()["details"]["kind"] == "Widget"
 
@@ -167,8 +167,8 @@ class TestRules:
             "messageExpression": "'bad size ' + string(self.spec.sizeGB) + ' of ' + self.metadata.name",
             "reason": "FieldValueForbidden",
         }
-        other = crd(**{"x-kubernetes-validations": [rule]})
-        await merge_patch(client, f"{CRDS}/widgets.toys.example.com", {"spec": other["spec"]})
+        with_rule = crd(**{"x-kubernetes-validations": [rule]})
+        await merge_patch(client, f"{CRDS}/widgets.toys.example.com", {"spec": with_rule["spec"]})
         response = await client.post(WIDGETS, json=widget("xx", sizeGB=60))
         assert response.json()["details"]["causes"] == [
             {"reason": "FieldValueForbidden", "message": "Forbidden: bad size 60 of xx", "field": "<nil>"}
@@ -177,15 +177,15 @@ class TestRules:
 
     async def test_an_evaluation_error_refuses(self, client):
         rule = {"rule": "self.spec.code == 'ab'", "message": "code is ab"}
-        other = crd(**{"x-kubernetes-validations": [rule]})
-        await merge_patch(client, f"{CRDS}/widgets.toys.example.com", {"spec": other["spec"]})
+        with_rule = crd(**{"x-kubernetes-validations": [rule]})
+        await merge_patch(client, f"{CRDS}/widgets.toys.example.com", {"spec": with_rule["spec"]})
         response = await client.post(WIDGETS, json=widget())
         assert 'Invalid value: "object": no such key: code evaluating rule: code is ab' in response.json()["message"]
 
     async def test_a_rule_that_cannot_be_compiled_makes_the_crd_invalid(self, client):
         for rule, text in (("self.spec.(", "compilation failed"), ("url(self.spec.code)", "url is not supported")):
-            other = crd(**{"x-kubernetes-validations": [{"rule": rule}]})
-            response = await merge_patch(client, f"{CRDS}/widgets.toys.example.com", {"spec": other["spec"]})
+            with_rule = crd(**{"x-kubernetes-validations": [{"rule": rule}]})
+            response = await merge_patch(client, f"{CRDS}/widgets.toys.example.com", {"spec": with_rule["spec"]})
             assert response.status_code == 422
             assert text in response.json()["message"]
 

@@ -17,7 +17,7 @@ def test_the_documented_metrics_and_labels_are_used():
     cloud = CloudMetrics(metrics)
     cloud.record_request("GET", "vpcs", 200, 0.3)  # it took 0.3 s
     cloud.count_create("VPC", "made")  # the other outcomes are "refused" and "unknown"
-    cloud.count_credential("single", "ok")
+    cloud.count_credential("single", "ok")  # one attempt to get a token, in the tenant mode with a single API key
     cloud.record_listing_age("vpcs", 42)
     value = metrics.registry.get_sample_value
     assert value("aruba_cloud_requests_total", {"method": "GET", "collection": "vpcs", "status": "200"}) == 1
@@ -37,8 +37,8 @@ def test_the_reference_page_lists_every_metric_with_its_labels():
     metrics = Metrics(METRICS_PREFIX)
     CloudMetrics(metrics)
     registered = [
-        (name._name, name._type, tuple(name._labelnames), name._documentation)
-        for name in metrics.registry._collector_to_names
-        if not isinstance(name, ProcessCollector)
+        (metric._name, metric._type, tuple(metric._labelnames), metric._documentation)
+        for metric in metrics.registry._collector_to_names
+        if not isinstance(metric, ProcessCollector)
     ]
     assert sorted(listed) == sorted(registered)

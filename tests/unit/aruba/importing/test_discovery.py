@@ -12,23 +12,23 @@ from tests.unit.aruba.importing.shop import CATALOG, GROUP, PATHS, VPC, found_re
 
 
 class FakeCloud:
-    """`full_resources` are the results of GETs. The listings of the paths `incomplete` and `failing` are faulty."""
+    """`full_resources` are the results of GETs. `listed` and `fetched` record the paths that were read."""
 
     def __init__(self, rows):
         self.rows = {}
         for row in rows.values():
             self.rows.setdefault(row.path, []).append(row.live)
         self.full_resources = {}
-        self.incomplete = ""
-        self.failing = ""
+        self.incomplete_path = ""
+        self.failing_path = ""
         self.listed = []
         self.fetched = []
 
     async def list_resources(self, path):
         self.listed.append(path)
-        if path == self.failing:
+        if path == self.failing_path:
             return Failure(Cause.FORBIDDEN, "no such right")
-        return Listing(tuple(self.rows.get(path, ())), complete=path != self.incomplete, started=EPOCH)
+        return Listing(tuple(self.rows.get(path, ())), complete=path != self.incomplete_path, started=EPOCH)
 
     async def get_resource(self, path, resource_id):
         self.fetched.append(f"{path}/{resource_id}")
@@ -80,13 +80,13 @@ async def test_deleted_resources_are_skipped_and_invalid_ids_are_reported():
 
 async def test_an_incomplete_listing_is_reported():
     cloud = FakeCloud(shop())
-    cloud.incomplete = f"{GROUP}/securityRules"
+    cloud.incomplete_path = f"{GROUP}/securityRules"  # GROUP is the path of the security group
     assert "securityrules" in (await cloud.read_project()).warnings[0]
 
 
 async def test_a_failure_ends_the_reading():
     cloud = FakeCloud(shop())
-    cloud.failing = PATHS["ElasticIP"]
+    cloud.failing_path = PATHS["ElasticIP"]
     assert (await cloud.read_project()).text == f"elasticips at {PATHS['ElasticIP']}: no such right"
 
 
