@@ -83,7 +83,7 @@ async def test_no_update_removes_an_annotation_of_the_cloud_operator_that_the_ma
         await platform.annotate("Component", "app", {DRIFT: "correct" if policy == "drift" else None})
         await platform.annotate("VPC", "shop", by_hand)
         await platform.annotate("Namespace", "team", by_hand)
-        await platform.reapply()
+        await platform.reapply()  # sets the annotation reconcile-at, and waits for Ready
         await platform.deploy(*manifests("second", {}), **spec)
         for annotations in (await platform.annotations("VPC", "shop"), await platform.annotations("Namespace", "team")):
             assert annotations[f"{ARUBA}drift-policy"] == "report"
@@ -202,8 +202,8 @@ async def test_a_parent_deletes_the_cloud_objects_of_its_child_together_with_ano
         assert await platform.cloud_kinds() == []
 
 
-@pytest.mark.parametrize("between", ["snapshot", "key", "copy"])
-async def test_two_components_that_need_each_other_are_blocked_together_and_deleted_together(between: str) -> None:
+@pytest.mark.parametrize("link", ["snapshot", "key", "backup"])
+async def test_two_components_that_need_each_other_are_blocked_together_and_deleted_together(link: str) -> None:
     """`app` has the Project. `second` has a disk or KMS in that Project, which a snapshot, key or backup needs."""
     of_app, of_second = {
         "snapshot": ((cloud_manifest("Snapshot", volumeReference="data"),), (disk(),)),
@@ -211,16 +211,16 @@ async def test_two_components_that_need_each_other_are_blocked_together_and_dele
             (cloud_manifest("KMSKey", kmsReference="data", algorithm="Aes"),),
             (cloud_manifest("KMS", "data", projectReference="shop"),),
         ),
-        "copy": ((), (disk(), schedule())),
-    }[between]
-    kind = "KMS" if between == "key" else "BlockStorage"
+        "backup": ((), (disk(), schedule())),
+    }[link]
+    kind = "KMS" if link == "key" else "BlockStorage"
     async with running_both_operators(
-        kinds={"key": ("KMSKey",), "snapshot": ("Snapshot",), "copy": KINDS}[between]
+        kinds={"key": ("KMSKey",), "snapshot": ("Snapshot",), "backup": KINDS}[link]
     ) as platform:
         await platform.deploy(PROJECT)
         await platform.deploy(*of_second, name="second")
         await platform.deploy(PROJECT, *of_app)
-        if between == "copy":
+        if link == "backup":
             await make_backups(platform, count=1)
         await platform.annotate(kind, "data", PROTECTED)
         await platform.blocked_deletion("second")
@@ -322,7 +322,7 @@ async def test_a_reference_from_another_namespace_blocks_only_with_the_id_of_its
         await platform.remove()
 
 
-async def allow_team(platform: PlatformTeam, resources: str) -> None:
+async def grant_team_access(platform: PlatformTeam, resources: str) -> None:
     """Gives the ServiceAccount `team` all permissions for these cloud resources in the Namespace `default`."""
     granted = rbac.rule(resources, "*", "arubacloud.com"), rbac.rule("events")
     await platform.user.apply(rbac.role("team", "default", *granted), rbac.binding("team", "default"))
@@ -331,7 +331,7 @@ async def allow_team(platform: PlatformTeam, resources: str) -> None:
 @pytest.mark.parametrize("how", ["deletion", "pruning"])
 async def test_a_database_is_kept_in_a_server_that_its_service_account_cannot_see(how: str) -> None:
     async with running_both_operators() as platform:
-        await allow_team(platform, "dbaasdatabases")
+        await grant_team_access(platform, "dbaasdatabases")
         await platform.deploy(*NETWORK, security_rule(), dbaas(), name="base")
         other = cloud_manifest("DBaaSDatabase", "test", {DELETE_POLICY: "delete"}, dbaasReference="shop", name="test")
         await platform.deploy(database(), other, serviceAccountName="team")
@@ -342,7 +342,7 @@ async def test_a_database_is_kept_in_a_server_that_its_service_account_cannot_se
 @pytest.mark.parametrize("has_id_field", [True, False])
 async def test_a_project_is_kept_for_a_disk_in_a_namespace_that_its_account_cannot_see(has_id_field: bool) -> None:
     async with running_both_operators() as platform:
-        await allow_team(platform, "projects")
+        await grant_team_access(platform, "projects")
         await platform.deploy(PROJECT, serviceAccountName="team")
         foreign_disk = disk_in_other_namespace(KEEP_OBJECT)
         await platform.deploy(manifest("Namespace", "other"), yaml.safe_dump(foreign_disk), name="second")
@@ -398,7 +398,7 @@ async def test_a_blocking_object_in_another_namespace_is_not_named_without_the_i
 )
 async def test_related_objects_that_cannot_be_read_block_a_deletion(dropped: str, resources: str, cause: str) -> None:
     async with running_both_operators() as platform:
-        await allow_team(platform, resources)
+        await grant_team_access(platform, resources)
         await platform.deploy(*NETWORK, dbaas(), name="base")
         await platform.deploy(dropped, serviceAccountName="team")
         with platform.restricted_operator():  # the operator's own account may not read cloud objects

@@ -29,7 +29,7 @@ from tests.support.component.user import config_map, crd_manifest
 from tests.support.faults import KUBE_FOR_HOOKS, inject, matching, query, record_requests
 from tests.unit.component.engine.manifests import valid_dependents
 
-ALL_COMPONENTS = ("GET", "/apis/core.cs.sap.com/v1alpha1/components")
+LIST_ALL_COMPONENTS = ("GET", "/apis/core.cs.sap.com/v1alpha1/components")
 
 
 def take_request_counts(cluster: ComponentSystem) -> Counter[str]:
@@ -150,7 +150,7 @@ async def test_the_deletion_of_a_new_chain_waits_only_once_for_late_creates(clus
     await user.until_state("Ready", names[-1])
     for name in names:
         await user.delete("Component", name)
-    assert await cluster.until_gone(names[0]) < 2 * SETTLE_TIME.total_seconds()
+    assert await cluster.until_gone(names[0]) < 2 * SETTLE_TIME.total_seconds()  # it returns the seconds waited
     assert [await user.get("ConfigMap", name) for name in names] == [None] * len(names)
 
 
@@ -179,10 +179,11 @@ async def test_a_wave_of_deletions_lists_all_components_once(cluster, user) -> N
         await user.delete("Component", name)
     for name in names:
         await user.until_gone("Component", name)
-    assert cluster.requests.count(ALL_COMPONENTS) == 1
+    assert cluster.requests.count(LIST_ALL_COMPONENTS) == 1
 
 
 async def test_a_deletion_does_not_look_for_dependers_in_a_list_that_is_older_than_the_deletion(user) -> None:
+    """A depender is a Component that depends on the deleted Component, as `web` does on `db`."""
     await user.apply(*component_depending_on("other"), *component_depending_on("db"))
     await user.until_state("Ready", "db")
     await user.delete("Component", "other")

@@ -45,11 +45,11 @@ async def test_drift_that_a_program_keeps_repeating_causes_few_writes(cluster, u
 
 
 async def test_create_once_objects_foreign_objects_and_restarts_are_not_corrected_as_drift(user) -> None:
-    names = ("taken", "restarted")
+    names = ("foreign", "restarted")
     once = config_map("once", drift="correct", reconcile_policy="once")
     await user.install(once, *(config_map(name, drift="correct") for name in names))
     await user.patch("ConfigMap", "once", TEXT_EDIT)
-    await user.patch("ConfigMap", "taken", TEXT_EDIT | {"metadata": {"labels": {OWNER_ID: "another"}}})
+    await user.patch("ConfigMap", "foreign", TEXT_EDIT | {"metadata": {"labels": {OWNER_ID: "another"}}})
     rollout = User(user.client, user.clock, manager="kubectl-rollout")
     await rollout.patch("ConfigMap", "restarted", {"metadata": {"annotations": {"restartedAt": "now"}}})
     before = [await user.live("ConfigMap", name) for name in ("once", *names)]

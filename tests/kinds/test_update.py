@@ -36,10 +36,10 @@ BERGAMO = {"value": "ITBG-Bergamo"}
 NAME_FROM_CONSOLE = "named-at-console"
 
 
-def put_body(kind: str, spec: Object, more: Object) -> Object:
-    """Returns the documented PUT body (aruba-api.md §8), with the further properties `more` and no owner tag."""
+def put_body(kind: str, spec: Object, extra_properties: Object) -> Object:
+    """Returns the documented PUT body (aruba-api.md §8), with `extra_properties` and no owner tag."""
     metadata = {"name": NAME_FROM_CONSOLE, "tags": sorted(spec.get("tags", []))}
-    properties = kind_data(kind).put(spec) | more
+    properties = kind_data(kind).put(spec) | extra_properties
     body = {"metadata": metadata | ({"location": BERGAMO} if kind_data(kind).put_has_region else {})}
     return body | ({"properties": properties} if properties else {})
 
@@ -130,12 +130,12 @@ async def test_another_order_of_a_list_sends_nothing(kind: str, field: str) -> N
     """The status gets the new generation at once."""
     async with running_system() as system:
         await create_for_edits(system, kind, field)
-        several = edit_values(kind, field)[0]
-        await edit(system, kind, field, several)
+        members = edit_values(kind, field)[0]
+        await edit(system, kind, field, members)
         await system.until(lambda: is_up_to_date(system, kind), within=20)
         since = await last_call_number(system)
         async with recording(system) as history:
-            await edit(system, kind, field, list(reversed(several)))
+            await edit(system, kind, field, list(reversed(members)))
             await system.until(lambda: is_up_to_date(system, kind), within=5)
             await asyncio.sleep(60)  # time for a wrong request
         assert phase_sequence(history.of(kind, kinds.name(kind))) == ["Active"]

@@ -87,16 +87,16 @@ async def test_a_plan_shows_a_new_pre_shared_key_and_new_tags_as_one_call() -> N
 
 
 async def test_the_probe_reports_how_a_peering_names_its_mirror(tmp_path: Path) -> None:
-    cloud = ProbedCloud(tmp_path)
+    cloud = ProbedCloud(tmp_path)  # a simulated account on which the command `probe` runs
 
     async def create(kind: str, **more: Any) -> Object:
         return (
             await cloud.http.post(f"{ADMIN_PATH}/resources", json={"kind": kind, "name": "hush-hush", **more})
         ).json()
 
-    place = {"projectId": (await create("Project"))["id"]}
-    local, remote = await create("VPC", **place), await create("VPC", **place)
-    await create("VPCPeering", parentId=local["id"], properties={"remoteVpc": {"uri": remote["uri"]}}, **place)
+    in_project = {"projectId": (await create("Project"))["id"]}
+    local, remote = await create("VPC", **in_project), await create("VPC", **in_project)
+    await create("VPCPeering", parentId=local["id"], properties={"remoteVpc": {"uri": remote["uri"]}}, **in_project)
     assert (await cloud.probe(), cloud.writes) == (0, [])
     [shape] = json.loads(cloud.report.read_text())["responses"]["get VPCPeering"]
     assert shape["data"]["private"]["originalRequest"] is True  # false in the mirror, its counterpart in the other VPC

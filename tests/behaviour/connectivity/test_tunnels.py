@@ -44,7 +44,7 @@ async def test_the_key_is_in_every_request_follows_its_secret_and_is_never_shown
         tunnel_id = await kinds.create_subject(system, TUNNEL)
         assert key_in_cloud(system, tunnel_id) == valid_password(0)  # `system.apply` creates the Secret
         since = await last_call_number(system)
-        await set_password(system, valid_password(1))
+        await set_password(system, valid_password(1))  # writes the tunnel's key into the Secret `password`
         await until_key_in_cloud(system, tunnel_id, valid_password(1))
         await edit(system, TUNNEL, "tags", ["other"])
         await asyncio.sleep(90)
@@ -59,16 +59,16 @@ async def test_the_key_is_in_every_request_follows_its_secret_and_is_never_shown
 
 
 @pytest.mark.parametrize(
-    ("text", "options", "message"),
+    ("text", "secret_options", "message"),
     [
         (f"{valid_password()}\n", {}, "ends with a line break"),
         (valid_password(), {"kind": USER_DATA}, "no such Secret has the type"),  # a Secret of the wrong type
     ],
 )
-async def test_an_unusable_key_is_not_sent(text: str, options: Object, message: str) -> None:
+async def test_an_unusable_key_is_not_sent(text: str, secret_options: Object, message: str) -> None:
     async with running_system() as system:
         tunnel = await kinds.create_prerequisites(system, TUNNEL)
-        await set_password(system, text, **options)
+        await set_password(system, text, **secret_options)
         await system.apply(tunnel)
         await asyncio.sleep(30)
         assert message in (await system.status(TUNNEL, "shop"))["message"]

@@ -27,7 +27,7 @@ from tests.support.system import HOOKS, PLURALS, running_system
 
 pytestmark = pytest.mark.every_kind
 
-CREATE_TAKES_LONG = {"delay": 40}
+SLOW_CREATE_FAULT = {"delay": 40}
 """Longer than a webhook call may last (30 s), shorter than the setting propagation-window (60 s)."""
 
 
@@ -40,7 +40,7 @@ async def test_one_resource_is_created_if_the_post_takes_longer_than_the_webhook
     async with running_system() as system:
         if replicas == 2:
             add_second_replica(system)
-        await apply_with_create_fault(system, kind, CREATE_TAKES_LONG)
+        await apply_with_create_fault(system, kind, SLOW_CREATE_FAULT)
         await system.until(system.all_active)
         await assert_created_once(system, kind)
         durations_ms = [record.get("ms", 0) for record in parse_log(system.log)]

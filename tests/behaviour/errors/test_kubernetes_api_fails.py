@@ -58,7 +58,7 @@ MOMENTS = ("create", "delete", "idle")
 FAILURE_SECONDS = 120.0
 IN_FLIGHT_SECONDS = 25.0
 """Seconds in which the operator may still send what it verified before."""
-SETTLE_SECONDS = 330.0
+SECONDS_UNTIL_IDLE = 330.0
 """Seconds until every object was read once after it became Active."""
 CACHES = 10
 """The number of Metacontroller's caches, which list and watch again after a failure."""
@@ -77,7 +77,7 @@ async def run_until_moment(system: System, moment: str, items: list[Object]) -> 
         await asyncio.sleep(3.0)
         return
     await apply_all(system, items, seeded_rng(1))
-    await asyncio.sleep(SETTLE_SECONDS)
+    await asyncio.sleep(SECONDS_UNTIL_IDLE)
     if moment == "delete":
         for item in await system.objects():
             await system.delete(item["kind"], name_of(item))
@@ -154,13 +154,13 @@ async def test_the_operator_survives_repeated_failures_of_the_kubernetes_api(mom
 def isolate_webhooks(monkeypatch: pytest.MonkeyPatch) -> Any:
     """Gives the webhooks their own host name for the API, so that only they see a failure."""
 
-    def separate(system: System) -> FaultyKubernetes:
+    def isolate(system: System) -> FaultyKubernetes:
         monkeypatch.setattr(system_module, "KUBE", faults.KUBE_FOR_HOOKS)
         system.operator = system.start_hooks()
         monkeypatch.undo()
         return FaultyKubernetes(system, faults.KUBE_FOR_HOOKS)
 
-    return separate
+    return isolate
 
 
 @pytest.mark.sample(2)

@@ -1,4 +1,4 @@
-"""The built-in kinds."""
+"""Built-in kinds, such as Event and Secret, in the fake Kubernetes API."""
 
 from __future__ import annotations
 
@@ -118,11 +118,11 @@ async def test_typed_clients_send_protobuf(client):
         + protobuf_field(11, protobuf_field(1, b"z") + protobuf_field(2, b""))
     )
     data = protobuf_field(2, protobuf_field(1, b"k") + protobuf_field(2, b"v"))  # an entry of `data`: key, value
-    inner = protobuf_field(1, meta) + data + bytes([4 << 3, 1])  # field 4 is `immutable`
+    config_map = protobuf_field(1, meta) + data + bytes([4 << 3, 1])  # field 4 is `immutable`
     body = (
         b"k8s\x00"
         + protobuf_field(1, protobuf_field(1, b"v1") + protobuf_field(2, b"ConfigMap"))  # apiVersion and kind
-        + protobuf_field(2, inner)
+        + protobuf_field(2, config_map)
     )
     headers = {"content-type": "application/vnd.kubernetes.protobuf"}
     created = await client.post(f"{CORE}/configmaps", content=body, headers=headers)

@@ -26,6 +26,7 @@ WAIT_UNTIL_ERROR = "kubectl -n shop wait --for=jsonpath='{.status.state}'=Error 
 def test_generated_passwords_survive_a_restore(
     new_reader: GuideReader, checkout: Path, request: pytest.FixtureRequest
 ) -> None:
+    """`checkout` is a temporary folder with links to this repository."""
     objects = [blueprint("db", SECRET_TEMPLATE), component("db"), blueprint("web", config_map("web")), component("web")]
     (checkout / "shop.json").write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": objects}))
     new_reader.start_local_mode()  # a GuideReader runs the commands of pages, as a user would

@@ -31,7 +31,7 @@ def tls_vault(tmp_path_factory: pytest.TempPathFactory) -> Iterator[TlsVault]:
     certificate = ca.issue_cert("127.0.0.1")
     ca.cert_pem.write_to_path(str(folder / "ca.crt"))
     trustme.CA().cert_pem.write_to_path(str(folder / "foreign.crt"))
-    (folder / "none.crt").write_text("no certificate")
+    (folder / "invalid.crt").write_text("no certificate")
     certificate.private_key_and_cert_chain_pem.write_to_path(str(folder / "tls.crt"))
     certificate.private_key_pem.write_to_path(str(folder / "tls.key"))
     with running_tls_server(folder, folder / "tls.crt", folder / "tls.key", folder / "ca.crt") as bao:
@@ -49,7 +49,7 @@ def test_the_configured_ca_is_accepted(tls_vault: TlsVault) -> None:
 
 @pytest.mark.parametrize(
     ("ca", "message"),
-    [("foreign.crt", UNTRUSTED), ("", UNTRUSTED), ("absent.crt", "vault-ca-file"), ("none.crt", "vault-ca-file")],
+    [("foreign.crt", UNTRUSTED), ("", UNTRUSTED), ("absent.crt", "vault-ca-file"), ("invalid.crt", "vault-ca-file")],
 )
 def test_another_ca_or_an_unusable_file_is_reported(tls_vault: TlsVault, ca: str, message: str) -> None:
     result = look_up(tls_vault, ca)

@@ -23,31 +23,31 @@ pytestmark = pytest.mark.real_time
 
 
 def mounted_settings(
-    folder: Path, mounts: VaultMounts, address: str, secret_id: str, key: str = "role-secret"
+    folder: Path, mounts: VaultMounts, address: str, secret_id: str, file_name: str = "role-secret"
 ) -> SettingsWatcher:
     """Returns settings as in a pod: the secret_id from a file, the rest from the environment."""
-    (folder / key).write_text(secret_id)
+    (folder / file_name).write_text(secret_id)
     environ = {**mounts.environ(address, secret_id=""), "ARUBA_CREDENTIALS_AGE": "10s"}
     watcher = SettingsWatcher(Settings, None, folder, environ)  # None: no ConfigMap is mounted
     assert watcher.current is not None, watcher.faults
     return watcher
 
 
-def current(watcher: SettingsWatcher):
+def reloaded(watcher: SettingsWatcher):
     watcher.refresh()
     return watcher.current
 
 
-@pytest.mark.parametrize("key", ["role-secret", "secret-id"])
+@pytest.mark.parametrize("file_name", ["role-secret", "secret-id"])
 @pytest.mark.field_case(73)
 async def test_the_secret_id_rotates_without_a_restart(
-    mounts: VaultMounts, proxy: Proxy, tmp_path: Path, key: str
+    mounts: VaultMounts, proxy: Proxy, tmp_path: Path, file_name: str
 ) -> None:
     clock, lookups, secret_id = AdjustableClock(), [], mounts.new_secret_id()
-    watcher = mounted_settings(tmp_path, mounts, proxy.url, secret_id, key)
-    source = credential_source(lambda: current(watcher), clock, on_lookup=lambda outcome, _: lookups.append(outcome))
+    watcher = mounted_settings(tmp_path, mounts, proxy.url, secret_id, file_name)
+    source = credential_source(lambda: reloaded(watcher), clock, on_lookup=lambda outcome, _: lookups.append(outcome))
     assert await source.get_credential("t-100") == CREDENTIAL
-    (tmp_path / key).write_text(mounts.new_secret_id())
+    (tmp_path / file_name).write_text(mounts.new_secret_id())
     mounts.revoke(secret_id)
     mounts.call("POST", "auth/token/revoke", {"token": proxy.answered[-1].token})  # forces a new login
     assert await source.get_credential("t-200") == OTHER_CREDENTIAL
@@ -73,7 +73,7 @@ async def test_a_revoked_secret_id_is_reported(mounts: VaultMounts, proxy: Proxy
     clock, lookups, secret_id = AdjustableClock(), [], mounts.new_secret_id()
     mounts.revoke(secret_id)
     watcher = mounted_settings(tmp_path, mounts, proxy.url, secret_id)
-    source = credential_source(lambda: current(watcher), clock, on_lookup=lambda outcome, _: lookups.append(outcome))
+    source = credential_source(lambda: reloaded(watcher), clock, on_lookup=lambda outcome, _: lookups.append(outcome))
     for _ in range(50):
         failure = await source.get_credential("t-100")
         assert isinstance(failure, Failure)
@@ -104,14 +104,14 @@ def test_rejected_logins_are_repeated_at_growing_intervals(mounts: VaultMounts, 
 async def test_cached_credentials_are_used_while_the_login_is_rejected(mounts: VaultMounts, proxy: Proxy) -> None:
     clock, secret_id = AdjustableClock(), mounts.new_secret_id()
     config = mounts.config(proxy.url, secret_id)
-    tenants = credential_cache(reader_for(config, clock), clock, refresh_after=10, expire_after=100)
-    assert await tenants.get_credential("t-100") == CREDENTIAL
+    cache = credential_cache(reader_for(config, clock), clock, refresh_after=10, expire_after=100)
+    assert await cache.get_credential("t-100") == CREDENTIAL
     mounts.revoke(secret_id)
     mounts.call("POST", "auth/token/revoke", {"token": proxy.answered[-1].token})  # forces a new login
     clock.offset += 50  # between refresh_after and expire_after
-    assert await tenants.get_credential("t-100") == CREDENTIAL
+    assert await cache.get_credential("t-100") == CREDENTIAL
     clock.offset += 60  # now past expire_after
-    expired = await tenants.get_credential("t-100")
+    expired = await cache.get_credential("t-100")
     assert isinstance(expired, Failure)
     assert "the login at" in expired.text
 

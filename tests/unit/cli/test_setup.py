@@ -18,14 +18,14 @@ from tests.unit.cli import installed
 from tests.unit.cli.test_doctor import only_problem, problems
 
 SECRETS = "/api/v1/namespaces/ops/secrets"
-RELEASE = {"meta.helm.sh/release-name": "cloud", "meta.helm.sh/release-namespace": "ops"}
+RELEASE = {"meta.helm.sh/release-name": "cloud", "meta.helm.sh/release-namespace": "ops"}  # marks ownership
 
 
 def with_release(chart=ARUBA.name, version=__version__, labels=(), **record):
     """Returns a cluster whose operator belongs to a Helm release. `record` goes into Helm's record of it."""
     installation = installed.InstalledCluster()  # a fake API server; `paths` has its responses
     own = {"app.kubernetes.io/part-of": ARUBA.name, "app.kubernetes.io/version": version, "helm.sh/chart": "a"}
-    for item in installation.paths[installed.COMPOSITES]["items"]:
+    for item in installation.paths[installed.COMPOSITES]["items"]:  # the CompositeControllers
         item["metadata"] |= {"annotations": RELEASE, "labels": own}
     packed = gzip.compress(json.dumps({"chart": {"metadata": {"name": chart}}, **record}).encode())
     secret = {"metadata": {"labels": dict(labels)}, "data": {"release": b64encode(b64encode(packed)).decode()}}
@@ -33,7 +33,7 @@ def with_release(chart=ARUBA.name, version=__version__, labels=(), **record):
     return installation
 
 
-async def group_steps(installation):
+async def steps_to_enable_group(installation):
     """Returns the advised steps to enable the group of kinds `keys`."""
     async with installation.http_client() as client:
         return ". ".join(map(str, (await find_setup(ApiClient(client, LoopClock()), ARUBA)).enable_group("keys")))
@@ -50,7 +50,7 @@ async def group_steps(installation):
     ],
 )
 async def test_the_advised_command_fits_the_way_the_helm_release_was_installed(release, words):
-    assert words in await group_steps(with_release(**release))
+    assert words in await steps_to_enable_group(with_release(**release))
 
 
 @pytest.mark.parametrize("release", [{"chart": "umbrella"}, {"version": "99.0.0"}, {}])
@@ -58,7 +58,7 @@ async def test_no_command_replaces_a_parent_chart_a_newer_chart_or_one_that_cann
     installation = with_release(**release)
     if not release:
         installation.paths[SECRETS] = installed.api_error(403)
-    assert "helm upgrade" not in await group_steps(installation)
+    assert "helm upgrade" not in await steps_to_enable_group(installation)
 
 
 async def test_a_deployment_that_any_user_could_create_does_not_choose_the_release():

@@ -17,7 +17,7 @@ QUICK_JOB = build_render_job({})._replace(component_namespace="blue")
 
 @pytest.mark.parametrize(("seconds", "used"), [(START_AFTER / 2, 1), (START_AFTER * 1.5, 2)])
 async def test_a_second_worker_starts_only_behind_a_slow_job(seconds, used):  # slow: longer than START_AFTER
-    class Loading(ScriptedWorker):
+    class SlowStartingWorker(ScriptedWorker):
         async def wait_until_ready(self):
             await asyncio.sleep(0 if self.running else 3)
             await self.start()
@@ -25,16 +25,16 @@ async def test_a_second_worker_starts_only_behind_a_slow_job(seconds, used):  # 
         async def send(self, _request, _seconds):
             return await asyncio.sleep(seconds, RenderResult([]))
 
-    pool = WorkerPool([Loading(), Loading()])
+    pool = WorkerPool([SlowStartingWorker(), SlowStartingWorker()])
     await asyncio.gather(*(pool.run(QUICK_JOB) for _ in range(8)))
     assert pool.running == used
 
 
 async def test_namespaces_alternate():
-    turns, order = FairShareLimiter(1), []  # one worker
+    limiter, order = FairShareLimiter(1), []  # one worker
 
     async def work(namespace):
-        async with turns.acquire(namespace):
+        async with limiter.acquire(namespace):
             order.append(namespace)
             await asyncio.sleep(1)
 
@@ -43,26 +43,26 @@ async def test_namespaces_alternate():
 
 
 async def test_a_cancelled_wait_occupies_no_slot():
-    turns = FairShareLimiter(1)
-    async with turns.acquire("a"):
+    limiter = FairShareLimiter(1)
+    async with limiter.acquire("a"):
         with pytest.raises(TimeoutError):
-            async with asyncio.timeout(1), turns.acquire("b"):
+            async with asyncio.timeout(1), limiter.acquire("b"):
                 pass
-    async with asyncio.timeout(1), turns.acquire("c"):
+    async with asyncio.timeout(1), limiter.acquire("c"):
         pass
 
 
-@pytest.mark.parametrize("after", [0.1, 1.5, 9])
-async def test_endless_templates_of_one_namespace_leave_a_worker_to_others(after):
+@pytest.mark.parametrize("delay", [0.1, 1.5, 9])
+async def test_endless_templates_of_one_namespace_leave_a_worker_to_others(delay):
     pool, clock = WorkerPool([ScriptedWorker(), ScriptedWorker()]), asyncio.get_running_loop().time
     # A ScriptedWorker times out on a job named "endless".
     # The turn is that of the Component's own Namespace, whatever its spec says.
     jobs = [build_render_job({}, name="endless", namespace=f"team-{number}") for number in range(8)]
     endless = asyncio.gather(*(pool.run(job) for job in jobs), return_exceptions=True)
-    await asyncio.sleep(after)
-    assert after < BORROW_SECONDS or any(worker.running for worker in pool.workers)
+    await asyncio.sleep(delay)
+    assert delay < BORROW_SECONDS or any(worker.running for worker in pool.workers)
     await pool.run(QUICK_JOB)
-    assert clock() == max(after, BORROW_SECONDS) + 0.5  # the quick job takes half a second
+    assert clock() == max(delay, BORROW_SECONDS) + 0.5  # the quick job takes half a second
     first, *others = await endless
     assert first.fault.startswith("rendering took longer than 10 s")
     assert all(isinstance(item, NamespaceBusyError) for item in others)

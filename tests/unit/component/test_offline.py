@@ -22,13 +22,14 @@ def item(kind: str, name: str = "a", version: str = "v1", labels: Any = None, **
     return {"apiVersion": version, "kind": kind, "metadata": {"name": name, "labels": labels}, **fields}
 
 
-def joined(*objects: Any) -> str:
+def yaml_stream(*objects: Any) -> str:
     return "\n---\n".join(obj if isinstance(obj, str) else json.dumps(obj) for obj in objects)
 
 
 async def preview(files: Files | None, *given: Any) -> Any:
+    """Renders offline. `files` replaces the source of the Component, and `given` has the manifests passed with -f."""
     renderer = Renderer(WorkerPool([InProcessWorker()]))
-    manifests = read_manifests(read_objects({"mine.yaml": joined(*given)}))
+    manifests = read_manifests(read_objects({"mine.yaml": yaml_stream(*given)}))
     facts = ClusterFacts(kube_version="v1.36.0", api_versions=(), revision=1, seed=b"seed", now=EPOCH)
     return await (await load_offline(manifests, files, facts)).preview(renderer)
 
@@ -48,7 +49,7 @@ async def test_the_blueprint_and_the_secrets_come_from_the_file():
 async def test_only_namespaced_kinds_get_a_namespace_and_a_guess_is_named():
     spec = {"group": "example.com", "names": {"kind": "Zone"}, "scope": "Cluster", "versions": [{"name": "v1"}]}
     crd = item("CustomResourceDefinition", version="apiextensions.k8s.io/v1", spec=spec)
-    text = joined(
+    text = yaml_stream(
         item("Service"), item("Node"), item("Zone", "a", "example.com/v1"), item("Menu", "a", "example.com/v1")
     )
     result = await preview({"a.yaml": text}, component(namespace="target"), crd)
@@ -76,8 +77,8 @@ async def test_lookup_respects_the_namespace():
 @pytest.mark.parametrize(
     ("text", "fault"),
     [
-        (joined(item("Pod"), item("Pod")), "duplicate object"),
-        (joined(item("CronJob", version="batch/v1beta1")), "write batch/v1"),
+        (yaml_stream(item("Pod"), item("Pod")), "duplicate object"),
+        (yaml_stream(item("CronJob", version="batch/v1beta1")), "write batch/v1"),
         (config_map_template('lookup "example.com/v1" "Menu" "a" "b"'), "add --api-versions example.com/v1/Menu"),
         (config_map_template('lookupList "v1" "Pod" "" "a b"'), "not a valid label selector"),
     ],

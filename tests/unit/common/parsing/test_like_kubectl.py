@@ -11,7 +11,7 @@ from hooks.common.parsing import parser as command_parser
 from hooks.common.parsing.documents import read_objects
 from hooks.component.render import parser as worker_parser
 from hooks.component.render.sandbox import kubectl_path
-from tests.support.yaml_forms import MANIFESTS
+from tests.support.yaml_forms import MANIFESTS  # the bytes of a manifest for each form of YAML, by name
 
 END_MARKER = {"apiVersion": "example.com/v1", "kind": "End", "metadata": {"name": "end"}}
 

@@ -13,7 +13,7 @@ from hooks.component.engine.read.validation import check_pruning, read_dependent
 from hooks.component.model.faults import Fault
 from hooks.component.model.names import PREFIX
 from tests.unit.component.engine.manifests import (
-    CLUSTER,
+    CLUSTER,  # the API resources that the cluster serves
     api_service,
     component_defaults,
     config_map,
@@ -30,7 +30,7 @@ def config_map_with_metadata(**meta):
 
 
 @pytest.mark.parametrize(
-    ("raw", "text"),
+    ("rendered", "text"),
     [
         ("x", 'the object at position 1 is "x": write an object with apiVersion, kind and metadata'),
         ({**config_map(), "apiVersion": 1}, "ConfigMap a: apiVersion is 1: write a version such as v1 or apps/v1"),
@@ -69,8 +69,8 @@ def config_map_with_metadata(**meta):
         ),
     ],
 )
-def test_fields_of_wrong_types(raw, text):
-    assert validation_fault(raw).details == (text,)
+def test_fields_of_wrong_types(rendered, text):
+    assert validation_fault(rendered).details == (text,)
 
 
 @pytest.mark.parametrize("name", ["", ".", "..", "a/b", "a%b", "a\nb", "\ud800", "a" * 254, None, {}])
@@ -100,7 +100,7 @@ def test_an_object_of_too_many_levels():
     deep: list[object] = []
     for _ in range(100_000):
         deep = [deep]
-    assert "nested too deeply" in str(validation_fault(config_map(more=deep)))
+    assert "nested too deeply" in str(validation_fault(config_map(nested=deep)))
 
 
 # Any JSON
@@ -153,9 +153,9 @@ ODD_VALUES = [
 ]
 
 
-def with_value(raw, path, value):
+def with_value(rendered, path, value):
     """Returns a copy with another value at the path, or without a change if the object has no such part."""
-    root = [copy.deepcopy(raw)]
+    root = [copy.deepcopy(rendered)]
     at, key = root, 0
     with suppress(KeyError):
         for step in path:
@@ -175,10 +175,10 @@ def assert_read_without_exception(objects):
 
 
 def test_wrong_values_in_any_field_give_dependents_or_faults():
-    for raw in OBJECTS:
+    for rendered in OBJECTS:
         for path in FIELD_PATHS:
             for value in ODD_VALUES:
-                assert_read_without_exception([with_value(raw, path, value)])
+                assert_read_without_exception([with_value(rendered, path, value)])
 
 
 @given(st.lists(st.tuples(st.sampled_from(OBJECTS), st.sampled_from(FIELD_PATHS), JSON), min_size=1, max_size=3))

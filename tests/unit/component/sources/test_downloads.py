@@ -21,8 +21,8 @@ from tests.support.artifacts import ArtifactServer, digest_of, pack, serving_art
 from tests.support.time import LoopClock
 
 FILES = {"a": bytes(10_000)}
-DATA = pack(FILES)
-DIGEST = digest_of(DATA)
+ARCHIVE = pack(FILES)
+DIGEST = digest_of(ARCHIVE)
 
 
 class ServerWithCache(ArtifactServer):
@@ -31,15 +31,16 @@ class ServerWithCache(ArtifactServer):
         super().__init__(net)
         self.cache = ArchiveCache(AsyncClient(transport=net), Unpacker(LoopClock(), size), LoopClock())
 
-    async def files(self, path="/a", digest=DIGEST, header="", namespace="red"):
-        """Returns the files or a fault. With a `header`, `digest` is the value of that header and no checksum."""
-        return await self.cache.get(ArchiveAddress(self.url + path, digest, header), Deadline(math.inf), namespace)
+    async def files(self, path="/a", digest=DIGEST, version_header="", namespace="red"):
+        """Returns the files or a fault. With a `version_header`, `digest` is that header's value, not a checksum."""
+        address = ArchiveAddress(self.url + path, digest, version_header)
+        return await self.cache.get(address, Deadline(math.inf), namespace)
 
     def respond_slowly(self, seconds):
         async def chunks():
-            yield DATA[:-1]
+            yield ARCHIVE[:-1]
             await asyncio.sleep(seconds)
-            yield DATA[-1:]
+            yield ARCHIVE[-1:]
 
         self.answers["/a"] = StreamingResponse(chunks())
 
@@ -47,7 +48,7 @@ class ServerWithCache(ArtifactServer):
 @pytest.mark.real_time
 async def test_an_archive_with_content_encoding_gzip_is_downloaded_intact_and_no_cookie_is_kept():
     async with serving_artifacts() as artifacts, clients.outbound_client() as client:
-        url = artifacts.put("/a", DATA, **{"content-encoding": "gzip", "set-cookie": "a=b"})
+        url = artifacts.put("/a", ARCHIVE, **{"content-encoding": "gzip", "set-cookie": "a=b"})
         assert (await Downloader(client, Unpacker(LoopClock())).download(ArchiveAddress(url, DIGEST))).files == FILES
         assert not client.cookies
 
@@ -67,7 +68,7 @@ async def test_a_download_that_never_ends_is_reported_and_tried_again():
     server.respond_slowly(seconds=1000)
     await server.files()  # starts the download
     await asyncio.sleep(download.DOWNLOAD_TIMEOUT)
-    server.put("/a", DATA)
+    server.put("/a", ARCHIVE)
     assert "the response did not complete in time" in (await server.files()).text
     assert await server.files() == FILES
 
@@ -77,12 +78,12 @@ async def test_large_downloads_take_turns_and_small_ones_pass(monkeypatch):
     monkeypatch.setattr(download, "MAX_SMALL_BYTES", len(small))
     server = ServerWithCache()
     server.respond_slowly(seconds=60)
-    server.put("/large", DATA)
+    server.put("/large", ARCHIVE)
     server.put("/small", small)
     await server.files()
     assert (await server.files("/large")).cause is FaultCause.DOWNLOADING
     assert await server.files("/small", digest_of(small)) == {"b": b""}
-    server.put("/other", DATA)
+    server.put("/other", ARCHIVE)
     assert await server.files("/other", namespace="blue") == FILES
     async with asyncio.timeout(1):
         await server.cache.aclose()
@@ -108,7 +109,7 @@ async def test_a_wrong_digest_is_refused_and_remembered_for_a_while():
     refused = await server.files()
     assert refused.cause is FaultCause.REFUSED
     assert f"not {DIGEST}" in refused.text
-    server.put("/a", DATA)
+    server.put("/a", ARCHIVE)
     assert await server.files() == refused
     await asyncio.sleep(REFUSAL_TTL + 1)
     assert await server.files() == FILES
@@ -118,11 +119,11 @@ async def test_a_wrong_digest_is_refused_and_remembered_for_a_while():
 async def test_an_etag_counts_only_for_its_url_and_never_as_a_checksum():
     server = ServerWithCache()
     server.put("/evil", pack({"evil": ""}), etag=DIGEST)
-    server.put("/a", DATA, etag=DIGEST)
-    assert await server.files("/evil", header="ETag") == {"evil": b""}
-    assert await server.files("/a", header="ETag") == FILES
+    server.put("/a", ARCHIVE, etag=DIGEST)
+    assert await server.files("/evil", version_header="ETag") == {"evil": b""}
+    assert await server.files("/a", version_header="ETag") == FILES
     assert (await server.files("/evil")).cause is FaultCause.REFUSED
-    assert (await server.files("/a", digest="an older one", header="ETag")).cause is FaultCause.VERSION_GONE
+    assert (await server.files("/a", digest="an older one", version_header="ETag")).cause is FaultCause.VERSION_GONE
 
 
 @pytest.mark.parametrize("target", ["/a", "file:///etc/passwd", "http://artifacts.test:99999/b", "http://[", "//xn--"])
@@ -151,6 +152,6 @@ async def test_the_cache_drops_the_least_recently_used_and_the_unused():
 
 async def test_the_same_archive_at_two_addresses_is_unpacked_once():
     server = ServerWithCache()
-    server.put("/a", DATA)
-    server.put("/b", DATA)
+    server.put("/a", ARCHIVE)
+    server.put("/b", ARCHIVE)
     assert await server.files("/a") is await server.files("/b")

@@ -13,10 +13,10 @@ from tests.unit.aruba.engine.builders import active_object, object_under_test, r
 SHARED_VALUES = {"tenant": "t-1", "region": "ITBG-Bergamo", "projectReference": ref("shop-prod")}
 
 
-def referenced_objects(**vpc: Any) -> list[Object]:
+def referenced_objects(**vpc_changes: Any) -> list[Object]:
     return [
         active_object("Project", "shop-prod", tenant="t-1"),
-        active_object("VPC", "shop-net", **{**SHARED_VALUES, **vpc}),
+        active_object("VPC", "shop-net", **{**SHARED_VALUES, **vpc_changes}),
     ]
 
 
@@ -55,6 +55,6 @@ MISTAKES: dict[str, tuple[Object, Object, list[Violation]]] = {
 
 @pytest.mark.parametrize("mistake", MISTAKES)
 def test_each_mistake_is_reported_once(mistake: str) -> None:
-    own, vpc, expected = MISTAKES[mistake]
-    subnet = object_under_test("Subnet", spec={**SHARED_VALUES, **own}, others=referenced_objects(**vpc))
+    changes, vpc_changes, expected = MISTAKES[mistake]
+    subnet = object_under_test("Subnet", spec={**SHARED_VALUES, **changes}, others=referenced_objects(**vpc_changes))
     assert subnet.context().violations == tuple(expected)
