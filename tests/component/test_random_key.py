@@ -27,7 +27,7 @@ async def deploy_password(user: AppUser) -> str:
     return await password(user)
 
 
-async def set_key(user: AppUser, key: str | None) -> str | None:
+async def swap_random_key(user: AppUser, key: str | None) -> str | None:
     """Replaces or deletes the operator's key, from which it derives random values. Returns the previous key."""
     if old := await user.get("Secret", KEY_SECRET, NAMESPACE):
         await user.delete("Secret", KEY_SECRET, NAMESPACE)
@@ -46,11 +46,11 @@ async def forget_fingerprint(user: AppUser) -> None:
 @pytest.mark.parametrize(("key", "text"), [(None, "is missing"), (OTHER_KEY, "does not contain the random key")])
 async def test_a_lost_key_stops_the_component_until_it_is_restored(user, key, text) -> None:
     before = await deploy_password(user)
-    saved = await set_key(user, key)
+    saved = await swap_random_key(user, key)
     message = await user.until_status("Error", text)
     assert (await plan(user, component("app"))).says(message)
     await user.clock.sleep(60)
-    assert await set_key(user, saved) == key, "the operator has not replaced the key"
+    assert await swap_random_key(user, saved) == key, "the operator has not replaced the key"
     await user.until_status("Ready")
     assert await password(user) == before
 
@@ -58,18 +58,18 @@ async def test_a_lost_key_stops_the_component_until_it_is_restored(user, key, te
 @pytest.mark.parametrize("key", [None, OTHER_KEY])
 async def test_a_confirmation_accepts_one_new_key_and_not_the_next_loss_of_the_key(user, key) -> None:
     before = await deploy_password(user)
-    await set_key(user, key)
+    await swap_random_key(user, key)
     await confirm_as_advised(user, await user.until_status("Error", f"{CONFIRM}=new-key:"))
     await user.until_status("Ready")
     assert (second := await password(user)) != before
-    await set_key(user, None)
+    await swap_random_key(user, None)
     await user.until_status("Error", "is missing")
     assert await password(user) == second
 
 
 async def test_a_short_key_is_refused(user) -> None:
     await user.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NAMESPACE}})
-    await set_key(user, b64encode(b"k" * 31).decode())
+    await swap_random_key(user, b64encode(b"k" * 31).decode())
     await user.deploy(PASSWORD_TEMPLATE)
     await user.until_status("Error", "needs 32 random bytes")
     assert await user.get("Secret", "db") is None
@@ -95,9 +95,9 @@ async def test_an_older_status_gets_the_fingerprint_without_a_write(user) -> Non
 async def test_a_key_that_was_lost_before_the_status_had_a_fingerprint_overwrites_no_password(user) -> None:
     before = await deploy_password(user)
     await forget_fingerprint(user)
-    saved = await set_key(user, OTHER_KEY)
+    saved = await swap_random_key(user, OTHER_KEY)
     await user.until_status("Error", "would overwrite those in Secret default/db")
-    await set_key(user, saved)
+    await swap_random_key(user, saved)
     await user.until_status("Ready")
     assert await password(user) == before
 
@@ -133,8 +133,8 @@ async def test_a_plan_needs_no_permission_to_read_the_key(cluster, user) -> None
     assert (output.code, output.says("may wrongly appear as changed")) == (0, True)
 
 
-@pytest.mark.parametrize("fingerprint", [True, False])
-async def test_a_component_that_is_restored_with_its_status_keeps_its_passwords(user, fingerprint) -> None:
+@pytest.mark.parametrize("has_fingerprint", [True, False])
+async def test_a_component_that_is_restored_with_its_status_keeps_its_passwords(user, has_fingerprint) -> None:
     """Its UID is new, and its generation begins at 1 again."""
     await deploy_password(user)
     await user.apply(component("app", deletePolicy="Orphan"))
@@ -143,10 +143,10 @@ async def test_a_component_that_is_restored_with_its_status_keeps_its_passwords(
     await user.delete_and_wait("Component", "app")
     await user.apply(component("app", suspend=True))
     await user.until_status("Pending/Suspended")
-    await user.set_status("Component", "app", **status | ({} if fingerprint else {"keyFingerprint": None}))
+    await user.set_status("Component", "app", **status | ({} if has_fingerprint else {"keyFingerprint": None}))
     for edit in range(2):
         await user.apply(component("app", values={"a": edit}))
-        await user.until_status(*(("Ready",) if fingerprint else ("Error", "would overwrite")))
+        await user.until_status(*(("Ready",) if has_fingerprint else ("Error", "would overwrite")))
     assert await password(user) == before
 
 
@@ -154,7 +154,7 @@ def secret_with(*lines: str) -> str:
     return "apiVersion: v1\nkind: Secret\nmetadata: {name: db}\n" + "\n".join(lines) + "\n"
 
 
-def passwords_for(*names: str) -> str:
+def passwords_template(*names: str) -> str:
     users = " ".join(f'"{name}"' for name in names)
     return secret_with(
         "stringData:", f"{{{{- range list {users} }}}}", "  {{ . }}: {{ randAlpha 9 | quote }}", "{{- end }}"
@@ -168,8 +168,8 @@ ENCODED_PASSWORD = "  word: {{ randAlpha 9 | b64enc }}"
 @pytest.mark.parametrize(
     ("old", "new"),
     [
-        (passwords_for("word"), passwords_for("analytics", "word")),
-        (passwords_for("analytics", "word"), passwords_for("word")),
+        (passwords_template("word"), passwords_template("analytics", "word")),
+        (passwords_template("analytics", "word"), passwords_template("word")),
         (
             secret_with("data:", ENCODED_PASSWORD),
             secret_with("data:", "  a: {{ randAlpha 5 | b64enc }}", ENCODED_PASSWORD),
@@ -201,8 +201,8 @@ async def test_a_config_map_needs_a_confirmation_to_change_a_generated_value_but
 
 
 async def test_a_further_generated_password_needs_no_confirmation(user) -> None:
-    await user.install(passwords_for("word"))
+    await user.install(passwords_template("word"))
     before = await password(user)
-    await user.deploy(passwords_for("word", "zone"))
+    await user.deploy(passwords_template("word", "zone"))
     await user.until_ready(revision=2)
     assert await password(user) == before

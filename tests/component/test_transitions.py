@@ -29,7 +29,7 @@ from tests.support.component.user import config_map, crd_manifest, operator_anno
 from tests.support.rendering import chart
 
 
-def unless_found(kind: str, name: str, text: str) -> str:
+def unless_exists(kind: str, name: str, text: str) -> str:
     """Returns a template that renders `text` only if the object does not exist."""
     return f'{{{{ if not (lookup "v1" "{kind}" "default" "{name}") }}}}\n{text}{{{{ end }}}}'
 
@@ -84,7 +84,7 @@ async def test_an_owner_is_not_pruned_with_a_claim_that_is_kept_or_still_in_the_
 async def test_an_object_that_is_created_once_is_kept_until_its_template_is_removed(user, looked_up) -> None:
     rest = chart(other=config_map("other", text="{{ .Values.n }}"))
     files = rest | chart(
-        data=unless_found(*looked_up, claim("data")), once=unless_found("ConfigMap", "once", config_map("once"))
+        data=unless_exists(*looked_up, claim("data")), once=unless_exists("ConfigMap", "once", config_map("once"))
     )
     await user.deploy_files(files, values={"n": 1}, **WITH_QUICK_ROLLBACK)
     await user.until_live(PVC, "data")
@@ -114,7 +114,7 @@ async def test_a_template_check_at_installation_fails_only_for_a_pvc_that_existe
 {{ fail "in use" }}{{ end }}"""
     await user.apply(claim("data"))
     await asyncio.sleep(2)  # creation times have whole seconds
-    once = unless_found("ConfigMap", "once", config_map("once"))
+    once = unless_exists("ConfigMap", "once", config_map("once"))
     await user.deploy_files(chart(a=once, guard=guard, z=once.replace("once", "later"), b=config_map("b")))
     await user.until_status("Error", "in use")
     await user.delete(PVC, "data")
@@ -129,7 +129,7 @@ async def test_a_template_check_at_installation_fails_only_for_a_pvc_that_existe
 
 async def test_a_claim_that_is_created_once_is_kept_if_an_upgrade_requires_another_object(user) -> None:
     check = """{{ if and .Release.IsUpgrade (not (lookup "v1" "ConfigMap" "default" "a")) }}{{ fail "no" }}{{ end }}"""
-    files = chart(check=check, a=config_map("a", text="v{{ .Values.n }}"), b=unless_found(PVC, "data", claim("data")))
+    files = chart(check=check, a=config_map("a", text="v{{ .Values.n }}"), b=unless_exists(PVC, "data", claim("data")))
     await user.install_files(files, values={"n": 1})
     before = await uid(user, PVC, "data")
     await user.install_files(files, as_revision=2, values={"n": 2})
@@ -138,7 +138,9 @@ async def test_a_claim_that_is_created_once_is_kept_if_an_upgrade_requires_anoth
 
 
 async def test_data_that_leaves_the_manifests_without_an_edit_waits_for_consent(user) -> None:
-    files = chart(a=unless_found("Secret", "off", claim("data")), b=unless_found("Secret", "off", config_map("extra")))
+    files = chart(
+        a=unless_exists("Secret", "off", claim("data")), b=unless_exists("Secret", "off", config_map("extra"))
+    )
     await user.install_files(files | chart(c=config_map("c")), requeueInterval="10s")
     await user.apply({"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "off"}})
     await user.until_gone("ConfigMap", "extra")
@@ -208,7 +210,7 @@ async def test_a_hook_that_owns_a_claim_is_updated_and_not_replaced(user) -> Non
 async def test_a_rollback_leaves_out_what_has_moved_to_another_component(user) -> None:
     await deploy(user, "app", claim("data"), config_map("a", text="one"), **WITH_QUICK_ROLLBACK)
     await change_manifests(user, "app", claim("data", moved="true"), config_map("a", text="two"))
-    await deploy(user, "taker", claim("data"))
+    await deploy(user, "taker", claim("data"))  # the annotation `moved` lets this Component take the PVC
     before = (await user.live(PVC, "data"))["metadata"]["labels"][OWNER_ID]
     await roll_back(user)
     assert (await user.live("ConfigMap", "a"))["data"] == {"text": "one"}
@@ -258,7 +260,7 @@ async def test_no_hook_runs_for_an_operation_that_an_older_operator_has_left_beh
     before = await fingerprints(user, ("Secret", "key"))  # UID and data of the Secret that a hook has made
     await asyncio.sleep(60)
     await user.until_ready(app["status"]["revision"])
-    assert runs.take_started() == []  # no Job or Pod has started
+    assert runs.take_started() == []  # `runs` records the Jobs and Pods that start
     assert await fingerprints(user, ("Secret", "key")) == before
 
 

@@ -32,8 +32,8 @@ async def test_the_scenario_passes(name: str, cluster: ControlPlane, tmp_path: P
 @pytest.mark.sample(0)
 async def test_a_schedule_runs_at_its_time_and_deletes_the_older_copy(cluster: ControlPlane, tmp_path: Path) -> None:
     async with real_system(cluster, tmp_path) as system:
-        for wrong in (schedule(schedule="* * * * *"), schedule(keep=0), schedule("a.b"), schedule(kind="Other")):
-            assert (await system.kube.post(system.path(wrong), json=wrong)).status_code == 422
+        for invalid in (schedule(schedule="* * * * *"), schedule(keep=0), schedule("a.b"), schedule(kind="Other")):
+            assert (await system.kube.post(system.path(invalid), json=invalid)).status_code == 422
         # Only on 29 February, so the first run comes from the annotation.
         item = schedule(keep=1, schedule="0 0 29 2 *")
         item["metadata"]["annotations"] = {"arubacloud.com/run-at": "first"}  # any new value starts a run
@@ -64,10 +64,10 @@ def project(tenant="ARU-1", **metadata):
 
 
 async def test_plan_reports_the_results_of_dry_runs(cluster, tmp_path, capsys, monkeypatch):
-    async def plan(exit_code_wanted, items, *more):
+    async def plan(exit_code_wanted, items, *options):
         file = tmp_path / "plan.json"
         file.write_text(json.dumps({"kind": "List", "items": items}))
-        arguments = ["plan", "-f", str(file), "--kubeconfig", str(cluster.admin), "--detailed-exitcode", *more]
+        arguments = ["plan", "-f", str(file), "--kubeconfig", str(cluster.admin), "--detailed-exitcode", *options]
         exit_code = await asyncio.to_thread(main, arguments)
         output = " ".join("".join(capsys.readouterr()).split())
         assert exit_code == exit_code_wanted, output

@@ -62,7 +62,7 @@ class ChartClient:
 
 
 @pytest.fixture
-def shell(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> ChartClient:
+def client(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> ChartClient:
     return isolate_helm_configuration(tmp_path, monkeypatch)
 
 
@@ -75,13 +75,13 @@ def isolate_helm_configuration(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) 
 
 
 @asynccontextmanager
-async def published_charts(shell: ChartClient) -> AsyncIterator[None]:
+async def published_charts(client: ChartClient) -> AsyncIterator[None]:
     """Publishes a small chart as 1.0.0, and a large one as 2.0.0. The repository has a public and a private folder."""
-    (charts := shell.folder / "charts").mkdir()
+    (charts := client.folder / "charts").mkdir()
     (charts / "web-1.0.0.tgz").write_bytes(chart("1.0.0"))
     (charts / "web-2.0.0.tgz").write_bytes(chart("2.0.0", b"a line of text\n" * 200_000))
     (charts / "My.web-1.0.0.tgz").write_bytes(chart("1.0.0", name="My.web"))
-    await shell.helm("repo index charts")
+    await client.helm("repo index charts")
     async with serving_artifacts() as server:
         for file in charts.iterdir():
             server.put(f"/public/{file.name}", file.read_bytes())
@@ -90,45 +90,45 @@ async def published_charts(shell: ChartClient) -> AsyncIterator[None]:
                 allowed = dict(scope["headers"]).get(b"authorization") == f"Basic {basic_auth(PASSWORD)}".encode()
                 await (server.answers[f"/public/{name}"] if allowed else Response(None, 401))(scope, receive, send)
 
-            server.answers[f"/private/{file.name}"] = private
+            server.answers[f"/private/{file.name}"] = private  # `answers` has the ASGI app of each path
         server.put("/huge.tgz", chart("3.0.0", bytes(40 << 20)))  # 40 MiB when it is unpacked
-        with running_registry(shell.folder, (USER, PASSWORD)) as shell.registry:
-            shell.repository = server.url
-            await shell.helm(f"registry login {shell.registry} --plain-http -u {USER} --password-stdin", PASSWORD)
-            await shell.helm(f"repo add ours {server.url}/private --username {USER} --password-stdin", PASSWORD)
-            await shell.helm(f"push charts/web-1.0.0.tgz oci://{shell.registry}/charts --plain-http")
+        with running_registry(client.folder, (USER, PASSWORD)) as client.registry:
+            client.repository = server.url
+            await client.helm(f"registry login {client.registry} --plain-http -u {USER} --password-stdin", PASSWORD)
+            await client.helm(f"repo add ours {server.url}/private --username {USER} --password-stdin", PASSWORD)
+            await client.helm(f"push charts/web-1.0.0.tgz oci://{client.registry}/charts --plain-http")
             yield
 
 
 async def test_a_chart_is_installed_previewed_upgraded_and_removed(
-    cluster: ControlPlane, shell: ChartClient, monkeypatch: pytest.MonkeyPatch
+    cluster: ControlPlane, client: ChartClient, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    async with published_charts(shell), real_components(cluster, shell.folder) as user:
+    async with published_charts(client), real_components(cluster, client.folder) as user:
         monkeypatch.setenv("KUBECONFIG", str(cluster.admin))
 
         async def version() -> str:
             return str((await user.live("ConfigMap", "published"))["data"]["version"])
 
-        first = f"deploy published oci://{shell.registry}/charts/web --plain-http --set password=made-up-1"
-        assert "the chart web 1.0.0" in await shell.run_cli(first)
+        first = f"deploy published oci://{client.registry}/charts/web --plain-http --set password=made-up-1"
+        assert "the chart web 1.0.0" in await client.run_cli(first)
         second = "deploy published ours/web --version 2.x --set password=made-up-2"
-        diff = await shell.run_cli(f"{second} --diff")
+        diff = await client.run_cli(f"{second} --diff")
         assert ('version: "1.0.0" → "2.0.0"' in diff, "password: (hidden)" in diff) == (True, True), diff
         assert (await user.live("Component", "published"))["metadata"]["generation"] == 1
         assert await version() == "1.0.0"
-        assert "KiB compressed" in await shell.run_cli(second)
+        assert "KiB compressed" in await client.run_cli(second)
         assert await version() == "2.0.0"
-        await shell.run_cli("remove published")
+        await client.run_cli("remove published")
         for kind in ("Component", "Blueprint", "ConfigMap", "Secret"):
             assert await user.get(kind, "published") is None
 
 
-async def test_each_form_of_chart_address_works_or_is_refused_with_a_reason(shell: ChartClient) -> None:
-    async with published_charts(shell):
-        oci, url = f"oci://{shell.registry}/charts", shell.repository
+async def test_each_form_of_chart_address_works_or_is_refused_with_a_reason(client: ChartClient) -> None:
+    async with published_charts(client):
+        oci, url = f"oci://{client.registry}/charts", client.repository
 
         async def check(source: str, expected: str, code: int = 2) -> None:
-            assert expected in await shell.run_cli(f"deploy web {source} -o yaml", code)
+            assert expected in await client.run_cli(f"deploy web {source} -o yaml", code)
 
         await check(f"web --repo {url}/public --version 1.0.0", "version: 1.0.0", code=0)
         await check(f"{url}/private/web-1.0.0.tgz", "version: 1.0.0", code=0)
@@ -140,26 +140,26 @@ async def test_each_form_of_chart_address_works_or_is_refused_with_a_reason(shel
         await check(f"{url}/huge.tgz", "larger than 32 MiB when it is unpacked")
 
 
-async def test_a_version_is_chosen_as_helm_does_if_the_index_points_to_a_registry(shell: ChartClient) -> None:
-    async with published_charts(shell), serving_artifacts() as repository:
-        oci, entries = f"oci://{shell.registry}/charts", []
+async def test_a_version_is_chosen_as_helm_does_if_the_index_points_to_a_registry(client: ChartClient) -> None:
+    async with published_charts(client), serving_artifacts() as repository:
+        oci, entries = f"oci://{client.registry}/charts", []
         for version in ("1.2.0", "1.10.0+b1", "2.0.0-rc.1"):
-            (shell.folder / "web.tgz").write_bytes(chart(version))
-            await shell.helm(f"push web.tgz {oci} --plain-http")
+            (client.folder / "web.tgz").write_bytes(chart(version))
+            await client.helm(f"push web.tgz {oci} --plain-http")
             entries.append({"name": "web", "version": version, "urls": [f"{oci}/web:{version.replace('+', '_')}"]})
         repository.put("/index.yaml", json.dumps({"apiVersion": "v1", "entries": {"web": entries}}).encode())
-        await shell.helm(f"repo add mixed {repository.url} --username other --password-stdin", WRONG_PASSWORD)
+        await client.helm(f"repo add mixed {repository.url} --username other --password-stdin", WRONG_PASSWORD)
         for arguments, version in (("--version 1.2.x", "1.2.0"), ("", "1.10.0+b1"), ("--devel", "2.0.0-rc.1")):
-            await shell.helm(f"pull {oci}/web --plain-http {arguments}")
-            assert (shell.folder / f"web-{version}.tgz").exists()
-            assert f"version: {version}}}" in await shell.run_cli(
+            await client.helm(f"pull {oci}/web --plain-http {arguments}")
+            assert (client.folder / f"web-{version}.tgz").exists()
+            assert f"version: {version}}}" in await client.run_cli(
                 f"deploy web mixed/web --plain-http {arguments} -o yaml"
             )
-        await shell.helm(f"registry logout {shell.registry}")
-        assert "helm registry login" in await shell.run_cli("deploy web mixed/web --plain-http -o yaml", code=2)
+        await client.helm(f"registry logout {client.registry}")
+        assert "helm registry login" in await client.run_cli("deploy web mixed/web --plain-http -o yaml", code=2)
 
 
-async def test_a_login_is_not_sent_to_the_server_of_an_archive(shell: ChartClient) -> None:
+async def test_a_login_is_not_sent_to_the_server_of_an_archive(client: ChartClient) -> None:
     logins = []
 
     async def archive(scope, receive, send):
@@ -170,6 +170,6 @@ async def test_a_login_is_not_sent_to_the_server_of_an_archive(shell: ChartClien
         other.answers["/web.tgz"] = archive
         entry = {"name": "web", "version": "1.0.0", "urls": [f"{other.url}/web.tgz"]}
         repository.put("/index.yaml", json.dumps({"apiVersion": "v1", "entries": {"web": [entry]}}).encode())
-        await shell.helm(f"repo add ours {repository.url} --username {USER} --password-stdin", PASSWORD)
-        await shell.run_cli("deploy web ours/web --version 1.x -o yaml")
+        await client.helm(f"repo add ours {repository.url} --username {USER} --password-stdin", PASSWORD)
+        await client.run_cli("deploy web ours/web --version 1.x -o yaml")
     assert logins == [None]

@@ -25,18 +25,17 @@ async def test_the_pods_are_ready_and_serve_the_documented_metrics(tmp_path: Pat
         await env.sh("kubectl -n metacontroller wait --for=condition=Ready pod/metacontroller-0 --timeout=60s")
         pods = "kubectl -n aruba-system get pods -l app.kubernetes.io/component=hooks"
         assert len((await env.sh(f"{pods} --field-selector=status.phase=Running -o name")).split()) == 2  # the replicas
-        await env.until(lambda: _have_both_endpoints(env))
+        await env.until(lambda: _services_have_both_pods(env))
         await create_project_tree(env)  # a Project with a VPC and an ElasticIP, all Ready
         await _check_aggregated_roles(env)
         served: set[str] = set()
         await env.until(lambda: _collect_metrics(env, served))
         ours = {name for name in served if name.startswith("aruba_") and not name.endswith("_created")}
         assert ours <= _documented_metrics("ours")
-        assert not served & _documented_metrics("theirs")
+        assert not served & _documented_metrics("controller-runtime")
 
 
-async def _have_both_endpoints(env: InstallEnvironment) -> bool:
-    """Checks that both Services have both Pods."""
+async def _services_have_both_pods(env: InstallEnvironment) -> bool:
     ready = []
     for name in ("aruba-cloud-operator-hooks", "aruba-cloud-operator-hooks-metrics"):
         found = await env.sh(
@@ -67,10 +66,10 @@ async def _collect_metrics(env: InstallEnvironment, families: set[str]) -> bool:
     return families >= {"aruba_hook_duration_seconds", "aruba_reconcile_step_duration_seconds", "process_cpu_seconds"}
 
 
-def _documented_metrics(whose: str) -> set[str]:
+def _documented_metrics(origin: str) -> set[str]:
     """Returns the names in docs/reference/metrics.md: ours, or controller-runtime's that are missing here."""
     ours, _, theirs = (REPO_ROOT / "docs" / "reference" / "metrics.md").read_text().partition("## Coming")
-    if whose == "ours":
+    if origin == "ours":
         return {name.removesuffix("_total") for name in re.findall(r"^\| `(aruba_\w+)`", ours, re.MULTILINE)}
     rows = re.findall(r"^\| (`.*?`) \|", theirs, re.MULTILINE)
     names = {name for row in rows for name in re.findall(r"`(\w+)`", row)}

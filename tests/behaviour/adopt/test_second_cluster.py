@@ -33,7 +33,7 @@ async def annotate_all(system: System, **annotations: str | None) -> None:
 @pytest.mark.parametrize("environ", [{}, {"ARUBA_CLUSTER_NAME": "test"}])
 @pytest.mark.sample(1)
 async def test_a_restored_etcd_in_a_second_cluster_changes_nothing_until_it_is_handed_over(
-    environ: dict[str, str],
+    environ: dict[str, str],  # of the second cluster; the clusters have either no names or different ones
 ) -> None:
     """The objects say which installation manages them. One annotation hands them over."""
     async with running_system(environ={"ARUBA_CLUSTER_NAME": "prod"} if environ else {}) as first:

@@ -43,14 +43,14 @@ async def server_state_after(system: System, hours: float) -> str:
 
 @pytest.mark.quick
 async def test_the_recipe_stops_a_server_at_night_and_over_the_weekend() -> None:
-    [text] = [step.text for step in steps("docs/cloud/schedule.md") if step.file]
+    [text] = [step.text for step in steps("docs/cloud/schedule.md") if step.file]  # the recipe: the guide's manifests
     jobs = [cloud_object(JOB, item["metadata"]["name"], item["spec"]) for item in yaml.safe_load_all(text)]
     async with running_system() as system:
         server = cloud_object("CloudServer", "web-1", kinds.subject("CloudServer")["spec"])
         await system.apply(*jobs, *kinds.prerequisites("CloudServer"), server)
         await system.until(lambda: all_active_and_ready(system))
-        runs = [(await system.status(JOB, job["metadata"]["name"]))["nextExecution"] for job in jobs]
-        assert runs == ["2026-07-01T20:00:00Z", "2026-07-02T06:00:00Z"]
+        next_runs = [(await system.status(JOB, job["metadata"]["name"]))["nextExecution"] for job in jobs]
+        assert next_runs == ["2026-07-01T20:00:00Z", "2026-07-02T06:00:00Z"]
         # Wednesday 19:00 and 21:00, Thursday 5:00 and 7:00, then Saturday to Monday at 7:00.
         states = [await server_state_after(system, hours) for hours in (11, 2, 8, 2, 48, 24, 24)]
         assert states == ["Active", "Stopped", "Stopped", "Active", "Stopped", "Stopped", "Active"]

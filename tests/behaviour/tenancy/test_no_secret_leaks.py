@@ -26,9 +26,9 @@ CLIENT, SECRET = "client-of-the-canary", "canary-client-secret+/=%&"
 ROLE, ROLE_SECRET, VAULT_TOKEN = "canary-role-id", "canary-role-secret", "canary-vault-token"
 HOOK_TOKEN = "canary-hook-token-0001"
 TENANT = "ARU-000001"
-BASIC = base64.b64encode(f"{CLIENT}:canary-client-secret%2B%2F%3D%25%26".encode()).decode()
+BASIC_AUTH = base64.b64encode(f"{CLIENT}:canary-client-secret%2B%2F%3D%25%26".encode()).decode()
 """The client's credentials as they appear in an Authorization header."""
-CANARIES = (SECRET, "canary-client-secret", ROLE, ROLE_SECRET, VAULT_TOKEN, HOOK_TOKEN, BASIC)
+CANARIES = (SECRET, "canary-client-secret", ROLE, ROLE_SECRET, VAULT_TOKEN, HOOK_TOKEN, BASIC_AUTH)
 """The secrets of these tests. They are distinctive, so that a search finds each leak."""
 ENVIRON = {
     "ARUBA_ROLE_ID": ROLE,
@@ -49,7 +49,7 @@ class VaultWithCanaryToken(FakeVault):
 def response_with_secrets(status: int, valid_tokens: set[str], html: bool = False) -> Object:
     """Returns a response that contains everything from the request."""
     bearers = [f"Bearer {token}" for token in valid_tokens]
-    text = " ".join([f"client_secret={SECRET}", f"Authorization: Basic {BASIC}", SECRET, *bearers])
+    text = " ".join([f"client_secret={SECRET}", f"Authorization: Basic {BASIC_AUTH}", SECRET, *bearers])
     if html:
         return {"status": status, "text": f"<html><p>{text}</p></html>", "headers": {"content-type": "text/html"}}
     return {"status": status, "body": {"title": text, "detail": text, "errors": [{"field": "x", "message": text}]}}
@@ -74,10 +74,10 @@ def leaked_secrets(text: str, extra: set[str]) -> set[str]:
 
 
 @pytest.mark.sample(12)
-@pytest.mark.parametrize("place", ["token", "cloud"])
+@pytest.mark.parametrize("endpoint", ["token", "cloud"])
 @pytest.mark.parametrize("status", [400, 401, 500, 403, 404, 409, 422, 429, 503])
 @pytest.mark.parametrize("html", [False, True], ids=["json", "html"])
-async def test_secrets_in_responses_are_masked(place: str, status: int, html: bool) -> None:
+async def test_secrets_in_responses_are_masked(endpoint: str, status: int, html: bool) -> None:
     """The token endpoint or the API returns all secrets it received, during reads, creates and deletes."""
     vault = VaultWithCanaryToken(**{TENANT: (CLIENT, SECRET)})
     async with running_system(**vault_options(vault, **ENVIRON)) as system:
@@ -85,10 +85,10 @@ async def test_secrets_in_responses_are_masked(place: str, status: int, html: bo
         await kinds.create_subject(system, "VPC")
         issued = valid_tokens(system)
         assert issued, "tokens were given out"
-        if place == "token":
+        if endpoint == "token":
             await system.admin("POST", "tokens", {"revoke": "all"})
-        path = "openid-connect/token" if place == "token" else "^/projects"
-        sent = set() if place == "token" or status == 401 else issued  # after a 401 the operator uses new tokens
+        path = "openid-connect/token" if endpoint == "token" else "^/projects"
+        sent = set() if endpoint == "token" or status == 401 else issued  # after a 401 the operator uses new tokens
         await system.inject_faults({"match": {"path": path}, "then": response_with_secrets(status, sent, html)})
         await system.apply(kinds.subject("SecurityGroup"))
         await system.annotate("VPC", "shop", reconcile_at="now")  # triggers a read of the cloud

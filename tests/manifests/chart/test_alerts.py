@@ -16,10 +16,10 @@ PAGE = "docs/operate/monitor.md"
 
 
 def test_the_values_of_the_page_install_its_alerts_and_the_dashboard():
-    found = render(merged(MINIMAL_VALUES, yaml.safe_load(steps(PAGE)[0].text)))
-    (group,) = only("PrometheusRule", found)["spec"]["groups"]
+    objects = render(merged(MINIMAL_VALUES, yaml.safe_load(steps(PAGE)[0].text)))
+    (group,) = only("PrometheusRule", objects)["spec"]["groups"]
     assert all(rule["annotations"]["runbook_url"].startswith("https://") for rule in group["rules"])
-    dashboard = only("ConfigMap", found, f"{HOOKS_NAME}-dashboard")["data"]["aruba-cloud-operator.json"]
+    dashboard = only("ConfigMap", objects, f"{HOOKS_NAME}-dashboard")["data"]["aruba-cloud-operator.json"]
     assert json.loads(dashboard)["panels"]
 
 
@@ -27,7 +27,7 @@ def test_queries_name_only_metrics_and_labels_that_exist():
     """Another test compares the reference page with the process."""
     rows = re.findall(r"\n\| `(aruba_\w+)` \| (\w+) \|(.*?)\|", (REPO_ROOT / "docs/reference/metrics.md").read_text())
     served = {}  # the labels of each metric
-    for name, kind, text in rows:  # the columns: name, type and labels
+    for name, kind, text in rows:  # the columns: name, metric type and labels
         labels = set(re.findall(r"\w+", text))
         served |= (
             {f"{name}_count": labels, f"{name}_bucket": labels | {"le"}} if kind == "histogram" else {name: labels}

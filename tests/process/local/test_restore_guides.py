@@ -9,9 +9,9 @@ from tests.support.pages import steps
 
 pytestmark = pytest.mark.real_time
 
-RESTORE = "docs/operate/restore-cloud.md"
+RESTORE_PAGE = "docs/operate/restore-cloud.md"
 WAIT_UNTIL_READY = "kubectl wait --for=condition=Ready aruba --all --timeout=2m"
-DELETE = "kubectl delete projects.arubacloud.com shop"
+DELETE_PROJECT = "kubectl delete projects.arubacloud.com shop"
 GET_RESOURCE_IDS = "kubectl get aruba -A -o jsonpath='{.items[*].status.resourceID}'"
 LOSE_THE_OBJECTS = """
 kubectl annotate aruba --all arubacloud.com/delete-policy=orphan
@@ -33,26 +33,26 @@ def test_a_server_survives_a_restore_and_a_move(reader: GuideReader) -> None:
     openshift = [step for step in steps("docs/reference/installation.md") if step.section == "OpenShift"]
     assert "Active" in reader.follow(openshift[-1])  # its commands with the full and short names
 
-    reader.follow_page(RESTORE, "1.")
+    reader.follow_page(RESTORE_PAGE, "1.")  # the section "1. Back up"
     reader.run(LOSE_THE_OBJECTS)
-    reader.follow_page(RESTORE, "3.", "4.", "5.")
+    reader.follow_page(RESTORE_PAGE, "3.", "4.", "5.")  # restore, wait, and forbid adoption again
     reader.run(TWO_CONTEXTS)
     reader.follow_page("docs/operate/move-project.md")
     reader.follow_page("docs/reference/restores.md")
     assert reader.run(GET_RESOURCE_IDS).split() == before
 
     assert set(before) <= reader.resource_ids()
-    reader.run(DELETE)
+    reader.run(DELETE_PROJECT)
     assert reader.resource_ids().isdisjoint(before)
 
 
 def test_a_project_is_restored_from_git(reader: GuideReader) -> None:
     project = "{apiVersion: arubacloud.com/v1alpha1, kind: Project, metadata: {name: shop}, spec: {tenant: mine}}"
-    reader.follow_page(RESTORE, "1.")
+    reader.follow_page(RESTORE_PAGE, "1.")
     reader.run(f"printf -- '---\\n{project}' > backup.yaml\nkubectl create -f backup.yaml\n{WAIT_UNTIL_READY}")
     created = reader.run(GET_RESOURCE_IDS)
     reader.run(LOSE_THE_OBJECTS)
-    reader.follow_page(RESTORE, "3.", "4.", "5.")
+    reader.follow_page(RESTORE_PAGE, "3.", "4.", "5.")
     assert reader.run(GET_RESOURCE_IDS) == created
-    reader.run(DELETE)
+    reader.run(DELETE_PROJECT)
     assert created not in reader.resource_ids()

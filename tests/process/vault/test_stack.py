@@ -42,10 +42,10 @@ def vpc_in_project(name: str, project_name: str, tenant: str, **annotations: str
 async def read_state(system: System, kind: str, name: str) -> tuple[str, str, str]:
     """Returns the phase, the reason of Ready and the message."""
     status = await system.status(kind, name)
-    return status.get("phase", ""), await reason(system, kind, name), status.get("message", "")
+    return status.get("phase", ""), await read_ready_reason(system, kind, name), status.get("message", "")
 
 
-async def reason(system: System, kind: str, name: str) -> str:
+async def read_ready_reason(system: System, kind: str, name: str) -> str:
     return condition(await system.get(kind, name) or {}, "Ready").get("reason", "")
 
 
@@ -58,7 +58,7 @@ async def read_vault_health(system: System) -> dict[str, Any]:
         return response.json()["peers"]["vault"]
 
 
-async def count_lookups(system: System, outcome: str) -> float:
+async def count_key_lookups(system: System, outcome: str) -> float:
     labels = {"tenant_mode": "vault", "outcome": outcome}
     return system.operator.telemetry.metrics.registry.get_sample_value("aruba_credentials_total", labels) or 0.0
 
@@ -76,14 +76,14 @@ async def test_each_tenant_uses_its_own_credentials(mounts: VaultMounts) -> None
         ids = {(await system.status("Project", f"prj-{n}"))["resourceID"]: f"id-{n}00" for n in (1, 2)}
         for call in await system.calls(path="/providers/"):
             assert call["clientId"] == ids[call["path"].split("/")[2]]  # the path starts with /projects/ID
-        assert await count_lookups(system, "found") == 2
+        assert await count_key_lookups(system, "found") == 2
         assert (await read_vault_health(system))["state"] == "ok"
 
 
 @pytest.mark.field_case(75)
 async def test_the_operator_starts_while_vault_is_sealed(unshared_bao: OpenBao) -> None:
     """The pod is ready, so that its objects can show the reason. It recovers when Vault is unsealed."""
-    mounts = VaultMounts(unshared_bao, "kv", "approle").create()
+    mounts = VaultMounts(unshared_bao, "kv", "approle").create()  # `unshared_bao` is a server for this test alone
     environ = mounts.environ()
     unshared_bao.seal()
     async with running_system(vault=vault, environ=environ) as system:
@@ -94,7 +94,7 @@ async def test_the_operator_starts_while_vault_is_sealed(unshared_bao: OpenBao) 
         assert f"tenant t-100: Vault at {unshared_bao.url} cannot be used: Vault is sealed" in message
         health = await read_vault_health(system)
         assert (health["state"], "Vault is sealed" in health["detail"]) == ("failing", True)
-        assert await count_lookups(system, "unreachable") >= 1
+        assert await count_key_lookups(system, "unreachable") >= 1
         assert await system.calls() == []
         unshared_bao.unseal()
         await system.until(system.all_active, within=180)
@@ -113,7 +113,7 @@ async def test_cached_credentials_last_for_a_limited_outage(unshared_bao: OpenBa
         began = system.clock.monotonic()
         await system.apply(vpc_in_project("net-1", "prj-1", "t-100"), project("prj-3", tenant="t-300"))
         await system.until_reason("VPC", "net-1", "Available")
-        assert await reason(system, "Project", "prj-3") == "CredentialsUnavailable"
+        assert await read_ready_reason(system, "Project", "prj-3") == "CredentialsUnavailable"
         await system.until_reason("VPC", "net-1", "CredentialsUnavailable", within=1500)
         assert 18 * 60 < system.clock.monotonic() - began < 22 * 60  # about CREDENTIALS_KEPT
         earlier = await system.calls()
@@ -152,17 +152,17 @@ async def test_rotated_credentials_are_read_once(mounts: VaultMounts) -> None:
         mounts.put("t-100", "id-101", "secret-101")
         await register_credentials(system, id_100="another", id_101="secret-101")
         await system.admin("POST", "tokens", {"revoke": "id-100"})
-        since, lookups = (await system.admin("GET", "calls"))[-1]["n"], await count_lookups(system, "found")
+        since, lookups = (await system.admin("GET", "calls"))[-1]["n"], await count_key_lookups(system, "found")
         reasons: list[str] = []
         await system.patch("VPC", "net-a", {"spec": {"tags": ["newer"]}})
 
         async def changed() -> bool:
-            reasons.append(await reason(system, "VPC", "net-a"))
+            reasons.append(await read_ready_reason(system, "VPC", "net-a"))
             return (await system.resources("VPC"))[0]["tags"].count("newer") == 1 and reasons[-1] == "Available"
 
         await system.until(changed)
         assert "CredentialsUnavailable" not in reasons
-        assert await count_lookups(system, "found") == lookups + 1
+        assert await count_key_lookups(system, "found") == lookups + 1
         token_requests = await token_calls(system, since)
         refused = [row["clientId"] for row in token_requests if row["status"] != 200]
         assert set(refused) == {"id-100"}
@@ -191,7 +191,7 @@ async def test_deletions_wait_for_missing_credentials(mounts: VaultMounts) -> No
         assert "arubacloud.com/delete-policy=orphan" in message
         assert "secret-100" not in message
         assert await system.calls(since) == []
-        assert await count_lookups(system, "missing") < 60  # in 30 minutes, as FAILED_BACKOFF grows to 60 s
+        assert await count_key_lookups(system, "missing") < 60  # in 30 minutes, as FAILED_BACKOFF grows to 60 s
         mounts.undelete("t-100", version=1)
         await system.until(system.all_gone, within=300)
         assert await system.resources() == []
@@ -239,5 +239,5 @@ async def test_objects_stay_available_while_a_proxy_answers_in_place_of_vault(
         await system.apply_until_active(project(tenant="t-100"), vpc(tenant="t-100"))
         proxy.replacement = ("", FakeResponse(404, "<html>404 page not found</html>"))  # for every path
         await system.clock.sleep(1200)
-        assert await reason(system, "VPC", "net-a") == "Available"
+        assert await read_ready_reason(system, "VPC", "net-a") == "Available"
         assert (await read_vault_health(system))["state"] == "failing"

@@ -94,7 +94,7 @@ def test_vault_needs_no_api_key():
     assert "existingSecret" not in choose_values(ARUBA, {}, vault, installed=False)["config"]
 
 
-def test_a_further_namespace_is_added_to_the_restriction():
+def test_a_further_namespace_is_added_to_the_restriction():  # the Namespaces of `--restrict-to`
     previous = {"rbac": {"namespaces": ["shop"]}, "options": {"defaultServiceAccount": "own"}}
     values = choose_values(COMPONENT, previous, Choices({}, restrict_to=("blog",)), installed=True)
     assert values == {"rbac": {"namespaces": ["blog", "shop"]}, "options": {"defaultServiceAccount": "own"}}
@@ -192,7 +192,7 @@ async def test_the_first_restriction_waits_for_components_that_need_the_operator
 
 
 NO_WORKLOADS = {"/deployments": [], "/statefulsets": []}
-SEPARATING_OPTIONS = {"crossNamespaceSources": False, "crossNamespaceDependencies": False, "httpSources": ["none"]}
+TEAM_ISOLATION = {"crossNamespaceSources": False, "crossNamespaceDependencies": False, "httpSources": ["none"]}
 
 
 async def plan_restricted_options(cluster, helm, **options):
@@ -204,7 +204,7 @@ async def plan_restricted_options(cluster, helm, **options):
 
 async def test_a_new_restricted_installation_separates_teams_except_for_options_that_the_user_has_set():
     options = await plan_restricted_options(FakeCluster(NO_WORKLOADS), FakeHelm(), remoteClusters=True)
-    assert options == {"defaultServiceAccount": "deployer", "remoteClusters": True, **SEPARATING_OPTIONS}
+    assert options == {"defaultServiceAccount": "deployer", "remoteClusters": True, **TEAM_ISOLATION}
 
 
 @pytest.mark.parametrize("status", ["deployed", "uninstalled"])
@@ -280,7 +280,7 @@ async def test_a_label_restricted_hidden_or_outdated_metacontroller_is_refused()
         metacontroller.check_usable(
             workload("metacontroller:v4.17.2", args=["--target-label-selector=a=b"]), OperatorSetup(ARUBA)
         )
-    with pytest.raises(CommandError, match="was not found"):
+    with pytest.raises(CommandError, match="was not found"):  # hidden: only its controller objects are found
         await metacontroller.check_none_is_hidden(FakeCluster({"/decoratorcontrollers": [{"metadata": {"name": "a"}}]}))
     schema = {"properties": {"url": {}}}
     for field in ("webhook", "sync", "hooks", "spec"):
@@ -290,12 +290,12 @@ async def test_a_label_restricted_hidden_or_outdated_metacontroller_is_refused()
         await metacontroller.check_crd(FakeCluster({".k8s.io": crd}))
 
 
-@pytest.mark.parametrize(("stored_works", "replaced"), [(True, False), (False, True)])
-async def test_a_stored_key_is_replaced_only_if_the_cloud_refuses_it(monkeypatch, stored_works, replaced):
+@pytest.mark.parametrize(("stored_key_works", "replaced"), [(True, False), (False, True)])
+async def test_a_stored_key_is_replaced_only_if_the_cloud_refuses_it(monkeypatch, stored_key_works, replaced):
     stored, offered = Credential("old", "example"), Credential("new", "example")
 
     async def find_refusal(key, *_):
-        return "refused" if key is stored and not stored_works else ""
+        return "refused" if key is stored and not stored_key_works else ""
 
     monkeypatch.setattr(api_key, "_find_refusal", find_refusal)
     assert await api_key.choose_key(stored, offered, {}, None, print) == (offered if replaced else None)

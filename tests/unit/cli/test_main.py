@@ -143,6 +143,6 @@ print(spec.__pydantic_complete__, spec.model_fields["projectReference"].descript
     "line", ["--remove -n shop", "--remove --force", "--hand-back vpc a", "--remove vpc", "--remove "]
 )
 def test_finalizers_does_not_take_an_incomplete_selection_for_all_components(line, monkeypatch):
-    monkeypatch.setattr("hooks.cli.finalizers.with_cluster", pytest.fail)
+    monkeypatch.setattr("hooks.cli.finalizers.with_cluster", pytest.fail)  # the command must not connect
     monkeypatch.setattr("hooks.cli.release.with_cluster", pytest.fail)
     assert main(["finalizers", *line.split(" ")]) == 2

@@ -12,10 +12,10 @@ from tests.unit.server.harness import WebhookHarness
 
 
 async def test_failing_peers_are_listed_but_do_not_change_readiness():
-    clock, faults = LoopClock(), []
+    clock, unready_reasons = LoopClock(), []
     cloud, token = PeerHealth(clock), PeerHealth(clock)
     health = HealthChecks(  # `notes` are problems that do not make the process unready
-        unready=lambda: tuple(faults), notes=lambda: ("mode: bad",), peers={"cloud": cloud, "token": token}
+        unready=lambda: tuple(unready_reasons), notes=lambda: ("mode: bad",), peers={"cloud": cloud, "token": token}
     )
     harness = WebhookHarness(health=health)
     cloud.record_failure("503 from the gateway")
@@ -33,7 +33,7 @@ async def test_failing_peers_are_listed_but_do_not_change_readiness():
             "token": {"state": "unknown", "age": None, "for": None},
         },
     }
-    faults.append("client-id: missing")
+    unready_reasons.append("client-id: missing")
     response = await harness.client.get("/readyz")
     assert (response.status_code, response.json()["reasons"]) == (503, ["client-id: missing"])
 

@@ -16,7 +16,7 @@ with open({calls!r}, "a") as calls:
 pathlib.Path(prefix, "bin").mkdir(parents=True)
 for name in {names}:
     pathlib.Path(prefix, "bin", name).touch()
-{end}
+{final_code}
 """
 
 
@@ -28,22 +28,24 @@ def bare_machine(tmp_path, monkeypatch):
     monkeypatch.delenv("PREBUILT", raising=False)
 
 
-def micromamba(folder, end=""):
-    """Writes a micromamba that makes empty programs and then runs `end`. Returns the file that lists its calls."""
+def write_fake_micromamba(folder, final_code=""):
+    """The script makes empty programs and then runs `final_code`. Returns the file that lists its calls."""
     calls, file = folder / "calls", folder / "micromamba"
-    file.write_text(MICROMAMBA.format(python=sys.executable, calls=str(calls), names=list(PACKAGES), end=end))
+    file.write_text(
+        MICROMAMBA.format(python=sys.executable, calls=str(calls), names=list(PACKAGES), final_code=final_code)
+    )
     file.chmod(0o755)
     return calls
 
 
-def command(*names):
-    """Runs the module without any installed package."""
+def run_installer(*names):
+    """Runs `tests.e2e.programs` for these programs, without any installed Python package."""
     words = [sys.executable, "-S", "-m", "tests.e2e.programs", *names]
     return subprocess.run(words, cwd=REPO_ROOT, capture_output=True, text=True, check=False)
 
 
 def test_a_program_in_the_folder_wins_and_the_others_are_installed(tmp_path, monkeypatch):
-    calls = micromamba(tmp_path)
+    calls = write_fake_micromamba(tmp_path)
     install(["kube-apiserver"])
     for name in ("kube-apiserver", "etcd"):
         (tmp_path / name).touch()
@@ -72,7 +74,7 @@ def test_a_folder_without_any_of_the_programs_is_refused(folder, tmp_path, monke
     ],
 )
 def test_one_message_says_what_to_do(names, advice):
-    done = command(*names)
+    done = run_installer(*names)
     assert (done.returncode, done.stdout) == (1, "")
     (line,) = done.stderr.splitlines()
     assert advice in line
@@ -82,11 +84,11 @@ def test_a_complete_folder_needs_no_tool(tmp_path, monkeypatch):
     for name in (*PACKAGES, *ORACLES):  # programs from conda-forge, and wrappers of libraries that Go builds
         (tmp_path / name).touch()
     monkeypatch.setenv("PREBUILT", str(tmp_path))
-    assert command().returncode == 0
+    assert run_installer().returncode == 0
 
 
 def test_the_pinned_packages_are_installed_once_and_only_from_conda_forge(tmp_path):
-    calls = micromamba(tmp_path)
+    calls = write_fake_micromamba(tmp_path)
     install(list(PACKAGES))
     install(list(PACKAGES))
     (call,) = calls.read_text().splitlines()
@@ -94,7 +96,7 @@ def test_the_pinned_packages_are_installed_once_and_only_from_conda_forge(tmp_pa
 
 
 def test_another_pin_is_installed_again(tmp_path, monkeypatch):
-    micromamba(tmp_path)
+    write_fake_micromamba(tmp_path)
     install(["helm"])
     monkeypatch.setitem(PACKAGES, "helm", "kubernetes-helm==9.9.9")
     with pytest.raises(Unavailable, match="helm is missing: run make e2e"):
@@ -102,15 +104,15 @@ def test_another_pin_is_installed_again(tmp_path, monkeypatch):
 
 
 @pytest.mark.parametrize(
-    ("end", "message"),
+    ("final_code", "message"),
     [("sys.exit('no network')", "micromamba create failed: no network\n"), ("import os; os.kill(os.getppid(), 9)", "")],
     ids=["failed", "killed"],
 )
-def test_an_interrupted_installation_does_not_count(end, message, tmp_path):
-    micromamba(tmp_path, end)
-    assert command("helm").stderr == message
+def test_an_interrupted_installation_does_not_count(final_code, message, tmp_path):
+    write_fake_micromamba(tmp_path, final_code)
+    assert run_installer("helm").stderr == message
     with pytest.raises(Unavailable, match="helm is missing"):
         binary("helm")
-    micromamba(tmp_path)
+    write_fake_micromamba(tmp_path)
     install(["helm"])
     assert binary("helm").is_file()

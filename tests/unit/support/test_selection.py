@@ -59,8 +59,8 @@ def test_a_further_kind_has_fewer_than_30_cases_and_all_kinds_has_the_rest():
     for kind in set(WITH_ID) - set(SERVER_KINDS):
         own = [case for case in cases if re.search(rf"\[{kind}\b|kinds/{kind.lower()}\.md", case)]
         assert 5 < len(own) < 30, "\n".join(own)  # the lower bound shows that the pattern still matches
-    product = collected("--kind=all", "tests/behaviour/delete/test_deletion.py")
-    assert sum("the_object_stays_until_its_resource_is_gone" in case for case in product - collected()) > 3
+    for_all_kinds = collected("--kind=all", "tests/behaviour/delete/test_deletion.py")
+    assert sum("the_object_stays_until_its_resource_is_gone" in case for case in for_all_kinds - collected()) > 3
 
 
 @pytest.mark.sweep

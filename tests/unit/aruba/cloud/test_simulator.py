@@ -24,13 +24,13 @@ LOCATION = {"location": {"value": "ITBG-Bergamo"}}
 class SimulatedProject:
     """A simulated cloud with one project."""
 
-    def __init__(self, page: int = 100):
+    def __init__(self, page_size: int = 100):
         self.clock = LoopClock()
         self.simulator = Simulator(self.clock, clients={"one": "secret-1"})
         self.http = AsyncClient(transport=Loopback({"cloud": self.simulator.app}))
         urls = CloudUrls("http://cloud", "http://cloud" + token_path())
         credentials = StaticCredentials(lambda: ("one", "secret-1"))
-        limits = ClientLimits(rate=1000.0, in_flight=50, page_size=page)
+        limits = ClientLimits(rate=1000.0, in_flight=50, page_size=page_size)
         self.cloud = CloudClient(lambda: urls, credentials, self.http, self.clock, seeded_random(1), limits)
         self.id = ""
 
@@ -60,8 +60,8 @@ class SimulatedProject:
         return await self.cloud.get_resource("t", path, resource_id, self.clock.now(), self.deadline(), proof=True)
 
 
-async def create_project(page=100):
-    project = SimulatedProject(page)
+async def create_project(page_size=100):
+    project = SimulatedProject(page_size)
     live = await project.send("POST", "/projects", {"metadata": {"name": "demo"}, "properties": {}})
     project.id = live.id
     return project
@@ -114,7 +114,7 @@ async def test_a_404_for_an_empty_list_counts_as_empty():
 
 @pytest.mark.field_case(39)
 async def test_a_listing_is_complete_with_short_pages_but_not_with_skipped_rows():
-    project = await create_project(page=5)
+    project = await create_project(page_size=5)
     for number in range(12):
         await project.create_vpc(f"network-{number}")
     await asyncio.sleep(2)

@@ -9,7 +9,7 @@ from hooks.aruba.kinds import discover
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.kind import Collection, Kind, Names, Translation
 from hooks.aruba.model.live import Live
-from hooks.aruba.model.marks import At, Seen, To
+from hooks.aruba.model.marks import At, Seen, To  # `To` names the kind that a reference points to
 from hooks.aruba.model.schema import CommonStatus, Ref, RegionalSpec, Schema
 from tests.unit.aruba.importing.shop import TARGET, found_resource, imported_spec, shop, skip_reasons
 
@@ -80,7 +80,7 @@ def toy(**properties):
 
 
 def import_toy(**properties):
-    return build_import(CATALOG, [*shop().values(), toy(**properties)], TARGET)
+    return build_import(CATALOG, [*shop().values(), toy(**properties)], TARGET)  # `shop`: a project's resources
 
 
 def test_translated_values_nested_fields_and_references():

@@ -1,4 +1,4 @@
-"""The comparison of the object in a call with the live object of the same version."""
+"""The comparison of the object in a webhook call with the live object of the same version."""
 
 from __future__ import annotations
 
@@ -36,26 +36,26 @@ class FakeKube:
         return LIVE
 
 
-async def check(object_in_call: Object) -> Any:
+async def compare_with_live(object_in_call: Object) -> Any:
     parent = Parent.model_validate(object_in_call)
     kube: Any = FakeKube()
     deadline: Any = None
     return await check_fresh(kube, "vpcs", parent, deadline, compare_content=True)
 
 
-def with_change(part: str, **more: Any) -> Object:
+def with_change(part: str, **changes: Any) -> Object:
     """Returns the live object with changes in one part. None removes a field."""
     changed = deepcopy(LIVE)
-    changed[part] = {name: value for name, value in {**changed[part], **more}.items() if value is not None}
+    changed[part] = {name: value for name, value in {**changed[part], **changes}.items() if value is not None}
     return changed
 
 
 async def test_an_equal_object_is_accepted() -> None:
-    assert await check(deepcopy(LIVE)) is None
+    assert await compare_with_live(deepcopy(LIVE)) is None
 
 
 @pytest.mark.parametrize(
-    "more",
+    "changes",
     [
         {"generation": 3},
         {"creationTimestamp": "1999-01-01T00:00:00Z"},
@@ -66,9 +66,9 @@ async def test_an_equal_object_is_accepted() -> None:
         {"finalizers": ["one", "two"]},
     ],
 )
-async def test_different_metadata_is_stale(more: Object) -> None:
+async def test_different_metadata_is_stale(changes: Object) -> None:
     """A forged generation or creation time must not end a backoff, or decide which object keeps a resource."""
-    assert isinstance(await check(with_change("metadata", **more)), Stale)
+    assert isinstance(await compare_with_live(with_change("metadata", **changes)), Stale)
 
 
 @pytest.mark.parametrize(
@@ -82,7 +82,7 @@ async def test_different_metadata_is_stale(more: Object) -> None:
     ],
 )
 async def test_different_values_are_stale(object_in_call: Object) -> None:
-    assert isinstance(await check(object_in_call), Stale)
+    assert isinstance(await compare_with_live(object_in_call), Stale)
 
 
 @pytest.mark.parametrize(
@@ -96,4 +96,4 @@ async def test_different_values_are_stale(object_in_call: Object) -> None:
 )
 async def test_missing_or_additional_fields_mean_another_schema(object_in_call: Object) -> None:
     """A change of the CRD prunes or defaults fields without a new resourceVersion. The live object is used instead."""
-    assert await check(object_in_call) == SchemaChanged(LIVE)
+    assert await compare_with_live(object_in_call) == SchemaChanged(LIVE)

@@ -52,7 +52,7 @@ def value_of(annotation: str, found: Policies) -> Any:
     return getattr(found, POLICY_FIELDS[annotation])
 
 
-def parsed(annotation: str, value: str) -> Any:
+def policy_value(annotation: str, value: str) -> Any:
     return value == TRUE_VALUES[annotation] if annotation in TRUE_VALUES else value
 
 
@@ -62,9 +62,9 @@ def test_the_table_of_policy_fields_covers_every_policy() -> None:
 
 @pytest.mark.parametrize("annotation", ALLOWED_VALUES)
 def test_the_object_overrides_its_namespace_and_the_defaults(annotation: str) -> None:
-    *_, permissive, safest = ALLOWED_VALUES[annotation]
+    *_, permissive, safest = ALLOWED_VALUES[annotation]  # the last allowed value is the safest
     for winner, loser in ((permissive, safest), (safest, permissive)):
-        winning, losing, expected = {annotation: winner}, {annotation: loser}, parsed(annotation, winner)
+        winning, losing, expected = {annotation: winner}, {annotation: loser}, policy_value(annotation, winner)
         assert value_of(annotation, read(on_object=winning, on_namespace=losing, defaults=losing)) == expected
         assert value_of(annotation, read({}, on_namespace=winning, defaults=losing)) == expected
         assert value_of(annotation, read({}, defaults=winning)) == expected
@@ -78,10 +78,10 @@ def test_an_invalid_value_counts_as_the_safest_one_and_is_reported(annotation: s
     allowed = ALLOWED_VALUES[annotation]
     message_end = f"{annotation} has the invalid value {value!r}, so {allowed[-1]} applies: set {' or '.join(allowed)}"
     on_object = read({annotation: value}, {annotation: allowed[0]})
-    assert value_of(annotation, on_object) == parsed(annotation, allowed[-1])
+    assert value_of(annotation, on_object) == policy_value(annotation, allowed[-1])
     assert on_object.invalid == ((annotation, f"the annotation {message_end}"),)
     on_namespace = read({}, {annotation: value}, {annotation: allowed[0]})
-    assert value_of(annotation, on_namespace) == parsed(annotation, allowed[-1])
+    assert value_of(annotation, on_namespace) == policy_value(annotation, allowed[-1])
     assert on_namespace.invalid == ((annotation, f"the annotation of the Namespace, {message_end}"),)
 
 
