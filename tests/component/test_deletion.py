@@ -13,7 +13,7 @@ from tests.support.types import Object
 GROUP = "shop.example.com"
 CRD = ("CustomResourceDefinition", f"widgets.{GROUP}")
 ADD_FINALIZER = {"metadata": {"finalizers": ["example.com/somebody"]}}
-SHOP = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "shop"}}
+SHOP_NAMESPACE = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "shop"}}
 REMOVE_FINALIZERS = {"metadata": {"finalizers": None}}
 
 
@@ -25,7 +25,7 @@ async def test_a_foreign_instance_of_a_crd_blocks_the_deletion(user) -> None:
 
 @pytest.mark.component_scenario(74)
 async def test_a_crd_that_is_left_behind_can_be_deleted_by_hand(user) -> None:
-    await finalizer_of_a_crd(user)
+    await finalizer_of_a_crd(user)  # a finalizer keeps the deleted CRD until its Component is deleted
 
 
 async def existing_config_maps(user: User, *names: str) -> list[str]:
@@ -151,7 +151,7 @@ async def test_a_component_that_never_became_ready_can_be_deleted(user) -> None:
 def component_in_shop(*manifests: str) -> list[Object]:
     """Returns the Namespace `shop` with a Component in it."""
     objects = [blueprint("app", *manifests), component("app")]
-    return [SHOP, *({**each, "metadata": {"name": "app", "namespace": "shop"}} for each in objects)]
+    return [SHOP_NAMESPACE, *({**each, "metadata": {"name": "app", "namespace": "shop"}} for each in objects)]
 
 
 @pytest.mark.quick

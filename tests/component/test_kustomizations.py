@@ -31,7 +31,7 @@ async def test_an_ignored_file_can_only_be_read(user, path) -> None:
         "a.yaml": config_map_template('readFile "data/a.yaml"'),
     }
     await user.deploy_files(in_folder(path, files) if path else files, path=path)
-    await until_rendered_text(user, "{{ broken")
+    await until_rendered_text(user, "{{ broken")  # waits for this text in the ConfigMap `shown`
 
 
 @pytest.mark.component_scenario(35)
@@ -66,14 +66,14 @@ async def test_templates_can_look_up_objects(user) -> None:
 
 
 @pytest.mark.parametrize(
-    ("account", "text"),
+    ("credentials", "text"),
     [({"tokenFile": "/etc/hostname"}, "'tokenFile' names a file"), ({"exec": {"command": "id"}}, "'exec' is not")],
 )
 @pytest.mark.component_scenario(38)
-async def test_a_kubeconfig_may_not_use_this_machine(user, account, text) -> None:
+async def test_a_kubeconfig_may_not_use_this_machine(user, credentials, text) -> None:
     await user.deploy(
         config_map_template('lookupWithKubeConfig "v1" "Secret" "a" "b" .k'),
-        values={"k": remote.kubeconfig(**account)},
+        values={"k": remote.kubeconfig(**credentials)},
     )
     await user.until_status("Error", text)
 

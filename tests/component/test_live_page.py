@@ -1,4 +1,4 @@
-"""The data of the live page for Components. tests/e2e/test_dashboard.py opens the page in a browser."""
+"""The data of the live page (the dashboard) for Components. tests/e2e/test_dashboard.py opens it in a browser."""
 
 from __future__ import annotations
 
@@ -57,7 +57,7 @@ async def test_failures_come_first_and_a_component_has_only_its_own_objects_and_
 
 async def test_the_details_have_the_history_and_the_live_edits_without_values() -> None:
     async with running_user() as user, live_page(user) as read:
-        await deploy_versions(user, count=1)
+        await deploy_versions(user, count=1)  # deploys revision 1 and waits until it is Ready
         await user.deploy(
             config_map("a"), yaml.safe_dump(secret("login", password="example-1")), rollback={"history": 3}
         )

@@ -34,7 +34,7 @@ def seconds_between_passes(cluster: ComponentSystem) -> list[float]:
         ({"valuesFrom": VALUES_FROM, "retryInterval": "45s"}, 10),  # a missing Secret is polled more often
     ],
 )
-@pytest.mark.promise("CO-57")
+@pytest.mark.promise("CO-57")  # a row of tests/promise/component-operator.md
 async def test_the_time_between_passes_follows_the_intervals_in_the_spec(cluster, user, spec, seconds) -> None:
     await user.deploy(config_map("a"), **spec)
     await asyncio.sleep(2.3 * seconds)  # time for two more passes

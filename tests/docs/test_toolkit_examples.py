@@ -8,9 +8,9 @@ PAGE = Path(__file__).parents[2] / "TESTING.md"
 
 async def test_the_examples_pass():
     [code] = re.findall(r"```python\n(.*?)```", PAGE.read_text(), re.DOTALL)
-    names = {}
-    exec(code, names)  # noqa: S102 - our own page
-    examples = [function for name, function in names.items() if name.startswith("test_")]
+    page_globals = {}
+    exec(code, page_globals)  # noqa: S102 - our own page
+    examples = [function for name, function in page_globals.items() if name.startswith("test_")]
     assert len(examples) == 3
     for example in examples:
         await example()

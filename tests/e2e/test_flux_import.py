@@ -17,7 +17,7 @@ from tests.support.component.user import config_map
 NEWER_FIELDS = ("buildMetadata", "ignore.", "postBuild.substituteStrategy")
 NEWER_FIELDS += ("postRenderStrategy", "upgrade.chartNameChangeStrategy", "valuesFrom.literal")
 """Fields of Flux 2.9, which the pinned `flux` does not have."""
-DNS = """
+DNS_SERVICE = """
 apiVersion: v1
 kind: Service
 metadata: {name: dns, namespace: elsewhere, labels: {team: old}}
@@ -25,11 +25,11 @@ spec: {ports: [{name: tcp, port: 53}, {name: udp, port: 53, protocol: UDP}]}
 """
 
 
-def leaves(schema: dict, path: str = "") -> Iterator[str]:
+def leaf_paths(schema: dict, path: str = "") -> Iterator[str]:
     """Yields the path of each field of a schema that has no fields of its own."""
     schema = schema.get("items", schema)
     for name, field in schema.get("properties", {}).items():
-        yield from leaves(field, f"{path}.{name}")
+        yield from leaf_paths(field, f"{path}.{name}")
     if "properties" not in schema:
         yield path[1:]
 
@@ -39,19 +39,19 @@ def test_each_field_of_the_crd_has_one_row(kind) -> None:  # a row of FIELDS say
     (crd,) = map(yaml.safe_load, flux_definitions(kind.kind))
     specs = (version["schema"]["openAPIV3Schema"]["properties"]["spec"] for version in crd["spec"]["versions"])
     listed = sorted(path for row in FIELDS[kind] for path in row.paths if not path.startswith(NEWER_FIELDS))
-    assert listed == sorted({path for spec in specs for path in leaves(spec)})
+    assert listed == sorted({path for spec in specs for path in leaf_paths(spec)})
 
 
 @pytest.mark.real_time
 async def test_nested_kustomizations_render_what_flux_builds(tmp_path) -> None:
     source = {"kind": "GitRepository", "name": "flux-system", "namespace": "flux-system"}
-    for_children = {"op": "add", "path": "/spec/commonMetadata", "value": {"labels": {"team": "shop"}}}
-    patches = [{"target": {"kind": "Kustomization"}, "patch": json.dumps([for_children])}]
+    add_labels = {"op": "add", "path": "/spec/commonMetadata", "value": {"labels": {"team": "shop"}}}
+    patches = [{"target": {"kind": "Kustomization"}, "patch": json.dumps([add_labels])}]
     settings = {"targetNamespace": "shop", "components": ["../parts/backup"], "postBuild": {"substitute": {"APP": "a"}}}
     files = {
         "cluster/apps.yaml": flux_object("Kustomization", "apps", "flux-system", path="apps", patches=patches),
         "apps/shop.yaml": flux_object("Kustomization", "shop", "shop", path="./shop", **settings),
-        "shop/dns.yaml": DNS,
+        "shop/dns.yaml": DNS_SERVICE,
         "parts/backup/kustomization.yaml": "{apiVersion: kustomize.config.k8s.io/v1alpha1, kind: Component, "
         "resources: [backup.yaml], nameSuffix: -a}",
         "parts/backup/backup.yaml": config_map("backup", text="of ${APP}"),

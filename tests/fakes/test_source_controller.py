@@ -13,12 +13,12 @@ from hooks.fakes.loopback import Loopback
 from hooks.fakes.source_controller import GROUP, SourceController, git_repository_crd
 
 GIT_REPOSITORIES = f"/apis/{GROUP}/v1/namespaces/default/gitrepositories"
-FIRST, SECOND = {"a.yaml": b"1"}, {"a.yaml": b"2"}
+FIRST, SECOND = {"a.yaml": b"1"}, {"a.yaml": b"2"}  # two versions of the repository's files
 
 
 async def test_only_settled_and_readable_files_become_the_artifact():
     """The controller reads the files once in each round. They are settled when two reads in a row are equal."""
-    clock, seen = SystemClock(), []
+    clock, rounds = SystemClock(), []
     api = KubernetesApi(clock, seeded_random(0))
     net = Loopback({"kubernetes": api.app})
     reads = [FIRST, FIRST, {}, FIRST, None, SECOND, SECOND]  # {}: the folder is being rewritten; None: unreadable
@@ -34,7 +34,7 @@ async def test_only_settled_and_readable_files_become_the_artifact():
         async def sleep(self, seconds):
             if status := (await client.get(f"{GIT_REPOSITORIES}/shop")).json().get("status"):
                 archive = await client.get(status["artifact"]["url"])
-                seen.append((status["conditions"][0]["status"], dict(unpack(archive.content))))
+                rounds.append((status["conditions"][0]["status"], dict(unpack(archive.content))))
             if not reads:
                 raise asyncio.CancelledError
 
@@ -44,4 +44,4 @@ async def test_only_settled_and_readable_files_become_the_artifact():
         (await client.post(GIT_REPOSITORIES, json=source)).raise_for_status()
         net.hosts["artifacts"] = controller = SourceController(read_files, client, ObservingClock())
         await asyncio.wait([asyncio.create_task(controller.run("http://artifacts"))])
-    assert seen == [("True", FIRST)] * 3 + [("False", FIRST)] * 2 + [("True", SECOND)]  # Ready, files
+    assert rounds == [("True", FIRST)] * 3 + [("False", FIRST)] * 2 + [("True", SECOND)]  # Ready, files

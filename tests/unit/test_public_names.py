@@ -13,7 +13,7 @@ from hooks.aruba import model
 from tests.support.pages import REPO_ROOT
 from tests.support.releases import extract_release
 
-DECLARATIONS = """
+PROMISED_EXPORTS = """
     Accepted Action Added At AtLeast AtMeta BaseSpec ByName CaseInsensitive Check Collection Column CommonSpec
     CommonStatus Confidential ConnectedStatus ConnectionSecret DefaultFrom Download Exclusive Follows From Grows
     Holder Ignored Impossible InDbaasSpec InKmsSpec InVpcSpec Inherited Invocation Keyed Kind Live LocatedSpec Names
@@ -21,17 +21,17 @@ DECLARATIONS = """
     Refusal RegionalSpec Remote Replace Resize ResizeRecord Rotate RotatingStatus Schema SecretKey Seed Seen Sibling
     Source States Supplies Switch TagInName To Translation USER_DATA Unless UsedBy Version Within
 """.split()
-SHARED = ("cli", "common", "kube", "manifests", "server")
+SHARED_PACKAGES = ("cli", "common", "kube", "manifests", "server")
 
 
 def test_the_model_exports_exactly_the_promised_declarations():
-    assert sorted(model.__all__) == DECLARATIONS
-    assert all(hasattr(model, name) for name in DECLARATIONS)
+    assert sorted(model.__all__) == PROMISED_EXPORTS
+    assert all(hasattr(model, name) for name in PROMISED_EXPORTS)
 
 
 def test_every_class_of_the_declaration_modules_is_exported():
     defined = {name for module in ("kind", "marks") for name in classes(REPO_ROOT / f"hooks/aruba/model/{module}.py")}
-    assert defined <= set(DECLARATIONS)
+    assert defined <= set(PROMISED_EXPORTS)
 
 
 def test_every_released_import_path_into_the_model_still_works(tmp_path):
@@ -45,8 +45,8 @@ def test_every_released_import_path_into_the_model_still_works(tmp_path):
 @pytest.mark.parametrize(
     "packages",
     [
-        ("aruba", *SHARED),
-        ("component", *SHARED),
+        ("aruba", *SHARED_PACKAGES),
+        ("component", *SHARED_PACKAGES),
         ("fakes/aruba_cloud",),
         ("fakes/kubernetes",),
         ("fakes/metacontroller",),

@@ -111,7 +111,7 @@ async def test_a_volume_can_grow_if_the_cloud_shows_no_zone_and_the_spec_has_the
 
 
 async def test_import_finds_the_values_of_optional_fields() -> None:
-    unusual: dict[str, Object] = {
+    unusual: dict[str, Object] = {  # for each kind, the optional fields that `import` must find again
         "Subnet": {"dhcp": {"enabled": True, **DHCP}},
         "BlockStorage": {"zone": ""},
         "ElasticIP": {"billingPeriod": "Year"},

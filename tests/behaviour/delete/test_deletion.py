@@ -50,12 +50,12 @@ GONE_RESPONSES: dict[str, Callable[[Object], Object]] = {
     "Deleted": lambda body: {"status": 200, "body": {**body, "status": {"state": "Deleted"}}},
 }
 """The responses to a GET that mean that the resource is gone, as functions of its usual body."""
-REFUSAL = {"title": "Bad Request", "detail": "The resource is already in deletion", "status": 400}
+ALREADY_IN_DELETION = {"title": "Bad Request", "detail": "The resource is already in deletion", "status": 400}
 DELETE_RESPONSES: dict[str, Object] = {
     "202": {"status": 202},
     "204": {"status": 204},
     "404": {"status": 404, "body": NOT_FOUND},
-    "400": {"status": 400, "body": REFUSAL},
+    "400": {"status": 400, "body": ALREADY_IN_DELETION},
 }
 RESPONSE_PAIRS = [("202", "problem"), ("204", "empty"), ("404", "Deleted"), ("400", "empty"), ("202", "Deleted")]
 """Keys of `DELETE_RESPONSES` and `GONE_RESPONSES`. Each response occurs at least once."""
@@ -85,10 +85,10 @@ async def delete_with_responses(
     """Deletes the object. Returns whether it is gone after 20 s, and the calls to its resource."""
     resource = (await system.status(kind, kinds.name(kind)))["resourceID"]
     body = {"metadata": {"id": resource, "name": kinds.name(kind), "tags": []}, "properties": {}}
-    item = {"path": f"/{resource}$"}
+    path_match = {"path": f"/{resource}$"}
     await system.inject_faults(
-        {"match": {"method": "DELETE", **item}, "then": {**DELETE_RESPONSES[delete_response], "work": True}},
-        {"match": {"method": "GET", **item}, "then": GONE_RESPONSES[get_response](body)},
+        {"match": {"method": "DELETE", **path_match}, "then": {**DELETE_RESPONSES[delete_response], "work": True}},
+        {"match": {"method": "GET", **path_match}, "then": GONE_RESPONSES[get_response](body)},
     )
     since = await last_call_number(system)
     await system.delete(kind, kinds.name(kind))
@@ -210,7 +210,7 @@ async def _remove_by_force(system: System, kind: str, name: str) -> None:
 
 
 @pytest.mark.quick
-@pytest.mark.parametrize("kind", kinds.WITH_STATE)
+@pytest.mark.parametrize("kind", kinds.WITH_STATE)  # the kinds whose resources report a state
 @pytest.mark.not_for_restore_kinds
 @pytest.mark.field_case(57)
 async def test_a_resource_that_is_deleted_outside_of_kubernetes_is_not_replaced_until_it_is_gone(kind: str) -> None:

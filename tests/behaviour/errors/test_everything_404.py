@@ -29,7 +29,7 @@ FAULT_SECONDS = 150.0
 """More than twice the minute for which reads of the cloud may lag behind its writes."""
 READY = ("Active", "True", "Available", "False")
 """The phase, the status and reason of Ready, and the status of Stalled."""
-RECREATED = [kind for kind in kinds.WITH_ID if kinds.KINDS[kind].recreate]
+RECREATED_KINDS = [kind for kind in kinds.WITH_ID if kinds.KINDS[kind].recreate]
 """Kinds whose resource is created again by default after a deletion in the console."""
 
 
@@ -64,7 +64,7 @@ async def test_a_tenant_that_looks_empty_is_not_believed(kind: str, has_other_pr
     """
     async with running_system(environ=SHORT_LISTING_AGE) as system:
         item = await create_in_nonempty_project(system, kind, *([another_project()] if has_other_project else []))
-        for variant in EMPTY_TENANT:
+        for variant in EMPTY_TENANT:  # three forms of a 404 response, and empty lists
             await assert_survives_empty_tenant(system, kind, variant)
         after = await system.status(kind, kinds.name(kind))
         assert after["resourceID"] == item["status"]["resourceID"]
@@ -115,7 +115,7 @@ async def test_a_resource_that_is_really_lost_after_the_fault_is_noticed(kind: s
         await assert_survives_empty_tenant(system, kind, "problem")  # 404 with a JSON problem document
         since = await last_call_number(system)
         await system.admin("DELETE", f"resources/{resource}")
-        if kind in RECREATED:
+        if kind in RECREATED_KINDS:
             await system.until(lambda: has_new_resource(system, kind, resource), within=120)
             assert await collection_writes(system, kind, since) == [("POST", 201)]
         else:

@@ -22,8 +22,7 @@ pytestmark = pytest.mark.every_kind
 OTHER_KEY = {"ARUBA_CLIENT_ID": "other-account", "ARUBA_CLIENT_SECRET": "other-secret"}
 
 
-def restart(system: System, environ: dict[str, str]) -> None:
-    """Replaces the webhooks by ones with other settings."""
+def restart_with_environ(system: System, environ: dict[str, str]) -> None:
     system.operator.limiter.cancel_all()  # ends the running passes
     system.environ = environ
     system.operator = system.start_hooks()
@@ -57,12 +56,12 @@ async def test_the_key_of_another_account_never_proves_that_a_resource_is_gone(k
         await system.admin("POST", "resources", {"kind": "Project", "name": "theirs"})  # the other account's project
         await system.inject_faults(*await faults_hiding_project(system))
         right_environ = dict(system.environ)
-        restart(system, right_environ | OTHER_KEY)
+        restart_with_environ(system, right_environ | OTHER_KEY)
         await system.delete(kind, kinds.name(kind))
         await asyncio.sleep(600)
         assert not await is_subject_gone(system, kind)
         assert "until that API key is restored" in await subject_message(system, kind)
         await system.admin("DELETE", "faults")
-        restart(system, right_environ)
+        restart_with_environ(system, right_environ)
         await system.until(lambda: is_subject_gone(system, kind), within=100)
         assert resource not in await resource_ids(system)

@@ -26,10 +26,10 @@ from tests.support.types import Object
 
 pytestmark = [pytest.mark.every_kind("SecurityRule"), pytest.mark.field_case(84)]
 
-GUEST_NAMESPACE, HOST_NAMESPACE = "team-green", "default"
+GUEST_NAMESPACE, HOST_NAMESPACE = "team-green", "default"  # the guest's objects refer to the host's objects
 DENIED = "ReferenceNotPermitted"
-GRANTED = {"ARUBA_REFERENCE_POLICY": "granted"}
-SAME_TENANT = {"ARUBA_REFERENCE_POLICY": "same-tenant"}
+POLICY_GRANTED = {"ARUBA_REFERENCE_POLICY": "granted"}
+POLICY_SAME_TENANT = {"ARUBA_REFERENCE_POLICY": "same-tenant"}
 TAGGED_CHILDREN = [kind for kind in kinds.WITH_EDITABLE_TAGS if kind != "Project"]
 
 
@@ -51,7 +51,7 @@ async def create_with_permission(system: System, kind: str) -> str:
 @pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)
 async def test_a_reference_without_permission_is_rejected(kind: str) -> None:
     """The message names the reference and the annotation to set. Nothing is created."""
-    async with running_system(environ=GRANTED) as system:
+    async with running_system(environ=POLICY_GRANTED) as system:
         item = await apply_without_permission(system, kind)
         await asyncio.sleep(300)
         assert await system.get(kind, kinds.name(kind), GUEST_NAMESPACE) == item
@@ -71,7 +71,7 @@ def message_of(item: Object) -> str:
 @pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)
 async def test_the_message_reveals_nothing_about_the_other_object(kind: str) -> None:
     """It is the same whether the object is missing, Active or being deleted."""
-    async with running_system(environ=GRANTED) as system:
+    async with running_system(environ=POLICY_GRANTED) as system:
         await system.annotate("Namespace", HOST_NAMESPACE, tenants=None)  # only creates the Namespace
         await system.apply(in_namespace(kinds.subject(kind), GUEST_NAMESPACE))
         before = (await until_subject_has_reason(system, kind, DENIED, GUEST_NAMESPACE))["status"]
@@ -86,7 +86,7 @@ async def test_the_message_reveals_nothing_about_the_other_object(kind: str) -> 
 
 async def test_the_message_does_not_reveal_tenant_or_region() -> None:
     """Rules that compare the two objects must not run without permission."""
-    async with running_system(environ=GRANTED) as system:
+    async with running_system(environ=POLICY_GRANTED) as system:
         await kinds.create_prerequisites(system, "Subnet")
         item = in_namespace(kinds.subject("Subnet", tenant=OTHER_TENANT, region="ITBG-Elsewhere"), GUEST_NAMESPACE)
         await system.apply(item)
@@ -98,7 +98,7 @@ async def test_the_message_does_not_reveal_tenant_or_region() -> None:
 @pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)
 async def test_without_permission_there_is_no_owner(kind: str) -> None:
     """The object gets no labels and no owner, so the parent's deletion neither waits for it nor deletes it."""
-    async with running_system(environ=GRANTED) as system:
+    async with running_system(environ=POLICY_GRANTED) as system:
         meta = (await apply_without_permission(system, kind))["metadata"]
         assert [name for name in meta.get("labels", {}) if name.startswith("arubacloud.com/")] == []
         assert "arubacloud.com/owner-references" not in meta.get("annotations", {})
@@ -117,7 +117,7 @@ async def test_without_permission_there_is_no_owner(kind: str) -> None:
 @pytest.mark.not_for_restore_kinds
 async def test_the_object_continues_after_the_permission(kind: str, allowed: str) -> None:
     """A change of the Namespace's annotation triggers a reconcile."""
-    async with running_system(environ=GRANTED) as system:
+    async with running_system(environ=POLICY_GRANTED) as system:
         await apply_without_permission(system, kind)
         await asyncio.sleep(30)
         await system.annotate("Namespace", HOST_NAMESPACE, allow_references_from=allowed)
@@ -136,7 +136,7 @@ async def until_not_denied(system: System, kind: str) -> None:
 @pytest.mark.parametrize("allowed", ["team-gree", "team-red", "", "team-green2", "default"])
 async def test_a_permission_applies_only_to_the_named_namespaces(allowed: str) -> None:
     """Parts of a name do not match."""
-    async with running_system(environ=GRANTED) as system:
+    async with running_system(environ=POLICY_GRANTED) as system:
         await system.annotate("Namespace", HOST_NAMESPACE, allow_references_from=allowed)
         await apply_without_permission(system, "VPC")
         await asyncio.sleep(60)
@@ -148,7 +148,7 @@ async def test_a_permission_applies_only_to_the_named_namespaces(allowed: str) -
 @pytest.mark.not_for_restore_kinds
 async def test_a_withdrawn_permission_stops_updates(kind: str) -> None:
     """The resource is kept and gets no more updates. It can still be deleted."""
-    async with running_system(environ={**GRANTED, "ARUBA_LISTING_AGE": "1m"}) as system:  # frequent reads of the cloud
+    async with running_system(environ={**POLICY_GRANTED, "ARUBA_LISTING_AGE": "1m"}) as system:  # frequent cloud reads
         resource_id = await create_with_permission(system, kind)
         await system.annotate("Namespace", HOST_NAMESPACE, allow_references_from=None)
         await until_subject_has_reason(system, kind, DENIED, GUEST_NAMESPACE)
@@ -169,7 +169,7 @@ async def test_a_withdrawn_permission_stops_updates(kind: str) -> None:
 @pytest.mark.parametrize("kind", TAGGED_CHILDREN)
 @pytest.mark.not_for_restore_kinds
 async def test_a_restored_permission_resumes_updates(kind: str) -> None:
-    async with running_system(environ=GRANTED) as system:
+    async with running_system(environ=POLICY_GRANTED) as system:
         await system.set_quirks(dropsTags={})  # the cloud shows the tags of all kinds
         resource_id = await create_with_permission(system, kind)
         await system.annotate("Namespace", HOST_NAMESPACE, allow_references_from=None)
@@ -188,7 +188,7 @@ async def test_a_restored_permission_resumes_updates(kind: str) -> None:
 
 async def test_a_missing_permission_does_not_block_a_deletion() -> None:
     """This also applies to objects without a resource, and to the deletion of the owner."""
-    async with running_system(environ=GRANTED) as system:
+    async with running_system(environ=POLICY_GRANTED) as system:
         await apply_without_permission(system, "VPC")
         await system.delete("VPC", "shop", GUEST_NAMESPACE)
         await system.until_gone("VPC", kinds.name("VPC"), GUEST_NAMESPACE)
@@ -203,7 +203,7 @@ async def test_a_missing_permission_does_not_block_a_deletion() -> None:
 
 async def test_the_policy_same_tenant_allows_only_references_within_a_tenant() -> None:
     """References to objects of the same tenant are allowed from every Namespace, all others are rejected."""
-    async with two_tenants(**SAME_TENANT) as system:  # Vault mode, with keys for OWN_TENANT and OTHER_TENANT
+    async with two_tenants(**POLICY_SAME_TENANT) as system:  # Vault mode, with keys for OWN_TENANT and OTHER_TENANT
         await kinds.create_prerequisites(system, "Subnet")
         await system.apply_until_active(in_namespace(kinds.subject("Subnet"), GUEST_NAMESPACE))
         await system.apply_until_active(cloud_object("Project", "theirs", {"tenant": OTHER_TENANT}))
@@ -220,7 +220,7 @@ async def test_the_policy_same_tenant_allows_only_references_within_a_tenant() -
 
 async def test_the_policy_same_tenant_accepts_inherited_tenants() -> None:
     """Children without a tenant use their Project's, even before anything is created."""
-    async with two_tenants(**SAME_TENANT) as system:
+    async with two_tenants(**POLICY_SAME_TENANT) as system:
         await kinds.inject_create_fault(system, "Project", {"status": 503, "body": {}})
         await system.apply(kinds.subject("Project"), *(kinds.subject(kind, tenant="") for kind in ("VPC", "Subnet")))
         await until_subject_has_reason(system, "Subnet", "WaitingForReferences", within=2)
@@ -230,7 +230,7 @@ async def test_the_policy_same_tenant_accepts_inherited_tenants() -> None:
 
 async def test_the_policy_same_tenant_uses_the_recorded_tenant() -> None:
     """If the spec has no tenant, the one that created the resource counts, not that of the Project."""
-    async with two_tenants(**SAME_TENANT) as system:
+    async with two_tenants(**POLICY_SAME_TENANT) as system:
         await system.apply_until_active(kinds.subject("Project"), kinds.subject("VPC", tenant=""))
         uid = (await system.get("VPC", "shop") or {})["metadata"]["uid"]
         # The operator's records end with the object's UID.

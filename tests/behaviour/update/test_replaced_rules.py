@@ -47,21 +47,21 @@ async def running_rule(deleted_first: int = 0, **quirks: Any) -> AsyncIterator[t
     At the end, exactly `deleted_first` old rules must have been deleted before their replacement was Active.
     """
     async with running_system() as system:
-        gaps = []
+        early_deletes = []
 
-        async def record_gap(cloud: Any, scope: Any, *exchange: Any) -> None:
+        async def record_early_delete(cloud: Any, scope: Any, *exchange: Any) -> None:
             item = await system.get(*RULE)
             if item and "deletionTimestamp" not in item["metadata"]:
                 newest = (await system.resources("SecurityRule"))[-1]
                 if newest["state"] != "Active" or newest["id"] in scope["path"]:
-                    gaps.append(scope["path"])
+                    early_deletes.append(scope["path"])
             await cloud(scope, *exchange)
 
-        inject(system.net, CLOUD, record_gap, matching(**RULE_DELETES))
+        inject(system.net, CLOUD, record_early_delete, matching(**RULE_DELETES))
         await system.set_quirks(**quirks)
         await kinds.create_subject(system, "SecurityRule")
         yield system, (await system.status(*RULE))["resourceID"]
-        assert len(gaps) == deleted_first
+        assert len(early_deletes) == deleted_first
 
 
 async def edit(system: System, **spec: Any) -> None:
@@ -80,14 +80,13 @@ async def until_rule_has_reason(system: System, reason: str = "Available", withi
     return await system.status(*RULE)
 
 
-async def rules(system: System) -> list[Object]:
-    """Returns the properties of the rules that exist."""
+async def rule_properties(system: System) -> list[Object]:
     rows = [row for row in await system.resources("SecurityRule") if row["state"] != "Deleted"]
     return [system.simulator.world.store.find(row["id"]).properties for row in rows]
 
 
 async def ports(system: System) -> list[str]:
-    return [properties["port"] for properties in await rules(system)]
+    return [properties["port"] for properties in await rule_properties(system)]
 
 
 async def has_second_rule(system: System) -> bool:
@@ -114,7 +113,7 @@ async def test_an_edit_replaces_the_rule(spec: Object, expected: Object) -> None
         status = await until_rule_has_reason(system)
         [row] = await system.resources("SecurityRule")
         assert row["id"] == status["resourceID"] != old_id
-        assert (await rules(system))[0].items() >= expected.items()
+        assert (await rule_properties(system))[0].items() >= expected.items()
         assert ("replaces" in status, status.get("message")) == (False, None)  # `replaces` lists the old rules
         await asyncio.sleep(330)  # until the next periodic read of the cloud
         assert await write_methods(system) == ["POST", "POST", "DELETE"]  # old rule, new rule, old rule
@@ -214,7 +213,7 @@ async def test_the_old_rule_is_kept_while_the_new_rule_is_refused() -> None:
 
 
 async def targets(system: System) -> list[str]:
-    return [properties["target"]["value"] for properties in await rules(system)]
+    return [properties["target"]["value"] for properties in await rule_properties(system)]
 
 
 # With `oneRulePerPort`, the cloud refuses a second rule with the same direction, protocol and port in a group.
@@ -291,7 +290,7 @@ async def test_the_old_rule_is_kept_if_a_third_rule_also_blocks_the_port() -> No
         await until_rule_has_reason(system, "ValidationFailed")
 
 
-@pytest.mark.parametrize("scope", ["any", "none"])
+@pytest.mark.parametrize("scope", ["any", "none"])  # the Namespaces that may adopt: all, or none
 async def test_a_revert_before_the_deletion_keeps_the_old_rule(scope: str) -> None:
     async with running_system(environ={"ARUBA_ADOPTION_SCOPE": scope}) as system:
         await system.set_quirks(oneRulePerPort=True, uniqueNames=True)
@@ -315,6 +314,7 @@ async def test_a_revert_before_the_deletion_keeps_the_old_rule(scope: str) -> No
 )
 async def test_an_edit_succeeds_even_if_the_old_rule_cannot_be_renamed(then: Object | None) -> None:
     """With unique names, a PUT renames the old rule to free its name. If that fails, the old rule is deleted first."""
+    # With `rulePutNeedsProperties`, the cloud refuses a PUT without `properties`, although it ignores them.
     async with running_rule(deleted_first=bool(then), uniqueNames=True, rulePutNeedsProperties=True) as (system, _):
         await system.inject_faults(*([{"match": RULE_UPDATES, "then": then}] if then else []))
         await edit(system, port=443)
@@ -448,7 +448,7 @@ async def test_a_rule_follows_an_elastic_ip_as_its_target_and_blocks_its_deletio
         assert (await until_rule_has_reason(system, "WaitingForReferences"))["resourceID"] == old_id
         await system.apply(kinds.subject("ElasticIP"))
         await until_rule_has_reason(system)
-        [rule] = await rules(system)
+        [rule] = await rule_properties(system)
         assert rule["target"]["value"] == f"{(await system.status('ElasticIP', 'shop'))['address']}/32"
         await system.delete("ElasticIP", "shop")
         await system.until(lambda: kinds.has_ready_reason(system, "ElasticIP", "InUse"))

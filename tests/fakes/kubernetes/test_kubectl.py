@@ -15,7 +15,7 @@ pytestmark = [pytest.mark.real_time, pytest.mark.sweep]
 
 
 async def test_apply_reports_created_unchanged_and_configured(tmp_path):
-    async with kubectl(tmp_path) as tool:
+    async with kubectl(tmp_path) as tool:  # `tool.ok` requires exit code 0 and returns the standard output
         assert await tool.ok("apply", "-f", "-", stdin=widget()) == f"widget.{GROUP}/one created\n"
         assert await tool.ok("apply", "-f", "-", stdin=widget()) == f"widget.{GROUP}/one unchanged\n"
         assert await tool.ok("apply", "-f", "-", stdin=widget(sizeGB=40)) == f"widget.{GROUP}/one configured\n"

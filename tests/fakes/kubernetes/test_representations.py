@@ -11,30 +11,30 @@ from hooks.fakes.kubernetes.kinds.ages import format_age, human_duration
 from hooks.fakes.kubernetes.kinds.jsonpath import compile_path
 from tests.fakes.kubernetes.widgets import CRDS, GROUP, WIDGET, WIDGETS, create_widget, merge_patch
 
-TABLE = {"accept": "application/json;as=Table;v=v1;g=meta.k8s.io,application/json"}
+ACCEPT_TABLE = {"accept": "application/json;as=Table;v=v1;g=meta.k8s.io,application/json"}
 
 
 async def test_a_table_shows_the_printer_columns(client):
     await create_widget(client, sizeGB=7)
     status = {"phase": "Active", "conditions": [{"type": "Ready", "status": "True"}]}
-    await merge_patch(client, f"{WIDGET}/status", {"status": status})
+    await merge_patch(client, f"{WIDGET}/status", {"status": status})  # WIDGET is the URL path of the Widget `one`
     await asyncio.sleep(125)
-    table = (await client.get(WIDGETS, headers=TABLE)).json()
+    table = (await client.get(WIDGETS, headers=ACCEPT_TABLE)).json()
     assert (table["kind"], table["apiVersion"]) == ("Table", "meta.k8s.io/v1")
     columns = [(column["name"], column["priority"]) for column in table["columnDefinitions"]]
     assert columns == [("Name", 0), ("Region", 0), ("Size", 0), ("Ready", 0), ("Phase", 1), ("Age", 0)]  # 1: -o wide
     assert table["rows"][0]["cells"] == ["one", "it", 7, "True", "Active", "2m5s"]
     assert table["rows"][0]["object"]["kind"] == "PartialObjectMetadata"
     assert table["metadata"]["resourceVersion"]
-    whole = (await client.get(WIDGETS, headers=TABLE, params={"includeObject": "Object"})).json()
+    whole = (await client.get(WIDGETS, headers=ACCEPT_TABLE, params={"includeObject": "Object"})).json()
     assert whole["rows"][0]["object"]["spec"]["sizeGB"] == 7
-    one = (await client.get(WIDGET, headers=TABLE)).json()
+    one = (await client.get(WIDGET, headers=ACCEPT_TABLE)).json()
     assert one["rows"][0]["cells"][0] == "one"
 
 
 async def test_a_watch_can_be_of_tables(client):
     await create_widget(client)
-    async with client.stream("GET", WIDGETS, params={"watch": "1"}, headers=TABLE) as response:
+    async with client.stream("GET", WIDGETS, params={"watch": "1"}, headers=ACCEPT_TABLE) as response:
         line = await anext(response.aiter_lines())
         assert '"kind":"Table"' in line
         assert '"cells":["one","it",10,null,null,"0s"]' in line  # name, region, size, ready, phase, age

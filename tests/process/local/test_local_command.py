@@ -25,7 +25,7 @@ kind: VPC
 metadata: {name: net-a, namespace: default}
 spec: {tenant: t-100, region: ITBG-Bergamo, projectReference: {name: shop, namespace: default}}
 """
-LIST = "apiVersion: v1\nkind: List\nitems:\n-"
+LIST_PREFIX = "apiVersion: v1\nkind: List\nitems:\n-"
 
 METACONTROLLER_CRDS = (REPO_ROOT / "helm/aruba-cloud-operator/charts/metacontroller/crds/kinds.yaml").read_text()
 
@@ -35,8 +35,8 @@ def test_local_mode_writes_all_endpoints(local: LocalModeProcess) -> None:
         "kubernetes", "hooks", "metrics", "cloud", "token", "admin", "kubeconfig", "pid",
     }  # fmt: skip
     assert local.endpoints["pid"] == local.process.pid
-    assert "operator is up" in local.welcome
-    assert local.get("metrics").status_code == 200
+    assert "operator is up" in local.welcome  # the command's first line of output
+    assert local.get("metrics").status_code == 200  # an HTTP GET to the endpoint of this name
     assert local.get("hooks", "/readyz").status_code == 200
 
 
@@ -73,7 +73,7 @@ def test_objects_are_created_edited_and_deleted_with_kubectl(local: LocalModePro
         (VPC.replace("{name: shop, namespace: default}}", "{namespace: default}}"), "spec.projectReference.name"),
         (VPC.replace("v1alpha1", "v1"), "no matches for kind"),
         (VPC.replace("kind: VPC", "kind: Vpc"), 'no matches for kind "Vpc"'),
-        (LIST + indent(VPC.replace("tenant:", "tenat:"), "  "), 'unknown field "spec.tenat"'),
+        (LIST_PREFIX + indent(VPC.replace("tenant:", "tenat:"), "  "), 'unknown field "spec.tenat"'),
         (VPC.replace("namespace: default}\nspec", "namespace: nowhere}\nspec"), 'namespaces "nowhere" not found'),
         (VPC.replace("name: net-a", "name: Net_1"), "metadata.name"),
     ],

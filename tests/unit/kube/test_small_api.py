@@ -21,7 +21,7 @@ from tests.support.conditional_patch import check_conditional_patch
 from tests.support.time import LoopClock
 
 CRD = Path(__file__).parents[3] / "crds" / "vpcs.yaml"
-VPCS = "/apis/arubacloud.com/v1alpha1/namespaces/team-blue/vpcs"
+VPCS_PATH = "/apis/arubacloud.com/v1alpha1/namespaces/team-blue/vpcs"
 
 
 def manifest(name):
@@ -45,7 +45,7 @@ async def _start_api():
 async def _create(client, name, **metadata):
     body = manifest(name)
     body["metadata"] |= metadata
-    result = await client.post(VPCS, json=body)
+    result = await client.post(VPCS_PATH, json=body)
     assert result.status_code == 201, result.text
     return result.json()
 
@@ -89,19 +89,19 @@ async def test_equal_events_are_counted():
     kube.record_event(created, "VPC", warning=False, reason="Created", message="VPC 123 was created")
     await asyncio.sleep(700)  # an equal Event within ten minutes would be dropped
     kube.record_event(created, "VPC", warning=False, reason="Created", message="VPC 123 was created")
-    await kube.drain(Deadline(kube.monotonic() + 10))
+    await kube.drain(Deadline(kube.monotonic() + 10))  # sends the queued Events
     (event,) = (await client.get("/api/v1/namespaces/team-blue/events")).json()["items"]
     assert (event["reason"], event["count"]) == ("Created", 2)
     assert event["involvedObject"]["uid"] == created["metadata"]["uid"]
 
 
-def _record_requests(client, answer_after=0.0):
-    """Returns the list of all later requests, and delays their responses."""
+def _record_requests(client, get_delay=0.0):
+    """Returns the list of all later requests, and delays the response to each GET by `get_delay` seconds."""
     urls = []
 
     async def seen(response):
         urls.append(str(response.request.url))
-        await asyncio.sleep(answer_after if response.request.method == "GET" else 0)
+        await asyncio.sleep(get_delay if response.request.method == "GET" else 0)
 
     client.event_hooks["response"].append(seen)
     return urls
@@ -109,7 +109,7 @@ def _record_requests(client, answer_after=0.0):
 
 async def test_readers_share_a_request_but_never_one_that_was_already_sent():
     kube, client, deadline = await _start_api()
-    urls = _record_requests(client, answer_after=2)
+    urls = _record_requests(client, get_delay=2)
     early = asyncio.gather(*(kube.get_shared("vpcs", "team-blue", "net-a", deadline) for _ in range(5)))
     await asyncio.sleep(1)
     assert len(urls) == 1
@@ -119,11 +119,11 @@ async def test_readers_share_a_request_but_never_one_that_was_already_sent():
     assert await early == [None] * 5
 
 
-@pytest.mark.parametrize(("others", "requests"), [(1, 2), (2 * OBJECTS_PER_REQUEST, 5)])
-async def test_selectors_share_one_list_only_while_the_kind_is_small(others, requests):
+@pytest.mark.parametrize(("unselected", "requests"), [(1, 2), (2 * OBJECTS_PER_REQUEST, 5)])
+async def test_selectors_share_one_list_only_while_the_kind_is_small(unselected, requests):
     """A small kind needs one list in each round. A large one needs one list to find that out, and one per selector."""
     kube, client, deadline = await _start_api()
-    for number in range(others):
+    for number in range(unselected):
         await _create(client, f"a-{number}")
     for side in ("left", "right"):
         await _create(client, side, labels={"side": side})
@@ -149,7 +149,7 @@ async def test_a_namespace_is_read_again_unless_the_caller_names_the_known_versi
 
 async def test_readers_that_arrive_during_a_request_share_the_next_one():
     kube, client, deadline = await _start_api()
-    urls = _record_requests(client, answer_after=2)
+    urls = _record_requests(client, get_delay=2)
 
     async def read(after):
         await asyncio.sleep(after)

@@ -30,11 +30,11 @@ async def delayed_reply(delayer: ReplyDelayer, call: SyncCall, reply: SyncReply 
 
 
 @pytest.mark.parametrize(
-    ("related_phase", "replied_phase", "delayed"),
+    ("related_phase", "replied_phase", "delayed_count"),
     [("Creating", "Pending", MAX_WAITING_WORKERS // 2), ("Creating", "Failed", 0), ("Failed", "Pending", 0)],
 )
 async def test_only_a_few_unchanged_replies_wait_for_changing_objects(
-    related_phase: str, replied_phase: str, delayed: int
+    related_phase: str, replied_phase: str, delayed_count: int
 ) -> None:
     meta = {"name": "net", "namespace": "default", "uid": "u-1"}
     parent = {"apiVersion": "a/v1", "kind": "VPC", "metadata": meta, "status": {"phase": "Pending"}}
@@ -45,7 +45,7 @@ async def test_only_a_few_unchanged_replies_wait_for_changing_objects(
     for _ in range(2):  # the second round shows that the waiting places are free again
         calls = [asyncio.ensure_future(delayed_reply(delayer, call, reply)) for _ in range(30)]
         _, pending = await asyncio.wait(calls, timeout=0.01)
-        assert len(pending) == delayed
+        assert len(pending) == delayed_count
         await asyncio.gather(*calls)
 
 
@@ -70,15 +70,15 @@ async def test_the_reply_for_a_suspended_object_does_not_wait() -> None:
 
 
 @pytest.mark.parametrize(
-    ("reason", "due", "extra_passes"), [("Synchronizing", 0.25, 2), ("Synchronizing", 2, 0), ("Failed", 0.25, 0)]
+    ("reason", "due_in", "extra_passes"), [("Synchronizing", 0.25, 2), ("Synchronizing", 2, 0), ("Failed", 0.25, 0)]
 )
 async def test_a_few_calls_wait_for_lookups_that_are_about_to_be_due(
-    reason: str, due: float, extra_passes: int
+    reason: str, due_in: float, extra_passes: int
 ) -> None:
     status = {"phase": "Creating", "conditions": [{"type": "Creating", "reason": reason}]}
     parent = {"apiVersion": "a/v1", "kind": "VPC", "metadata": {"name": "net", "uid": "u-1"}, "status": status}
     call, delayer = SyncCall.model_validate({"parent": parent}), ReplyDelayer(asyncio.sleep, replicas=1)
-    reconcile = always_replying(SyncReply(status=status, resyncAfterSeconds=due))
+    reconcile = always_replying(SyncReply(status=status, resyncAfterSeconds=due_in))
     await asyncio.gather(*(delayer.reconcile_through_polls(call, reconcile) for _ in range(30)))
     # A lookup is the next poll of the cloud. A call waits 0.6 s at most, enough for two lookups 0.25 s apart.
     assert reconcile.await_count == 30 + MAX_POLL_WAITERS * extra_passes
@@ -98,6 +98,6 @@ async def test_under_load_the_delay_is_short_only_if_the_referenced_object_has_s
         delays.append(seconds)
         await asyncio.sleep(seconds)
 
-    waiting, reply = ReplyDelayer(sleep, replicas=1), SyncReply(status=status, resyncAfterSeconds=30)
-    await asyncio.gather(*(delayed_reply(waiting, call, reply) for _ in range(MAX_WAITING_WORKERS)))
+    delayer, reply = ReplyDelayer(sleep, replicas=1), SyncReply(status=status, resyncAfterSeconds=30)
+    await asyncio.gather(*(delayed_reply(delayer, call, reply) for _ in range(MAX_WAITING_WORKERS)))
     assert (delays[0], delays[-1]) == (SHORT_DELAY, busy_delay * BUSY_FACTOR)  # before and after the workers are busy

@@ -14,7 +14,7 @@ from cryptography.x509.verification import PolicyBuilder, Store
 from tests.support.rendering import build_render_job, chart, config_map_template, render_error, run_render_job
 from tests.support.time import EPOCH
 
-SHAPES = {
+RESULT_PATTERNS = {
     "randAlphaNum 20": "[a-zA-Z0-9]{20}",
     "20 | randAlpha": "[a-zA-Z]{20}",
     "randNumeric 20": "[0-9]{20}",
@@ -29,25 +29,25 @@ SHAPES = {
     '(genCAWithKey "ca" 1 (genPrivateKey "ecdsa")).Cert': "-+BEGIN CERTIFICATE.*",
     '(genSelfSignedCertWithKey "a" nil nil 1 (genPrivateKey "ed25519")).Cert': "-+BEGIN CERTIFICATE.*",
 }
-"""For each template pipeline, a pattern of its result."""
 
 
-def texts(files, seed=b"seed", **changes):
-    job = build_render_job(files)._replace(**changes)
+def texts(files, seed=b"seed", **job_fields):
+    """Renders the files, and returns the text of each ConfigMap."""
+    job = build_render_job(files)._replace(**job_fields)
     job.answers["seed",] = (seed, "")  # answers the worker's query for the seed; "" means no error
     result = run_render_job(job)
     assert not result.fault, result.fault
     return [item["data"]["text"] for item in result.objects]
 
 
-def text(pipeline, **changes):
-    return texts(chart(a=config_map_template(pipeline)), **changes)[0]
+def text(pipeline, **job_fields):
+    return texts(chart(a=config_map_template(pipeline)), **job_fields)[0]  # `a` is templates/a.yaml
 
 
-@pytest.mark.parametrize("pipeline", SHAPES)
+@pytest.mark.parametrize("pipeline", RESULT_PATTERNS)
 def test_a_result_follows_from_the_seed(pipeline):
     first = text(pipeline)
-    assert re.fullmatch(SHAPES[pipeline], first, re.DOTALL)
+    assert re.fullmatch(RESULT_PATTERNS[pipeline], first, re.DOTALL)
     assert text(pipeline, revision=2, digest="next") == first
     assert text(pipeline, seed=b"another Component") != first
 
