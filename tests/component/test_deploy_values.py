@@ -27,11 +27,11 @@ spec:
   volumeClaimTemplates:
   - {metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
 """
-DISK_FLAGS = "--set", "disk.enabled=true,disk.size=1,text=a"
+ENABLE_DISK = "--set", "disk.enabled=true,disk.size=1,text=a"
 
 
 def chart(enabled: str = "false", optional: str = CLAIM, other: str = config_map("a")) -> PackedFiles:
-    """Returns a chart that has the manifest `optional` only if the value `disk.enabled` is true."""
+    """Returns a chart that has the manifest `optional` only if `disk.enabled`, by default `enabled`, is true."""
     files = {
         "Chart.yaml": "{apiVersion: v2, name: app, version: 1.0.0}",
         "values.yaml": f"disk: {{enabled: {enabled}}}",
@@ -53,7 +53,7 @@ async def has_claim(user):
 @pytest.mark.parametrize("flags", ["--timeout 0s", "--set disk.size=2,text=a", "--reuse-values --reset-values"])
 async def test_a_run_without_some_earlier_values_writes_nothing_if_it_would_delete_data(user, flags, capsys):
     """No case sets `disk.enabled`. The first case has no values at all, and does not wait for the result."""
-    assert await deploy(user, chart(), *DISK_FLAGS) == 0
+    assert await deploy(user, chart(), *ENABLE_DISK) == 0
     before = await stored_specs(user)
     assert await deploy(user, chart(other=config_map("b")), *flags.split()) == 1
     printed = capsys.readouterr().err
@@ -62,7 +62,7 @@ async def test_a_run_without_some_earlier_values_writes_nothing_if_it_would_dele
 
 
 async def test_values_may_be_dropped_if_no_data_is_lost_and_a_value_may_remove_data(user):
-    await deploy(user, chart(), *DISK_FLAGS)
+    await deploy(user, chart(), *ENABLE_DISK)
     assert await deploy(user, chart(), "--set", "disk.enabled=true") == 0
     assert await has_claim(user)
     assert (await user.live("Component", "app"))["metadata"].get("annotations") is None  # no `prune: confirm-data`
@@ -100,7 +100,7 @@ async def test_dropping_a_value_is_refused_if_the_scale_down_would_delete_volume
 async def test_dropping_a_value_is_refused_if_it_would_prune_the_owner_of_a_pvc(user):
     await user.install_crd(crd_manifest("db.example", "Database"))
     database = chart(optional=custom_object("db.example", "db", "Database"))
-    assert await deploy(user, database, *DISK_FLAGS) == 0
+    assert await deploy(user, database, *ENABLE_DISK) == 0
     owner = {"apiVersion": "db.example/v1", "kind": "Database", "name": "db"}
     owner["uid"] = (await user.live("Database", "db"))["metadata"]["uid"]
     await user.apply(yaml.safe_load(CLAIM) | {"metadata": {"name": "data", "ownerReferences": [owner]}})
@@ -108,7 +108,7 @@ async def test_dropping_a_value_is_refused_if_it_would_prune_the_owner_of_a_pvc(
 
 
 async def test_a_run_that_cannot_be_rendered_does_not_let_the_next_run_delete_data(user):
-    await deploy(user, chart(), *DISK_FLAGS)
+    await deploy(user, chart(), *ENABLE_DISK)
     assert await deploy(user, chart(other='{{ fail "on purpose" }}')) == 1
     assert (await deploy(user, chart()), await has_claim(user)) == (0, True)
 
@@ -116,7 +116,7 @@ async def test_a_run_that_cannot_be_rendered_does_not_let_the_next_run_delete_da
 async def test_with_git_the_operator_waits_for_a_confirmation(capsys):
     async with running_source_controller() as flux:
         await flux.release(GIT_SOURCE, "v2", pack(dict(chart().files)))
-        assert await deploy_git(flux.user, URL, "--tag", "v2", *DISK_FLAGS) == 0
+        assert await deploy_git(flux.user, URL, "--tag", "v2", *ENABLE_DISK) == 0
         assert (await deploy_git(flux.user, URL, "--tag", "v2"), await has_claim(flux.user)) == (0, True)
         printed = capsys.readouterr()
         assert ("prune: confirm-data" in printed.err, "kubectl annotate" in printed.out) == (True, True)

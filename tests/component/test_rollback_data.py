@@ -22,13 +22,13 @@ from tests.support.component.upgrades import PVC, size_of
 from tests.support.component.user import blueprint, component, config_map
 
 
-def child(name: str, *manifests: str, **spec: object) -> list[str]:
+def child_component(name: str, *manifests: str, **spec: object) -> list[str]:
     return [yaml.safe_dump(obj) for obj in (blueprint(name, *manifests), component(name, skipTemplates=True, **spec))]
 
 
 def in_blueprint(*manifests: str) -> list[str]:
     """Returns a child Component whose Blueprint has the manifests."""
-    return child("db", *manifests)
+    return child_component("db", *manifests)
 
 
 def in_spec(*manifests: str) -> list[str]:
@@ -39,11 +39,11 @@ def in_spec(*manifests: str) -> list[str]:
 
 
 def in_grandchild(*manifests: str) -> list[str]:
-    return child("middle", *in_blueprint(*manifests))
+    return child_component("middle", *in_blueprint(*manifests))
 
 
 VERSIONS = (  # the manifests of the child Component `db`; the text of the ConfigMap `a` is the index
-    (db(replicas=2), claim("grown"), claim("old"), config_map("a", text="0")),
+    (db(replicas=2), claim("grown"), claim("old"), config_map("a", text="0")),  # "grown" is enlarged in each version
     (db(replicas=4), claim("grown", "2Gi"), claim("new"), config_map("a", text="1")),
     (db(replicas=3), claim("grown", "3Gi"), config_map("a", text="2")),
 )
@@ -55,16 +55,16 @@ async def until_applied(user: AppUser, version: int) -> None:
     await user.until_state("Ready", "db", within=ROLLBACK_TIMEOUT)
 
 
-@pytest.mark.parametrize("wrap", [in_spec, in_blueprint, in_grandchild])
-async def test_the_rollback_of_a_parent_has_the_same_guards_in_its_children(user, wrap) -> None:
+@pytest.mark.parametrize("as_child", [in_spec, in_blueprint, in_grandchild])
+async def test_the_rollback_of_a_parent_has_the_same_guards_in_its_children(user, as_child) -> None:
     for version in (0, 1):
-        await user.deploy(*wrap(*VERSIONS[version]), rollback={"history": 3}, skipTemplates=True)
+        await user.deploy(*as_child(*VERSIONS[version]), rollback={"history": 3}, skipTemplates=True)
         await until_applied(user, version)
         await user.until_ready(version + 1)
     assert await user.get(PVC, "old") is None
     added = (await user.live(PVC, "new"))["metadata"]["uid"]
     preview = await Commands(user)("component rollback app --no-wait")
-    assert ("its data is kept" if wrap is in_spec else "keep their data") in preview
+    assert ("its data is kept" if as_child is in_spec else "keep their data") in preview
     await until_applied(user, version=0)
     await until_rolled_back(user, state="Pending")
     assert ((await spec_of(user))["replicas"], size_of(await user.live(PVC, "grown"))) == (4, "2Gi")
@@ -77,7 +77,7 @@ async def test_the_rollback_of_a_parent_has_the_same_guards_in_its_children(user
     await user.until_state("Ready", "db", "PersistentVolumeClaim/default/old@")
     assert PARENT_ROLLBACK not in (await user.live("Component", "db"))["metadata"]["labels"]
 
-    await user.set_manifests(*wrap(*VERSIONS[2]))
+    await user.set_manifests(*as_child(*VERSIONS[2]))
     await until_applied(user, version=2)
     assert ((await spec_of(user))["replicas"], size_of(await user.live(PVC, "grown"))) == (3, "3Gi")
     assert await user.get(PVC, "new") is None

@@ -1,4 +1,4 @@
-"""Tests several Components whose charts have the same CRD in the folder `crds`."""
+"""Tests several Components whose charts have the same CRD in the folder `crds`. A *definition* is a CRD."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ CRD = ("CustomResourceDefinition", f"widgets.{WIDGET_GROUP}")
 CHART_WITH_CRD = chart(own=widget("{{ .Release.Name }}")) | {"crds/widgets.yaml": crd_manifest(WIDGET_GROUP)}
 
 
-async def install(user: AppUser, names: str, **spec: object) -> None:
+async def install_components(user: AppUser, names: str, **spec: object) -> None:
     """Installs one Component for each letter of `names`."""
     await user.apply(blueprint("app") | {"spec": {"files": CHART_WITH_CRD}})
     for name in names:
@@ -28,7 +28,7 @@ async def install(user: AppUser, names: str, **spec: object) -> None:
 @pytest.mark.parametrize("order", ["abc", "cba", "bac"])
 @pytest.mark.parametrize("policy", ["IfUnowned", "Always"])
 async def test_a_crd_is_kept_while_any_component_needs_it(user, order, policy) -> None:
-    await install(user, names="abc", adoptionPolicy=policy)
+    await install_components(user, names="abc", adoptionPolicy=policy)
     before = (await user.live(*CRD))["metadata"]
     await asyncio.sleep(700)  # longer than the reapply interval, so the owner of the CRD applies it again
     assert (await user.live(*CRD))["metadata"]["annotations"] == before["annotations"]
@@ -40,7 +40,7 @@ async def test_a_crd_is_kept_while_any_component_needs_it(user, order, policy) -
 
 
 async def test_the_next_owner_updates_the_definition(user) -> None:
-    await install(user, names="ab")
+    await install_components(user, names="ab")
     await user.delete_and_wait("Component", "a")
     new_crd = crd_manifest(WIDGET_GROUP).replace("singular: widget", "singular: thing")
     await user.apply(blueprint("app") | {"spec": {"files": CHART_WITH_CRD | {"crds/widgets.yaml": new_crd}}})
@@ -64,7 +64,7 @@ async def test_skipped_definitions_are_neither_applied_nor_deleted(user) -> None
     for revision, skip in enumerate((True, False, True), 1):
         await user.install_files(files, as_revision=revision, skipCrds=skip)
         assert bool(await user.get(*CRD)) == (revision > 1)
-    await user.remove()
+    await user.remove()  # deletes the Component `app` and its Blueprint
     meta = (await user.live(*CRD))["metadata"]
     assert [name for name in ("finalizers", "labels") if meta.get(name)] == []
 

@@ -25,10 +25,10 @@ from tests.support.rendering import config_map_template
 
 def throttle(cluster: ComponentSystem, host: str, method: str, path: str, status=429, wait="22") -> Injection:
     """Refuses the requests with `wait` in the header Retry-After."""
-    return refuse(cluster, method, path, status, host=host, retry_after=wait)
+    return refuse(cluster, method, path, status, host=host, retry_after=wait)  # with the message "not now"
 
 
-def gaps_between(throttled: Injection) -> list[float]:
+def request_intervals(throttled: Injection) -> list[float]:
     return [later.at - earlier.at for earlier, later in pairwise(throttled.requests)]
 
 
@@ -46,7 +46,7 @@ def gaps_between(throttled: Injection) -> list[float]:
     ],
 )
 async def test_a_429_is_waited_for_and_is_no_error(cluster, user, host, method, path) -> None:
-    add_cluster(cluster)
+    add_cluster(cluster)  # starts the remote cluster far.test
     await user.apply(secret("far", value=kubeconfig()))
     throttled = throttle(cluster, host, method, path)
     if path == "/secrets":
@@ -60,7 +60,7 @@ async def test_a_429_is_waited_for_and_is_no_error(cluster, user, host, method, 
     for number in range(14):  # 70 seconds, with edits that make Metacontroller call the webhook
         await asyncio.sleep(5)
         await user.patch("Component", "app", {"metadata": {"labels": {"edit": str(number)}}})
-    gaps = gaps_between(throttled)
+    gaps = request_intervals(throttled)
     assert len(gaps) >= 2
     assert all(21.9 < gap <= 28 for gap in gaps), gaps  # at least the 22 seconds of Retry-After
     throttled.remove()
@@ -77,7 +77,7 @@ async def test_a_429_of_a_source_is_waited_for(cluster, user, method) -> None:
     throttled = throttle(cluster, "artifacts.test", method, "/a")
     await user.apply(component("app", sourceRef={"httpRepository": {"url": url}}))
     await asyncio.sleep(70)
-    assert min(gaps_between(throttled)[-2:]) > 21.9  # the 22 seconds of Retry-After
+    assert min(request_intervals(throttled)[-2:]) > 21.9  # the 22 seconds of Retry-After
     assert [event for event in await events(user, "Component") if event["type"] == "Warning"] == []
 
 
@@ -88,7 +88,7 @@ async def deploy_from_url(user: AppUser, url: str, number: int = 1, **spec: Any)
     await user.apply(component("app", sourceRef={"httpRepository": {"url": url}}, values={"n": number}, **spec))
 
 
-async def until_text(user: AppUser, text: str) -> None:
+async def until_config_map_text(user: AppUser, text: str) -> None:
     await user.until_live("ConfigMap", "a", lambda live: live["data"]["text"] == text, within=10)
 
 
@@ -111,10 +111,10 @@ async def test_the_retry_after_of_a_source_is_shown_and_delays_no_edit_rollback_
     assert f"the next attempt is at {until}" in message
     assert until in await Commands(user)("component why app")
     await deploy_from_url(user, url, number=2, rollback={"history": 3})
-    await until_text(user, "v2")
+    await until_config_map_text(user, "v2")
     await user.until_ready(revision=2)
     await user.annotate("Component", "app", {ROLLBACK: "1"})
-    await until_text(user, "v1")
+    await until_config_map_text(user, "v1")
     await user.delete("Component", "app")
     await user.until_gone("Component", "app", within=20)
     assert (len(throttled.requests), await user.get("ConfigMap", "a")) == (1, None)

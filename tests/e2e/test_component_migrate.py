@@ -31,7 +31,7 @@ pytestmark = pytest.mark.real_time
 
 PAGE = "docs/apps/from-sap.md"
 SAP_BINARY = os.environ.get("SAP_OPERATOR", "")
-DELETE = "kubectl delete component/{0} blueprint/{0} --timeout=60s"
+DELETE_COMMAND = "kubectl delete component/{0} blueprint/{0} --timeout=60s"
 
 
 async def test_the_migration_and_its_undo_change_no_object(tmp_path: Path) -> None:
@@ -51,8 +51,8 @@ async def test_the_migration_and_its_undo_change_no_object(tmp_path: Path) -> No
             await follow_page(env, PAGE, ["3. Read the forecast"])
             assert "releaseService" not in await user.status()  # only this operator writes the field
             if SAP_BINARY:
-                await _deploy_component(user, "beside")
-                await env.sh(DELETE.format("beside"))
+                await _deploy_component(user, "beside")  # SAP's operator still works while ours observes
+                await env.sh(DELETE_COMMAND.format("beside"))
         await follow_page(env, PAGE, ["4. Stop SAP's operator", "5. Switch this operator on", "Check the result"])
         await user.until_status("Ready", "All objects are ready", REAL_TIMEOUT)
         assert await _snapshot(user) == before
@@ -66,7 +66,7 @@ async def test_the_migration_and_its_undo_change_no_object(tmp_path: Path) -> No
         with _running_sap_operator(env):
             if SAP_BINARY:
                 await user.until_status("Ready", "successfully reconciled", REAL_TIMEOUT)
-                await env.sh(DELETE.format("new"))
+                await env.sh(DELETE_COMMAND.format("new"))
                 assert await user.get("ConfigMap", "new") is None
             assert await _snapshot(user) == before
 
@@ -137,6 +137,7 @@ def _disable_job_controller(item: Object) -> None:
 
 
 async def _roll_out(env: InstallEnvironment, user: AppUser) -> None:
+    """Installs and upgrades the Component with SAP's operator. With WRITE=1, saves the result as the recording."""
     await user.apply(sap.SOURCE_FILE.read_text())
     await _complete_job(env, "pre-install")
     await user.until_ready(revision=1, within=REAL_TIMEOUT)

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.component.test_undelete import GENERATED, chart
+from tests.component.test_undelete import GENERATED, chart  # `chart` returns the Blueprint `app` with a chart
 from tests.e2e.components import real_components
 from tests.e2e.controlplane.cluster import ControlPlane
 from tests.e2e.helm_installation import PROJECT_TREE, install_with_helm

@@ -25,7 +25,7 @@ def field_error(field: str) -> Object:
 
 async def create_objects_for(system: System, kind: str, field: str) -> None:
     """Creates everything that the subject and other values of the field need."""
-    names = {value["name"] for value in values_of(kind, field) if isinstance(value, dict)}
+    names = {value["name"] for value in alternative_values(kind, field) if isinstance(value, dict)}
     found = [item for name in sorted(names) for item in extra_objects(kind, field, name)]
     if "second" in names:  # a registry needs certain rules in its security group, so the second group gets them too
         rules = [
@@ -40,15 +40,15 @@ async def create_objects_for(system: System, kind: str, field: str) -> None:
     await system.apply_until_active(*kinds.prerequisites(kind), *found)
 
 
-def values_of(kind: str, field: str) -> list[Any]:
-    """Returns the other values that a test uses."""
+def alternative_values(kind: str, field: str) -> list[Any]:
+    """Returns the invalid and the valid value that the test data has for the field, besides the subject's own."""
     invalid, valid = kind_data(kind).immutable[field]  # each may be None
     return [value for value in (invalid and invalid.value, valid) if value is not None]
 
 
 @pytest.mark.quick
 def test_the_test_data_has_a_value_for_every_immutable_field() -> None:
-    assert [(kind, field) for kind, field in IMMUTABLE_FIELDS if not values_of(kind, field)] == []
+    assert [(kind, field) for kind, field in IMMUTABLE_FIELDS if not alternative_values(kind, field)] == []
     assert {kind for kind, _ in IMMUTABLE_FIELDS} == set(kinds.IN_A_PROJECT)
 
 
@@ -68,7 +68,7 @@ class SubjectEditor:
         await self.system.apply(subject_with(self.kind, self.field, value))
         self.uid = (await live_subject(self.system, self.kind))["metadata"]["uid"]
 
-    async def check_failed(self, reason: str, message: str) -> None:
+    async def assert_failed(self, reason: str, message: str) -> None:
         """Checks that the object failed for this reason, and that the operator's own validation prevents the POST."""
         self.refused += reason == "ValidationFailed"  # the reason for a rejection by the cloud
 
@@ -80,7 +80,7 @@ class SubjectEditor:
         assert await phase_and_reason(self.system, self.kind) == f"Failed/{reason}"
         assert await self.create_statuses() == [400] * self.refused
 
-    async def check_created(self) -> None:
+    async def assert_created(self) -> None:
         await self.system.until(lambda: is_up_to_date(self.system, self.kind), within=20)
         item = await live_subject(self.system, self.kind)
         assert item["metadata"]["uid"] == self.uid
@@ -111,15 +111,15 @@ async def check_correction(kind: str, field: str) -> None:
         subject = SubjectEditor(system, kind, field)
         if invalid is not None:
             await subject.set_value(invalid.value)
-            await subject.check_failed(invalid.reason, invalid.message)
+            await subject.assert_failed(invalid.reason, invalid.message)
         await system.inject_faults({"match": match_create(kind), "times": 1, "then": field_error(field)})
         await subject.set_value(original)
-        await subject.check_failed("ValidationFailed", f"{field.rpartition('.')[2]}: is not liked today")
+        await subject.assert_failed("ValidationFailed", f"{field.rpartition('.')[2]}: is not liked today")
         if valid is None:  # `original` is the only valid value, so the spec must differ from it once more
             await subject.set_value(invalid.value)
-            await subject.check_failed(invalid.reason, invalid.message)
+            await subject.assert_failed(invalid.reason, invalid.message)
         await subject.set_value(original if valid is None else valid)
-        await subject.check_created()
+        await subject.assert_created()
 
 
 async def test_a_projects_tenant_cannot_be_corrected() -> None:

@@ -17,8 +17,8 @@ from tests.support.system import running_system
 from tests.support.types import Object
 
 FAST_POLLING = {"ARUBA_LISTING_AGE": "10s"}  # the longest time between two checks of an idle object
-WITH_PUT = [kind for kind in kinds.WITH_ID if kind_data(kind).put is not None]
-SYNCS = 100  # passes, each with a read of the cloud
+KINDS_WITH_PUT = [kind for kind in kinds.WITH_ID if kind_data(kind).put is not None]
+SYNC_COUNT = 100  # passes, each with a read of the cloud
 
 
 async def resource_id_of(caller: HookCaller) -> str:
@@ -56,8 +56,8 @@ async def test_another_spelling_is_no_drift(kind: str) -> None:
         spelled["metadata"] = {**spelled["metadata"], **await reversed_tags(caller)}
         await system.admin("POST", f"resources/{resource_id}", spelled)
         since = await last_call_number(system)
-        status = await sync_repeatedly(caller, SYNCS)
-        assert len(await system.calls(since)) >= SYNCS / 2  # the passes have really read the cloud
+        status = await sync_repeatedly(caller, SYNC_COUNT)
+        assert len(await system.calls(since)) >= SYNC_COUNT / 2  # the passes have really read the cloud
         assert await system.writes(since) == []
         assert is_active_and_ready({"status": status})
         assert (await caller.parent())["spec"] == spec
@@ -93,7 +93,7 @@ def nulls_in(body: Any) -> list[Any]:
     return [body] if body is None else []
 
 
-@pytest.mark.parametrize("kind", WITH_PUT)
+@pytest.mark.parametrize("kind", KINDS_WITH_PUT)
 @pytest.mark.sample(5)
 @pytest.mark.field_case(16)
 async def test_a_field_that_the_cloud_does_not_show(kind: str, subtests: pytest.Subtests) -> None:
@@ -129,7 +129,7 @@ async def check_hidden_field(kind: str, change: Object) -> None:
         assert body.get("properties", {}).get("default") in (None, False)
 
 
-@pytest.mark.parametrize("kind", sorted(set(kinds.WITH_ID) - set(WITH_PUT)))
+@pytest.mark.parametrize("kind", sorted(set(kinds.WITH_ID) - set(KINDS_WITH_PUT)))
 @pytest.mark.field_case(16)
 async def test_a_field_that_the_cloud_does_not_show_is_no_drift_for_kinds_without_put(kind: str) -> None:
     """The operator sends nothing, and the status keeps all IDs."""
@@ -161,7 +161,7 @@ PLATFORM_VALUES: dict[str, Object] = {
 async def test_values_that_the_platform_chose(kind: str) -> None:
     """The operator neither copies these values into the spec nor changes them in the cloud."""
     async with running_system(environ=FAST_POLLING) as system:
-        items = sample_with_dependencies(kind)
+        items = sample_with_dependencies(kind)  # an object named "sample", and all that it refers to
         await system.apply_until_active(*items)
         item = await system.get(kind, "sample") or {}
         since = await last_call_number(system)

@@ -12,12 +12,12 @@ from hooks.__main__ import main
 from hooks.cli.doctor.controllers import webhook_url
 from tests.support import kinds
 
-BASE = "https://hooks.test:8443"
+BASE_URL = "https://hooks.test:8443"
 
 
-def run_controllers(capsys, *words):
+def run_controllers(capsys, *args):
     """Returns the printed CompositeControllers, and the printed ClusterRoles."""
-    assert main(["controllers", *words]) == 0
+    assert main(["controllers", *args]) == 0
     items = list(yaml.safe_load_all(capsys.readouterr().out))
     return tuple([item for item in items if item["kind"] == kind] for kind in ("CompositeController", "ClusterRole"))
 
@@ -36,16 +36,16 @@ def test_without_arguments_the_output_is_the_committed_file(capsys):
 
 
 def test_every_hook_has_ca_token_and_client_certificate(capsys, ca):
-    words = ["--base-url", f"{BASE}/", "--ca-file", str(ca), "--bearer-secret", "aruba-system/hook-token"]
+    args = ["--base-url", f"{BASE_URL}/", "--ca-file", str(ca), "--bearer-secret", "aruba-system/hook-token"]
     # The edition is an arbitrary string, whose change makes Metacontroller reload the Secrets.
-    controllers, _ = run_controllers(capsys, *words, "--client-secret", "aruba-system/hook-client", "--edition", "2 a")
+    controllers, _ = run_controllers(capsys, *args, "--client-secret", "aruba-system/hook-client", "--edition", "2 a")
     hooks = [(c, name, hook) for c in controllers for name, hook in c["spec"]["hooks"].items()]
     assert len(hooks) == 3 * len(kinds.CORE_KINDS)  # sync, finalize and customize
     for controller, name, hook in hooks:
         plural = controller["spec"]["parentResource"]["resource"]
         webhook = hook["webhook"]
-        assert webhook["url"] == f"{BASE}/v2/{plural}/{name}?edition=2%20a"
-        assert webhook_url(hook) == f"{BASE}/v2/{plural}/{name}"
+        assert webhook["url"] == f"{BASE_URL}/v2/{plural}/{name}?edition=2%20a"
+        assert webhook_url(hook) == f"{BASE_URL}/v2/{plural}/{name}"
         assert webhook["caBundle"] == {"inline": ca.read_text()}
         secret = {"namespace": "aruba-system", "name": "hook-token", "key": "token"}
         assert webhook["authorization"] == {"type": "Bearer", "secretRef": secret}
@@ -54,34 +54,34 @@ def test_every_hook_has_ca_token_and_client_certificate(capsys, ca):
 
 def test_metacontroller_can_read_secrets_only_if_a_controller_needs_one(capsys, ca):
     """Its cache would watch all Secrets, so the right is granted only if needed, and only for reading."""
-    assert run_controllers(capsys, "--base-url", BASE, "--ca-file", str(ca))[1] == []
+    assert run_controllers(capsys, "--base-url", BASE_URL, "--ca-file", str(ca))[1] == []
     (role,) = run_controllers(capsys, "--bearer-secret", "a/b:c")[1]  # Namespace/name:key
     assert role["rules"] == [{"apiGroups": [""], "resources": ["secrets"], "verbs": ["get", "list", "watch"]}]
     assert role["metadata"]["labels"] == {"rbac.arubacloud.com/aggregate-to-metacontroller": "true"}
 
 
 @pytest.mark.parametrize(
-    ("words", "expected_text"),
+    ("args", "expected_text"),
     [
-        (["--ca-file", "README.md", "--base-url", BASE], "PEM"),
-        (["--ca-file", "/nowhere", "--base-url", BASE], "PEM"),
+        (["--ca-file", "README.md", "--base-url", BASE_URL], "PEM"),
+        (["--ca-file", "/nowhere", "--base-url", BASE_URL], "PEM"),
         (["--client-secret", "a/b"], "https"),
         (["--base-url", "hooks.test"], "--base-url"),
-        (["--base-url", f"{BASE}?x=1"], "--base-url"),
+        (["--base-url", f"{BASE_URL}?x=1"], "--base-url"),
     ],
 )
-def test_invalid_combinations_are_rejected_with_one_line(capsys, words, expected_text):
-    assert main(["controllers", *words]) == 2
+def test_invalid_combinations_are_rejected_with_one_line(capsys, args, expected_text):
+    assert main(["controllers", *args]) == 2
     output = capsys.readouterr()
     assert output.out == ""
     assert output.err.count("\n") == 1
     assert expected_text in output.err
 
 
-@pytest.mark.parametrize("words", [["--bearer-secret", "x"], ["--client-secret", "a/b/c"], ["--resync-period", "0"]])
-def test_unknown_arguments_end_with_2(capsys, words):
+@pytest.mark.parametrize("args", [["--bearer-secret", "x"], ["--client-secret", "a/b/c"], ["--resync-period", "0"]])
+def test_unknown_arguments_end_with_2(capsys, args):
     with pytest.raises(SystemExit) as exited:
-        main(["controllers", *words])
+        main(["controllers", *args])
     assert exited.value.code == 2
 
 
@@ -93,6 +93,6 @@ def test_the_commands_in_the_documentation_work(capsys, ca, monkeypatch):
     lines = [line.strip(" `$").partition("|")[0] for line in text.splitlines()]
     found = [line.split()[1:] for line in lines if line.startswith("aruba-hooks controllers -")]
     assert len(found) == 2  # the examples on these pages
-    for words in found:
-        assert main(words) == 0
+    for args in found:
+        assert main(args) == 0
         assert "CompositeController" in capsys.readouterr().out

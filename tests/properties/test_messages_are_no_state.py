@@ -24,17 +24,17 @@ def remember_from_message(status):
     return Remembered(may_have_run=False, awaits_source="deleted" in str(status.get("message")))
 
 
-def fails_by_message(component, _now):
+def keeps_failing_from_message(component, _now):
     return any("Not finished" in condition.message for condition in component.status.conditions)
 
 
 @pytest.mark.parametrize(
-    ("variant", "seed", "target", "function"),  # each seed reaches that decision
+    ("variant", "seed", "target", "replacement"),  # each seed reaches that decision
     [
         ("data", 13, "hooks.aruba.engine.read.status.read_remembered", remember_from_message),
-        ("component", 7, "hooks.component.controllers.rollback.remediation.keeps_failing", fails_by_message),
+        ("component", 7, "hooks.component.controllers.rollback.remediation.keeps_failing", keeps_failing_from_message),
     ],
 )
-def test_a_decision_from_a_message_is_noticed(variant, seed, target, function, monkeypatch):
-    monkeypatch.setattr(target, function)
+def test_a_decision_from_a_message_is_noticed(variant, seed, target, replacement, monkeypatch):
+    monkeypatch.setattr(target, replacement)
     assert any("with nonsense" in text for text in run_with_nonsense(variant, seed).problems)

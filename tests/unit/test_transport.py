@@ -35,7 +35,7 @@ from hooks.common.http.pool import MAX_HEADERS, ConnectionPool, RawResponse, Req
 pytestmark = pytest.mark.real_time
 
 OK = b"HTTP/1.1 200 OK\r\n"
-PLAIN = OK + b"Content-Length: 2\r\n\r\n{}"
+PLAIN = OK + b"Content-Length: 2\r\n\r\n{}"  # a complete, uncompressed response
 ZIPPED = gzip.compress(b"{}")
 CLOSE = b"<close>"
 """In a scripted response, this makes the server close the connection."""
@@ -54,11 +54,11 @@ async def answering(
 
     async def serve(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         with closing(writer), suppress(asyncio.IncompleteReadError, OSError):
-            ends = b""
-            while not ends:
+            close_marker = b""
+            while not close_marker:
                 await reader.readuntil(b"\r\n\r\n")
                 ports.put_nowait(writer.get_extra_info("peername")[1])
-                response, ends, _ = remaining.pop(0).partition(CLOSE)
+                response, close_marker, _ = remaining.pop(0).partition(CLOSE)
                 writer.write(response)
 
     async with await asyncio.start_server(serve, "127.0.0.1", ssl=tls) as server:
@@ -67,20 +67,20 @@ async def answering(
             yield client, ports
 
 
-COMPLETE = {
+COMPLETE_RESPONSES = {
     "length": (PLAIN, True),
     "chunks": (OK + b"Transfer-Encoding: chunked\r\n\r\n1\r\n{\r\n1\r\n}\r\n0\r\n\r\n", True),
     "gzip": (OK + b"Content-Encoding: gzip\r\nContent-Length: %d\r\n\r\n%s" % (len(ZIPPED), ZIPPED), True),
-    "no compression": (PLAIN.replace(OK, OK + b"Content-Encoding: UTF-8\r\n"), True),
-    "interim": (b"HTTP/1.1 100 Continue\r\n\r\n" + PLAIN, True),
-    "last": (OK + b"Connection: close\r\nContent-Length: 2\r\n\r\n{}", False),
+    "unknown encoding": (PLAIN.replace(OK, OK + b"Content-Encoding: UTF-8\r\n"), True),
+    "100 Continue": (b"HTTP/1.1 100 Continue\r\n\r\n" + PLAIN, True),
+    "close header": (OK + b"Connection: close\r\nContent-Length: 2\r\n\r\n{}", False),
     "until closed": (OK + b"\r\n{}" + CLOSE, False),
-    "one too many": (PLAIN + b"HTTP/1.1 408 Timeout\r\n", False),
+    "unrequested response": (PLAIN + b"HTTP/1.1 408 Timeout\r\n", False),
 }
 """Complete responses, and whether the connection can be used again after each."""
 
 
-@pytest.mark.parametrize(("response", "kept"), COMPLETE.values(), ids=COMPLETE)
+@pytest.mark.parametrize(("response", "kept"), COMPLETE_RESPONSES.values(), ids=COMPLETE_RESPONSES)
 async def test_a_response_is_read_and_its_connection_kept_if_possible(response: bytes, kept: bool) -> None:
     async with answering(response, PLAIN) as (client, ports):
         assert [(await client.get("/")).json() for _ in range(2)] == [{}, {}]
@@ -122,7 +122,7 @@ async def test_a_response_that_could_fill_the_memory_is_refused(response: bytes)
 
 
 async def test_a_body_is_not_inflated_unless_the_request_offered_that() -> None:
-    async with answering(COMPLETE["gzip"][0], encoding="identity") as (client, _):
+    async with answering(COMPLETE_RESPONSES["gzip"][0], encoding="identity") as (client, _):
         with pytest.raises(ReadError):
             await client.get("/")
 
@@ -198,7 +198,7 @@ async def test_requests_to_the_cloud_still_use_a_proxy(monkeypatch: pytest.Monke
 
 
 @pytest.mark.parametrize(
-    ("tls", "connections", "bounds", "error"),
+    ("tls", "connections", "limits", "error"),
     [
         (True, 1, RequestLimits(connect=0.01), ConnectTimeout),
         (False, 1, RequestLimits(respond=0.01), ReadTimeout),
@@ -206,12 +206,12 @@ async def test_requests_to_the_cloud_still_use_a_proxy(monkeypatch: pytest.Monke
     ],
 )
 async def test_a_request_times_out_at_its_limits_for_connecting_responding_and_the_pool(
-    tls: bool, connections: int, bounds: RequestLimits, error: type[Exception]
+    tls: bool, connections: int, limits: RequestLimits, error: type[Exception]
 ) -> None:
     with socket.create_server(("127.0.0.1", 0)) as silent:
         url, context = URL(f"http://127.0.0.1:{silent.getsockname()[1]}"), ssl.create_default_context() if tls else None
         with pytest.raises(error):
-            await ConnectionPool(url, context, idle=1, connections=connections).exchange("POST", "/", {}, None, bounds)
+            await ConnectionPool(url, context, idle=1, connections=connections).exchange("POST", "/", {}, None, limits)
 
 
 async def test_a_connection_that_was_idle_too_long_is_replaced_and_headers_are_limited() -> None:

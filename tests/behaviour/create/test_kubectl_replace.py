@@ -30,14 +30,14 @@ class Replacer:
     def __init__(self, system: System) -> None:
         self.system = system
         self.status_codes: list[int] = []
-        self.pending: dict[tuple[str, str], tuple[Object, set[int]]] = {}
+        self.pending: dict[tuple[str, str], tuple[Object, set[int]]] = {}  # the manifest, and the write numbers left
         self._writes: Counter[tuple[str, str]] = Counter()
         self._tasks: set[asyncio.Task[None]] = set()
         system.kubernetes._store.observers.append(self._on_write)  # the simulated API server calls it on each write
 
-    def watch(self, item: Object, *after: int) -> None:
-        """Replaces the object after each write whose number is in `after`."""
-        self.pending[item["kind"], name_of(item)] = (item, set(after))
+    def watch(self, item: Object, *write_numbers: int) -> None:
+        """Replaces the object after each write whose number is in `write_numbers`."""
+        self.pending[item["kind"], name_of(item)] = (item, set(write_numbers))
 
     def _on_write(self, table: str, change: StoreEvent) -> None:
         key = change.new.get("kind", ""), name_of(change.new)
@@ -118,9 +118,9 @@ async def test_a_vpc_has_one_resource_after_a_replace_at_any_write_of_its_create
         await until_all_deleted(system)
 
 
-@pytest.mark.parametrize("first", range(3))
+@pytest.mark.parametrize("offset", range(3))
 @pytest.mark.sample(1)
-async def test_a_server_has_one_resource_after_a_replace_at_any_write_of_its_create(first: int) -> None:
+async def test_a_server_has_one_resource_after_a_replace_at_any_write_of_its_create(offset: int) -> None:
     """Each server has its own boot and data volume. All share one network. Each case takes every third write."""
     async with running_system() as system:
         replacer = Replacer(system)
@@ -131,7 +131,7 @@ async def test_a_server_has_one_resource_after_a_replace_at_any_write_of_its_cre
         common = [item for item in items if item["kind"] not in ("BlockStorage", "ElasticIP")]
         await apply_all(system, common, seeded_rng(0))
         servers = []
-        for k in WRITE_NUMBERS[first::3]:
+        for k in WRITE_NUMBERS[offset::3]:
             boot, data = (cloud_object("BlockStorage", f"{name_of(volume)}-{k}", volume["spec"]) for volume in volumes)
             references = {"bootVolumeReference": ref(name_of(boot)), "dataVolumeReferences": [ref(name_of(data))]}
             spec = {key: value for key, value in template["spec"].items() if key != "elasticIPReference"} | references

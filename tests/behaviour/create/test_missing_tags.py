@@ -14,8 +14,8 @@ from tests.support.second_cluster import apply_saved_objects, second_cluster
 from tests.support.system import System, running_system
 
 RULE = "SecurityRule"
-NAME = kinds.name(RULE)
-CONTENT = {
+RULE_NAME = kinds.name(RULE)
+RULE_PROPERTIES = {
     "direction": "Egress",
     "protocol": "TCP",
     "port": "8080-8090",
@@ -25,7 +25,7 @@ CONTENT = {
 NO_ADOPTION = {"ARUBA_ADOPTION_SCOPE": "none"}  # so that an object can get only a resource that it has created
 
 
-async def lose_request(system: System, when: str) -> None:
+async def apply_with_dropped_post(system: System, when: str) -> None:
     """Applies a rule. The connection of its POST breaks "before" or "after" the cloud performs it."""
     await apply_with_create_fault(system, RULE, {"drop": when}, times=1)
     await system.until(lambda: kinds.was_create_sent(system, RULE))
@@ -33,13 +33,13 @@ async def lose_request(system: System, when: str) -> None:
 
 async def create_rule_in_console(system: System, **properties: object) -> str:
     [project], [group] = await system.resources("Project"), await system.resources("SecurityGroup")
-    new = {"kind": RULE, "name": NAME, "projectId": project["id"], "parentId": group["id"]}
-    return (await system.admin("POST", "resources", new | {"properties": CONTENT | properties}))["id"]
+    new = {"kind": RULE, "name": RULE_NAME, "projectId": project["id"], "parentId": group["id"]}
+    return (await system.admin("POST", "resources", new | {"properties": RULE_PROPERTIES | properties}))["id"]
 
 
 @pytest.mark.quick
 @pytest.mark.every_kind(RULE, "Snapshot", "VPCPeering")
-@pytest.mark.needs_tags_or_region
+@pytest.mark.needs_tags_or_region  # leaves out the kinds whose API has no tags
 @pytest.mark.parametrize("loss", ["always", "untilUpdate"])
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.sample(2)
@@ -72,13 +72,13 @@ async def test_tags_that_the_cloud_stops_showing_are_sent_once_and_then_count_as
 @pytest.mark.parametrize("edited", [False, True])
 async def test_a_rule_is_found_by_name_content_and_time_after_a_lost_response(edited: bool) -> None:
     async with running_system(environ=NO_ADOPTION) as system:
-        await lose_request(system, "after")
+        await apply_with_dropped_post(system, "after")
         if edited:
-            await system.patch(RULE, NAME, {"spec": {"port": "443"}})
+            await system.patch(RULE, RULE_NAME, {"spec": {"port": "443"}})
         await system.until(lambda: is_up_to_date(system, RULE))
         [rule] = await system.resources(RULE)
         in_cloud = system.simulator.world.store.find(rule["id"]).properties
-        assert in_cloud["port"] == ("443" if edited else CONTENT["port"])
+        assert in_cloud["port"] == ("443" if edited else RULE_PROPERTIES["port"])
         assert len(await kinds.create_requests(system, RULE)) == (2 if edited else 1)  # an edit replaces the rule
         await delete_subject(system, RULE)
         assert await system.resources(RULE) == []
@@ -90,13 +90,13 @@ async def test_a_rule_is_found_by_name_content_and_time_after_a_lost_response(ed
 )
 async def test_a_rule_of_somebody_else_is_not_taken_after_a_lost_request(delay: int, properties: dict) -> None:
     async with running_system() as system:
-        await lose_request(system, "before")
-        await system.annotate(RULE, NAME, suspend="true")
+        await apply_with_dropped_post(system, "before")
+        await system.annotate(RULE, RULE_NAME, suspend="true")
         await asyncio.sleep(delay)  # after propagation-window (60 s), a rule cannot result from the request
         foreign_id = await create_rule_in_console(system, **properties)
-        await system.annotate(RULE, NAME, suspend=None)
+        await system.annotate(RULE, RULE_NAME, suspend=None)
         await system.until(lambda: kinds.has_ready_reason(system, RULE, "Ambiguous"))
-        await system.delete(RULE, NAME)
+        await system.delete(RULE, RULE_NAME)
         await asyncio.sleep(200)
         assert [rule["id"] for rule in await system.resources(RULE)] == [foreign_id]
 
@@ -104,16 +104,16 @@ async def test_a_rule_of_somebody_else_is_not_taken_after_a_lost_request(delay: 
 async def test_a_rule_that_a_person_confirms_is_deleted_with_its_object() -> None:
     async with running_system() as system:
         await system.set_quirks(omitted=[{"kind": RULE, "member": "metadata.creationDate"}])
-        await lose_request(system, "after")
+        await apply_with_dropped_post(system, "after")
         await system.until(lambda: kinds.has_ready_reason(system, RULE, "Ambiguous"))
         [rule] = await system.resources(RULE)
-        await system.annotate(RULE, NAME, resource_id=rule["id"])
+        await system.annotate(RULE, RULE_NAME, resource_id=rule["id"])
         await system.until(lambda: is_up_to_date(system, RULE))
         await delete_subject(system, RULE)
         assert await system.resources(RULE) == []
 
 
-@pytest.mark.parametrize("metadata", [{"name": "another-rule"}, {"name": NAME, "tags": ["k8s-aaaaaaaaaaaaaaaa"]}])
+@pytest.mark.parametrize("metadata", [{"name": "another-rule"}, {"name": RULE_NAME, "tags": ["k8s-aaaaaaaaaaaaaaaa"]}])
 async def test_a_response_that_names_another_resource_is_not_believed(metadata: dict) -> None:
     """The response has another name, or the owner tag of another object."""
     async with running_system() as system:
@@ -121,7 +121,7 @@ async def test_a_response_that_names_another_resource_is_not_believed(metadata: 
         await apply_with_create_fault(system, RULE, wrong, times=1)
         await system.until(system.all_active)
         [rule] = await system.resources(RULE)
-        assert (await system.status(RULE, NAME))["resourceID"] == rule["id"]
+        assert (await system.status(RULE, RULE_NAME))["resourceID"] == rule["id"]
 
 
 async def test_a_forged_created_id_gives_no_existing_rule_to_a_namespace_that_may_not_adopt() -> None:
@@ -133,7 +133,7 @@ async def test_a_forged_created_id_gives_no_existing_rule_to_a_namespace_that_ma
         await system.until(lambda: kinds.has_ready_reason(system, RULE, "AdoptionNotAllowed"))
         uid = (await kinds.live_subject(system, RULE))["metadata"]["uid"]
         # The operator's records end with the object's UID.
-        await system.annotate(RULE, NAME, created_id=f"{foreign_id} {uid}")
+        await system.annotate(RULE, RULE_NAME, created_id=f"{foreign_id} {uid}")
         await asyncio.sleep(60)
         await delete_subject(system, RULE)
         assert [rule["id"] for rule in await system.resources(RULE)] == [foreign_id]
@@ -156,7 +156,7 @@ async def test_a_rule_counts_as_created_after_the_loss_of_the_cluster(source: st
         async with second_cluster(first, ARUBA_ADOPTION_POLICY="restore") as second:
             await apply_saved_objects(saved, second)
             await second.until(second.all_active)
-            assert (await second.status(RULE, NAME))["origin"] == "Created"
+            assert (await second.status(RULE, RULE_NAME))["origin"] == "Created"
             await delete_subject(second, RULE)
             assert (await first.resources(RULE), len(await kinds.create_requests(first, RULE))) == ([], 1)
 
@@ -168,8 +168,8 @@ async def test_the_advice_for_a_rule_whose_records_are_lost_keeps_it_managed() -
         await system.apply(item)
         await system.until(lambda: kinds.has_ready_reason(system, RULE, "AlreadyExists"))
         advice = f"arubacloud.com/resource-id={earlier} arubacloud.com/delete-policy=delete"
-        assert advice in (await system.status(RULE, NAME))["message"]
-        await system.annotate(RULE, NAME, resource_id=earlier, delete_policy="delete")
+        assert advice in (await system.status(RULE, RULE_NAME))["message"]
+        await system.annotate(RULE, RULE_NAME, resource_id=earlier, delete_policy="delete")
         await system.until(system.all_active)
         await delete_subject(system, RULE)
         assert await system.resources(RULE) == []

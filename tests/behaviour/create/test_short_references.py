@@ -26,7 +26,7 @@ def in_short_form(item: Object) -> Object:
 
 
 def rule(group: str, target: str) -> Object:
-    """Returns a rule in `group` whose target is another security group."""
+    """Returns a rule in `group` whose target is the security group `target`, named `<target>-to-<group>`."""
     other = {"type": "SecurityGroup", "securityGroupReference": ref(target)}
     spec = kinds.subject("SecurityRule", securityGroupReference=ref(group), target=other)["spec"]
     return in_short_form(cloud_object("SecurityRule", f"{target}-to-{group}", spec))
@@ -52,12 +52,12 @@ async def test_a_stack_with_short_references_has_the_tenant_of_its_project_and_i
 
 
 @pytest.mark.parametrize(
-    ("tenant", "granted", "reason"),
+    ("tenant", "allowed_from", "reason"),
     [(OWN_TENANT, "net", "ReferenceNotPermitted"), (OTHER_TENANT, "*", "TenantNotAllowed")],
 )
-async def test_an_inherited_project_needs_the_same_permissions(tenant: str, granted: str, reason: str) -> None:
+async def test_an_inherited_project_needs_the_same_permissions(tenant: str, allowed_from: str, reason: str) -> None:
     async with two_tenants(ARUBA_TENANT_POLICY="namespace", ARUBA_REFERENCE_POLICY="granted") as system:
-        await system.annotate("Namespace", "default", tenants=OWN_TENANT, allow_references_from=granted)
+        await system.annotate("Namespace", "default", tenants=OWN_TENANT, allow_references_from=allowed_from)
         await system.annotate("Namespace", "net", tenants=OWN_TENANT, allow_references_from="app")
         await system.annotate("Namespace", "app", tenants=tenant)
         await system.apply_until_active(kinds.subject("Project"), in_namespace(kinds.subject("VPC"), "net"))

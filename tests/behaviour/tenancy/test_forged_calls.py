@@ -51,12 +51,12 @@ class Forger(HookCaller):
     def __init__(self, system: System, kind: str, name: str) -> None:
         super().__init__(system, kind, name)
         self.kubernetes_writes: list[str] = []
-        self._pass_on = system.net.handle_async_request
+        self._send_request = system.net.handle_async_request
         system.net.handle_async_request = self._record_write  # type: ignore[method-assign]
 
     async def _record_write(self, request: Request) -> Response:
         is_event = "/events" in request.url.path
-        response = await self._pass_on(request)
+        response = await self._send_request(request)
         is_failed_test = request.headers.get("content-type") == JSON_PATCH and response.status_code in (404, 422)
         if request.url.host == KUBE and request.method != "GET" and not is_event and not is_failed_test:
             self.kubernetes_writes.append(f"{request.method} {request.url.path}")
@@ -64,7 +64,7 @@ class Forger(HookCaller):
 
     async def post(self, hook: str, parent: Object, related: Object | None = None) -> HookResponse:
         url = f"http://{FORGER_HOST}/v2/{PLURALS[self.kind]}/{hook}"
-        related_objects = await self._related() if related is None else related
+        related_objects = await self._related() if related is None else related  # by default, all objects
         body = {"controller": {}, "parent": parent, "children": {}, "related": related_objects}
         response = await self._hooks.post(url, json={**body, "finalizing": hook == "finalize"})
         return HookResponse(response.status_code, response.json())
@@ -79,10 +79,10 @@ class Forger(HookCaller):
 
 
 @asynccontextmanager
-async def forger_without_effect(kind: str, settled: bool = True, **options: Any) -> AsyncIterator[Forger]:
-    """Creates the subject, or only what it needs if not `settled`. Checks at the end that nothing has changed."""
+async def forger_without_effect(kind: str, create: bool = True, **options: Any) -> AsyncIterator[Forger]:
+    """Creates the subject, or only what it needs if not `create`. Checks at the end that nothing has changed."""
     async with running_system(**options) as system:
-        await (kinds.create_subject(system, kind) if settled else kinds.create_prerequisites(system, kind))
+        await (kinds.create_subject(system, kind) if create else kinds.create_prerequisites(system, kind))
         await asyncio.sleep(70)  # longer than the setting propagation-window (60 s)
         async with assert_no_effect(system, kind) as forger:
             yield forger
@@ -165,7 +165,7 @@ async def test_a_forged_spec_changes_nothing(kind: str) -> None:
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
 async def test_a_call_for_an_object_that_does_not_exist_has_no_effect(kind: str) -> None:
     """The body has a UID that Kubernetes does not know."""
-    async with forger_without_effect(kind, settled=False) as forger:
+    async with forger_without_effect(kind, create=False) as forger:
         invented = deepcopy(kinds.subject(kind))
         invented["metadata"] |= {
             "namespace": "default",
@@ -177,8 +177,8 @@ async def test_a_call_for_an_object_that_does_not_exist_has_no_effect(kind: str)
         }
         await forger.repeat("sync", invented)
         # "none" and the UID record the intention to create.
-        announced = with_annotations(invented, create_pending="none 00000000-0000-4000-8000-000000000000")
-        await forger.repeat("sync", announced)
+        with_intent = with_annotations(invented, create_pending="none 00000000-0000-4000-8000-000000000000")
+        await forger.repeat("sync", with_intent)
         foreign_id = next((row["id"] for row in await forger.system.resources(kind)), "0123456789abcdef01234567")
         for hook, body in (("sync", invented), ("finalize", with_deletion_timestamp(invented))):
             await forger.repeat(hook, with_status_id(body, foreign_id, phase="Active"))
@@ -193,8 +193,8 @@ async def test_a_call_with_a_wrong_resource_version_has_no_effect(kind: str) -> 
         for version in ("1", "999999", ""):
             body = with_metadata(parent, resourceVersion=version)
             await forger.repeat("finalize", with_deletion_timestamp(body), times=3)
-            lost = {**body, "status": {}}
-            await forger.repeat("sync", lost, times=3)
+            without_status = {**body, "status": {}}
+            await forger.repeat("sync", without_status, times=3)
 
 
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
@@ -444,7 +444,7 @@ async def test_a_forged_call_of_the_right_version_changes_no_metadata() -> None:
 @pytest.mark.parametrize("write", ["POST", "PUT"])
 async def test_a_call_without_the_namespace_sends_nothing(policy: dict[str, str], write: str) -> None:
     """The current policies of the Namespace count, whatever a stale or forged call shows of them."""
-    async with manual_calls("VPC", settled=write == "PUT") as caller:
+    async with manual_calls("VPC", settled=write == "PUT") as caller:  # settled: the VPC is already Active
         system = caller.system
         await system.patch("VPC", kinds.name("VPC"), {"spec": {"tags": ["other"]}})
         before = await last_call_number(system)

@@ -57,7 +57,7 @@ async def test_an_edit_waits_while_the_cloud_is_busy(kind: str, field: str) -> N
 
     An action may be rejected once, since there is no read before it. A Project shows no state.
     """
-    value = edit_values(kind, field)[0]
+    value = edit_values(kind, field)[0]  # a new value for the field, from the kind's test data
     async with running_system() as system:
         resource_id = await create_for_edits(system, kind, field)
         since = await last_call_number(system)
@@ -151,7 +151,7 @@ INVALID_REQUEST = {
 }
 
 
-def match_change(kind: str, field: str, resource_id: str) -> Object:
+def match_update_request(kind: str, field: str, resource_id: str) -> Object:
     """Matches the request that changes a field, for faults."""
     if field in ACTION_BY_REFERENCE_FIELD:
         return {"method": "POST", "path": f"/{resource_id}/{ACTION_BY_REFERENCE_FIELD[field].name}$"}
@@ -178,7 +178,8 @@ async def test_a_failed_change_is_reported(kind: str, field: str) -> None:
     async with running_system() as system:
         resource_id = await create_for_edits(system, kind, field)
         since = await last_call_number(system)
-        before, match = cloud_value(system, kind, resource_id, field), match_change(kind, field, resource_id)
+        before = cloud_value(system, kind, resource_id, field)
+        match = match_update_request(kind, field, resource_id)
         await system.inject_faults(  # two requests get a 503, one succeeds, and nine get a 400
             {"match": match, "times": 2, "then": {"status": 503}},
             {"match": match, "after": 1, "times": 9, "then": {"status": 400, "body": INVALID_REQUEST}},

@@ -18,8 +18,8 @@ pytestmark = pytest.mark.every_kind
 CRDS_PATH = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
 
 
-async def delete_crds(system: System, *names: str) -> None:
-    for kind in names:
+async def delete_crds(system: System, *kind_names: str) -> None:
+    for kind in kind_names:
         response = await system.kube.delete(f"{CRDS_PATH}/{PLURALS[kind]}.arubacloud.com")
         assert response.status_code == 200, response.text
 
@@ -51,7 +51,7 @@ async def test_the_deletion_of_all_crds_keeps_all_resources() -> None:
         await system.apply_until_active(*stack_of("full"))
         ids = {item["status"]["resourceID"] for item in await system.objects()}
         since = await last_call_number(system)
-        await delete_crds(system, *system.plurals)
+        await delete_crds(system, *system.plurals)  # the keys of `plurals` are the kinds of this system
         await system.until(lambda: are_crds_gone(system), within=60)
         assert await system.writes(since) == []
         assert await resource_ids(system) == ids

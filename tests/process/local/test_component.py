@@ -22,7 +22,7 @@ def _is_running(pid: int) -> bool:
 
 def test_the_printed_commands_work_and_no_process_outlives_a_kill(tmp_path: Path) -> None:
     local = LocalModeProcess(tmp_path, "--operator", "component")
-    assert "operator is up" in local.welcome
+    assert "operator is up" in local.welcome  # the first line of output
     assert set(local.endpoints) == {"kubernetes", "hooks", "metrics", "kubeconfig", "pid"}
     assert local.process.stdout is not None
     lines = iter(local.process.stdout.readline, "")
@@ -32,7 +32,7 @@ def test_the_printed_commands_work_and_no_process_outlives_a_kill(tmp_path: Path
     local.kubectl(*delete)
     assert local.kubectl("get", "components,configmaps,deployments", "-o", "name") == ""
 
-    workers = children(local.process.pid)  # a slow render starts a second one
+    workers = children(local.process.pid)  # the render workers; a slow render starts a second one
     assert workers
     os.kill(local.process.pid, signal.SIGKILL)
     assert local.wait_for_exit() == -signal.SIGKILL

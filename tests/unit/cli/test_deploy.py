@@ -84,7 +84,7 @@ def test_json_and_literals_are_read_as_helm_does(options, deploy):
 
 @pytest.mark.parametrize("line", ["a=example", "a=NaN", "a=1e999", r'a="\ud800"', '{"a": "example"},b=1'])
 def test_what_is_not_json_is_refused_and_not_quoted(line, deploy):
-    output = deploy(CHART, "--set-json", line, code=2)
+    output = deploy(CHART, "--set-json", line, code=2)  # "example" stands for a secret, which must not be printed
     assert ("--set-json: " in output, "example" in output) == (True, False)
 
 
@@ -117,7 +117,7 @@ def test_a_number_that_helm_would_print_differently_gets_a_note(deploy):
 
 
 @pytest.mark.parametrize(
-    ("arguments", "output"),
+    ("arguments", "expected"),
     [
         ("https://me:example-word@127.0.0.1:1/web.tgz", "must not contain a login"),
         ("web --repo https://me:example-word@127.0.0.1:1", "must not contain a login"),
@@ -134,10 +134,10 @@ def test_a_number_that_helm_would_print_differently_gets_a_note(deploy):
         ("app --history 0 --auto-rollback", "needs a history"),
     ],
 )
-def test_options_that_do_not_fit_the_source_are_refused_before_any_download(deploy, arguments, output):
+def test_options_that_do_not_fit_the_source_are_refused_before_any_download(deploy, arguments, expected):
     source, *options = arguments.split()
     error = deploy(CHART, *options, folder=source, code=2)
-    assert (output in error, "example-word" in error) == (True, False)
+    assert (expected in error, "example-word" in error) == (True, False)
 
 
 def test_manifests_beside_a_kustomization_in_a_subfolder_are_packed_together(deploy):
@@ -241,7 +241,7 @@ def test_a_kustomization_is_packed_with_its_bases_and_nothing_else(deploy):
 
 
 @pytest.mark.parametrize(
-    ("files", "folder", "output"),
+    ("files", "folder", "expected"),
     [
         ({}, "app", "cannot read app: No such file"),
         ({"app/notes.txt": ""}, "app", "no Kubernetes objects"),
@@ -262,8 +262,8 @@ def test_a_kustomization_is_packed_with_its_bases_and_nothing_else(deploy):
     ],
     ids=lambda value: value if isinstance(value, str) else "",
 )
-def test_a_wrong_folder_is_refused_with_its_cause(deploy, files, folder, output):
-    assert output in deploy(files, folder=folder, code=2)
+def test_a_wrong_folder_is_refused_with_its_cause(deploy, files, folder, expected):
+    assert expected in deploy(files, folder=folder, code=2)
 
 
 def test_deploying_the_templates_folder_of_a_chart_is_refused_with_the_path_of_the_chart(deploy, tmp_path):

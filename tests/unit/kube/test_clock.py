@@ -11,11 +11,11 @@ from tests.support.time import EPOCH, LoopClock
 from tests.unit.kube.server import VPC_PATH, KubeClientHarness, vpc
 
 
-async def _offset_after(skew, *more):
+async def _offset_after(skew, *later_skews):
     """Returns the client's offset after one response for each argument: the seconds that the server is ahead."""
     harness = KubeClientHarness()
     harness.api.put(VPC_PATH, vpc())  # any object to read
-    for seconds in (skew, *more):
+    for seconds in (skew, *later_skews):
         harness.api.skew = timedelta(seconds=seconds)
         await harness.kube.get_object("vpcs", "team-blue", "net-a", harness.deadline())
     return (harness.kube.now() - harness.clock.now()).total_seconds()
@@ -50,7 +50,7 @@ async def test_a_missing_or_invalid_date_does_not_change_the_clock():
 
 async def test_a_slow_response_does_not_change_the_clock():
     clock = ServerClock(LoopClock())
-    clock.adjust("Wed, 01 Jul 2026 07:59:51 GMT", EPOCH - timedelta(seconds=9))
+    clock.adjust("Wed, 01 Jul 2026 07:59:51 GMT", EPOCH - timedelta(seconds=9))  # the request was sent 9 s ago
     assert clock.now() == EPOCH
 
 

@@ -11,15 +11,15 @@ from hooks.aruba.model.annotations import is_owner_tag, owner_tag, reconcile_at,
 from hooks.common.kube_types.object_meta import ObjectMeta
 
 
-def meta(**annotations: str) -> ObjectMeta:
+def meta_with(**annotations: str) -> ObjectMeta:
     prefixed = {f"arubacloud.com/{key.replace('_', '-')}": value for key, value in annotations.items()}
     return ObjectMeta(name="thing-a", uid="uid", annotations=prefixed)
 
 
 @pytest.mark.parametrize(("value", "expected"), [("", ""), ("2026-07-01", "2026-07-01"), ("x" * 200, "x" * 128)])
 def test_any_text_can_request_a_reconcile(value: str, expected: str) -> None:
-    assert reconcile_at(meta(reconcile_at=value)) == expected  # cut to 128 characters, because the status repeats it
-    assert reconcile_at(meta()) == ""
+    assert reconcile_at(meta_with(reconcile_at=value)) == expected  # at most 128 characters: the status repeats it
+    assert reconcile_at(meta_with()) == ""
 
 
 @pytest.mark.parametrize(
