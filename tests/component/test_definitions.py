@@ -10,46 +10,46 @@ from tests.support.component.user import blueprint, component, config_map, crd_m
 from tests.support.types import Object
 
 GROUP = "shop.example.com"
-CRD = ("CustomResourceDefinition", f"widgets.{GROUP}")
+WIDGET_CRD = ("CustomResourceDefinition", f"widgets.{GROUP}")
 
 
 async def test_a_definition_that_moved_to_another_component_does_not_block_the_old_one(user) -> None:
     await user.apply(blueprint("old", crd_manifest(GROUP), config_map("old")), component("old"))
     await user.until_state("Ready", "old")
-    await user.apply(blueprint("new", crd_manifest(GROUP), custom_object(GROUP, "one")))
+    await user.apply(blueprint("new", crd_manifest(GROUP), custom_object(GROUP, "one")))  # the Widget `one`
     await user.apply(component("new", adoptionPolicy="Always"))
     await user.until_state("Ready", "new")
     await user.delete_and_wait("Component", "old")
     assert await user.get("Widget", "one")
-    assert SAP_OPERATOR_NAME in (await user.live(*CRD))["metadata"]["finalizers"], (
+    assert SAP_OPERATOR_NAME in (await user.live(*WIDGET_CRD))["metadata"]["finalizers"], (
         "it protects the objects of the new owner"
     )
 
 
 async def test_a_definition_whose_label_was_removed_is_kept_and_can_be_deleted_by_hand(user) -> None:
     await user.install(crd_manifest(GROUP))
-    await user.patch(*CRD, {"metadata": {"labels": {OWNER_ID: None}}})
+    await user.patch(*WIDGET_CRD, {"metadata": {"labels": {OWNER_ID: None}}})
     await user.delete_and_wait("Component", "app")
-    await user.delete_and_wait(*CRD)
+    await user.delete_and_wait(*WIDGET_CRD)
 
 
 async def _until_recreated(user: AppUser, old: Object) -> None:
     """Waits until a new definition has replaced the old one, and the Component is ready."""
-    await user.until_live(*CRD, lambda live: live["metadata"]["uid"] != old["metadata"]["uid"])
+    await user.until_live(*WIDGET_CRD, lambda live: live["metadata"]["uid"] != old["metadata"]["uid"])
     await user.until_state("Ready", "app")
 
 
 async def test_a_definition_can_be_recreated(user) -> None:
     await user.install(crd_manifest(GROUP, update_policy="recreate"))
-    before = await user.live(*CRD)
+    before = await user.live(*WIDGET_CRD)
     await user.apply(blueprint("app", crd_manifest(GROUP, update_policy="recreate", delete_order=1)))
     await _until_recreated(user, before)
 
 
 async def test_a_definition_deleted_by_hand_comes_back_with_its_instances(user) -> None:
     await user.install(crd_manifest(GROUP), custom_object(GROUP, "one"), requeueInterval="10s")
-    before = await user.live(*CRD)
-    await user.delete(*CRD)
+    before = await user.live(*WIDGET_CRD)
+    await user.delete(*WIDGET_CRD)
     await _until_recreated(user, before)
     assert await user.get("Widget", "one")
 
@@ -63,7 +63,7 @@ async def test_a_definition_and_its_instances_are_gone_within_seconds(user) -> N
 @pytest.mark.quick
 async def test_a_foreign_object_with_a_copied_owner_label_is_not_deleted(user) -> None:
     await user.install(crd_manifest(GROUP), config_map("controller"))
-    labels = (await user.live(*CRD))["metadata"]["labels"]
+    labels = (await user.live(*WIDGET_CRD))["metadata"]["labels"]
     copied = {"name": "copied", "labels": labels}
     await user.apply({"apiVersion": f"{GROUP}/v1", "kind": "Widget", "metadata": copied})
     await user.delete("Component", "app")

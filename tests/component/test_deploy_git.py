@@ -14,7 +14,7 @@ from tests.support.component.running import running_components
 from tests.support.component.user import component, config_map, crd_manifest
 
 URL, GIT_SOURCE = "https://git.test/app.git", Repository("app")
-KUSTOMIZATION = """
+FOREIGN_KUSTOMIZATION = """
 {apiVersion: kustomize.toolkit.fluxcd.io/v1, kind: Kustomization, metadata: {name: theirs},
  spec: {sourceRef: {kind: GitRepository, name: app}}}
 """
@@ -50,7 +50,7 @@ async def test_each_run_waits_for_the_files_that_flux_fetches_for_it(capsys):
         user = flux.user
         assert await deploy_git(user, URL, "--branch", "main", "--path", "prod", "--git-secret", "login") == 0
         assert await config_map_text(user) == "{{ one }}"  # the file is not rendered as a template
-        await flux.release(GIT_SOURCE, "v2", pack({"prod/a.yaml": config_map("a", text="two")}))
+        await flux.release(GIT_SOURCE, "v2", pack({"prod/a.yaml": config_map("a", text="two")}))  # a new tag in Git
         assert await deploy_git(user, URL, "--branch", "main", "--path", "prod") == 0
         assert await config_map_text(user) == "two"
         assert (await user.live("GitRepository", "app"))["spec"]["secretRef"] == {"name": "login"}
@@ -68,7 +68,7 @@ async def test_after_a_switch_to_git_remove_deletes_the_old_and_the_new_source_u
         assert await deploy_git(user, URL, "--tag", "v1", "--path", "prod") == 0
         assert (await user.live("ConfigMap", "a"))["metadata"]["uid"] == uid
         await user.install_crd(crd_manifest("kustomize.toolkit.fluxcd.io", "Kustomization"))
-        await user.apply(KUSTOMIZATION)
+        await user.apply(FOREIGN_KUSTOMIZATION)
         assert "source of Kustomization default/theirs" in await Commands(user)("component remove app")
         assert (await user.get("Blueprint", "app"), bool(await user.get("GitRepository", "app"))) == (None, True)
         await user.delete("Kustomization", "theirs")

@@ -90,7 +90,7 @@ async def test_a_deleted_workload_is_noticed_in_any_namespace(user) -> None:
 async def test_the_customize_hook_asks_for_no_related_resources() -> None:
     async with running_components(controllers=controllers_with_flux) as cluster:
         user, flux = cluster.user(), await FakeSourceController(cluster.user(), ArtifactServer(cluster.net)).install()
-        await user.apply(*component_depending_on("db"), *component_depending_on("web", "db"))
+        await user.apply(*component_depending_on("db"), *component_depending_on("web", "db"))  # `web` depends on `db`
         await deploy_from_git(flux, "app")
         controller = controllers_with_flux(cluster.names)[0]
         for name in ("web", "app"):
@@ -296,13 +296,13 @@ async def test_a_blueprint_that_is_back_with_the_same_generation_wakes_its_waiti
 async def test_a_blueprint_that_is_created_during_the_first_pass_is_noticed(cluster, user) -> None:
 
     async def create_blueprint(app, *request) -> None:
-        once.remove()
+        injection.remove()
         await user.set_manifests(config_map("a"))
         await asyncio.sleep(1)
         await app(*request)
 
     # After it has read its Blueprint, a new Component lists the Components that depend on it.
-    once = inject(cluster.net, KUBE_FOR_HOOKS, create_blueprint, matching(path="/components$"))
+    injection = inject(cluster.net, KUBE_FOR_HOOKS, create_blueprint, matching(path="/components$"))
     await user.apply(component("app"))
     await user.until_ready(within=2)
 
@@ -336,7 +336,7 @@ async def test_the_leases_of_an_older_release_are_labelled_and_kept(cluster, use
     path = "/apis/coordination.k8s.io/v1/namespaces/default/leases"
     await deploy_ready_workload(cluster, requeueInterval="100s")
     before = [lease["metadata"] for lease in (await cluster.client.get(path)).json()["items"]]
-    for meta in before:
+    for meta in before:  # the label STORED_FOR has the hashed name of the Lease's Component
         await user.patch("Lease", meta["name"], {"metadata": {"labels": {STORED_FOR: None}}})  # older releases lack it
     await asyncio.sleep(100)
     after = (await cluster.client.get(path, params={"labelSelector": STORED_FOR})).json()["items"]

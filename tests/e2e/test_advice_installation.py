@@ -38,7 +38,7 @@ HELM = (
 )
 """Ends with the list of `--set`, so that a case can append values."""
 WEBHOOKS = "-n ops deployment/component-operator-hooks"
-SELECTOR = "-n ops -l app.kubernetes.io/component=hooks"
+SELECTOR = "-n ops -l app.kubernetes.io/component=hooks"  # the Pods and ReplicaSets of the webhooks
 DEPLOY_SHOP = f"""kubectl apply -f - <<'END'
 {yaml.safe_dump_all([blueprint("shop", config_map("shop")), component("shop")])}END
 kubectl wait --for=condition=Ready component/shop --timeout=90s
@@ -164,7 +164,7 @@ OBSERVING = Damage(f"kubectl set env {WEBHOOKS} COMPONENT_MODE=observe", "mode i
 STOPPED = Damage(f"kubectl scale {WEBHOOKS} --replicas=0", "scaled to 0")
 NO_ROLE = Damage("kubectl delete clusterrolebinding component-operator-hooks", "of the operator lacks")
 NO_IMAGE = Damage(f"kubectl set image {WEBHOOKS} hooks=missing && kubectl delete rs {SELECTOR}", "Pods are not ready")
-NEW_TOKEN = f"""
+ROTATE_TOKEN = f"""
 kubectl -n ops patch secret component-hook-token -p "stringData: {{token: t$(openssl rand -hex 32)}}"
 kubectl delete pods {SELECTOR} && kubectl rollout status {WEBHOOKS}
 aruba-hooks reconcile component/shop --no-wait
@@ -172,12 +172,12 @@ aruba-hooks reconcile component/shop --no-wait
 """Metacontroller keeps sending the old token."""
 LITTLE_MEMORY = "metacontroller.memoryLimit=32Mi,metacontroller.memoryRequest=16Mi"
 # `install` must refuse to overwrite an edit by hand.
-CONFLICT = "(aruba-hooks install 2>&1 || true) | grep 'add --force-conflicts'"
+EXPECT_CONFLICT = "(aruba-hooks install 2>&1 || true) | grep 'add --force-conflicts'"
 RESTART = "kubectl -n ops rollout restart statefulset/metacontroller"
 START_SAP_OPERATOR = "kubectl create deployment old --image=sap/component-operator:v1"
 START_GO_OPERATOR = """kubectl create deployment go --image=arubacloud-resource-operator
 kubectl label deployment go control-plane=controller-manager"""
-EXTRAS = """echo 'extraObjects: [{apiVersion: v1, kind: Namespace, metadata: {name: extra, annotations: {%s}}}]' \\
+ADD_EXTRAS = """echo 'extraObjects: [{apiVersion: v1, kind: Namespace, metadata: {name: extra, annotations: {%s}}}]' \\
   > extra-objects.yaml"""
 """Writes values that add a Namespace to the release. `%s` stands for its annotations."""
 UNINSTALL = "helm uninstall component-operator -n ops"
@@ -211,19 +211,20 @@ SEQUENCES = {  # see `finding` and `refusal` for the order of the arguments
         refusal(remedies.KEEP_OPERATOR, "hook", f"{HELM} --wait\n{DEPLOY_SHOP}", UNINSTALL, HELM),
         refusal(remedies.REMOVE_FINALIZERS, "hook", "", UNINSTALL, "kubectl delete component shop --timeout=90s"),
         refusal(remedies.DELETE_COMPONENTS, "hook", f"{HELM} --wait\n{DEPLOY_SHOP}", UNINSTALL, UNINSTALL),
-        refusal(remedies.KEEP_EXTRA_OBJECTS, "namespace", f"{EXTRAS % ''}\n{INSTALL} --values extra-objects.yaml",
+        refusal(remedies.KEEP_EXTRA_OBJECTS, "namespace",
+                f"{ADD_EXTRAS % ''}\n{INSTALL} --values extra-objects.yaml",
                 "aruba-hooks uninstall", "aruba-hooks uninstall && kubectl -n extra create configmap kept",
-                manual_step=EXTRAS % "helm.sh/resource-policy: keep"),
+                manual_step=ADD_EXTRAS % "helm.sh/resource-policy: keep"),
         finding(remedies.INSTALL, "uninstalled", "", "operators are not installed", flags=""),
     ],
     "install": [
-        finding(remedies.RUN_INSTALL, "setting", f"{INSTALL}\n{DEPLOY_SHOP}{OBSERVING.command}\n{CONFLICT}",
+        finding(remedies.RUN_INSTALL, "setting", f"{INSTALL}\n{DEPLOY_SHOP}{OBSERVING.command}\n{EXPECT_CONFLICT}",
                 OBSERVING.symptom),
         finding(remedies.RUN_INSTALL, "stopped", *STOPPED),
         finding(remedies.RUN_INSTALL, "metacontroller", "kubectl -n ops delete sts metacontroller", "was not found"),
         finding(remedies.DESCRIBE_PODS, "image", *NO_IMAGE, shows="ImagePull", repair=f"{INSTALL} --force-conflicts"),
-        finding(remedies.RESTART, "token", NEW_TOKEN, "no status for"),
-        finding(remedies.READ_LOG, "token", NEW_TOKEN, "no status for", shows='"serving"', repair=RESTART),
+        finding(remedies.RESTART, "token", ROTATE_TOKEN, "no status for"),
+        finding(remedies.READ_LOG, "token", ROTATE_TOKEN, "no status for", shows='"serving"', repair=RESTART),
         finding(doctor.RESTRICT, "open", "", "are not restricted"),
         finding(doctor.ADD_QUOTA, "team", "", "no quota limits"),
         finding(remedies.RUN_INSTALL, "group", UNSERVED_GROUP, "does not serve it", flags="--operator aruba"),

@@ -28,7 +28,7 @@ pytestmark = pytest.mark.real_time
 COPY_GROUP = "whole-status.example"
 """The API group of the copies of our CRDs, so that changing them affects no other test of the shared cluster."""
 ATOMIC_STATUS: Object = {"f:status": {}}  # managed fields in which the status is one field
-KINDS = [  # the file of a CRD, a valid spec, and a text field of the status
+CRD_CASES = [  # the file of a CRD, a valid spec, and a text field of the status
     ("crds/projects.yaml", {"tenant": "ARU-000001"}, "resourceID"),
     ("component-operator/crds/components.yaml", {"sourceRef": {"blueprint": {"name": "shop"}}}, "lastAppliedDigest"),
 ]
@@ -73,7 +73,7 @@ async def install_crd_copy(kube: AsyncClient, text: str) -> Object:
     return await apply(kube, COLLECTION_PATHS["CustomResourceDefinition"], definition)
 
 
-@pytest.mark.parametrize(("file", "spec", "field"), KINDS, ids=["aruba", "component"])
+@pytest.mark.parametrize(("file", "spec", "field"), CRD_CASES, ids=["aruba", "component"])
 async def test_an_object_of_an_earlier_release_keeps_its_status(
     cluster: ControlPlane, tmp_path: Path, file: str, spec: Object, field: str
 ) -> None:
@@ -141,7 +141,7 @@ async def test_the_advised_command_changes_the_type_of_a_secret_and_keeps_its_va
     data, path = {"password": b64encode(b"Example-only-1").decode()}, "/api/v1/namespaces/default/secrets"
     async with cluster.client() as kube:
         assert (await kube.post(path, json={"metadata": {"name": "opaque-password"}, "data": data})).is_success
-        subject = Subject(ObjectName("Secret", "default", "opaque-password"))
+        subject = Subject(ObjectName("Secret", "default", "opaque-password"))  # the object that the advice is about
         advice = RETYPE_SECRET.advise(subject, patch=f'{{"type":"{PASSWORD}"}}')
         await AdminShell(cluster, tmp_path).sh(advice.command_line)
         secret = (await kube.get(f"{path}/opaque-password")).json()

@@ -10,12 +10,12 @@ from tests.e2e.programs import binary
 from tests.support.pages import REPO_ROOT
 
 WORKFLOWS = sorted(REPO_ROOT.glob(".github/workflows/*.yml"))
-EXAMPLE = REPO_ROOT / "examples/shop/.github/workflows/check.yaml"
+SHOP_WORKFLOW = REPO_ROOT / "examples/shop/.github/workflows/check.yaml"
 
 
 def test_actionlint_finds_nothing():
     result = subprocess.run(
-        [binary("actionlint"), *WORKFLOWS, EXAMPLE], cwd=REPO_ROOT, capture_output=True, text=True, check=False
+        [binary("actionlint"), *WORKFLOWS, SHOP_WORKFLOW], cwd=REPO_ROOT, capture_output=True, text=True, check=False
     )
     assert result.returncode == 0, result.stdout + result.stderr
 

@@ -16,7 +16,7 @@ KINDS = [kind.names.kind for kind in discover()]
 
 
 @pytest.mark.parametrize("kind", KINDS)
-def test_a_crd_is_valid_and_complete(catalog, crd_of, kind):
+def test_a_crd_is_valid_and_complete(catalog, crd_of, kind):  # `crd_of` maps the name of a kind to its CRD
     kubernetes_validate.validate(crd_of[kind], kubernetes_validate.latest_version(), strict=True)
     assert structural_errors(schema_of(crd_of[kind])) == []
     spec, status = (top_level_schema(crd_of[kind], name)["properties"] for name in ("spec", "status"))

@@ -10,15 +10,15 @@ from pathlib import Path
 ROOT = Path(__file__).parents[2]
 
 
-def would_run(tmp_path, *words):
-    """Returns the commands on a new machine without a virtual environment."""
+def dry_run_make(tmp_path, *words):
+    """Returns the commands that make would run on a new machine without a virtual environment."""
     command = ["make", "--dry-run", "--no-print-directory", f"VENV={tmp_path}/venv", *words]
     environ = {"PATH": os.environ["PATH"]}  # make's own flags must not reach these tests
     return subprocess.run(command, cwd=ROOT, env=environ, capture_output=True, text=True, check=True).stdout
 
 
 def test_every_requirements_file_is_installed_with_hashes(tmp_path):
-    output = would_run(tmp_path, "demo", "demo-component", "audit") + would_run(tmp_path, "demo", "TENANTS=vault")
+    output = dry_run_make(tmp_path, "demo", "demo-component", "audit") + dry_run_make(tmp_path, "demo", "TENANTS=vault")
     installs = [line for line in output.splitlines() if " pip install " in line]
     assert installs
     assert all("--require-hashes" in line for line in installs)
@@ -29,7 +29,7 @@ def test_the_commands_run_the_checkout_that_uses_the_environment(tmp_path):
     (venv / "bin").mkdir(parents=True)
     (venv / "bin" / "python").symlink_to(sys.executable)
     command = venv / "bin" / "kubectl-aruba"
-    assert str(command) in would_run(tmp_path, "local")
+    assert str(command) in dry_run_make(tmp_path, "local")
     subprocess.run(["make", f"VENV={venv}", command], cwd=ROOT, env={"PATH": os.environ["PATH"]}, check=True)
     (other / "hooks").mkdir(parents=True)
     (other / "hooks" / "__init__.py").touch()

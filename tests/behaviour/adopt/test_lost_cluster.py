@@ -187,23 +187,23 @@ async def test_a_restore_creates_no_empty_volume_for_a_manifest_that_has_lost_th
         assert await first.writes(since) == []
 
 
-@pytest.mark.parametrize("new_first", [False, True])
-async def test_a_backup_from_between_a_rename_and_its_prune_is_restored_without_a_write(new_first):
+@pytest.mark.parametrize("new_name_first", [False, True])
+async def test_a_backup_from_between_a_rename_and_its_prune_is_restored_without_a_write(new_name_first):
     async with running_system() as first:
         await apply_and_wait(first, PROJECT, *volume_and_backup())
         await first.apply(renamed(VOLUME, "files", moved_from="shop"))
         await until_reason_message(first, "BlockStorage", "Available", name="files")
         saved, since = await lose_cluster(first), await last_call_number(first)
-        late = [  # the volume object that is restored last
+        restored_last = [  # the old or the new object of the renamed volume
             item
             for item in saved
-            if (item["kind"], item["metadata"]["name"]) == ("BlockStorage", "shop" if new_first else "files")
+            if (item["kind"], item["metadata"]["name"]) == ("BlockStorage", "shop" if new_name_first else "files")
         ]
         async with second_cluster(first) as second:
             await second.annotate("Namespace", "default", adoption_policy="restore")
-            await apply_saved_objects([item for item in saved if item not in late], second)
+            await apply_saved_objects([item for item in saved if item not in restored_last], second)
             await asyncio.sleep(10)
-            await apply_saved_objects(late, second)
+            await apply_saved_objects(restored_last, second)
             await until_reason_message(second, "BlockStorage", "Moved")
             await second.delete("BlockStorage", "shop")
             await until_all_ready(second)

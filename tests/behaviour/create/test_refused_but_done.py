@@ -28,16 +28,16 @@ pytestmark = pytest.mark.every_kind
 HTML = "<html><body><h1>Request blocked</h1></body></html>"
 
 
-def problem(status: int, title: str) -> Object:
+def problem_details(status: int, title: str) -> Object:
     return {"status": status, "body": {"title": title, "status": status}}
 
 
 REFUSALS = {
-    "400": problem(400, "Bad Request"),
-    "401": problem(401, "Unauthorized"),
-    "403": problem(403, "Forbidden"),
-    "409": problem(409, "Conflict"),
-    "422": problem(422, "Unprocessable"),
+    "400": problem_details(400, "Bad Request"),
+    "401": problem_details(401, "Unauthorized"),
+    "403": problem_details(403, "Forbidden"),
+    "409": problem_details(409, "Conflict"),
+    "422": problem_details(422, "Unprocessable"),
     "403 from a firewall": {"status": 403, "text": HTML},
     "404 from a gateway": {"status": 404, "text": HTML},
     "422 from a gateway": {"status": 422, "text": HTML},

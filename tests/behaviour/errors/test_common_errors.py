@@ -24,7 +24,7 @@ from tests.support.types import Object
 pytestmark = pytest.mark.every_kind
 
 
-CLIENT, SECRET = "aruba-local", "aruba-local-secret"  # the API key of the operator in tests
+CLIENT_ID, SECRET = "aruba-local", "aruba-local-secret"  # the API key of the operator in tests
 RETRY_AFTER = 7  # seconds
 
 
@@ -86,14 +86,14 @@ async def keep_revoking(system: System) -> None:
 async def test_an_object_recovers_when_wrong_credentials_are_corrected(kind: str) -> None:
     async with running_system() as system:
         item = await kinds.create_prerequisites(system, kind)
-        await system.admin("POST", "tokens", {"clients": {CLIENT: "another"}, "revoke": "all"})  # another secret
+        await system.admin("POST", "tokens", {"clients": {CLIENT_ID: "another"}, "revoke": "all"})  # another secret
         await system.apply(item)
         await until_subject_has_reason(system, kind, "CredentialsUnavailable", within=30)
         await asyncio.sleep(60)
         assert await has_ready_reason(system, kind, "CredentialsUnavailable")
         status = await system.status(kind, kinds.name(kind))
         assert SECRET not in str(status)
-        await system.admin("POST", "tokens", {"clients": {CLIENT: SECRET}})
+        await system.admin("POST", "tokens", {"clients": {CLIENT_ID: SECRET}})
         await system.until(lambda: all_active_and_ready(system), within=180)
         await assert_no_duplicates(system)
 
@@ -103,7 +103,7 @@ async def test_a_create_waits_while_the_cloud_is_unreachable(kind: str) -> None:
     """The object shows `ApiUnreachable` and becomes Active about a minute after the cloud is back."""
     async with running_system() as system:
         item = await kinds.create_prerequisites(system, kind)
-        system.net.cut(CLOUD)
+        system.net.cut(CLOUD)  # the host is unreachable until it is put back into `net.hosts`
         await system.apply(item)
         await until_subject_has_reason(system, kind, "ApiUnreachable", within=60)
         await asyncio.sleep(60)
@@ -139,8 +139,8 @@ async def test_an_object_stays_ready_and_can_be_deleted_while_lists_fail(kind: s
     """Only the lookup before a create needs a list."""
     async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:  # frequent reads of the cloud
         await kinds.create_subject(system, kind)
-        broken = {"match": {"method": "GET", "path": f"(?i){kinds.collection_pattern(kind)}"}, "then": {"status": 500}}
-        await system.inject_faults(broken)
+        fault = {"match": {"method": "GET", "path": f"(?i){kinds.collection_pattern(kind)}"}, "then": {"status": 500}}
+        await system.inject_faults(fault)
         for _ in range(6):
             await asyncio.sleep(10)
             assert is_active_and_ready(await live_subject(system, kind)), (await live_subject(system, kind))["status"]

@@ -15,7 +15,7 @@ PROJECT = {"metadata": {"name": "demo"}}
 
 
 async def add_project_fault(cloud: CloudClient, then: Any, **others: Any) -> None:
-    """Adds a fault to the creation of projects. `then` is its effect."""
+    """Adds a fault to the creation of projects. `then` is its effect, and `others` are further fields of its rule."""
     await cloud.admin("POST", "/faults", [{"match": {"method": "POST", "path": "^/projects$"}, "then": then, **others}])
 
 
@@ -53,7 +53,7 @@ async def test_a_connection_is_dropped_before_or_after_processing(
         await cloud.call("POST", "/projects", PROJECT)
     assert len(await cloud.resources()) == project_count
     [*_, call] = (await cloud.client.get(f"{ADMIN_PATH}/calls")).json()
-    assert (call["method"], call["status"], call["ms"]) == ("POST", None, 0.0)
+    assert (call["method"], call["status"], call["ms"]) == ("POST", None, 0.0)  # `ms`: the duration of the call
 
 
 async def test_a_delay_postpones_the_processing(cloud: CloudClient) -> None:

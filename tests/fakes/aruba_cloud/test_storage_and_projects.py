@@ -33,13 +33,13 @@ from tests.fakes.aruba_cloud.harness import (
 async def test_a_wrong_volume_is_refused(changes: Any, field: str) -> None:
     cloud, project = await empty_project()
     body = {"metadata": {"name": "disk", **LOCATION}, "properties": VOLUME | changes}
-    response = await cloud.call("POST", f"{project.storage}/blockStorages", body)
+    response = await cloud.call("POST", f"{project.storage}/blockStorages", body)  # `storage` is a path prefix
     assert response.status_code == 400
     assert [error["field"] for error in response.json()["errors"]] == [field]
 
 
 async def test_a_volume_grows_but_changes_nothing_else() -> None:
-    cloud, project = await project_with_prerequisites()  # project["data"] is the URI of its data volume
+    cloud, project = await project_with_prerequisites()  # of a server; project["data"] is the URI of a data volume
 
     async def put(**properties: Any) -> Any:
         await cloud.finish_transitions()

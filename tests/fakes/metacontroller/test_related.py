@@ -14,7 +14,10 @@ NAMESPACES = {"apiVersion": "v1", "resource": "namespaces"}
 
 
 async def harness_with_vpcs(*rules):
-    """Returns a harness whose parent is the Subnet a/s, with these rules. The Namespaces `a` and `b` have two VPCs."""
+    """Returns a harness whose parent is the Subnet a/s, and whose `customize` hook returns these rules.
+
+    The Namespaces `a` and `b` have two VPCs each.
+    """
     harness = MetacontrollerHarness(composite("subnets", hooks=("sync", "customize")))  # a CompositeController
     harness.responses["customize"] = [{"relatedResources": list(rules)}]
     await harness.kube.put("namespaces", {"metadata": {"name": "a", "labels": {"team": "x"}}})
@@ -144,7 +147,7 @@ async def test_the_rules_of_a_generation_last_20_minutes():
         for n in range(14):  # 1400 s, so the rules expire once
             await harness.kube.change("subnets", "a", "s", metadata={"labels": {"n": str(n)}})
             await asyncio.sleep(100)
-    assert [round(call.at) for call in harness.calls_to("customize")] == [0, 1200]
+    assert [round(call.at) for call in harness.calls_to("customize")] == [0, 1200]  # `at`: seconds since the start
 
 
 async def test_an_error_of_customize_is_not_remembered():

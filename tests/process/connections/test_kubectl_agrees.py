@@ -45,7 +45,7 @@ def with_proxy(proxy: str, refusal: str = "") -> Variant:
     return Variant(kubeconfig({"server": "https://kube.test:$PORT", "proxy-url": proxy}), refusal)
 
 
-def with_variables(host: str = ANY_ADDRESS, **environ: str) -> Variant:  # ANY_ADDRESS is local, yet proxied
+def with_variables(host: str = ANY_ADDRESS, **environ: str) -> Variant:  # 0.0.0.0: local, but not loopback
     return Variant(kubeconfig({"server": f"https://{host}:$PORT"}), environ=environ)
 
 
@@ -59,34 +59,34 @@ PROXY = f"http://{PROXY_LOGIN}@$HTTP"
 INTERMEDIATE, CLIENT_INTERMEDIATE = issue("middle", CA, ca=True), issue("middle", CLIENT_CA, ca=True)
 SERVER_OF_INTERMEDIATE = issue("apiserver", INTERMEDIATE, hosts=HOSTS)
 CLIENT_OF_INTERMEDIATE = issue("chained", CLIENT_INTERMEDIATE)
-SELF_SIGNED, FOREIGN = issue("apiserver", hosts=HOSTS), issue("kubernetes", ca=True)
+SELF_SIGNED, FOREIGN_CA = issue("apiserver", hosts=HOSTS), issue("kubernetes", ca=True)
 X509_V1_CA, X509_V1_CLIENT = issue("old", version_1=True), issue("old", CLIENT_CA, version_1=True)
 RSA_CLIENT = issue("rsa", CLIENT_CA, with_rsa=True)
-BY_NAME = issue("apiserver", CA, hosts=("kube.test",))
-BROKEN = "-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n"
+DNS_ONLY_CERT = issue("apiserver", CA, hosts=("kube.test",))
+BROKEN_PEM = "-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n"
 INSECURE = {"insecure-skip-tls-verify": True}
 IMPERSONATION = {"as": "zoë", "as-uid": "7", "as-groups": ["a", "b"], "as-user-extra": {"x.test/team": ["c", "d"]}}
-CLUSTER_INFO = 'for part in "https://127.0.0.1:$PORT" audience-x authority-data; do\n'
-CLUSTER_INFO += 'echo "$KUBERNETES_EXEC_INFO" | grep -q "$part" || exit 1; done'
+CHECK_EXEC_INFO = 'for part in "https://127.0.0.1:$PORT" audience-x authority-data; do\n'
+CHECK_EXEC_INFO += 'echo "$KUBERNETES_EXEC_INFO" | grep -q "$part" || exit 1; done'
 EXTENSION = {"extensions": [{"name": "client.authentication.k8s.io/exec", "extension": {"for": "audience-x"}}]}
 
 VARIANTS = {  # `workstation` replaces $DIR, $PORT, and the addresses of its proxies: $HTTP, $TLS_PROXY and $SOCKS
     "a CA without keyUsage and key identifiers": Variant(),
-    "a foreign CA of the same name": trusting(FOREIGN.pem, refusal="not signed by a trusted CA"),
+    "a foreign CA of the same name": trusting(FOREIGN_CA.pem, refusal="not signed by a trusted CA"),
     "no CA": Variant(kubeconfig({CA_DATA: None}), "not signed by a trusted CA"),
     "an intermediate as the CA": trusting(INTERMEDIATE.pem, chain=(SERVER_OF_INTERMEDIATE,)),
     "an intermediate from the server": Variant(chain=(SERVER_OF_INTERMEDIATE, INTERMEDIATE)),
     "a self-signed server as the CA": trusting(SELF_SIGNED.pem, chain=(SELF_SIGNED,)),
     "a CA of version 1": trusting(X509_V1_CA.pem, chain=(issue("apiserver", X509_V1_CA, hosts=HOSTS),)),
     "a bundle with other things": trusting(
-        "# è\n", BROKEN, INTERMEDIATE.key(), CLIENT_CA.pem, CA.pem.replace("\n", "\r\n")
+        "# è\n", BROKEN_PEM, INTERMEDIATE.key(), CLIENT_CA.pem, CA.pem.replace("\n", "\r\n")
     ),
-    "a CA that is no certificate": trusting(BROKEN, refusal="no certificate in PEM format"),
+    "a CA that is no certificate": trusting(BROKEN_PEM, refusal="no certificate in PEM format"),
     "wrapped base64": Variant(kubeconfig({CA_DATA: encodebytes(CA.pem.encode()).decode()})),
     "an expired server": Variant(refusal="has expired", chain=(issue("a", CA, hosts=HOSTS, years=(2020, 2021)),)),
-    "another name": Variant(refusal="is for another name", chain=(BY_NAME,)),
-    "tls-server-name": Variant(kubeconfig({"tls-server-name": "kube.test"}), chain=(BY_NAME,)),
-    "an absolute tls-server-name": Variant(kubeconfig({"tls-server-name": "kube.test."}), chain=(BY_NAME,)),
+    "another name": Variant(refusal="is for another name", chain=(DNS_ONLY_CERT,)),
+    "tls-server-name": Variant(kubeconfig({"tls-server-name": "kube.test"}), chain=(DNS_ONLY_CERT,)),
+    "an absolute tls-server-name": Variant(kubeconfig({"tls-server-name": "kube.test."}), chain=(DNS_ONLY_CERT,)),
     "a token and a key without a certificate": Variant(
         kubeconfig(user={"token": "own", "client-key-data": encoded(CLIENT.key())})
     ),
@@ -124,7 +124,7 @@ VARIANTS = {  # `workstation` replaces $DIR, $PORT, and the addresses of its pro
     "a plugin's certificate": with_plugin(plugin_script(clientCertificateData=CLIENT.pem, clientKeyData=CLIENT.key())),
     "a plugin that needs the cluster": Variant(
         kubeconfig(EXTENSION, plugin(provideClusterInfo=True)),
-        files={"login": plugin_script(V1, CLUSTER_INFO, token="p")},
+        files={"login": plugin_script(V1, CHECK_EXEC_INFO, token="p")},
     ),
     "a plugin that needs a terminal": with_plugin(plugin_script(token="p"), "in a terminal", interactiveMode="Always"),
     "a plugin that is missing": with_plugin("", "see the wiki", command="./other", installHint="see the wiki"),

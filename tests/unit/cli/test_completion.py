@@ -78,7 +78,7 @@ def test_names_are_looked_up_where_the_options_say(line, query, complete, monkey
 
 
 @pytest.fixture
-def with_plugin(tmp_path):
+def write_kubeconfig(tmp_path):
     """Writes a kubeconfig with a credential plugin, for a port on which nobody listens."""
     with socket.socket() as closed:
         closed.bind(("127.0.0.1", 0))
@@ -96,17 +96,17 @@ def with_plugin(tmp_path):
         yield write
 
 
-async def test_an_interactive_credential_plugin_is_not_run(with_plugin, tmp_path):
-    with_plugin("IfAvailable", "touch", str(tmp_path / "ran"))  # its interactiveMode, and its command
+async def test_an_interactive_credential_plugin_is_not_run(write_kubeconfig, tmp_path):
+    write_kubeconfig("IfAvailable", "touch", str(tmp_path / "ran"))  # the plugin's interactiveMode and command
     assert await find_names(NameQuery("NAMESPACE")) == []
     assert await find_names(NameQuery("CONTEXT")) == ["dev", "prod"]
     assert not (tmp_path / "ran").exists()
 
 
-def test_a_plugin_that_hangs_is_ended_silently(with_plugin, tmp_path, complete, monkeypatch):
+def test_a_plugin_that_hangs_is_ended_silently(write_kubeconfig, tmp_path, complete, monkeypatch):
     """The timeout is simulated as soon as the plugin has opened the pipe. The end of the pipe shows that it ended."""
     os.mkfifo(pipe := tmp_path / "pipe")
-    with_plugin("Never", "sh", "-c", f"echo log in >&2; exec sleep 600 > {pipe}")
+    write_kubeconfig("Never", "sh", "-c", f"echo log in >&2; exec sleep 600 > {pipe}")
     opened = []
 
     def time_out(process, timeout):

@@ -11,8 +11,8 @@ import pytest
 from hooks.cli.shared import progress
 
 
-class Screen(io.StringIO):
-    """Stands for standard error. `counted` is set when the expected count is written."""
+class FakeStderr(io.StringIO):
+    """`counted` is set when the expected count is written."""
 
     def __init__(self, terminal=True):
         super().__init__()
@@ -36,23 +36,23 @@ def plain_terminal(monkeypatch):
 
 def test_a_terminal_shows_the_count_and_erases_it(monkeypatch, capsys):
     monkeypatch.setattr(progress, "START_DELAY", 0)
-    monkeypatch.setattr("sys.stderr", screen := Screen())
+    monkeypatch.setattr("sys.stderr", stderr := FakeStderr())
     with (line := progress.ProgressLine()).display():
         line.count("Components planned", 1000, total=2000)
-        line.count("Components planned", total=2000)
-        assert screen.counted.wait(300)
-    assert screen.getvalue().endswith("\x1b[2K")  # erases the line
+        line.count("Components planned", total=2000)  # adds 1
+        assert stderr.counted.wait(300)
+    assert stderr.getvalue().endswith("\x1b[2K")  # erases the line
     assert capsys.readouterr().out == ""
 
 
-@pytest.mark.parametrize("case", ["pipe", "quick", "image"])
+@pytest.mark.parametrize("case", ["pipe", "quick", "without rich"])
 def test_a_pipe_a_quick_command_and_an_image_without_the_library_get_nothing(case, monkeypatch):
-    if case == "image":
+    if case == "without rich":
         monkeypatch.setitem(sys.modules, "rich", None)
     monkeypatch.setattr(progress, "START_DELAY", 3600)
-    monkeypatch.setattr("sys.stderr", screen := Screen(case != "pipe"))
+    monkeypatch.setattr("sys.stderr", stderr := FakeStderr(case != "pipe"))
     threads = threading.active_count()
     with (line := progress.ProgressLine()).display():
         line.count("Objects read")
         assert case == "quick" or threading.active_count() <= threads  # no thread draws the line
-    assert screen.getvalue() == ""
+    assert stderr.getvalue() == ""

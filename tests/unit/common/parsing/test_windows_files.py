@@ -34,7 +34,7 @@ def as_windows_saves(request):
 
 
 @pytest.fixture
-def file(as_windows_saves, tmp_path):
+def save(as_windows_saves, tmp_path):  # writes a file as Windows does, and returns its path
     def write(name, text):
         (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
         (tmp_path / name).write_bytes(as_windows_saves(text))
@@ -43,48 +43,48 @@ def file(as_windows_saves, tmp_path):
     return write
 
 
-def test_settings_and_keys(file):
-    folder = file("client-id", "me\n").parent
+def test_settings_and_keys(save):
+    folder = save("client-id", "me\n").parent
     settings = SettingsWatcher(Settings, None, folder, {"ARUBA_CLIENT_SECRET": "\ufeffexample\r"}).current
     assert (settings.client_id, settings.client_secret) == ("me", "example")
 
 
-def test_the_api_key_of_install(file, as_windows_saves):
+def test_the_api_key_of_install(save, as_windows_saves):
     key = Credential("me", "example")
     assert from_secret({"client-id": as_windows_saves("me\n"), "client-secret": as_windows_saves("example")}) == key
-    assert read_offered_key(str(file("id", "me\n")), None, {"ARUBA_CLIENT_SECRET": "\ufeffexample\r"}) == key
+    assert read_offered_key(str(save("id", "me\n")), None, {"ARUBA_CLIENT_SECRET": "\ufeffexample\r"}) == key
     with pytest.raises(CommandError, match="stored API key cannot be read"):
         from_secret({"client-id": b"me", "client-secret": b"\xe8"})
 
 
-def test_a_kubeconfig_and_the_files_that_it_names(file, as_windows_saves):
-    def text(cluster, user):
+def test_a_kubeconfig_and_the_files_that_it_names(save, as_windows_saves):
+    def kubeconfig(cluster, user):
         named = {"contexts": {"context": {"cluster": "a", "user": "a"}}, "users": {"user": user}}
         named["clusters"] = {"cluster": {"server": "https://kube.test", **cluster}}
         whole = {group: [{"name": "a", **entry}] for group, entry in named.items()}
         return json.dumps({"current-context": "a", **whole}, indent="\t")
 
-    file("ca.pem", CA), file("token", "example\n")
-    access = read_kubeconfig(file("config", text({"certificate-authority": "ca.pem"}, {"tokenFile": "token"})))
+    save("ca.pem", CA), save("token", "example\n")
+    access = read_kubeconfig(save("config", kubeconfig({"certificate-authority": "ca.pem"}, {"tokenFile": "token"})))
     assert (access.authority, BearerToken(access.token).current()) == (CA, "example")
-    inline = text({"certificate-authority-data": b64encode(as_windows_saves(CA)).decode()}, {})
+    inline = kubeconfig({"certificate-authority-data": b64encode(as_windows_saves(CA)).decode()}, {})
     assert parse_untrusted(decode_text(as_windows_saves(inline))).authority == CA
 
 
-def test_a_certificate_and_timings(file, capsys):
-    assert main(["controllers", "--base-url", "https://hooks.test", "--ca-file", str(file("ca", f"# è\n{CA}"))]) == 0
+def test_a_certificate_and_timings(save, capsys):
+    assert main(["controllers", "--base-url", "https://hooks.test", "--ca-file", str(save("ca", f"# è\n{CA}"))]) == 0
     assert "\\r" not in capsys.readouterr().out  # YAML would escape a carriage return
-    assert load_timings(str(file("t", "VPC: {create: 3 reads}\n"))) != load_timings("fast")  # the simulator's timings
+    assert load_timings(str(save("t", "VPC: {create: 3 reads}\n"))) != load_timings("fast")  # the simulator's timings
 
 
-def test_journals_saved_on_windows_are_read(file, tmp_path):
+def test_journals_saved_on_windows_are_read(save, tmp_path):
     probe = ProbeJournal.begin("account", EPOCH)
-    assert ProbeJournal.load(file("probe.json", probe.model_dump_json(indent=2))) == probe
+    assert ProbeJournal.load(save("probe.json", probe.model_dump_json(indent=2))) == probe
     journal = UndeleteJournal("server", {"XDG_STATE_HOME": str(tmp_path)})
     deleted_object = {"kind": "Project", "metadata": {"name": "a", "namespace": "b"}, "spec": {}}
-    path = file("aruba-hooks/undelete/server/a.json", json.dumps([deleted_object], indent=2))
+    path = save("aruba-hooks/undelete/server/a.json", json.dumps([deleted_object], indent=2))
     assert [item.raw for item in journal.load_unfinished(discover())[path]] == [deleted_object]
-    file("aruba-hooks/undelete/server/b.json", "[\n{"), file("aruba-hooks/undelete/server/c.json", "[{}]")
+    save("aruba-hooks/undelete/server/b.json", "[\n{"), save("aruba-hooks/undelete/server/c.json", "[{}]")
     with pytest.raises(CommandError, match=r"b.json, line 2: this is not valid JSON.*c.json is not a list of"):
         journal.load_unfinished(discover())
 

@@ -8,7 +8,7 @@ from hooks.common.reconcile.reply_cache import MIN_LAG, CallFreshness, ReplyCach
 from hooks.common.webhook_api.replies import SyncReply
 from hooks.common.webhook_api.requests import Parent
 
-CREATING = SyncReply(status={"phase": "Creating"}, resyncAfterSeconds=1)
+CREATING_REPLY = SyncReply(status={"phase": "Creating"}, resyncAfterSeconds=1)
 
 
 def parent_in_call(version: str, phase: str) -> Parent:
@@ -19,7 +19,7 @@ def parent_in_call(version: str, phase: str) -> Parent:
 def test_only_the_replied_status_is_current() -> None:
     replies = ReplyCache(lambda: 0.0)
     assert replies.classify(parent_in_call(version="1", phase="Pending")) is CallFreshness.UNKNOWN
-    replies.record(parent_in_call(version="1", phase="Pending"), CREATING)
+    replies.record(parent_in_call(version="1", phase="Pending"), CREATING_REPLY)
     assert replies.classify(parent_in_call(version="2", phase="Creating")) is CallFreshness.CURRENT
     assert replies.classify(parent_in_call(version="3", phase="Active")) is CallFreshness.UNKNOWN
 
@@ -27,19 +27,19 @@ def test_only_the_replied_status_is_current() -> None:
 def test_after_a_lost_reply_at_most_one_call_counts_as_behind() -> None:
     now = 0.0
     replies = ReplyCache(lambda: now)
-    replies.record(parent_in_call(version="1", phase="Pending"), CREATING)
+    replies.record(parent_in_call(version="1", phase="Pending"), CREATING_REPLY)
     assert [replies.classify(parent_in_call(version="1", phase="Pending")) for _ in range(2)] == [
         CallFreshness.BEHIND,
         CallFreshness.UNKNOWN,
     ]
-    replies.record(parent_in_call(version="1", phase="Pending"), CREATING)
+    replies.record(parent_in_call(version="1", phase="Pending"), CREATING_REPLY)
     now += MIN_LAG + 1  # by now, the reply may have been lost
     assert replies.classify(parent_in_call(version="1", phase="Pending")) is CallFreshness.UNKNOWN
 
 
 def test_the_same_status_in_another_version_may_have_overwritten_a_newer_one() -> None:
     replies = ReplyCache(lambda: 0.0)
-    replies.record(parent_in_call(version="2", phase="Creating"), CREATING)
+    replies.record(parent_in_call(version="2", phase="Creating"), CREATING_REPLY)
     assert replies.classify(parent_in_call(version="2", phase="Creating")) is CallFreshness.CURRENT
     assert replies.classify(parent_in_call(version="4", phase="Creating")) is CallFreshness.UNKNOWN
 
@@ -54,5 +54,5 @@ def test_a_slow_cache_needs_no_read_unless_the_call_may_be_the_requeue(
     now = 0.0
     replies = ReplyCache(lambda: now)
     replies.record(parent_in_call("1", "Pending"), SyncReply(status={"phase": "Creating"}, resyncAfterSeconds=requeue))
-    now += lag
+    now += lag  # seconds between the reply and the next call
     assert replies.classify(parent_in_call(version="1", phase="Pending")) is freshness

@@ -27,7 +27,7 @@ from tests.support.sops import age_key, encrypted, pgp_key
 TOKEN_PATH = "/var/run/secrets/kubernetes.io/serviceaccount/token"
 URL = "http://127.0.0.1:9/a.yaml"
 URL_PLUGIN = f"apiVersion: builtin\nkind: PatchTransformer\nmetadata: {{name: a}}\npath: {URL}"
-LOCAL_PLUGIN = URL_PLUGIN.replace(URL, "a").replace(
+LOCAL_CONFIG_PLUGIN = URL_PLUGIN.replace(URL, "a").replace(
     "a}", "a, annotations: {config.kubernetes.io/local-config: 'true'}}"
 )
 PATH_PATCH = (
@@ -44,12 +44,12 @@ REFUSED = {
     "recursion": (chart(a='{{ define "a" }}{{ include "a" . }}{{ end }}\n{{ include "a" . }}'), "templates/a.yaml"),
     "environment": (chart(a='{{ env "HOME" }}'), 'templates/a.yaml, line 1: function "env" not defined'),
     "aliases": (chart(a=ALIAS_BOMB), "templates/a.yaml, document 1: document contains excessive aliasing"),
-    "zeros": (chart() | {"charts/a.tgz": gzip.compress(bytes(2**22))}, "charts/a.tgz: "),
+    "gzip bomb": (chart() | {"charts/a.tgz": gzip.compress(bytes(2**22))}, "charts/a.tgz: "),
     "list of values": (chart() | {"values.yaml": "- a"}, "values.yaml: this is a list, but an object is needed"),
     "missing subchart": (chart(meta={"dependencies": [{"name": "db"}]}), '"db" is not in the folder charts'),
     "readFile": ({"a": f'{{{{ readFile "{TOKEN_PATH}" }}}}'}, "a, line 1: readFile: the file"),
     "includedFiles": ({".component-config.yaml": "includedFiles: [../etc]"}, "is outside the source"),
-    "account": (  # reads the service account's token
+    "service account token": (
         kustomization(f"configMapGenerator: [{{name: a, files: [t={TOKEN_PATH}]}}]"),
         f'kustomization.yaml, line 2: "{TOKEN_PATH}" in configMapGenerator.files is outside the source',
     ),
@@ -60,11 +60,11 @@ REFUSED = {
     "URL in a plugin": (kustomization("transformers: [p]", p=URL_PLUGIN), "is a remote address"),
     "URL in an inline plugin": (kustomization(f"transformers: [{json.dumps(URL_PLUGIN)}]"), "is a remote address"),
     "path in a built plugin": (  # built: its configuration is the output of another kustomization
-        kustomization("transformers: [b]", **{"b/Kustomization": PATH_PATCH, "b/p": LOCAL_PLUGIN}, a=""),
+        kustomization("transformers: [b]", **{"b/Kustomization": PATH_PATCH, "b/p": LOCAL_CONFIG_PLUGIN}, a=""),
         "is outside the source",
     ),
     "path in a plugin that is local configuration": (
-        kustomization("transformers: [p]", p=LOCAL_PLUGIN.replace("path: a", f"path: {TOKEN_PATH}")),
+        kustomization("transformers: [p]", p=LOCAL_CONFIG_PLUGIN.replace("path: a", f"path: {TOKEN_PATH}")),
         "is outside the source",
     ),
     "path that only kustomize's parser finds": (
@@ -125,7 +125,7 @@ async def test_the_workers_are_as_before_after_all_hostile_input():
             # Only the endless one must run out of time.
             chosen_pool = WorkerPool(workers, seconds=1, trace=10) if name == "endless" else pool
             result = await chosen_pool.run(build_render_job(files))
-            assert message in result.fault, name
+            assert message in result.fault, name  # `fault` is the error message of the render
             assert await pool.run(normal) == before, name
         assert pool.running == 1  # one worker is enough for one job at a time
         assert sum(worker.resident_bytes() for worker in workers) < 1.2 * memory

@@ -48,7 +48,7 @@ class ClockCorrectingKube:
 
 
 class CountingCloud(FakeCloud):
-    """Accepts every create and counts them."""
+    """Accepts every create and counts them, whatever its `leave_by`, the latest time to send a request."""
 
     creates = 0
 
