@@ -29,7 +29,7 @@ from tests.support.time import LoopClock
 from tests.unit.test_transport import OK, answering  # a status line, and a local server that sends given bytes
 
 LOOKUP = config_map_template('lookupWithKubeConfig "v1" "ConfigMap" "default" "a" .far')  # `.far`: a kubeconfig
-REFUSED = {
+REFUSED_KUBECONFIGS = {
     "wide": ("[" + "a," * 60_000 + "]", "few entries"),
     "deep": ("[" * 3000, "few entries|not a valid"),
     "number": ("1" + ":1" * 60_000, "a single value"),  # a YAML number in base 60
@@ -41,9 +41,9 @@ REFUSED = {
 """Kubeconfigs that are costly to parse or would redirect a request, with a pattern of each error message."""
 
 
-@pytest.mark.parametrize("case", REFUSED)
+@pytest.mark.parametrize("case", REFUSED_KUBECONFIGS)
 def test_a_kubeconfig_cannot_block_the_process_or_choose_the_path(case: str) -> None:
-    text, message = REFUSED[case]
+    text, message = REFUSED_KUBECONFIGS[case]
     with pytest.raises(KubeconfigError, match=message):
         parse_untrusted(text)
 
@@ -81,12 +81,12 @@ async def test_a_queued_event_is_small() -> None:
 
 
 @pytest.mark.parametrize(
-    ("ending", "status", "remote"), [("/kube-system", 404, True), ("/configmaps/a", 200, True), ("/apis", 200, False)]
+    ("suffix", "status", "remote"), [("/kube-system", 404, True), ("/configmaps/a", 200, True), ("/apis", 200, False)]
 )
-async def test_a_malformed_response_is_shown_and_is_no_internal_error(cluster, user, ending, status, remote) -> None:
+async def test_a_malformed_response_is_shown_and_is_no_internal_error(cluster, user, suffix, status, remote) -> None:
     add_cluster(cluster)
     malformed = JSONResponse({"kind": "Status", "details": 1, "items": [1]}, status)
-    inject(cluster.net, "far.test", respond_with(malformed), matching(path=f"{ending}$"))
+    inject(cluster.net, "far.test", respond_with(malformed), matching(path=f"{suffix}$"))
     await user.apply(secret("far", value=kubeconfig()))
     # With `remote`, the Component's objects are in that cluster. Otherwise, only a lookup reads it.
     spec = {"kubeConfig": KUBECONFIG_REF} if remote else {"values": {"far": kubeconfig()}}

@@ -23,7 +23,7 @@ stringData: {password: {{ $password }}, url: "db:{{ $password }}"}
 
 
 @pytest.mark.parametrize(
-    # Helm's records, the Component's value `n`, whether the takeover needs a confirmation,
+    # Helm's release Secrets (its records), the Component's value `n`, whether the takeover needs a confirmation,
     # the rendered "REVISION IS_INSTALL N", and the hook Jobs that run
     ("records", "n", "needs_confirmation", "text", "hooks"),
     [
@@ -61,7 +61,7 @@ async def test_the_first_operation_continues_the_release(
     await user.deploy_files(HELM_CHART, values={"n": n})
     if needs_confirmation:
         message = await user.until_status("Error/TakeoverBlocked", "change ConfigMap default/shown in data.text")
-        # take_started returns the names of the Jobs and Pods that have started since its last call.
+        # The fixture `runs` records Jobs and Pods. take_started names those that have started since its last call.
         assert (runs.take_started(), (await user.live("ConfigMap", "shown"))["data"]) == ([], {"text": "before"})
         await confirm_as_advised(user, message)
     await user.until_ready(revision=2 if needs_confirmation else 1)  # a confirmation starts a new revision

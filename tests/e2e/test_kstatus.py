@@ -15,7 +15,7 @@ from tests.e2e.oracles import ask_oracle
 from tests.support.ready_objects import READY, ready_object
 
 OBJECT_COUNT = 50_000
-CONDITION = {
+CONDITION_VALUES = {
     "type": [
         *("Ready", "Reconciling", "Stalled", "Available", "Progressing", "ReplicaFailure", "PodScheduled"),
         *("Complete", "Failed", "Established", "NamesAccepted"),
@@ -26,8 +26,8 @@ CONDITION = {
         *("CrashLoopBackOff", "Any"),
     ],
 }
-VALUES: dict[object, list[Any]] = {
-    **CONDITION,
+KNOWN_VALUES: dict[object, list[Any]] = {
+    **CONDITION_VALUES,
     "phase": ["Bound", "Pending", "Running", "Succeeded", "Failed", "", "Odd"],
     "clusterIP": ["", "None"],
     "creationTimestamp": ["2001-01-01T00:00:00Z", "2201-01-01T00:00:00Z", "yesterday"],
@@ -40,7 +40,7 @@ ARBITRARY_VALUES: list[Any] = [None, True, "3", "", 2.5, [], [None], ["text"], {
 
 def test_random_objects_have_the_readiness_that_the_library_computes() -> None:
     objects = list(_objects(random.Random(7)))  # noqa: S311 - repeatable, not secret
-    outputs = map(bytes.decode, ask_oracle("kstatus", objects))
+    outputs = map(bytes.decode, ask_oracle("kstatus", objects))  # the oracle is a Go program with the real library
     now = datetime.now(UTC)
     seen = set()
     for obj, response in zip(objects, outputs, strict=True):
@@ -59,7 +59,7 @@ def _objects(rng: random.Random) -> Iterator[Any]:
     for _ in range(OBJECT_COUNT):
         obj = ready_object(rng.choice(kinds))
         if rng.random() < 0.3:
-            condition = {field: rng.choice(values) for field, values in CONDITION.items()}
+            condition = {field: rng.choice(values) for field, values in CONDITION_VALUES.items()}
             obj["status"].setdefault("conditions", []).append(condition)
             rng.shuffle(obj["status"]["conditions"])
         for _ in range(rng.choice((0, 1, 1, 2, 2, 3, 5))):
@@ -77,8 +77,8 @@ def _change_random_field(obj: Any, rng: random.Random) -> None:
         parent[field] = copy.deepcopy(rng.choice(ARBITRARY_VALUES))
     elif type(old) is int:
         parent[field] = old + rng.choice((-1, 1))
-    elif field in VALUES:
-        parent[field] = rng.choice(VALUES[field])
+    elif field in KNOWN_VALUES:
+        parent[field] = rng.choice(KNOWN_VALUES[field])
     elif field == "metadata":
         parent[field] = {**(old if isinstance(old, dict) else {}), "deletionTimestamp": "2026-07-01T08:00:00Z"}
 

@@ -30,8 +30,8 @@ from tests.support.waiting import until
 
 pytestmark = pytest.mark.real_time
 
-ANYTHING: Object = {"type": "object", "x-kubernetes-preserve-unknown-fields": True}
-LOOSE: Object = {"type": "object", "properties": {"spec": ANYTHING, "status": ANYTHING}}
+ANY_OBJECT: Object = {"type": "object", "x-kubernetes-preserve-unknown-fields": True}
+LOOSE_SCHEMA: Object = {"type": "object", "properties": {"spec": ANY_OBJECT, "status": ANY_OBJECT}}
 INVALID_SPEC = {"tenant": "../t-200"}
 """A spec that every strict schema rejects and every loose one accepts."""
 UNKNOWN_FIELDS = {"colour": "blue", "placement": {"rack": 7}}
@@ -102,11 +102,11 @@ async def test_objects_stored_before_the_installation_work_or_report_why_not(
     good = _with_unknown_fields(stack_of("full"))
     async with cluster.client() as kube:
         await install(kube)  # the Aruba operator's CRDs and roles
-        await remove_checks(kube)
+        await install_loose_crds(kube)
         for item in [*good, *(item for item, _ in BROKEN), _without_spec()]:
             response = await kube.post(f"{API}/namespaces/default/{PLURALS[item['kind']]}", json=item)
             assert response.status_code == 201, response.text
-        await tighten(kube)
+        await install_strict_crds(kube)
     async with real_system(cluster, tmp_path) as system:
         await system.until(lambda: _have_expected_statuses(system))
         await system.assert_idle()  # for ten seconds, no object is written or reconciled in a loop
@@ -126,12 +126,12 @@ async def test_objects_stored_before_the_installation_work_or_report_why_not(
 async def test_active_objects_survive_stricter_schemas(cluster: ControlPlane, tmp_path: Path) -> None:
     """The schemas become strict while everything is running. Nothing is lost or sent, and edits still work."""
     async with real_system(cluster, tmp_path) as system:
-        await remove_checks(system.kube)
+        await install_loose_crds(system.kube)
         await system.apply(*_with_unknown_fields(stack_of("full")))
         await system.until(lambda: all_active_and_ready(system))
         before, writes = {display_name(item): item for item in await system.objects()}, len(await system.writes())
         assert all(item["spec"].get("colour") == "blue" for item in before.values())
-        await tighten(system.kube)
+        await install_strict_crds(system.kube)
         await _label_all(system)
         await system.until(lambda: all_active_and_ready(system))
         await system.assert_idle()
@@ -155,12 +155,12 @@ async def test_objects_with_unreadable_specs_keep_their_resources(cluster: Contr
     async with real_system(cluster, tmp_path) as system:
         await system.apply(*stack_of("full"))
         await system.until(lambda: all_active_and_ready(system))
-        await remove_checks(system.kube)
+        await install_loose_crds(system.kube)
         writes = len(await system.writes())
         ids = {display_name(item): item["status"]["resourceID"] for item in await system.objects()}
         for item in await system.objects():
             await system.patch(item["kind"], name_of(item), {"spec": INVALID_EDITS[item["kind"]]})
-        await tighten(system.kube)
+        await install_strict_crds(system.kube)
         await system.until(lambda: _all_report(system, "[SpecUnreadable]"))
         await _label_all(system)
         await system.assert_idle()
@@ -169,15 +169,15 @@ async def test_objects_with_unreadable_specs_keep_their_resources(cluster: Contr
         await delete_all(system, seeded_random(115))
 
 
-async def remove_checks(kube: AsyncClient) -> None:
+async def install_loose_crds(kube: AsyncClient) -> None:
     """Installs the CRDs without any checks."""
     definitions = deepcopy(crds(discover()))
     for item in definitions:
-        item["spec"]["versions"][0]["schema"]["openAPIV3Schema"] = LOOSE
+        item["spec"]["versions"][0]["schema"]["openAPIV3Schema"] = LOOSE_SCHEMA
     await _install(kube, definitions, probe_status=201)
 
 
-async def tighten(kube: AsyncClient) -> None:
+async def install_strict_crds(kube: AsyncClient) -> None:
     """Installs the real CRDs over the existing ones."""
     await _install(kube, crds(discover()), probe_status=422)
 

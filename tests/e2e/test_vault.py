@@ -32,7 +32,7 @@ async def test_the_webhooks_log_in_to_vault_with_their_service_account(tmp_path:
             await install_with_helm(env, skip=INSTALLING_COMMANDS)  # prepares Metacontroller, Secrets and values
             await _configure_vault(env)
             await follow_page(
-                env, VAULT, ["4. Configure the operator"], edit=lambda _, text: _with_bao(env, server.url, text)
+                env, VAULT, ["4. Configure the operator"], edit=lambda _, text: _local_values(env, server.url, text)
             )
             await env.sh("kubectl annotate namespace default arubacloud.com/tenants=ARU-000001")
             await env.sh("kubectl create namespace team-blue && kubectl create namespace team-green")
@@ -61,8 +61,8 @@ async def _configure_vault(env: InstallEnvironment) -> None:
     await follow_page(env, VAULT, sections, {"kubernetes_host=": with_cluster_url, "bao kv put": with_simulator_key})
 
 
-def _with_bao(env: InstallEnvironment, url: str, text: str) -> str:
-    """Removes the CA, since a development server has no TLS."""
+def _local_values(env: InstallEnvironment, url: str, text: str) -> str:
+    """Points the chart's values at the simulator and at OpenBao. Removes the CA: a development server has no TLS."""
     values = yaml.safe_load(env.with_simulator_url(text))
     vault = values["config"]["auth"]["multi"]["vault"]
     del vault["ca"]

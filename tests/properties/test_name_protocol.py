@@ -31,7 +31,7 @@ async def test_no_resource_from_the_console_is_changed_and_no_own_resource_is_le
     assert runs > 50  # the search did not end early
 
 
-def id_without(part: str):
+def live_with_id_ignoring(part: str):
     """Returns `ByName.live` with an ID that does not depend on the path, or on the date."""
     real_live = ByName.live
 
@@ -44,12 +44,12 @@ def id_without(part: str):
 
 
 RULES = {
-    "the path is part of the ID": (TWO_SERVICES, ByName, "live", id_without("path")),
-    "the date is part of the ID": (DATABASE, ByName, "live", id_without("date")),
+    "the path is part of the ID": (TWO_SERVICES, ByName, "live", live_with_id_ignoring("path")),
+    "the date is part of the ID": (DATABASE, ByName, "live", live_with_id_ignoring("date")),
     "the older object has priority": (SAME_SERVICE, name_checks, "_has_priority", lambda *_: False),
     "the name is free just before the fence": (USER, create, "check_name_free", NO_CHECK),
     "the resource is the same just before the DELETE": (DATABASE, delete, "check_name_not_reused", NO_CHECK),
-    "data that is found is kept": (DATABASE, adopt, "creation_tag", lambda ctx, _live: ctx.owner_tag),
+    "found data does not count as created": (DATABASE, adopt, "creation_tag", lambda ctx, _live: ctx.owner_tag),
     "only the time of the request counts": (USER, ownership, "_fits_attempt_time", lambda *_: True),
 }
 """For each rule: a scenario that needs it, and the arguments of `monkeypatch.setattr` that remove it."""

@@ -82,20 +82,20 @@ def namespaced_name(item: Object) -> str:
     return f"{item['metadata']['namespace']}/{item['metadata']['name']}"
 
 
-def planned_calls(plan: Plan, real: dict[tuple[str, str], str]) -> dict[str, list[str]]:
+def planned_calls(plan: Plan, real_ids: dict[tuple[str, str], str]) -> dict[str, list[str]]:
     """Returns the planned calls by collection and resource, with the IDs that the resources then got."""
     # A plan gives new resources the IDs `new-...`.
-    names = {new: real[key] for key, new in plan.ids.items() if new.startswith("new-") and real.get(key)}
+    id_map = {new: real_ids[key] for key, new in plan.ids.items() if new.startswith("new-") and real_ids.get(key)}
     calls = [(item.call.method, item.call.path, item.call.body) for item in plan.actions if item.call is not None]
-    return _group_by_resource(calls, names)
+    return _group_by_resource(calls, id_map)
 
 
-def _group_by_resource(calls: list[tuple[str, str, Any]], names: dict[str, str]) -> dict[str, list[str]]:
+def _group_by_resource(calls: list[tuple[str, str, Any]], id_map: dict[str, str]) -> dict[str, list[str]]:
     found: dict[str, list[str]] = defaultdict(list)
     for method, where, body in calls:
         text = json.dumps([method, where, _without_owner_tags(body)], sort_keys=True)
-        for new in sorted(names, key=len, reverse=True):  # a short ID can be the start of a longer one
-            text = text.replace(new, names[new])
+        for new in sorted(id_map, key=len, reverse=True):  # a short ID can be the start of a longer one
+            text = text.replace(new, id_map[new])
         name = ((body or {}).get("metadata") or {}).get("name", "")
         real_path = json.loads(text)[1]
         found[f"{real_path} {name}" if method == "POST" else real_path].append(text)
@@ -161,7 +161,7 @@ async def test_a_plan_matches_the_calls_and_results_that_follow(seed: int) -> No
         real = {(i["kind"], namespaced_name(i)): i["status"].get("resourceID", "") for i in await system.objects()}
         accepted = [row for row in await system.writes(since) if row["status"] < 300]
         actual = [(row["method"], row["path"], row["requestBody"]) for row in accepted]
-        assert _group_by_resource(actual, names={}) == planned_calls(plan, real), plan.report()
+        assert _group_by_resource(actual, id_map={}) == planned_calls(plan, real), plan.report()
         for planned in plan.final_statuses:
             namespace, name = planned.path.split("/")
             status = await system.status(planned.kind, name, namespace)

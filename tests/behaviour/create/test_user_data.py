@@ -20,7 +20,7 @@ ENCODED = b64encode(CLOUD_CONFIG.encode()).decode()
 
 
 def record_user_data(system: System, refusal: str = "") -> list[str]:
-    """Collects the user data of the requests, which the simulator's log hides. A `refusal` rejects them."""
+    """Collects the user data of the requests, which the simulator's log hides. `refusal` is the text of a 400."""
     sent, pass_on = [], system.net.handle_async_request
 
     async def handle(request: Request) -> Response:

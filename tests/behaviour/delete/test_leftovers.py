@@ -113,7 +113,7 @@ async def test_the_presets_of_a_created_project_are_deleted(stack: str, lists_om
 async def test_a_preset_with_a_tag_that_lists_omit_is_kept() -> None:
     async with running_system() as system:
         await system.set_quirks(projectPreset=True, listsOmitTags=True)
-        await system.apply_until_active(*stack_of("address"))
+        await system.apply_until_active(*stack_of("address"))  # a Project and an ElasticIP, but no VPC
         [preset] = await system.resources("VPC")
         await system.admin("POST", f"resources/{preset['id']}", {"metadata": {"tags": ["mine"]}})
         await delete(system, ("Project", "shop"))

@@ -24,7 +24,7 @@ async def assert_survives_404(system: System, kind: str, path: str) -> None:
     await system.admin("DELETE", "faults")
     await system.until(system.all_active, within=900)
     after = await kinds.subject_status(system, kind)
-    assert (after["resourceID"], after["origin"]) == (before["resourceID"], "Created")
+    assert (after["resourceID"], after["origin"]) == (before["resourceID"], "Created")  # not "Adopted"
     assert after.get("lostResourceID") is None
     await kinds.delete_subject(system, kind, within=300)
     assert await system.resources(kind) == []

@@ -25,7 +25,7 @@ from tests.unit.cli.test_plan_report import plan_report
 RULE, JOB = "SecurityRule", "ScheduledJob"
 EDITS: dict[str, Object] = {RULE: {"port": 443}, JOB: {"cron": "0 5 * * *"}}
 """For each kind, a change that the cloud cannot make in place, so that the operator replaces the resource."""
-CREATES = {"method": "POST", "path": "/projects/"}
+CREATE_REQUESTS = {"method": "POST", "path": "/projects/"}
 REFUSAL = {"status": 400, "body": {"title": "Refused", "errors": [{"field": "Target", "message": "no"}]}}
 
 pytestmark = pytest.mark.kinds(RULE)
@@ -92,7 +92,7 @@ async def test_plan_shows_the_move_and_the_replacement() -> None:
 )
 async def test_the_old_resource_is_kept_while_the_new_one_is_refused(kind: str, reverted: bool) -> None:
     async with running_with_subject(kind) as (system, old):
-        await system.inject_faults({"match": CREATES, "then": REFUSAL})
+        await system.inject_faults({"match": CREATE_REQUESTS, "then": REFUSAL})
         await edit_to_replace(system, kind)
         await asyncio.sleep(40)
         await system.delete(kind, kinds.name(kind))
@@ -109,7 +109,7 @@ async def test_the_old_resource_is_kept_while_the_new_one_is_refused(kind: str, 
 
 async def test_the_old_object_waits_for_a_slow_successor() -> None:
     async with running_with_subject(RULE) as (system, old):
-        await system.inject_faults({"match": CREATES, "then": REFUSAL})
+        await system.inject_faults({"match": CREATE_REQUESTS, "then": REFUSAL})
         await edit_to_replace(system, RULE)
         await asyncio.sleep(40)
         await system.apply(with_annotations(successor(RULE, **EDITS[RULE]), suspend="true"))
@@ -123,7 +123,7 @@ async def test_the_old_object_waits_for_a_slow_successor() -> None:
 
 async def test_a_replacement_is_handed_over_only_once() -> None:
     async with running_with_subject(RULE) as (system, old):
-        await system.inject_faults({"match": CREATES, "then": REFUSAL})
+        await system.inject_faults({"match": CREATE_REQUESTS, "then": REFUSAL})
         await edit_to_replace(system, RULE)
         await asyncio.sleep(10)
         await system.apply(successor(RULE, **EDITS[RULE]))
@@ -138,7 +138,7 @@ async def test_a_replacement_is_handed_over_only_once() -> None:
 async def test_a_hand_over_whose_reply_is_lost_is_repeated() -> None:
     async with running_with_subject(RULE) as (system, old):
         await system.set_quirks(uniqueNames=False)
-        await system.inject_faults({"match": CREATES, "times": 1, "then": {"status": 500}})
+        await system.inject_faults({"match": CREATE_REQUESTS, "times": 1, "then": {"status": 500}})
         await edit_to_replace(system, RULE)
         await asyncio.sleep(35)
         killed = asyncio.Event()
@@ -161,7 +161,7 @@ async def test_a_hand_over_whose_reply_is_lost_is_repeated() -> None:
 async def test_the_new_object_finds_the_result_of_a_lost_response(kind: str) -> None:
     async with running_with_subject(kind, adoption_scope="any") as (system, old):
         await system.set_quirks(uniqueNames=False)
-        lost = {"match": CREATES, "times": 1, "then": {"delay": 2, "drop": "after"}}  # the response is lost
+        lost = {"match": CREATE_REQUESTS, "times": 1, "then": {"delay": 2, "drop": "after"}}  # the response is lost
         await system.inject_faults(lost)
         await edit_to_replace(system, kind)
         await asyncio.sleep(1.8)  # the delayed create has not ended yet
@@ -175,7 +175,7 @@ async def test_a_resize_finishes_after_a_rename_although_the_old_object_still_ex
     async with running_server() as (system, old):
         await resize(system)
         await system.until(lambda: system.calls(method="DELETE"), every=0.01)
-        *_, server = stack(flavorName=NEW_FLAVOR, resizePolicy="Replace")
+        *_, server = stack(flavorName=NEW_FLAVOR, resizePolicy="Replace")  # the server is the last manifest
         await system.apply(renamed(server, "second", moved_from="shop"))
         assert await until_successor_ready(system, "CloudServer") != old
 
@@ -188,7 +188,7 @@ async def test_a_rule_is_replaced_once_after_a_kill_at_any_write(write: int, kil
     async with running_with_subject(RULE, adoption_scope="any") as (system, old):
         await system.set_quirks(uniqueNames=False)
         if kill_in_hand_over:
-            await system.inject_faults({"match": CREATES, "times": 1, "then": REFUSAL})
+            await system.inject_faults({"match": CREATE_REQUESTS, "times": 1, "then": REFUSAL})
             await edit_to_replace(system, RULE)
             await asyncio.sleep(3)
         writes, killed = count(0), asyncio.Event()  # write 0 is the test's own

@@ -47,7 +47,7 @@ pytestmark = pytest.mark.every_kind("SecurityRule")
 
 INVALID_TENANTS = ["t-200/../t-300", "../sys/mounts", "t-100%2f..", "T-100 ", "x" * 300]
 """Names that must never become part of a path in Vault."""
-BY_NAMESPACE = {"ARUBA_TENANT_POLICY": "namespace"}
+BY_NAMESPACE = {"ARUBA_TENANT_POLICY": "namespace"}  # a Namespace's annotation lists the tenants that it may use
 NOT_ALLOWED, MISMATCH = "TenantNotAllowed", "TenantMismatch"
 
 
@@ -266,19 +266,19 @@ async def create_and_change_tenant(system: System, kind: str) -> tuple[str, int,
     return resource_id, since, reads
 
 
-MISMATCHES = {MISMATCH: ({}, (OTHER_TENANT, OWN_TENANT)), NOT_ALLOWED: (BY_NAMESPACE, (OTHER_TENANT,))}
+TENANT_EDIT_CASES = {MISMATCH: ({}, (OTHER_TENANT, OWN_TENANT)), NOT_ALLOWED: (BY_NAMESPACE, (OTHER_TENANT,))}
 """For each reason after an edit of the tenant: the operator's settings, and the tenants that the message names."""
 
 
 @pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)
-@pytest.mark.parametrize("reason", MISMATCHES)
+@pytest.mark.parametrize("reason", TENANT_EDIT_CASES)
 @pytest.mark.field_case(3, 81)
 async def test_a_changed_tenant_stops_all_changes(kind: str, reason: str) -> None:
     """The API server accepts the edit, since a wrong tenant must be correctable.
 
     The resource is kept and only read, as the tenant that created it, until the tenant matches the parent's again.
     """
-    environ, named_tenants = MISMATCHES[reason]
+    environ, named_tenants = TENANT_EDIT_CASES[reason]
     async with two_tenants(**environ, ARUBA_LISTING_AGE="1m") as system:  # reads the cloud every minute
         await system.annotate("Namespace", "default", tenants=OWN_TENANT)
         resource_id, since, reads = await create_and_change_tenant(system, kind)
@@ -404,11 +404,11 @@ async def test_a_resource_of_another_tenant_cannot_be_adopted(policy: str) -> No
 
 
 @pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)
-@pytest.mark.parametrize("reason", MISMATCHES)
+@pytest.mark.parametrize("reason", TENANT_EDIT_CASES)
 @pytest.mark.field_case(3, 81)
 async def test_a_deletion_uses_the_tenant_of_the_creation(kind: str, reason: str) -> None:
     """An edit to another tenant, even to one that is not allowed, stops the object but not its deletion."""
-    environ, _ = MISMATCHES[reason]
+    environ, _ = TENANT_EDIT_CASES[reason]
     async with two_tenants(**environ) as system:
         await system.annotate("Namespace", "default", tenants=OWN_TENANT)
         resource_id, _, _ = await create_and_change_tenant(system, kind)

@@ -70,6 +70,7 @@ def test_a_transition_rule_needs_an_old_value():
 
 
 def test_with_an_optional_old_self_it_runs_always():
+    """With `optionalOldSelf`, a transition rule also runs for a new object."""
     rule = {"rule": "oldSelf.hasValue() ? oldSelf.value() == self : self == 'new'", "optionalOldSelf": True}
     schema = Schema({"type": "object", "properties": {"f": {"type": "string", "x-kubernetes-validations": [rule]}}})
     assert validation_errors(schema, "new") == []
@@ -99,6 +100,7 @@ def test_the_error_of_a_rule_without_a_message_quotes_the_rule():
 
 
 def test_rules_of_untouched_values_do_not_block():
+    """Validation ratcheting: an update may keep a value that violates a rule."""
     schema = Schema(
         {
             "type": "object",

@@ -30,7 +30,7 @@ HTTP, HTTPS = (f"{scheme}://{HOOKS_NAME}.{NAMESPACE}.svc:{port}" for scheme, por
 
 
 @pytest.mark.parametrize(  # `edition` is a text in the URLs that makes Metacontroller read its Secrets again
-    ("mode", "base", "auth"),
+    ("installation_name", "base_url", "auth"),
     [
         ("token", HTTP, WebhookAuth(bearer=BEARER)),
         ("no authentication", HTTP, WebhookAuth()),
@@ -41,9 +41,9 @@ HTTP, HTTPS = (f"{scheme}://{HOOKS_NAME}.{NAMESPACE}.svc:{port}" for scheme, por
         ("go chart", f"http://{HOOKS_NAME}.{NAMESPACE}.svc.cluster.local:8080", WebhookAuth(bearer=BEARER)),
     ],
 )
-def test_the_controllers_are_the_generated_ones(catalog, mode, base, auth):
-    found = of_kind("CompositeController", render(INSTALLATIONS[mode]))
-    expected = composite_controllers(operator_names(catalog, base), auth=auth)
+def test_the_controllers_are_the_generated_ones(catalog, installation_name, base_url, auth):
+    found = of_kind("CompositeController", render(INSTALLATIONS[installation_name]))
+    expected = composite_controllers(operator_names(catalog, base_url), auth=auth)
     for item in found:
         assert item["metadata"].pop("labels")["app.kubernetes.io/managed-by"] == "Helm"
     assert found == expected
@@ -85,9 +85,9 @@ def test_metacontroller_reads_secrets_only_if_a_controller_names_one():
     assert "aruba-cloud-operator-metacontroller-secrets" in roles(render(INSTALLATIONS["client certificate"]))
 
 
-@pytest.mark.parametrize("mode", INSTALLATIONS)
-def test_no_role_has_wildcards_and_the_webhooks_cannot_read_secrets(mode):
-    for item in of_kind("ClusterRole", render(INSTALLATIONS[mode])):
+@pytest.mark.parametrize("installation_name", INSTALLATIONS)
+def test_no_role_has_wildcards_and_the_webhooks_cannot_read_secrets(installation_name):
+    for item in of_kind("ClusterRole", render(INSTALLATIONS[installation_name])):
         words = {word for rule in item["rules"] for words in rule.values() for word in words}
         assert "*" not in words
         if not item["metadata"]["name"].endswith("-secrets"):
@@ -108,7 +108,7 @@ def test_the_roles_view_and_edit_include_the_operators_kinds(catalog):
 
 
 def test_metacontrollers_account_gets_its_roles(catalog):
-    found = render(INSTALLATIONS["options on"])
+    found = render(INSTALLATIONS["options on"])  # these values set metacontroller.serviceAccount
     bindings = {item["metadata"]["name"]: item for item in of_kind("ClusterRoleBinding", found)}
     for name in ("aruba-cloud-operator-metacontroller", "aruba-cloud-operator-metacontroller-secrets"):
         assert bindings[name]["roleRef"]["name"] == name

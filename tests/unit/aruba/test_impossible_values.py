@@ -9,7 +9,7 @@ from tests.support.impossible_values import CASES, CATALOG, changed_sample
 RULES = warning_rules(CATALOG)
 
 
-def stored_object(kind, change):
+def sample_with_defaults(kind, change):
     item = changed_sample(kind, change)
     return item | {"spec": CATALOG[kind].spec.model_validate(item["spec"]).model_dump(mode="json", exclude_none=True)}
 
@@ -17,7 +17,7 @@ def stored_object(kind, change):
 def test_each_impossible_value_is_named_and_no_other():
     warned_texts = set()
     for kind, change, field in CASES:  # `field` is the impossible field, or empty for a valid change
-        item = stored_object(kind, change)
+        item = sample_with_defaults(kind, change)
         texts = list(admission_warnings(RULES, item, old=None))
         assert any(f"spec.{field}" in text for text in texts) if field else not texts, (kind, change, texts)
         spec = CATALOG[kind].spec.model_validate(item["spec"])
@@ -27,21 +27,22 @@ def test_each_impossible_value_is_named_and_no_other():
     assert all("needs the name of an object" in text or "more than once" in text for text in untried), untried
 
 
-def test_each_kind_with_checks_has_warnings():
+def test_each_kind_with_checks_has_warnings():  # `kind.impossible` declares the warnings
     """Only a new user needs a password, and the admission policy cannot know whether an object adopts one by name."""
     assert [str(kind) for kind in CATALOG if len(kind.impossible) < len(kind.checks)] == ["DBaaSUser"]
 
 
 def test_the_object_name_gets_no_warning_if_the_spec_names_the_cloud_resource():
     for kind, warned in (("DBaaS", True), ("DBaaSDatabase", False)):
-        item = stored_object(kind, {}) | {"metadata": {"name": "db"}}  # the name is too short for the cloud
+        item = sample_with_defaults(kind, {}) | {"metadata": {"name": "db"}}  # the name is too short for the cloud
         assert bool(list(admission_warnings(RULES, item, old=None))) == warned
 
 
 def test_only_the_write_that_introduces_an_impossible_value_gets_a_warning_and_no_adoption_does():
     # A bootable volume needs an image.
-    right, wrong = stored_object("BlockStorage", {}), stored_object("BlockStorage", {"bootable": True})
+    right, wrong = sample_with_defaults("BlockStorage", {}), sample_with_defaults("BlockStorage", {"bootable": True})
     assert list(admission_warnings(RULES, wrong, old=right))
-    assert not list(admission_warnings(RULES, stored_object("BlockStorage", {"bootable": True, "sizeGB": 99}), wrong))
+    still_wrong = sample_with_defaults("BlockStorage", {"bootable": True, "sizeGB": 99})
+    assert not list(admission_warnings(RULES, still_wrong, old=wrong))
     wrong["metadata"]["annotations"] = {RESOURCE_ID: "1"}
     assert not list(admission_warnings(RULES, wrong, old=None))

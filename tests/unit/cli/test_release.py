@@ -29,7 +29,7 @@ VPC = KINDS["VPC"]
 VPC_PATH = f"{ARUBA_API}/namespaces/default/vpcs/net-a"
 METACONTROLLER_FINALIZER = "metacontroller.io/compositecontroller-vpcs.arubacloud.com"
 GO_FINALIZER = "vpc.arubacloud.com/finalizer"
-CONTROLLER = ActiveOperator("CompositeController vpcs.arubacloud.com")
+RUNNING_OPERATOR = ActiveOperator("CompositeController vpcs.arubacloud.com")
 
 
 @asynccontextmanager
@@ -42,11 +42,11 @@ async def system_without_operator(*items: Object) -> AsyncIterator[System]:
     await system.kubernetes.aclose()
 
 
-def vpc_with_operator_metadata(*more: str) -> Object:
+def vpc_with_operator_metadata(*other_finalizers: str) -> Object:
     """Returns a VPC with everything that operators write, and with metadata of the user and of others."""
     item = vpc()
     item["metadata"] |= {
-        "finalizers": [METACONTROLLER_FINALIZER, GO_FINALIZER, *more],
+        "finalizers": [METACONTROLLER_FINALIZER, GO_FINALIZER, *other_finalizers],
         "annotations": {
             "arubacloud.com/owner-references": "[]",
             "arubacloud.com/create-pending": "none u",  # a create is recorded but not sent; "u" is the UID
@@ -60,12 +60,12 @@ def vpc_with_operator_metadata(*more: str) -> Object:
     return item
 
 
-def cluster(system: System) -> ApiClient:
+def api_client(system: System) -> ApiClient:
     return ApiClient(system.kube, system.clock)
 
 
 async def release(system: System, *operators: ActiveOperator, apply: bool = True) -> ReleaseResult:
-    return await release_object(cluster(system), ReleaseTarget(VPC, VPC_PATH, operators), apply)
+    return await release_object(api_client(system), ReleaseTarget(VPC, VPC_PATH, operators), apply)
 
 
 async def test_all_traces_of_the_operators_are_removed_and_nothing_else() -> None:
@@ -93,7 +93,7 @@ async def test_without_yes_the_changes_are_only_shown() -> None:
 async def test_an_object_in_deletion_is_released_even_if_an_operator_runs() -> None:
     async with system_without_operator(vpc_with_operator_metadata()) as system:
         await system.delete("VPC", "net-a")
-        report = await release(system, CONTROLLER)
+        report = await release(system, RUNNING_OPERATOR)
         assert report.succeeded
         assert "this completes its deletion" in report.text
         assert "already started" in report.text
@@ -107,16 +107,16 @@ async def test_an_object_that_remains_is_not_released_while_an_operator_runs(del
         if deleted:
             await system.delete("VPC", "net-a")
         before = await system.get("VPC", "net-a")
-        report = await release(system, CONTROLLER)
+        report = await release(system, RUNNING_OPERATOR)
         assert not report.succeeded
-        assert report.obstacles == (CONTROLLER,)
+        assert report.obstacles == (RUNNING_OPERATOR,)
         assert await system.get("VPC", "net-a") == before
 
 
 async def test_an_object_without_traces_is_not_changed() -> None:
     async with system_without_operator(vpc()) as system:
         before = await system.get("VPC", "net-a")
-        report = await release(system, CONTROLLER)
+        report = await release(system, RUNNING_OPERATOR)
         assert report.succeeded
         assert "nothing to remove" in report.text
         assert await system.get("VPC", "net-a") == before
@@ -209,7 +209,7 @@ async def test_after_the_release_the_cloud_resource_remains_without_its_object(k
         await asyncio.gather(running, return_exceptions=True)
         before = await system.writes()
         path = f"{ARUBA_API}/namespaces/default/{KINDS[kind].names.plural}/{kinds.name(kind)}"
-        assert (await release_object(cluster(system), ReleaseTarget(KINDS[kind], path, ()), apply=True)).succeeded
+        assert (await release_object(api_client(system), ReleaseTarget(KINDS[kind], path, ()), apply=True)).succeeded
         metadata = (await system.get(kind, kinds.name(kind)))["metadata"]
         assert not metadata.get("finalizers")
         assert not metadata.get("labels")

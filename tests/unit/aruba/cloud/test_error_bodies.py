@@ -17,7 +17,7 @@ from tests.support.types import Object
 PROBLEM_HEADERS = {"content-type": "application/problem+json"}
 TRACE = "00-86dd2c3651e19162ea8007a9c961c43a-a89dcb232bcfacd4-00"
 VALIDATION_TITLE = "One or more validation errors occurred."
-RFC = "https://tools.ietf.org/html/rfc9110#section-15.5"
+PROBLEM_TYPE_PREFIX = "https://tools.ietf.org/html/rfc9110#section-15.5"
 
 
 def classify(body: Object, status: int = 0) -> Failure:
@@ -27,7 +27,7 @@ def classify(body: Object, status: int = 0) -> Failure:
 def validation_error_body(errors: Any, title: str = VALIDATION_TITLE) -> Object:
     """The error body from Aruba's documentation, with these errors."""
     return {
-        "type": f"{RFC}.1",
+        "type": f"{PROBLEM_TYPE_PREFIX}.1",
         "title": title,
         "status": 400,
         "instance": "projects/P/providers/Aruba.Network/vpcs",
@@ -71,16 +71,16 @@ def test_each_recorded_shape_of_errors_gives_the_same_text(shape: str) -> None:
     )
 
 
-EXAMPLES = {
+CASES_BY_STATUS = {
     "404": (
-        {"type": f"{RFC}.5", "title": "Not Found", "status": 404, "traceId": "00-...-00"},
+        {"type": f"{PROBLEM_TYPE_PREFIX}.5", "title": "Not Found", "status": 404, "traceId": "00-...-00"},
         Cause.GONE,
         "Not Found (HTTP 404, trace 00-...-00)",
         False,
     ),
     "403": (
         {
-            "type": f"{RFC}.4",
+            "type": f"{PROBLEM_TYPE_PREFIX}.4",
             "title": "Forbidden",
             "status": 403,
             "detail": "User is not authorized to perform the operation on the resource.",
@@ -99,9 +99,9 @@ EXAMPLES = {
 """By status: the body, the expected cause and text, and whether the request may have had an effect."""
 
 
-@pytest.mark.parametrize("example", EXAMPLES)
+@pytest.mark.parametrize("example", CASES_BY_STATUS)
 def test_recorded_bodies_of_other_codes(example: str) -> None:
-    body, cause, text, sent = EXAMPLES[example]
+    body, cause, text, sent = CASES_BY_STATUS[example]
     failure = classify(body)
     assert (failure.cause, failure.text, failure.sent) == (cause, text, sent)
     assert (failure.title, failure.detail) == (body["title"], body.get("detail", ""))
@@ -141,7 +141,7 @@ def test_the_same_message_about_a_field_is_an_error_in_the_spec(message: str) ->
     assert (failure.cause, failure.detail) == (Cause.SEMANTIC, f"Validation: Thing: {message}")
 
 
-FIELDS = (
+FIELD_ERRORS = (
     ("Status", "Invalid status", Cause.NOT_READY),
     ("Tag", "length must be at least 4", Cause.SEMANTIC),
     ("Name", "Location Value: string not found.", Cause.SEMANTIC),
@@ -155,7 +155,7 @@ MEMBER_NAMES = (  # the keys for the field and for the message in an entry of `e
 )
 
 
-@pytest.mark.parametrize(("field", "message", "cause"), FIELDS)
+@pytest.mark.parametrize(("field", "message", "cause"), FIELD_ERRORS)
 def test_known_messages_about_a_field_have_one_class_in_every_shape(field: str, message: str, cause: Cause) -> None:
     shapes: list[Any] = [[{field_key: field, message_key: message}] for field_key, message_key in MEMBER_NAMES]
     failures = [classify(validation_error_body(errors)) for errors in [*shapes, {field: [message]}, {field: message}]]
@@ -163,7 +163,7 @@ def test_known_messages_about_a_field_have_one_class_in_every_shape(field: str, 
 
 
 def test_an_invalid_status_with_another_error_is_an_error_in_the_spec() -> None:
-    both = [{"fieldName": name, "errorMessage": message} for name, message, _ in FIELDS[:2]]
+    both = [{"fieldName": name, "errorMessage": message} for name, message, _ in FIELD_ERRORS[:2]]
     failure = classify(validation_error_body(both))
     assert failure.cause is Cause.SEMANTIC
     assert failure.detail == "Validation: Status: Invalid status; Tag: length must be at least 4"

@@ -31,7 +31,7 @@ def ref(name):
 def test_a_whole_project_is_imported():
     result = import_resources(shop())
     assert result.skipped == ()
-    assert set(manifests(result)) == set(shop())
+    assert set(manifests(result)) == set(shop())  # both are dicts by resource ID
     assert imported_spec(result, "c1") == {  # c1 is the ID of the server in `shop()`, a small project
         "region": "ITBG-Bergamo",
         "projectReference": ref("project-p1"),
@@ -68,7 +68,7 @@ def test_annotations_have_the_id_and_the_cloud_name_if_it_differs():
 
 
 # The properties that the cloud shows, and the fields of the imported spec.
-RULES = [
+PROTOCOL_AND_PORT_CASES = [
     ({"protocol": "ANY", "port": None}, {"protocol": "ALL"}),
     ({"protocol": "any"}, {"protocol": "ALL"}),
     ({"protocol": "ICMP", "port": None}, {"protocol": "ICMP"}),
@@ -79,7 +79,7 @@ RULES = [
 ]
 
 
-@pytest.mark.parametrize(("shown", "expected"), RULES)
+@pytest.mark.parametrize(("shown", "expected"), PROTOCOL_AND_PORT_CASES)
 def test_protocol_and_port_of_a_rule_are_converted_to_the_specs_values(shown, expected):
     row = found_resource("SecurityRule", "r1", RULE | {"port": None} | shown, region=None)
     result = imported_spec(import_shop_with(row), "r1")
@@ -88,7 +88,7 @@ def test_protocol_and_port_of_a_rule_are_converted_to_the_specs_values(shown, ex
 
 
 def test_a_target_group_is_written_as_the_operators_path():
-    target = {"kind": "securityGroup", "value": GROUP.replace("securityGroups", "securitygroups")}
+    target = {"kind": "securityGroup", "value": GROUP.replace("securityGroups", "securitygroups")}  # the URI of g1
     result = imported_spec(import_shop_with(found_resource("SecurityRule", "r1", RULE | {"target": target})), "r1")
     assert result["target"] == {"type": "SecurityGroup", "value": GROUP}
 

@@ -11,7 +11,7 @@ from hooks.component.render.envsubst import expand
 from hooks.component.render.fault import BadInput
 
 PAGE = Path(__file__).parents[4] / "docs/reference/component-operator/post-build.md"
-VARIABLES = {"v": "web.eu.web", "U": "ABC", "wide": "größe", "odd": "${v}$$\\\\"}
+VARIABLES = {"v": "web.eu.web", "U": "ABC", "utf8": "größe", "with_syntax": "${v}$$\\\\"}
 
 
 def test_the_examples_of_the_reference_page():
@@ -21,11 +21,11 @@ def test_the_examples_of_the_reference_page():
 
 
 def test_characters_count_instead_of_bytes():
-    assert expand("${#wide} ${wide:2:1} ${wide^^}", VARIABLES) == "5 ö GRÖßE"
+    assert expand("${#utf8} ${utf8:2:1} ${utf8^^}", VARIABLES) == "5 ö GRÖßE"
 
 
 def test_a_value_is_not_expanded_again():
-    assert expand("${e:-${odd}}", VARIABLES) == VARIABLES["odd"]
+    assert expand("${e:-${with_syntax}}", VARIABLES) == VARIABLES["with_syntax"]  # `e` is not set
 
 
 @pytest.mark.parametrize("pattern", ["[", "[]", "[z-a]", "w\\", "("])
