@@ -50,7 +50,7 @@ def test_a_flux_kind_gets_a_decorator_controller_only_if_the_cluster_serves_it(t
 async def test_the_search_for_the_components_of_a_source_ignores_other_namespaces(cluster: ControlPlane) -> None:
     async with cluster.client() as kube:
         await install_components(kube)
-        await scenarios_watching.only_the_users_of_a_source_are_read(
+        await scenarios_watching.only_the_users_of_a_source_are_read(  # users: Components that refer to it
             AppUser(kube, SystemClock(), read_log=str, restart_hooks=None)  # `str()` gives an empty log
         )
 
@@ -58,7 +58,7 @@ async def test_the_search_for_the_components_of_a_source_ignores_other_namespace
 @pytest.mark.parametrize("policy", ["ssa-override", "replace"])
 async def test_an_update_that_arrives_after_the_deletion_creates_nothing(policy: str, cluster: ControlPlane) -> None:
     metadata = {"name": policy, "namespace": "default", "annotations": {UPDATE_POLICY: policy}}
-    (role,) = valid_dependents({"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata})
+    (role,) = valid_dependents({"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata})  # becomes a Role below
     body = role.body | {"apiVersion": "rbac.authorization.k8s.io/v1", "kind": "Role"}  # a PUT can create this kind
     role = role._replace(key=Key.of(body), body=body)
     async with cluster.client() as kube:

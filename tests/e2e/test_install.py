@@ -50,16 +50,16 @@ async def test_one_helm_install_leads_from_an_empty_cluster_to_a_vpc(tmp_path: P
 async def _troubleshoot(env: InstallEnvironment) -> None:
     """Runs the commands for an operator that is down. This control plane has no logs, and no route to the Pods."""
 
-    async def without_logs(command: str) -> str:
+    async def logs_as_get(command: str) -> str:
         return await env.sh(re.sub(r"logs (\S+).*", r"get \1", command))
 
-    async def without_proxy(command: str) -> str:
+    async def check_port(command: str) -> str:
         ((service, port),) = re.findall(r"services/(\S+):(\w+)/proxy", command)
         assert port in await env.sh(f"kubectl -n aruba-system get service {service} -o jsonpath={{..ports..name}}")
         return ""
 
     await follow_page(
-        env, "docs/troubleshooting.md", ["The operator is down"], {" logs ": without_logs, "--raw": without_proxy}
+        env, "docs/troubleshooting.md", ["The operator is down"], {" logs ": logs_as_get, "--raw": check_port}
     )
 
 
@@ -68,7 +68,7 @@ async def test_an_upgrade_a_rotation_and_a_reinstallation_lose_nothing(tmp_path:
     async with install_environment(tmp_path) as env:
         printed = await install_with_helm(env)
         assert "fail" not in printed.partition("aruba-hooks doctor")[2]
-        await create_project_tree(env)  # writes and applies tree.yaml
+        await create_project_tree(env)  # writes and applies tree.yaml: a Project, a VPC and an ElasticIP
         await upgrade_with_helm(env)
         await _rotate_credentials(env)
         before, calls = await read_uids(env), await env.cloud_writes()

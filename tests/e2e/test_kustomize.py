@@ -26,7 +26,7 @@ from tests.support.pages import steps
 pytestmark = [pytest.mark.real_time, pytest.mark.sample(0)]
 
 PAGE = "docs/operate/install-without-helm.md"
-STEPS = ["1. Install Metacontroller", "2. Install the Aruba operator", "Check the result"]
+SECTIONS = ["1. Install Metacontroller", "2. Install the Aruba operator", "Check the result"]
 
 
 async def test_the_guide_installs_upgrades_and_uninstalls_without_helm(tmp_path: Path) -> None:
@@ -38,7 +38,7 @@ async def test_the_guide_installs_upgrades_and_uninstalls_without_helm(tmp_path:
         _leave_observe_mode(env)
         await _add_groups(env)
         # Installs only the operator again. `edit` keeps the changed files, which the page would overwrite.
-        await follow_page(env, PAGE, STEPS[1:2], edit=lambda name, _: (env.folder / name).read_text())
+        await follow_page(env, PAGE, SECTIONS[1:2], edit=lambda name, _: (env.folder / name).read_text())
         assert (await env.sh("aruba-hooks doctor")).count("ok    the group") == len(GROUPS)
         await create_project_tree(env)
         await _rotate_token(env)
@@ -58,7 +58,7 @@ async def _install(env: InstallEnvironment) -> None:
         await install_metacontroller(env, yaml.safe_load(patch["patch"])[0]["value"])
         return ""
 
-    env.write("tree.yaml", PROJECT_TREE)
+    env.write("tree.yaml", PROJECT_TREE)  # a Project with a VPC and an ElasticIP
     await follow_page(
         env,
         HELM_GUIDE,
@@ -66,11 +66,11 @@ async def _install(env: InstallEnvironment) -> None:
         {"helm install": skip_command, "rollout status": skip_command},
     )
     instead = {"kubectl apply -k engine": replace_manifests}
-    printed = await follow_page(env, PAGE, STEPS, instead, lambda name, text: _with_cloud(env, name, text))
+    printed = await follow_page(env, PAGE, SECTIONS, instead, lambda name, text: _with_simulator(env, name, text))
     assert "fail" not in printed.partition("aruba-hooks doctor")[2]
 
 
-def _with_cloud(env: InstallEnvironment, name: str, text: str) -> str:
+def _with_simulator(env: InstallEnvironment, name: str, text: str) -> str:
     """Adds the simulated cloud to the settings in the page's kustomization."""
     if name != "aruba/kustomization.yaml":
         return text

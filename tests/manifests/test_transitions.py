@@ -82,11 +82,11 @@ def test_the_immutable_fields_have_a_rule_with_a_message(crd_of, kind):
         for rule in schema_of(crd_of[kind]).get("x-kubernetes-validations", [])
     }
     references = {field.name for field in CATALOG[kind].references}
-    growing = {"sizeGB": "grow", "kubernetesVersion": "be raised", "highAvailability": "be turned on or raised"}
+    increase_only = {"sizeGB": "grow", "kubernetesVersion": "be raised", "highAvailability": "be turned on or raised"}
     replacing = set(CATALOG[kind].replace.fields)  # an edit of these fields replaces the resource
-    assert set(rules) - set(growing) - references == set(kind_data(kind).immutable) - references - replacing
+    assert set(rules) - set(increase_only) - references == set(kind_data(kind).immutable) - references - replacing
     for name, rule in rules.items():
-        end = f"can only {growing[name]}" if name in growing else "cannot be changed"
+        end = f"can only {increase_only[name]}" if name in increase_only else "cannot be changed"
         if name in references:  # a seed is a reference that only provides the initial data, so it may be removed
             end = "cannot be added" if CATALOG[kind].by_name[name].seed else "cannot be added or removed"
         assert rule["message"].startswith(f"{name} {end} once the resource exists")
@@ -112,8 +112,8 @@ def test_the_rules_refuse_only_edits_of_immutable_fields(crd_of, kind, subtests)
                 check_immutable_once_created(crd_of[kind], kind, field.name)
                 if field.optional:
                     check_cannot_be_added_or_removed(crd_of[kind], kind, field.name)
-    bare = {"apiVersion": "arubacloud.com/v1alpha1", "kind": kind, "metadata": {}, "status": {"resourceID": "abc"}}
-    for old in (bare, {**bare, "spec": {}}):
+    no_spec = {"apiVersion": "arubacloud.com/v1alpha1", "kind": kind, "metadata": {}, "status": {"resourceID": "abc"}}
+    for old in (no_spec, {**no_spec, "spec": {}}):
         assert rejected_fields(crd_of[kind], old, copy.deepcopy(old)) == [], "a stored object with an incomplete spec"
 
 
@@ -160,8 +160,8 @@ def test_an_existing_volume_can_grow_but_not_shrink(crd_of):
 def test_the_kubernetes_version_can_only_increase_or_return_to_the_running_version(crd_of):
     old = with_field(active_object("KaaS", resourceID="abc", kubernetesVersion="1.8.0"), "kubernetesVersion", "1.9.9")
     for version in ("1.9.9", "1.9.10", "1.10.0", "2.0.0", "1.8.0", "1.9.8", "1.8.999", "0.10.10"):
-        lower = [".spec.kubernetesVersion"] * (version in ("1.9.8", "1.8.999", "0.10.10"))
-        assert rejected_fields(crd_of["KaaS"], old, with_field(old, "kubernetesVersion", version)) == lower, version
+        refused = [".spec.kubernetesVersion"] * (version in ("1.9.8", "1.8.999", "0.10.10"))
+        assert rejected_fields(crd_of["KaaS"], old, with_field(old, "kubernetesVersion", version)) == refused, version
 
 
 def test_a_volume_can_shrink_before_it_exists(crd_of):

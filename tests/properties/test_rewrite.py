@@ -41,8 +41,8 @@ def pipelines(argument):
     call = concatenation(
         st.sampled_from([OURS, "cat"]), st.lists(concatenation(SPACE, argument), max_size=2).map("".join)
     )
-    later = st.lists(concatenation(st.sampled_from(["|", " | "]), call), max_size=2).map("".join)
-    return concatenation(call | argument, later)
+    later_stages = st.lists(concatenation(st.sampled_from(["|", " | "]), call), max_size=2).map("".join)
+    return concatenation(call | argument, later_stages)
 
 
 PIPELINE = pipelines(st.recursive(ARGUMENT, lambda inner: concatenation("(", pipelines(inner), ")"), max_leaves=4))
@@ -53,7 +53,7 @@ def action(*parts):
 
 
 TEXT = text_from("ours", " ", "\n", '"', "`", "}}", "{ ", "/*")
-PART = st.one_of(
+TEMPLATE_PART = st.one_of(
     TEXT,
     action(PIPELINE),
     action("/*", text_from(*TRICKY_PIECES, '"', "\n"), "*/"),
@@ -71,10 +71,10 @@ def fill_placeholders(template, *words):
 def render(template):
     files = {path: text.encode() for path, text in chart(a=template).items()}
     output = engine().render(files, {"ours": "value"}, {}, Dialect(build_render_job({}), RenderContext({})), str)
-    return output["templates/a.yaml"]
+    return output["templates/a.yaml"]  # `chart(a=...)` makes this file
 
 
-@given(st.lists(PART, max_size=4), st.sampled_from([DELIMITERS, ("{%", "%}"), ("[[", "]]")]), st.booleans())
+@given(st.lists(TEMPLATE_PART, max_size=4), st.sampled_from([DELIMITERS, ("{%", "%}"), ("[[", "]]")]), st.booleans())
 def test_a_rewritten_template_renders_the_same_bytes(parts, delimiters, traced):
     template = PREAMBLE + "".join(parts)
     rewritten = rewrite(

@@ -49,7 +49,7 @@ async def output_of(command: Awaitable[object]) -> str:
 
 
 @asynccontextmanager
-async def managed_object(tool: Tool) -> AsyncIterator[ScriptedProblem]:
+async def release_with_active_controllers(tool: Tool) -> AsyncIterator[ScriptedProblem]:
     async with system_without_operator() as system:
         source = ManifestSource(system.kube, tool, "aruba")
         source.extra = composite_controllers(operator_names(discover(())))  # more manifests in that repository
@@ -104,8 +104,8 @@ async def upgraded_chart(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
         await user.until_ready(revision=2)
 
         async def message() -> Message:
-            found = check_downgrade(ApiClient(user.client, user.clock), crds(), older)
-            return Message.join([finding.message async for finding in found if finding.steps])
+            findings = check_downgrade(ApiClient(user.client, user.clock), crds(), older)  # `steps` is their advice
+            return Message.join([finding.message async for finding in findings if finding.steps])
 
         yield ScriptedProblem(message, lambda line: run_line(line, user.client))
 
@@ -128,7 +128,7 @@ async def stuck_component(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
 
 
 CASES = [
-    Case(STOP_CONTROLLERS, "active", managed_object, (Tool.HAND, Tool.FLUX)),
+    Case(STOP_CONTROLLERS, "active", release_with_active_controllers, (Tool.HAND, Tool.FLUX)),
     Case(CLEAN_UP, "time limit", unfinished_probe),
     Case(doctor.SUSPEND, "upgrade hook", upgraded_chart),
     Case(EXPLAIN, "unknown kind", stuck_component),

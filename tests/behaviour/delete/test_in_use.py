@@ -61,27 +61,27 @@ async def test_the_deletion_of_a_resource_in_use_waits(kind: str, name: str) -> 
         assert await system.writes(since) == []
         await system.delete("CloudServer", "shop")
 
-        async def has_no_advice() -> bool:
+        async def message_has_no_advice() -> bool:
             return bool((await system.status(kind, name))["message"] == f"Still used by {SERVER}")
 
-        await system.until(has_no_advice, within=5)
+        await system.until(message_has_no_advice, within=5)
         await system.until_gone("CloudServer", "shop", within=30)
         await system.until_gone(kind, name, within=30)
 
 
 @pytest.mark.sample(2)
-@pytest.mark.parametrize("first", ["edit", "deletion"])
+@pytest.mark.parametrize("first_change", ["edit", "deletion"])
 @pytest.mark.parametrize("field", sorted(DETACHABLE))
-async def test_a_deletion_continues_when_the_server_detaches_the_resource(field: str, first: str) -> None:
+async def test_a_deletion_continues_when_the_server_detaches_the_resource(field: str, first_change: str) -> None:
     """The server detaches the resource, and then it is deleted; also if edit and deletion arrive together."""
     kind, name = DETACHABLE[field]
     async with running_system() as system:
         since = await create_server_stack(system)
-        if first == "deletion":
+        if first_change == "deletion":
             await system.delete(kind, name)
             await asyncio.sleep(30)
         await system.patch("CloudServer", "shop", {"spec": {field: None}})
-        if first == "edit":
+        if first_change == "edit":
             await system.delete(kind, name)
         await system.until_gone(kind, name, within=15)
         detach, delete = await system.writes(since)

@@ -36,7 +36,7 @@ async def test_a_protected_volume_keeps_its_backup_until_the_protection_ends() -
         await shop.apply_and_wait(system, PROJECT, *shop.volume_and_backup())
         await system.annotate(*VOLUME, deletion_protection="true")
         await delete(system, BACKUP, VOLUME)
-        await assert_nothing_is_deleted(system)
+        await assert_nothing_is_deleted(system)  # waits 45 s, then checks that no DELETE was sent to the cloud
         await system.annotate(*VOLUME, deletion_protection=None)
         await until_objects_are_gone(system, BACKUP, VOLUME)
 
@@ -103,15 +103,15 @@ async def test_a_backup_to_be_kept_blocks_the_deletion_of_the_other_backups(anno
         await assert_nothing_is_deleted(system)
 
 
-@pytest.mark.parametrize("orphaned", ["before", "while it waits"])
-async def test_the_advice_to_orphan_a_blocked_volume_does_not_delete_its_backup(orphaned: str) -> None:
+@pytest.mark.parametrize("when_orphaned", ["before", "while it waits"])
+async def test_the_advice_to_orphan_a_blocked_volume_does_not_delete_its_backup(when_orphaned: str) -> None:
     """If the volume had the policy `orphan` from the start, nothing was blocked, and the backup is deleted."""
     async with running_system() as system:
         await shop.apply_and_wait(system, PROJECT, *shop.volume_and_backup())
-        policy = {"delete_policy": "orphan"} if orphaned == "before" else {"deletion_protection": "true"}
+        policy = {"delete_policy": "orphan"} if when_orphaned == "before" else {"deletion_protection": "true"}
         await system.annotate(*VOLUME, **policy)
         await delete(system, BACKUP, VOLUME)
-        if orphaned == "while it waits":
+        if when_orphaned == "while it waits":
             await until_reason_message(system, "Backup", "WaitingForSource")
             await system.annotate(*VOLUME, delete_policy="orphan")
             await until_objects_are_gone(system, VOLUME)

@@ -14,7 +14,7 @@ from tests.support.system import System, running_system
 
 RECREATE = {"arubacloud.com/on-external-delete": "recreate"}
 
-CASES = [
+CHILD_AND_LOST_KINDS = [
     pytest.param(child, lost, marks=[pytest.mark.kinds(child), *([pytest.mark.quick] if child == "Subnet" else [])])
     for child, lost in (
         ("Subnet", "VPC"),
@@ -60,7 +60,7 @@ async def until_recreated(system: System, child: str, old_id: str, within: float
 
 
 @pytest.mark.sample(3)
-@pytest.mark.parametrize(("child", "lost"), CASES)
+@pytest.mark.parametrize(("child", "lost"), CHILD_AND_LOST_KINDS)
 async def test_children_are_recreated_with_their_parent(child: str, lost: str) -> None:
     async with running_system() as system:
         await create_with_parents(system, child, RECREATE)
@@ -69,7 +69,7 @@ async def test_children_are_recreated_with_their_parent(child: str, lost: str) -
         await until_recreated(system, child, old_id, within=30)
 
 
-@pytest.mark.parametrize(("child", "lost"), CASES[:3])
+@pytest.mark.parametrize(("child", "lost"), CHILD_AND_LOST_KINDS[:3])
 async def test_a_child_that_notices_the_loss_first_does_not_wait_for_its_backoff(child: str, lost: str) -> None:
     async with running_system(environ={"ARUBA_LISTING_AGE": "30m"}) as system:  # no periodic read during the test
         await create_with_parents(system, child, RECREATE)

@@ -1,7 +1,7 @@
 """A copy (a backup or snapshot) of a BackupSchedule outlives its source, its schedule, its Namespace and its cluster.
 
 The numbers in `run_nights` and `copy_name` are days of July 2026. `schedule()` is named `nightly` and keeps two copies.
-Within `RESYNC_SECONDS` seconds, every object gets a pass.
+`stem` is the schedule's name in the names of its copies. Within `RESYNC_SECONDS` seconds, every object gets a pass.
 """
 
 from __future__ import annotations
@@ -95,10 +95,10 @@ async def test_the_data_comes_back_after_the_loss_of_volume_database_server_and_
 
         async with new_cluster(first) as second:
             await (restore(second, *objects, *schedules) if way == "git" else restore(second, *schedules, saved=saved))
-            for kind, stem in (("Backup", "nightly"), ("DBaaSBackup", "dumps")):
+            for kind, schedule_name in (("Backup", "nightly"), ("DBaaSBackup", "dumps")):
                 usable = [name for name, reason in (await ready_reasons(second, kind)).items() if reason == "Available"]
-                assert usable == copy_names_of_days(3, 4, stem=stem)
-                assert ", ".join(reversed(usable)) in (await reason_and_message(second, stem))[1]
+                assert usable == copy_names_of_days(3, 4, stem=schedule_name)
+                assert ", ".join(reversed(usable)) in (await reason_and_message(second, schedule_name))[1]
             assert "spec.backupReference" in (await second.status("BlockStorage", "shop"))["message"]
 
             await second.patch("BlockStorage", "shop", {"spec": {"backupReference": ref(copy_name(4)), "image": None}})
@@ -217,8 +217,8 @@ async def test_an_orphaned_copy_is_mentioned_but_not_taken_back_and_other_teams_
         assert [name for name in copy_names_of_days(2, 3) if name in message] == copy_names_of_days(2, 3)
 
 
-@pytest.mark.parametrize("shows_dates", [True, False])
-async def test_after_a_restore_copies_of_an_empty_database_do_not_replace_those_of_the_lost_one(shows_dates):
+@pytest.mark.parametrize("cloud_shows_dates", [True, False])
+async def test_after_a_restore_copies_of_an_empty_database_do_not_replace_those_of_the_lost_one(cloud_shows_dates):
     async with running_system() as first:
         await create_schedule(first, schedule(kind="DBaaSBackup", keep=1))
         await run_nights(first, 2)
@@ -227,16 +227,16 @@ async def test_after_a_restore_copies_of_an_empty_database_do_not_replace_those_
         await first.annotate("DBaaSDatabase", "shop", on_external_delete="recreate", reconcile_at="1")
         await run_nights(first, 3)
         saved = await lose_cluster(first)
-        if not shows_dates:
+        if not cloud_shows_dates:
             await first.set_quirks(omitted=[{"kind": "DBaaSBackup", "member": "metadata.creationDate"}])
         async with new_cluster(first) as second:
             await restore(second, schedule(kind="DBaaSBackup", keep=1), saved=saved)
             await end_restore(second)
             await run_nights_in_both(first, second, 4)
-            days = (2, 4) if shows_dates else (2, 3, 4)
+            days = (2, 4) if cloud_shows_dates else (2, 3, 4)
             assert await copy_names(second, "DBaaSBackup") == copy_names_of_days(*days)
             _, message = await reason_and_message(second)
-            assert ("are of an earlier" if shows_dates else "may be of an earlier") in message
+            assert ("are of an earlier" if cloud_shows_dates else "may be of an earlier") in message
 
 
 async def test_a_copy_belongs_to_the_resource_of_its_source_and_not_to_the_name():

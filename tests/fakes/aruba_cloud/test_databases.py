@@ -29,8 +29,8 @@ async def project_with_dbaas(**quirks: Any) -> tuple[CloudClient, Project, str]:
     return cloud, project, await cloud.create(project.dbaas, "store", properties)
 
 
-async def create_contents(cloud: CloudClient, dbaas: str) -> dict[str, str]:
-    """Creates a database, a user and a grant. Returns the IDs of the admin API by kind."""
+async def create_database_user_grant(cloud: CloudClient, dbaas: str) -> dict[str, str]:
+    """Returns, by kind, the IDs under which the admin API knows the resources."""
     for path, body in (("databases", {"name": "shop"}), ("users", USER), ("databases/shop/grants", GRANT)):
         assert (await cloud.call("POST", f"{dbaas}/{path}", body)).status_code == 201
     return {row["kind"]: row["id"] for row in await cloud.resources()}
@@ -38,7 +38,7 @@ async def create_contents(cloud: CloudClient, dbaas: str) -> dict[str, str]:
 
 async def test_a_dbaas_blocks_the_deletion_of_its_network_and_is_deleted_with_its_contents() -> None:
     cloud, project, dbaas = await project_with_dbaas()
-    await create_contents(cloud, dbaas)
+    await create_database_user_grant(cloud, dbaas)
     listed = [value["metadata"]["uri"] for value in (await cloud.get(f"{project.uri}/resources"))["values"]]
     assert [uri for uri in listed if "Aruba.Database" in uri] == [dbaas]
     assert (await cloud.get(dbaas))["properties"]["privateIpAddress"].startswith("10.0.1.")
@@ -100,24 +100,24 @@ async def test_requests_for_databases_users_and_grants_get_the_status_of_the_qui
     quirks: dict[str, Any], method: str, path: str, body: Any, status: int
 ) -> None:
     cloud, _, dbaas = await project_with_dbaas()
-    await create_contents(cloud, dbaas)
+    await create_database_user_grant(cloud, dbaas)
     await cloud.set_quirks(**quirks)
     assert (await cloud.call(method, f"{dbaas}/{path}", body)).status_code == status
 
 
-@pytest.mark.parametrize("quotes", [False, True])
-async def test_a_refused_password_does_not_replace_the_stored_one(quotes: bool) -> None:
-    cloud, _, dbaas = await project_with_dbaas(refusalQuotesPassword=quotes)
-    user = (await create_contents(cloud, dbaas))["DBaaSUser"]
+@pytest.mark.parametrize("quotes_password", [False, True])
+async def test_a_refused_password_does_not_replace_the_stored_one(quotes_password: bool) -> None:
+    cloud, _, dbaas = await project_with_dbaas(refusalQuotesPassword=quotes_password)
+    user = (await create_database_user_grant(cloud, dbaas))["DBaaSUser"]
     await cloud.call("PUT", f"{dbaas}/users/shop/password", {"password": base64_text(STRONG_PASSWORD * 2)})
     refusal = await cloud.call("PUT", f"{dbaas}/users/shop/password", {"password": base64_text("feeble")})
-    assert ("feeble" in refusal.text) is quotes
+    assert ("feeble" in refusal.text) is quotes_password
     assert await cloud.admin("GET", f"/resources/{user}/password") == {"password": STRONG_PASSWORD * 2}
 
 
 async def test_a_user_that_is_dropped_and_created_again_has_no_grants() -> None:
     cloud, project, dbaas = await project_with_dbaas()
-    ids, before = await create_contents(cloud, dbaas), await cloud.get(f"{dbaas}/users/shop")
+    ids, before = await create_database_user_grant(cloud, dbaas), await cloud.get(f"{dbaas}/users/shop")
     await cloud.admin("DELETE", f"/resources/{ids['DBaaSUser']}")
     await cloud.finish_transitions()
     await cloud.admin("POST", "/resources", {"kind": "DBaaSUser", "projectId": id_of(project.uri), "name": "shop"})

@@ -34,8 +34,8 @@ async def test_a_vpc_becomes_ready_and_then_lists_its_subnets() -> None:
     uri = response.json()["metadata"]["uri"]
     assert response.json()["status"]["state"] == "InCreation"
     assert response.json()["properties"] == {"linkedResources": [], "default": False}, "nested flags have no effect"
-    early = await post(cloud, f"{uri}/subnets", {"type": "Basic"})
-    assert (early.json()["title"], early.json()["detail"]) == ("Bad Request", "vpc not in valid status")
+    early_subnet = await post(cloud, f"{uri}/subnets", {"type": "Basic"})
+    assert (early_subnet.json()["title"], early_subnet.json()["detail"]) == ("Bad Request", "vpc not in valid status")
     await asyncio.sleep(0.4)  # creating a VPC takes this long
     subnet = await cloud.create(f"{uri}/subnets", "front", {"type": "Basic"}, has_location=False)
     assert [resource["uri"] for resource in (await cloud.get(uri))["properties"]["linkedResources"]] == [subnet]
@@ -63,7 +63,7 @@ async def test_a_preset_vpc_has_a_subnet_and_a_group_and_a_default_vpc_cannot_be
     assert (await cloud.call("DELETE", rules[0]["metadata"]["uri"])).json()["detail"] == "security rule is unremovable"
     for item in (rules[1], group, subnet):
         assert (await cloud.call("DELETE", item["metadata"]["uri"])).status_code == 202
-        await cloud.finish_transitions()
+        await cloud.finish_transitions()  # waits until the deletion has finished
     assert "indicate a new default VPC" in (await cloud.call("DELETE", vpc)).json()["errors"][0]["message"]
     other = await cloud.create(f"{project.network}/vpcs", "other", {"default": False})
     assert (await cloud.call("DELETE", vpc, newDefaultVpc=other)).status_code == 202

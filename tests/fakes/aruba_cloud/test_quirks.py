@@ -18,7 +18,7 @@ from tests.fakes.aruba_cloud.harness import (
     project_with_server,
 )
 
-ANYWHERE = {"direction": "Egress", "target": {"kind": "Ip", "value": "0.0.0.0/0"}}
+ALL_EGRESS = {"direction": "Egress", "target": {"kind": "Ip", "value": "0.0.0.0/0"}}
 
 
 async def properties_of(cloud: CloudClient, uri: str) -> Any:
@@ -81,7 +81,7 @@ async def test_the_platform_chooses_the_range_of_a_basic_subnet(keeps_range: boo
 async def test_the_port_of_a_rule_without_ports_depends_on_the_quirk(quirk: str | None, expected: Any) -> None:
     cloud, project = await project_with_prerequisites(portlessRules=quirk)  # their `port` in responses
     path = f"{project['group']}/securityRules"
-    responses = [await post(cloud, path, ANYWHERE | {"protocol": name}, f"for-{name}") for name in ("ANY", "ICMP")]
+    responses = [await post(cloud, path, ALL_EGRESS | {"protocol": name}, f"for-{name}") for name in ("ANY", "ICMP")]
     assert [response.json()["properties"]["port"] for response in responses] == expected
 
 
@@ -94,7 +94,7 @@ async def test_quirks_restrict_backups_and_delete_them_with_their_volume() -> No
     assert early.json()["errors"] == [{"field": "Type", "message": "invalid"}]
     assert (await post(cloud, path, source | {"retentionDays": 8})).status_code == 400  # over `retentionLimit`
     project.uris["full"] = await cloud.create(path, "full", source | {"billingPeriod": "Monthly"})
-    assert linked_names(project, await properties_of(cloud, project["data"])) == ["full"]  # volumeLinksCopies
+    assert linked_names(project, await properties_of(cloud, project["data"])) == ["full"]  # it links its backup
     assert (await post(cloud, path, source | {"type": "Incremental"})).status_code == 201
     await cloud.set_quirks(volumeTakesBackups=True)  # backups are deleted with their volume
     await cloud.call("DELETE", project["data"])

@@ -14,7 +14,7 @@ def count_errors(node: Any, value: Any, old: Any) -> int:
 
 
 @pytest.mark.parametrize(
-    ("rule", "good", "bad"),
+    ("rule", "valid", "invalid"),
     [
         ("self.a.b == 1", {"a": {"b": 1}}, {"a": {"b": 2}}),
         ("!has(self.a.b)", {"a": {}}, {"a": {"b": 2}}),
@@ -26,9 +26,9 @@ def count_errors(node: Any, value: Any, old: Any) -> int:
         ("self['a'] == 1", {"a": 1}, {"a": 2}),
     ],
 )
-def test_a_changed_input_is_checked_again(rule: str, good: Any, bad: Any) -> None:
+def test_a_changed_input_is_checked_again(rule: str, valid: Any, invalid: Any) -> None:
     node = compile_rules({"properties": {"a-b": {}}, RULES: [{"rule": rule}]})  # RULES: x-kubernetes-validations
-    assert [count_errors(node, value, old=None) for value in (good, bad, bad, good)] == [0, 1, 1, 0]
+    assert [count_errors(node, value, old=None) for value in (valid, invalid, invalid, valid)] == [0, 1, 1, 0]
 
 
 def test_a_changed_old_value_is_checked_again() -> None:

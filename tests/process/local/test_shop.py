@@ -1,4 +1,4 @@
-"""Runs examples/shop in local mode, which a `new_reader` has yet to start.
+"""Runs examples/shop in local mode. `new_reader` runs a guide's commands, and must first start local mode.
 
 tests/e2e/test_shop.py follows the rest of its guide.
 """

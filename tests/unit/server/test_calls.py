@@ -134,15 +134,15 @@ async def test_customize_also_rejects_invalid_calls(harness, name):
 async def test_an_error_names_the_field_but_not_its_value(harness):
     response = await harness.post("sync", hook_call(vpc(spec="s3cr3t-value")))
     assert "parent.spec" in response.json()["error"]
-    assert "s3cr3t" not in response.text + harness.lines.getvalue()
+    assert "s3cr3t" not in response.text + harness.lines.getvalue()  # `lines` is the raw log
 
 
 async def test_moderate_nesting_is_accepted(harness):
     assert (await harness.post("sync", _deeply_nested_call(50))).status_code == 200
 
 
-@pytest.mark.parametrize("declared", [True, False])  # whether the request has a Content-Length
-async def test_a_body_over_the_limit_gets_a_413(declared):
+@pytest.mark.parametrize("has_length", [True, False])  # a Content-Length header
+async def test_a_body_over_the_limit_gets_a_413(has_length):
     harness = WebhookHarness(ServerLimits(body=2000))
     body = json.dumps(hook_call(vpc(spec={"x": "y" * 2000}))).encode()
 
@@ -150,7 +150,8 @@ async def test_a_body_over_the_limit_gets_a_413(declared):
         for at in range(0, len(body), 100):
             yield body[at : at + 100]
 
-    response = await (harness.post("sync", body) if declared else harness.client.post("/v2/vpcs/sync", content=parts()))
+    request = harness.post("sync", body) if has_length else harness.client.post("/v2/vpcs/sync", content=parts())
+    response = await request
     assert response.status_code == 413
     assert "body-limit" in response.json()["hint"]
     assert not harness.engine.calls

@@ -12,7 +12,7 @@ async def test_a_listing_stores_equal_parts_once():
     place = {"city": "Bergamo", "zones": [], "country": {"code": "IT"}}
     rows = [{"metadata": {"id": f"v{number}", "location": place}} for number in range(3)]
     harness = CloudHarness(lambda request: Reply(200, {"total": 3, "values": rows}))
-    listing = await harness.list(since=harness.ago(seconds=0))
+    listing = await harness.list(since=harness.ago(seconds=0))  # accepts no earlier read from the cache
     assert [live.body for live in listing.rows] == rows
     assert len({id(live.meta("location")) for live in listing.rows}) == 1
 

@@ -25,13 +25,13 @@ class CacheHarness:
         self.delay: dict[str, float] = {}
         self.looked_up: list[str] = []
         self.cache = TenantCredentialCache(
-            self.look_up, lambda: CacheAges(refresh_after=300, expire_after=3600), LoopClock(), self.run
+            self.look_up, lambda: CacheAges(refresh_after=300, expire_after=3600), LoopClock(), self.run_lookup
         )
 
     def look_up(self, tenant: str) -> VaultLookup:
         return self.results.get(tenant, VaultLookup(LookupOutcome.MISSING, None, "there is no secret"))
 
-    async def run(self, look_up: Callable[[str], VaultLookup], tenant: str) -> VaultLookup:
+    async def run_lookup(self, look_up: Callable[[str], VaultLookup], tenant: str) -> VaultLookup:
         self.looked_up.append(tenant)
         await asyncio.sleep(self.delay.get(tenant, 0.01))
         return look_up(tenant)
@@ -45,6 +45,7 @@ def successful_lookup(credential: Credential) -> VaultLookup:
 
 
 VAULT_SEALED = VaultLookup(LookupOutcome.DOWN, None, "Vault is sealed")
+LOGIN_REFUSED = VaultLookup(LookupOutcome.REFUSED, None, "refused")
 SECRET_MISSING = VaultLookup(LookupOutcome.MISSING, None, "there is no secret")
 
 
@@ -55,8 +56,8 @@ def harness():
 
 async def test_parallel_callers_share_one_lookup_per_tenant() -> None:
     harness = CacheHarness(t_1=successful_lookup(FIRST_KEY), t_2=successful_lookup(SECOND_KEY))
-    pairs = await asyncio.gather(*(harness.get_credential(f"t-{number % 2 + 1}") for number in range(40)))
-    assert pairs == [FIRST_KEY, SECOND_KEY] * 20
+    credentials = await asyncio.gather(*(harness.get_credential(f"t-{number % 2 + 1}") for number in range(40)))
+    assert credentials == [FIRST_KEY, SECOND_KEY] * 20
     assert sorted(harness.looked_up) == ["t-1", "t-2"]
 
 
@@ -142,7 +143,7 @@ async def test_a_credential_that_stays_rejected_is_looked_up_rarely(harness: Cac
     assert 8 <= len(harness.looked_up) <= 100 / REJECTED_BACKOFF + 1
 
 
-@pytest.mark.parametrize("lookup", [VAULT_SEALED, VaultLookup(LookupOutcome.REFUSED, None, "refused")])  # the login
+@pytest.mark.parametrize("lookup", [VAULT_SEALED, LOGIN_REFUSED])
 @pytest.mark.field_case(79)
 async def test_a_rejected_credential_is_kept_while_vault_is_unavailable(
     harness: CacheHarness, lookup: VaultLookup

@@ -23,7 +23,7 @@ async def test_a_clock_jump_does_not_change_the_lifetime_of_a_token(jump: timede
     harness.clock.offset = jump  # shifts the wall clock, but not monotonic time
     await asyncio.sleep(60)
     await harness.send()
-    assert harness.login.count() == 1
+    assert harness.login.count() == 1  # the number of token requests
     await asyncio.sleep(3600)  # the lifetime of the token
     await harness.send()
     assert harness.login.count() == 2
@@ -32,8 +32,8 @@ async def test_a_clock_jump_does_not_change_the_lifetime_of_a_token(jump: timede
 class FakeVault:
     """A fake Vault with one credential for all tenants; `reads` counts the lookups."""
 
-    def __init__(self, pair: Credential) -> None:
-        self.credentials = pair
+    def __init__(self, credential: Credential) -> None:
+        self.credentials = credential
         self.reads = 0
 
     def look_up(self, tenant: str) -> VaultLookup:
@@ -70,4 +70,4 @@ async def test_a_rejected_credential_is_not_looked_up_with_every_call() -> None:
         assert failure.cause is Cause.CREDENTIALS
         await asyncio.sleep(1)
     assert vault.reads <= 60 / REJECTED_BACKOFF + 2
-    assert harness.api.count() == 0
+    assert harness.api.count() == 0  # no request has reached the cloud API

@@ -28,7 +28,7 @@ class CloudWithProject:
     def __init__(self):
         self.simulator = Simulator(SystemClock())
         self.foreign = asyncio.run(self._create_project())  # a project that was made without the operator
-        self.project = self.foreign.project
+        self.project = self.foreign.project  # the project's ID
 
     def client(self):
         return AsyncClient(transport=Loopback({"cloud.test": self.simulator.app}), base_url="http://cloud.test")
@@ -199,7 +199,7 @@ def test_one_resource_comes_with_what_it_refers_to(cloud, capsys):
 
 
 def test_new_manifests_refer_to_the_objects_of_the_cluster_and_overwrite_none(cloud, capsys, monkeypatch):
-    cluster = InstalledCluster()
+    cluster = InstalledCluster()  # a fake Kubernetes API; `paths` has its responses
     for plural, name, resource in (("projects", "mine", cloud.project), ("elasticips", "spare-ip", "another")):
         meta = {"name": name, "namespace": "team", "uid": name}
         item = {"metadata": meta, "spec": {"tenant": "ARU-7"}, "status": {"resourceID": resource}}

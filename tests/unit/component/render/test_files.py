@@ -9,7 +9,7 @@ from hooks.component.render.fault import BadInput
 from tests.support.rendering import build_render_job, render_error, render_objects
 
 NAMES = ["z.yaml", "b/c/d.yml", "b/a.yaml", "b/.hidden.yaml", "b/README.md", "bc/e.yaml", "x/y"]
-FILES = {name: f"{{apiVersion: v1, kind: {name}}}" for name in NAMES}
+FILES = {name: f"{{apiVersion: v1, kind: {name}}}" for name in NAMES}  # an object's kind names its file
 
 
 @pytest.mark.parametrize(
