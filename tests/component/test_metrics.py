@@ -26,21 +26,21 @@ async def test_an_idle_replica_reports_the_same_components_and_drops_deleted_one
     await user.deploy(config_map("a"), deployment("web"))
     await user.until_status("Processing", "Deployment")
     for host in (HOOKS, "idle.test"):
-        page = await scrape(cluster, host)
+        metrics = await scrape(cluster, host)
         # One series for each state.
-        assert sorted(metric_values(page, "component_state", name="app")) == [0, 0, 0, 0, 0, 1]
-        assert metric_values(page, "component_state", name="app", namespace="default", state="Processing") == [1]
-        assert metric_values(page, "runtime_dependents_total", name="app") == [2]
-        assert metric_values(page, "unready_dependents_total", name="app") == [1]
-        assert metric_values(page, "component_suspended") == [0, 1]  # `app` and `paused`
+        assert sorted(metric_values(metrics, "component_state", name="app")) == [0, 0, 0, 0, 0, 1]
+        assert metric_values(metrics, "component_state", name="app", namespace="default", state="Processing") == [1]
+        assert metric_values(metrics, "runtime_dependents_total", name="app") == [2]
+        assert metric_values(metrics, "unready_dependents_total", name="app") == [1]
+        assert metric_values(metrics, "component_suspended") == [0, 1]  # `app` and `paused`
     await user.remove()
     await asyncio.sleep(LISTING_TTL)
     for host in ("idle.test", HOOKS):
-        page = await scrape(cluster, host)
-        assert metric_values(page, "", name="app") == []  # "" matches the end of every metric's name
+        metrics = await scrape(cluster, host)
+        assert metric_values(metrics, "", name="app") == []  # "" matches the end of every metric's name
     for action, values in (("create", [2]), ("update", []), ("delete", [2])):
-        assert metric_values(page, "operations_total", action=action) == values
-    assert metric_values(page, "reconcile_errors_total") == []
+        assert metric_values(metrics, "operations_total", action=action) == values
+    assert metric_values(metrics, "reconcile_errors_total") == []
 
 
 async def test_scrapes_share_one_list_and_show_no_old_state_if_it_fails(cluster, user) -> None:
@@ -48,13 +48,13 @@ async def test_scrapes_share_one_list_and_show_no_old_state_if_it_fails(cluster,
     await asyncio.sleep(1)
     before = len(cluster.requests)
     cluster.net.latency = 0.01  # makes the scrapes overlap
-    for page in await asyncio.gather(*(scrape(cluster) for _ in range(3))):
-        assert metric_values(page, "listing_success") == [1]
-        assert sum(metric_values(page, "runtime_requests_total")) == len(cluster.requests) == before + 1
+    for metrics in await asyncio.gather(*(scrape(cluster) for _ in range(3))):
+        assert metric_values(metrics, "listing_success") == [1]
+        assert sum(metric_values(metrics, "runtime_requests_total")) == len(cluster.requests) == before + 1
     cluster.net.cut(KUBE_FOR_HOOKS)
     await asyncio.sleep(LISTING_TTL)
-    page = await scrape(cluster)
-    assert (metric_values(page, "listing_success"), metric_values(page, "component_state")) == ([0], [])
+    metrics = await scrape(cluster)
+    assert (metric_values(metrics, "listing_success"), metric_values(metrics, "component_state")) == ([0], [])
 
 
 async def test_passes_in_observe_mode_are_counted_so_that_no_alert_fires(cluster, user) -> None:
@@ -70,20 +70,21 @@ async def test_page_dashboard_and_alerts_name_only_metrics_and_labels_that_exist
         await user.apply(blueprint("bad", "{{ broken"), component("bad"))
         await user.install(config_map("a"))
         await user.until_state("Error", "bad")
-        page = [
+        metrics = [
             item for item in await scrape(cluster) if item.samples and not re.search("^process_|_created$", item.name)
         ]
 
     rows = re.findall(r"\n\| `(component_\w+)` \| (\w+) \|(.*?)\|", METRICS_PAGE.read_text())
     # `le` is the bound of a histogram's bucket.
     assert {name: (kind, set(re.findall(r"\w+", labels))) for name, kind, labels in rows} == {
-        item.samples[0].name.removesuffix("_bucket"): (item.type, set(item.samples[0].labels) - {"le"}) for item in page
+        item.samples[0].name.removesuffix("_bucket"): (item.type, set(item.samples[0].labels) - {"le"})
+        for item in metrics
     }
-    served = {sample.name: set(sample.labels) for family in page for sample in family.samples}
+    served = {sample.name: set(sample.labels) for family in metrics for sample in family.samples}
     (group,) = yaml.safe_load((MONITORING / "alerts.yaml").read_text())["groups"]
     guide = (REPO_ROOT / "docs/operate/monitor.md").read_text()
     assert [rule["alert"] for rule in group["rules"]] == re.findall(r"\n\| \[`(Component\w+)`", guide)
     for query, legend_labels in queries(MONITORING):
-        check_names(query, legend_labels, served)
+        check_names(query, legend_labels, served)  # the query may use only served metrics and labels
         for name, selector in re.findall(r"(\w+){(.*?)}", query):
-            assert metric_values(page, name, **dict(re.findall(r'(\w+)!?="(.*?)"', selector))), query
+            assert metric_values(metrics, name, **dict(re.findall(r'(\w+)!?="(.*?)"', selector))), query

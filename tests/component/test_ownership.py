@@ -30,7 +30,7 @@ async def test_a_missing_namespace_is_created_as_the_policy_says(user) -> None:
 
 @pytest.mark.component_scenario(65)
 async def test_only_namespaced_objects_get_the_target_namespace(user) -> None:
-    await scopes(user)
+    await scopes(user)  # applies a cluster-scoped and a namespaced object
 
 
 @pytest.mark.quick
@@ -72,7 +72,7 @@ async def test_a_duplicate_object_is_an_error_and_nothing_is_applied(user) -> No
 @pytest.mark.quick
 @pytest.mark.component_scenario(68)
 async def test_a_component_with_the_same_name_in_another_cluster_is_another_owner(user) -> None:
-    other = owner_id("uid-of-the-other-cluster", "default", "app")
+    other = owner_id("uid-of-the-other-cluster", "default", "app")  # `label` is a hash of `text`
     labels, annotations = {OWNER_ID: other.label}, {OWNER_ID: other.text}
     metadata = {"name": "shared", "labels": labels, "annotations": annotations}
     await user.apply({"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata, "data": {"text": "other"}})

@@ -28,7 +28,7 @@ async def missing_subchart(problem: ComponentProblem) -> None:
     await problem.deploy(files={"Chart.yaml": CHART})
 
 
-async def build_and_publish(problem: ComponentProblem, line: str) -> None:
+async def build_and_publish(problem: ComponentProblem, line: str) -> None:  # `line` is the advised command
     with tempfile.TemporaryDirectory() as top:
         for name, text in (("app", CHART), ("db", "{apiVersion: v2, name: db, version: 1.0.0}")):
             Path(top, name).mkdir()

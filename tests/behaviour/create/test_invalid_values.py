@@ -129,7 +129,7 @@ async def test_the_name_rule_applies_only_to_creates(kind: str) -> None:
 @pytest.mark.parametrize("kind", kinds.WITH_EDITABLE_TAGS)
 @pytest.mark.field_case(25)
 async def test_invalid_tags_are_never_sent_to_an_existing_resource(kind: str) -> None:
-    """The object stays Active and says so. A resource that already has such tags matches the spec."""
+    """The object stays Active and reports the invalid tag. A resource that already has it matches the spec."""
     async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:
         resource = await kinds.create_subject(system, kind)
         since = await last_call_number(system)
@@ -140,15 +140,15 @@ async def test_invalid_tags_are_never_sent_to_an_existing_resource(kind: str) ->
         await asyncio.sleep(40)
         assert await system.writes(since) == []
         [row] = [row for row in await system.resources(kind) if row["id"] == resource]
-        owner = [tag for tag in row["tags"] if OWNER_TAG.fullmatch(tag)]
-        await system.admin("POST", f"resources/{resource}", {"metadata": {"tags": ["env", *owner]}})
+        owner_tags = [tag for tag in row["tags"] if OWNER_TAG.fullmatch(tag)]
+        await system.admin("POST", f"resources/{resource}", {"metadata": {"tags": ["env", *owner_tags]}})
         await system.until(lambda: is_up_to_date(system, kind), within=40)
         await asyncio.sleep(20)
         assert (await is_up_to_date(system, kind), await system.writes(since)) == (True, [])
         await system.patch(kind, kinds.name(kind), {"spec": {"tags": ["long-enough"]}})
         await system.until(lambda: is_up_to_date(system, kind), within=20)
         [put] = await system.writes(since)
-        assert put["requestBody"]["metadata"]["tags"] == ["long-enough", *owner]
+        assert put["requestBody"]["metadata"]["tags"] == ["long-enough", *owner_tags]
 
 
 @pytest.mark.field_case(37)

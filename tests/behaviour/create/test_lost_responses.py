@@ -13,7 +13,7 @@ from starlette.responses import JSONResponse
 from hooks.common.http import ConnectError, Request, Response
 from hooks.fakes.aruba_cloud import FAST, Timings
 from hooks.fakes.aruba_cloud.transitions import AfterSeconds
-from tests.behaviour.create.test_concurrent_calls import SPEC_EDITS
+from tests.behaviour.create.test_concurrent_calls import SPEC_EDITS  # a valid change of the spec, by kind
 from tests.behaviour.status.test_while_waiting import Sample, SubjectRecorder
 from tests.support import kinds
 from tests.support.checks import condition
@@ -98,8 +98,8 @@ class RefusedConnections:
         system.net.handle_async_request = self  # type: ignore[method-assign]
 
     async def __call__(self, request: Request) -> Response:
-        ours = request.url.host == CLOUD and request.method == "POST" and request.url.path.endswith(self._segment)
-        if ours and self.remaining:
+        is_create = request.url.host == CLOUD and request.method == "POST" and request.url.path.endswith(self._segment)
+        if is_create and self.remaining:
             self.remaining -= 1
             raise ConnectError("connection refused", request=request)
         return await self._pass_on(request)

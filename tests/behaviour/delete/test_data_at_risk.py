@@ -111,10 +111,10 @@ async def test_the_deletion_of_a_registry_waits_while_its_volume_is_to_be_kept(p
 
 
 @pytest.mark.kinds("DBaaSRestore")
-@pytest.mark.parametrize("kept", [{"deletion_protection": "true"}, {"delete_policy": "orphan"}], ids=str)
-async def test_a_restore_names_the_other_databases_and_needs_the_consent_of_those_to_be_kept(kept: dict) -> None:
+@pytest.mark.parametrize("policy", [{"deletion_protection": "true"}, {"delete_policy": "orphan"}], ids=str)
+async def test_a_restore_names_the_other_databases_and_needs_the_consent_of_those_to_be_kept(policy: dict) -> None:
     async with running_system() as system:
-        await system.apply(restores.database("ledger", **kept), restores.database("scratch"))
+        await system.apply(restores.database("ledger", **policy), restores.database("scratch"))
         await restores.create_stack(system)  # the database shop and its backup
         await system.apply(restores.restore())  # the DBaaSRestore "undo"
         message = await restores.until_object_has_reason(system, "ConsentMissing")

@@ -44,17 +44,17 @@ async def change_in_console(system: System, kind: str, name: str, change: dict[s
     await system.admin("POST", f"resources/{(await stored_resource(system, kind, name))['id']}", change)
 
 
-async def attach_unnamed(system: System) -> None:
+async def attach_volume_outside_spec(system: System) -> None:
     """Attaches a volume in the console that the server's spec does not name."""
     await system.apply(cloud_object("BlockStorage", "extra", {"projectReference": ref("shop")}))
     await until_all_ready(system)
     await change_attachments(system, "dataVolumeReferences", add=("extra",))
 
 
-async def attach_hidden(system: System) -> None:
+async def attach_hidden_volume(system: System) -> None:
     """Attaches such a volume on a cloud that does not show a server's volumes."""
     await system.set_quirks(serverLinks="null")
-    await attach_unnamed(system)
+    await attach_volume_outside_spec(system)
 
 
 async def delete_key_in_console(system: System) -> None:
@@ -75,9 +75,9 @@ OBSTACLES: dict[str, tuple[Prepare, str]] = {
         lambda system: change_in_console(system, *SERVER, {"properties": {"dataCenter": "ITBG-2"}}),
         "spec.zone",
     ),
-    "unnamed volume": (attach_unnamed, "spec.dataVolumeReferences does not name"),
-    "hidden volume": (attach_hidden, "spec.dataVolumeReferences does not name"),
-    "no list": (
+    "unnamed volume": (attach_volume_outside_spec, "spec.dataVolumeReferences does not name"),
+    "hidden volume": (attach_hidden_volume, "spec.dataVolumeReferences does not name"),
+    "no list": (  # the cloud refuses to list the elastic IPs
         lambda system: system.inject_faults({"match": {"path": "elasticIps$"}, "then": {"status": 403}}),
         "403",
     ),

@@ -31,8 +31,8 @@ async def test_one_source_is_accepted():
 
 @pytest.mark.component_scenario(1)
 async def test_no_source_or_several_are_refused():
-    several = ((), ("blueprint", "fluxBucket"), SOURCES[2:])
-    resources = [component(sourceRef={source: {"name": "shop"} for source in sources}) for sources in several]
+    invalid_sets = ((), ("blueprint", "fluxBucket"), SOURCES[2:])
+    resources = [component(sourceRef={source: {"name": "shop"} for source in sources}) for sources in invalid_sets]
     for message in await refusals(*resources):
         assert f"Exactly one of {', '.join(SOURCES[:-1])} and {SOURCES[-1]} must be set" in message
 
@@ -109,10 +109,10 @@ async def test_an_inventory_of_another_version_of_the_operator_is_valid():
 
 
 async def test_required_fields():
-    faults = {
+    invalid_specs = {
         "spec.valuesFrom[0].name": {"valuesFrom": [{"name": ""}]},
         "spec.kubeConfig.secretRef": {"kubeConfig": {}},
         "spec.additionalManagedTypes[0].group": {"additionalManagedTypes": [{"kind": "*"}]},
     }
-    messages = await refusals(*(component(**spec) for spec in faults.values()))
-    assert all(field in message for field, message in zip(faults, messages, strict=True))
+    messages = await refusals(*(component(**spec) for spec in invalid_specs.values()))
+    assert all(field in message for field, message in zip(invalid_specs, messages, strict=True))

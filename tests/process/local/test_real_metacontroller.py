@@ -48,7 +48,8 @@ def test_every_object_is_active_and_has_one_resource(metacontroller: RealMetacon
 
 
 def test_idle_objects_do_not_change(metacontroller: RealMetacontroller) -> None:
-    versions, calls = metacontroller.wait_until_idle(), metacontroller.hook_calls()
+    versions = metacontroller.wait_until_idle()  # the resourceVersion of each object
+    calls = metacontroller.hook_calls()  # the number of calls by webhook and outcome
     pause(5 * LISTING_AGE)  # an idle object is synced once in LISTING_AGE, so at least four times
     assert metacontroller.versions() == versions
     assert metacontroller.hook_calls()["sync", "ok"] >= calls["sync", "ok"] + 4 * len(versions)

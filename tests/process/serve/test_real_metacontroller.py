@@ -29,10 +29,10 @@ def controllers(*arguments: str) -> str:
 
 
 def test_metacontroller_needs_a_token_and_a_certificate(tmp_path, start_serve) -> None:
-    servers, callers = trustme.CA(), trustme.CA()
-    servers.cert_pem.write_to_path(tmp_path / "servers.pem")
-    callers.cert_pem.write_to_path(tmp_path / "callers.pem")
-    client_certificate = callers.issue_cert("metacontroller.test")
+    server_ca, client_ca = trustme.CA(), trustme.CA()
+    server_ca.cert_pem.write_to_path(tmp_path / "servers.pem")
+    client_ca.cert_pem.write_to_path(tmp_path / "callers.pem")
+    client_certificate = client_ca.issue_cert("metacontroller.test")
     client_certificate.private_key_pem.write_to_path(tmp_path / "tls.key")
     client_certificate.cert_chain_pems[0].write_to_path(tmp_path / "tls.crt")
     with real_metacontroller(tmp_path) as metacontroller:
@@ -44,7 +44,7 @@ def test_metacontroller_needs_a_token_and_a_certificate(tmp_path, start_serve) -
             ARUBA_API_GATEWAY=endpoints["cloud"],
             ARUBA_KEYCLOAK_URL=endpoints["token"].split("/realms/")[0],
         )
-        write_certificate(servers, serve.tls)
+        write_certificate(server_ca, serve.tls)
         kubectl("create", "namespace", "aruba-system")
         kubectl("create", "secret", "generic", "hook-token", "-n", "aruba-system", f"--from-literal=token={TOKEN}")
         key_pair = ["--cert", str(tmp_path / "tls.crt"), "--key", str(tmp_path / "tls.key")]

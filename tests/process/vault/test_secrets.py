@@ -1,4 +1,4 @@
-"""A problem with one tenant's secret is reported and does not affect other tenants."""
+"""A problem with one tenant's secret is reported and does not affect other tenants, such as t-200."""
 
 from __future__ import annotations
 
@@ -43,7 +43,7 @@ def test_a_deleted_secret_is_reported_and_works_again_after_undelete(mounts: Vau
 
 
 @pytest.mark.parametrize(
-    ("values", "lacking"),
+    ("values", "missing_keys"),
     [
         ({"client-id": "id"}, "client-secret"),
         ({"client-secret": "canary"}, "client-id"),
@@ -56,12 +56,12 @@ def test_a_deleted_secret_is_reported_and_works_again_after_undelete(mounts: Vau
     ],
 )
 @pytest.mark.field_case(80)
-def test_missing_and_empty_keys_are_named(mounts: VaultMounts, values: dict[str, Any], lacking: str) -> None:
+def test_missing_and_empty_keys_are_named(mounts: VaultMounts, values: dict[str, Any], missing_keys: str) -> None:
     mounts.write("t-100", values)
     reader = mounts.reader()
     lookup = reader.look_up("t-100")
     assert lookup.outcome is LookupOutcome.MISSING
-    assert lookup.text == f"Vault at {mounts.bao.url}: the secret {mounts.mount}/t-100 lacks {lacking}"
+    assert lookup.text == f"Vault at {mounts.bao.url}: the secret {mounts.mount}/t-100 lacks {missing_keys}"
     assert "canary" not in repr(lookup)  # the secret's value must not leak
     assert other_tenant_works(reader)
 
@@ -96,7 +96,7 @@ def test_a_missing_mount_is_reported(mounts: VaultMounts) -> None:
 
 
 def test_a_kv_engine_of_version_1_is_reported(mounts: VaultMounts) -> None:
-    """Its paths have no `data/`, so the secret is not found. One at such a path is rejected."""
+    """Its paths have no `data/`, so the secret is not found. A secret at such a path is rejected."""
     old = f"{mounts.mount}-old"
     mounts.call("POST", f"sys/mounts/{old}", {"type": "kv", "options": {"version": "1"}})
     mounts.call("PUT", f"sys/policies/acl/{mounts.policy}", {"policy": f'path "{old}/*" {{capabilities = ["read"]}}'})
@@ -135,8 +135,8 @@ def test_a_kv_engine_of_version_1_is_reported(mounts: VaultMounts) -> None:
 @pytest.mark.field_case(3)
 async def test_an_invalid_tenant_is_not_sent_to_vault(mounts: VaultMounts, proxy: Proxy, tenant: str) -> None:
     reader = Mock(wraps=mounts.reader(address=proxy.url))  # records the lookups
-    tenants = credential_cache(reader, AdjustableClock())
-    failure = await tenants.get_credential(tenant)
+    cache = credential_cache(reader, AdjustableClock())
+    failure = await cache.get_credential(tenant)
     assert isinstance(failure, Failure)
     assert (failure.cause, failure.sent) == (Cause.CREDENTIALS, False)  # `sent`: the cloud may have got a request
     assert "is not a valid tenant name" in failure.text or "no tenant is set" in failure.text
@@ -149,16 +149,16 @@ async def test_an_invalid_tenant_is_not_sent_to_vault(mounts: VaultMounts, proxy
 async def test_cached_credentials_of_a_deleted_secret_are_dropped(mounts: VaultMounts) -> None:
     """This differs from an outage: Vault itself says that the secret is gone."""
     clock = AdjustableClock()
-    tenants = credential_cache(mounts.reader(clock=clock), clock, refresh_after=10, expire_after=1000)
-    assert isinstance(await tenants.get_credential("t-100"), Credential)
+    cache = credential_cache(mounts.reader(clock=clock), clock, refresh_after=10, expire_after=1000)
+    assert isinstance(await cache.get_credential("t-100"), Credential)
     mounts.delete("t-100")
     clock.offset += 11  # just after refresh_after
-    await tenants.get_credential("t-100")  # still cached, but starts the read in the background
+    await cache.get_credential("t-100")  # still cached, but starts the read in the background
 
     async def find_failure() -> Failure | None:
-        result = await tenants.get_credential("t-100")
+        result = await cache.get_credential("t-100")
         return result if isinstance(result, Failure) else None
 
     failure = await until(find_failure)  # a read in the background replaces the cached credentials
     assert "is deleted" in failure.text
-    assert isinstance(await tenants.get_credential("t-200"), Credential)
+    assert isinstance(await cache.get_credential("t-200"), Credential)

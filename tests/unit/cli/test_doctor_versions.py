@@ -64,7 +64,7 @@ async def test_objects_that_the_older_version_cannot_read_are_named(tmp_path) ->
 
 
 @pytest.fixture(scope="module")
-def checkout(tmp_path_factory):
+def older_release(tmp_path_factory):
     """The files of an older release, which ran Helm hooks as ordinary waves."""
     return extract_release("166ccbf", tmp_path_factory.mktemp("older"), "crds", "component-operator/crds", "helm")
 
@@ -73,8 +73,8 @@ def checkout(tmp_path_factory):
     ("folder", "levels"),  # the levels of the Aruba and the Component operator; crds/ has only the CRDs of the first
     [("", ["ok", "ok"]), ("crds", ["ok", "warn"]), ("helm", ["fail", "fail"])],
 )
-async def test_a_downgrade_is_checked_for_both_operators(checkout, folder, levels) -> None:
-    older = _read_older_crds(str(checkout / folder))
+async def test_a_downgrade_is_checked_for_both_operators(older_release, folder, levels) -> None:
+    older = _read_older_crds(str(older_release / folder))
     both, args = ["aruba", "component"], Namespace(back_to=folder or ".")
     async with InstalledCluster().http_client() as client:
         cluster = ApiClient(client, LoopClock())
@@ -83,10 +83,10 @@ async def test_a_downgrade_is_checked_for_both_operators(checkout, folder, level
 
 
 @pytest.mark.parametrize("chart", ["aruba-cloud", "component"])
-def test_the_older_chart_has_the_value_that_the_page_gives(checkout, chart) -> None:
+def test_the_older_chart_has_the_value_that_the_page_gives(older_release, chart) -> None:
     page = (REPO_ROOT / "docs/operate/upgrade.md").read_text().replace("\\\n", "")
     [value] = re.findall(rf"older/helm/{chart}-operator .*--set crds\.(\w+)=false", page)
-    schema = json.loads((checkout / f"helm/{chart}-operator/values.schema.json").read_text())
+    schema = json.loads((older_release / f"helm/{chart}-operator/values.schema.json").read_text())
     assert value in schema["properties"]["crds"]["properties"]
 
 
@@ -96,8 +96,8 @@ async def component_downgrade_findings(user, older) -> str:
     )
 
 
-async def test_components_whose_hooks_the_older_version_would_run_are_named(checkout) -> None:
-    older = _read_older_crds(str(checkout))
+async def test_components_whose_hooks_the_older_version_would_run_are_named(older_release) -> None:
+    older = _read_older_crds(str(older_release))
     plain = {"Chart.yaml": "name: a\nversion: 1.0.0\n", "templates/a.yaml": config_map("a")}
     async with running_operator_and_job_recorder() as (user, _):
         await user.deploy_files(plain | {"templates/migrate.yaml": hook_job("migrate", "pre-upgrade")})
@@ -123,10 +123,10 @@ async def test_components_whose_hooks_the_older_version_would_run_are_named(chec
         assert (await component_downgrade_findings(user, older)).startswith("ok"), "the Blueprint has no hooks"
 
 
-async def test_hooks_that_the_older_version_has_run_count_only_after_a_change(checkout) -> None:
-    older = _read_older_crds(str(checkout))
-    async with running_operator_and_job_recorder() as (user, runs):
-        restore_objects(runs, recorded_objects("upgraded"))  # what the older release left after an upgrade
+async def test_hooks_that_the_older_version_has_run_count_only_after_a_change(older_release) -> None:
+    older = _read_older_crds(str(older_release))
+    async with running_operator_and_job_recorder() as (user, recorder):
+        restore_objects(recorder, recorded_objects("upgraded"))  # what the older release left after an upgrade
         await user.clock.sleep(30)
         assert "operation" in await user.status()  # this release has written the status
         assert (await component_downgrade_findings(user, older)).startswith("ok")

@@ -12,17 +12,17 @@ ADDRESS = "http://notification-controller.flux-system.svc.cluster.local/"
 
 
 def test_flags_become_settings_of_the_component_operator(monkeypatch: pytest.MonkeyPatch) -> None:
-    served = []
+    received_settings = []
 
     async def serve(settings: Any, _args: Any) -> int:
-        served.append((settings.current.events_address, settings.current.default_service_account))
+        received_settings.append((settings.current.events_address, settings.current.default_service_account))
         raise SystemExit  # after a regular end, `serve` ends a process that has threads
 
     monkeypatch.setattr("hooks.component.operator.serve", serve)
     monkeypatch.setenv("COMPONENT_DEFAULT_SERVICE_ACCOUNT", "another")
     with pytest.raises(SystemExit):
         main(["serve", "--operator=component", f"--events-address={ADDRESS}", "--default-service-account=deployer"])
-    assert served == [(ADDRESS, "deployer")]
+    assert received_settings == [(ADDRESS, "deployer")]
 
 
 @pytest.mark.parametrize(("operator", "text"), [("aruba", "needs --operator component"), ("component", "expected")])

@@ -32,7 +32,7 @@ from hooks.common.http.proxies import ProxyTransport, go_proxy_variable, proxy_v
         ("https://11.1.2.3", "10.0.0.0/8", "HTTPS_PROXY"),
     ],
 )
-def test_which_proxy_a_request_uses(url, no_proxy, variable):
+def test_which_proxy_a_request_uses(url, no_proxy, variable):  # `variable` names the proxy; "" means no proxy
     assert proxy_variable(URL(url), {"HTTPS_PROXY": "one", "all_proxy": "two", "NO_PROXY": no_proxy}) == variable
 
 

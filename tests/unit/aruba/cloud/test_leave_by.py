@@ -32,19 +32,19 @@ async def test_a_create_is_not_repeated_after_a_401():
     assert await harness.send(seconds=20.0, leave_within=5.0) == Live({})  # the response of a successful write
 
 
-@pytest.mark.parametrize("meanwhile", ["no token", "no connection", "another key", "no key"])
+@pytest.mark.parametrize("later_failure", ["no token", "no connection", "another key", "no key"])
 @pytest.mark.parametrize("body", [{}, b"<html>"], ids=["API", "gateway"])
-async def test_no_later_failure_hides_that_a_create_got_a_401(meanwhile, body):
+async def test_no_later_failure_hides_that_a_create_got_a_401(later_failure, body):
     """Otherwise the engine would think that the request was never sent, and send the next one without waiting."""
 
     def refuse(_request):
-        if meanwhile == "no token":
+        if later_failure == "no token":
             harness.keycloak.override = Reply(503)
-        elif meanwhile == "no connection":
-            harness.net.cut("login")
+        elif later_failure == "no connection":
+            harness.net.cut("login")  # the host that issues tokens becomes unreachable
         else:
             harness.keycloak.clients["id-2"] = "secret-2"
-            harness.credentials = ("id-2", "secret-2") if meanwhile == "another key" else ("", "")
+            harness.credentials = ("id-2", "secret-2") if later_failure == "another key" else ("", "")
         return Reply(401, body)
 
     harness = CloudHarness(refuse)

@@ -1,6 +1,7 @@
 """Listings: all pages, shared between callers, and complete only if that is proven (create-protocol.md §7, §8).
 
 In `harness.list`, `since` is the earliest start of a listing that the caller accepts, and `seconds` is its timeout.
+With `proof=True`, the caller needs a listing that can prove that a resource is absent.
 """
 
 import asyncio
@@ -58,8 +59,8 @@ async def test_all_pages_are_read_and_links_are_not_followed(next_link):
 async def test_several_pages_prove_absence_only_if_two_reads_are_equal():
     harness = CloudHarness(vpc_collection(VPC_IDS))
     harness.net.latency = 0.1
-    plain = await harness.list(since=harness.ago(seconds=0))
-    assert (plain.complete, harness.api.count()) == (False, 3)
+    unproven = await harness.list(since=harness.ago(seconds=0))
+    assert (unproven.complete, harness.api.count()) == (False, 3)
     since = harness.ago(seconds=0)
     proven = await harness.list(since, proof=True)
     assert (proven.complete, harness.api.count()) == (True, 9)  # two more reads of three pages
@@ -184,15 +185,15 @@ async def test_without_a_total_short_pages_are_read_until_an_empty_one():
         return Reply(200, {"values": [resource_json(name) for name in VPC_IDS[start : min(start + 25, 60)]]})
 
     harness = CloudHarness(handler)
-    plain = await harness.list(since=harness.ago(seconds=0))
-    assert (ids(plain), plain.complete, harness.api.count()) == (VPC_IDS[:60], False, 4)  # 25, 25, 10 and 0 rows
+    unproven = await harness.list(since=harness.ago(seconds=0))
+    assert (ids(unproven), unproven.complete, harness.api.count()) == (VPC_IDS[:60], False, 4)  # 25, 25, 10 and 0 rows
     assert (await harness.list(since=harness.ago(seconds=0), proof=True)).complete
 
 
 async def test_without_a_total_several_pages_need_two_equal_reads():
     harness = CloudHarness(collection_without_total(VPC_IDS))
-    plain = await harness.list(since=harness.ago(seconds=0))
-    assert (ids(plain), plain.complete, harness.api.count()) == (VPC_IDS, False, 4)  # three pages and an empty one
+    unproven = await harness.list(since=harness.ago(seconds=0))
+    assert (ids(unproven), unproven.complete, harness.api.count()) == (VPC_IDS, False, 4)  # the fourth page is empty
     proven = await harness.list(since=harness.ago(seconds=0), proof=True)
     assert (ids(proven), proven.complete, harness.api.count()) == (VPC_IDS, True, 12)  # two more reads of four requests
 

@@ -47,14 +47,14 @@ OBJECTS = (
 )
 
 
-def dependents():
+def dependents_and_managed_types():
     found = valid_dependents(*OBJECTS, cluster=ApiResources([*SERVED, *FURTHER_KINDS]))
     return found, [managed for dependent in found for managed in dependent.managed_types]  # the kinds that they define
 
 
 @pytest.mark.component_scenario(46, 47)
 def test_instances_and_api_services_are_applied_last_in_their_wave():
-    found, managed = dependents()
+    found, managed = dependents_and_managed_types()
     assert [dependent.key.kind for dependent in sorted(found, key=lambda each: apply_key(each, managed))] == [
         "ConfigMap",  # wave -1
         "Namespace",
@@ -75,7 +75,7 @@ def test_instances_and_api_services_are_applied_last_in_their_wave():
 
 
 def test_instances_are_deleted_first_in_their_wave():
-    found, managed = dependents()
+    found, managed = dependents_and_managed_types()
     inventory = [inventory_entry(dependent) for dependent in reversed(found)]
     assert [item.kind for item in sorted(inventory, key=lambda item: delete_key(item, managed))] == [
         "ConfigMap",  # wave -1

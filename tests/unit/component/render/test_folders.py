@@ -34,7 +34,7 @@ def config_map(name="a", text="plain"):
     return json.dumps({"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": name}, "data": {"text": text}})
 
 
-def texts(files, **spec):
+def rendered_texts(files, **spec):  # the text of each rendered ConfigMap, by its name
     return {obj["metadata"]["name"]: obj["data"]["text"] for obj in render_objects(files, **spec)}
 
 
@@ -43,11 +43,11 @@ BASE = {
     "base/a.yaml": config_map(text=TEXT_WITH_BRACES),
     "base/README.md": "{{",
 }
-GENERATED = "generatorOptions: {disableNameSuffixHash: true}\nconfigMapGenerator: "
+GENERATOR = "generatorOptions: {disableNameSuffixHash: true}\nconfigMapGenerator: "  # the tests append its list
 
 
 @pytest.mark.parametrize(
-    ("kustomization", "more", "expected"),
+    ("kustomization", "more_files", "expected"),
     [
         ("resources: [../base/]", {}, {"a": TEXT_WITH_BRACES}),
         ("resources: [../base/a.yaml]", {}, {"a": TEXT_WITH_BRACES}),
@@ -59,7 +59,7 @@ GENERATED = "generatorOptions: {disableNameSuffixHash: true}\nconfigMapGenerator
             {"ca": TEXT_WITH_BRACES},
         ),
         (
-            GENERATED + "[{name: a, files: [text=../t]}, {name: b, envs: [../t]}]",
+            GENERATOR + "[{name: a, files: [text=../t]}, {name: b, envs: [../t]}]",
             {"t": "text=1"},
             {"a": "text=1", "b": "1"},
         ),
@@ -76,8 +76,8 @@ GENERATED = "generatorOptions: {disableNameSuffixHash: true}\nconfigMapGenerator
         ),
     ],
 )
-def test_a_kustomization_names_any_file_of_the_source(kustomization, more, expected):
-    assert texts({f"app/{KUSTOMIZATION}": kustomization, **BASE, **more}, path="app") == expected
+def test_a_kustomization_names_any_file_of_the_source(kustomization, more_files, expected):
+    assert rendered_texts({f"app/{KUSTOMIZATION}": kustomization, **BASE, **more_files}, path="app") == expected
 
 
 def test_a_subfolder_with_a_kustomization_is_built_as_a_base():
@@ -91,12 +91,12 @@ def test_a_subfolder_with_a_kustomization_is_built_as_a_base():
         **in_folder("web", web),
         f"web/inner/{KUSTOMIZATION}": "resources: [../x.yaml]",
     }
-    assert texts(in_folder("app", files) | BASE, path="app").keys() == {"top", "web-c", "web-a"}
+    assert rendered_texts(in_folder("app", files) | BASE, path="app").keys() == {"top", "web-c", "web-a"}
 
 
 @pytest.mark.parametrize(("name", "text"), [("Kustomization", "namePrefix: web-"), (KUSTOMIZATION, "# empty")])
 def test_an_empty_or_unrecognized_kustomization_file_in_a_subfolder_is_ignored(name, text):
-    assert texts({f"web/{name}": text, "web/a.yaml": config_map()}) == {"a": "plain"}
+    assert rendered_texts({f"web/{name}": text, "web/a.yaml": config_map()}) == {"a": "plain"}
 
 
 def test_only_files_that_a_kustomization_refers_to_change_the_digest_of_the_inputs():
@@ -126,7 +126,7 @@ def test_an_included_kustomization_may_be_in_a_subfolder_or_in_the_parent_folder
         f"{other}/{CONFIG_FILE}": "values: {who: other}",
         f"{other}/other.yaml": config_map_template(".who", "other"),
     }
-    assert texts(files, path=path) == {"own": "own", "other": "other"}
+    assert rendered_texts(files, path=path) == {"own": "own", "other": "other"}
 
 
 def test_templates_can_be_switched_off():
@@ -136,12 +136,12 @@ def test_templates_can_be_switched_off():
         "c.yaml": "5",
         IGNORE_FILE: "c.*",
     }
-    assert texts(files, skipTemplates=True) == {"a": TEXT_WITH_BRACES, "b": "{{ $labels.pod }}"}
+    assert rendered_texts(files, skipTemplates=True) == {"a": TEXT_WITH_BRACES, "b": "{{ $labels.pod }}"}
     assert render_error(in_folder("app", files), path="app") == (
         'app/b.yaml, line 1: undefined variable "$labels". If this is not meant as a template, '
         f"set spec.skipTemplates to true, or leave the file out with app/{IGNORE_FILE}"
     )
-    assert texts(chart(a=config_map_template("1")), skipTemplates=True) == {"shown": "1"}
+    assert rendered_texts(chart(a=config_map_template("1")), skipTemplates=True) == {"shown": "1"}
 
 
 @pytest.mark.parametrize("pipeline", ['fail "no"', 'mustLookup "v1" "Secret" "a" "b"'])
@@ -154,13 +154,13 @@ def test_a_deliberate_template_failure_gets_no_advice_to_skip_templates(pipeline
 @pytest.mark.parametrize("name", ["README.md", "docs/a.MD", ".github/workflows/ci.yml", ".gitlab-ci.yml"])
 def test_files_for_readers_and_other_tools_do_not_matter(name):
     files = {"a.yaml": config_map_template("randAlpha 9"), ".hidden/b.yaml": config_map_template("name", "b")}
-    assert texts(files | {name: WORKFLOW}) == texts(files)
-    assert texts(files)["b"] == "app"
+    assert rendered_texts(files | {name: WORKFLOW}) == rendered_texts(files)
+    assert rendered_texts(files)["b"] == "app"
 
 
 def test_a_markdown_file_that_a_kustomization_uses_is_rendered_as_a_template():
-    files = {KUSTOMIZATION: GENERATED + "[{name: a, files: [text=a.md]}]", "a.md": "{{ name }}", "README.md": WORKFLOW}
-    assert texts(files) == {"a": "app"}
+    files = {KUSTOMIZATION: GENERATOR + "[{name: a, files: [text=a.md]}]", "a.md": "{{ name }}", "README.md": WORKFLOW}
+    assert rendered_texts(files) == {"a": "app"}
 
 
 @pytest.mark.parametrize(

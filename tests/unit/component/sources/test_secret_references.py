@@ -11,7 +11,7 @@ from hooks.component.model.spec import ComponentSpec
 from hooks.component.sources.secrets import SECRET, read_secrets
 from tests.support.component.cluster import FakeCluster
 
-A, B = {"name": "a"}, {"name": "b"}
+A, B = {"name": "a"}, {"name": "b"}  # references to the Secrets a and b
 
 
 async def read(secrets, **fields):
@@ -48,7 +48,7 @@ async def test_the_digest_of_a_secret_depends_only_on_the_keys_that_are_used(fie
 
 
 @pytest.mark.parametrize(
-    ("fields", "result", "text"),
+    ("fields", "cause", "text"),
     [
         (
             {"valuesFrom": [{**A, "key": "k"}]},
@@ -64,7 +64,7 @@ async def test_the_digest_of_a_secret_depends_only_on_the_keys_that_are_used(fie
         ),
     ],
 )
-async def test_a_missing_or_invalid_secret_is_reported(fields, result, text):
+async def test_a_missing_or_invalid_secret_is_reported(fields, cause, text):
     fault = await read({"a": {"values": b"\xff"}}, **fields)
-    assert fault.cause is result
+    assert fault.cause is cause
     assert text in fault.text

@@ -34,7 +34,7 @@ ALL_ATTACHMENT_IDS = ("disk-a-id", "addr-a-id", "shop-web1-boot-id", "shop-front
 
 def server(**status: Any) -> ObjectUnderTest:
     spec = {"dataVolumeReferences": [ref("disk-a")], "elasticIPReference": ref("addr-a")}
-    ids = {"resourceID": "me-id", "projectID": "prj-a-id"}
+    ids = {"resourceID": "me-id", "projectID": "prj-a-id"}  # "me-id" is the server under test
     return object_under_test("CloudServer", spec=spec, status=ids | status)
 
 
