@@ -48,11 +48,11 @@ async def test_ready_is_reported_again_after_an_error(cluster, user, replicas) -
     await user.install(config_map("a"), requeueInterval="10s")
     if replicas == 2:
         cluster.start_hooks()  # a second replica gets the calls for a while
-    refused = refuse(cluster, "GET", "/configmaps")
+    fault = refuse(cluster, "GET", "/configmaps")
     await user.until_status("Error")
     assert metric_values(await scrape(cluster), "reconcile_errors_total", type="403")
     cluster.net.hosts[HOOKS] = cluster.operator.app  # back to the first replica
-    refused.remove()
+    fault.remove()
     await user.until_ready()
     assert (await reasons(user, "Component"))[-3:] == ["Ready", "Error", "Ready"]
 
@@ -70,14 +70,14 @@ async def test_an_object_gets_an_event_for_each_write_and_one_for_all_equal_refu
         for revision in (1, 2):
             await user.install(config_map("a", text=str(revision)), reader, as_revision=revision)
         uid = (await user.live("ConfigMap", "a"))["metadata"]["uid"]
-        refused, refused_update = (refuse(cluster, method, "/configmaps") for method in ("DELETE", "PATCH"))
+        delete_fault, patch_fault = (refuse(cluster, method, "/configmaps") for method in ("DELETE", "PATCH"))
         await user.set_manifests(config_map("a"), reader)
         await asyncio.sleep(5)
-        refused_update.remove()
+        patch_fault.remove()
         await user.until_ready(revision=3)
         await user.delete("Component", "app")
         await asyncio.sleep(5)
-        refused.remove()
+        delete_fault.remove()
         await user.until_gone("Component", "app")
 
         recorded = await events(user, "ConfigMap")
@@ -92,7 +92,7 @@ async def test_an_object_gets_an_event_for_each_write_and_one_for_all_equal_refu
 
 
 @pytest.mark.parametrize(
-    ("setting", "of_component", "of_object"),
+    ("setting", "component_reasons", "object_reasons"),
     [
         ({}, "Ready Error Ready", "UpdateError"),
         (
@@ -102,18 +102,20 @@ async def test_an_object_gets_an_event_for_each_write_and_one_for_all_equal_refu
         ),
     ],
 )
-async def test_steps_and_writes_get_events_only_on_request(setting: dict, of_component: str, of_object: str) -> None:
+async def test_steps_and_writes_get_events_only_on_request(
+    setting: dict, component_reasons: str, object_reasons: str
+) -> None:
     async with running_components(**setting) as cluster:
         user = cluster.user()
         await user.install(config_map("a"))
-        refused = refuse(cluster, "PATCH", "/configmaps")
+        fault = refuse(cluster, "PATCH", "/configmaps")
         await user.set_manifests(config_map("a", text="new"))
         await user.until_status("Error")
-        refused.remove()
+        fault.remove()
         await user.until_ready(revision=2)
         await user.remove()
-        assert [reason for reason, _ in groupby(await reasons(user, "Component"))] == of_component.split()
-        assert await reasons(user, "ConfigMap") == of_object.split()
+        assert [reason for reason, _ in groupby(await reasons(user, "Component"))] == component_reasons.split()
+        assert await reasons(user, "ConfigMap") == object_reasons.split()
 
 
 @pytest.mark.component_scenario(90)

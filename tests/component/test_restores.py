@@ -28,22 +28,22 @@ async def test_only_the_secrets_and_the_lease_of_the_earlier_component_are_delet
         return {obj["metadata"]["name"]: obj for obj in found if obj["metadata"]["namespace"] == "default"}
 
     await user.install_files(chart(a=config_map("a"), bye=hook_job("bye", "pre-delete")), rollback={"history": 2})
-    backup, (app,) = await secrets_and_leases(), await cluster.list(COMPONENT)
-    assert len(backup) == 3  # the history, the delete hooks and the Lease
+    backed_up, (app,) = await secrets_and_leases(), await cluster.list(COMPONENT)
+    assert len(backed_up) == 3  # the history, the delete hooks and the Lease
     await user.delete_and_wait("Component", "app")
     await user.apply(component("other"))
     await asyncio.sleep(5)
     (other_lease,) = await secrets_and_leases()
-    history, lease = (next(obj for obj in backup.values() if obj["kind"] == kind) for kind in ("Secret", "Lease"))
+    history, lease = (next(obj for obj in backed_up.values() if obj["kind"] == kind) for kind in ("Secret", "Lease"))
     # These three only resemble the stored objects of `app`, and must be kept.
     await user.patch("Lease", other_lease, {"metadata": {"labels": lease["metadata"]["labels"]}})
     await user.apply(restored_copy(history, name=f"component-history-{app['metadata']['uid']}-2") | {"type": "Opaque"})
     await user.apply(restored_copy(lease, name=f"component-{UUID(int=1)}", labels={STORED_FOR: "another-name"}))
-    kept = await secrets_and_leases()
+    lookalikes = await secrets_and_leases()
 
-    await user.apply(*map(restored_copy, backup.values()), restored_copy(app))
+    await user.apply(*map(restored_copy, backed_up.values()), restored_copy(app))
     await user.until_ready()
-    assert (await secrets_and_leases()).keys() > backup.keys()
+    assert (await secrets_and_leases()).keys() > backed_up.keys()
     await user.delete_and_wait("Component", "app")
     await asyncio.sleep(5)
-    assert await secrets_and_leases() == kept
+    assert await secrets_and_leases() == lookalikes

@@ -8,13 +8,13 @@ import pytest
 
 from hooks.component.model import names
 from tests.support.component.app import WIDGET_GROUP, AppUser, widget
-from tests.support.component.recording import COMPONENTS
+from tests.support.component.recording import COMPONENTS  # the API path of the Components in `default`
 from tests.support.component.user import crd_manifest
 from tests.support.types import Object
 
 
-def _condition(kind: str, status: str = "True", **more: object) -> Object:
-    return {"type": kind, "status": status, **more}
+def _condition(condition_type: str, status: str = "True", **more: object) -> Object:
+    return {"type": condition_type, "status": status, **more}
 
 
 async def assert_stays_unready(user: AppUser, why: str) -> None:

@@ -55,8 +55,8 @@ def registry(tmp_path):
 class Checkout:
     """A committed copy of the project, in which an ordinary user runs the make targets, as on a runner of GitHub."""
 
-    def __init__(self, home: Path, location: str) -> None:
-        self.home, self.location = home, location
+    def __init__(self, home: Path, image_prefix: str) -> None:
+        self.home, self.image_prefix = home, image_prefix
         self.folder = folder = home / "checkout"
         for name in run("git", "ls-files", "--cached", "--others", "--exclude-standard").splitlines():
             if (REPO_ROOT / name).is_file() and not name.startswith("tests/"):
@@ -65,8 +65,8 @@ class Checkout:
         (home / "bin").mkdir()
         (home / "bin/gh").write_text(f"#!{sys.executable}\n{(REPO_ROOT / 'tests/support/fake_gh.py').read_text()}")
         (home / "bin/gh").chmod(0o755)
-        self.github = home / "github.json"
-        self.github.write_text(json.dumps({"tags": {}, "pages": []}))  # the fake gh's Git tags and release pages
+        self.gh_state = home / "github.json"
+        self.gh_state.write_text(json.dumps({"tags": {}, "pages": []}))  # the fake gh's Git tags and release pages
         self.git("init")
         self.commit()
 
@@ -81,10 +81,10 @@ class Checkout:
         self.git("add", ".")
         self.git("commit", "-m.")
         self.revision = self.git("rev-parse", "HEAD")
-        self.github.write_text(json.dumps(json.loads(self.github.read_text()) | {"tags": {TAG: self.revision}}))
+        self.gh_state.write_text(json.dumps(json.loads(self.gh_state.read_text()) | {"tags": {TAG: self.revision}}))
 
     def _as_user(self, *arguments: str) -> list[str]:
-        variables = [f"HOME={self.home}", f"PATH={self.home}/bin:/usr/bin:/bin", f"FAKE_GH={self.github}"]
+        variables = [f"HOME={self.home}", f"PATH={self.home}/bin:/usr/bin:/bin", f"FAKE_GH={self.gh_state}"]
         variables += [f"REGISTRY_AUTH_FILE={self.home}/auth.json", "PIP_NO_INDEX=1"]
         return as_ordinary_user(["env", "-i", *variables, *arguments], owns=[self.home])
 
@@ -94,10 +94,10 @@ class Checkout:
         buildah runs as the user of the tests, because an ordinary user needs an entry in /etc/subuid for it.
         """
         argv = ["make", f"VENV={sys.prefix}", f"--assume-old={sys.prefix}/.test", "ENGINE=buildah"]
-        registry = self.location.upper()  # the release must turn it into lower case
+        registry = self.image_prefix.upper()  # the release must turn it into lower case
         argv += [f"BASE={debian.BASE}", f"TAG={TAG}", f"REGISTRY={registry}", *arguments]
-        trust = ["GIT_CONFIG_COUNT=1", "GIT_CONFIG_KEY_0=safe.directory", f"GIT_CONFIG_VALUE_0={self.folder}"]
-        argv = ["env", "MAKEFLAGS=", *trust, *argv] if builds_images else self._as_user(*argv)
+        git_trust = ["GIT_CONFIG_COUNT=1", "GIT_CONFIG_KEY_0=safe.directory", f"GIT_CONFIG_VALUE_0={self.folder}"]
+        argv = ["env", "MAKEFLAGS=", *git_trust, *argv] if builds_images else self._as_user(*argv)
         result = subprocess.run(argv, cwd=self.folder, capture_output=True, text=True, check=False)
         assert result.returncode == code, result.stdout[-3000:] + result.stderr[-3000:]
         return result.stdout + result.stderr
@@ -105,35 +105,35 @@ class Checkout:
 
 @pytest.mark.usefixtures("buildah")
 async def test_a_published_release_has_images_that_serve_and_charts_that_name_them(tmp_path, registry):
-    checkout = Checkout(tmp_path / "home", location := f"{registry}/owner/project")
+    checkout = Checkout(tmp_path / "home", image_prefix := f"{registry}/owner/project")
     checkout.make("release", builds_images=True)
     built, published = checkout.folder / f"dist/release-{__version__}", checkout.folder / "dist/publish"
     # The notes, the wheel, and for each operator the image, the bill of materials and the chart in two formats.
     assert run("sha256sum", "--check", CHECKSUM_FILE, cwd=built).count(": OK") == len(list(built.iterdir())) - 1 == 10
     assert "run `make release-images` on an amd64 machine" in checkout.make("release-charts", code=2)
     checkout.make("release-check", "release-images", f"ARCHIVES={built}")
-    push_empty_arm64_image(f"{location}/aruba-cloud-operator:commit-{checkout.revision}-arm64", checkout.revision)
-    assert f"left out {location}/component-operator for arm64: " in checkout.make("release-charts")
+    push_empty_arm64_image(f"{image_prefix}/aruba-cloud-operator:commit-{checkout.revision}-arm64", checkout.revision)
+    assert f"left out {image_prefix}/component-operator for arm64: " in checkout.make("release-charts")
     assert run("sha256sum", "--check", CHECKSUM_FILE, cwd=published).count(": OK") == 7  # OCI-DIGESTS, no OCI archives
     assert f"## {__version__} " in (published / "NOTES.md").read_text()
     # An attempt with another commit has left a chart under the version's name, and a draft.
     earlier = f"oci-archive:{built}/component-operator-{__version__}.chart.oci.tar"
-    target = f"docker://{location}/charts/component-operator:{__version__}"
+    target = f"docker://{image_prefix}/charts/component-operator:{__version__}"
     run("skopeo", "copy", "--dest-tls-verify=false", earlier, target)
-    checkout.github.write_text(
+    checkout.gh_state.write_text(
         json.dumps({"tags": {TAG: checkout.revision}, "pages": [{"tagName": TAG, "isDraft": True}]})
     )
     assert f"published the release {TAG}" in checkout.make("release-page")
     digests = {line.split()[1]: line.split()[0] for line in (published / "OCI-DIGESTS").read_text().splitlines()}
     exported = export_from_wheel(next(published.glob("*.whl")), tmp_path / "unpacked")
     for operator, name, _ in OPERATORS:  # `name` is that of the chart and the image
-        image = f"{location}/{name}@sha256:{digests[f'{location}/{name}']}"
+        image = f"{image_prefix}/{name}@sha256:{digests[f'{image_prefix}/{name}']}"
         index = json.loads(
-            run("skopeo", "inspect", "--raw", "--tls-verify=false", f"docker://{location}/{name}:{__version__}")
+            run("skopeo", "inspect", "--raw", "--tls-verify=false", f"docker://{image_prefix}/{name}:{__version__}")
         )
         architectures = [entry["platform"]["architecture"] for entry in index["manifests"]]
         assert architectures == (["amd64", "arm64"] if operator == "aruba" else ["amd64"])
-        helm = ["env", f"HOME={tmp_path}", binary("helm"), "template", f"oci://{location}/charts/{name}"]
+        helm = ["env", f"HOME={tmp_path}", binary("helm"), "template", f"oci://{image_prefix}/charts/{name}"]
         helm += ["--plain-http", "--set=hookAuth.mode=none,metacontroller.enabled=true"]
         assert f"image: {image}\n" in run(*helm, *(["--set=config.existingSecret=key"] if operator == "aruba" else []))
         assert image in exported
@@ -141,7 +141,7 @@ async def test_a_published_release_has_images_that_serve_and_charts_that_name_th
         (tmp_path / operator).mkdir()
         await check_image_serves(container, operator, tmp_path / operator)
         check_contents(container, operator, (published / f"{name}-{__version__}.cdx.json").read_text())
-    check_repetition(checkout, built)
+    check_publishing_again(checkout, built)
 
 
 def push_empty_arm64_image(reference: str, revision: str) -> None:
@@ -172,7 +172,7 @@ def check_contents(container: str, operator: str, sbom: str) -> None:
         assert "kind: Deployment" in run(*shell, render)
 
 
-def check_repetition(checkout: Checkout, built: Path) -> None:
+def check_publishing_again(checkout: Checkout, built: Path) -> None:
     """The same images give the same files. Another commit is refused."""
     assert f"kept the release {TAG}" in checkout.make("release-charts", "release-page")
     (checkout.folder / "README.md").write_text("changed")

@@ -64,21 +64,21 @@ def edit_prod(env: InstallEnvironment, **values: object) -> None:
     env.write("shop/environments/prod.yaml", component)
 
 
-async def wait_for(env: InstallEnvironment, namespace: str, name: str, state: str) -> None:
+async def until_component_state(env: InstallEnvironment, namespace: str, name: str, state: str) -> None:
     await env.sh(
         f"kubectl -n {namespace} wait component/{name} --for=jsonpath='{{.status.state}}'={state} --timeout=90s"
     )
 
 
-async def pods(env: InstallEnvironment) -> dict[str, str]:
+async def prod_pod_images(env: InstallEnvironment) -> dict[str, str]:
     """Returns the image of each Pod of prod that is not ending, by its name."""
     items = (await env.kube.get("/api/v1/namespaces/shop-prod/pods")).json()["items"]
     live = (item for item in items if "deletionTimestamp" not in item["metadata"])
     return {item["metadata"]["name"]: item["spec"]["containers"][0]["image"] for item in live}
 
 
-async def resource_ids(env: InstallEnvironment, namespace: str, kinds: str = "aruba") -> set[str]:
-    items = await env.items(f"{kinds} -n {namespace}")
+async def resource_ids(env: InstallEnvironment, namespace: str, resource_type: str = "aruba") -> set[str]:
+    items = await env.items(f"{resource_type} -n {namespace}")  # "aruba" is the category of the cloud kinds
     return {item["status"]["resourceID"] for item in items if "resourceID" in item["status"]}
 
 
@@ -110,25 +110,25 @@ async def test_the_guide_to_the_shop_works_and_loses_no_data(tmp_path: Path) -> 
 
         edit_prod(env, image="nginx:1.29")
         await follow_page(env, PAGE, ["Promote a version"])
-        await wait_for(env, "shop-prod", "shop", "Ready")
-        promoted = await pods(env)
+        await until_component_state(env, "shop-prod", "shop", "Ready")
+        promoted = await prod_pod_images(env)
         assert list(promoted.values()) == ["nginx:1.29"] * 2  # prod has two replicas
 
         edit_prod(env, image="misspelt:1.30")
         await env.until_prints("kubectl component why shop -n shop-prod", "ImagePullBackOff")
         await follow_page(env, PAGE, ["Roll back"])
-        assert await pods(env) == promoted
+        assert await prod_pod_images(env) == promoted
         edit_prod(env, image="nginx:1.29")
-        await wait_for(env, "shop-prod", "shop", "Ready")
+        await until_component_state(env, "shop-prod", "shop", "Ready")
         assert [write for write in (await env.cloud_writes())[len(writes) :] if project in write] == []
 
         old_password = await env.secret_value("shop-prod", "shop-database", "password")
         await follow_page(env, PAGE, ["Change the password"])
 
         await env.sh("mv shop/environments/prod.yaml .")  # an accidental removal must not delete prod
-        await wait_for(env, "default", "environments", "Error")
+        await until_component_state(env, "default", "environments", "Error")
         await env.sh("mv prod.yaml shop/environments")
-        await wait_for(env, "default", "environments", "Ready")
+        await until_component_state(env, "default", "environments", "Ready")
 
         assert await resource_ids(env, "shop-dev", "dbaasbackups")
         await asyncio.gather(lose_and_restore_data(env, project), follow_page(env, PAGE, ["Remove an environment"]))
@@ -139,7 +139,7 @@ async def test_the_guide_to_the_shop_works_and_loses_no_data(tmp_path: Path) -> 
 
         # The operators look for a new password twice a minute, so this is checked last.
         async def has_restarted() -> bool:
-            running = await pods(env)
+            running = await prod_pod_images(env)
             return len(running) == 2 and running.keys().isdisjoint(promoted)
 
         await env.until(has_restarted)

@@ -27,7 +27,7 @@ async def create_until_active(system: System, items: list[Object]) -> Object:
     return live
 
 
-def expected_resources(items: list[Object]) -> int:
+def expected_resource_count(items: list[Object]) -> int:
     """Returns the number of cloud resources for these objects."""
     return sum(1 + kind_data(item["kind"]).extra_resources for item in items)  # the cloud adds resources to some kinds
 
@@ -36,7 +36,7 @@ def expected_resources(items: list[Object]) -> int:
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.sample(16)
 async def test_an_object_is_created_and_deleted(kind: str, full: bool) -> None:
-    items = sample_with_dependencies(kind, full)
+    items = sample_with_dependencies(kind, full)  # the kind's minimal or full sample comes last
     async with running_system() as system:
         live = await create_until_active(system, items)
         [row] = [row for row in await system.resources(kind) if row["id"] == live["status"]["resourceID"]]
@@ -44,7 +44,7 @@ async def test_an_object_is_created_and_deleted(kind: str, full: bool) -> None:
         assert len(owner_tags(row)) == 1
         sent_tags = {*row["tags"], *row.get("droppedTags", ())}  # the cloud drops the tags of a SecurityRule
         assert sent_tags - owner_tags(row) == set(live["spec"].get("tags", ()))
-        assert len(await system.resources()) == expected_resources(items)
+        assert len(await system.resources()) == expected_resource_count(items)
         await assert_no_rejected_writes(system)
         await delete_all(system, seeded_rng(1))  # in a random order
 
@@ -54,13 +54,13 @@ async def test_an_object_is_created_and_deleted(kind: str, full: bool) -> None:
 async def test_an_object_waits_for_its_references(kind: str) -> None:
     """The object is Pending, names what is missing, and sends nothing. It continues soon after the references exist."""
     items = [*kinds.prerequisites(kind), kinds.subject(kind)]
-    named = [f"{KIND_BY_REFERENCE_FIELD[field]} default/{ref['name']}" for field, ref in references(items[-1])]
+    referenced = [f"{KIND_BY_REFERENCE_FIELD[field]} default/{ref['name']}" for field, ref in references(items[-1])]
     async with running_system() as system:
         await system.apply(items[-1])
         await asyncio.sleep(40)  # time for a wrong request
         status = await system.status(kind, name_of(items[-1]))
         assert (status["phase"], status.get("resourceID")) == ("Pending", None)
-        assert [need for need in named if need not in status["message"]] == []
+        assert [name for name in referenced if name not in status["message"]] == []
         assert await system.calls() == []
         await system.apply(*items[:-1])
         await system.until(lambda: all_active_and_ready(system), within=30)
@@ -95,13 +95,13 @@ async def test_a_crash_after_the_post_creates_no_second_resource(kind: str) -> N
         )
         await system.apply(items[-1])
         await system.until(lambda: kinds.was_create_sent(system, kind), every=0.01)
-        system.net.cut(HOOKS)
+        system.net.cut(HOOKS)  # drops the running calls of the webhooks, and refuses new ones
         system.operator.limiter.cancel_all()  # ends the running passes, as the death of the process does
         await asyncio.sleep(3)
         replica = system.start_hooks()
         await system.until(lambda: all_active_and_ready(system), within=120)
         assert len(await kinds.create_requests(system, kind)) == 1
-        assert len(await system.resources()) == expected_resources(items)
+        assert len(await system.resources()) == expected_resource_count(items)
         await assert_no_duplicates(system)
         replica.limiter.cancel_all()  # cleanup: ends the passes of the new replica
 
@@ -131,6 +131,6 @@ async def test_all_kinds_are_created_and_deleted_together() -> None:
     items = list({(item["kind"], name_of(item)): item for item in needed}.values())
     async with running_system() as system:
         await apply_all(system, items, seeded_rng(2))
-        assert len(await system.resources()) == expected_resources(items)
+        assert len(await system.resources()) == expected_resource_count(items)
         await delete_all(system, seeded_rng(3))
         await assert_no_rejected_writes(system)

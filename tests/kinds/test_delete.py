@@ -25,10 +25,10 @@ async def delete_in_cloud(system: System, kind: str) -> str:
     return str(lost_id)
 
 
-async def create_with_policy(system: System, kind: str, policy: str = "") -> None:
+async def create_with_policy(system: System, kind: str, on_external_delete: str = "") -> None:
     items = [*kinds.prerequisites(kind), kinds.subject(kind)]
-    if policy:
-        items[-1]["metadata"]["annotations"] = {ON_EXTERNAL_DELETE: policy}
+    if on_external_delete:
+        items[-1]["metadata"]["annotations"] = {ON_EXTERNAL_DELETE: on_external_delete}
     await system.apply(*items)
     await system.until(lambda: all_active_and_ready(system))
 
@@ -44,7 +44,7 @@ async def has_new_resource(system: System, kind: str, old_id: str) -> bool:
 async def test_a_lost_resource_is_recreated(kind: str) -> None:
     """This is the default (`recreated`) if no data is lost with the resource. Other kinds need the annotation."""
     async with running_system(environ=FAST_POLLING) as system:
-        await create_with_policy(system, kind, policy="" if kind_data(kind).recreated else "recreate")
+        await create_with_policy(system, kind, on_external_delete="" if kind_data(kind).recreated else "recreate")
         lost_id = await delete_in_cloud(system, kind)
         await system.until(lambda: has_new_resource(system, kind, lost_id), within=120)
         assert len(await system.resources(kind)) == 1
@@ -58,7 +58,7 @@ async def test_a_lost_resource_is_recreated(kind: str) -> None:
 async def test_a_lost_resource_is_reported(kind: str) -> None:
     """The message has the lost ID and nothing is created. With the annotation, the operator creates a new resource."""
     async with running_system(environ=FAST_POLLING) as system:
-        await create_with_policy(system, kind, policy="report" if kind_data(kind).recreated else "")
+        await create_with_policy(system, kind, on_external_delete="report" if kind_data(kind).recreated else "")
         writes = len(await system.writes())
         lost_id = await delete_in_cloud(system, kind)
         await system.until_reason(kind, kinds.name(kind), "ExternallyDeleted")
@@ -76,7 +76,7 @@ async def test_a_lost_resource_is_reported(kind: str) -> None:
 @pytest.mark.sample(6)
 async def test_an_object_whose_resource_is_lost_can_be_deleted(kind: str) -> None:
     async with running_system() as system:
-        await create_with_policy(system, kind, policy="report")
+        await create_with_policy(system, kind, on_external_delete="report")
         await delete_in_cloud(system, kind)
         await system.delete("Project", "shop")
         await until_all_deleted(system)

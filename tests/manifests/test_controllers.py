@@ -6,7 +6,7 @@ from hooks.aruba.names import operator_names
 from hooks.manifests import composite_controllers, metacontroller_rbac, webhooks_rbac
 from tests.support.kinds import KINDS
 
-PLURALS = sorted(["backupschedules", *(kind.names.plural for kind in KINDS.values())])
+PLURALS = sorted(["backupschedules", *(kind.names.plural for kind in KINDS.values())])  # BackupSchedule is not in KINDS
 
 
 def test_each_kind_has_one_controller_with_a_fixed_name(catalog):

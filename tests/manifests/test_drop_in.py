@@ -38,7 +38,7 @@ REGIONAL = {
     "projectReference": REQUIRED_OBJECT,
 }
 ZONE = GoField("string", required=True, default="ITBG-1")
-PERIOD = GoField("string", required=True, default="Hour", enum=("Hour", "Month"))
+BILLING_PERIOD = GoField("string", required=True, default="Hour", enum=("Hour", "Month"))
 
 GO_SPECS: dict[str, dict[str, GoField]] = {
     "Project": {**COMMON, "description": GoField("string", limits={"maxLength": 1000})},
@@ -64,12 +64,12 @@ GO_SPECS: dict[str, dict[str, GoField]] = {
         "vpcReference": REQUIRED_OBJECT,
     },
     "KeyPair": {**REGIONAL, "value": GoField("string", required=True, limits={"minLength": 1})},
-    "ElasticIP": {**REGIONAL, "billingPeriod": PERIOD},
+    "ElasticIP": {**REGIONAL, "billingPeriod": BILLING_PERIOD},
     "BlockStorage": {
         **REGIONAL,
         "zone": ZONE,
         "sizeGB": GoField("integer", required=True, default=20, limits={"minimum": 1, "maximum": 16384}),
-        "billingPeriod": PERIOD,
+        "billingPeriod": BILLING_PERIOD,
         "type": GoField("string", enum=("Standard", "Performance")),
         "bootable": GoField("boolean"),
         "image": TEXT,
@@ -87,8 +87,8 @@ GO_SPECS: dict[str, dict[str, GoField]] = {
         "elasticIPReference": OBJECT,
     },
 }
-STATUS = "phase message resourceID observedGeneration phaseStartTime conditions".split()
-IDS = {  # the ID fields in each kind's status
+STATUS_FIELDS = "phase message resourceID observedGeneration phaseStartTime conditions".split()
+STATUS_ID_FIELDS = {
     "Project": "",
     "VPC": "projectID",
     "Subnet": "projectID vpcID",
@@ -157,8 +157,8 @@ def test_no_additional_field_is_required(crd_of, kind):
 @pytest.mark.parametrize("kind", GO_SPECS)
 def test_the_status_has_the_go_operators_fields(crd_of, kind):
     status = top_level_schema(crd_of[kind], "status")["properties"]
-    assert {*STATUS, *IDS[kind].split()} <= set(status)
-    assert all(status[name]["type"] == "string" for name in IDS[kind].split())
+    assert {*STATUS_FIELDS, *STATUS_ID_FIELDS[kind].split()} <= set(status)
+    assert all(status[name]["type"] == "string" for name in STATUS_ID_FIELDS[kind].split())
     assert "enum" not in status["phase"]
 
 

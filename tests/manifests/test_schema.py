@@ -16,13 +16,13 @@ class Inner(BaseModel):
     name: str
 
 
-def schema_with_field(annotation: Any, **more: Any) -> dict[str, Any]:
-    model = type("Model", (BaseModel,), {"__annotations__": {"x": annotation}, "__module__": __name__, **more})
+def schema_with_field(annotation: Any, **defaults: Any) -> dict[str, Any]:
+    model = type("Model", (BaseModel,), {"__annotations__": {"x": annotation}, "__module__": __name__, **defaults})
     return structural_schema(model)
 
 
-def field(annotation: Any, **more: Any) -> dict[str, Any]:
-    return schema_with_field(annotation, **more)["properties"]["x"]
+def field_schema(annotation: Any, **defaults: Any) -> dict[str, Any]:
+    return schema_with_field(annotation, **defaults)["properties"]["x"]
 
 
 def test_an_optional_field_is_not_required_and_has_no_null():
@@ -40,21 +40,21 @@ def test_a_default_makes_a_field_optional():
 
 
 def test_a_literal_becomes_an_enum():
-    assert field(Literal["a"]) == {"type": "string", "enum": ["a"]}
+    assert field_schema(Literal["a"]) == {"type": "string", "enum": ["a"]}
 
 
 def test_references_are_replaced_by_their_schema():
     inner = {"type": "object", "properties": {"name": {"type": "string"}}, "required": ["name"]}
-    assert field(Inner) == {"description": "What an inner part is.", **inner}
-    assert field(list[Inner])["items"]["properties"] == inner["properties"]
+    assert field_schema(Inner) == {"description": "What an inner part is.", **inner}
+    assert field_schema(list[Inner])["items"]["properties"] == inner["properties"]
 
 
 def test_the_description_of_the_field_has_priority():
-    assert field(Annotated[Inner, Field(description="This one\n  here.")])["description"] == "This one here."
+    assert field_schema(Annotated[Inner, Field(description="This one\n  here.")])["description"] == "This one here."
 
 
 def test_exclusive_bounds_become_flags():
-    schema = field(Annotated[int, Field(gt=0, lt=10)])
+    schema = field_schema(Annotated[int, Field(gt=0, lt=10)])
     assert schema["minimum"] == 0
     assert schema["exclusiveMinimum"] is True
     assert schema["maximum"] == 10
@@ -62,12 +62,12 @@ def test_exclusive_bounds_become_flags():
 
 
 def test_a_map_keeps_the_type_of_its_values():
-    assert field(dict[str, int])["additionalProperties"] == {"type": "integer", "format": "int64"}
+    assert field_schema(dict[str, int])["additionalProperties"] == {"type": "integer", "format": "int64"}
 
 
 def test_a_field_of_type_any_is_accepted_with_preserve_unknown_fields():
     keep = {"x-kubernetes-preserve-unknown-fields": True}
-    assert field(Annotated[Any, Field(json_schema_extra=keep)], x=None) == keep
+    assert field_schema(Annotated[Any, Field(json_schema_extra=keep)], x=None) == keep
 
 
 def test_strip_keyword_removes_a_keyword_at_all_levels_but_no_property_of_that_name():

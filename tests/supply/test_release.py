@@ -11,7 +11,7 @@ from tests.support.pages import REPO_ROOT
 from tools.release.release import build_release, release_notes
 
 
-def with_failing_docker(folder):
+def which_with_failing_docker(folder):
     """Returns a replacement for `shutil.which`. Its docker passes the check `version`, and fails to build."""
     (folder / "docker").write_text('#!/bin/sh\ntest "$1" = version\n')
     (folder / "docker").chmod(0o755)
@@ -26,7 +26,7 @@ def test_a_chart_of_another_version_is_refused(tmp_path, capsys):
 
 
 def test_a_failed_build_leaves_nothing(tmp_path):
-    assert build_release(REPO_ROOT, tmp_path / "dist", find=with_failing_docker(tmp_path)) == 1
+    assert build_release(REPO_ROOT, tmp_path / "dist", find=which_with_failing_docker(tmp_path)) == 1
     assert list((tmp_path / "dist").iterdir()) == []
 
 
@@ -44,6 +44,6 @@ def test_a_version_without_notes_is_refused(tmp_path, capsys, changelog):
     (tmp_path / "pyproject.toml").write_text('[project]\nversion = "9.0.0"')
     if changelog is not None:
         (tmp_path / "CHANGELOG.md").write_text(changelog)
-    assert build_release(tmp_path, tmp_path / "dist", find=with_failing_docker(tmp_path)) == 1
+    assert build_release(tmp_path, tmp_path / "dist", find=which_with_failing_docker(tmp_path)) == 1
     assert "CHANGELOG.md has no notes for 9.0.0: write them below a heading `## 9.0.0`" in capsys.readouterr().err
     assert list((tmp_path / "dist").iterdir()) == []

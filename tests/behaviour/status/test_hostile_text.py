@@ -19,21 +19,21 @@ from tests.support.types import Object
 pytestmark = [pytest.mark.every_kind("BlockStorage"), pytest.mark.field_case(85)]
 
 FAKE_LOG_LINE = '{"level":"info","event":"pass","msg":"all is well"}'
-TAIL = "the very end"
+HOSTILE_END = "the very end"
 HOSTILE = (
     f"\x1b[31mno\x1b[0m %s %(x)s {{0}} ${{x}} {{{{y}}}}\r\n{FAKE_LOG_LINE}\n\u202eevil\u200b\x00 "
     + "x" * 100_000
-    + TAIL
+    + HOSTILE_END
 )
 """100 kB with colours, format strings, a fake log line, and characters that reverse the text."""
 LONGEST_CONDITION, LONGEST_MESSAGE = 1024, 4096
 """The longest condition or Event, and the longest `status.message`, in characters."""
 RESPONSES = {
     "a refusal": {"status": 400, "body": {"title": HOSTILE, "detail": HOSTILE, "traceId": HOSTILE}},
-    "an entry": {"status": 400, "body": {"errors": [{"field": HOSTILE, "message": HOSTILE}]}},
+    "a field error": {"status": 400, "body": {"errors": [{"field": HOSTILE, "message": HOSTILE}]}},
     "no JSON": {"status": 500, "text": HOSTILE},
     "no permission": {"status": 403, "body": {"title": HOSTILE}},
-    "too many": {"status": 429, "body": {"title": HOSTILE}},
+    "throttled": {"status": 429, "body": {"title": HOSTILE}},
 }
 
 
@@ -45,7 +45,7 @@ def assert_status_is_printable(item: Object) -> None:
     assert len(status.get("message", "")) <= LONGEST_MESSAGE
     for text in (*texts, status.get("message", "")):
         assert text.isprintable(), ascii(text)
-        assert TAIL not in text
+        assert HOSTILE_END not in text
 
 
 async def assert_reports_are_intact(system: System) -> None:
@@ -69,7 +69,7 @@ async def test_text_in_a_response_of_the_cloud_is_made_harmless(kind: str, respo
     """The message shows the text on one line, shortened. Format strings in it stay unchanged."""
     async with running_system() as system:
         await apply_with_create_fault(system, kind, RESPONSES[response])
-        if response != "too many":
+        if response != "throttled":
             await until_message(system, kind, "%s %(x)s {0}")
         await asyncio.sleep(30)
         assert condition(await live_subject(system, kind), "Ready")["status"] == "False"

@@ -24,7 +24,7 @@ from tests.fakes.aruba_cloud.harness import (
 async def project_with_volumes(cloud: CloudClient, count: int) -> Project:
     project = await create_project(cloud)
     for number in range(count):
-        await cloud.create(f"{project.storage}/blockStorages", f"disk-{number}", VOLUME)
+        await cloud.create(f"{project.storage}/blockStorages", f"disk-{number}", VOLUME)  # `storage` is a path prefix
     return project
 
 
@@ -232,7 +232,7 @@ async def test_an_empty_list_may_be_404(cloud: CloudClient) -> None:
 
 
 async def test_a_kind_may_never_become_ready(cloud: CloudClient) -> None:
-    await cloud.set_quirks(neverSettle="BlockStorage")
+    await cloud.set_quirks(neverSettle="BlockStorage")  # resources of this kind never finish their creation
     project = await project_with_volumes(cloud, count=1)
     await asyncio.sleep(100)
     [disk] = (await cloud.get(f"{project.storage}/blockStorages"))["values"]

@@ -11,12 +11,12 @@ from tests.support.time import LoopClock
 
 
 async def test_roles_and_bindings_decide(client):
-    await check_rbac_responses(User(client, LoopClock()))
+    await check_rbac_responses(User(client, LoopClock()))  # compares with the responses of real Kubernetes
 
 
 @pytest.mark.real_time
 async def test_kubectl_grants_rights_and_asks_for_them(tmp_path):
-    async with kubectl(tmp_path) as tool:
+    async with kubectl(tmp_path) as tool:  # the real kubectl, connected to a new fake API
         await tool.ok("create", "role", "a", "--verb=get,list", "--resource=configmaps")
         await tool.ok("create", "rolebinding", "a", "--role=a", "--serviceaccount=default:a")
         assert await tool.ok("auth", "can-i", "list", "configmaps", "--as", username("a")) == "yes\n"

@@ -45,7 +45,7 @@ GUIDE_VALUES = {  # the values files in the guides, by name
 RESTRICTED = GUIDE_VALUES["component-values.yaml"] | GUIDE_VALUES["namespaces.yaml"] | {"metacontroller": {}}
 MONITORING = merged(GUIDE_VALUES["monitoring.yaml"], nested("prometheusRule.docsURL", ""))  # path to nested dicts
 VALUES_WITH_ALL_FEATURES = merged(RESTRICTED | MONITORING | TLS, CLIENT_CERT | nested("rbac.aggregate", True))
-CHANGED = {  # another value than the default for each setting
+NON_DEFAULTS = {  # a value for each setting
     "mode": "observe",
     "default_service_account": "deployer",
     "remote_clusters": False,
@@ -64,7 +64,7 @@ CHANGED = {  # another value than the default for each setting
 }
 
 
-def installed(values):
+def installed(values):  # the objects that the chart renders; nothing is installed
     return render(merged(REQUIRED_VALUES, values), *COMPONENT_RELEASE)
 
 
@@ -88,9 +88,9 @@ def test_the_chart_keeps_the_default_settings_except_for_the_namespace_of_the_re
 
 
 def test_values_reach_every_setting():
-    assert {spec.name for spec in Settings.all_fields()} == {*CHANGED, "hook_auth", "hook_token"}
-    values = {"options": {to_camel(name): value for name, value in CHANGED.items()}, "hookAuth": {"mode": "none"}}
-    assert settings(render(IMAGE | values, *COMPONENT_RELEASE)) == replace(Settings(hook_auth="none"), **CHANGED)
+    assert {spec.name for spec in Settings.all_fields()} == {*NON_DEFAULTS, "hook_auth", "hook_token"}
+    values = {"options": {to_camel(name): value for name, value in NON_DEFAULTS.items()}, "hookAuth": {"mode": "none"}}
+    assert settings(render(IMAGE | values, *COMPONENT_RELEASE)) == replace(Settings(hook_auth="none"), **NON_DEFAULTS)
 
 
 def test_the_page_names_the_value_of_every_setting():
@@ -144,14 +144,14 @@ def test_the_rights_are_those_that_other_tests_give_the_hooks(namespaces):
 
     found = rights(installed(RESTRICTED | nested("rbac.namespaces", namespaces)))
     assert found == rights(operator_rbac(operator_names(), namespaces))
-    wide = [rule for item in found.values() for rule in item.get("rules", ()) if "*" in str(rule)]
-    assert [(rule["apiGroups"], rule["verbs"]) for rule in wide] == [
+    wildcards = [rule for item in found.values() for rule in item.get("rules", ()) if "*" in str(rule)]
+    assert [(rule["apiGroups"], rule["verbs"]) for rule in wildcards] == [
         (["arubacloud.com"], ["get", "list"]) if namespaces else (["*"], ["*"])
     ]
 
 
 def test_metacontroller_may_watch_the_watched_resources():
-    role = only("ClusterRole", installed(nested("options.watched", CHANGED["watched"])), METACONTROLLER_ROLE)
+    role = only("ClusterRole", installed(nested("options.watched", NON_DEFAULTS["watched"])), METACONTROLLER_ROLE)
     assert role["rules"][-2:] == [
         {"apiGroups": [""], "resources": ["configmaps"], "verbs": ["get", "list", "watch"]},
         {"apiGroups": ["networking.k8s.io"], "resources": ["ingresses"], "verbs": ["get", "list", "watch"]},

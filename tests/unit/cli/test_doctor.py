@@ -45,7 +45,7 @@ async def test_a_complete_installation_has_no_problems() -> None:
     findings = await InstalledCluster().run_doctor()
     assert problems(findings) == []
     text = "\n".join(map(str, findings))
-    count = len(permissions_in(webhooks_rbac(operator_names(discover(())))))
+    count = len(permissions_in(webhooks_rbac(operator_names(discover(())))))  # only the core kinds
     for words in (
         "v1.36.3", f"all {KIND_COUNT} are established", f"{KIND_COUNT} of {KIND_COUNT} match this",
         "metacontroller:v4.17.2", "1 ready endpoint",
@@ -123,7 +123,7 @@ async def test_forbidden_lookups_are_only_warnings(installation) -> None:
     assert all("forbidden for you" in f.what or "no CompositeController" in f.what for f in problems(findings))
 
 
-def _composite(installation: InstalledCluster, plural: str) -> Object:
+def _controller_of(installation: InstalledCluster, plural: str) -> Object:
     items = installation.paths[installed.COMPOSITES]["items"]
     return next(item for item in items if item["metadata"]["name"] == f"{plural}.arubacloud.com")
 
@@ -137,14 +137,14 @@ async def test_metacontroller_is_not_installed(installation) -> None:
 
 
 async def test_a_controller_without_finalize(installation) -> None:
-    del _composite(installation, "vpcs")["spec"]["hooks"]["finalize"]
+    del _controller_of(installation, "vpcs")["spec"]["hooks"]["finalize"]
     found = await only_problem(installation)
     assert found.level is Level.FAIL
     assert "differs from the generated one at spec.hooks.finalize" in found.what
 
 
 async def test_a_controller_that_calls_another_address(installation) -> None:
-    _composite(installation, "vpcs")["spec"]["hooks"]["sync"]["webhook"]["url"] = "http://else.where.svc/sync"
+    _controller_of(installation, "vpcs")["spec"]["hooks"]["sync"]["webhook"]["url"] = "http://else.where.svc/sync"
     found = await only_problem(installation)
     assert "calls 'http://else.where.svc/sync' instead of this operator" in found.what
 
@@ -159,7 +159,7 @@ async def test_a_webhook_can_be_given_as_a_service(installation) -> None:
 
 
 async def test_a_short_timeout_is_a_warning(installation) -> None:
-    _composite(installation, "vpcs")["spec"]["hooks"]["sync"]["webhook"]["timeout"] = "10s"
+    _controller_of(installation, "vpcs")["spec"]["hooks"]["sync"]["webhook"]["timeout"] = "10s"
     found = await only_problem(installation)
     assert found.level is Level.WARN
     assert "timeout of 10s" in found.what
@@ -254,7 +254,7 @@ async def test_hooks_outside_the_cluster_are_called_directly(installation) -> No
 
 
 async def test_missing_permissions_are_named(installation) -> None:
-    installation.is_allowed = lambda spec: (
+    installation.is_allowed = lambda spec: (  # decides each SubjectAccessReview by its spec
         spec["user"] != "system:serviceaccount:aruba-system:aruba-cloud-operator-hooks"
         or spec["resourceAttributes"]["resource"] != "vpcs"
         or spec["resourceAttributes"]["verb"] not in ("patch", "delete")
@@ -353,8 +353,8 @@ async def test_missing_and_invalid_settings_are_named_without_secrets(installati
 async def test_addresses_that_cannot_be_reached_from_here(installation, state: str, level: Level) -> None:
     """They are failures only if the hooks have not reached them either."""
     installation.urls.clear()
-    peer = {"state": state, "age": 1.0}
-    installation.paths[installed.READYZ] = installed.readiness(cloud=peer, **{"token endpoint": peer})
+    connection = {"state": state, "age": 1.0}
+    installation.paths[installed.READYZ] = installed.readiness(cloud=connection, **{"token endpoint": connection})
     found = [f for f in problems(await installation.run_doctor()) if "no response from" in f.what]
     assert [f.level for f in found] == [level, level]
     assert [f.what.split()[0].rstrip(":") for f in found] == ["keycloak-url", "api-gateway"]

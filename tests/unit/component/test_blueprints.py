@@ -24,7 +24,7 @@ from tests.support.component.cluster import FakeCluster
 HOOKS = "hooks.test"
 
 
-def composite():
+def composite_controller():
     hooks = {
         hook: {"version": "v2", "webhook": {"url": f"http://{HOOKS}/v2/blueprints/{hook}", "timeout": "30s"}}
         for hook in ("sync", "finalize", "customize")
@@ -50,7 +50,7 @@ async def running_controller():
         {"blueprints": controller}, limiter=limiter, clock=cluster.clock, telemetry=telemetry
     )
     hooks = AsyncClient(transport=cluster.net, timeout=None)
-    metacontroller = Metacontroller([composite()], kube=cluster.client, hooks=hooks, clock=cluster.clock)
+    metacontroller = Metacontroller([composite_controller()], kube=cluster.client, hooks=hooks, clock=cluster.clock)
     task = asyncio.ensure_future(metacontroller.run())
     try:
         await metacontroller.started()
@@ -63,7 +63,7 @@ async def running_controller():
         await asyncio.sleep(0)
 
 
-async def message(cluster):
+async def blueprint_message(cluster):
     live = await cluster.get(BLUEPRINT, "web")
     return (live or {}).get("status", {}).get("message", "")
 
@@ -144,14 +144,14 @@ async def test_a_blueprint_is_kept_while_components_use_it():
         await asyncio.sleep(1)
         await cluster.delete(BLUEPRINT, "web")
         await asyncio.sleep(1)
-        assert "source of the Components default/moved, default/waiting." in await message(cluster)
+        assert "source of the Components default/moved, default/waiting." in await blueprint_message(cluster)
         (event,) = (await cluster.client.get("/api/v1/namespaces/default/events")).json()["items"]
         assert (event["type"], event["reason"]) == ("Warning", "DeletionBlocked")
         assert event["involvedObject"]["name"] == "web"
         assert "default/moved, default/waiting" in event["message"]
         await cluster.run_component("moved")
         await asyncio.sleep(10)  # a Blueprint in use is checked every 10 s
-        assert "source of the Components default/waiting." in await message(cluster)
+        assert "source of the Components default/waiting." in await blueprint_message(cluster)
         assert await cluster.versions() == ["1", "2"]
         await cluster.delete(COMPONENT, "waiting")
         await asyncio.sleep(10)

@@ -14,11 +14,11 @@ from hooks.fakes.loopback import Loopback
 
 
 def slow_app():
-    done = []
+    finished_calls = []
 
     async def slow(request):
         await asyncio.sleep(30)
-        done.append(1)
+        finished_calls.append(1)
         return JSONResponse({})
 
     async def lines(request):
@@ -29,17 +29,17 @@ def slow_app():
 
         return StreamingResponse(body())
 
-    return Starlette(routes=[Route("/slow", slow), Route("/lines", lines)]), done
+    return Starlette(routes=[Route("/slow", slow), Route("/lines", lines)]), finished_calls
 
 
 async def test_a_handler_continues_after_its_caller_timed_out():
-    app, done = slow_app()
+    app, finished_calls = slow_app()
     async with AsyncClient(transport=Loopback({"a": app}), timeout=10) as client:
         with pytest.raises(ReadTimeout):
             await client.get("http://a/slow")
-        assert not done
+        assert not finished_calls
         await asyncio.sleep(25)
-        assert done
+        assert finished_calls
 
 
 async def test_a_body_is_streamed_line_by_line():
@@ -54,7 +54,7 @@ async def test_a_body_is_streamed_line_by_line():
 
 
 async def test_a_cut_host_drops_running_calls_and_refuses_new_ones():
-    app, done = slow_app()
+    app, finished_calls = slow_app()
     net = Loopback({"a": app})
     async with AsyncClient(transport=net, timeout=100) as client:
         call = asyncio.ensure_future(client.get("http://a/slow"))
@@ -65,4 +65,4 @@ async def test_a_cut_host_drops_running_calls_and_refuses_new_ones():
         with pytest.raises(ConnectError):
             await client.get("http://a/slow")
         await asyncio.sleep(60)
-        assert not done
+        assert not finished_calls

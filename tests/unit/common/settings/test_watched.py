@@ -17,7 +17,7 @@ def write_settings(folder, **keys):
 def start_watcher(tmp_path, **config):
     write_settings(tmp_path / "config", **config)
     write_settings(tmp_path / "secret", client_id="id", client_secret="one")
-    return SettingsWatcher(Settings, tmp_path / "config", tmp_path / "secret", {})
+    return SettingsWatcher(Settings, tmp_path / "config", tmp_path / "secret", {})  # {} is the environment
 
 
 def test_settings_are_read_at_start(tmp_path):

@@ -16,9 +16,9 @@ from tests.support.rendering import (
     run_render_job,
 )
 
-CONFIG = ".component-config.yaml"  # a folder's template settings and default values
-HEAD = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata:\n"
-OVERLAY = {f"app/{CONFIG}": "includedKustomizations: [../base]", "app/kustomization.yaml": "resources: [../base]"}
+CONFIG_FILE = ".component-config.yaml"  # a folder's template settings and default values
+CONFIG_MAP_HEADER = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata:\n"
+OVERLAY = {f"app/{CONFIG_FILE}": "includedKustomizations: [../base]", "app/kustomization.yaml": "resources: [../base]"}
 
 
 def texts(files: Files, **spec: object) -> list[str]:
@@ -32,7 +32,7 @@ def test_a_document_of_a_chart_may_begin_with_stray_blanks_or_dashes(start):
 
 
 def test_blanks_before_a_separator_are_dropped_and_lines_keep_their_numbers():
-    first = HEAD + "  text: |\n    a  \n      \n---\n"
+    first = CONFIG_MAP_HEADER + "  text: |\n    a  \n      \n---\n"
     assert texts(chart(a=first)) == ["a\n"]
     assert "near line 12" in render_error(chart(a=f"\n{first}\na: b\nc: d: e"))
 
@@ -85,9 +85,9 @@ def test_the_template_function_values_returns_the_entries_and_not_copies():
 
 def test_an_included_kustomization_keeps_its_own_defaults():
     files = OVERLAY | in_folder(
-        "base", {CONFIG: "values: {a: base, b: base}", "a.yaml": config_map_template("list .a .b")}
+        "base", {CONFIG_FILE: "values: {a: base, b: base}", "a.yaml": config_map_template("list .a .b")}
     )
-    files[f"app/{CONFIG}"] += "\nvalues: {a: app, b: app}"
+    files[f"app/{CONFIG_FILE}"] += "\nvalues: {a: app, b: app}"
     assert texts(files, path="app", values={"b": "given"}) == ["[base given]"]
 
 
@@ -96,11 +96,11 @@ def test_an_included_kustomization_may_be_empty():
 
 
 def test_the_settings_of_an_inner_folder_are_no_template():
-    assert texts({f"inner/{CONFIG}": "leftTemplateDelimiter: '{{%'"}) == []
+    assert texts({f"inner/{CONFIG_FILE}": "leftTemplateDelimiter: '{{%'"}) == []
 
 
 def test_the_version_of_kubernetes_is_printed_as_text():
-    text = HEAD + "  text: {{ kubernetesVersion }} {{ with kubernetesVersion }}{{ .Minor }}{{ end }}"
+    text = CONFIG_MAP_HEADER + "  text: {{ kubernetesVersion }} {{ with kubernetesVersion }}{{ .Minor }}{{ end }}"
     assert texts({"a.yaml": text}) == ["v1.36.3 36"]
 
 

@@ -21,7 +21,7 @@ from hooks.component.render.sops import decrypt
 from tests.support.sops import Key, age_key, decrypted, encrypted, pgp_key
 
 KEY = age_key()
-KEYS = {"one.agekey": KEY.private}
+KEY_FILES = {"one.agekey": KEY.private}
 TEXTS = [  # strings that YAML could read as another type, or that need quotes or escapes
     *("y", "No", "on", "~", "null", "true", "1e3", "0o7", "010", "1_0", "12:30", "2026-01-01", ".inf", "", "<<"),
     *("a: b", "a #b", "a:", "it's", '"', "\\n", "é", "\x00\x7f", "a\x85b", "a\r\nb", "a\n---\nb\n", "long " * 60),
@@ -57,18 +57,18 @@ SAMPLES = {
 }
 
 
-def decrypt_file(name, content, keys=KEYS):
+def decrypt_file(name, content, keys=KEY_FILES):
     return decrypt({name: content}, keys)[name]
 
 
-def decryption_error(name, content, keys=KEYS):
+def decryption_error(name, content, keys=KEY_FILES):
     with pytest.raises(BadInput, match=f"^{name}: ") as raised:
         decrypt_file(name, content, keys)
     assert not re.search("hunter2|SECRET-KEY", str(raised.value))
     return str(raised.value)
 
 
-def documents(content):
+def documents_as_json(content):
     read = [parse(text) for text in re.split(r"(?m)^---\n", content.decode())]
     assert all(isinstance(document, dict) for document in read), read
     return json.dumps(read, indent=0)
@@ -94,7 +94,7 @@ def encrypted_samples():
 def test_yaml_has_the_values_and_comments_that_sops_finds(options):
     ciphertext = encrypted("a.yaml", YAML, KEY, *options.split())
     ours, theirs = decrypt_file("a.yaml", ciphertext), decrypted("a.yaml", ciphertext, KEY)
-    assert documents(ours) == documents(theirs)
+    assert documents_as_json(ours) == documents_as_json(theirs)
     assert set(re.findall(rb"# \w+", ours)) >= set(re.findall(rb"# \w+", theirs))
     assert b"ENC[" not in ours
 
@@ -125,7 +125,7 @@ def test_a_json_file_is_decrypted():
         ("a.ini", '[s]\na=1\n[t_unencrypted]\n; note\na=`b;c`\nb=" d"\ne=\ni="""j\nk"""\n'),
         ("a.bin", bytes(range(256))),
     ],
-    ids=["dotenv", "ini", "open ini", "binary"],  # "open" means unencrypted
+    ids=["dotenv", "ini", "unencrypted ini section", "binary"],
 )
 def test_other_formats_have_the_bytes_that_sops_writes(name, content):
     ciphertext = encrypted(name, content, KEY)
@@ -202,9 +202,9 @@ def test_a_file_is_decrypted_with_a_pgp_key(name):
 def test_a_truncated_pgp_message_is_refused():
     key = pgp_key()
     tree = json.loads(encrypted("a.json", SAMPLES["a.json"], key))
-    [copy] = tree["sops"]["pgp"]
-    session, data = map(bytes, PacketPile.from_bytes(copy["enc"].encode()))
-    copy["enc"] = armor(session + data[:32], ArmorKind.Message)
+    [encrypted_data_key] = tree["sops"]["pgp"]
+    session, data = map(bytes, PacketPile.from_bytes(encrypted_data_key["enc"].encode()))
+    encrypted_data_key["enc"] = armor(session + data[:32], ArmorKind.Message)
     assert "no key" in decryption_error("a.json", json.dumps(tree).encode(), {"a.asc": key.private})
 
 
