@@ -45,11 +45,11 @@ def run_check(tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
     monkeypatch.setattr(check, "WorkerProcess", InProcessWorker)
 
-    def run_check(files: dict[str, str], *words: str) -> tuple[list[str], list[str]]:
+    def run_check(files: dict[str, str], *arguments: str) -> tuple[list[str], list[str]]:
         for name, text in files.items():
             Path(name).parent.mkdir(parents=True, exist_ok=True)
             Path(name).write_text(text)
-        code = main(["check", *words, "-o", "json"])
+        code = main(["check", *arguments, "-o", "json"])
         report = json.loads(capsys.readouterr().out)
         assert code == bool(report["errors"])
         return tuple(
@@ -83,7 +83,7 @@ def test_a_base_is_not_looked_for_beside_a_link_to_its_overlay(tmp_path):
         pack_files(tmp_path / "cluster", templates=None)  # None: the folder's files decide whether they are templates
 
 
-def copy_example(case: str) -> None:
+def copy_input_folder(case: str) -> None:
     shutil.copytree(REPO_ROOT / "tests/inputs" / case, ".", dirs_exist_ok=True)
 
 
@@ -93,7 +93,7 @@ def git_component(name: str, path: str, source: str = "all", **spec) -> str:
 
 @pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16", pytest.param("utf-8", marks=pytest.mark.sample(0))])
 def test_each_mistake_of_the_shop_is_found_also_as_windows_saves_it(run_check, encoding):
-    copy_example("shop-mistakes")
+    copy_input_folder("shop-mistakes")
     for path in Path().rglob("*.yaml"):
         path.write_text(path.read_text(), encoding, newline="\r\n")
     errors, _ = run_check({})
@@ -101,7 +101,7 @@ def test_each_mistake_of_the_shop_is_found_also_as_windows_saves_it(run_check, e
     expected = {17: "VPC shop-prod/shpo does not exist", 33: "70000", 48: "postgres-16", 83: "invalid hour"}
     for line, text in expected.items():
         assert any(error.startswith(f"{CLOUD_FILE}:{line}: ") and text in error for error in errors), errors
-    assert not any("postgres-16" in error for error in run_check({}, "--allow-unlisted")[0])
+    assert not any("postgres-16" in error for error in run_check({}, "--allow-unlisted")[0])  # skips the catalog check
 
 
 @pytest.mark.sample(10)
@@ -143,7 +143,7 @@ def test_each_mistake_of_the_shop_is_found_also_as_windows_saves_it(run_check, e
     ],
 )
 def test_one_mistake_gives_one_error_at_its_line(run_check, file, old, new, line, text):
-    copy_example("shop")
+    copy_input_folder("shop")
     (error,), _ = run_check({file: Path(file).read_text().replace(old, new, 1)}, "envs/prod")
     assert error.startswith(f"{file}:{line}: "), error
     assert text in error
@@ -194,10 +194,10 @@ def test_what_cannot_be_checked_offline_is_listed_and_hides_no_other_file(run_ch
         assert any(reason in item for item in not_checked), reason
 
 
-@pytest.mark.parametrize("only_data", [True, False])
-def test_only_the_encrypted_values_of_a_folder_are_not_checked(run_check, only_data):
+@pytest.mark.parametrize("encrypt_only_data", [True, False])
+def test_only_the_encrypted_values_of_a_folder_are_not_checked(run_check, encrypt_only_data):
     secret = {"apiVersion": "v1", "kind": "Secret", "data": {"a": "ZXhhbXBsZQ=="}, "stringData": {"b": "example"}}
-    options = ["--encrypted-regex=^(data|stringData)$"] * only_data
+    options = ["--encrypted-regex=^(data|stringData)$"] * encrypt_only_data
     texts = {f"apps/{name}": json.dumps(secret | {"metadata": {"name": name}}) for name in ("a.yaml", "b.json")}
     secrets = {name: encrypted(name, text, age_key(), *options).decode() for name, text in texts.items()}
     files = {

@@ -42,5 +42,5 @@ def test_plans_and_messages_know_the_same_values(field: str, values: Collection[
 
 
 def test_the_api_only_reads_load_balancers() -> None:
-    paths = load("network-provider.json")["paths"]
+    paths = load("network-provider.json")["paths"]  # an OpenAPI file of Aruba Cloud
     assert {method for path in paths if "loadbalancer" in path.lower() for method in paths[path]} == {"get"}

@@ -20,9 +20,9 @@ from hooks.component.render.flux_substitution import substitute_as_flux
 from tests.e2e.oracles import ask_oracle
 
 TEXT_COUNT = 20_000
-NAMES = ("a", "B_1", "n", "unknown")  # of variables; `random_variables` sets all but the last
+VARIABLE_NAMES = ("a", "B_1", "n", "unknown")  # `random_variables` sets all but the last
 SYMBOLS = (*"aabbB./\\$*?[]^-:#%{}=, \n", "$$", "${", "\\\\", "\\/")
-PATTERNS = (*"ab.**?[]\\", "[ab]", "[^a]", "[a-c]", "[c-a]", "[^c-a]", "]ba[", "[a-]", "[\\]]", "[^]", "\\*", "[*]")
+GLOB_PARTS = (*"ab.**?[]\\", "[ab]", "[^a]", "[a-c]", "[c-a]", "[^c-a]", "]ba[", "[a-]", "[\\]]", "[^]", "\\*", "[*]")
 NUMBERS = ("0", "1", "2", "+3", "9", "-1", "-2", "-9", " 1", "x", "${n}")
 
 
@@ -70,7 +70,7 @@ def _expression(rng: random.Random) -> str:
     def word(parts: tuple[str, ...] = SYMBOLS) -> str:
         return _expression(rng) if rng.random() < 0.15 else rng.choice(parts) + _random_string(rng, parts, max_parts=1)
 
-    body = rng.choice(NAMES)
+    body = rng.choice(VARIABLE_NAMES)
     match rng.randrange(7):
         case 0:
             body = rng.choice(("", "#")) + body
@@ -83,7 +83,7 @@ def _expression(rng: random.Random) -> str:
         case 4:
             body += rng.choice(("/", "//", "/#", "/%")) + word() + "/" + rng.choice(("", word()))
         case _:
-            body += rng.choice(("#", "##", "%", "%%")) + word(PATTERNS)
+            body += rng.choice(("#", "##", "%", "%%")) + word(GLOB_PARTS)
     return f"${{{body}}}"
 
 

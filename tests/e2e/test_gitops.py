@@ -30,7 +30,7 @@ pytestmark = pytest.mark.real_time
 
 KUBECTL = Path(sys.executable).parent / "kubectl"
 APPLY_FLAGS = {"server-side": ("--server-side",), "client-side": ()}
-PRUNING = {"server-side": "foreground", "client-side": "background"}
+CASCADE_BY_MODE = {"server-side": "foreground", "client-side": "background"}
 """Argo CD prunes in the foreground, Flux in the background."""
 DELETE = ("delete", "--wait", f"--timeout={REAL_TIMEOUT:.0f}s")
 DIFF_RUNS = 5
@@ -38,11 +38,11 @@ DEFAULTED_FIELDS = ("region", "zone", "billingPeriod", "tags", "description")
 
 
 class KubectlUser:
-    def __init__(self, system: RealSystem, folder: Path, tree: list[Object], mode: str) -> None:
+    def __init__(self, system: RealSystem, folder: Path, manifests: list[Object], mode: str) -> None:
         self.system = system
         self.mode = mode
         self.file = folder / "tree.yaml"
-        self.file.write_text(yaml.safe_dump_all(tree))
+        self.file.write_text(yaml.safe_dump_all(manifests))
         self._flags = (f"--kubeconfig={system.cluster.admin}", f"--cache-dir={folder / 'cache'}")
 
     async def kubectl(self, *arguments: str) -> tuple[int, str]:
@@ -58,7 +58,7 @@ class KubectlUser:
 
     async def apply_again(self) -> None:
         """Applies the manifests again and checks that nothing changes."""
-        before = await self.system.until_no_writes()
+        before = await self.system.until_no_writes()  # the versions of all objects
         printed = await self.apply()
         assert await self.system.until_no_writes() == before
         if self.mode == "client-side":
@@ -69,10 +69,10 @@ class KubectlUser:
         for _ in range(DIFF_RUNS):
             code, printed = await self.kubectl("diff", *APPLY_FLAGS[self.mode])
             assert (code, printed) == (0, ""), printed
-        tree = self.file.read_text()
-        self.file.write_text(tree.replace("\nspec:", "\n  labels: {team: blue}\nspec:", 1))  # labels the first object
+        text = self.file.read_text()
+        self.file.write_text(text.replace("\nspec:", "\n  labels: {team: blue}\nspec:", 1))  # labels the first object
         code, printed = await self.kubectl("diff", *APPLY_FLAGS[self.mode])
-        self.file.write_text(tree)
+        self.file.write_text(text)
         assert code == 1, printed
         assert "team: blue" in printed
 
@@ -96,7 +96,7 @@ async def test_a_stack_is_applied_again_and_pruned_with_correct_health(
             await system.until(lambda: all_active_and_ready(system))
             await user.apply_again()
             await user.assert_no_diff()
-            code, printed = await user.kubectl(*DELETE, f"--cascade={PRUNING[mode]}")
+            code, printed = await user.kubectl(*DELETE, f"--cascade={CASCADE_BY_MODE[mode]}")
             assert code == 0, printed
             await until_all_deleted(system)
         await assert_no_rejected_writes(system)
@@ -109,9 +109,9 @@ async def test_a_stack_is_applied_again_and_pruned_with_correct_health(
 @pytest.mark.field_case(99)
 async def test_omitted_fields_are_no_difference(mode: str, cluster: ControlPlane, tmp_path: Path) -> None:
     """Defaults of the API server and fields written by the operator must not appear as a difference."""
-    tree = [_without_defaults(item) for item in stack_of("full")]
+    manifests = [_without_defaults(item) for item in stack_of("full")]
     async with real_system(cluster, tmp_path) as system:
-        user = KubectlUser(system, tmp_path, tree, mode)
+        user = KubectlUser(system, tmp_path, manifests, mode)
         await user.apply()
         await system.until(lambda: all_active_and_ready(system))
         await user.apply_again()

@@ -30,4 +30,4 @@ async def test_the_samples_become_ready_in_any_order_and_are_deleted_with_their_
             await system.delete("Project", project["metadata"]["name"])
         await system.until(system.all_gone, within=7200, every=1 if timings is FAST else 60)
         await until_all_deleted(system)  # also checks the cloud for leftovers and duplicates
-        await assert_no_rejected_writes(system)
+        await assert_no_rejected_writes(system)  # the cloud has answered every write without an error

@@ -26,8 +26,8 @@ HISTORIES_PER_SEED = 4
 
 
 @pytest.mark.sample(SEEDS or 1)
-@pytest.mark.parametrize("number", range(SEEDS or 2))
-def test_after_any_events_every_message_becomes_true(number: int) -> None:
+@pytest.mark.parametrize("seed_number", range(SEEDS or 2))
+def test_after_any_events_every_message_becomes_true(seed_number: int) -> None:
     """A failing history is not shortened: it is short already, and each attempt would take long."""
     checks = [HealthCheck.too_slow, HealthCheck.data_too_large, HealthCheck.filter_too_much]
     options = settings(
@@ -37,7 +37,7 @@ def test_after_any_events_every_message_becomes_true(number: int) -> None:
         suppress_health_check=checks,
     )
     # `seed` changes the class, so each test has its own subclass.
-    run_state_machine_as_test(seed(number)(type("SeededMachine", (LifecycleMachine,), {})), settings=options)
+    run_state_machine_as_test(seed(seed_number)(type("SeededMachine", (LifecycleMachine,), {})), settings=options)
 
 
 DIFFICULT_HISTORIES: dict[str, list[tuple[str, Object]]] = {

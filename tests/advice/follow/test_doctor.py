@@ -76,7 +76,7 @@ async def damaged_installation(
         async def take_manual_steps(advice: Advice) -> None:
             for step in (await message()).advice:
                 source.follow(step)
-                source.extra = [item for item in map(partial(_edit, step), source.extra) if item]
+                source.extra = [item for item in map(partial(_edit_as_advised, step), source.extra) if item]
                 if step.command and step != advice:
                     await run(step.command_line)
 
@@ -106,7 +106,7 @@ async def _prepare(source: ManifestSource) -> None:
         await apply_as_tool(source.kube, *kustomize(f"resources: [{crd_folder}]"))
 
 
-def _edit(advice: Advice, item: dict) -> dict | None:
+def _edit_as_advised(advice: Advice, item: dict) -> dict | None:
     """Makes the edit of another manifest in the source that a sentence asks for."""
     if "remove it from" in advice.action:
         return None
@@ -125,7 +125,7 @@ def adding(text: str) -> Damage:
     return add
 
 
-async def disabled_group(source: ManifestSource) -> None:
+async def create_object_of_disabled_group(source: ManifestSource) -> None:
     await apply_as_tool(source.kube, *kustomize("resources: [crds/keys]"))
     kms = {"apiVersion": "arubacloud.com/v1alpha1", "kind": "KMS", "metadata": {"name": "a"}}
     response = await source.kube.post(
@@ -144,10 +144,10 @@ def damage_case(
 # Each pair has a damage and the pattern of its finding.
 NO_CONTROLLER = (f"kubectl delete compositecontroller {COMPONENTS}", "CompositeController .* is missing")
 NO_CRDS = ("kubectl delete crd vpcs.arubacloud.com subnets.arubacloud.com", "^CRD .* is missing")
-DISABLED_GROUP = (disabled_group, "the group keys (is disabled|has)|includes keys")
+DISABLED_GROUP = (create_object_of_disabled_group, "the group keys (is disabled|has)|includes keys")
 LOW_RATE_SYMPTOM = "requests per second to the"
 DUPLICATE = adding("""{apiVersion: metacontroller.k8s.io/v1alpha1, kind: CompositeController, metadata: {name: mine},
-  spec: {parentResource: {apiVersion: core.cs.sap.com/v1alpha1, resource: components}}}""")
+  spec: {parentResource: {apiVersion: core.cs.sap.com/v1alpha1, resource: components}}}""")  # a second controller
 SEPARATE_METACONTROLLER = adding("""{apiVersion: v1, kind: Namespace, metadata: {name: engine}}
 ---
 {apiVersion: apps/v1, kind: StatefulSet, metadata: {name: metacontroller, namespace: engine},
@@ -157,12 +157,12 @@ NO_METACONTROLLER_CRD = (
     "kubectl delete crd compositecontrollers.metacontroller.k8s.io",
     "Metacontroller's CRD|CompositeController .* is missing",
 )
-OBSERVE = "kubectl -n component-system set env deployment/component-operator-hooks COMPONENT_MODE=observe"
+SET_OBSERVE_MODE = "kubectl -n component-system set env deployment/component-operator-hooks COMPONENT_MODE=observe"
 # Each row: remedy, title, source, operator, damage (a command line or a function), and a pattern for the finding.
 MAIN_CASES = [
     damage_case(remedies.CHANGE_VALUES, "mode", ChartSource, "component", "", "mode is observe",
         tools=(*BY_HAND, Tool.HELM, *GITOPS), values=("options.mode=observe",)),
-    damage_case(remedies.EDIT_MANIFESTS, "mode", KustomizationSource, "component", OBSERVE, "mode is observe",
+    damage_case(remedies.EDIT_MANIFESTS, "mode", KustomizationSource, "component", SET_OBSERVE_MODE, "mode is observe",
         tools=BY_HAND),
     damage_case(remedies.APPLY_AGAIN, "exported", ChartSource, "component", *NO_CONTROLLER,
         tools=(Tool.HAND, Tool.ARGO_CD)),
@@ -183,7 +183,7 @@ OTHER_CASES = [
         values=("metacontroller.memoryLimit=32Mi",)),
     damage_case(remedies.CHANGE_VALUES, "version", ChartSource, "component", "", "too old",
         values=("metacontroller.image.tag=v4.11.0",)),
-    damage_case(remedies.EDIT_MANIFESTS, "mode", KustomizationSource, "component", OBSERVE, "mode is observe",
+    damage_case(remedies.EDIT_MANIFESTS, "mode", KustomizationSource, "component", SET_OBSERVE_MODE, "mode is observe",
         tools=GITOPS),
     damage_case(remedies.EDIT_MANIFESTS, "group", KustomizationSource, "aruba", *DISABLED_GROUP),
     damage_case(remedies.EDIT_MANIFESTS, "references", KustomizationSource, "aruba", "", "reference-policy is any"),

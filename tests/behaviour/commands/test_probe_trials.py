@@ -36,12 +36,13 @@ async def test_each_trial_ends_within_the_default_limit_at_realistic_timings(tmp
     assert (await cloud.probe("--trial", trial), await cloud.resources()) == (0, [])
 
 
-@pytest.mark.parametrize(("trial", "key", "quirk"), TRIAL_QUIRKS, ids=str)
+@pytest.mark.parametrize(("trial", "assumption", "quirk"), TRIAL_QUIRKS, ids=str)
 @pytest.mark.sample(5)
-async def test_a_quirk_contradicts_its_assumption_and_no_other(tmp_path, trial, key, quirk):
+async def test_a_quirk_contradicts_its_assumption_and_no_other(tmp_path, trial, assumption, quirk):
     cloud = await cloud_with_quirks(tmp_path, quirk)
-    assert await cloud.probe("--trial", trial) == (2 if key == "database-lag" else 1)  # 2: an error, 1: a contradiction
-    assert list(cloud.assumptions_with("contradicted")) == [key]
+    exit_code = 2 if assumption == "database-lag" else 1  # 2: an error, 1: a contradiction
+    assert await cloud.probe("--trial", trial) == exit_code
+    assert list(cloud.assumptions_with("contradicted")) == [assumption]
     assert {row["kind"] for row in await cloud.resources()} <= {"ScheduledJob"}  # with deletedJob, a job stays listed
     assert not cloud.journal.exists()
 
@@ -62,7 +63,7 @@ class RewritingCloud(ProbedCloud):
 
 
 @pytest.mark.parametrize(
-    ("trial", "old", "new", "observations"),
+    ("trial", "old", "new", "observations"),  # observations: what the probe saw, by contradicted assumption
     [
         ("peering", '"originalRequest":false', '"other":false', {"mirror": "not marked"}),
         ("vpn", "192.168.129.0/24", "192.168.0.0/16", {"as-sent": "another remoteCIDR in a VPNRoute"}),

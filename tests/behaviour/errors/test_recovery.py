@@ -16,8 +16,8 @@ from tests.support.types import Object
 pytestmark = [pytest.mark.every_kind, pytest.mark.sample(1), pytest.mark.field_case(8)]
 
 FORBIDDEN = {"status": 403, "body": {"title": "Forbidden"}}
-TIMEOUT = 640
-"""Seconds after which an object without progress is Failed: the setting phase-timeout (600 s), and one more pass."""
+SECONDS_UNTIL_FAILED = 640
+"""For an object without progress: the setting phase-timeout (600 s), and one more pass."""
 
 
 async def phase_reason_and_stalled(system: System, kind: str) -> tuple[str, str, str]:
@@ -28,7 +28,7 @@ async def phase_reason_and_stalled(system: System, kind: str) -> tuple[str, str,
 async def fail_creates_until_timeout(system: System, kind: str, then: Object) -> None:
     """Applies the subject, and treats each of its creates as the fault rule `then` says until the phase times out."""
     await kinds.apply_with_create_fault(system, kind, then)
-    await asyncio.sleep(TIMEOUT)
+    await asyncio.sleep(SECONDS_UNTIL_FAILED)
     assert await phase_reason_and_stalled(system, kind) == ("Failed", "Timeout", "False")
     assert "resourceID" not in (await live_subject(system, kind))["status"]
 
@@ -71,7 +71,9 @@ async def test_an_object_that_timed_out_is_deleted(kind: str) -> None:
         item = await kinds.create_prerequisites(system, kind)
         await system.set_quirks(neverSettle=kind)  # its operations never finish
         await system.apply(item)
-        await asyncio.sleep(TIMEOUT + kinds.KINDS[kind].max_job_duration.total_seconds())  # some kinds get longer
+        await asyncio.sleep(
+            SECONDS_UNTIL_FAILED + kinds.KINDS[kind].max_job_duration.total_seconds()
+        )  # longer for jobs
         assert await phase_reason_and_stalled(system, kind) == ("Failed", "Timeout", "False")
         await system.delete(kind, kinds.name(kind))
         await asyncio.sleep(30)
@@ -104,7 +106,7 @@ async def test_a_failed_object_with_an_unknown_resource_is_deleted(kind: str) ->
         await system.inject_faults({"match": lists, "after": 1, "then": {"status": 500, "body": {}}})
         await kinds.inject_create_fault(system, kind, {"drop": "after"})  # the response is lost
         await system.apply(kinds.subject(kind))
-        await asyncio.sleep(TIMEOUT)
+        await asyncio.sleep(SECONDS_UNTIL_FAILED)
         assert (await live_subject(system, kind))["status"]["phase"] == "Failed"
         await system.delete(kind, kinds.name(kind))
         await asyncio.sleep(200)

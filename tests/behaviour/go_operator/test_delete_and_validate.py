@@ -94,7 +94,7 @@ FAILURE_CASES = [
     for reason in FAILURES
     if (kind, reason) != ("Project", "PostValidationFailed")
 ]
-"""A Project is in no other project, so this validation does not apply to it."""
+"""`PostValidationFailed` means that the cloud shows the resource in another project, which no Project can be in."""
 
 
 @pytest.mark.sample(4)

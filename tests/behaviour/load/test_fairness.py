@@ -16,7 +16,7 @@ LOW_RATE = {"ARUBA_RATE_LIMIT": "30"}  # requests per second
 
 
 @pytest.mark.parametrize(
-    ("failing", "projects", "namespace", "project"),
+    ("failing", "noisy_projects", "namespace", "project"),  # the last two are those of the other user
     [
         pytest.param(True, 1, OTHER_NAMESPACE, "prj-0", id="two Namespaces in one project"),
         pytest.param(True, 20, OTHER_NAMESPACE, "prj-other", id="a Namespace with many projects"),
@@ -24,12 +24,12 @@ LOW_RATE = {"ARUBA_RATE_LIMIT": "30"}  # requests per second
     ],
 )
 async def test_many_objects_of_one_user_do_not_delay_another_user(
-    failing: bool, projects: int, namespace: str, project: str
+    failing: bool, noisy_projects: int, namespace: str, project: str
 ) -> None:
     async with running_system(environ=LOW_RATE) as system:
         neighbor = NoisyNeighbor(system, failing=failing)  # failing: the cloud refuses its creates
-        undisturbed_seconds = await neighbor.prepare(projects)  # creates prj-other, prj-0, prj-1, …
-        await neighbor.apply_addresses(number=70)  # in the noisy Namespace
+        undisturbed_seconds = await neighbor.prepare(noisy_projects)  # creates prj-other, prj-0, prj-1, …
+        await neighbor.apply_addresses(number=70)  # ElasticIPs in the noisy Namespace
         for _ in range(2):
             assert await neighbor.time_to_active(namespace, project) <= 2 * undisturbed_seconds
             await asyncio.sleep(1)

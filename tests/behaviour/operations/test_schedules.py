@@ -1,7 +1,8 @@
 """A BackupSchedule makes a copy (a backup or snapshot) each night, and deletes only the copies beyond `keep`.
 
 The numbers in `run_nights` and `copy_name` are days of July 2026. `schedule()` is named `nightly`, runs at 02:30 and
-keeps two copies. Within `RESYNC_SECONDS` seconds, every object gets a pass.
+keeps two copies. Within `RESYNC_SECONDS` seconds, every object gets a pass. `copy_names` lists the copies in
+Kubernetes, and `cloud_names` those in the cloud.
 
 tests/properties/campaign/schedules.py adds random faults.
 """
@@ -291,14 +292,14 @@ async def test_a_wrong_404_deletes_no_copy_in_the_cloud(nights):
         await create_schedule(system)
         await run_nights(system, 2, 3)
 
-        async def recover_and_pass(app, *request):
+        async def end_faults_and_forward(app, *request):
             await system.admin("DELETE", "faults")
             await app(*request)
 
         await system.inject_faults(
             {"match": {"method": "GET", "path": "/backups|/resources$"}, "then": {"status": 404}}
         )
-        with inject(system.net, KUBE, recover_and_pass, matching("DELETE", "/backups/")) as deletions:
+        with inject(system.net, KUBE, end_faults_and_forward, matching("DELETE", "/backups/")) as deletions:
             await system.until_reason("Backup", copy_name(2), "ExternallyDeleted", within=900)
             await asyncio.sleep(RESYNC_SECONDS)
             await run_nights(system, *nights)

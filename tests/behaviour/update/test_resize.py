@@ -39,8 +39,8 @@ from tests.support.types import Object
 SHORT_LISTING_AGE = {"ARUBA_LISTING_AGE": "20s"}  # how often the operator reads the cloud
 
 
-async def act_in_console(system: System, action: str) -> None:
-    server = await console.stored_resource(system, *SERVER)
+async def send_server_action_in_console(system: System, action: str) -> None:
+    server = await console.stored_resource(system, *SERVER)  # SERVER is the object's kind and name
     await console.call(system, "POST", f"{server['uri']}/{action}", body={})
 
 
@@ -51,7 +51,7 @@ async def test_the_new_server_gets_the_volumes_the_address_the_power_state_and_t
         job = {"serverReference": ref("shop"), "action": "PowerOn", "at": "2035-01-01T00:00:00Z"}
         await system.apply(cloud_object("ScheduledJob", "shop", job))
         await until_all_ready(system)
-        await act_in_console(system, "poweroff")
+        await send_server_action_in_console(system, "poweroff")
         address = (await system.status(*SERVER))["publicIP"]
         await resize(system)
         await until_all_ready(system, within=30)
@@ -68,10 +68,10 @@ async def test_the_new_server_gets_the_volumes_the_address_the_power_state_and_t
 
 async def test_after_a_resize_the_power_state_is_left_alone_and_a_lost_server_is_only_reported() -> None:
     async with running_server(SHORT_LISTING_AGE) as (system, _):
-        await act_in_console(system, "poweroff")
+        await send_server_action_in_console(system, "poweroff")
         await resize(system)
         await until_server_has_reason(system)  # by default, Available
-        await act_in_console(system, "poweron")
+        await send_server_action_in_console(system, "poweron")
         await asyncio.sleep(60)
         assert_only_server(system, NEW_FLAVOR)
         await system.admin("DELETE", f"resources/{servers(system)[0].id}")
@@ -177,11 +177,11 @@ async def test_a_refused_delete_is_reported_and_repeated() -> None:
 
 @pytest.mark.sample(2)
 @pytest.mark.parametrize("match", [SERVER_DELETES, SERVER_CREATES], ids=["DELETE", "POST"])
-@pytest.mark.parametrize("side", ["before", "after"])  # the connection breaks before or after the request is performed
-async def test_a_resize_survives_a_lost_request_or_response_with_two_replicas(match: Object, side: str) -> None:
+@pytest.mark.parametrize("drop_when", ["before", "after"])  # before or after the cloud performs the request
+async def test_a_resize_survives_a_lost_request_or_response_with_two_replicas(match: Object, drop_when: str) -> None:
     async with running_server() as (system, _):
         add_second_replica(system)
-        await system.inject_faults({"match": match, "times": 1, "then": {"delay": 0.5, "drop": side}})
+        await system.inject_faults({"match": match, "times": 1, "then": {"delay": 0.5, "drop": drop_when}})
         await resize(system)
         await until_server_has_reason(system)
         assert_only_server(system, NEW_FLAVOR)

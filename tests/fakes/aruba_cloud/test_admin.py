@@ -95,7 +95,7 @@ async def test_the_admin_api_changes_the_state_and_the_fields_of_a_resource() ->
         "properties": {"sizeGb": None, "linkedResources": None},
         "metadata": {"tags": None, "name": "by-hand", "location": None},
     }
-    row = await cloud.admin("POST", f"/resources/{id_of(project['data'])}", body)
+    row = await cloud.admin("POST", f"/resources/{id_of(project['data'])}", body)  # the project's data volume
     assert (row["state"], row["name"], row["tags"]) == ("Failed", "by-hand", [])
     resource = await cloud.get(project["data"])
     assert (resource["status"]["state"], resource["status"]["failureReason"]) == ("Failed", "Operator")

@@ -19,7 +19,7 @@ from tests.support.plausible_quirks import plausible_quirks
 pytestmark = pytest.mark.real_time
 
 TUTORIAL = "docs/cloud/tutorial.md"
-DOWNLOADS = "docs/cloud/download-backup.md"
+DOWNLOAD_GUIDE = "docs/cloud/download-backup.md"
 GET_RESOURCE_IDS = "kubectl get aruba -A -o jsonpath='{.items[*].status.resourceID}'"
 STUB_COMMANDS = """
 curl() { echo curl "$@"; }
@@ -30,7 +30,7 @@ type ssh-keygen >/dev/null || ssh-keygen() { grep -o 'ssh-ed.*' docs/reference/s
 TOO_SHORT_NAME = '{"apiVersion": "arubacloud.com/v1alpha1", "kind": "Project", "metadata": {"name": "db"}, "spec": {}}'
 
 
-def for_both_readers(sampled: int = 0) -> pytest.MarkDecorator:
+def with_kubectl_and_in_component(sampled: int = 0) -> pytest.MarkDecorator:
     """Also runs a test inside a Component. The CI runs only `sampled` of those cases."""
     in_component = pytest.param(ComponentReader, id="component", marks=pytest.mark.sample(sampled))
     return pytest.mark.parametrize("reader_type", [pytest.param(GuideReader, id="kubectl"), in_component])
@@ -53,7 +53,7 @@ def apply_diffs(page: str, file: Path) -> None:
         file.write_text(file.read_text().replace(old, new))
 
 
-@for_both_readers(sampled=1)
+@with_kubectl_and_in_component(sampled=1)
 def test_the_tutorial_can_be_followed(reader: GuideReader) -> None:
     printed = follow_tutorial(reader, "")  # "" matches every section
     assert "Warning" not in printed
@@ -77,7 +77,7 @@ def test_the_samples_become_ready_and_an_invalid_name_warns(reader: GuideReader)
     assert "Warning: Project db: the name 'db' is invalid in the cloud" in warned
 
 
-@for_both_readers()
+@with_kubectl_and_in_component()
 def test_the_guides_that_change_the_server_can_be_followed(reader: GuideReader, checkout: Path) -> None:
     follow_tutorial(reader, "1.", "2.", "3.", "4.")
     apply_diffs("docs/cloud/resize-server.md", checkout / "website/server.yaml")
@@ -94,7 +94,7 @@ def test_the_guides_that_change_the_server_can_be_followed(reader: GuideReader, 
     [("firewall", "user-data", "schedule", "volume-backups", "peering"), ("database", "kubernetes", "vpn")],
     ids=lambda guides: guides[0],
 )
-@for_both_readers()
+@with_kubectl_and_in_component()
 @pytest.mark.sample(1)
 def test_the_guides_that_add_resources_also_remove_them(reader: GuideReader, guides: tuple[str, ...]) -> None:
     follow_tutorial(reader, "1.", "2.", "3.", "4.")
@@ -104,7 +104,7 @@ def test_the_guides_that_add_resources_also_remove_them(reader: GuideReader, gui
         assert reader.resource_ids() == before, guide
 
 
-@for_both_readers()
+@with_kubectl_and_in_component()
 def test_the_guide_to_backups_can_be_followed(reader: GuideReader) -> None:
     follow_tutorial(reader, "1.", "2.", "3.", "4.")
     reader.follow_page("docs/cloud/database.md", "1.", "2.")
@@ -119,7 +119,7 @@ def test_the_guide_to_backups_can_be_followed(reader: GuideReader) -> None:
 def follow_guide_to_downloads(reader: GuideReader) -> None:
     """Downloads by name, and again after the loss of the server and without a cluster. `mysql` prints its input."""
     reader.follow_page("docs/cloud/database.md", "Back up")
-    reader.follow_page(DOWNLOADS, "1.", "Undo")
+    reader.follow_page(DOWNLOAD_GUIDE, "1.", "Undo")
     rows = reader.simulator("GET", "state")["resources"]
     ids = {row["kind"]: row["id"] for row in rows}
     reader.simulator("DELETE", f"resources/{ids['DBaaS']}")
@@ -128,13 +128,13 @@ def follow_guide_to_downloads(reader: GuideReader) -> None:
     )
     *_, loaded = (
         reader.follow(step._replace(text=f"{variables}; mysql() {{ cat; }}\n{step.text}"))
-        for step in steps(DOWNLOADS)
+        for step in steps(DOWNLOAD_GUIDE)
         if step.section.startswith(("If the cluster is lost", "2."))
     )
     assert ids["DBaaSDatabase"] in loaded
 
 
-@for_both_readers()
+@with_kubectl_and_in_component()
 def test_a_project_is_imported_and_then_taken_over_from_terraform(reader: GuideReader) -> None:
     foreign = reader.in_cloud(lambda http: make_foreign_project(http, server=False))  # http: a client of the cloud
     before = reader.resource_ids()

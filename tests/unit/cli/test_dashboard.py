@@ -38,12 +38,12 @@ async def running_board(forbidden: str = "nothing", requests: list | None = None
     """Yields a board, its network, and a user's client. Paths that contain `forbidden` give the board a 403."""
     api = KubernetesApi(LoopClock(), seeded_random(1))
 
-    async def guarded(scope, *rest):
+    async def record_and_authorize(scope, *rest):
         if requests is not None:
             requests.append((scope["path"], scope["query_string"]))
         await (JSONResponse({"message": "no"}, 403) if forbidden in scope["path"] else api.app)(scope, *rest)
 
-    net = Loopback({"k8s": guarded})
+    net = Loopback({"k8s": record_and_authorize})
     board = Board(AsyncClient(transport=net, base_url="http://k8s"), LoopClock())
     user = AsyncClient(transport=Loopback({"k8s": api.app}), base_url="http://k8s")
     async with run_in_background(board.run()):
@@ -103,7 +103,7 @@ async def test_a_large_cluster_is_listed_once_in_pages_and_the_page_gets_only_wh
         assert (watches.count(False), watches.count(True) > 1) == (3, True)
 
 
-def deleted(kind: str, reason: str, message: str, **status) -> dict:
+def deleting(kind: str, reason: str, message: str, **status) -> dict:
     """Returns an object that is being deleted, with this reason and message in its condition Ready."""
     metadata = {"name": "shop", "namespace": "default", "deletionTimestamp": "2026-01-01T00:00:00Z"}
     ready = {"type": "Ready", "status": "False", "reason": reason, "message": message}
@@ -115,19 +115,19 @@ def test_a_refused_deletion_is_shown_before_the_objects_that_wait_for_it():
         {"group": "arubacloud.com", "kind": kind, "namespace": "default", "name": "shop"}
         for kind in ("BlockStorage", "CloudServer")
     )
-    used = deleted("BlockStorage", "InUse", "Still used", phase="Deleting", details={"objects": [server]})
-    refused = deleted(
+    used = deleting("BlockStorage", "InUse", "Still used", phase="Deleting", details={"objects": [server]})
+    refused = deleting(
         "CloudServer", "DeleteRefused", "Locked", phase="Deleting", nextAttemptTime="2026-01-01T00:01:00Z"
     )
     inventory = [item | {"phase": "Deleting"} for item in (volume, server)]
     status = {"state": "Deleting", "inventory": inventory, "waits": {"objects": [volume]}}
 
     def rows(*cloud, reason="DeletionProcessing"):
-        component = parse_component(deleted("Component", reason, "Waiting for finalizers", **status))
+        component = parse_component(deleting("Component", reason, "Waiting for finalizers", **status))
         objects = [component, *(parse_cloud_object(discover()[raw["kind"]], raw) for raw in cloud)]
         return [(row.kind, row.style, row.message) for row in build_rows(ObjectTree(objects).walk())]
 
-    assert rows(used, refused) == [
+    assert rows(used, refused) == [  # "leaving" is the style of an object that is being deleted
         ("Component", "leaving", "The deletion waits for CloudServer default/shop: Locked"),
         ("CloudServer", "warn", "Locked"),
         ("BlockStorage", "leaving", "Still used"),
@@ -154,11 +154,11 @@ async def test_a_watch_that_has_expired_is_followed_by_a_list():
     assert (list(informer.items), informer.problem) == (["uid-1"], "")
 
 
-@pytest.mark.parametrize(("forbidden", "reported"), [("components", 0), ("vpcs", 1), ("events", 1), ("/apis", 1)])
-async def test_missing_permissions_are_reported_unless_they_are_for_the_other_operator(forbidden, reported):
+@pytest.mark.parametrize(("forbidden", "problems"), [("components", 0), ("vpcs", 1), ("events", 1), ("/apis", 1)])
+async def test_missing_permissions_are_reported_unless_they_are_for_the_other_operator(forbidden, problems):
     async with running_board(forbidden) as (board, _, user):
         await install_project_crd(user)
-        assert board.build_state()["problems"] == ["the Kubernetes API answered 403: no"] * reported
+        assert board.build_state()["problems"] == ["the Kubernetes API answered 403: no"] * problems
 
 
 async def test_the_page_answers_only_get_requests_with_a_local_host_header():

@@ -17,7 +17,7 @@ def _stored_events(harness):
 
 
 @pytest.fixture
-def harness():
+def harness():  # `harness.kube` is the client under test, and `harness.api` its fake server
     return KubeClientHarness()
 
 
@@ -108,7 +108,7 @@ async def test_events_are_dropped_while_the_server_is_unreachable(harness):
     harness.kube.record_event(vpc(), "VPC", warning=False, reason="Created", message="x")
     harness.kube.record_event({}, "VPC", warning=False, reason="Created", message="an object without a name")
     await harness.kube.drain(harness.deadline())
-    assert [status for _, _, status, _ in harness.observed] == [0, 0]  # two attempts without a response
+    assert [status for _, _, status, _ in harness.observed] == [0, 0]  # the status of each call; 0: no response
     harness.net.hosts["kube"] = harness.api.app
     await harness.kube.drain(harness.deadline())
     assert harness.api.requests == []

@@ -26,7 +26,7 @@ INVALID_IDS = [
     "é",
     "a;b",
 ]
-VALID_IDS = st.from_regex(r"[A-Za-z0-9_-][A-Za-z0-9._~-]{0,30}", fullmatch=True)
+VALID_ID_STRATEGY = st.from_regex(r"[A-Za-z0-9_-][A-Za-z0-9._~-]{0,30}", fullmatch=True)
 
 
 @pytest.mark.parametrize("bad", INVALID_IDS)
@@ -61,7 +61,7 @@ def test_an_accepted_id_becomes_one_unchanged_segment_of_the_url(text):
     assert (url.host, url.query, url.fragment) == ("api.example", b"", "")
 
 
-@given(st.lists(VALID_IDS, min_size=1))
+@given(st.lists(VALID_ID_STRATEGY, min_size=1))
 def test_plain_segments_are_accepted(parts):
     path = "/" + "/".join(parts)
     assert paths.validate(path) == path

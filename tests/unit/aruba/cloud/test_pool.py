@@ -18,7 +18,7 @@ from hooks.common.http import Limits as PoolLimits
 BODY = b'{"access_token": "token-1", "expires_in": 3600}'  # answers the token request, and each write too
 
 
-class Server:
+class FixedResponder:
     """Sends the same response to every request on a connection."""
 
     def __init__(self):
@@ -43,7 +43,7 @@ class Server:
 @pytest.mark.real_time
 @pytest.mark.field_case(88)
 async def test_the_pool_still_works_after_many_cancelled_calls():
-    responder = Server()
+    responder = FixedResponder()
     server = await asyncio.start_server(responder.handle, "127.0.0.1", 0)
     base = f"http://127.0.0.1:{server.sockets[0].getsockname()[1]}"
     clock = SystemClock()
@@ -54,9 +54,9 @@ async def test_the_pool_still_works_after_many_cancelled_calls():
         def call():
             return cloud.write("t", Call("PUT", "/projects/p1", {}), Deadline(clock.monotonic() + 8))  # tenant "t"
 
-        for turn in range(300):
+        for attempt in range(300):
             task = asyncio.create_task(call())
-            for _ in range(turn % 13):  # cancels before connecting, while connecting, or during the response
+            for _ in range(attempt % 13):  # cancels before connecting, while connecting, or during the response
                 await asyncio.sleep(0)
             task.cancel()
             await asyncio.gather(task, return_exceptions=True)

@@ -17,9 +17,9 @@ from tests.support.yaml_forms import VALID_OBJECT
 ALIAS_BOMB = "a0: &a0 [x, x]\n" + "".join(f"a{n}: &a{n} [*a{n - 1}, *a{n - 1}]\n" for n in range(1, 40))
 
 
-def read_errors(files, *more, **options):
+def read_errors(files, *args, **options):  # returns the messages of the error that `read_objects` raises
     with pytest.raises(InvalidFileError) as raised:
-        read_objects(files, *more, **options)
+        read_objects(files, *args, **options)
     return raised.value.args
 
 
@@ -93,7 +93,7 @@ def test_every_unicode_encoding_is_read(encoding):
 
 
 def test_all_invalid_values_files_are_named_and_a_repeated_entry_applies_at_its_last_position():
-    def job(*entries):
+    def job(*entries):  # each entry of spec.valuesFrom is a pair of its origin and its content
         return build_render_job({})._replace(values_from=entries)
 
     assert combine_values(job(("a", b"x: 1"), ("b", b"x: 2"), ("a", b"x: 1")), ()) == {"x": 1}
