@@ -71,9 +71,8 @@ async def test_an_object_that_timed_out_is_deleted(kind: str) -> None:
         item = await kinds.create_prerequisites(system, kind)
         await system.set_quirks(neverSettle=kind)  # its operations never finish
         await system.apply(item)
-        await asyncio.sleep(
-            SECONDS_UNTIL_FAILED + kinds.KINDS[kind].max_job_duration.total_seconds()
-        )  # longer for jobs
+        job_seconds = kinds.KINDS[kind].max_job_duration.total_seconds()  # some kinds get longer
+        await asyncio.sleep(SECONDS_UNTIL_FAILED + job_seconds)
         assert await phase_reason_and_stalled(system, kind) == ("Failed", "Timeout", "False")
         await system.delete(kind, kinds.name(kind))
         await asyncio.sleep(30)
