@@ -21,24 +21,24 @@ spec: {{group: {GROUP}, version: v1, groupPriorityMinimum: 1000, versionPriority
 """
 
 
-async def install_api(cluster: ComponentSystem, is_running: Callable[[], Awaitable[Any]]) -> User:
+async def install_api(cluster: ComponentSystem, is_server_running: Callable[[], Awaitable[Any]]) -> User:
     """Installs a Component with an APIService, a ConfigMap that stands for its server, and one object of the API.
 
-    A CRD serves the API. Discovery of its group fails unless `is_running` returns true.
+    A CRD serves the API. Discovery of its group fails unless `is_server_running` returns true.
     """
     user = cluster.user()
     await user.apply(crd_manifest(GROUP))
     await user.install(API_SERVICE, config_map("server"), custom_object(GROUP, "one"))
-    cluster.net.hosts[KUBE_FOR_HOOKS] = with_unavailable_group(cluster.api.app, GROUP, is_running)
+    cluster.net.hosts[KUBE_FOR_HOOKS] = with_unavailable_group(cluster.api.app, GROUP, is_server_running)
     return user
 
 
 async def test_deleting_the_component_deletes_the_api_service_and_its_server(cluster, user) -> None:
 
-    async def is_running() -> bool:
+    async def is_server_running() -> bool:
         return (await cluster.client.get("/api/v1/namespaces/default/configmaps/server")).status_code == 200
 
-    user = await install_api(cluster, is_running)
+    user = await install_api(cluster, is_server_running)
     await user.delete_and_wait("Component", "app")
     assert await user.get("APIService", f"v1.{GROUP}") is await user.get("ConfigMap", "server") is None
 
@@ -47,10 +47,10 @@ async def test_deleting_the_component_deletes_the_api_service_and_its_server(clu
 async def test_nothing_is_deleted_while_the_server_is_down(cluster, user) -> None:
     down = True
 
-    async def is_running() -> bool:
+    async def is_server_running() -> bool:
         return not down
 
-    user = await install_api(cluster, is_running)
+    user = await install_api(cluster, is_server_running)
     await user.clock.sleep(30)
     await user.delete("Component", "app")
     await user.until_state("Deleting/DeletionBlocked", "app", f"APIService v1.{GROUP}")
@@ -63,10 +63,10 @@ async def test_the_namespace_of_another_component_is_kept_while_the_server_is_do
     """Objects of that API may be in it."""
     down = True
 
-    async def is_running() -> bool:
+    async def is_server_running() -> bool:
         return not down
 
-    user = await install_api(cluster, is_running)
+    user = await install_api(cluster, is_server_running)
     await user.apply(
         blueprint("other", "{apiVersion: v1, kind: Namespace, metadata: {name: shop}}"), component("other")
     )

@@ -28,16 +28,16 @@ from tests.support.component.running import running_user
 from tests.support.component.user import config_map
 from tests.support.time import LoopClock
 
-LARGE = {"large.txt": b"<" * 250_000}
+LARGE_FILE = {"large.txt": b"<" * 250_000}
 """A file that takes six times its size in etcd, because JSON escapes each `<`."""
 
 
-def bundle(text, more=LARGE, secret_paths=()):
-    """Returns what `deploy` would apply for the ConfigMap `a` with this text, and for the files in `more`.
+def bundle(text, extra_files=LARGE_FILE, secret_paths=()):
+    """Returns what `deploy` would apply for the ConfigMap `a` with this text, and for the files in `extra_files`.
 
     With `literal`, the files are used as they are, and not as templates.
     """
-    files = {"a.yaml": config_map("a", text=text).encode(), **more}
+    files = {"a.yaml": config_map("a", text=text).encode(), **extra_files}
     return build_bundle(
         "app", PackedFiles("files", files, literal=True), {}, {"rollback": {"history": 3}}, secret_paths
     )
@@ -61,12 +61,12 @@ async def read_files(spec):
 
 @pytest.mark.quick
 async def test_files_change_between_both_forms_and_can_be_rolled_back(user):
-    assert await deploy(user, bundle("small", more={})) == "small"
+    assert await deploy(user, bundle("small", extra_files={})) == "small"
     large = bundle("large")
     assert await deploy(user, large) == "large"
     version = await user.live("BlueprintVersion", f"app--{large.component['digest']}")
     assert version["spec"]["archive"] == large.blueprint["archive"]
-    assert await deploy(user, bundle("small again", more={})) == "small again"
+    assert await deploy(user, bundle("small again", extra_files={})) == "small again"
     assert list((await user.live("Blueprint", "app"))["spec"]) == ["files"]
     await Commands(user)("component rollback app")
     assert await config_map_text(user, "a") == "large"
@@ -82,7 +82,7 @@ async def test_an_archive_is_unpacked_once_for_all_passes_and_components(monkeyp
         return await run_steps(self, data, *arguments)
 
     monkeypatch.setattr(Unpacker, "_run_steps", unpack_slowly)
-    files = {"a.yaml": b"{apiVersion: v1, kind: ConfigMap, metadata: {name: {{ name }} } }", **LARGE}
+    files = {"a.yaml": b"{apiVersion: v1, kind: ConfigMap, metadata: {name: {{ name }} } }", **LARGE_FILE}
     built = build_bundle("app", PackedFiles("templates", files), {})
     assert await read_files(BlueprintSpec(**built.blueprint)) is STILL_UNPACKING
     unpacked.clear()
@@ -99,7 +99,7 @@ async def test_an_archive_is_unpacked_once_for_all_passes_and_components(monkeyp
 async def test_a_secret_file_is_not_in_the_archive(user):
     built = bundle("from the Secret", secret_paths=["a.yaml"])
     public = BlueprintSpec(archive=built.blueprint["archive"], files={GUARD_PATH: ""})
-    assert (await read_files(public)).files == LARGE
+    assert (await read_files(public)).files == LARGE_FILE
     assert await deploy(user, built) == "from the Secret"
 
 
@@ -116,8 +116,8 @@ def test_an_older_operator_refuses_the_files_that_it_sees():
     assert "is not a valid path" in blueprints._check_paths(visible_files)
 
 
-def test_the_digest_depends_only_on_the_files():
-    assert bundle("a", {"b": b"", **LARGE}).component == bundle("a", {**LARGE, "b": b""}).component  # in any order
+def test_the_digest_depends_only_on_the_files():  # and not on their order
+    assert bundle("a", {"b": b"", **LARGE_FILE}).component == bundle("a", {**LARGE_FILE, "b": b""}).component
 
 
 @pytest.mark.parametrize(

@@ -16,7 +16,7 @@ from tests.support.component.user import blueprint, component, config_map, secre
 from tests.support.faults import inject
 from tests.support.time import LoopClock
 
-DELETED_WITH_SECRET = KUBECONFIG_REF | {"clusterGoesWithSecret": True}  # the cluster ends with its Secret
+REF_TIED_TO_SECRET = KUBECONFIG_REF | {"clusterGoesWithSecret": True}  # the cluster ends with its Secret
 
 
 @pytest.mark.component_scenario(77)
@@ -36,7 +36,7 @@ async def test_a_deletion_needs_only_the_secret_with_the_kubeconfig(cluster, use
 async def test_a_cluster_tied_to_its_secret_counts_as_deleted_only_if_the_secret_is_deleted(cluster, user) -> None:
     add_cluster(cluster)
     await user.apply(secret("far", value=kubeconfig()))
-    await user.install(config_map("a"), kubeConfig=DELETED_WITH_SECRET)
+    await user.install(config_map("a"), kubeConfig=REF_TIED_TO_SECRET)
     cluster.net.cut("far.test")  # makes the host unreachable
     await asyncio.sleep(20)
     await user.delete("Component", "app")
@@ -55,7 +55,7 @@ async def test_a_cluster_that_is_tied_to_its_secret_can_change_only_when_the_sec
 ) -> None:
     _, second = add_cluster(cluster), add_cluster(cluster, "near.test", seed=3)  # another seed gives another ID
     await user.apply(secret("far", value=kubeconfig()), secret("near", value=kubeconfig("near.test")))
-    await user.install(config_map("a"), kubeConfig=DELETED_WITH_SECRET, requeueInterval="10s")
+    await user.install(config_map("a"), kubeConfig=REF_TIED_TO_SECRET, requeueInterval="10s")
     await user.patch("Component", "app", {"spec": {"kubeConfig": {"secretRef": {"name": "near"}}}})
     await user.until_status("Error", "the spec now points to cluster")
     await user.patch("Component", "app", {"spec": {"kubeConfig": KUBECONFIG_REF}})
@@ -85,7 +85,7 @@ async def test_a_refused_kubeconfig_is_an_error_and_nothing_is_applied(cluster, 
     await user.deploy(config_map("a"), kubeConfig=KUBECONFIG_REF)
     await user.until_status("Error", message)
     assert await user.get("ConfigMap", "a") is None
-    await user.remove()
+    await user.remove()  # deletes the Component and its Blueprint
 
 
 @pytest.mark.sample(1)

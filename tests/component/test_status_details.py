@@ -6,7 +6,7 @@ from tests.support.component.app import AppUser, deployment
 from tests.support.component.user import component, config_map, secret
 
 
-async def named_objects(user: AppUser, name: str = "app") -> list[str]:
+async def objects_in_details(user: AppUser, name: str = "app") -> list[str]:
     status = (await user.live("Component", name))["status"]
     return [f"{item['kind']} {item['name']}" for item in status.get("details", {}).get("objects", ())]
 
@@ -14,11 +14,11 @@ async def named_objects(user: AppUser, name: str = "app") -> list[str]:
 async def test_the_details_name_the_source_the_dependency_and_the_blocker_of_a_deletion(user) -> None:
     await user.apply(component("app", dependencies=[{"name": "base"}]))
     await user.until_status("Pending", "Blueprint")  # the state, and a text in the message
-    assert await named_objects(user) == ["Blueprint app"]
+    assert await objects_in_details(user) == ["Blueprint app"]
 
-    await user.set_manifests()
+    await user.set_manifests()  # creates the Blueprint, without manifests
     await user.until_status("Pending", "Dependency")
-    assert await named_objects(user) == ["Component base"]
+    assert await objects_in_details(user) == ["Component base"]
 
     await user.apply(component("base", sourceRef={"blueprint": {"name": "app"}}))
     await user.until_status("Ready")
@@ -26,7 +26,7 @@ async def test_the_details_name_the_source_the_dependency_and_the_blocker_of_a_d
 
     await user.delete("Component", "base")
     await user.until_state("DeletionPending", "base")
-    assert await named_objects(user, "base") == ["Component app"]
+    assert await objects_in_details(user, "base") == ["Component app"]
 
 
 async def test_status_waits_splits_the_message_into_a_summary_and_one_entry_for_each_object(user) -> None:

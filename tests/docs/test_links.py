@@ -27,11 +27,11 @@ def prose(path: Path) -> str:
 
 def anchors(text: str) -> set[str]:
     """The anchors that GitHub gives the headings of a page."""
-    found: dict[str, int] = {}
+    repeats: dict[str, int] = {}
     for title in re.findall(r"^#+ (.+)$", text, re.MULTILINE):
         anchor = re.sub(r"[^\w\- ]", "", title.lower()).strip().replace(" ", "-")
-        found[anchor] = found.get(anchor, -1) + 1
-    return {f"{anchor}-{n}" if n else anchor for anchor, count in found.items() for n in range(count + 1)}
+        repeats[anchor] = repeats.get(anchor, -1) + 1
+    return {f"{anchor}-{n}" if n else anchor for anchor, count in repeats.items() for n in range(count + 1)}
 
 
 def broken_links(text: str, page: Path) -> list[str]:

@@ -21,12 +21,12 @@ pytestmark = [pytest.mark.real_time, pytest.mark.sample(0)]
 
 FAILS_ON_IMPORT = "raise SystemExit('a file of the user was imported')"
 INSTALL_OPERATORS = """
-aruba-hooks manifests --to carried
-one="--create-namespace --wait --set hookAuth.mode=none,controller.replicas=1"
-helm install aruba carried/helm/aruba-cloud-operator -n aruba-system $one -f cloud.yaml \\
+aruba-hooks manifests --to exported
+common="--create-namespace --wait --set hookAuth.mode=none,controller.replicas=1"
+helm install aruba exported/helm/aruba-cloud-operator -n aruba-system $common -f cloud.yaml \\
     --set metacontroller.enabled=true,image.repository=aruba-cloud-operator,config.existingSecret=key \\
     --set "metacontroller.args={--discovery-interval=1s,--client-go-qps=500,--client-go-burst=1000}"
-helm install component carried/helm/component-operator -n component-system $one \\
+helm install component exported/helm/component-operator -n component-system $common \\
     --set image.repository=component-operator,metacontroller.namespace=aruba-system \\
     --set metacontroller.serviceAccount=metacontroller
 """

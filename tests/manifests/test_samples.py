@@ -16,10 +16,10 @@ CATALOG = discover()
 def test_the_samples_are_valid_and_the_full_one_has_every_field(crd_of, kind):
     for size in ("minimal", "full"):
         sample = samples(CATALOG[kind])[size]
-        assert validation_errors(crd_of[kind], sample) == []
+        assert validation_errors(crd_of[kind], sample) == []  # the fixture `crd_of` has the CRD of each kind
         assert sample["metadata"] == {"name": f"{kind.lower()}-sample", "namespace": "default"}
-        read = CATALOG[kind].spec.model_validate(sample["spec"])
-        assert [error for check in CATALOG[kind].checks if (error := check.test(read))] == []
+        parsed_spec = CATALOG[kind].spec.model_validate(sample["spec"])
+        assert [error for check in CATALOG[kind].checks if (error := check.test(parsed_spec))] == []
     spec = top_level_schema(crd_of[kind], "spec")
     full_spec = samples(CATALOG[kind])["full"]["spec"]
     # Fields that cannot be combined with another field of the samples.

@@ -34,7 +34,7 @@ def deletion_time(lifecycle: History, kind: str, name: str) -> datetime:
     return next(version.at for version in lifecycle.of(kind, name) if "deletionTimestamp" in version.meta)
 
 
-def children(lifecycle: History, kinds: list[str]) -> list[tuple[str, str]]:
+def objects_of_kinds(lifecycle: History, kinds: list[str]) -> list[tuple[str, str]]:
     return [(kind, name) for kind, name in lifecycle.objects() if kind in kinds]
 
 
@@ -48,7 +48,7 @@ def delete_request_time(lifecycle: History, kind: str, name: str = "shop") -> da
 def test_deleting_a_parent_deletes_its_direct_children(lifecycle: History) -> None:
     for parent, kinds in PARENTS_WITH_CHILDREN:
         began = deletion_time(lifecycle, parent, "shop")
-        for kind, name in children(lifecycle, kinds):
+        for kind, name in objects_of_kinds(lifecycle, kinds):
             assert began <= deletion_time(lifecycle, kind, name) < delete_request_time(lifecycle, parent), (kind, name)
     assert began == lifecycle.marks["delete"]  # the time at which the recording deleted the last parent, the Project
 
@@ -57,7 +57,7 @@ def test_deleting_a_parent_deletes_its_direct_children(lifecycle: History) -> No
 def test_the_parent_waits_for_its_children_to_be_deleted(lifecycle: History) -> None:
     for parent, kinds in PARENTS_WITH_CHILDREN:
         deleted_times = [
-            first_in_phase(lifecycle.of(kind, name), "Deleted").at for kind, name in children(lifecycle, kinds)
+            first_in_phase(lifecycle.of(kind, name), "Deleted").at for kind, name in objects_of_kinds(lifecycle, kinds)
         ]
         assert max(deleted_times) < delete_request_time(lifecycle, parent)
         after_delay = [  # without the first wait, in which a renamed object could take over the resource
@@ -72,13 +72,13 @@ def test_the_parent_waits_for_its_children_to_be_deleted(lifecycle: History) -> 
 @pytest.mark.promise("EN-43")
 def test_the_parent_is_then_deleted_in_the_cloud(lifecycle: History) -> None:
     for parent, kinds in PARENTS_WITH_CHILDREN:
-        objects = [lifecycle.of(kind, name)[-1] for kind, name in children(lifecycle, kinds)]
+        objects = [lifecycle.of(kind, name)[-1] for kind, name in objects_of_kinds(lifecycle, kinds)]
         assert {version.verb for version in objects} == {"DELETED"}
         last = max(version.at for version in objects)
         assert last < delete_request_time(lifecycle, parent) < last + timedelta(seconds=2)
     (call,) = [c for c in lifecycle.sent("DELETE") if c["path"].count("/") == 2]  # /projects/<id>
     assert call["status"] == 204
-    assert lifecycle.sent("DELETE")[-1] == call
+    assert lifecycle.sent("DELETE")[-1] == call  # `sent` returns the requests to the cloud
 
 
 @pytest.mark.promise("EN-44")

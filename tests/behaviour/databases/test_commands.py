@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from hooks.aruba.model.marks import PASSWORD
+from hooks.aruba.model.marks import PASSWORD  # the type of a Secret that holds a password
 from hooks.cli.plan.output import PlanReport
 from tests.support import kinds
 from tests.support.adoption import with_resource_id
@@ -73,7 +73,7 @@ async def test_a_plan_predicts_creation_deletion_and_a_database_that_blocks_the_
         assert (exit_codes(report)[0], "'theirs'" in text_of_plan, valid_password() in text_of_plan) == (1, True, False)
 
 
-def secret(text: str, **metadata: Any) -> dict[str, Any]:
+def password_secret(text: str, **metadata: Any) -> dict[str, Any]:
     head = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "password", **metadata}, "type": PASSWORD}
     return head | {"stringData": {"password": text}}
 
@@ -89,11 +89,11 @@ def password_changes(report: PlanReport) -> list[str]:
 async def test_a_plan_shows_the_passwords_that_would_be_sent() -> None:
     async with running_system() as system:
         await create_dbaas(system, dbaas_user(), dbaas_user("second", username="second"))
-        same_password = secret(valid_password(), annotations={"team": "shop"})
+        same_password = password_secret(valid_password(), annotations={"team": "shop"})
         assert exit_codes(await plan_report(system, dbaas_user(), same_password)) == (0, 0)
-        report = await plan_report(system, secret(valid_password(2)))
+        report = await plan_report(system, password_secret(valid_password(2)))
         assert (exit_codes(report), sorted(password_changes(report))) == ((0, 2), ["second", "shop"])
-        report = await plan_report(system, secret(f"{valid_password(2)}\n"))
+        report = await plan_report(system, password_secret(f"{valid_password(2)}\n"))
         assert (exit_codes(report)[0], password_changes(report), "line break" in str(report.lines)) == (1, [], True)
         await set_password(system, valid_password(2))  # the operator has not seen it yet
         assert password_changes(await plan_report(system, dbaas_user())) == ["shop"]
@@ -105,7 +105,7 @@ async def test_a_plan_knows_that_a_new_password_ends_a_refusal() -> None:
         await set_password(system, "weak")
         await until_reason_message(system, "DBaaSUser", "ValidationFailed")
         assert exit_codes(await plan_report(system, dbaas_user()))[0] == 1
-        assert exit_codes(await plan_report(system, dbaas_user(), secret(valid_password(2)))) == (0, 2)
+        assert exit_codes(await plan_report(system, dbaas_user(), password_secret(valid_password(2)))) == (0, 2)
 
 
 async def test_a_plan_without_the_permission_to_read_secrets_says_what_it_cannot_know() -> None:
@@ -123,6 +123,6 @@ async def test_a_plan_without_the_permission_to_read_secrets_says_what_it_cannot
         report = await plan_report(system, dbaas_user(), dbaas_user("theirs", username="theirs"), adopting)
         assert password_changes(report) == ["theirs"]
         assert [note for note in report.data["notes"] if "permission to read Secret default/password" in note]
-        report = await plan_report(system, secret(valid_password(2)))
+        report = await plan_report(system, password_secret(valid_password(2)))
         assert (password_changes(report), report.data["notes"]) == (["shop"], [])
-        assert exit_codes(await plan_report(system, secret(valid_password()))) == (0, 0)
+        assert exit_codes(await plan_report(system, password_secret(valid_password()))) == (0, 0)

@@ -52,11 +52,11 @@ def rule(name: str, owner: str, target: str) -> Object:
 
 
 @pytest.mark.sample(1)
-@pytest.mark.parametrize("order", [1, -1], ids=["owner first", "owner last"])
-async def test_a_group_in_use_keeps_its_rules(order: int) -> None:
+@pytest.mark.parametrize("direction", [1, -1], ids=["owner first", "owner last"])
+async def test_a_group_in_use_keeps_its_rules(direction: int) -> None:
     async with running_system() as system:
         await system.apply_until_active(*stack_of("server"))
-        await delete(system, *(GROUP, *RULES)[::order], pause=2)
+        await delete(system, *(GROUP, *RULES)[::direction], pause=2)
         await assert_nothing_is_deleted(system)
         message = await until_reason_message(system, "SecurityRule", "WaitingForOwner", name="egress-shop")
         assert message.startswith("It was deleted together with SecurityGroup default/shop")
@@ -126,8 +126,8 @@ async def test_a_group_that_a_rule_of_another_group_names_keeps_its_rules() -> N
 
 
 @pytest.mark.sample(1)
-@pytest.mark.parametrize("with_rules", [False, True])
-async def test_groups_that_name_each_other_wait_together_and_finish_together(with_rules: bool) -> None:
+@pytest.mark.parametrize("delete_rules_too", [False, True])
+async def test_groups_that_name_each_other_wait_together_and_finish_together(delete_rules_too: bool) -> None:
     """`left` and `right` name each other, and `third` names `right`. All wait while a rule of `third` is protected."""
     names = ("left", "right", "third")
     rules = [rule("of-left", "left", "right"), rule("of-right", "right", "left"), rule("of-third", "third", "right")]
@@ -136,7 +136,7 @@ async def test_groups_that_name_each_other_wait_together_and_finish_together(wit
     groups = [("SecurityGroup", name) for name in names]
     async with running_system() as system:
         await system.apply_until_active(*stack_of("vpc"), *(group(name) for _, name in groups), *rules, kept)
-        await delete(system, *groups, *[("SecurityRule", f"of-{name}") for name in names if with_rules])
+        await delete(system, *groups, *[("SecurityRule", f"of-{name}") for name in names if delete_rules_too])
         await assert_nothing_is_deleted(system)
         await system.annotate("SecurityRule", "kept", deletion_protection=None)
         await until_objects_are_gone(system, *groups, within=90)

@@ -39,10 +39,10 @@ async def delete_in_order(system: System, items: list[dict], order: str) -> None
 
 @pytest.mark.sample(3)
 @pytest.mark.parametrize("order", ORDERS)
-@pytest.mark.parametrize("owner", [database_server, key_store])
-async def test_a_protected_owner_keeps_all_its_contents(owner, order):
+@pytest.mark.parametrize("owner_with_contents", [database_server, key_store])
+async def test_a_protected_owner_keeps_all_its_contents(owner_with_contents, order):
     async with running_system() as system:
-        items = owner(**PROTECTED)  # a DBaaS or a KMS with this annotation, followed by its contents
+        items = owner_with_contents(**PROTECTED)  # a DBaaS or a KMS with this annotation comes first
         await apply_and_wait(system, *network(), *items)
         kept = await resource_ids(system, *(item["kind"] for item in items))
         await delete_in_order(system, items, order)
@@ -57,10 +57,10 @@ async def test_a_protected_owner_keeps_all_its_contents(owner, order):
 
 @pytest.mark.sample(3)
 @pytest.mark.parametrize("order", ORDERS)
-@pytest.mark.parametrize("owner", [database_server, key_store])
-async def test_an_orphaned_owner_keeps_its_data_and_the_access_to_it(owner, order):
+@pytest.mark.parametrize("owner_with_contents", [database_server, key_store])
+async def test_an_orphaned_owner_keeps_its_data_and_the_access_to_it(owner_with_contents, order):
     async with running_system() as system:
-        items = owner(**ORPHAN)
+        items = owner_with_contents(**ORPHAN)
         await apply_and_wait(system, *network(), *items)
         kept = await resource_ids(system, *(item["kind"] for item in items))
         await delete_in_order(system, items, order)

@@ -1,4 +1,4 @@
-"""The controllers for CRDs, Namespaces and garbage collection."""
+"""The controllers for CRDs, Namespaces and garbage collection, in a fake API (`client`) that serves Widgets."""
 
 from __future__ import annotations
 
@@ -136,7 +136,7 @@ class TestOwners:
         }
         return widget(name, metadata={"ownerReferences": [reference], **more})
 
-    async def names(self, client):
+    async def widget_names(self, client):
         return [item["metadata"]["name"] for item in (await client.get(WIDGETS)).json()["items"]]
 
     async def test_dependents_are_deleted_with_their_only_owner(self, client):
@@ -144,22 +144,22 @@ class TestOwners:
         child = (await client.post(WIDGETS, json=self.owned_widget("child", owner))).json()
         await client.post(WIDGETS, json=self.owned_widget("grandchild", child))
         await client.delete(f"{WIDGETS}/owner")
-        assert await self.names(client) == []
+        assert await self.widget_names(client) == []
 
     async def test_the_policy_orphan_keeps_the_dependents(self, client):
         owner = await create_widget(client, "owner")
         await client.post(WIDGETS, json=self.owned_widget("child", owner))
         await client.request("DELETE", f"{WIDGETS}/owner", json={"propagationPolicy": "Orphan"})
-        assert await self.names(client) == ["child"]
+        assert await self.widget_names(client) == ["child"]
         assert "ownerReferences" not in (await client.get(f"{WIDGETS}/child")).json()["metadata"]
 
     async def test_in_the_foreground_the_owner_waits_for_its_children(self, client):
         owner = await create_widget(client, "owner")
         await client.post(WIDGETS, json=self.owned_widget("child", owner, **WITH_FINALIZER))
         await client.request("DELETE", f"{WIDGETS}/owner", json={"propagationPolicy": "Foreground"})
-        assert await self.names(client) == ["child", "owner"]
+        assert await self.widget_names(client) == ["child", "owner"]
         waiting = (await client.get(f"{WIDGETS}/owner")).json()["metadata"]
         assert waiting["finalizers"] == ["foregroundDeletion"]
         await merge_patch(client, f"{WIDGETS}/child", {"metadata": {"finalizers": None}})
         await asyncio.sleep(0)  # lets pending tasks run
-        assert await self.names(client) == []
+        assert await self.widget_names(client) == []

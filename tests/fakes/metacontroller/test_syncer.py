@@ -18,7 +18,7 @@ ONLY_MANAGED = {"labelSelector": {"matchLabels": {"managed": "yes"}}}
 async def test_the_finalizer_is_stored_before_the_first_hook_call():
     """metacontroller.md §3.3 step 2: the hook receives the object that the finalizer's PUT returned."""
     async with MetacontrollerHarness().running() as harness:
-        await harness.kube.put("vpcs", vpc())
+        await harness.kube.put("vpcs", vpc())  # stores the object; `harness.puts()` has only PUT requests
         await asyncio.sleep(1)
     first = harness.sync_requests()[0]
     assert first["parent"]["metadata"]["finalizers"] == [FINALIZER]
@@ -64,7 +64,7 @@ async def test_status_is_replaced_whole_and_carries_the_generation_that_was_show
 async def test_an_unchanged_status_costs_one_get_and_no_put():
     harness = await sync_only_harness(vpc(status=ACTIVE_RESPONSE["status"] | {"observedGeneration": 1}))
     await harness.run_for(1)
-    assert len(harness.calls) == 1
+    assert len(harness.calls) == 1  # calls of a hook
     assert harness.kube.requests.count(("GET", "/apis/net.example.com/v1/namespaces/a/vpcs/one")) == 1
     assert harness.puts() == []
 

@@ -1,4 +1,4 @@
-"""The released names of the options in `hooks.aruba.model` work as aliases of the current names."""
+"""The former names of options in `hooks.aruba.model`, which were released, work as aliases of the current names."""
 
 from dataclasses import replace
 from datetime import timedelta

@@ -32,7 +32,7 @@ SUBJECTS = {kind: kinds.subject(kind) for kind in kinds.WITH_ID}
 
 
 def installation_with(*items: Object) -> InstalledCluster:
-    installation = InstalledCluster()
+    installation = InstalledCluster()  # a fake Kubernetes API; `paths` has its response for each path
     for kind in discover():
         installation.paths[f"{ARUBA_API}/{kind.names.plural}"] = {
             "items": [item for item in items if item["kind"] == kind.names.kind]
@@ -99,11 +99,11 @@ async def test_a_kind_that_is_not_served_has_no_objects() -> None:
 
 async def test_one_namespace_with_the_objects_that_it_uses_from_others() -> None:
     inside = vpc(namespace="shop", projectReference={"name": "prj-a", "namespace": "base"})
-    lost = vpc("net-b", "shop", projectReference={"name": "prj-b", "namespace": "base"})
-    odd = vpc("net-c", "shop", projectReference={"name": "../x", "namespace": "base"})
+    dangling = vpc("net-b", "shop", projectReference={"name": "prj-b", "namespace": "base"})
+    invalid_reference = vpc("net-c", "shop", projectReference={"name": "../x", "namespace": "base"})
     installation = installation_with(project("prj-z", "base"))
     for kind in discover():
-        listed = [inside, lost, odd] if kind.names.kind == "VPC" else []
+        listed = [inside, dangling, invalid_reference] if kind.names.kind == "VPC" else []
         installation.paths[f"{ARUBA_API}/namespaces/shop/{kind.names.plural}"] = {"items": listed}
     installation.paths[f"{ARUBA_API}/namespaces/base/projects/prj-a"] = with_phase(project("prj-a", "base"), "Active")
     nodes = (await read_graph(installation, "shop")).nodes
@@ -123,14 +123,14 @@ def test_phases_have_a_style(phase: str, name: str) -> None:
     assert style_of(phase) == name
 
 
-PARENT, CHILD, LOST = (
+PARENT, CHILD, ABSENT = (
     ObjectKey("Project", "a", "x.y-z"),
     ObjectKey("VPC", "a", 'n"]; x'),
     ObjectKey("ElasticIP", "b", "lost"),
 )
 GRAPH = ObjectGraph(
-    {PARENT: "Active", CHILD: "Failed", LOST: MISSING},
-    [GraphEdge(PARENT, CHILD), GraphEdge(CHILD, LOST, "elasticIP")],
+    {PARENT: "Active", CHILD: "Failed", ABSENT: MISSING},
+    [GraphEdge(PARENT, CHILD), GraphEdge(CHILD, ABSENT, "elasticIP")],
     problems=[],
 )
 

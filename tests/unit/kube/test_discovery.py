@@ -14,7 +14,7 @@ from tests.unit.kube.dynamic_harness import DynamicClientHarness
 
 async def test_kinds_are_found_with_their_scope_and_preferred_version():
     harness = DynamicClientHarness()
-    found = await harness.objects.resources(harness.deadline())
+    found = await harness.objects.resources(harness.deadline())  # `objects` is the DynamicClient
     configmap = found.find("", "ConfigMap")
     assert (configmap.api_version, configmap.plural, configmap.namespaced) == ("v1", "configmaps", True)
     assert {"list", "patch", "delete"} <= configmap.verbs
@@ -47,14 +47,14 @@ async def test_an_unchanged_list_is_not_sent_again():
 async def test_a_change_that_a_partly_failed_discovery_has_read_is_not_lost():
     harness = DynamicClientHarness()
 
-    def group(plural):
+    def discovery_body(plural):
         resource = {"resource": plural, "responseKind": {"kind": plural.title()}, "scope": "Cluster", "verbs": ["get"]}
         return {"items": [{"metadata": {}, "versions": [{"version": "v1", "resources": [resource]}]}]}
 
-    one, two = group("one"), {"items": []}
+    one, two = discovery_body("one"), {"items": []}
     harness.script(JSONResponse(one, headers={"ETag": "a"}), JSONResponse(two, headers={"ETag": "b"}))  # next responses
     await harness.objects.resources(harness.deadline())
-    changed = JSONResponse(group("two"), headers={"ETag": "c"})
+    changed = JSONResponse(discovery_body("two"), headers={"ETag": "c"})
     harness.script(changed, JSONResponse({}, 503), JSONResponse(None, 304), JSONResponse(None, 304))
     assert isinstance(await harness.objects.resources(harness.deadline(), fresh=True), KubeFailure)
     assert (await harness.objects.resources(harness.deadline(), fresh=True)).find("", "Two") is not None
@@ -85,4 +85,4 @@ async def test_without_a_list_there_is_a_failure(result, text):
 async def test_without_time_nothing_is_asked():
     harness = DynamicClientHarness()
     assert isinstance(await harness.objects.resources(harness.deadline(seconds=0)), KubeFailure)
-    assert harness.observed == []
+    assert harness.observed == []  # the requests that the client has sent

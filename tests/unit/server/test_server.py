@@ -75,11 +75,11 @@ async def test_sockets_have_the_protocol_tcp():
 async def test_a_stopping_server_closes_connections_and_ends_its_passes():
     """Kept connections are served for a short time and then closed. After that no new call is accepted."""
     harness, clock = WebhookHarness(), SystemClock()
-    server, closed, proceed = Server(harness.app), [], asyncio.Event()
-    harness.engine.before_reply = proceed.wait
+    server, time_left, proceed = Server(harness.app), [], asyncio.Event()
+    harness.engine.before_reply = proceed.wait  # each pass waits until `proceed` is set
 
     async def close(deadline):  # a cleanup that runs last; it records the time that is left for it
-        closed.append(deadline.remaining(clock.monotonic()))
+        time_left.append(deadline.remaining(clock.monotonic()))
 
     async with stop_signal() as stop, AsyncClient(base_url=server.url) as client:
         serving = asyncio.ensure_future(run_servers([server], harness.limiter, clock, stop, [close]))
@@ -97,4 +97,4 @@ async def test_a_stopping_server_closes_connections_and_ends_its_passes():
         assert [served.status_code, served.headers.get("connection")] == [200, "close"]
         assert (await running).headers.get("connection") == "close"
         await asyncio.wait_for(serving, 4)
-    assert 1.5 < closed[0] <= 2.6  # SHUTDOWN_TIMEOUT, less 1.5 s for the last responses and SHUTDOWN_DELAY
+    assert 1.5 < time_left[0] <= 2.6  # SHUTDOWN_TIMEOUT, less 1.5 s for the last responses and SHUTDOWN_DELAY

@@ -24,9 +24,9 @@ def harness():
 
 
 async def test_waiting_calls_share_one_token_request(harness):
-    harness.keycloak.delay = 0.5
+    harness.keycloak.delay = 0.5  # `keycloak` is the fake token endpoint
     responses = await asyncio.gather(*(harness.send() for _ in range(20)))
-    assert responses == [Live({})] * 20  # `Live({})` is the response of a successful write
+    assert responses == [Live({})] * 20  # `send` writes to the cloud, and `Live({})` means success
     assert harness.login.count() == 1  # requests to the token endpoint
     assert {request.bearer_token for request in harness.api.requests} == {"token-1"}
 
@@ -45,7 +45,7 @@ async def test_special_characters_in_a_secret_survive_both_methods():
     for method in ("body", "basic"):
         harness = CloudHarness()
         harness.credentials = ("id:+&", "s e+c&r=e:t%é")
-        harness.keycloak.clients = {"id:+&": "s e+c&r=e:t%é"}
+        harness.keycloak.clients = {"id:+&": "s e+c&r=e:t%é"}  # the valid secret of each client ID
         harness.keycloak.accepts = {method}
         assert await harness.send() == Live({})
 

@@ -20,7 +20,7 @@ PROTECTIVE_SETTINGS = {
 @pytest.mark.parametrize("text", ["", "\ufeff \r\n"])
 def test_only_settings_that_protect_something_must_not_be_empty(settings_class, text):
     keys = {spec.name.replace("_", "-") for spec in settings_class.all_fields()} - API_KEY.keys()
-    as_files = settings_class.load(dict.fromkeys(keys, text), API_KEY, {})
+    as_files = settings_class.load(dict.fromkeys(keys, text), API_KEY, {})  # config files, secret files, variables
     as_variables = settings_class.load({}, API_KEY, {settings_class.variable(key): text for key in keys})
     for loaded in (as_files, as_variables):
         assert loaded.settings is None

@@ -32,7 +32,7 @@ WIDGET = manifest("Widget", "w", "x.io/v1", namespace="default")
 
 
 def deleted_component(cluster: FakeCluster, *items: Item) -> Component:
-    """Returns a Component that is being deleted and has these records."""
+    """Returns a Component that is being deleted and has these records in its inventory."""
     now = cluster.clock.now().isoformat()
     meta = {"name": "app", "namespace": "default", "uid": "u", "deletionTimestamp": now}
     status = {"inventory": [item.model_dump(mode="json") for item in items]}
@@ -47,7 +47,7 @@ async def create(cluster: FakeCluster, path: str, body: Raw) -> None:
 
 
 async def define_widgets(cluster: FakeCluster, kube: KubeClient) -> OwnerId:
-    """Creates the definition as the Component `app` does. Returns the owner ID."""
+    """Creates the CRD of Widget as the Component `app` does. Returns the owner ID."""
     uid = await kube.cluster_id(cluster.deadline())
     assert isinstance(uid, str)
     owner = owner_id(uid, "default", "app")
@@ -80,7 +80,7 @@ async def test_a_read_that_began_too_early_proves_nothing() -> None:
     record = inventory_entry(valid_dependents(config_map(namespace="default"))[0]).model_copy(
         update={"since": cluster.clock.now() - timedelta(seconds=1)}  # since when the object is not needed
     )
-    objects = DynamicClient(client, cluster.clock, SAP_OPERATOR_NAME)
+    objects = DynamicClient(client, cluster.clock, SAP_OPERATOR_NAME)  # the name is our field manager
     plan = await Rollout(objects, kube, cluster.deadline(), attempt_id="").apply_waves(
         deleted_component(cluster, record), {}
     )

@@ -62,7 +62,7 @@ def deleting_vpc(seconds: float | None, reason: str = "ShallSynchronize", **stat
 async def why_404_is_not_accepted(
     item: ObjectUnderTest, visibility: ProjectVisibility | Failure, calls: int = 1
 ) -> str | None:
-    """Returns why the absence is not accepted, and checks the number of calls for that."""
+    """Returns why the 404 is not accepted, or None. `calls` is the expected number of visibility checks."""
     cloud = FakeCloud(visibility=visibility)
     failure = await confirm_not_found(item.context(), cloud, "thing-id", NOW, DEADLINE)
     assert cloud.calls == [Read("visibility", f"{VPCS}/thing-id", max_age=0.0, proof=True)] * calls
@@ -148,7 +148,7 @@ def subnet(cidr: Any, name: str = "other-a", state: str = "Active") -> Live:
     return cloud_resource({"network": {"address": cidr}}, state=state, id=f"{name}-id", name=name)
 
 
-NEIGHBOURS = [
+OVERLAP_CASES = [
     ("10.20.1.0/24", "Active", True),
     ("10.20.0.0/16", "InCreation", True),
     ("10.20.1.128/25", "Failed", True),
@@ -162,7 +162,7 @@ NEIGHBOURS = [
 """The range and the state of an existing subnet, and whether it blocks the creation of 10.20.1.0/24."""
 
 
-@pytest.mark.parametrize(("cidr", "state", "blocks"), NEIGHBOURS)
+@pytest.mark.parametrize(("cidr", "state", "blocks"), OVERLAP_CASES)
 @pytest.mark.field_case(27)
 async def test_a_subnet_that_overlaps_an_existing_one(cidr: Any, state: str, blocks: bool) -> None:
     context, other = object_before_create("Subnet").context(), subnet(cidr, state=state)
@@ -189,7 +189,7 @@ GROUPS = f"{VPC}/securityGroups"
 RULES = f"{GROUPS}/shop-web-id/securityRules"
 
 
-async def check_target(value: str, cloud: FakeCloud, kind: str = "SecurityGroup") -> Any:
+async def check_rule_target(value: str, cloud: FakeCloud, kind: str = "SecurityGroup") -> Any:
     item = object_before_create("SecurityRule", target={"type": kind, "value": value})
     return await check_before_create(item.context(), RULES, [], cloud, DEADLINE)
 
@@ -197,9 +197,9 @@ async def check_target(value: str, cloud: FakeCloud, kind: str = "SecurityGroup"
 @pytest.mark.parametrize("uri", [f"{GROUPS}/g-1", f"{GROUPS}/g-1/", f"{GROUPS.upper()}/g-1"])
 async def test_the_target_group_of_a_rule_must_exist(uri: str) -> None:
     existing, gone = (FakeCloud(items={f"{GROUPS}/g-1": seen}) for seen in (cloud_resource(), None))
-    assert await check_target(uri, existing) is None
+    assert await check_rule_target(uri, existing) is None
     assert existing.calls == [Read("item", f"{GROUPS}/g-1", max_age=60.0, proof=True)]  # a recent read suffices
-    found = await check_target(uri, gone)
+    found = await check_rule_target(uri, gone)
     assert found.state is ResourceState.NOT_OURS
     assert found.violation == Violation("TargetMustExist", f"spec.target.value {uri!r} does not exist in the cloud")
 
@@ -210,7 +210,7 @@ async def test_the_target_group_of_a_rule_must_exist(uri: str) -> None:
 )
 async def test_an_invalid_target_group_is_rejected_without_a_call(uri: str) -> None:
     cloud = FakeCloud()
-    found = await check_target(uri, cloud)
+    found = await check_rule_target(uri, cloud)
     text = f"spec.target.value {uri!r} is not of the form {GROUPS}/<id>"
     assert (found.state, found.live) == (ResourceState.NOT_OURS, None)
     assert found.violation == Violation("TargetMustExist", text)
@@ -219,11 +219,11 @@ async def test_an_invalid_target_group_is_rejected_without_a_call(uri: str) -> N
 
 async def test_a_failed_lookup_of_the_target_group_is_not_an_error_in_the_spec() -> None:
     failure = Failure(Cause.TECHNICAL, "down", 503)
-    found = await check_target(f"{GROUPS}/g-1", FakeCloud(items={f"{GROUPS}/g-1": failure}))
+    found = await check_rule_target(f"{GROUPS}/g-1", FakeCloud(items={f"{GROUPS}/g-1": failure}))
     assert (found.state, found.failure, found.violation) == (ResourceState.UNREACHABLE, failure, None)
 
 
 async def test_a_target_that_is_an_ip_range_needs_no_lookup() -> None:
     cloud = FakeCloud()
-    assert await check_target("10.0.0.0/8", cloud, "Ip") is None
+    assert await check_rule_target("10.0.0.0/8", cloud, "Ip") is None
     assert cloud.calls == []
