@@ -14,7 +14,7 @@ from tests.support.component.runs import with_helm_annotations
 from tests.support.component.user import config_map
 from tests.support.rendering import chart
 
-ONE_CONFIG_MAP = manifests(config_map("a"))
+ONE_CONFIG_MAP = manifests(config_map("a"))  # the packed files that `deploy` takes
 
 
 async def rollback_spec(user):
@@ -54,10 +54,10 @@ async def test_an_operator_that_may_not_store_the_history_still_deploys(cluster,
     assert "stored" not in "".join(capsys.readouterr())
 
 
-@pytest.mark.parametrize(("hook", "noted"), [("test", True), ("post-install", False)])
-async def test_a_chart_with_tests_gets_a_note(hook, noted, capsys):
+@pytest.mark.parametrize(("hook", "prints_note"), [("test", True), ("post-install", False)])
+async def test_a_chart_with_tests_gets_a_note(hook, prints_note, capsys):
     files = chart(a=with_helm_annotations(config_map("a"), hook=hook), b=config_map("b"))
     encoded = {name: text.encode() for name, text in files.items()}
     async with running_user() as user:
         assert await deploy(user, PackedFiles("a chart", encoded)) == 0
-    assert ("kubectl component test app -n default" in capsys.readouterr().err) is noted
+    assert ("kubectl component test app -n default" in capsys.readouterr().err) is prints_note

@@ -19,8 +19,8 @@ from tests.support.rbac import bare_object, binding, role, rule
 from tests.support.rendering import chart, config_map_template
 
 BLOCKED = "Error/TakeoverBlocked"
-ROLE = "{apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {name: 'shop:view'}, rules: []}"
-KEYS_REF = {"secretRef": {"name": "keys"}}
+CLUSTER_ROLE = "{apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {name: 'shop:view'}, rules: []}"
+SECRET_REF = {"secretRef": {"name": "keys"}}
 
 
 def team_permissions(group: str) -> list[dict]:
@@ -34,7 +34,7 @@ def team_permissions(group: str) -> list[dict]:
         pytest.param({"prune": False}, "later delete objects", {"deletePolicy": "Orphan"}, marks=pytest.mark.quick),
         ({"deletionPolicy": "Orphan"}, "later delete objects", {"deletePolicy": "Orphan"}),
         ({"serviceAccountName": "team"}, "ServiceAccount default/team", {"serviceAccountName": "team"}),
-        ({"decryption": KEYS_REF}, "not decrypt", {"decryption": KEYS_REF}),
+        ({"decryption": SECRET_REF}, "not decrypt", {"decryption": SECRET_REF}),
         ({"targetNamespace": "shop"}, "uses shop", {"postBuild": {"syntax": "Flux", "targetNamespace": "shop"}}),
     ],
 )
@@ -55,7 +55,7 @@ async def test_a_takeover_needs_an_equivalent_of_each_safeguard_of_flux(user, se
     ("setting", "text"),
     [
         ({"suspend": False}, "compete with Kustomization other/apps, which is not suspended"),
-        ({"kubeConfig": KEYS_REF}, "not use the kubeconfig"),
+        ({"kubeConfig": SECRET_REF}, "not use the kubeconfig"),
         ({"serviceAccountName": "team"}, "not act as the ServiceAccount other/team"),
         ({}, "leave out ConfigMap default/b of Kustomization other/apps"),
     ],
@@ -64,10 +64,10 @@ async def test_the_labels_lead_to_a_kustomization_with_another_name_and_a_confir
     user, setting, text
 ):
     await user.apply(bare_object("Namespace", "other"), *team_permissions(group="*"))
-    applied = config_map("a"), config_map("b"), ROLE
+    applied = config_map("a"), config_map("b"), CLUSTER_ROLE
     await installed_by_flux(user, "Kustomization", *applied, name="apps", namespace="other", **setting)
-    await user.deploy(config_map("a"), ROLE, serviceAccountName="team")
-    await confirm_as_advised(user, await user.until_status(BLOCKED, text))
+    await user.deploy(config_map("a"), CLUSTER_ROLE, serviceAccountName="team")
+    await confirm_as_advised(user, await user.until_status(BLOCKED, text))  # sets the advised annotation
     await user.until_status("Ready")
     assert await user.get("ConfigMap", "b")
 
@@ -113,10 +113,12 @@ async def test_a_helm_release_of_flux_must_be_the_same_release_and_a_confirmatio
 
 
 async def test_the_record_of_helm_replaces_the_inventory_of_an_older_flux(user) -> None:
-    manifest = "\n---\n".join((INSTALLED_CONFIG_MAP, ROLE, config_map("extra")))
-    files = HELM_CHART | chart(role=ROLE)
+    manifest = "\n---\n".join((INSTALLED_CONFIG_MAP, CLUSTER_ROLE, config_map("extra")))
+    files = HELM_CHART | chart(role=CLUSTER_ROLE)
     await installed_by_flux(user, "HelmRelease")
-    await apply_as_helm(user, INSTALLED_CONFIG_MAP, ROLE, release_secret(1, "deployed", files, manifest=manifest))
+    await apply_as_helm(
+        user, INSTALLED_CONFIG_MAP, CLUSTER_ROLE, release_secret(1, "deployed", files, manifest=manifest)
+    )
     await user.deploy_files(files, values={"n": 1})
     await user.until_status(BLOCKED, "would leave out ConfigMap default/extra of HelmRelease default/app.")
 

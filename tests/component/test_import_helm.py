@@ -24,7 +24,7 @@ from tests.support.component.user import blueprint, component, config_map, crd_m
 from tests.support.rendering import InProcessWorker, chart, config_map_template
 from tests.support.types import Object
 
-FLUX_OBJECT = """
+LABELLED_BY_FLUX = """
 apiVersion: v1
 kind: ConfigMap
 metadata: {name: shown, labels: {helm.toolkit.fluxcd.io/name: theirs, helm.toolkit.fluxcd.io/namespace: default}}
@@ -42,9 +42,9 @@ def _no_repositories(tmp_path, monkeypatch):
     monkeypatch.setenv("HELM_REPOSITORY_CONFIG", str(tmp_path / "absent"))  # hides the repositories of this machine
 
 
-async def run_import(user, *words: str) -> ImportOutput:
+async def run_import(user, *arguments: str) -> ImportOutput:
     usage_of("import").add_arguments(parser := ArgumentParser())
-    args = parser.parse_args(["--helm", *words])
+    args = parser.parse_args(["--helm", *arguments])
     with redirect_stdout(io.StringIO()) as out, redirect_stderr(io.StringIO()) as err:
         code = await import_from_helm(args, ApiClient(user.client, user.clock), InProcessWorker)
     return ImportOutput(code, list(yaml.safe_load_all(out.getvalue())), err.getvalue())
@@ -58,7 +58,7 @@ def with_manifest(secret: Object, manifest: str) -> Object:  # replaces the rend
 async def install_with_subchart(user, folder: Path) -> Path:
     """Returns the published chart. The release has other defaults, as after an upgrade with --reuse-values."""
     files = chart() | {f"charts/db/{name}": text for name, text in chart(a=config_map("db")).items()}
-    installed = release_secret(1, "deployed", files | {"values.yaml": "size: 2"})
+    installed = release_secret(1, "deployed", files | {"values.yaml": "size: 2"})  # the record of Helm
     await apply_as_helm(
         user, config_map("db"), with_manifest(installed, "---\n# Source: app/charts/db/templates/a.yaml\n")
     )
@@ -145,7 +145,7 @@ async def test_a_release_that_is_left_out_is_named(user, existing, code, reason)
 
 
 async def test_a_release_is_left_to_its_helm_release_while_that_exists(user):
-    await apply_as_helm(user, INSTALLED_CONFIG_MAP, with_manifest(release_secret(1, "deployed"), FLUX_OBJECT))
+    await apply_as_helm(user, INSTALLED_CONFIG_MAP, with_manifest(release_secret(1, "deployed"), LABELLED_BY_FLUX))
     assert (await run_import(user)).objects  # the HelmRelease does not exist yet
     await user.install_crd(crd_manifest("helm.toolkit.fluxcd.io", "HelmRelease"))
     await user.apply(custom_object("helm.toolkit.fluxcd.io", "theirs", "HelmRelease"))

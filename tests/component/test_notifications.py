@@ -70,7 +70,7 @@ async def test_flux_is_also_notified_of_states_that_get_no_kubernetes_event(clus
 )
 @pytest.mark.component_scenario(89)
 async def test_a_receiver_delays_nothing(cluster, user, status, delay, attempts) -> None:
-    receiver = enable_notifications(cluster, status, delay)
+    receiver = enable_notifications(cluster, status, delay)  # the receiver has the host name flux.test
     if not attempts:
         cluster.net.cut("flux.test")
     await user.deploy(config_map("a"))
@@ -104,13 +104,13 @@ async def test_a_status_that_cannot_be_stored_is_posted_once(cluster, user) -> N
     assert [body["reason"] for body in receiver.bodies] == ["Retrying"]
 
 
-@pytest.mark.parametrize(("delay", "last"), [(0.5, "Ready"), (4, "Processing")])  # the receiver's seconds for each POST
-async def test_a_replica_that_stops_sends_for_two_more_seconds(cluster, user, delay, last) -> None:
+@pytest.mark.parametrize(("delay", "last_reason"), [(0.5, "Ready"), (4, "Processing")])  # seconds for each POST
+async def test_a_replica_that_stops_sends_for_two_more_seconds(cluster, user, delay, last_reason) -> None:
     receiver = enable_notifications(cluster, delay=delay)
     await user.install(config_map("a"))
     async with asyncio.timeout(2.1):  # `closing` has the operator's shutdown steps
         await asyncio.gather(*(close(cluster.deadline()) for close in cluster.operator.closing))
-    assert receiver.bodies[-1]["reason"] == last
+    assert receiver.bodies[-1]["reason"] == last_reason
 
 
 async def test_the_documented_crd_patch_lets_a_flux_alert_name_components(user) -> None:

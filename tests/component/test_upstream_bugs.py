@@ -16,7 +16,7 @@ from tests.support.rendering import chart, config_map_template, in_folder, rende
 from tests.support.time import EPOCH
 from tests.support.types import MERGE_PATCH_HEADERS
 
-CRD = ("CustomResourceDefinition", f"widgets.{WIDGET_GROUP}")
+CRD = ("CustomResourceDefinition", f"widgets.{WIDGET_GROUP}")  # its kind and name
 FOREIGN_FINALIZER = "example.com/somebody"
 
 
@@ -38,7 +38,7 @@ async def test_an_update_keeps_all_finalizers_and_orphaning_keeps_the_foreign_on
     await user.set_manifests(crd_manifest(WIDGET_GROUP, delete_policy="orphan"))
     await user.until_ready(revision=2)
     assert set((await user.live(*CRD))["metadata"]["finalizers"]) == {SAP_OPERATOR_NAME, FOREIGN_FINALIZER}
-    await user.remove()
+    await user.remove()  # deletes the Component and its Blueprint
     assert (await user.live(*CRD))["metadata"]["finalizers"] == [FOREIGN_FINALIZER]
 
 

@@ -33,8 +33,8 @@ COLLECTION_PATHS = {
     "ValidatingAdmissionPolicyBinding": f"{ADMISSION}/validatingadmissionpolicybindings",
 }
 WITHOUT_CRD = {"CompositeController", "ServiceMonitor"}  # kinds that this cluster does not serve
-TENANTS = "arubacloud.com/tenants"
-REFUSED = [
+TENANTS_ANNOTATION = "arubacloud.com/tenants"
+REFUSED_DELETIONS = [
     ({"arubacloud.com/deletion-protection": "true"}, {}, "mine is protected by the annotation"),
     ({"arubacloud.com/used-by": "CloudServer shop/web1"}, {}, "mine is in use by CloudServer shop/web1"),
     ({}, {"propagationPolicy": "Orphan"}, "--cascade=orphan would not keep what belongs to mine"),
@@ -47,7 +47,7 @@ async def test_all_objects_are_accepted_and_the_policies_are_enforced(cluster: C
     async with cluster.client() as kube:
         await install(kube)  # the Aruba operator's CRDs and roles
         for item in items:
-            await apply(kube, _collection_of(item), item, manager="helm")
+            await apply(kube, _collection_path(item), item, manager="helm")
         try:
             for item in items:
                 if item["kind"] == "ValidatingAdmissionPolicy":
@@ -71,12 +71,12 @@ async def test_the_objects_of_every_way_to_install_are_accepted(cluster: Control
             for item in render(values):
                 text = json.dumps(item, sort_keys=True)
                 if item["kind"] not in WITHOUT_CRD and text not in seen:
-                    await apply(kube, _collection_of(item), item, manager="helm", dry=True)
+                    await apply(kube, _collection_path(item), item, manager="helm", dry=True)
                 seen.add(text)
         assert len(seen) > 60  # the modes really differ
 
 
-def _collection_of(item: Object) -> str:
+def _collection_path(item: Object) -> str:
     return COLLECTION_PATHS[item["kind"]].format(item["metadata"].get("namespace", "aruba-system"))
 
 
@@ -95,7 +95,7 @@ async def _assert_well_typed(kube: AsyncClient, name: str) -> None:
 async def _check_tenant_policy(kube: AsyncClient) -> None:
     """A Namespace names its tenants. The API server rejects others as soon as the policy is active."""
     namespace = bare_object("Namespace", "team-blue")
-    namespace["metadata"]["annotations"] = {TENANTS: "t-100"}
+    namespace["metadata"]["annotations"] = {TENANTS_ANNOTATION: "t-100"}
     await apply(kube, COLLECTION_PATHS["Namespace"], namespace)
     url = f"{API}/namespaces/team-blue/projects"
     other = cloud_object("Project", "other", {"tenant": "t-200"}, "team-blue")
@@ -110,7 +110,7 @@ async def _check_tenant_policy(kube: AsyncClient) -> None:
 async def _check_deletion_policies(kube: AsyncClient) -> None:
     """Each policy refuses the deletion that it is about, and no other."""
     url = f"{API}/namespaces/team-blue/projects/mine"
-    for changes, options, message in REFUSED:
+    for changes, options, message in REFUSED_DELETIONS:
         await merge_patch(kube, url, {"metadata": {"annotations": changes}})
 
         response = await _until_refused(kube, "DELETE", url, options)

@@ -18,7 +18,7 @@ from tests.support.pages import REPO_ROOT
 from tests.support.schedules import schedule
 
 START = datetime(2027, 1, 1, tzinfo=UTC)
-"""The oracle starts here too."""
+"""The Go program that computes the expected run times starts here too."""
 ACCEPTED = (
     *("@hourly", "@daily", "@weekly", "@monthly", "0 +2 * * *", "0 2 * * 1,,2,", "0 *-5 * * *", "0 */+2 * * *"),
     *("0 2 ? * MON", "0 ? 1 ? ?", "0 2 */2 * 1", "0 2 1 * */2", "0 2 1,* * 1", "0 2 */1 * 1", "0 2 1-31 * 1"),
@@ -73,11 +73,11 @@ async def test_the_api_server_admits_what_works_and_explains_a_refusal(cluster: 
             item = schedule(schedule=expression) | {"apiVersion": f"{COPY_GROUP}/v1alpha1"}
             return await kube.post(path, json=item | {"metadata": {"name": "a"}}, params={"dryRun": "All"})
 
-        await until_found(kube, path)
+        await until_found(kube, path)  # until the API server serves the new kind
         for expression in ACCEPTED:
             cron_job = {"metadata": {"name": "a"}, "spec": job | {"schedule": expression}}
-            theirs = await kube.post("/apis/batch/v1/namespaces/default/cronjobs?dryRun=All", json=cron_job)
-            assert (theirs.status_code, (await try_schedule(expression)).status_code) == (201, 201), expression
+            as_cron_job = await kube.post("/apis/batch/v1/namespaces/default/cronjobs?dryRun=All", json=cron_job)
+            assert (as_cron_job.status_code, (await try_schedule(expression)).status_code) == (201, 201), expression
         for expression, reason in REFUSED.items():
             (cause,) = (await try_schedule(expression)).json()["details"]["causes"]
             assert reason in cause["message"]

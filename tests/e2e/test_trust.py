@@ -31,19 +31,19 @@ async def test_the_webhooks_require_a_client_certificate_and_a_token(tmp_path: P
 
 def write_certificates(folder: Path) -> None:
     """Creates certificates for both sides, with the file names of the page."""
-    servers, callers = trustme.CA(), trustme.CA()
-    for name, issued in (("tls", servers.issue_cert(SERVICE)), ("client", callers.issue_cert("metacontroller"))):
+    server_ca, client_ca = trustme.CA(), trustme.CA()
+    for name, issued in (("tls", server_ca.issue_cert(SERVICE)), ("client", client_ca.issue_cert("metacontroller"))):
         issued.private_key_pem.write_to_path(folder / f"{name}.key")
         issued.cert_chain_pems[0].write_to_path(folder / f"{name}.crt")
-    callers.cert_pem.write_to_path(folder / "client-ca.crt")
-    servers.cert_pem.write_to_path(folder / "ca.crt")
+    client_ca.cert_pem.write_to_path(folder / "client-ca.crt")
+    server_ca.cert_pem.write_to_path(folder / "ca.crt")
 
 
 async def _check_unauthenticated_calls(env: InstallEnvironment) -> None:
     call = f"curl -sS -o /dev/null -w '%{{http_code}}' -x {env.node.proxy} --cacert ca.crt -X POST"
     url = f"https://{SERVICE}:8443/v2/vpcs/sync"
-    closed = await env.sh(f"{call} -d '{{}}' {url}", fails=True)
-    assert re.search("Empty reply|SSL|reset by peer|Broken pipe", closed)  # it depends on which side is quicker
+    connection_error = await env.sh(f"{call} -d '{{}}' {url}", fails=True)
+    assert re.search("Empty reply|SSL|reset by peer|Broken pipe", connection_error)  # the text depends on timing
     with_certificate = f"{call} --cert client.crt --key client.key -d '{{}}' {url}"
     assert await env.sh(with_certificate) == "401", "the token is still required"
     token = await read_hook_token(env)

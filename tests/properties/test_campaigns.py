@@ -27,7 +27,7 @@ from tests.properties.data_campaign.components import seeds as together
 from tests.properties.data_campaign.repository import DATA_KINDS
 from tests.properties.driver.planted import plant
 from tests.properties.driver.run import VARIANTS, command_line, run
-from tests.properties.exploration import only_exhaustive
+from tests.properties.exploration import only_exhaustive  # a case that only `make exhaustive` runs
 from tests.support.databases import DBAAS_CHILD_KINDS
 from tests.support.kinds import KINDS
 from tests.support.system import SERVER_KINDS
@@ -148,9 +148,9 @@ def test_the_seeds_of_the_ci_contain_every_fault_and_all_frequent_stacks_and_epi
     for name, seeds in in_ci.items():
         line = f"make campaign OPERATOR={name} SEEDS={len(seeds)}\n".replace("OPERATOR=aruba ", "")
         assert line in (ROOT / ".ci/run").read_text()
-    words = {word for plan in map(draw_plan, in_ci["aruba"]) for word in (plan.objects, *plan.faults, *plan.extras)}
+    drawn = {name for plan in map(draw_plan, in_ci["aruba"]) for name in (plan.objects, *plan.faults, *plan.extras)}
     # The shares are per 1,000 seeds, so these stacks are expected at least once.
-    assert words >= {*(name for name, share in STACKS.items() if share * len(in_ci["aruba"]) >= 1000), *FAULTS, *EXTRAS}
+    assert drawn >= {*(name for name, share in STACKS.items() if share * len(in_ci["aruba"]) >= 1000), *FAULTS, *EXTRAS}
     data_seeds = filterfalse(data.runs_copies_variant, in_ci["data"])
     episodes = {name for seed in data_seeds for name in data.draw_plan(seed).extras}
     # An episode with a weight above 5 counts as frequent.

@@ -17,8 +17,8 @@ from tests.properties.no_dead_ends.reasons import Pair, pairs_in_source, reasons
 from tests.properties.no_dead_ends.search import Search
 from tests.properties.no_dead_ends.state import SPECS
 
-STATES = max(1200, 100 * int(os.environ.get("SEEDS") or 0))
-"""States for each kind. 1200 are enough to reach every reason. `SEEDS=N` in the environment raises it to 100 N."""
+STATES_PER_KIND = max(1200, 100 * int(os.environ.get("SEEDS") or 0))
+"""1200 states are enough to reach every reason. `SEEDS=N` in the environment raises it to 100 N."""
 
 
 @pytest.mark.parametrize("stride", [8, only_exhaustive(1)])  # checks the recovery from every 8th state, or from each
@@ -31,15 +31,15 @@ def test_every_state_has_a_way_to_active_and_a_way_to_deletion(stride: int, subt
     reached: set[Pair] = set()
     for kind in SPECS:  # the kinds of the search, each with its spec
         search = Search(kind, stride)
-        search.run(STATES)
+        search.run(STATES_PER_KIND)
         reached |= search.pairs
         with subtests.test(kind):
             assert not search.problems, "\n\n".join(search.problems.values())
-            assert len(search.origins) >= STATES  # it has one entry for each known state
+            assert len(search.origins) >= STATES_PER_KIND  # it has one entry for each known state
     # No kind of the search has a password. tests/behaviour/databases/test_passwords.py shows the way out.
     # The search has one object, so no reference loses its resource. See tests/behaviour/drift/test_lost_parents.py.
     tested_elsewhere = {"SecretUnavailable", "ResourceMissing"}
     # No server of the search has a resizePolicy. tests/properties/campaign/resize.py checks that a resize ends.
     assert reasons_in_source() - {reason for _, reason in reached} == tested_elsewhere | {"Resizing"}
     assert pairs_in_source() - reached == {("Active", reason) for reason in tested_elsewhere}
-    assert {reason for _, reason in reached} <= reasons_in_source()
+    assert {reason for _, reason in reached} <= reasons_in_source()  # those in the operator's source code

@@ -44,7 +44,7 @@ class GoState(NamedTuple):
 
 CREATED_PHASES = (("Pending", "Synchronized"), ("Creating", "Synchronized"))
 ACTIVE = GoState((*CREATED_PHASES, ("Active", "Synchronized")))
-WITH_ID = {
+STATES_WITH_ID = {
     "active": ACTIVE,
     **{
         f"updating, {reason}": GoState((*CREATED_PHASES, ("Active", "Synchronized"), ("Updating", reason)))
@@ -55,7 +55,7 @@ WITH_ID = {
         (*CREATED_PHASES, ("Active", "Synchronized"), ("Updating", "Failed"), ("Failed", "Failed"))
     ),
     # The Go operator fails a child without a tenant after its create, if the parent has one (scenarios.md, W16).
-    "strict about an empty tenant": GoState((*CREATED_PHASES, ("Failed", "PostValidationFailed"))),
+    "failed for an empty tenant": GoState((*CREATED_PHASES, ("Failed", "PostValidationFailed"))),
     "refused an update": GoState((*CREATED_PHASES, ("Active", "Synchronized"), ("Failed", "ValidationFailed"))),
 }
 """The states of objects whose status has the ID of their resource."""
@@ -134,10 +134,10 @@ def start_webhooks(system: System) -> None:
 
 
 @pytest.mark.sample(5)
-@pytest.mark.parametrize("go_state", WITH_ID)
+@pytest.mark.parametrize("go_state", STATES_WITH_ID)
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
 async def test_an_object_with_an_id_is_taken_over(kind: str, go_state: str) -> None:
-    async with left_by_go(kind, WITH_ID[go_state]) as (system, resource, since):
+    async with left_by_go(kind, STATES_WITH_ID[go_state]) as (system, resource, since):
         start_webhooks(system)
         await system.until(system.all_active)
         await asyncio.sleep(330)  # until the next periodic read of the cloud
@@ -214,7 +214,7 @@ async def test_drift_from_the_go_operator_is_corrected_if_the_policy_says_so(kin
         assert [row["method"] for row in await system.writes(since)] == ["PUT"]
 
 
-DELETED_STATES = {
+STATES_AT_DELETION = {
     "active": ACTIVE,
     **{
         f"deleting, {reason}": GoState((*CREATED_PHASES, ("Active", "Synchronized"), ("Deleting", reason)))
@@ -225,15 +225,14 @@ DELETED_STATES = {
     ),
     **WITHOUT_ID,
 }
-"""The states in which an object can be when it is deleted."""
 
 
 @pytest.mark.sample(5)
-@pytest.mark.parametrize("go_state", DELETED_STATES)
+@pytest.mark.parametrize("go_state", STATES_AT_DELETION)
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.not_for_kinds_named_by_cloud
 async def test_an_object_in_deletion_is_removed_with_its_resource(kind: str, go_state: str) -> None:
-    async with left_by_go(kind, DELETED_STATES[go_state]) as (system, resource, since):
+    async with left_by_go(kind, STATES_AT_DELETION[go_state]) as (system, resource, since):
         await system.delete(kind, kinds.name(kind))
         start_webhooks(system)
         await system.until(lambda: is_subject_gone(system, kind), within=400)

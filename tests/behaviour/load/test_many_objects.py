@@ -35,9 +35,9 @@ READY_WITHIN = 30.0
 """Seconds within which objects of an undisturbed project must be ready."""
 
 
-def numbered_objects(kind: str, number: int, project_name: str = "prj-a", stem: str = "item") -> list[Object]:
+def numbered_objects(kind: str, number: int, project_name: str = "prj-a", prefix: str = "item") -> list[Object]:
     spec = {"tenant": "t-100", "projectReference": ref(project_name), **SPECS[kind]}
-    return [cloud_object(kind, f"{stem}-{index:03}", dict(spec)) for index in range(number)]
+    return [cloud_object(kind, f"{prefix}-{index:03}", dict(spec)) for index in range(number)]
 
 
 async def objects_in_project(system: System, project_name: str) -> list[Object]:
@@ -97,7 +97,7 @@ async def test_a_project_that_does_not_respond_does_not_delay_another_project() 
             await system.delete("VPC", f"net-prj-one-{9 + at:03}")  # the last three
         for at in range(4):
             await asyncio.sleep(15)
-            await create_edit_and_delete_a_vpc(system, f"lives-{at}")
+            await create_edit_and_delete_a_vpc(system, f"temporary-{at}")
             assert await is_project_ready(system, "prj-two")
         await assert_webhooks_responded_in_time(system)
         for item in await objects_in_project(system, "prj-one"):
@@ -161,7 +161,7 @@ async def restart_and_check_calls(system: System) -> None:
     assert max(Counter(row["time"][:19] for row in rows).values()) <= len(reads)  # calls in one second
 
 
-REFUSALS = {"with errors": ("invalid", 4), "without": ("not ready", 3)}
+REFUSALS = {"with field errors": ("invalid", 4), "without field errors": ("not ready", 3)}
 """A 400 with or without field errors: its name in `RESPONSES`, and the number of objects that get it."""
 
 
@@ -183,9 +183,9 @@ async def test_the_pauses_grow_while_the_cloud_rejects_every_create_for_an_hour(
                 at = datetime.fromisoformat(row["time"]).timestamp()
                 attempts.setdefault(row["requestBody"]["metadata"]["name"], []).append(at)
         assert len(attempts) == number
-        for times in attempts.values() if refusal == "with errors" else ():
+        for times in attempts.values() if refusal == "with field errors" else ():
             assert_invalid_request_backoff(times, attempts=12)  # in the first hour
-        for times in attempts.values() if refusal == "without" else ():
+        for times in attempts.values() if refusal == "without field errors" else ():
             assert 15 <= len(times) <= 30  # attempts in the first hour
             pauses = [pause for pause in (later - earlier for earlier, later in pairwise(times)) if pause > 10]
             # No pause shrinks, except by jitter.
@@ -193,19 +193,19 @@ async def test_the_pauses_grow_while_the_cloud_rejects_every_create_for_an_hour(
             assert all(200 <= pause <= 400 for pause in pauses[-4:])  # five minutes, with jitter
         # Between two attempts: a listing after the refusal, and the proof that nothing exists.
         posts = sum(map(len, attempts.values()))
-        assert len(rows) - posts <= (2 if refusal == "with errors" else 4) * posts
+        assert len(rows) - posts <= (2 if refusal == "with field errors" else 4) * posts
 
 
-@pytest.mark.parametrize("moment", ["create", "change"])
+@pytest.mark.parametrize("operation", ["create", "change"])
 @pytest.mark.parametrize("refusal", sorted(REFUSALS))
 @pytest.mark.field_case(92)
 @pytest.mark.sample(2)
-async def test_an_edit_resets_the_pause(refusal: str, moment: str) -> None:
+async def test_an_edit_resets_the_pause(refusal: str, operation: str) -> None:
     """The spec is edited after twenty minutes of errors. The operator sends it at once and uses short pauses again."""
     async with running_system(kinds=["VPC"]) as system:
         # One object, whose case is named "it".
         stub = ObjectPerResponse(system, "VPC", {"it": RESPONSES[REFUSALS[refusal][0]]})
-        if moment == "create":
+        if operation == "create":
             await stub.start_responding(by_id=False)  # the resource has no ID yet, so it is matched by name
             await stub.apply()
         else:
@@ -224,7 +224,7 @@ async def test_an_edit_resets_the_pause(refusal: str, moment: str) -> None:
         await asyncio.sleep(20)
         attempts = (await stub.attempt_times("it"))[before:]
         assert attempts[0] - edited < 3
-        assert attempts[1] - attempts[0] < (16 if moment == "create" else 10)  # a create waits 15 s for the lists
+        assert attempts[1] - attempts[0] < (16 if operation == "create" else 10)  # a create waits 15 s for the lists
         assert (await stub.ready("it"))["reason"] == "DependencyNotReady"
         stub.cloud_stub.responses.clear()
         await system.until(system.all_active, within=40)

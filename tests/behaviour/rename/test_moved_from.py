@@ -48,7 +48,7 @@ async def running_with_volume():
 @pytest.mark.parametrize("prune_first", [False, True])
 @pytest.mark.sample(1)
 async def test_one_commit_renames_objects_of_all_kinds_without_a_write(prune_first):
-    old = all_samples()
+    old = all_samples()  # the sample manifests of all kinds
     names = {(item["kind"], item["metadata"]["name"]): f"{item['metadata']['name']}-new" for item in old}
     new = [renamed(item, f"{item['metadata']['name']}-new", moved_from=item["metadata"]["name"]) for item in old]
     for before, after in zip(old, new, strict=True):
@@ -124,7 +124,7 @@ async def test_data_is_not_deleted_while_another_object_asks_for_it(kind, by):
         await delete_objects(system, [old])
         message = await until_reason_message(system, kind, "DeletionBlocked")
         assert "/store -n default --overwrite arubacloud.com/moved-from=shop" in message
-        advice = (await system.status(kind, "store"))["message"]
+        advice = (await system.status(kind, "store"))["message"]  # it must name the safe step first
         assert advice.index("moved-from") < advice.index("empty resource")
         await system.annotate(kind, "store", moved_from="shop")
         await until_all_ready(system)
@@ -234,7 +234,7 @@ async def test_a_reverted_rename_keeps_the_data():
 @pytest.mark.parametrize("annotations", [ORPHAN, PROTECTED], ids=["orphan", "protected"])
 async def test_the_policy_of_the_old_object_does_not_remove_its_children(annotations):
     async with running_system() as system:
-        old = key_store(**annotations)
+        old = key_store(**annotations)  # a KMS and its key
         await apply_and_wait(system, PROJECT, *old)
         await delete_objects(system, old[:1])  # only the KMS
         await asyncio.sleep(2)
@@ -327,8 +327,8 @@ async def test_a_rename_that_is_reverted_before_its_prune_keeps_the_data():
 
 async def test_moved_from_in_another_namespace_does_not_redirect_a_reference():
     async with running_system() as system:
-        await apply_and_wait(system, PROJECT, renamed(VOLUME, "bait", namespace="team"))
-        await system.annotate("BlockStorage", "bait", namespace="team", moved_from="default/shop")
+        await apply_and_wait(system, PROJECT, renamed(VOLUME, "unrelated", namespace="team"))
+        await system.annotate("BlockStorage", "unrelated", namespace="team", moved_from="default/shop")
         await system.apply(BACKUP)
         await asyncio.sleep(90)
         message = await until_reason_message(system, "Backup", "WaitingForReferences")

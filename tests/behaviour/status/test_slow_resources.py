@@ -16,10 +16,10 @@ MINUTE = 60
 
 
 async def minutes_to_timeout(system: System) -> int:
-    async def failed() -> bool:
+    async def has_failed() -> bool:
         return bool((await system.status("DBaaS", "shop")).get("phase") == "Failed")
 
-    return round(await system.seconds_until(failed, 60 * MINUTE, every=15) / MINUTE)
+    return round(await system.seconds_until(has_failed, 60 * MINUTE, every=15) / MINUTE)
 
 
 async def test_nothing_fails_during_a_slow_creation_or_deletion() -> None:
@@ -31,7 +31,7 @@ async def test_nothing_fails_during_a_slow_creation_or_deletion() -> None:
         await system.delete("Project", "shop")
         await system.until(system.all_gone, within=14 * MINUTE, every=15)  # and 12 minutes to be deleted
         assert [item["kind"] for item in items if "Failed" in phase_sequence(history.of(item["kind"], "shop"))] == []
-        assert len(history.of("KaaS", "shop")) < 25  # few writes of the object, although it waits long
+        assert len(history.of("KaaS", "shop")) < 25  # few versions of the object, although it waits long
         assert await system.resources() == []
 
 

@@ -12,7 +12,7 @@ WEDNESDAY = datetime.fromisoformat("2026-07-01T08:00:00Z")
 
 
 @pytest.mark.parametrize(
-    ("text", "due"),
+    ("text", "next_run"),
     [
         ("0 8 * * *", "2026-07-02T08:00"),
         ("*/20 * * * *", "2026-07-01T08:20"),
@@ -24,9 +24,9 @@ WEDNESDAY = datetime.fromisoformat("2026-07-01T08:00:00Z")
         ("0 0 30 2 *", None),  # there is no 30 February
     ],
 )
-def test_the_next_run_follows_from_the_cron_expression(text: str, due: str | None) -> None:
+def test_the_next_run_follows_from_the_cron_expression(text: str, next_run: str | None) -> None:
     found = parse(text).next_after(WEDNESDAY)
-    assert (found and found.isoformat()[:16]) == due
+    assert (found and found.isoformat()[:16]) == next_run
 
 
 @pytest.mark.parametrize("text", ["", "* * * *", "60 * * * *", "* 9-1 * * *", "*/0 * * * *", "* * * mon *"])

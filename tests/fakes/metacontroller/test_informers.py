@@ -95,8 +95,8 @@ async def test_bookmarks_move_the_version_and_change_nothing():
         await asyncio.sleep(1)
         calls = len(harness.calls)
         harness.kube.version += 50  # as if other kinds had changed
-        mark = {"kind": "Vpc", "metadata": {"resourceVersion": str(harness.kube.version)}}
-        await harness.kube.send_watch_event("vpcs", "BOOKMARK", mark)
+        bookmark = {"kind": "Vpc", "metadata": {"resourceVersion": str(harness.kube.version)}}
+        await harness.kube.send_watch_event("vpcs", "BOOKMARK", bookmark)
         await asyncio.sleep(1)
         assert len(harness.calls) == calls
         harness.net.cut("kube")
@@ -165,7 +165,7 @@ async def test_cancelling_ends_everything():
     async with harness.running():
         await asyncio.sleep(7)  # the second call is in progress
         assert len(harness.calls) == 2
-    writes = len(harness.puts())
+    writes = len(harness.puts())  # the PUT requests to Kubernetes
     await asyncio.sleep(10)  # the running handler ends, but nobody receives its response
     assert asyncio.all_tasks() == {asyncio.current_task()}
     await asyncio.sleep(600)
@@ -183,7 +183,7 @@ async def test_a_restart_calls_for_all_parents_again():
 
 async def test_a_definition_that_comes_late_is_waited_for():
     """metacontroller.md §1.1. Another controller may already use the cache; its objects still count as new."""
-    harness = MetacontrollerHarness(
+    harness = MetacontrollerHarness(  # with two CompositeControllers
         composite("subnets", hooks=("sync", "customize")), composite("vpcs", hooks=("sync",))
     )
     harness.kube.missing_crds = {"vpcs.net.example.com"}
@@ -192,17 +192,17 @@ async def test_a_definition_that_comes_late_is_waited_for():
     rules = [{"apiVersion": "net.example.com/v1", "resource": "vpcs"}]
     harness.responses = {"customize": [{"relatedResources": rules}], "sync": [{"status": {}, "children": []}]}
 
-    async def define():
+    async def install_crd_later():
         await asyncio.sleep(5.5)  # the controller looks for its CRD every second, so it finds it at 6 s
         assert {call.body["parent"]["kind"] for call in harness.calls} == {"Subnet"}
         harness.kube.missing_crds = set()
 
-    later = asyncio.create_task(define())
+    later = asyncio.create_task(install_crd_later())
     async with harness.running():
         await asyncio.sleep(1)
         await later
     assert next(round(call.at) for call in harness.calls if call.body["parent"]["kind"] == "Vpc") == 6
-    assert harness.stored()["status"] == {"observedGeneration": 1}
+    assert harness.stored()["status"] == {"observedGeneration": 1}  # of the VPC `one`
 
 
 async def test_a_crd_without_a_status_subresource_is_refused():

@@ -8,25 +8,25 @@ from hooks.server.lifecycle import SHUTDOWN_TIMEOUT
 from tests.manifests.chart.rendering import INSTALLATIONS, MINIMAL_VALUES, merged, only, pod_spec, render
 
 VOLUMES = {"configMap", "csi", "downwardAPI", "emptyDir", "ephemeral", "persistentVolumeClaim", "projected", "secret"}
-CAPABILITIES = {"NET_BIND_SERVICE"}  # the only one that the level lets a container add
+CAPABILITIES = {"NET_BIND_SERVICE"}  # the level allows only these volume types, and only this added capability
 HOST_NAMESPACE_FIELDS = ("hostNetwork", "hostPID", "hostIPC")
 
 
 def pod_security_violations(pod: dict) -> list[str]:
     """Returns the violated rules of the level. Settings of a container have priority over those of the Pod."""
-    shared = pod.get("securityContext", {})
-    found = [word for word in HOST_NAMESPACE_FIELDS if pod.get(word)]
+    pod_context = pod.get("securityContext", {})
+    found = [field for field in HOST_NAMESPACE_FIELDS if pod.get(field)]
     found += [f"volume {v['name']}" for v in pod.get("volumes", []) if not (v.keys() - {"name"}) <= VOLUMES]
     for container in pod["containers"] + pod.get("initContainers", []):
         own = container.get("securityContext", {})
-        dropped, added = (own.get("capabilities", {}).get(word, []) for word in ("drop", "add"))
-        user = own.get("runAsUser", shared.get("runAsUser"))
-        profile = own.get("seccompProfile", shared.get("seccompProfile", {})).get("type")
+        dropped, added = (own.get("capabilities", {}).get(field, []) for field in ("drop", "add"))
+        user = own.get("runAsUser", pod_context.get("runAsUser"))
+        profile = own.get("seccompProfile", pod_context.get("seccompProfile", {})).get("type")
         rules = {
             "privileged": not own.get("privileged"),
             "privilege escalation": own.get("allowPrivilegeEscalation") is False,
             "capabilities": "ALL" in dropped and set(added) <= CAPABILITIES,
-            "runAsNonRoot": own.get("runAsNonRoot", shared.get("runAsNonRoot")) is True,
+            "runAsNonRoot": own.get("runAsNonRoot", pod_context.get("runAsNonRoot")) is True,
             "runAsUser": user != 0,
             "seccomp": profile in ("RuntimeDefault", "Localhost"),
             "host ports": not any(port.get("hostPort") for port in container.get("ports", [])),
@@ -36,18 +36,18 @@ def pod_security_violations(pod: dict) -> list[str]:
     return found
 
 
-def pod(values) -> dict:
+def rendered_pod(values) -> dict:
     return pod_spec(render(values))
 
 
 @pytest.mark.parametrize("mode", INSTALLATIONS)
 def test_the_pods_comply(mode):
-    assert pod_security_violations(pod(INSTALLATIONS[mode])) == []
+    assert pod_security_violations(rendered_pod(INSTALLATIONS[mode])) == []
 
 
 @pytest.mark.parametrize("mode", INSTALLATIONS)
 def test_the_pods_use_the_images_user_and_a_read_only_file_system(mode):
-    spec = pod(INSTALLATIONS[mode])
+    spec = rendered_pod(INSTALLATIONS[mode])
     assert spec["securityContext"]["runAsUser"] == 65532  # the USER of the Containerfile
     assert spec["containers"][0]["securityContext"]["readOnlyRootFilesystem"] is True
 
@@ -63,24 +63,24 @@ def test_the_pods_use_the_images_user_and_a_read_only_file_system(mode):
     ],
 )
 def test_the_check_finds_violations(values, rule):
-    assert pod_security_violations(pod(merged(MINIMAL_VALUES, {"controller": values}))) == [rule]
+    assert pod_security_violations(rendered_pod(merged(MINIMAL_VALUES, {"controller": values}))) == [rule]
 
 
 def test_user_and_group_can_be_removed():
     values = {"controller": {"podSecurityContext": {"runAsUser": None, "runAsGroup": None, "fsGroup": None}}}
-    spec = pod(merged(MINIMAL_VALUES, values))
+    spec = rendered_pod(merged(MINIMAL_VALUES, values))
     assert spec["securityContext"].keys() == {"runAsNonRoot", "seccompProfile"}
     assert pod_security_violations(spec) == []
 
 
 def test_only_the_group_can_read_secrets():
-    volumes = {v["name"]: v for v in pod(INSTALLATIONS["token and client certificate"])["volumes"]}
+    volumes = {v["name"]: v for v in rendered_pod(INSTALLATIONS["token and client certificate"])["volumes"]}
     assert volumes["secret"]["projected"]["defaultMode"] == 0o440
     assert volumes["tls"]["secret"]["defaultMode"] == 0o440
 
 
 def test_probes_and_metrics_need_no_token():
-    container = pod(INSTALLATIONS["token and client certificate"])["containers"][0]
+    container = rendered_pod(INSTALLATIONS["token and client certificate"])["containers"][0]
     ports = {port["name"]: port["containerPort"] for port in container["ports"]}
     assert ports == {"hooks": 8443, "metrics": 8081}
     for probe, path in (("readinessProbe", "/readyz"), ("livenessProbe", "/healthz")):
@@ -103,13 +103,13 @@ def test_the_startup_probe_allows_ten_minutes_and_values_can_override_the_other_
 
 
 def test_a_memory_request_of_the_user_gets_no_lower_limit():
-    own = {"metacontroller": {"enabled": True, "resources": {"requests": {"memory": "4Gi"}}}}
-    [container] = only("StatefulSet", render(merged(MINIMAL_VALUES, own)))["spec"]["template"]["spec"]["containers"]
+    values = {"metacontroller": {"enabled": True, "resources": {"requests": {"memory": "4Gi"}}}}
+    [container] = only("StatefulSet", render(merged(MINIMAL_VALUES, values)))["spec"]["template"]["spec"]["containers"]
     assert "limits" not in container["resources"]
 
 
 def test_the_grace_period_is_long_enough():
-    spec = pod(MINIMAL_VALUES)
+    spec = rendered_pod(MINIMAL_VALUES)
     pause = spec["containers"][0]["lifecycle"]["preStop"]["sleep"]["seconds"]
     assert pause > 0
     assert spec["terminationGracePeriodSeconds"] >= pause + SHUTDOWN_TIMEOUT * 2

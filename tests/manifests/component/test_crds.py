@@ -12,13 +12,13 @@ from tests.manifests.objects import schema_of
 from tests.manifests.structural import structural_errors
 
 CRDS = {crd["spec"]["names"]["kind"]: crd for crd in crds()}
-TABLE = {"accept": "application/json;as=Table;v=v1;g=meta.k8s.io,application/json"}
+TABLE_HEADERS = {"accept": "application/json;as=Table;v=v1;g=meta.k8s.io,application/json"}
 
 
 @pytest.mark.parametrize("kind", CRDS)
 def test_kubernetes_accepts_every_crd(kind):
     kubernetes_validate.validate(CRDS[kind], kubernetes_validate.latest_version(), strict=True)
-    assert structural_errors(schema_of(CRDS[kind])) == []
+    assert structural_errors(schema_of(CRDS[kind])) == []  # the rules of Kubernetes for structural schemas
 
 
 def test_the_names_are_the_published_ones():
@@ -62,7 +62,7 @@ async def test_the_table_of_components_has_the_printer_columns():
         headers={"content-type": "application/merge-patch+json"},
     )
     assert response.status_code == 200, response.text
-    table = (await client.get(f"{NAMESPACE_PATH}/components", headers=TABLE)).json()
+    table = (await client.get(f"{NAMESPACE_PATH}/components", headers=TABLE_HEADERS)).json()
     assert [column["name"] for column in table["columnDefinitions"]] == ["Name", "State", "Reason", "Age", "Message"]
     assert table["rows"][0]["cells"][:3] == ["shop", "Processing", "Restarting"]
 

@@ -1,4 +1,7 @@
-"""Reads and writes of objects of any kind, with the Kubernetes API of local mode: each method and each refusal."""
+"""Reads and writes of objects of any kind, with the Kubernetes API of local mode: each method and each refusal.
+
+`harness.objects` is the client under test, and `harness.client` is a plain HTTP client of the same API.
+"""
 
 from __future__ import annotations
 
@@ -17,7 +20,7 @@ CONFIG_MAPS = ApiResource("", "v1", "ConfigMap", "configmaps", namespaced=True)
 SERVICE_ACCOUNTS = ApiResource("", "v1", "ServiceAccount", "serviceaccounts", namespaced=True)
 NAMESPACES = ApiResource("", "v1", "Namespace", "namespaces", namespaced=False)
 LEASES = ApiResource("coordination.k8s.io", "v1", "Lease", "leases", namespaced=True)
-TOYS = ApiResource("toys.example.com", "v1", "Toy", "toys", namespaced=True)
+TOYS = ApiResource("toys.example.com", "v1", "Toy", "toys", namespaced=True)  # not served
 
 
 def config_map(name="one", data=None, **metadata):
@@ -122,7 +125,7 @@ class TestApply:
     async def test_a_value_that_cannot_be_converted_is_refused_for_good(self):
         harness = DynamicClientHarness()
         text = "failed to convert new object (default/one; /v1, Kind=Secret) to proper version: illegal base64 data"
-        harness.script(JSONResponse({"kind": "Status", "message": text}, 500))
+        harness.script(JSONResponse({"kind": "Status", "message": text}, 500))  # the response to the next request
         assert (await apply_config_map(harness)).permanent
 
     async def test_the_reason_after_a_long_value_is_kept(self):

@@ -27,7 +27,7 @@ async def _assert_started(harness, count):
 async def test_over_the_limit_sync_and_finalize_get_a_429_but_not_customize():
     harness = WebhookHarness(ServerLimits(in_flight=2))
     proceed = _block_passes(harness)
-    running = [asyncio.ensure_future(harness.post("sync", hook_call(vpc(f"u-{n}")))) for n in range(2)]
+    running = [asyncio.ensure_future(harness.post("sync", hook_call(vpc(f"u-{n}")))) for n in range(2)]  # two UIDs
     await _assert_started(harness, count=2)
     for hook in ("sync", "finalize"):
         response = await harness.post(hook, hook_call(vpc("u-9")))

@@ -14,14 +14,14 @@ from hooks.component.model.policies import UpdatePolicy
 
 ROLLING = {"strategy": {"type": "RollingUpdate", "rollingUpdate": {"maxSurge": "25%"}}}
 RECREATE = {"strategy": {"type": "Recreate"}}
-MAIN = 'k:{"name":"main"}'  # how managedFields names the list item main
+MAIN_KEY = 'k:{"name":"main"}'  # how managedFields names the list item main
 
 
 def object_with_spec(spec, *entries, api_version="apps/v1"):
     return {"apiVersion": api_version, "kind": "Thing", "metadata": {"managedFields": list(entries)}, "spec": spec}
 
 
-def merged_dependent(body):
+def ssa_merge_dependent(body):
     return SimpleNamespace(body=body, update=UpdatePolicy.SSA_MERGE, instructions=())
 
 
@@ -46,7 +46,7 @@ def pod_with_main_container(**fields):
         (
             pod_with_main_container(startupProbe={"exec": {}, "periodSeconds": 1}),
             pod_with_main_container(startupProbe={"grpc": {}}),
-            [f"f:containers/{MAIN}/f:startupProbe/f:exec"],
+            [f"f:containers/{MAIN_KEY}/f:startupProbe/f:exec"],
         ),
         (
             pod_with_main_container(startupProbe={"exec": {}}),
@@ -56,7 +56,7 @@ def pod_with_main_container(**fields):
         (
             {"volumes": [{"name": "main", "nfs": {}}]},
             {"volumes": [{"name": "main", "csi": {}}]},
-            [f"f:volumes/{MAIN}/f:nfs"],
+            [f"f:volumes/{MAIN_KEY}/f:nfs"],
         ),
         ({"volumes": [{"name": "main", "nfs": {}}]}, {"volumes": [{"name": "main"}, {"name": "b", "csi": {}}, 1]}, []),
     ],
@@ -78,8 +78,8 @@ def test_a_null_for_a_displaced_field_is_left_out():
 def test_the_operator_becomes_the_only_owner_of_a_displaced_field():
     shared = {"f:replicas": {}, "f:strategy": {"f:rollingUpdate": {".": {}, "f:maxSurge": {}}}}
     live = object_with_spec(ROLLING, managed_fields_entry("other", shared))
-    assert prepare_managed_fields(live, merged_dependent(object_with_spec(ROLLING))) is None  # no change
-    assert prepare_managed_fields(live, merged_dependent(object_with_spec(RECREATE))) == [
+    assert prepare_managed_fields(live, ssa_merge_dependent(object_with_spec(ROLLING))) is None  # no change
+    assert prepare_managed_fields(live, ssa_merge_dependent(object_with_spec(RECREATE))) == [
         managed_fields_entry("other", {"f:replicas": {}}),
         managed_fields_entry(SAP_OPERATOR_NAME, {"f:strategy": {"f:rollingUpdate": {}}}, "Apply"),
     ]
@@ -94,7 +94,7 @@ def test_only_managed_fields_of_a_removed_api_version_are_moved_to_a_served_vers
         managed_fields_entry("other", {"f:b": {}}),
         newer,
     )
-    assert prepare_managed_fields(live, merged_dependent(object_with_spec({})), served) == [
+    assert prepare_managed_fields(live, ssa_merge_dependent(object_with_spec({})), served) == [
         managed_fields_entry("other", {"f:a": {}, "f:b": {}}),
         newer,
     ]
