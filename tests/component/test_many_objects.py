@@ -15,7 +15,7 @@ READ_OF_COMPONENT = ("GET", f"{COMPONENTS}/app")
 """The first request of each pass."""
 
 
-def take_counts(cluster: ComponentSystem) -> tuple[int, Counter[str]]:
+def count_and_clear_requests(cluster: ComponentSystem) -> tuple[int, Counter[str]]:
     """Returns the number of passes, and that of the operator's requests by method, since the last call."""
     requests = list(cluster.requests)
     cluster.requests.clear()
@@ -25,18 +25,18 @@ def take_counts(cluster: ComponentSystem) -> tuple[int, Counter[str]]:
 @pytest.mark.parametrize("count", [200, pytest.param(1000, marks=pytest.mark.sample(0))])
 async def test_many_config_maps_in_ten_waves_need_few_passes_and_requests(cluster, user, count) -> None:
     await user.install(*(config_map(f"c{number}", apply_order=number * 10 // count) for number in range(count)))
-    passes, requests = take_counts(cluster)
+    passes, requests = count_and_clear_requests(cluster)
     assert passes <= 4, "one to see it, one to store the inventory, one for all waves, perhaps one for a late event"
     assert requests["PATCH"] == count + 1, "one for each object, and one for the version of the Blueprint"
     assert requests["GET"] <= 10 * passes  # independent of the number of objects
 
     await asyncio.sleep(1300)  # two requeue intervals
-    passes, requests = take_counts(cluster)
+    passes, requests = count_and_clear_requests(cluster)
     assert passes >= 2
     assert requests.keys() == {"GET"}
     assert requests["GET"] <= 10 * passes + 3 * 6, "the Blueprint has up to six passes with three searches"
 
     await user.remove()
-    passes, requests = take_counts(cluster)
+    passes, requests = count_and_clear_requests(cluster)
     assert passes == 1, "the objects have existed for long, so nothing is left to wait for"
     assert requests["DELETE"] == count + 1  # the objects and the version of the Blueprint

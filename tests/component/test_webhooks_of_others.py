@@ -11,7 +11,7 @@ from tests.support.faults import KUBE_FOR_HOOKS, inject, matching
 
 
 async def remove_digest(app, scope, receive, send) -> None:
-    """Removes the digest annotation from the applied object, as a mutating webhook could."""
+    """Removes the annotation with the manifest's digest from the applied object, as a mutating webhook could."""
 
     async def receive_mutated():
         message = await receive()

@@ -12,16 +12,16 @@ from tests.e2e.debian import promtool
 from tests.support.alerts import queries
 from tests.support.pages import REPO_ROOT
 
-VPC = 'customresource_kind="VPC",namespace="shop",name="main"'
-FAILED, READY = f'aruba_object_phase{{{VPC},phase="Failed"}}', f"aruba_object_ready{{{VPC}}}"
-CALLS = 'aruba_hook_duration_seconds_count{outcome="ok"}'
+VPC_LABELS = 'customresource_kind="VPC",namespace="shop",name="main"'
+FAILED, READY = f'aruba_object_phase{{{VPC_LABELS},phase="Failed"}}', f"aruba_object_ready{{{VPC_LABELS}}}"
+HOOK_CALLS = 'aruba_hook_duration_seconds_count{outcome="ok"}'
 OVERDUE = 'aruba_schedule_overdue_timestamp_seconds{namespace="shop",name="nightly"}'
 NO, YES, RISING, RECENTLY, ABSENT = "0x70", "1x70", "0+1x70", "0x60 1x10", "_x70"
 """Series of 70 minutes in the notation of promtool. RECENTLY is 1 only in the last ten minutes."""
 HEALTHY = {
     FAILED: NO,
     READY: YES,
-    CALLS: RISING,
+    HOOK_CALLS: RISING,
     'aruba_cloud_requests_total{status="200"}': RISING,
     'aruba_cloud_requests_total{status="404"}': RISING,
     'aruba_credentials_total{outcome="ok"}': RISING,
@@ -36,14 +36,14 @@ HEALTHY = {
         ({FAILED: YES, READY: NO}, "ArubaObjectFailed"),
         ({FAILED: RECENTLY}, None),
         ({READY: NO}, "ArubaObjectStuck"),
-        ({READY: NO, f"aruba_object_suspended{{{VPC}}}": YES}, None),
-        ({f"aruba_schedule_last_run_failed{{{VPC}}}": YES}, "ArubaObjectStuck"),
+        ({READY: NO, f"aruba_object_suspended{{{VPC_LABELS}}}": YES}, None),
+        ({f"aruba_schedule_last_run_failed{{{VPC_LABELS}}}": YES}, "ArubaObjectStuck"),
         # The metric is the time at which the backup is overdue; the test runs at 4140 s.
         ({OVERDUE: "600x70"}, "ArubaBackupOverdue"),
         ({OVERDUE: "9000x70"}, None),
         ({OVERDUE: NO}, None),
-        ({CALLS: YES}, "ArubaOperatorNotWorking"),
-        ({CALLS: ABSENT}, "ArubaOperatorNotWorking"),
+        ({HOOK_CALLS: YES}, "ArubaOperatorNotWorking"),
+        ({HOOK_CALLS: ABSENT}, "ArubaOperatorNotWorking"),
         (dict.fromkeys(HEALTHY, ABSENT), None),
         ({'aruba_credentials_total{outcome="refused"}': RISING}, "ArubaCredentialsFailing"),
         ({'aruba_credentials_total{outcome="refused"}': RECENTLY}, None),

@@ -30,7 +30,7 @@ from tools.charts import CHART
 
 pytestmark = pytest.mark.real_time
 
-TYPE_OF_TAGS = "{.spec.versions[0].schema.openAPIV3Schema.properties.spec.properties.tags.type}"
+TAGS_TYPE_JSONPATH = "{.spec.versions[0].schema.openAPIV3Schema.properties.spec.properties.tags.type}"
 WITHOUT_FRACTION = slice(len("2026-01-01T00:00:00"))  # cuts a timestamp after its seconds
 NEW_IMAGE = "registry.example/team/aruba-cloud-operator:0.1.0"
 INVALID_OBJECT = (
@@ -44,7 +44,7 @@ def write_older_chart(folder: Path) -> None:
     for file in sorted((folder / "generated" / "crds").glob("*.yaml")):
         definition = yaml.safe_load(file.read_text())
         spec = definition["spec"]["versions"][0]["schema"]["openAPIV3Schema"]["properties"]["spec"]
-        remove_checks(spec, "required")
+        remove_checks(spec, "required")  # removes `required` as well as the other checks
         if file.stem == "vpcs":
             del spec["properties"]["tags"]
         file.write_text(yaml.safe_dump(definition))
@@ -65,15 +65,15 @@ async def test_an_upgrade_keeps_the_stored_objects(tmp_path: Path) -> None:
         env.write("invalid.yaml", f"apiVersion: arubacloud.com/v1alpha1\nkind: ElasticIP\n{INVALID_OBJECT}")
         await env.sh("kubectl apply -f invalid.yaml")
         before, calls = await read_uids(env), await env.cloud_writes()
-        assert await env.sh(f"kubectl get crd vpcs.arubacloud.com -o jsonpath='{TYPE_OF_TAGS}'") == ""
+        assert await env.sh(f"kubectl get crd vpcs.arubacloud.com -o jsonpath='{TAGS_TYPE_JSONPATH}'") == ""
         shutil.rmtree(env.folder / "helm")
         shutil.copytree(CHART.parent, env.folder / "helm")
-        assert await _timeouts(env) == {"25s"}  # as write_older_chart has set them
+        assert await _sync_hook_timeouts(env) == {"25s"}  # as write_older_chart has set them
         await upgrade_with_helm(env)
-        assert await _timeouts(env) == {"30s"}
+        assert await _sync_hook_timeouts(env) == {"30s"}
         await env.sh("kubectl -n aruba-system rollout status deployment/aruba-cloud-operator-hooks --timeout=90s")
         assert await _time_of_last_controller_write(env) <= await _time_of_first_serving(env, NEW_IMAGE)
-        assert await env.sh(f"kubectl get crd vpcs.arubacloud.com -o jsonpath='{TYPE_OF_TAGS}'") == "array"
+        assert await env.sh(f"kubectl get crd vpcs.arubacloud.com -o jsonpath='{TAGS_TYPE_JSONPATH}'") == "array"
         await env.sh(f"kubectl label {TREE_KINDS} --all team=blue")
         await env.sh("kubectl wait --for=condition=Ready -f tree.yaml --timeout=60s")
         assert (await read_uids(env), await env.cloud_writes()) == (before, calls)
@@ -109,14 +109,14 @@ async def test_a_released_version_is_upgraded_in_place(tmp_path: Path, commit: s
         await env.sh("aruba-hooks reconcile --all --timeout 5m")
         await env.sh("kubectl wait --for=condition=Ready -f stack.yaml --timeout=90s")
         assert await env.cloud_writes() == calls
-        assert "dbaas" not in await env.sh("kubectl get crd,compositecontrollers -o name"), "groups stay off"
+        assert "dbaas" not in await env.sh("kubectl get crd,compositecontrollers -o name"), "optional groups stay off"
         await env.sh(f"aruba-hooks doctor --back-to {old}/crds")  # checks that the old version can read the objects
 
         await env.sh("kubectl delete -f stack.yaml --timeout=90s")
         assert await env.cloud_resources() == []
 
 
-async def _timeouts(env: InstallEnvironment) -> set[str]:
+async def _sync_hook_timeouts(env: InstallEnvironment) -> set[str]:
     """Returns the timeouts of the sync hooks of all controllers."""
     path = "{.items[*].spec.hooks.sync.webhook.timeout}"
     return set((await env.sh(f"kubectl get compositecontrollers -o jsonpath='{path}'")).split())

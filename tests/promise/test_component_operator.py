@@ -16,7 +16,7 @@ CONFIG_MAPS = "/api/v1/namespaces/default/configmaps/"
 
 def _written_config_maps(cluster: ComponentSystem, method: str) -> list[str]:
     """Returns the ConfigMaps that the operator has written with this method, in order."""
-    return [path.removeprefix(CONFIG_MAPS) for each, path in cluster.requests if each == method and CONFIG_MAPS in path]
+    return [path.removeprefix(CONFIG_MAPS) for verb, path in cluster.requests if verb == method and CONFIG_MAPS in path]
 
 
 @pytest.mark.promise("CO-29")
@@ -61,7 +61,7 @@ async def test_only_orphan_and_orphan_on_delete_keep_an_object_when_its_componen
     async with running_user() as user:
         policies = ("delete", "orphan", "orphan-on-apply", "orphan-on-delete")
         await user.install(*(config_map(policy, delete_policy=policy) for policy in policies))
-        await user.remove()
+        await user.remove()  # deletes the Component and its Blueprint
         assert [policy for policy in policies if await user.get("ConfigMap", policy)] == ["orphan", "orphan-on-delete"]
 
 

@@ -21,13 +21,13 @@ def test_a_pin_has_its_name_version_marker_and_hashes(tmp_path):
     assert found.problems == ()
     first, second = found.pins
     assert (first.name, first.version, first.hashes) == ("big-name", "2!1.0.post1", ("sha256:" + "c" * 64,))
-    assert not first.applies_to(IMAGE_ENVIRONMENT)
+    assert not first.applies_to(IMAGE_ENVIRONMENT)  # the marker variables of the container image: Linux
     assert second.applies_to(IMAGE_ENVIRONMENT)
     assert len(second.hashes) == 2
 
 
 @pytest.mark.parametrize(
-    ("text", "fault"),
+    ("text", "message"),
     [
         ("alpha>=1.0\n", "some.txt:1: alpha>=1.0 is not one version: pin it with =="),
         ("alpha\n", "some.txt:1: alpha is not one version"),
@@ -46,9 +46,9 @@ def test_a_pin_has_its_name_version_marker_and_hashes(tmp_path):
         (f"{VALID_PIN}# more\nbeta==1\n", "some.txt:5: beta has no hash"),
     ],
 )
-def test_errors_are_reported_with_their_line(tmp_path, text, fault):
+def test_errors_are_reported_with_their_line(tmp_path, text, message):
     found = parse_pins(tmp_path, text).problems
-    assert any(fault in line for line in found), found
+    assert any(message in line for line in found), found
 
 
 def test_a_package_can_have_two_lines_with_different_markers(tmp_path):

@@ -21,7 +21,7 @@ def lists_restores(scope) -> bool:
 
 
 def upgrade_webhooks(system: System) -> None:
-    """Replaces the webhooks with those that know the kind. The cluster stays as it is."""
+    """Replaces the webhooks with those that know DBaaSRestore, without installing its CRD."""
     installed, system.catalog = system.catalog, Catalog([*system.catalog, kinds.KINDS["DBaaSRestore"]])
     system.operator = system.start_hooks()
     system.catalog = installed

@@ -34,7 +34,7 @@ from tests.support.types import MERGE_PATCH_HEADERS
 
 pytestmark = pytest.mark.kinds(*DBAAS_CHILD_KINDS)
 SECRETS = "/api/v1/namespaces/default/secrets"
-DEBUG = {"ARUBA_LOG_LEVEL": "debug"}
+DEBUG_LOGGING = {"ARUBA_LOG_LEVEL": "debug"}
 
 
 async def cloud_has_password(system: System, text: str) -> bool:
@@ -42,7 +42,7 @@ async def cloud_has_password(system: System, text: str) -> bool:
 
 
 async def test_a_changed_secret_changes_the_password_once_and_keeps_the_user() -> None:
-    async with running_system(environ=DEBUG) as system:
+    async with running_system(environ=DEBUG_LOGGING) as system:
         await create_dbaas(system, dbaas_user())
         assert await cloud_has_password(system, valid_password())
         await asyncio.sleep(100)
@@ -59,7 +59,7 @@ async def test_a_changed_secret_changes_the_password_once_and_keeps_the_user() -
 
 @pytest.mark.parametrize("exists", [False, True])
 async def test_a_refused_password_is_not_quoted_and_the_next_password_is_sent(exists: bool) -> None:
-    async with running_system(environ=DEBUG) as system:
+    async with running_system(environ=DEBUG_LOGGING) as system:
         await system.set_quirks(refusalQuotesPassword=True)
         await create_dbaas(system, *([dbaas_user()] if exists else []))
         await asyncio.sleep(700)  # a DBaaS counts as new for ten minutes, in which it may refuse good passwords
@@ -80,8 +80,8 @@ async def test_a_cloud_that_cannot_change_passwords_keeps_the_user() -> None:
         await create_dbaas(system, dbaas_user())
         await set_password(system, valid_password(2))
         await asyncio.sleep(900)
-        ready = (await system.status("DBaaSUser", "shop"))["conditions"]
-        assert [item["status"] for item in ready if item["type"] == "Ready"] != ["True"]
+        conditions = (await system.status("DBaaSUser", "shop"))["conditions"]
+        assert [item["status"] for item in conditions if item["type"] == "Ready"] != ["True"]
         assert (await cloud_has_password(system, valid_password()), await kinds.deleted_paths(system)) == (True, [])
 
 
@@ -107,7 +107,7 @@ async def test_a_user_is_adopted_only_with_a_grant_and_keeps_its_password() -> N
         await create_in_console(system, "DBaaSUser", password=valid_password(7))
         await system.apply(with_resource_id(dbaas_user(), "shop"))
         await until_reason_message(system, "DBaaSUser", "AdoptionNotAllowed")
-        await allow_any_adoption(system)
+        await allow_any_adoption(system)  # sets that annotation to "*"
         assert await until_reason_message(system, "DBaaSUser", "Available") == ""
         await asyncio.sleep(600)
         assert await cloud_has_password(system, valid_password(7))

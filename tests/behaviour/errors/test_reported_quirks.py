@@ -30,7 +30,7 @@ def pauses_between(calls: list[dict]) -> list[float]:
     return [later - earlier for earlier, later in pairwise(times_of(calls))]
 
 
-async def edit(system: System, kind: str, **spec: object) -> None:
+async def patch_spec(system: System, kind: str, **spec: object) -> None:
     await system.patch(kind, kinds.name(kind), {"spec": spec})
 
 
@@ -40,14 +40,14 @@ async def test_a_server_is_created_soon_after_a_new_rule_has_made_its_group_busy
         server = await kinds.create_prerequisites(system, "CloudServer")
         await system.apply_until_active(kinds.subject("SecurityRule"))
         await system.apply_until_active(server, within=60)
-        assert await rejected_writes(system)  # the quirk has had an effect
+        assert await rejected_writes(system)  # the cloud has refused a write, so the quirk has had an effect
 
 
 async def test_a_server_that_is_down_for_a_resize_is_tried_every_minute() -> None:
     async with running_system() as system:
         await system.set_quirks(releaseLag=1200.0)  # seconds in which the boot volume of a deleted server is refused
         await kinds.create_subject(system, "CloudServer")
-        await edit(system, "CloudServer", resizePolicy="Replace", flavorName="CSO2A4")
+        await patch_spec(system, "CloudServer", resizePolicy="Replace", flavorName="CSO2A4")
         message = await until_reason_message(system, "CloudServer", "ValidationFailed")
         assert "kept" not in message  # the old server is deleted, so the message may not say that it is kept
         await system.until(lambda: is_up_to_date(system, "CloudServer"), within=1280, every=5)
@@ -72,7 +72,7 @@ async def test_an_edit_of_a_backup_is_applied_after_its_restore() -> None:
         await system.set_quirks(restoreLocksBackup=True)  # a PUT of the backup gets a 400 during a restore
         await system.apply(await kinds.create_prerequisites(system, "VolumeRestore"))
         await system.until(lambda: kinds.was_create_sent(system, "VolumeRestore"))
-        await edit(system, "Backup", tags=["other"])
+        await patch_spec(system, "Backup", tags=["other"])
         await system.until(lambda: is_up_to_date(system, "Backup"), within=150)
         assert await rejected_writes(system)
 
@@ -142,7 +142,7 @@ async def test_a_dbaas_works_with_the_response_that_the_sdk_expects() -> None:
         # The private address is inside `engine`, and the response has no `networking`.
         await system.set_quirks(addressInEngine=True, hiddenNetworking=True, omitted=omitted)
         await create_dbaas(system, database(), dbaas_user(), grant(connectionSecret={"name": "login"}))
-        await edit(system, "DBaaS", tags=["other"])
+        await patch_spec(system, "DBaaS", tags=["other"])
         await system.until(lambda: is_up_to_date(system, "DBaaSGrant"))
         await system.until(lambda: is_up_to_date(system, "DBaaS"))
         assert await rejected_writes(system) == []

@@ -118,7 +118,7 @@ async def test_a_wrong_404_does_not_hide_a_deletion_that_the_cloud_has_dropped()
         await system.set_quirks(kmsIgnoresDeletes=1)  # the first DELETE is accepted without effect
         await system.delete("KMS", "shop")
         await system.until(lambda: kinds.deleted_paths(system, "KMS"))
-        await system.inject_faults(*EMPTY_TENANT["problem"])  # every request gets a 404
+        await system.inject_faults(*EMPTY_TENANT["problem"])  # every request below /projects gets a 404
         await until_reason_message(system, "KMS", "TenantUnreadable")
         await system.admin("DELETE", "faults")
         await system.until(lambda: kinds.is_subject_gone(system, "KMS"), within=600, every=1)
@@ -208,7 +208,7 @@ async def test_the_probe_reports_the_shape_of_keys_without_their_names(tmp_path)
     for kind in ("Project", "KMS", "KMSKey", "KMIP"):
         response = await cloud.http.post(f"{ADMIN_PATH}/resources", json={"kind": kind, "name": "hush-hush", **parents})
         parents = {"projectId": response.json()["projectId"]}
-    assert (await cloud.probe(), cloud.writes) == (0, [])
+    assert (await cloud.probe(), cloud.writes) == (0, [])  # the command `probe` exits with 0
     report = cloud.report.read_text()
     assert json.loads(report)["responses"].keys() >= {"get KMS", "get KMSKey", "list KMIP"}
     assert not re.search("hush|[0-9a-f]{14}", report)  # no name and no ID

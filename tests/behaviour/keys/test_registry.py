@@ -20,6 +20,7 @@ async def test_a_registry_does_not_share_its_address_and_volume() -> None:
     async with running_system() as system:
         resource_id = await kinds.create_subject(system, REGISTRY)
         status = await system.status(REGISTRY, "shop")
+        # "Missing": the administrator has no password yet, and the operator cannot set one.
         assert (status["url"], status["passwordState"]) == (f"https://{resource_id}.registry.invalid", "Missing")
         second = kinds.subject(REGISTRY)
         await system.clock.sleep(30)

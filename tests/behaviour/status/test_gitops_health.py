@@ -21,7 +21,7 @@ from tests.support.types import Object
 
 pytestmark = [pytest.mark.every_kind, pytest.mark.field_case(99)]
 
-FREQUENT_READS = {"ARUBA_LISTING_AGE": "10s"}  # how often the operator reads the cloud
+SHORT_LISTING_AGE = {"ARUBA_LISTING_AGE": "10s"}  # how often the operator reads the cloud
 ARGO_HEALTH = {"InProgress": "Progressing", "Failed": "Degraded", "Current": "Healthy", "Terminating": "Progressing"}
 """Argo CD's health for each result of kstatus."""
 INVALID_REQUEST_BODY = {"title": "Bad Request", "status": 400, "errors": [{"field": "Name", "message": "is not liked"}]}
@@ -141,7 +141,7 @@ async def exceed_timeout(system: System) -> None:
 async def attach_extra_group(system: System) -> None:
     await kinds.create_subject(system, "CloudServer")
     await system.apply_until_active(*objects_for_edits("CloudServer", "securityGroupReferences"))
-    await change_attachments(system, "securityGroupReferences", add=("next",))
+    await change_attachments(system, "securityGroupReferences", add=("next",))  # attaches the new group `next`
     await until_message(system, "CloudServer", "The cloud also has", within=30)
 
 
@@ -163,7 +163,7 @@ STATES = [
 @pytest.mark.sample(5)
 async def test_an_object_is_degraded_only_if_a_person_must_act(setup, subject_kind, reason, wanted) -> None:
     """kstatus and Argo CD agree in each of these states."""
-    async with running_system(environ=FREQUENT_READS) as system:
+    async with running_system(environ=SHORT_LISTING_AGE) as system:
         async with recording(system) as history:
             await setup(system)
             await until_subject_has_reason(system, subject_kind, reason, within=700 if reason == "Timeout" else 60)

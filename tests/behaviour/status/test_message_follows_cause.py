@@ -16,7 +16,7 @@ from tests.support.types import Object
 pytestmark = pytest.mark.every_kind
 
 
-def conflict(title: str) -> Object:
+def conflict_response(title: str) -> Object:
     return {"status": 409, "body": {"title": title, "status": 409}}
 
 
@@ -25,10 +25,10 @@ def conflict(title: str) -> Object:
 async def test_another_refusal_of_a_create_replaces_the_message(kind: str) -> None:
     """The reason is `Conflict` both times. The message ends with the time of the next attempt."""
     async with running_system() as system:
-        await apply_with_create_fault(system, kind, conflict("The quota is used up"))
+        await apply_with_create_fault(system, kind, conflict_response("The quota is used up"))
         await until_message(system, kind, "The quota is used up", within=10)
         await system.admin("DELETE", "faults")
-        await inject_create_fault(system, kind, conflict("The region is closed"))
+        await inject_create_fault(system, kind, conflict_response("The region is closed"))
         await until_message(system, kind, "The region is closed", within=20)
         status = await subject_status(system, kind)
         assert status["message"].endswith(f"The operator retries at {status['nextAttemptTime']}")

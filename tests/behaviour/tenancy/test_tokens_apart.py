@@ -33,13 +33,13 @@ class Barrier:
     """Holds each call between "token fetched" and "request sent" until a call with another token is there too."""
 
     def __init__(self) -> None:
-        self.meetings = 0  # how often calls with different tokens have met
+        self.overlaps = 0  # how often a call has found a waiting call with another token
         self._waiting: dict[str, set[asyncio.Event]] = {}
 
     async def __call__(self, token: str) -> None:
         others = [event for other, events in self._waiting.items() if other != token for event in events]
         if others:
-            self.meetings += 1
+            self.overlaps += 1
             for event in others:
                 event.set()
             return
@@ -140,17 +140,17 @@ class CloudRecorder:
         """The client ID for each issued token."""
         self.sent: list[tuple[str, str, str]] = []
         """Token, method and path of each call to the API."""
-        self._pass_on, self._rng = system.net.handle_async_request, seeded_random(seed)
+        self._forward, self._rng = system.net.handle_async_request, seeded_random(seed)
         system.net.handle_async_request = self  # type: ignore[method-assign]
 
     async def __call__(self, request: Request) -> Response:
         if request.url.host != CLOUD:
-            return await self._pass_on(request)
+            return await self._forward(request)
         await asyncio.sleep(self._rng.uniform(0, MAX_DELAY))
         if request.url.path != token_path():
             token = request.headers["authorization"].removeprefix("Bearer ")
             self.sent.append((token, request.method, request.url.path))
-        response = await self._pass_on(request)
+        response = await self._forward(request)
         if request.url.path == token_path() and response.status_code == 200:
             [client] = parse_qs((await request.aread()).decode())["client_id"]
             self.client_ids[json.loads(await response.aread())["access_token"]] = client
@@ -196,7 +196,7 @@ async def test_every_call_carries_the_token_of_its_own_tenant(barrier: Barrier, 
             (await system.status("Project", name))["resourceID"]: tenant
             for name, tenant in (("prj-own", OWN_TENANT), ("prj-other", OTHER_TENANT))
         }
-        since, barrier.meetings = await last_call_or_login_number(system), 0
+        since, barrier.overlaps = await last_call_or_login_number(system), 0
         await caller.until_active("VPC", rounds=40, pause=4.8 if fault is expire_tokens else 3.0, fault=fault)
         assert_sent_tokens(caller.recorder, projects)
         assert_cloud_calls(await requests_since(system, since), projects, barrier, fault)
@@ -222,7 +222,7 @@ def assert_cloud_calls(calls: list[Object], projects: dict[str, str], barrier: B
         if call["method"] == "POST":
             assert call["requestBody"]["metadata"]["name"].startswith(name_prefix(tenant))
     assert sum(call["method"] == "POST" and call["status"] == 201 for call in in_projects) == 2 * VPCS_PER_TENANT
-    assert barrier.meetings > VPCS_PER_TENANT
+    assert barrier.overlaps > VPCS_PER_TENANT
     logins = [call["clientId"] for call in calls if call["path"] == token_path()]
     for client in CLIENTS.values():
         assert (logins.count(client) > 1) == (fault is not keep_tokens)

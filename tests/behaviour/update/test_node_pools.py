@@ -28,15 +28,15 @@ pytestmark = pytest.mark.kinds("KaaS")
 
 KAAS = "KaaS"
 SHORT_LISTING_AGE = {"ARUBA_LISTING_AGE": "10s"}  # how often the operator reads the cloud
-SCALING = MAIN_POOL | {"autoscaling": {"min": 1, "max": 6}}  # the main pool with autoscaling
-REFUSAL = {"status": 400, "body": {"title": "Bad Request", "errors": [{"field": "Quota", "message": "exceeded"}]}}
+AUTOSCALED_MAIN = MAIN_POOL | {"autoscaling": {"min": 1, "max": 6}}
+QUOTA_ERROR = {"status": 400, "body": {"title": "Bad Request", "errors": [{"field": "Quota", "message": "exceeded"}]}}
 
 
 async def node_counts(system: System, resource_id: str) -> dict[str, int]:
     return {pool["name"]: pool["nodes"] for pool in await system.admin("GET", f"resources/{resource_id}/pools")}
 
 
-async def sent_pools(system: System) -> list[list[str]]:
+async def pools_by_put(system: System) -> list[list[str]]:
     bodies = (call["requestBody"] for call in await system.calls(method="PUT"))
     return [[pool["name"] for pool in body["properties"]["nodePools"]] for body in bodies]
 
@@ -59,10 +59,10 @@ async def test_an_update_keeps_the_changes_of_the_autoscaler_and_those_from_the_
     """The operator's last reading is older than both changes."""
     async with running_system() as system:
         resource_id = await create_for_edits(system, KAAS)
-        await edit_and_wait(system, "nodePools", [SCALING, JOBS_POOL])
+        await edit_and_wait(system, "nodePools", [AUTOSCALED_MAIN, JOBS_POOL])
         await set_pool_in_console(system, resource_id, "main", nodes=5)
         await set_pool_in_console(system, resource_id, "theirs", nodes=3)
-        await edit_and_wait(system, "nodePools", [SCALING])
+        await edit_and_wait(system, "nodePools", [AUTOSCALED_MAIN])
         assert await node_counts(system, resource_id) == {"main": 5, "theirs": 3}
         await until_message(system, KAAS, "also has theirs at spec.nodePools, which the operator did not create")
         await set_pool_in_console(system, resource_id, "main", nodes=6)
@@ -76,15 +76,15 @@ async def test_an_update_keeps_the_changes_of_the_autoscaler_and_those_from_the_
 async def test_the_node_count_of_an_autoscaled_pool_is_no_drift_and_follows_new_bounds() -> None:
     async with running_system(environ=SHORT_LISTING_AGE) as system:
         resource_id = await create_for_edits(system, KAAS)
-        await edit_and_wait(system, "nodePools", [SCALING])
+        await edit_and_wait(system, "nodePools", [AUTOSCALED_MAIN])
         since = await last_call_number(system)
         await set_pool_in_console(system, resource_id, "main", nodes=6)
-        await edit_and_wait(system, "nodePools", [SCALING | {"nodes": 3}])
+        await edit_and_wait(system, "nodePools", [AUTOSCALED_MAIN | {"nodes": 3}])
         await asyncio.sleep(60)
         assert await system.writes(since) == []
         for pool, nodes in (
-            (SCALING | {"autoscaling": {"min": 1, "max": 7}}, 6),
-            (SCALING | {"autoscaling": {"min": 1, "max": 4}}, 4),
+            (AUTOSCALED_MAIN | {"autoscaling": {"min": 1, "max": 7}}, 6),
+            (AUTOSCALED_MAIN | {"autoscaling": {"min": 1, "max": 4}}, 4),
             (MAIN_POOL, 2),
         ):
             await edit_and_wait(system, "nodePools", [pool])
@@ -142,7 +142,7 @@ async def test_a_pool_from_the_console_is_kept_even_if_the_operator_once_used_it
             await edit_and_wait(system, "nodePools", [MAIN_POOL, JOBS_POOL])
         if history in ("lost", "refused"):
             await system.inject_faults(
-                {"match": {"method": "PUT"}, "then": {"drop": "before"} if history == "lost" else REFUSAL}
+                {"match": {"method": "PUT"}, "then": {"drop": "before"} if history == "lost" else QUOTA_ERROR}
             )
             await edit(system, KAAS, "nodePools", [MAIN_POOL, JOBS_POOL])
             await until_message(system, KAAS, "Change failed")
@@ -221,14 +221,14 @@ async def test_hidden_autoscaling_fields_leave_a_cluster_ready_but_block_an_edit
     async with running_system() as system:
         await prepare_for_edits(system, KAAS)
         await hide_members(system, f"properties.nodePools.{member}")
-        await system.apply(kinds.subject(KAAS, nodePools=[SCALING, JOBS_POOL]))
+        await system.apply(kinds.subject(KAAS, nodePools=[AUTOSCALED_MAIN, JOBS_POOL]))
         await system.until(lambda: is_up_to_date(system, KAAS))
         status = await system.status(KAAS, "shop")
         foreign_pool = {"name": "theirs", "nodes": 3, "autoscaling": True, "minCount": 0, "maxCount": 9}
         await system.admin("POST", f"resources/{status['resourceID']}/pools", foreign_pool)
         await edit(system, KAAS, "nodePools", [MAIN_POOL])
         await until_message(system, KAAS, f"(properties.nodePools.{member} missing)")
-        assert (status["nodes"], await sent_pools(system)) == (3, [])
+        assert (status["nodes"], await pools_by_put(system)) == (3, [])
         await hide_members(system)  # hides nothing any more
         await system.until(lambda: is_up_to_date(system, KAAS), within=400)
         cloud_pools = await system.admin("GET", f"resources/{status['resourceID']}/pools")
@@ -258,11 +258,11 @@ async def test_pools_are_replaced_although_the_cloud_shows_the_cluster_in_anothe
 
 async def test_a_removal_that_the_cloud_ignores_is_sent_once() -> None:
     async with running_system() as system:
-        await system.set_quirks(putKeepsPools=True)
+        await system.set_quirks(putKeepsPools=True)  # a PUT removes no pool
         await create_for_edits(system, KAAS)
         await edit(system, KAAS, "nodePools", [JOBS_POOL])
         await system.until(lambda: kinds.has_ready_reason(system, KAAS, "Timeout"), within=900, every=10)
-        assert await sent_pools(system) == [["main", "jobs"], ["jobs"]]
+        assert await pools_by_put(system) == [["main", "jobs"], ["jobs"]]
         await until_message(system, KAAS, "accepted the change of spec.nodePools, but has not applied it")
 
 
@@ -322,17 +322,17 @@ async def test_a_pool_is_removed_only_when_the_cluster_is_ready_with_the_new_one
         assert ("nodePools[jobs]" in event, "nodePools[main]" in event) == (True, False)
         await system.set_quirks(neverSettle=None)
         await system.until(lambda: is_up_to_date(system, KAAS))
-        assert await sent_pools(system) == [["main", "jobs"], ["jobs"]]
+        assert await pools_by_put(system) == [["main", "jobs"], ["jobs"]]
 
 
-@pytest.mark.parametrize("then", [REFUSAL, {"status": 200, "body": {}}], ids=["refused", "ignored"])
+@pytest.mark.parametrize("then", [QUOTA_ERROR, {"status": 200, "body": {}}], ids=["refused", "ignored"])
 async def test_the_old_pool_is_kept_if_the_cloud_does_not_add_the_new_one(then: Object) -> None:
     async with running_system() as system:
         resource_id = await create_for_edits(system, KAAS)
         await system.inject_faults({"match": {"method": "PUT"}, "then": then})
         await edit(system, KAAS, "nodePools", [JOBS_POOL])
         await asyncio.sleep(700)  # longer than the setting phase-timeout (600 s)
-        assert {tuple(names) for names in await sent_pools(system)} == {("main", "jobs")}
+        assert {tuple(names) for names in await pools_by_put(system)} == {("main", "jobs")}
         await edit_and_wait(system, "nodePools", [MAIN_POOL])
         assert await node_counts(system, resource_id) == {"main": 2}
 

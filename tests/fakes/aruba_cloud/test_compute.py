@@ -131,7 +131,7 @@ def is_refused_as_used(body: dict[str, Any]) -> bool:
 async def test_attaching_a_volume_takes_the_server_through_updating() -> None:
     cloud, project = await project_with_server()
     action = f"{project['server']}/attachDetachDataVolumes"
-    response = await cloud.call("POST", action, {"volumesToAttach": [project.ref("data")]})
+    response = await cloud.call("POST", action, {"volumesToAttach": [project.ref("data")]})  # the project's data volume
     assert (response.status_code, state(response.json())) == (202, "Updating")
     assert state(await cloud.get(project["data"])) == "Updating"
     again = await cloud.call("POST", action, {"volumesToAttach": [project.ref("data")]})
@@ -160,13 +160,13 @@ async def test_a_volume_of_another_zone_cannot_be_attached() -> None:
 
 async def test_subnets_groups_and_addresses_change_by_actions() -> None:
     cloud, project = await project_with_server()
-    back = await cloud.create(f"{project['vpc']}/subnets", "back", {"type": "Basic"}, has_location=False)
+    new_subnet = await cloud.create(f"{project['vpc']}/subnets", "back", {"type": "Basic"}, has_location=False)
     extra = await cloud.create(f"{project['vpc']}/securityGroups", "extra", {}, has_location=False)
     ip = await cloud.create(f"{project.network}/elasticIps", "second-ip", {})
     for action, body in (
         (
             "associateDisassociateSubnets",
-            {"subnetsToAssociate": [{"uri": back}], "subnetsToDisassociate": [project.ref("subnet")]},
+            {"subnetsToAssociate": [{"uri": new_subnet}], "subnetsToDisassociate": [project.ref("subnet")]},
         ),
         ("associateDisassociateSecurityGroups", {"securityGroupsToAssociate": [{"uri": extra}]}),
         (
@@ -179,12 +179,12 @@ async def test_subnets_groups_and_addresses_change_by_actions() -> None:
         await cloud.finish_transitions()
     await cloud.set_quirks(serverInterfaces="withSubnet")  # `networkInterfaces` names the subnets
     server = await cloud.get(project["server"])
-    assert server["properties"]["networkInterfaces"][0]["subnet"] == back
+    assert server["properties"]["networkInterfaces"][0]["subnet"] == new_subnet
     assert server["properties"]["networkInterfaces"][0]["ips"] == ["192.168.0.10", "203.0.113.2"]  # both are new
     assert linked_uris(server) == [project["group"], extra, ip, project["boot"]]
     assert [state(await cloud.get(item)) for item in (ip, project["ip"])] == ["Used", "NotUsed"]
     last = await cloud.call(
-        "POST", f"{project['server']}/associateDisassociateSubnets", {"subnetsToDisassociate": [{"uri": back}]}
+        "POST", f"{project['server']}/associateDisassociateSubnets", {"subnetsToDisassociate": [{"uri": new_subnet}]}
     )
     assert last.json()["detail"] == "at least one subnet must remain"
 

@@ -1,6 +1,6 @@
 """The token endpoint, and access to resources with a token (aruba-api.md §2, §13).
 
-The simulated cloud of these tests knows the clients `one` and `two`. `logged_in_client` logs in as `one`.
+The simulated cloud of these tests knows the clients `one` and `two`. The fixture `cloud` is logged in as `one`.
 """
 
 from __future__ import annotations

@@ -21,7 +21,7 @@ SHOP = f"/apis/{API_VERSION}/namespaces/a/components/shop"
 CONTROLLER = f"{COMPOSITES}/blueprints.core.cs.sap.com"  # if it exists, the operator is still installed
 OWN_CRD = f"{CRDS}/menus.example.org"  # a CRD that the Component a/shop has applied
 KUBE_SYSTEM = "/api/v1/namespaces/kube-system"  # its UID identifies the cluster
-PRECONDITIONS = {"uid": "u", "resourceVersion": "7"}
+PRECONDITIONS = {"uid": "u", "resourceVersion": "7"}  # every listed object has them, and a patch must repeat them
 
 
 def owner_labels(cluster):
@@ -34,7 +34,7 @@ def list_response(*metadata):
 
 
 class ScriptedApi(AsyncBaseTransport):
-    def __init__(self, changes):
+    def __init__(self, overrides):
         self.patches = {}
         self.responses = {
             COMPONENTS: list_response(
@@ -48,7 +48,7 @@ class ScriptedApi(AsyncBaseTransport):
             KUBE_SYSTEM: (200, {"metadata": {"uid": "here"}}),
             SHOP: (200, {}),
             OWN_CRD: (200, {}),
-        } | changes
+        } | overrides
 
     async def handle_async_request(self, request: Request) -> Response:
         if request.method != "GET":
@@ -57,9 +57,9 @@ class ScriptedApi(AsyncBaseTransport):
         return Response(code, json=body, request=request)
 
 
-async def run(changes, *, remove=False):
+async def run(overrides, *, remove=False):
     """Runs `finalizers` with some responses replaced. Returns the exit code and the patched metadata by path."""
-    api = ScriptedApi(changes)
+    api = ScriptedApi(overrides)
     async with AsyncClient(transport=api, base_url="http://kube.test") as client:
         problem = await process_finalizers(ApiClient(client, LoopClock()), remove=remove)
     print_message(problem)
@@ -82,7 +82,7 @@ async def test_other_finalizers_and_the_crds_of_others_are_kept():
 
 
 @pytest.mark.parametrize(
-    "changes",
+    "overrides",
     [
         {CONTROLLER: (200, {})},
         {CONTROLLER: api_error(403)},
@@ -91,7 +91,7 @@ async def test_other_finalizers_and_the_crds_of_others_are_kept():
         {OWN_CRD: api_error(409)},
     ],
 )
-async def test_a_component_is_released_only_without_the_operator_and_after_its_crds(changes):
-    code, patches = await run(changes, remove=True)
+async def test_a_component_is_released_only_without_the_operator_and_after_its_crds(overrides):
+    code, patches = await run(overrides, remove=True)
     assert code == 1
     assert SHOP not in patches

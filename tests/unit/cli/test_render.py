@@ -20,7 +20,7 @@ from hooks.component.render.documents import read_objects
 from tests.support.offline import component, write_files
 from tests.support.rendering import chart, config_map_template
 
-WITHOUT_EXTRA = """
+SCRIPT_WITHOUT_EXTRA = """
 import sys
 sys.modules.update(dict.fromkeys(["helm_python", "pathspec", "pyrage", "pysequoia", "cryptography", "bcrypt"]))
 from hooks.__main__ import main
@@ -30,6 +30,7 @@ sys.exit(main(["render", "-f", "unused"]))
 
 
 def render(folder: Path, pipeline: str, *options: str) -> int:
+    """Renders a chart whose only template prints this Go template pipeline. Returns the exit code."""
     write_files(folder, chart(a=config_map_template(pipeline)) | {"component.json": json.dumps(component())})
     return main(["render", "-f", str(folder / "component.json"), "--files", str(folder), *options])
 
@@ -50,9 +51,9 @@ def test_a_misspelled_kind_gets_a_suggestion(tmp_path, capsys):
 
 
 def test_the_options_reach_the_templates(tmp_path, capsys):
-    has = " ".join(f'(.Capabilities.APIVersions.Has "{name}")' for name in ("a.io/v1", "b.io/v1/B", "c.io/v1"))
+    has_calls = " ".join(f'(.Capabilities.APIVersions.Has "{name}")' for name in ("a.io/v1", "b.io/v1/B", "c.io/v1"))
     options = "--kube-version=1.31", "--api-versions=a.io/v1,b.io/v1/B", "--revision=3"
-    assert render(tmp_path, f"list .Capabilities.KubeVersion.Version .Release.Revision {has}", *options) == 0
+    assert render(tmp_path, f"list .Capabilities.KubeVersion.Version .Release.Revision {has_calls}", *options) == 0
     assert "[v1.31.0 3 true true false]" in capsys.readouterr().out
 
 
@@ -110,6 +111,6 @@ def test_the_printed_yaml_is_read_back_with_the_same_values():
 
 
 def test_without_the_extra_the_command_says_what_to_install():  # the extra `component` of the package
-    done = subprocess.run([sys.executable, "-c", WITHOUT_EXTRA], capture_output=True, text=True, check=False)
+    done = subprocess.run([sys.executable, "-c", SCRIPT_WITHOUT_EXTRA], capture_output=True, text=True, check=False)
     assert done.returncode == 2, done.stderr
     assert done.stderr.endswith(f"run `{install_command('component')}`\n")

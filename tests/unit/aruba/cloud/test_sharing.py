@@ -16,19 +16,19 @@ from tests.unit.aruba.cloud.harness import EMPTY_LIST, CloudHarness, Reply
 TOO_MANY_REQUESTS = Reply(429, {}, {"retry-after": "60"})
 
 
-def create_call(project, collection="vpcs"):
+def post_call(project, collection="vpcs"):
     return Call("POST", f"/projects/{project}/providers/Aruba.Network/{collection}", {})
 
 
 async def run_pass(harness, namespace, project, activity=Activity.WORKING):
     """Sends one create as a reconcile pass of this Namespace does, or returns the refusal of `admit_write`."""
-    call = create_call(project)
+    call = post_call(project)
     harness.cloud.begin_pass(Requester(namespace, call.path, activity))
     return await harness.cloud.admit_write(tenant="t", deadline=harness.deadline()) or await harness.send(call)
 
 
 async def start_passes(harness, projects):
-    """Starts passes of one Namespace together. Returns the answers that came at once, and the other passes."""
+    """Starts passes of one Namespace together. Returns the immediate results, and the passes that still wait."""
     passes = []
     for project in projects:
         passes.append(asyncio.ensure_future(run_pass(harness, namespace="a", project=project)))
@@ -72,16 +72,16 @@ async def test_failing_objects_of_many_namespaces_stay_within_one_share():
 async def test_objects_at_rest_read_at_an_even_pace():
     harness = CloudHarness(lambda request: EMPTY_LIST, rate=10.0)
     for number in range(22):
-        harness.cloud.begin_pass(Requester(namespace="a", path=create_call(number).path, activity=Activity.AT_REST))
-        assert (await harness.list(since=harness.ago(seconds=0), path=create_call(number).path)).complete
+        harness.cloud.begin_pass(Requester(namespace="a", path=post_call(number).path, activity=Activity.AT_REST))
+        assert (await harness.list(since=harness.ago(seconds=0), path=post_call(number).path)).complete
     assert harness.clock.monotonic() >= 1.99  # after a burst of two, ten reads per second
 
 
 @pytest.mark.field_case(89)
 async def test_repeated_429s_pause_the_collection_then_the_project_then_the_whole_api_key():
     harness = CloudHarness(lambda request: TOO_MANY_REQUESTS)
-    calls = [create_call("p1", collection) for collection in ("vpcs", "vpcs", "elasticIps", "keyPairs")]
-    calls += [create_call("p2"), create_call("p3")]
+    calls = [post_call("p1", collection) for collection in ("vpcs", "vpcs", "elasticIps", "keyPairs")]
+    calls += [post_call("p2"), post_call("p3")]
     # Status 0 means not sent. A 429 in two collections pauses their project, and in two projects the whole API key.
     assert [(await harness.send(call)).status for call in calls] == [429, 0, 429, 0, 429, 0]
 
@@ -90,7 +90,7 @@ async def test_repeated_429s_pause_the_collection_then_the_project_then_the_whol
 async def test_a_throttled_api_key_gets_few_requests_because_its_pause_doubles():
     harness = CloudHarness(lambda request: TOO_MANY_REQUESTS)
     for number in range(59):
-        assert (await harness.send(create_call(number))).cause is Cause.THROTTLED
+        assert (await harness.send(post_call(number))).cause is Cause.THROTTLED
         await asyncio.sleep(1)
     assert harness.api.count() == 5  # at 0, 1, 6, 16 and 36 s: the pause of the key doubles from 5 s
 
@@ -99,14 +99,14 @@ async def test_a_throttled_api_key_gets_few_requests_because_its_pause_doubles()
 async def test_a_success_shows_that_the_key_is_not_limited():
     harness = CloudHarness(lambda request: Reply(200, {}) if "/free/" in request.path else TOO_MANY_REQUESTS)
     for number in range(4):
-        await harness.send(create_call(number))
-        assert await harness.send(create_call("free")) == Live({})
+        await harness.send(post_call(number))
+        assert await harness.send(post_call("free")) == Live({})
 
 
 @pytest.mark.field_case(52)
 async def test_a_hanging_project_leaves_connections_for_others():
     harness = CloudHarness(lambda request: Reply(200, {}, delay=5 if "/p1/" in request.path else 0))
-    hanging = asyncio.gather(*(harness.send(create_call("p1")) for _ in range(60)))
+    hanging = asyncio.gather(*(harness.send(post_call("p1")) for _ in range(60)))
     await asyncio.sleep(0.5)
-    assert await harness.send(create_call("p2")) == Live({})
+    assert await harness.send(post_call("p2")) == Live({})
     await hanging

@@ -13,7 +13,7 @@ import pytest
 from hooks.common.telemetry.log import HIDDEN, MAX_FIELD_LENGTH, create_logger, log_context, redirect_loggers
 
 
-def new_logger(level="info"):
+def logger_and_reader(level="info"):
     """Returns a logger, and a function that returns the records that it has written."""
     out = io.StringIO()
     rome = timezone(timedelta(hours=2))
@@ -22,7 +22,7 @@ def new_logger(level="info"):
 
 
 def test_a_line_has_the_go_operators_field_names_and_utc():
-    log, lines = new_logger()
+    log, lines = logger_and_reader()
     log.warning("phase transition", fromPhase="Creating", toPhase="Active")
     assert lines() == [
         {
@@ -37,14 +37,14 @@ def test_a_line_has_the_go_operators_field_names_and_utc():
 
 @pytest.mark.parametrize(("level", "count"), [("trace", 4), ("debug", 4), ("info", 3), ("warn", 2), ("error", 1)])
 def test_lines_below_the_level_are_dropped(level, count):
-    log, lines = new_logger(level)
+    log, lines = logger_and_reader(level)
     for write in (log.debug, log.info, log.warning, log.error):
         write("x")
     assert len(lines()) == count
 
 
 def test_special_characters_stay_within_their_field():
-    log, lines = new_logger()
+    log, lines = logger_and_reader()
     log.info("x", text='a\n{"level": "ERROR", "message": "fake"}\x1b[31m %s {}', big="é" * 100_000)
     (line,) = lines()
     assert line["text"].startswith('a\n{"level"')
@@ -57,7 +57,7 @@ def test_special_characters_stay_within_their_field():
      "X-Vault-Token", "Set-Cookie", "private_key"],
 )  # fmt: skip
 def test_a_field_named_like_a_secret_is_hidden_at_any_depth(key):
-    log, lines = new_logger()
+    log, lines = logger_and_reader()
     log.info("x", **{key: "s3cr3t"}, nested={"a": [{key: "s3cr3t"}]})
     assert lines()[0][key] == HIDDEN
     assert "s3cr3t" not in json.dumps(lines())
@@ -75,7 +75,7 @@ def test_a_field_named_like_a_secret_is_hidden_at_any_depth(key):
     ],
 )
 def test_a_secret_inside_a_text_is_hidden(text):
-    log, lines = new_logger()
+    log, lines = logger_and_reader()
     log.info("x", body=text)
     log.error("y", exc_info=ValueError(text))
     assert "s3cr3t" not in json.dumps(lines())
@@ -84,13 +84,13 @@ def test_a_secret_inside_a_text_is_hidden(text):
 
 @pytest.mark.parametrize("key", ["tokens", "secretName", "collection", "client_id", "tenant"])
 def test_other_fields_are_shown(key):
-    log, lines = new_logger()
+    log, lines = logger_and_reader()
     log.info("x", **{key: "plain"})
     assert lines()[0][key] == "plain"
 
 
 async def test_each_task_has_its_own_context():
-    log, lines = new_logger()
+    log, lines = logger_and_reader()
 
     async def log_in_context(name):
         with log_context(name=name, namespace=None):
@@ -106,7 +106,7 @@ async def test_each_task_has_its_own_context():
 
 
 def test_libraries_write_to_the_same_log():
-    log, lines = new_logger()
+    log, lines = logger_and_reader()
     library_logger = logging.getLogger("test_libraries_write_to_the_same_log")
     redirect_loggers(log, [library_logger.name])
     library_logger.info("started")
@@ -117,7 +117,7 @@ def test_libraries_write_to_the_same_log():
 
 
 def test_an_exception_has_its_traceback():
-    log, lines = new_logger()
+    log, lines = logger_and_reader()
     try:
         1 / 0  # noqa: B018
     except ZeroDivisionError:
