@@ -31,7 +31,7 @@ async def two_clusters() -> AsyncIterator[tuple[AuditedUser, User]]:
     async with running_components(events="all") as cluster:  # an Event for each step and each write
         log, send_request = list[AuditEntry](), cluster.net.handle_async_request
 
-        async def audited(request: Request) -> Response:
+        async def send_and_log(request: Request) -> Response:
             response = await send_request(request)
             if request.url.host == KUBE_FOR_HOOKS and (address := parse_path(request.url.path)):
                 verb, _, resource, name, namespace = action_of(request.method, address, watch=False)
@@ -40,7 +40,7 @@ async def two_clusters() -> AsyncIterator[tuple[AuditedUser, User]]:
                 log.append(AuditEntry(user, verb, resource, namespace, name, response.status_code))
             return response
 
-        cluster.net.handle_async_request = audited  # type: ignore[method-assign]  # all clients share this transport
+        cluster.net.handle_async_request = send_and_log  # type: ignore[method-assign]  # shared by all clients
         cluster.net.hosts["far.test"] = KubernetesApi(cluster.clock, seeded_random(2)).app
         yield (
             AuditedUser(cluster.user(), log.copy),

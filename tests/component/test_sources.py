@@ -70,7 +70,7 @@ async def test_a_pinned_revision_is_waited_for() -> None:
 @pytest.mark.component_scenario(16)
 async def test_a_component_that_waits_for_its_source_is_deleted() -> None:
     async with running_flux() as flux:
-        await scenarios.deleted_while_pinned(flux)
+        await scenarios.deleted_while_pinned(flux)  # spec.digest names an artifact that the source lacks
 
 
 @pytest.mark.quick
@@ -155,11 +155,11 @@ async def test_a_setting_forbids_other_namespaces(cluster, user) -> None:
     cluster.operator = cluster.start_hooks(cross_namespace_sources=False)
     flux = await FakeSourceController(user, ArtifactServer(cluster.net)).install()
     await deploy_from_git(flux, "own")
-    foreign = {"name": "app", "namespace": "kube-system"}
-    await user.apply({**blueprint("app", config_map("app")), "metadata": foreign})
+    in_kube_system = {"name": "app", "namespace": "kube-system"}
+    await user.apply({**blueprint("app", config_map("app")), "metadata": in_kube_system})
     for ref in (
         await flux.publish("app", config_map_archive("app"), namespace="kube-system"),
-        {"blueprint": foreign},
+        {"blueprint": in_kube_system},
     ):
         await user.apply(component("app", sourceRef=ref))
         await user.until_status("Error/Error", "cross-namespace-sources is false")  # state/reason

@@ -29,7 +29,7 @@ PAGES = {
 """The pages that each short form ("word") of a citation stands for, relative to BACKGROUND."""
 WORD_BY_PAGE = {(BACKGROUND / page).resolve(): word for word, pages in PAGES.items() for page in pages}
 SECTION = re.compile(r"\b(api|mc|protocol|inventory|go) §([\d.]*\d)((?:(?:,|,? and| to)\s+§[\d.]*\d)*)")
-FILE_NAME = re.compile(rf"\b({'|'.join(pages[0] for pages in PAGES.values())})(?= §)")
+CITED_FILE_NAME = re.compile(rf"\b({'|'.join(pages[0] for pages in PAGES.values())})(?= §)")
 BARE_SECTION = re.compile(r"§([\d.]*\d)")
 CASES = re.compile(r"(?<!  )\b[Cc]ases? (\d{1,3}(?:(?:, | and )\d{1,3})*)(?!\d)|\bmark\.field_case\(([\d, ]+)\)")
 SCENARIOS = re.compile(r"\bCS (\d+(?:(?:, | and )\d+)*)|\bmark\.component_scenario\(([\d, ]+)\)")
@@ -37,8 +37,8 @@ GO_OPERATOR_FAULT = re.compile(r"\b(W\d+)\b(?![\"'=])")  # a numbered fault of t
 PROMISE = re.compile(r"\b((?:EN|IT|CO)-\d+)\b")  # tests/promise: Aruba in English or Italian, or Component
 UNKNOWN_DOCUMENT = re.compile(r"\b(?:design|behaviour|interfaces|declarations) §|\b(?:declarations|interfaces)\.md\b")
 """Names of documents that are not in the repository."""
-DESIGN = re.compile(r"\bdesign\.md#([\w-]+)")
-INVENTED = {"EN-99"}
+DESIGN_LINK = re.compile(r"\bdesign\.md#([\w-]+)")
+INVENTED_PROMISES = {"EN-99"}
 """The row that the tests of the promise tables invent."""
 
 
@@ -55,13 +55,13 @@ def headings(page: str) -> set[str]:
 
 def citations(text: str, own_word: str = "") -> Iterator[tuple[str, str]]:
     """Yields each citation as a key of PAGES and a number. `own_word` is the key of the page that has the text."""
-    text = FILE_NAME.sub(lambda name: WORD_BY_PAGE[BACKGROUND / name[0]], text)
+    text = CITED_FILE_NAME.sub(lambda name: WORD_BY_PAGE[BACKGROUND / name[0]], text)
     for word, first, more in SECTION.findall(text):
         yield from ((word, number) for number in (first, *BARE_SECTION.findall(more)))
     yield from ((own_word, number) for number in BARE_SECTION.findall(SECTION.sub("", text)))
     for word, pattern in (("cases", CASES), ("CS", SCENARIOS)):
-        for listed, named in pattern.findall(text):
-            yield from ((word, str(int(number))) for number in re.findall(r"\d+", listed or named))
+        for in_prose, in_marker in pattern.findall(text):
+            yield from ((word, str(int(number))) for number in re.findall(r"\d+", in_prose or in_marker))
     yield from (("go", fault) for fault in GO_OPERATOR_FAULT.findall(text))
 
 
@@ -69,8 +69,8 @@ def unresolved(path: Path) -> set[str]:
     text = path.read_text(errors="replace")  # some files in tests/inputs are not UTF-8
     cited = citations(text, WORD_BY_PAGE.get(path.resolve(), ""))
     missing = {f"{word} {number}" for word, number in cited if number not in HEADINGS.get(word, ())}
-    rows = set(PROMISE.findall(text)) - INVENTED - PROMISES
-    rules = set(DESIGN.findall(text)) - DESIGN_ANCHORS
+    rows = set(PROMISE.findall(text)) - INVENTED_PROMISES - PROMISES
+    rules = set(DESIGN_LINK.findall(text)) - DESIGN_ANCHORS
     return missing | rows | rules | set(UNKNOWN_DOCUMENT.findall(text))
 
 

@@ -17,7 +17,7 @@ from tests.support.releases import RELEASES, extract_release
 pytestmark = pytest.mark.real_time
 
 WITHOUT_HELM = "docs/operate/install-without-helm.md"
-RELEASE = f"component-operator --namespace {NAMESPACE}"
+RELEASE = f"component-operator --namespace {NAMESPACE}"  # Helm's arguments; RELEASES lists our published versions
 GET_PASSWORD = "kubectl -n shop get secret database --ignore-not-found -o jsonpath='{.data.password}'"
 FORBIDDEN_REQUESTS = (
     "-n shop create configmaps",
@@ -34,7 +34,7 @@ async def test_the_guides_install_restrict_upgrade_and_uninstall(tmp_path: Path)
     """One cluster for the whole page, because each way to uninstall must leave it fit for the next installation."""
     async with install_environment(tmp_path) as env:
         await install_metacontroller(env)
-        await follow_page(env, HELM_GUIDE, ["2. Install the Component operator"], edit=_for_this_cluster)
+        await follow_page(env, HELM_GUIDE, ["2. Install the Component operator"], edit=_adapt_to_cluster)
         await _deploy_first_component(env)
         await follow_page(env, "docs/reference/security.md", ["Run the Component operator without cluster-admin"])
         await env.sh(f"kubectl -n {NAMESPACE} rollout status deployment/{ACCOUNT}")
@@ -51,7 +51,7 @@ async def test_the_guides_install_restrict_upgrade_and_uninstall(tmp_path: Path)
         assert await env.sh(GET_PASSWORD) == password
 
         await env.sh("kubectl -n shop delete secret database")
-        await follow_page(env, WITHOUT_HELM, ["3. Install the Component operator"], edit=_for_this_cluster)
+        await follow_page(env, WITHOUT_HELM, ["3. Install the Component operator"], edit=_adapt_to_cluster)
         # Metacontroller's calls failed until the Pod was ready. A new label ends its backoff.
         wake_and_read = (
             f"kubectl -n shop label component shop --overwrite wake=$RANDOM > /dev/null; sleep 1; {GET_PASSWORD}"
@@ -73,7 +73,7 @@ async def test_the_guides_install_restrict_upgrade_and_uninstall(tmp_path: Path)
 async def prepare_installation(env: InstallEnvironment) -> None:
     """Creates the Namespace, the token and the values, but installs nothing."""
     skipped = {"helm install": skip_command, "rollout status": skip_command}  # by a part of the command's text
-    await follow_page(env, HELM_GUIDE, ["2. Install the Component operator"], skipped, _for_this_cluster)
+    await follow_page(env, HELM_GUIDE, ["2. Install the Component operator"], skipped, _adapt_to_cluster)
 
 
 async def _deploy_first_component(env: InstallEnvironment) -> None:
@@ -81,7 +81,7 @@ async def _deploy_first_component(env: InstallEnvironment) -> None:
     await follow_page(env, INSTALL_GUIDE, ["Deploy a first Component"])
 
 
-def _for_this_cluster(name: str, text: str) -> str:
+def _adapt_to_cluster(name: str, text: str) -> str:
     """Uses the cluster's own Metacontroller, and one replica, which saves the time of a second start."""
     values = yaml.safe_load(text)
     if name == "component/kustomization.yaml":

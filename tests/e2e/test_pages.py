@@ -8,7 +8,7 @@ import pytest
 
 from tests.support.pages import REPO_ROOT, steps
 
-PAGES = {
+MODULES_BY_PAGE = {
     "docs/operate/install.md": (
         "test_install",
         "helm_installation",
@@ -25,10 +25,10 @@ PAGES = {
 """For each page, the modules that follow it."""
 
 
-@pytest.mark.parametrize("page", PAGES)
+@pytest.mark.parametrize("page", MODULES_BY_PAGE)
 def test_every_section_with_a_command_is_run_by_a_test(page: str) -> None:
-    code = "".join((REPO_ROOT / "tests" / "e2e" / f"{name}.py").read_text() for name in PAGES[page])
-    named = set(re.findall(r'"([^"\n]+)"', code))
-    with_commands = {step.section for step in steps(page) if not step.file}
-    assert with_commands
-    assert with_commands <= named
+    code = "".join((REPO_ROOT / "tests" / "e2e" / f"{name}.py").read_text() for name in MODULES_BY_PAGE[page])
+    string_literals = set(re.findall(r'"([^"\n]+)"', code))
+    sections_with_commands = {step.section for step in steps(page) if not step.file}
+    assert sections_with_commands
+    assert sections_with_commands <= string_literals

@@ -39,4 +39,4 @@ def test_the_verify_flags_do_not_depend_on_the_defaults_of_the_python_version(tm
 )
 def test_the_cause_is_named_without_the_request_or_the_response(error: Exception, text: str) -> None:
     assert describe_connection_error(error).endswith(text)
-    assert "sesame" not in describe_connection_error(error)
+    assert "sesame" not in describe_connection_error(error)  # "sesame" stands for a secret

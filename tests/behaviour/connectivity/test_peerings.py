@@ -43,16 +43,16 @@ async def create_foreign_mirror(system: System) -> Object:
 
 
 @pytest.mark.quick
-@pytest.mark.parametrize("lost", [False, True], ids=["by name", "after a lost request"])
-async def test_a_mirror_is_not_mistaken_for_the_peering_of_the_object(lost: bool) -> None:
+@pytest.mark.parametrize("request_lost", [False, True], ids=["by name", "after a lost request"])
+async def test_a_mirror_is_not_mistaken_for_the_peering_of_the_object(request_lost: bool) -> None:
     async with running_system() as system:
         await system.apply_until_active(*kinds.prerequisites("VPCPeering"), vpc("third"))
-        if lost:
+        if request_lost:
             await system.inject_faults({"match": {"method": "POST"}, "times": 1, "then": {"status": 504}})
         else:
             await create_foreign_mirror(system)
         await system.apply(peering("shop", "shop", "third", adoption_policy="always"))
-        if lost:
+        if request_lost:
             await system.until(lambda: kinds.was_create_sent(system, "VPCPeering"))
             await create_foreign_mirror(system)
         await system.until(system.all_active, within=200)
@@ -80,8 +80,8 @@ async def test_a_peering_with_our_tag_is_found_even_if_the_cloud_calls_it_a_mirr
         assert len(await kinds.create_requests(system, "VPCPeering")) == 1
 
 
-@pytest.mark.parametrize("first", ["shop", "other"])
-async def test_two_peered_projects_are_deleted_without_leftovers_in_either_order(first: str) -> None:
+@pytest.mark.parametrize("deleted_first", ["shop", "other"])
+async def test_two_peered_projects_are_deleted_without_leftovers_in_either_order(deleted_first: str) -> None:
     """The second deletion comes a minute later. The mirrors have our tags, and the create of the route has no body."""
     async with running_system() as system:
         await system.set_quirks(mirrorsHaveTags=True)
@@ -90,13 +90,13 @@ async def test_two_peered_projects_are_deleted_without_leftovers_in_either_order
         await system.apply_until_active(
             *local, cloud_object("Project", "other", {"tenant": "ARU-000001"}), vpc("remote", project="other"), subnet
         )
-        await system.set_quirks(thinCreate="noBody")
+        await system.set_quirks(thinCreate="noBody")  # the response to a create has no body
         await system.apply_until_active(kinds.subject(ROUTE))
         assert len(await system.resources("VPCPeeringRouteMirror")) == 1
-        await system.delete("Project", first)
+        await system.delete("Project", deleted_first)
         await asyncio.sleep(60)
-        assert len(await system.resources(ROUTE)) == (1 if first == "other" else 0)
-        await system.delete("Project", "other" if first == "shop" else "shop")
+        assert len(await system.resources(ROUTE)) == (1 if deleted_first == "other" else 0)
+        await system.delete("Project", "other" if deleted_first == "shop" else "shop")
         await system.until(system.all_gone, within=60)
         assert await system.resources() == []
         await assert_no_rejected_writes(system)

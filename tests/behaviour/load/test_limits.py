@@ -36,15 +36,15 @@ pytestmark = pytest.mark.every_kind("BlockStorage")
 
 RETRY_DATE = "Wed, 01 Jul 2026 08:01:00 GMT"
 """One minute after the start of the virtual clock."""
-PAUSES = [(RETRY_DATE, 0, 60), (None, 1, 30), ("100000", 600, 600)]  # the operator waits 600 s at most
+RETRY_AFTER_CASES = [(RETRY_DATE, 0, 60), (None, 1, 30), ("100000", 600, 600)]  # the operator waits 600 s at most
 """`Retry-After` with the shortest and longest allowed pause in seconds."""
 
 
-async def token_calls(system: System, since: int = 0) -> list[Object]:
+async def token_requests(system: System, since: int = 0) -> list[Object]:
     return [row for row in await requests_since(system, since) if row["path"] == token_path()]
 
 
-@pytest.mark.parametrize(("retry_after", "min_seconds", "max_seconds"), PAUSES)
+@pytest.mark.parametrize(("retry_after", "min_seconds", "max_seconds"), RETRY_AFTER_CASES)
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.field_case(89)
 @pytest.mark.sample(4)
@@ -135,7 +135,7 @@ async def test_tokens_with_a_short_lifetime_are_replaced_in_time(lifetime: int) 
         assert lifetime < 5 or [row for row in await system.calls() if row["status"] == 401] == []
         assert all(condition(item, "Ready")["status"] == "True" for item in await system.objects())
         seconds = system.clock.monotonic() - began
-        assert len(await token_calls(system)) <= seconds / max(lifetime / 2, 1) + 10  # one for each half of a lifetime
+        assert len(await token_requests(system)) <= seconds / max(lifetime / 2, 1) + 10  # two for each lifetime
 
 
 @pytest.mark.field_case(77)
@@ -150,7 +150,7 @@ async def test_one_new_token_serves_all_objects_after_a_revocation() -> None:
         for item in await system.list("KeyPair"):
             await system.delete("KeyPair", item["metadata"]["name"])
         await asyncio.sleep(60)
-        assert len(await token_calls(system, since)) == 1
+        assert len(await token_requests(system, since)) == 1
         assert await system.list("KeyPair") == []
 
 
@@ -167,7 +167,7 @@ async def test_retries_are_limited_if_the_cloud_refuses_every_token(kind: str) -
         await asyncio.sleep(600)
         item = await live_subject(system, kind)
         assert condition(item, "Ready")["reason"] == "CredentialsUnavailable"
-        assert len(await token_calls(system, since)) <= 25  # in ten minutes
+        assert len(await token_requests(system, since)) <= 25  # in ten minutes
         assert len(await system.calls(since)) <= 40 + 40 * len(await system.objects())  # its owners are read too
 
 
@@ -231,8 +231,8 @@ async def test_a_slow_vault_does_not_block_other_calls() -> None:
             waiting = [asyncio.ensure_future(client.post("/v2/projects/sync", json=body)) for body in bodies]
             for _ in range(MAX_THREADS):  # until all threads for Vault are blocked
                 await asyncio.to_thread(vault.busy.acquire)
-            seconds = [await seconds_of(system.clock, client.get("/healthz")) for _ in range(30)]
-            seconds.append(await seconds_of(system.clock, client.post("/v2/projects/customize", json=bodies[0])))
+            seconds = [await response_time(system.clock, client.get("/healthz")) for _ in range(30)]
+            seconds.append(await response_time(system.clock, client.post("/v2/projects/customize", json=bodies[0])))
             assert sorted(seconds)[len(seconds) // 2] < 0.1, seconds
             assert max(seconds) < 2, seconds  # a blocked event loop would take 20 seconds
             assert not any(item.done() for item in waiting)
@@ -272,7 +272,7 @@ async def first_call_body(system: System, tenant: str) -> Object:
     return {**body, "parent": (await system.kube.get(url)).json()}
 
 
-async def seconds_of(clock: Any, call: Any) -> float:
+async def response_time(clock: Any, call: Any) -> float:
     began = clock.monotonic()
     response = await call
     assert response.status_code == 200, response.text

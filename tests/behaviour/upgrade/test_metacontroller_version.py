@@ -45,11 +45,11 @@ async def test_calls_of_hook_version_v1_are_rejected(kind: str) -> None:
     async with running_system() as system:
         await kinds.create_subject(system, kind)
         since = await last_call_number(system)
-        old = copy.deepcopy(composite_controller(kind))
-        for hook in old["spec"]["hooks"].values():
+        v1_controller = copy.deepcopy(composite_controller(kind))
+        for hook in v1_controller["spec"]["hooks"].values():
             del hook["version"]
         for hook in ("sync", "finalize", "customize"):
-            code, body = await call_hook(system, kind, hook, old)
+            code, body = await call_hook(system, kind, hook, v1_controller)
             assert (code, body["error"]) == (400, "the CompositeController has webhooks of version v1, not v2")
             assert "4.17.2" in body["hint"]  # the oldest supported Metacontroller
         assert await system.writes(since) == []

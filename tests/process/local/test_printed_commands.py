@@ -30,7 +30,7 @@ def laptop(checkout):  # `checkout` is a temporary folder with links to this rep
 
 
 def start_and_read_commands(laptop: GuideReader, command: str) -> list[str]:
-    laptop.start(command)
+    laptop.start(command)  # in a first terminal; `laptop.run` uses a second terminal
     load_variables, *commands = re.findall(r"^  (\S.*)", laptop.output.partition("Press Ctrl-C")[0], re.MULTILINE)
     laptop.export(load_variables)  # the reader runs it before each later command
     return commands

@@ -36,15 +36,15 @@ def test_login_and_read_work_with_every_mount_path_and_namespace(
     with Proxy(bao.url).running() as proxy:
         lookup = mounts.reader(proxy.url).look_up("t-100")
         assert lookup == (LookupOutcome.OK, CREDENTIAL, "")  # outcome, credential and message
-        inside = f"{prefix}/" if prefix else ""
+        folder = f"{prefix}/" if prefix else ""
         assert proxy.paths() == [
             f"/v1/auth/{path}{number}/login",
-            f"/v1/{mount}{number}/data/{inside}t-100",
+            f"/v1/{mount}{number}/data/{folder}t-100",
         ]
-        assert {seen.namespace for seen in proxy.answered} == {mounts.namespace}
+        assert {seen.namespace for seen in proxy.answered} == {mounts.namespace}  # in each request that got a response
         missing = mounts.reader(proxy.url).look_up("t-300")  # only t-100 and t-200 have a secret
         assert missing.outcome is LookupOutcome.MISSING
-        assert f"there is no secret {mount}{number}/{inside}t-300" in missing.text
+        assert f"there is no secret {mount}{number}/{folder}t-300" in missing.text
         assert f"in namespace {mounts.namespace}" in missing.text or not namespace
         assert "secret-100" not in missing.text
 
@@ -89,8 +89,8 @@ def test_the_operator_logs_in_with_its_service_account(bao: OpenBao, mounts: Vau
         account = {"bound_service_account_names": "hooks", "bound_service_account_namespaces": "aruba-system"}
         mounts.call("POST", f"auth/{path}/role/operator", account | {"token_policies": [mounts.policy]})
         file.write_text(jwt + "\n")
-        by_account = {"auth": "kubernetes", "auth_path": path, "role": "operator", "jwt_file": str(file)}
-        config = VaultConfig(bao.url, kv_mount=mounts.mount, **by_account)
+        kubernetes_auth = {"auth": "kubernetes", "auth_path": path, "role": "operator", "jwt_file": str(file)}
+        config = VaultConfig(bao.url, kv_mount=mounts.mount, **kubernetes_auth)
         assert reader_for(config).look_up("t-100").credential == CREDENTIAL
         file.write_text(other)
         refused = reader_for(config).look_up("t-100")

@@ -77,7 +77,7 @@ def test_parallel_reads_share_one_login(mounts: VaultMounts, proxy: Proxy) -> No
 def test_parallel_reads_with_a_revoked_token_share_one_login(mounts: VaultMounts, proxy: Proxy) -> None:
     reader = mounts.reader(proxy.url)
     reader.look_up("t-100")  # logs in
-    mounts.call("POST", "auth/token/revoke", {"token": proxy.answered[-1].token})
+    mounts.call("POST", "auth/token/revoke", {"token": proxy.answered[-1].token})  # the token of the last request
     with ThreadPoolExecutor(16) as pool:
         result = list(pool.map(reader.look_up, ["t-100", "t-200"] * 8))
     assert {lookup.outcome for lookup in result} == {LookupOutcome.OK}
@@ -104,7 +104,7 @@ async def test_a_new_policy_of_the_role_applies_after_some_minutes(mounts: Vault
     mounts.configure_role(token_policies=[mounts.policy, "late"])
     assert reader.look_up("t-100").outcome is LookupOutcome.DENIED
     assert proxy.logins == 1
-    clock.offset = MIN_AGE_FOR_RELOGIN
+    clock.offset = MIN_AGE_FOR_RELOGIN  # advances the clock by so many seconds
     assert reader.look_up("t-100").outcome is LookupOutcome.OK
     assert proxy.logins == 2
 

@@ -34,7 +34,7 @@ def rate_flags(qps: float, burst: int) -> tuple[str, ...]:
 
 
 @pytest.mark.parametrize(
-    ("args", "objects", "level", "words"),
+    ("args", "objects", "level", "message"),
     [
         (WORKERS, 0, Level.WARN, "(its default): everything is slower"),
         # 1500 objects in a resync period of 300 s need exactly the default of 5 requests per second.
@@ -69,11 +69,11 @@ def rate_flags(qps: float, burst: int) -> tuple[str, ...]:
     ],
 )
 def test_flags_are_compared_with_the_number_of_objects(
-    args: tuple[str, ...], objects: int, level: Level, words: str
+    args: tuple[str, ...], objects: int, level: Level, message: str
 ) -> None:
     (found,) = check(args, objects)
     assert found.level is level, found
-    assert words in found.what
+    assert message in found.what
 
 
 @pytest.mark.parametrize(
@@ -120,10 +120,10 @@ def test_both_forms_of_flags_are_read_and_only_from_metacontroller() -> None:
 async def test_doctor_counts_the_objects_and_reads_the_resync_periods() -> None:
     installation = InstalledCluster()
     many = [installed.custom_object("VPC", f"v-{n}") for n in range(600)]
-    installation.paths[f"{installed.ARUBA_API}/vpcs"] = {"items": many}
+    installation.paths[f"{installed.ARUBA_API}/vpcs"] = {"items": many}  # the response for each API path
     installation.paths[installed.STATEFULSETS] = {"items": [installed.metacontroller(args=rate_flags(20, 40))]}
     assert problems(await installation.run_doctor()) == []
-    for item in installation.paths[installed.COMPOSITES]["items"]:
+    for item in installation.paths[installed.COMPOSITES]["items"]:  # the CompositeControllers
         item["spec"]["resyncPeriodSeconds"] = 20
     found = problems(await installation.run_doctor())
     assert [f.level for f in found] == [Level.FAIL, Level.WARN]
@@ -138,7 +138,7 @@ async def test_without_metacontroller_nothing_is_reported_about_its_speed() -> N
 
 # the address for the readiness check
 
-METRICS = f"{installed.SERVICE}-metrics"
+METRICS_SERVICE = f"{installed.SERVICE}-metrics"
 METRICS_READYZ = installed.READYZ.replace(f"{installed.NAME}:8080", f"{installed.NAME}-metrics:8081")
 
 
@@ -149,7 +149,7 @@ async def test_readiness_is_read_from_the_metrics_port_if_there_is_one() -> None
         503, "error trying to reach service: tls: certificate required"
     )
     assert [f.level for f in await installation.run_doctor() if "do not respond" in f.what] == [Level.FAIL]
-    installation.paths[METRICS] = {"spec": {"ports": [{"port": 8081}]}}
+    installation.paths[METRICS_SERVICE] = {"spec": {"ports": [{"port": 8081}]}}
     installation.paths[METRICS_READYZ] = installed.readiness()
     installation.requests.clear()
     findings = await installation.run_doctor()
@@ -166,7 +166,7 @@ async def test_without_a_metrics_service_the_port_of_the_hooks_is_used() -> None
 
 async def test_problems_are_also_read_from_the_metrics_port() -> None:
     installation = InstalledCluster()
-    installation.paths[METRICS] = {"spec": {"ports": [{"port": 8081}]}}
+    installation.paths[METRICS_SERVICE] = {"spec": {"ports": [{"port": 8081}]}}
     installation.paths[METRICS_READYZ] = (503, {"ready": False, "reasons": ["draining"], "notes": [], "peers": {}})
     (found,) = problems(await installation.run_doctor())
     assert "draining" in found.what
@@ -174,7 +174,7 @@ async def test_problems_are_also_read_from_the_metrics_port() -> None:
 
 async def test_a_closed_metrics_port_of_ready_pods_is_only_a_warning() -> None:
     installation = InstalledCluster()
-    installation.paths[METRICS] = {"spec": {"ports": [{"port": 8081}]}}
+    installation.paths[METRICS_SERVICE] = {"spec": {"ports": [{"port": 8081}]}}
     installation.paths[METRICS_READYZ] = installed.api_error(503, "error trying to reach service: i/o timeout")
     (found,) = problems(await installation.run_doctor())
     assert (found.level, "metricsFrom" in str(found.fix)) == (Level.WARN, True)  # a chart value of the NetworkPolicy

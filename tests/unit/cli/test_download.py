@@ -27,7 +27,7 @@ SIGNATURE = "example-signature"
 OK = b"HTTP/1.1 200 OK\r\n"
 CHUNKED = OK + b"Transfer-Encoding: chunked\r\n\r\n4\r\ndata\r\n"  # lacks the final chunk
 COMPLETE = OK + b"Content-Length: 4\r\n\r\ndata"
-UNFINISHED = OK + b"Content-Length: 9\r\n\r\ndata"
+TRUNCATED = OK + b"Content-Length: 9\r\n\r\ndata"
 
 
 class NetworkWithLoopbackSockets(Loopback):
@@ -79,11 +79,11 @@ class Account:
     def change_backup(self, **changes):
         self.admin("POST", f"resources/{self.backup}", changes)
 
-    def respond_with(self, **effect):
+    def set_link_response(self, **effect):  # the cloud's response to the next request for a download link
         self.admin("POST", "faults", [{"match": {"path": "/download$"}, "times": 1, "then": effect}])
 
-    def serve(self, *responses, then=lambda: None):
-        """Lets the next link lead to a server that sends these bytes. It calls `then` before it closes a connection."""
+    def serve(self, *responses, before_close=lambda: None):
+        """Lets the next link lead to a server that sends these bytes. It uses one connection for each response."""
         server = socket.create_server(("127.0.0.1", 0))
         server.settimeout(30)
 
@@ -93,10 +93,10 @@ class Account:
                     with server.accept()[0] as connection:
                         self.requests.append(connection.recv(65536))
                         connection.sendall(response)
-                        then()
+                        before_close()
 
         link = f"http://127.0.0.1:{server.getsockname()[1]}/file?signature={SIGNATURE}"
-        self.respond_with(status=200, body={"temporaryLink": link})
+        self.set_link_response(status=200, body={"temporaryLink": link})
         self.threads.append(Thread(target=respond))
         self.threads[-1].start()
 
@@ -133,7 +133,7 @@ def test_a_backup_is_found_and_saved_without_its_server_and_without_a_cluster(ac
     code, table = account.run()
     backup, database, server, _, size, state = table.splitlines()[1].split()  # the row below the header
     assert (code, backup, database, server, state) == (0, account.backup, "shop", "shop-server", "Active")
-    account.respond_with(status=503, headers={"Retry-After": "0"})  # the request for the link is retried
+    account.set_link_response(status=503, headers={"Retry-After": "0"})  # the request for the link is retried
     code, printed = account.run("--backup", backup)
     [file] = tmp_path.iterdir()
     assert (code, printed.splitlines()[0]) == (0, f"Saved {size} bytes to {file.name}")
@@ -149,12 +149,12 @@ def test_a_name_from_the_cloud_chooses_no_other_folder(account, tmp_path):
 
 def test_only_force_overwrites_and_only_with_a_complete_file(account, tmp_path):
     target = tmp_path / "shop.sql"
-    account.serve(OK + b"\r\n" + b"x" * 999, then=lambda: target.write_text("old"))
+    account.serve(OK + b"\r\n" + b"x" * 999, before_close=lambda: target.write_text("old"))
     for _ in ("appears during the download", "exists before it"):
         code, printed = account.save()
         assert (code, files(tmp_path)) == (1, {"shop.sql": b"old"})
         assert "pass another --output, or --force" in printed
-    account.serve(UNFINISHED)
+    account.serve(TRUNCATED)
     assert (account.save("--force").code, files(tmp_path)) == (1, {"shop.sql": b"old"})
     # No response is prepared, so the simulated cloud serves the complete backup.
     assert (account.save("--force").code, account.database in target.read_text()) == (0, True)
@@ -174,7 +174,7 @@ def test_a_redirect_gets_no_token_and_the_file_is_saved_as_it_is_sent(account, t
 @pytest.mark.parametrize(
     ("response", "text"),
     [
-        (UNFINISHED, "ended without a complete"),
+        (TRUNCATED, "ended without a complete"),
         (CHUNKED, "ended without a complete"),
         (OK + b"\r\ndata", "ended after 4 of"),  # without a length, the size that the cloud lists counts
         (OK + b"Content-Length: 0\r\n\r\n", "empty file"),
@@ -192,13 +192,13 @@ def test_a_bad_response_leaves_no_file(account, tmp_path, response, text):
 
 @pytest.mark.parametrize("body", [{}, {"temporaryLink": 1}, {"temporaryLink": "/file?signature=1"}, "signature"])
 def test_a_response_without_a_link_is_explained(account, body):
-    account.respond_with(status=200, body=body)
+    account.set_link_response(status=200, body=body)
     assert "no HTTP URL in temporaryLink" in account.save().printed
 
 
 def test_an_api_with_tls_may_link_to_a_server_without_it_only_on_request(account, monkeypatch, tmp_path):
     monkeypatch.setenv("ARUBA_API_GATEWAY", "https://cloud.test")
-    account.respond_with(status=200, body={"temporaryLink": "http://cloud.test/file"})
+    account.set_link_response(status=200, body={"temporaryLink": "http://cloud.test/file"})
     assert "pass --allow-http" in account.save().printed
     account.serve(CHUNKED + b"0\r\n\r\n")
     assert (account.save("--allow-http").code, files(tmp_path)) == (0, {"shop.sql": b"data"})
@@ -215,7 +215,7 @@ def test_a_signal_or_a_silent_server_leaves_no_file(account, monkeypatch, tmp_pa
 
     if not stop:
         monkeypatch.setattr(backup_link, "STALL_TIMEOUT", 0.2)
-    account.serve(UNFINISHED, then=hang)
+    account.serve(TRUNCATED, before_close=hang)
     previous = signal.signal(signal.SIGINT, signal.default_int_handler)  # a background job inherits SIG_IGN
     code, _ = account.save()
     signal.signal(signal.SIGINT, previous)

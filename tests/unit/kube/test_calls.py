@@ -30,8 +30,8 @@ async def test_a_patch_sends_uid_and_version_and_returns_the_live_object(harness
     assert isinstance(result, Patched)
     assert result.raw["spec"] == {"tenant": "fresh"}
     assert result.raw["metadata"]["annotations"] == {"a": "new"}
-    method, path, query, body, media = harness.api.requests[0]
-    assert (method, path, media) == ("PATCH", VPC_PATH, "application/merge-patch+json")
+    method, path, query, body, content_type = harness.api.requests[0]
+    assert (method, path, content_type) == ("PATCH", VPC_PATH, "application/merge-patch+json")
     assert query == {"fieldManager": "aruba-cloud-operator"}
     assert body == {
         "metadata": {
@@ -63,8 +63,8 @@ async def test_a_namespace_is_read_from_the_core_group(harness):
     assert await harness.kube.get_namespace("team-blue", harness.deadline()) == raw
     assert await harness.kube.get_namespace("team-red", harness.deadline()) is None
     requests_before = len(harness.api.requests)
-    for impossible in ("../secrets", "a" * 254):
-        assert await harness.kube.get_namespace(impossible, harness.deadline()) is None
+    for invalid_name in ("../secrets", "a" * 254):
+        assert await harness.kube.get_namespace(invalid_name, harness.deadline()) is None
     assert len(harness.api.requests) == requests_before
     assert [request.path for request in harness.api.requests] == [
         "/api/v1/namespaces/team-blue",
@@ -213,7 +213,7 @@ async def test_nothing_is_sent_after_the_deadline(harness):
 
 
 async def test_an_unreachable_server_is_a_failure(harness):
-    harness.net.cut("kube")
+    harness.net.cut("kube")  # the host refuses all requests from now on
     failure = KubeFailure("the Kubernetes API could not be reached: nobody listens at kube")
     assert await annotate(harness, {"a": "1"}) == failure
 

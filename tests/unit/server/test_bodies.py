@@ -15,7 +15,7 @@ from tests.unit.server.harness import API, WebhookHarness, hook_call, vpc
 from tests.unit.server.test_calls import INVALID_BODIES
 
 SUBNETS = f"Subnet.{API}"
-OWN_ANNOTATIONS = {"arubacloud.com/mode": "observe"}
+OWN_ANNOTATIONS = {"arubacloud.com/mode": "observe"}  # in the operator's own API group
 NAMESPACE = {"Namespace.v1": {"team-blue": {"metadata": {"annotations": OWN_ANNOTATIONS}}}}
 # A padded body is large enough for the streaming parser.
 both_parsers = pytest.mark.parametrize("padding", [0, SMALL_BODY])
@@ -77,9 +77,9 @@ async def test_a_large_body_takes_less_memory_than_its_size_and_lets_others_run(
     assert large_body_iterations.count - small_body_iterations.count >= len(body) // (3 * streaming_json.CHUNK_SIZE)
 
 
-@pytest.mark.parametrize("step", [1, 2, 3, 7])
-async def test_a_body_may_be_cut_anywhere(step, monkeypatch):
-    monkeypatch.setattr(streaming_json, "CHUNK_SIZE", step)
+@pytest.mark.parametrize("chunk_size", [1, 2, 3, 7])
+async def test_a_body_may_be_cut_anywhere(chunk_size, monkeypatch):
+    monkeypatch.setattr(streaming_json, "CHUNK_SIZE", chunk_size)
     body = {
         "n": -1.25e30,
         **hook_call(vpc(spec={'é"}': "😀\\"}), related=related_subnets(2, OWN_ANNOTATIONS) | NAMESPACE),
@@ -88,8 +88,8 @@ async def test_a_body_may_be_cut_anywhere(step, monkeypatch):
     data = json.dumps(body, ensure_ascii=False, indent=1).encode()
 
     async def parts():
-        for at in range(0, len(data), step):
-            yield data[at : at + step]
+        for at in range(0, len(data), chunk_size):
+            yield data[at : at + chunk_size]
 
     assert await streaming_json.StreamingParser(parts(), "arubacloud.com", 2**20, may_drop_related=False).read() == body
 
@@ -157,12 +157,12 @@ async def test_smaller_calls_do_not_overtake_a_large_one():
 
 async def test_customize_and_probes_overtake_a_wave_of_passes():
     harness = WebhookHarness()
-    wave = [asyncio.ensure_future(harness.post("finalize", hook_call(vpc(f"u-{n}")))) for n in range(200)]
+    passes = [asyncio.ensure_future(harness.post("finalize", hook_call(vpc(f"u-{n}")))) for n in range(200)]
     for _ in range(2):
         before = len(harness.engine.calls)
         await asyncio.gather(harness.post("customize"), harness.client.get("/healthz"))
         assert len(harness.engine.calls) - before < 10  # few of the 200 passes ran first
-    assert {response.status_code for response in await asyncio.gather(*wave)} == {200}
+    assert {response.status_code for response in await asyncio.gather(*passes)} == {200}
 
 
 WRONG_TYPES = {

@@ -6,8 +6,7 @@ import hmac
 
 import pytest
 
-from hooks.server import TokenAuthenticator
-from hooks.server import authentication as module
+from hooks.server import TokenAuthenticator, authentication
 from tests.unit.server.harness import WebhookHarness
 
 FIRST_TOKEN, SECOND_TOKEN = "first-token-of-the-test", "second-token-of-the-test"
@@ -38,7 +37,7 @@ async def test_requests_without_the_right_token_are_rejected(hook):
         assert FIRST_TOKEN[:8] not in response.text
         assert "wr" not in response.json()["error"]  # the start of "wróng"
     assert harness.engine.calls == []
-    assert FIRST_TOKEN[:8] not in harness.lines.getvalue()
+    assert FIRST_TOKEN[:8] not in harness.lines.getvalue()  # the log
     assert (await harness.post(hook, headers={"authorization": f"Bearer {FIRST_TOKEN}"})).status_code == 200
     assert (await harness.post(hook, headers={"authorization": f"bearer {FIRST_TOKEN} "})).status_code == 200
 
@@ -59,7 +58,7 @@ async def test_without_a_configured_token_only_trusted_connections_are_accepted(
 async def test_every_token_is_compared_in_constant_time(monkeypatch):
     """All tokens are compared with hmac, even after a match."""
     seen = []
-    monkeypatch.setattr(module, "compare_digest", lambda a, b: seen.append((a, b)) or hmac.compare_digest(a, b))
+    monkeypatch.setattr(authentication, "compare_digest", lambda a, b: seen.append((a, b)) or hmac.compare_digest(a, b))
     await harness_with_tokens(FIRST_TOKEN, SECOND_TOKEN).post(
         "sync", headers={"authorization": f"Bearer {FIRST_TOKEN}"}
     )

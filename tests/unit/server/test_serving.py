@@ -17,24 +17,24 @@ NO_AUTH = {"ARUBA_HOOK_AUTH": "none"}
 
 
 def listener_security(tmp_path, host=ALL_ADDRESSES, client_ca=None, tls=False, **environ):
-    pair = {"ARUBA_CLIENT_ID": "id", "ARUBA_CLIENT_SECRET": "secret"}
+    api_key = {"ARUBA_CLIENT_ID": "id", "ARUBA_CLIENT_SECRET": "secret"}
     certificates = CertificateReloader(tmp_path, client_ca) if tls else None
     return ListenerSecurity(
-        SettingsWatcher(Settings, None, None, {**pair, **environ}),
+        SettingsWatcher(Settings, None, None, {**api_key, **environ}),
         Namespace(host=host, client_ca_file=client_ca),
         certificates,
     )
 
 
 @pytest.mark.parametrize(
-    ("environ", "wanted"),
+    ("environ", "expected_host"),
     [({}, LOOPBACK), (TOKEN, ALL_ADDRESSES), (NO_AUTH, ALL_ADDRESSES)],
 )
-def test_without_authentication_serve_listens_only_on_this_machine(tmp_path, environ, wanted):
+def test_without_authentication_serve_listens_only_on_this_machine(tmp_path, environ, expected_host):
     security = listener_security(tmp_path, **environ)
-    assert security.host == wanted
+    assert security.host == expected_host
     reasons = security.reasons()  # why it is not ready
-    assert bool(reasons) == (wanted == LOOPBACK)
+    assert bool(reasons) == (expected_host == LOOPBACK)
     for option in ("hook-token", "--client-ca-file", "ARUBA_HOOK_AUTH=none"):
         assert all(option in reason for reason in reasons)
 
@@ -42,7 +42,7 @@ def test_without_authentication_serve_listens_only_on_this_machine(tmp_path, env
 @pytest.mark.parametrize("host", ["127.0.0.1", "127.0.0.9", "::1", "localhost"])
 def test_an_explicit_local_address_needs_no_authentication(tmp_path, host):
     security = listener_security(tmp_path, host)
-    assert (security.host, security.reasons(), security.notes()) == (host, (), ())
+    assert (security.host, security.reasons(), security.notes()) == (host, (), ())  # notes are warnings
     assert security.authorise({}) is None  # None: a request without headers is accepted
 
 

@@ -37,7 +37,7 @@ def gadget(**fields):  # a kind of the group that `api_service` serves
     return manifest("Gadget", "g", "y.io/v1", **fields)
 
 
-def role(**fields):
+def cluster_role(**fields):
     return manifest("ClusterRole", "r", "rbac.authorization.k8s.io/v1", **fields)
 
 
@@ -46,14 +46,14 @@ def role(**fields):
 
 @pytest.mark.component_scenario(65)
 def test_namespaced_objects_get_a_default_namespace_and_cluster_scoped_ones_lose_theirs():
-    absent, named, cluster_role = valid_dependents(
-        config_map(), config_map("b", namespace="shop"), role(namespace="shop"), namespace="apps"
+    defaulted, explicit, role = valid_dependents(
+        config_map(), config_map("b", namespace="shop"), cluster_role(namespace="shop"), namespace="apps"
     )
-    assert absent.key == Key("", "ConfigMap", "apps", "a")
-    assert absent.body["metadata"]["namespace"] == "apps"
-    assert named.key.namespace == "shop"
-    assert cluster_role.key == Key("rbac.authorization.k8s.io", "ClusterRole", "", "r")
-    assert "namespace" not in cluster_role.body["metadata"]
+    assert defaulted.key == Key("", "ConfigMap", "apps", "a")
+    assert defaulted.body["metadata"]["namespace"] == "apps"
+    assert explicit.key.namespace == "shop"
+    assert role.key == Key("rbac.authorization.k8s.io", "ClusterRole", "", "r")
+    assert "namespace" not in role.body["metadata"]
 
 
 def test_the_namespace_of_the_component_is_the_default():
@@ -63,7 +63,7 @@ def test_the_namespace_of_the_component_is_the_default():
 @pytest.mark.parametrize(("scope", "namespace"), [("Namespaced", "home"), ("Cluster", "")])
 def test_a_definition_in_the_set_decides_about_the_scope(scope, namespace):
     other = ApiResource("x.io", "v1", "Widget", "widgets", namespaced=scope == "Cluster")  # contradicts the CRD
-    for cluster in (CLUSTER, ApiResources([*SERVED, other])):
+    for cluster in (CLUSTER, ApiResources([*SERVED, other])):  # CLUSTER has only the kinds in SERVED
         assert valid_dependents(widget(), crd(scope), cluster=cluster)[0].key.namespace == namespace
 
 
@@ -300,12 +300,12 @@ def test_an_object_that_others_still_need_cannot_be_pruned(needed):
 
 def test_a_namespace_that_is_kept_can_be_removed_from_the_manifests():
     inside = config_map(namespace="n")
-    for policy, stays in (("orphan", True), ("orphan-on-apply", True), ("orphan-on-delete", False)):
+    for policy, is_kept in (("orphan", True), ("orphan-on-apply", True), ("orphan-on-delete", False)):
         inventory = [
             inventory_entry(dependent)
             for dependent in valid_dependents(manifest("Namespace", "n", delete_policy=policy), inside)
         ]
-        assert (check_pruning(inventory, valid_dependents(inside)) is None) is stays
+        assert (check_pruning(inventory, valid_dependents(inside)) is None) is is_kept
 
 
 def test_objects_that_are_still_to_be_deleted_count_towards_the_object_limit():

@@ -16,10 +16,10 @@ from tests.support.rendering import (
     run_render_job,
 )
 
-HELPER = '\n{{ define "h" }}\n{{ .a.b }}{{ end }}'
+FAILING_HELPER = '\n{{ define "h" }}\n{{ .a.b }}{{ end }}'
 NIL_ERROR = "nil pointer evaluating interface {}.b"
 SCHEMA = json.dumps({"properties": {"db": {"properties": {"port": {"type": "integer"}}}}})
-CONFIG = ".component-config.yaml"
+CONFIG_FILE = ".component-config.yaml"
 
 
 @pytest.mark.parametrize(
@@ -29,13 +29,13 @@ CONFIG = ".component-config.yaml"
         ({"a.yaml": config_map_template('required "set x" .x')}, "app/a.yaml, line 5: set x"),
         ({"a.yaml": config_map_template('tpl "{{ .a.b }}" .')}, f"app/a.yaml, line 5: {NIL_ERROR}"),
         (
-            {"a": config_map_template('include "h" .'), "b/c": HELPER},
+            {"a": config_map_template('include "h" .'), "b/c": FAILING_HELPER},
             f"app/b/c, line 3: {NIL_ERROR} (called from app/a, line 5)",
         ),
         ({"a": "{{ name\n| quote }}\n{{ fromYaml `[` }}"}, "app/a, line 3: fromYaml: the string is not valid YAML"),
         ({"a": "{{ name"}, "app/a, line 1: unclosed action"),
-        ({CONFIG: "suffix: x"}, f'app/{CONFIG}: the field "suffix" is unknown'),
-        ({CONFIG: "values: [1]"}, f"app/{CONFIG}: values must be an object"),
+        ({CONFIG_FILE: "suffix: x"}, f'app/{CONFIG_FILE}: the field "suffix" is unknown'),
+        ({CONFIG_FILE: "values: [1]"}, f"app/{CONFIG_FILE}: values must be an object"),
         (
             chart() | in_folder("charts/db", chart("db", a="\n{{ .a.b }}")),
             f"app/charts/db/templates/a.yaml, line 2: {NIL_ERROR}",
@@ -65,7 +65,7 @@ def test_an_error_names_its_place(files, message):
 )
 def test_values_keep_their_types(pipeline, result):
     config = "{values: {number: 2}, includedFiles: [../shared]}"
-    files = in_folder("app", {"a.yaml": config_map_template(pipeline), "binary": b"\0\xff{{", CONFIG: config}) | {
+    files = in_folder("app", {"a.yaml": config_map_template(pipeline), "binary": b"\0\xff{{", CONFIG_FILE: config}) | {
         "shared/a": "shared"
     }
     assert render_objects(files, path="app")[0]["data"]["text"] == result
@@ -73,7 +73,7 @@ def test_values_keep_their_types(pipeline, result):
 
 def test_only_files_with_the_suffix_are_templates():
     files = {
-        CONFIG: "templateSuffix: .tpl",
+        CONFIG_FILE: "templateSuffix: .tpl",
         "a.yaml.tpl": config_map_template("name"),
         "b.yaml": "{apiVersion: a, kind: '{{ x }}'}",
     }

@@ -54,7 +54,10 @@ def test_a_failure_can_override_the_reason_of_its_rule() -> None:
 def delay(
     failure: Failure, elapsed: float, goal: Goal = Goal.KEEP, is_down: bool = False, edited: bool = False
 ) -> float:
-    """Returns the delay after a failure that has lasted for `elapsed` seconds. The goal KEEP means no deletion."""
+    """Returns the delay after a failure that has lasted for `elapsed` seconds. The goal KEEP means no deletion.
+
+    `is_down` means that a replacement which deletes the old resource first is under way.
+    """
     rule, began = rule_for(failure, goal is Goal.DELETE), EPOCH - timedelta(seconds=elapsed)
     previous = SimpleNamespace(refused_since=began, condition=lambda _: {"reason": rule.reason})
     parent = SimpleNamespace(metadata=SimpleNamespace(uid="uid"))
