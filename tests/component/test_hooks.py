@@ -7,7 +7,7 @@ import json
 
 import pytest
 
-from hooks.component.model.names import APPLY_ORDER, RESULT_FINALIZER
+from hooks.component.model.names import APPLY_ORDER, RESULT_FINALIZER  # the latter holds Jobs with unsaved results
 from tests.support.component.app import WIDGET_GROUP, deployment, job, manifest, widget
 from tests.support.component.faults import is_write, restart_operator_after
 from tests.support.component.rollbacks import claim
@@ -26,7 +26,7 @@ from tests.support.rendering import chart, config_map_template
 
 INSTALL_AND_UPGRADE = "pre-install,pre-upgrade"
 DURATION_FROM_VALUES = "{{ .Values.takes }}"
-CLAIM = claim("data")
+PVC = claim("data")
 KEY_HOOK = (
     "{apiVersion: v1, kind: Secret, metadata: {name: key, annotations: {helm.sh/hook: '%s'}}, stringData: {a: b}}"
 )
@@ -124,7 +124,7 @@ async def test_a_pod_is_done_only_when_it_has_succeeded(user, runs, phase) -> No
 )
 async def test_the_secret_and_the_pvc_of_a_hook_are_kept(user, key) -> None:
     files = chart(
-        key=key, claim=with_helm_annotations(CLAIM, hook=INSTALL_AND_UPGRADE), a=config_map_template(".Values.n")
+        key=key, claim=with_helm_annotations(PVC, hook=INSTALL_AND_UPGRADE), a=config_map_template(".Values.n")
     )
     uids = set()
     for revision in (1, 2):
@@ -138,9 +138,9 @@ async def test_the_secret_and_the_pvc_of_a_hook_are_kept(user, key) -> None:
 
 
 async def test_an_object_that_becomes_a_hook_is_not_pruned(user) -> None:
-    await user.install_files(chart(claim=CLAIM, a=config_map("a")))
+    await user.install_files(chart(claim=PVC, a=config_map("a")))
     before = await uid(user, "PersistentVolumeClaim", "data")
-    await user.deploy_files(chart(claim=with_helm_annotations(CLAIM, hook=INSTALL_AND_UPGRADE), a=config_map("a")))
+    await user.deploy_files(chart(claim=with_helm_annotations(PVC, hook=INSTALL_AND_UPGRADE), a=config_map("a")))
     await user.until_ready(revision=2)
     assert await uid(user, "PersistentVolumeClaim", "data") == before
 
@@ -346,7 +346,7 @@ async def test_lost_replies_and_restarts_of_the_operator_repeat_and_skip_no_hook
     )
     call_numbers = iter(range(1, 10**6))
 
-    async def lose_reply(app, scope, receive, send) -> None:
+    async def corrupt_replies(app, scope, receive, send) -> None:
         async def send_or_corrupt(message) -> None:
             body = message.get("body") or b"{}"
             if b'"observedGeneration"' in body and next(call_numbers) % every == 0:
@@ -356,7 +356,7 @@ async def test_lost_replies_and_restarts_of_the_operator_repeat_and_skip_no_hook
         await app(scope, receive, send_or_corrupt)
 
     if lost == "reply":
-        inject(cluster.net, HOOKS, lose_reply)
+        inject(cluster.net, HOOKS, corrupt_replies)
     else:
         restart_operator_after(cluster, lambda scope: is_write(scope) and next(call_numbers) % every == 0)
     for revision in (1, 2):

@@ -152,7 +152,7 @@ async def test_an_edit_that_a_program_repeats_causes_one_event(user) -> None:
 
 
 async def test_after_an_automatic_rollback_no_advice_deploys_the_failed_version(user) -> None:
-    await deploy_versions(user, count=1)
+    await deploy_versions(user, count=1)  # the ConfigMap `a` and the Deployment `web`, among others
     await user.set_manifests(*version_manifests("2", takes="never"))
     await until_rolled_back(user)
     assert await repair_events(user) == []

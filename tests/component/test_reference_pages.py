@@ -23,5 +23,5 @@ def test_every_annotation_has_a_row_or_is_named_as_a_record() -> None:
     known = {value.partition(names.PREFIX)[2] for value in vars(names).values() if isinstance(value, str)}
     known -= {"", "result"}  # "" stands for constants without the prefix, and "result" is a finalizer
     assert "drift" in known
-    records = text.partition("## Written by the operator")[2].partition("\n## ")[0]
-    assert [name for name in known if f"| `{name}` |" not in text and f"`{name}`" not in records] == []
+    operator_section = text.partition("## Written by the operator")[2].partition("\n## ")[0]
+    assert [name for name in known if f"| `{name}` |" not in text and f"`{name}`" not in operator_section] == []

@@ -20,14 +20,14 @@ FILES_SECRET = "blueprint-files-app"
 LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 
 
-def source(password, **more):
+def files_with(password, **more):
     """Returns the files to deploy: a ConfigMap, and the Secret `db` with this password."""
     manifest = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "db"}, "stringData": {"password": password}}
     texts = {"a.yaml": config_map("a"), "db.yaml": yaml.safe_dump(manifest), **more}
     return PackedFiles("files", {name: text.encode() for name, text in texts.items()})
 
 
-async def password(user):
+async def live_password(user):
     return b64decode((await user.live("Secret", "db"))["data"]["password"]).decode()
 
 
@@ -39,26 +39,26 @@ async def text_readable_by_viewers(user):
 
 @pytest.mark.quick
 async def test_files_move_into_the_secret_stay_there_and_move_back_only_on_request(user, capsys):
-    assert await deploy(user, source("first-made-up"), "--history", "3") == 0
+    assert await deploy(user, files_with("first-made-up"), "--history", "3") == 0
     assert "warning: db.yaml contains a Secret with unencrypted data" in capsys.readouterr().err
     await user.annotate("Blueprint", "app", {LAST_APPLIED: "first-made-up"})  # as `kubectl apply` leaves it
     before = (await user.live("Secret", "db"))["metadata"]["resourceVersion"]
-    assert await deploy(user, source("first-made-up"), "--secret-files") == 0
+    assert await deploy(user, files_with("first-made-up"), "--secret-files") == 0
     assert (await user.live("Secret", "db"))["metadata"]["resourceVersion"] == before
-    assert await deploy(user, source("second-made-up")) == 0
-    assert (await password(user), "warning" in capsys.readouterr().err) == ("second-made-up", False)
+    assert await deploy(user, files_with("second-made-up")) == 0
+    assert (await live_password(user), "warning" in capsys.readouterr().err) == ("second-made-up", False)
     await asyncio.sleep(130)  # unused BlueprintVersions are deleted after a grace period of a minute
     assert "made-up" not in await text_readable_by_viewers(user)
     await user.annotate("Component", "app", {ROLLBACK: "1"})
     await user.until_status("Pending/RolledBack")
-    assert await password(user) == "first-made-up"
-    assert await deploy(user, source("third-made-up"), "--no-secret-files") == 0
-    assert (await password(user), await user.get("Secret", FILES_SECRET)) == ("third-made-up", None)
+    assert await live_password(user) == "first-made-up"
+    assert await deploy(user, files_with("third-made-up"), "--no-secret-files") == 0
+    assert (await live_password(user), await user.get("Secret", FILES_SECRET)) == ("third-made-up", None)
 
 
 @pytest.mark.quick
 async def test_nothing_is_pruned_if_the_secret_with_the_files_is_missing_or_does_not_match(user):
-    await deploy(user, source("made-up"), "--secret-files")
+    await deploy(user, files_with("made-up"), "--secret-files")
     await user.patch("Component", "app", {"spec": {"digest": None, "requeueInterval": "5s"}})  # unpins the files
     kept = await user.live("Secret", FILES_SECRET)
     await user.patch("Secret", FILES_SECRET, {"data": {"files": "e30="}})  # `{}` in base64
@@ -69,18 +69,18 @@ async def test_nothing_is_pruned_if_the_secret_with_the_files_is_missing_or_does
     )
     await user.apply(secret(FILES_SECRET) | {"data": kept["data"]})
     await user.until_status("Error", "does not have the type")
-    assert await deploy(user, source("another"), "--secret-files") == 1, "it replaces no foreign Secret"
+    assert await deploy(user, files_with("another"), "--secret-files") == 1, "it replaces no foreign Secret"
     # An older CRD or operator does not know secretFilesDigest. An invalid path in spec.files then prevents a prune.
     assert "not a valid path" in decode_files(
         BlueprintSpec(files=(await user.live("Blueprint", "app"))["spec"]["files"])
     )
     await user.patch("Blueprint", "app", {"spec": {"secretFilesDigest": None}})
     await user.until_status("Error", "needs an operator that knows spec.secretFilesDigest")
-    assert await password(user) == "made-up"
+    assert await live_password(user) == "made-up"
 
 
 async def test_another_namespace_cannot_use_the_secret_and_it_is_deleted_with_the_blueprint(user):
-    await deploy(user, source("made-up"), "--secret-files")
+    await deploy(user, files_with("made-up"), "--secret-files")
     other = component("other", sourceRef={"blueprint": {"name": "app", "namespace": "default"}})
     other["metadata"]["namespace"] = "blue"
     await user.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "blue"}}, other)
@@ -94,10 +94,10 @@ async def test_another_namespace_cannot_use_the_secret_and_it_is_deleted_with_th
 
 
 async def test_neither_a_plan_nor_a_message_shows_the_content(user):
-    bundle = build_bundle("app", source("made-up"), values={}, secret_paths=["db.yaml"])
+    bundle = build_bundle("app", files_with("made-up"), values={}, secret_paths=["db.yaml"])
     output = await plan(user, bundle.secret(namespace=None), *bundle.objects(namespace=None))  # has a verb per object
     assert (output.verbs, "made-up" in output.text) == ({"a": "create", "db": "create"}, False)
     failing = {".env": "TOKEN=made-up-token", "b.yaml": '{{ fail (readFile ".env" | toString) }}'}
-    assert await deploy(user, source("made-up", **failing), "--secret-files") == 1
+    assert await deploy(user, files_with("made-up", **failing), "--secret-files") == 1
     assert "(hidden)" in await user.message()
     assert "made-up" not in await text_readable_by_viewers(user)

@@ -17,7 +17,7 @@ from tests.support.component.user import blueprint, component, config_map
 
 pytestmark = pytest.mark.real_time
 
-READER = """
+READ_ONLY_RBAC = """
 {apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: {name: reader, namespace: planned},
  rules: [{apiGroups: [""], resources: [configmaps], verbs: [get, list]}]}
 ---
@@ -32,7 +32,7 @@ async def test_plan_predicts_changes_and_writes_nothing(
 ) -> None:
     async with real_components(cluster, tmp_path) as user:
         await check_plans_of_a_lifecycle(user, real=True)
-        await user.apply(READER)  # a ServiceAccount that may not write, for the last plan
+        await user.apply(READ_ONLY_RBAC)  # the ServiceAccount `reader` of the last plan may not write
 
         # The API server adds many defaults to a Job, and refuses to change its template.
         await user.set_manifests(job("p-job", update_policy="recreate"))

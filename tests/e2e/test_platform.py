@@ -27,7 +27,7 @@ pytestmark = pytest.mark.real_time
 @asynccontextmanager
 async def local_mode_on(cluster: ControlPlane, folder: Path, *options: str) -> AsyncIterator[Any]:
     """Runs local mode on a real cluster, with the real Metacontroller if there is one. Yields its endpoints."""
-    if BINARY:
+    if BINARY:  # the path of the real Metacontroller; DEFINITIONS is the manifest of its CRDs
         await Kubectl(str(cluster.admin))("apply", "--server-side", "-f", DEFINITIONS)
         options += ("--metacontroller=external",)
     async with run_stack(folder, SystemClock(), f"--kubernetes={cluster.admin}", *options) as endpoints:
@@ -40,7 +40,7 @@ async def test_the_demo_leaves_nothing_and_shows_no_password(
     empty_cluster: ControlPlane, tmp_path: Path, capsys
 ) -> None:
     clock = SystemClock()
-    with temporary_control_plane() as kaas:
+    with temporary_control_plane() as kaas:  # the cluster behind the simulated KaaS
         async with local_mode_on(empty_cluster, tmp_path, "--operator=both", f"--kaas={kaas.admin}") as endpoints:
             async with kubelet(kaas):
                 # tests/component/test_platform.py checks in virtual time that a password arrives within a minute.
@@ -63,7 +63,7 @@ async def test_the_samples_of_all_kinds_survive_a_restore(empty_cluster: Control
     kubectl, shell = Kubectl(str(empty_cluster.admin)), AdminShell(empty_cluster, tmp_path)
     save, *restore = (step.text for step in steps("docs/operate/restore-cloud.md"))  # the page's code blocks
 
-    async def state() -> tuple[dict, dict]:
+    async def ids_and_secret_keys() -> tuple[dict, dict]:
         objects = await shell.items("aruba")
         secrets = await shell.items("secrets")
         ids = {(item["kind"], item["metadata"]["name"]): item["status"]["resourceID"] for item in objects}
@@ -73,11 +73,11 @@ async def test_the_samples_of_all_kinds_survive_a_restore(empty_cluster: Control
     async with local_mode_on(empty_cluster, tmp_path) as endpoints:
         await kubectl("apply", "-f", str(samples.FOLDER), "-f", str(secrets))
         await kubectl("wait", "--for=condition=Ready", "-f", str(samples.FOLDER), f"--timeout={WAIT_TIMEOUT}s")
-        before, created = await state(), (await fetch_statistics(endpoints)).created
+        before, created = await ids_and_secret_keys(), (await fetch_statistics(endpoints)).created
         assert {"DBaaSDatabase", "KaaS", "KMSKey"} <= {kind for kind, _ in before[0]}
         for block in (save, LOSE_THE_CLUSTER, *restore):
             await shell.sh(block)
-        assert await state() == before
+        assert await ids_and_secret_keys() == before
         await kubectl("delete", "projects.arubacloud.com", "--all", f"--timeout={WAIT_TIMEOUT}s")
         assert await kubectl.list_objects() == []
         statistics = await fetch_statistics(endpoints)

@@ -18,7 +18,7 @@ from tests.support.manifests import cloud_object
 
 pytestmark = [pytest.mark.real_time, pytest.mark.sample(0)]
 
-HOOK = "http://aruba-cloud-operator-hooks.aruba-system.svc:8080/v2/vpcs/customize"
+WEBHOOK_URL = "http://aruba-cloud-operator-hooks.aruba-system.svc:8080/v2/vpcs/customize"
 CALLER_COUNT = 12
 PROJECT_COUNT = 24  # created during the rollout
 
@@ -34,18 +34,18 @@ class LoadGenerator:
 
     async def run(self) -> None:
         # Every third caller opens a new connection for each call.
-        await asyncio.gather(*(self._calls(keep_alive=number % 3 != 0) for number in range(CALLER_COUNT)))
+        await asyncio.gather(*(self._run_caller(keep_alive=number % 3 != 0) for number in range(CALLER_COUNT)))
 
     def end(self) -> None:
         self._stopped.set()
 
-    async def _calls(self, *, keep_alive: bool) -> None:
+    async def _run_caller(self, *, keep_alive: bool) -> None:
         while not self._stopped.is_set():
             # Plain HTTP. Loading the CAs for each client would block the loop, which is also the cluster's network.
             async with AsyncClient(proxy=self._proxy, headers=self._headers, timeout=60, verify=False) as client:
-                await self._on_one_connection(client, keep_alive=keep_alive)
+                await self._call_on_one_connection(client, keep_alive=keep_alive)
 
-    async def _on_one_connection(self, client: AsyncClient, *, keep_alive: bool) -> None:
+    async def _call_on_one_connection(self, client: AsyncClient, *, keep_alive: bool) -> None:
         """A stopping replica must close idle connections in the end, and HTTP cannot announce that.
 
         So a lost call is no fault if a busy machine left its connection idle for the replica's SHUTDOWN_DELAY.
@@ -62,7 +62,7 @@ class LoadGenerator:
 
     async def _call(self, client: AsyncClient) -> str:
         try:
-            response = await client.post(HOOK, content=CALL_BODY)  # a valid call for a VPC
+            response = await client.post(WEBHOOK_URL, content=CALL_BODY)  # a valid call for a VPC
         except HTTPError as lost:
             return repr(lost)
         return f"{response.status_code}"

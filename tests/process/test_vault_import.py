@@ -1,4 +1,4 @@
-"""The libraries for Vault need memory only in Vault mode."""
+"""To save memory, the Vault client library `hvac` is imported only in Vault mode."""
 
 import subprocess
 import sys

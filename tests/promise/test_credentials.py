@@ -18,7 +18,7 @@ from tests.support.system import API, PLURALS, System, running_system
 from tests.support.types import MERGE_PATCH_HEADERS, Object
 from tests.support.vault import FakeVault, vault_options
 
-SECRET = {"client-id": "aruba-local", "client-secret": "aruba-local-secret"}
+API_KEY = {"client-id": "aruba-local", "client-secret": "aruba-local-secret"}
 # cmp-new-apikey is the default realm of Aruba's token service.
 CONFIG = {"api-gateway": "http://cloud.test", "keycloak-url": "http://cloud.test/auth", "realm-api": "cmp-new-apikey"}
 
@@ -27,12 +27,12 @@ CONFIG = {"api-gateway": "http://cloud.test", "keycloak-url": "http://cloud.test
 def test_the_config_map_chooses_the_mode() -> None:
     """Direct mode is the default. With `vault-enabled: "true"` the direct credentials are never used."""
     for chosen in ({}, {"vault-enabled": "false"}, {"vault-enabled": ""}):
-        loaded = Settings.load({**CONFIG, **chosen}, SECRET, environ={})
+        loaded = Settings.load({**CONFIG, **chosen}, API_KEY, environ={})
         assert loaded.faults == ()  # no invalid setting
         assert loaded.settings is not None
         assert loaded.settings.vault_enabled is False
         assert loaded.settings.client_id == "aruba-local"
-    vault = Settings.load({**CONFIG, "vault-enabled": "true"}, SECRET, environ={})
+    vault = Settings.load({**CONFIG, "vault-enabled": "true"}, API_KEY, environ={})
     assert vault.settings is None
     assert [fault.partition(":")[0] for fault in vault.faults] == ["vault-address", "role-id", "role-secret"]
 
@@ -114,13 +114,13 @@ async def test_tenant_can_be_changed_except_on_a_project() -> None:
         for has_resource in (False, True):
             for item in items:
                 if has_resource:
-                    await _with_resource(system, item)
+                    await _set_resource_id(system, item)
                 await _change_tenant(system, item, "ARU-1" if has_resource else "ARU-2")
     finally:
         await system.kubernetes.aclose()
 
 
-async def _with_resource(system: System, item: Object) -> None:
+async def _set_resource_id(system: System, item: Object) -> None:
     """Writes a status with a resource ID, since no operator runs."""
     url = f"{API}/namespaces/default/{PLURALS[item['kind']]}/{name_of(item)}/status"
     patch = {"status": {"resourceID": "5da7", "phase": "Active"}}

@@ -64,7 +64,7 @@ def test_pending_until_all_references_are_active(lifecycle: History) -> None:
 @pytest.mark.promise("EN-36")
 async def test_the_project_comes_first(lifecycle: History) -> None:
     """While the Project is not Active, no other resource is requested."""
-    posts = lifecycle.sent("POST")
+    posts = lifecycle.sent("POST")  # the requests to the cloud
     assert posts[0]["path"] == "/projects"
     async with running_system() as system:
         await system.inject_faults(
@@ -156,13 +156,13 @@ async def test_a_server_waits_for_all_it_refers_to() -> None:
 
 def _server_without_address() -> list[Object]:
     """Returns a second server with its own boot volume and without an elastic IP."""
-    server, boot = (_named("bare", kind) for kind in ("CloudServer", "BlockStorage"))
+    server, boot = (_renamed_copy("bare", kind) for kind in ("CloudServer", "BlockStorage"))
     del server["spec"]["elasticIPReference"]
     server["spec"]["bootVolumeReference"]["name"] = "bare"
     return [server, boot]
 
 
-def _named(name: str, kind: str) -> Object:
+def _renamed_copy(name: str, kind: str) -> Object:
     item = next(item for item in stack_of("server") if item["kind"] == kind)
     item["metadata"]["name"] = name
     return item

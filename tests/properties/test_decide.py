@@ -36,11 +36,11 @@ def by_step() -> SituationsByStep:
 
 
 def test_every_situation_has_a_step_and_every_step_a_situation(by_step: SituationsByStep) -> None:
-    everything = 4 * 2 * 3 * 12 * 5 * 4 * 6 * 7 * 2 * 2 * 2  # the number of values of each input
-    assert sum(map(len, by_step.values())) == everything
-    of_replacements = {Step.DELETE_REPLACED, Step.RESIZE, Step.END_RESIZE}
-    chosen_elsewhere = {Step.DRY_RUN, Step.SUSPEND, Step.HAND_OVER, Step.DELETE_LEFTOVERS}
-    assert set(by_step) == set(Step) - chosen_elsewhere - of_replacements
+    situation_count = 4 * 2 * 3 * 12 * 5 * 4 * 6 * 7 * 2 * 2 * 2  # the number of values of each input
+    assert sum(map(len, by_step.values())) == situation_count
+    replacement_steps = {Step.DELETE_REPLACED, Step.RESIZE, Step.END_RESIZE}
+    chosen_elsewhere = {Step.DRY_RUN, Step.SUSPEND, Step.HAND_OVER, Step.DELETE_LEFTOVERS}  # not by `decide`
+    assert set(by_step) == set(Step) - chosen_elsewhere - replacement_steps
 
 
 def test_a_replaced_resource_is_deleted_after_its_successor_is_ready_and_before_the_object(

@@ -25,7 +25,7 @@ CONSTANTS = [value for module in (annotations, tenancy) for value in vars(module
 KEYS = sorted({value for value in CONSTANTS if value.startswith("arubacloud.com/") and not value.endswith("-")})
 # `none` is the value of create-pending before the first attempt.
 EXTREME_TIMES = ("0001-01-01T00:00:00+23:59", "9999-12-31T23:59:59-23:59", "none 0001-01-01T00:00:00Z")
-TEXTS = (
+UNUSUAL_TEXTS = (
     *EXTREME_TIMES,
     "",
     " ",
@@ -72,7 +72,7 @@ async def write_random_texts(system: System, rng: Random, keys: list[str]) -> No
     def text(uid: str) -> str:
         noise = "".join(chr(rng.randrange(0x3000)) for _ in range(8))
         # The operator's records end with the object's UID.
-        return rng.choice([*TEXTS, noise]) + rng.choice(["", f" {uid}", f" {uid}", f" {uid}"])
+        return rng.choice([*UNUSUAL_TEXTS, noise]) + rng.choice(["", f" {uid}", f" {uid}", f" {uid}"])
 
     uids = [item["metadata"]["uid"] for item in await system.objects()]
     for item in await system.objects():
@@ -88,7 +88,7 @@ async def write_random_texts(system: System, rng: Random, keys: list[str]) -> No
     await asyncio.sleep(2)  # for the passes that the patches start
 
 
-@pytest.mark.parametrize("seed", [*map(only_exhaustive, range(6)), *range(6, 12)])
+@pytest.mark.parametrize("seed", [*map(only_exhaustive, range(6)), *range(6, 12)])  # the CI skips seeds 0 to 5
 async def test_no_text_raises_an_exception(seed: int) -> None:
     """Six seeds cover all annotations. Those that pause an object come last, because they hide the others."""
     rng = seeded_random(seed)

@@ -23,7 +23,7 @@ pytestmark = pytest.mark.kinds(*SHOP_KINDS)
 @pytest.mark.parametrize("prune", [None, ""])
 async def test_a_move_is_shown_and_destroys_nothing(prune):
     async with running_system() as system:
-        old, *contents = database_server()
+        old, *contents = database_server()  # a DBaaS, and its database, user and grant
         await apply_and_wait(system, *network(), old, *contents)
         contents = [item | {"spec": with_references(item["spec"], {("DBaaS", "shop"): "store"})} for item in contents]
         report = await plan_report(system, *network(), renamed(old, "store", moved_from="shop"), *contents, prune=prune)

@@ -29,7 +29,7 @@ from tests.support.system import System, running_system
 from tests.support.tenants import annotate_subject
 
 pytestmark = pytest.mark.every_kind("BlockStorage")
-LEVELS = ["object", "namespace", "everywhere"]
+LEVELS = ["object", "namespace", "everywhere"]  # "everywhere" is a setting of the operator
 
 
 async def annotate_at(system: System, kind: str, level: str, **annotations: str | None) -> None:
@@ -69,11 +69,11 @@ async def test_a_suspended_object_sends_nothing_and_stays_ready(kind: str, level
 async def set_suspended(system: System, kind: str, level: str, *, suspend: bool) -> None:
     """Sets or removes the annotation, and waits until the condition Suspended follows it."""
 
-    async def has_followed() -> bool:
+    async def condition_matches() -> bool:
         return condition(await live_subject(system, kind), "Suspended").get("status") == str(suspend)
 
     await annotate_at(system, kind, level, suspend="true" if suspend else None)
-    await system.until(has_followed, within=5)
+    await system.until(condition_matches, within=5)
 
 
 @pytest.mark.parametrize("kind", kinds.WITH_ID)

@@ -15,7 +15,7 @@ from tests.support.noisy_neighbor import NoisyNeighbor
 from tests.support.system import HOOKS, running_system
 from tests.support.tenants import in_namespace, last_call_or_login_number, until_subject_has_reason
 
-GRANTED = {"ARUBA_REFERENCE_POLICY": "granted"}  # a reference to another Namespace needs its consent
+GRANTED_POLICY = {"ARUBA_REFERENCE_POLICY": "granted"}  # a reference to another Namespace needs its consent
 
 
 async def test_a_list_of_thousands_of_references_is_refused_and_not_followed() -> None:
@@ -43,7 +43,7 @@ async def test_too_many_entries_detach_nothing_from_a_server() -> None:
 
 async def test_references_into_many_namespaces_cost_few_reads_and_little_time() -> None:
     references = [ref("net", f"missing-{number:02}") for number in range(MAX_LIST_LENGTH)]
-    async with running_system(environ=GRANTED) as system:
+    async with running_system(environ=GRANTED_POLICY) as system:
         await system.apply(kinds.subject("CloudServer", subnetReferences=references))
         server = await until_subject_has_reason(system, "CloudServer", "ReferenceNotPermitted")
         assert f"one object can use at most {MAX_NAMESPACES} Namespaces" in server["status"]["message"]
@@ -57,7 +57,7 @@ async def test_references_into_many_namespaces_cost_few_reads_and_little_time() 
 
 
 async def test_a_reference_to_an_impossible_namespace_is_reported() -> None:
-    async with running_system(environ=GRANTED) as system:
+    async with running_system(environ=GRANTED_POLICY) as system:
         await system.apply(kinds.subject("VPC", projectReference=ref("shop", "Not_A_Name")))
         await until_subject_has_reason(system, "VPC", "ReferenceNotPermitted")
 
@@ -65,7 +65,7 @@ async def test_a_reference_to_an_impossible_namespace_is_reported() -> None:
 async def test_large_objects_that_wait_do_not_take_the_memory_of_other_calls() -> None:
     """An edit of the Pending VPC starts calls that wait. Each brace in a body raises its estimated memory."""
     async with running_system() as system:
-        neighbor = NoisyNeighbor(system, failing=False)
+        neighbor = NoisyNeighbor(system, failing=False)  # injects no fault here, and only measures times
         usual_seconds = await neighbor.prepare()  # the time that an ElasticIP needs to become Active
         await system.apply(in_namespace(kinds.subject("VPC"), "evil"))
         for kind, number in product(("SecurityGroup", "Subnet"), range(10)):

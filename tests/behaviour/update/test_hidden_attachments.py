@@ -66,7 +66,7 @@ QUIRKS_OF_OTHER_KINDS = {
     *("rule_put_needs_properties", "backup_link_needs_token", "database_backup_file"),
 }
 """Quirks that do not affect a server. The tests of their kinds cover them."""
-EDIT = {
+REPLACE_ALL = {
     "subnetReferences": [ref("next")],
     "securityGroupReferences": [ref("next")],
     "elasticIPReference": ref("next"),
@@ -96,7 +96,9 @@ async def create_stack(system: System, quirks: Object, wait: bool = True) -> Non
     await system.set_quirks(**quirks)
     *items, server = stack_of("full")
     server["spec"]["flavorName"] = "CSO1A2"  # the only flavor that the quirk trialAccount allows
-    spares = [item for field in EDIT for item in objects_for_edits(SERVER, field) if item["metadata"]["name"] == "next"]
+    spares = [
+        item for field in REPLACE_ALL for item in objects_for_edits(SERVER, field) if item["metadata"]["name"] == "next"
+    ]
     await system.apply(*items, *spares, server)
     if wait:
         await system.until(lambda: all_active_and_ready(system), within=300)
@@ -135,7 +137,7 @@ async def test_every_edit_reaches_the_cloud_once(quirks: Object) -> None:
         assert ("addresses" in status) == (quirks.get("serverInterfaces") in ("withSubnet", "noSubnet"))
         assert "message" not in status
         since = await last_call_number(system)
-        await edit(system, **EDIT)
+        await edit(system, **REPLACE_ALL)
         await system.patch("BlockStorage", "shop", {"spec": {"sizeGB": 50}})
         await system.until(lambda: all_active_and_ready(system))
         assert attached(system) == EDITED_ATTACHMENTS
@@ -161,7 +163,7 @@ async def test_import_finds_what_the_server_does_not_show(quirks: Object) -> Non
         assert imported.skipped == ()
         [spec] = [item["spec"] for item in items if item["kind"] == SERVER]
         # Plural fields are lists.
-        names = [item["name"] for field in EDIT for item in (spec[field] if field[-1] == "s" else [spec[field]])]
+        names = [item["name"] for field in REPLACE_ALL for item in (spec[field] if field[-1] == "s" else [spec[field]])]
         assert names == ["shop", "shop", "shop", "shop-data"]  # subnet, group, address and data volume
         await check_adoption(system, items)  # applies and deletes them; the cloud must not change
 
@@ -202,7 +204,7 @@ async def test_an_edit_during_the_creation_is_sent_although_the_reply_was_lost()
         await system.inject_faults({"match": {"method": "POST", "path": "cloudServers$"}, "then": {"drop": "after"}})
         await create_stack(system, HIDDEN_LINKS, wait=False)
         await system.until(lambda: system.resources(SERVER), every=0.01)
-        await edit(system, **EDIT)
+        await edit(system, **REPLACE_ALL)
         await system.until(lambda: all_active_and_ready(system))
         assert attached(system) == EDITED_ATTACHMENTS
 
@@ -221,7 +223,7 @@ async def test_without_a_record_the_status_counts_and_nothing_is_sent(record: st
         assert is_active_and_ready(await live_subject(system, SERVER))
         assert await writes_since(system, since) == []
         assert "cloud does not show spec.subnetReferences" in await subject_message(system, SERVER)
-        await edit(system, **EDIT)
+        await edit(system, **REPLACE_ALL)
         await system.until(lambda: all_active_and_ready(system))
         assert attached(system) == EDITED_ATTACHMENTS
 
@@ -239,7 +241,7 @@ async def test_actions_that_never_settle_block_no_other(fault: Object) -> None:
     async with running_system() as system:
         await create_stack(system, quirks={})
         await system.inject_faults({"match": {"path": "Disassociate(Subnets|SecurityGroups)"}, "then": fault})
-        await edit(system, **EDIT)
+        await edit(system, **REPLACE_ALL)
         await asyncio.sleep(900)
         assert attached(system) == EDITED_ATTACHMENTS | {"Subnet": {"shop"}, "SecurityGroup": {"shop"}}
         assert condition(await live_subject(system, SERVER), "Ready")["status"] == "False"
@@ -262,7 +264,7 @@ async def test_a_volume_that_an_unknown_server_uses_does_not_count_as_attached()
 
 
 @pytest.mark.sample(3)
-@pytest.mark.parametrize("hidden", [None, ""])
+@pytest.mark.parametrize("hidden", [None, ""])  # what responses show in place of the member
 @pytest.mark.parametrize(
     ("kind", "member", "spec"),
     [
@@ -279,7 +281,7 @@ async def test_an_edit_of_a_value_that_the_cloud_does_not_show_is_sent_once(
         await system.until(lambda: all_active_and_ready(system))
         resource = system.simulator.world.store.find((await system.status(kind, "shop"))["resourceID"])
         assert resource is not None
-        resource.masks = {member: hidden}  # what responses show in place of the property
+        resource.masks = {member: hidden}
         await asyncio.sleep(60)
         since = await last_call_number(system)
         await system.patch(kind, "shop", {"spec": spec})

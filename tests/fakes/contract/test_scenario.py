@@ -22,7 +22,7 @@ async def test_every_response_is_declared_or_a_known_difference() -> None:
     assert [violation for violation in found if known_difference(violation) is None] == []
     needed = {known_difference(violation) for violation in found}
     assert [difference for difference in KNOWN_DIFFERENCES if difference not in needed] == [], (
-        "nothing needs these any more"
+        "these differences no longer occur"
     )
 
 
@@ -33,8 +33,8 @@ async def test_the_scenario_covers_many_statuses_and_paths() -> None:
     assert set(statuses) == {200, 201, 202, 204, 400, 401, 403, 404, 405, 409, 500}
     assert statuses[200] > 90  # these counts show that the whole scenario has run
     assert statuses[201] == 35
-    request_shapes = {(item.request.method, item.request.url.path.count("/")) for item in cloud.responses}
-    assert len(request_shapes) > 20
+    methods_and_path_depths = {(item.request.method, item.request.url.path.count("/")) for item in cloud.responses}
+    assert len(methods_and_path_depths) > 20
 
 
 def test_invalid_responses_are_reported() -> None:

@@ -9,11 +9,13 @@ import pytest
 
 from tests.fakes.kubernetes.widgets import WIDGET, WIDGETS, create_widget, merge_patch, widget
 
-APPLY = {"content-type": "application/apply-patch+yaml"}
+APPLY_HEADERS = {"content-type": "application/apply-patch+yaml"}
 
 
 async def apply(client, manager, body, path=WIDGET, **params):
-    return await client.patch(path, content=json.dumps(body), headers=APPLY, params={"fieldManager": manager, **params})
+    return await client.patch(
+        path, content=json.dumps(body), headers=APPLY_HEADERS, params={"fieldManager": manager, **params}
+    )
 
 
 def owners(obj):
@@ -154,7 +156,7 @@ async def test_an_apply_is_checked_against_cel_rules_and_the_schema(client):
 
 
 async def test_apply_needs_a_manager_and_the_right_name(client):
-    nameless = await client.patch(WIDGET, content=json.dumps(widget()), headers=APPLY)
+    nameless = await client.patch(WIDGET, content=json.dumps(widget()), headers=APPLY_HEADERS)
     assert nameless.status_code == 422
     assert (await apply(client, "a", widget("two"))).status_code == 400  # the path names `one`
     assert (await apply(client, "a", widget(), path=f"{WIDGET}/status")).status_code == 404
@@ -210,7 +212,7 @@ async def test_an_apply_must_fit_the_types_of_the_schema(client, spec, text):
 
 
 async def test_fields_that_the_schema_leaves_open_accept_any_value(client):
-    spec = {"free": {"a": [{"b": 1}]}, "labels": {"x": "y"}, "port": "http", "note": None}
+    spec = {"free": {"a": [{"b": 1}]}, "labels": {"x": "y"}, "port": "http", "note": None}  # `port` is int-or-string
     assert (await apply(client, "a", widget(**spec))).status_code == 201
 
 
@@ -224,7 +226,7 @@ async def test_an_apply_is_read_as_yaml_like_kubernetes_does(client):
           share: 1e-05
           free: {on: y, time: 12:30, day: 2026-01-01, mode: 0644, version: 1.2.3, half: .5, none: ~}
     """
-    response = await client.patch(WIDGET, content=body, headers=APPLY, params={"fieldManager": "a"})
+    response = await client.patch(WIDGET, content=body, headers=APPLY_HEADERS, params={"fieldManager": "a"})
     spec = response.json()["spec"]
     assert spec["share"] == 1e-05
     assert spec["free"] == {

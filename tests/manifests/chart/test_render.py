@@ -14,7 +14,7 @@ from tests.manifests.chart.rendering import (
     INSTALLATIONS,  # the chart's values for each tested installation, by name
     MINIMAL_VALUES,
     OPTIONS_OFF,
-    PEM,
+    PEM,  # a dummy certificate
     merged,
     minimal_values_with,
     of_kind,
@@ -50,11 +50,11 @@ def schema_errors(item: str) -> tuple[str, ...]:
     return tuple(found)
 
 
-@pytest.mark.parametrize("mode", INSTALLATIONS)
-def test_kubernetes_accepts_every_object(mode):
+@pytest.mark.parametrize("installation", INSTALLATIONS)
+def test_kubernetes_accepts_every_object(installation):
     found = [
         item
-        for item in render(INSTALLATIONS[mode])
+        for item in render(INSTALLATIONS[installation])
         if item["kind"] not in KINDS_WITHOUT_SCHEMA | {"CustomResourceDefinition"}
     ]
     assert found
@@ -76,14 +76,14 @@ def test_kubernetes_accepts_the_crds(version):
         kubernetes_validate.validate(item, version, strict=True)
 
 
-@pytest.mark.parametrize("mode", INSTALLATIONS)
-def test_rendering_is_reproducible(mode):
-    assert render_chart(INSTALLATIONS[mode]) == render_chart(INSTALLATIONS[mode])
+@pytest.mark.parametrize("installation", INSTALLATIONS)
+def test_rendering_is_reproducible(installation):
+    assert render_chart(INSTALLATIONS[installation]) == render_chart(INSTALLATIONS[installation])
 
 
-@pytest.mark.parametrize("mode", INSTALLATIONS)
-def test_every_object_is_unique_and_in_the_right_namespace(mode):
-    found = render(INSTALLATIONS[mode])
+@pytest.mark.parametrize("installation", INSTALLATIONS)
+def test_every_object_is_unique_and_in_the_right_namespace(installation):
+    found = render(INSTALLATIONS[installation])
     keys = [(item["kind"], item["metadata"]["name"]) for item in found]
     assert len(keys) == len(set(keys))
     for item in found:

@@ -18,7 +18,7 @@ from tests.process.vault.bao import BAO, OpenBao
 from tests.process.vault.clock import AdjustableClock
 from tests.support.pages import REPO_ROOT, steps
 
-HOOKS = REPO_ROOT / "hooks"
+PACKAGE_ROOT = REPO_ROOT / "hooks"
 
 
 def bao_commands(page: str) -> list[str]:
@@ -72,8 +72,8 @@ async def test_the_pages_for_setup_and_rotation_work(unshared_bao: OpenBao, tmp_
     source = credential_source(lambda: current, clock := AdjustableClock())
     assert await source.get_credential("ARU-000001") == Credential("cmp-5a1b7c", "secret-one")
     other = settings(unshared_bao, vault_auth="token", vault_token_file=str(tmp_path / "token"))
-    by_file = credential_source(lambda: other, AdjustableClock())
-    assert await by_file.get_credential("ARU-000001") == Credential("cmp-5a1b7c", "secret-one")
+    by_token_file = credential_source(lambda: other, AdjustableClock())
+    assert await by_token_file.get_credential("ARU-000001") == Credential("cmp-5a1b7c", "secret-one")
     shell.run(ROTATION)
     unshared_bao.call("GET", "kv/data/aruba/ARU-000001?version=2")  # fails unless the rotation has written it
     current = settings(unshared_bao, role_id=role, role_secret=shell.read("role-secret.new"))
@@ -108,10 +108,10 @@ def test_the_policy_of_the_page_allows_only_reads(unshared_bao: OpenBao, tmp_pat
 
 def test_every_message_of_the_table_exists_in_the_code() -> None:
     """Each part between the dots must be in the code or come from Vault."""
-    packages = (HOOKS / "aruba" / package for package in ("credentials", "cloud"))
+    packages = (PACKAGE_ROOT / "aruba" / package for package in ("credentials", "cloud"))
     code = "".join(path.read_text() for package in packages for path in package.glob("*.py"))
     code = code.replace("{_NOT_KV2}", vault._NOT_KV2).replace("{state}", "deleted")
-    code += "".join((HOOKS / "common" / name).read_text() for name in ("parsing/files.py", "http/errors.py"))
+    code += "".join((PACKAGE_ROOT / "common" / name).read_text() for name in ("parsing/files.py", "http/errors.py"))
     messages_of_vault = ("Vault is sealed", "invalid role or secret ID")
     section = (REPO_ROOT / "docs/reference/outages.md").read_text().split("## Vault errors")[1]
     table = section.split("| The message says |")[1].split("\n\n")[0]

@@ -47,14 +47,14 @@ def test_every_key_can_be_a_file_or_a_variable_and_the_file_has_priority():
         "vault_jwt_file": "/jwt", "vault_token_file": "/token", "vault_ca_file": "/ca.crt", "hook_auth": "none",
         "hook_token": "a-token-of-sixteen\nanother-token-of-16", "credentials_age": "7s", "credentials_kept": "70m",
     }  # fmt: skip
-    for spec in fields(Settings):
-        text = samples.get(spec.name, "name")
-        key, variable = spec.name.replace("_", "-"), "ARUBA_" + spec.name.upper()
+    for setting in fields(Settings):
+        text = samples.get(setting.name, "name")
+        key, variable = setting.name.replace("_", "-"), "ARUBA_" + setting.name.upper()
         by_file = Settings.load({**API_KEY, key: text}, {}, {variable: "%%% bad %%%"})  # the file has priority
         by_variable = Settings.load({}, {}, {"ARUBA_CLIENT_ID": "id", "ARUBA_CLIENT_SECRET": "s", variable: text})
         for loaded in (by_file, by_variable):
-            assert loaded.faults == loaded.warnings == ()
-            assert getattr(loaded.settings, spec.name) == spec.metadata["parse"](text)
+            assert loaded.faults == loaded.warnings == ()  # `faults` are the errors
+            assert getattr(loaded.settings, setting.name) == setting.metadata["parse"](text)
 
 
 def test_final_newlines_and_slashes_are_removed():
@@ -159,7 +159,7 @@ def test_each_vault_login_reports_its_missing_settings(config, secret, missing):
 
 
 @pytest.mark.parametrize(
-    ("config", "secret", "path"),
+    ("config", "secret", "auth_path"),
     [
         ({}, {"role-id": "r", "role-secret": "s"}, "approle"),
         ({"role-path": "auth/custom"}, {"role-id": "r", "role-secret": "s"}, "auth/custom"),
@@ -168,10 +168,10 @@ def test_each_vault_login_reports_its_missing_settings(config, secret, missing):
         ({"vault-auth": "token", "vault-token-file": "/run/token"}, {}, "token"),
     ],
 )
-def test_with_vault_no_api_key_is_needed_in_the_settings(config, secret, path):
+def test_with_vault_no_api_key_is_needed_in_the_settings(config, secret, auth_path):
     settings, errors, _ = load({**VAULT, **config}, secret)
     assert errors == ()
-    assert (settings.vault_enabled, settings.auth_path) == (True, path)
+    assert (settings.vault_enabled, settings.auth_path) == (True, auth_path)
 
 
 @pytest.mark.parametrize(("key", "value"), [("kv-mount", "../sys"), ("kv-prefix", "a/../b"), ("role-path", "a b")])

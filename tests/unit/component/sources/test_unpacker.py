@@ -30,18 +30,18 @@ def many_files(prefix):
 
 
 async def test_a_namespace_does_not_wait_for_the_archives_of_another(steps):
-    shared, slow = Unpacker(LoopClock()), [many_files(prefix) for prefix in "abc"]
-    red = asyncio.gather(*(shared.unpack(data, "red") for data in slow))
+    shared, large = Unpacker(LoopClock()), [many_files(prefix) for prefix in "abc"]
+    red = asyncio.gather(*(shared.unpack(data, "red") for data in large))
     assert (await asyncio.create_task(shared.unpack(small := pack({"a": ""}), "blue"))).files == {"a": b""}
     assert steps.index(small) == STEPS_PER_YIELD  # blue begins after red's first turn
     await red
     assert [data for data in steps if data != small] == sorted(
-        (data for data in steps if data != small), key=slow.index
+        (data for data in steps if data != small), key=large.index
     )
 
 
 async def test_only_one_archive_at_a_time_grows_beyond_the_shared_size(steps, monkeypatch):
-    monkeypatch.setattr(unpacker, "MAX_SHARED_BYTES", 1)
+    monkeypatch.setattr(unpacker, "MAX_SHARED_BYTES", 1)  # the size up to which archives are unpacked concurrently
     shared, first, second = Unpacker(LoopClock()), many_files("a"), many_files("b")
     await asyncio.gather(shared.unpack(first, "red"), shared.unpack(second, "blue"))
     assert steps[: steps.count(first) + STEPS_PER_YIELD].count(second) == STEPS_PER_YIELD  # one turn, then it waits
