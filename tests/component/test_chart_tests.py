@@ -20,7 +20,7 @@ CHART_WITH_TESTS = chart(
     conf=config_map("conf", text="{{ .Values.result }}"),
     input=with_helm_annotations(config_map("input"), hook="test", hook_weight=-1, hook_delete_policy="hook-succeeded"),
     first=hook_job("first", "test-success", policy="hook-succeeded"),
-    second=hook_job("second", "test", takes="{{ .Values.result }}"),
+    second=hook_job("second", "test", takes="{{ .Values.result }}"),  # the value `result`: a duration, failed or never
 )
 
 

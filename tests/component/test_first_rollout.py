@@ -6,7 +6,7 @@ import asyncio
 
 import pytest
 
-from tests.support.component.recording import COMPONENTS, recording_components
+from tests.support.component.recording import COMPONENTS, recording_components  # COMPONENTS is their API path
 from tests.support.component.running import running_components
 from tests.support.component.user import blueprint, component, config_map
 from tests.support.types import Object
@@ -59,9 +59,9 @@ async def test_the_finalizer_is_there_before_the_first_dependent() -> None:
     async with running_components() as cluster, recording_components(cluster.client) as versions:
         user = cluster.user()
         await user.install(config_map("hello"))
-        protected = next(each for each in versions if each["metadata"].get("finalizers"))
+        with_finalizer = next(each for each in versions if each["metadata"].get("finalizers"))
         created = await user.live("ConfigMap", "hello")
-        assert int(protected["metadata"]["resourceVersion"]) < int(created["metadata"]["resourceVersion"])
+        assert int(with_finalizer["metadata"]["resourceVersion"]) < int(created["metadata"]["resourceVersion"])
 
 
 @pytest.mark.quick

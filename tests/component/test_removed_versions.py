@@ -11,7 +11,7 @@ from hooks.component.model.names import ROLLBACK
 from tests.support.component.commands import Commands
 from tests.support.component.helm_releases import apply_as_helm
 from tests.support.component.scenarios_edits import removed_versions
-from tests.support.component.scenarios_versions import NEW, OLD, SCENARIOS, Gadgets, check_takeover  # API versions
+from tests.support.component.scenarios_versions import NEW, OLD, SCENARIOS, Gadgets, check_takeover
 from tests.support.types import Object
 from tests.unit.component.engine.manifests import component_defaults
 
@@ -23,6 +23,7 @@ async def test_the_shared_scenario_for_removed_versions_succeeds(user, scenario)
 
 @pytest.mark.parametrize("manager", ["helm", "kustomize-controller"])
 async def test_a_takeover_is_checked_without_a_write(user, manager) -> None:
+    """This field manager has applied the version OLD of a custom kind, and the Component uses the version NEW."""
 
     async def install(values: Object) -> None:
         await apply_as_helm(user, *values["manifests"].split("---\n"), manager=manager)

@@ -47,7 +47,7 @@ async def test_a_token_that_a_server_repeats_is_hidden(cluster, user) -> None:
     await assert_secrets_are_hidden(user, "Tok3n")
 
 
-@pytest.mark.parametrize("origin", ["substitution", "lookup", "rendered", "decrypted", "key"])
+@pytest.mark.parametrize("origin", ["substitution", "lookup", "rendered Secret", "decrypted", "private key"])
 async def test_a_secret_of_any_origin_is_hidden(user, origin) -> None:
     key, spec = age_key(), {}
     files, hidden = {"a.yaml": LABEL_TEMPLATE.format(PASSWORD)}, "Tok3n"
@@ -55,11 +55,11 @@ async def test_a_secret_of_any_origin_is_hidden(user, origin) -> None:
         files, spec = {"a.yaml": LABEL_TEMPLATE.format("${A}")}, {"postBuild": {"substituteFrom": [{"name": "s"}]}}
     elif origin == "lookup":
         files = {"a.yaml": LABEL_TEMPLATE.format('{{ (lookup "v1" "Secret" "default" "s").data.A | b64dec }}')}
-    elif origin == "rendered":
+    elif origin == "rendered Secret":
         files["b.yaml"] = json.dumps(secret("made", A=PASSWORD))
     else:
         spec = {"decryption": {"secretRef": {"name": "keys"}}}
-        # For the origin `key`, the secret is the end of the private key.
+        # For the origin `private key`, the secret is the end of the key that decrypts the files.
         hidden = hidden if origin == "decrypted" else key.private.decode().split()[-1][-30:]
         encrypted_file = encrypted("a.yaml", files["a.yaml"], key).decode()
         files = {"a.yaml": encrypted_file if origin == "decrypted" else LABEL_TEMPLATE.format(f"{hidden}!")}

@@ -2,7 +2,7 @@
 
 The Component `app` of team B is in the Namespace `default`. The operator "wakes" a Component, that is, starts a pass,
 by changing one of its labels. `DEPENDS_ON_APP` is the label by which it finds those that depend on `app`.
-The value of that label is the state of `app` that a Component has last seen.
+The value of that label is the state of `app` that a Component has last seen. `listener` is a Component of team A.
 """
 
 from __future__ import annotations
@@ -164,7 +164,7 @@ async def test_a_conflict_reveals_a_missing_owner_only_if_a_dependency_could_rev
         assert ("no longer exists" in ready["message"]) == (not settings)
 
 
-def use_own_account(cluster: ComponentSystem) -> list[str]:
+def enforce_operator_rbac(cluster: ComponentSystem) -> list[str]:
     """Lets the API server authorize the webhooks as their ServiceAccount. Returns the list that gets each 403."""
     refused = list[str]()
 
@@ -187,7 +187,7 @@ async def test_the_restricted_role_allows_the_whole_lifecycle_of_a_component() -
         # With a list of Namespaces, the role is the restricted one.
         await user.apply(bare_object("Namespace", NAMESPACE), *operator_rbac(operator_names(), ["default"]))
         await user.apply(binding("deployer", "default", cluster_role="edit"))
-        refused, spec = use_own_account(cluster), {"rollback": {"history": 2}, "dependencies": [{"name": "db"}]}
+        refused, spec = enforce_operator_rbac(cluster), {"rollback": {"history": 2}, "dependencies": [{"name": "db"}]}
         files = {"web": deployment("web", ready_after="0s"), "bye": hook_job("bye", "pre-delete")}
         await user.apply(*component_depending_on("db"))
         await user.install_files(chart(**files), **spec)

@@ -9,7 +9,7 @@ import pytest
 from tests.docs.test_links import BLOCK, prose  # a code block, and a page without its code blocks
 from tools.docs.derived import DOCS, generate_files, to_italian
 
-ORIGINALS = {
+ENGLISH_ORIGINALS = {  # for each page in docs/it, the path of its original relative to docs
     "README.md": "../README.md",
     "local-mode.md": "start/local-mode.md",
     "web-server.md": "cloud/tutorial.md",
@@ -26,9 +26,9 @@ def language_independent_parts(page):
     }
 
 
-@pytest.mark.parametrize("name", sorted({*ORIGINALS, *(page.name for page in DOCS.glob("it/*.md"))}))
+@pytest.mark.parametrize("name", sorted({*ENGLISH_ORIGINALS, *(page.name for page in DOCS.glob("it/*.md"))}))
 def test_a_translation_follows_its_original(name):
-    assert language_independent_parts(DOCS / "it" / name) == language_independent_parts(DOCS / ORIGINALS[name])
+    assert language_independent_parts(DOCS / "it" / name) == language_independent_parts(DOCS / ENGLISH_ORIGINALS[name])
 
 
 def test_pictures_and_derived_pages_are_up_to_date():

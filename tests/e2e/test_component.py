@@ -104,7 +104,7 @@ async def test_the_crds_accept_all_valid_objects(cluster: ControlPlane) -> None:
 
 
 async def test_a_component_with_all_fields_waits_and_can_be_deleted(cluster: ControlPlane, tmp_path: Path) -> None:
-    """The sample waits for what it refers to, and can be deleted without it."""
+    """The sample `full` waits for a missing dependency, and can be deleted although that never appears."""
     async with real_components(cluster, tmp_path) as user:
         await user.apply(deepcopy(BLUEPRINTS["full"]), deepcopy(COMPONENTS["full"]))
         await user.until_state("Pending/Retrying", "component-sample", "default/database is not found")
@@ -131,7 +131,7 @@ async def test_a_refused_change_of_a_pvc_loses_nothing(cluster: ControlPlane, tm
             await change_manifests(user, "claims", changed, state="Error", text=text)
             assert await uid(user, "PersistentVolumeClaim", "data") == before
         await user.patch("Component", "claims", {"spec": {"deletePolicy": "Orphan"}})
-        await remove(user, "claims")
+        await remove(user, "claims")  # deletes the Component and its Blueprint
         assert await uid(user, "PersistentVolumeClaim", "data") == before
 
 

@@ -19,14 +19,14 @@ from tests.support.types import Object
 pytestmark = pytest.mark.real_time
 
 PODS = "/api/v1/namespaces/why/pods"
-CLAIM = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}, "storageClassName": "none"}
+PVC_SPEC = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}, "storageClassName": "none"}
 ON_MISSING_NODE = {"nodeName": "far", "terminationGracePeriodSeconds": 0}
 """No kubelet serves this node, so a deletion must not wait for its confirmation."""
-POD_STATUSES = {
+POD_STATUSES = {  # by the name of the workload
     "image": states.BAD_IMAGE,
     "crash": states.scheduled_pod("Running", states.crashing(137, "OOMKilled")),  # 137: after SIGKILL
     "mount": states.CREATING,
-    "disk": states.UNBOUND,
+    "disk": states.UNBOUND,  # unschedulable, because its PVC is not bound
     "run": states.scheduled_pod("Failed", states.container(states.terminated(3))),
 }
 
@@ -74,7 +74,7 @@ async def test_why_reaches_each_root_cause(cluster: ControlPlane, tmp_path: Path
     }
     async with real_components(cluster, tmp_path) as user:
         kubectl = Commands(user)
-        claim = yaml.safe_load(manifest("PersistentVolumeClaim", "data", spec=CLAIM))
+        claim = yaml.safe_load(manifest("PersistentVolumeClaim", "data", spec=PVC_SPEC))
         await user.apply(bare_object("Namespace", "why"), claim | bare_object("PersistentVolumeClaim", "data", "why"))
         await user.deploy(*manifests, namespace="why")
 

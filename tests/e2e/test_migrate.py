@@ -28,14 +28,14 @@ from tests.e2e.gooperator.objects import create_objects, sample_objects
 from tests.e2e.install_environment import API_KEY, InstallEnvironment, install_environment, replace_metacontroller_chart
 from tests.e2e.pages import follow_page
 from tests.support.adoption import Key, kind_and_name
-from tests.support.checks import is_current
+from tests.support.checks import is_current  # whether the status describes the current generation
 from tests.support.system import API, GROUP, PLURALS
 
 pytestmark = pytest.mark.real_time
 
 PAGE = "docs/cloud/from-go-operator.md"
 GO_RELEASE = f"arubacloud-operator {GO_CHART} --namespace aruba-system"
-INSTALL_GO = f"helm install {GO_RELEASE} --create-namespace --values its-values.yaml"
+INSTALL_GO = f"helm install {GO_RELEASE} --create-namespace --values go-values.yaml"
 UPGRADE_GO = f"helm upgrade {GO_RELEASE}"
 INSTALL_OURS = "helm install aruba ./helm/aruba-cloud-operator --namespace aruba-system --values values.yaml"
 WAIT_FOR_DEPLOYMENTS = "kubectl -n aruba-system wait --for=condition=Available deployment --all --timeout=60s"
@@ -72,7 +72,7 @@ async def _are_all_observed(baseline: Baseline) -> bool:
 
 
 def _has_expected_phase_and_reason(key: Key, found: ReportedState) -> bool:
-    expected = EXPECTED_STATES.get(key, IDLE)
+    expected = EXPECTED_STATES.get(key, AVAILABLE)
     return (found.phase, found.reason) == (expected.phase, expected.reason)
 
 
@@ -91,10 +91,10 @@ async def check_observe_mode(baseline: Baseline) -> None:
     now = await read_states(baseline.env)
     for key in (kind_and_name(entry.item) for entry in baseline.go_objects):
         assert _has_expected_phase_and_reason(key, now[key]), (key, now[key])
-        assert now[key].message.startswith(EXPECTED_STATES.get(key, IDLE).message), now[key]
+        assert now[key].message.startswith(EXPECTED_STATES.get(key, AVAILABLE).message), now[key]
 
 
-IDLE = ReportedState("Active", "Available")
+AVAILABLE = ReportedState("Active", "Available")
 EXPECTED_STATES: dict[Key, ReportedState] = {  # gooperator/objects.py has the state in which each object was left
     ("ElasticIP", "waiting"): ReportedState("Pending", "Observing", "Would send POST"),
     ("ElasticIP", "half-way"): ReportedState("Pending", "Observing", "Would adopt"),
@@ -102,7 +102,7 @@ EXPECTED_STATES: dict[Key, ReportedState] = {  # gooperator/objects.py has the s
     ("ElasticIP", "going"): ReportedState("Deleting", "Observing", "Would send DELETE"),
     ("CloudServer", "shop"): ReportedState("Active", "Drifted", "Drift: spec.dataVolumeReferences"),
 }
-"""The states in observe mode, with only the start of each message. All other objects are IDLE.
+"""The states in observe mode, with only the start of each message. All other objects are AVAILABLE.
 
 The Go operator never attached the server's data volume.
 """
@@ -192,8 +192,8 @@ async def check_separate_crd_release(env: InstallEnvironment) -> None:
     """If the CRDs are a separate release, Helm forgets the release and the CRDs stay."""
     await env.sh("helm uninstall aruba --namespace aruba-system")
     uids_before = await crd_uids(env)
-    await env.sh(f"helm install its-kinds {GO_CHART}-crd --namespace aruba-system --take-ownership")
-    await env.sh("kubectl -n aruba-system delete secret --selector owner=helm,name=its-kinds")
+    await env.sh(f"helm install go-crds {GO_CHART}-crd --namespace aruba-system --take-ownership")
+    await env.sh("kubectl -n aruba-system delete secret --selector owner=helm,name=go-crds")
     assert await env.sh("helm list -A --short") == ""
     assert await crd_uids(env) == uids_before
 
@@ -242,7 +242,7 @@ async def test_the_migration_from_a_kustomization_and_its_undo_lose_nothing(tmp_
 def write_go_values(env: InstallEnvironment) -> None:
     single = {"clientId": API_KEY["client-id"], "clientSecret": API_KEY["client-secret"]}
     auth = {"idp": f"{env.cloud}/auth", "single": single}
-    env.write("its-values.yaml", {"config": {"gateway": env.cloud, "auth": auth}})
+    env.write("go-values.yaml", {"config": {"gateway": env.cloud, "auth": auth}})
 
 
 def write_go_settings(env: InstallEnvironment) -> None:

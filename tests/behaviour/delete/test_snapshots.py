@@ -15,16 +15,15 @@ from tests.support.types import Object
 
 pytestmark = pytest.mark.field_case(31)
 
-RETRY = ". The operator retries at"
-"""In a message, this text is followed by the time of the next attempt."""
+RETRIES_AT = ". The operator retries at"
 LIST_FAILURES: dict[str, Object] = {
     "500": {"status": 500, "body": {"title": "Internal Server Error"}},
     "403": {"status": 403, "body": {"title": "Forbidden"}},
     "html 404": {"status": 404, "text": "<html><body>Not found</body></html>"},
     "429": {"status": 429, "headers": {"retry-after": "20"}},
     "not JSON": {"status": 200, "text": "yes"},
-    "empty page, another total": {"status": 200, "body": {"total": 3, "values": []}},
-    "cut": {"drop": "before"},  # the request is lost
+    "empty page, but a total of 3": {"status": 200, "body": {"total": 3, "values": []}},
+    "request lost": {"drop": "before"},
     "slow": {"delay": 40},
 }
 """Ways in which the list of snapshots can fail."""
@@ -63,7 +62,7 @@ async def test_snapshots_on_a_later_page_block_the_deletion() -> None:
         first = await system.status("BlockStorage", "shop")
         await asyncio.sleep(400)  # longer than the longest pause between two attempts (300 s)
         item = await system.get("BlockStorage", "shop") or {}
-        assert item["status"]["message"].partition(RETRY)[0] == first["message"].partition(RETRY)[0]
+        assert item["status"]["message"].partition(RETRIES_AT)[0] == first["message"].partition(RETRIES_AT)[0]
         assert (item["status"]["phase"], item["status"]["resourceID"]) == ("Deleting", volume)
         assert condition(item, "Ready")["reason"] == "SnapshotsExist"
         assert condition(item, "Stalled")["status"] == "True"

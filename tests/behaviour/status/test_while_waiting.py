@@ -8,7 +8,7 @@ from typing import NamedTuple
 import pytest
 
 from hooks.fakes.metacontroller.api import Resource
-from tests.behaviour.create.test_concurrent_calls import SPEC_EDITS
+from tests.behaviour.create.test_concurrent_calls import SPEC_EDITS  # for each kind, a patch of its spec
 from tests.support import kinds
 from tests.support.checks import condition
 from tests.support.kinds import live_subject, subject_status

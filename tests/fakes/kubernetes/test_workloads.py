@@ -14,7 +14,7 @@ from tests.fakes.kubernetes.manifests import POD_TEMPLATE, WORKLOAD_SPEC, apply,
 from tests.fakes.kubernetes.widgets import merge_patch, watching
 from tests.support.time import LoopClock
 
-CLAIM = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
+PVC_SPEC = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
 
 
 async def status_of(client, kind):
@@ -85,7 +85,7 @@ async def test_a_deployment_that_is_never_ready_becomes_ready_without_the_annota
 
 
 @pytest.mark.parametrize(
-    ("kind", "spec", "waiting", "ready", "failed"),
+    ("kind", "spec", "waiting", "ready", "failed"),  # the last three are fields of the status in each state
     [
         (
             "StatefulSet",
@@ -110,7 +110,7 @@ async def test_a_deployment_that_is_never_ready_becomes_ready_without_the_annota
         ),
         ("Job", {"template": POD_TEMPLATE}, {"active": 1}, {"succeeded": 1}, {"failed": 7}),  # default backoffLimit + 1
         ("Pod", POD_TEMPLATE["spec"], {"phase": "Pending"}, {"phase": "Running"}, {"phase": "Running"}),
-        ("PersistentVolumeClaim", CLAIM, {"phase": "Pending"}, {"phase": "Bound"}, {"phase": "Pending"}),
+        ("PersistentVolumeClaim", PVC_SPEC, {"phase": "Pending"}, {"phase": "Bound"}, {"phase": "Pending"}),
     ],
 )
 async def test_each_kind_waits_is_ready_or_fails(client, kind, spec, waiting, ready, failed):

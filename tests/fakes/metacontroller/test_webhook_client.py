@@ -204,7 +204,7 @@ async def test_events_of_one_object_are_bounded():
     assert sorted(event["involvedObject"]["name"] for event in harness.events()) == ["one", "two"]
 
 
-DECODED = [  # a response, and its status, resync delay and `finalized`
+VALID_REPLIES = [  # a response, and its status, resync delay and `finalized`
     (b'{"status": {"a": 1}, "children": [], "resyncAfterSeconds": 3, "finalized": true}', ({"a": 1}, 3.0, True)),
     (b'{"status": {"any": {"thing": [null, 1.5]}}}', ({"any": {"thing": [None, 1.5]}}, 0.0, False)),
     (b'{"resyncAfterSeconds": 0.25}', ({}, 0.25, False)),
@@ -214,7 +214,7 @@ DECODED = [  # a response, and its status, resync delay and `finalized`
 ]
 
 
-@pytest.mark.parametrize(("raw", "expected"), DECODED)
+@pytest.mark.parametrize(("raw", "expected"), VALID_REPLIES)
 def test_replies_that_decode(raw, expected):
     """metacontroller.md §2.4: null means missing. The contents of `status` are not checked."""
     reply = parse_composite_reply(raw)

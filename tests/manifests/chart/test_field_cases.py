@@ -7,12 +7,12 @@ import re
 import pytest
 
 from hooks.aruba.kinds import discover
-from hooks.aruba.manifests.chart import FOLDER, chart_files
+from hooks.aruba.manifests.chart import FOLDER, chart_files  # FOLDER has the chart's generated files
 from hooks.aruba.settings import Settings
 from hooks.cli.generate import find_outdated
 from hooks.manifests import WEBHOOK_TIMEOUT
 from tests.manifests.chart.rendering import (
-    INSTALLATIONS,  # the chart's values for each tested installation; a `mode` is one of its keys
+    INSTALLATIONS,  # the chart's values for each tested installation, by its name
     MINIMAL_VALUES,
     merged,
     minimal_values_with,
@@ -28,11 +28,11 @@ from tests.support import kinds
 from tools.charts import CHART, REPO_ROOT, load_chart
 
 
-@pytest.mark.parametrize("mode", INSTALLATIONS)
+@pytest.mark.parametrize("installation", INSTALLATIONS)
 @pytest.mark.field_case(61, 107)
-def test_uninstalling_runs_no_hooks(mode):
+def test_uninstalling_runs_no_hooks(installation):
     """A Helm hook that deletes objects, or an object with a finalizer, could reach the cloud or block."""
-    for item in render(INSTALLATIONS[mode]):
+    for item in render(INSTALLATIONS[installation]):
         annotations = item["metadata"].get("annotations", {})
         assert not [key for key in annotations if key.startswith("helm.sh/hook")]
         assert "finalizers" not in item["metadata"]
@@ -64,7 +64,7 @@ def test_no_value_removes_the_resource_policy():
 
 CREDENTIAL_VALUES = {  # "single" is one API key, and "multi" reads the keys from Vault
     "single": INSTALLATIONS["keys in values"],
-    "multi direct": vault(roleId="r", roleSecret="s"),
+    "multi inline": vault(roleId="r", roleSecret="s"),
     "multi by Secret": INSTALLATIONS["approle from secrets"],
     "multi with empty references": vault(
         roleId="r",
@@ -85,7 +85,7 @@ def test_no_object_refers_to_a_secret_without_a_name(variant):
             assert all(item["key"] for item in source["secret"].get("items", []))
 
 
-@pytest.mark.parametrize("variant", ["multi direct", "multi with empty references"])
+@pytest.mark.parametrize("variant", ["multi inline", "multi with empty references"])
 @pytest.mark.field_case(108)
 def test_an_empty_secret_reference_does_not_override_the_inline_value(variant):
     assert only("Secret", render(CREDENTIAL_VALUES[variant]))["stringData"] == {"role-id": "r", "role-secret": "s"}
@@ -151,16 +151,16 @@ def test_the_pages_have_the_charts_defaults():
 
 @pytest.mark.field_case(111)
 def test_the_image_is_never_latest():
-    for mode in INSTALLATIONS:
-        image = pod_spec(render(INSTALLATIONS[mode]))["containers"][0]["image"]
+    for installation in INSTALLATIONS:
+        image = pod_spec(render(INSTALLATIONS[installation]))["containers"][0]["image"]
         assert not image.endswith(":latest")
         assert re.search(r"[:@]\S+$", image)
 
 
-@pytest.mark.parametrize("mode", ["token", "token and client certificate", "options on"])
+@pytest.mark.parametrize("installation", ["token", "token and client certificate", "options on"])
 @pytest.mark.field_case(112)
-def test_all_controllers_use_hook_version_2_and_the_right_timeout(mode):
-    for item in of_kind("CompositeController", render(INSTALLATIONS[mode])):
+def test_all_controllers_use_hook_version_2_and_the_right_timeout(installation):
+    for item in of_kind("CompositeController", render(INSTALLATIONS[installation])):
         assert item["spec"]["generateSelector"] is True
         hooks = item["spec"]["hooks"]
         assert hooks.keys() == {"sync", "finalize", "customize"}
@@ -196,13 +196,13 @@ def test_a_values_file_of_the_go_operators_chart_works():
     assert only("Secret", render(values))["stringData"] == {"client-id": "cmp-key", "client-secret": "not-a-secret"}
 
 
-@pytest.mark.parametrize("mode", INSTALLATIONS)
-def test_the_notes_are_complete(mode):
-    text = notes(INSTALLATIONS[mode])
+@pytest.mark.parametrize("installation", INSTALLATIONS)
+def test_the_notes_are_complete(installation):
+    text = notes(INSTALLATIONS[installation])
     assert "<no value>" not in text
     assert "{{" not in text
     assert "aruba-hooks doctor" in text
-    assert ("WARNING: hookAuth.mode is none" in text) == (mode == "no authentication")
+    assert ("WARNING: hookAuth.mode is none" in text) == (installation == "no authentication")
 
 
 @pytest.mark.parametrize(

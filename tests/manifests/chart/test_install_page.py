@@ -17,7 +17,7 @@ GUIDES = [
     f"docs/operate/{name}.md" for name in ("install-with-helm", "vault", "tls", "teams-cloud", "rotate", "uninstall")
 ]
 GUIDES_TEXT = "".join((REPO_ROOT / guide).read_text() for guide in GUIDES)
-VALUES = {
+VALUES_FILES = {
     step.file: yaml.safe_load(step.text)
     for guide in GUIDES[:4]  # the guides with files of values
     for step in steps(guide)
@@ -27,12 +27,12 @@ VALUES = {
 
 @pytest.mark.parametrize("file", ["aruba-values.yaml", "vault.yaml", "tls.yaml", "teams.yaml"])
 def test_the_values_of_the_page_render(file):
-    values = merged(VALUES["aruba-values.yaml"], VALUES[file])
+    values = merged(VALUES_FILES["aruba-values.yaml"], VALUES_FILES[file])
     assert render_error(values) == ""
     assert only("Deployment", render(values))["metadata"]["name"] == HOOKS_NAME
 
 
-def values_in(text: str) -> list[str]:
+def paths_of_set_flags(text: str) -> list[str]:
     return [word.strip("'") for word in re.findall(r"--set(?:-file)?[ =]'?([\w.]+)=", text)]
 
 
@@ -41,7 +41,7 @@ def values_in(text: str) -> list[str]:
 )
 def test_commands_set_only_existing_values(page):
     schema = json.loads((CHART / "values.schema.json").read_text())
-    words = set(values_in((REPO_ROOT / page).read_text())) - {"commandArgs"}  # a value of Metacontroller's own chart
+    words = set(paths_of_set_flags((REPO_ROOT / page).read_text())) - {"commandArgs"}  # of Metacontroller's chart
     assert words
     for word in words:
         node = schema
@@ -58,10 +58,10 @@ def test_the_command_of_the_readme_renders():
 
 
 def test_the_pages_use_the_charts_names():
-    operate = (REPO_ROOT / "docs" / "operate" / "monitor.md").read_text()
+    monitor_page = (REPO_ROOT / "docs" / "operate" / "monitor.md").read_text()
     found = render(INSTALLATIONS["token"])  # the minimal values, with a token for the webhooks
     for name in (f"{HOOKS_NAME}-kube-state-metrics", "aruba-cloud-operator-view", HOOKS_NAME):
-        assert name in operate + GUIDES_TEXT
+        assert name in monitor_page + GUIDES_TEXT
         assert [item for item in found if item["metadata"]["name"] == name]
     assert f"deployment/{HOOKS_NAME}" in GUIDES_TEXT
 

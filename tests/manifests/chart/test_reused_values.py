@@ -22,8 +22,8 @@ from tools.charts import CHART, COMPONENT_RELEASE
 
 _, _, COMPONENT_CHART = COMPONENT_RELEASE
 NO_HTTP_SOURCES = nested("options.httpSources", None)
-"""The release lacks this list. It stays unset in an upgrade, and the process has the same default as the chart."""
-TOKEN_HOST = nested("config.auth.idp", "https://mylogin.aruba.it/auth")
+"""The old release lacks this list. It stays unset in an upgrade, and the process has the same default as the chart."""
+CURRENT_LOGIN_URL = nested("config.auth.idp", "https://mylogin.aruba.it/auth")
 """The value that the upgrade guide tells users to set, because the old default names a host that Aruba has left."""
 
 
@@ -39,7 +39,7 @@ def test_the_values_file_of_an_older_release_renders_the_same_objects(tmp_path, 
     file = f"helm/{chart.name}/values.yaml"
     reused = shutil.copytree(chart, tmp_path / "new" / chart.name)
     shutil.copy(extract_release(commit, tmp_path, file) / file, reused)
-    values = merged(values, TOKEN_HOST) if chart == CHART else values
+    values = merged(values, CURRENT_LOGIN_URL) if chart == CHART else values
     assert render(values, chart=reused) == render(values if chart == CHART else values | NO_HTTP_SOURCES, chart=chart)
 
 

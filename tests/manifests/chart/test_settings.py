@@ -40,8 +40,8 @@ STARTUP_SETTINGS = ("rate-limit", "body-limit", "in-flight", "log-level")
 VAULT = "config.auth.multi.vault"
 APPROLE = vault(roleId="r", roleSecret="s")
 MUTUAL_TLS = merged(MINIMAL_VALUES, TLS, CLIENT_CERT)
-SINGLE = merged(IMAGE, HOOK_TOKEN, {"config": {"auth": {"single": {"clientId": "i", "clientSecret": "s"}}}})
-MONITORED = minimal_values_with("serviceMonitor.enabled", True)
+INLINE_API_KEY = merged(IMAGE, HOOK_TOKEN, {"config": {"auth": {"single": {"clientId": "i", "clientSecret": "s"}}}})
+WITH_SERVICE_MONITOR = minimal_values_with("serviceMonitor.enabled", True)
 ROLE_FROM_SECRETS = vault(**VAULT_ROLE_FROM_SECRETS)
 VAULT_CA = vault(roleId="r", roleSecret="s", ca={"configMap": "c"})
 VOLUME = {"name": "held", "emptyDir": {}}
@@ -67,8 +67,8 @@ CHANGED = {  # for each value: an installation that uses it, and another valid v
         merged(MINIMAL_VALUES, {"config": {"auth": {"multi": {"vault": {"address": "https://v"}}}}}),
         "multi",
     ),
-    "config.auth.single.clientId": (SINGLE, "other"),
-    "config.auth.single.clientSecret": (SINGLE, "other"),
+    "config.auth.single.clientId": (INLINE_API_KEY, "other"),
+    "config.auth.single.clientSecret": (INLINE_API_KEY, "other"),
     f"{VAULT}.address": (APPROLE, "https://other"),
     f"{VAULT}.auth": (merged(APPROLE, nested(f"{VAULT}.role", "x")), "kubernetes"),
     f"{VAULT}.role": (vault(auth="kubernetes", role="x"), "other"),
@@ -132,8 +132,8 @@ CHANGED = {  # for each value: an installation that uses it, and another valid v
     "networkPolicy.metricsFrom": (MINIMAL_VALUES, [{"podSelector": {}}]),
     "metricsService.type": (MINIMAL_VALUES, "NodePort"),
     "serviceMonitor.enabled": (MINIMAL_VALUES, True),
-    "serviceMonitor.interval": (MONITORED, "1m"),
-    "serviceMonitor.labels": (MONITORED, {"a": "b"}),
+    "serviceMonitor.interval": (WITH_SERVICE_MONITOR, "1m"),
+    "serviceMonitor.labels": (WITH_SERVICE_MONITOR, {"a": "b"}),
     "kubeStateMetrics.enabled": (MINIMAL_VALUES, False),
     "admission.deletionProtection.enabled": (MINIMAL_VALUES, False),
     "admission.inUse.enabled": (MINIMAL_VALUES, False),
@@ -181,12 +181,12 @@ CHANGED = {  # for each value: an installation that uses it, and another valid v
     "prometheusRule.labels": (minimal_values_with("prometheusRule.enabled", True), {"a": "b"}),
 }
 READ_BY_HELM = {"enabled", "metacontroller.global"}  # the templates do not use these
-ONLY_REFUSED = {"controller.manager.args", "metricsService.ports", "vault", f"{VAULT}.auto", "config.auth.multi.setup"}
+GO_CHART_ONLY = {"controller.manager.args", "metricsService.ports", "vault", f"{VAULT}.auto", "config.auth.multi.setup"}
 """Values of the Go operator's chart that exist only for a useful error message (test_refusals.py)."""
 
 
 def test_every_chart_value_is_listed_in_a_table_of_this_file():
-    assert {value.path for value in VALUES} == set(CHANGED) | ONLY_REFUSED | READ_BY_HELM
+    assert {value.path for value in VALUES} == set(CHANGED) | GO_CHART_ONLY | READ_BY_HELM
 
 
 def applied_files(values) -> dict[str, str] | None:
@@ -231,19 +231,19 @@ def process_inputs(found) -> tuple[dict, dict, dict]:
 EXISTING_SECRET_DATA = dict.fromkeys(("client-id", "client-secret", "role-id", "role-secret"), "made-up")
 
 
-@pytest.mark.parametrize("mode", INSTALLATIONS)
+@pytest.mark.parametrize("installation", INSTALLATIONS)
 @pytest.mark.field_case(109)
-def test_the_operator_accepts_the_charts_settings(mode):
-    found = render(INSTALLATIONS[mode])
+def test_the_operator_accepts_the_charts_settings(installation):
+    found = render(INSTALLATIONS[installation])
     loaded = Settings.load(*process_inputs(found))
     assert loaded.faults == ()
-    old_host = mode.startswith("go chart")  # those values name a login host that Aruba has left
+    old_host = installation.startswith("go chart")  # those values name a login host that Aruba has left
     assert [warning.partition(":")[0] for warning in loaded.warnings] == (["keycloak-url"] if old_host else [])
 
 
-@pytest.mark.parametrize("mode", INSTALLATIONS)
-def test_the_arguments_are_valid_and_their_folders_are_mounted(mode):
-    found = render(INSTALLATIONS[mode])
+@pytest.mark.parametrize("installation", INSTALLATIONS)
+def test_the_arguments_are_valid_and_their_folders_are_mounted(installation):
+    found = render(INSTALLATIONS[installation])
     command, *words = container(found)["args"]
     assert command == "serve"
     parser = argparse.ArgumentParser()
@@ -367,9 +367,9 @@ def test_a_second_key_can_hold_both_tokens_during_a_rotation():
     assert hook["authorization"]["secretRef"]["key"] == "token"
 
 
-@pytest.mark.parametrize("mode", INSTALLATIONS)
-def test_secret_values_appear_only_in_the_secret(mode):
-    for item in render(INSTALLATIONS[mode]):
+@pytest.mark.parametrize("installation", INSTALLATIONS)
+def test_secret_values_appear_only_in_the_secret(installation):
+    for item in render(INSTALLATIONS[installation]):
         if item["kind"] != "Secret":
             assert "not-a-secret" not in str(item)  # the clientSecret in INSTALLATIONS
     assert only("Secret", render(INSTALLATIONS["keys in values"]), HOOKS_NAME)

@@ -25,7 +25,7 @@ def test_serve_waits_until_wrong_settings_are_corrected(start_serve):
     for key, text in API_KEY.items():
         (serve.secret / key).write_text(text)
     serve.wait_until_serving()
-    assert serve.readiness().status == 200
+    assert serve.readiness().status == 200  # requests /readyz
     (serve.config / "listing-age").write_text("soon")
     assert serve.readiness().status == 200
     (note,) = serve.readiness().json["notes"]

@@ -7,18 +7,18 @@ import asyncio
 from hooks.kube.send_queue import MAX_IN_FLIGHT, MAX_QUEUED, SendQueue
 
 
-def slow_queue(length: int) -> tuple[SendQueue[int], list[int]]:
+def slow_queue(max_per_sender: int) -> tuple[SendQueue[int], list[int]]:
     sent: list[int] = []
 
     async def send(message: int) -> None:
         sent.append(message)
         await asyncio.sleep(1)
 
-    return SendQueue(send, length), sent
+    return SendQueue(send, max_per_sender), sent
 
 
 async def test_a_sender_with_many_messages_loses_only_its_own_and_lets_others_pass() -> None:
-    outbox, sent = slow_queue(length=3)
+    outbox, sent = slow_queue(max_per_sender=3)
     # False means that the oldest message was dropped.
     assert [outbox.put(number, "loud") for number in range(5)] == [True, True, True, False, False]
     assert outbox.put(9, "quiet")
@@ -29,7 +29,7 @@ async def test_a_sender_with_many_messages_loses_only_its_own_and_lets_others_pa
 
 async def test_memory_and_connections_are_limited_for_all_senders_together() -> None:
     outbox, sent = slow_queue(MAX_QUEUED)
-    for rounds in (1, 2):
+    for round_number in (1, 2):
         assert sum(outbox.put(number, str(number % 10)) for number in range(MAX_QUEUED + 50)) == MAX_QUEUED
         await outbox.drain(0.5)  # ends before the first sends do, and drops the rest
-        assert len(sent) == rounds * MAX_IN_FLIGHT
+        assert len(sent) == round_number * MAX_IN_FLIGHT

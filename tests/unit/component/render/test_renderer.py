@@ -17,33 +17,33 @@ from hooks.component.render.renderer import Renderer
 from tests.support.rendering import InProcessWorker, build_render_job, config_map_template, render_error
 
 
-def answering(value):
+def lookup_returning(value):
     async def ask(question):
         return value if isinstance(value, KubeFailure) else (value, "")  # the object, and no error
 
     return ask
 
 
-FINDS_NOTHING = answering(None)  # answers each `lookup` of a template with no object
+FINDS_NOTHING = lookup_returning(None)  # answers each `lookup` of a template with no object
 JOB_WITH_LOOKUP = build_render_job({"a.yaml": config_map_template('(lookup "v1" "Secret" "a" "b").text')})
 
 
 async def test_a_result_is_kept_until_its_version_or_an_answer_changes():
     caching = Renderer(WorkerPool([InProcessWorker()]))
-    first = await caching.render("uid", JOB_WITH_LOOKUP, answering({"text": "old"}))
-    assert await caching.render("uid", JOB_WITH_LOOKUP, answering({"text": "old"})) is first
-    changed = await caching.render("uid", JOB_WITH_LOOKUP, answering({"text": "new"}))
+    first = await caching.render("uid", JOB_WITH_LOOKUP, lookup_returning({"text": "old"}))
+    assert await caching.render("uid", JOB_WITH_LOOKUP, lookup_returning({"text": "old"})) is first
+    changed = await caching.render("uid", JOB_WITH_LOOKUP, lookup_returning({"text": "new"}))
     assert [result.objects[0]["data"]["text"] for result in (first, changed)] == ["old", "new"]
-    await caching.render("uid", JOB_WITH_LOOKUP._replace(digest="next"), answering({"text": "new"}))
-    await caching.render("another uid", JOB_WITH_LOOKUP, answering({"text": "new"}))
+    await caching.render("uid", JOB_WITH_LOOKUP._replace(digest="next"), lookup_returning({"text": "new"}))
+    await caching.render("another uid", JOB_WITH_LOOKUP, lookup_returning({"text": "new"}))
     assert caching.renders == 4  # only the second call came from the cache
 
 
 async def test_a_failed_lookup_never_counts_as_a_missing_object():
     caching, failure = Renderer(WorkerPool([InProcessWorker()])), KubeFailure("no answer")
-    assert await caching.render("uid", JOB_WITH_LOOKUP, answering(failure)) is failure
+    assert await caching.render("uid", JOB_WITH_LOOKUP, lookup_returning(failure)) is failure
     await caching.render("uid", JOB_WITH_LOOKUP, FINDS_NOTHING)
-    assert await caching.render("uid", JOB_WITH_LOOKUP, answering(failure)) is failure
+    assert await caching.render("uid", JOB_WITH_LOOKUP, lookup_returning(failure)) is failure
 
 
 @pytest.mark.parametrize("limit", ["MAX_LOOKUPS", "MAX_ANSWER_BYTES"])

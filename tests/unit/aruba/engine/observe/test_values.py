@@ -12,8 +12,8 @@ from tests.unit.aruba.engine.builders import (
     CATALOG,
     UID,
     cloud_resource,
-    linked_resource,
-    object_under_test,
+    linked_resource,  # a cloud resource with these URIs in `linkedResources`
+    object_under_test,  # an object with the spec of its kind's sample, in which `spec` replaces fields
     ref,
     unready_object,
 )
@@ -100,12 +100,12 @@ def test_references_are_compared_by_id_once_they_are_resolved() -> None:
     assert (desired["elasticIPReference"], desired["dataVolumeReferences"]) == ("addr-id", EMPTY_SET)
 
 
-ADDRESS = "/projects/P/providers/Aruba.Network/elasticIps/"
+ELASTIC_IPS_PATH = "/projects/P/providers/Aruba.Network/elasticIps/"
 
 
 @pytest.mark.parametrize(
     ("links", "expected"),
-    [([ADDRESS + "E1"], {"e1"}), ([ADDRESS + "E1/", ADDRESS + "E2"], {"e1", "e2"})],
+    [([ELASTIC_IPS_PATH + "E1"], {"e1"}), ([ELASTIC_IPS_PATH + "E1/", ELASTIC_IPS_PATH + "E2"], {"e1", "e2"})],
 )
 def test_a_single_reference_is_read_from_the_links(links: list[str], expected: Any) -> None:
     actual = actual_values(CATALOG["CloudServer"], linked_resource(*links))["elasticIPReference"]
