@@ -48,7 +48,7 @@ async def test_reconcile_repairs_drift_and_runs_no_hook(user, runs) -> None:
         await user.patch("ConfigMap", "a", {"data": {"text": "edited"}})
         assert (await kubectl("component reconcile app")).startswith("Component default/app is Ready\n")
         assert await config_map_text(user, "a") == "hello"
-    assert runs.take_started() == ["migrate"]
+    assert runs.take_started() == ["migrate"]  # the Jobs and Pods that have started since the last call
     assert not any(item.get("due") for item in (await user.status())["inventory"])  # no reapply is outstanding
     await user.patch("ConfigMap", "a", {"data": {"text": "edited"}})
     await asyncio.sleep(700)  # longer than the default requeue interval
@@ -105,14 +105,14 @@ async def test_suspending_a_child_component_lasts_although_its_parent_applies_it
     assert await config_map_text(user, "a") == "edited"
     await kubectl("component resume components inner")
     assert await config_map_text(user, "a") == "hello"
-    cluster.net.cut(HOOKS)
+    cluster.net.cut(HOOKS)  # the operator's webhooks become unreachable
     with pytest.raises(CommandError, match=r"within 5s\. To check the operator, run `kubectl component doctor"):
         await kubectl("component reconcile app --timeout 5s")
 
 
 async def test_reconcile_tries_a_failed_upgrade_again_and_resume_does_not(user) -> None:
     kubectl = Commands(user)
-    await deploy_versions(user, count=1)
+    await deploy_versions(user, count=1)  # installs version 1, with automatic rollbacks
     await user.set_manifests(*version_manifests("2", takes="never"))
     await until_rolled_back(user)
     assert "reconcile" not in await kubectl("component why app")
@@ -161,7 +161,7 @@ async def test_objects_in_another_cluster_are_not_looked_up_here(cluster, user) 
 
 
 async def test_cloud_objects_are_below_their_component_and_lead_to_the_cause() -> None:
-    async with both_operators() as (user, system):
+    async with both_operators() as (user, system):  # clients of the Component and of the Aruba operator
         kubectl = Commands(user)
         await user.apply(blueprint("prj-a", *CLOUD_MANIFESTS), component("prj-a"))
         await system.apply(vpc("net-b", "team"))  # in the Namespace `team`, outside the Component

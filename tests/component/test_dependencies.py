@@ -48,9 +48,9 @@ async def test_a_dependency_with_the_same_source_is_upgraded_first(user) -> None
 
 
 @pytest.mark.quick
-@pytest.mark.parametrize("way", ["deleted", "edited"])
+@pytest.mark.parametrize("depender_change", ["deleted", "edited"])
 @pytest.mark.component_scenario(81)
-async def test_a_dependency_is_deleted_after_its_depender(cluster, user, way) -> None:
+async def test_a_dependency_is_deleted_after_its_depender(cluster, user, depender_change) -> None:
     await user.apply(*component_depending_on("db"), *component_depending_on("web", "db"))
     await user.until_state("Ready", "web")
     await user.delete("Component", "db")
@@ -61,7 +61,7 @@ async def test_a_dependency_is_deleted_after_its_depender(cluster, user, way) ->
     await asyncio.sleep(100)
     assert sum(path.endswith("/components/db") for _, path in cluster.requests) <= 2, "it is rarely polled"
     assert await user.get("ConfigMap", "db")
-    if way == "deleted":
+    if depender_change == "deleted":
         await user.delete_and_wait("Component", "web")
     else:
         await user.patch("Component", "web", {"spec": {"dependencies": None}})
@@ -132,7 +132,7 @@ async def test_a_dependency_in_another_namespace_counts_only_if_the_setting_allo
 async def test_invalid_dependencies_are_an_error_and_do_not_block_the_deletion(user, names, text) -> None:
     await user.apply(*component_depending_on("app", *names))
     await user.until_status("Error", text)
-    await user.remove()
+    await user.remove()  # deletes the Component and its Blueprint, and waits until both are gone
 
 
 async def test_the_edit_that_closes_a_cycle_finds_it_while_the_others_are_still_ready(cluster, user) -> None:

@@ -1,4 +1,4 @@
-"""A parent asks before it prunes a child Component with a protected object."""
+"""A Component needs a confirmation to prune a child Component that has a protected object."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ async def confirm(user, name: str) -> None:
 async def test_a_confirmation_does_not_apply_to_a_child_that_was_created_again(user) -> None:
     child, other = yaml.safe_dump(component("child")), config_map("a")
     await user.install_crd(crd_manifest(GROUP, kind_description=PROTECTABLE_KIND))
-    await user.apply(blueprint("child", custom_object(GROUP, "w")))
+    await user.apply(blueprint("child", custom_object(GROUP, "w")))  # the Widget `w`
     await user.install(child, other)
     await user.patch("Widget", "w", {"metadata": {"annotations": {f"{GROUP}/protected": "yes"}}})
     await user.set_manifests(other)

@@ -89,10 +89,10 @@ async def test_values_come_from_files_then_from_objects_then_from_the_spec(user,
     await user.deploy_files(files, **spec)
     await user.until_status("Pending", "ConfigMap default/same does not exist: create it")
     await user.apply(config_map_with("same", values="{c: 3, d: 3}"))
-    await until_rendered_text(user, "1 2 3 4 5")
+    await until_rendered_text(user, "1 2 3 4 5")  # the text of the ConfigMap `shown`
     await user.deploy_files(files | {"env/live.yaml": "b: 9"}, **spec)
     await until_rendered_text(user, "1 9 3 4 5")
-    assert (await plan(user, config_map_with("same", values="c: 7"))).verbs == {"shown": "change"}
+    assert (await plan(user, config_map_with("same", values="c: 7"))).verbs == {"shown": "change"}  # planned actions
     binary = {"data": None, "binaryData": {"values": b64encode("c: 8".encode("utf-16")).decode()}}
     await user.patch("ConfigMap", "same", binary)
     await until_rendered_text(user, "1 9 8 4 5", within=700)  # the next regular pass
@@ -134,7 +134,7 @@ async def test_variables_come_from_a_watched_config_map(user) -> None:
 async def test_a_wrong_expression_is_refused_before_any_hook(user, runs) -> None:
     await user.deploy_files(chart(a=config_map("a"), hook=hook_job("hook", "pre-install")), **health_check("data.a =="))
     await user.until_status("Error", "healthCheckExprs[0].current is not valid CEL, at 1:10")
-    assert runs.take_started() == []
+    assert runs.take_started() == []  # no Job or Pod has started
 
 
 @pytest.mark.parametrize(

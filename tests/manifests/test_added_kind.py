@@ -8,7 +8,7 @@ import yaml
 from hooks.cli import generate
 from tests.manifests.commands import add_kind, empty_checkout, run
 
-TOY = '''
+TOY_MODULE = '''
 """Toy: a kind that a test adds."""
 from typing import Annotated, Literal
 
@@ -60,8 +60,8 @@ def test_one_file_adds_a_kind(tmp_path, monkeypatch):
     root = empty_checkout(tmp_path / "top")
     folder = tmp_path / "more"
     folder.mkdir()
-    (folder / "toy.py").write_text(TOY)
-    add_kind(monkeypatch, folder, "toy")
+    (folder / "toy.py").write_text(TOY_MODULE)
+    add_kind(monkeypatch, folder, "toy")  # makes toy.py a module of hooks.aruba.kinds for this test
     assert run(generate, "--root", str(root)) == 0
 
     crd = yaml.safe_load((root / "crds" / "toys.yaml").read_text())

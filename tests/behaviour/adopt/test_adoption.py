@@ -95,7 +95,7 @@ async def test_a_resource_with_the_owner_tag_of_a_deleted_object_is_adopted_only
 ) -> None:
     """With another policy, the message names the annotations to set."""
     async with running_system() as system:
-        ids = await create_resource_and_adopt_prerequisites(system, kind, keep_tags=True)
+        ids = await create_resource_and_adopt_prerequisites(system, kind, keep_tags=True)  # it keeps its owner tag
         since = await last_call_number(system)
         await system.apply(with_annotations(kinds.subject(kind), adoption_policy=policy))
         resource = ids[kind, kinds.name(kind)]

@@ -38,14 +38,14 @@ async def assert_deletion_waits(system: System, kind: str, reason: str = "Tenant
 
 
 @pytest.mark.quick
-@pytest.mark.parametrize(("kind", "variant"), [*((kind, "problem") for kind in kinds.WITH_ID), ("VPC", "bare")])
-async def test_a_deletion_waits_while_the_whole_tenant_looks_empty(kind: str, variant: str) -> None:
+@pytest.mark.parametrize(("kind", "body_type"), [*((kind, "problem") for kind in kinds.WITH_ID), ("VPC", "bare")])
+async def test_a_deletion_waits_while_the_whole_tenant_looks_empty(kind: str, body_type: str) -> None:
     """The object is kept for two propagation windows. If the tenant is visible again, the resource is deleted."""
     async with running_system(environ=SHORT_LISTING_AGE) as system:
         await system.apply(another_project())
         resource = await kinds.create_subject(system, kind)
         since = await last_call_number(system)
-        await system.inject_faults(*EMPTY_TENANT[variant])  # 404 with a JSON problem document, or without a body
+        await system.inject_faults(*EMPTY_TENANT[body_type])  # 404 with a JSON problem document, or without a body
         await system.delete(kind, kinds.name(kind))
         await asyncio.sleep(115)  # just under two windows
         await assert_deletion_waits(system, kind)

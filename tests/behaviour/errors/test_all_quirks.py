@@ -25,14 +25,14 @@ def demo_manifests() -> str:
     return (REPO_ROOT / "hooks/cli/demo/shop.yaml").read_text()
 
 
-PRESET = {"projectPreset": True}  # a new project contains a default VPC
+DEFAULT_VPC = {"projectPreset": True}  # a new project contains a default VPC
 NO_BODY = {"thinCreate": "noBody"}  # the response to a create has no body
-CASES = [(tutorial_manifests, PRESET), (demo_manifests, NO_BODY)]
+CASES = [(tutorial_manifests, DEFAULT_VPC), (demo_manifests, NO_BODY)]
 EXHAUSTIVE_CASES = [
     (tutorial_manifests, {}),
     (tutorial_manifests, NO_BODY),
     (demo_manifests, {}),
-    (demo_manifests, PRESET),
+    (demo_manifests, DEFAULT_VPC),
 ]
 """Only `make exhaustive` runs these combinations."""
 

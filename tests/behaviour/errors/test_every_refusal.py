@@ -93,10 +93,12 @@ FAULT_SECONDS = 70
 class ErrorResponseHarness(ObjectPerResponse):
     """Has one object for each response, which is called a case. Checks its status, retries and recovery."""
 
-    def __init__(self, system: System, kind: str, write: str, table: dict[str, ExpectedStatus]) -> None:
-        self.write = write
+    def __init__(self, system: System, kind: str, operation: str, table: dict[str, ExpectedStatus]) -> None:
+        self.operation = operation
         self.expected = (
-            table if kind == KIND_WITH_ALL_RESPONSES[write] else {case: table[case] for case in ONE_RESPONSE_PER_CLASS}
+            table
+            if kind == KIND_WITH_ALL_RESPONSES[operation]
+            else {case: table[case] for case in ONE_RESPONSE_PER_CLASS}
         )
         super().__init__(system, kind, {case: RESPONSES[case] for case in self.expected})
 
@@ -130,7 +132,7 @@ class ErrorResponseHarness(ObjectPerResponse):
             if expected is INVALID:
                 assert len(tries) in (3, 4), case  # at 0, 15, 30 and 60 s
                 assert_invalid_request_backoff(tries, attempts=len(tries))
-            at_once = case == "401" and self.write != "creating"
+            at_once = case == "401" and self.operation != "creating"
             assert (pauses[0] < 0.5) if at_once else (min(pauses) >= 0.5), case
 
     async def assert_recovery(self, tag: str) -> None:

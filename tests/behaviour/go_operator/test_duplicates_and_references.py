@@ -85,7 +85,7 @@ async def test_a_server_waits_until_its_boot_volume_is_ready() -> None:
         await system.set_quirks(neverSettle=None)
         async with recording(system) as history:
             await system.until(system.all_active, within=60)
-        ready = first_in_phase(history.of("BlockStorage", "shop"), "Active").at
+        ready = first_in_phase(history.of("BlockStorage", "shop"), "Active").at  # when the volume became Active
         [post] = await kinds.create_requests(system, "CloudServer")
         assert post["status"] == 201
         assert 0 < (arrival_time(post) - ready).total_seconds() < 3

@@ -28,7 +28,7 @@ pytestmark = pytest.mark.every_kind
 ANY_ADDRESS = {"type": "Ip", "value": "0.0.0.0/0"}
 
 
-def rule(name: str, protocol: str, port: str | None = None, **target: str) -> Object:
+def rule(name: str, protocol: str, port: str | None = None, **target: str) -> Object:  # a SecurityRule
     spec = {**kinds.subject("SecurityRule")["spec"], "protocol": protocol, "target": target or ANY_ADDRESS}
     spec.pop("port")
     return cloud_object("SecurityRule", name, spec if port is None else {**spec, "port": port})
@@ -293,16 +293,16 @@ async def test_only_the_volume_that_was_detached_in_the_cloud_is_attached_again(
         ids = {name: (await system.status("BlockStorage", name))["resourceID"] for name in ("vol-a", "vol-b")}
         server = (await system.status("CloudServer", "shop"))["resourceID"]
         await detach_in_cloud(system, server, ids["vol-b"])
-        await system.until(lambda: has_attached(system, [ids["vol-a"]]), within=60)
+        await system.until(lambda: has_data_volumes(system, [ids["vol-a"]]), within=60)
         await system.admin("POST", f"resources/{server}", {"state": "Active"})
-        await system.until(lambda: has_attached(system, sorted(ids.values())), within=90)
+        await system.until(lambda: has_data_volumes(system, sorted(ids.values())), within=90)
         _, again = [
             row for row in await system.calls(method="POST", path=ATTACH_PATH) if row["requestBody"]["volumesToAttach"]
         ]
         assert [last_segment(volume["uri"]) for volume in again["requestBody"]["volumesToAttach"]] == [ids["vol-b"]]
 
 
-async def has_attached(system: System, wanted: list[str]) -> bool:
+async def has_data_volumes(system: System, wanted: list[str]) -> bool:
     return sorted((await system.status("CloudServer", "shop")).get("dataVolumeIDs") or []) == wanted
 
 

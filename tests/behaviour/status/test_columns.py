@@ -41,7 +41,7 @@ async def create_ready_objects() -> dict[str, Object]:
 async def create_with_status(tool: Kubectl, item: Object) -> None:
     """Installs the CRD and creates the object with its status, without an operator."""
     definition = next(crd for crd in crds(discover()) if crd["spec"]["names"]["kind"] == item["kind"])
-    await tool.ok("create", "-f", "-", stdin=definition)
+    await tool.ok("create", "-f", "-", stdin=definition)  # `ok` runs kubectl and asserts that it succeeds
     bare = {**item, "metadata": {"name": item["metadata"]["name"]}}
     await tool.ok("create", "-f", "-", stdin=bare)
     status = json.dumps({"status": item["status"]})
@@ -62,7 +62,7 @@ async def columns(tool: Kubectl, *arguments: str) -> dict[str, str]:
 async def test_a_server_shows_its_flavor_and_addresses(tmp_path: Path, ready_objects: dict[str, Object]) -> None:
     """`-o wide` adds the cloud's state, all addresses, the ID and the message."""
     server, address = ready_objects["CloudServer"]["status"], ready_objects["ElasticIP"]["status"]
-    async with kubectl(tmp_path) as tool:
+    async with kubectl(tmp_path) as tool:  # the real kubectl, connected to a new fake API server
         await create_with_status(tool, ready_objects["CloudServer"])
         wide = await columns(tool, "cloudserver", "-o", "wide")
         assert wide.pop("AGE") != ""

@@ -12,8 +12,8 @@ from hooks.fakes.metacontroller.composite import Composite
 from tests.fakes.metacontroller.harness import composite
 
 
-def with_webhook(**webhook):
-    raw = composite(hooks=("sync",))
+def parse_webhook(**webhook):
+    raw = composite(hooks=("sync",))  # the manifest of a CompositeController
     raw["spec"]["hooks"]["sync"]["webhook"] = webhook
     return Composite.parse(raw).webhooks["sync"]
 
@@ -25,15 +25,16 @@ def with_webhook(**webhook):
 def test_time_outs_are_go_durations(timeout, seconds):
     """metacontroller.md §1.3: the default, also for zero, is 10 s."""
     more = {} if timeout is None else {"timeout": timeout}
-    assert with_webhook(url="http://x", **more).timeout == seconds
+    assert parse_webhook(url="http://x", **more).timeout == seconds
 
 
 def test_a_service_becomes_a_url():
     """metacontroller.md §1.3: no `.svc`, port 80 for every protocol; `url` takes precedence."""
     service = {"name": "op", "namespace": "sys"}
-    assert with_webhook(service=service, path="/sync").url == "http://op.sys:80/sync"
-    assert with_webhook(service=service | {"port": 8443, "protocol": "https"}, path="/s").url == "https://op.sys:8443/s"
-    assert with_webhook(service=service, path="/sync", url="http://x/").url == "http://x/"
+    assert parse_webhook(service=service, path="/sync").url == "http://op.sys:80/sync"
+    https_service = service | {"port": 8443, "protocol": "https"}
+    assert parse_webhook(service=https_service, path="/s").url == "https://op.sys:8443/s"
+    assert parse_webhook(service=service, path="/sync", url="http://x/").url == "http://x/"
 
 
 def test_all_generated_controllers_are_supported():

@@ -20,7 +20,7 @@ from tests.manifests.chart.rendering import (
 from tests.manifests.chart.test_render import schema_errors
 from tools.charts import NAMESPACE
 
-POD = {
+POD_SPEC_VALUES = {
     "runtimeClassName": "gvisor",
     "dnsPolicy": "None",
     "dnsConfig": {"nameservers": ["192.0.2.1"]},
@@ -34,7 +34,7 @@ ALL_OPTIONS = merged(
         "image": {"registry": "other.example", "repository": "aruba", "tag": "1", "pullSecrets": [{"name": "a"}]},
         "fullnameOverride": "cloud",
         "commonLabels": {"team": "1", "app.kubernetes.io/name": "other"},
-        "controller": {**POD, "revisionHistoryLimit": 0, "deploymentAnnotations": {"a": "b"}},
+        "controller": {**POD_SPEC_VALUES, "revisionHistoryLimit": 0, "deploymentAnnotations": {"a": "b"}},
         "metacontroller": {"enabled": True},
         "tls": {"ca": PEM, "certManager": {"enabled": True, "issuerRef": {"name": "ours"}}},
         "extraObjects": [
@@ -52,7 +52,7 @@ def test_both_workloads_get_registry_pull_secrets_and_pod_values(kind, image):
     item = only(kind, render(ALL_OPTIONS))
     pod = item["spec"]["template"]
     assert schema_errors(json.dumps(item)) == ()
-    assert POD.items() <= pod["spec"].items()
+    assert POD_SPEC_VALUES.items() <= pod["spec"].items()
     assert pod["spec"]["imagePullSecrets"] == [{"name": "a"}, {"name": "b"}]
     assert pod["spec"]["containers"][0]["image"] == f"mirror.example/{image}"
     assert item["spec"]["selector"]["matchLabels"].items() <= pod["metadata"]["labels"].items()
@@ -93,4 +93,4 @@ def test_only_the_charts_metacontroller_may_call():
     ],
 )
 def test_contradictions_are_refused(path, value, message):
-    assert message in render_error(merged(ALL_OPTIONS, nested(path, value)))
+    assert message in render_error(merged(ALL_OPTIONS, nested(path, value)))  # `nested` expands the dotted path

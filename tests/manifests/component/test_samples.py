@@ -1,4 +1,4 @@
-"""The samples of the Component operator: valid, complete, and made for each other."""
+"""The samples of the Component operator: valid, complete, and the Component matches the Blueprint."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ KINDS = {kind.names["kind"]: kind for kind in served_kinds()}
 @pytest.mark.parametrize("size", ["minimal", "full"])
 async def test_the_component_uses_the_blueprint(size):
     blueprint, component = (KINDS[kind].samples[size] for kind in ("Blueprint", "Component"))
-    client = await component_api()
+    client = await component_api()  # a client of a new fake API server with the CRDs
     for sample in (blueprint, component):
         response = await create(client, sample)
         assert response.status_code == 201, response.text
@@ -27,7 +27,7 @@ async def test_the_component_uses_the_blueprint(size):
 
 
 def test_the_full_samples_have_every_field():
-    """A digest would be outdated after each change of the Blueprint. The two other fields are set by `deploy`."""
+    """A digest would be outdated after each change of the Blueprint. `deploy` sets the two other omitted fields."""
     shown = {kind: set(KINDS[kind].samples["full"]["spec"]) for kind in ("Component", "Blueprint")}
     assert shown["Component"] == set(KINDS["Component"].spec["properties"]) - {"digest"}
     assert shown["Blueprint"] == set(KINDS["Blueprint"].spec["properties"]) - {"secretFilesDigest", "archive"}

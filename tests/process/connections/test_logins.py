@@ -95,7 +95,7 @@ async def test_a_plugin_that_fails_or_gives_rejected_tokens_runs_again_only_afte
 
 
 async def test_a_new_certificate_gets_a_new_connection(tmp_path) -> None:
-    files = {"config": kubeconfig(user=plugin())}
+    files = {"config": kubeconfig(user=plugin())}  # the user has an exec plugin, the file `login`
     for name in ("login", "next"):
         issued = issue(name, CLIENT_CA)
         files[name] = plugin_script(clientCertificateData=issued.pem, clientKeyData=issued.key())
@@ -129,7 +129,7 @@ async def test_helm_renews_an_expired_token_before_it_is_rejected(tmp_path, monk
 
 
 @pytest.mark.parametrize(
-    ("files", "listed", "message"),
+    ("files", "listed", "message"),  # `listed` is the value of KUBECONFIG
     [
         ({"config": kubeconfig(user={"auth-provider": {"name": "oidc"}})}, "$DIR/config", "use an exec plugin"),
         ({".kube/config": kubeconfig()}, ":", "names no file that exists"),

@@ -18,7 +18,7 @@ from tests.process.vault.clock import AdjustableClock
 from tests.process.vault.mounts import CREDENTIAL, OTHER_CREDENTIAL, VaultMounts, credential_cache, reader_for
 from tests.process.vault.proxy import FakeResponse, Proxy
 
-FOREIGN_RESPONSES = {
+OUTAGE_RESPONSES = {
     "a proxy's 404": FakeResponse(404, "<html>404 page not found</html>"),
     "a proxy's 403": FakeResponse(403, "<html>blocked</html>"),
     "a page in place of Vault": FakeResponse(200, "<html>welcome</html>"),
@@ -37,6 +37,7 @@ FOREIGN_RESPONSES = {
 
 @pytest.mark.field_case(75)
 def test_reads_fail_while_vault_is_sealed_and_work_afterwards(unshared_bao: OpenBao) -> None:
+    # `unshared_bao` is an OpenBao server for this test alone. "kv" and "approle" are mount paths.
     reader = VaultMounts(unshared_bao, "kv", "approle").create().reader(clock=(clock := AdjustableClock()))
     unshared_bao.seal()
     lookup = reader.look_up("t-100")  # t-100 is a tenant, and CREDENTIAL is its API key
@@ -68,16 +69,16 @@ def test_reads_work_again_after_vault_has_lost_its_storage(unshared_bao: OpenBao
     assert reader.look_up("t-100").credential == CREDENTIAL
 
 
-@pytest.mark.parametrize("name", FOREIGN_RESPONSES)
+@pytest.mark.parametrize("name", OUTAGE_RESPONSES)
 def test_a_response_that_is_not_from_vault_counts_as_an_outage(mounts: VaultMounts, proxy: Proxy, name: str) -> None:
     """Credentials stay in use. Neither the login nor the secret counts as rejected."""
     reader = mounts.reader(proxy.url, clock := AdjustableClock())
-    proxy.replacement = ("/login$", FOREIGN_RESPONSES[name])  # a pattern for the path, and the response
+    proxy.replacement = ("/login$", OUTAGE_RESPONSES[name])  # a pattern for the path, and the response
     assert reader.look_up("t-100").outcome is LookupOutcome.DOWN
     proxy.replacement = None
     clock.offset += DOWN_BACKOFF
     assert reader.look_up("t-100").credential == CREDENTIAL
-    proxy.replacement = ("/data/", FOREIGN_RESPONSES[name])
+    proxy.replacement = ("/data/", OUTAGE_RESPONSES[name])
     lookup = reader.look_up("t-100")
     assert lookup.outcome is LookupOutcome.DOWN
     assert lookup.text.startswith(f"Vault at {proxy.url} cannot be used: ")

@@ -8,19 +8,19 @@ from tests.process.vault.clock import AdjustableClock
 
 
 class LaggingVault:
-    """Accepts a token from two seconds after its login. Tokens are numbered; those up to `revoked` are revoked."""
+    """Accepts a token from two seconds after its login. Tokens are numbered, and revoked up to `last_revoked`."""
 
     def __init__(self, clock: AdjustableClock) -> None:
         self.clock = clock
         self.logins: list[float] = []
-        self.revoked = 0
+        self.last_revoked = 0
 
     def login(self, access: VaultConfig) -> VaultLease:
         self.logins.append(self.clock.monotonic())
         return VaultLease(str(len(self.logins)), seconds=3600, renewable=False)
 
     def is_token_valid(self, access: VaultConfig, token: str) -> bool:
-        return int(token) > self.revoked and self.clock.monotonic() - self.logins[int(token) - 1] >= 2
+        return int(token) > self.last_revoked and self.clock.monotonic() - self.logins[int(token) - 1] >= 2
 
     def read_api_key(self, access: VaultConfig, token: str, tenant: str) -> tuple[str, str]:
         if not self.is_token_valid(access, token):
@@ -36,7 +36,7 @@ def test_a_token_that_is_not_known_yet_is_an_outage_and_is_used_again() -> None:
         assert [reader.look_up("a").outcome for _ in range(2)] == [LookupOutcome.DOWN] * 2  # DOWN: an outage
         clock.offset += 3  # Vault knows the token by now
         assert (reader.look_up("a").outcome, len(vault.logins)) == (LookupOutcome.OK, logins)
-        vault.revoked = logins
+        vault.last_revoked = logins
 
 
 def test_a_revoked_token_is_no_outage_if_another_thread_has_replaced_it_meanwhile() -> None:
@@ -46,7 +46,7 @@ def test_a_revoked_token_is_no_outage_if_another_thread_has_replaced_it_meanwhil
     reader.look_up("a")
     clock.offset += 3
     assert reader.look_up("a").outcome is LookupOutcome.OK
-    vault.revoked, read = 1, vault.read_api_key
+    vault.last_revoked, read = 1, vault.read_api_key
 
     def read_while_another_thread_logs_in(access: VaultConfig, token: str, tenant: str) -> tuple[str, str]:
         vault.read_api_key = read

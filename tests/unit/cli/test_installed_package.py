@@ -14,7 +14,7 @@ from hooks.cli.local.running import _format_welcome
 from hooks.cli.shared.installation import install_command
 from hooks.cli.shared.local_cluster import default_state_dir, find_running, lock_state_dir, select_cluster
 
-LOCAL = {"KUBECONFIG": "local"}
+LOCAL_ENVIRON = {"KUBECONFIG": "local"}
 
 
 def selected_kubeconfig(environ, **options):
@@ -28,8 +28,8 @@ def test_the_local_cluster_counts_only_while_it_runs(tmp_path):
     home = {"HOME": str(tmp_path)}
     with ThreadPoolExecutor() as pool, lock_state_dir(default_state_dir(home)) as announce:
         early = pool.submit(find_running, default_state_dir(home))
-        announce(LOCAL)  # local mode publishes its environment
-        assert early.result() == LOCAL
+        announce(LOCAL_ENVIRON)  # local mode publishes its environment
+        assert early.result() == LOCAL_ENVIRON
         with pytest.raises(ValueError, match="already running"), lock_state_dir(default_state_dir(home)):
             pass
         assert selected_kubeconfig(home) == "local"
@@ -40,7 +40,7 @@ def test_the_local_cluster_counts_only_while_it_runs(tmp_path):
 def test_the_local_cluster_never_replaces_what_the_user_has_configured(tmp_path, capsys):
     home, cloud = {"HOME": str(tmp_path)}, {"secret_dir": None, "config_dir": None}  # options of cloud commands
     with lock_state_dir(default_state_dir(home)) as announce:
-        announce(LOCAL)
+        announce(LOCAL_ENVIRON)
         assert selected_kubeconfig(home | {"KUBECONFIG": "own"}) == "own"
         assert selected_kubeconfig(home | {"KUBECONFIG": "own"}, local=True) == "local"
         assert selected_kubeconfig(home, kubeconfig="own") is selected_kubeconfig(home, context="own") is None
@@ -55,7 +55,7 @@ def test_the_local_cluster_never_replaces_what_the_user_has_configured(tmp_path,
         assert "add --local" in capsys.readouterr().err
 
 
-GIT = {"url": "file:///a.git", "vcs_info": {"vcs": "git", "commit_id": "abc"}}
+GIT_DIRECT_URL = {"url": "file:///a.git", "vcs_info": {"vcs": "git", "commit_id": "abc"}}
 
 
 @pytest.mark.parametrize(
@@ -67,7 +67,7 @@ GIT = {"url": "file:///a.git", "vcs_info": {"vcs": "git", "commit_id": "abc"}}
         ("uv-receipt.toml", {"url": "file://TOP/my%20checkout"}, "uv tool install --force 'TOP/my checkout[x]'"),
         (
             "pipx_metadata.json",
-            GIT,
+            GIT_DIRECT_URL,
             "pipx install --force 'aruba-cloud-operator[x] @ git+file://localhost/a.git@abc'",
         ),
         ("pipx_metadata.json", {}, "pipx runpip tool install 'needed>=1'"),
@@ -97,13 +97,13 @@ def test_the_command_manifests_prints_the_objects_of_each_part_and_no_kustomizat
 
 
 def test_an_edited_file_is_overwritten_only_with_force(tmp_path, capsys):
-    words = ["manifests", "crds", "--to", str(tmp_path)]
-    assert main(words) == main(words) == 0  # unchanged files need no --force
+    argv = ["manifests", "crds", "--to", str(tmp_path)]
+    assert main(argv) == main(argv) == 0  # unchanged files need no --force
     (tmp_path / "crds/vpcs.yaml").write_text("mine")
-    assert main(words) == 1
+    assert main(argv) == 1
     assert "crds/vpcs.yaml" in capsys.readouterr().err
     assert (tmp_path / "crds/vpcs.yaml").read_text() == "mine"
-    assert main([*words, "--force"]) == 0
+    assert main([*argv, "--force"]) == 0
     assert (tmp_path / "crds/vpcs.yaml").read_text() != "mine"
 
 

@@ -1,4 +1,4 @@
-"""The filter finds a secret in each form that a message can give it, and leaves the rest readable."""
+"""The Redactor finds a secret in each form that a message can give it, and leaves the rest readable."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ SECRET_WITH_ESCAPES = 'a"b\\c  <ü>'
 LONG_SECRET = "correct-horse-battery-staple"
 
 
-def filtered(text: str, *secrets: str) -> str:
+def redact(text: str, *secrets: str) -> str:
     redactor = Redactor()
     redactor.learn_texts(secrets)
     redactor.allow(("shop-web", "Deployment"))  # these words are never hidden
@@ -47,15 +47,15 @@ def filtered(text: str, *secrets: str) -> str:
     ],
 )
 def test_a_secret_is_hidden_in_each_form_that_a_message_can_give_it(secret: str, quoted: str) -> None:
-    assert filtered(f'Invalid value: "{quoted}"', secret) == 'Invalid value: "(hidden)"'
+    assert redact(f'Invalid value: "{quoted}"', secret) == 'Invalid value: "(hidden)"'
 
 
-@pytest.mark.parametrize("place", range(2, len(LONG_SECRET)))
-def test_truncating_a_message_leaves_no_part_of_a_secret_visible(place: int) -> None:
-    assert filtered(one_line(f"is {LONG_SECRET} ok", place + 4), LONG_SECRET) == "is (hidden)…"
+@pytest.mark.parametrize("cut_at", range(2, len(LONG_SECRET)))
+def test_truncating_a_message_leaves_no_part_of_a_secret_visible(cut_at: int) -> None:
+    assert redact(one_line(f"is {LONG_SECRET} ok", cut_at + 4), LONG_SECRET) == "is (hidden)…"
     # A long message keeps 450 characters at each end.
-    message = f"{'#' * (450 - place)}{LONG_SECRET}{'#' * 500}{LONG_SECRET}{'#' * (450 - place)}"
-    redacted = filtered(to_failure(Response(422, json={"message": message})).text, LONG_SECRET)
+    message = f"{'#' * (450 - cut_at)}{LONG_SECRET}{'#' * 500}{LONG_SECRET}{'#' * (450 - cut_at)}"
+    redacted = redact(to_failure(Response(422, json={"message": message})).text, LONG_SECRET)
     assert redacted.replace("#", "").endswith(": (hidden) ... (hidden)")
 
 
@@ -65,8 +65,8 @@ def test_ordinary_values_leave_a_message_readable() -> None:
         'Deployment default/shop-web is not ready: 1 of 3, the Kubernetes API says "true" for the app. '
         "Set spec.serviceAccountName"
     )
-    assert filtered(text, values) == text
+    assert redact(text, values) == text
 
 
 def test_a_document_of_any_depth_is_read() -> None:
-    assert filtered("is swordfish", "a: " + "[" * 500_000 + "\nb: swordfish") == "is (hidden)"
+    assert redact("is swordfish", "a: " + "[" * 500_000 + "\nb: swordfish") == "is (hidden)"

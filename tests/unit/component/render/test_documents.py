@@ -16,13 +16,13 @@ def thing(**fields):
     return {"apiVersion": "v1", "kind": "Thing", **fields}
 
 
-def objects(text):
+def parse_objects(text):
     found, faults = find_objects({"a.yaml": text})
     assert not faults
     return found
 
 
-def fault(text):
+def only_fault(text):
     found, faults = find_objects({"a.yaml": text})
     assert not found
     (only,) = faults
@@ -50,13 +50,13 @@ def fault(text):
     ],
 )
 def test_scalars_get_the_types_that_kubernetes_gives_them(text, value):
-    (found,) = objects(f"{HEAD}a: {text}\n")
+    (found,) = parse_objects(f"{HEAD}a: {text}\n")
     assert found == thing(a=value)
     assert type(found["a"]) is type(value)
 
 
 def test_keys_are_texts():
-    assert objects(f"{HEAD}data: {{8080: a, on: b}}") == [thing(data={"8080": "a", "true": "b"})]
+    assert parse_objects(f"{HEAD}data: {{8080: a, on: b}}") == [thing(data={"8080": "a", "true": "b"})]
 
 
 @pytest.mark.parametrize("number", [2**53 + 1, -(2**53) - 1, 2**63 - 1, -(2**63)])
@@ -64,7 +64,7 @@ def test_keys_are_texts():
 def test_long_integers_keep_their_digits(number, form):
     text = form.format(number)
     text = f'{{"apiVersion": "v1", "kind": "Thing", "a": {text}}}' if text[0] == "{" else HEAD + text
-    (found,) = objects(text)
+    (found,) = parse_objects(text)
     assert found["a"] in (number, [number], {"b": number})
 
 
@@ -78,7 +78,7 @@ def test_long_integers_keep_their_digits(number, form):
     ],
 )
 def test_digits_in_texts_stay_text(text):
-    assert objects(f"{HEAD}a: |-\n  {text}\nb: {json.dumps(text)}") == [
+    assert parse_objects(f"{HEAD}a: |-\n  {text}\nb: {json.dumps(text)}") == [
         thing(a=text.replace("\n  ", "\n"), b=text),
     ]
 
@@ -102,21 +102,21 @@ def test_documents_are_separated_at_markers():
 ---
 null
 ---"""
-    assert objects(text) == [thing(a="---\nlast line\n"), thing(a="kept\n\n"), thing(a=3), thing(a=4)]
+    assert parse_objects(text) == [thing(a="---\nlast line\n"), thing(a="kept\n\n"), thing(a=3), thing(a=4)]
 
 
 def test_a_dashed_line_inside_a_text_is_no_marker():
-    assert objects(f'{HEAD}a: "\n-----BEGIN X\n"') == [thing(a=" -----BEGIN X ")]
+    assert parse_objects(f'{HEAD}a: "\n-----BEGIN X\n"') == [thing(a=" -----BEGIN X ")]
 
 
 def test_windows_line_ends_and_byte_order_mark():
     text = f"\ufeff---\n{HEAD}a: |\n  x\n---\n{HEAD}".replace("\n", "\r\n")
-    assert objects(text) == [thing(a="x\n"), thing()]
+    assert parse_objects(text) == [thing(a="x\n"), thing()]
 
 
 @pytest.mark.parametrize("text", ["", "\n\n", "# only a comment", "---\n---\n", "null", "{}"])
 def test_empty_documents_are_skipped(text):
-    assert objects(text) == []
+    assert parse_objects(text) == []
 
 
 def test_list_objects_are_replaced_by_their_items():
@@ -131,7 +131,7 @@ def test_list_objects_are_replaced_by_their_items():
             {"apiVersion": "v1", "kind": "AllowList", "spec": {}},
         ],
     }
-    assert objects(json.dumps(nested)) == [
+    assert parse_objects(json.dumps(nested)) == [
         *(thing(a=number) for number in (1, 2, 3, 4)),
         {"apiVersion": "v1", "kind": "AllowList", "spec": {}},
     ]
@@ -161,7 +161,7 @@ def test_list_objects_are_replaced_by_their_items():
     ],
 )
 def test_errors_name_the_file_and_the_line(text, message):
-    assert fault(text) == message
+    assert only_fault(text) == message
 
 
 def test_lines_count_from_the_start_of_the_file():
@@ -170,27 +170,27 @@ def test_lines_count_from_the_start_of_the_file():
     assert find_objects({"a.yaml": text}) == ([thing()], [message])
 
 
-def deep(levels):
+def nested_lists(levels):
     return f"{HEAD}a: {'[' * levels}{']' * levels}"
 
 
 @pytest.mark.parametrize("levels", [MAX_DEPTH, 5_000])
 def test_deep_objects_are_refused(levels):
-    assert fault(deep(levels)) == f"a.yaml, document 1: the object has more than {MAX_DEPTH} levels"
+    assert only_fault(nested_lists(levels)) == f"a.yaml, document 1: the object has more than {MAX_DEPTH} levels"
 
 
 def test_the_parser_refuses_still_deeper_ones():
-    assert fault(deep(50_000)) == "a.yaml, document 1, near line 3: exceeded max depth of 10000"
+    assert only_fault(nested_lists(50_000)) == "a.yaml, document 1, near line 3: exceeded max depth of 10000"
 
 
 def test_an_object_at_the_depth_limit_is_accepted():
-    assert len(objects(deep(MAX_DEPTH - 1))) == 1
+    assert len(parse_objects(nested_lists(MAX_DEPTH - 1))) == 1
 
 
 def test_aliases_cannot_fill_the_memory():
     rows = ["a: &a [x, x, x, x, x, x, x, x, x]"]
     rows += [f"{new}: &{new} [{', '.join([f'*{old}'] * 9)}]" for old, new in zip("abcdefgh", "bcdefghi", strict=True)]
-    assert fault(HEAD + "\n".join(rows)) == "a.yaml, document 1: document contains excessive aliasing"
+    assert only_fault(HEAD + "\n".join(rows)) == "a.yaml, document 1: document contains excessive aliasing"
 
 
 def test_faults_of_all_files_are_reported():
