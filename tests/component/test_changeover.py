@@ -159,20 +159,20 @@ async def test_a_rollout_in_progress_with_the_older_status_values_of_saps_operat
 
 @pytest.mark.quick
 @pytest.mark.parametrize(
-    ("status", "inherited"),
+    ("status", "is_trusted"),
     [({}, True), ({"state": "Pending"}, False), ({"state": "Error", "processingSince": "2026-01-01T00:00:00Z"}, True)],
 )
-def test_an_inventory_that_may_be_of_an_older_version_is_not_trusted(status: Object, inherited: bool) -> None:
+def test_an_inventory_that_may_be_of_an_older_version_is_not_trusted(status: Object, is_trusted: bool) -> None:
     raw = sap.recorded(*APP)
     raw["status"] |= {**status, "inventory": [inventory_entry(raw, "shown")]}
-    assert bool(read_component(raw).status.inventory[0].standsFor) == inherited  # marks a digest of SAP's operator
+    assert bool(read_component(raw).status.inventory[0].standsFor) == is_trusted  # marks a digest of SAP's operator
 
 
 @pytest.mark.sample(1)
-@pytest.mark.parametrize(("old", "revision"), [({"lastProcessingDigest": "old"}, 3), ({"revision": 0}, 1)])
-async def test_the_revision_is_the_one_that_saps_operator_would_use(old: Object, revision: int) -> None:
-    """`old` changes the status of revision 2: its last pass saw another version, or it has no revision yet."""
-    async with observing_saps_component(lambda component: component["status"].update(old)) as (cluster, user):
+@pytest.mark.parametrize(("changes", "revision"), [({"lastProcessingDigest": "old"}, 3), ({"revision": 0}, 1)])
+async def test_the_revision_is_the_one_that_saps_operator_would_use(changes: Object, revision: int) -> None:
+    """`changes` edits the status of revision 2: its last pass saw another version, or it has no revision yet."""
+    async with observing_saps_component(lambda component: component["status"].update(changes)) as (cluster, user):
         await leave_observe_mode(cluster)
         assert (await user.status())["revision"] == revision
 

@@ -12,7 +12,7 @@ from tests.support.component.plans import plan
 from tests.support.component.user import blueprint, component, config_map, crd_manifest
 from tests.support.rendering import build_render_job, chart, in_folder, run_render_job
 
-OPTIONAL = "{{ if .Values.on }}\n" + config_map("data") + "{{ end }}\n"
+CONDITIONAL_TEMPLATE = "{{ if .Values.on }}\n" + config_map("data") + "{{ end }}\n"
 """A template that renders the ConfigMap `data` only if the value `on` is true."""
 BLANK = {  # sources that have no manifest with any values
     "no files": {},
@@ -30,9 +30,9 @@ BLANK = {  # sources that have no manifest with any values
     "a chart with an empty subchart": chart() | in_folder("charts/a", chart("a")),
 }
 SWITCHED_OFF = {  # sources whose manifests the values have switched off
-    "a chart": chart(a=OPTIONAL),
-    "a subchart": chart() | in_folder("charts/a", chart("a", a=OPTIONAL)),
-    "a template": {"a.yaml": OPTIONAL.replace(".Values", "")},
+    "a chart": chart(a=CONDITIONAL_TEMPLATE),
+    "a subchart": chart() | in_folder("charts/a", chart("a", a=CONDITIONAL_TEMPLATE)),
+    "a template": {"a.yaml": CONDITIONAL_TEMPLATE.replace(".Values", "")},
     "a kustomization": {"kustomization.yaml": "namespace: a\nresources: [{{ if .on }}a.yaml{{ end }}]"},
 }
 
@@ -54,7 +54,7 @@ async def test_an_emptied_source_needs_a_confirmation_each_time(user) -> None:
     for _ in range(2):
         await user.deploy(config_map("data"))
         await user.until_status("Ready", "(1)")  # the number of objects
-        output = await plan(user, blueprint("app", ""))
+        output = await plan(user, blueprint("app", ""))  # the command `plan`, for a Blueprint without manifests
         await user.set_manifests("")
         message = await user.until_status("Error", "The source has no manifest, so ConfigMap default/data would")
         assert (output.code, output.changes, output.says(message)) == (1, [], True)
@@ -81,6 +81,6 @@ async def test_a_path_without_manifests_needs_a_confirmation(user) -> None:
 
 
 async def test_values_may_switch_a_whole_chart_off(user) -> None:
-    await user.install_files(chart(a=OPTIONAL), values={"on": True})
+    await user.install_files(chart(a=CONDITIONAL_TEMPLATE), values={"on": True})
     await user.apply(component("app", values={"on": False}))
     await user.until_status("Ready", "no objects")

@@ -34,13 +34,13 @@ async def hook_secrets(user: AppUser) -> list[Object]:
 
 
 @pytest.mark.parametrize("renamed", [False, True])  # whether `app` first installs a release with its own name
-@pytest.mark.parametrize("more", [{}, chart(hook=hook_job("hook", "pre-upgrade"))], ids=["plain", "pre-hook"])
-async def test_no_delete_hook_runs_for_the_release_of_another_component(user, runs, renamed, more) -> None:
+@pytest.mark.parametrize("pre_hook", [{}, chart(hook=hook_job("hook", "pre-upgrade"))], ids=["plain", "pre-hook"])
+async def test_no_delete_hook_runs_for_the_release_of_another_component(user, runs, renamed, pre_hook) -> None:
     await user.apply(blueprint("first") | {"spec": {"files": RELEASE_NAMED_CHART}}, component("first"))
     await user.until_state("Ready", "first")
     if renamed:
-        await user.install_files(RELEASE_NAMED_CHART | more)
-    await user.deploy_files(RELEASE_NAMED_CHART | more, name="first")
+        await user.install_files(RELEASE_NAMED_CHART | pre_hook)
+    await user.deploy_files(RELEASE_NAMED_CHART | pre_hook, name="first")
     await user.until_status("Error", "is owned by")
     await user.remove()
     assert runs.take_started() == (["clean-app"] if renamed else [])  # Jobs and Pods started since the last call
@@ -56,11 +56,11 @@ async def test_the_namespace_of_a_component_can_be_deleted_although_the_stored_h
 
 
 @pytest.mark.parametrize(
-    "endless",
+    "job_yaml",
     [hook_job("job", "pre-install", takes="never"), with_ttl(job("job", ready_after="never"), seconds=5)],
     ids=["hook", "plain"],
 )
-async def test_no_finalizer_blocks_the_deletion_of_a_namespace_that_contains_the_permissions(endless: str) -> None:
+async def test_no_finalizer_blocks_the_deletion_of_a_namespace_that_contains_the_permissions(job_yaml: str) -> None:
     async with running_operator_and_job_recorder() as (user, _):
         team_subject = {"subjects": [{"kind": "ServiceAccount", "name": "team", "namespace": "team"}]}
         await user.apply(
@@ -68,7 +68,7 @@ async def test_no_finalizer_blocks_the_deletion_of_a_namespace_that_contains_the
             role("team", "team", rule("*", group="*")),
             binding("team", "team") | team_subject,
         )
-        await deploy_in_team_namespace(user, chart(job=endless), serviceAccountName="team")
+        await deploy_in_team_namespace(user, chart(job=job_yaml), serviceAccountName="team")
         await user.until(lambda: user.get("Job", "job", namespace="team"))
         await user.delete_and_wait("Namespace", "team")
 
@@ -136,16 +136,16 @@ async def test_a_chart_can_have_only_hooks(user, runs) -> None:
 
 
 @pytest.mark.sample(3)
-@pytest.mark.parametrize("stage", ["hook Job default/pre", "Deployment default/web", "hook Job default/post"])
+@pytest.mark.parametrize("waiting_for", ["hook Job default/pre", "Deployment default/web", "hook Job default/post"])
 @pytest.mark.parametrize("edit", ["suspend", "annotate", "dependency"])
-async def test_an_interruption_repeats_no_hook(user, runs, stage, edit) -> None:
+async def test_an_interruption_repeats_no_hook(user, runs, waiting_for, edit) -> None:
     files = chart(
         pre=hook_job("pre", "pre-install", ttl=0, takes="3s"),
         web=deployment("web", ready_after="3s"),
         post=hook_job("post", "post-install", policy="hook-succeeded", ttl=0, takes="3s"),
     )
     await user.deploy_files(files)
-    await user.until_status("Processing", stage)
+    await user.until_status("Processing", waiting_for)
     if edit == "annotate":
         await start_new_revision(user)
     else:

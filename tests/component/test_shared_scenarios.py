@@ -51,4 +51,4 @@ async def test_recreate_makes_a_new_object(user) -> None:
 
 @pytest.mark.parametrize("name", scenarios_server.SCENARIOS)
 async def test_the_shared_scenario_for_decisions_of_the_api_server_succeeds(user, name) -> None:
-    await scenarios_server.SCENARIOS[name](user)
+    await scenarios_server.SCENARIOS[name](user)  # what the API server adds to objects, and what it refuses

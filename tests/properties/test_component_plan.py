@@ -33,7 +33,7 @@ from tests.unit.component.engine.manifests import (
 )
 
 OWNER, OTHER = owner_id("cluster", "home", "app"), owner_id("cluster", "home", "other")  # two Components
-ORDERS = st.sampled_from(("0", "1", "2"))  # numbers of waves; also used as arbitrary data
+WAVE_NUMBERS = st.sampled_from(("0", "1", "2"))  # also used as arbitrary data
 PHASES_WITHOUT_PURGE = (Phase.SCHEDULED_FOR_APPLICATION, Phase.CREATING, Phase.UPDATING, Phase.READY)
 MAX_PASSES = 20
 """More passes than any of the generated sets needs."""
@@ -45,15 +45,15 @@ def dependent_sets(draw: st.DrawFn) -> tuple[Dependent, ...]:
     found = []
     for name in draw(st.sets(st.sampled_from("abc"))):
         policies = {
-            "apply_order": draw(ORDERS),
-            "delete_order": "-" + draw(ORDERS),
+            "apply_order": draw(WAVE_NUMBERS),
+            "delete_order": "-" + draw(WAVE_NUMBERS),
             "adoption_policy": draw(st.sampled_from(("never", "if-unowned", "always"))),
             "update_policy": draw(st.sampled_from(("replace", "recreate", "ssa-merge", "ssa-override"))),
             "delete_policy": draw(st.sampled_from(("delete", "delete", "orphan"))),
             "reconcile_policy": draw(st.sampled_from(("once", "on-object-change"))),
         }
-        purged = {"purge_order": draw(ORDERS)} if draw(st.booleans()) else {}
-        found.append(config_map(name, **policies, **purged, data={"value": draw(ORDERS)}))
+        purged = {"purge_order": draw(WAVE_NUMBERS)} if draw(st.booleans()) else {}
+        found.append(config_map(name, **policies, **purged, data={"value": draw(WAVE_NUMBERS)}))
     if draw(st.booleans()):
         found += [crd(), widget()]
     if draw(st.booleans()):
@@ -62,7 +62,7 @@ def dependent_sets(draw: st.DrawFn) -> tuple[Dependent, ...]:
 
 
 @st.composite
-def situations(draw: st.DrawFn) -> tuple[tuple[Item, ...], Snapshot]:
+def inventories_with_snapshots(draw: st.DrawFn) -> tuple[tuple[Item, ...], Snapshot]:
     """Returns an inventory from earlier manifests, and the desired and live objects, which anybody may have changed."""
     before = {item.key: item for item in draw(dependent_sets())}
     wanted = {item.key: item for item in draw(st.one_of(dependent_sets(), st.just(())))}
@@ -87,7 +87,7 @@ def situations(draw: st.DrawFn) -> tuple[tuple[Item, ...], Snapshot]:
 
 
 @settings(max_examples=400)
-@given(situations())
+@given(inventories_with_snapshots())
 def test_planning_ends_and_writes_only_recorded_objects_and_deletes_only_owned_objects(
     situation: tuple[tuple[Item, ...], Snapshot],
 ) -> None:

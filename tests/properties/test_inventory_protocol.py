@@ -30,7 +30,7 @@ def _fresh_decisions() -> Iterator[None]:
 
 
 def test_a_search_of_the_first_100000_states_finds_no_violation() -> None:
-    found = search(Rules(), limit=100_000)
+    found = search(Rules(), limit=100_000)  # `found.earlier` maps each state to the state before it
     assert found.violation is None, format_path(found.earlier, found.violation)
 
 

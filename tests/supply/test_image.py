@@ -17,7 +17,7 @@ ROOT = Path(__file__).parents[2]
 
 
 @pytest.fixture
-def engine(tmp_path):
+def fake_engine(tmp_path):
     """Creates scripts that act as container engines."""
 
     def make(name, script):
@@ -31,7 +31,7 @@ def engine(tmp_path):
 
 @pytest.fixture
 def find(tmp_path):
-    """Replaces `shutil.which`: it finds only the scripts that `engine` has created."""
+    """Replaces `shutil.which`: it finds only the scripts that `fake_engine` has created."""
     return lambda name: str(path) if (path := tmp_path / name).exists() else None
 
 
@@ -42,8 +42,8 @@ def test_without_an_engine_the_message_names_all(capsys, find):
     )
 
 
-def test_an_engine_without_its_daemon_is_reported(capsys, engine, find):
-    engine("docker", "echo noise; echo 'Cannot connect to the daemon' >&2; exit 1")
+def test_an_engine_without_its_daemon_is_reported(capsys, fake_engine, find):
+    fake_engine("docker", "echo noise; echo 'Cannot connect to the daemon' >&2; exit 1")
     assert build_image(ROOT, "x", find=find) == 2
     assert capsys.readouterr().err == (
         "image: docker is installed but does not answer (Cannot connect to the daemon):"
@@ -51,14 +51,14 @@ def test_an_engine_without_its_daemon_is_reported(capsys, engine, find):
     )
 
 
-def test_the_first_working_engine_is_used(engine, find):
-    engine("docker", "exit 1")
-    podman = engine("podman", "exit 0")
+def test_the_first_working_engine_is_used(fake_engine, find):
+    fake_engine("docker", "exit 1")
+    podman = fake_engine("podman", "exit 0")
     assert find_engine(find) == (podman, "")  # no error message
 
 
-def test_the_image_is_built_with_the_given_name_and_base(capfd, engine, find):
-    engine("podman", 'test "$1" = info || echo "BUILT $@"')
+def test_the_image_is_built_with_the_given_name_and_base(capfd, fake_engine, find):
+    fake_engine("podman", 'test "$1" = info || echo "BUILT $@"')
     assert build_image(ROOT, "shop.example/operator:1", "python@sha256:abc", find=find) == 0
     output = capfd.readouterr().out
     version = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))["project"]["version"]
@@ -66,8 +66,8 @@ def test_the_image_is_built_with_the_given_name_and_base(capfd, engine, find):
     assert f"--build-arg BASE=python@sha256:abc --tag shop.example/operator:1 {ROOT}" in output
 
 
-def test_the_component_image_has_its_extra_but_not_local_mode(capfd, engine, find):
-    engine("podman", "exit 0")
+def test_the_component_image_has_its_extra_but_not_local_mode(capfd, fake_engine, find):
+    fake_engine("podman", "exit 0")
     assert build_image(ROOT, "x", find=find, operator="component") == 0
     assert "--build-arg REQUIREMENTS=runtime-component " in capfd.readouterr().out
     names = {pin.name for pin in read_pins(ROOT / "requirements" / "runtime-component.txt").pins}
@@ -75,20 +75,20 @@ def test_the_component_image_has_its_extra_but_not_local_mode(capfd, engine, fin
     assert "jsonschema-rs" not in names
 
 
-def test_a_failed_build_is_reported(engine, find):
-    engine("buildah", 'test "$1" = info')  # it passes the check `info`, and fails to build
+def test_a_failed_build_is_reported(fake_engine, find):
+    fake_engine("buildah", 'test "$1" = info')  # it passes the check `info`, and fails to build
     assert build_image(ROOT, "x", find=find) == 1
 
 
-def test_both_images_are_pushed_under_the_names_that_install_uses(capfd, engine, find):
-    engine("podman", 'test "$1" != push || echo "PUSHED $2"')
+def test_both_images_are_pushed_under_the_names_that_install_uses(capfd, fake_engine, find):
+    fake_engine("podman", 'test "$1" != push || echo "PUSHED $2"')
     assert push_images(ROOT, "shop.example/team/", find=find) == 0
     pushed = [line.split()[1] for line in capfd.readouterr().out.splitlines() if line.startswith("PUSHED")]
     assert pushed == [f"shop.example/team/{chart.name}:{__version__}" for chart in CHARTS.values()]
 
 
-def test_a_failed_push_is_reported(capfd, engine, find):
-    engine("podman", 'test "$1" != push')  # only the push fails
+def test_a_failed_push_is_reported(capfd, fake_engine, find):
+    fake_engine("podman", 'test "$1" != push')  # only the push fails
     assert push_images(ROOT, "shop.example", find=find) == 1
     assert "log in to the registry" in capfd.readouterr().err
 

@@ -25,7 +25,7 @@ from tools.release.pins import read_pins
 pytestmark = pytest.mark.sweep
 
 ROOT = Path(__file__).parents[2]
-RUNTIME = stages((ROOT / "Containerfile").read_text("utf-8"))[1][-1]  # the last stage
+RUNTIME_STAGE = stages((ROOT / "Containerfile").read_text("utf-8"))[1][-1]  # the last stage of the build
 
 KUBECONFIG = """
 apiVersion: v1
@@ -80,7 +80,7 @@ def unprivileged(python: Path) -> list[str]:
     setpriv = shutil.which("setpriv")
     if os.geteuid() != 0 or setpriv is None:
         return []
-    user, group = RUNTIME.all("USER")[-1].split(":")
+    user, group = RUNTIME_STAGE.all("USER")[-1].split(":")
     other = [setpriv, f"--reuid={user}", f"--regid={group}", "--clear-groups", "--no-new-privs"]
     probe = f"import hooks, sys; sys.exit(sys.base_prefix != {sys.base_prefix!r})"
     if subprocess.run([*other, python, "-c", probe], cwd="/", capture_output=True, check=False).returncode == 0:
@@ -94,7 +94,7 @@ def cannot_write(command_prefix: list[str], python: Path, file: Path) -> bool:
     return subprocess.run(words, capture_output=True, check=False).returncode != 0
 
 
-def snapshot(*folders: Path) -> dict[str, tuple[int, int]]:
+def mtimes_and_sizes(*folders: Path) -> dict[str, tuple[int, int]]:
     found = [path for folder in folders for path in [folder, *folder.rglob("*")]]
     return {str(path): (path.lstat().st_mtime_ns, path.lstat().st_size) for path in found}
 
@@ -141,15 +141,15 @@ async def test_the_wheel_runs_read_only(public_folder):
     tree, mounts = public_folder / "tree", public_folder / "mounts"
     mounts.mkdir()
     python = install(tree, build_wheel(public_folder / "wheel"))
-    words = [RUNTIME.words("CMD")[0], *write_mounted_files(mounts)]  # `serve` and its arguments
-    environ = {**RUNTIME.pairs("ENV"), "TMPDIR": str(mounts / "temporary")}
+    words = [RUNTIME_STAGE.words("CMD")[0], *write_mounted_files(mounts)]  # `serve` and its arguments
+    environ = {**RUNTIME_STAGE.pairs("ENV"), "TMPDIR": str(mounts / "temporary")}
     with read_only(tree), read_only(mounts):
         command_prefix = unprivileged(python)
         stays_root = os.geteuid() == 0 and not command_prefix  # root can always write
         assert cannot_write(command_prefix, python, tree / "x") or stays_root, "the tree is not read-only"
         (tree / "x").unlink(missing_ok=True)
-        before = snapshot(tree, mounts)
-        script = tree / "bin" / RUNTIME.words("ENTRYPOINT")[0]
+        before = mtimes_and_sizes(tree, mounts)
+        script = tree / "bin" / RUNTIME_STAGE.words("ENTRYPOINT")[0]
         process = await asyncio.create_subprocess_exec(
             *command_prefix, script, *words, env=environ, cwd="/", stderr=asyncio.subprocess.PIPE
         )
@@ -167,19 +167,19 @@ async def test_the_wheel_runs_read_only(public_folder):
                 process.kill()
                 await process.communicate()
         assert process.returncode == 0
-        assert snapshot(tree, mounts) == before
+        assert mtimes_and_sizes(tree, mounts) == before
 
 
 IMPORT_SERVER_MODULES = """
 import pkgutil, sys
 from importlib import import_module
 
-class Lacking:
+class ImportBlocker:
     def find_spec(self, name, path=None, target=None):
         if name.partition(".")[0] in sys.argv:
             raise ModuleNotFoundError(f"the image has no {name}", name=name)
 
-sys.meta_path.insert(0, Lacking())
+sys.meta_path.insert(0, ImportBlocker())
 import hooks.cli.serve, hooks.aruba.operator
 packages = "aruba.cloud aruba.credentials aruba.engine common kube server"
 for package in packages.split():

@@ -97,7 +97,7 @@ async def test_an_object_that_never_had_a_resource_reports_no_deletion_and_no_re
 
 async def test_a_second_detach_of_the_same_volume_gets_an_event() -> None:
     async with running_system() as system:
-        await create_for_edits(system, "CloudServer", "dataVolumeReferences")
+        await create_for_edits(system, "CloudServer", "dataVolumeReferences")  # also creates the volume `next`
         for volumes in ([ref("next")], [], [ref("next")], []):
             await edit(system, "CloudServer", "dataVolumeReferences", volumes)
             await system.until(lambda: is_up_to_date(system, "CloudServer"))

@@ -18,8 +18,8 @@ from tests.support.system import running_system
 from tests.support.tenants import annotate_subject, until_subject_has_reason
 
 DENIED = "AdoptionNotAllowed"
-BY_NAMESPACE, NO_ADOPTION = ({"ARUBA_ADOPTION_SCOPE": scope} for scope in ("namespace", "none"))
-EARLIER_OWNER_TAG = owner_tag("earlier")
+SCOPE_NAMESPACE, SCOPE_NONE = ({"ARUBA_ADOPTION_SCOPE": scope} for scope in ("namespace", "none"))
+EARLIER_OWNER_TAG = owner_tag("earlier")  # the tag of an object with the UID "earlier"
 CLAIMS = {
     "name": {},
     "id": {"resource_id": "{id}", "allow_adoption_in": "*"},
@@ -41,7 +41,7 @@ The test fills in the ID of that project, the UID of the object, and a time in t
 
 @pytest.mark.parametrize("claim", CLAIMS)
 async def test_forged_metadata_neither_adopts_nor_reveals_an_existing_project(claim: str) -> None:
-    async with running_system(environ=BY_NAMESPACE) as system:
+    async with running_system(environ=SCOPE_NAMESPACE) as system:
         foreign = await create_foreign_resource(system, "Project", [EARLIER_OWNER_TAG] if "tag" in claim else [])
         item = cloud_object(
             "Project", "shop", {"tenant": "t-100", "tags": ["mine"]}, suspend="true", delete_policy="delete"
@@ -67,7 +67,7 @@ async def test_forged_metadata_neither_adopts_nor_reveals_an_existing_project(cl
 
 
 async def test_a_namespace_adopts_only_in_its_projects_and_keeps_what_it_adopted() -> None:
-    async with running_system(environ=BY_NAMESPACE) as system:
+    async with running_system(environ=SCOPE_NAMESPACE) as system:
         await system.annotate("Namespace", "default", allow_adoption_in="another")
         item = await kinds.create_prerequisites(system, "VPC")
         await system.apply(
@@ -84,7 +84,7 @@ async def test_a_namespace_adopts_only_in_its_projects_and_keeps_what_it_adopted
 
 
 async def test_a_forged_path_does_not_lead_out_of_the_allowed_project() -> None:
-    async with running_system(environ=BY_NAMESPACE) as system:
+    async with running_system(environ=SCOPE_NAMESPACE) as system:
         await kinds.create_subject(system, "VPC")
         await system.annotate(
             "Namespace", "default", allow_adoption_in=(await system.status("Project", "shop"))["resourceID"]
@@ -100,7 +100,7 @@ async def test_a_forged_path_does_not_lead_out_of_the_allowed_project() -> None:
 
 
 async def test_a_refusal_of_the_cloud_does_not_reveal_that_an_id_exists() -> None:
-    async with running_system(environ=BY_NAMESPACE) as system:
+    async with running_system(environ=SCOPE_NAMESPACE) as system:
         foreign = await create_foreign_resource(system, "Project", tags=[])
         await system.inject_faults({"match": {"path": foreign}, "then": {"status": 403}})
         await system.apply(with_resource_id(project("shop"), foreign))
@@ -108,14 +108,14 @@ async def test_a_refusal_of_the_cloud_does_not_reveal_that_an_id_exists() -> Non
 
 
 async def test_the_setting_none_overrides_the_namespace() -> None:
-    async with running_system(environ=NO_ADOPTION) as system:
+    async with running_system(environ=SCOPE_NONE) as system:
         await system.annotate("Namespace", "default", allow_adoption_in="*")
         await system.apply(with_resource_id(project("shop"), await create_foreign_resource(system, "Project", tags=[])))
         assert "adoption-scope" in (await until_subject_has_reason(system, "Project", DENIED))["status"]["message"]
 
 
 async def test_an_object_finds_its_own_resource_after_a_lost_response_and_reveals_no_other_of_its_name() -> None:
-    async with running_system(environ=NO_ADOPTION) as system:
+    async with running_system(environ=SCOPE_NONE) as system:
         await kinds.inject_create_fault(system, "Project", {"drop": "after"}, times=1)  # the response is lost
         await system.apply_until_active(project("shop"))
         assert len(await system.resources()) == 1

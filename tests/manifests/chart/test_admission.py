@@ -69,12 +69,12 @@ def cloud_object(
     return {"metadata": {"name": "net-a", **extra, **metadata}, "spec": {} if tenant is None else {"tenant": tenant}}
 
 
-@pytest.mark.parametrize("own", [None, "true", "false", "yes", ""])
-@pytest.mark.parametrize("namespace_annotations", [None, "true", "false", "yes"])
-def test_the_policy_and_the_webhooks_protect_the_same_objects(own, namespace_annotations):
+@pytest.mark.parametrize("object_value", [None, "true", "false", "yes", ""])
+@pytest.mark.parametrize("namespace_value", [None, "true", "false", "yes"])
+def test_the_policy_and_the_webhooks_protect_the_same_objects(object_value, namespace_value):
     """The object's annotation has priority over the Namespace's. An invalid value counts as protected."""
-    annotations = {} if own is None else {PROTECTION: own}
-    inherited = {} if namespace_annotations is None else {PROTECTION: namespace_annotations}
+    annotations = {} if object_value is None else {PROTECTION: object_value}
+    inherited = {} if namespace_value is None else {PROTECTION: namespace_value}
     meta = ObjectMeta.model_validate({"name": "net-a", "namespace": "team", "uid": "u", "annotations": annotations})
     message = Policy(PROTECTED).rejection(cloud_object(annotations), namespace_annotations=inherited)
     assert (message is not None) == read_policies(meta, inherited, {}).protected
@@ -135,13 +135,13 @@ def test_controllers_that_delete_whole_hierarchies_may_delete_objects_in_use(use
     assert Policy(IN_USE).rejection(cloud_object({USED_BY: WEB}), username=f"{username}-2") is not None
 
 
-@pytest.mark.parametrize("own", [None, "delete", "orphan", "wrong"])
-@pytest.mark.parametrize("namespace_annotations", [None, "delete", "orphan", "wrong"])
+@pytest.mark.parametrize("object_value", [None, "delete", "orphan", "wrong"])
+@pytest.mark.parametrize("namespace_value", [None, "delete", "orphan", "wrong"])
 @pytest.mark.parametrize("origin", [CREATED, ADOPTED])
-def test_an_object_in_use_can_be_deleted_if_its_cloud_resource_is_kept(own, namespace_annotations, origin):
+def test_an_object_in_use_can_be_deleted_if_its_cloud_resource_is_kept(object_value, namespace_value, origin):
     """The policy and the webhooks agree on whether the resource stays."""
-    annotations = {USED_BY: WEB} if own is None else {USED_BY: WEB, DELETE_POLICY: own}
-    inherited = {} if namespace_annotations is None else {DELETE_POLICY: namespace_annotations}
+    annotations = {USED_BY: WEB} if object_value is None else {USED_BY: WEB, DELETE_POLICY: object_value}
+    inherited = {} if namespace_value is None else {DELETE_POLICY: namespace_value}
     meta = ObjectMeta.model_validate({"name": "net-a", "namespace": "team", "uid": "u", "annotations": annotations})
     is_kept = keeps_resource(
         read_policies(meta, inherited, {}), Origin.ADOPTED if origin == ADOPTED else Origin.CREATED

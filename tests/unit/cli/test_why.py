@@ -9,7 +9,7 @@ from tests.support.component import pod_states as states
 from tests.support.component.pod_states import container, crashing, scheduled_pod, terminated, waiting
 
 RUNNING, INITIALIZING = {"running": {}}, container(waiting("PodInitializing"))
-SPEC = {"nodeName": "one", "initContainers": [{"name": "proxy", "restartPolicy": "Always"}, {"name": "setup"}]}
+POD_SPEC = {"nodeName": "one", "initContainers": [{"name": "proxy", "restartPolicy": "Always"}, {"name": "setup"}]}
 
 
 @pytest.mark.parametrize(
@@ -50,7 +50,7 @@ SPEC = {"nodeName": "one", "initContainers": [{"name": "proxy", "restartPolicy":
     ],
 )
 def test_the_problem_of_a_pod_is_named(status, reason, text):
-    found = find_problem({"spec": SPEC, "status": status})
+    found = find_problem({"spec": POD_SPEC, "status": status})
     assert found.reason == reason
     assert text in f"{found.text}$"  # a "$" in `text` marks the end
 

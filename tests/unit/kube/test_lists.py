@@ -24,13 +24,13 @@ pytestmark = pytest.mark.real_time
 async def test_large_objects_are_read_in_small_pages_and_only_their_summaries_are_kept(encoding):
     padding = "x" * (MAX_PAGE_BYTES // SMALL_PAGE)
     items = [{"metadata": {"name": str(n)}, "spec": padding if 100 <= n < 120 else ""} for n in range(250)]
-    limits = []
+    page_sizes = []
 
     async def api(scope, receive, send):
         query = Request(scope).query_params
-        limits.append(int(query["limit"]))
+        page_sizes.append(int(query["limit"]))
         start = int(query.get("continue", 0))
-        end = start + limits[-1]
+        end = start + page_sizes[-1]
         text = json.dumps({"items": items[start:end], "metadata": {"continue": end if end < len(items) else ""}})
         content = gzip.compress(text.encode(), 1) if encoding == "gzip" else text
         await Response(content, headers={"Content-Encoding": encoding})(scope, receive, send)
@@ -42,4 +42,4 @@ async def test_large_objects_are_read_in_small_pages_and_only_their_summaries_ar
         found = await kube.list_objects("toys", "", Deadline(kube.monotonic() + 60))
     assert found == [item["metadata"] for item in items]
     # The second page is too large, so its objects are read in small pages.
-    assert limits == [PAGE, PAGE, SMALL_PAGE, SMALL_PAGE, SMALL_PAGE, PAGE, PAGE]
+    assert page_sizes == [PAGE, PAGE, SMALL_PAGE, SMALL_PAGE, SMALL_PAGE, PAGE, PAGE]

@@ -27,7 +27,7 @@ from tests.unit.aruba.cloud.harness import (
 PROJECTS = "/projects"
 INVENTORY = f"{PROJECT_PATH}/resources"  # lists all resources of the project
 FORBIDDEN = Reply(403, {"title": "Forbidden"})
-SIGN_IN = Reply(200, b"<html>sign in</html>", HTML_HEADERS)
+LOGIN_PAGE = Reply(200, b"<html>sign in</html>", HTML_HEADERS)
 PROJECT_FOUND = Reply(200, resource_json("p1"))
 EMPTY_LIST_REPLIES = {
     "an empty list": EMPTY_LIST,
@@ -88,7 +88,7 @@ UNUSABLE_LISTS = {
     "a forbidden list": (FORBIDDEN, NO_PERMISSION, 1),
     "a list with status 500": (Reply(500), SERVER_ERROR, 1),
     "a list with status 503": (Reply(503), (Cause.TECHNICAL, "Unknown API error (HTTP 503)"), 2),  # one retry
-    "a login page": (SIGN_IN, NOT_A_LIST, 1),
+    "a login page": (LOGIN_PAGE, NOT_A_LIST, 1),
     "a response without a list": (Reply(200, resource_json("p1")), NOT_A_LIST, 1),
 }
 """The response for the list of projects, the expected result if the project is missing, and the number of requests."""
@@ -304,16 +304,16 @@ async def test_a_recent_result_is_reused_if_it_is_new_enough() -> None:
 
 
 @pytest.mark.parametrize(
-    ("vpcs", "inventory", "is_believed"),
+    ("vpcs", "inventory", "is_404_trusted"),
     [
         pytest.param(NOT_FOUND_REPLY, list_reply("v1"), False, id="the service returns only 404"),
         pytest.param(EMPTY_LIST, list_reply("v1"), True, id="the inventory lags"),
         pytest.param(NOT_FOUND_REPLY, list_reply("other"), True, id="an empty collection returns 404"),
     ],
 )
-async def test_a_404_is_believed_unless_the_projects_inventory_contradicts_it(vpcs, inventory, is_believed) -> None:
+async def test_a_404_is_believed_unless_the_projects_inventory_contradicts_it(vpcs, inventory, is_404_trusted) -> None:
     harness = harness_with(PROJECT_FOUND, **{VPCS: vpcs, INVENTORY: inventory})
-    assert (await visibility(harness, f"{VPCS}/v1/subnets", "s1") is ProjectVisibility.PROJECT_EXISTS) is is_believed
+    assert (await visibility(harness, f"{VPCS}/v1/subnets", "s1") is ProjectVisibility.PROJECT_EXISTS) is is_404_trusted
 
 
 @pytest.mark.parametrize(

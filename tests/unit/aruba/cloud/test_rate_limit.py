@@ -96,7 +96,7 @@ async def test_reserve_returns_the_reason_of_a_failure():
 async def test_a_pause_applies_to_all_calls_to_the_collection(value, pause):
     headers = {} if value is None else {"retry-after": value}
     harness = CloudHarness(lambda request: Reply(429, {"title": "Too Many Requests"}, headers))
-    # `reserve` takes no path, so it learns the collection from the pass.
+    # `reserve` takes no path, so it learns the collection from the `Requester`, the object of the pass.
     harness.cloud.begin_pass(Requester(namespace="shop", path=CREATE.path, activity=Activity.WORKING))
     failure = await harness.send()
     assert (failure.cause, failure.sent, failure.status, failure.retry_after) == (Cause.THROTTLED, False, 429, pause)

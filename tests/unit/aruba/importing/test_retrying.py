@@ -22,8 +22,8 @@ def cloud(httpx2_mock):
     return httpx2_mock
 
 
-async def listing():
-    """Lists the VPCs. Returns the result and the messages printed while the command waited for it."""
+async def list_vpcs():
+    """Returns the listing or the failure, and the messages printed while the command waited for it."""
     settings = Settings(
         api_gateway="http://cloud", keycloak_url="http://login", client_id="id-1", client_secret="secret-1"
     )
@@ -37,7 +37,7 @@ async def test_a_temporary_failure_is_retried(cloud, reply):
     cloud.add_response(**reply)
     cloud.add_response(**reply)
     cloud.add_response(json={"total": 2, "values": [resource_json("a"), resource_json("b")]})
-    result, messages = await listing()
+    result, messages = await list_vpcs()
     assert isinstance(result, Listing)
     assert [live.id for live in result.rows] == ["a", "b"]
     assert "next attempt in" in messages[0]
@@ -45,18 +45,18 @@ async def test_a_temporary_failure_is_retried(cloud, reply):
 
 async def test_a_long_retry_after_ends_the_command(cloud):
     cloud.add_response(429, headers={"retry-after": "500"})  # longer than a command waits
-    result, messages = await listing()
+    result, messages = await list_vpcs()
     assert (result.cause, messages) == (Cause.THROTTLED, [])
 
 
 async def test_an_unreachable_cloud_ends_the_command_after_some_attempts(cloud):
     cloud.add_exception(ConnectError("refused"), is_reusable=True)
-    result, messages = await listing()
+    result, messages = await list_vpcs()
     assert isinstance(result, Failure)
     assert len(messages) == 3  # one for each retry
 
 
 async def test_a_forbidden_request_is_not_retried(cloud):
     cloud.add_response(403, json={"title": "Forbidden", "status": 403})
-    result, messages = await listing()
+    result, messages = await list_vpcs()
     assert (result.cause, messages) == (Cause.FORBIDDEN, [])

@@ -35,8 +35,8 @@ def test_every_field_is_compared_or_in_the_path_or_ignored_with_a_reason(name: s
     # A `seed` names the source of the initial data, and an `on_delete` field is a parameter of the DELETE.
     assert set(ignored) == IGNORED | may_be_ignored | {f.name for f in kind.fields if f.seed or f.on_delete}
     assert all(len(why.split()) > 3 for why in ignored.values())  # the reason is a sentence
-    supplying = {f.name for f in kind.fields if f.within}  # compared as the range that they give
-    assert compared == {f.name for f in kind.fields} - in_path - set(ignored) - ONLY_SENT - rotated - supplying
+    subnet_refs = {f.name for f in kind.fields if f.within}  # compared as the CIDR of their Subnet
+    assert compared == {f.name for f in kind.fields} - in_path - set(ignored) - ONLY_SENT - rotated - subnet_refs
     assert ("tags" in compared) == (kind.collection.flat is None and kind.invocation is None)  # flat: no metadata
     assert kind.mutable - rotated <= compared
 
@@ -81,7 +81,7 @@ class ValidSpec(CommonSpec):
     userReference: Annotated[Ref | None, To("User")] = None  # noqa: N815 - as Kubernetes spells it
 
 
-def toy(spec: type[CommonSpec], path: str = "/toys", **more: Any) -> Kind:
+def toy_kind(spec: type[CommonSpec], path: str = "/toys", **more: Any) -> Kind:
     return Kind(Names("Toy", "toys", "ty", "aruty"), spec, CommonStatus, Collection(path), sample={}, **more)
 
 
@@ -93,29 +93,29 @@ def test_a_kind_with_an_undeclared_field_is_rejected(spec: type[CommonSpec], fie
     with pytest.raises(
         ValueError, match=r"^Toy: .* is neither compared, nor on the path, nor Ignored\(why\)$"
     ) as raised:
-        toy(spec)
+        toy_kind(spec)
     assert str(raised.value).split()[1] == field
 
 
 def test_each_way_to_declare_a_field_is_accepted() -> None:
-    kind = toy(ValidSpec, "/users/{user}/toys", changes=(Put(("size", "word", "tags")),))
+    kind = toy_kind(ValidSpec, "/users/{user}/toys", changes=(Put(("size", "word", "tags")),))
     assert {f.name for f in kind.fields if f.compared} == {"tags", "size", "word", "shown"}
     assert kind.mutable == {"size", "word", "tags"}
 
 
 def test_only_references_named_by_the_path_are_part_of_it() -> None:
-    assert toy(LooseReferenceSpec, "/users/{user}/toys").parent_field("user").name == "userReference"
+    assert toy_kind(LooseReferenceSpec, "/users/{user}/toys").parent_field("user").name == "userReference"
     with pytest.raises(ValueError, match=r"^Toy: the path needs \{owner\}, but no reference leads there$"):
-        toy(LooseReferenceSpec, "/owners/{owner}/users/{user}/toys")
+        toy_kind(LooseReferenceSpec, "/owners/{owner}/users/{user}/toys")
 
 
 @pytest.mark.parametrize("change", [Put(("secret",)), Action("turn", "secret", "on", "off")])  # both change `secret`
 def test_a_change_of_a_field_that_cannot_be_read_back_is_rejected(change: Put | Action) -> None:
     with pytest.raises(ValueError, match=r"^Toy: the changed field secret cannot be read back$"):
-        toy(WriteOnlySpec, changes=(change,))
-    assert toy(WriteOnlySpec).mutable == frozenset()
+        toy_kind(WriteOnlySpec, changes=(change,))
+    assert toy_kind(WriteOnlySpec).mutable == frozenset()
 
 
 def test_a_change_of_an_unknown_field_is_rejected() -> None:
     with pytest.raises(ValueError, match=r"^Toy: a change names the unknown field sizes$"):
-        toy(WriteOnlySpec, changes=(Put(("sizes",)),))
+        toy_kind(WriteOnlySpec, changes=(Put(("sizes",)),))

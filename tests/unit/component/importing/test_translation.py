@@ -29,7 +29,7 @@ def import_results(*objects, only=None, parents=(), absent=()):
     """
     by_key = {Key.of(obj): obj for obj in (CHART, *objects)}
     setup = FluxSetup(by_key, {Key.of(child): Key.of(parent) for child, parent in parents}, frozenset(absent))
-    selected = [key for key in setup.applied if only is None or key.name in only]
+    selected = [key for key in setup.applied if only is None or key.name in only]  # Kustomizations and HelmReleases
     return {result.origin.name: result for result in import_flux(setup, selected)}
 
 
@@ -37,7 +37,7 @@ def notes(result) -> str:
     return "\n".join(note.text for note in result.notes)
 
 
-def depending(name: str, *dependencies: str, kind: str = KUSTOMIZATION, **spec):
+def with_deps(name: str, *dependencies: str, kind: str = KUSTOMIZATION, **spec):
     return flux_object(kind, name, dependsOn=[{"name": other} for other in dependencies], **spec)
 
 
@@ -254,7 +254,7 @@ def test_a_suspension_counts_only_if_git_sets_it(manager, suspend, takes_over):
 
 
 def test_dependents_are_suspended_first_and_created_last():
-    objects = depending("c", "b"), depending("a"), depending("b", "a"), depending("x", "y"), depending("y", "x")
+    objects = with_deps("c", "b"), with_deps("a"), with_deps("b", "a"), with_deps("x", "y"), with_deps("y", "x")
     setup = FluxSetup({Key.of(obj): obj for obj in objects})
     assert [[key.name for key in group] for group in switch_order(setup, setup.applied)] == [
         *map(list, "cba"),  # three groups of one
@@ -264,17 +264,17 @@ def test_dependents_are_suspended_first_and_created_last():
 
 
 def test_an_object_stays_with_flux_as_long_as_one_of_its_dependents_does():
-    objects = depending("a"), depending("b", "a"), depending("c", "b", namePrefix="c-"), depending("d", "a")
+    objects = with_deps("a"), with_deps("b", "a"), with_deps("c", "b", namePrefix="c-"), with_deps("d", "a")
     results = import_results(*objects)
     assert {name for name, result in results.items() if result.takes_over} == {"d"}
     assert "Flux would stop updating Kustomization default/b" in notes(results["a"])
     assert "dependencies" not in results["d"].component["spec"]
     assert not import_results(*objects[:2], only="a")["a"].takes_over  # b is not selected, so it stays with Flux
-    assert import_results(objects[0], depending("b", "a", suspend=True), only="a")["a"].takes_over
+    assert import_results(objects[0], with_deps("b", "a", suspend=True), only="a")["a"].takes_over
 
 
 def test_a_dependency_on_the_parent_is_left_out_because_the_parent_waits_for_its_children():
-    parent, other, child = depending("parent"), depending("other", "parent"), depending("child", "other")
+    parent, other, child = with_deps("parent"), with_deps("other", "parent"), with_deps("child", "other")
     results = import_results(parent, other, child, parents=[(child, parent), (parent, parent)])
     assert [bool(results[name].component["spec"].get("dependencies")) for name in ("other", "child")] == [True, False]
     assert "it applies itself" in notes(results["parent"])
@@ -284,7 +284,7 @@ def test_a_helm_release_with_the_name_of_a_kustomization_keeps_its_release_name(
     results = import_results(
         flux_object(HELM_RELEASE),
         flux_object(KUSTOMIZATION),
-        depending("b", "app", kind=HELM_RELEASE),
+        with_deps("b", "app", kind=HELM_RELEASE),
         only=("app", "b"),
     )
     assert results["b"].component["spec"]["dependencies"] == [{"name": "app-release"}]

@@ -21,8 +21,8 @@ from tests.support.rendering import (
     run_render_job,
 )
 
-A, B = (f"apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: {name}\n" for name in "ab")
-LIST = "apiVersion: v1\nkind: List\nitems:\n"
+A, B = (f"apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: {name}\n" for name in "ab")  # two manifests
+LIST_HEADER = "apiVersion: v1\nkind: List\nitems:\n"
 
 
 def as_json(name: str, **more: object) -> str:
@@ -38,13 +38,13 @@ def names(files: dict[str, str]) -> list[str]:
 
 
 UNSEPARATED_OBJECTS = {
-    "lost marker": (A + B, 5),
+    "no separator": (A + B, 5),
     "Windows": ((A + B).replace("\n", "\r\n"), 5),
     "after a block": (f"{A}data:\n  a: |\n    kind: x\n{B}", 8),
     "indented": (as_list_item(A + B, "  "), 5),
     "quoted": (A + B.replace("metadata", '"metadata" ').replace("apiVersion: v1\nkind: ConfigMap\n", ""), 5),
-    "items": (LIST + as_list_item(A) + as_list_item(B, "  "), 8),
-    "lists": (LIST + as_list_item(A) + LIST + as_list_item(B), 8),
+    "items": (LIST_HEADER + as_list_item(A) + as_list_item(B, "  "), 8),
+    "lists": (LIST_HEADER + as_list_item(A) + LIST_HEADER + as_list_item(B), 8),
     "braces": ("{apiVersion: v1, kind: ConfigMap, metadata: {name: a},\n metadata: {name: b} }", 2),
 }
 """Two objects without `---` between them, and the line at which that is noticed."""
@@ -53,7 +53,7 @@ SOURCES = {
     "template": lambda text: {"a.yaml": text + "{{ .nothing }}"},
     "kustomization": lambda text: {"a.yaml": text, "kustomization.yaml": "resources: [a.yaml]"},
     "chart": lambda text: chart(a=text),
-    "definitions": lambda text: chart() | {"crds/a.yaml": text},
+    "CRDs of a chart": lambda text: chart() | {"crds/a.yaml": text},
 }
 
 
@@ -88,7 +88,7 @@ def test_a_separator_is_found_also_beside_a_carriage_return_or_a_byte_order_mark
 
 
 def test_a_truncated_list_without_items_is_refused() -> None:
-    assert "has no items field" in render_error({"a.yaml": LIST.removesuffix("items:\n")})
+    assert "has no items field" in render_error({"a.yaml": LIST_HEADER.removesuffix("items:\n")})
 
 
 def test_json_manifests_and_file_extensions_in_any_letter_case_are_read() -> None:
@@ -145,7 +145,7 @@ def test_the_documents_of_values_are_merged() -> None:
 
 CIPHERTEXT = f"ENC[AES256_GCM,data:aGk=,iv:{'a' * 43}=,tag:{'b' * 22}==,type:str]"
 SOPS_METADATA = f"sops:\n  lastmodified: '2026-01-01T00:00:00Z'\n  mac: {CIPHERTEXT}\n"
-HEAD = "apiVersion: v1\nkind: Secret\nmetadata: {name: a}\n"
+SECRET_HEADER = "apiVersion: v1\nkind: Secret\nmetadata: {name: a}\n"
 
 
 @pytest.mark.parametrize("keys", [None, {}])  # without and with spec.decryption
@@ -164,7 +164,7 @@ HEAD = "apiVersion: v1\nkind: Secret\nmetadata: {name: a}\n"
 )
 def test_ciphertext_is_refused(rest: str, keys: dict[str, bytes] | None) -> None:
     fault = run_render_job(
-        build_render_job({"a.yaml": HEAD + rest})._replace(keys=keys, variables={"WORD": CIPHERTEXT})
+        build_render_job({"a.yaml": SECRET_HEADER + rest})._replace(keys=keys, variables={"WORD": CIPHERTEXT})
     ).fault
     assert fault.startswith("Secret a: ")
     assert ".word is still encrypted with SOPS" in fault

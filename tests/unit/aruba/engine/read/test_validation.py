@@ -15,6 +15,7 @@ def violations_before_create(item: ObjectUnderTest) -> list[str]:
 
 
 def violated_rules(item: ObjectUnderTest, *fields: str) -> list[str]:
+    """Returns the names of the rules that a call violates if it sends these fields."""
     return [violation.rule for violation in check_values(item.kind, item.references, fields)]
 
 
@@ -142,13 +143,13 @@ def test_a_spec_that_cannot_be_parsed_violates_no_rule() -> None:
     assert (violations_before_create(item), violated_rules(item, "tags")) == ([], [])
 
 
-HOURLY = "spec.billingPeriod Month is not possible for a volume: the cloud accepts only Hour"
+HOURLY_ONLY_MESSAGE = "spec.billingPeriod Month is not possible for a volume: the cloud accepts only Hour"
 
 
 @pytest.mark.parametrize(
     ("kind", "spec", "expected"),
     [
-        ("BlockStorage", {"billingPeriod": "Month"}, Violation("HourlyOnly", HOURLY)),
+        ("BlockStorage", {"billingPeriod": "Month"}, Violation("HourlyOnly", HOURLY_ONLY_MESSAGE)),
         ("ElasticIP", {"billingPeriod": "Month"}, None),
         (
             "BlockStorage",
