@@ -6,7 +6,7 @@ import pytest
 
 from tests.support.component.user import blueprint, config_map, crd_manifest, custom_object
 
-_DEPLOYMENT = "apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: bad}\nspec: {replicas: many}\n"
+_BAD_DEPLOYMENT = "apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: bad}\nspec: {replicas: many}\n"
 BAD_MANIFESTS = {  # each case has a manifest and a part of its message
     "broken YAML": (
         "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: bad\ndata: {a: b}\n",
@@ -29,7 +29,7 @@ BAD_MANIFESTS = {  # each case has a manifest and a part of its message
         "Widget default/bad cannot exist without CustomResourceDefinition widgets.x.io, but would be applied before it",
     ),
     "refused by the API server": (
-        _DEPLOYMENT,
+        _BAD_DEPLOYMENT,
         "Cannot create Deployment default/bad: the Kubernetes API answered 500: failed to create typed patch object",
     ),
     "invalid for the API server": (

@@ -118,9 +118,9 @@ async def test_a_call_about_an_earlier_component_of_the_same_name_changes_nothin
 async def test_the_setting_limits_http_sources_and_their_redirects(cluster, user) -> None:
     server = ArtifactServer(cluster.net)
     archive = pack({"a.yaml": config_map("a")})
-    good, other = (server.put(path, archive, etag="1") for path in ("/team/a", "/team-b/a"))
-    server.answers["/team/head"] = Response(status_code=302, headers={"location": other})
-    server.answers["/team/get"] = Response(status_code=302, headers={"location": other, "etag": "1"})
+    allowed_url, other_url = (server.put(path, archive, etag="1") for path in ("/team/a", "/team-b/a"))
+    server.answers["/team/head"] = Response(status_code=302, headers={"location": other_url})
+    server.answers["/team/get"] = Response(status_code=302, headers={"location": other_url, "etag": "1"})
 
     async def deploy_url_and_wait(url: str, state: str, text: str = "") -> None:
         await user.apply(component("app", sourceRef={"httpRepository": {"url": url}}))
@@ -129,13 +129,13 @@ async def test_the_setting_limits_http_sources_and_their_redirects(cluster, user
     await deploy_url_and_wait(f"{server.url}/team/get", "Ready")
     server.downloads.clear()
     await user.restart_hooks(http_sources=(f"{server.url}/team",))
-    await deploy_url_and_wait(other, "Error", f"http-sources: use a URL below {server.url}/team")
+    await deploy_url_and_wait(other_url, "Error", f"http-sources: use a URL below {server.url}/team")
     for path in ("head", "get"):
         await deploy_url_and_wait(
             f"{server.url}/team/{path}", "Error", "redirects to a URL that the operator's setting"
         )
     assert "/team-b/a" not in server.downloads
-    await deploy_url_and_wait(good, "Ready")
+    await deploy_url_and_wait(allowed_url, "Ready")
     await user.restart_hooks(http_sources=())
-    await deploy_url_and_wait(good, "Error", "http-sources: use a Blueprint")
+    await deploy_url_and_wait(allowed_url, "Error", "http-sources: use a Blueprint")
     assert await user.get("ConfigMap", "a")

@@ -12,7 +12,7 @@ import yaml
 
 from hooks.cli.shared.object_client import CommandError
 from hooks.component.model.names import OWNER_ID, RESULT_FINALIZER, UNDELETE
-from tests.component.test_environment import both_operators
+from tests.component.test_environment import both_operators  # yields a user of Components and the Aruba system
 from tests.support.component.app import job, manifest
 from tests.support.component.cloud_objects import PROJECT, PROTECTED, disk, running_both_operators
 from tests.support.component.commands import Commands
@@ -21,6 +21,7 @@ from tests.support.component.upgrades import PVC, claim_spec
 from tests.support.component.user import User, blueprint, component, config_map
 from tests.support.manifests import project, vpc
 
+# A Secret template with random values, the time, and the revision of the release.
 GENERATED = """
 apiVersion: v1
 kind: Secret

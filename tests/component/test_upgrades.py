@@ -12,7 +12,7 @@ from tests.support.component.app import WIDGET_GROUP, AppUser, job, manifest, wi
 from tests.support.component.plans import plan
 from tests.support.component.rollbacks import WITH_QUICK_ROLLBACK, roll_back
 from tests.support.component.runs import hook_job, start_new_revision
-from tests.support.component.scenarios_protection import change_manifests, deploy, uid
+from tests.support.component.scenarios_protection import change_manifests, deploy, uid  # uid: None if deleted
 from tests.support.component.scenarios_transitions import create_owned_claim, reapply
 from tests.support.component.upgrades import (
     PVC,
@@ -251,9 +251,9 @@ async def test_volumes_that_cannot_grow_are_left_alone(user, manifest, text) -> 
         assert (await user.live("ConfigMap", "conf"))["data"] == {"text": "hello"}
 
 
-@pytest.mark.parametrize(("if_found", "state"), [("first", "Ready"), ("later", "Error")])
-async def test_volumes_grow_only_if_the_templates_do_not_depend_on_the_stateful_set(user, if_found, state) -> None:
-    text = f'{{{{ if lookup "apps/v1" "StatefulSet" "default" "db" }}}}{if_found}{{{{ else }}}}first{{{{ end }}}}'
+@pytest.mark.parametrize(("text_if_found", "state"), [("first", "Ready"), ("later", "Error")])
+async def test_volumes_grow_only_if_the_templates_do_not_depend_on_the_stateful_set(user, text_if_found, state) -> None:
+    text = f'{{{{ if lookup "apps/v1" "StatefulSet" "default" "db" }}}}{text_if_found}{{{{ else }}}}first{{{{ end }}}}'
     conf = f"apiVersion: v1\nkind: ConfigMap\nmetadata: {{name: conf}}\ndata:\n  text: {text}"
     await user.install_files(chart(db=database_stateful_set(), conf=conf))
     before = await uid(user, "StatefulSet", "db")
@@ -263,16 +263,16 @@ async def test_volumes_grow_only_if_the_templates_do_not_depend_on_the_stateful_
 
 
 @pytest.mark.parametrize(
-    "new",
+    "new_workload_options",
     [
         pytest.param({"spec": RECREATE}, marks=pytest.mark.quick, id="no surge"),
         pytest.param({"pod": pod_mounting("data")}, id="volume"),
         pytest.param({"pod": {"hostNetwork": True}}, id="host port"),
     ],
 )
-async def test_a_renamed_workload_does_not_wait_for_its_predecessor(user, new) -> None:
+async def test_a_renamed_workload_does_not_wait_for_its_predecessor(user, new_workload_options) -> None:
     await deploy(user, "app", workload("old"), config_map("old"))
-    await user.set_manifests(workload("new", ready_after="never", **new))
+    await user.set_manifests(workload("new", ready_after="never", **new_workload_options))
     await user.until_gone("Deployment", "old")
     await user.until_status("Processing", "Deployment default/new is not ready")
     assert await uid(user, "ConfigMap", "old")

@@ -15,16 +15,16 @@ from tests.manifests.commands import empty_checkout, run
 from tests.support import kinds
 
 pytestmark = pytest.mark.sweep  # `make check` compares the committed files too
-TOP = Path(__file__).parents[2]
+REPO_ROOT = Path(__file__).parents[2]
 
 
-generated_once = cache(generate.generate_files)
+cached_generate_files = cache(generate.generate_files)
 
 
 @pytest.fixture(autouse=True)
-def _same_files(monkeypatch):
+def _cache_generated_files(monkeypatch):
     """The files take seconds to generate, and no test here changes what they are made of."""
-    monkeypatch.setattr(generate, "generate_files", generated_once)
+    monkeypatch.setattr(generate, "generate_files", cached_generate_files)
 
 
 @pytest.fixture
@@ -35,7 +35,7 @@ def generated_root(tmp_path):
 
 
 def test_the_committed_files_are_current():
-    assert list(generate.find_outdated(TOP, generate.generate_files())) == []
+    assert list(generate.find_outdated(REPO_ROOT, generate.generate_files())) == []
 
 
 def test_generate_creates_all_files(generated_root, capsys):

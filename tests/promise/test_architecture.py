@@ -43,9 +43,9 @@ async def test_the_cloud_is_reconciled_with_the_objects_in_the_cluster() -> None
         assert (await system.status("Project", "prj-a"))["phase"] == "Active"
 
 
-async def _has_new_resource(system: System, resource_id: str) -> bool:
+async def _has_new_resource(system: System, old_id: str) -> bool:
     status = await system.status("VPC", "net-a")
-    return status["phase"] == "Active" and status["resourceID"] != resource_id
+    return status["phase"] == "Active" and status["resourceID"] != old_id
 
 
 async def _has_tags(system: System, tags: set[str]) -> bool:

@@ -89,7 +89,7 @@ def test_every_child_names_its_parent_by_a_reference_field(lifecycle: History) -
 
 @pytest.mark.promise("EN-05")
 def test_cascade_delete_removes_children_before_the_parent(lifecycle: History) -> None:
-    deleted = [call["path"] for call in lifecycle.sent("DELETE")]
+    deleted = [call["path"] for call in lifecycle.sent("DELETE")]  # `sent` returns calls to the cloud
     ids = {(version.kind, version.name): version.status["resourceID"] for version in last_active_versions(lifecycle)}
     position = {key: next(i for i, path in enumerate(deleted) if path.endswith(ids[key])) for key in ids}
     deleted_at = {row["id"]: row["deletedAt"] for row in lifecycle.resources}
@@ -117,11 +117,11 @@ async def test_each_owner_is_deleted_with_its_children() -> None:
             await system.delete(parent, "shop")
             left = [kind for kind in left if kind not in deleted_kinds]
             await system.until_gone(parent, "shop")
-            await system.until(lambda: _has_only(system, set(left)), within=1)  # noqa: B023
+            await system.until(lambda: _has_only_active(system, set(left)), within=1)  # noqa: B023
             assert {row["kind"] for row in await system.resources()} == set(left)
 
 
-async def _has_only(system: System, kinds: set[str]) -> bool:
+async def _has_only_active(system: System, kinds: set[str]) -> bool:
     items = await system.objects()
     current = all(item["status"]["phase"] == "Active" for item in items)
     return current and {item["kind"] for item in items} == kinds

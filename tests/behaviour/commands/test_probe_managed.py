@@ -82,11 +82,11 @@ async def test_all_assumptions_are_confirmed_in_time_and_no_output_shows_a_passw
     assert not re.search("Storage|cloudServers", " ".join(created))  # no volume and no server
 
 
-@pytest.mark.parametrize("first", range(8))
+@pytest.mark.parametrize("offset", range(8))
 @pytest.mark.sample(2)
-async def test_a_quirk_contradicts_its_assumption_and_no_other(tmp_path, first):
+async def test_a_quirk_contradicts_its_assumption_and_no_other(tmp_path, offset):
     """Each case takes every eighth quirk. Unrelated quirks share a run, because a run is slow."""
-    cloud, quirks = ProbedCloud(tmp_path), dict(MANAGED_QUIRKS[first::8])
+    cloud, quirks = ProbedCloud(tmp_path), dict(MANAGED_QUIRKS[offset::8])  # the keys are assumptions
     for quirk in quirks.values():
         await cloud.set_quirks(quirk)
     assert await cloud.probe("--managed") == 1

@@ -19,7 +19,7 @@ from tests.unit.cli.test_plan_report import exit_codes, plan_report
 
 KIND, BACKUP, DATABASE = "DBaaSRestore", "DBaaSBackup", "DBaaSDatabase"
 RESTORE_REQUESTS = {"method": "POST", "path": "/restore$"}
-SLOW = Timings({**FAST.durations, KIND: {"create": AfterSeconds(200)}})
+SLOW_RESTORE = Timings({**FAST.durations, KIND: {"create": AfterSeconds(200)}})
 LONG_WAIT = 100
 """Seconds; more than the setting propagation-window (60 s)."""
 
@@ -61,7 +61,7 @@ async def run_restore(system):
 @pytest.mark.quick
 async def test_a_restore_waits_for_the_consent_and_blocks_the_deletion_of_its_backup():
     async with running_system() as system:
-        await create_stack(system, allow_restore="other")
+        await create_stack(system, allow_restore="other")  # the consent: it names the DBaaSRestore that may run
         await system.apply(restore())
         message = await until_object_has_reason(system, "ConsentMissing")
         assert message.endswith(
@@ -166,7 +166,7 @@ async def test_a_restore_sends_nothing_while_the_server_is_busy():
 
 
 async def test_a_running_restore_is_not_ready_and_its_deletion_waits_and_deletes_nothing():
-    async with running_system(timings=SLOW) as system:
+    async with running_system(timings=SLOW_RESTORE) as system:
         await create_stack(system, allow_restore="undo")
         await system.apply(restore())
         await asyncio.sleep(LONG_WAIT)
@@ -187,7 +187,7 @@ async def test_a_restore_waits_some_seconds_if_the_cloud_shows_no_progress():
 
 
 async def test_a_restore_fails_if_its_server_fails_while_it_runs():
-    async with running_system(timings=SLOW) as system:
+    async with running_system(timings=SLOW_RESTORE) as system:
         await create_stack(system, allow_restore="undo")
         await system.apply(restore())
         await until_object_has_reason(system, "Provisioning")

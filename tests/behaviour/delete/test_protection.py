@@ -24,8 +24,7 @@ DESCENDANTS = {
     "VPC": ("Subnet", "SecurityRule"),
     "SecurityGroup": ("SecurityRule",),
 }
-OWNED = [(parent, child) for parent, children in DESCENDANTS.items() for child in children]
-"""Pairs of a deleted object and one of its direct or indirect children."""
+PARENT_DESCENDANT_PAIRS = [(parent, child) for parent, children in DESCENDANTS.items() for child in children]
 
 
 async def create_stack_without(system: System, *without: str) -> int:
@@ -72,7 +71,7 @@ BLOCKERS = {
 
 @pytest.mark.sample(5)
 @pytest.mark.parametrize("annotation", BLOCKERS)
-@pytest.mark.parametrize(("parent", "child"), OWNED)
+@pytest.mark.parametrize(("parent", "child"), PARENT_DESCENDANT_PAIRS)
 async def test_a_child_that_must_be_kept_blocks_the_whole_deletion(parent: str, child: str, annotation: str) -> None:
     blocking, allowing, message = BLOCKERS[annotation]
     async with running_system() as system:

@@ -165,8 +165,8 @@ async def test_untrusted_objects_do_not_displace_the_real_user_of_an_address_fro
         assert address["metadata"]["annotations"].get("arubacloud.com/used-by") == "CloudServer team/shop"
 
 
-@pytest.mark.parametrize(("allowed", "stops"), [("another-project", False), ("*", True)])
-async def test_annotations_without_a_status_count_only_if_their_author_may_adopt(allowed: str, stops: bool) -> None:
+@pytest.mark.parametrize(("allowed", "kept"), [("another-project", False), ("*", True)])
+async def test_annotations_without_a_status_count_only_if_their_author_may_adopt(allowed: str, kept: bool) -> None:
     """The object in the other Namespace is too large for a call, so it never gets a status."""
     async with running_system(environ={"ARUBA_ADOPTION_SCOPE": "namespace", "ARUBA_BODY_LIMIT": str(2**16)}) as system:
         [project] = (await create_orphaned_resources(system, kinds.subject("Project"))).values()
@@ -181,14 +181,14 @@ async def test_annotations_without_a_status_count_only_if_their_author_may_adopt
         await system.delete("Project", "shop")
         await asyncio.sleep(20)
         assert "phase" not in await system.status("Project", "shop", UNTRUSTED)
-        assert bool(await system.resources()) is stops
+        assert bool(await system.resources()) is kept
 
 
 @pytest.mark.kinds(*schedules.KINDS)
 async def test_a_forged_user_label_does_not_stop_a_schedule_from_deleting_an_old_copy() -> None:
     async with running_system() as system:
         await schedules.create_schedule(system, schedules.schedule(kind="Snapshot", keep=1))
-        await schedules.run_nights(system, 2)  # days of July 2026
+        await schedules.run_nights(system, 2)  # the run of 2 July 2026, not two nights
         [old] = await system.list("Snapshot")
         untrusted_volume = with_annotations(in_namespace(kinds.subject("BlockStorage"), UNTRUSTED), suspend="true")
         untrusted_volume["metadata"]["labels"] = {user_label(old["metadata"]["uid"]): "true"}

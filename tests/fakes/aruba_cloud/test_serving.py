@@ -16,7 +16,7 @@ import pytest
 
 from hooks.common.http import AsyncClient, TransportError
 
-COMMAND = """
+SIMULATOR_SCRIPT = """
 import argparse, sys
 from hooks.cli import simulator
 from hooks.cli.usage import usage_of
@@ -29,7 +29,7 @@ sys.exit(simulator.run(parser.parse_args()))
 @asynccontextmanager
 async def running_simulator(*arguments: str) -> AsyncIterator[asyncio.subprocess.Process]:
     process = await asyncio.create_subprocess_exec(
-        sys.executable, "-c", COMMAND, *arguments, stderr=asyncio.subprocess.PIPE
+        sys.executable, "-c", SIMULATOR_SCRIPT, *arguments, stderr=asyncio.subprocess.PIPE
     )
     try:
         yield process
@@ -63,7 +63,7 @@ async def test_the_command_serves_cuts_connections_and_stops(tmp_path: Path) -> 
         form = {"grant_type": "client_credentials", "client_id": "aruba-local", "client_secret": "aruba-local-secret"}
         token = (await client.post(urls["token"], data=form)).json()["access_token"]
         client.headers["authorization"] = f"Bearer {token}"
-        for drop, project_count in (("before", 0), ("after", 1)):
+        for drop, project_count in (("before", 0), ("after", 1)):  # cut before or after the cloud does the work
             rule = {"match": {"method": "POST"}, "times": 1, "then": {"drop": drop}}
             await client.post(f"{urls['admin']}/faults", json=[rule])
             with pytest.raises(TransportError):

@@ -18,7 +18,7 @@ from tests.support import kinds
 VPC_WITH_FINALIZER = VPC.replace(
     "name: net-a,", "name: net-a, finalizers: [metacontroller.io/compositecontroller-vpcs.arubacloud.com],"
 )
-COMPOSITES = "compositecontrollers.metacontroller.k8s.io"
+COMPOSITE_CONTROLLERS = "compositecontrollers.metacontroller.k8s.io"
 
 
 @pytest.fixture(scope="module")
@@ -61,10 +61,10 @@ def test_graph_shows_the_objects(capsys: pytest.CaptureFixture[str]) -> None:
     ("query", "names"),
     [
         (NameQuery("OBJECT"), "project/shop vpc/net-a"),
-        (NameQuery("OBJECT", word="n"), "net-a project/shop shop vpc/net-a"),
+        (NameQuery("OBJECT", word="n"), "net-a project/shop shop vpc/net-a"),  # `word` is the text typed so far
         (NameQuery("OBJECT", word="aruvpc/"), "aruvpc/net-a"),
         (NameQuery("OBJECT", first="VPCs.arubacloud.com"), "net-a"),  # the first argument names the kind
-        (NameQuery("OBJECT", kind="component"), ""),
+        (NameQuery("OBJECT", kind="component"), ""),  # `kind` is the kind of a bare name
         (NameQuery("OBJECT", namespace="kube-system"), ""),
     ],
 )
@@ -90,7 +90,7 @@ def test_release_accepts_every_name_and_needs_yes(local: LocalModeProcess, capsy
     assert main(["release", "vpc", "default/net-a", "default/nope", "--force"]) == 1
     assert capsys.readouterr().out.endswith("\nNot released: VPC default/nope\n")
     local.kubectl("apply", "-f", "-", text=METACONTROLLER_CRDS)
-    local.kubectl("wait", "--for=create", f"{COMPOSITES}/vpcs.arubacloud.com", "--timeout=90s")
+    local.kubectl("wait", "--for=create", f"{COMPOSITE_CONTROLLERS}/vpcs.arubacloud.com", "--timeout=90s")
     assert main(["release", "--all", "--yes"]) == 1
     output = capsys.readouterr().out
     assert "kubectl delete compositecontroller vpcs.arubacloud.com`" in output

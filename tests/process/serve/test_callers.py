@@ -22,7 +22,7 @@ def test_the_bearer_token_rotates_without_a_restart(start_serve):
     serve.wait_until_serving()
     assert [serve.request(SYNC, token=token).status for token in ("", SECOND_TOKEN)] == [401, 401]
     assert serve.request(SYNC, token=FIRST_TOKEN).status != 401
-    (serve.secret / "hook-token").write_text(f"{FIRST_TOKEN}\n{SECOND_TOKEN}\n")
+    (serve.secret / "hook-token").write_text(f"{FIRST_TOKEN}\n{SECOND_TOKEN}\n")  # `secret` is a mounted folder
     assert 401 not in [serve.request(SYNC, token=token).status for token in (FIRST_TOKEN, SECOND_TOKEN)]
     (serve.secret / "hook-token").write_text(f"{SECOND_TOKEN}\n")
     assert serve.request(SYNC, token=FIRST_TOKEN).status == 401

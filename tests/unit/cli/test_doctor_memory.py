@@ -9,6 +9,7 @@ from hooks.cli.shared.workloads import Workload
 from hooks.common.kube_types.results import KubeFailure
 from tests.unit.cli.installed import metacontroller as metacontroller_workload
 
+# A CompositeController that refers to a Secret.
 WITH_TOKEN = {"spec": {"hooks": {"sync": {"webhook": {"authorization": {"secretRef": {"name": "token"}}}}}}}
 
 
@@ -46,7 +47,7 @@ def metacontroller(limit):
 )
 async def test_the_estimate_is_compared_with_the_limit(limit, level, text):
     cluster = ClusterWithSecrets()
-    finding = await check_memory(cluster, metacontroller(limit), OperatorSetup(ARUBA))
+    finding = await check_memory(cluster, metacontroller(limit), OperatorSetup(ARUBA))  # `finding.what` is the message
     # The Secrets are 400 MB of JSON, and each byte takes 3.5 bytes of memory (SECRET_FACTOR).
     assert "about 1,400 MiB at a start, mostly to cache the cluster's 10,000 secrets" in finding.what
     assert (finding.level, text in finding.what, "to 3Gi" in str(finding.fix)) == (level, True, level == "warn")

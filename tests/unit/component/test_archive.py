@@ -67,11 +67,11 @@ HOSTILE = {
 """Archives, each with a part of the message that refuses it."""
 
 
-@pytest.mark.parametrize("form", [tarfile.USTAR_FORMAT, tarfile.GNU_FORMAT, tarfile.PAX_FORMAT])
-def test_every_tar_format_is_unpacked(form):
+@pytest.mark.parametrize("tar_format", [tarfile.USTAR_FORMAT, tarfile.GNU_FORMAT, tarfile.PAX_FORMAT])
+def test_every_tar_format_is_unpacked(tar_format):
     files = {"empty": b"", "ü/" * 40 + "long": b"1", "..a": seeded_random(1).randbytes(100_001), "zeros": bytes(MIB)}
     folders = [tar_entry(name, type=tarfile.DIRTYPE) for name in (".", "./ü")]
-    assert unpack(pack({f"./{path}": data for path, data in files.items()}, *folders, form=form)) == files
+    assert unpack(pack({f"./{path}": data for path, data in files.items()}, *folders, form=tar_format)) == files
 
 
 def test_an_archive_with_a_global_header_of_git_and_several_gzip_members_is_unpacked():

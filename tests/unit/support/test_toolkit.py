@@ -17,7 +17,7 @@ async def test_a_wait_returns_the_first_true_result_or_fails_with_the_descriptio
     with pytest.raises(AssertionError, match="not within 10 s:\nthe state"):
         await until(lambda: asyncio.sleep(0), within=10, describe=lambda: asyncio.sleep(0, "the state"))
     with pytest.raises(AssertionError, match="the state"):
-        until_blocking(bool, within=0, describe=lambda: "the state")
+        until_blocking(bool, within=0, describe=lambda: "the state")  # `bool()` is always false
 
 
 async def test_a_fault_applies_only_to_matching_requests_and_only_until_it_is_removed():

@@ -20,9 +20,9 @@ from tests.unit.aruba.cloud.harness import (
     PROJECT_PATH,
     VPCS,
     CloudHarness,
-    Reply,
+    Reply,  # a scripted response: status, body and headers
     resource_json,
-    vpc_collection,
+    vpc_collection,  # a handler that serves VPCs with these IDs
 )
 
 VPC_IDS = [f"v{n}" for n in range(250)]  # three pages of up to 100 rows

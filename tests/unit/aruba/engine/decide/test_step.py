@@ -13,7 +13,7 @@ from hooks.aruba.engine.observe.observation import Observation, ResourceState
 from hooks.aruba.engine.read.validation import Violation
 from tests.unit.aruba.engine.builders import CATALOG, ObjectUnderTest, absent_object, object_under_test, time_ago
 
-PUT = CATALOG["BlockStorage"].changes[0]  # the declaration of the request that changes a volume
+UPDATE = CATALOG["BlockStorage"].changes[0]  # the declaration of the request that changes a volume
 EXISTING_STATES = {
     ResourceState.IN_PROGRESS,
     ResourceState.READY,
@@ -21,7 +21,7 @@ EXISTING_STATES = {
     ResourceState.UNKNOWN,  # a state in the cloud that the operator does not know
     ResourceState.DELETING,
 }
-RESIZE, RETAG = PendingChange(PUT, ("sizeGB",), "digest-a"), PendingChange(PUT, ("tags",), "digest-b")
+RESIZE, RETAG = PendingChange(UPDATE, ("sizeGB",), "digest-a"), PendingChange(UPDATE, ("tags",), "digest-b")
 WRONG_PARENT = Violation("ProjectMustMatchCloud", "text")
 
 
@@ -52,11 +52,11 @@ def violated_rules(
 
 def situation(
     item: ObjectUnderTest,
-    *calls: PendingChange,
+    *changes: PendingChange,
     wrong_parents: tuple[Violation, ...] = (),
     violations: tuple[Violation, ...] = (),
 ) -> Situation:
-    comparison = Diff(changes=calls, wrong_parents=wrong_parents)
+    comparison = Diff(changes=changes, wrong_parents=wrong_parents)
     return classify_situation(item.context(), Observation(ResourceState.READY), comparison, violations, Dependents())
 
 
@@ -78,7 +78,7 @@ def test_for_an_existing_resource_only_fields_of_the_next_call_are_checked() -> 
     assert violated_rules(item, Diff(changes=(RESIZE,))) == []
     assert violated_rules(item, Diff(changes=(RETAG,))) == ["TagsFit"]
     assert violated_rules(item, Diff(changes=(RESIZE, RETAG))) == []  # a pass sends only the first change
-    both = PendingChange(PUT, ("tags", "billingPeriod"), "digest-c")
+    both = PendingChange(UPDATE, ("tags", "billingPeriod"), "digest-c")
     assert violated_rules(item, Diff(changes=(both,))) == ["TagsFit", "HourlyOnly"]
 
 
@@ -95,7 +95,7 @@ def test_values_of_reported_drift_are_not_checked() -> None:
 
 
 @pytest.mark.parametrize(
-    ("wrong_parents", "violations", "missing", "expected"),
+    ("wrong_parents", "violations", "no_project", "expected"),
     [
         ((), (), False, ReferenceState.READY),
         ((), (), True, ReferenceState.WAITING),
@@ -105,10 +105,10 @@ def test_values_of_reported_drift_are_not_checked() -> None:
     ],
 )
 def test_a_wrong_parent_is_a_violation(
-    wrong_parents: Any, violations: Any, missing: bool, expected: ReferenceState
+    wrong_parents: Any, violations: Any, no_project: bool, expected: ReferenceState
 ) -> None:
     item = volume()
-    item.others = [absent_object("Project", "shop-prod")] if missing else []  # replaces its Project
+    item.others = [absent_object("Project", "shop-prod")] if no_project else []  # replaces its Project
     assert situation(item, wrong_parents=wrong_parents, violations=violations).references is expected
 
 
@@ -116,7 +116,7 @@ def test_a_wrong_parent_is_a_violation(
 
 
 @pytest.mark.parametrize(
-    ("last_change", "overdue", "calls", "is_due"),  # `overdue` is negative while the backoff lasts, in seconds
+    ("last_change", "overdue", "changes", "is_due"),  # `overdue` is negative while the backoff lasts, in seconds
     [
         ("digest-a", -30, (RESIZE,), False),
         ("digest-a", -30, (RESIZE, RETAG), False),
@@ -131,10 +131,10 @@ def test_a_wrong_parent_is_a_violation(
     ],
 )
 def test_a_backoff_applies_only_to_the_change_that_caused_it(
-    last_change: Any, overdue: Any, calls: Any, is_due: bool
+    last_change: Any, overdue: Any, changes: Any, is_due: bool
 ) -> None:
     until = None if overdue is None else time_ago(overdue)
-    assert situation(volume(lastChange=last_change, nextAttemptTime=until), *calls).retry_due is is_due
+    assert situation(volume(lastChange=last_change, nextAttemptTime=until), *changes).retry_due is is_due
 
 
 # `lastChange` has the digest of a change, and then "taken" if the cloud accepted it, or "refused".
