@@ -89,11 +89,11 @@ WRONG_ORDER = {
 @pytest.mark.parametrize("case", WRONG_ORDER)
 @pytest.mark.component_scenario(48)
 async def test_an_order_that_contradicts_a_prerequisite_is_an_error(user, case) -> None:
-    manifests, named = WRONG_ORDER[case]
-    await user.deploy(config_map("innocent"), *manifests)
+    manifests, object_in_message = WRONG_ORDER[case]
+    await user.deploy(config_map("innocent"), *manifests)  # a valid object, which must not be applied either
     await user.until_status("Error/Error")  # state/reason
     message = await user.message()
-    assert message.startswith(f"{named} cannot exist without ")
+    assert message.startswith(f"{object_in_message} cannot exist without ")
     assert "-order=" in message, "it says which order would be right"
     assert "inventory" not in await user.status()
     assert await user.get("ConfigMap", "innocent") is None
@@ -193,11 +193,11 @@ async def test_a_suspended_component_does_not_run_into_its_timeout(user) -> None
 
 async def test_a_pass_that_runs_out_of_time_is_continued_by_the_next() -> None:
     """The API server is so slow that a pass has no time for all objects. The next one continues where it stopped."""
-    async with running_components() as cluster, recording_components(cluster.client) as versions:
+    async with running_components() as cluster, recording_components(cluster.client) as component_versions:
         user = cluster.user()
         cluster.net.latency = 1.5  # seconds for each request
         await user.deploy(*(config_map(f"c{number}") for number in range(300)))
         await user.until_ready(within=300)
-        messages = {each["message"] for item in versions for each in item["status"].get("conditions", ())}
+        messages = {each["message"] for item in component_versions for each in item["status"].get("conditions", ())}
         assert "Not all objects fit into one reconciliation; the next one starts immediately" in messages
         assert len([path for method, path in cluster.requests if "/configmaps/" in path and method == "PATCH"]) == 300

@@ -122,7 +122,7 @@ class Release:
         await until(has_pods, describe=lambda: f"{self.namespace} has not {count} Pods")
 
 
-async def random_triggers(release: Release) -> object:
+async def random_values(release: Release) -> object:
     """Returns the number of ReplicaSets after an upgrade with random values, and whether a new Job has run."""
     manifests = workload("web", pod_annotations={"rollme": RANDOM_TEXT}), job(f"migrate-{RANDOM_TEXT}")
     assert not await release.deploy(*manifests)
@@ -223,7 +223,7 @@ async def _bind_claims(release: Release, count: int) -> set[str]:
     return await release.uids("persistentvolumeclaims")
 
 
-async def _claims_of_successor(release: Release, old_uid: str) -> set[str]:
+async def _claims_after_replacement(release: Release, old_uid: str) -> set[str]:
     """Returns the PVCs, once the controller has processed a new StatefulSet."""
 
     async def is_settled() -> bool:
@@ -248,7 +248,7 @@ async def advised_replacement(release: Release) -> None:
     path = f"/apis/apps/v1/namespaces/{namespace}/statefulsets/db"
     (await user.client.request("DELETE", path, json={"propagationPolicy": "Orphan"})).raise_for_status()
     await release.set_suspended(False)
-    claims = await _claims_of_successor(release, old["metadata"]["uid"])
+    claims = await _claims_after_replacement(release, old["metadata"]["uid"])
     assert (claims, (await release.get("StatefulSet", "db"))["spec"]["replicas"]) == (before, 3)
 
 
@@ -260,7 +260,7 @@ async def advised_replacement_with_pods(release: Release) -> None:
     message = await release.deploy(changed_database(large, {"tier": "data"}))  # adds this label to the selector
     assert "changed: spec.selector, the size of data in spec.volumeClaimTemplates;" in message
     await release.shell().sh(message.split("`")[-2])  # the last command of the message
-    assert await _claims_of_successor(release, old["metadata"]["uid"]) == before
+    assert await _claims_after_replacement(release, old["metadata"]["uid"]) == before
     assert size_of(await release.get(PVC, "data-db-1")) == "2Gi"
 
 
@@ -284,13 +284,13 @@ async def rollback_during_a_growth(release: Release) -> None:
     await user.patch("StatefulSet", "db", {"metadata": {"finalizers": None}}, namespace)
     await user.patch("Component", "app", {"metadata": {"annotations": {ROLLBACK: str(first)}}}, namespace)
     await release.set_suspended(False)
-    claims = await _claims_of_successor(release, old["metadata"]["uid"])
+    claims = await _claims_after_replacement(release, old["metadata"]["uid"])
     spec = (await release.get("StatefulSet", "db"))["spec"]
     assert (claims, spec["replicas"], size_of(spec["volumeClaimTemplates"][0])) == (before, 4, "2Gi")
 
 
 REPLACEMENTS = (advised_replacement, advised_replacement_with_pods, rollback_during_a_growth)
-"""Cases that Helm does not have."""
+"""Cases that replace a StatefulSet. They run only with a Component, and make their own assertions."""
 
 
 class Outcomes(NamedTuple):
@@ -299,7 +299,7 @@ class Outcomes(NamedTuple):
 
 
 CASES = {
-    random_triggers: Outcomes(helm=(2, True), component=(2, True)),
+    random_values: Outcomes(helm=(2, True), component=(2, True)),
     renamed_under_a_quota: Outcomes(helm=(["", ""], 1), component=(["", ""], 1)),
     chart_tests: Outcomes(helm=True, component=True),
     new_config: Outcomes(helm=1, component=3),

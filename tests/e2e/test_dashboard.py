@@ -1,4 +1,4 @@
-"""Follows a stack on the live page, in a real browser."""
+"""Follows a stack on the live page, which local mode and `aruba-hooks dashboard` serve, in a real browser."""
 
 from __future__ import annotations
 
@@ -70,7 +70,7 @@ def fail_in_the_cloud(reader: GuideReader, name: str, reason: str) -> None:
 
 @pytest.mark.sample(0)
 async def test_the_page_follows_a_stack_from_apply_to_deletion(new_reader, second_reader, tmp_path):
-    new_reader.start_local_mode()
+    new_reader.start_local_mode()  # a reader is a simulated user who runs commands in terminals
     async with chromium(tmp_path) as page:
         await page.visit(page_url(new_reader))
         await page.until_text("#note", "No objects yet")

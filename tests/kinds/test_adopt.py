@@ -92,7 +92,7 @@ async def test_an_imported_resource_is_adopted_without_a_write(kind: str) -> Non
         result, items = await run_import(system, ids["Project", "shop"])
         assert result.skipped == ()  # `import` has left out no resource
         assert nulls_in([item["spec"] for item in items]) == []
-        await check_adoption(system, items)
+        await check_adoption(system, items)  # applies and deletes the objects; the cloud must not change
 
 
 @pytest.mark.quick
@@ -114,11 +114,11 @@ async def check_omitted_field(kind: str, field: str) -> None:
             value = next(iter(edit_values(kind, other)), initial_value(kind, other))  # the first new value, if any
             await edit(system, kind, other, "Hour" if other == "billingPeriod" else value)
             await system.until(lambda: is_up_to_date(system, kind), within=20)
-        now, member = stored_resource(system, resource_id), member_of(kind, field)
+        now, member = stored_resource(system, resource_id), stored_member_of(kind, field)
         assert now[member] == before[member]
 
 
-def member_of(kind: str, field: str) -> str:
+def stored_member_of(kind: str, field: str) -> str:
     """Returns the member of `stored_resource` that holds this field."""
     if field in KIND_BY_REFERENCE_FIELD or field == "powerState":
         return "links" if field in KIND_BY_REFERENCE_FIELD else "state"

@@ -16,7 +16,7 @@ from tests.manifests.commands import add_kind, empty_checkout, run
 from tests.manifests.objects import schema_of, validation_errors
 from tests.manifests.structural import structural_errors
 
-TOP = Path(__file__).parents[2]
+REPO_ROOT = Path(__file__).parents[2]
 
 
 @pytest.fixture
@@ -36,7 +36,7 @@ def test_the_new_file_can_be_imported_and_generates_manifests(root, monkeypatch,
     assert kind.owner is not None
     assert kind.owner.name == "projectReference"
     created = crd(kind)
-    assert structural_errors(schema_of(created)) == []
+    assert structural_errors(schema_of(created)) == []  # Kubernetes requires a structural schema
     sample = {"apiVersion": "arubacloud.com/v1alpha1", "kind": "LoadBalancer", "metadata": {"name": "x"}}
     assert validation_errors(created, {**sample, "spec": dict(kind.full_sample)}) == []
     assert run(generate, "--root", str(root)) == 0
@@ -60,7 +60,7 @@ def test_the_new_file_passes_ruff(root):
     run(new_kind, "Registry", "--root", str(root))
     path = root / "hooks" / "aruba" / "kinds" / "registry.py"
     ruff = [Path(sys.executable).parent / "ruff"]
-    config = ["--config", TOP / "pyproject.toml", "--no-cache"]
+    config = ["--config", REPO_ROOT / "pyproject.toml", "--no-cache"]
     # pyproject.toml disables these rules for the real folder of the kinds
     for words in (["check", *config, "--ignore", "N815,INP001"], ["format", "--check", *config]):
         result = subprocess.run([*ruff, *words, path], capture_output=True, text=True, check=False, timeout=60)

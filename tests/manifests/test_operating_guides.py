@@ -22,7 +22,7 @@ def rendered(chart: str, values: Object) -> list[Object]:
     return render(merged(MINIMAL_VALUES, values))
 
 
-def runbooks(chart: str, docs_url: str) -> dict[str, str]:
+def runbook_urls(chart: str, docs_url: str) -> dict[str, str]:
     found = rendered(chart, {"prometheusRule": {"enabled": True, "docsURL": docs_url}})
     (group,) = only("PrometheusRule", found)["spec"]["groups"]
     return {rule["alert"]: rule["annotations"]["runbook_url"] for rule in group["rules"]}
@@ -31,7 +31,7 @@ def runbooks(chart: str, docs_url: str) -> dict[str, str]:
 @BOTH_CHARTS
 def test_each_alert_links_to_an_entry_that_lists_it(chart: str) -> None:
     text = (REPO_ROOT / TROUBLESHOOTING).read_text()
-    for alert, url in runbooks(chart, "").items():
+    for alert, url in runbook_urls(chart, "").items():
         page, anchor = url.split("#")
         assert page == TROUBLESHOOTING
         assert anchor in anchors(text)
@@ -40,15 +40,15 @@ def test_each_alert_links_to_an_entry_that_lists_it(chart: str) -> None:
 
 def test_the_monitoring_guide_lists_all_alerts_with_the_same_links() -> None:
     listed = re.findall(r"\n\| \[`(\w+)`\]\(\.\./(.*?)\)", (REPO_ROOT / "docs/operate/monitor.md").read_text())
-    expected = runbooks("aruba-cloud-operator", "") | runbooks("component-operator", "")
+    expected = runbook_urls("aruba-cloud-operator", "") | runbook_urls("component-operator", "")
     assert [(alert, f"docs/{link}") for alert, link in listed] == list(expected.items())
 
 
 @BOTH_CHARTS
 @pytest.mark.parametrize("slash", ["", "/"])
 def test_docs_url_makes_the_links_absolute(chart: str, slash: str) -> None:
-    expected = {alert: f"https://git.example/main/{url}" for alert, url in runbooks(chart, "").items()}
-    assert runbooks(chart, f"https://git.example/main/docs{slash}") == expected
+    expected = {alert: f"https://git.example/main/{url}" for alert, url in runbook_urls(chart, "").items()}
+    assert runbook_urls(chart, f"https://git.example/main/docs{slash}") == expected
 
 
 @BOTH_CHARTS

@@ -151,7 +151,7 @@ async def test_an_object_keeps_its_present_resource_if_a_restored_status_has_an_
         first = (await subject_status(system, kind))["resourceID"]
         await system.admin("DELETE", f"resources/{first}")
         await annotate_subject(system, kind, reconcile_at="1")
-        await system.until(lambda: has_another_resource(system, kind, first), within=100)
+        await system.until(lambda: has_another_resource(system, kind, first), within=100)  # Active with another ID
         second = (await subject_status(system, kind))["resourceID"]
         await restore_status(kinds.subject(kind) | {"status": {"resourceID": first}}, system)
         await annotate_subject(system, kind, reconcile_at="2")

@@ -19,8 +19,7 @@ from tests.support.system import SERVER_KINDS, System, running_system
 pytestmark = pytest.mark.kinds("Snapshot", "Backup")
 
 PAGE = "docs/cloud/volume-backups.md"
-PROJECT, VOLUME = ("Project", "shop-prod"), ("BlockStorage", "shop-web1-data")
-"""Each of these constants, and of the next two, is the kind and name of an object."""
+PROJECT, VOLUME = ("Project", "shop-prod"), ("BlockStorage", "shop-web1-data")  # each is an object's kind and name
 SNAPSHOT, BACKUP = ("Snapshot", "before-upgrade"), ("Backup", "year-end")
 RECREATE_BY_DEFAULT = {"ARUBA_LISTING_AGE": "30s", "ARUBA_ON_EXTERNAL_DELETE": "recreate"}
 

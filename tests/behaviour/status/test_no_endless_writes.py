@@ -73,9 +73,9 @@ async def test_a_create_on_a_slow_network_causes_few_calls() -> None:
 @pytest.mark.field_case(17)
 async def test_a_hundred_passes_change_nothing(kind: str) -> None:
     """The passes span several readings of the cloud. Only the time until the next pass may differ."""
-    async with manual_calls(kind, settled=True, environ={"ARUBA_LISTING_AGE": "20s"}) as caller:
+    async with manual_calls(kind, settled=True, environ={"ARUBA_LISTING_AGE": "20s"}) as caller:  # settled: is Active
         await caller.write_status((await caller.sync()).status)
-        before, since = await caller.parent(), await last_call_or_login_number(caller.system)
+        before, since = await caller.parent(), await last_call_or_login_number(caller.system)  # parent: the object
         bodies = set()
         for _ in range(100):
             response = await caller.sync()
@@ -91,8 +91,8 @@ async def test_a_hundred_passes_change_nothing(kind: str) -> None:
 @pytest.mark.field_case(17)
 async def test_two_ready_statuses_do_not_replace_each_other_without_end() -> None:
     """Two replicas have each reported Active, with other times. Each call shows the version before the last write."""
-    async with manual_calls("VPC", settled=True) as caller:  # settled: the subject is Active
-        cached = await caller.parent()  # the stored object
+    async with manual_calls("VPC", settled=True) as caller:
+        cached = await caller.parent()
         conditions = [
             condition | {"lastTransitionTime": "2026-07-01T07:00:00Z"} for condition in cached["status"]["conditions"]
         ]

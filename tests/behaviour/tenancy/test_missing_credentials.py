@@ -34,7 +34,7 @@ pytestmark = pytest.mark.every_kind("BlockStorage")
 DIRECT_MODE = {"ARUBA_CLIENT_ID": "key-1", "ARUBA_CLIENT_SECRET": "secret-1"}
 VAULT_MODE = {"ARUBA_VAULT_ENABLED": "true", "ARUBA_VAULT_ADDRESS": "https://vault.example", "ARUBA_ROLE_ID": "r"}
 REFERENCE_DOCS = Path(__file__).parents[3] / "docs" / "reference"
-UNAVAILABLE = "CredentialsUnavailable"
+UNAVAILABLE_REASON = "CredentialsUnavailable"
 
 
 @pytest.mark.sample(1)
@@ -45,7 +45,7 @@ async def test_a_deletion_waits_while_the_credentials_are_missing(kind: str) -> 
 
     The operator removes only its own finalizer.
     """
-    async with two_tenants(ARUBA_CREDENTIALS_AGE="1s") as system:  # the operator soon reads the key from Vault again
+    async with two_tenants(ARUBA_CREDENTIALS_AGE="1s") as system:  # Vault mode; the key is soon read again
         resource_id = await kinds.create_subject(system, kind)
         await system.patch(
             kind, kinds.name(kind), {"metadata": {"finalizers": [*await finalizers(system, kind), FOREIGN_FINALIZER]}}
@@ -54,14 +54,14 @@ async def test_a_deletion_waits_while_the_credentials_are_missing(kind: str) -> 
         await asyncio.sleep(5)  # longer than ARUBA_CREDENTIALS_AGE
         reads = len(system.vault.reads)  # the secrets read so far
         await system.delete(kind, kinds.name(kind))
-        item = await until_subject_has_reason(system, kind, UNAVAILABLE)
+        item = await until_subject_has_reason(system, kind, UNAVAILABLE_REASON)
         message = item["status"]["message"]
         assert f"tenant {OWN_TENANT}" in message
         assert f"kv/{OWN_TENANT}" in message
         assert "delete-policy=orphan" in message
         assert credentials[1] not in str(item)  # the client secret
         await asyncio.sleep(600)
-        assert await ready_reason(system, kind) == UNAVAILABLE
+        assert await ready_reason(system, kind) == UNAVAILABLE_REASON
         assert len(system.vault.reads) - reads <= 25  # in ten minutes
         system.vault.secrets[OWN_TENANT] = credentials
         await system.until(lambda: has_only_foreign_finalizer(system, kind), within=120)
@@ -103,7 +103,7 @@ async def test_missing_credentials_affect_only_one_tenant() -> None:
         del system.vault.secrets[OWN_TENANT]
         await asyncio.sleep(5)
         await system.delete("Project", "shop")
-        await until_subject_has_reason(system, "Project", UNAVAILABLE)
+        await until_subject_has_reason(system, "Project", UNAVAILABLE_REASON)
         await system.patch("Project", "theirs", {"spec": {"description": "goes on"}})
         await asyncio.sleep(30)
         other_project = await system.get("Project", "theirs") or {}
@@ -132,7 +132,7 @@ async def test_an_empty_key_in_vault_is_reported(kind: str, credentials: tuple[s
     async with two_tenants() as system:
         system.vault.secrets[OWN_TENANT] = credentials
         await system.apply(*kinds.prerequisites(kind), kinds.subject(kind))
-        project = await until_subject_has_reason(system, "Project", UNAVAILABLE)
+        project = await until_subject_has_reason(system, "Project", UNAVAILABLE_REASON)
         assert key in project["status"]["message"]
         await asyncio.sleep(120)
         assert await requests_since(system, n=0) == []  # all calls, including token requests
@@ -222,11 +222,11 @@ def test_the_settings_page_is_complete(page: str, settings: CommonSettings) -> N
         variable, default = documented[spec.name.replace("_", "-")]
         assert variable == settings.variable(spec.name)
         assert default == (
-            "" if spec.name in ("client_id", "client_secret") else as_on_page(getattr(settings, spec.name))
+            "" if spec.name in ("client_id", "client_secret") else format_default(getattr(settings, spec.name))
         )
 
 
-def as_on_page(value: Any) -> str:
+def format_default(value: Any) -> str:
     """Returns a default in the format of the page."""
     if isinstance(value, timedelta):
         return format_duration(value)

@@ -20,7 +20,7 @@ from tests.fakes.aruba_cloud.harness import (
 
 async def project_with_cluster(**quirks: Any) -> tuple[CloudClient, Project, str]:
     """Returns the client, the project and the URI of a ready KaaS."""
-    cloud, project = await project_with_prerequisites()
+    cloud, project = await project_with_prerequisites()  # with a network, an address, a key and volumes
     await cloud.set_quirks(**quirks)
     return cloud, project, await cloud.create(project.kaas, "apps", kaas_properties(project.uris))
 

@@ -1,4 +1,4 @@
-"""Runs the shared scenarios against `hooks local`, a separate process with real sockets."""
+"""Runs the scenarios that all backends share against `hooks local`, a separate process with real sockets."""
 
 from __future__ import annotations
 

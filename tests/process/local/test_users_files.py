@@ -38,11 +38,11 @@ def run(local, monkeypatch, capsys):
 
 
 @pytest.fixture
-def inputs(monkeypatch):
+def in_inputs_folder(monkeypatch):
     monkeypatch.chdir(INPUTS)
 
 
-@pytest.mark.usefixtures("inputs")
+@pytest.mark.usefixtures("in_inputs_folder")
 @pytest.mark.parametrize(
     ("arguments", "code", "output"),
     [
@@ -74,7 +74,7 @@ def test_a_missing_yaml_document_separator_is_reported_as_a_repeated_key(run, tm
     assert "the key apiVersion is repeated" in run(f"plan -f {tmp_path}/outer.yaml", code=1)
 
 
-@pytest.mark.usefixtures("inputs")
+@pytest.mark.usefixtures("in_inputs_folder")
 def test_a_refused_volume_fails_the_plan(run, local):
     local.kubectl("apply", "-f", "-", text=PROJECT_TEMPLATE.format("blog", "a"))
     local.kubectl("wait", "--for=condition=Ready", "project/blog", "--timeout=100s")

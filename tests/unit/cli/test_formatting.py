@@ -33,7 +33,7 @@ def printed(text, stream):
 def table(rows, stream):
     """Formats a table whose last two columns may move below their row. The first row omits them instead (`brief`)."""
     with redirect_stdout(stream):
-        return list(format_table([HEADER, *rows], gap=2, movable=2, brief={1}))
+        return list(format_table([HEADER, *rows], gap=2, movable=2, brief={1}))  # 1 is the index of the first row
 
 
 def test_a_terminal_gets_a_message_broken_between_words():

@@ -13,13 +13,13 @@ from hooks.__main__ import main
 from hooks.cli.shared.installation import PACKAGE, install_command
 from hooks.cli.shared.operators import OPERATORS, import_operator_module
 
-PARTS = {  # the modules of an operator, with the names that the commands use
+NAMES_BY_MODULE = {  # for each module of an operator, the names that the commands use
     "settings": {"Settings"},
     "operator": {"serve"},
     "manifests": {"BANNER", "FOLDERS", "generate_files", "names"},
 }
 # A script that imports modules of one operator, and prints the packages of `hooks` that are loaded then.
-SCRIPT = """
+IMPORT_SCRIPT = """
 import sys
 from hooks.cli import controllers, demo, local, serve
 from hooks.cli.shared.operators import import_operator_module
@@ -31,13 +31,15 @@ print(*{module.split(".")[1] for module in sys.modules if module.startswith("hoo
 
 @pytest.mark.parametrize("operator", OPERATORS)
 def test_each_operator_offers_what_the_commands_use(operator):
-    for module, names in PARTS.items():
+    for module, names in NAMES_BY_MODULE.items():
         assert names <= set(dir(import_operator_module(operator, module)))
 
 
 @pytest.mark.parametrize("operator", OPERATORS)
 def test_the_other_operators_are_not_imported(operator):
-    done = subprocess.run([sys.executable, "-c", SCRIPT, operator, *PARTS], check=True, capture_output=True, text=True)
+    done = subprocess.run(
+        [sys.executable, "-c", IMPORT_SCRIPT, operator, *NAMES_BY_MODULE], check=True, capture_output=True, text=True
+    )
     assert set(done.stdout.split()) & set(OPERATORS) == {operator}
 
 

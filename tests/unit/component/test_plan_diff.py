@@ -8,7 +8,7 @@ from hooks.component.engine.report.diff import LAST_APPLIED, diff_lines
 from hooks.component.model.redaction import Redactor
 from tests.support.component.user import secret
 
-A, B = {"name": "a", "v": 1}, {"name": "b", "v": 2}
+A, B = {"name": "a", "v": 1}, {"name": "b", "v": 2}  # list items, which the diff identifies by name
 
 
 def redactor_with_secrets() -> Redactor:

@@ -20,7 +20,7 @@ class Echo(AsyncBaseTransport):
 async def test_a_body_means_the_same_as_json_and_as_yaml() -> None:
     clock, texts = LoopClock(), ["😀", "\\😀", "\\ud83d\\ude00", "ä\x7f\x85\u2028"]
     async with AsyncClient(transport=Echo(), base_url="http://kube.test") as client:
-        sent = await KubeTransport(client, clock, None).request(
+        sent = await KubeTransport(client, clock, observe=None).request(
             "PATCH", "/", Deadline(clock.monotonic() + 1), resource="", content=texts
         )
     assert json.loads(sent.content) == yaml.safe_load(sent.content) == texts

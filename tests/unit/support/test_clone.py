@@ -44,7 +44,7 @@ def folders(tmp_path, monkeypatch):
 
 
 def outcome_of(name: str) -> Path | BaseException:
-    """Catches a skip, which would otherwise skip the calling test."""
+    """Returns the path of a shared file, or the skip or failure, which would otherwise end the calling test."""
     try:
         return shared.shared(name)
     except (pytest.skip.Exception, pytest.fail.Exception) as outcome:
@@ -101,13 +101,13 @@ def ci_run(tmp_path):
     return lambda *words, **more: run(tmp_path / "clone/.ci/run", *words, cwd=tmp_path, **environ, **more)
 
 
-def targets(done: subprocess.CompletedProcess[str]) -> list[str]:
+def make_calls(done: subprocess.CompletedProcess[str]) -> list[str]:
     return [line for line in done.stdout.splitlines() if line.startswith("make ")]
 
 
 def test_the_jobs_of_the_workflow_together_run_each_stage_once(ci_run):
-    install, *stages = targets(ci_run())
-    jobs = [targets(ci_run(group)) for group in json.loads(ci_run("--groups").stdout.removeprefix("groups="))]
+    install, *stages = make_calls(ci_run())
+    jobs = [make_calls(ci_run(group)) for group in json.loads(ci_run("--groups").stdout.removeprefix("groups="))]
     assert {job[0] for job in jobs} == {install}
     assert [stage for job in jobs for stage in job[1:]] == stages
     assert len(stages) + 1 == (REPO_ROOT / ".ci/run").read_text().count("stage make "), "a group is not in the list"
@@ -115,11 +115,11 @@ def test_the_jobs_of_the_workflow_together_run_each_stage_once(ci_run):
 
 def test_the_ci_stops_at_a_failed_stage_and_refuses_an_unknown_group(ci_run):
     failed, unknown = ci_run(FAILING="test"), ci_run("tests")
-    assert (failed.returncode, targets(failed)[-1]) == (1, "make test required=0")
-    assert (unknown.returncode, targets(unknown)) == (2, [])
+    assert (failed.returncode, make_calls(failed)[-1]) == (1, "make test required=0")
+    assert (unknown.returncode, make_calls(unknown)) == (2, [])
 
 
 def test_the_ci_requires_the_shared_files_only_if_their_folder_exists(ci_run, tmp_path):
-    assert targets(ci_run("sweep"))[-1] == "make sweep required=0"
+    assert make_calls(ci_run("sweep"))[-1] == "make sweep required=0"
     (tmp_path / "shared").mkdir()
-    assert targets(ci_run("sweep"))[-1] == "make sweep required=1"
+    assert make_calls(ci_run("sweep"))[-1] == "make sweep required=1"

@@ -8,15 +8,15 @@ import yaml
 from hooks.__main__ import main
 from tests.support.component.flux_objects import flux_object
 
-TEMPLATE = {"spec": {"chart": "web", "sourceRef": {"kind": "HelmRepository", "name": "charts"}}}
+CHART_TEMPLATE = {"spec": {"chart": "web", "sourceRef": {"kind": "HelmRepository", "name": "charts"}}}
 
 
 def release(name: str = "web", **values) -> dict:
-    return flux_object("HelmRelease", name, chartRef=None, chart=TEMPLATE, values=values)
+    return flux_object("HelmRelease", name, chartRef=None, chart=CHART_TEMPLATE, values=values)
 
 
-def kustomization(name: str, *variables: str, **spec) -> dict:
-    refs = [dict(zip(("kind", "name"), text.split("/"), strict=True)) for text in variables]
+def kustomization(name: str, *substitute_from: str, **spec) -> dict:
+    refs = [dict(zip(("kind", "name"), text.split("/"), strict=True)) for text in substitute_from]
     return flux_object("Kustomization", name, path=name, postBuild={"substituteFrom": refs} if refs else None, **spec)
 
 

@@ -24,7 +24,7 @@ def manifest(name="a", text="plain", **meta):
     return json.dumps(config_map(name, text, **meta))
 
 
-def texts(files, **post_build):
+def rendered_texts(files, **post_build):
     objects = render_objects(files, skipTemplates=True, postBuild=post_build)
     return {obj["metadata"]["name"]: obj["data"]["text"] for obj in objects}
 
@@ -58,7 +58,7 @@ def test_the_label_or_annotation_of_flux_disables_the_substitution(syntax):
         for place in ("labels", "annotations")
         for value in ("disabled", "Disabled")
     }
-    found = texts(files, syntax=syntax, substitute={"V": "x"})
+    found = rendered_texts(files, syntax=syntax, substitute={"V": "x"})
     assert found == {name.removesuffix(".yaml"): "${V}" if "disabled" in name else "x" for name in files}
 
 
@@ -94,7 +94,8 @@ def test_a_value_without_its_line_breaks_is_still_secret():
 
 @pytest.mark.parametrize("files", [{"a.yaml": manifest()}, chart(a=manifest())], ids=["folder", "chart"])
 def test_variables_in_patches_are_substituted(files):
-    assert texts(files, patches=[{"patch": manifest(text="${V}")}], substitute={"V": "x"}, **FLUX) == {"a": "x"}
+    patches = [{"patch": manifest(text="${V}")}]
+    assert rendered_texts(files, patches=patches, substitute={"V": "x"}, **FLUX) == {"a": "x"}
 
 
 def test_patches_and_images_join_those_of_the_kustomization():
@@ -121,7 +122,7 @@ def test_a_folder_without_a_kustomization_is_read_as_flux_reads_it():
         "sub/Kustomization": "resources: [b.yaml]\nnamePrefix: sub-",
         "sub/b.yaml": manifest("b"),
     }
-    assert texts(files, **FLUX) == {"a": "yes", "hidden": "plain", "sub-b": "plain"}
+    assert rendered_texts(files, **FLUX) == {"a": "yes", "hidden": "plain", "sub-b": "plain"}
 
 
 @pytest.mark.parametrize("files", [{"README.md": "text"}, {KUSTOMIZATION: "resources: []"}])

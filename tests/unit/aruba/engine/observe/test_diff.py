@@ -75,7 +75,7 @@ def test_a_digest_depends_on_the_values_but_not_on_their_order() -> None:
     assert digest(["attach", frozenset({"a"}), frozenset()]) != digest(["attach", frozenset(), frozenset({"a"})])
 
 
-# At most one call
+# Changes and immutable fields
 
 
 def volume(
@@ -116,12 +116,12 @@ def test_one_put_covers_all_its_fields() -> None:
 
 def test_the_digest_of_a_put_covers_all_desired_values() -> None:
     """If a read shows half of the change applied, the other half does not count as a new change."""
-    both, half = cloud_volume(), cloud_volume(size=30)
+    unchanged, half_applied = cloud_volume(), cloud_volume(size=30)
     desired = volume(size=30, tags=["shop"])
-    first, second = (diff_of(desired, resource).changes[0] for resource in (both, half))
+    first, second = (diff_of(desired, resource).changes[0] for resource in (unchanged, half_applied))
     assert (first.fields, second.fields) == (("tags", "sizeGB"), ("tags",))
     assert first.digest == second.digest
-    assert diff_of(volume(size=40, tags=["shop"]), both).changes[0].digest != first.digest
+    assert diff_of(volume(size=40, tags=["shop"]), unchanged).changes[0].digest != first.digest
 
 
 def test_a_volume_can_grow_but_not_shrink() -> None:
