@@ -56,7 +56,7 @@ async def test_the_delete_hooks_of_the_last_upgrade_run(user, runs) -> None:
     # One Secret stores the hooks of the last two revisions.
     assert [len(secret["data"]) for secret in await user.list_secrets()] == [2]
     await user.patch("Component", "app", {"spec": {"namespace": "other", "suspend": True}})
-    await user.remove()
+    await user.remove()  # deletes the Component and its Blueprint, and waits until both are gone
     assert runs.take_started() == ["hook-3"]
     assert await user.get("Job", "hook-3")
 
@@ -99,10 +99,10 @@ async def test_a_lost_secret_with_the_delete_hooks_is_created_again(user, runs) 
 
 
 @pytest.mark.quick
-@pytest.mark.parametrize("how", ["spec", "cascade"])
-async def test_no_delete_hook_runs_if_the_objects_are_orphaned(user, runs, how) -> None:
-    await user.install_files(DELETE_HOOKS_CHART, **({"deletePolicy": "Orphan"} if how == "spec" else {}))
-    await delete_component(user, "app", propagation="Orphan" if how == "cascade" else "Background")
+@pytest.mark.parametrize("orphaned_by", ["spec", "cascade"])
+async def test_no_delete_hook_runs_if_the_objects_are_orphaned(user, runs, orphaned_by) -> None:
+    await user.install_files(DELETE_HOOKS_CHART, **({"deletePolicy": "Orphan"} if orphaned_by == "spec" else {}))
+    await delete_component(user, "app", propagation="Orphan" if orphaned_by == "cascade" else "Background")
     await user.until_gone("Component", "app")
     assert (runs.take_started(), await user.list_secrets()) == ([], [])
     assert await user.get("ConfigMap", "a")

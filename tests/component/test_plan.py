@@ -71,7 +71,7 @@ async def test_a_plan_shows_the_conflict_with_another_component_or_the_adoption(
 
 
 async def test_a_plan_follows_dependencies_and_finds_missing_ones_and_cycles(user) -> None:
-    base = blueprint("base", crd_manifest(GROUP)), component("base")
+    base = blueprint("base", crd_manifest(GROUP)), component("base")  # GROUP is the API group of the CRD
     app = component("app", dependencies=[{"name": "base"}])
     output = await plan(user, blueprint("app", config_map("a")), app)
     assert (output.code, output.verbs) == (1, {"a": "create"})
@@ -83,8 +83,8 @@ async def test_a_plan_follows_dependencies_and_finds_missing_ones_and_cycles(use
 
 async def test_a_long_chain_is_searched_for_cycles_in_one_list(user, monkeypatch) -> None:
     monkeypatch.setattr("hooks.component.controllers.dependencies.MAX_SINGLE_READS", 1)
-    lists, real = [], PlannedKube.list_objects
-    monkeypatch.setattr(PlannedKube, "list_objects", lambda *given: lists.append(given) or real(*given))
+    lists, original = [], PlannedKube.list_objects
+    monkeypatch.setattr(PlannedKube, "list_objects", lambda *given: lists.append(given) or original(*given))
     source = {"blueprint": {"name": "app"}}
     chain = [component(f"c{n}", sourceRef=source, dependencies=[{"name": f"c{n - 1}"}] if n else []) for n in range(6)]
     output = await plan(user, blueprint("app", config_map("NAME").replace("NAME", "{{ name }}")), *chain)
@@ -158,8 +158,8 @@ async def test_secrets_are_hidden_in_diffs_and_errors(user) -> None:
     output = [await plan(user, new)]
     assert output[0].says("→ db://me:(hidden)@host change Secret default/made ~ data.word: (hidden)")
     label = "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: a\n  labels:\n    a: {{ .word }}"
-    inline = RANDOM_SECRET.replace("a{{ randAlpha 20 }}", "own sesame"), config_map("a", apply_order="own sesame")
-    for broken in (["{{ fail .word }}"], [label], inline):
+    literal = RANDOM_SECRET.replace("a{{ randAlpha 20 }}", "own sesame"), config_map("a", apply_order="own sesame")
+    for broken in (["{{ fail .word }}"], [label], literal):
         output.append(await plan(user, new, blueprint("app", *broken)))
         assert (output[-1].code, output[-1].says("(hidden)")) == (1, True)
     assert not any("sesame" in item.json for item in output)

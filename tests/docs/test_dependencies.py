@@ -17,9 +17,9 @@ def test_the_table_of_dependencies_matches_pyproject() -> None:
     section = (REPO_ROOT / "RELEASING.md").read_text().split("\n## Dependencies\n")[1]
     rows = re.findall(r"^\| (.+?) \| (.+?) \| .+ \|$", section, re.MULTILINE)[1:]  # without the head of the table
     listed = {  # package and group; the group is "" for the main dependencies, which have no backticks
-        (name, user.strip("`") if user.startswith("`") else "")
-        for names, users in rows
+        (name, group.strip("`") if group.startswith("`") else "")
+        for names, used_by in rows
         for name in names.split(", ")
-        for user in users.split(", ")
+        for group in used_by.split(", ")
     }
     assert listed == {(Requirement(line).name, group) for group, lines in groups.items() for line in lines}

@@ -111,7 +111,7 @@ def test_without_progress_the_object_fails(stuck: History) -> None:
 
 @pytest.mark.promise("EN-14")
 def test_provisioning_and_waiting_condition_are_shown(lifecycle: History) -> None:
-    server = lifecycle.of("CloudServer")
+    server = lifecycle.of("CloudServer")  # all recorded versions of the object
     provisioning, waiting = first_in_phase(server, "Provisioning"), first_in_phase(server, "WaitingCondition")
     assert provisioning.status["message"] == "The cloud reports InCreation; waiting until it is ready"
     assert waiting.status["message"] == "Waiting until the cloud has applied spec.dataVolumeReferences"
@@ -165,7 +165,7 @@ async def test_an_object_continues_automatically_after_an_invalid_field_is_corre
         wrong = {"title": "Validation", "status": 400, "errors": [{"field": "Tag", "message": "must not be blue"}]}
         match = {"method": "POST", "path": "vpcs$"}
         await system.inject_faults({"match": match, "then": {"status": 400, "body": wrong}})
-        await system.apply(project(), vpc(tags=["blue"]), _group())
+        await system.apply(project(), vpc(tags=["blue"]), _security_group())
         await until_phase(system, "VPC", "net-a", "Failed")
         await system.until(lambda: _has_message(system, "SecurityGroup", "sg-a", FAILED_VPC_MESSAGE))
         await asyncio.sleep(120)  # time for four more attempts
@@ -176,7 +176,7 @@ async def test_an_object_continues_automatically_after_an_invalid_field_is_corre
         assert len(await system.calls(method="POST", path="vpcs")) == 5 + 2, "five refusals, the VPC, and its group"
 
 
-def _group() -> dict[str, object]:
+def _security_group() -> dict[str, object]:
     spec = {"tenant": "t-100", "projectReference": ref("prj-a"), "vpcReference": ref("net-a")}
     return cloud_object("SecurityGroup", "sg-a", spec)
 

@@ -12,7 +12,7 @@ import pytest
 import yaml
 
 from tests.promise.histories import until_phase
-from tests.promise.test_ownership import schemas
+from tests.promise.test_ownership import schemas  # the spec schema of each kind
 from tests.support.checks import condition, phase_conditions
 from tests.support.history import History, first_in_phase
 from tests.support.manifests import (
@@ -47,14 +47,14 @@ async def test_a_reference_is_a_name_and_a_namespace() -> None:
             assert "spec.projectReference" in refused.json()["message"]
     seen = set()
     for spec in schemas().values():
-        for name, schema in _references(spec).items():
+        for name, schema in _reference_schemas(spec).items():
             assert set(schema["properties"]) == {"name", "namespace"}
             assert schema["required"] == ["name"]
             seen.add(name)
     assert seen == {name for name in KIND_BY_REFERENCE_FIELD if "." not in name}  # without nested fields
 
 
-def _references(spec: Object) -> dict[str, Object]:
+def _reference_schemas(spec: Object) -> dict[str, Object]:
     fields = {k: v for k, v in spec["properties"].items() if k.endswith(("Reference", "References"))}
     return {name: schema.get("items", schema) for name, schema in fields.items()}
 
@@ -86,7 +86,7 @@ def test_the_referenced_resource_id_goes_into_the_call(lifecycle: History) -> No
     }
     collections = {row["uri"].rpartition("/")[0]: row["kind"] for row in lifecycle.resources}
     checked = 0
-    for call in lifecycle.sent("POST"):
+    for call in lifecycle.sent("POST"):  # the requests to the cloud
         if call["path"] not in collections:  # an action, and no create
             continue
         kind, name = collections[call["path"]], call["requestBody"]["metadata"]["name"]

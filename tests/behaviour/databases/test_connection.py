@@ -34,7 +34,7 @@ from tests.support.types import MERGE_PATCH_HEADERS
 GRANT, KAAS = "DBaaSGrant", "KaaS"
 WITH_SECRET = {"connectionSecret": {"name": "out"}}
 
-DEBUG = {"ARUBA_LOG_LEVEL": "debug"}
+DEBUG_LOGGING = {"ARUBA_LOG_LEVEL": "debug"}
 with_database_kinds, with_cluster_kinds = pytest.mark.kinds(*DBAAS_CHILD_KINDS), pytest.mark.kinds(KAAS)
 
 
@@ -90,7 +90,7 @@ async def assert_not_reported(system: System, *secrets: str) -> None:
 @with_database_kinds
 @pytest.mark.quick
 async def test_a_grant_writes_the_login_and_only_passwords_that_the_cloud_has() -> None:
-    async with running_system(environ=DEBUG) as system:
+    async with running_system(environ=DEBUG_LOGGING) as system:
         await create_grant(system)
         service = await system.status("DBaaS", "shop")
         login = {"host": service["privateIP"], "port": "3306", "database": "shop", "username": "shop"}
@@ -191,10 +191,10 @@ async def test_a_reference_to_another_user_does_not_change_the_login() -> None:
         await create_grant(system)
         await system.apply(dbaas_user("second", username="second"))
         await until_reason_message(system, "DBaaSUser", "Available", name="second")
-        no_rules = [{"op": "remove", "path": "/spec/versions/0/schema/openAPIV3Schema/x-kubernetes-validations"}]
+        remove_rules = [{"op": "remove", "path": "/spec/versions/0/schema/openAPIV3Schema/x-kubernetes-validations"}]
         crd = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/dbaasgrants.arubacloud.com"
         # So that the API server accepts the edit below.
-        await system.kube.patch(crd, json=no_rules, headers={"Content-Type": "application/json-patch+json"})
+        await system.kube.patch(crd, json=remove_rules, headers={"Content-Type": "application/json-patch+json"})
         await system.patch(GRANT, "shop", {"spec": {"userReference": ref("second")}})
         await asyncio.sleep(60)
         assert (await secret_values(system))["username"] == "shop"
@@ -203,7 +203,7 @@ async def test_a_reference_to_another_user_does_not_change_the_login() -> None:
 @with_cluster_kinds
 @pytest.mark.parametrize("form", [None, "plain"], ids=["base64", "plain"])
 async def test_the_kubeconfig_is_renewed_after_an_upgrade_and_survives_a_failed_download(form: str | None) -> None:
-    async with running_system(environ=DEBUG) as system:
+    async with running_system(environ=DEBUG_LOGGING) as system:
         await system.set_quirks(kubeconfigForm=form)
         cluster_id = await create_cluster(system, **WITH_SECRET)
         first = await kubeconfig(system, cluster_id)
@@ -302,7 +302,7 @@ async def test_another_namespace_gets_no_kubeconfig_without_a_grant_to_adopt(may
         await asyncio.sleep(30)
         await system.annotate("Namespace", "default", allow_references_from="other" if may_refer else "")
         named = {annotations.RESOURCE_NAME: "shop"}
-        records = {
+        records = {  # the annotations of the deleted object
             key: text for key, text in old["metadata"]["annotations"].items() if key != annotations.DELETE_POLICY
         }
         attempts = {

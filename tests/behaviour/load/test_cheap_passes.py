@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 import pytest
 
-from hooks.aruba.engine.report.progress import MESSAGE_HOLD_TIME
+from hooks.aruba.engine.report.progress import MESSAGE_HOLD_TIME  # how long a waiting object keeps its message
 from hooks.fakes.aruba_cloud import FAST, REALISTIC
 from tests.support import shortest_time
 from tests.support.apply_and_delete import apply_all, delete_all, seeded_rng
@@ -72,7 +72,7 @@ async def test_a_waiting_object_names_only_unready_references_and_does_not_read_
 
 
 class CreationCost(NamedTuple):
-    lookups: int  # after the request
+    lookups: int  # GETs of VPCs in the cloud after the create request
     seconds: float  # until the object was Active
 
 

@@ -38,7 +38,7 @@ def two_targets(field: str) -> list[Object]:
     return [cloud_object(kind, name, dict(spec)) for name, spec in zip(("one-more", "two-more"), specs, strict=True)]
 
 
-async def create_server_with_two(system: System, field: str, **spec: Any) -> str:
+async def create_server_with_two_targets(system: System, field: str, **spec: Any) -> str:
     """Creates the server with both objects of `two_targets` in its list. Returns its resource ID."""
     await system.apply_until_active(*kinds.prerequisites("CloudServer"), *two_targets(field))
     await system.apply_until_active(kinds.subject("CloudServer", **{field: [ref("one-more"), ref("two-more")], **spec}))
@@ -64,7 +64,7 @@ def reversed_with_duplicates(system: System, resource_id: str) -> Object:
 async def test_another_order_is_no_difference(field: str) -> None:
     """The order changes in the cloud and in the spec. Nothing is sent."""
     async with running_system(environ=SHORT_LISTING_AGE) as system:
-        resource_id = await create_server_with_two(system, field)
+        resource_id = await create_server_with_two_targets(system, field)
         since = await last_call_number(system)
         await system.admin(
             "POST", f"resources/{resource_id}", {"properties": reversed_with_duplicates(system, resource_id)}

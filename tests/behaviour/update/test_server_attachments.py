@@ -116,13 +116,13 @@ async def wanted_and_actual(system: System, server: str, field: str) -> tuple[st
     )
 
 
-def server_without_address() -> Object:
+def server_without_elastic_ip() -> Object:
     server = kinds.subject(SERVER)
     server["spec"].pop("elasticIPReference")
     return server
 
 
-EXTRA = {
+ATTACHMENT_AND_EDIT = {
     "subnetReferences": ("next", "securityGroupReferences", [ref("shop"), ref("also")]),
     "securityGroupReferences": ("next", "securityGroupReferences", [ref("shop"), ref("also")]),
     "elasticIPReference": ("next", "securityGroupReferences", [ref("shop"), ref("also")]),
@@ -135,12 +135,12 @@ EXTRA = {
 @pytest.mark.parametrize("field", ATTACHMENT_FIELDS)
 async def test_an_additional_resource_is_reported_and_stays(field: str) -> None:
     """The server stays Ready. The message and one Event name the resource. Edits of the spec do not detach it."""
-    extra, edited, value = EXTRA[field]
+    extra, edited, value = ATTACHMENT_AND_EDIT[field]
     async with running_system(environ=SHORT_LISTING_AGE) as system:
         group = kinds.subject("SecurityGroup")
         group["metadata"]["name"] = "also"
         await system.apply_until_active(
-            *kinds.prerequisites(SERVER), group, *objects_for_edits(SERVER, field), server_without_address()
+            *kinds.prerequisites(SERVER), group, *objects_for_edits(SERVER, field), server_without_elastic_ip()
         )
         server = str((await system.status(SERVER, "shop"))["resourceID"])
         [uri] = await referenced_uris(system, field, ref(extra))
@@ -189,7 +189,9 @@ async def test_an_additional_volume_survives_the_deletion_of_the_server() -> Non
     """A volume that was attached in the console still exists and is free afterwards."""
     async with running_system(environ=SHORT_LISTING_AGE) as system:
         await system.apply(
-            *kinds.prerequisites(SERVER), *objects_for_edits(SERVER, "dataVolumeReferences"), server_without_address()
+            *kinds.prerequisites(SERVER),
+            *objects_for_edits(SERVER, "dataVolumeReferences"),
+            server_without_elastic_ip(),
         )
         await system.until(system.all_active)
         await change_attachments(system, "dataVolumeReferences", add=("next",))

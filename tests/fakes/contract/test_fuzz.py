@@ -21,11 +21,11 @@ from hooks.common.http import Response
 from tests.fakes.aruba_cloud.harness import CloudClient, id_of
 from tests.fakes.contract.exceptions import known_difference
 from tests.fakes.contract.jobs_and_backups import add_job_and_backup
-from tests.fakes.contract.openapi import FILES, find_violations, load
+from tests.fakes.contract.openapi import FILES, find_violations, load  # FILES: the published OpenAPI files
 from tests.fakes.contract.scenario import add_keys_and_registry, add_services, create_resources
 from tests.support.time import virtual_loop
 
-EXAMPLES = 15  # requests for each operation
+REQUESTS_PER_OPERATION = 15
 SHARDS = 8
 """The operations are divided among this many tests, since the files cannot be read while tests are collected."""
 IN_PROJECTS = re.compile(r"/projects.*")
@@ -61,7 +61,7 @@ def _fuzz(operation: Any) -> None:
         cloud, uris = runner.run(_cloud_with_every_kind())
 
         @settings(
-            max_examples=EXAMPLES,
+            max_examples=REQUESTS_PER_OPERATION,
             derandomize=True,
             database=None,
             deadline=None,

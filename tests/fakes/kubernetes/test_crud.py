@@ -80,9 +80,9 @@ async def test_an_unserved_path_gets_a_clear_error(client):
     response = await client.get("/apis/metrics.k8s.io/v1/pods")
     assert response.status_code == 404
     assert "/apis/metrics.k8s.io/v1/pods is not served" in response.json()["message"]
-    part = await client.get(f"{WIDGET}/scale")
-    assert part.status_code == 501
-    assert "widgets.toys.example.com/scale is not supported" in part.json()["message"]
+    subresource = await client.get(f"{WIDGET}/scale")
+    assert subresource.status_code == 501
+    assert "widgets.toys.example.com/scale is not supported" in subresource.json()["message"]
     assert (await client.request("POST", WIDGET, json={})).status_code == 405
 
 
@@ -253,10 +253,10 @@ async def test_bodies_that_cannot_be_read_are_400(client):
 )
 async def test_a_malformed_object_is_a_client_error(client, body):
     type_meta = {"apiVersion": "toys.example.com/v1", "kind": "Widget"}
-    whole = {**widget(), **body} if isinstance(body, dict) else body
+    merged_widget = {**widget(), **body} if isinstance(body, dict) else body
     await create_widget(client)
     responses = [
-        await client.post(WIDGETS, json=whole),
+        await client.post(WIDGETS, json=merged_widget),
         await client.put(WIDGET, json={**type_meta, **body} if isinstance(body, dict) else body),
         await merge_patch(client, WIDGET, body),
         await merge_patch(client, f"{WIDGET}/status", body),

@@ -11,7 +11,7 @@ from tests.support.time import LoopClock
 async def test_a_failing_hook_shows_as_one_counted_event():
     controller = composite("widgets", hooks=("sync",), parent={"apiVersion": f"{GROUP}/v1"})
     harness = MetacontrollerHarness(controller, kubernetes=KubernetesApi(LoopClock(), seeded_random(1)))
-    harness.responses["sync"] = [b"<html>"]
+    harness.responses["sync"] = [b"<html>"]  # every call of the hook gets this invalid response
     async with AsyncClient(transport=harness.net, base_url="http://kube") as client:
         await client.post(CRDS, json=crd())
         await create_widget(client)

@@ -9,19 +9,19 @@ import pytest
 
 from tests.process.local.reader import GuideReader
 from tests.support import kinds
-from tests.support.samples import FOLDER, all_samples, sample_secrets
+from tests.support.samples import FOLDER, all_samples, sample_secrets  # FOLDER is docs/reference/samples
 from tests.support.waiting import until_blocking
 
 pytestmark = pytest.mark.real_time
 
-IMPORT = """
+IMPORT_SCRIPT = """
 export ARUBA_API_GATEWAY={cloud} ARUBA_KEYCLOAK_URL={cloud}/auth
 export ARUBA_CLIENT_ID=aruba-local ARUBA_CLIENT_SECRET=aruba-local-secret
 aruba-hooks import --project {project} --namespace imported --output imported --take-over 2>&1
 """
 
 
-def writes(reader: GuideReader) -> list[str]:
+def cloud_writes(reader: GuideReader) -> list[str]:
     calls = (call for call in reader.simulator("GET", "calls?since=0") if "/projects" in call["path"])
     return [f"{call['method']} {call['path']}" for call in calls if call["method"] != "GET"]
 
@@ -31,12 +31,12 @@ def test_all_kinds_are_ready_after_the_printed_steps_without_a_write(reader: Gui
     reader.run(f"kubectl apply -f secrets.json -f {FOLDER}")
     reader.run(f"kubectl wait --for=condition=Ready --timeout=110s -f {FOLDER}")
     project = reader.run("kubectl get project shop-prod -o jsonpath='{.status.resourceID}'")
-    before = reader.resource_ids(), writes(reader)
+    before = reader.resource_ids(), cloud_writes(reader)
     reader.run("kubectl annotate aruba --all arubacloud.com/delete-policy=orphan")
     reader.run("kubectl delete aruba --all --wait=false\nkubectl delete -f secrets.json")
     until_blocking(lambda: not reader.run("kubectl get aruba -o name"), every=0.5)
 
-    printed = reader.run(IMPORT.format(cloud=reader.cloud, project=project))
+    printed = reader.run(IMPORT_SCRIPT.format(cloud=reader.cloud, project=project))
     steps = [line.strip() for line in printed.splitlines() if line.startswith("  ")]
     assert f"kubectl annotate namespace imported arubacloud.com/allow-adoption-in={project}" in steps, printed
     assert "DBaaSUser shop: the password is unchanged" in printed
@@ -46,4 +46,4 @@ def test_all_kinds_are_ready_after_the_printed_steps_without_a_write(reader: Gui
     items = json.loads(reader.run("kubectl get aruba -n imported -o json"))["items"]
     importable = [item for item in all_samples() if item["kind"] != "DBaaSRestore"]  # the cloud has no record of it
     assert ({item["kind"] for item in items}, len(items)) == (kinds.KINDS.keys() - {"DBaaSRestore"}, len(importable))
-    assert (reader.resource_ids(), writes(reader)) == before
+    assert (reader.resource_ids(), cloud_writes(reader)) == before

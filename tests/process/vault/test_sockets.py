@@ -15,7 +15,7 @@ from hooks.cli.local.stack import LocalOptions
 from hooks.common.clock import SystemClock
 from hooks.common.http import AsyncClient
 from tests.process.vault.mounts import VaultMounts  # an OpenBao server and the settings for its mounts
-from tests.process.vault.proxy import Proxy
+from tests.process.vault.proxy import Proxy  # forwards to OpenBao; `arrived` has the path of each request
 from tests.support.checks import condition
 from tests.support.manifests import cloud_object, project, ref
 from tests.support.system import API, PLURALS
@@ -41,13 +41,13 @@ async def until_reason(kube: AsyncClient, kind: str, name: str, reason: str) -> 
     return (await until(read))["status"].get("message", "")
 
 
-async def longest_pause_of_healthz(http: AsyncClient, hooks: str) -> float:
+async def longest_pause_of_healthz(http: AsyncClient, hooks_url: str) -> float:
     """Requests `/healthz` until it is cancelled. Returns the longest time between two answers."""
     clock, slowest = SystemClock(), 0.0
     last = clock.monotonic()
     with suppress(asyncio.CancelledError):
         while True:
-            assert (await http.get(f"{hooks}/healthz")).status_code == 200
+            assert (await http.get(f"{hooks_url}/healthz")).status_code == 200
             now = clock.monotonic()
             slowest, last = max(slowest, now - last), now
             await asyncio.sleep(0.02)

@@ -40,6 +40,7 @@ def test_the_latest_time_is_found_after_a_long_outage():
     ("expression", "runs", "days"), [("0 2 * * 1-5", 1, 3), ("0 2 * * 1-5", 6, 10), ("@monthly", 2, 62)]
 )
 def test_the_longest_span_includes_weekends_and_long_months(expression, runs, days):
+    """The span is the time from one run until `runs` further runs have started."""
     assert longest_span(parse_timetable(expression, "UTC"), runs) == timedelta(days=days)
 
 

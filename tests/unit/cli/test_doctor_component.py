@@ -23,7 +23,7 @@ from tests.manifests.chart.rendering import of_kind
 from tests.manifests.component.test_chart import VALUES_WITH_ALL_FEATURES
 from tests.manifests.component.test_chart import installed as render_chart_objects
 from tests.support.time import LoopClock
-from tests.unit.cli import installed
+from tests.unit.cli import installed  # the API paths and objects of a simulated installation
 
 KEY_PATH = f"/api/v1/namespaces/{NAMESPACE}/secrets/{KEY_SECRET}"
 DEPLOYER_PATH = "/api/v1/namespaces/shop/serviceaccounts/deployer"
@@ -43,12 +43,13 @@ class ComponentInstallation(installed.InstalledCluster):
     """A cluster with the Component operator, whose teams are separated unless `settings` say otherwise.
 
     `paths` has the API server's response for each path, and `is_allowed` answers access reviews.
+    ACCOUNT names the operator's ServiceAccount, and also its Deployment and Service.
     """
 
     def __init__(self, **settings: str) -> None:
         super().__init__()
-        closed = dict.fromkeys(("cross_namespace_sources", "cross_namespace_dependencies", "remote_clusters"), "false")
-        settings = {"default_service_account": "deployer", "http_sources": "none", **closed, **settings}
+        denied = dict.fromkeys(("cross_namespace_sources", "cross_namespace_dependencies", "remote_clusters"), "false")
+        settings = {"default_service_account": "deployer", "http_sources": "none", **denied, **settings}
         env = [{"name": f"COMPONENT_{name.upper()}", "value": value} for name, value in settings.items() if value]
         hooks = installed.workload(
             ACCOUNT, NAMESPACE, "a/component-operator:1", {"app": "hooks"}, env=env, args=["--operator=component"]

@@ -11,7 +11,7 @@ from hooks.aruba.model.failure import Cause
 from hooks.common.http import ConnectError, ConnectTimeout, PoolTimeout, ReadError, ReadTimeout, RemoteProtocolError
 from tests.support.time import EPOCH
 
-JSON = {"Content-Type": "application/json"}
+JSON_HEADERS = {"Content-Type": "application/json"}
 PROBLEM_HEADERS = {"content-type": "application/problem+json; charset=utf-8"}
 HTML_HEADERS = {"content-type": "text/html"}
 TRACE = "00-86dd2c3651e19162ea8007a9c961c43a-a89dcb232bcfacd4-00"
@@ -26,7 +26,7 @@ def validation_error_body(*entries):
     return {"title": "One or more validation errors occurred.", "status": 400, "errors": list(entries)}
 
 
-BAD_NAME = {"field": "Name", "message": "Location Value: string not found."}
+BAD_NAME = {"field": "Name", "message": "Location Value: string not found."}  # a validation error of one field
 # SEMANTIC is an error in the spec, NOT_READY a possibly temporary refusal, and TECHNICAL a server or network error.
 STATUS_BODY_AND_CAUSE = [
     (400, {"title": "Vpc.Read.InvalidStatus", "detail": "Vpc is in state InCreation"}, Cause.NOT_READY),
@@ -79,10 +79,10 @@ def test_a_400_with_html_does_not_reject_the_request():
         (b"<html><h1>404 Not Found</h1></html>", HTML_HEADERS, Cause.TECHNICAL),
         (b"", HTML_HEADERS, Cause.TECHNICAL),
         (b"404 page not found", {"content-type": "text/plain"}, Cause.TECHNICAL),
-        (b'{"message": "no Route matched with those values"}', JSON, Cause.TECHNICAL),
+        (b'{"message": "no Route matched with those values"}', JSON_HEADERS, Cause.TECHNICAL),
         (b'{"title": "Not Found"}', {"content-type": "text/plain"}, Cause.GONE),
-        (b'{"title": "Not Found"}', JSON, Cause.GONE),
-        (b"[]", JSON, Cause.TECHNICAL),
+        (b'{"title": "Not Found"}', JSON_HEADERS, Cause.GONE),
+        (b"[]", JSON_HEADERS, Cause.TECHNICAL),
         (b"", {}, Cause.GONE),
     ],
 )
@@ -102,7 +102,7 @@ def test_only_a_4xx_other_than_408_proves_that_the_request_failed(status, sent):
     assert classify(status).sent is sent
 
 
-SHAPES = [  # the member `errors`, and the text that users see
+ERRORS_AND_TEXT = [  # the member `errors`, and the text that users see
     ([{"field": "Name", "message": "too short"}], "Name: too short"),
     ([{"fieldName": "Name", "errorMessage": "too short"}], "Name: too short"),
     ([{"propertyName": "Name", "errorMessage": "too short"}], "Name: too short"),
@@ -122,7 +122,7 @@ SHAPES = [  # the member `errors`, and the text that users see
 ]
 
 
-@pytest.mark.parametrize(("errors", "line"), SHAPES)
+@pytest.mark.parametrize(("errors", "line"), ERRORS_AND_TEXT)
 @pytest.mark.field_case(35)
 def test_the_user_sees_the_errors_in_every_shape(errors, line):
     failure = classify(400, {"title": "Bad Request", "detail": "look", "errors": errors, "traceId": TRACE})
@@ -158,9 +158,9 @@ def test_only_the_visible_text_of_html_is_shown():
 @pytest.mark.field_case(35)
 def test_plain_text_invalid_utf8_and_arrays():
     assert classify(500, b"out of \xff order", {}).detail == "out of \ufffd order"
-    assert classify(400, b'["first", 2]', JSON).detail == '["first", 2]'
+    assert classify(400, b'["first", 2]', JSON_HEADERS).detail == '["first", 2]'
     assert classify(500, b"", {}).text == "Unknown API error (HTTP 500)"
-    assert classify(400, b'\xef\xbb\xbf{"title": "Marked"}', JSON).title == "Marked"  # a byte order mark
+    assert classify(400, b'\xef\xbb\xbf{"title": "Marked"}', JSON_HEADERS).title == "Marked"  # a byte order mark
 
 
 @pytest.mark.field_case(35)
@@ -171,8 +171,8 @@ def test_a_body_of_two_megabytes_keeps_the_field_and_the_trace():
     assert "Name: Location Value: string not found." in failure.text
     assert failure.text.endswith(f"(HTTP 400, trace {TRACE})")
     assert len(classify(500, b"<" * 2_000_000, HTML_HEADERS).text) <= 1024
-    assert classify(400, b"[" * 200_000, JSON).cause is Cause.NOT_READY
-    assert classify(400, b'{"a":' * 200_000, JSON).cause is Cause.NOT_READY
+    assert classify(400, b"[" * 200_000, JSON_HEADERS).cause is Cause.NOT_READY
+    assert classify(400, b'{"a":' * 200_000, JSON_HEADERS).cause is Cause.NOT_READY
 
 
 @pytest.mark.field_case(36)

@@ -13,7 +13,7 @@ from pathlib import Path
 import pytest
 import uvloop
 
-from hooks.component.render import process as module
+from hooks.component.render import process as render_process
 from hooks.component.render.pool import WorkerPool, _describe_stop
 from hooks.component.render.process import TOO_SLOW, WorkerProcess, WorkerStopped
 from tests.support.rendering import build_render_job
@@ -21,8 +21,8 @@ from tests.support.rendering import build_render_job
 pytestmark = pytest.mark.real_time
 
 TIMEOUT = 60
-THING = {"apiVersion": "v1", "kind": "Thing"}
-JOB = build_render_job({"a.yaml": str(THING)})
+RENDERED_OBJECT = {"apiVersion": "v1", "kind": "Thing"}
+JOB = build_render_job({"a.yaml": str(RENDERED_OBJECT)})
 
 
 def send_job(worker, job=JOB, seconds=TIMEOUT):
@@ -31,7 +31,7 @@ def send_job(worker, job=JOB, seconds=TIMEOUT):
 
 async def test_one_process_answers_many_requests_and_leaves_nothing_behind():
     async with aclosing(WorkerProcess()) as worker:
-        assert (await send_job(worker)).objects == [THING]
+        assert (await send_job(worker)).objects == [RENDERED_OBJECT]
         first, scratch = worker._process.pid, Path(worker._scratch)  # the worker's temporary folder
         refused = await send_job(worker, build_render_job({"a.yaml": "- 1"}))
         assert refused.fault == "a.yaml, document 1: this is a list, but an object is needed"
@@ -53,8 +53,8 @@ async def test_the_process_has_limits_and_nothing_of_its_parent(monkeypatch):
         files = [str(file.readlink()) for file in process.joinpath("fd").iterdir()]
         assert b"SECRET" not in process.joinpath("environ").read_bytes()
         assert process.joinpath("oom_score_adj").read_text() == "1000\n"  # the first to be killed
-        monkeypatch.setattr(module, "MAX_IDLE_BYTES", 2**20)  # so low that the worker is stopped after its next job
-        assert (await send_job(worker)).objects == [THING]
+        monkeypatch.setattr(render_process, "MAX_IDLE_BYTES", 2**20)  # so low that the worker stops after its next job
+        assert (await send_job(worker)).objects == [RENDERED_OBJECT]
         assert not worker.running
     os.close(inherited)
     assert __file__ not in files
@@ -73,7 +73,7 @@ async def test_a_killed_process_is_replaced_and_its_job_is_finished():
         await asyncio.sleep(0)
         os.kill(worker._process.pid, signal.SIGKILL)
         result = await running
-        assert (result.objects, pool.restarts, pool.running) == ([THING], 1, 1)
+        assert (result.objects, pool.restarts, pool.running) == ([RENDERED_OBJECT], 1, 1)
 
 
 async def test_what_an_earlier_job_wrote_about_errors_is_cleared():
@@ -92,7 +92,7 @@ async def test_an_abandoned_request_leaves_no_reply_behind():
         with pytest.raises(TimeoutError):
             async with asyncio.timeout(0.01):
                 await send_job(worker, build_render_job({}))
-        assert (await send_job(worker)).objects == [THING]
+        assert (await send_job(worker)).objects == [RENDERED_OBJECT]
 
 
 @pytest.mark.parametrize(
@@ -128,8 +128,8 @@ async def test_the_start_of_a_worker_is_not_part_of_the_time_limit():
             limits.append((self._ready, round(seconds)))  # `_ready`: the process has finished starting
             return await super().send(request, seconds)
 
-    async with aclosing(RecordingWorker(["sh", "-c", 'sleep 1; exec "$@"', "-", *module.COMMAND])) as worker:
-        assert (await WorkerPool([worker], TIMEOUT).run(JOB)).objects == [THING]
+    async with aclosing(RecordingWorker(["sh", "-c", 'sleep 1; exec "$@"', "-", *render_process.COMMAND])) as worker:
+        assert (await WorkerPool([worker], TIMEOUT).run(JOB)).objects == [RENDERED_OBJECT]
     assert limits == [(True, TIMEOUT)]
 
 
@@ -141,7 +141,7 @@ async def test_a_pass_that_ends_during_the_start_leaves_the_worker_running():
             async with asyncio.timeout(0.01):
                 await WorkerPool([worker]).run(JOB)
         os.kill(pid, signal.SIGCONT)
-        assert (await send_job(worker)).objects == [THING]
+        assert (await send_job(worker)).objects == [RENDERED_OBJECT]
         assert worker._process.pid == pid
 
 

@@ -10,27 +10,27 @@ import yaml
 
 from hooks.component.render.renewal import renew_triggers
 
-WEB = "{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: %s}"
+DEPLOYMENT = "{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: %s}"
 JOB = "{apiVersion: batch/v1, kind: Job, metadata: %s, spec: %s}"
 POD_ANNOTATIONS = "{template: {metadata: {annotations: {rollme: VALUE}}}}"
-ROLLING = WEB % POD_ANNOTATIONS
+ROLLING = DEPLOYMENT % POD_ANNOTATIONS  # a Deployment whose Pods are replaced when VALUE changes
 RENEWED = {
     "Pod annotation": [ROLLING],
     "digest": [ROLLING.replace("VALUE", "SHA")],
-    "Pod label": [WEB % "{template: {metadata: {labels: {rollme: VALUE}}}}"],
+    "Pod label": [DEPLOYMENT % "{template: {metadata: {labels: {rollme: VALUE}}}}"],
     "custom object": ["{apiVersion: a.example/v1, kind: A, metadata: {name: a}, spec: {podAnnotations: {x: VALUE}}}"],
     "name of a Job": [JOB % ("{name: run-VALUE}", POD_ANNOTATIONS)],
     "Job with a time to live": [JOB % ("{name: run}", POD_ANNOTATIONS[:-1] + ", ttlSecondsAfterFinished: 5}")],
 }
 """Manifests in which a random VALUE only triggers a rollout. SHA and BASE are its digest and its base64 form."""
 STABLE = {
-    "variable": [WEB % "{template: {spec: {containers: [{env: [{name: PASSWORD, value: VALUE}]}]}}}"],
-    "selector": [WEB % "{selector: {matchLabels: {id: VALUE}}, template: {metadata: {labels: {id: VALUE}}}}"],
+    "variable": [DEPLOYMENT % "{template: {spec: {containers: [{env: [{name: PASSWORD, value: VALUE}]}]}}}"],
+    "selector": [DEPLOYMENT % "{selector: {matchLabels: {id: VALUE}}, template: {metadata: {labels: {id: VALUE}}}}"],
     "also in a Secret": [ROLLING, "{apiVersion: v1, kind: Secret, metadata: {name: a}, data: {key: BASE}}"],
     "also derived elsewhere": [ROLLING, "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {key: SHA}}"],
     "Job that cannot change": [ROLLING, JOB % ("{name: run}", POD_ANNOTATIONS)],
     "hook": [JOB % ("{name: run-VALUE, annotations: {helm.sh/hook: pre-upgrade}}", "{}")],
-    "claim template": [WEB % "{volumeClaimTemplates: [{metadata: {annotations: {id: VALUE}}}]}"],
+    "claim template": [DEPLOYMENT % "{volumeClaimTemplates: [{metadata: {annotations: {id: VALUE}}}]}"],
     "malformed": ["{kind: [], metadata: VALUE, spec: {annotations: VALUE}}"],
 }
 """Manifests in which the value must not change."""

@@ -41,7 +41,7 @@ def test_a_value_gets_its_yaml_type(value, expected):
     ["1\nkind: X", "[1]\rb: [2]", "a\n---\nb", "a: b", "1 # b", "*a", "&a 1", "!!int 1", "|", "-", "[a]]", " a\n",
      ".inf", "12:30", '"a', "[\x00]"],
 )  # fmt: skip
-def test_an_odd_value_stays_text_in_its_field(value):
+def test_an_odd_value_stays_text_in_its_field(value):  # odd: text that YAML could read as syntax or as a number
     assert with_variable({"a": "${V}", "metadata": 1}, value) == {"a": value, "metadata": 1}
 
 
