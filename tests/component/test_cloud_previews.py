@@ -41,11 +41,11 @@ pytestmark = pytest.mark.sweep
 
 
 @asynccontextmanager
-async def with_credentials(monkeypatch: pytest.MonkeyPatch, secret: bool = True) -> AsyncIterator[PlatformTeam]:
-    """Starts both operators, and lets the commands reach the cloud. Without `secret`, they cannot log in."""
+async def running_with_cloud(monkeypatch: pytest.MonkeyPatch, can_log_in: bool = True) -> AsyncIterator[PlatformTeam]:
+    """Starts both operators, and lets the commands reach the cloud. With `can_log_in`, they get the API key."""
     async with running_both_operators() as platform:
         for name, value in platform.system.environ.items():
-            if secret or "CLIENT" not in name:
+            if can_log_in or "CLIENT" not in name:
                 monkeypatch.setenv(name, value)
         monkeypatch.setattr(cloud_plan.clients, "outbound_client", lambda: AsyncClient(transport=platform.system.net))
         yield platform
@@ -67,7 +67,7 @@ async def test_a_plan_finds_the_mistakes_in_cloud_objects(
 ) -> None:
     # A misspelt reference and an invalid port; below, a schedule with the hour 25.
     mistakes = (cloud_manifest("Subnet", "other", vpcReference="shpo", cidr="10.20.2.0/24"), security_rule(port=70000))
-    async with with_credentials(monkeypatch, has_credentials) as platform:
+    async with running_with_cloud(monkeypatch, has_credentials) as platform:
         _, succeeds, text = await plan_both(platform, *NETWORK, *mistakes, disk(), schedule().replace("0 3", "0 25"))
         assert not succeeds
         for mistake in ("VPC default/shpo", "70000", "BackupSchedule default/nightly"):
@@ -78,7 +78,7 @@ async def test_a_plan_finds_the_mistakes_in_cloud_objects(
 
 
 async def test_a_plan_says_what_happens_to_data(monkeypatch: pytest.MonkeyPatch) -> None:
-    async with with_credentials(monkeypatch) as platform:
+    async with running_with_cloud(monkeypatch) as platform:
         await platform.deploy(PROJECT, disk(), disk("safe", PROTECTED))
         output, succeeds, text = await plan_both(platform, PROJECT, disk("safe", PROTECTED))
         assert output.says("delete BlockStorage default/data (WITH ITS DATA)")
@@ -99,7 +99,7 @@ async def test_a_plan_says_what_happens_to_data(monkeypatch: pytest.MonkeyPatch)
 
 
 async def test_remove_lists_what_is_kept_and_refuses_what_cannot_finish(monkeypatch: pytest.MonkeyPatch) -> None:
-    async with with_credentials(monkeypatch) as platform:
+    async with running_with_cloud(monkeypatch) as platform:
         kubectl = Commands(platform.user)
         assert await deploying.deploy(platform.user, deploying.manifests(PROJECT, disk(), disk("other"))) == 0
         await platform.annotate("BlockStorage", "data", KEEP_OBJECT)
@@ -115,7 +115,7 @@ async def test_remove_lists_what_is_kept_and_refuses_what_cannot_finish(monkeypa
 async def test_remove_is_not_blocked_by_a_dependent_resource_that_it_deletes_too(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    async with with_credentials(monkeypatch) as platform:
+    async with running_with_cloud(monkeypatch) as platform:
         await deploying.deploy(platform.user, deploying.manifests(*NETWORK, dbaas(), disk("data", KEEP_OBJECT)))
         await platform.user.until_state("Ready", "app", within=600)
         # All but the disk and its Project: DBaaS, VPC, Subnet and SecurityGroup.
@@ -123,7 +123,7 @@ async def test_remove_is_not_blocked_by_a_dependent_resource_that_it_deletes_too
 
 
 async def test_a_user_who_sees_less_than_the_operator_is_not_stopped(monkeypatch: pytest.MonkeyPatch) -> None:
-    async with with_credentials(monkeypatch) as platform:
+    async with running_with_cloud(monkeypatch) as platform:
         user = platform.user
         assert await deploying.deploy(user, deploying.manifests(PROJECT, disk())) == 0
         await user.apply(rbac.role("me", "default", rbac.rule("*", "*", "*")), rbac.binding("me", "default"))
@@ -137,7 +137,7 @@ async def test_a_user_who_sees_less_than_the_operator_is_not_stopped(monkeypatch
 
 async def test_the_preview_of_a_rollback_lists_what_is_kept(monkeypatch: pytest.MonkeyPatch) -> None:
     history = {"rollback": {"history": 5}}
-    async with with_credentials(monkeypatch) as platform:
+    async with running_with_cloud(monkeypatch) as platform:
         await platform.deploy(PROJECT, disk("older", tags=["first"]), disk(), schedule(keep=1), **history)
         renamed = disk("newer", {"arubacloud.com/moved-from": "older"}, tags=["second"])
         added = cloud_manifest("VPC", projectReference="shop")
@@ -170,7 +170,7 @@ async def test_the_preview_of_a_rollback_lists_what_is_kept(monkeypatch: pytest.
 async def test_the_preview_of_a_rollback_says_whether_data_comes_back(
     monkeypatch: pytest.MonkeyPatch, policy: str, has_credentials: bool, remark: str
 ) -> None:
-    async with with_credentials(monkeypatch, has_credentials) as platform:
+    async with running_with_cloud(monkeypatch, has_credentials) as platform:
         await platform.deploy(PROJECT, disk(), rollback={"history": 5})
         await platform.annotate("BlockStorage", "data", {"arubacloud.com/delete-policy": policy})
         await platform.deploy(PROJECT, rollback={"history": 5})
@@ -182,7 +182,7 @@ async def test_previews_include_the_objects_of_a_child_component(monkeypatch: py
     def manifests(*disks: str) -> tuple[str, ...]:
         return PROJECT, *map(yaml.safe_dump, (blueprint("child", disk("first"), *disks), component("child")))
 
-    async with with_credentials(monkeypatch) as platform:
+    async with running_with_cloud(monkeypatch) as platform:
         assert await deploying.deploy(platform.user, deploying.manifests(*manifests(disk()))) == 0
         output, _, text = await plan_both(platform, *manifests())
         assert output.says("Component default/child")
@@ -193,7 +193,7 @@ async def test_previews_include_the_objects_of_a_child_component(monkeypatch: py
 
 
 async def test_a_plan_with_the_placeholder_of_a_moved_object_reports_no_edit(monkeypatch: pytest.MonkeyPatch) -> None:
-    async with with_credentials(monkeypatch) as platform:
+    async with running_with_cloud(monkeypatch) as platform:
         await platform.deploy(PROJECT, disk())
         # A manifest with MOVED is a placeholder: it is never applied, and gives the object up to another Component.
         output, _, _ = await plan_both(platform, PROJECT, disk("data", {MOVED: "true"}))

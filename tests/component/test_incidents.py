@@ -100,7 +100,7 @@ async def test_a_rollback_first_says_what_it_will_do(user) -> None:
     ],
 )
 async def test_why_ends_with_advice_on_how_to_leave_a_stuck_rollout(user, history, advice) -> None:
-    await user.install(*version_manifests("1"), **history)
+    await user.install(*version_manifests("1"), **history)  # two ConfigMaps and the Deployment `web`
     await user.set_manifests(*version_manifests("2", takes="never"))
     await user.until_status("Processing", "web is not ready")
     assert in_one_line(await Commands(user)("component why app")).endswith(advice)
@@ -121,7 +121,7 @@ async def test_why_names_the_finished_pod_that_blocks_the_deletion_of_a_pvc(user
 
 
 @pytest.mark.parametrize(
-    ("kind", "strategy", "revision", "advised"),  # `revision` is that of the Pod, and "new" is the current one
+    ("kind", "strategy", "pod_revision", "advised"),  # "new" is the workload's current revision
     [
         ("DaemonSet", "OnDelete", "old", True),
         ("DaemonSet", "RollingUpdate", "old", False),
@@ -129,14 +129,14 @@ async def test_why_names_the_finished_pod_that_blocks_the_deletion_of_a_pvc(user
         ("StatefulSet", "RollingUpdate", "new", False),
     ],
 )
-async def test_why_names_a_pod_that_must_be_deleted(user, kind, strategy, revision, advised) -> None:
+async def test_why_names_a_pod_that_must_be_deleted(user, kind, strategy, pod_revision, advised) -> None:
     spec = yaml.safe_load(deployment("web"))["spec"] | {"updateStrategy": {"type": strategy}}
     del spec["replicas"]
     await user.deploy(manifest(kind, "web", "apps/v1", spec, ready_after="never"))
     await user.until_status("Ready" if strategy == "OnDelete" else "Processing/Processing", "ready")
     status = {"desiredNumberScheduled": 2} if kind == "DaemonSet" else {"updateRevision": "new"}
     await user.set_status(kind, "web", **status)
-    await add_pod(user, await user.live(kind, "web"), pod_states.BAD_IMAGE, {"controller-revision-hash": revision})
+    await add_pod(user, await user.live(kind, "web"), pod_states.BAD_IMAGE, {"controller-revision-hash": pod_revision})
     assert ("kubectl delete pod/pod-0 -n default" in await Commands(user)("component why app")) == advised
 
 

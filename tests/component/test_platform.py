@@ -36,7 +36,7 @@ async def test_a_new_password_reaches_the_application_which_is_deleted_before_it
         await assert_no_leftovers(system)
 
 
-# What is deleted first: the Project object, or the cluster in the cloud's console.
+# `first` is what is deleted first: the Project object, or the managed cluster in the cloud's console.
 @pytest.mark.parametrize("first", [pytest.param("Project", marks=pytest.mark.sample(0)), "console"])
 async def test_the_deletion_ends_if_somebody_deletes_the_cluster_first(first: str) -> None:
     async with running_platform() as platform:
@@ -85,8 +85,8 @@ async def test_wordpress_starts_with_the_login_of_its_database() -> None:
         await user.apply(MANIFESTS.with_name("wordpress.yaml").read_text())
         await platform.until_ready("blog")
         assert await system.all_active()
-        start = yaml.safe_load(await secret_value(user, "blog-start", "userData"))
-        assert dict(line.split("=", 1) for line in start["write_files"][0]["content"].split()) == {
+        user_data = yaml.safe_load(await secret_value(user, "blog-start", "userData"))
+        assert dict(line.split("=", 1) for line in user_data["write_files"][0]["content"].split()) == {
             "WORDPRESS_DB_HOST": f"{(await system.status('ElasticIP', 'blog-db'))['address']}:3306",
             "WORDPRESS_DB_NAME": "wordpress",
             "WORDPRESS_DB_USER": "wordpress",

@@ -32,7 +32,7 @@ def _in_empty_folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 async def run_guide(platform: ManagedPlatform, page: str, *sections: str, without: str = "") -> None:
-    """Runs the commands of these sections in the Namespace `default`, except the words `without`."""
+    """Runs the commands of these sections in the Namespace `default`, with the text `without` removed."""
     for step in steps(page):
         if step.section.startswith(sections):
             block = re.sub(r"(-n|namespace) shop", r"\1 default", step.text).replace(without, "")
@@ -60,8 +60,9 @@ async def successor_of(old: ManagedPlatform) -> AsyncIterator[ManagedPlatform]:
         yield new
 
 
-@pytest.mark.parametrize("event", ["loss", pytest.param("move", marks=pytest.mark.sample(0))])
-async def test_a_platform_continues_in_another_cluster(event: str) -> None:
+@pytest.mark.parametrize("scenario", ["loss", pytest.param("move", marks=pytest.mark.sample(0))])
+async def test_a_platform_continues_in_another_cluster(scenario: str) -> None:
+    """In a "loss", the old cluster just stops. In a "move", its objects are first removed as the guide says."""
     async with running_platform() as old:
         remote = await old.new_cluster()  # a client of the managed cluster, whose host is kaas.test
 
@@ -81,7 +82,7 @@ async def test_a_platform_continues_in_another_cluster(event: str) -> None:
         await run_line(f"kubectl annotate dbaas shop {PROTECTION}=true", old.user.client)
         before = await state(old)
         await run_linked_sections(old, BACKUP_TEXT)
-        if event == "move":
+        if scenario == "move":
             await run_line("kubectl delete components --all --cascade=orphan", old.user.client)
             for name in COMPONENTS:
                 await old.cluster.until_gone(name)

@@ -61,7 +61,7 @@ async def delete_and_resume(user: AppUser) -> None:
     await user.until_live("StatefulSet", "db")
 
 
-async def forget_record(user: AppUser, **fields: Object) -> None:
+async def remove_stateful_set_record(user: AppUser, **fields: Object) -> None:
     """Removes `statefulSet` from the inventory entry, as the previous release did not write it, and adds `fields`."""
     item = {name: value for name, value in (await user.inventory_entry("db")).items() if name != "statefulSet"}
     await user.set_status("Component", "app", inventory=[item | fields])
@@ -74,7 +74,7 @@ REPLACEMENTS = {
     # and after, the ordinals of the remaining PVCs, those of the Pods, and those expected of the new StatefulSet.
     "scaled up unseen": (db(1), db(1), range(3), (), range(3)),
     "only Pods remain": (db(1), db(1), (), range(3), range(3)),
-    "no record": (db(1), db(1), range(3), range(1), range(3)),
+    "no record": (db(1), db(1), range(3), range(1), range(3)),  # the inventory entry lacks `statefulSet`
     "no status": (db(1), db(1), range(3), (), range(3)),  # the Component is created again
     "lowered in the manifest": (db(3), db(2), range(3), range(3), range(2)),
     "lowered, but scaled up unseen": (db(3), db(2), range(4), range(4), range(4)),
@@ -101,9 +101,9 @@ async def test_a_new_stateful_set_has_the_ordinals_that_are_in_use(user, case) -
     await create_claims_and_pods(user, claims, pods)
     await user.set_manifests(after)
     if case == "no record":
-        await forget_record(user)
+        await remove_stateful_set_record(user)
     if case == "replaced by an older operator":
-        await forget_record(user, carried={"replicas": 3})  # what the operator remembers during a replacement
+        await remove_stateful_set_record(user, carried={"replicas": 3})  # remembered during a replacement
     if case == "no status":
         await user.patch("Component", "app", {"spec": {"deletePolicy": "Orphan"}})
         await delete_component(user, "app", propagation="Orphan")

@@ -18,8 +18,10 @@ ROOT = Path(__file__).parents[2]
 NAMES = [kind.names for kind in discover()]
 AMBIGUOUS = {name.lower() for item in NAMES for name in (item.kind, item.plural, item.short)}
 """Names that another API group could have. The full name and the short name with `aru` are unambiguous."""
-WRITES = frozenset("annotate apply autoscale create delete edit label patch replace rollout scale set taint".split())
-READS = frozenset("describe events explain get wait".split())
+WRITE_VERBS = frozenset(
+    "annotate apply autoscale create delete edit label patch replace rollout scale set taint".split()
+)
+READ_VERBS = frozenset("describe events explain get wait".split())
 FLAGS_WITH_VALUE = frozenset(
     "-n --namespace -f --filename -k --kustomize -l --selector -o --output -p --patch --type --context --kubeconfig"
     " --timeout --grace-period --field-selector --subresource".split()
@@ -33,13 +35,13 @@ INSTALLATION_PAGES = (
 """Pages for clusters that may hold other groups with the same names. Here, reading commands name the group too."""
 CHECKED_FILES = ("*.md", "docs/**/*.md", "crds/*", "helm/**/*", "hooks/**/*.py", "metacontroller/**/*")
 COMMAND = re.compile(r"kubectl\b((?:\\\n|[^`;|&\n])*)")
-CALL = re.compile(r"kubectl\(([^()]*)")
+PYTHON_CALL = re.compile(r"kubectl\(([^()]*)")
 """A command in Python: `kubectl("delete", "project", ...)`."""
 
 
 def ambiguous_commands(text: str, verbs: frozenset[str]) -> Iterator[str]:
     """Returns the commands with one of these verbs that name a kind without its group."""
-    for command in (*COMMAND.findall(text), *(re.sub(r"[\"',]+", " ", call) for call in CALL.findall(text))):
+    for command in (*COMMAND.findall(text), *(re.sub(r"[\"',]+", " ", call) for call in PYTHON_CALL.findall(text))):
         words = iter(command.replace("\\\n", " ").split())
         arguments = [word for word in words if not (word in FLAGS_WITH_VALUE and next(words, "")) and word[0] != "-"]
         verb = next((at for at, word in enumerate(arguments) if word in verbs), None)
@@ -54,13 +56,13 @@ def files() -> list[Path]:
 
 
 def test_commands_that_change_objects_name_the_group() -> None:
-    wrong = {str(path.relative_to(ROOT)): list(ambiguous_commands(path.read_text(), WRITES)) for path in files()}
+    wrong = {str(path.relative_to(ROOT)): list(ambiguous_commands(path.read_text(), WRITE_VERBS)) for path in files()}
     assert {path: commands for path, commands in wrong.items() if commands} == {}
 
 
 @pytest.mark.parametrize("page", INSTALLATION_PAGES)
 def test_pages_about_installing_always_name_the_group(page: str) -> None:
-    assert list(ambiguous_commands((ROOT / page).read_text(), WRITES | READS)) == []
+    assert list(ambiguous_commands((ROOT / page).read_text(), WRITE_VERBS | READ_VERBS)) == []
 
 
 @pytest.mark.parametrize(
@@ -74,7 +76,7 @@ def test_pages_about_installing_always_name_the_group(page: str) -> None:
     ],
 )
 def test_an_ambiguous_command_is_found(text: str) -> None:
-    assert len(list(ambiguous_commands(text, WRITES))) == 1
+    assert len(list(ambiguous_commands(text, WRITE_VERBS))) == 1
 
 
 @pytest.mark.parametrize(
@@ -89,4 +91,4 @@ def test_an_ambiguous_command_is_found(text: str) -> None:
     ],
 )
 def test_unambiguous_commands_are_not_reported(text: str) -> None:
-    assert list(ambiguous_commands(text, WRITES)) == []
+    assert list(ambiguous_commands(text, WRITE_VERBS)) == []

@@ -13,10 +13,10 @@ from hooks.aruba.manifests.samples import stack_samples
 from hooks.aruba.model.annotations import RESOURCE_ID, RESOURCE_NAME
 from hooks.aruba.model.groups import GROUPS
 from hooks.aruba.model.marks import USER_DATA
-from hooks.aruba.names import ACCOUNT, NAMESPACE
+from hooks.aruba.names import ACCOUNT, NAMESPACE  # of the operator; ACCOUNT is its ServiceAccount
 from hooks.common.clock import SystemClock, seeded_random
 from hooks.common.http import AsyncClient, Response
-from tests.behaviour.operations.test_jobs import ACCEPTED, REFUSED
+from tests.behaviour.operations.test_jobs import ACCEPTED, REFUSED  # patches of a ScheduledJob's schedule
 from tests.e2e.controlplane.cluster import ControlPlane, apply, merge_patch
 from tests.e2e.system import install, real_system
 from tests.manifests.chart.rendering import MINIMAL_VALUES, only, render
@@ -32,7 +32,7 @@ from tools.charts import merge_values
 pytestmark = pytest.mark.real_time
 
 PROJECTS = f"{API}/namespaces/default/projects"
-POLICY = "names.arubacloud.com"
+POLICY = "names.arubacloud.com"  # the name of the chart's ValidatingAdmissionPolicy and of its binding
 ADMISSION = {
     "ValidatingAdmissionPolicy": "/apis/admissionregistration.k8s.io/v1/validatingadmissionpolicies",
     "ValidatingAdmissionPolicyBinding": "/apis/admissionregistration.k8s.io/v1/validatingadmissionpolicybindings",

@@ -194,7 +194,7 @@ async def test_the_simulator_confirms_every_assumption_and_the_report_is_anonymo
 @pytest.mark.quick
 async def test_the_probe_only_reads_by_default_and_a_trial_leaves_other_projects_alone(tmp_path):
     cloud = ProbedCloud(tmp_path)
-    foreign = await make_foreign_project(cloud.http)
+    foreign = await make_foreign_project(cloud.http)  # a project with resources that the probe has not made
     before, sent = await cloud.resources(), len(cloud.writes)
     assert await cloud.probe() == 0
     assert {"missing", "interfaces", "server-links", "back-links"} <= cloud.assumptions_with("confirmed").keys()
@@ -239,10 +239,10 @@ async def test_an_undeletable_default_vpc_is_reported_and_all_billable_resources
     assert "left: VPC probe-vpc" in capsys.readouterr().err
 
 
-@pytest.mark.parametrize("first", range(1, 9))
+@pytest.mark.parametrize("first_kill", range(1, 9))
 @pytest.mark.sample(1)
-async def test_a_cleanup_after_a_kill_at_any_write_leaves_nothing(tmp_path, first):
-    for kill_at in range(first, 200, 8):  # every eighth write, until the probe ends without a kill
+async def test_a_cleanup_after_a_kill_at_any_write_leaves_nothing(tmp_path, first_kill):
+    for kill_at in range(first_kill, 200, 8):  # every eighth write, until the probe ends without a kill
         cloud = await cloud_with_quirks(tmp_path, {"listLag": 7.0}, kill_at)
         if await cloud.probe("--billable") is not None:
             break
@@ -252,12 +252,12 @@ async def test_a_cleanup_after_a_kill_at_any_write_leaves_nothing(tmp_path, firs
 
 
 async def test_a_cleanup_deletes_the_server_although_another_list_fails(tmp_path):
-    class WithoutClusters(ProbedCloud):
+    class CloudWithFailingClusterList(ProbedCloud):
         async def handle_async_request(self, request):
             is_broken = request.url.path.endswith("/kaas")
             return Response(500, request=request) if is_broken else await super().handle_async_request(request)
 
-    cloud = WithoutClusters(tmp_path, kill_at=33)  # by then, the probe has created its server
+    cloud = CloudWithFailingClusterList(tmp_path, kill_at=33)  # by then, the probe has created its server
     await cloud.probe("--billable")
     assert "CloudServer" in {row["kind"] for row in await cloud.resources()}
     assert await cloud.probe("--cleanup", str(cloud.journal), "--timeout=2m") == 2

@@ -22,7 +22,7 @@ from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind("BlockStorage")
 
-TRACE = "00-86dd2c3651e19162ea8007a9c961c43a-a89dcb232bcfacd4-00"
+TRACE_ID = "00-86dd2c3651e19162ea8007a9c961c43a-a89dcb232bcfacd4-00"
 FIELD_ERROR = "Name: Location Value: string not found."
 FIELD, MESSAGE = FIELD_ERROR.split(": ", 1)
 ERROR_ENTRY = {"field": FIELD, "message": MESSAGE}
@@ -31,7 +31,7 @@ CONTROL_CHARACTERS = 'in\x1b[31mred\x1b[0m\n{"level": "error"}\r\n\t%s {0}\x00\u
 
 
 def problem_body(errors: Any, **more: Any) -> bytes:
-    return json.dumps({"title": "Bad Request", "status": 400, "errors": errors, "traceId": TRACE, **more}).encode()
+    return json.dumps({"title": "Bad Request", "status": 400, "errors": errors, "traceId": TRACE_ID, **more}).encode()
 
 
 def body_with_keys(field: str = "field", message: str = "message") -> bytes:
@@ -46,7 +46,7 @@ BODIES: dict[str, tuple[int, str, bytes]] = {
     "dictionary": (400, "application/json", problem_body({FIELD: [MESSAGE]})),
     "text in dictionary": (400, "application/json", problem_body({FIELD: MESSAGE})),
     "wrapped": (400, "application/json", b'{"error": ' + body_with_keys() + b"}"),
-    "said to be text": (400, "text/plain", body_with_keys()),
+    "said to be text": (400, "text/plain", body_with_keys()),  # JSON with a wrong media type, like the next
     "said to be a page": (400, "text/html", body_with_keys()),
     "byte order mark": (400, "application/json", b"\xef\xbb\xbf" + body_with_keys()),
     "another status inside": (400, "application/json", problem_body([ERROR_ENTRY], status=200)),
@@ -66,7 +66,7 @@ UNUSUAL_BODIES: dict[str, tuple[int, str, bytes, str]] = {
     "empty object": (500, "application/json", b"{}", "HTTP 500"),
     "null": (500, "application/json", b"null", "HTTP 500"),
     "too deep": (500, "application/json", b"[" * 200_000, "HTTP 500"),
-    "503 with field errors": (503, "application/json", problem_body([ERROR_ENTRY]), TRACE),
+    "503 with field errors": (503, "application/json", problem_body([ERROR_ENTRY]), TRACE_ID),
     "truncated page": (404, "text/html", b"<h1>404", "404"),
 }
 """Unusual bodies, with the text that the message must contain."""
@@ -85,7 +85,7 @@ def all_responses() -> dict[str, Object]:
 def expected_texts(name: str) -> list[str]:
     """Returns the texts that the message must contain."""
     if name in BODIES:
-        return [FIELD_ERROR, TRACE, "HTTP 400"]
+        return [FIELD_ERROR, TRACE_ID, "HTTP 400"]
     status, _, _, text = UNUSUAL_BODIES[name]
     return [text, f"HTTP {status}"]
 
@@ -144,8 +144,8 @@ async def test_any_error_body_of_a_failed_read_becomes_a_readable_message() -> N
     async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:  # frequent reads of the cloud
         resource = await kinds.create_subject(system, "VPC")
         cloud, since = StubbedCloud(system), await last_call_number(system)
-        for name, then in all_responses().items():
-            cloud.reads = then  # the response to every GET
+        for name, response in all_responses().items():
+            cloud.reads = response  # the response to every GET
             await asyncio.sleep(12)  # longer than ARUBA_LISTING_AGE
             item = await live_subject(system, "VPC")
             assert_readable(name, item["status"])

@@ -35,7 +35,7 @@ class OlderSchemaView(Delivery):
         if resource.kind != self._kind:
             return
         if self._has_removed_field:
-            item["spec"]["colour"] = "blue"
+            item["spec"]["colour"] = "blue"  # `colour` and `shade` are invented fields of the older schema
             item.setdefault("status", {})["shade"] = "dark"
         else:
             item["spec"].pop("tags", None)

@@ -41,11 +41,11 @@ def by_kind_and_name(found: list[Object]) -> dict[tuple[str, str], Object]:
     return {(item["kind"], item["metadata"]["name"]): item for item in found}
 
 
-def texts(item: Any) -> list[str]:
+def strings_in(item: Any) -> list[str]:
     if isinstance(item, dict):
-        return [text for value in item.values() for text in texts(value)]
+        return [text for value in item.values() for text in strings_in(value)]
     if isinstance(item, list):
-        return [text for value in item for text in texts(value)]
+        return [text for value in item for text in strings_in(value)]
     return [item] if isinstance(item, str) else []
 
 
@@ -152,7 +152,7 @@ def test_the_page_has_the_current_version():
 def test_another_namespace_gives_the_same_result_as_the_chart(workspace):
     """The old name of the Namespace appears nowhere, not even in URLs."""
     found = kustomize(workspace / "elsewhere")
-    assert not [text for item in found for text in texts(item) if NAMESPACE in text]
+    assert not [text for item in found for text in strings_in(item) if NAMESPACE in text]
     expected = render(overlays.OVERLAYS["direct"], namespace="clouds")  # as the page's kustomization has
     spec = {
         name: item["spec"] for (kind, name), item in by_kind_and_name(expected).items() if kind == "CompositeController"
@@ -172,20 +172,20 @@ def test_another_namespace_gives_the_same_result_as_the_chart(workspace):
 # the page
 
 
-def secrets(item: Any) -> set[str]:
+def secret_names(item: Any) -> set[str]:
     """Returns the names of all Secrets that an object refers to."""
     if isinstance(item, list):
-        return {name for value in item for name in secrets(value)}
+        return {name for value in item for name in secret_names(value)}
     if not isinstance(item, dict):
         return set()
     names = {item[key]["name"] for key in ("secret", "secretRef", "secretKeyRef") if "name" in (item.get(key) or {})}
     names |= {item["secret"]["secretName"]} if "secretName" in (item.get("secret") or {}) else set()
-    return names | {name for value in item.values() for name in secrets(value)}
+    return names | {name for value in item.values() for name in secret_names(value)}
 
 
 @FOR_EACH_OVERLAY
 def test_the_page_creates_every_secret(overlay):
-    expected = secrets(kustomize(REPO_ROOT / overlays.FOLDER / overlay))
+    expected = secret_names(kustomize(REPO_ROOT / overlays.FOLDER / overlay))
     created = "".join(
         step.text for step in steps("docs/operate/install-with-helm.md") if "Aruba operator" in step.section
     )
@@ -197,22 +197,22 @@ def test_the_page_names_every_key(name):
     assert f"`{name}`" in PAGES_TEXT
 
 
-def commands() -> list[str]:
+def guide_commands() -> list[str]:
     return [line for step in steps(GUIDE) if not step.file for line in step.text.splitlines()]
 
 
 def test_the_page_applies_existing_folders_in_the_right_order(workspace):
-    folders = [line.split()[-1] for line in commands() if line.startswith("kubectl apply -k")]
+    folders = [line.split()[-1] for line in guide_commands() if line.startswith("kubectl apply -k")]
     assert folders == ["engine", "crds", "aruba", "component-operator/crds", "component"]  # engine: Metacontroller
     for folder in folders:
         assert (REPO_ROOT / folder).is_dir() or f"{folder}/kustomization.yaml" in PAGE_KUSTOMIZATIONS
-    deletions = [line for line in commands() if " delete " in line]
+    deletions = [line for line in guide_commands() if " delete " in line]
     assert [line.split()[-1] for line in deletions] == ["aruba", "component"], "the CRDs are kept"
 
 
 def test_the_commands_use_the_overlays_names():
     found = by_kind_and_name(kustomize(REPO_ROOT / overlays.FOLDER / "direct"))
-    for line in (line for line in commands() if "component" not in line):
+    for line in (line for line in guide_commands() if "component" not in line):
         for kind, name in re.findall(r"(deployment)/(\S+)", line):
             assert (kind.capitalize(), name) in found
         for namespace in re.findall(r"-n (\S+)", line):

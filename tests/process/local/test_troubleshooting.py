@@ -25,7 +25,7 @@ GET_IMAGE = "kubectl get deployment myapp -o jsonpath='{.spec.template.spec.cont
 
 
 def follow_entry(reader: GuideReader, title: str, word: str) -> None:
-    """Runs those commands of an entry that contain a word."""
+    """Runs those code blocks that contain `word` in the troubleshooting page's section `title`."""
     chosen = [step for step in steps(PAGE) if step.section == title and word in step.text]
     assert chosen
     for step in chosen:

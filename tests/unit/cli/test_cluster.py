@@ -1,4 +1,4 @@
-"""The reading of API responses."""
+"""How the commands read responses of the Kubernetes API."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from tests.unit.cli.installed import InstalledCluster, api_error
 
 
 async def test_missing_objects_are_none_and_other_errors_are_failures() -> None:
-    installation = InstalledCluster()
+    installation = InstalledCluster()  # a fake API server; `paths` has its response for each path
     installation.paths |= {
         "/refused": api_error(403, "not you"),
         "/listed": {"items": [{}, "odd", {}]},

@@ -47,7 +47,7 @@ def test_manifests_can_come_from_standard_input(monkeypatch: pytest.MonkeyPatch)
 
 
 @pytest.mark.parametrize(
-    ("text", "words"),
+    ("text", "expected_text"),
     [
         (PROJECT.replace("Project", "Vpc"), "did you mean VPC?"),
         (PROJECT.replace("Project", "component"), "use core.cs.sap.com/v1alpha1"),
@@ -57,20 +57,21 @@ def test_manifests_can_come_from_standard_input(monkeypatch: pytest.MonkeyPatch)
         (PROJECT.replace("{name: shop}", "{}"), "a Project has no metadata.name"),
     ],
 )
-def test_invalid_manifests_are_rejected_with_one_line(tmp_path: Path, text: str, words: str) -> None:
+def test_invalid_manifests_are_rejected_with_one_line(tmp_path: Path, text: str, expected_text: str) -> None:
     with pytest.raises(CannotPlan) as refused:
         list(validate_manifests(CATALOG, objects_in([write_file(tmp_path, "a.yaml", text)]), "default"))
-    assert words in str(refused.value)
+    assert expected_text in str(refused.value)
     assert "\n" not in str(refused.value)
 
 
 @pytest.mark.parametrize(
-    ("spec", "words"), [("tag: [abcd]", 'unknown field "spec.tag": did you mean tags?'), ("tenant: 7", "spec.tenant: ")]
+    ("spec", "expected_text"),
+    [("tag: [abcd]", 'unknown field "spec.tag": did you mean tags?'), ("tenant: 7", "spec.tenant: ")],
 )
-def test_an_invalid_spec_refuses_only_its_object(tmp_path: Path, spec: str, words: str) -> None:
+def test_an_invalid_spec_refuses_only_its_object(tmp_path: Path, spec: str, expected_text: str) -> None:
     file = write_file(tmp_path, "a.yaml", f"{PROJECT.replace('tenant: t', spec)}---\n{PROJECT}")
     (_,), (refusal,) = validate_manifests(CATALOG, objects_in([file]), "default")  # one valid, and one refused
-    assert words in refusal.message
+    assert expected_text in refusal.message
 
 
 def test_a_missing_file_ends_with_1_and_one_line(

@@ -107,7 +107,7 @@ async def test_a_write_is_not_repeated_if_it_may_have_arrived():
 
 
 @pytest.fixture
-def scripted(httpx2_mock):
+def scripted_harness(httpx2_mock):
     """Returns a harness without servers. The test scripts each response; a request without one fails the test."""
     httpx2_mock.add_response(url="http://login/token", json={"access_token": "token-1"})
     harness = CloudHarness()
@@ -118,25 +118,25 @@ def scripted(httpx2_mock):
 
 @pytest.mark.parametrize("error", [ConnectError, ConnectTimeout])
 @pytest.mark.field_case(41)
-async def test_a_failed_connection_is_retried_once(scripted, httpx2_mock, error):
+async def test_a_failed_connection_is_retried_once(scripted_harness, httpx2_mock, error):
     httpx2_mock.add_exception(error("refused"))
     httpx2_mock.add_response(json={})
-    assert await scripted.send() == Live({})
+    assert await scripted_harness.send() == Live({})
 
 
 @pytest.mark.parametrize("error", [ConnectError, ConnectTimeout])
 @pytest.mark.field_case(41)
-async def test_a_second_failed_connection_is_final(scripted, httpx2_mock, error):
+async def test_a_second_failed_connection_is_final(scripted_harness, httpx2_mock, error):
     httpx2_mock.add_exception(error("refused"))
     httpx2_mock.add_exception(error("refused again"))
-    failure = await scripted.send()
+    failure = await scripted_harness.send()
     assert (failure.cause, failure.sent) == (Cause.TECHNICAL, False)
     assert failure.text == "the request to cloud failed: refused again"
 
 
-async def test_a_full_pool_is_reported_as_busy(scripted, httpx2_mock):
+async def test_a_full_pool_is_reported_as_busy(scripted_harness, httpx2_mock):
     httpx2_mock.add_exception(PoolTimeout(""))
-    failure = await scripted.send()
+    failure = await scripted_harness.send()
     assert (failure.cause, failure.sent) == (Cause.BUSY, False)
 
 
@@ -250,7 +250,7 @@ async def test_cancelled_calls_free_their_slots():
 async def test_the_number_of_parallel_requests_is_limited():
     running = peak = 0
 
-    async def slow(scope, receive, send):
+    async def slow_server(scope, receive, send):
         nonlocal running, peak
         running += 1
         peak = max(peak, running)
@@ -260,7 +260,7 @@ async def test_the_number_of_parallel_requests_is_limited():
 
     harness = CloudHarness(max_in_flight=3)
     await harness.fetch_token()
-    harness.net.hosts["cloud"] = slow
+    harness.net.hosts["cloud"] = slow_server
     responses = await asyncio.gather(*(harness.send() for _ in range(30)))
     assert peak == 3
     refused = [response for response in responses if isinstance(response, Failure)]

@@ -6,10 +6,10 @@ import pytest
 
 from hooks.aruba.model.annotations import owner_tag
 from tests.unit.aruba.importing.shop import (
-    BOOT,
+    BOOT,  # the properties of the boot volume b1
     COMPUTE,
-    NET,
-    SERVER,
+    NET,  # like COMPUTE and STORAGE, the path of a provider in the project
+    SERVER,  # the properties of the server c1
     STORAGE,
     found_resource,
     import_resources,

@@ -7,7 +7,7 @@ import pytest
 from hooks.common.telemetry.metrics import MAX_LABEL_VALUES, Metrics
 
 
-def value(metrics, name, **labels):
+def value(metrics, name, **labels):  # of the sample with these labels, or None if it was never recorded
     return metrics.registry.get_sample_value(name, labels)
 
 

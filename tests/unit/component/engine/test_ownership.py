@@ -22,7 +22,7 @@ def live_object(owner=None):
 
 @pytest.mark.component_scenario(5)
 def test_the_text_and_the_label_of_an_owner_id_never_change():
-    assert OURS.text == "c1/team/shop"
+    assert OURS.text == "c1/team/shop"  # `text` is the value of the annotation OWNER_ID, and `label` its hash
     # A literal value: another hash would make all existing objects foreign.
     assert OURS.label == "yklsnfsmvfrpqp6ofw2ju5oqylhrkimua7mxubu2nqulx3pjtjeq"
     assert re.fullmatch("[a-z2-7]{52}", OURS.label)

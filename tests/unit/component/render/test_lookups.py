@@ -57,7 +57,7 @@ async def test_a_worker_is_usable_after_a_job_fails_or_is_cancelled_during_a_loo
         await worker._process.wait()
         return await answer_chained_lookup(question)
 
-    async def fail_lookup(question):
+    async def fail_lookup(question):  # a `question` is the query of one lookup
         return failure
 
     async def cancel_render(question):
@@ -81,7 +81,7 @@ async def test_a_worker_is_usable_after_a_job_fails_or_is_cancelled_during_a_loo
 
 
 class LookupChainWorker:
-    """A fake worker whose job makes a chain of lookups. `chain_job` builds such a job."""
+    """A fake worker whose job makes a chain of lookups. `chain_job` builds such a job. `jobs` counts job starts."""
 
     running = True
 
