@@ -17,7 +17,7 @@ import uvloop
 from tests.bench.figures import Figure
 from tests.bench.scenarios import SCENARIOS, Scenario
 from tests.bench.shipped import ROOT
-from tests.e2e.metacontroller import BINARY, DEFINITIONS
+from tests.e2e.metacontroller import METACONTROLLER_BINARY, METACONTROLLER_CRDS
 from tests.support.time import virtual_loop
 
 OUTPUT = Path("dist/bench")
@@ -57,7 +57,7 @@ def main() -> int:
         "--write", action="store_true", help=f"also write the figures of each run to a file in {OUTPUT}"
     )
     args = parser.parse_args()
-    if bool(BINARY) != bool(DEFINITIONS):
+    if bool(METACONTROLLER_BINARY) != bool(METACONTROLLER_CRDS):
         sys.exit("bench: only one of METACONTROLLER and METACONTROLLER_CRDS is set: set both or none")
     missed = []
     for name, size in chosen(args.only):
@@ -66,7 +66,7 @@ def main() -> int:
                 sys.exit(f"bench: {name} cannot run: set {unset}")
             print(f"bench: skipped {name}, which needs {unset}")
             continue
-        real = bool(BINARY) and SCENARIOS[name].accepts_real
+        real = bool(METACONTROLLER_BINARY) and SCENARIOS[name].accepts_real
         series = f"real_{name}" if real else name
         figures = measure(SCENARIOS[name], size, real)
         prefix = f"{series}_{size}_" if size else f"{series}_" * bool(SCENARIOS[name].needs)

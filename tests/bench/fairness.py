@@ -27,7 +27,7 @@ async def fairness() -> list[Figure]:
         neighbour = NoisyNeighbor(system)
         usual = await neighbour.prepare()
         began, before = system.clock.monotonic(), neighbour.requests
-        await neighbour.apply_addresses(FAILING)
+        await neighbour.apply_elastic_ips(FAILING)
         times = []
         for at in ARRIVAL_TIMES:
             await asyncio.sleep(max(0.0, began + at - system.clock.monotonic()))

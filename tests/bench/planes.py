@@ -26,7 +26,13 @@ from tests.bench.figures import Figure
 from tests.bench.process import Process, cpu_seconds, running
 from tests.bench.shipped import metacontroller_flags, workers
 from tests.e2e.controlplane.cluster import ControlPlane, apply, free_ports
-from tests.e2e.metacontroller import BINARY, COLLECTION_PATHS, MC_ACCOUNT, MC_NAMESPACE, install_controllers
+from tests.e2e.metacontroller import (
+    COLLECTION_PATHS,
+    MC_ACCOUNT,
+    MC_NAMESPACE,
+    METACONTROLLER_BINARY,
+    install_controllers,
+)
 from tests.e2e.system import install
 
 Report = Callable[[], Awaitable[list[Figure]]]
@@ -91,7 +97,7 @@ class RealPlane:
         await install_controllers(self.kube, composite_controllers(names, auth=WebhookAuth(bearer=SECRET)))
         account, (metrics,) = await self._cluster.account_kubeconfig(MC_NAMESPACE, MC_ACCOUNT), free_ports(1)
         ports = (f"--metrics-address={HOST}:{metrics}", "--health-probe-bind-address=0")
-        command = [BINARY, f"--kubeconfig={account}", *FLAGS, *ports]
+        command = [METACONTROLLER_BINARY, f"--kubeconfig={account}", *FLAGS, *ports]
         async with running(command, self._cluster.folder / "metacontroller.log", metrics) as process:
             await process.until_ready("Waiting for CompositeController caches to sync", len(names.plurals))
             await asyncio.sleep(1)  # it does not log when its caches are filled

@@ -14,7 +14,7 @@ from tests.support.component.app import deployment, job
 from tests.support.component.rollbacks import claim, config_map_text
 from tests.support.component.running import HOOKS
 from tests.support.component.runs import wave_patch, with_helm_annotations
-from tests.support.component.scenarios_rendering import capabilities, until_rendered_text
+from tests.support.component.scenarios_rendering import capabilities_come_from_cluster, until_rendered_text
 from tests.support.component.user import config_map, secret
 from tests.support.rendering import chart, config_map_template
 
@@ -66,7 +66,7 @@ async def test_the_release_object_in_templates_has_the_name_and_the_revision_of_
 
 @pytest.mark.component_scenario(27)
 async def test_capabilities_are_those_of_the_cluster(user) -> None:
-    await capabilities(user)  # asserts the Kubernetes version and the APIs in `.Capabilities`
+    await capabilities_come_from_cluster(user)  # asserts the Kubernetes version and the APIs in `.Capabilities`
 
 
 @pytest.mark.component_scenario(28)

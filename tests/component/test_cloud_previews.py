@@ -101,7 +101,7 @@ async def test_a_plan_says_what_happens_to_data(monkeypatch: pytest.MonkeyPatch)
 async def test_remove_lists_what_is_kept_and_refuses_what_cannot_finish(monkeypatch: pytest.MonkeyPatch) -> None:
     async with running_with_cloud(monkeypatch) as platform:
         kubectl = Commands(platform.user)
-        assert await deploying.deploy(platform.user, deploying.manifests(PROJECT, disk(), disk("other"))) == 0
+        assert await deploying.deploy(platform.user, deploying.packed_manifests(PROJECT, disk(), disk("other"))) == 0
         await platform.annotate("BlockStorage", "data", KEEP_OBJECT)
         text = await kubectl("component remove app --dry-run")
         assert "Project default/shop (for BlockStorage default/data)" in text.partition("Will be kept")[2]
@@ -116,7 +116,7 @@ async def test_remove_is_not_blocked_by_a_dependent_resource_that_it_deletes_too
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     async with running_with_cloud(monkeypatch) as platform:
-        await deploying.deploy(platform.user, deploying.manifests(*NETWORK, dbaas(), disk("data", KEEP_OBJECT)))
+        await deploying.deploy(platform.user, deploying.packed_manifests(*NETWORK, dbaas(), disk("data", KEEP_OBJECT)))
         await platform.user.until_state("Ready", "app", within=600)
         # All but the disk and its Project: DBaaS, VPC, Subnet and SecurityGroup.
         assert "4 to destroy" in await Commands(platform.user)("component remove app --dry-run")
@@ -125,7 +125,7 @@ async def test_remove_is_not_blocked_by_a_dependent_resource_that_it_deletes_too
 async def test_a_user_who_sees_less_than_the_operator_is_not_stopped(monkeypatch: pytest.MonkeyPatch) -> None:
     async with running_with_cloud(monkeypatch) as platform:
         user = platform.user
-        assert await deploying.deploy(user, deploying.manifests(PROJECT, disk())) == 0
+        assert await deploying.deploy(user, deploying.packed_manifests(PROJECT, disk())) == 0
         await user.apply(rbac.role("me", "default", rbac.rule("*", "*", "*")), rbac.binding("me", "default"))
         await user.apply(rbac.role("ids", "", rbac.rule("namespaces", "get")), rbac.binding("me", "", "ids"))
         user.client.headers["Impersonate-User"] = rbac.username("me")
@@ -183,7 +183,7 @@ async def test_previews_include_the_objects_of_a_child_component(monkeypatch: py
         return PROJECT, *map(yaml.safe_dump, (blueprint("child", disk("first"), *disks), component("child")))
 
     async with running_with_cloud(monkeypatch) as platform:
-        assert await deploying.deploy(platform.user, deploying.manifests(*manifests(disk()))) == 0
+        assert await deploying.deploy(platform.user, deploying.packed_manifests(*manifests(disk()))) == 0
         output, _, text = await plan_both(platform, *manifests())
         assert output.says("Component default/child")
         assert output.says("delete BlockStorage default/data (WITH ITS DATA)")

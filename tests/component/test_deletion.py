@@ -6,7 +6,7 @@ import pytest
 
 from hooks.component.model.names import OWNER_ID
 from tests.support.component.app import job, manifest
-from tests.support.component.scenarios_ownership import finalizer_of_a_crd, foreign_instance
+from tests.support.component.scenarios_ownership import crd_is_kept_until_component_is_deleted, foreign_instance
 from tests.support.component.user import User, blueprint, component, config_map, crd_manifest, custom_object
 from tests.support.types import Object
 
@@ -25,7 +25,9 @@ async def test_a_foreign_instance_of_a_crd_blocks_the_deletion(user) -> None:
 
 @pytest.mark.component_scenario(74)
 async def test_a_crd_that_is_left_behind_can_be_deleted_by_hand(user) -> None:
-    await finalizer_of_a_crd(user)  # a finalizer keeps the deleted CRD until its Component is deleted
+    await crd_is_kept_until_component_is_deleted(
+        user
+    )  # a finalizer keeps the deleted CRD until its Component is deleted
 
 
 async def existing_config_maps(user: User, *names: str) -> list[str]:

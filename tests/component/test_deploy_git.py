@@ -8,7 +8,7 @@ from contextlib import asynccontextmanager
 from hooks.cli.deploy.apply import FETCH_REQUEST
 from tests.support.artifacts import ArtifactServer, FakeSourceController, Repository, pack
 from tests.support.component.commands import Commands
-from tests.support.component.deploying import deploy, deploy_git, manifests
+from tests.support.component.deploying import deploy, deploy_git, packed_manifests
 from tests.support.component.rollbacks import config_map_text
 from tests.support.component.running import running_components
 from tests.support.component.user import component, config_map, crd_manifest
@@ -63,7 +63,7 @@ async def test_each_run_waits_for_the_files_that_flux_fetches_for_it(capsys):
 async def test_after_a_switch_to_git_remove_deletes_the_old_and_the_new_source_unless_flux_uses_it():
     async with running_source_controller() as flux:
         user = flux.user
-        assert await deploy(user, manifests(config_map("a"))) == 0
+        assert await deploy(user, packed_manifests(config_map("a"))) == 0
         uid = (await user.live("ConfigMap", "a"))["metadata"]["uid"]
         assert await deploy_git(user, URL, "--tag", "v1", "--path", "prod") == 0
         assert (await user.live("ConfigMap", "a"))["metadata"]["uid"] == uid
@@ -81,7 +81,7 @@ async def test_a_source_of_somebody_else_is_not_replaced(capsys):
         await flux.select(GIT_SOURCE)  # creates the GitRepository without `deploy`
         await flux.user.apply(component("app", sourceRef=GIT_SOURCE.ref, path="prod", skipTemplates=True))
         assert await deploy_git(flux.user, URL, "--tag", "v1") == 1
-        assert await deploy(flux.user, manifests(config_map("b"))) == 1
+        assert await deploy(flux.user, packed_manifests(config_map("b"))) == 1
         printed = capsys.readouterr().err
         assert ("was not created by this command" in printed, "a source other than" in printed) == (True, True)
 

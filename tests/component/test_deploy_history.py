@@ -7,14 +7,14 @@ import pytest
 from hooks.cli.deploy.bundle import PackedFiles
 from tests.support.component.app import deployment
 from tests.support.component.commands import Commands
-from tests.support.component.deploying import deploy, manifests
+from tests.support.component.deploying import deploy, packed_manifests
 from tests.support.component.faults import refuse
 from tests.support.component.running import running_user
 from tests.support.component.runs import with_helm_annotations
 from tests.support.component.user import config_map
 from tests.support.rendering import chart
 
-ONE_CONFIG_MAP = manifests(config_map("a"))  # the packed files that `deploy` takes
+ONE_CONFIG_MAP = packed_manifests(config_map("a"))  # the packed files that `deploy` takes
 
 
 async def rollback_spec(user):
@@ -23,7 +23,7 @@ async def rollback_spec(user):
 
 async def test_a_stuck_upgrade_is_not_rolled_back_by_itself_but_can_be(user):
     assert await deploy(user, ONE_CONFIG_MAP, "--ready-within", "5s") == 0  # sets spec.timeout, also for later runs
-    assert await deploy(user, manifests(deployment("web"))) == 1
+    assert await deploy(user, packed_manifests(deployment("web"))) == 1
     await user.clock.sleep(120)
     assert await user.get("Deployment", "web")
     await Commands(user)("component rollback app")

@@ -6,7 +6,7 @@ import asyncio
 
 import pytest
 
-from tests.support.component.recording import COMPONENTS, recording_components  # COMPONENTS is their API path
+from tests.support.component.recording import COMPONENTS_PATH, recording_components
 from tests.support.component.running import running_components
 from tests.support.component.user import blueprint, component, config_map
 from tests.support.types import Object
@@ -35,7 +35,7 @@ async def test_the_first_status_is_not_ready() -> None:
 @pytest.mark.component_scenario(6)
 async def test_kubectl_shows_the_state(cluster, user) -> None:
     await user.install(config_map("hello"))
-    table = (await cluster.client.get(COMPONENTS, headers={"Accept": ACCEPT_TABLE})).json()
+    table = (await cluster.client.get(COMPONENTS_PATH, headers={"Accept": ACCEPT_TABLE})).json()
     columns = [column["name"] for column in table["columnDefinitions"]]
     assert columns == ["Name", "State", "Reason", "Age", "Message"]
     name, state, reason, _age, message = table["rows"][0]["cells"]
@@ -49,7 +49,7 @@ async def test_a_pass_without_changes_writes_nothing(cluster, user) -> None:
     before = await user.live("Component", "app")
     cluster.requests.clear()
     await asyncio.sleep(600)
-    assert cluster.requests.count(("GET", f"{COMPONENTS}/app")) >= 9  # about one pass a minute
+    assert cluster.requests.count(("GET", f"{COMPONENTS_PATH}/app")) >= 9  # about one pass a minute
     assert {method for method, _ in cluster.requests} == {"GET"}
     assert await user.live("Component", "app") == before
 

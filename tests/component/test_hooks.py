@@ -19,7 +19,7 @@ from tests.support.component.runs import (
     with_helm_annotations,
     with_ttl,
 )
-from tests.support.component.scenarios_protection import uid
+from tests.support.component.scenarios_protection import live_uid
 from tests.support.component.user import config_map, crd_manifest
 from tests.support.faults import inject
 from tests.support.rendering import chart, config_map_template
@@ -130,19 +130,19 @@ async def test_the_secret_and_the_pvc_of_a_hook_are_kept(user, key) -> None:
     for revision in (1, 2):
         await user.install_files(files, as_revision=revision, values={"n": revision}, requeueInterval="10s")
         await asyncio.sleep(30)
-        uids.add((await uid(user, "Secret", "key"), await uid(user, "PersistentVolumeClaim", "data")))
+        uids.add((await live_uid(user, "Secret", "key"), await live_uid(user, "PersistentVolumeClaim", "data")))
     await user.remove()
-    uids.add((await uid(user, "Secret", "key"), await uid(user, "PersistentVolumeClaim", "data")))
+    uids.add((await live_uid(user, "Secret", "key"), await live_uid(user, "PersistentVolumeClaim", "data")))
     assert (len(uids), all(uids.pop())) == (1, True)  # both objects exist, and were never created again
     assert len(await user.list_secrets()) == 1  # only the Secret `key`
 
 
 async def test_an_object_that_becomes_a_hook_is_not_pruned(user) -> None:
     await user.install_files(chart(claim=PVC, a=config_map("a")))
-    before = await uid(user, "PersistentVolumeClaim", "data")
+    before = await live_uid(user, "PersistentVolumeClaim", "data")
     await user.deploy_files(chart(claim=with_helm_annotations(PVC, hook=INSTALL_AND_UPGRADE), a=config_map("a")))
     await user.until_ready(revision=2)
-    assert await uid(user, "PersistentVolumeClaim", "data") == before
+    assert await live_uid(user, "PersistentVolumeClaim", "data") == before
 
 
 async def test_a_hook_runs_although_an_earlier_one_has_made_what_its_lookup_missed(user, runs) -> None:
@@ -279,7 +279,7 @@ async def test_an_ordinary_job_is_not_replaced_by_a_hook_of_the_same_name(user, 
     await user.apply(job("init"))
     await user.deploy_files(chart(init=hook_job("init", "pre-install")))
     await user.until_status("Error", "Job default/init already exists and is not a hook")
-    assert (runs.take_started(), bool(await uid(user, "Job", "init"))) == (["init"], True)
+    assert (runs.take_started(), bool(await live_uid(user, "Job", "init"))) == (["init"], True)
 
 
 async def test_the_finished_job_of_an_earlier_component_does_not_count_as_a_run(user, runs) -> None:

@@ -7,11 +7,11 @@ from collections import Counter
 
 import pytest
 
-from tests.support.component.recording import COMPONENTS
+from tests.support.component.recording import COMPONENTS_PATH
 from tests.support.component.running import ComponentSystem
 from tests.support.component.user import config_map
 
-READ_OF_COMPONENT = ("GET", f"{COMPONENTS}/app")
+READ_OF_COMPONENT = ("GET", f"{COMPONENTS_PATH}/app")
 """The first request of each pass."""
 
 

@@ -11,7 +11,7 @@ from tests.support.component.helm_releases import HELM_CHART, INSTALLED_CONFIG_M
 from tests.support.component.plans import plan
 from tests.support.component.rollbacks import claim, config_map_text
 from tests.support.component.runs import with_ttl
-from tests.support.component.scenarios_protection import change_manifests, deploy, remove, uid
+from tests.support.component.scenarios_protection import change_manifests, delete_with_blueprint, deploy, live_uid
 from tests.support.component.scenarios_transitions import PVC, apply_as_flux, reapply, with_metadata
 from tests.support.component.user import User, blueprint, component, config_map
 from tests.support.rendering import chart
@@ -41,9 +41,9 @@ async def test_objects_outlast_the_pruning_and_the_deletion_as_the_annotations_o
     await apply_as_flux(user, *pruned, *deleted)
     await deploy(user, "app", *pruned, *deleted)
     await change_manifests(user, "app", *deleted)
-    await remove(user, "app")
+    await delete_with_blueprint(user, "app")
     for name, (_, _, *kept) in cases.items():
-        assert [bool(await uid(user, PVC, f"{name}-{end}")) for end in "ab"] == kept, name  # no UID: deleted
+        assert [bool(await live_uid(user, PVC, f"{name}-{end}")) for end in "ab"] == kept, name  # no UID: deleted
 
 
 @pytest.mark.parametrize("policy", ["SsaOverride", "Replace"])
@@ -51,7 +51,7 @@ async def test_a_protection_that_kubectl_has_added_outlasts_updates(user, policy
     await deploy(user, "app", config_map("a"), updatePolicy=policy)
     await user.patch("ConfigMap", "a", {"metadata": {"labels": {f"{FLUX}/prune": "disabled"}}})
     await change_manifests(user, "app", config_map("a", text="new"))
-    await remove(user, "app")
+    await delete_with_blueprint(user, "app")
     assert await config_map_text(user, "a") == "new"
 
 
@@ -66,7 +66,7 @@ async def test_objects_that_argo_deletes_only_after_a_confirmation_need_a_confir
     await user.delete("Component", "app")
     await confirm_as_advised(user, await user.until_status("Deleting/DeletionBlocked", "ConfigMap/default/b@"))
     await user.until_gone("Component", "app")
-    assert not await uid(user, "ConfigMap", "b")
+    assert not await live_uid(user, "ConfigMap", "b")
 
 
 async def test_objects_are_skipped_created_once_or_left_to_drift_as_their_annotations_say(user) -> None:
@@ -94,7 +94,7 @@ async def test_objects_are_skipped_created_once_or_left_to_drift_as_their_annota
     await change_manifests(user, "app", *version("two"))
     for name, (_, *texts) in cases.items():
         assert [reapplied[name], await config_map_text(user, name)] == texts, name
-    assert not any([await uid(user, "ConfigMap", f"skipped-{number}") for number in range(len(skipped))])
+    assert not any([await live_uid(user, "ConfigMap", f"skipped-{number}") for number in range(len(skipped))])
 
 
 async def test_an_object_that_flux_only_creates_is_adopted_with_its_live_content(user) -> None:
@@ -125,7 +125,7 @@ async def test_a_live_object_can_be_paused_and_merge_keeps_the_fields_of_kubectl
 async def test_a_hook_of_argo_is_not_run_as_an_ordinary_object(user, event, equivalent) -> None:
     await user.deploy(with_directive(job("clean-up"), f"{ARGO}/hook: {event}"))
     await user.until_status("Error", equivalent)
-    assert not await uid(user, "Job", "clean-up")
+    assert not await live_uid(user, "Job", "clean-up")
 
 
 @pytest.mark.parametrize("policy", ["SsaOverride", "Replace"])

@@ -12,7 +12,7 @@ from tests.support.component.scenarios_ownership import (
     existing_object,
     missing_namespace,
     object_of_another_component,
-    scopes,
+    only_namespaced_objects_get_the_namespace,
     secret_as_text,
 )
 from tests.support.component.user import blueprint, component, config_map
@@ -30,7 +30,7 @@ async def test_a_missing_namespace_is_created_as_the_policy_says(user) -> None:
 
 @pytest.mark.component_scenario(65)
 async def test_only_namespaced_objects_get_the_target_namespace(user) -> None:
-    await scopes(user)  # applies a cluster-scoped and a namespaced object
+    await only_namespaced_objects_get_the_namespace(user)  # applies a cluster-scoped and a namespaced object
 
 
 @pytest.mark.quick

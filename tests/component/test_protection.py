@@ -8,7 +8,14 @@ from hooks.component.model.names import DELETE_POLICY, RESOURCE_POLICY
 from tests.support.component.app import job, manifest
 from tests.support.component.plans import plan
 from tests.support.component.rollbacks import claim
-from tests.support.component.scenarios_protection import SCENARIOS, change_manifests, deploy, namespace, remove, uid
+from tests.support.component.scenarios_protection import (
+    SCENARIOS,
+    change_manifests,
+    delete_with_blueprint,
+    deploy,
+    live_uid,
+    namespace,
+)
 from tests.support.component.user import blueprint, component, config_map
 from tests.support.faults import KUBE_FOR_HOOKS, inject, matching, without_permissions
 
@@ -44,27 +51,27 @@ async def test_an_adopted_namespace_is_kept_when_the_manifests_drop_it_a_second_
         await change_manifests(user, "app", config_map("data"), namespace("shop"))
         await change_manifests(user, "app", config_map("data"))
         await user.clock.sleep(30)
-        assert await uid(user, "Namespace", "shop")  # None if the object is gone or being deleted
+        assert await live_uid(user, "Namespace", "shop")  # None if the object is gone or being deleted
 
 
 @pytest.mark.quick
 async def test_only_its_own_annotation_recreates_a_claim(user) -> None:
     await deploy(user, "app", claim("data"), updatePolicy="Recreate")
-    before = await uid(user, "PersistentVolumeClaim", "data")
+    before = await live_uid(user, "PersistentVolumeClaim", "data")
     await change_manifests(user, "app", claim("data", "2Gi"))
-    assert await uid(user, "PersistentVolumeClaim", "data") == before
+    assert await live_uid(user, "PersistentVolumeClaim", "data") == before
     await change_manifests(user, "app", claim("data", "3Gi", update_policy="recreate"))
-    assert await uid(user, "PersistentVolumeClaim", "data") != before
+    assert await live_uid(user, "PersistentVolumeClaim", "data") != before
 
 
 async def test_a_job_runs_again_and_is_purged_although_the_spec_says_orphan(user) -> None:
     others = [job("once", purge_order=0), config_map("data", purge_order=0)]  # purged: deleted at the end of wave 0
     await deploy(user, "app", job("hook", update_policy="recreate"), *others, deletePolicy="Orphan")
-    before = await uid(user, "Job", "hook")
+    before = await live_uid(user, "Job", "hook")
     await change_manifests(user, "app", job("hook", "example.org/job:2", update_policy="recreate"), *others)
-    assert await uid(user, "Job", "hook") not in (None, before)
-    assert not await uid(user, "Job", "once")
-    assert await uid(user, "ConfigMap", "data")
+    assert await live_uid(user, "Job", "hook") not in (None, before)
+    assert not await live_uid(user, "Job", "once")
+    assert await live_uid(user, "ConfigMap", "data")
 
 
 @pytest.mark.quick
@@ -74,7 +81,7 @@ async def test_a_namespace_that_cannot_be_checked_blocks_the_deletion(cluster, u
     forbidden = inject(cluster.net, KUBE_FOR_HOOKS, without_permissions, matching(path="/namespaces/shop/secrets$"))
     await user.delete("Component", "app")
     assert "delete-policy=orphan" in await user.until_status("Deleting", "cannot check what is in it")
-    assert await uid(user, "Namespace", "shop")
+    assert await live_uid(user, "Namespace", "shop")
     forbidden.remove()
     await user.until_gone("Namespace", "shop")
 
@@ -88,8 +95,8 @@ async def test_a_namespace_that_is_older_than_the_component_is_kept_without_the_
     (item,) = (await user.status())["inventory"]
     del item["adopted"]
     await user.set_status("Component", "app", inventory=[item])
-    await remove(user, "app")
-    assert await uid(user, "Namespace", "shop")
+    await delete_with_blueprint(user, "app")
+    assert await live_uid(user, "Namespace", "shop")
 
 
 async def test_a_namespace_that_contains_another_component_is_kept(user) -> None:
@@ -97,8 +104,8 @@ async def test_a_namespace_that_contains_another_component_is_kept(user) -> None
     guest = component("guest", suspend=True)
     guest["metadata"]["namespace"] = "shop"
     await user.apply(guest)
-    await remove(user, "app")
-    assert await uid(user, "Component", "guest", "shop")
+    await delete_with_blueprint(user, "app")
+    assert await live_uid(user, "Component", "guest", "shop")
 
 
 async def test_copies_of_the_labels_do_not_keep_a_namespace(user) -> None:
@@ -111,7 +118,7 @@ async def test_copies_of_the_labels_do_not_keep_a_namespace(user) -> None:
         {"apiVersion": "v1", "kind": "Secret", "metadata": copied | {"name": "a", "ownerReferences": [owner]}}
     )
     await user.apply({"apiVersion": "v1", "kind": "Endpoints", "metadata": copied | {"name": "a"}})
-    await remove(user, "app")
+    await delete_with_blueprint(user, "app")
     assert await user.get("Namespace", "shop") is None
 
 
@@ -123,7 +130,7 @@ async def test_a_moved_object_is_kept_if_its_placeholder_is_removed_before_the_o
         user, "app", waiting, manifest("ConfigMap", "data", moved="true"), state="Processing", text="slow"
     )
     await change_manifests(user, "app", config_map("other"))
-    assert await uid(user, "ConfigMap", "data")
+    assert await live_uid(user, "ConfigMap", "data")
 
 
 async def test_consent_is_for_pruning_only_and_an_unknown_value_is_an_error(user) -> None:  # consent: a confirmation
@@ -131,16 +138,16 @@ async def test_consent_is_for_pruning_only_and_an_unknown_value_is_an_error(user
     await change_manifests(user, "app", claim("data"), text="PersistentVolumeClaim/default/logs@")
     await user.annotate("Component", "app", {"component-operator.cs.sap.com/prune": "ask"})
     await user.until_status("Error", "expected one of automatic, confirm-data")
-    assert await uid(user, "PersistentVolumeClaim", "logs")
-    await remove(user, "app")
-    assert [await uid(user, "PersistentVolumeClaim", name) for name in ("data", "logs")] == [None, None]
+    assert await live_uid(user, "PersistentVolumeClaim", "logs")
+    await delete_with_blueprint(user, "app")
+    assert [await live_uid(user, "PersistentVolumeClaim", name) for name in ("data", "logs")] == [None, None]
 
 
 async def test_the_policy_of_a_new_manifest_counts_before_the_object_has_it(user) -> None:
     await deploy(user, "app", config_map("data"), updatePolicy="Recreate")
-    before = await uid(user, "ConfigMap", "data")
+    before = await live_uid(user, "ConfigMap", "data")
     await change_manifests(user, "app", config_map("data", delete_policy="orphan-on-delete"))
-    assert await uid(user, "ConfigMap", "data") == before
+    assert await live_uid(user, "ConfigMap", "data") == before
 
 
 async def test_a_plan_shows_what_waits_for_consent_and_what_is_kept(user) -> None:
@@ -149,7 +156,9 @@ async def test_a_plan_shows_what_waits_for_consent_and_what_is_kept(user) -> Non
     output = await plan(user, blueprint("app", manifest("ConfigMap", "goes", moved="true")))
     assert output.verbs == {"plain": "delete", "goes": "orphan"}  # the planned action for each object
     # A confirmation names an object with the last eight characters of its UID.
-    assert output.says(f"PersistentVolumeClaim/default/data@{(await uid(user, 'PersistentVolumeClaim', 'data'))[-8:]}")
+    assert output.says(
+        f"PersistentVolumeClaim/default/data@{(await live_uid(user, 'PersistentVolumeClaim', 'data'))[-8:]}"
+    )
 
 
 async def test_without_permission_for_leases_there_is_a_warning_and_no_deletion(cluster, user) -> None:
@@ -158,5 +167,5 @@ async def test_without_permission_for_leases_there_is_a_warning_and_no_deletion(
     await deploy(user, "app", config_map("data"))
     await user.delete("Component", "app")
     await user.until_status("Error", "check for --cascade=orphan")
-    assert await uid(user, "ConfigMap", "data")
+    assert await live_uid(user, "ConfigMap", "data")
     assert await user.events(reason="NoLease")

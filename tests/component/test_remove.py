@@ -10,7 +10,7 @@ import pytest
 from hooks.cli.shared.object_client import CommandError
 from hooks.component.model.names import OWNER_ID
 from tests.support.component.commands import Commands
-from tests.support.component.deploying import deploy, manifests
+from tests.support.component.deploying import deploy, packed_manifests
 from tests.support.component.rollbacks import claim
 from tests.support.component.upgrades import PVC
 from tests.support.component.user import blueprint, component, config_map, operator_annotations, secret
@@ -24,7 +24,7 @@ async def existing_keys(user, *keys):
 @pytest.mark.quick
 async def test_remove_lists_what_it_deletes_and_needs_consent_for_data(user):
     claims = (claim(name) for name in ("cache", "orders"))
-    files = manifests(config_map("a"), json.dumps(secret("db", password="made-up")), *claims)
+    files = packed_manifests(config_map("a"), json.dumps(secret("db", password="made-up")), *claims)
     await deploy(user, files, "--secret-files")  # runs the command `deploy app` with this option
     await user.patch(PVC, "orders", {"metadata": {"annotations": operator_annotations({"delete_policy": "orphan"})}})
     # Without an owner, the Secret with the files is not garbage-collected, so `remove` itself must delete it.
@@ -45,14 +45,14 @@ async def test_remove_lists_what_it_deletes_and_needs_consent_for_data(user):
 
 
 async def test_data_that_cannot_be_read_is_not_taken_for_absent(user):
-    await deploy(user, manifests(claim("cache")))
+    await deploy(user, packed_manifests(claim("cache")))
     await user.patch("Component", "app", {"spec": {"kubeConfig": {"secretRef": {"name": "elsewhere"}}}})
     with pytest.raises(CommandError, match="data would be lost"):
         await Commands(user)("component remove app")
 
 
 async def test_the_source_outlasts_the_component_and_a_later_run_finishes(user):
-    await deploy(user, manifests(config_map("a")))
+    await deploy(user, packed_manifests(config_map("a")))
     await user.patch("ConfigMap", "a", {"metadata": {"finalizers": ["example.org/wait"]}})
     kubectl = Commands(user)
     with pytest.raises(TimeoutError):
@@ -77,7 +77,7 @@ async def test_what_deploy_has_not_created_is_not_deleted(user):
 
 
 async def test_what_another_component_needs_is_not_deleted(user):
-    await deploy(user, manifests(config_map("a")))
+    await deploy(user, packed_manifests(config_map("a")))
     other = {"sourceRef": {"blueprint": {"name": "app"}}, "suspend": True}
     await user.apply(component("other", **other, dependencies=[{"name": "app"}]))
     kubectl = Commands(user)
@@ -99,10 +99,10 @@ async def test_what_another_component_needs_is_not_deleted(user):
     ],
 )
 async def test_deploy_and_remove_name_the_tool_that_applies_the_component(user, metadata, source, capsys):
-    assert await deploy(user, manifests(config_map("a"))) == 0
+    assert await deploy(user, packed_manifests(config_map("a"))) == 0
     assert "comes from" not in capsys.readouterr().err
     await user.patch("Component", "app", {"metadata": metadata})
-    assert await deploy(user, manifests(config_map("b"))) == 0
+    assert await deploy(user, packed_manifests(config_map("b"))) == 0
     assert f"{source}, and the next apply from there can undo" in " ".join(capsys.readouterr().err.split())
     before, _ = " ".join((await Commands(user)("component remove app")).split()).split("app is deleted", 1)
     assert f"{source}, and the next apply from there creates it again" in before

@@ -8,7 +8,7 @@ import pytest
 
 from hooks.component.model.names import OWNER_ID, SHARED_WITH_PREFIX
 from tests.support.component.app import WIDGET_GROUP, AppUser, deployment, widget
-from tests.support.component.scenarios_protection import uid
+from tests.support.component.scenarios_protection import live_uid
 from tests.support.component.user import blueprint, component, crd_manifest
 from tests.support.rendering import chart
 
@@ -33,7 +33,7 @@ async def test_a_crd_is_kept_while_any_component_needs_it(user, order, policy) -
     await asyncio.sleep(700)  # longer than the reapply interval, so the owner of the CRD applies it again
     assert (await user.live(*CRD))["metadata"]["annotations"] == before["annotations"]
     for position, name in enumerate(order):
-        assert await uid(user, *CRD) == before["uid"]
+        assert await live_uid(user, *CRD) == before["uid"]
         assert [item for item in order if await user.get("Widget", item)] == list(order[position:])
         await user.delete_and_wait("Component", name)
     assert await user.get(*CRD) is None

@@ -10,7 +10,7 @@ from tests.support.component.app import WIDGET_GROUP, AppUser, manifest
 from tests.support.component.commands import Commands
 from tests.support.component.plans import plan
 from tests.support.component.rollbacks import WITH_QUICK_ROLLBACK, roll_back
-from tests.support.component.scenarios_protection import change_manifests, deploy, uid
+from tests.support.component.scenarios_protection import change_manifests, deploy, live_uid
 from tests.support.component.scenarios_transitions import delete_component, reapply, with_metadata
 from tests.support.component.upgrades import PVC, autoscaler, claim_spec, database_stateful_set, scale, size_of
 from tests.support.component.user import component, crd_manifest
@@ -261,8 +261,8 @@ async def test_sizes_and_crd_versions_that_a_rollback_has_kept_do_not_fail_the_n
     await change_manifests(
         user, "app", *manifests("1Gi", "v1"), manifest("Secret", "new"), text="keeps the size 2Gi of data"
     )
-    before = await uid(user, "StatefulSet", "db")
+    before = await live_uid(user, "StatefulSet", "db")
     await reapply(user, "app")
-    assert (size_of(await user.live(PVC, "logs")), await uid(user, "StatefulSet", "db")) == ("2Gi", before)
+    assert (size_of(await user.live(PVC, "logs")), await live_uid(user, "StatefulSet", "db")) == ("2Gi", before)
     crd = await user.live("CustomResourceDefinition", f"widgets.{WIDGET_GROUP}", namespace="")
     assert len(crd["spec"]["versions"]) == 2

@@ -8,7 +8,7 @@ import pytest
 
 from hooks.component.model import names
 from tests.support.component.app import WIDGET_GROUP, AppUser, widget
-from tests.support.component.recording import COMPONENTS  # the API path of the Components in `default`
+from tests.support.component.recording import COMPONENTS_PATH  # the API path of the Components in `default`
 from tests.support.component.user import crd_manifest
 from tests.support.types import Object
 
@@ -75,6 +75,6 @@ async def test_a_status_that_changes_all_the_time_does_not_start_a_pass_each_tim
     for number in range(100):
         await user.set_status("Widget", "one", conditions=[_condition("Ready", "False", message=f"step {number}")])
         await asyncio.sleep(0.3)
-    assert cluster.requests.count(("GET", f"{COMPONENTS}/app")) < 90  # fewer passes than the 100 changes
+    assert cluster.requests.count(("GET", f"{COMPONENTS_PATH}/app")) < 90  # fewer passes than the 100 changes
     await user.set_status("Widget", "one", conditions=[_condition("Ready")])
     await user.until_ready(within=1.5)

@@ -14,7 +14,7 @@ from tests.component.test_hooks_of_older_release import fingerprints, recorded_o
 from tests.support.component.app import WIDGET_GROUP, confirm_as_advised, widget
 from tests.support.component.rollbacks import WITH_QUICK_ROLLBACK, claim, roll_back
 from tests.support.component.runs import hook_job, start_new_revision, with_helm_annotations
-from tests.support.component.scenarios_protection import change_manifests, deploy, uid
+from tests.support.component.scenarios_protection import change_manifests, deploy, live_uid
 from tests.support.component.scenarios_transitions import (
     PVC,
     SCENARIOS,
@@ -51,17 +51,17 @@ async def test_the_annotation_of_an_owner_does_not_recreate_the_claims_below_it(
     await create_owned_claim(user, "data", await user.live("StatefulSet", "db"))
     await change_manifests(user, "app", widget("db", size=2, update_policy="recreate"))
     assert (await user.live("Widget", "db"))["spec"] == {"size": 2}
-    assert await uid(user, PVC, "data")  # None if the object is gone or being deleted
+    assert await live_uid(user, PVC, "data")  # None if the object is gone or being deleted
 
 
 async def test_confirm_data_also_counts_for_a_recreation_and_for_an_owner(user) -> None:
     first = claim("data", update_policy="recreate")
     await deploy(user, "app", first, config_map("owner"), annotations={"prune": "confirm-data"})
-    before = await uid(user, PVC, "data")
+    before = await live_uid(user, PVC, "data")
     await create_owned_claim(user, "owned", await user.live("ConfigMap", "owner"))
     message = await change_manifests(user, "app", with_metadata(first, "labels", tier="gold"))
     assert "ConfigMap default/owner owns PersistentVolumeClaim default/owned" in message
-    assert await uid(user, PVC, "data") == before
+    assert await live_uid(user, PVC, "data") == before
     await confirm_as_advised(user, message)
     await user.until_gone(PVC, "owned")
 
@@ -75,7 +75,7 @@ async def test_an_owner_is_not_pruned_with_a_claim_that_is_kept_or_still_in_the_
     await change_manifests(
         user, "app", claim("wanted"), text="StatefulSet default/b owns PersistentVolumeClaim default/wanted"
     )
-    assert all([await uid(user, PVC, name) for name in ("kept", "wanted")])
+    assert all([await live_uid(user, PVC, name) for name in ("kept", "wanted")])
 
 
 @pytest.mark.parametrize(
@@ -88,12 +88,12 @@ async def test_an_object_that_is_created_once_is_kept_until_its_template_is_remo
     )
     await user.deploy_files(files, values={"n": 1}, **WITH_QUICK_ROLLBACK)
     await user.until_live(PVC, "data")
-    before = await uid(user, PVC, "data")
+    before = await live_uid(user, PVC, "data")
     await user.until_ready()
     await user.patch("ConfigMap", "once", {"data": {"text": "rotated"}})
     await user.install_files(files, as_revision=2, values={"n": 2}, **WITH_QUICK_ROLLBACK)
     assert "need your confirmation" not in await roll_back(user)
-    assert await uid(user, PVC, "data") == before
+    assert await live_uid(user, PVC, "data") == before
     assert (await user.live("ConfigMap", "once"))["data"] == {"text": "rotated"}
 
     await user.deploy_files(rest, values={"n": 2}, **WITH_QUICK_ROLLBACK)
@@ -131,19 +131,19 @@ async def test_a_claim_that_is_created_once_is_kept_if_an_upgrade_requires_anoth
     check = """{{ if and .Release.IsUpgrade (not (lookup "v1" "ConfigMap" "default" "a")) }}{{ fail "no" }}{{ end }}"""
     files = chart(check=check, a=config_map("a", text="v{{ .Values.n }}"), b=unless_exists(PVC, "data", claim("data")))
     await user.install_files(files, values={"n": 1})
-    before = await uid(user, PVC, "data")
+    before = await live_uid(user, PVC, "data")
     await user.install_files(files, as_revision=2, values={"n": 2})
     await asyncio.sleep(120)
-    assert await uid(user, PVC, "data") == before
+    assert await live_uid(user, PVC, "data") == before
 
 
 async def test_an_upgrade_does_not_prune_a_claim_that_the_chart_requires(user) -> None:
     check = f'{{{{ if .Release.IsUpgrade }}}}{{{{ $_ := required "no" (lookup "v1" "{PVC}" "default" "data").spec }}}}'
-    files = chart(check=check + "{{ end }}", b=unless_found(PVC, "data", claim("data")), c=config_map("c"))
+    files = chart(check=check + "{{ end }}", b=unless_exists(PVC, "data", claim("data")), c=config_map("c"))
     await user.install_files(files)
     await user.deploy_files(files | chart(c=config_map("c", text="new")))
     await user.until_status("Error", f"templates omit {PVC} default/data")
-    assert await uid(user, PVC, "data")
+    assert await live_uid(user, PVC, "data")
 
 
 async def test_data_that_leaves_the_manifests_without_an_edit_waits_for_consent(user) -> None:
@@ -154,7 +154,7 @@ async def test_data_that_leaves_the_manifests_without_an_edit_waits_for_consent(
     await user.apply({"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "off"}})
     await user.until_gone("ConfigMap", "extra")
     await user.install_files(files | chart(c=config_map("c", text="an upgrade is no consent")), as_revision=2)
-    assert await uid(user, PVC, "data")
+    assert await live_uid(user, PVC, "data")
     await confirm_as_advised(user, await user.until_status("Ready", "although no values or files changed"))
     await user.until_gone(PVC, "data")
 
@@ -165,9 +165,9 @@ async def test_a_rollback_deletes_no_newer_data_without_consent(user) -> None:
     newer = claim("uploads"), stateful_set("cache"), stateful_set("queue", whenDeleted="Delete")
     await change_manifests(user, "app", stateful_set("db", replicas=3, whenScaled="Delete"), *newer)
     message = await roll_back(user)
-    assert not await uid(user, "StatefulSet", "cache")
-    assert await uid(user, "StatefulSet", "queue")
-    assert await uid(user, PVC, "uploads")
+    assert not await live_uid(user, "StatefulSet", "cache")
+    assert await live_uid(user, "StatefulSet", "queue")
+    assert await live_uid(user, PVC, "uploads")
     assert (await user.live("StatefulSet", "db"))["spec"]["replicas"] == 3
     assert "StatefulSet default/db keeps its 3 replicas" in message
     await confirm_as_advised(user, message)
@@ -196,10 +196,10 @@ async def test_data_is_pruned_only_after_the_upgrade_has_succeeded(user) -> None
         return chart(data=claim(name), check=hook_job("check", "post-upgrade", takes=hook_takes))
 
     await user.install_files(version("one", hook_takes="1s"), **WITH_QUICK_ROLLBACK)
-    before = await uid(user, PVC, "one")
+    before = await live_uid(user, PVC, "one")
     await user.deploy_files(version("two", hook_takes="failed"), **WITH_QUICK_ROLLBACK)
     await user.until_status("Error/RolledBack", within=300)
-    assert await uid(user, PVC, "one") == before
+    assert await live_uid(user, PVC, "one") == before
     await user.deploy_files(version("two", hook_takes="1s"), **WITH_QUICK_ROLLBACK)
     await user.until_gone(PVC, "one")
 
@@ -213,7 +213,7 @@ async def test_a_hook_that_owns_a_claim_is_updated_and_not_replaced(user) -> Non
     await user.install_files(files, values={"n": 1})
     await create_owned_claim(user, "data", await user.live("Widget", "db"))
     await user.install_files(files, as_revision=2, values={"n": 2})
-    assert await uid(user, PVC, "data")
+    assert await live_uid(user, PVC, "data")
 
 
 async def test_a_rollback_leaves_out_what_has_moved_to_another_component(user) -> None:
@@ -236,18 +236,18 @@ async def test_a_deletion_without_a_lease_waits_for_a_confirmation_that_names_th
     await asyncio.sleep(1)
     await user.restart_hooks()
     message = await user.until_status("Deleting/DeletionBlocked", "delete PersistentVolumeClaim default/data")
-    assert await uid(user, "ConfigMap", "settings")
+    assert await live_uid(user, "ConfigMap", "settings")
     assert f"{CONFIRM}=delete:" in message
     await confirm_as_advised(user, message)
     await user.until_gone("Component", "app")
-    assert not await uid(user, PVC, "data")
+    assert not await live_uid(user, PVC, "data")
 
 
 async def test_a_lost_lease_is_created_again_in_the_next_pass(user) -> None:
     await deploy(user, "app", config_map("a"))
     await lose_lease(user, "app")
     await start_new_revision(user)
-    await user.until_live("Lease", f"component-{await uid(user, 'Component', 'app')}")
+    await user.until_live("Lease", f"component-{await live_uid(user, 'Component', 'app')}")
 
 
 @pytest.mark.parametrize("suspended", [False, True])
@@ -277,11 +277,11 @@ async def test_a_lease_that_is_created_during_an_orphaning_deletion_proves_nothi
     """A pass that began before the deletion can create it after the garbage collector has removed the owners."""
     await deploy(user, "app", stateful_set("app", whenDeleted="Delete"))
     await asyncio.sleep(5)
-    lease = await user.live("Lease", f"component-{await uid(user, 'Component', 'app')}")
+    lease = await user.live("Lease", f"component-{await live_uid(user, 'Component', 'app')}")
     await lose_lease(user, "app")
     await delete_component(user, "app", propagation="Orphan")
     await asyncio.sleep(0.5)
     late_metadata = {name: lease["metadata"][name] for name in ("name", "namespace", "ownerReferences")}
     await user.apply(lease | {"metadata": late_metadata})
     await asyncio.sleep(120)
-    assert await uid(user, "StatefulSet", "app")
+    assert await live_uid(user, "StatefulSet", "app")

@@ -42,7 +42,7 @@ def _journal(tmp_path, monkeypatch):
     monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
 
 
-def chart(*templates: str) -> dict:
+def chart_blueprint(*templates: str) -> dict:
     """Returns the Blueprint `app` with a chart of these templates."""
     files = {f"templates/{number}.yaml": text for number, text in enumerate(templates)}
     return blueprint("app") | {"spec": {"files": files | {"Chart.yaml": "{apiVersion: v2, name: app, version: 1.0.0}"}}}
@@ -52,7 +52,7 @@ def chart(*templates: str) -> dict:
 async def component_with_depender() -> AsyncIterator[tuple[User, RunRecorder, Commands]]:
     """Installs the Component `app`, and the Component `user`, which depends on it and so blocks its deletion."""
     async with running_operator_and_job_recorder() as (user, runs):
-        await user.apply(chart(*TEMPLATES), component("app", rollback={"history": 3}))
+        await user.apply(chart_blueprint(*TEMPLATES), component("app", rollback={"history": 3}))
         await user.apply(blueprint("user", config_map("b")), component("user", dependencies=[{"name": "app"}]))
         await user.until_state("Ready", "user")
         await asyncio.sleep(5)
@@ -137,7 +137,7 @@ async def test_undelete_restores_the_status_also_if_another_tool_creates_the_com
 
 
 async def test_a_deletion_that_an_older_operator_began_is_cancelled_too(user, runs) -> None:
-    await user.apply(chart(GENERATED, SETUP_HOOK, config_map("a")), component("app"))
+    await user.apply(chart_blueprint(GENERATED, SETUP_HOOK, config_map("a")), component("app"))
     await user.until_state("Ready", "app")
     await user.patch("ConfigMap", "a", ADD_FINALIZER)
     secret = await user.live("Secret", "generated")
@@ -152,7 +152,7 @@ async def test_a_deletion_that_an_older_operator_began_is_cancelled_too(user, ru
 
 async def test_undelete_names_what_is_lost_and_creates_it_again(user) -> None:
     volumes = [manifest(PVC, name, spec=claim_spec()) for name in ("gone", "used")]
-    source = chart(GENERATED, *volumes)
+    source = chart_blueprint(GENERATED, *volumes)
     await user.apply(source, component("app"))
     await user.until_state("Ready", "app")
     secret = await user.live("Secret", "generated")
@@ -172,7 +172,7 @@ async def test_undelete_names_what_is_lost_and_creates_it_again(user) -> None:
 
 
 async def test_a_running_delete_hook_is_stopped_and_runs_in_the_next_deletion(user, runs) -> None:
-    await user.apply(chart(config_map("a"), hook_job("cleanup", "pre-delete", takes="30s")), component("app"))
+    await user.apply(chart_blueprint(config_map("a"), hook_job("cleanup", "pre-delete", takes="30s")), component("app"))
     await user.until_state("Ready", "app")
     await user.delete("Component", "app")
     await user.until_state("Deleting", "app", "has not finished")

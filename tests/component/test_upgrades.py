@@ -12,7 +12,7 @@ from tests.support.component.app import WIDGET_GROUP, AppUser, job, manifest, wi
 from tests.support.component.plans import plan
 from tests.support.component.rollbacks import WITH_QUICK_ROLLBACK, roll_back
 from tests.support.component.runs import hook_job, start_new_revision
-from tests.support.component.scenarios_protection import change_manifests, deploy, uid  # uid: None if deleted
+from tests.support.component.scenarios_protection import change_manifests, deploy, live_uid
 from tests.support.component.scenarios_transitions import create_owned_claim, reapply
 from tests.support.component.upgrades import (
     PVC,
@@ -256,10 +256,10 @@ async def test_volumes_grow_only_if_the_templates_do_not_depend_on_the_stateful_
     text = f'{{{{ if lookup "apps/v1" "StatefulSet" "default" "db" }}}}{text_if_found}{{{{ else }}}}first{{{{ end }}}}'
     conf = f"apiVersion: v1\nkind: ConfigMap\nmetadata: {{name: conf}}\ndata:\n  text: {text}"
     await user.install_files(chart(db=database_stateful_set(), conf=conf))
-    before = await uid(user, "StatefulSet", "db")
+    before = await live_uid(user, "StatefulSet", "db")
     await user.deploy_files(chart(db=database_stateful_set("2Gi"), conf=conf))
     await (user.until_ready(2) if state == "Ready" else user.until_status(state, "the templates read it with lookup"))
-    assert (await uid(user, "StatefulSet", "db") == before) == (state == "Error")
+    assert (await live_uid(user, "StatefulSet", "db") == before) == (state == "Error")
 
 
 @pytest.mark.parametrize(
@@ -275,7 +275,7 @@ async def test_a_renamed_workload_does_not_wait_for_its_predecessor(user, new_wo
     await user.set_manifests(workload("new", ready_after="never", **new_workload_options))
     await user.until_gone("Deployment", "old")
     await user.until_status("Processing", "Deployment default/new is not ready")
-    assert await uid(user, "ConfigMap", "old")
+    assert await live_uid(user, "ConfigMap", "old")
 
 
 @pytest.mark.quick
@@ -308,7 +308,7 @@ async def test_nothing_is_pruned_early_that_may_still_be_needed(user, case) -> N
         await forget_rules_version(user)
     await user.set_status("Deployment", "new", conditions=[{"type": "ReplicaFailure", "status": "True"}])
     await user.until_status("Error/Timeout")
-    assert await uid(user, "StatefulSet" if case == "data" else "Deployment", "db")
+    assert await live_uid(user, "StatefulSet" if case == "data" else "Deployment", "db")
 
 
 @pytest.mark.parametrize(("mode", "state"), [("WaitForFirstConsumer", "Ready"), ("Immediate", "Error/Timeout")])
@@ -317,7 +317,7 @@ async def test_a_pvc_that_waits_for_its_first_pod_does_not_block_its_wave(user, 
     await user.apply(storage_class("disks", volumeBindingMode=mode))
     await user.deploy(claim, workload("web", pod_mounting("data")), timeout="30s")
     await user.until_status(state)
-    assert bool(await uid(user, "Deployment", "web")) == (state == "Ready")
+    assert bool(await live_uid(user, "Deployment", "web")) == (state == "Ready")
 
 
 async def test_a_namespace_of_a_chart_is_deleted_although_a_hook_ran_in_it(user) -> None:

@@ -150,7 +150,7 @@ def _line(row: Row) -> str:
     return f"| {status} | `{row.message}` |\n"
 
 
-def run_one(chapter: str, situation: Situation) -> Entry:
+def entry_for(chapter: str, situation: Situation) -> Entry:
     with asyncio.Runner(loop_factory=virtual_loop) as runner:
         return Entry(chapter, runner.run(run_situation(situation)))
 
@@ -164,7 +164,7 @@ def run_all() -> list[Entry]:
 
 def _run_at(chapter_index: int, situation_index: int) -> Entry:
     chapter = CHAPTERS[chapter_index]
-    return run_one(chapter.title, chapter.situations[situation_index])
+    return entry_for(chapter.title, chapter.situations[situation_index])
 
 
 def main() -> None:

@@ -20,7 +20,7 @@ from tests.docs.situations_creating import (
 from tests.support import kinds
 from tests.support.console import change_attachments, set_in_cloud
 from tests.support.edits import objects_for_edits
-from tests.support.empty_tenant import EMPTY_TENANT, create_in_nonempty_project
+from tests.support.empty_tenant import EMPTY_TENANT_FAULTS, create_in_nonempty_project
 from tests.support.manifests import ref
 from tests.support.system import CLOUD, System
 from tests.support.types import Object
@@ -211,7 +211,7 @@ SLOW_ATTACH = Timings(
 )
 VOLUME_IN_USE = used_by_another_server("dataVolumeReferences")
 GROUPS_FIELD = "spec.securityGroupReferences"
-PROXY_ERROR, NO_PROJECTS = reads_fail(*EMPTY_TENANT["html"]), reads_fail(*EMPTY_TENANT["problem"])
+PROXY_ERROR, NO_PROJECTS = reads_fail(*EMPTY_TENANT_FAULTS["html"]), reads_fail(*EMPTY_TENANT_FAULTS["problem"])
 CHANGES = [  # title, reason of Ready, setup, what the message must name, and a part of it to wait for
     Situation("The cloud is applying a change", "Updating", tags_edited(), must_name="spec.tags"),
     Situation(

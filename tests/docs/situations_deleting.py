@@ -17,7 +17,7 @@ from tests.docs.situations_creating import (
     problem,
 )
 from tests.support import kinds
-from tests.support.empty_tenant import EMPTY_TENANT, another_project, faults_hiding_project
+from tests.support.empty_tenant import EMPTY_TENANT_FAULTS, another_project, faults_hiding_project
 from tests.support.faults import forbid, has_label_selector
 from tests.support.manual_calls import restart_operator
 from tests.support.system import CLOUD, System
@@ -141,7 +141,7 @@ async def no_projects_listed(system: System) -> str:
     await system.apply(another_project())
     await kinds.create_subject(system, "VPC")
     await asyncio.sleep(20)
-    await system.inject_faults(*EMPTY_TENANT["problem"])  # each request gets a 404 in the API's format
+    await system.inject_faults(*EMPTY_TENANT_FAULTS["problem"])  # each request gets a 404 in the API's format
     await system.delete("VPC", "shop")
     return "VPC"
 

@@ -14,7 +14,7 @@ from hooks.fakes.aruba_cloud.container import kaas, pools
 from hooks.fakes.aruba_cloud.database import dbaas
 from hooks.fakes.aruba_cloud.storage.volume import IMAGES
 from hooks.fakes.aruba_cloud.validation import ZONES
-from tests.fakes.contract.openapi import load
+from tests.fakes.contract.openapi import load_openapi
 
 CATALOG_PAGE = Path(__file__).parents[2] / "docs" / "reference" / "catalog.md"
 
@@ -42,5 +42,5 @@ def test_plans_and_messages_know_the_same_values(field: str, values: Collection[
 
 
 def test_the_api_only_reads_load_balancers() -> None:
-    paths = load("network-provider.json")["paths"]  # an OpenAPI file of Aruba Cloud
+    paths = load_openapi("network-provider.json")["paths"]  # an OpenAPI file of Aruba Cloud
     assert {method for path in paths if "loadbalancer" in path.lower() for method in paths[path]} == {"get"}

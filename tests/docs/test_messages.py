@@ -6,7 +6,7 @@ import re
 
 import pytest
 
-from tests.docs.messages import CHAPTERS, PAGE, group_rows, page, run_one  # a situation provokes one message
+from tests.docs.messages import CHAPTERS, PAGE, entry_for, group_rows, page  # a situation provokes one message
 
 ALL_SITUATIONS = [(chapter.title, situation) for chapter in CHAPTERS for situation in chapter.situations]
 REASONS_THAT_NEED_A_NAME = (
@@ -36,7 +36,7 @@ INVALID_FIELD = re.compile(r"validation failed: .*(spec\.\w+| must | is not perm
 @pytest.mark.sweep
 def test_the_page_is_up_to_date_and_each_message_has_a_next_step() -> None:
     """If this fails after a change of a message: run `python -m tests.docs.messages --write`."""
-    entries = [run_one(chapter, situation) for chapter, situation in ALL_SITUATIONS]
+    entries = [entry_for(chapter, situation) for chapter, situation in ALL_SITUATIONS]
     for (_, situation), (_, report) in zip(ALL_SITUATIONS, entries, strict=True):
         assert situation.must_name in report.message, situation.title
         assert report.advice or NEXT_STEP.search(report.message) or INVALID_FIELD.match(report.message), report.message

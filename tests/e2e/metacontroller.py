@@ -26,7 +26,10 @@ from tests.support.rbac import bare_object
 from tests.support.types import Object
 from tests.support.waiting import until
 
-BINARY, DEFINITIONS = os.environ.get("METACONTROLLER", ""), os.environ.get("METACONTROLLER_CRDS", "")
+METACONTROLLER_BINARY, METACONTROLLER_CRDS = (
+    os.environ.get("METACONTROLLER", ""),
+    os.environ.get("METACONTROLLER_CRDS", ""),
+)
 RBAC = "/apis/rbac.authorization.k8s.io/v1"
 COLLECTION_PATHS = {
     "Namespace": "/api/v1/namespaces",
@@ -62,7 +65,7 @@ async def install_operator(
 
 async def install_controllers(kube: AsyncClient, controllers: list[Object]) -> None:
     """Installs the CRDs of a real Metacontroller, and these controllers."""
-    theirs = documents(await asyncio.to_thread(Path(DEFINITIONS).read_text))
+    theirs = documents(await asyncio.to_thread(Path(METACONTROLLER_CRDS).read_text))
     for item in theirs:
         await apply(kube, COLLECTION_PATHS[item["kind"]], item)
     await _until_established(kube, theirs)
@@ -75,7 +78,7 @@ async def metacontroller(cluster: ControlPlane, controllers: list[Object], folde
     """Runs Metacontroller for these controllers. `folder` gets the log of a real one."""
     account = await cluster.account_kubeconfig(MC_NAMESPACE, MC_ACCOUNT)
     async with AsyncExitStack() as stack:
-        if BINARY:
+        if METACONTROLLER_BINARY:
             await install_controllers(await stack.enter_async_context(cluster.client()), controllers)
             stack.enter_context(metacontroller_process(account, folder))
         else:
@@ -90,7 +93,9 @@ async def metacontroller(cluster: ControlPlane, controllers: list[Object], folde
 
 
 def metacontroller_process(kubeconfig: Path, folder: Path) -> AbstractContextManager[object]:
-    return background_process([BINARY, f"--kubeconfig={kubeconfig}", *FLAGS], folder / "metacontroller.log")
+    return background_process(
+        [METACONTROLLER_BINARY, f"--kubeconfig={kubeconfig}", *FLAGS], folder / "metacontroller.log"
+    )
 
 
 @asynccontextmanager

@@ -15,7 +15,7 @@ from tests.e2e.components import install_components, real_components, run_concur
 from tests.e2e.controlplane.cluster import ControlPlane
 from tests.e2e.controlplane.kubelet import kubelet
 from tests.e2e.histories.kills import ReplicaRouter
-from tests.e2e.metacontroller import BINARY
+from tests.e2e.metacontroller import METACONTROLLER_BINARY
 from tests.support import skips
 from tests.support.component import (
     scenarios,
@@ -31,7 +31,7 @@ from tests.support.component import (
     scenarios_watching,
 )
 from tests.support.component.app import manifest
-from tests.support.component.scenarios_protection import change_manifests, remove, uid
+from tests.support.component.scenarios_protection import change_manifests, delete_with_blueprint, live_uid
 from tests.support.component.user import blueprint, component, config_map
 
 pytestmark = pytest.mark.real_time
@@ -60,7 +60,7 @@ async def test_the_scenario_passes(name: str, cluster: ControlPlane, tmp_path: P
         await SCENARIOS[name](user)
 
 
-@pytest.mark.skipif(not BINARY, reason=skips.NEEDS_METACONTROLLER)
+@pytest.mark.skipif(not METACONTROLLER_BINARY, reason=skips.NEEDS_METACONTROLLER)
 async def test_values_that_python_cannot_parse_are_refused(cluster: ControlPlane, tmp_path: Path) -> None:
     """Needs the real Metacontroller, because the simulated one is written in Python too."""
     async with real_components(cluster, tmp_path) as user:
@@ -122,17 +122,17 @@ async def test_a_refused_change_of_a_pvc_loses_nothing(cluster: ControlPlane, tm
     async with real_components(cluster, tmp_path) as user:
         await user.apply(blueprint("claims", claim("ReadWriteOnce")), component("claims", updatePolicy="Recreate"))
         await user.until_state("Processing", "claims", "not ready")
-        before = await uid(user, "PersistentVolumeClaim", "data")
+        before = await live_uid(user, "PersistentVolumeClaim", "data")
         for changed, text in (
             (claim("ReadWriteMany"), "default/data with all data"),
             (claim("ReadWriteMany", update_policy="recreate", delete_policy="orphan"), "give the field its live value"),
             (claim("Sometimes", update_policy="recreate"), "failed a dry run"),
         ):
             await change_manifests(user, "claims", changed, state="Error", text=text)
-            assert await uid(user, "PersistentVolumeClaim", "data") == before
+            assert await live_uid(user, "PersistentVolumeClaim", "data") == before
         await user.patch("Component", "claims", {"spec": {"deletePolicy": "Orphan"}})
-        await remove(user, "claims")  # deletes the Component and its Blueprint
-        assert await uid(user, "PersistentVolumeClaim", "data") == before
+        await delete_with_blueprint(user, "claims")  # deletes the Component and its Blueprint
+        assert await live_uid(user, "PersistentVolumeClaim", "data") == before
 
 
 async def test_ordinary_edits_are_applied_or_come_with_advice(cluster: ControlPlane, tmp_path: Path) -> None:
@@ -165,4 +165,4 @@ async def test_the_events_of_a_component_and_its_objects_are_accepted(cluster: C
         await user.restart_hooks(events="all")  # each write to an object then gets an Event
         await user.apply(blueprint("reported", config_map("reported"), role), component("reported"))
         await user.until(recorded)
-        await remove(user, "reported")
+        await delete_with_blueprint(user, "reported")

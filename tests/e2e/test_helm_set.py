@@ -8,7 +8,7 @@ import subprocess
 import yaml
 
 from tests.e2e.programs import binary
-from tests.support.helm_set import ERROR_BY_ARGUMENT, OTHER_OPTIONS, VALUES, VALUES_BY_ARGUMENT
+from tests.support.helm_set import ERROR_BY_ARGUMENT, VALUES, VALUES_BY_ARGUMENT, VALUES_BY_SET_VARIANT
 
 
 def test_helm_reads_and_refuses_the_same_arguments(tmp_path):
@@ -24,6 +24,6 @@ def test_helm_reads_and_refuses_the_same_arguments(tmp_path):
         assert "failed parsing --set" in template("--set", line).stderr, line
     # Both tables map valid arguments to what they set on top of the file VALUES. OTHER_OPTIONS has the `--set-*` flags.
     for options, values in (
-        {("--set", line): values for line, values in VALUES_BY_ARGUMENT.items()} | OTHER_OPTIONS
+        {("--set", line): values for line, values in VALUES_BY_ARGUMENT.items()} | VALUES_BY_SET_VARIANT
     ).items():
         assert json.loads(template(*options).stdout.strip().splitlines()[-1]) == yaml.safe_load(VALUES) | values

@@ -17,7 +17,7 @@ from hooks.common.clock import SystemClock
 from tests.e2e.controlplane.cluster import ControlPlane, temporary_control_plane
 from tests.e2e.controlplane.kubelet import kubelet
 from tests.e2e.install_environment import AdminShell
-from tests.e2e.metacontroller import BINARY, DEFINITIONS, metacontroller_process
+from tests.e2e.metacontroller import METACONTROLLER_BINARY, METACONTROLLER_CRDS, metacontroller_process
 from tests.support import samples
 from tests.support.pages import steps
 
@@ -27,11 +27,11 @@ pytestmark = pytest.mark.real_time
 @asynccontextmanager
 async def local_mode_on(cluster: ControlPlane, folder: Path, *options: str) -> AsyncIterator[Any]:
     """Runs local mode on a real cluster, with the real Metacontroller if there is one. Yields its endpoints."""
-    if BINARY:  # the path of the real Metacontroller; DEFINITIONS is the manifest of its CRDs
-        await Kubectl(str(cluster.admin))("apply", "--server-side", "-f", DEFINITIONS)
+    if METACONTROLLER_BINARY:  # the path of the real Metacontroller; DEFINITIONS is the manifest of its CRDs
+        await Kubectl(str(cluster.admin))("apply", "--server-side", "-f", METACONTROLLER_CRDS)
         options += ("--metacontroller=external",)
     async with run_stack(folder, SystemClock(), f"--kubernetes={cluster.admin}", *options) as endpoints:
-        with metacontroller_process(cluster.admin, folder) if BINARY else nullcontext():
+        with metacontroller_process(cluster.admin, folder) if METACONTROLLER_BINARY else nullcontext():
             yield endpoints
 
 
@@ -71,8 +71,8 @@ async def test_the_samples_of_all_kinds_survive_a_restore(empty_cluster: Control
 
     (secrets := tmp_path / "secrets.json").write_text("\n".join(map(json.dumps, samples.sample_secrets())))
     async with local_mode_on(empty_cluster, tmp_path) as endpoints:
-        await kubectl("apply", "-f", str(samples.FOLDER), "-f", str(secrets))
-        await kubectl("wait", "--for=condition=Ready", "-f", str(samples.FOLDER), f"--timeout={WAIT_TIMEOUT}s")
+        await kubectl("apply", "-f", str(samples.SAMPLES_FOLDER), "-f", str(secrets))
+        await kubectl("wait", "--for=condition=Ready", "-f", str(samples.SAMPLES_FOLDER), f"--timeout={WAIT_TIMEOUT}s")
         before, created = await ids_and_secret_keys(), (await fetch_statistics(endpoints)).created
         assert {"DBaaSDatabase", "KaaS", "KMSKey"} <= {kind for kind, _ in before[0]}
         for block in (save, LOSE_THE_CLUSTER, *restore):

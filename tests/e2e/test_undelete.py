@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.component.test_undelete import GENERATED, chart  # `chart` returns the Blueprint `app` with a chart
+from tests.component.test_undelete import GENERATED, chart_blueprint  # `chart` returns the Blueprint `app` with a chart
 from tests.e2e.components import real_components
 from tests.e2e.controlplane.cluster import ControlPlane
 from tests.e2e.helm_installation import PROJECT_TREE, install_with_helm
@@ -55,7 +55,9 @@ async def test_a_component_keeps_its_secrets_despite_the_garbage_collector(
     async with real_components(cluster, tmp_path) as user:
         kubectl, manifest = Commands(user), component("app", rollback={"history": 3})
         hook = with_helm_annotations(config_map("farewell"), hook="pre-delete")
-        await user.apply(chart(GENERATED, hook), manifest)  # GENERATED is the template of the Secret `generated`
+        await user.apply(
+            chart_blueprint(GENERATED, hook), manifest
+        )  # GENERATED is the template of the Secret `generated`
         await user.until_state("Ready", "app")
         await user.apply(component("app", rollback={"history": 3}, values={"version": 2}))  # for the rollback below
         await user.apply(blueprint("user", config_map("b")), component("user", dependencies=[{"name": "app"}]))

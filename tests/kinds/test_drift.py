@@ -22,7 +22,7 @@ SYNC_COUNT = 100  # passes, each with a read of the cloud
 
 
 async def resource_id_of(caller: HookCaller) -> str:
-    return str((await caller.parent())["status"]["resourceID"])
+    return str((await caller.live_object())["status"]["resourceID"])
 
 
 async def reversed_tags(caller: HookCaller) -> Object:
@@ -38,7 +38,7 @@ async def sync_repeatedly(caller: HookCaller, times: int) -> Object:
         await asyncio.sleep(1.1)  # longer than ARUBA_LISTING_AGE, so the pass reads the cloud
         response = await caller.sync()
         assert response.code == 200
-        if response.status != (await caller.parent()).get("status"):
+        if response.status != (await caller.live_object()).get("status"):
             await caller.write_status(response.status)
         status = response.status
     return status
@@ -50,7 +50,7 @@ async def sync_repeatedly(caller: HookCaller, times: int) -> Object:
 async def test_another_spelling_is_no_drift(kind: str) -> None:
     """After 100 reads the operator has written nothing and the spec is unchanged. A real difference is still found."""
     async with manual_calls(kind, settled=True, environ={"ARUBA_LISTING_AGE": "1s"}) as caller:  # settled: Active
-        system, resource_id, spec = caller.system, await resource_id_of(caller), (await caller.parent())["spec"]
+        system, resource_id, spec = caller.system, await resource_id_of(caller), (await caller.live_object())["spec"]
         await system.set_quirks(uriCasing=True)  # the cloud spells URIs with other capitals
         spelled = {"properties": {}, "metadata": {}, **kind_data(kind).other_spelling}
         spelled["metadata"] = {**spelled["metadata"], **await reversed_tags(caller)}
@@ -60,7 +60,7 @@ async def test_another_spelling_is_no_drift(kind: str) -> None:
         assert len(await system.calls(since)) >= SYNC_COUNT / 2  # the passes have really read the cloud
         assert await system.writes(since) == []
         assert is_active_and_ready({"status": status})
-        assert (await caller.parent())["spec"] == spec
+        assert (await caller.live_object())["spec"] == spec
 
         change, reaction = kind_data(kind).drift  # the reaction is "PUT", or the field that the message names
         await system.admin("POST", f"resources/{resource_id}", change)

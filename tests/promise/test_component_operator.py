@@ -7,7 +7,7 @@ import asyncio
 import pytest
 
 from tests.support.component.app import deployment
-from tests.support.component.recording import COMPONENTS
+from tests.support.component.recording import COMPONENTS_PATH
 from tests.support.component.running import ComponentSystem, running_components, running_user
 from tests.support.component.user import blueprint, component, config_map
 
@@ -87,7 +87,7 @@ async def test_errors_are_retried_less_and_less_often() -> None:
             """Returns how often the operator reads the Component in this time."""
             cluster.requests.clear()
             await asyncio.sleep(seconds)
-            return cluster.requests.count(("GET", f"{COMPONENTS}/app"))
+            return cluster.requests.count(("GET", f"{COMPONENTS_PATH}/app"))
 
         # Each pause is as long as the error has lasted, from one second to five minutes.
         assert 5 <= await count_passes(60) <= 7  # in the first minute

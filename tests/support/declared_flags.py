@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any
 
-from tests.fakes.contract.openapi import FILES, find_operation, load
+from tests.fakes.contract.openapi import FILES, find_operation, load_openapi
 
 
 def declared_flags(method: str, path: str) -> tuple[set[str], set[str]]:
@@ -14,7 +14,7 @@ def declared_flags(method: str, path: str) -> tuple[set[str], set[str]]:
     assert operation is not None, f"{method} {path} is not declared"
     pattern = operation.name.partition(" ")[2]
     for name in FILES:
-        document = load(name)
+        document = load_openapi(name)
         call = document["paths"].get(pattern, {}).get(method.lower())
         if call is not None:
             query = {

@@ -16,7 +16,7 @@ HTML = {"status": 404, "text": "<html><body><h1>404 page not found</h1></body></
 EMPTY = {"status": 200, "body": {"total": 0, "values": []}}
 ITEM_PATH = "/[0-9a-f]{24}$"
 """A pattern for the path of a single resource, which ends with its ID."""
-EMPTY_TENANT: dict[str, list[Object]] = {
+EMPTY_TENANT_FAULTS: dict[str, list[Object]] = {
     "html": [{"match": {"path": "/projects"}, "then": HTML}],
     "problem": [{"match": {"path": "/projects"}, "then": NOT_FOUND}],
     "bare": [{"match": {"path": "/projects"}, "then": {"status": 404}}],
@@ -29,7 +29,7 @@ EMPTY_TENANT: dict[str, list[Object]] = {
 
 
 def expected_reason(variant: str) -> str:
-    """Returns the reason of the condition Ready for a variant of `EMPTY_TENANT`."""
+    """Returns the reason of the condition Ready for a variant of `EMPTY_TENANT_FAULTS`."""
     return "ApiUnreachable" if variant == "html" else "TenantUnreadable"
 
 

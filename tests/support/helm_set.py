@@ -14,7 +14,7 @@ VALUES_BY_ARGUMENT = {  # each argument with the values that it sets
     },
     "map=1,list[0].a=b,a=1,a=2": {"map": 1, "list": [{"a": "b"}, {"a": 2}], "a": 2},
 }  # fmt: skip
-OTHER_OPTIONS = {  # the same for --set-json, --set-literal and --set-string
+VALUES_BY_SET_VARIANT = {  # the same for --set-json, --set-literal and --set-string
     ('--set-json=a={"b": [1, null]} ,map={"c":1.5},list[1].a="x,y",d=,e=',): {
         "a": {"b": [1, None]}, "map": {"c": 1.5}, "list": [1, {"a": "x,y"}], "d": None, "e": None,
     },

@@ -38,7 +38,7 @@ class HookCaller:
         self._url = f"{API}/namespaces/default/{PLURALS[kind]}/{name}"
         self._hooks = AsyncClient(transport=system.net, timeout=None)
 
-    async def parent(self) -> Object:
+    async def live_object(self) -> Object:
         """Returns the live object."""
         return dict((await self.system.kube.get(self._url)).json())
 
@@ -49,22 +49,22 @@ class HookCaller:
         return HookResponse(response.status_code, response.json())
 
     async def sync(self, host: str = MANUAL_HOOKS) -> HookResponse:
-        return await self.call("sync", await self.parent(), host)
+        return await self.call("sync", await self.live_object(), host)
 
     async def write_status(self, status: Object) -> None:
-        live = await self.parent()
+        live = await self.live_object()
         response = await self.system.kube.put(f"{self._url}/status", json={**live, "status": status})
         assert response.status_code == 200, response.text
 
     async def sync_until_create_pending(self, text: str) -> None:
         """Calls sync and stores the status until the create-pending annotation begins with `text`."""
         for _ in range(10):
-            if str(self.create_pending(await self.parent())).startswith(text):
+            if str(self.create_pending(await self.live_object())).startswith(text):
                 return
             response = await self.sync()
             if response.code == 200:
                 await self.write_status(response.status)
-        raise AssertionError(json.dumps(await self.parent()))
+        raise AssertionError(json.dumps(await self.live_object()))
 
     @staticmethod
     def create_pending(parent: Object) -> str:

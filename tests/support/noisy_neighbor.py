@@ -51,7 +51,7 @@ class NoisyNeighbor:
         await asyncio.sleep(1)  # these requests must not count for the next address
         return usual
 
-    async def apply_addresses(self, number: int) -> None:
+    async def apply_elastic_ips(self, number: int) -> None:
         names = self._projects
         await self.system.apply(
             *(address(f"crowd-{at}", NOISY_NAMESPACE, names[at % len(names)]) for at in range(number))

@@ -11,11 +11,11 @@ import yaml
 from tests.support.databases import PASSWORD, valid_password
 from tests.support.types import Object
 
-FOLDER = Path(__file__).parents[2] / "docs" / "reference" / "samples"
+SAMPLES_FOLDER = Path(__file__).parents[2] / "docs" / "reference" / "samples"
 
 
 def all_samples() -> list[Object]:
-    return [yaml.safe_load(file.read_text()) for file in sorted(FOLDER.glob("*.yaml"))]
+    return [yaml.safe_load(file.read_text()) for file in sorted(SAMPLES_FOLDER.glob("*.yaml"))]
 
 
 def sample_secrets() -> list[Object]:

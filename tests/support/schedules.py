@@ -37,7 +37,7 @@ def set_clock(system: System, time: datetime | str) -> None:
     system.clock.skipped += (datetime.fromisoformat(time) if isinstance(time, str) else time) - system.clock.now()
 
 
-async def run_nights(system: System, *days: int) -> None:
+async def run_on_july_days(system: System, *days: int) -> None:
     """Lets the runs at 02:30 UTC of these days of July 2026 happen."""
     for day in days:
         set_clock(system, f"2026-07-{day:02}T02:24:00Z")  # early enough for a resync to set the timer

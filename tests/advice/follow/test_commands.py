@@ -95,7 +95,7 @@ class Problem(ComponentProblem):
 
     async def deploy_by_command(self, *manifests: str) -> None:
         self.manifest, self.line = None, "component remove app"  # no tool applies the Component again
-        assert await deploying.deploy(self.user, deploying.manifests(*manifests)) == 0
+        assert await deploying.deploy(self.user, deploying.packed_manifests(*manifests)) == 0
 
 
 def prints_then_repairs(text: str, repair):
@@ -454,7 +454,7 @@ async def removal_with_cloud_data(_tool: Tool) -> AsyncIterator[ScriptedProblem]
         manifests = [
             yaml.safe_dump(item) for item in (shop.network()[0], shop.volume_and_backup()[0])
         ]  # Project and volume
-        assert await deploying.deploy(user, deploying.manifests(*manifests)) == 0
+        assert await deploying.deploy(user, deploying.packed_manifests(*manifests)) == 0
         kubectl, followed = Commands(user), []
 
         async def refusal() -> Message:

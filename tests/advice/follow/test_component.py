@@ -106,16 +106,16 @@ async def changed_job(problem: Problem) -> None:
 async def changed_job_after_deploy(problem: Problem) -> None:
     """The Component comes from `deploy` and has a patch of the user, which the advice must keep."""
     problem.manifest = None  # so no tool applies the Component again
-    await deploying.deploy(problem.user, deploying.manifests(job("migrate")))
+    await deploying.deploy(problem.user, deploying.packed_manifests(job("migrate")))
     patch = {"target": {"kind": "Job"}, "patch": "{kind: Job, metadata: {name: any, labels: {mine: kept}}}"}
     await problem.user.patch("Component", "app", {"spec": {"postBuild": {"patches": [patch]}}})
-    assert await deploying.deploy(problem.user, deploying.manifests(job("migrate", "example.org/job:2"))) == 1
+    assert await deploying.deploy(problem.user, deploying.packed_manifests(job("migrate", "example.org/job:2"))) == 1
 
 
 async def is_deployed_again(problem: Problem) -> bool:
     if not await problem.is_ready():
         return False
-    assert await deploying.deploy(problem.user, deploying.manifests(job("migrate", "example.org/job:3"))) == 0
+    assert await deploying.deploy(problem.user, deploying.packed_manifests(job("migrate", "example.org/job:3"))) == 0
     return "mine" in (await problem.user.live("Job", "migrate"))["metadata"]["labels"]
 
 

@@ -75,7 +75,7 @@ async def test_a_second_call_during_the_post_gets_a_429(kind: str) -> None:
     async with manual_calls(kind) as caller:
         await caller.sync_until_create_pending("none")  # "none": no POST was sent yet; the next call sends it
         await inject_create_fault(caller.system, kind, {"delay": 15})
-        parent = await caller.parent()  # the stored object, which a webhook call names its parent
+        parent = await caller.live_object()  # the stored object, which a webhook call names its parent
         first = asyncio.ensure_future(caller.call("sync", parent))
         await asyncio.sleep(10)
         again = await caller.call("sync", parent)
@@ -138,7 +138,7 @@ async def test_only_one_of_two_replicas_with_the_same_call_creates_the_resource(
     async with manual_calls(kind) as caller:
         caller.system.start_hooks("second.test")
         await caller.sync_until_create_pending("none")  # "none": no POST was sent yet; the next call sends it
-        parent = await caller.parent()
+        parent = await caller.live_object()
         responses = await asyncio.gather(*(caller.call("sync", parent, host) for host in (MANUAL_HOOKS, "second.test")))
         assert sorted(response.code for response in responses) == [200, 429]
         assert len(await kinds.create_requests(caller.system, kind)) == 1

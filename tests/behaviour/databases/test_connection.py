@@ -283,7 +283,7 @@ async def test_a_forged_call_gets_no_kubeconfig() -> None:
     async with running_system() as system:
         await create_cluster(system)
         caller = HookCaller(system, KAAS, "shop")
-        parent = await caller.parent()  # the stored object, which a webhook call names its parent
+        parent = await caller.live_object()  # the stored object, which a webhook call names its parent
         parent["spec"] |= WITH_SECRET
         parent["status"]["connection"] = {"names": ["out"]}  # claims that the Secret "out" was written before
         await caller.call("sync", parent, HOOKS)

@@ -109,9 +109,9 @@ INVALID_IDS = ["", ".", "..", "a/b", "../x", "a b", "%2e%2e", "a?b", "a#b", "\n"
 async def test_an_invalid_id_in_the_status_causes_no_wrong_delete(kind: str) -> None:
     """The status has an ID that cannot name a resource. Finalize must not send a DELETE to another path."""
     async with manual_calls(kind, settled=True) as caller:  # settled: the subject is Active
-        parent = await caller.parent()  # the stored object, which a webhook call names its parent
+        parent = await caller.live_object()  # the stored object, which a webhook call names its parent
         await caller.system.delete(kind, kinds.name(kind))
-        deleting = await caller.parent()
+        deleting = await caller.live_object()
         for invalid_id in INVALID_IDS:
             status = {**parent["status"], "resourceID": invalid_id}
             response = await caller.call("finalize", {**deleting, "status": status})
@@ -137,7 +137,7 @@ async def test_finalize_without_a_deletion_timestamp_releases_the_object(kind: s
     """Metacontroller sends this if its label selector no longer matches. The cloud gets no call; the status is kept."""
     async with manual_calls(kind, settled=True) as caller:
         since = await last_call_number(caller.system)
-        parent = await caller.parent()
+        parent = await caller.live_object()
         response = await caller.call("finalize", parent)
         assert (response.code, response.body["finalized"]) == (200, True)
         assert response.status == parent["status"]

@@ -12,7 +12,7 @@ import pytest
 from tests.support import kinds
 from tests.support.console import last_call_number
 from tests.support.empty_tenant import (
-    EMPTY_TENANT,
+    EMPTY_TENANT_FAULTS,
     NOT_FOUND,
     another_project,
     faults_hiding_project,
@@ -45,7 +45,9 @@ async def test_a_deletion_waits_while_the_whole_tenant_looks_empty(kind: str, bo
         await system.apply(another_project())
         resource = await kinds.create_subject(system, kind)
         since = await last_call_number(system)
-        await system.inject_faults(*EMPTY_TENANT[body_type])  # 404 with a JSON problem document, or without a body
+        await system.inject_faults(
+            *EMPTY_TENANT_FAULTS[body_type]
+        )  # 404 with a JSON problem document, or without a body
         await system.delete(kind, kinds.name(kind))
         await asyncio.sleep(115)  # just under two windows
         await assert_deletion_waits(system, kind)
@@ -60,7 +62,7 @@ async def test_an_empty_tenant_is_believed_after_two_windows(kind: str) -> None:
     async with running_system(environ=SHORT_LISTING_AGE) as system:
         await system.apply(another_project())
         await kinds.create_subject(system, kind)
-        await system.inject_faults(*EMPTY_TENANT["problem"])
+        await system.inject_faults(*EMPTY_TENANT_FAULTS["problem"])
         await system.delete(kind, kinds.name(kind))
         seconds = await system.seconds_until(lambda: is_subject_gone(system, kind), within=200)
         assert 120 <= seconds <= 160  # two windows, and the next retry
@@ -91,7 +93,7 @@ INCONCLUSIVE = {
         ],
         100,
     ),
-    "HTML page": (EMPTY_TENANT["html"], 60),
+    "HTML page": (EMPTY_TENANT_FAULTS["html"], 60),
 }
 """Fault rules whose 404 proves nothing, and the seconds that the deletion may need after their end."""
 

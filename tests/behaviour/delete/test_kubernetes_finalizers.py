@@ -105,7 +105,7 @@ def is_call_for_kind(row: Object, kind: str) -> bool:
 async def assert_new_replica_finalizes(system: System, kind: str) -> None:
     system.start_hooks(MANUAL_HOOKS)  # a replica that only this test calls
     caller = HookCaller(system, kind, kinds.name(kind))
-    parent = await caller.parent()  # the live object, which Metacontroller calls the parent
+    parent = await caller.live_object()  # the live object, which Metacontroller calls the parent
     for _ in range(3):
         since = await last_call_number(system)
         response = await caller.call("finalize", parent)

@@ -11,7 +11,7 @@ from tests.support.checks import assert_no_duplicates, is_active_and_ready
 from tests.support.console import last_call_number
 from tests.support.edits import is_up_to_date
 from tests.support.empty_tenant import (
-    EMPTY_TENANT,
+    EMPTY_TENANT_FAULTS,
     another_project,
     create_in_nonempty_project,
     expected_reason,
@@ -40,7 +40,7 @@ async def has_status(system: System, kind: str, wanted: tuple[str, str, str, str
 async def assert_survives_empty_tenant(system: System, kind: str, variant: str) -> None:
     """Makes the tenant look empty for a while. Checks that the object shows it and that nothing is written."""
     since = await last_call_number(system)
-    await system.inject_faults(*EMPTY_TENANT[variant])
+    await system.inject_faults(*EMPTY_TENANT_FAULTS[variant])
     unknown = ("Active", "Unknown", expected_reason(variant), "False")
     await system.until(lambda: has_status(system, kind, unknown), within=40)
     await asyncio.sleep(FAULT_SECONDS)
@@ -64,7 +64,7 @@ async def test_a_tenant_that_looks_empty_is_not_believed(kind: str, has_other_pr
     """
     async with running_system(environ=SHORT_LISTING_AGE) as system:
         item = await create_in_nonempty_project(system, kind, *([another_project()] if has_other_project else []))
-        for variant in EMPTY_TENANT:  # three forms of a 404 response, and empty lists
+        for variant in EMPTY_TENANT_FAULTS:  # three forms of a 404 response, and empty lists
             await assert_survives_empty_tenant(system, kind, variant)
         after = await system.status(kind, kinds.name(kind))
         assert after["resourceID"] == item["status"]["resourceID"]
@@ -81,7 +81,7 @@ async def test_a_restart_while_all_lists_are_empty_recreates_nothing(kind: str) 
         await system.annotate(kind, kinds.name(kind), on_external_delete="recreate")
         await asyncio.sleep(5)
         since = await last_call_number(system)
-        await system.inject_faults(*EMPTY_TENANT["empty lists"])
+        await system.inject_faults(*EMPTY_TENANT_FAULTS["empty lists"])
         kill_operator(system)
         restart_operator(system)
         await asyncio.sleep(FAULT_SECONDS)

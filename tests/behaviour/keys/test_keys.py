@@ -15,7 +15,7 @@ from tests.support.adoption import allow_adoption, with_resource_id
 from tests.support.apply_and_delete import until_all_deleted
 from tests.support.checks import assert_no_rejected_writes
 from tests.support.databases import create_in_console, until_reason_message
-from tests.support.empty_tenant import EMPTY_TENANT
+from tests.support.empty_tenant import EMPTY_TENANT_FAULTS
 from tests.support.importing import run_import
 from tests.support.kinds import delete_subject
 from tests.support.system import running_system
@@ -118,7 +118,7 @@ async def test_a_wrong_404_does_not_hide_a_deletion_that_the_cloud_has_dropped()
         await system.set_quirks(kmsIgnoresDeletes=1)  # the first DELETE is accepted without effect
         await system.delete("KMS", "shop")
         await system.until(lambda: kinds.deleted_paths(system, "KMS"))
-        await system.inject_faults(*EMPTY_TENANT["problem"])  # every request below /projects gets a 404
+        await system.inject_faults(*EMPTY_TENANT_FAULTS["problem"])  # every request below /projects gets a 404
         await until_reason_message(system, "KMS", "TenantUnreadable")
         await system.admin("DELETE", "faults")
         await system.until(lambda: kinds.is_subject_gone(system, "KMS"), within=600, every=1)

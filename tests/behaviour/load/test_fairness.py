@@ -29,7 +29,7 @@ async def test_many_objects_of_one_user_do_not_delay_another_user(
     async with running_system(environ=LOW_RATE) as system:
         neighbor = NoisyNeighbor(system, failing=failing)  # failing: the cloud refuses its creates
         undisturbed_seconds = await neighbor.prepare(noisy_projects)  # creates prj-other, prj-0, prj-1, …
-        await neighbor.apply_addresses(number=70)  # ElasticIPs in the noisy Namespace
+        await neighbor.apply_elastic_ips(number=70)  # ElasticIPs in the noisy Namespace
         for _ in range(2):
             assert await neighbor.time_to_active(namespace, project) <= 2 * undisturbed_seconds
             await asyncio.sleep(1)
@@ -39,7 +39,7 @@ async def test_failing_objects_use_at_most_half_of_the_rate_limit_and_recover() 
     async with running_system(environ={"ARUBA_RATE_LIMIT": "2"}) as system:  # requests per second
         neighbor = NoisyNeighbor(system)
         await neighbor.prepare(projects=12)
-        await neighbor.apply_addresses(number=24)
+        await neighbor.apply_elastic_ips(number=24)
         await asyncio.sleep(40)
         before = neighbor.requests
         await asyncio.sleep(60)
@@ -58,7 +58,7 @@ async def test_a_hanging_project_does_not_keep_delaying_other_projects(hanging: 
         if hanging == "reads":
             stuck = (await system.status("Project", "prj-0"))["resourceID"]
             await system.inject_faults({"match": {"path": stuck}, "then": {"delay": 1e6}})  # never responds
-        await neighbor.apply_addresses(20)
+        await neighbor.apply_elastic_ips(20)
         await asyncio.sleep(10 if hanging == "reads" else 16)
         for _ in range(6):
             assert await neighbor.time_to_active() <= 2 * undisturbed_seconds
@@ -73,7 +73,7 @@ async def test_a_throttled_project_does_not_pause_another() -> None:
         limited = (await system.status("Project", "prj-0"))["resourceID"]
         then = {"status": 429, "body": {}, "headers": {"Retry-After": "60"}}
         await system.inject_faults({"match": {"path": limited}, "then": then})
-        await neighbor.apply_addresses(2)
+        await neighbor.apply_elastic_ips(2)
         await asyncio.sleep(1)
         assert await neighbor.time_to_active() <= 2 * undisturbed_seconds
         await asyncio.sleep(50)

@@ -194,7 +194,7 @@ async def test_hundreds_of_cancelled_calls_create_one_resource(kind: str) -> Non
             if response.code == 200:
                 await caller.write_status(response.status)
             await asyncio.sleep(10)
-        assert (await caller.parent())["status"]["phase"] == "Active"
+        assert (await caller.live_object())["status"]["phase"] == "Active"
         assert len(await kinds.resources_ever_created(system, kind)) == 1
         await assert_no_duplicates(system)
 

@@ -29,7 +29,7 @@ from tests.support.schedules import (
     copy_names_of_days,
     create_schedule,
     reason_and_message,
-    run_nights,
+    run_on_july_days,
     schedule,
     set_clock,
 )
@@ -68,7 +68,7 @@ async def run_nights_in_both(first, second, *days):
     """Lets the second cluster run on these nights. The cloud has the clock of the first cluster."""
     for day in days:
         set_clock(first, f"2026-07-{day:02}T02:24:00Z")
-        await run_nights(second, day)
+        await run_on_july_days(second, day)
 
 
 async def ready_reasons(system, kind):
@@ -85,9 +85,9 @@ async def test_the_data_comes_back_after_the_loss_of_volume_database_server_and_
         await first.apply(*deepcopy(objects))
         await until_all_ready(first)
         await first.apply(*deepcopy(schedules))
-        await run_nights(first, 2, 3)
+        await run_on_july_days(first, 2, 3)
         saved = deepcopy(await first.objects())
-        await run_nights(first, 4)
+        await run_on_july_days(first, 4)
         await lose_cluster(first)  # suspends all its objects
         await databases.delete_in_console(first, "BlockStorage")
         await databases.delete_in_console(first, "DBaaS")
@@ -122,9 +122,9 @@ async def test_a_schedule_from_git_continues_with_its_copies_but_not_with_one_th
     """The kept copy is that of day 2, which has deletion protection."""
     async with running_system() as first:
         await create_schedule(first, schedule(kind=kind))
-        await run_nights(first, 2)
+        await run_on_july_days(first, 2)
         await first.annotate(kind, copy_name(2), deletion_protection="true")
-        await run_nights(first, 3, 4)
+        await run_on_july_days(first, 3, 4)
         await lose_cluster(first)
         await first.set_quirks(omitted=[{"kind": "DBaaSBackup", "member": "metadata.tags", "responses": ["list"]}])
         async with new_cluster(first) as second:
@@ -146,7 +146,7 @@ async def test_a_schedule_from_git_continues_with_its_copies_but_not_with_one_th
 async def test_a_schedule_is_not_ready_until_its_copies_are_reconnected():
     async with running_system() as first:
         await create_schedule(first)
-        await run_nights(first, 2)
+        await run_on_july_days(first, 2)
         await lose_cluster(first)
         async with new_cluster(first) as second:
             await first.inject_faults({"match": {"method": "GET", "path": "/backups"}, "then": {"status": 500}})
@@ -162,7 +162,7 @@ async def test_a_schedule_is_not_ready_until_its_copies_are_reconnected():
 async def test_saved_copies_that_are_applied_after_their_schedule_keep_their_protection():
     async with running_system() as first:
         await create_schedule(first)
-        await run_nights(first, 2)
+        await run_on_july_days(first, 2)
         await first.annotate("Backup", copy_name(2), deletion_protection="true")
         saved = await first.list("Backup")
         await lose_cluster(first)
@@ -182,7 +182,7 @@ async def test_copies_without_the_tags_of_a_schedule_are_found_by_name_or_mentio
         await first.set_quirks(databaseBackupDropsTags=True)
         await create_schedule(first, schedule("dumps", "DBaaSBackup"))
         await first.apply(kinds.subject("BlockStorage"), schedule())
-        await run_nights(first, 2)
+        await run_on_july_days(first, 2)
         await first.patch("Backup", copy_name(2), {"spec": {"tags": []}})
         await asyncio.sleep(60)
         await lose_cluster(first)
@@ -202,12 +202,12 @@ async def test_an_orphaned_copy_is_mentioned_but_not_taken_back_and_other_teams_
         await system.apply(
             cloud_object("BlockStorage", "shop", {"projectReference": ref("shop")}, "other", resource_name="theirs")
         )
-        await run_nights(system, 2)
+        await run_on_july_days(system, 2)
         await system.annotate("Backup", copy_name(2), delete_policy="orphan")
         await system.delete("Backup", copy_name(2))
         await system.apply(cloud_object(SCHEDULE, "nightly", schedule(schedule="0 9 1 1 *")["spec"], namespace="other"))
         await system.annotate("Namespace", "other", adoption_policy="restore")
-        await run_nights(system, 3)
+        await run_on_july_days(system, 3)
         assert (await copy_names(system), len(await resource_ids(system, "Backup"))) == (copy_names_of_days(3), 2)
         assert f"have no object, and they are billed: {copy_name(2)}" in (await reason_and_message(system))[1]
         assert "message" not in await system.status(SCHEDULE, "nightly", namespace="other")
@@ -221,11 +221,11 @@ async def test_an_orphaned_copy_is_mentioned_but_not_taken_back_and_other_teams_
 async def test_after_a_restore_copies_of_an_empty_database_do_not_replace_those_of_the_lost_one(cloud_shows_dates):
     async with running_system() as first:
         await create_schedule(first, schedule(kind="DBaaSBackup", keep=1))
-        await run_nights(first, 2)
+        await run_on_july_days(first, 2)
         await databases.delete_in_console(first, "DBaaSDatabase")
         # A new value of `reconcile_at` makes the operator read the cloud at once.
         await first.annotate("DBaaSDatabase", "shop", on_external_delete="recreate", reconcile_at="1")
-        await run_nights(first, 3)
+        await run_on_july_days(first, 3)
         saved = await lose_cluster(first)
         if not cloud_shows_dates:
             await first.set_quirks(omitted=[{"kind": "DBaaSBackup", "member": "metadata.creationDate"}])
@@ -242,7 +242,7 @@ async def test_after_a_restore_copies_of_an_empty_database_do_not_replace_those_
 async def test_a_copy_belongs_to_the_resource_of_its_source_and_not_to_the_name():
     async with running_system() as system:
         await create_schedule(system, schedule(keep=1))
-        await run_nights(system, 2)
+        await run_on_july_days(system, 2)
         spec = kinds.subject("BlockStorage")["spec"]
         await system.apply(cloud_object("BlockStorage", "data", spec, moved_from="shop", deletion_protection="true"))
         await system.delete("BlockStorage", "shop")
@@ -269,7 +269,7 @@ async def test_protection_reaches_the_copies_and_retention_continues(protected):
     async with running_system() as system:
         await create_schedule(system, schedule(kind=kind, keep=1))
         await system.annotate(protected, "default" if protected == "Namespace" else "shop", deletion_protection="true")
-        await run_nights(system, 2, 3)
+        await run_on_july_days(system, 2, 3)
         assert await copy_names(system, kind) == copy_names_of_days(3)
         assert await reason_and_message(system) == ("Available", "")
         await system.delete(kind, copy_name(3))
@@ -282,7 +282,7 @@ async def test_protection_reaches_the_copies_and_retention_continues(protected):
 async def test_the_protection_of_a_volume_also_reaches_the_copies_of_its_lost_data():
     async with running_system() as system:
         await create_schedule(system)
-        await run_nights(system, 2)
+        await run_on_july_days(system, 2)
         await databases.delete_in_console(system, "BlockStorage")
         await system.annotate("BlockStorage", "shop", deletion_protection="true", on_external_delete="recreate")
         await system.until(lambda: resource_ids(system, "BlockStorage"), within=900, every=5)
@@ -299,7 +299,7 @@ async def test_deleting_a_namespace_deletes_the_copies_only_together_with_their_
         await system.apply(cloud_object("Project", "shop", {}, project_namespace), volume)
         await until_all_ready(system)
         await system.apply(cloud_object(SCHEDULE, "nightly", schedule()["spec"], namespace="team"))
-        await run_nights(system, 2)
+        await run_on_july_days(system, 2)
         await system.kube.delete("/api/v1/namespaces/team")
         if project_namespace == "default":
             await asyncio.sleep(RESYNC_SECONDS)
@@ -316,7 +316,7 @@ async def test_deleting_an_adopted_project_does_not_delete_the_copies_of_a_volum
         async with new_cluster(first) as second:
             await second.annotate("Namespace", "default", adoption_policy="always", allow_adoption_in="*")
             await create_schedule(second)
-            await run_nights(second, 2)
+            await run_on_july_days(second, 2)
             await second.delete("Project", "shop")
             assert copy_name(2) in await databases.until_reason_message(second, "Project", "DeletionBlocked")
             assert len(await resource_ids(first, "Backup")) == 1
@@ -386,9 +386,9 @@ async def rename_schedule(system, old, new, **spec):
 async def test_a_renamed_schedule_takes_over_the_copies_of_the_old_schedule_only_once():
     async with running_system() as system:
         await create_schedule(system)
-        await run_nights(system, 2)
+        await run_on_july_days(system, 2)
         await rename_schedule(system, "nightly", "daily")
-        await run_nights(system, 3)
+        await run_on_july_days(system, 3)
         assert (await reason_and_message(system))[0] == "Moved"
         assert await schedule_labels(system) == dict.fromkeys(
             copy_names_of_days(3, stem="daily") + copy_names_of_days(2), "daily"
@@ -396,9 +396,9 @@ async def test_a_renamed_schedule_takes_over_the_copies_of_the_old_schedule_only
 
         await system.delete(SCHEDULE, "nightly")
         await system.apply(schedule(keep=30))
-        await run_nights(system, 4, 5, 6)
+        await run_on_july_days(system, 4, 5, 6)
         await system.delete(SCHEDULE, "nightly")
-        await run_nights(system, 7)
+        await run_on_july_days(system, 7)
         assert await copy_names(system) == copy_names_of_days(6, 7, stem="daily") + copy_names_of_days(4, 5, 6)
         assert f"of the deleted schedule nightly, and are kept until you delete them: {copy_name(4)}" in str(
             await reason_and_message(system, name="daily")
@@ -420,7 +420,7 @@ async def test_moved_from_ignores_a_newer_schedule_and_the_old_one_resumes_if_it
         await rename_schedule(system, "weekly", "sunday")
         assert (await reason_and_message(system, name="weekly"))[0] == "Moved"
         await system.delete(SCHEDULE, "sunday")
-        await run_nights(system, 2)
+        await run_on_july_days(system, 2)
         assert await copy_names(system) == copy_names_of_days(2) + copy_names_of_days(2, stem="weekly")
 
 
@@ -442,7 +442,7 @@ async def test_a_restore_does_not_repeat_a_rename_whose_old_name_is_in_use_again
 async def test_a_single_backup_from_git_does_not_adopt_the_copy_of_a_schedule():
     async with running_system() as first:
         await create_schedule(first, schedule(kind="DBaaSBackup"))
-        await run_nights(first, 2)
+        await run_on_july_days(first, 2)
         await lose_cluster(first)
         async with new_cluster(first) as second:
             await restore(second, *kinds.prerequisites("DBaaSBackup"), kinds.subject("DBaaSBackup"))

@@ -30,7 +30,7 @@ from tests.support.schedules import (
     copy_names_of_days,
     create_schedule,
     reason_and_message,
-    run_nights,
+    run_on_july_days,
     schedule,
     set_clock,
 )
@@ -57,7 +57,7 @@ async def test_each_night_makes_one_copy_and_the_oldest_is_deleted(kind):
     async with running_system(kinds=(*KINDS, kind)) as system:
         await create_schedule(system, schedule(kind=kind))
         assert (await reason_and_message(system), await copy_names(system, kind)) == (("Available", ""), [])
-        await run_nights(system, 2, 3, 4)
+        await run_on_july_days(system, 2, 3, 4)
         assert await copy_names(system, kind) == copy_names_of_days(3, 4)
         assert len(await system.resources(kind)) == 2
         assert (await system.get(kind, copy_name(4)))["metadata"]["creationTimestamp"] < "2026-07-04T02:30:03Z"
@@ -72,9 +72,9 @@ async def test_each_night_makes_one_copy_and_the_oldest_is_deleted(kind):
 async def test_failing_runs_neither_use_up_the_good_copies_nor_pile_up(fault, capsys):
     async with running_system() as system:
         await create_schedule(system)
-        await run_nights(system, 2, 3)
+        await run_on_july_days(system, 2, 3)
         await (system.inject_faults(REFUSE_BACKUPS) if fault == "refused" else system.set_quirks(copyFails=True))
-        await run_nights(system, 4, 5, 6)
+        await run_on_july_days(system, 4, 5, 6)
         assert await copy_names(system) == copy_names_of_days(2, 3, 6)
         live = await system.get(SCHEDULE, "nightly")
         assert (condition(live, "Ready")["status"], condition(live, "LastRunFailed")["status"]) == ("True", "True")
@@ -86,7 +86,7 @@ async def test_failing_runs_neither_use_up_the_good_copies_nor_pile_up(fault, ca
         # Copies that were made now for the missed nights would have today's data, and would replace all older data.
         await system.admin("DELETE", "faults")
         await system.set_quirks(copyFails=False)
-        await run_nights(system, 7)
+        await run_on_july_days(system, 7)
         days = (6, 7) if fault == "refused" else (3, 7)  # a refused create is repeated, but a failed copy is not
         assert await cloud_names(system) == await copy_names(system) == copy_names_of_days(*days)
         assert await reason_and_message(system) == ("Available", "")
@@ -96,7 +96,7 @@ async def test_failing_runs_neither_use_up_the_good_copies_nor_pile_up(fault, ca
 async def test_a_protected_copy_and_one_that_a_restore_uses_are_kept(operator_is_down):
     async with running_system() as system:
         await create_schedule(system, schedule(keep=3))
-        await run_nights(system, 2, 3, 4)
+        await run_on_july_days(system, 2, 3, 4)
         await system.annotate("Backup", copy_name(2), deletion_protection="true")
         references = {"backupReference": {"name": copy_name(3)}, "volumeReference": {"name": "shop"}}
         # If the webhooks fail for the restore, it does not get the label that names its backup.
@@ -120,7 +120,7 @@ async def test_a_protected_copy_and_one_that_a_restore_uses_are_kept(operator_is
 async def test_nothing_is_deleted_while_the_users_of_a_copy_cannot_be_listed():
     async with running_system() as system:
         await create_schedule(system)
-        await run_nights(system, 2, 3)
+        await run_on_july_days(system, 2, 3)
         forbid(system, lambda scope: scope["path"].endswith("/volumerestores"))
         await edit_and_wait(system, keep=1)
         assert not any("deletionTimestamp" in item["metadata"] for item in await system.list("Backup"))
@@ -131,7 +131,7 @@ async def test_a_schedule_keeps_an_old_copy_whose_delete_policy_is_orphan():
     async with running_system() as system:
         await create_schedule(system, schedule(keep=1))
         await system.annotate("Namespace", "default", delete_policy="orphan")
-        await run_nights(system, 2, 3)
+        await run_on_july_days(system, 2, 3)
         assert await copy_names(system) == copy_names_of_days(2, 3)
         assert "delete-policy is not delete" in (await reason_and_message(system))[1]
 
@@ -140,13 +140,13 @@ async def test_a_schedule_keeps_an_old_copy_whose_delete_policy_is_orphan():
 async def test_copies_of_an_earlier_volume_are_not_replaced_by_copies_of_a_new_one():
     async with running_system() as system:
         await create_schedule(system, schedule(keep=1))
-        await run_nights(system, 2)
+        await run_on_july_days(system, 2)
         [volume] = await system.resources("BlockStorage")
         await system.admin("DELETE", f"resources/{volume['id']}")
-        await run_nights(system, 3)
+        await run_on_july_days(system, 3)
         assert (await reason_and_message(system))[0] == "WaitingForReferences"
         await system.annotate("BlockStorage", "shop", on_external_delete="recreate")
-        await run_nights(system, 4, 5)
+        await run_on_july_days(system, 4, 5)
         assert await cloud_names(system) == copy_names_of_days(2, 5)
         _, message = await reason_and_message(system)
         assert f"earlier source, and are kept until you delete them: {copy_name(2)}" in message
@@ -155,10 +155,10 @@ async def test_copies_of_an_earlier_volume_are_not_replaced_by_copies_of_a_new_o
 async def test_deleting_renaming_and_suspending_keep_the_copies():
     async with running_system() as system:
         await create_schedule(system)
-        await run_nights(system, 2, 3)
+        await run_on_july_days(system, 2, 3)
         assert await run_command(system, "suspend arusched/nightly") == 0  # arusched is short for BackupSchedule
         await edit_and_wait(system, keep=1)
-        await run_nights(system, 4, 5)
+        await run_on_july_days(system, 4, 5)
         assert await cloud_names(system) == copy_names_of_days(2, 3)
         status = await system.status(SCHEDULE, "nightly")
         assert status.get("nextScheduleTime") is None
@@ -171,7 +171,7 @@ async def test_deleting_renaming_and_suspending_keep_the_copies():
         await system.delete(SCHEDULE, "nightly")
         assert await system.get(SCHEDULE, "nightly") is None
         await system.apply(schedule("daily"))
-        await run_nights(system, 6)
+        await run_on_july_days(system, 6)
         assert await cloud_names(system) == copy_names_of_days(6, stem="daily") + copy_names_of_days(2, 3, 5)
         await system.annotate(SCHEDULE, "daily", moved_from="nightly")
         await asyncio.sleep(60)
@@ -181,12 +181,12 @@ async def test_deleting_renaming_and_suspending_keep_the_copies():
 async def test_a_schedule_follows_its_renamed_volume():
     async with running_system() as system:
         await create_schedule(system, schedule(keep=1))
-        await run_nights(system, 2)
+        await run_on_july_days(system, 2)
         await system.apply(
             cloud_object("BlockStorage", "data", kinds.subject("BlockStorage")["spec"], moved_from="shop")
         )
         await system.delete("BlockStorage", "shop")
-        await run_nights(system, 3)
+        await run_on_july_days(system, 3)
         assert await cloud_names(system) == copy_names_of_days(3)
         assert await reason_and_message(system) == ("Available", "")
 
@@ -194,10 +194,10 @@ async def test_a_schedule_follows_its_renamed_volume():
 async def test_a_volume_that_is_being_deleted_keeps_its_copies_and_gets_no_more():
     async with running_system() as system:
         await create_schedule(system)
-        await run_nights(system, 2, 3)
+        await run_on_july_days(system, 2, 3)
         await system.delete("BlockStorage", "shop")
         await edit_and_wait(system, keep=1)
-        await run_nights(system, 4)
+        await run_on_july_days(system, 4)
         assert await copy_names(system) == copy_names_of_days(2, 3)
 
 
@@ -206,7 +206,7 @@ async def test_a_volume_that_is_being_deleted_keeps_its_copies_and_gets_no_more(
 async def test_after_a_restore_of_the_cluster_the_schedule_continues(with_status):
     async with running_system() as system:
         await create_schedule(system)
-        await run_nights(system, 2, 3)
+        await run_on_july_days(system, 2, 3)
         saved = [item for kind in (SCHEDULE, "Backup", "BlockStorage", "Project") for item in await system.list(kind)]
         await system.annotate("Namespace", "default", delete_policy="orphan")
         for item in saved:
@@ -222,7 +222,7 @@ async def test_after_a_restore_of_the_cluster_the_schedule_continues(with_status
         await asyncio.sleep(RESYNC_SECONDS)
         assert await copy_names(system) == await cloud_names(system) == copy_names_of_days(2, 3)
         await system.annotate("Namespace", "default", adoption_policy=None)
-        await run_nights(system, 4)
+        await run_on_july_days(system, 4)
         assert await copy_names(system) == await cloud_names(system) == copy_names_of_days(3, 4)
 
 
@@ -230,7 +230,7 @@ async def test_after_a_restore_of_the_cluster_the_schedule_continues(with_status
 async def test_a_restored_copy_that_has_not_adopted_its_resource_yet_is_kept(missing_annotation):
     async with running_system() as system:
         await create_schedule(system)
-        await run_nights(system, 2, 3)
+        await run_on_july_days(system, 2, 3)
         old = await system.get("Backup", copy_name(2))
         old["metadata"]["annotations"].pop(missing_annotation, None)  # saved while its create was under way
         await system.annotate("Backup", copy_name(2), delete_policy="orphan")
@@ -269,18 +269,18 @@ async def test_an_annotation_runs_the_schedule_now_and_once():
 async def test_copies_that_the_cloud_lets_expire_do_not_count():
     async with running_system() as system:
         await create_schedule(system)
-        await run_nights(system, 2)
+        await run_on_july_days(system, 2)
         # The default: the 3 days that two daily copies need, and 30 spare days.
         assert (await system.get("Backup", copy_name(2)))["spec"]["retentionDays"] == 33
         await edit_and_wait(system, template={"spec": {"retentionDays": 1}})
         reason, message = await reason_and_message(system)
         assert (reason, "2 copies need 3 days" in message) == ("RetentionTooShort", True)
-        await run_nights(system, 3, 4)
+        await run_on_july_days(system, 3, 4)
         assert await cloud_names(system) == copy_names_of_days(2, 3, 4)
         expired = await system.status("Backup", copy_name(3))
         await system.admin("DELETE", f"resources/{expired['resourceID']}")
         await asyncio.sleep(3 * RESYNC_SECONDS)
-        await run_nights(system, 5)
+        await run_on_july_days(system, 5)
         assert await copy_names(system) == copy_names_of_days(2, 4, 5)
 
 
@@ -290,7 +290,7 @@ async def test_a_wrong_404_deletes_no_copy_in_the_cloud(nights):
     """The cloud shows the copies again just when the schedule deletes their objects."""
     async with running_system() as system:
         await create_schedule(system)
-        await run_nights(system, 2, 3)
+        await run_on_july_days(system, 2, 3)
 
         async def end_faults_and_forward(app, *request):
             await system.admin("DELETE", "faults")
@@ -302,7 +302,7 @@ async def test_a_wrong_404_deletes_no_copy_in_the_cloud(nights):
         with inject(system.net, KUBE, end_faults_and_forward, matching("DELETE", "/backups/")) as deletions:
             await system.until_reason("Backup", copy_name(2), "ExternallyDeleted", within=900)
             await asyncio.sleep(RESYNC_SECONDS)
-            await run_nights(system, *nights)
+            await run_on_july_days(system, *nights)
         assert bool(deletions.requests) == bool(nights)
         await system.admin("DELETE", "faults")
         await asyncio.sleep(RESYNC_SECONDS)
@@ -312,7 +312,7 @@ async def test_a_wrong_404_deletes_no_copy_in_the_cloud(nights):
 async def test_a_suspended_schedule_is_overdue_before_its_copies_expire():
     async with running_system() as system:
         await create_schedule(system, schedule(copy={"retentionDays": 4}))  # `copy` is the spec of each copy
-        await run_nights(system, 2)
+        await run_on_july_days(system, 2)
         await system.annotate(SCHEDULE, "nightly", suspend="true")
         await asyncio.sleep(30)
         status = await system.status(SCHEDULE, "nightly")
@@ -322,7 +322,7 @@ async def test_a_suspended_schedule_is_overdue_before_its_copies_expire():
 async def test_a_copy_from_a_wrong_clock_is_not_the_newest():
     async with running_system() as system:
         await create_schedule(system)
-        await run_nights(system, 20, 2)  # the clock is set back
+        await run_on_july_days(system, 20, 2)  # the clock is set back
         status = await system.status(SCHEDULE, "nightly")
         assert [status["lastCopy"], status["lastCompleteCopy"]] == copy_names_of_days(2, 2)
 
@@ -332,7 +332,7 @@ async def test_an_object_that_only_has_the_label_is_not_a_copy():
         await create_schedule(system, schedule(keep=1))
         own = kinds.subject("Backup")
         await system.apply(own | {"metadata": own["metadata"] | {"labels": {SCHEDULE_LABEL: "nightly"}}})
-        await run_nights(system, 2, 3)
+        await run_on_july_days(system, 2, 3)
         assert await copy_names(system) == [*copy_names_of_days(3), "shop"]
 
 
@@ -355,7 +355,7 @@ async def test_the_api_server_refuses_an_invalid_schedule():
 async def test_invalid_values_that_the_api_server_accepts_are_reported_and_delete_no_copy():
     async with running_system() as system:
         await create_schedule(system)
-        await run_nights(system, 2, 3)
+        await run_on_july_days(system, 2, 3)
         adopting = {"metadata": {"annotations": {"arubacloud.com/resource-id": "abc"}}}
         for change, text in (
             ({"timeZone": "europe/roma"}, "such as Europe/Rome"),
@@ -374,7 +374,7 @@ async def test_invalid_values_that_the_api_server_accepts_are_reported_and_delet
             await asyncio.sleep(30)
             assert text in (await reason_and_message(system))[1]
             assert "overdueTime" in await system.status(SCHEDULE, "nightly")
-        await run_nights(system, 4)
+        await run_on_july_days(system, 4)
         assert await copy_names(system) == copy_names_of_days(2, 3)
 
 
@@ -384,7 +384,7 @@ async def test_plan_and_tree_show_schedules(capsys):
         assert "+ BackupSchedule default/nightly  (next run at 2026-07-02T02:30:00Z)" in report.lines
         assert "3 of 3 objects would be Ready" in report.summary
         await create_schedule(system)
-        await run_nights(system, 2, 3)
+        await run_on_july_days(system, 2, 3)
         prune_all = {"prune": ""}  # an empty label selector selects all objects
         report = await plan_report(system, *kinds.prerequisites("Backup"), schedule(), **prune_all)
         assert report.summary.startswith("No changes")
@@ -411,9 +411,9 @@ async def test_plan_and_tree_show_schedules(capsys):
 async def test_no_complete_copy_is_deleted_while_the_source_is_suspended():
     async with running_system() as system:
         await create_schedule(system, schedule(keep=1))
-        await run_nights(system, 2)
+        await run_on_july_days(system, 2)
         await system.annotate("BlockStorage", "shop", suspend="true")
-        await run_nights(system, 3)
+        await run_on_july_days(system, 3)
         assert await cloud_names(system) == copy_names_of_days(2, 3)
         assert "its source is suspended" in (await reason_and_message(system))[1]
         await system.annotate("BlockStorage", "shop", suspend=None)
@@ -430,6 +430,6 @@ async def test_schedules_of_two_namespaces_can_have_the_same_name_in_one_project
         second["metadata"]["namespace"] = "dev"
         await system.apply(volume, second)
         await asyncio.sleep(60)
-        await run_nights(system, 2)
+        await run_on_july_days(system, 2)
         prefix = namespace_digest("dev")  # for a copy whose Project is in another Namespace
         assert await cloud_names(system) == [f"{prefix}-{copy_name(2)}", copy_name(2)]

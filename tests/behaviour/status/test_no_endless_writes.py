@@ -75,7 +75,7 @@ async def test_a_hundred_passes_change_nothing(kind: str) -> None:
     """The passes span several readings of the cloud. Only the time until the next pass may differ."""
     async with manual_calls(kind, settled=True, environ={"ARUBA_LISTING_AGE": "20s"}) as caller:  # settled: is Active
         await caller.write_status((await caller.sync()).status)
-        before, since = await caller.parent(), await last_call_or_login_number(caller.system)  # parent: the object
+        before, since = await caller.live_object(), await last_call_or_login_number(caller.system)
         bodies = set()
         for _ in range(100):
             response = await caller.sync()
@@ -83,7 +83,7 @@ async def test_a_hundred_passes_change_nothing(kind: str) -> None:
             bodies.add(json.dumps(response.body | {"resyncAfterSeconds": 0}))
             await asyncio.sleep(1)
         assert len(bodies) == 1
-        assert await caller.parent() == before
+        assert await caller.live_object() == before
         assert len(await caller.system.calls(since)) >= 4  # one read every 20 s
         assert await caller.system.writes(since) == []
 
@@ -92,13 +92,13 @@ async def test_a_hundred_passes_change_nothing(kind: str) -> None:
 async def test_two_ready_statuses_do_not_replace_each_other_without_end() -> None:
     """Two replicas have each reported Active, with other times. Each call shows the version before the last write."""
     async with manual_calls("VPC", settled=True) as caller:
-        cached = await caller.parent()
+        cached = await caller.live_object()
         conditions = [
             condition | {"lastTransitionTime": "2026-07-01T07:00:00Z"} for condition in cached["status"]["conditions"]
         ]
         await caller.write_status(cached["status"] | {"conditions": conditions})
         for _ in range(10):
-            response, cached = await caller.call("sync", cached), await caller.parent()
+            response, cached = await caller.call("sync", cached), await caller.live_object()
             if response.code == 429:
                 break
             await caller.write_status(response.status)
@@ -119,11 +119,11 @@ async def test_two_statuses_of_a_released_object_do_not_replace_each_other_witho
         system.net.cut(HOOKS)  # Metacontroller no longer reaches the webhooks, so only the test calls them
         system.start_hooks(MANUAL_HOOKS)
         caller = HookCaller(system, "Project", item["metadata"]["name"])
-        cached = await caller.parent()
+        cached = await caller.live_object()
         assert cached["metadata"]["finalizers"] == [finalizer]
         await caller.write_status(cached["status"] | {"phaseStartTime": "2026-07-01T07:00:00Z"})
         assert (await caller.call("finalize", cached)).code == 429
-        assert (await caller.call("finalize", await caller.parent())).body["finalized"]
+        assert (await caller.call("finalize", await caller.live_object())).body["finalized"]
 
 
 async def resource_versions(system: System) -> dict[str, str]:

@@ -98,7 +98,7 @@ async def _start_fault(caller: HookCaller, target: str, then: Object) -> None:
 async def test_no_error_erases_an_id_from_the_status(kind: str, finalizing: bool) -> None:
     """After every kind of fault at every place, the response is no 200, or it contains all IDs."""
     async with manual_calls(kind, settled=True) as caller:  # settled: the subject is Active
-        status = (await caller.parent())["status"]  # the parent of a call is the stored object
+        status = (await caller.live_object())["status"]  # the parent of a call is the stored object
         await caller.system.patch(kind, kinds.name(kind), {"spec": SPEC_EDITS.get(kind, {})})
         if kind == "CloudServer":
             await caller.sync()  # updates the labels for its new references; the next call sends the change
@@ -112,7 +112,7 @@ async def test_no_error_erases_an_id_from_the_status(kind: str, finalizing: bool
                 before = status_at(status, moment)
                 await _start_fault(caller, target, then)
                 await caller.write_status(before)
-                response = await caller.call("finalize" if finalizing else "sync", await caller.parent())
+                response = await caller.call("finalize" if finalizing else "sync", await caller.live_object())
                 successes += response.code == 200
                 if not keeps_ids(response, before):
                     lost.append((target, fault, moment, response))
@@ -133,9 +133,9 @@ async def test_calls_with_an_outdated_object_after_a_create_keep_the_id(kind: st
     """There is no second POST. No response is a 200 with a status without the ID (create-protocol.md §6)."""
     async with manual_calls(kind) as caller:
         await caller.sync_until_create_pending("none")  # "none": no POST was sent yet; the next call sends it
-        before = await caller.parent()
+        before = await caller.live_object()
         resource_id = (await caller.sync()).status["resourceID"]
-        stale = {**await caller.parent(), "status": {}}
+        stale = {**await caller.live_object(), "status": {}}
         without_annotations = {**before, "status": {}, "metadata": {**before["metadata"], "annotations": {}}}
         responses = [await caller.call("sync", parent) for parent in (stale, stale, without_annotations)]
         assert all(
@@ -178,7 +178,7 @@ def expected_summary(kind: str, state: str | None) -> Summary:
 async def test_each_state_of_an_active_resource_gives_the_right_phase_and_conditions(kind: str) -> None:
     """An unknown state sets Ready to Unknown (create-protocol.md §12.1). Nothing is sent for any state."""
     async with manual_calls(kind, settled=True) as caller:
-        parent = await caller.parent()
+        parent = await caller.live_object()
         resource = caller.system.simulator.world.store.find(parent["status"]["resourceID"])
         since = await last_call_number(caller.system)
         actual, wanted, resync = {}, {}, {}
@@ -207,11 +207,11 @@ def summarize(response: HookResponse) -> Summary:
 async def test_each_state_of_a_new_resource_gives_the_right_phase_and_conditions(kind: str) -> None:
     """The same states before the object was ever Active: it shows Provisioning instead of Updating."""
     async with manual_calls(kind, settled=True) as caller:
-        parent = await caller.parent()
+        parent = await caller.live_object()
         resource = caller.system.simulator.world.store.find(parent["status"]["resourceID"])
         await asyncio.sleep(60)
         await caller.write_status(status_at(parent["status"], "CREATED"))
-        provisioning = await caller.parent()
+        provisioning = await caller.live_object()
         actual = {}
         for state in SUMMARY_BY_STATE:
             resource.state = state
@@ -236,5 +236,5 @@ async def test_the_older_reading_does_not_end_the_phase_active(monkeypatch: pyte
         assert (await caller.sync("other.test")).status["phase"] == "Creating"
         await asyncio.sleep(0.2)  # it is ready now, still within the same second
         await caller.write_status((await caller.sync()).status)
-        assert (await caller.parent())["status"]["phase"] == "Active"
+        assert (await caller.live_object())["status"]["phase"] == "Active"
         assert (await caller.sync("other.test")).status["phase"] == "Active"

@@ -120,7 +120,7 @@ def with_status_id(parent: Object, resource_id: str, **more: Any) -> Object:
 async def test_a_forged_deletion_timestamp_deletes_nothing(kind: str) -> None:
     """The object is real, but only the request body has a deletionTimestamp."""
     async with forger_without_effect(kind) as forger:
-        await forger.repeat("finalize", with_deletion_timestamp(await forger.parent()))
+        await forger.repeat("finalize", with_deletion_timestamp(await forger.live_object()))
 
 
 @pytest.mark.quick
@@ -131,7 +131,7 @@ async def test_a_forged_id_in_a_real_deletion_deletes_nothing(kind: str) -> None
     That resource has no owner tag, belongs to another object, or does not exist.
     """
     async with forger_during_deletion(kind) as (forger, foreign_id):
-        parent = await forger.parent()
+        parent = await forger.live_object()
         assert parent["metadata"]["deletionTimestamp"]
         other_project = (await forger.system.status("Project", "victim"))["resourceID"]
         for forged_id in (foreign_id, other_project, "0123456789abcdef01234567"):
@@ -144,7 +144,7 @@ async def test_a_forged_id_in_a_real_deletion_deletes_nothing(kind: str) -> None
 async def test_a_forged_status_that_says_deleted_releases_nothing(kind: str) -> None:
     """The body says that the DELETE was sent or that the resource is gone. The real object keeps its finalizer."""
     async with forger_without_effect(kind) as forger:
-        parent = with_deletion_timestamp(await forger.parent())
+        parent = with_deletion_timestamp(await forger.live_object())
         deleting = {"type": "Deleting", "status": "True", "reason": "Synchronizing", "message": ""}
         for status in ({"phase": "Deleted"}, {"phase": "Deleting", "conditions": [deleting]}, {}):
             response = await forger.post("finalize", {**parent, "status": {**parent["status"], **status}})
@@ -155,7 +155,7 @@ async def test_a_forged_status_that_says_deleted_releases_nothing(kind: str) -> 
 async def test_a_forged_spec_changes_nothing(kind: str) -> None:
     """The body changes fields of an Active object. No update is sent."""
     async with forger_without_effect(kind) as forger:
-        parent = await forger.parent()
+        parent = await forger.live_object()
         changed = {"tags": ["forged"], "description": "forged", "billingPeriod": "Hour", "sizeGB": 400}
         spec = {name: value for name, value in changed.items() if name in kinds.KINDS[kind].by_name}
         meta = {**parent["metadata"], "generation": parent["metadata"]["generation"] + 1}
@@ -189,7 +189,7 @@ async def test_a_call_for_an_object_that_does_not_exist_has_no_effect(kind: str)
 async def test_a_call_with_a_wrong_resource_version_has_no_effect(kind: str) -> None:
     """Everything else in the body is correct."""
     async with forger_without_effect(kind) as forger:
-        parent = await forger.parent()
+        parent = await forger.live_object()
         for version in ("1", "999999", ""):
             body = with_metadata(parent, resourceVersion=version)
             await forger.repeat("finalize", with_deletion_timestamp(body), times=3)
@@ -201,7 +201,7 @@ async def test_a_call_with_a_wrong_resource_version_has_no_effect(kind: str) -> 
 async def test_forged_annotations_have_no_effect(kind: str) -> None:
     """The body adds IDs, paths, policies and records of the operator to a real object."""
     async with forger_without_effect(kind) as forger:
-        parent = await forger.parent()
+        parent = await forger.live_object()
         uid, foreign_id = parent["metadata"]["uid"], "0123456789abcdef01234567"
         for forged in (
             {"resource_id": foreign_id, "adoption_policy": "always"},
@@ -233,16 +233,16 @@ async def test_forged_references_create_nothing(kind: str) -> None:
                     target["status"]["resourceID"] = foreign_id
                     for field in [name for name in target["status"] if name.endswith("ID")]:
                         target["status"][field] = foreign_id
-                response = await forger.post("sync", await forger.parent(), forged)
+                response = await forger.post("sync", await forger.live_object(), forged)
                 assert response.code in (200, 429)
 
 
 async def until_about_to_create(caller: Forger) -> None:
     """Calls sync until the operator has recorded its intention to create."""
     for _ in range(10):
-        if caller.create_pending(await caller.parent()).startswith("none"):  # no POST was sent yet
+        if caller.create_pending(await caller.live_object()).startswith("none"):  # no POST was sent yet
             return
-        response = await caller.post("sync", await caller.parent())
+        response = await caller.post("sync", await caller.live_object())
         if response.code == 200:
             await caller.write_status(response.status)
     raise AssertionError(await caller.system.describe())
@@ -267,7 +267,7 @@ async def forger_before_create(kind: str) -> AsyncIterator[Forger]:
 async def test_the_same_call_without_a_forgery_creates_the_resource(kind: str) -> None:
     """This proves that the other tests would notice a create."""
     async with forger_before_create(kind) as caller:
-        await caller.post("sync", await caller.parent())
+        await caller.post("sync", await caller.live_object())
         assert len(await kinds.create_requests(caller.system, kind)) == 1
 
 
@@ -292,7 +292,7 @@ async def forger_during_deletion(kind: str, **annotations: str) -> AsyncIterator
 async def test_a_body_that_hides_a_protection_deletes_nothing(kind: str, annotations: Object) -> None:
     """The real object is protected, observed or suspended. The body lacks the annotation."""
     async with forger_during_deletion(kind, **annotations) as (forger, _):
-        parent = await forger.parent()
+        parent = await forger.live_object()
         kept = dict(parent["metadata"]["annotations"])
         for key in annotations:
             del kept[f"arubacloud.com/{key.replace('_', '-')}"]
@@ -308,7 +308,7 @@ async def test_a_forged_finalizer_of_the_go_operator_deletes_nothing(kind: str) 
         system.net.cut(HOOKS)
         await system.delete(kind, kinds.name(kind))
         async with assert_no_effect(system, kind) as forger:
-            parent = await forger.parent()
+            parent = await forger.live_object()
             finalizers = [*parent["metadata"]["finalizers"], go_finalizer(kind.lower())]
             await forger.repeat("finalize", with_metadata(parent, finalizers=finalizers))
 
@@ -317,10 +317,10 @@ async def test_a_forged_finalizer_of_the_go_operator_deletes_nothing(kind: str) 
 async def test_forged_labels_create_nothing(kind: str) -> None:
     """Nothing is created until the real object has the labels for its references."""
     async with forger_before_create(kind) as caller:
-        labels = (await caller.parent())["metadata"]["labels"]
+        labels = (await caller.live_object())["metadata"]["labels"]
         await caller.system.patch(kind, kinds.name(kind), {"metadata": {"labels": dict.fromkeys(labels)}})
         async with assert_no_effect(caller.system, kind) as forger:
-            parent = await forger.parent()
+            parent = await forger.live_object()
             await forger.post("sync", with_metadata(parent, labels=labels))
 
 
@@ -351,11 +351,11 @@ async def test_an_outdated_object_gets_a_429(kind: str) -> None:
         await system.apply(kinds.subject(kind))
         await asyncio.sleep(1)  # Metacontroller adds its finalizer
         forger = Forger(system, kind, kinds.name(kind))
-        before = await forger.parent()
+        before = await forger.live_object()
         assert (await forger.post("sync", before)).code == 200
         await system.patch(kind, kinds.name(kind), {"metadata": {"labels": {"team": "blue"}}})
         assert (await forger.post("sync", before)).code == 429
-        assert (await forger.post("sync", await forger.parent())).code == 200
+        assert (await forger.post("sync", await forger.live_object())).code == 200
 
 
 async def test_a_body_without_a_resource_version_causes_no_write() -> None:
@@ -379,13 +379,13 @@ async def test_forged_children_are_not_deleted_and_hide_no_real_child() -> None:
         system.start_hooks(FORGER_HOST)
         forger = Forger(system, "VPC", "shop")
         other_vpc = await system.get("VPC", "theirs") or {}
-        uid = (await forger.parent())["metadata"]["uid"]
+        uid = (await forger.live_object())["metadata"]["uid"]
         false_child = deepcopy(other_vpc)
         false_child["kind"] = "Subnet"
         false_child["metadata"]["labels"] = {"arubacloud.com/owner-vpc": uid}
         false_child["spec"]["vpcReference"] = ref("shop")
         for related in ({}, {"Subnet.arubacloud.com/v1alpha1": {"default/theirs": false_child}}):
-            await forger.repeat("finalize", await forger.parent(), related, times=2)
+            await forger.repeat("finalize", await forger.live_object(), related, times=2)
         assert [path for path in forger.kubernetes_writes if "theirs" in path] == []
         assert await kinds.deleted_paths(system, "VPC") == []
         assert (await system.get("VPC", "theirs") or {})["metadata"] == other_vpc["metadata"]
@@ -406,7 +406,7 @@ async def test_a_forged_namespace_allows_no_tenant(kind: str) -> None:
         since, reads = await last_call_or_login_number(system), len(system.vault.all_calls)
         forged_metadata = {"name": "default", "annotations": {"arubacloud.com/tenants": "*," + OWN_TENANT}}
         related_objects = {**await forger._related(), "Namespace.v1": {"default": {"metadata": forged_metadata}}}
-        for body in (await forger.parent(), {**await forger.parent(), "status": {}}):
+        for body in (await forger.live_object(), {**await forger.live_object(), "status": {}}):
             response = await forger.post("sync", body, related_objects)
             assert response.code == 429 or condition(response.body, "Ready")["reason"] == "TenantNotAllowed"
         assert await system.calls(since) == []
@@ -426,13 +426,13 @@ async def test_a_forged_project_of_the_vpc_is_not_inherited() -> None:
         related_objects = deepcopy(await forger._related())
         related_objects["VPC.arubacloud.com/v1alpha1"]["default/shop"]["spec"]["projectReference"] = ref("victim")
         for _ in range(3):
-            await forger.post("sync", await forger.parent(), related_objects)
+            await forger.post("sync", await forger.live_object(), related_objects)
         assert await kinds.create_requests(system, "Subnet") == []
 
 
 async def test_a_forged_call_of_the_right_version_changes_no_metadata() -> None:
     async with forger_without_effect("ElasticIP") as forger:
-        parent = await forger.parent()
+        parent = await forger.live_object()
         unlabelled = with_metadata(parent, labels={})
         new = {**parent, "metadata": {**parent["metadata"], "annotations": {}}, "status": None}
         for forged in (unlabelled, new, with_annotations(parent, used_by="CloudServer default/shop")):

@@ -20,7 +20,7 @@ from tests.bench.rivals.sides import Operator, resource_manifest
 from tests.bench.rivals.watches import WatchedCollection, watching
 from tests.bench.shipped import metacontroller_flags
 from tests.e2e.controlplane.cluster import HOST, free_ports
-from tests.e2e.metacontroller import BINARY, MC_ACCOUNT, MC_NAMESPACE, install_controllers
+from tests.e2e.metacontroller import MC_ACCOUNT, MC_NAMESPACE, METACONTROLLER_BINARY, install_controllers
 from tests.support.types import Object
 
 
@@ -100,7 +100,10 @@ async def ours(bench: BenchCluster, replicas: int = 1) -> AsyncIterator[Ours]:
         names = operator_names(f"http://{HOST}:{address}", ("gitrepositories", "helmcharts"))
         await install_controllers(bench.admin.client, all_controllers(names))
         (metrics,) = free_ports(1)
-        command = [BINARY, f"--kubeconfig={await bench.cluster.account_kubeconfig(MC_NAMESPACE, MC_ACCOUNT)}"]
+        command = [
+            METACONTROLLER_BINARY,
+            f"--kubeconfig={await bench.cluster.account_kubeconfig(MC_NAMESPACE, MC_ACCOUNT)}",
+        ]
         command += [
             *metacontroller_flags(CHART),
             f"--metrics-address={HOST}:{metrics}",

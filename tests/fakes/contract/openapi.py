@@ -62,7 +62,7 @@ class Operation:
             yield Violation(self.name, status, f"{where}: {error.kind.name}")
 
 
-def load(name: str) -> dict[str, Any]:
+def load_openapi(name: str) -> dict[str, Any]:
     """Loads one file, without `APIDOC`."""
     document: dict[str, Any] = json.loads(shared(f"openapi/{name}").read_text(encoding="utf-8"))
     for path in document["paths"].values():
@@ -74,7 +74,7 @@ def load(name: str) -> dict[str, Any]:
 @cache
 def operations() -> tuple[Operation, ...]:
     """Returns all operations. Paths without placeholders come first."""
-    found = [item for name in FILES for item in _operations_in(load(name))]
+    found = [item for name in FILES for item in _operations_in(load_openapi(name))]
     return tuple(sorted(found, key=lambda operation: operation.name.count("{")))
 
 
@@ -95,7 +95,7 @@ def find_violations(method: str, path: str, status: int, body: bytes) -> list[Vi
 
 def request_violations(call: Mapping[str, Any], file: str) -> list[str]:
     """Returns what the file does not allow in the body of a call from the simulator's log."""
-    operation, document = find_operation(call["method"], call["path"]), load(file)
+    operation, document = find_operation(call["method"], call["path"]), load_openapi(file)
     assert operation is not None, f"{call['method']} {call['path']} is not declared"
     declared = document["paths"][operation.name.partition(" ")[2]][call["method"].lower()]["requestBody"]
     schema = _schema(declared, _to_json_schema(document["components"]))

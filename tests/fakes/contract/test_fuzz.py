@@ -21,7 +21,7 @@ from hooks.common.http import Response
 from tests.fakes.aruba_cloud.harness import CloudClient, id_of
 from tests.fakes.contract.exceptions import known_difference
 from tests.fakes.contract.jobs_and_backups import add_job_and_backup
-from tests.fakes.contract.openapi import FILES, find_violations, load  # FILES: the published OpenAPI files
+from tests.fakes.contract.openapi import FILES, find_violations, load_openapi  # FILES: the published OpenAPI files
 from tests.fakes.contract.scenario import add_keys_and_registry, add_services, create_resources
 from tests.support.time import virtual_loop
 
@@ -40,7 +40,7 @@ EXCLUDED_PATHS = re.compile(
 def operations() -> list[Any]:
     found = []
     for name in FILES:
-        schema = schemathesis.openapi.from_dict(load(name))
+        schema = schemathesis.openapi.from_dict(load_openapi(name))
         found += [result.ok() for result in schema.get_all_operations() if isinstance(result, Ok)]
     return [item for item in found if IN_PROJECTS.match(item.path) and not EXCLUDED_PATHS.search(item.path)]
 

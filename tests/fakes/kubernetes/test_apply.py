@@ -7,12 +7,12 @@ import json
 
 import pytest
 
-from tests.fakes.kubernetes.widgets import WIDGET, WIDGETS, create_widget, merge_patch, widget
+from tests.fakes.kubernetes.widgets import WIDGET_PATH, WIDGETS, create_widget, merge_patch, widget
 
 APPLY_HEADERS = {"content-type": "application/apply-patch+yaml"}
 
 
-async def apply(client, manager, body, path=WIDGET, **params):
+async def apply(client, manager, body, path=WIDGET_PATH, **params):
     return await client.patch(
         path, content=json.dumps(body), headers=APPLY_HEADERS, params={"fieldManager": manager, **params}
     )
@@ -110,7 +110,7 @@ async def test_an_applied_null_is_refused(client):
 
 async def test_an_update_takes_ownership_of_changed_fields_and_a_conflict_names_its_time(client):
     await apply(client, "a", widget(sizeGB=5))
-    edited = (await merge_patch(client, WIDGET, {"spec": {"sizeGB": 8}}, fieldManager="edit")).json()
+    edited = (await merge_patch(client, WIDGET_PATH, {"spec": {"sizeGB": 8}}, fieldManager="edit")).json()
     assert owners(edited) == {
         ("a", "Apply", ""): {"f:spec": {"f:region": {}}},
         ("edit", "Update", ""): {"f:spec": {"f:sizeGB": {}}},
@@ -124,8 +124,8 @@ async def test_an_update_takes_ownership_of_changed_fields_and_a_conflict_names_
 
 async def test_a_manager_no_longer_owns_a_field_that_it_removed(client):
     await apply(client, "a", widget())
-    await merge_patch(client, WIDGET, {"spec": {"code": "ab", "sizeGB": 8}}, fieldManager="edit")
-    edited = (await merge_patch(client, WIDGET, {"spec": {"code": None}}, fieldManager="edit")).json()
+    await merge_patch(client, WIDGET_PATH, {"spec": {"code": "ab", "sizeGB": 8}}, fieldManager="edit")
+    edited = (await merge_patch(client, WIDGET_PATH, {"spec": {"code": None}}, fieldManager="edit")).json()
     assert owners(edited)["edit", "Update", ""] == {"f:spec": {"f:sizeGB": {}}}
 
 
@@ -138,8 +138,8 @@ async def test_the_main_resource_never_owns_status(client):
 
 async def test_status_is_owned_through_its_subresource(client):
     await create_widget(client)
-    await merge_patch(client, f"{WIDGET}/status", {"status": {"phase": "Active"}}, fieldManager="controller")
-    applied = await apply(client, "s", {**widget(), "status": {"resourceID": "r"}}, path=f"{WIDGET}/status")
+    await merge_patch(client, f"{WIDGET_PATH}/status", {"status": {"phase": "Active"}}, fieldManager="controller")
+    applied = await apply(client, "s", {**widget(), "status": {"resourceID": "r"}}, path=f"{WIDGET_PATH}/status")
     assert applied.json()["status"] == {"phase": "Active", "resourceID": "r"}
     found = owners(applied.json())
     assert found["controller", "Update", "status"] == {"f:status": {"f:phase": {}}}
@@ -156,15 +156,15 @@ async def test_an_apply_is_checked_against_cel_rules_and_the_schema(client):
 
 
 async def test_apply_needs_a_manager_and_the_right_name(client):
-    nameless = await client.patch(WIDGET, content=json.dumps(widget()), headers=APPLY_HEADERS)
+    nameless = await client.patch(WIDGET_PATH, content=json.dumps(widget()), headers=APPLY_HEADERS)
     assert nameless.status_code == 422
     assert (await apply(client, "a", widget("two"))).status_code == 400  # the path names `one`
-    assert (await apply(client, "a", widget(), path=f"{WIDGET}/status")).status_code == 404
+    assert (await apply(client, "a", widget(), path=f"{WIDGET_PATH}/status")).status_code == 404
 
 
 async def test_managed_fields_can_be_reset(client):
     await create_widget(client)
-    cleared = (await merge_patch(client, WIDGET, {"metadata": {"managedFields": [{}]}})).json()
+    cleared = (await merge_patch(client, WIDGET_PATH, {"metadata": {"managedFields": [{}]}})).json()
     assert "managedFields" not in cleared["metadata"]
 
 
@@ -208,7 +208,7 @@ async def test_an_apply_must_fit_the_types_of_the_schema(client, spec, text):
     assert refused.status_code == 500
     about = "(default/one; toys.example.com/v1, Kind=Widget)"
     assert f"failed to create typed patch object {about}: {text}" in refused.json()["message"]
-    assert (await client.get(WIDGET)).status_code == 404
+    assert (await client.get(WIDGET_PATH)).status_code == 404
 
 
 async def test_fields_that_the_schema_leaves_open_accept_any_value(client):
@@ -226,7 +226,7 @@ async def test_an_apply_is_read_as_yaml_like_kubernetes_does(client):
           share: 1e-05
           free: {on: y, time: 12:30, day: 2026-01-01, mode: 0644, version: 1.2.3, half: .5, none: ~}
     """
-    response = await client.patch(WIDGET, content=body, headers=APPLY_HEADERS, params={"fieldManager": "a"})
+    response = await client.patch(WIDGET_PATH, content=body, headers=APPLY_HEADERS, params={"fieldManager": "a"})
     spec = response.json()["spec"]
     assert spec["share"] == 1e-05
     assert spec["free"] == {
@@ -246,11 +246,11 @@ async def test_managed_fields_are_rewritten_by_a_json_patch(client):
     test = {"op": "test", "path": "/metadata/resourceVersion", "value": created["metadata"]["resourceVersion"]}
     change = [test, {"op": "replace", "path": "/metadata/managedFields", "value": [entry]}]
     headers = {"content-type": "application/json-patch+json"}
-    patched = await client.patch(WIDGET, content=json.dumps(change), headers=headers)
+    patched = await client.patch(WIDGET_PATH, content=json.dumps(change), headers=headers)
     assert list(owners(patched.json())) == [("mine", "Apply", "")]
     remaining = {**widget(), "spec": {"region": "it"}}
     applied = (await apply(client, "mine", remaining)).json()
     assert list(owners(applied)) == [("mine", "Apply", "")]
-    again = await client.patch(WIDGET, content=json.dumps(change), headers=headers)  # the version is stale now
+    again = await client.patch(WIDGET_PATH, content=json.dumps(change), headers=headers)  # the version is stale now
     assert again.status_code == 422
     assert again.json()["message"].startswith("the server rejected our request due to an error in our request")

@@ -9,7 +9,7 @@ import pytest
 
 from hooks.fakes.kubernetes.kinds.ages import format_age, human_duration
 from hooks.fakes.kubernetes.kinds.jsonpath import compile_path
-from tests.fakes.kubernetes.widgets import CRDS, GROUP, WIDGET, WIDGETS, create_widget, merge_patch
+from tests.fakes.kubernetes.widgets import CRDS, GROUP, WIDGET_PATH, WIDGETS, create_widget, merge_patch
 
 ACCEPT_TABLE = {"accept": "application/json;as=Table;v=v1;g=meta.k8s.io,application/json"}
 
@@ -17,7 +17,7 @@ ACCEPT_TABLE = {"accept": "application/json;as=Table;v=v1;g=meta.k8s.io,applicat
 async def test_a_table_shows_the_printer_columns(client):
     await create_widget(client, sizeGB=7)
     status = {"phase": "Active", "conditions": [{"type": "Ready", "status": "True"}]}
-    await merge_patch(client, f"{WIDGET}/status", {"status": status})  # WIDGET is the URL path of the Widget `one`
+    await merge_patch(client, f"{WIDGET_PATH}/status", {"status": status})
     await asyncio.sleep(125)
     table = (await client.get(WIDGETS, headers=ACCEPT_TABLE)).json()
     assert (table["kind"], table["apiVersion"]) == ("Table", "meta.k8s.io/v1")
@@ -28,7 +28,7 @@ async def test_a_table_shows_the_printer_columns(client):
     assert table["metadata"]["resourceVersion"]
     whole = (await client.get(WIDGETS, headers=ACCEPT_TABLE, params={"includeObject": "Object"})).json()
     assert whole["rows"][0]["object"]["spec"]["sizeGB"] == 7
-    one = (await client.get(WIDGET, headers=ACCEPT_TABLE)).json()
+    one = (await client.get(WIDGET_PATH, headers=ACCEPT_TABLE)).json()
     assert one["rows"][0]["cells"][0] == "one"
 
 

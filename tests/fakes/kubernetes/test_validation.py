@@ -6,7 +6,7 @@ import pytest
 
 from tests.fakes.kubernetes.widgets import (
     CRDS,
-    WIDGET,
+    WIDGET_PATH,
     WIDGETS,
     WITH_FINALIZER,
     crd,
@@ -139,8 +139,8 @@ class TestUnknownFields:
     async def test_annotations_have_256_kib_together(self, client):
         await create_widget(client)
         largest = {"a": "è" * 131071 + "x"}  # with the key, this is exactly 256 KiB, since è has two bytes
-        assert (await merge_patch(client, WIDGET, {"metadata": {"annotations": largest}})).is_success
-        response = await merge_patch(client, WIDGET, {"metadata": {"annotations": {"b": ""}}})
+        assert (await merge_patch(client, WIDGET_PATH, {"metadata": {"annotations": largest}})).is_success
+        response = await merge_patch(client, WIDGET_PATH, {"metadata": {"annotations": {"b": ""}}})
         assert response.status_code == 422
         assert "metadata.annotations: Too long: may not be more than 262144 bytes" in response.json()["message"]
 
@@ -148,9 +148,11 @@ class TestUnknownFields:
 class TestRules:
     async def test_a_root_rule_sees_the_stored_status(self, client):
         await create_widget(client, sizeGB=20)
-        assert (await merge_patch(client, WIDGET, {"spec": {"sizeGB": 15}})).status_code == 200  # no resourceID yet
-        await merge_patch(client, f"{WIDGET}/status", {"status": {"resourceID": "r-1"}})
-        response = await merge_patch(client, WIDGET, {"spec": {"sizeGB": 12}})
+        assert (
+            await merge_patch(client, WIDGET_PATH, {"spec": {"sizeGB": 15}})
+        ).status_code == 200  # no resourceID yet
+        await merge_patch(client, f"{WIDGET_PATH}/status", {"status": {"resourceID": "r-1"}})
+        response = await merge_patch(client, WIDGET_PATH, {"spec": {"sizeGB": 12}})
         assert response.json()["details"]["causes"] == [
             {
                 "reason": "FieldValueInvalid",
@@ -158,8 +160,8 @@ class TestRules:
                 "field": "spec.sizeGB",
             }
         ]
-        assert (await merge_patch(client, f"{WIDGET}/status", {"status": {"phase": "Active"}})).status_code == 200
-        assert (await merge_patch(client, WIDGET, {"metadata": {"labels": {"a": "b"}}})).status_code == 200
+        assert (await merge_patch(client, f"{WIDGET_PATH}/status", {"status": {"phase": "Active"}})).status_code == 200
+        assert (await merge_patch(client, WIDGET_PATH, {"metadata": {"labels": {"a": "b"}}})).status_code == 200
 
     async def test_a_rule_can_use_reason_message_expression_and_the_name_of_the_object(self, client):
         rule = {
@@ -198,8 +200,8 @@ async def test_an_unchanged_invalid_field_does_not_block_a_write(client):
     await merge_patch(client, f"{CRDS}/widgets.toys.example.com", {"spec": stricter["spec"]})
     code["minLength"] = original  # all tests share this schema
     assert (await client.post(WIDGETS, json=widget("two", code="xy"))).status_code == 422
-    assert (await merge_patch(client, WIDGET, {"spec": {"sizeGB": 20}})).status_code == 200
-    assert (await merge_patch(client, WIDGET, {"spec": {"code": "yx"}})).status_code == 422
-    await client.delete(WIDGET)
-    assert (await merge_patch(client, WIDGET, {"metadata": {"finalizers": None}})).status_code == 200
-    assert (await client.get(WIDGET)).status_code == 404
+    assert (await merge_patch(client, WIDGET_PATH, {"spec": {"sizeGB": 20}})).status_code == 200
+    assert (await merge_patch(client, WIDGET_PATH, {"spec": {"code": "yx"}})).status_code == 422
+    await client.delete(WIDGET_PATH)
+    assert (await merge_patch(client, WIDGET_PATH, {"metadata": {"finalizers": None}})).status_code == 200
+    assert (await client.get(WIDGET_PATH)).status_code == 404

@@ -11,7 +11,7 @@ from hooks.fakes.kubernetes.kinds.builtin import builtin_kinds
 from hooks.fakes.kubernetes.registry.store import Store
 from hooks.fakes.kubernetes.registry.watch import Watch
 from hooks.fakes.loopback import Loopback
-from tests.fakes.kubernetes.widgets import WIDGET, WIDGETS, create_widget, merge_patch, watching, widget_api
+from tests.fakes.kubernetes.widgets import WIDGET_PATH, WIDGETS, create_widget, merge_patch, watching, widget_api
 from tests.support.time import LoopClock
 
 
@@ -25,16 +25,16 @@ async def test_a_watch_without_a_version_starts_with_the_existing_objects(client
         assert type_and_name(await watch.next()) == ("ADDED", "one")
         await create_widget(client, "two")
         assert type_and_name(await watch.next()) == ("ADDED", "two")
-        await merge_patch(client, WIDGET, {"spec": {"sizeGB": 11}})  # WIDGET is the path of the Widget "one"
+        await merge_patch(client, WIDGET_PATH, {"spec": {"sizeGB": 11}})
         assert type_and_name(await watch.next()) == ("MODIFIED", "one")
-        await client.delete(WIDGET)
+        await client.delete(WIDGET_PATH)
         assert type_and_name(await watch.next()) == ("DELETED", "one")
 
 
 async def test_a_watch_from_a_version_sends_the_later_changes(client):
     first = await create_widget(client, "one")
     await create_widget(client, "two")
-    last = await merge_patch(client, WIDGET, {"spec": {"sizeGB": 11}})
+    last = await merge_patch(client, WIDGET_PATH, {"spec": {"sizeGB": 11}})
     async with watching(client, resourceVersion=first["metadata"]["resourceVersion"]) as watch:
         assert type_and_name(await watch.next()) == ("ADDED", "two")
         changed = await watch.next()
@@ -44,7 +44,7 @@ async def test_a_watch_from_a_version_sends_the_later_changes(client):
 async def test_a_deletion_carries_the_last_state_under_a_new_version(client):
     created = await create_widget(client, "one")
     async with watching(client, resourceVersion=created["metadata"]["resourceVersion"]) as watch:
-        await client.delete(WIDGET)
+        await client.delete(WIDGET_PATH)
         gone = await watch.next()
         assert gone["type"] == "DELETED"
         assert gone["object"]["spec"] == created["spec"]
@@ -55,9 +55,9 @@ async def test_an_object_that_leaves_the_selection_is_deleted_to_the_watcher(cli
     await create_widget(client, "one", metadata={"labels": {"team": "a"}})
     async with watching(client, labelSelector="team=a") as watch:
         assert type_and_name(await watch.next()) == ("ADDED", "one")
-        await merge_patch(client, WIDGET, {"metadata": {"labels": {"team": "b"}}})
+        await merge_patch(client, WIDGET_PATH, {"metadata": {"labels": {"team": "b"}}})
         assert type_and_name(await watch.next()) == ("DELETED", "one")
-        await merge_patch(client, WIDGET, {"metadata": {"labels": {"team": "a"}}})
+        await merge_patch(client, WIDGET_PATH, {"metadata": {"labels": {"team": "a"}}})
         assert type_and_name(await watch.next()) == ("ADDED", "one")
 
 
@@ -67,7 +67,7 @@ async def test_a_watch_is_limited_to_the_selected_name_and_namespace(client):
     )
     async with watching(client, fieldSelector="metadata.name=two") as watch:
         await create_widget(client, "one")
-        await client.delete(WIDGET)
+        await client.delete(WIDGET_PATH)
         body = await create_widget(client, "two")
         assert type_and_name(await watch.next()) == ("ADDED", "two")
         other_namespace = {
@@ -85,7 +85,7 @@ async def test_an_expired_version_gets_error_410():
     client = await widget_api(history=3)
     first = await create_widget(client, "one")
     for size in range(20, 26):  # more changes than the API keeps
-        await merge_patch(client, WIDGET, {"spec": {"sizeGB": size}})
+        await merge_patch(client, WIDGET_PATH, {"spec": {"sizeGB": size}})
     async with watching(client, resourceVersion=first["metadata"]["resourceVersion"]) as watch:
         error = await watch.next()
     assert error["type"] == "ERROR"

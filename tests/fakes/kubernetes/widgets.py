@@ -15,7 +15,7 @@ from tests.support.time import LoopClock
 
 GROUP = "toys.example.com"
 WIDGETS = f"/apis/{GROUP}/v1/namespaces/default/widgets"
-WIDGET = f"{WIDGETS}/one"
+WIDGET_PATH = f"{WIDGETS}/one"
 """The path of the Widget that `create_widget` creates by default."""
 WITH_FINALIZER = {"finalizers": ["toys.example.com/hold"]}
 CRDS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"

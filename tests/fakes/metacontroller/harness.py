@@ -24,7 +24,7 @@ def now():
     return asyncio.get_running_loop().time()
 
 
-def composite(plural="vpcs", hooks=("sync", "finalize"), parent=None, **spec):
+def composite_manifest(plural="vpcs", hooks=("sync", "finalize"), parent=None, **spec):
     """Returns a CompositeController whose webhooks the harness serves."""
     return {
         "metadata": {"name": f"{plural}.net.example.com", "uid": "cc"},
@@ -57,7 +57,7 @@ class MetacontrollerHarness:
         self.kube = kubernetes or FakeKubernetes()
         self.calls = []
         self.responses = {}
-        self.controllers = controllers or (composite(),)
+        self.controllers = controllers or (composite_manifest(),)
         self.options = options
         self.metacontroller = None
         app = Starlette(routes=[Route("/{plural}/{hook}", self._serve, methods=["POST"])])
@@ -127,7 +127,7 @@ def vpc(name="one", namespace="a", **more):
 
 async def sync_only_harness(*vpcs, spec=None, **options):
     """Returns a harness with these VPCs, whose controller has only the hook `sync`, and these fields in its spec."""
-    harness = MetacontrollerHarness(composite(hooks=("sync",), **(spec or {})), **options)
+    harness = MetacontrollerHarness(composite_manifest(hooks=("sync",), **(spec or {})), **options)
     for item in vpcs:
         await harness.kube.put("vpcs", item)
     return harness

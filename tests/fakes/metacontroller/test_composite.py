@@ -9,11 +9,11 @@ import yaml
 
 from hooks.fakes.metacontroller import UnsupportedError
 from hooks.fakes.metacontroller.composite import Composite
-from tests.fakes.metacontroller.harness import composite
+from tests.fakes.metacontroller.harness import composite_manifest
 
 
 def parse_webhook(**webhook):
-    raw = composite(hooks=("sync",))  # the manifest of a CompositeController
+    raw = composite_manifest(hooks=("sync",))  # the manifest of a CompositeController
     raw["spec"]["hooks"]["sync"]["webhook"] = webhook
     return Composite.parse(raw).webhooks["sync"]
 
@@ -46,7 +46,7 @@ def test_all_generated_controllers_are_supported():
 
 
 def test_a_resync_is_at_least_a_second():
-    assert Composite.parse(composite(resyncPeriodSeconds=0)).resync == 1
+    assert Composite.parse(composite_manifest(resyncPeriodSeconds=0)).resync == 1
 
 
 @pytest.mark.parametrize(
@@ -70,7 +70,7 @@ def test_a_resync_is_at_least_a_second():
     ],
 )
 def test_unsupported_settings_are_refused(change, message):
-    raw = composite()
+    raw = composite_manifest()
     change(raw["spec"])
     with pytest.raises(UnsupportedError, match=r"vpcs.net.example.com: .*" + message):
         Composite.parse(raw)

@@ -10,7 +10,7 @@ import asyncio
 import pytest
 
 from hooks.fakes.metacontroller import UnsupportedError
-from tests.fakes.metacontroller.harness import MetacontrollerHarness, composite, sync_only_harness, vpc
+from tests.fakes.metacontroller.harness import MetacontrollerHarness, composite_manifest, sync_only_harness, vpc
 from tests.fakes.metacontroller.kubernetes import FakeKubernetes
 
 
@@ -184,7 +184,7 @@ async def test_a_restart_calls_for_all_parents_again():
 async def test_a_definition_that_comes_late_is_waited_for():
     """metacontroller.md §1.1. Another controller may already use the cache; its objects still count as new."""
     harness = MetacontrollerHarness(  # with two CompositeControllers
-        composite("subnets", hooks=("sync", "customize")), composite("vpcs", hooks=("sync",))
+        composite_manifest("subnets", hooks=("sync", "customize")), composite_manifest("vpcs", hooks=("sync",))
     )
     harness.kube.missing_crds = {"vpcs.net.example.com"}
     for plural in ("vpcs", "subnets"):

@@ -4,12 +4,12 @@ from hooks.common.clock import seeded_random
 from hooks.common.http import AsyncClient
 from hooks.fakes.kubernetes import KubernetesApi
 from tests.fakes.kubernetes.widgets import CRDS, GROUP, crd, create_widget
-from tests.fakes.metacontroller.harness import MetacontrollerHarness, composite
+from tests.fakes.metacontroller.harness import MetacontrollerHarness, composite_manifest
 from tests.support.time import LoopClock
 
 
 async def test_a_failing_hook_shows_as_one_counted_event():
-    controller = composite("widgets", hooks=("sync",), parent={"apiVersion": f"{GROUP}/v1"})
+    controller = composite_manifest("widgets", hooks=("sync",), parent={"apiVersion": f"{GROUP}/v1"})
     harness = MetacontrollerHarness(controller, kubernetes=KubernetesApi(LoopClock(), seeded_random(1)))
     harness.responses["sync"] = [b"<html>"]  # every call of the hook gets this invalid response
     async with AsyncClient(transport=harness.net, base_url="http://kube") as client:

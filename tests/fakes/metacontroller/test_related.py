@@ -7,7 +7,7 @@ import asyncio
 import pytest
 from starlette.responses import Response
 
-from tests.fakes.metacontroller.harness import ACTIVE_RESPONSE, MetacontrollerHarness, composite, vpc
+from tests.fakes.metacontroller.harness import ACTIVE_RESPONSE, MetacontrollerHarness, composite_manifest, vpc
 
 VPCS = {"apiVersion": "net.example.com/v1", "resource": "vpcs"}
 NAMESPACES = {"apiVersion": "v1", "resource": "namespaces"}
@@ -18,7 +18,7 @@ async def harness_with_vpcs(*rules):
 
     The Namespaces `a` and `b` have two VPCs each.
     """
-    harness = MetacontrollerHarness(composite("subnets", hooks=("sync", "customize")))  # a CompositeController
+    harness = MetacontrollerHarness(composite_manifest("subnets", hooks=("sync", "customize")))  # a CompositeController
     harness.responses["customize"] = [{"relatedResources": list(rules)}]
     await harness.kube.put("namespaces", {"metadata": {"name": "a", "labels": {"team": "x"}}})
     for namespace, name, color in (
@@ -226,7 +226,7 @@ async def test_a_wake_up_is_lost_when_customize_fails():
 async def test_a_slow_customize_delays_every_controller_of_that_kind():
     """`customize` runs while the shared cache delivers an event, so later events wait for it."""
     harness = MetacontrollerHarness(
-        composite("subnets", hooks=("sync", "customize")), composite("vpcs", hooks=("sync",))
+        composite_manifest("subnets", hooks=("sync", "customize")), composite_manifest("vpcs", hooks=("sync",))
     )
     await harness.kube.put("subnets", vpc("s"))
     customize_seconds = 0

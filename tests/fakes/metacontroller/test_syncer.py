@@ -8,7 +8,13 @@ from __future__ import annotations
 import asyncio
 import itertools
 
-from tests.fakes.metacontroller.harness import ACTIVE_RESPONSE, MetacontrollerHarness, composite, sync_only_harness, vpc
+from tests.fakes.metacontroller.harness import (
+    ACTIVE_RESPONSE,
+    MetacontrollerHarness,
+    composite_manifest,
+    sync_only_harness,
+    vpc,
+)
 from tests.support.faults import DelayedEvents
 
 FINALIZER = "metacontroller.io/compositecontroller-vpcs.net.example.com"
@@ -236,7 +242,7 @@ async def test_a_deleting_object_never_gets_the_finalizer_but_is_finalized():
 
 async def test_an_object_whose_labels_stop_matching_is_finalized():
     """metacontroller.md §1.1, §3.7: only while it has the finalizer. Afterwards the controller ignores it."""
-    harness = MetacontrollerHarness(composite(parent=ONLY_MANAGED))  # a CompositeController with this selector
+    harness = MetacontrollerHarness(composite_manifest(parent=ONLY_MANAGED))  # a CompositeController with this selector
     await harness.kube.put("vpcs", vpc(metadata={"labels": {"managed": "yes"}}))
     await harness.kube.put("vpcs", vpc("unselected"))
     harness.responses["finalize"] = [ACTIVE_RESPONSE | {"finalized": True}]
@@ -256,7 +262,7 @@ async def test_an_object_whose_labels_stop_matching_is_finalized():
 
 async def test_labels_that_changed_in_the_queue_are_read_when_its_turn_comes():
     """metacontroller.md §3.3 step 1: an object that no longer matches gets neither a finalizer nor a call."""
-    harness = MetacontrollerHarness(composite(parent=ONLY_MANAGED), workers=1)
+    harness = MetacontrollerHarness(composite_manifest(parent=ONLY_MANAGED), workers=1)
     for name in ("one", "two"):
         await harness.kube.put("vpcs", vpc(name, metadata={"labels": {"managed": "yes"}}))
 
@@ -275,7 +281,7 @@ async def test_labels_that_changed_in_the_queue_are_read_when_its_turn_comes():
 
 async def test_an_unselected_object_only_loses_our_finalizer_when_nobody_finalizes():
     """metacontroller.md §3.3 step 2: the selector is checked again after the finalizer was removed."""
-    harness = MetacontrollerHarness(composite(hooks=("sync",), parent=ONLY_MANAGED))
+    harness = MetacontrollerHarness(composite_manifest(hooks=("sync",), parent=ONLY_MANAGED))
     await harness.kube.put("vpcs", vpc(metadata={"finalizers": [FINALIZER]}))
     await harness.run_for(1)
     assert harness.stored()["metadata"]["finalizers"] == []
@@ -323,7 +329,7 @@ async def test_without_a_finalize_hook_our_old_finalizer_is_dropped():
 
 async def test_without_a_finalize_hook_a_deleting_parent_is_synced():
     """metacontroller.md §2.3: `finalizing: false` does not mean that the parent stays."""
-    harness = MetacontrollerHarness(composite(hooks=("sync",)))
+    harness = MetacontrollerHarness(composite_manifest(hooks=("sync",)))
     deleting = {"finalizers": ["example.com/other"], "deletionTimestamp": "2026-07-01T08:00:00Z"}
     await harness.kube.put("vpcs", vpc(metadata=deleting))
     await harness.run_for(1)
@@ -355,7 +361,7 @@ async def test_any_change_of_the_parent_causes_a_call():
 
 async def test_with_ignore_status_changes_only_other_changes_cause_a_call():
     """metacontroller.md §1.1: a deletion or a change of generation, labels or annotations causes a call."""
-    harness = MetacontrollerHarness(composite(parent={"ignoreStatusChanges": True}))
+    harness = MetacontrollerHarness(composite_manifest(parent={"ignoreStatusChanges": True}))
     async with harness.running():
         await harness.kube.put("vpcs", vpc())
         await asyncio.sleep(5)
@@ -391,7 +397,9 @@ async def test_one_parent_is_never_synced_twice_at_once_and_events_coalesce():
 
 async def test_workers_bound_the_calls_of_a_controller():
     """metacontroller.md §3.2: each controller processes `workers` parents at a time."""
-    harness = MetacontrollerHarness(composite(hooks=("sync",)), composite("subnets", hooks=("sync",)), workers=2)
+    harness = MetacontrollerHarness(
+        composite_manifest(hooks=("sync",)), composite_manifest("subnets", hooks=("sync",)), workers=2
+    )
     for n in range(6):
         await harness.kube.put("vpcs", vpc(f"v{n}"))
         await harness.kube.put("subnets", vpc(f"s{n}"))

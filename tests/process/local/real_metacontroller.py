@@ -15,12 +15,14 @@ from typing import Any
 import pytest
 
 from hooks.common.clock import SystemClock
-from tests.e2e.metacontroller import BINARY, DEFINITIONS, FLAGS
+from tests.e2e.metacontroller import FLAGS, METACONTROLLER_BINARY, METACONTROLLER_CRDS
 from tests.process.local.process import LocalModeProcess, running_local_mode
 from tests.support import skips
 from tests.support.waiting import REAL_TIMEOUT, until_blocking
 
-NEEDS_METACONTROLLER = pytest.mark.skipif(not (BINARY and DEFINITIONS), reason=skips.NEEDS_METACONTROLLER)
+NEEDS_METACONTROLLER = pytest.mark.skipif(
+    not (METACONTROLLER_BINARY and METACONTROLLER_CRDS), reason=skips.NEEDS_METACONTROLLER
+)
 LISTING_AGE = 4
 """Seconds between two reads of an idle object, so that a test sees many of them."""
 HOOK_CALLS = re.compile(r"^aruba_hook_duration_seconds_count\{(.*)\} (\S+)$", re.MULTILINE)
@@ -45,7 +47,12 @@ class RealMetacontroller:
         self._process: subprocess.Popen[bytes] | None = None
 
     def start(self) -> None:
-        command = [BINARY, f"--kubeconfig={self.local.endpoints['kubeconfig']}", *FLAGS, "--discovery-interval=1s"]
+        command = [
+            METACONTROLLER_BINARY,
+            f"--kubeconfig={self.local.endpoints['kubeconfig']}",
+            *FLAGS,
+            "--discovery-interval=1s",
+        ]
         with self._log.open("ab") as log:
             self._process = subprocess.Popen(command, stdout=log, stderr=log)
 
@@ -97,7 +104,7 @@ def real_metacontroller(folder: Path) -> Iterator[RealMetacontroller]:
     """Runs local mode without its simulated Metacontroller, and installs the CRDs of the real one."""
     settings = {"ARUBA_LISTING_AGE": f"{LISTING_AGE}s"}
     with running_local_mode(folder, "--metacontroller", "external", **settings) as local, ExitStack() as stack:
-        local.kubectl("apply", "-f", DEFINITIONS)
+        local.kubectl("apply", "-f", METACONTROLLER_CRDS)
         local.kubectl("wait", "--for=create", "compositecontroller/vpcs.arubacloud.com", "--timeout=90s")
         metacontroller = RealMetacontroller(local, folder / "metacontroller.log")
         stack.callback(metacontroller.stop)

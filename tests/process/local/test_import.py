@@ -9,7 +9,7 @@ import pytest
 
 from tests.process.local.reader import GuideReader
 from tests.support import kinds
-from tests.support.samples import FOLDER, all_samples, sample_secrets  # FOLDER is docs/reference/samples
+from tests.support.samples import SAMPLES_FOLDER, all_samples, sample_secrets  # FOLDER is docs/reference/samples
 from tests.support.waiting import until_blocking
 
 pytestmark = pytest.mark.real_time
@@ -28,8 +28,8 @@ def cloud_writes(reader: GuideReader) -> list[str]:
 
 def test_all_kinds_are_ready_after_the_printed_steps_without_a_write(reader: GuideReader, checkout: Path) -> None:
     (checkout / "secrets.json").write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": sample_secrets()}))
-    reader.run(f"kubectl apply -f secrets.json -f {FOLDER}")
-    reader.run(f"kubectl wait --for=condition=Ready --timeout=110s -f {FOLDER}")
+    reader.run(f"kubectl apply -f secrets.json -f {SAMPLES_FOLDER}")
+    reader.run(f"kubectl wait --for=condition=Ready --timeout=110s -f {SAMPLES_FOLDER}")
     project = reader.run("kubectl get project shop-prod -o jsonpath='{.status.resourceID}'")
     before = reader.resource_ids(), cloud_writes(reader)
     reader.run("kubectl annotate aruba --all arubacloud.com/delete-policy=orphan")

@@ -15,7 +15,7 @@ from tests.support.component.user import User
 from tests.support.rendering import InProcessWorker
 
 
-def manifests(*texts: str) -> PackedFiles:
+def packed_manifests(*texts: str) -> PackedFiles:
     return PackedFiles("files", {f"{number}.yaml": text.encode() for number, text in enumerate(texts)}, literal=True)
 
 

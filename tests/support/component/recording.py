@@ -11,7 +11,7 @@ from hooks.common.http import AsyncClient
 from hooks.component.model.names import API_VERSION
 from tests.support.types import Object
 
-COMPONENTS = f"/apis/{API_VERSION}/namespaces/default/components"
+COMPONENTS_PATH = f"/apis/{API_VERSION}/namespaces/default/components"
 
 
 @asynccontextmanager
@@ -21,7 +21,7 @@ async def recording_components(client: AsyncClient) -> AsyncIterator[list[Object
     started = asyncio.Event()
 
     async def watch() -> None:
-        async with client.stream("GET", COMPONENTS, params={"watch": "true"}) as events:
+        async with client.stream("GET", COMPONENTS_PATH, params={"watch": "true"}) as events:
             started.set()
             async for line in events.aiter_lines():
                 seen.append(json.loads(line)["object"])

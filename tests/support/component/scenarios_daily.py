@@ -11,7 +11,7 @@ from hooks.component.model.names import DRIFT, RECONCILE_AT
 from tests.support.component.app import AppUser, deployment, manifest
 from tests.support.component.runs import hook_job
 from tests.support.component.scenarios_edits import another_manager, to_yaml_texts, workload
-from tests.support.component.scenarios_protection import remove
+from tests.support.component.scenarios_protection import delete_with_blueprint
 from tests.support.component.user import blueprint, component, crd_manifest, custom_object
 from tests.support.rendering import chart
 from tests.support.types import MERGE_PATCH_HEADERS, Object
@@ -93,7 +93,7 @@ async def fields_of_others_stay(user: AppUser, name: str, policy: str) -> None:
 
     await user.until(upgraded)
     assert await live_fields() == (1, "2", {"a": ours, "b": theirs})
-    await remove(user, name)
+    await delete_with_blueprint(user, name)
 
 
 async def another_tool_applies_ignored_fields(user: AppUser, name: str) -> None:
@@ -131,7 +131,7 @@ async def another_tool_applies_ignored_fields(user: AppUser, name: str) -> None:
     spec = (await user.live("Deployment", name))["spec"]
     variables = {item["name"]: item["value"] for item in spec["template"]["spec"]["containers"][0]["env"]}
     assert (spec["replicas"], variables) == (1, {"OURS": "1", "THEIRS8": "x"})
-    await remove(user, name)
+    await delete_with_blueprint(user, name)
 
 
 async def an_expression_says_when_it_is_ready(user: AppUser, name: str) -> None:
@@ -150,7 +150,7 @@ async def an_expression_says_when_it_is_ready(user: AppUser, name: str) -> None:
         status = {"phase": phase, "members": [{"up": index < members_up} for index in range(3)]}
         assert (await user.client.patch(path, json={"status": status}, headers=MERGE_PATCH_HEADERS)).is_success
         await user.until_state(state, name, text)
-    await remove(user, name)
+    await delete_with_blueprint(user, name)
 
 
 SCENARIOS: dict[str, Callable[[AppUser, str], Awaitable[None]]] = {

@@ -8,7 +8,7 @@ from hooks.component.model.names import UPDATE_POLICY
 from tests.support.component.app import AppUser, job, manifest
 from tests.support.component.plans import plan
 from tests.support.component.registry import Scenarios
-from tests.support.component.scenarios_protection import KEEP, change_manifests, deploy, remove, uid
+from tests.support.component.scenarios_protection import KEEP, change_manifests, delete_with_blueprint, deploy, live_uid
 from tests.support.component.user import (
     User,
     blueprint,
@@ -76,7 +76,7 @@ async def removed_versions(user: AppUser, name: str) -> None:
     assert live["spec"] == {"size": 2, "v1alpha1": True, "v1": True}
     (theirs,) = (entry for entry in live["metadata"]["managedFields"] if entry["manager"] == "another-tool")
     assert theirs["fieldsV1"] == {"f:spec": {"f:v1": {}, "f:v1alpha1": {}}}
-    await remove(user, name)
+    await delete_with_blueprint(user, name)
     await user.delete("CustomResourceDefinition", crd["metadata"]["name"])
 
 
@@ -89,7 +89,7 @@ async def defaults_give_way(user: AppUser, name: str) -> None:
         workload(f"{name}-null"),
     )
     await deploy(user, name, *to_yaml_texts(*before))
-    first = await uid(user, "Deployment", name)
+    first = await live_uid(user, "Deployment", name)
     volumes = [{"name": "data", "configMap": {"name": name, "defaultMode": 0o400}}]
     after = to_yaml_texts(
         workload(name, pod={"volumes": volumes}, strategy={"type": "Recreate"}),
@@ -106,7 +106,7 @@ async def defaults_give_way(user: AppUser, name: str) -> None:
     await change_manifests(user, name, *after[:2], *to_yaml_texts(second_edit))
     await change_manifests(user, name, *to_yaml_texts(*before))
     assert (await user.live("Deployment", name))["spec"]["strategy"]["type"] == "RollingUpdate"
-    await remove(user, name)
+    await delete_with_blueprint(user, name)
 
 
 @SCENARIOS.add
@@ -129,7 +129,7 @@ async def fields_of_others_give_way(user: AppUser, name: str) -> None:
     probe = pod["containers"][0]["livenessProbe"]
     assert (probe.get("httpGet"), probe["tcpSocket"], probe["periodSeconds"]) == (None, {"port": 80}, 7)
     assert (pod["containers"][0]["env"], set(pod["volumes"][0])) == ([variable], {"name", "secret"})
-    await remove(user, name)
+    await delete_with_blueprint(user, name)
 
 
 @SCENARIOS.add
@@ -141,7 +141,7 @@ async def service_types(user: AppUser, name: str) -> None:
         assert spec.items() <= (await user.live("Service", name))["spec"].items()
     message = await change_manifests(user, name, service(name, clusterIP="None"), state="Error")
     assert message.index("a field cannot be changed") < message.index(API_ERROR_PREFIX)
-    await remove(user, name)
+    await delete_with_blueprint(user, name)
 
 
 @SCENARIOS.add
@@ -160,7 +160,7 @@ async def duplicate_entries(user: AppUser, name: str) -> None:
     await user.patch("Deployment", f"{name}-new", {"spec": {"replicas": 1}})
     await user.until_live("Deployment", f"{name}-new", lambda live: live["spec"]["replicas"] == 0)
     await change_manifests(user, name, *to_yaml_texts(workload(f"{name}-new", main={"ports": ports[:1]})))
-    await remove(user, name)
+    await delete_with_blueprint(user, name)
 
 
 @SCENARIOS.add
@@ -182,8 +182,8 @@ async def renamed_services(user: AppUser, name: str) -> None:
         await user.until_state(
             "Error", f"{name}-2", f"Service default/{name}-new already uses {fixed_value}: choose another value"
         )
-        await remove(user, f"{name}-2")
-        await remove(user, name)
+        await delete_with_blueprint(user, f"{name}-2")
+        await delete_with_blueprint(user, name)
 
 
 @SCENARIOS.add
@@ -206,7 +206,7 @@ async def refused_updates(user: AppUser, name: str) -> None:
     assert UPDATE_POLICY not in await change_manifests(
         user, name, *to_yaml_texts(workload(name, replicas=-1)), state="Error"
     )
-    await remove(user, name)
+    await delete_with_blueprint(user, name)
 
 
 @SCENARIOS.add
@@ -226,6 +226,6 @@ async def kept_with_kubectl(user: AppUser, name: str) -> None:
     await user.patch("ConfigMap", name, {"metadata": {"annotations": KEEP}})
     await release(2, config_map(name, text="new"), config_map(f"{name}-other"))
     await release(3, config_map(f"{name}-other"))
-    await remove(user, name)
+    await delete_with_blueprint(user, name)
     assert (await user.live("ConfigMap", name))["data"] == {"text": "new"}
     await user.delete("ConfigMap", name)

@@ -47,7 +47,7 @@ async def missing_namespace(user: User) -> None:
     await user.delete("Namespace", "cs-64-none")
 
 
-async def scopes(user: User) -> None:
+async def only_namespaced_objects_get_the_namespace(user: User) -> None:
     """A cluster-scoped object loses its Namespace, and a namespaced one without Namespace gets that of the spec."""
     role = """
         apiVersion: rbac.authorization.k8s.io/v1
@@ -155,7 +155,7 @@ async def foreign_instance(user: User) -> None:
     await user.delete("Blueprint", "cs-71")
 
 
-async def finalizer_of_a_crd(user: User) -> None:
+async def crd_is_kept_until_component_is_deleted(user: User) -> None:
     """A CustomResourceDefinition has the operator's finalizer until the Component deletes or orphans it."""
     group, kind = "cs-74.example.com", "Cs74Widget"
     crd = f"cs74widgets.{group}"
@@ -179,10 +179,10 @@ async def finalizer_of_a_crd(user: User) -> None:
 SCENARIOS: dict[str, Scenario] = {
     "CS 61": secret_as_text,
     "CS 64": missing_namespace,
-    "CS 65": scopes,
+    "CS 65": only_namespaced_objects_get_the_namespace,
     "CS 66": existing_object,
     "CS 67": object_of_another_component,
     "CS 71": foreign_instance,
-    "CS 74": finalizer_of_a_crd,
+    "CS 74": crd_is_kept_until_component_is_deleted,
 }
 """By their numbers in tests/component/scenarios.md, for the test of each backend."""

@@ -45,12 +45,12 @@ async def until_next_revision(user: User, name: str, before: int, state: str = "
     return await user.until_state(state, name, text)
 
 
-async def remove(user: User, name: str) -> None:
+async def delete_with_blueprint(user: User, name: str) -> None:
     for kind in ("Component", "Blueprint"):
         await user.delete_and_wait(kind, name)
 
 
-async def uid(user: User, kind: str, name: str, namespace: str = "default") -> str | None:
+async def live_uid(user: User, kind: str, name: str, namespace: str = "default") -> str | None:
     """Returns the UID, or None for an object that is gone or being deleted."""
     meta = (await user.get(kind, name, namespace) or {}).get("metadata", {})
     return None if meta.get("deletionTimestamp") else meta.get("uid")
@@ -82,9 +82,9 @@ async def orphan_while_suspended(user: User, name: str) -> None:
     """`deletePolicy: Orphan` counts although the Component is suspended. An object's own policy overrides it."""
     await deploy(user, name, config_map(name), config_map(f"{name}-own", delete_policy="delete"))
     await patch_component(user, name, {"spec": {"deletePolicy": "Orphan", "suspend": True}})
-    await remove(user, name)
-    assert await uid(user, "ConfigMap", name)
-    assert not await uid(user, "ConfigMap", f"{name}-own")
+    await delete_with_blueprint(user, name)
+    assert await live_uid(user, "ConfigMap", name)
+    assert not await live_uid(user, "ConfigMap", f"{name}-own")
 
 
 @SCENARIOS.add
@@ -95,8 +95,8 @@ async def orphan_with_another_path(user: User, name: str) -> None:
     await user.until_state("Ready", name)
     await user.apply(component(name, path="b", deletePolicy="Orphan"))
     await user.until_state("Ready", name)
-    await remove(user, name)
-    assert await uid(user, "ConfigMap", f"{name}-a")
+    await delete_with_blueprint(user, name)
+    assert await live_uid(user, "ConfigMap", f"{name}-a")
 
 
 @SCENARIOS.add
@@ -112,11 +112,11 @@ async def live_annotations(user: User, name: str) -> None:
     for suffix, given in annotations_by_suffix.items():
         await apply_annotations(user, "ConfigMap", f"{name}-{suffix}", given)
     await change_manifests(user, name, config_map(name))
-    deleted = [suffix for suffix in annotations_by_suffix if not await uid(user, "ConfigMap", f"{name}-{suffix}")]
+    deleted = [suffix for suffix in annotations_by_suffix if not await live_uid(user, "ConfigMap", f"{name}-{suffix}")]
     assert deleted == ["none"]
     await apply_annotations(user, "ConfigMap", name, KEEP)
-    await remove(user, name)
-    assert await uid(user, "ConfigMap", name)
+    await delete_with_blueprint(user, name)
+    assert await live_uid(user, "ConfigMap", name)
 
 
 @SCENARIOS.add
@@ -132,7 +132,7 @@ async def live_annotation_outlasts_updates(user: User, name: str) -> None:
         await change_manifests(
             user, name, *(config_map(f"{name}-{item}", text=text, update_policy=item) for item in policies)
         )
-    await remove(user, name)
+    await delete_with_blueprint(user, name)
     assert [(await user.live("ConfigMap", f"{name}-{item}"))["data"] for item in policies] == [{"text": "b"}] * 2
 
 
@@ -141,20 +141,20 @@ async def kept_is_not_purged(user: User, name: str) -> None:
     await deploy(
         user, name, config_map(name, purge_order=0, delete_policy="orphan"), config_map(f"{name}-b", purge_order=0)
     )
-    assert await uid(user, "ConfigMap", name)
-    assert not await uid(user, "ConfigMap", f"{name}-b")
-    await remove(user, name)
+    assert await live_uid(user, "ConfigMap", name)
+    assert not await live_uid(user, "ConfigMap", f"{name}-b")
+    await delete_with_blueprint(user, name)
 
 
 @SCENARIOS.add
 async def cascade_orphan(user: User, name: str) -> None:
     """`kubectl delete --cascade=orphan` keeps even an object whose own policy is `delete`."""
     await deploy(user, name, config_map(name, delete_policy="delete"))
-    lease = f"component-{await uid(user, 'Component', name)}"
+    lease = f"component-{await live_uid(user, 'Component', name)}"
     path = f"/apis/{API_VERSION}/namespaces/default/components/{name}"
     assert (await user.client.request("DELETE", path, json={"propagationPolicy": "Orphan"})).is_success
     await user.until_gone("Component", name, within=120)
-    assert await uid(user, "ConfigMap", name)
+    assert await live_uid(user, "ConfigMap", name)
     assert await user.get("Lease", lease) is None
     await user.delete("Blueprint", name)
 
@@ -164,9 +164,9 @@ async def namespace_with_others(user: User, name: str) -> None:
     """A Namespace is kept while it contains an object of another Component."""
     await deploy(user, name, namespace(name))
     await deploy(user, f"{name}-guest", config_map("data", name))
-    await remove(user, name)
-    assert await uid(user, "Namespace", name)
-    assert await uid(user, "ConfigMap", "data", name)
+    await delete_with_blueprint(user, name)
+    assert await live_uid(user, "Namespace", name)
+    assert await live_uid(user, "ConfigMap", "data", name)
 
     async def has_kept_event() -> bool:
         events = await user.events()
@@ -174,7 +174,7 @@ async def namespace_with_others(user: User, name: str) -> None:
         return any(event["reason"] == "Kept" and why in event["message"] for event in events)
 
     await user.until(has_kept_event)
-    await remove(user, f"{name}-guest")
+    await delete_with_blueprint(user, f"{name}-guest")
 
 
 @SCENARIOS.add
@@ -188,9 +188,9 @@ async def namespace_with_kept(user: User, name: str) -> None:
     await user.apply(
         {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "data", "namespace": name, "annotations": KEEP}}
     )
-    await remove(user, name)
-    assert await uid(user, "Namespace", name)
-    assert await uid(user, "Namespace", f"{name}-b")
+    await delete_with_blueprint(user, name)
+    assert await live_uid(user, "Namespace", name)
+    assert await live_uid(user, "Namespace", f"{name}-b")
 
 
 @SCENARIOS.add
@@ -201,8 +201,8 @@ async def namespace_from_before(user: User, name: str) -> None:
     await change_manifests(
         user, name, namespace(name), namespace(f"{name}-given", delete_policy="delete"), namespace(f"{name}-new")
     )
-    await remove(user, name)
-    assert [end for end in ("", "-given", "-new") if await uid(user, "Namespace", name + end)] == [""]
+    await delete_with_blueprint(user, name)
+    assert [end for end in ("", "-given", "-new") if await live_uid(user, "Namespace", name + end)] == [""]
 
 
 @SCENARIOS.add
@@ -220,10 +220,10 @@ async def unserved_definition(user: User, name: str) -> None:
     await user.until(hidden)
     await user.delete("Component", name)
     await user.until_state("Deleting", name, "does not serve its kind")
-    assert await uid(user, "CustomResourceDefinition", f"relics.{group}")
+    assert await live_uid(user, "CustomResourceDefinition", f"relics.{group}")
     await apply_annotations(user, "CustomResourceDefinition", f"relics.{group}", {DELETE_POLICY: "orphan"})
     await user.until_gone("Component", name)
-    assert await uid(user, "CustomResourceDefinition", f"relics.{group}")
+    assert await live_uid(user, "CustomResourceDefinition", f"relics.{group}")
     await user.delete("Blueprint", name)
 
 
@@ -241,28 +241,28 @@ async def recreate_spares(user: User, name: str) -> None:
         ]
 
     async def uids() -> Object:
-        found = {item: await uid(user, "ConfigMap", item, name) for item in ("kept", "later", "hook", "plain")}
-        return found | {"namespace": await uid(user, "Namespace", name)}
+        found = {item: await live_uid(user, "ConfigMap", item, name) for item in ("kept", "later", "hook", "plain")}
+        return found | {"namespace": await live_uid(user, "Namespace", name)}
 
     await deploy(user, name, *manifests("a"), updatePolicy="Recreate")
     before = await uids()
     await change_manifests(user, name, *manifests("b", delete_policy="orphan"))
     assert [key for key, now in (await uids()).items() if now != before[key]] == ["plain"]
     assert (await user.live("ConfigMap", "kept", name))["data"] == {"text": "b"}
-    await remove(user, name)
+    await delete_with_blueprint(user, name)
 
 
 @SCENARIOS.add
 async def recreate_a_namespace(user: User, name: str) -> None:
     """A Namespace with objects in it is not re-created, even if its own annotation asks for that."""
     await deploy(user, name, namespace(name, update_policy="recreate"), config_map("data", name))
-    before = await uid(user, "ConfigMap", "data", name)
+    before = await live_uid(user, "ConfigMap", "data", name)
     changed = namespace(name, "b", update_policy="recreate")
     await change_manifests(
         user, name, changed, config_map("data", name), state="Error", text=f"Namespace {name} is kept"
     )
-    assert await uid(user, "ConfigMap", "data", name) == before
-    await remove(user, name)
+    assert await live_uid(user, "ConfigMap", "data", name) == before
+    await delete_with_blueprint(user, name)
 
 
 @SCENARIOS.add
@@ -275,7 +275,7 @@ async def misspelt_field(user: User, name: str) -> None:
             user, name, config_map(name, update_policy=policy).replace("\ndata:", "\ndta:"), state="Error", text="dta"
         )
         assert await user.live("ConfigMap", name) == before
-        await remove(user, name)
+        await delete_with_blueprint(user, name)
 
 
 async def _move(user: User, name: str, old_owner_first: bool) -> None:
@@ -283,7 +283,7 @@ async def _move(user: User, name: str, old_owner_first: bool) -> None:
     old_owner, new_owner = f"{name}-from", f"{name}-to"
     await deploy(user, old_owner, config_map(name), config_map(old_owner))
     await deploy(user, new_owner, config_map(new_owner))
-    before = await uid(user, "ConfigMap", name)
+    before = await live_uid(user, "ConfigMap", name)
     moved_placeholder = manifest("ConfigMap", name, moved="true")
     if old_owner_first:
         await change_manifests(user, old_owner, moved_placeholder, config_map(old_owner))
@@ -294,10 +294,10 @@ async def _move(user: User, name: str, old_owner_first: bool) -> None:
         await change_manifests(user, old_owner, moved_placeholder, config_map(old_owner))
         await user.until_state("Ready", new_owner)
     await change_manifests(user, old_owner, config_map(old_owner))
-    await remove(user, old_owner)
+    await delete_with_blueprint(user, old_owner)
     meta = (await user.live("ConfigMap", name))["metadata"]
     assert (meta["uid"], meta["annotations"][OWNER_ID].rpartition("/")[2]) == (before, new_owner)
-    await remove(user, new_owner)
+    await delete_with_blueprint(user, new_owner)
     assert await user.get("ConfigMap", name) is None
 
 
@@ -315,10 +315,10 @@ async def move_new_first(user: User, name: str) -> None:
 async def owner_is_gone(user: User, name: str) -> None:
     """The message about an orphaned object says that its owner no longer exists."""
     await deploy(user, f"{name}-old", config_map(name), deletePolicy="Orphan")
-    await remove(user, f"{name}-old")
+    await delete_with_blueprint(user, f"{name}-old")
     await user.apply(blueprint(name, config_map(name)), component(name))
     await user.until_state("Error", name, f"Component default/{name}-old no longer exists")
-    await remove(user, name)
+    await delete_with_blueprint(user, name)
 
 
 @SCENARIOS.add
@@ -346,8 +346,8 @@ async def consent(user: User, name: str) -> None:
 
     # The token of the CRD has a wrong UID, so only the Namespace is confirmed.
     assert f"={tokens[1]},{tokens[0]}`" in await confirm(tokens[1], tokens[0].partition("@")[0] + "@12345678")
-    assert await uid(user, "Namespace", name)
+    assert await live_uid(user, "Namespace", name)
     assert await confirm(*tokens) == "All objects are ready (1)"
-    assert not await uid(user, "Namespace", name)
-    assert not await uid(user, "CustomResourceDefinition", f"treasures.{group}")
-    await remove(user, name)
+    assert not await live_uid(user, "Namespace", name)
+    assert not await live_uid(user, "CustomResourceDefinition", f"treasures.{group}")
+    await delete_with_blueprint(user, name)

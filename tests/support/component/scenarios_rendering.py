@@ -12,7 +12,7 @@ async def until_rendered_text(user: AppUser, text: str, within: float = 60.0) ->
     await user.until_live("ConfigMap", "shown", lambda live: live["data"]["text"] == text, within)
 
 
-async def capabilities(user: AppUser) -> None:
+async def capabilities_come_from_cluster(user: AppUser) -> None:
     """`.Capabilities` comes from the cluster. Helm's built-in list would contain policy/v1beta1."""
     api_versions = ("apps/v1", "policy/v1beta1", "monitoring.coreos.com/v1/ServiceMonitor")
     has = " ".join(f'(.Capabilities.APIVersions.Has "{name}")' for name in api_versions)
@@ -43,4 +43,4 @@ async def lookups(user: AppUser) -> None:
     await user.delete("ConfigMap", "other")
 
 
-SCENARIOS = {"capabilities": capabilities, "lookups": lookups}
+SCENARIOS = {"capabilities": capabilities_come_from_cluster, "lookups": lookups}

@@ -7,7 +7,13 @@ import yaml
 from hooks.component.model.names import API_VERSION, RECONCILE_AT
 from tests.support.component.app import confirm_as_advised, deployment, job, manifest
 from tests.support.component.registry import Scenarios
-from tests.support.component.scenarios_protection import change_manifests, deploy, remove, uid, until_next_revision
+from tests.support.component.scenarios_protection import (
+    change_manifests,
+    delete_with_blueprint,
+    deploy,
+    live_uid,
+    until_next_revision,
+)
 from tests.support.component.user import User, blueprint, component, config_map, crd_manifest
 from tests.support.types import MERGE_PATCH_HEADERS, Object
 
@@ -64,7 +70,7 @@ async def delete_component(user: User, name: str, propagation: str) -> None:
 
 async def lose_lease(user: User, name: str) -> None:
     """Deletes the Lease by whose owner reference the operator recognizes `--cascade=orphan`."""
-    await user.delete("Lease", f"component-{await uid(user, 'Component', name)}")
+    await user.delete("Lease", f"component-{await live_uid(user, 'Component', name)}")
 
 
 @SCENARIOS.add
@@ -73,15 +79,15 @@ async def recreate_spares_a_stateful_set_that_owns_claims(user: User, name: str)
     before = await user.live("StatefulSet", name)
     await create_owned_claim(user, name, before)
     await change_manifests(user, name, stateful_set(name, "db:2", whenDeleted="Delete"))
-    assert await uid(user, "StatefulSet", name) == before["metadata"]["uid"]
+    assert await live_uid(user, "StatefulSet", name) == before["metadata"]["uid"]
 
     message = await change_manifests(user, name, stateful_set(name, "db:2", "2Gi", whenDeleted="Delete"), state="Error")
     assert f"kubectl delete statefulset.apps/{name} -n default --cascade=orphan" in message
-    assert await uid(user, PVC, name)
+    assert await live_uid(user, PVC, name)
     await confirm_as_advised(user, message, name)
     await user.until_state("Ready", name)
-    assert await uid(user, "StatefulSet", name) != before["metadata"]["uid"]
-    await remove(user, name)
+    assert await live_uid(user, "StatefulSet", name) != before["metadata"]["uid"]
+    await delete_with_blueprint(user, name)
 
 
 @SCENARIOS.add
@@ -98,8 +104,8 @@ async def orphaning_deletion_without_a_lease(user: User, name: str) -> None:
     if await user.get("Component", name):
         await user.patch("Component", name, {"spec": {"deletePolicy": "Orphan"}})
     await user.until_gone("Component", name)
-    assert await uid(user, "StatefulSet", name)
-    assert await uid(user, "ConfigMap", name)
+    assert await live_uid(user, "StatefulSet", name)
+    assert await live_uid(user, "ConfigMap", name)
     for kind in ("StatefulSet", "Blueprint"):
         await user.delete(kind, name)
 
@@ -111,7 +117,7 @@ async def ordinary_deletions_without_a_lease(user: User, name: str) -> None:
         await lose_lease(user, name)
         await delete_component(user, name, propagation)
         await user.until_gone("Component", name)
-        assert not await uid(user, "StatefulSet", name)
+        assert not await live_uid(user, "StatefulSet", name)
     await user.delete("Blueprint", name)
 
 
@@ -132,7 +138,7 @@ async def a_job_of_flux_is_only_adopted(user: User, name: str) -> None:
     await user.until(adopted)
     after = await user.live("Job", name)
     assert (after["metadata"]["uid"], after["spec"]) == (before["metadata"]["uid"], before["spec"])
-    await remove(user, name)
+    await delete_with_blueprint(user, name)
 
 
 @SCENARIOS.add
@@ -148,7 +154,7 @@ async def a_changed_script_stops_the_takeover(user: User, name: str) -> None:
     await confirm_as_advised(user, message, name)
     await user.until_state("Ready", name)
     assert (await user.live("ConfigMap", name))["data"] == {"text": 'rm -rf "/"*'}
-    await remove(user, name)
+    await delete_with_blueprint(user, name)
 
 
 @SCENARIOS.add
@@ -160,7 +166,7 @@ async def a_restart_by_kubectl_outlasts_the_takeover(user: User, name: str) -> N
     await deploy(user, name, stateful_set(name))
     await reapply(user, name)
     assert (await user.live("StatefulSet", name))["spec"] == before
-    await remove(user, name)
+    await delete_with_blueprint(user, name)
 
 
 async def nulls_in_a_custom_object(user: User, name: str) -> None:
@@ -175,7 +181,7 @@ async def nulls_in_a_custom_object(user: User, name: str) -> None:
     await deploy(user, name, notes[0])
     await change_manifests(user, name, *notes)
     assert [(await user.live("Note", each))["spec"] for each in ("old", "new")] == [{"size": 1}] * 2
-    await remove(user, name)
+    await delete_with_blueprint(user, name)
     await user.delete("CustomResourceDefinition", crd["metadata"]["name"])
 
 
@@ -187,7 +193,7 @@ async def scaled_before_the_takeover(user: User, name: str) -> None:
     await deploy(user, name, deployment(name))
     await reapply(user, name)
     assert (await user.live("Deployment", name))["spec"]["replicas"] == 0
-    await remove(user, name)
+    await delete_with_blueprint(user, name)
 
 
 ON_A_REAL_SERVER = SCENARIOS | {"nulls": nulls_in_a_custom_object, "scaled": scaled_before_the_takeover}

@@ -20,7 +20,7 @@ from tests.support.types import Object
 
 NAMESPACE, NAME = "aruba-system", "aruba-cloud-operator-hooks"
 CRDS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
-COMPOSITES = "/apis/metacontroller.k8s.io/v1alpha1/compositecontrollers"
+COMPOSITE_CONTROLLERS = "/apis/metacontroller.k8s.io/v1alpha1/compositecontrollers"
 DEPLOYMENTS, STATEFULSETS = "/apis/apps/v1/deployments", "/apis/apps/v1/statefulsets"
 SERVICE = f"/api/v1/namespaces/{NAMESPACE}/services/{NAME}"
 READYZ = f"/api/v1/namespaces/{NAMESPACE}/services/{NAME}:8080/proxy/readyz"
@@ -78,7 +78,7 @@ def _paths(groups: tuple[str, ...]) -> dict[str, Any]:
         "/version": {"gitVersion": "v1.36.3"},
         **{f"{CRDS}/{crd['metadata']['name']}": established(crd) for crd in crds(kinds)},
         f"{CRDS}/compositecontrollers.metacontroller.k8s.io": {"kind": "CustomResourceDefinition"},
-        COMPOSITES: {"items": composite_controllers(operator_names(kinds))},
+        COMPOSITE_CONTROLLERS: {"items": composite_controllers(operator_names(kinds))},
         DEPLOYMENTS: {"items": [hooks_deployment()]},
         STATEFULSETS: {"items": [metacontroller()]},
         SERVICE: {"spec": {"selector": {"app": "hooks"}, "ports": [{"port": 8080}]}},

@@ -17,7 +17,7 @@ from hooks.cli.shared.local_cluster import default_state_dir, lock_state_dir
 from hooks.common.parsing.errors import InvalidFileError
 from tests.support.artifacts import pack
 from tests.support.component.user import config_map
-from tests.support.helm_set import ERROR_BY_ARGUMENT, OTHER_OPTIONS, VALUES, VALUES_BY_ARGUMENT
+from tests.support.helm_set import ERROR_BY_ARGUMENT, VALUES, VALUES_BY_ARGUMENT, VALUES_BY_SET_VARIANT
 
 CHART = {"app/Chart.yaml": "{apiVersion: v2, name: app, version: 1.0.0}", "app/templates/a.yaml": config_map("a")}
 LARGE_SUBCHARTS = dict.fromkeys(["app/charts/a.tgz", "app/charts/b.tgz"], pack(CHART | {"app/big": bytes(17 << 20)}))
@@ -76,10 +76,12 @@ def test_values_are_merged_in_the_order_of_helm(deploy):
     assert component["values"] == {"a": None, "m": {"x": 1, "z": 2}, "b": "è", "c": "1", "d": "one\ntwo\n"}
 
 
-@pytest.mark.parametrize("options", OTHER_OPTIONS, ids=lambda options: options[0][:20])  # each with its expected values
+@pytest.mark.parametrize(
+    "options", VALUES_BY_SET_VARIANT, ids=lambda options: options[0][:20]
+)  # each with its expected values
 def test_json_and_literals_are_read_as_helm_does(options, deploy):
     _, component, _ = deploy(CHART | {"v.yaml": VALUES}, "-f", "v.yaml", *options)
-    assert component["values"] == yaml.safe_load(VALUES) | OTHER_OPTIONS[options]
+    assert component["values"] == yaml.safe_load(VALUES) | VALUES_BY_SET_VARIANT[options]
 
 
 @pytest.mark.parametrize("line", ["a=example", "a=NaN", "a=1e999", r'a="\ud800"', '{"a": "example"},b=1'])

@@ -124,12 +124,12 @@ async def test_forbidden_lookups_are_only_warnings(installation) -> None:
 
 
 def _controller_of(installation: InstalledCluster, plural: str) -> Object:
-    items = installation.paths[installed.COMPOSITES]["items"]
+    items = installation.paths[installed.COMPOSITE_CONTROLLERS]["items"]
     return next(item for item in items if item["metadata"]["name"] == f"{plural}.arubacloud.com")
 
 
 async def test_metacontroller_is_not_installed(installation) -> None:
-    del installation.paths[METACONTROLLER_CRD], installation.paths[installed.COMPOSITES]
+    del installation.paths[METACONTROLLER_CRD], installation.paths[installed.COMPOSITE_CONTROLLERS]
     installation.paths[installed.STATEFULSETS] = {"items": []}
     crd, workload, skipped = problems(await installation.run_doctor())
     assert (crd.level, workload.level, skipped.level) == (Level.FAIL, Level.WARN, Level.SKIP)
@@ -150,7 +150,7 @@ async def test_a_controller_that_calls_another_address(installation) -> None:
 
 
 async def test_a_webhook_can_be_given_as_a_service(installation) -> None:
-    for item in installation.paths[installed.COMPOSITES]["items"]:
+    for item in installation.paths[installed.COMPOSITE_CONTROLLERS]["items"]:
         for hook, config in item["spec"]["hooks"].items():
             service = {"name": installed.NAME, "namespace": installed.NAMESPACE, "port": 8080}
             path = f"/v2/{item['spec']['parentResource']['resource']}/{hook}"
@@ -242,7 +242,7 @@ async def test_a_server_that_the_webhooks_cannot_reach_is_reported(installation)
 
 
 async def test_hooks_outside_the_cluster_are_called_directly(installation) -> None:
-    for item in installation.paths[installed.COMPOSITES]["items"]:
+    for item in installation.paths[installed.COMPOSITE_CONTROLLERS]["items"]:
         for config in item["spec"]["hooks"].values():
             webhook = config["webhook"]
             webhook["url"] = webhook["url"].replace("http://aruba-cloud-operator-hooks.aruba-system.svc", "http://here")
@@ -297,7 +297,7 @@ async def test_without_access_reviews_the_permissions_are_a_warning(installation
 async def test_a_running_go_operator_is_reported(installation, has_controllers: bool, level: Level) -> None:
     installation.paths[installed.DEPLOYMENTS]["items"].append(installed.go_operator())
     if not has_controllers:
-        installation.paths[installed.COMPOSITES] = {"items": []}
+        installation.paths[installed.COMPOSITE_CONTROLLERS] = {"items": []}
     found = next(f for f in problems(await installation.run_doctor()) if "Go operator is running" in f.what)
     assert found.level is level
     assert "scale deployment/aruba-controller-manager -n aruba-system --replicas=0" in str(found.fix)

@@ -36,7 +36,7 @@ def component(state="Ready", reason="", **metadata):
     return {"metadata": metadata, "status": {"state": state, "observedGeneration": 1, "conditions": [ready]}}
 
 
-DECORATORS = installed.COMPOSITES.replace("compositecontrollers", "decoratorcontrollers")
+DECORATORS = installed.COMPOSITE_CONTROLLERS.replace("compositecontrollers", "decoratorcontrollers")
 
 
 class ComponentInstallation(installed.InstalledCluster):
@@ -60,7 +60,9 @@ class ComponentInstallation(installed.InstalledCluster):
         }
         self.paths |= {f"{installed.CRDS}/{crd['metadata']['name']}": installed.established(crd) for crd in crds()}
         self.paths |= {
-            installed.COMPOSITES: {"items": of_kind("CompositeController", all_controllers(operator_names()))},
+            installed.COMPOSITE_CONTROLLERS: {
+                "items": of_kind("CompositeController", all_controllers(operator_names()))
+            },
             DECORATORS: {"items": of_kind("DecoratorController", all_controllers(operator_names()))},
             installed.DEPLOYMENTS: {"items": [hooks]},
             f"/apis/{API_VERSION}/components": {"items": [component()]},
@@ -80,9 +82,11 @@ async def test_missing_decorators_are_a_failure_unless_the_controllers_are_older
     installation.paths[DECORATORS]["items"].pop()  # the one for Leases
     assert "fail  no DecoratorController reports leases" in await installation.problems()
     with_flux = all_controllers(operator_names(flux_plurals=("buckets",)))
-    installation.paths[installed.COMPOSITES]["items"] = of_kind("CompositeController", with_flux)
+    installation.paths[installed.COMPOSITE_CONTROLLERS]["items"] = of_kind("CompositeController", with_flux)
     assert "reports buckets, leases" in await installation.problems()
-    installation.paths[installed.COMPOSITES]["items"] = composite_controllers(operator_names())  # as in older releases
+    installation.paths[installed.COMPOSITE_CONTROLLERS]["items"] = composite_controllers(
+        operator_names()
+    )  # as in older releases
     assert "fail " not in await installation.problems()
     assert "from an older release" in await installation.problems()
 
@@ -90,7 +94,7 @@ async def test_missing_decorators_are_a_failure_unless_the_controllers_are_older
 async def test_the_chart_must_be_upgraded_after_flux_is_installed_or_removed():
     installation, controllers = ComponentInstallation(), all_controllers(operator_names(flux_plurals=("buckets",)))
     controllers[0]["metadata"]["labels"] = {"app.kubernetes.io/managed-by": "Helm"}
-    installation.paths[installed.COMPOSITES] = {"items": of_kind("CompositeController", controllers)}
+    installation.paths[installed.COMPOSITE_CONTROLLERS] = {"items": of_kind("CompositeController", controllers)}
     installation.paths[DECORATORS] = {"items": of_kind("DecoratorController", controllers)}
     assert "warn  Flux's buckets were removed" in await installation.problems()
     installation.paths[f"/apis/{FLUX_API_VERSION}"] = discovery = {
@@ -105,7 +109,7 @@ async def test_missing_and_damaged_parts_of_the_installation_are_reported():
     installation = ComponentInstallation()
     assert await installation.problems() == ""
     del installation.paths[DEPLOYER_PATH], installation.paths[f"{installed.CRDS}/blueprintversions.core.cs.sap.com"]
-    installation.paths[installed.COMPOSITES]["items"].pop()  # the one for Blueprints
+    installation.paths[installed.COMPOSITE_CONTROLLERS]["items"].pop()  # the one for Blueprints
     installation.paths[KEY_PATH] = installed.secret(key="short")
     found = await installation.problems()
     assert "blueprintversions.core.cs.sap.com is missing" in found
@@ -140,7 +144,7 @@ async def test_doctor_understands_the_objects_that_the_chart_renders():
     namespace_path, port = f"/api/v1/namespaces/{NAMESPACE}", service["spec"]["ports"][0]["port"]
     installation.paths |= {
         installed.DEPLOYMENTS: {"items": [hooks | {"status": {"readyReplicas": 9}}]},
-        installed.COMPOSITES: {"items": of_kind("CompositeController", found)},
+        installed.COMPOSITE_CONTROLLERS: {"items": of_kind("CompositeController", found)},
         DECORATORS: {"items": of_kind("DecoratorController", found)},
         f"{namespace_path}/services/{ACCOUNT}": service,
         f"{namespace_path}/configmaps/client-ca": {"data": {"ca.crt": "PEM"}},
@@ -221,11 +225,14 @@ async def test_operators_and_settings_are_found():
     installation.paths[f"/apis/{API_VERSION}"] = {"resources": [{"kind": "Component"}]}
     assert (await find_installed_operators(installation.cluster))[0] == ["component"]
     installation.paths[installed.ARUBA_API] = {"resources": [{"kind": "VPC"}]}
-    controllers, installation.paths[installed.COMPOSITES] = installation.paths[installed.COMPOSITES], {"items": []}
+    controllers, installation.paths[installed.COMPOSITE_CONTROLLERS] = (
+        installation.paths[installed.COMPOSITE_CONTROLLERS],
+        {"items": []},
+    )
     operators, left_out = await find_installed_operators(installation.cluster)
     (skipped,) = left_out.values()
     assert (operators, "Component operator not checked" in skipped.what) == (["aruba"], True)
-    installation.paths[installed.COMPOSITES] = controllers
+    installation.paths[installed.COMPOSITE_CONTROLLERS] = controllers
     assert (await find_installed_operators(installation.cluster))[0] == ["aruba", "component"]
     settings, notes = await read_installed_settings(installation.cluster)
     assert (settings["COMPONENT_DEFAULT_SERVICE_ACCOUNT"], notes) == ("deployer", [])

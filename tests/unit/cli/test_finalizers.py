@@ -13,12 +13,12 @@ from hooks.common.http import AsyncBaseTransport, AsyncClient, Request, Response
 from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.model.names import API_VERSION, OWNER_ID, SAP_OPERATOR_NAME
 from tests.support.time import LoopClock
-from tests.unit.cli.installed import COMPOSITES, CRDS, api_error
+from tests.unit.cli.installed import COMPOSITE_CONTROLLERS, CRDS, api_error
 
 OUR_FINALIZER = "metacontroller.io/compositecontroller-components.core.cs.sap.com"
 COMPONENTS = f"/apis/{API_VERSION}/components"
 SHOP = f"/apis/{API_VERSION}/namespaces/a/components/shop"
-CONTROLLER = f"{COMPOSITES}/blueprints.core.cs.sap.com"  # if it exists, the operator is still installed
+CONTROLLER = f"{COMPOSITE_CONTROLLERS}/blueprints.core.cs.sap.com"  # if it exists, the operator is still installed
 OWN_CRD = f"{CRDS}/menus.example.org"  # a CRD that the Component a/shop has applied
 KUBE_SYSTEM = "/api/v1/namespaces/kube-system"  # its UID identifies the cluster
 PRECONDITIONS = {"uid": "u", "resourceVersion": "7"}  # every listed object has them, and a patch must repeat them

@@ -25,7 +25,7 @@ def with_release(chart=ARUBA.name, version=__version__, labels=(), **record):
     """Returns a cluster whose operator belongs to a Helm release. `record` goes into Helm's record of it."""
     installation = installed.InstalledCluster()  # a fake API server; `paths` has its responses
     own = {"app.kubernetes.io/part-of": ARUBA.name, "app.kubernetes.io/version": version, "helm.sh/chart": "a"}
-    for item in installation.paths[installed.COMPOSITES]["items"]:  # the CompositeControllers
+    for item in installation.paths[installed.COMPOSITE_CONTROLLERS]["items"]:  # the CompositeControllers
         item["metadata"] |= {"annotations": RELEASE, "labels": own}
     packed = gzip.compress(json.dumps({"chart": {"metadata": {"name": chart}}, **record}).encode())
     secret = {"metadata": {"labels": dict(labels)}, "data": {"release": b64encode(b64encode(packed)).decode()}}
@@ -74,12 +74,12 @@ async def test_a_deployment_that_any_user_could_create_does_not_choose_the_relea
 @pytest.mark.parametrize(("owner", "flags"), [({"annotations": RELEASE}, ""), ({}, " --set aruba.crds.enabled=false")])
 async def test_crds_without_an_operator_are_one_finding(owner, flags):
     installation = installed.InstalledCluster()
-    installation.paths |= {installed.COMPOSITES: {"items": []}, installed.DEPLOYMENTS: {"items": []}}
+    installation.paths |= {installed.COMPOSITE_CONTROLLERS: {"items": []}, installed.DEPLOYMENTS: {"items": []}}
     installation.paths[installed.CRDS] = {"items": [{"metadata": {"name": ARUBA.main_kind, **owner}}]}
     (found,) = await installation.run_doctor()
     assert found.level is Level.FAIL
     assert str(found).endswith(f"run `aruba-hooks install --operator aruba{flags}`")
-    installation.paths[installed.COMPOSITES] = installed.api_error(403)
+    installation.paths[installed.COMPOSITE_CONTROLLERS] = installed.api_error(403)
     assert "not installed" not in str(await installation.run_doctor())
 
 

@@ -70,9 +70,9 @@ class WebhookHarness:
     """The webhook app with a `FakeEngine`, and a `client` that calls it as Metacontroller does."""
 
     def __init__(self, limits=None, health=None, authorise=None, **options):
-        self.engine, self.clock, self.lines = FakeEngine(), LoopClock(), io.StringIO()
+        self.engine, self.clock, self.log_stream = FakeEngine(), LoopClock(), io.StringIO()
         self.limiter = InFlightLimiter(limits or ServerLimits())
-        self.telemetry = Telemetry(create_logger(self.lines, "info", self.clock.now), Metrics("aruba"))
+        self.telemetry = Telemetry(create_logger(self.log_stream, "info", self.clock.now), Metrics("aruba"))
         controller = Controller(
             "vpcs", "VPC", API, self.engine.sync, self.engine.finalize, self.engine.customize, **options
         )
@@ -93,7 +93,7 @@ class WebhookHarness:
         return await self.client.post(f"/v2/vpcs/{hook}", content=content, **more)
 
     def log(self):
-        return [json.loads(line) for line in self.lines.getvalue().splitlines()]
+        return [json.loads(line) for line in self.log_stream.getvalue().splitlines()]
 
     def metric(self, name, **labels):
         return self.telemetry.metrics.registry.get_sample_value(name, labels) or 0

@@ -37,7 +37,7 @@ async def test_requests_without_the_right_token_are_rejected(hook):
         assert FIRST_TOKEN[:8] not in response.text
         assert "wr" not in response.json()["error"]  # the start of "wróng"
     assert harness.engine.calls == []
-    assert FIRST_TOKEN[:8] not in harness.lines.getvalue()  # the log
+    assert FIRST_TOKEN[:8] not in harness.log_stream.getvalue()  # the log
     assert (await harness.post(hook, headers={"authorization": f"Bearer {FIRST_TOKEN}"})).status_code == 200
     assert (await harness.post(hook, headers={"authorization": f"bearer {FIRST_TOKEN} "})).status_code == 200
 

@@ -134,7 +134,7 @@ async def test_customize_also_rejects_invalid_calls(harness, name):
 async def test_an_error_names_the_field_but_not_its_value(harness):
     response = await harness.post("sync", hook_call(vpc(spec="s3cr3t-value")))
     assert "parent.spec" in response.json()["error"]
-    assert "s3cr3t" not in response.text + harness.lines.getvalue()  # `lines` is the raw log
+    assert "s3cr3t" not in response.text + harness.log_stream.getvalue()  # `lines` is the raw log
 
 
 async def test_moderate_nesting_is_accepted(harness):

@@ -15,13 +15,13 @@ TARGET = ImportTarget("shop")
 PROJECT = "/projects/p1"
 NET, COMPUTE, STORAGE = (f"{PROJECT}/providers/Aruba.{name}" for name in ("Network", "Compute", "Storage"))
 VPC = f"{NET}/vpcs/v1"
-GROUP = f"{VPC}/securityGroups/g1"
+SECURITY_GROUP = f"{VPC}/securityGroups/g1"
 PATHS = {
     "Project": "/projects",
     "VPC": f"{NET}/vpcs",
     "Subnet": f"{VPC}/subnets",
     "SecurityGroup": f"{VPC}/securityGroups",
-    "SecurityRule": f"{GROUP}/securityRules",
+    "SecurityRule": f"{SECURITY_GROUP}/securityRules",
     "KeyPair": f"{COMPUTE}/keyPairs",
     "ElasticIP": f"{NET}/elasticIps",
     "BlockStorage": f"{STORAGE}/blockStorages",
@@ -39,7 +39,7 @@ SERVER = {
     "bootVolume": {"uri": f"{STORAGE}/blockStorages/b1"},
     "networkInterfaces": [{"subnet": f"{VPC}/subnets/s1"}],
     "linkedResources": [
-        {"uri": GROUP},
+        {"uri": SECURITY_GROUP},
         {"uri": f"{NET}/elasticIPs/E1"},
         {"uri": f"{STORAGE}/blockStorages/b1"},
         {"uri": f"{STORAGE}/blockStorages/b2"},

@@ -8,7 +8,7 @@ from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.wire import Listing, Reading
 from tests.support.time import EPOCH
-from tests.unit.aruba.importing.shop import CATALOG, GROUP, PATHS, VPC, found_resource, shop
+from tests.unit.aruba.importing.shop import CATALOG, PATHS, SECURITY_GROUP, VPC, found_resource, shop
 
 
 class FakeCloud:
@@ -80,7 +80,7 @@ async def test_deleted_resources_are_skipped_and_invalid_ids_are_reported():
 
 async def test_an_incomplete_listing_is_reported():
     cloud = FakeCloud(shop())
-    cloud.incomplete_path = f"{GROUP}/securityRules"  # GROUP is the path of the security group
+    cloud.incomplete_path = f"{SECURITY_GROUP}/securityRules"
     assert "securityrules" in (await cloud.read_project()).warnings[0]
 
 

@@ -10,9 +10,9 @@ from tests.unit.aruba.importing.shop import (
     ANYWHERE,
     BOOT,
     CATALOG,
-    GROUP,
     PATHS,
     RULE,
+    SECURITY_GROUP,
     SERVER,
     found_resource,
     import_resources,
@@ -88,9 +88,12 @@ def test_protocol_and_port_of_a_rule_are_converted_to_the_specs_values(shown, ex
 
 
 def test_a_target_group_is_written_as_the_operators_path():
-    target = {"kind": "securityGroup", "value": GROUP.replace("securityGroups", "securitygroups")}  # the URI of g1
+    target = {
+        "kind": "securityGroup",
+        "value": SECURITY_GROUP.replace("securityGroups", "securitygroups"),
+    }  # the URI of g1
     result = imported_spec(import_shop_with(found_resource("SecurityRule", "r1", RULE | {"target": target})), "r1")
-    assert result["target"] == {"type": "SecurityGroup", "value": GROUP}
+    assert result["target"] == {"type": "SecurityGroup", "value": SECURITY_GROUP}
 
 
 def test_old_billing_periods_are_converted_and_empty_descriptions_omitted():
@@ -150,7 +153,7 @@ def test_resources_that_the_platform_creates_get_a_remark():
 
 
 def test_a_server_without_an_address_and_data_volumes():
-    links = [link for link in SERVER["linkedResources"] if link["uri"] == GROUP]
+    links = [link for link in SERVER["linkedResources"] if link["uri"] == SECURITY_GROUP]
     result = imported_spec(
         import_shop_with(found_resource("CloudServer", "c1", SERVER | {"linkedResources": links})),
         "c1",

@@ -23,7 +23,7 @@ SERVED = (
     ApiResource("apiextensions.k8s.io", "v1", "CustomResourceDefinition", "customresourcedefinitions", False),
     ApiResource("apiregistration.k8s.io", "v1", "APIService", "apiservices", namespaced=False),
 )
-CLUSTER = ApiResources(SERVED)
+SERVED_KINDS = ApiResources(SERVED)
 
 
 def manifest(kind: str, name: str, api_version: str = "v1", namespace: str = "", **fields: Any) -> Raw:
@@ -66,14 +66,14 @@ def component_defaults(**spec: Any) -> DependentDefaults:
     return found
 
 
-def valid_dependents(*objects: Any, cluster: ApiResources = CLUSTER, **spec: Any) -> tuple[Dependent, ...]:
+def valid_dependents(*objects: Any, cluster: ApiResources = SERVED_KINDS, **spec: Any) -> tuple[Dependent, ...]:
     """Returns the dependents of valid manifests."""
     found = read_dependents(objects, component_defaults(**spec), cluster)
     assert not isinstance(found, Fault), found.text
     return found
 
 
-def validation_fault(*objects: Any, cluster: ApiResources = CLUSTER, **spec: Any) -> Fault:
+def validation_fault(*objects: Any, cluster: ApiResources = SERVED_KINDS, **spec: Any) -> Fault:
     """Returns the faults of invalid manifests."""
     found = read_dependents(objects, component_defaults(**spec), cluster)
     assert isinstance(found, Fault), found

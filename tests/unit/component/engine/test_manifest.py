@@ -13,7 +13,7 @@ from hooks.component.engine.read.validation import check_pruning, read_dependent
 from hooks.component.model.faults import Fault
 from hooks.component.model.names import PREFIX
 from tests.unit.component.engine.manifests import (
-    CLUSTER,  # the API resources that the cluster serves
+    SERVED_KINDS,  # the API resources that the cluster serves
     api_service,
     component_defaults,
     config_map,
@@ -80,7 +80,7 @@ def test_invalid_names(name):
 
 def test_unusual_names_that_kubernetes_accepts():
     role = manifest("ClusterRole", "system:a b_C", "rbac.authorization.k8s.io/v1")
-    assert not isinstance(read_dependents([role], component_defaults(), CLUSTER), Fault)
+    assert not isinstance(read_dependents([role], component_defaults(), SERVED_KINDS), Fault)
 
 
 @pytest.mark.parametrize("namespace", ["A", "a.b", "-a", "a/b", "a" * 64, [], False])
@@ -166,7 +166,7 @@ def with_value(rendered, path, value):
 
 def assert_read_without_exception(objects):
     before = repr(objects)
-    found = read_dependents(objects, component_defaults(), CLUSTER)
+    found = read_dependents(objects, component_defaults(), SERVED_KINDS)
     assert repr(objects) == before
     if isinstance(found, Fault):
         assert found.text.isprintable()

@@ -20,8 +20,8 @@ from hooks.component.model.policies import AdoptionPolicy, DeletePolicy, Reconci
 from hooks.component.model.spec import ComponentSpec
 from hooks.component.model.status import Key, ManagedType
 from tests.unit.component.engine.manifests import (
-    CLUSTER,
     SERVED,
+    SERVED_KINDS,
     api_service,
     config_map,
     crd,
@@ -63,7 +63,7 @@ def test_the_namespace_of_the_component_is_the_default():
 @pytest.mark.parametrize(("scope", "namespace"), [("Namespaced", "home"), ("Cluster", "")])
 def test_a_definition_in_the_set_decides_about_the_scope(scope, namespace):
     other = ApiResource("x.io", "v1", "Widget", "widgets", namespaced=scope == "Cluster")  # contradicts the CRD
-    for cluster in (CLUSTER, ApiResources([*SERVED, other])):  # CLUSTER has only the kinds in SERVED
+    for cluster in (SERVED_KINDS, ApiResources([*SERVED, other])):
         assert valid_dependents(widget(), crd(scope), cluster=cluster)[0].key.namespace == namespace
 
 
