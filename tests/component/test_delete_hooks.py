@@ -56,7 +56,7 @@ async def test_the_delete_hooks_of_the_last_upgrade_run(user, runs) -> None:
     # One Secret stores the hooks of the last two revisions.
     assert [len(secret["data"]) for secret in await user.list_secrets()] == [2]
     await user.patch("Component", "app", {"spec": {"namespace": "other", "suspend": True}})
-    await user.remove()  # deletes the Component and its Blueprint, and waits until both are gone
+    await user.remove()
     assert runs.take_started() == ["hook-3"]
     assert await user.get("Job", "hook-3")
 

@@ -132,7 +132,7 @@ async def test_a_dependency_in_another_namespace_counts_only_if_the_setting_allo
 async def test_invalid_dependencies_are_an_error_and_do_not_block_the_deletion(user, names, text) -> None:
     await user.apply(*component_depending_on("app", *names))
     await user.until_status("Error", text)
-    await user.remove()  # deletes the Component and its Blueprint, and waits until both are gone
+    await user.remove()
 
 
 async def test_the_edit_that_closes_a_cycle_finds_it_while_the_others_are_still_ready(cluster, user) -> None:

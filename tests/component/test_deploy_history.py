@@ -14,7 +14,7 @@ from tests.support.component.runs import with_helm_annotations
 from tests.support.component.user import config_map
 from tests.support.rendering import chart
 
-ONE_CONFIG_MAP = packed_manifests(config_map("a"))  # the packed files that `deploy` takes
+ONE_CONFIG_MAP = packed_manifests(config_map("a"))
 
 
 async def rollback_spec(user):

@@ -85,7 +85,7 @@ async def test_a_refused_kubeconfig_is_an_error_and_nothing_is_applied(cluster, 
     await user.deploy(config_map("a"), kubeConfig=KUBECONFIG_REF)
     await user.until_status("Error", message)
     assert await user.get("ConfigMap", "a") is None
-    await user.remove()  # deletes the Component and its Blueprint
+    await user.remove()
 
 
 @pytest.mark.sample(1)

@@ -38,7 +38,7 @@ async def test_an_update_keeps_all_finalizers_and_orphaning_keeps_the_foreign_on
     await user.set_manifests(crd_manifest(WIDGET_GROUP, delete_policy="orphan"))
     await user.until_ready(revision=2)
     assert set((await user.live(*CRD))["metadata"]["finalizers"]) == {SAP_OPERATOR_NAME, FOREIGN_FINALIZER}
-    await user.remove()  # deletes the Component and its Blueprint
+    await user.remove()
     assert (await user.live(*CRD))["metadata"]["finalizers"] == [FOREIGN_FINALIZER]
 
 

@@ -131,7 +131,7 @@ async def test_a_refused_change_of_a_pvc_loses_nothing(cluster: ControlPlane, tm
             await change_manifests(user, "claims", changed, state="Error", text=text)
             assert await live_uid(user, "PersistentVolumeClaim", "data") == before
         await user.patch("Component", "claims", {"spec": {"deletePolicy": "Orphan"}})
-        await delete_with_blueprint(user, "claims")  # deletes the Component and its Blueprint
+        await delete_with_blueprint(user, "claims")
         assert await live_uid(user, "PersistentVolumeClaim", "data") == before
 
 

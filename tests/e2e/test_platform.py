@@ -27,7 +27,7 @@ pytestmark = pytest.mark.real_time
 @asynccontextmanager
 async def local_mode_on(cluster: ControlPlane, folder: Path, *options: str) -> AsyncIterator[Any]:
     """Runs local mode on a real cluster, with the real Metacontroller if there is one. Yields its endpoints."""
-    if METACONTROLLER_BINARY:  # the path of the real Metacontroller; DEFINITIONS is the manifest of its CRDs
+    if METACONTROLLER_BINARY:
         await Kubectl(str(cluster.admin))("apply", "--server-side", "-f", METACONTROLLER_CRDS)
         options += ("--metacontroller=external",)
     async with run_stack(folder, SystemClock(), f"--kubernetes={cluster.admin}", *options) as endpoints:

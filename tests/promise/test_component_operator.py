@@ -61,7 +61,7 @@ async def test_only_orphan_and_orphan_on_delete_keep_an_object_when_its_componen
     async with running_user() as user:
         policies = ("delete", "orphan", "orphan-on-apply", "orphan-on-delete")
         await user.install(*(config_map(policy, delete_policy=policy) for policy in policies))
-        await user.remove()  # deletes the Component and its Blueprint
+        await user.remove()
         assert [policy for policy in policies if await user.get("ConfigMap", policy)] == ["orphan", "orphan-on-delete"]
 
 

@@ -374,7 +374,7 @@ async def failed_copy(system):  # a copy is a Backup that a BackupSchedule has c
 
 async def scheduled_copy(system) -> str:
     await schedules.create_schedule(system)
-    await schedules.run_on_july_days(system, 2)  # the run of 2 July 2026
+    await schedules.run_on_july_days(system, 2)
     return schedules.copy_names_of_days(2)[0]
 
 

@@ -88,7 +88,7 @@ async def test_the_deletion_of_a_backup_waits_for_the_later_incremental_backups(
 async def test_a_schedule_keeps_the_backup_before_an_incremental_one() -> None:
     async with running_system() as system:
         await schedules.create_schedule(system, schedules.schedule(keep=1))
-        await schedules.run_on_july_days(system, 2)  # the numbers are days of July 2026
+        await schedules.run_on_july_days(system, 2)
         await system.apply_until_active(backup("changes", type_="Incremental"))
         await schedules.run_on_july_days(system, 3, 4)
         expected = ["changes", *schedules.copy_names_of_days(2, 4)]

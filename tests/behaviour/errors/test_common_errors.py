@@ -170,6 +170,6 @@ async def test_an_exception_causes_one_warning_without_its_text(monkeypatch: pyt
         await asyncio.sleep(1)
         [event] = await caller.system.events(reason="InternalError")
         assert (event["type"], event["count"]) == ("Warning", 1)
-        assert event["involvedObject"]["uid"] == (await caller.live_object())["metadata"]["uid"]  # the live Project
+        assert event["involvedObject"]["uid"] == (await caller.live_object())["metadata"]["uid"]
         assert "OverflowError" in event["message"]
         assert "confidential" not in event["message"]

@@ -29,7 +29,7 @@ async def test_many_objects_of_one_user_do_not_delay_another_user(
     async with running_system(environ=LOW_RATE) as system:
         neighbor = NoisyNeighbor(system, failing=failing)  # failing: the cloud refuses its creates
         undisturbed_seconds = await neighbor.prepare(noisy_projects)  # creates prj-other, prj-0, prj-1, …
-        await neighbor.apply_elastic_ips(number=70)  # ElasticIPs in the noisy Namespace
+        await neighbor.apply_elastic_ips(number=70)
         for _ in range(2):
             assert await neighbor.time_to_active(namespace, project) <= 2 * undisturbed_seconds
             await asyncio.sleep(1)

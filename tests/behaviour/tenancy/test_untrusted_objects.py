@@ -188,7 +188,7 @@ async def test_annotations_without_a_status_count_only_if_their_author_may_adopt
 async def test_a_forged_user_label_does_not_stop_a_schedule_from_deleting_an_old_copy() -> None:
     async with running_system() as system:
         await schedules.create_schedule(system, schedules.schedule(kind="Snapshot", keep=1))
-        await schedules.run_on_july_days(system, 2)  # the run of 2 July 2026, not two nights
+        await schedules.run_on_july_days(system, 2)
         [old] = await system.list("Snapshot")
         untrusted_volume = with_annotations(in_namespace(kinds.subject("BlockStorage"), UNTRUSTED), suspend="true")
         untrusted_volume["metadata"]["labels"] = {user_label(old["metadata"]["uid"]): "true"}

@@ -123,7 +123,7 @@ async def test_doctor_counts_the_objects_and_reads_the_resync_periods() -> None:
     installation.paths[f"{installed.ARUBA_API}/vpcs"] = {"items": many}  # the response for each API path
     installation.paths[installed.STATEFULSETS] = {"items": [installed.metacontroller(args=rate_flags(20, 40))]}
     assert problems(await installation.run_doctor()) == []
-    for item in installation.paths[installed.COMPOSITE_CONTROLLERS]["items"]:  # the CompositeControllers
+    for item in installation.paths[installed.COMPOSITE_CONTROLLERS]["items"]:
         item["spec"]["resyncPeriodSeconds"] = 20
     found = problems(await installation.run_doctor())
     assert [f.level for f in found] == [Level.FAIL, Level.WARN]

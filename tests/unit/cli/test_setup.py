@@ -25,7 +25,7 @@ def with_release(chart=ARUBA.name, version=__version__, labels=(), **record):
     """Returns a cluster whose operator belongs to a Helm release. `record` goes into Helm's record of it."""
     installation = installed.InstalledCluster()  # a fake API server; `paths` has its responses
     own = {"app.kubernetes.io/part-of": ARUBA.name, "app.kubernetes.io/version": version, "helm.sh/chart": "a"}
-    for item in installation.paths[installed.COMPOSITE_CONTROLLERS]["items"]:  # the CompositeControllers
+    for item in installation.paths[installed.COMPOSITE_CONTROLLERS]["items"]:
         item["metadata"] |= {"annotations": RELEASE, "labels": own}
     packed = gzip.compress(json.dumps({"chart": {"metadata": {"name": chart}}, **record}).encode())
     secret = {"metadata": {"labels": dict(labels)}, "data": {"release": b64encode(b64encode(packed)).decode()}}
