@@ -47,7 +47,7 @@ def is_deploy_write(scope):  # `scope` is the ASGI scope of a request
 
 
 @pytest.mark.quick
-async def test_a_second_run_removes_files_and_values_of_anybody_and_keeps_the_other_fields(user, capsys):
+async def test_deploy_replaces_files_and_values_that_were_applied_by_hand_and_keeps_other_fields(user, capsys):
     await user.apply(blueprint("app", config_map("old")), component("app", values={"old": 1}, timeout="1h"))
     await user.until_ready()
     first, second = config_map("a", apply_order=2), config_map("b", text="{{ .new }}", apply_order=1)
@@ -80,7 +80,7 @@ async def test_files_are_never_rendered_with_the_values_of_another_run(cluster, 
     assert (rendered_texts, await config_map_text(user, "a")) == ({"old files, old values"}, "new files, new values")
 
 
-async def test_if_the_files_are_refused_the_component_is_as_before(cluster, user):
+async def test_the_component_is_unchanged_if_kubernetes_refuses_the_blueprint(cluster, user):
     await deploy(user, config_map("a"))
     before = (await user.live("Component", "app"))["spec"]
 
@@ -106,7 +106,7 @@ async def test_the_exit_code_reports_the_result_of_this_run_and_not_of_an_earlie
 
 
 @pytest.mark.quick
-async def test_deploy_does_not_replace_objects_that_have_another_owner(user):
+async def test_deploy_refuses_a_foreign_blueprint_and_a_component_with_another_source(user):
     await user.apply(blueprint("app", config_map("theirs")))
     with pytest.raises(DeployError, match="was not created by this command"):
         await deploy(user, config_map("a"))
@@ -180,7 +180,7 @@ async def test_the_failure_that_causes_a_rollback_is_printed_once(user, capsys):
     assert (progress.count("Not finished within 5s"), message.count("Not finished within 5s")) == (0, 1)
 
 
-async def test_deploy_does_not_wait_for_a_rollback_that_cannot_come(cluster, user):
+async def test_deploy_does_not_wait_for_an_impossible_rollback(cluster, user):
     await deploy(user, web(ready_after="0s"), rollback={"history": 0})
     await user.patch("Component", "app", {"spec": {"timeout": "5s"}})
     code, message = await deploy(user, web(ready_after="never"), rollback={"history": 1})

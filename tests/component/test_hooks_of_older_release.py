@@ -1,6 +1,6 @@
 """Tests that Components continue from the status of commit 166ccbf, which ran Helm hooks as ordinary waves.
 
-The recording has the objects that this version left in local mode in several states. Their Blueprint has the chart.
+`RECORDING` has the objects that this commit left in local mode in several states. Their Blueprint has the chart.
 The fixture `runs` records the Jobs that start, and in `killed` those that are deleted while they run.
 """
 
@@ -116,7 +116,7 @@ async def test_an_edit_during_the_suspension_is_an_upgrade(user, runs) -> None:
 
 
 @pytest.mark.parametrize("state", ["deleting", "suspended"])
-async def test_a_deletion_needs_no_render(user, runs, state) -> None:
+async def test_a_recorded_component_is_deleted_without_running_hooks(user, runs, state) -> None:
     restore_objects(runs, recorded_objects(state))
     if state == "deleting":
         await user.patch("Deployment", "web", {"metadata": {"finalizers": None}})

@@ -28,7 +28,7 @@ async def test_the_shared_protection_scenario_succeeds(user, name) -> None:
 @pytest.mark.parametrize(
     "policies", [{}, {"update_policy": "replace"}, {"update_policy": "ssa-merge"}, {"drift": "correct"}], ids=str
 )
-async def test_an_annotation_that_keeps_a_live_object_outlasts_updates(user, policies) -> None:
+async def test_an_orphan_or_keep_annotation_that_was_set_by_hand_survives_updates(user, policies) -> None:
     await deploy(user, "app", config_map("data", **policies), config_map("other"))  # also waits until Ready
     for annotation in ({DELETE_POLICY: "orphan"}, {RESOURCE_POLICY: "keep"}):
         await user.annotate("ConfigMap", "data", annotation)
@@ -55,7 +55,7 @@ async def test_an_adopted_namespace_is_kept_when_the_manifests_drop_it_a_second_
 
 
 @pytest.mark.quick
-async def test_only_its_own_annotation_recreates_a_claim(user) -> None:
+async def test_a_pvc_is_recreated_by_its_own_update_policy_but_not_by_that_of_the_component(user) -> None:
     await deploy(user, "app", claim("data"), updatePolicy="Recreate")
     before = await live_uid(user, "PersistentVolumeClaim", "data")
     await change_manifests(user, "app", claim("data", "2Gi"))
@@ -75,9 +75,8 @@ async def test_a_job_runs_again_and_is_purged_although_the_spec_says_orphan(user
 
 
 @pytest.mark.quick
-async def test_a_namespace_that_cannot_be_checked_blocks_the_deletion(cluster, user) -> None:
+async def test_a_namespace_whose_contents_cannot_be_listed_blocks_the_deletion(cluster, user) -> None:
     await deploy(user, "app", namespace("shop"))
-
     forbidden = inject(cluster.net, KUBE_FOR_HOOKS, without_permissions, matching(path="/namespaces/shop/secrets$"))
     await user.delete("Component", "app")
     assert "delete-policy=orphan" in await user.until_status("Deleting", "cannot check what is in it")
@@ -108,7 +107,7 @@ async def test_a_namespace_that_contains_another_component_is_kept(user) -> None
     assert await live_uid(user, "Component", "guest", "shop")
 
 
-async def test_copies_of_the_labels_do_not_keep_a_namespace(user) -> None:
+async def test_objects_with_labels_copied_from_a_dependent_do_not_prevent_deleting_a_namespace(user) -> None:
     """Controllers copy the labels and annotations of an object to the objects that they derive from it."""
     await deploy(user, "app", namespace("shop"), config_map("data", namespace="shop"))
     meta = (await user.live("ConfigMap", "data", namespace="shop"))["metadata"]
@@ -133,7 +132,7 @@ async def test_a_moved_object_is_kept_if_its_placeholder_is_removed_before_the_o
     assert await live_uid(user, "ConfigMap", "data")
 
 
-async def test_consent_is_for_pruning_only_and_an_unknown_value_is_an_error(user) -> None:  # consent: a confirmation
+async def test_confirm_data_guards_pruning_but_not_deletion_and_an_unknown_prune_value_is_an_error(user) -> None:
     await deploy(user, "app", claim("data"), claim("logs"), annotations={"prune": "confirm-data"})
     await change_manifests(user, "app", claim("data"), text="PersistentVolumeClaim/default/logs@")
     await user.annotate("Component", "app", {"component-operator.cs.sap.com/prune": "ask"})
@@ -143,14 +142,14 @@ async def test_consent_is_for_pruning_only_and_an_unknown_value_is_an_error(user
     assert [await live_uid(user, "PersistentVolumeClaim", name) for name in ("data", "logs")] == [None, None]
 
 
-async def test_the_policy_of_a_new_manifest_counts_before_the_object_has_it(user) -> None:
+async def test_a_delete_policy_that_only_the_new_manifest_has_prevents_the_recreation(user) -> None:
     await deploy(user, "app", config_map("data"), updatePolicy="Recreate")
     before = await live_uid(user, "ConfigMap", "data")
     await change_manifests(user, "app", config_map("data", delete_policy="orphan-on-delete"))
     assert await live_uid(user, "ConfigMap", "data") == before
 
 
-async def test_a_plan_shows_what_waits_for_consent_and_what_is_kept(user) -> None:
+async def test_a_plan_shows_what_waits_for_confirmation_and_what_is_kept(user) -> None:
     objects = claim("data"), config_map("plain"), config_map("goes")
     await deploy(user, "app", *objects, annotations={"prune": "confirm-data"})
     output = await plan(user, blueprint("app", manifest("ConfigMap", "goes", moved="true")))
@@ -162,7 +161,7 @@ async def test_a_plan_shows_what_waits_for_consent_and_what_is_kept(user) -> Non
 
 
 async def test_without_permission_for_leases_there_is_a_warning_and_no_deletion(cluster, user) -> None:
-
+    """The operator needs the Component's Lease to recognize a deletion with `--cascade=orphan`."""
     inject(cluster.net, KUBE_FOR_HOOKS, without_permissions, matching(path="/leases"))
     await deploy(user, "app", config_map("data"))
     await user.delete("Component", "app")

@@ -45,7 +45,7 @@ async def test_an_object_can_have_its_own_reapply_interval(cluster, user) -> Non
 
 
 @pytest.mark.component_scenario(59)
-async def test_an_object_is_written_once(cluster, user) -> None:  # with the reconcile policy `once`
+async def test_an_object_with_the_reconcile_policy_once_is_written_only_if_it_is_missing(cluster, user) -> None:
     await user.install(config_map("hello", text="1", reconcile_policy="once"), **SHORT_INTERVALS)
     cluster.requests.clear()
     await user.set_manifests(config_map("hello", text="2", reconcile_policy="once"))

@@ -38,7 +38,7 @@ WELL_KNOWN_NAMES = {
     "External Secrets, Kyverno": "externalsecret es secretstore ss pushsecret password policy pol clusterpolicy cpol",
 }
 RELEASED_CLASHES = {"backup", "cs", "eip", "project", "sg", "snapshot", "subnet", "vpc"}
-"""Older kinds keep their names. The docs use short names such as `arucs`, and `doctor` reports a clash."""
+"""Clashing names that were already released. The docs use short names such as `arucs`, and `doctor` reports a clash."""
 
 
 def test_no_name_hides_a_well_known_kind():

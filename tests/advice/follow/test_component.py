@@ -1,4 +1,4 @@
-"""Follows the advice in the status of a Component."""
+"""Follows the advice in a Component's status. Most functions produce a problem for a row of `CASES`, at the end."""
 
 from __future__ import annotations
 
@@ -44,9 +44,8 @@ from tests.support.component.user import User, blueprint, component, config_map,
 from tests.support.types import MERGE_PATCH_HEADERS
 
 Problem = ComponentProblem
-# A Secret whose value comes from a template expression.
-PASSWORD = "{apiVersion: v1, kind: Secret, metadata: {name: data}, stringData: {word: 'a{{ %s }}'}}"
-RANDOM_SECRET = PASSWORD % '.Values.word | default (randAlphaNum 20) | trimPrefix "a"'
+SECRET_TEMPLATE = "{apiVersion: v1, kind: Secret, metadata: {name: data}, stringData: {word: 'a{{ %s }}'}}"
+RANDOM_SECRET = SECRET_TEMPLATE % '.Values.word | default (randAlphaNum 20) | trimPrefix "a"'
 VOLUME = manifest(PVC, "files", spec=claim_spec())
 DELETES_CLAIMS = {"persistentVolumeClaimRetentionPolicy": {"whenScaled": "Delete"}}
 SMALL, LARGE = (database_stateful_set(size, **DELETES_CLAIMS) for size in ("1Gi", "2Gi"))  # manifests of a StatefulSet
@@ -55,7 +54,7 @@ OLD, NEW = config_map("a", text="old"), config_map("a", text="new")  # two versi
 
 
 def publishes(*manifests: str):
-    """Returns a step that replaces the source's manifests."""
+    """Returns a step that replaces the manifests in the Component's Blueprint."""
     return lambda problem: problem.set_manifests(*manifests)
 
 
@@ -104,7 +103,7 @@ async def changed_job(problem: Problem) -> None:
 
 
 async def changed_job_after_deploy(problem: Problem) -> None:
-    """The Component comes from `deploy` and has a patch of the user, which the advice must keep."""
+    """The command `deploy` creates the Component, and the user adds a patch, which the advice must keep."""
     problem.manifest = None  # so no tool applies the Component again
     await deploying.deploy(problem.user, deploying.packed_manifests(job("migrate")))
     patch = {"target": {"kind": "Job"}, "patch": "{kind: Job, metadata: {name: any, labels: {mine: kept}}}"}
@@ -124,14 +123,14 @@ async def duplicate_keys_in_another_namespace(problem: Problem) -> None:
     await problem.deploy(workload("web.v1", {"containers": [main]}), namespace="shop", postBuild={"syntax": "Flux"})
 
 
-async def has_both_entries(problem: Problem) -> bool:
+async def has_both_env_entries(problem: Problem) -> bool:
     if not await problem.is_ready():
         return False
     [main] = (await problem.user.live("Deployment", "web.v1", "shop"))["spec"]["template"]["spec"]["containers"]
     return [variable["value"] for variable in main["env"]] == ["1", "2"]
 
 
-async def leftover_field(problem: Problem) -> None:
+async def field_of_another_manager(problem: Problem) -> None:
     """Another manager has set `limit`, and the CRD's rule refuses a size above it."""
     await problem.user.install_crd(
         crd_with_rule(rule="!has(self.limit) || self.size <= self.limit", message="too large")
@@ -305,11 +304,11 @@ async def disabled_cloud_kind(problem: Problem) -> None:
     await problem.user.until_status("Error", "enableGroups.keys=true")
 
 
-async def install_key_kind(problem: Problem) -> None:
+async def install_kms_crd(problem: Problem) -> None:
     await problem.user.apply(yaml.safe_dump(cloud_crd(discover()["KMS"])))
 
 
-async def has_key_service(problem: Problem) -> bool:
+async def has_kms_object(problem: Problem) -> bool:
     return await problem.user.get("KMS", "shop") and (await problem.user.status())["state"] != "Error"
 
 
@@ -354,21 +353,21 @@ async def empty_source(problem: Problem) -> None:
 # Waits
 
 
-async def server_that_needs_a_hook(problem: Problem, timeout: str = "1h") -> None:
+async def deployment_that_needs_a_hook(problem: Problem, timeout: str = "1h") -> None:
     await problem.deploy(
         deployment("web"), with_helm_annotations(config_map("key"), hook="post-install"), timeout=timeout
     )
 
 
-async def overdue_server_that_needs_a_hook(problem: Problem) -> None:
-    await server_that_needs_a_hook(problem, timeout="5s")
+async def timed_out_deployment_that_needs_a_hook(problem: Problem) -> None:
+    await deployment_that_needs_a_hook(problem, timeout="5s")
 
 
-async def server_that_needs_a_widget(problem: Problem) -> None:
+async def deployment_that_needs_a_widget(problem: Problem) -> None:
     await problem.deploy(deployment("web"), crd_manifest(WIDGET_GROUP), widget("key"), timeout="5s")
 
 
-async def server_starts(problem: Problem) -> bool:
+async def deployment_starts(problem: Problem) -> bool:
     """Starts the Deployment once the object `key` exists, and returns whether the Component is ready."""
     has_key = await problem.user.get("ConfigMap", "key") or await problem.user.get("Widget", "key")
     if has_key and await problem.user.get("Deployment", "web"):
@@ -440,7 +439,7 @@ async def apply_output(problem: Problem, line: str) -> None:
 # Generated values
 
 
-async def lost_key(problem: Problem) -> None:
+async def lost_key(problem: Problem) -> None:  # the operator's key for random functions such as `randAlphaNum`
     await problem.install(RANDOM_SECRET)
     problem.saved = (await problem.user.live("Secret", KEY_SECRET, NAMESPACE))["data"]
     await problem.user.delete("Secret", KEY_SECRET, NAMESPACE)
@@ -544,7 +543,7 @@ async def unknown_revision(problem: Problem) -> None:
 # Clusters
 
 
-async def other_cluster(problem: Problem) -> None:
+async def other_cluster(problem: Problem) -> None:  # an installed Component gets another target cluster
     await problem.install(OLD)
     await problem.edit({"spec": await problem.use_other_cluster()})
 
@@ -559,7 +558,7 @@ async def large_kubeconfig(problem: Problem) -> None:
     await problem.deploy(OLD, **spec)
 
 
-async def store_output(problem: Problem, line: str) -> None:
+async def store_output(problem: Problem, line: str) -> None:  # the command prints a smaller kubeconfig
     with tempfile.TemporaryDirectory() as folder:
         config, output = Path(folder, "config"), Path(folder, "output")
         config.write_text(problem.saved)  # noqa: ASYNC240 - virtual time stands still
@@ -606,7 +605,7 @@ async def widget_of_a_managed_type(problem: Problem) -> None:
 
 async def lost_lease(problem: Problem) -> None:
     await problem.install(VOLUME)
-    await lose_lease(problem.user, "app")
+    await lose_lease(problem.user, "app")  # by its Lease, the operator recognizes a deletion with `--cascade=orphan`
     await problem.user.patch("Component", "app", {"metadata": {"managedFields": [{}]}})  # clears all entries
     await problem.delete()
 
@@ -622,12 +621,13 @@ async def lost_kubeconfig(problem: Problem) -> None:
     await problem.delete()
 
 
+# Each `Remedy` has its problem and its text where it is defined. Without a check, the Component must become Ready.
 CASES = as_cases(  # each row: remedy, what produces the problem, and perhaps a further step and a check
     [
         Row(remedies.SET_UPDATE_POLICY, changed_job),
         Row(remedies.SET_UPDATE_POLICY, changed_job_after_deploy, solved=is_deployed_again),
-        Row(remedies.SET_UPDATE_POLICY, duplicate_keys_in_another_namespace, solved=has_both_entries),
-        Row(remedies.SET_UPDATE_POLICY, leftover_field),
+        Row(remedies.SET_UPDATE_POLICY, duplicate_keys_in_another_namespace, solved=has_both_env_entries),
+        Row(remedies.SET_UPDATE_POLICY, field_of_another_manager),
         Row(remedies.SET_UPDATE_POLICY, recreated_namespace),
         Row(remedies.REPLACE_OBJECT, changed_selector_in_another_cluster),
         Row(remedies.REPLACE_OBJECT, job_with_the_name_of_a_hook),
@@ -652,16 +652,16 @@ CASES = as_cases(  # each row: remedy, what produces the problem, and perhaps a 
         Row(remedies.CREATE_NAMESPACE, missing_namespace),
         Row(remedies.SET_ORDER, object_before_its_namespace),
         Row(remedies.SET_ORDER, argo_hook),
-        Row(remedies.SET_ORDER, overdue_server_that_needs_a_hook, solved=server_starts),
-        Row(remedies.SET_ORDER, server_that_needs_a_widget, solved=server_starts),
+        Row(remedies.SET_ORDER, timed_out_deployment_that_needs_a_hook, solved=deployment_starts),
+        Row(remedies.SET_ORDER, deployment_that_needs_a_widget, solved=deployment_starts),
         Row(
             remedies.CHANGE_WAVE,
-            server_that_needs_a_hook,
+            deployment_that_needs_a_hook,
             lambda problem: problem.edit({"spec": {"postBuild": with_wave("ConfigMap", order=0)}}),
-            server_starts,
+            deployment_starts,
         ),
         Row(remedies.INSTALL_CRD, unknown_kind, lambda problem: problem.user.install_crd(crd_manifest(WIDGET_GROUP))),
-        Row(remedies.ENABLE_KINDS, disabled_cloud_kind, install_key_kind, has_key_service),
+        Row(remedies.ENABLE_KINDS, disabled_cloud_kind, install_kms_crd, has_kms_object),
         Row(remedies.RESTORE_MANIFESTS, pruned_protected_widget, publishes(OLD, widget("w"))),
         Row(remedies.KEEP_NEEDED, pruned_protected_widget),
         Row(remedies.KEEP_NEEDED, deleted_protected_widget, solved=Problem.is_gone),

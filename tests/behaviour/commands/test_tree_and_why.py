@@ -73,7 +73,7 @@ async def test_why_names_the_child_that_holds_up_a_deletion(output_of):
         assert text.endswith(" arubacloud.com/suspend=false\n"), "advice that destroys data is last"
 
 
-async def test_the_commands_wait_for_the_operator(output_of):
+async def test_suspend_resume_and_reconcile_wait_for_the_operator(output_of):
     async with running_system() as system:
         await system.apply_until_active(project())
         calls = await system.calls()

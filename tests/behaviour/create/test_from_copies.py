@@ -101,7 +101,7 @@ async def test_the_deletion_of_a_copy_waits_while_a_volume_is_created_from_it() 
         assert await system.resources("Snapshot") == []
 
 
-async def test_a_volume_with_two_sources_is_refused() -> None:
+async def test_a_volume_with_both_a_snapshot_and_a_backup_as_source_is_refused() -> None:
     async with running_system() as system:
         await create_volume_with_copies(system)
         await system.apply(restored_volume(SNAPSHOT, backupReference={"name": BACKUP[1]}))

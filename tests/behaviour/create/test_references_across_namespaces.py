@@ -61,14 +61,14 @@ def references_as_in_messages(kind: str) -> list[str]:
 async def referenced_ids(system: System, kind: str, namespace: str) -> set[str]:
     """Returns the IDs of the subject's references in this Namespace."""
     named, fields = references(kinds.subject(kind)), kinds.KINDS[kind].by_name  # the declared fields of the spec
-    # `within` marks the subnets of a route, of which a request has the range and not the ID.
+    # Only the subnets of a route have `within`. A request contains their address ranges instead of their IDs.
     found = [(KIND_BY_REFERENCE_FIELD[field], target["name"]) for field, target in named if not fields[field].within]
     return {str((await system.status(target, name, namespace))["resourceID"]) for target, name in found}
 
 
 @pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)
 @pytest.mark.not_for_privileged_kinds
-@pytest.mark.not_for_restore_kinds
+@pytest.mark.not_for_restore_kinds  # kinds that overwrite data from a backup
 @pytest.mark.field_case(101)
 async def test_an_object_of_the_same_name_in_the_own_namespace_is_not_used(kind: str) -> None:
     """The object waits for its references in the other Namespace and names them.

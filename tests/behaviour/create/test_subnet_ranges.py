@@ -20,7 +20,7 @@ INVALID_RANGES = {
     "host-bits": ("10.0.0.5/24", "is not an IPv4 range: 10.0.0.5/24 has host bits set"),
     "public": ("8.8.8.0/24", "is not inside 10.0.0.0/8, 172.16.0.0/12 or 192.168.0.0/16"),
     "half-public": ("172.0.0.0/8", "is not inside 10.0.0.0/8, 172.16.0.0/12 or 192.168.0.0/16"),
-    "longer-than-all": ("10.0.0.0/33", "is not an IPv4 range"),
+    "prefix-too-long": ("10.0.0.0/33", "is not an IPv4 range"),
 }
 """For each name of a subnet: its range, and a part of the message about it."""
 
@@ -49,7 +49,7 @@ async def test_an_impossible_range_is_rejected_before_any_call() -> None:
         assert len(await system.calls(method="POST", path="/subnets")) == len(INVALID_RANGES)
 
 
-@pytest.mark.parametrize("in_console", [False, True], ids=["of an object", "made by hand"])
+@pytest.mark.parametrize("in_console", [False, True], ids=["other subnet has an object", "made in the console"])
 async def test_a_range_that_overlaps_another_subnet_is_not_sent(in_console: bool) -> None:
     """Nothing is sent, since the cloud's message would not name the other subnet.
 

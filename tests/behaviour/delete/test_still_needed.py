@@ -68,8 +68,8 @@ async def ready_reason(system: System, name: str) -> str:
     return str(condition(await system.get("CloudServer", name) or {}, "Ready").get("reason"))
 
 
-async def assert_waits_for_holder(system: System, field: str, holder_id: str) -> None:
-    """Checks that the object shows `DependencyInUse` and names the other server, and that nobody must act."""
+async def assert_waits_for_first_server(system: System, field: str, holder_id: str) -> None:
+    """Checks that the second server shows `DependencyInUse`, names the first server, and is not Stalled."""
     await system.until_reason("CloudServer", SECOND_SERVER, "DependencyInUse", within=20)
     await asyncio.sleep(40)
     item = await system.get("CloudServer", SECOND_SERVER) or {}
@@ -101,7 +101,7 @@ async def assert_continues_when_free(system: System, field: str, since: int) -> 
 async def test_a_server_waits_for_a_resource_that_another_server_uses(field: str) -> None:
     """The message names the other server and no call is sent. When that server is gone, the second continues.
 
-    Data volumes are attached to an existing server.
+    For a data volume, the second server is created first, and an edit then adds the reference.
     """
     async with running_system() as system:
         second, holder_id = await create_first_server(system, field)
@@ -115,7 +115,7 @@ async def test_a_server_waits_for_a_resource_that_another_server_uses(field: str
         else:
             since = await last_call_number(system)
             await system.apply(second)
-        await assert_waits_for_holder(system, field, holder_id)
+        await assert_waits_for_first_server(system, field, holder_id)
         assert await system.writes(since) == []
         await system.delete("CloudServer", "shop")
         await assert_continues_when_free(system, field, since)
@@ -128,7 +128,7 @@ async def test_a_new_server_waits_for_a_data_volume_that_another_server_uses() -
         second, holder_id = await create_first_server(system, field)
         await asyncio.sleep(20)
         await system.apply(second)
-        await assert_waits_for_holder(system, field, holder_id)
+        await assert_waits_for_first_server(system, field, holder_id)
         assert (await system.status("CloudServer", SECOND_SERVER))["phase"] == "WaitingCondition"
         since = await last_call_number(system)
         await system.delete("CloudServer", "shop")
@@ -145,7 +145,7 @@ async def test_an_edit_waits_for_an_elastic_ip_that_another_server_uses() -> Non
         await asyncio.sleep(20)
         since = await last_call_number(system)
         await system.patch("CloudServer", SECOND_SERVER, {"spec": {field: ref("next")}})
-        await assert_waits_for_holder(system, field, holder_id)
+        await assert_waits_for_first_server(system, field, holder_id)
         assert await system.writes(since) == []
         await system.patch("CloudServer", "shop", {"spec": {field: None}})
         await system.until(lambda: system.calls(since, method="POST"), within=5)

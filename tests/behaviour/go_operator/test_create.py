@@ -59,7 +59,7 @@ async def test_a_new_object_passes_the_phases_to_active(kind: str) -> None:
 @pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)
 @pytest.mark.go_scenario(2)
 async def test_a_child_waits_until_its_parent_is_ready(kind: str) -> None:
-    """The child is Pending without a POST. An event of the parent triggers the create (W34)."""
+    """The child is Pending without a POST. A change of the parent object triggers the create (W34)."""
     parent = kinds.KINDS[kind].owner.to.kind  # the kind that contains this one, such as VPC for Subnet
     async with running_system() as system:
         await system.inject_faults({"match": match_create(parent), "then": {"delay": 12}})
@@ -98,7 +98,7 @@ async def test_a_create_that_is_rejected_with_field_errors_fails_the_object(kind
 
 
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
-@pytest.mark.needs_tags_or_region
+@pytest.mark.needs_tags_or_region  # leaves out kinds whose API has no tags, region or reason of failure
 @pytest.mark.go_scenario(4)
 async def test_a_corrected_spec_is_sent_at_once_after_a_rejected_create(kind: str) -> None:
     async with running_system() as system:
@@ -120,10 +120,10 @@ async def test_a_corrected_spec_is_sent_at_once_after_a_rejected_create(kind: st
 
 
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
-@pytest.mark.not_for_restore_kinds
+@pytest.mark.not_for_restore_kinds  # a restore is sent again only if the user confirms it again
 @pytest.mark.go_scenario(5)
 async def test_a_create_that_is_rejected_without_field_errors_is_retried(kind: str) -> None:
-    """The object stays in Creating with the cloud's message. Each retry waits 15 s for the lists (W5)."""
+    """The object stays in Creating with the cloud's message. The retries are at least 15 s apart (W5)."""
     async with running_system() as system:
         item = await kinds.create_prerequisites(system, kind)
         body = {"title": "Conflict", "status": 409, "detail": "not now"}
@@ -190,7 +190,7 @@ async def test_a_create_times_out_after_ten_minutes(kind: str) -> None:
 @pytest.mark.needs_tags_or_region
 @pytest.mark.go_scenario(8)
 async def test_an_object_fails_and_recovers_with_its_resource(kind: str) -> None:
-    """The object shows the platform's reason, also if it was Active (W4), and recovers with the resource (W6)."""
+    """The object shows the cloud's failure reason, also if it was Active (W4), and recovers with the resource (W6)."""
     async with running_system(environ=SHORT_LISTING_AGE) as system:
         resource_id = await kinds.create_subject(system, kind)
         since = await last_call_number(system)

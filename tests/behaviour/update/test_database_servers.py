@@ -44,7 +44,7 @@ async def test_autoscaling_is_on_unless_the_spec_disables_it() -> None:
 @pytest.mark.parametrize("hidden", [False, True])
 async def test_the_address_of_a_dbaas_is_shown_and_in_use_even_if_the_cloud_hides_the_network(hidden: bool) -> None:
     async with running_system() as system:
-        await system.set_quirks(hiddenNetworking=hidden)
+        await system.set_quirks(hiddenNetworking=hidden)  # responses omit `networking` and linked resources
         await system.apply(*kinds.prerequisites(DBAAS), kinds.subject("ElasticIP"))
         await system.apply_until_active(kinds.subject(DBAAS, elasticIPReference=ref("shop")))
         await edit(system, DBAAS, "tags", ["other-tag"])

@@ -1,4 +1,4 @@
-"""The value `kindGroups`, and the folders that do the same without Helm."""
+"""Tests the chart value `kindGroups`, which enables optional kinds, and the kustomize components that do the same."""
 
 from __future__ import annotations
 
@@ -44,7 +44,7 @@ def kind_groups_setting(found):
 
 
 @pytest.mark.sweep
-def test_without_groups_the_chart_has_the_objects_and_rights_of_the_release(tmp_path):
+def test_without_groups_the_chart_has_the_objects_and_permissions_of_the_release_before_groups(tmp_path):
     folder = f"helm/{CHART.name}"  # the commit below is a release that had no groups
     before, now = (
         render(MINIMAL_VALUES, chart=extract_release("166ccbf", tmp_path, folder) / folder),
@@ -75,7 +75,7 @@ def test_a_group_selects_all_that_its_kinds_need(groups):
     by_plural = sorted(metrics["spec"]["resources"], key=lambda resource: resource["resourcePlural"])
     assert by_plural == kube_state_metrics(catalog)["spec"]["resources"]
     assert kind_groups_setting(found) == groups
-    assert only("ClusterRole", found, SECRETS_ROLE)  # an administrator binds it in single Namespaces
+    assert only("ClusterRole", found, SECRETS_ROLE)  # access to Secrets, which is granted per Namespace
     assert SECRETS_ROLE not in [item["roleRef"]["name"] for item in found if "roleRef" in item]
 
 
@@ -86,7 +86,7 @@ def test_enable_groups_adds_to_the_list_of_kind_groups():
     )
 
 
-def test_each_guide_enables_its_group_without_replacing_the_list():
+def test_no_guide_replaces_the_whole_list_of_kind_groups():
     guides = [page for page in (REPO_ROOT / "docs").rglob("*.md") if "--set 'kindGroups=" in page.read_text()]
     assert guides == []
 

@@ -84,7 +84,7 @@ def test_hints_and_generations(
     assert readiness_of(obj, hints).ready is ready
 
 
-def test_an_object_without_status_waits_for_what_the_hints_promise() -> None:
+def test_an_object_without_status_is_ready_unless_a_hint_requires_a_status() -> None:
     fresh = {"status": ...}  # `...` removes the field
     assert readiness_of(ready_object("Certificate", fresh)).ready
     assert (

@@ -68,7 +68,7 @@ async def test_the_fault_for_an_unready_source_quotes_its_ready_condition():
         assert text in (await cluster.resolve_ref(ref)).text
 
 
-async def test_a_kept_version_is_dropped_for_another_source_or_a_removed_artifact_but_not_in_an_outage():
+async def test_a_rollout_keeps_its_version_in_an_outage_but_not_if_the_source_changes_or_removes_the_artifact():
     cluster = ClusterWithSources()
     ref = await (await cluster.flux.install()).publish("a", ARCHIVE_V1)
     first = await cluster.resolve_ref(ref)
@@ -117,7 +117,7 @@ async def test_redirects_are_followed_and_custom_headers_can_give_digest_and_rev
         (http_source(digestHeader="ü"), FaultCause.REFUSED, "not a valid header name"),
     ],
 )
-async def test_faults_of_a_url(ref, result, text):
+async def test_a_bad_url_or_header_gives_a_fault_with_its_cause(ref, result, text):
     cluster = ClusterWithSources()
     cluster.server.put("/a", ARCHIVE_V1, etag="1", long="a" * 513)
     cluster.server.answers["/a/silent"] = never_respond
@@ -127,7 +127,7 @@ async def test_faults_of_a_url(ref, result, text):
 
 
 async def publish_then_fail_source(cluster):
-    """Returns a source whose server has just gone down, and its last version."""
+    """Returns a Flux source whose repository has just become unreachable, and the version resolved before that."""
     source = Repository("a")
     first = await cluster.resolve_ref(await (await cluster.flux.install()).publish("a", ARCHIVE_V1))
     cluster.flux.down.add(source)
@@ -146,7 +146,7 @@ async def test_a_failing_source_gives_only_its_own_last_version_and_only_if_the_
         assert "is not ready (failed to fetch" in (await cluster.resolve_ref(source.ref, last=last, **pins)).text
 
 
-async def test_the_last_version_is_outdated_unless_only_the_fetching_fails():
+async def test_the_last_version_counts_as_outdated_unless_flux_has_only_failed_to_fetch():
     cluster = ClusterWithSources()
     source, first = await publish_then_fail_source(cluster)
     ready = {"type": "Ready", "status": "False", "observedGeneration": 1}
@@ -179,7 +179,7 @@ async def test_the_last_version_stays_in_use_while_a_new_one_cannot_be_downloade
     assert "spec.revision is v1" in (await cluster.resolve_ref(ref, last=first.status, revision="v1")).text
 
 
-async def test_a_server_that_cannot_be_reached_leaves_the_version_in_memory():
+async def test_the_cached_version_is_used_while_its_server_is_unreachable():
     cluster = ClusterWithSources()
     cluster.server.put("/a", ARCHIVE_V1, etag="1")
     first = await cluster.resolve_ref(http_source())

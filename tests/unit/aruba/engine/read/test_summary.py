@@ -1,4 +1,4 @@
-"""The summary of a listed object has the fields that passes read, and nothing that its author can make large."""
+"""`summarize` reduces a listed Kubernetes object to the fields that passes read, and limits their size."""
 
 import json
 

@@ -1,4 +1,4 @@
-"""The status keeps whether the cloud accepted the DELETE, even if later lookups fail."""
+"""The status keeps whether the cloud accepted the DELETE, even if later reads of the resource (lookups) fail."""
 
 from __future__ import annotations
 
@@ -51,9 +51,9 @@ def test_an_accepted_delete_stays_accepted_after_a_failed_lookup() -> None:
     assert is_deletion_accepted(after_a_failed_lookup(item).context())
 
 
-@pytest.mark.parametrize("seconds_ago", [5, -5], ids=["due", "paused"])
-def test_other_deletes_do_not_become_accepted_after_a_failed_lookup(seconds_ago: float) -> None:
+@pytest.mark.parametrize("seconds_ago", [5, -5], ids=["retry due", "retry not yet due"])
+def test_a_rejected_delete_does_not_become_accepted_after_a_failed_lookup(seconds_ago: float) -> None:
     """Otherwise the operator would accept the next 404 without a check, although the cloud rejected the DELETE."""
-    item = deleting_vpc(nextAttemptTime=time_ago(seconds_ago))  # "paused": the retry is not due yet
+    item = deleting_vpc(nextAttemptTime=time_ago(seconds_ago))
     assert not is_deletion_accepted(item.context())
     assert not is_deletion_accepted(after_a_failed_lookup(item).context())
