@@ -56,7 +56,7 @@ def test_the_copy_button_copies_commands_without_prompts_and_output():
     assert "data-copy" not in mark_copyable_commands("<pre><code>price: $ 5\n</code></pre>")
 
 
-def test_a_search_puts_guides_first():
+def test_the_sites_search_ranks_guides_above_other_pages():
     pages = "operate/install.md", "reference/commands.md", "it/local-mode.md", "background/aruba-api.md"
     guide, reference, *others = map(search_weight, pages)
     assert guide > reference > max(others)

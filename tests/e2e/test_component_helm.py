@@ -1,4 +1,4 @@
-"""Compares Components with the real Helm: a take-over by docs/apps/from-helm.md, the order, and generated histories."""
+"""Compares Components with the real Helm: the take-over guide, the apply order, and generated release histories."""
 
 from __future__ import annotations
 
@@ -179,7 +179,7 @@ async def _take_over_and_give_back(shop: ShopRelease, flags: str, server: Artifa
     await shop.user.delete("Namespace", shop.namespace)
 
 
-async def test_a_webhook_and_a_token_come_after_what_they_need(cluster: ControlPlane, tmp_path: Path) -> None:
+async def test_admission_webhooks_and_tokens_are_applied_late(cluster: ControlPlane, tmp_path: Path) -> None:
     """No server answers for the webhook, and Kubernetes deletes a token whose account is missing."""
     accounts = [f"robot-{number}" for number in range(10)]
     token = {"apiVersion": "v1", "kind": "Secret", "type": "kubernetes.io/service-account-token"}

@@ -1,4 +1,4 @@
-"""A removed API version blocks nothing on a real API server, also in a release of the real Helm."""
+"""A Component keeps working after a CRD drops an API version, also if it takes over a release of the real Helm."""
 
 from __future__ import annotations
 

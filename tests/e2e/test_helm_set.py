@@ -22,8 +22,7 @@ def test_helm_reads_and_refuses_the_same_arguments(tmp_path):
 
     for line in ERROR_BY_ARGUMENT:
         assert "failed parsing --set" in template("--set", line).stderr, line
-    # Both tables map valid arguments to what they set on top of the file VALUES. OTHER_OPTIONS has the `--set-*` flags.
-    for options, values in (
-        {("--set", line): values for line, values in VALUES_BY_ARGUMENT.items()} | VALUES_BY_SET_VARIANT
-    ).items():
+    # Both tables map valid arguments to what they set on top of the file VALUES. A variant is a flag like `--set-json`.
+    values_by_plain_set = {("--set", line): values for line, values in VALUES_BY_ARGUMENT.items()}
+    for options, values in (values_by_plain_set | VALUES_BY_SET_VARIANT).items():
         assert json.loads(template(*options).stdout.strip().splitlines()[-1]) == yaml.safe_load(VALUES) | values

@@ -33,10 +33,10 @@ TABLES = {
     "IT": Table("aruba-operator.it.txt", "aruba-operator.md", "Italian", uncovered_words=32),
     "CO": Table("component-operator.en.txt", "component-operator.md", "English", uncovered_words=230),
 }
-"""The tables by the prefix of their row numbers."""
+"""The tables by the prefix of their row numbers. `text` is a file in `shared`, and `page` a file in this folder."""
 NAMED_TEST = re.compile(r"`(tests/[\w/]+\.py)::(\w+)`")
 MARKED_TEST = re.compile(r'@pytest\.mark\.promise\("([A-Z]{2}-\d+)"\)\n(?:async )?def (test_\w+)')
-POSTPONED_PROOF = re.compile(r"\blater: (?P<subject>[A-Za-z][^;`#]{5,})$")
+POSTPONED_PROOF = re.compile(r"\blater: (?P<subject>[A-Za-z][^;`#]{5,})$")  # a row says what has no test yet
 QUOTATION_LENGTH = 5
 """This many equal words in a row count as a quotation."""
 
@@ -138,7 +138,7 @@ def test_no_row_quotes_the_published_text(prefix: str) -> None:
 
 
 @pytest.mark.parametrize("prefix", TABLES)
-def test_the_numbers_have_no_gap(prefix: str) -> None:
+def test_the_row_numbers_have_no_gap(prefix: str) -> None:
     numbers = [entry.number for entry in rows(prefix)]
     assert numbers == [f"{prefix}-{n:02}" for n in range(1, len(numbers) + 1)]
 
@@ -173,7 +173,7 @@ def test_an_invalid_row_is_detected(proof: str, reason: str | None) -> None:
     assert found is None if reason is None else found is not None and reason in found
 
 
-def test_a_new_or_changed_sentence_is_found() -> None:
+def test_a_new_or_changed_sentence_of_the_published_text_is_detected() -> None:
     flies = f"2/2/{digest(['It', 'flies.'])}"  # line 2, 2 words, and their digest
     assert match_sources("Flight\nIt flies.", [flies]) == ([], ["Flight"])
     assert match_sources("Flight\nIt flies. It lands.", [flies]) == ([], ["Flight", "It", "lands."])

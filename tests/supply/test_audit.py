@@ -1,4 +1,4 @@
-"""The audit finds every problem, and never treats a missing answer as a good result."""
+"""`make audit` reports bad pins, licences and vulnerabilities, and never counts an unchecked package as safe."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ def pinned_versions():
 
 @cache
 def installed_package(name):
-    """Returns the installed package. Those of the audit and of the site always count as installed."""
+    """Returns the installed package. Packages that only audit.txt or docs.txt pins always count as installed."""
     listed = pinned_versions()
     optional = listed["audit.txt"] | listed["docs.txt"]
     if name in optional and (name not in listed["test.txt"] or name == "colorama"):  # tests need it only on Windows
@@ -74,7 +74,7 @@ def run_audit(capsys, outputs, lookup=installed_package, **environ):
     return code, capsys.readouterr().out.splitlines(), commands
 
 
-def test_the_lists_of_this_repository_have_no_errors():
+def test_the_requirements_files_of_this_repository_have_no_errors():
     assert offline.find_problems(ROOT, offline.read_pin_lists(ROOT), installed_package) == []
 
 
@@ -91,7 +91,7 @@ def test_no_requirements_file_names_a_package_index():
         assert "://" not in path.read_text("utf-8"), path
 
 
-def test_no_known_vulnerabilities(capsys):
+def test_the_audit_passes_if_pip_audit_finds_no_vulnerability(capsys):
     code, lines, commands = run_audit(capsys, [pip_audit_output()])
     assert (code, len(commands)) == (0, 1)
     assert lines[-1] == f"audit: pins ok; no known vulnerabilities in {len(scanned_versions())} distributions"
@@ -109,7 +109,7 @@ def test_a_known_vulnerability_is_reported_with_its_fix(capsys):
 @pytest.mark.parametrize(("strict", "code"), [("", 0), ("0", 0), ("1", 1)])
 def test_packages_that_were_not_checked_appear_in_the_last_line(capsys, strict, code):
     got, lines, commands = run_audit(capsys, [OUTPUT_WHEN_UNREACHABLE, OUTPUT_WHEN_UNREACHABLE], AUDIT_STRICT=strict)
-    assert (got, len(commands)) == (code, 2)  # it has asked both services
+    assert (got, len(commands)) == (code, 2)  # pip-audit has run for both vulnerability services
     number = len(scanned_versions())
     assert lines[-1] == (
         f"audit: pins ok; vulnerabilities NOT checked: {number} of {number} distributions;"
@@ -171,7 +171,7 @@ def test_problems_of_an_installed_package_are_reported(capsys, change, expected_
 
 
 def copy_lists(tmp_path, change):
-    """Copies this repository's lists and changes one of them."""
+    """Copies this repository's requirements files, each with the text that `change(name, text)` returns."""
     (tmp_path / "requirements").mkdir()
     (tmp_path / "pyproject.toml").write_bytes((ROOT / "pyproject.toml").read_bytes())
     for path in (ROOT / "requirements").glob("*.txt"):
@@ -180,7 +180,7 @@ def copy_lists(tmp_path, change):
     return tmp_path
 
 
-def test_lists_with_different_versions_are_reported(tmp_path):
+def test_requirements_files_that_pin_different_versions_are_reported(tmp_path):
     def change(name, text):
         return re.sub(r"^anyio==\S+", "anyio==99.0", text, flags=re.MULTILINE) if name == "runtime.txt" else text
 
@@ -198,7 +198,7 @@ def test_missing_and_outdated_dependencies_are_reported(tmp_path):
     assert "runtime.txt: anyio 1.0 is not >=4.16, as pyproject.toml has it" in found
 
 
-def test_an_unreadable_list_is_not_sent_to_a_service(tmp_path, capsys):
+def test_an_invalid_requirements_file_is_not_sent_to_a_vulnerability_service(tmp_path, capsys):
     root = copy_lists(tmp_path, lambda name, text: text + "surprise\n" if name == "test.txt" else text)
     assert audit(root, {}, installed_package, lambda words: pytest.fail("asked")) == 1
     assert capsys.readouterr().out.splitlines()[-1].startswith("audit: pins WRONG; vulnerabilities NOT checked")

@@ -1,4 +1,4 @@
-"""Follows the advice that the everyday commands add to that of the operators."""
+"""Follows the advice of commands such as `why` and `remove`. `*_APPLIED` remedies are for objects applied by a tool."""
 
 from __future__ import annotations
 
@@ -82,7 +82,7 @@ async def advice_of(kubectl: Commands, line: str) -> Message:
 
 
 class Problem(ComponentProblem):
-    """The advice is that of the command `line`."""
+    """A problem of the Component `app`, whose advice comes from running `kubectl` with the arguments in `line`."""
 
     line = "component why app"
 
@@ -162,7 +162,7 @@ async def is_rolled_back(problem: Problem) -> bool:
     return live["data"]["text"] == "old" and not await problem.user.get("Deployment", "web")
 
 
-async def needed_component_deleted(problem: Problem) -> None:
+async def deleted_dependency(problem: Problem) -> None:
     await problem.user.apply(blueprint("base", config_map("b")), component("base"))
     await problem.install(OLD, dependencies=[{"name": "base"}])
     await problem.user.delete("Component", "base")
@@ -281,8 +281,8 @@ async def removal_without_cluster_wide_list(problem: Problem) -> None:
     problem.kubectl.forbidden = ("v1alpha1/components",)  # Components cannot be listed in all Namespaces
 
 
-ROWS = [  # remedy, what produces the problem, and perhaps a further step and what shows that it is solved
-    Row(shared.RESUME, suspended_by_command, solved=has_text("new")),
+ROWS = [  # remedy, what produces the problem, and perhaps a manual step and what shows that it is solved
+    Row(shared.RESUME, suspended_by_command, solved=has_text("new")),  # the text of the ConfigMap `a`
     Row(shared.RESUME_APPLIED, suspended_in_manifest, lambda problem: problem.edit({"spec": {"suspend": None}})),
     Row(shared.KEEP_EDIT, edited_config_map, solved=has_text("edited"), run=keep_edit),
     Row(shared.RECONCILE, edited_config_map, solved=has_text("old")),
@@ -292,7 +292,7 @@ ROWS = [  # remedy, what produces the problem, and perhaps a further step and wh
     Row(why.ROLL_BACK, stuck_upgrade, solved=is_rolled_back),
     Row(
         why.DROP_DEPENDENCY,
-        needed_component_deleted,
+        deleted_dependency,
         lambda problem: problem.edit({"spec": {"dependencies": None}}),
         base_is_gone,
     ),
@@ -311,8 +311,8 @@ ROWS = [  # remedy, what produces the problem, and perhaps a further step and wh
     Row(remove.REMOVE_AT_SOURCE, removal_with_data_under_flux, Problem.delete, Problem.is_gone),
     Row(remove.DELETE_SOURCE, removal_without_cluster_wide_list, solved=is_absent("Blueprint", "app")),
 ]
-# Remedies that destroy data and have no safe alternative.
-WITHOUT_SAFE_WAY = (why.RELEASE_VOLUME, component_operator.DELETE_OBJECT, remove.REMOVE_AT_SOURCE)
+# These remedies destroy data. RELEASE_VOLUME deletes a finished Pod that holds a PVC.
+WITHOUT_SAFE_ALTERNATIVE = (why.RELEASE_VOLUME, component_operator.DELETE_OBJECT, remove.REMOVE_AT_SOURCE)
 
 
 @asynccontextmanager
@@ -325,7 +325,7 @@ async def start(row: Row, tool: Tool) -> AsyncIterator[Problem]:
 
 def as_case(row: Row) -> Case:
     tools = row.remedy.shown_for if row.remedy.depends_on_applier else (Tool.HAND,)
-    return Case(row.remedy, row.produce.__name__, partial(start, row), tools, row.remedy in WITHOUT_SAFE_WAY)
+    return Case(row.remedy, row.produce.__name__, partial(start, row), tools, row.remedy in WITHOUT_SAFE_ALTERNATIVE)
 
 
 # Cloud objects
@@ -390,7 +390,7 @@ async def is_object_gone(problem: cloud.CloudProblem) -> bool:
     return await problem.live() is None
 
 
-CLOUD_ROWS = [
+CLOUD_ROWS = [  # remedy, title, what produces the problem, what shows that it is solved; `read` returns the advice
     cloud.CloudCase(
         cloud_operator.UNDELETE, "in use", volume_in_use_below_project, is_ready, read=advice_from("why project/shop")
     ),
@@ -431,7 +431,7 @@ async def pruned_by_component(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
         await user.apply(blueprint("app", manifests[0]))
         await asyncio.sleep(10)
 
-        async def is_back() -> bool:
+        async def is_undeleted() -> bool:
             await asyncio.sleep(30)
             live = await system.get("VPC", "net-a")
             return "deletionTimestamp" not in live["metadata"] and await user.until_state("Ready", "app")
@@ -444,16 +444,15 @@ async def pruned_by_component(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
             partial(run_line, client=user.client),
             lambda _: user.apply(blueprint("app", *manifests)),  # the manual step: puts the VPC back into the source
             data=resources,
-            check=is_back,
+            check=is_undeleted,
         )
 
 
 @asynccontextmanager
 async def removal_with_cloud_data(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
     async with both_operators() as (user, system):
-        manifests = [
-            yaml.safe_dump(item) for item in (shop.network()[0], shop.volume_and_backup()[0])
-        ]  # Project and volume
+        owner, volume = shop.network()[0], shop.volume_and_backup()[0]  # the owner is the Project
+        manifests = [yaml.safe_dump(owner), yaml.safe_dump(volume)]
         assert await deploying.deploy(user, deploying.packed_manifests(*manifests)) == 0
         kubectl, followed = Commands(user), []
 
@@ -653,7 +652,7 @@ CASES = [
     cloud.as_cases([VPC_SUSPENDED_IN_MANIFEST])[0]._replace(tools=(Tool.FLUX,)),
     Case(cloud_operator.UNDELETE_APPLIED, "pruned", pruned_by_component, (Tool.COMPONENT,)),
     Case(component_operator.ORPHAN, "remove", removal_with_cloud_data),
-    Case(component_operator.NAME_PREDECESSOR, "server", renamed_server),
+    Case(component_operator.NAME_PREDECESSOR, "server", renamed_server),  # a predecessor is the old object
     Case(component_operator.DELETE_PREDECESSOR, "subnet", widened_subnet),
     Case(ADOPT_AGAIN, "orphaned", orphaned_volume),
     Case(MARK_RENAME, "volume", renamed_volume),

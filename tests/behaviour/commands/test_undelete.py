@@ -1,4 +1,4 @@
-"""`undelete` keeps the resource, or says that it is too late. The new object deletes the resource later."""
+"""`undelete` replaces an object that is being deleted and keeps its cloud resource, or says that it is too late."""
 
 from __future__ import annotations
 
@@ -50,7 +50,7 @@ async def assert_undeleted(system: System, writes: list) -> None:
         assert temporary.isdisjoint(item["metadata"]["annotations"])
         await system.annotate(item["kind"], item["metadata"]["name"], deletion_protection=None)
     await system.delete("Project", (await system.list("Project"))[0]["metadata"]["name"])
-    await until_all_deleted(system, within=300)
+    await until_all_deleted(system, within=300)  # also checks the cloud for leftovers and duplicates
 
 
 async def test_everything_that_a_running_server_uses_can_be_undeleted_twice():
@@ -117,7 +117,7 @@ async def test_undelete_stops_a_pass_that_is_about_to_send_the_delete():
         await assert_undeleted(system, writes)
 
 
-async def test_an_object_that_gitops_recreates_before_undelete_does_gets_the_resource():
+async def test_if_gitops_recreates_the_object_during_undelete_that_object_gets_the_resource():
     async with running_with_vpc() as system:
         writes = await system.writes()
         await start_blocked_deletion(system)
@@ -156,7 +156,7 @@ async def test_undelete_fails_and_keeps_the_old_object_if_it_cannot_create_the_n
         assert await run_command(system, "undelete net-a") == 0
 
 
-async def test_a_dependent_is_refused_while_its_owner_is_being_deleted():
+async def test_undelete_refuses_a_vpc_while_its_project_is_being_deleted():
     async with running_with_vpc() as system:
         await start_blocked_deletion(system)
         await start_blocked_deletion(system, "Project", name="prj-a")

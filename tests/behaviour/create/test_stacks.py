@@ -1,6 +1,6 @@
 """Whole stacks, also the Go operator's sample sets, are created and deleted in random order.
 
-Each test checks the simulated cloud: no duplicates, no leftovers, no rejected writes.
+Each test checks the simulated cloud: no duplicates, no leftovers, and no write that the cloud rejected.
 """
 
 from __future__ import annotations
@@ -29,12 +29,12 @@ async def create_and_delete(items: list[Object], seed: int) -> None:
 
 @pytest.mark.quick
 async def test_the_full_stack_is_created_and_deleted() -> None:
-    await create_and_delete(stack_of("full"), seed=10)
+    await create_and_delete(stack_of("full"), seed=10)  # a server with all that it needs, and a data volume
 
 
 @pytest.mark.parametrize("first_set", range(4))
 @pytest.mark.sample(1)
-async def test_the_go_operators_sets_are_created_and_deleted(first_set: int, subtests: pytest.Subtests) -> None:
+async def test_the_go_operators_sample_sets_are_created_and_deleted(first_set: int, subtests: pytest.Subtests) -> None:
     """Each case takes every fourth set."""
     sets = sample_sets("fixtureSets")  # the names of the manifests, by set
     del sets["Test11"]  # its server has no boot volume

@@ -63,14 +63,14 @@ async def test_a_volume_keeps_waiting_when_its_protected_project_has_no_object(i
         assert "has no object" in await until_reason_message(system, "BlockStorage", "DeletionBlocked")
         assert await system.calls(method="DELETE") == []
 
-        await system.annotate("BlockStorage", "shop", allow_delete="shop")  # the consent
+        await system.annotate("BlockStorage", "shop", allow_delete="shop")  # the user confirms the deletion
         await system.until_gone("BlockStorage", "shop", within=600)
         assert await system.resources("BlockStorage") == []
 
 
 @pytest.mark.sample(1)
 @pytest.mark.parametrize("interruption", INTERRUPTIONS)
-async def test_a_copy_keeps_waiting_when_its_source_is_orphaned(interruption):
+async def test_a_backup_keeps_waiting_when_its_volume_is_orphaned(interruption):
     async with running_system() as system:
         await apply_and_wait(system, network()[0], *volume_and_backup())  # a Project, a volume and its Backup
         await system.annotate("BlockStorage", "shop", **PROTECTED)

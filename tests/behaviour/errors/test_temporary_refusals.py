@@ -7,7 +7,7 @@ from collections import Counter
 
 import pytest
 
-from tests.behaviour.create.test_concurrent_calls import SPEC_EDITS
+from tests.behaviour.create.test_concurrent_calls import SPEC_EDITS  # a valid patch of the spec, by kind
 from tests.behaviour.errors.test_every_refusal import NAME_ERROR, field_errors
 from tests.behaviour.status.test_while_waiting import SubjectRecorder
 from tests.support import kinds
@@ -67,7 +67,7 @@ async def test_ready_is_false_while_an_update_fails(kind: str, reason: str) -> N
         assert ready["observedGeneration"] == 2  # after the edit
         await system.admin("DELETE", "faults")
         if reason == "ValidationFailed":
-            await system.annotate(kind, kinds.name(kind), reconcile_at="1")  # ends the pause
+            await system.annotate(kind, kinds.name(kind), reconcile_at="1")  # ends the backoff
         await system.until(lambda: has_ready_reason(system, kind, "Available"), within=60)
         readiness = [would_kubectl_wait_return(sample.item) for sample in history.samples]
         assert readiness == sorted(readiness), "once Ready is True, it stays True"
@@ -160,7 +160,7 @@ async def test_a_429_pauses_an_update_or_a_delete(kind: str) -> None:
 
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.not_for_privileged_kinds
-@pytest.mark.not_for_restore_kinds
+@pytest.mark.not_for_restore_kinds  # a restore is sent again only with a new consent of the user
 @pytest.mark.field_case(7)
 async def test_a_409_to_a_create_leads_to_the_resource_with_the_same_name(kind: str) -> None:
     """The operator finds the resource that has the same name, names it in the message, and stops. It does not adopt it.

@@ -44,7 +44,7 @@ async def create_server(system: System, field: str) -> int:
 
 
 async def protect(system: System, where: str, field: str, value: str | None) -> None:
-    """Sets the annotation on the object or on its Namespace. `None` ends the protection, also that of the setting."""
+    """Sets deletion-protection on the object or its Namespace. `None` ends the protection, also of PROTECT_ALL."""
     if where == "namespace":
         await system.annotate("Namespace", "default", deletion_protection=value)
     elif where == "object" or value is None:
@@ -76,7 +76,7 @@ async def test_a_protected_resource_stays_attached(field: str, where: str) -> No
         assert call["path"].endswith(ACTION_BY_REFERENCE_FIELD[field].name)
 
 
-async def test_a_protected_volume_does_not_hold_up_others() -> None:
+async def test_a_protected_volume_does_not_block_changes_of_other_volumes() -> None:
     """Of two volumes that an edit drops, only the protected volume is kept, and a new volume is attached."""
     async with running_system() as system:
         since = await create_server(system, DATA_VOLUMES)
@@ -110,7 +110,7 @@ async def test_a_protected_address_is_not_replaced() -> None:
 
 @pytest.mark.quick
 async def test_nothing_is_detached_while_the_protection_is_unknown() -> None:
-    """An old role lacks the permission to read the Namespace, which may protect the volume."""
+    """The operator may not read the Namespace, whose annotation could protect the volume."""
     async with running_system() as system:
         since = await create_server(system, DATA_VOLUMES)
         forbid(system, matching("GET", "/namespaces/[^/]+$"))

@@ -31,7 +31,7 @@ async def until_status(system: System, kind: str, phase: str, reason: str, *, st
 
 @pytest.mark.sample(1)
 @pytest.mark.parametrize("reason", INVALID_EDITS)
-async def test_what_refers_to_a_network_with_a_refused_edit_continues(reason: str) -> None:
+async def test_objects_that_refer_to_a_vpc_with_an_invalid_spec_keep_working(reason: str) -> None:
     """A new subnet is created, a server stays Ready, and the corrected VPC is Ready within seconds."""
     async with running_system() as system:
         await kinds.create_subject(system, "CloudServer")
@@ -59,7 +59,7 @@ async def test_the_phase_follows_the_resource_while_the_spec_is_refused(kind: st
         await until_status(system, kind, "Active", "TenantMismatch", stalled=True, within=5)
         await system.admin("POST", f"resources/{resource_id}", {"state": "Failed", "failureReason": "no power"})
         await until_status(system, kind, "Failed", "CloudFailed", stalled=True, within=45)
-        await system.admin("POST", f"resources/{resource_id}", {"state": kinds.final_state(kind)})
+        await system.admin("POST", f"resources/{resource_id}", {"state": kinds.final_state(kind)})  # ready again
         await until_status(system, kind, "Active", "TenantMismatch", stalled=True, within=45)
         await system.admin("DELETE", f"resources/{resource_id}")
         await until_status(system, kind, "Failed", "TenantMismatch", stalled=True, within=45)

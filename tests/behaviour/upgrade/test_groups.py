@@ -83,7 +83,7 @@ async def test_a_plan_names_the_missing_group_and_lists_none_of_its_kinds() -> N
 
 @pytest.mark.kinds("KaaS")
 @pytest.mark.parametrize("status", [401, 403, 500])
-async def test_an_import_continues_if_the_service_of_a_group_refuses(status: int) -> None:
+async def test_an_import_continues_if_the_clouds_database_api_fails(status: int) -> None:
     async with running_system() as system:
         await kinds.create_subject(system, "KaaS")
         await system.inject_faults({"match": {"path": ".*Aruba.Database.*"}, "then": {"status": status}})
@@ -95,7 +95,7 @@ async def test_an_import_continues_if_the_service_of_a_group_refuses(status: int
             )
             contents = await read_project(catalog, root, cloud.list_resources, cloud.get_resource)
         assert isinstance(contents, ProjectContents), contents
-        # The service has two collections. A 500 gives a warning for each, and a 401 or 403 a refusal.
+        # That API has two collections. A 500 gives a warning for each, and a 401 or 403 a refusal.
         assert (len(contents.warnings), len(contents.refused)) == ((2, 0) if status == 500 else (0, 2))
         text = format_stream(
             build_import(catalog, contents.found, ImportTarget("shop", take_over=True)), contents, project["id"]

@@ -7,7 +7,7 @@ from hooks.component.settings import Settings
 
 OPERATOR = ("component-system", "hooks")  # the Namespace and name of the operator's ServiceAccount
 RENDERED_SETUP = OperatorSetup(COMPONENT, InstallMethod.RENDERED)  # from the chart, so the advice names its values
-SEPARATING_SETTINGS = {  # the values that separate teams; the tests call any other value "open"
+SEPARATING_SETTINGS = {
     "cross_namespace_sources": False,
     "cross_namespace_dependencies": False,
     "remote_clusters": False,
@@ -41,14 +41,14 @@ def test_the_summary_has_the_namespaces_and_roles_that_are_bound():
     assert not [line for line in team_findings(objects) if line.startswith("warn")]
 
 
-def test_an_open_setting_is_a_warning_with_the_value_that_closes_it():
-    _, closed, warning, *_ = team_findings(team_bindings("a"), http_sources=("any",), remote_clusters=True)
-    assert closed.endswith("cannot read sources in other Namespaces or depend on Components in other Namespaces")
+def test_a_setting_that_does_not_separate_teams_gives_a_warning_with_the_value_that_does():
+    _, restrictions, warning, *_ = team_findings(team_bindings("a"), http_sources=("any",), remote_clusters=True)
+    assert restrictions.endswith("cannot read sources in other Namespaces or depend on Components in other Namespaces")
     assert warning.startswith("warn  Teams are not separated")
     assert "set options.httpSources={none} and options.remoteClusters=false for" in warning
 
 
-def test_every_way_to_bind_an_account_elsewhere_is_named():
+def test_every_binding_of_a_teams_service_account_outside_its_namespace_is_named():
     others = [
         binding("b", "edit", "ServiceAccount", "ci", namespace="a"),
         binding(None, "view", "User", "system:serviceaccount:a:bot"),

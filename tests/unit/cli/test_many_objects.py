@@ -65,7 +65,7 @@ def reader_for(api):
         ("Secret", "", 100),  # Secrets are never listed in the whole cluster
     ],
 )
-async def test_a_kind_in_many_namespaces_is_listed_once_if_that_is_allowed_and_shows_no_secrets(
+async def test_a_kind_in_many_namespaces_is_listed_cluster_wide_unless_that_is_forbidden_or_it_is_secret(
     kind, refused_path, requests
 ):
     api = RecordingApi(items := projects_in_many_namespaces(100), refused_path)
@@ -77,13 +77,13 @@ async def test_a_kind_in_many_namespaces_is_listed_once_if_that_is_allowed_and_s
 
 
 @pytest.mark.parametrize(("refused_path", "requests"), [("", 1), ("/api/v1/namespaces", 101)])  # 1 list, 100 GETs
-async def test_a_plan_lists_many_namespaces_if_it_may(refused_path, requests):
+async def test_a_plan_reads_many_namespaces_with_one_list_request_if_it_may(refused_path, requests):
     api = RecordingApi([], refused_path)
     await copy_objects(CATALOG, api, projects_in_many_namespaces(100))
     assert sum(path.startswith("/api/v1/namespaces") for path, _ in api.requests) == requests
 
 
-async def test_only_a_slim_list_drops_the_field_sets_of_managed_fields():
+async def test_list_items_drops_the_field_sets_of_managed_fields_only_with_the_option_slim():
     api = RecordingApi([{"metadata": {"managedFields": [{"time": "then", "fieldsV1": {}}]}}])
     assert await api.list_items("/all") == api.stored
     assert await api.list_items("/all", slim=True) == [{"metadata": {"managedFields": [{"time": "then"}]}}]
@@ -110,7 +110,7 @@ class EmptyCloud:
         return Listing((), complete=True, started=LoopClock().now())
 
 
-async def test_a_plan_needs_the_same_passes_and_looks_at_the_same_rows_for_each_child_of_a_project(monkeypatch):
+async def test_the_passes_and_name_reads_of_a_plan_grow_linearly_with_the_children_of_a_project(monkeypatch):
     """`rows` counts reads of a cloud resource's name. A plan runs the engine on `Shadow…` stand-ins for its I/O."""
     counts = Counter()
     monkeypatch.setattr(Live, "name", property(lambda live, name=Live.name: counts.update(["rows"]) or name.fget(live)))
