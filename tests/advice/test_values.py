@@ -26,11 +26,11 @@ SAFE, UNSAFE = (
         ({}, {"argocd.argoproj.io/tracking-id": "shop:apps/Deployment:team/web"}, Applier(Tool.ARGO_CD, "shop")),
     ],
 )
-def test_the_tool_is_recognized_by_its_labels_and_annotations(labels, annotations, applier):
+def test_the_tool_that_applied_an_object_is_recognized_by_labels_and_annotations(labels, annotations, applier):
     assert Applier.of(labels, annotations) == applier
 
 
-def test_an_annotation_of_a_flux_object_is_also_set_in_its_source():
+def test_advice_to_annotate_an_object_that_flux_applies_also_says_to_change_its_source():
     subject = Subject.of("x.io", "Disk", {"namespace": "team", "name": "data", "labels": FLUX})
     assert str(KEEP.advise(subject)) == (
         "To keep Disk team/data, give Disk team/data the annotation a.b/policy=orphan in the source of the Flux "

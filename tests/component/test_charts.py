@@ -70,7 +70,7 @@ async def test_capabilities_are_those_of_the_cluster(user) -> None:
 
 
 @pytest.mark.component_scenario(28)
-async def test_only_a_patch_may_add_annotations_of_the_operator(user) -> None:
+async def test_annotations_of_the_operator_may_come_from_a_post_build_patch_but_not_from_a_chart(user) -> None:
     await user.deploy_files(chart(a=config_map("a", apply_order=3)))
     await user.until_status("Error", f"ConfigMap a: a chart must not set the annotation {APPLY_ORDER}")
     await user.deploy_files(chart(a=config_map("a")), postBuild={"patches": [wave_patch(wave=3, kind="ConfigMap")]})
@@ -100,7 +100,7 @@ async def test_a_post_install_hook_runs_once(cluster, user) -> None:
 
 
 @pytest.mark.component_scenario(30)
-async def test_tests_and_unknown_hooks_are_left_out(user) -> None:
+async def test_an_installation_leaves_out_test_hooks_rollback_hooks_and_unknown_hooks(user) -> None:
     hooks = {name: with_helm_annotations(job(name), hook=name) for name in ("test", "pre-rollback", "crd-install")}
     await user.install_files(chart(a=config_map("a"), **hooks))
     assert [item["name"] for item in (await user.status())["inventory"]] == ["a"]
@@ -193,7 +193,7 @@ async def test_generated_certificates_agree_across_waves_replicas_and_revisions(
     assert renewed["tls.crt"] != first["tls.crt"]
 
 
-async def test_another_component_gets_other_passwords(user) -> None:
+async def test_a_component_that_is_deleted_and_created_again_gets_other_passwords(user) -> None:
     passwords = set()
     for _ in range(2):
         await user.install_files(chart(a=config_map_template("randAlphaNum 16")))

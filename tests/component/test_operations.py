@@ -74,7 +74,7 @@ async def test_only_other_values_or_files_start_an_upgrade(user, runs, is_chart)
     assert (later != text, started) == (True, hooks_of_upgrade)
 
 
-async def test_a_change_that_is_undone_before_it_renders_starts_nothing(user, runs) -> None:
+async def test_undoing_a_change_that_failed_to_render_runs_no_upgrade_hook(user, runs) -> None:
     files = chart(db=DATABASE_SECRET, hook=hook_job("hook", "pre-upgrade"))
     for values, state in (({"size": 1}, "Ready"), ({}, "Error"), ({"size": 1}, "Ready")):
         await user.deploy_files(files, values=values)

@@ -1,4 +1,4 @@
-"""`remove` with a running operator."""
+"""Tests the command `kubectl component remove`, which undoes `deploy`, with a running operator."""
 
 from __future__ import annotations
 
@@ -44,14 +44,14 @@ async def test_remove_lists_what_it_deletes_and_needs_consent_for_data(user):
     assert "Nothing to remove" in await kubectl("component remove app")
 
 
-async def test_data_that_cannot_be_read_is_not_taken_for_absent(user):
+async def test_remove_needs_consent_for_a_pvc_in_a_cluster_that_it_cannot_read(user):
     await deploy(user, packed_manifests(claim("cache")))
     await user.patch("Component", "app", {"spec": {"kubeConfig": {"secretRef": {"name": "elsewhere"}}}})
     with pytest.raises(CommandError, match="data would be lost"):
         await Commands(user)("component remove app")
 
 
-async def test_the_source_outlasts_the_component_and_a_later_run_finishes(user):
+async def test_the_blueprint_is_kept_until_the_component_is_gone_and_a_later_remove_deletes_it(user):
     await deploy(user, packed_manifests(config_map("a")))
     await user.patch("ConfigMap", "a", {"metadata": {"finalizers": ["example.org/wait"]}})
     kubectl = Commands(user)

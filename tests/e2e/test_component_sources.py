@@ -1,4 +1,4 @@
-"""Runs the scenarios about sources with a real API server, Flux's real CRDs, and archives behind a socket.
+"""Runs the scenarios about sources with a real API server, Flux's real CRDs, and archives served over a real socket.
 
 Flux's source controller is simulated, or is the real controller if SOURCE_CONTROLLER is the path of its binary.
 """
@@ -44,7 +44,7 @@ async def test_components_follow_flux_and_http_sources(
             async with asyncio.TaskGroup() as group:
                 for group_of_scenarios, controller in (
                     (scenarios.WITH_FLUX, flux),
-                    (scenarios.WITH_FAKE_CONTROLLER_ONLY, simulated),
+                    (scenarios.WITH_FAKE_CONTROLLER_ONLY, simulated),  # real Flux cannot produce these on demand
                 ):
                     for scenario in group_of_scenarios:
                         group.create_task(scenario(controller), name=scenario.__name__)

@@ -15,7 +15,7 @@ def count_kinds(folder: Path) -> Counter[str]:
     return Counter(item["kind"] for item in kustomize(folder))
 
 
-def test_the_folder_of_the_component_operator_has_its_own_kinds():
+def test_the_folder_of_the_component_operator_has_its_crds_controllers_and_rbac():
     assert count_kinds(REPO_ROOT / "component-operator" / "metacontroller") == {
         "CustomResourceDefinition": 3,
         "CompositeController": 2,
@@ -26,7 +26,7 @@ def test_the_folder_of_the_component_operator_has_its_own_kinds():
     }
 
 
-def test_the_folder_metacontroller_has_the_whole_installation():
+def test_the_folder_metacontroller_has_the_crds_controllers_and_rbac_of_the_aruba_operator():
     assert count_kinds(REPO_ROOT / "metacontroller") == {
         "CustomResourceDefinition": len(kinds.CORE_KINDS),
         "CompositeController": len(kinds.CORE_KINDS),

@@ -76,7 +76,7 @@ async def test_a_lifecycle_works_without_a_member_or_names_it(
 async def test_a_lost_response_and_a_missing_member_never_give_two_resources(
     kind: str, subtests: pytest.Subtests
 ) -> None:
-    """Tags, name and creation time are needed only here. A missing property is named by its field in the spec."""
+    """Only a lost response needs tags, name and creation time. A message may name a property by its spec field."""
     async with running_system() as system:
         members = (await members_by_kind(system, kind))[kind]
         # Only the members of the first two levels.
@@ -113,7 +113,7 @@ async def test_an_object_reports_a_member_missing_from_a_related_kind(related_ki
 @pytest.mark.parametrize(
     ("kind", "member"), [("Snapshot", "properties.volume.uri"), ("Backup", "properties.sourceVolume.uri")]
 )
-async def test_a_volume_waits_for_a_copy_with_an_unknown_source_until_a_person_allows_it(kind, member) -> None:
+async def test_a_copy_with_an_unknown_source_blocks_a_volume_deletion_until_it_is_allowed(kind, member) -> None:
     async def message_names_member() -> bool:
         return member in (await system.status("BlockStorage", "other")).get("message", "")
 

@@ -59,7 +59,7 @@ def test_the_bom_has_exactly_the_packages_of_the_image(document):
         assert part["licenses"], name
 
 
-def test_every_package_is_a_dependency(document):
+def test_every_package_is_a_direct_or_indirect_dependency_of_the_operator(document):
     needs = {entry["ref"]: entry.get("dependsOn", []) for entry in document["dependencies"]}
     reached, waiting = set(), [document["metadata"]["component"]["bom-ref"]]
     while waiting:
@@ -86,7 +86,7 @@ def test_the_bom_has_the_date_of_the_build():
     assert dated["metadata"]["timestamp"] == "2026-01-01T00:00:00+00:00"
 
 
-def test_the_command_writes_the_file(tmp_path, capsys):
+def test_the_command_writes_a_bom_for_each_image(tmp_path, capsys):
     output = tmp_path / "deep" / "sbom.json"
     assert sbom.write_sboms(ROOT, output, {}) == 0
     assert json.loads(output.read_text("utf-8"))["bomFormat"] == "CycloneDX"
@@ -117,7 +117,7 @@ def test_the_known_copyleft_parts_are_those_that_the_wheels_list():
     }
 
 
-def test_an_invalid_date_is_rejected(tmp_path, capsys):
+def test_an_invalid_source_date_epoch_is_rejected(tmp_path, capsys):
     assert sbom.write_sboms(ROOT, tmp_path / "sbom.json", {"SOURCE_DATE_EPOCH": "yesterday"}) == 2
     assert capsys.readouterr().err == (
         "sbom: SOURCE_DATE_EPOCH is 'yesterday': give whole seconds since 1970, or leave it unset\n"
@@ -129,6 +129,6 @@ def test_an_invalid_date_is_rejected(tmp_path, capsys):
     ("found", "message"),
     [(None, "is not installed here"), (InstalledPackage("0", "MIT", "", ()), "but 0 is installed")],
 )
-def test_other_installed_versions_are_rejected(found, message):
+def test_the_bom_needs_each_package_installed_in_its_pinned_version(found, message):
     with pytest.raises(sbom.SbomError, match=message):
         sbom.build_sbom(ROOT, lookup=lambda name: found)

@@ -1,4 +1,4 @@
-"""Each resource keeps its owner when records are lost and objects compete for it.
+"""Each resource keeps its owner when objects lose their record of it or compete for it.
 
 Objects lose their metadata, their status or both; two objects want one resource; policies change at bad moments;
 Namespaces and CRDs are deleted. The operator must never create a resource twice or write to somebody else's, and every
@@ -81,8 +81,7 @@ async def erase_metadata_and_status(system: System, kind: str) -> None:
     restart_operator(system)
 
 
-# For each way in which an object loses the operator's records, the function that causes it.
-ERASE: dict[str, Callable[[System, str], Awaitable[None]]] = {
+ERASE: dict[str, Callable[[System, str], Awaitable[None]]] = {  # the ways to lose the operator's records
     "metadata": erase_metadata,
     "status": erase_status,
     "both": erase_metadata_and_status,
@@ -95,7 +94,7 @@ def subject_url(system: System, kind: str) -> str:
 
 
 async def hide_resource(system: System, kind: str, resource: str) -> None:
-    """Makes the cloud deny the resource in reads and lists, and makes the operator read it at once."""
+    """Makes the cloud return 404 for the resource and an empty list for its kind, and starts a read at once."""
     not_found, empty_list = {"title": "Not Found", "status": 404}, {"total": 0, "values": []}
     for path, status, body in ((f"{resource}$", 404, not_found), (kinds.collection_pattern(kind), 200, empty_list)):
         await system.inject_faults({"match": {"method": "GET", "path": path}, "then": {"status": status, "body": body}})
@@ -110,7 +109,7 @@ async def hide_resource(system: System, kind: str, resource: str) -> None:
 @pytest.mark.field_case(20)
 @pytest.mark.sample(4)
 async def test_an_adopted_object_stays_adopted_without_its_metadata_or_its_status(kind: str, loss: str) -> None:
-    """The remaining part still names the resource. The object stays adopted, so the resource is not deleted with it."""
+    """Metadata and status each name the resource. An adopted resource is not deleted with its object."""
     async with running_system() as system:
         resource = await adopt_subject(system, kind)
         since = await last_call_number(system)
@@ -185,7 +184,7 @@ async def test_an_object_keeps_its_resource_if_the_annotation_names_another_id_l
 @pytest.mark.parametrize("kind", TYPICAL_KINDS)
 @pytest.mark.field_case(20)
 @pytest.mark.sample(1)
-async def test_the_next_replica_completes_an_adoption_after_a_crash_between_claim_and_status(kind: str) -> None:
+async def test_an_adoption_finishes_after_a_crash_between_its_annotation_and_its_status(kind: str) -> None:
     async with running_system() as system:
         ids = await create_resource_and_adopt_prerequisites(system, kind)
         resource, since = ids[kind, kinds.name(kind)], await last_call_number(system)
@@ -392,7 +391,7 @@ async def test_one_resource_is_created_if_metadata_or_status_is_lost_during_the_
 async def test_an_id_to_adopt_that_is_set_during_a_create_is_reported_and_not_adopted(kind: str, seconds: int) -> None:
     """The result of the POST is still unknown when the user sets the annotation.
 
-    The object keeps the resource that it created, adopts nothing, and the message names both.
+    The object keeps the resource that it created, adopts nothing, and the message names the other ID.
     """
     async with running_system() as system:
         item = await kinds.create_prerequisites(system, kind)
@@ -412,7 +411,7 @@ async def test_an_id_to_adopt_that_is_set_during_a_create_is_reported_and_not_ad
 
 
 @pytest.mark.parametrize("kind", TYPICAL_KINDS)
-async def test_an_object_that_is_suspended_during_an_unclear_create_finds_its_resource_later(kind: str) -> None:
+async def test_an_object_suspended_after_a_lost_create_response_finds_its_resource_later(kind: str) -> None:
     async with running_system() as system:
         item = await kinds.create_prerequisites(system, kind)
         await inject_create_fault(system, kind, {"drop": "after"}, times=1)

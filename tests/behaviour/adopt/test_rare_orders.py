@@ -70,8 +70,8 @@ async def test_deleting_the_crd_of_an_adopted_parent_keeps_its_children() -> Non
 
 @pytest.mark.quick
 @pytest.mark.field_case(20)
-async def test_a_rejected_object_adopts_nothing_when_it_is_deleted() -> None:
-    """The second object is rejected because the first has the resource. Deleting both must keep the resource."""
+async def test_an_object_that_was_refused_an_adoption_adopts_nothing_when_it_is_deleted() -> None:
+    """The operator refuses the second object the resource of the first. Deleting both must keep the resource."""
     async with running_system() as system:
         resource = await adopt_subject(system, "VPC")
         await system.apply(
@@ -119,7 +119,7 @@ async def test_a_child_that_is_protected_one_second_before_the_deletion_of_its_p
         assert await system.writes(since) == []
 
 
-@pytest.mark.parametrize("state", ["missing reference", "suspended", "another resource"])
+@pytest.mark.parametrize("state", ["missing reference", "suspended", "another resource"])  # of the newer object
 @pytest.mark.field_case(20)
 async def test_a_newer_object_with_the_same_resource_id_does_not_block_the_owner(state: str) -> None:
     async with running_system() as system:
@@ -147,7 +147,7 @@ async def test_a_newer_object_with_the_same_resource_id_does_not_block_the_owner
 
 @pytest.mark.field_case(20)
 async def test_the_owner_keeps_its_resource_when_its_status_is_lost() -> None:
-    """Its annotations prove the ownership. An older object that was rejected before does not get the resource."""
+    """Its annotations prove the ownership. An older object that also asks for the resource does not get it."""
     async with running_system() as system:
         ids = await create_resource_and_adopt_prerequisites(system, "VPC")
         resource = ids["VPC", kinds.name("VPC")]
@@ -164,7 +164,7 @@ async def test_the_owner_keeps_its_resource_when_its_status_is_lost() -> None:
 
 
 @pytest.mark.field_case(20)
-async def test_a_rejected_object_creates_its_own_resource_later() -> None:
+async def test_an_object_that_was_refused_an_adoption_creates_a_resource_once_the_name_is_free() -> None:
     async with running_system() as system:
         await adopt_subject(system, "VPC")
         await system.apply(renamed(kinds.subject("VPC"), "shop", namespace="team-b", adoption_policy="if-unowned"))
@@ -175,7 +175,7 @@ async def test_a_rejected_object_creates_its_own_resource_later() -> None:
         assert (await subject_status(system, "VPC", namespace="team-b"))["phase"] == "Active", await system.describe()
 
 
-async def test_a_resource_of_the_go_operator_is_found_without_status_and_name() -> None:
+async def test_a_renamed_resource_of_the_go_operator_is_found_after_the_status_is_lost() -> None:
     """The Go operator left its object Active. An annotation also has the ID, so no second resource is created."""
     async with left_by_go("VPC", ACTIVE) as (system, resource, since):  # the webhooks are not running yet
         start_webhooks(system)
@@ -213,7 +213,6 @@ async def test_another_object_does_not_adopt_a_resource_that_the_go_operator_was
 
 
 async def test_an_object_adopts_another_id_after_its_adopted_resource_is_lost() -> None:
-    """The old resource is gone and the annotation names a new one. The operator adopts the new one."""
     async with running_system() as system:
         resource = await adopt_subject(system, "BlockStorage")
         await system.admin("DELETE", f"resources/{resource}")
@@ -233,11 +232,10 @@ async def test_an_invalid_adoption_policy_is_reported() -> None:
 
 
 async def test_an_object_with_an_unknown_phase_can_be_suspended() -> None:
-    """Somebody wrote an unknown phase into the status. Reconciling must not fail."""
     async with running_system() as system:
         await kinds.create_subject(system, "VPC")
         kill_operator(system)
-        await restore_status(kinds.subject("VPC") | {"status": {"phase": "Odd"}}, system)
+        await restore_status(kinds.subject("VPC") | {"status": {"phase": "Odd"}}, system)  # patches the status
         await annotate_subject(system, "VPC", suspend="true")
         restart_operator(system)
         await asyncio.sleep(60)

@@ -1,4 +1,7 @@
-"""`probe` reports responses that lack a JSON member that the operator needs, or that differ from the request."""
+"""`probe` reports responses that lack a JSON member that the operator needs, or that differ from the request.
+
+Either is a *contradiction* of what the operator assumes about the cloud, and makes `probe` exit with 1.
+"""
 
 import json
 
@@ -21,7 +24,7 @@ LEFT_IF_NO_ID = {
     ("KMSKey", "keyId"): {"Project", "KMS", "KMSKey"},
     ("KMIP", "id"): {"Project", "KMS", "KMIP"},
 }
-"""What is left if no response has the ID. The other kinds have a URI, or are deleted with their owner."""
+"""The kinds that `probe` leaves behind if no response has this ID. Others have a URI, or are deleted with an owner."""
 
 
 async def omit(cloud: ProbedCloud, *members: tuple[str, str], **options: list[str]) -> None:
@@ -39,7 +42,7 @@ def contradicted_needs(cloud: ProbedCloud) -> list[tuple[str, str]]:
 async def test_a_missing_required_member_is_a_contradiction_and_every_leftover_is_named(tmp_path, capsys, kind, need):
     cloud = ProbedCloud(tmp_path)
     await omit(cloud, *((kind, member) for member in (need.member, *need.alternatives)))
-    assert await cloud.probe(*OPTION_BY_KIND[kind].split()) == 1  # the exit code for a contradiction
+    assert await cloud.probe(*OPTION_BY_KIND[kind].split()) == 1  # with the option that creates this kind
     printed = capsys.readouterr()
     assert f"contradicted  the operator needs {need.member} of {kind};" in printed.out
     assert contradicted_needs(cloud) == [(kind, need.member)]

@@ -52,7 +52,7 @@ async def test_each_resource_is_created_once_and_deleted_with_the_project(quirks
         assert refused == [] or "usersLag" in quirks  # with this quirk, a new DBaaS refuses users at first
 
 
-async def test_two_services_can_have_the_same_name() -> None:
+async def test_databases_in_two_dbaas_can_have_the_same_name() -> None:
     """Each of two DBaaS has a database `shop`. The first argument of `database()` names only the object."""
     async with running_system() as system:
         second = renamed(kinds.subject("DBaaS"), "second")
@@ -75,14 +75,14 @@ async def test_the_older_of_two_objects_with_the_same_database_name_gets_the_dat
         assert await cloud_names(system) == ["shop"]
 
 
-@pytest.mark.parametrize("is_reported_first", [True, pytest.param(False, marks=pytest.mark.quick)])
-async def test_a_database_that_a_person_has_created_again_is_kept(is_reported_first: bool) -> None:
+@pytest.mark.parametrize("is_reported_before_deletion", [True, pytest.param(False, marks=pytest.mark.quick)])
+async def test_a_database_that_a_person_has_created_again_is_kept(is_reported_before_deletion: bool) -> None:
     async with running_system() as system:
         await create_dbaas(system, database())
         await asyncio.sleep(100)  # longer than the setting propagation-window (60 s)
         await delete_in_console(system, "DBaaSDatabase")
         await create_in_console(system, "DBaaSDatabase")
-        if is_reported_first:
+        if is_reported_before_deletion:
             assert "was not created at the time" in await until_reason_message(system, "DBaaSDatabase", "Ambiguous")
         await system.delete("DBaaSDatabase", "shop")
         await asyncio.sleep(600)
@@ -99,7 +99,7 @@ async def test_database_names_are_case_sensitive() -> None:
         assert await cloud_names(system) == ["Shop"]
 
 
-async def test_a_lost_database_is_created_again_only_with_an_annotation_on_its_own_object() -> None:
+async def test_a_database_deleted_in_the_console_is_recreated_only_if_its_own_annotation_says_so() -> None:
     async with running_system(environ={"ARUBA_ON_EXTERNAL_DELETE": "recreate"}) as system:  # applies to the DBaaSUser
         await create_dbaas(system, database(), dbaas_user())
         await asyncio.sleep(100)
@@ -125,7 +125,7 @@ async def test_a_database_that_is_found_after_a_lost_response_is_deleted_only_wi
         assert await cloud_names(system) == (["shop"] if alone else [])
 
 
-async def test_a_database_that_appears_after_a_refusal_can_be_adopted_as_the_message_says() -> None:
+async def test_a_database_that_the_cloud_creates_despite_a_422_can_be_adopted_as_the_message_says() -> None:
     async with running_system() as system:
         await create_dbaas(system)
         await allow_any_adoption(system)  # sets allow-adoption-in to "*" on the Namespace
@@ -151,7 +151,7 @@ async def test_a_database_whose_object_has_lost_its_annotations_is_deleted_only_
 
 
 @pytest.mark.quick
-async def test_a_dbaas_with_an_unmanaged_database_is_deleted_only_with_consent() -> None:
+async def test_a_dbaas_with_an_unmanaged_database_is_deleted_only_with_delete_policy_delete() -> None:
     async with running_system() as system:
         await create_dbaas(system, database())
         await create_in_console(system, "DBaaSDatabase", name="theirs")

@@ -1,4 +1,4 @@
-"""Tests that one apply can move addresses, volumes or jobs between servers without a deadlock or a needless detach."""
+"""Tests that one apply can exchange the addresses, volumes or jobs of servers without a deadlock or needless detach."""
 
 from __future__ import annotations
 
@@ -114,7 +114,7 @@ async def test_an_exchange_of_attachments_finishes(before: Layout, after: Layout
         assert len(await system.calls(method="DELETE")) == (len(before) if spec else 0)  # a resize deletes each server
 
 
-async def test_an_exchange_waits_for_a_suspended_server_and_ends_after_a_timeout() -> None:
+async def test_an_exchange_waits_for_a_suspended_server_and_finishes_although_the_timeout_has_passed() -> None:
     async with running_with_servers(INITIAL_LAYOUT) as system:
         for name in INITIAL_LAYOUT:
             await system.annotate(SERVER, f"server-{name}", timeout="30s")
@@ -168,8 +168,8 @@ async def test_a_server_does_not_detach_its_old_address_again_after_a_dbaas_has_
 
 
 @pytest.mark.kinds("ScheduledJob")
-async def test_two_jobs_swap_their_servers() -> None:
-    async with running_with_servers(INITIAL_LAYOUT, uniqueNames=True) as system:
+async def test_two_scheduled_jobs_swap_their_servers() -> None:
+    async with running_with_servers(INITIAL_LAYOUT, uniqueNames=True) as system:  # the cloud refuses a duplicate name
         jobs = {name: kinds.subject("ScheduledJob", serverReference=ref(f"server-{name}")) for name in "ab"}
         await system.apply_until_active(*(renamed(job, f"job-{name}") for name, job in jobs.items()))
         for name, other in SWAPPED_LAYOUT.items():

@@ -1,7 +1,7 @@
 """Tests edits of immutable fields after the create.
 
-The API server rejects them. If an edit gets through, the object reports it, and the old value clears the message. The
-operator never recreates a resource.
+The API server rejects them. If an edit gets through, the object reports it, and restoring the old value clears the
+message. The operator never recreates a resource.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ from tests.support import kinds
 from tests.support.checks import OWNER_TAG, condition
 from tests.support.console import last_call_number
 from tests.support.edits import (
-    ACTION_BY_REFERENCE_FIELD,
+    ACTION_BY_REFERENCE_FIELD,  # the fields of a server that change by an action: a POST of their own, not a PUT
     as_cloud_value,
     cloud_value,
     create_for_edits,
@@ -35,7 +35,7 @@ from tests.support.fixed_fields import (
     IMMUTABLE_FIELDS,
     extra_objects,
     immutable_fields,
-    other_value,
+    other_value,  # a value that the schema accepts and that differs from the subject's
     referenced_resource_id,
     refused_fields,  # the immutable fields, except those whose edit replaces the resource
 )
@@ -96,7 +96,7 @@ async def edit_with_prerequisites(system: System, kind: str, field: str, value: 
 
 
 async def as_in_message(system: System, field: str, value: Any) -> str:
-    """Returns a value in the form of a message: references as the resource's ID."""
+    """Returns a value as the status message shows it. For a reference, that is the ID of the resource."""
     if field in KIND_BY_REFERENCE_FIELD:
         return await referenced_resource_id(system, field, value)
     return ", ".join(value) if isinstance(value, list) else str(value)
@@ -170,7 +170,7 @@ async def test_an_edit_of_an_immutable_field_that_bypasses_the_schema_is_reporte
 
 
 CLOUD_DEFAULTS = {"type": "Standard"}
-"""The platform's default if the subject has no value."""
+"""The cloud's value for each field that the subject omits."""
 
 
 @pytest.mark.quick
@@ -193,7 +193,7 @@ async def test_a_smaller_size_that_bypasses_the_schema_is_reported() -> None:
 
 @pytest.mark.field_case(21)
 async def test_a_server_changes_only_through_actions() -> None:
-    """Each action has only the difference. Other edits are rejected. No PUT is sent and no server is powered off."""
+    """Each action sends only what has changed. The API server rejects other edits. No PUT or power-off is sent."""
     kind = "CloudServer"
     wanted = {field: edit_values(kind, field)[0] for field in ACTION_BY_REFERENCE_FIELD}
     async with running_system() as system:

@@ -1,4 +1,4 @@
-"""The built-in kinds: their discovery, merged lists, immutable fields and printer columns."""
+"""The built-in kinds of the fake Kubernetes API: discovery, merged lists, immutable fields and printer columns."""
 
 from __future__ import annotations
 
@@ -92,7 +92,7 @@ class TestMerging:
         assert "spec.template: Required value" in refused.json()["message"]
 
 
-class TestFixedFields:
+class TestImmutableFields:
     @pytest.mark.parametrize(
         ("kind", "change", "field"),
         [
@@ -111,7 +111,7 @@ class TestFixedFields:
         assert labelled.status_code == 200
 
 
-async def test_a_service_keeps_its_address(client):
+async def test_a_service_keeps_its_cluster_ip(client):
     created = (await client.post(path("Service"), json=manifest("Service", {"ports": [{"port": 80}]}))).json()
     assert created["spec"]["type"] == "ClusterIP"
     assert created["spec"]["clusterIP"].startswith("10.96.")  # the usual range of Services
@@ -158,7 +158,7 @@ async def test_kubectl_prints_the_usual_columns(client, kind, spec, columns):
     assert cells["Age"] == "0s"
 
 
-async def test_the_entries_of_a_config_map_are_counted(client):
+async def test_the_data_column_counts_the_entries_of_a_config_map(client):
     body = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "two"}, "data": {"a": "1", "b": "2"}}
     assert (await client.post("/api/v1/namespaces/default/configmaps", json=body)).status_code == 201
     accept = {"accept": "application/json;as=Table;v=v1;g=meta.k8s.io"}

@@ -18,10 +18,10 @@ def installation_with(controllers: str, setting: str) -> InstalledCluster:
     return installation
 
 
-async def test_a_group_is_checked_like_the_other_kinds() -> None:
+async def test_permissions_and_crds_are_checked_for_the_kinds_of_an_enabled_group() -> None:
     installation = installation_with(controllers="containers", setting="containers")
     assert problems(await installation.run_doctor()) == []
-    installation.is_allowed = lambda spec: (
+    installation.is_allowed = lambda spec: (  # decides each access review
         "hooks" not in spec["user"] or spec["resourceAttributes"]["resource"] != "kaases"
     )
     assert "kaases" in (await only_problem(installation)).what  # `what` is the text of a finding
@@ -30,7 +30,7 @@ async def test_a_group_is_checked_like_the_other_kinds() -> None:
     assert "--kind-groups containers" in str(await only_problem(installation))
 
 
-async def test_controllers_and_setting_must_agree() -> None:
+async def test_the_composite_controllers_and_the_setting_kind_groups_must_agree() -> None:
     assert "does not serve it" in (await only_problem(installation_with(controllers="containers", setting=""))).what
     assert "has no CompositeControllers" in (await only_problem(installation_with("", "containers"))).what
 

@@ -1,4 +1,4 @@
-"""The limits of a port, on real sockets. Timeouts are long, except in the tests of a timeout."""
+"""The limits of the webhook server's TCP port, on real sockets. Timeouts are long, except in the tests of a timeout."""
 
 from __future__ import annotations
 
@@ -43,7 +43,7 @@ class Connection:
 
 @asynccontextmanager
 async def listening_port(app=None, tls=None, **limits):
-    """Yields `connect`. `trusted` limits authenticated connections, `untrusted` others."""
+    """Starts a server and yields `connect`. `trusted` limits the authenticated connections, `untrusted` the others."""
     harness = WebhookHarness(authorise=lambda headers: None if "authorization" in headers else "no token")
     harness.limiter.limits = replace(harness.limiter.limits, budget=600)  # the seconds that a pass may take
     server = Server(app or harness.app, tls=tls, limits=replace(PortLimits(header_time=600, body_time=600), **limits))
@@ -72,16 +72,16 @@ def tls_contexts():
 
 # The defaults of PortLimits are 100 header lines, 32 KiB of headers, 1 MiB of unread body and 8 pipelined requests.
 OVERSIZED_REQUESTS = {
-    "lines": POST + b"a: b\r\n" * 200,
-    "endless line": POST + b"a: " + b"b" * 40_000,
-    "complete line": GET_HEALTHZ[:-2] + b"a: " + b"b" * 40_000 + b"\r\n\r\n",
-    "url": b"GET /" + b"a" * 40_000 + b" HTTP/1.1\r\n\r\n",
+    "many header lines": POST + b"a: b\r\n" * 200,
+    "endless header line": POST + b"a: " + b"b" * 40_000,
+    "long header line": GET_HEALTHZ[:-2] + b"a: " + b"b" * 40_000 + b"\r\n\r\n",
+    "long url": b"GET /" + b"a" * 40_000 + b" HTTP/1.1\r\n\r\n",
     "empty lines": b"\r\n" * 20_000,
-    "trailers": CHUNKED + b"1\r\n{\r\n0\r\n" + b"a: b\r\n" * 200,
+    "many trailers": CHUNKED + b"1\r\n{\r\n0\r\n" + b"a: b\r\n" * 200,
     "endless trailer": CHUNKED + b"1\r\n{\r\n0\r\na: " + b"b" * 40_000,
-    "chunk line": CHUNKED + b"1;" + b"a" * 40_000,
+    "long chunk extension": CHUNKED + b"1;" + b"a" * 40_000,
     "unread body": UNAUTHENTICATED_POST + b"Content-Length: 99999999\r\n\r\n" + b"a" * 2**21,
-    "pipeline": GET_HEALTHZ * 50,
+    "many pipelined requests": GET_HEALTHZ * 50,
 }
 
 
@@ -133,7 +133,7 @@ async def test_unauthenticated_connections_displace_only_each_other(encrypted):
         assert await (await connect(SYNC, trust)).send_and_read_status() == 200
 
 
-async def test_accepted_connections_are_limited_too():
+async def test_authenticated_connections_are_limited_too():
     async with listening_port(trusted=2) as connect:
         connections = [await connect() for _ in range(3)]
         assert [await connection.send_and_read_status(SYNC) for connection in connections] == [200] * 3

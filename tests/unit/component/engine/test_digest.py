@@ -22,7 +22,7 @@ def test_a_new_version_of_the_operator_keeps_the_digests():
 
 
 def _written_differently(value):
-    """Returns an equal value with other keys first, and with fractions for whole numbers."""
+    """Returns an equal value with the keys in reverse order, and with floats in place of integers."""
     if isinstance(value, dict):
         return {key: _written_differently(value[key]) for key in reversed(value)}
     if isinstance(value, list):
@@ -68,7 +68,7 @@ def component(**fields):
     return {"metadata": meta | fields, "spec": {"path": "x"}, "status": {}}
 
 
-def test_what_the_digest_of_a_component_depends_on():
+def test_the_digest_of_a_component_covers_generation_annotations_spec_and_source_but_not_labels_or_status():
     before = component_digest(component(), {"source": "s1"})  # s1 is the digest of the referenced source
     assert before == component_digest(component(labels={"a": "b"}, resourceVersion="8"), {"source": "s1"})
     assert before == component_digest(component() | {"status": {"revision": 2}}, {"source": "s1"})
